@@ -4,7 +4,7 @@ import type { Locator, Page } from '@playwright/test';
 import type { ObjectRef } from '../../src/protocol/events.ts';
 import { mapScene } from '../../src/testing/fixtures/ui/map-scene.ts';
 import type { Box } from '../../src/ui/state/geometry.ts';
-import { boxOf, objectAt } from '../../src/ui/views/overview/map/hit-test.ts';
+import { objectAt, objectBoxOf } from '../../src/ui/views/overview/map/hit-test.ts';
 
 /** A point on the page. */
 export interface Point {
@@ -85,7 +85,7 @@ export class CanvasPage {
     const area = await this.viewArea();
     const scene = mapScene(snapshot, { width: area.w, height: area.h });
     const view = { k: 1, x: 0, y: 0 };
-    const box = boxOf(scene, view, ref);
+    const box = objectBoxOf(scene, view, ref);
     if (!box) throw new Error(`${ref} is not on the map`);
     for (const [across, down] of clickOffsets) {
       // A click reports whole pixels.

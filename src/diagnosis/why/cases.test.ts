@@ -10,8 +10,8 @@ import { readFault } from '../../protocol/fault-syntax.ts';
 import { Replayer } from '../../sandbox/simulation/recording.ts';
 import { diagnose } from '../../sandbox/simulation/world-diagnosis.ts';
 import { optionsOfSeed, PROFILES, simulate } from '../../testing/simulation/simulation.ts';
-import { inspect } from '../../ui/features/inspector/subject.ts';
-import { namesOf } from '../../ui/narration/event-subjects.ts';
+import { resolveSelection } from '../../ui/features/inspector/subject.ts';
+import { nameLookupOf } from '../../ui/narration/event-subjects.ts';
 import { sentenceText } from '../../ui/narration/sentences.ts';
 import { isKeyEvent } from '../facts/key-events.ts';
 import { findingTextOf } from '../findings/finding-words.ts';
@@ -35,14 +35,14 @@ function diagnosed(world: Cluster) {
 /** Returns the codes of the findings with which Why begins. */
 function findingCodes(world: Cluster, ref: `${string}:${string}`): string[] {
   const snapshot = diagnosed(world);
-  return findingsAbout(inspect(snapshot, [...world.events()], ref), snapshot.findings).map(({ code }) => code);
+  return findingsAbout(resolveSelection(snapshot, [...world.events()], ref), snapshot.findings).map(({ code }) => code);
 }
 
 /** Returns the first question that matches, then its chain of causes, its facts and its remedy. */
 async function why(world: Cluster, ref: `${string}:${string}`, wanted = /./): Promise<string[]> {
   const snapshot = diagnosed(world);
   const events = [...world.events()];
-  const thing = inspect(snapshot, events, ref);
+  const thing = resolveSelection(snapshot, events, ref);
   const objects = objectsOf(thing);
   const own = events.filter((event) => event.objects.some((object) => objects.includes(object)));
   const question = questionsOf(thing, { snapshot, events, own }).find((one) => wanted.test(one.question));
@@ -56,7 +56,7 @@ async function answer(world: Cluster, question: Question, own: readonly TraceEve
   );
   const chain = mergeChains(walks.map((walk, index) => (index === 0 ? withDecision(walk, own) : walk)));
   const told = withoutSmallSteps(chain, (event) => ends.includes(event) || isKeyEvent(event));
-  const names = namesOf(world.snapshot());
+  const names = nameLookupOf(world.snapshot());
   const remedy = question.remedy ? [question.remedy] : [];
   return [question.question, ...told.map((event) => sentenceText(event, names)), ...question.facts, ...remedy];
 }
@@ -433,7 +433,7 @@ describe('why', () => {
             if (!grounded) throw new Error(`without a cause: ${JSON.stringify(event)}`);
             expect(event.cause).toBeLessThan(event.id);
             // A missing payload field would show up in the event's sentence.
-            const sentence = sentenceText(event, namesOf(null));
+            const sentence = sentenceText(event, nameLookupOf(null));
             if (/undefined|null|NaN|[{}]|^ | {2}| [.,] /.test(sentence.replace(/Error: .*/, '')))
               throw new Error(`${event.kind}: ${sentence}`);
             isGrounded.set(event.id, grounded);

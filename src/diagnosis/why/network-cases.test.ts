@@ -8,7 +8,7 @@ import { httpGet } from '../../engine/runtime/sockets.ts';
 import { createCluster } from '../../images/clusters.ts';
 import type { ObjectRef } from '../../protocol/events.ts';
 import { diagnose } from '../../sandbox/simulation/world-diagnosis.ts';
-import { inspect } from '../../ui/features/inspector/subject.ts';
+import { resolveSelection } from '../../ui/features/inspector/subject.ts';
 import { objectsOf } from './inspected.ts';
 import { questionsOf, requestQuestion } from './questions/questions.ts';
 
@@ -33,7 +33,7 @@ function post(world: Cluster, machine: string, path: string, body: object): void
 function why(world: Cluster, ref: ObjectRef): string {
   const snapshot = { ...world.snapshot(), ...diagnose(world, world.snapshot()) };
   const events = [...world.events()];
-  const subject = inspect(snapshot, events, ref);
+  const subject = resolveSelection(snapshot, events, ref);
   const own = events.filter((event) => event.objects.some((object) => objectsOf(subject).includes(object)));
   const [first] = questionsOf(subject, { snapshot, events, own });
   return [first?.question, ...(first?.facts ?? []), first?.remedy].join(' ');

@@ -16,7 +16,7 @@ import { getPath } from 'hono/utils/url';
 import { type WebSocket, WebSocketServer } from 'ws';
 import { percentDecoded } from '../../lib/percent-decoded.ts';
 import type { WorkerMessage } from '../../protocol/worker-messages.ts';
-import type { PageLink } from '../../worker/session/session.ts';
+import type { PageConnection } from '../../worker/session/session.ts';
 import { type AccessControl, schemeOf, TOKEN_COOKIE } from './access-control.ts';
 import { readMessage } from './read-message.ts';
 import { parseTarget } from './request-target.ts';
@@ -44,7 +44,7 @@ const FOLDER_PATHS = PAGE_PATHS.flatMap((page) => ['docs', 'docs/', 'read', 'rea
 
 /** The cluster that pages connect to: simulated or watched. */
 export interface PageSource {
-  attach(post: (message: WorkerMessage) => void): PageLink;
+  attach(post: (message: WorkerMessage) => void): PageConnection;
 }
 
 export interface PageServerOptions {

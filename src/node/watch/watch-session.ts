@@ -18,8 +18,8 @@ import type {
   WorkerMessage,
 } from '../../protocol/worker-messages.ts';
 import { TerminalSession } from '../../shell/terminal-session.ts';
-import { diffSnapshots, isOnlyLater } from '../../worker/playback/snapshot-delta.ts';
-import type { PageLink } from '../../worker/session/session.ts';
+import { diffSnapshots, isTimeOnlyDelta } from '../../worker/playback/snapshot-delta.ts';
+import type { PageConnection } from '../../worker/session/session.ts';
 import { createApiProxy } from './api-proxy.ts';
 import type { DaemonClient } from './daemon-client.ts';
 import { mergeDeltas, SnapshotHistory } from './snapshot-history.ts';
@@ -83,7 +83,7 @@ export class WatchSession {
     return () => stop();
   }
 
-  attach(post: (message: WorkerMessage) => void): PageLink {
+  attach(post: (message: WorkerMessage) => void): PageConnection {
     // Publishes first, because the new page's snapshot already contains the pending changes.
     this.#publish();
     const page = new WatchPage(this.#options, this.record, post);
@@ -298,7 +298,7 @@ class WatchPage {
     const mayWait = this.#waiting.length < MOST_WAITING;
     if ((this.#drawn < this.#sequence && mayWait) || this.#waiting.length === 0) return;
     const delta = this.#waiting.length === 1 ? this.#waiting[0]! : mergeDeltas(this.#waiting);
-    if (this.#events.length === 0 && isOnlyLater(delta) && delta.now - this.#lastSent < CLOCK_MS * 900) return;
+    if (this.#events.length === 0 && isTimeOnlyDelta(delta) && delta.now - this.#lastSent < CLOCK_MS * 900) return;
     this.#notify(delta);
     this.#waiting = [];
   }

@@ -73,5 +73,5 @@ test.each([
   await runner.run('node1', rush.command!, 200, 10);
   await runner.driver.advance(world.now + 10 * SECOND);
   const arriving = world.snapshot().taskLoads!.reduce((sum, load) => sum + load.arriving, 0);
-  expect(arriving).toBeCloseTo(rush.arriving, 0);
+  expect(arriving).toBeCloseTo(rush.serviceRate, 0);
 });

@@ -3,18 +3,25 @@
 import { parseMove, resolveHostPlaceholders } from '../../course/format/move.ts';
 import { setPlaying } from '../../ui/actions/time-control.ts';
 import { startPage } from '../../ui/app/start-page.ts';
-import { perform } from '../../ui/player/play/lesson-moves.ts';
-import { answerWith } from '../../ui/player/play/lesson-record.ts';
+import { performMove } from '../../ui/player/play/lesson-moves.ts';
+import { submitAnswer } from '../../ui/player/play/lesson-record.ts';
 import { useObstacle } from '../../ui/player/play/obstacle-store.ts';
-import { outsideStory } from '../../ui/player/play/step-request.ts';
-import { releaseTime } from '../../ui/player/play/step-scene.ts';
-import { awaitsAnswer, canContinue, isJudged, stepOf, useLesson, visitOf } from '../../ui/player/store/lesson-store.ts';
+import { releaseTime } from '../../ui/player/play/step-presentation.ts';
+import { afterLeavingStory } from '../../ui/player/play/step-request.ts';
+import {
+  awaitsAnswer,
+  canContinue,
+  isAnswerRevealed,
+  stepOf,
+  useLesson,
+  visitOf,
+} from '../../ui/player/store/lesson-store.ts';
 import { useCluster } from '../../ui/state/cluster-store.ts';
 import { markViewMounted } from '../../ui/state/first-paint.ts';
 import { allowFewerSnapshots } from '../../ui/state/snapshot-pace.ts';
 import { useStories } from '../../ui/state/stories.ts';
 
-export { nextStep } from '../../ui/player/play/lesson-state.ts';
+export { nextStep } from '../../ui/player/play/lesson-controller.ts';
 
 startPage();
 markViewMounted();
@@ -32,7 +39,7 @@ export function shown() {
     step: stepOf(state),
     isBusy: state.busy !== null,
     canContinue: canContinue(state),
-    isJudged: isJudged(state),
+    isJudged: isAnswerRevealed(state),
     isPlaying: time.playing,
     done: state.progress.done,
     now: snapshot?.now,
@@ -49,14 +56,14 @@ export function onChange(listener) {
 }
 
 export function answer() {
-  if (awaitsAnswer(useLesson.getState())) answerWith([0]);
+  if (awaitsAnswer(useLesson.getState())) submitAnswer([0]);
 }
 
 /** Takes a move or its text, and resolves when it has ended. */
 export function press(move) {
-  return outsideStory(() => {
+  return afterLeavingStory(() => {
     releaseTime();
-    return perform(
+    return performMove(
       resolveHostPlaceholders(typeof move === 'string' ? parseMove(move) : move, visitOf(useLesson.getState()).start),
     );
   });

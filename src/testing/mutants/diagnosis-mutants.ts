@@ -49,7 +49,7 @@ export const diagnosisMutants: readonly Mutant[] = [
   {
     name: 'a recap stays while a service loses its tasks',
     file: 'src/diagnosis/stories/scale/story.ts',
-    find: 'if (isUnfinished || rollout.isForgotten || group.some(({ record }) => hasTrouble(record.id, found))) return null;',
+    find: 'if (isUnfinished || rollout.isForgotten || group.some(({ record }) => hasTaskProblem(record.id, found))) return null;',
     replace: '',
     invariants: ['E2'],
     profile: 'failures',
@@ -76,8 +76,8 @@ export const diagnosisMutants: readonly Mutant[] = [
   {
     name: 'a finding begins when it is first seen',
     file: 'src/diagnosis/diagnosis.ts',
-    find: 'situation.isWatched ? (seen.get(id)',
-    replace: 'true ? (seen.get(id)',
+    find: 'situation.isWatched ? (firstSeen.get(id)',
+    replace: 'true ? (firstSeen.get(id)',
     also: [
       {
         file: 'src/diagnosis/findings/node-down/rule.ts',

@@ -4,23 +4,23 @@ import { solutionOf } from '../../course/format/lesson.ts';
 import { resolveHostPlaceholders } from '../../course/format/move.ts';
 import { talkOfScene } from '../../course/talks/talk.ts';
 import { actionName } from '../../ui/actions/action-name.ts';
-import { click } from '../../ui/actions/clicker.ts';
-import { reverse, reversible, startOver } from '../../ui/actions/undo.ts';
+import { dispatchClick } from '../../ui/actions/clicker.ts';
+import { startOver, undoOrRedo, undoTarget } from '../../ui/actions/undo.ts';
 import { startPage } from '../../ui/app/start-page.ts';
 import { comparisons } from '../../ui/features/comparison/presets.ts';
-import { sceneWithId, shippedTalks } from '../../ui/features/presenting/catalogue.ts';
+import { builtInTalks, sceneWithId } from '../../ui/features/presenting/catalogue.ts';
 import { beginTalk, isBusy, usePresenter } from '../../ui/features/presenting/presenter-state.ts';
-import { assignmentIn } from '../../ui/player/homework/assignment-transfer.ts';
-import { standingOf } from '../../ui/player/homework/homework-items.ts';
+import { parseAssignment } from '../../ui/player/homework/assignment-transfer.ts';
+import { homeworkProgress } from '../../ui/player/homework/homework-items.ts';
 import { nameStudent, useHomework } from '../../ui/player/homework/homework-store.ts';
 import { openAssignment } from '../../ui/player/homework/open-assignment.ts';
-import { perform } from '../../ui/player/play/lesson-moves.ts';
-import { answerWith, showNextClue } from '../../ui/player/play/lesson-record.ts';
-import { beginStepAgain, enterStep, goToStep, nextStep } from '../../ui/player/play/lesson-state.ts';
+import { openHomeworkItem } from '../../ui/player/play/homework-item.ts';
+import { enterStep, goToStep, nextStep, restartStep } from '../../ui/player/play/lesson-controller.ts';
+import { performMove } from '../../ui/player/play/lesson-moves.ts';
+import { showNextHint, submitAnswer } from '../../ui/player/play/lesson-record.ts';
 import { continueLesson } from '../../ui/player/play/open-lesson.ts';
-import { takeItem } from '../../ui/player/play/take-item.ts';
 import { awaitsAnswer, canContinue, isGraded, stepOf, useLesson, visitOf } from '../../ui/player/store/lesson-store.ts';
-import { activityUntil, useActivity } from '../../ui/state/activity/activity.ts';
+import { useActivity, waitForActivity } from '../../ui/state/activity/activity.ts';
 import { leaveActivity } from '../../ui/state/activity/switching.ts';
 import { useCluster } from '../../ui/state/cluster-store.ts';
 import { compare, compareBranch, useComparison } from '../../ui/state/comparison.ts';
@@ -37,7 +37,7 @@ export const { swarmscope } = window;
 const LESSONS = ['ten-minutes', 'leader-dies', 'create-and-scale', 'puzzle-elect', 'test-why', 'incident-6-easy'];
 
 export async function receiveHomework(text) {
-  openAssignment(assignmentIn(text), 'walk.md');
+  openAssignment(parseAssignment(text), 'walk.md');
   const [{ assignment, id }] = useHomework.getState().homework;
   nameStudent(assignment.id, id, 'Student');
 }
@@ -72,7 +72,7 @@ export function describe() {
     canContinue: stepOf(state) ? canContinue(state) : null,
     isSlide: useGuide.getState().stage === 'slide',
     hasTerminal: !useSettings.getState().presentationMode,
-    undo: talk ? [] : ['undo', 'redo'].map((direction) => nameOf(reversible(direction))),
+    undo: talk ? [] : ['undo', 'redo'].map((direction) => nameOf(undoTarget(direction))),
     branches: swarmscope.branches().length,
   };
 }
@@ -81,15 +81,17 @@ export function describe() {
 async function pressButtons(state) {
   for (const move of solutionOf(stepOf(state))) {
     let hasEnded = false;
-    void perform(resolveHostPlaceholders(move, visitOf(state).start ?? useCluster.getState().snapshot)).finally(() => {
-      hasEnded = true;
-    });
+    void performMove(resolveHostPlaceholders(move, visitOf(state).start ?? useCluster.getState().snapshot)).finally(
+      () => {
+        hasEnded = true;
+      },
+    );
     for (let second = 0; second < 60 && !hasEnded; second += 3) await swarmscope.time.advance(3);
   }
 }
 
 /** A lesson's opening ends only after its own commands, which need time to pass. */
-const begun = (opening) => Promise.race([opening, activityUntil(({ phase }) => phase !== 'ready')]);
+const begun = (opening) => Promise.race([opening, waitForActivity(({ phase }) => phase !== 'ready')]);
 
 /** Each returns false if the page would not offer it now. */
 export function press(control, pick) {
@@ -101,23 +103,24 @@ export function press(control, pick) {
   const [homework] = useHomework.getState().homework;
   const isOpen = step !== null && !awaitsAnswer(state);
   const presses = {
-    undo: () => reversible('undo') !== null && reverse('undo'),
-    redo: () => reversible('redo') !== null && reverse('redo'),
+    undo: () => undoTarget('undo') !== null && undoOrRedo('undo'),
+    redo: () => undoTarget('redo') !== null && undoOrRedo('redo'),
     'start a lesson': () => begun(continueLesson(pick(LESSONS.filter((id) => id !== lesson?.id)))),
-    'start homework': () => begun(takeItem(homework, pick(standingOf(homework).items))),
-    'start a talk': () => beginTalk(pick([shippedTalks()[0], talkOfScene(sceneWithId('leader-dies'))])),
+    'start homework': () => begun(openHomeworkItem(homework, pick(homeworkProgress(homework).items))),
+    'start a talk': () => beginTalk(pick([builtInTalks()[0], talkOfScene(sceneWithId('leader-dies'))])),
     'start a comparison': () => (others.length > 0 ? compareBranch(pick(others).id) : compare(pick(comparisons))),
     'start over': startOver,
     leave: leaveActivity,
     'next step': () => step !== null && canContinue(state) && nextStep(),
     'previous step': () => stepIndex > 0 && enterStep(stepIndex - 1),
     'any step': () => !isGraded(state) && goToStep(pick([...lesson.steps.keys()])),
-    answer: () => awaitsAnswer(state) && answerWith([pick([...step.predict.answers.keys()])]),
+    answer: () => awaitsAnswer(state) && submitAnswer([pick([...step.predict.answers.keys()])]),
     "the step's button": () => isOpen && pressButtons(state),
-    hint: () => isOpen && visitOf(state).cluesShown < (step.clues?.length ?? 0) && showNextClue(),
-    'restart the step': () => isOpen && step.goals !== undefined && stepIndex === reached && void beginStepAgain(),
-    'next position': () => click('next') && usePresenter.getState().status === 'playing' && void click('next'),
-    'previous position': () => click('back'),
+    hint: () => isOpen && visitOf(state).hintsShown < (step.clues?.length ?? 0) && showNextHint(),
+    'restart the step': () => isOpen && step.goals !== undefined && stepIndex === reached && void restartStep(),
+    'next position': () =>
+      dispatchClick('next') && usePresenter.getState().status === 'playing' && void dispatchClick('next'),
+    'previous position': () => dispatchClick('back'),
   };
   const result = presses[control]();
   return control === 'next position' || result;

@@ -8,12 +8,12 @@ import { type ClusterState, useCluster } from '../state/cluster-store.ts';
 import { actionsFor, subjectOf } from './actions.ts';
 import { performAction } from './perform.ts';
 
-function buttonsFor({ snapshot, picked }: ClusterState, reference: ObjectRef) {
+function buttonStatesFor({ snapshot, picked }: ClusterState, reference: ObjectRef) {
   const subject = subjectOf(snapshot, reference);
   if (!subject) return [];
   return actionsFor(subject)
     .filter(({ isRare, isDebug }) => !isRare && !(isDebug && picked.length > 1))
-    .map((action) => ({ action, label: action.label(subject), disabled: action.disabled(subject) }));
+    .map((action) => ({ action, label: action.label(subject), disabled: action.disabledReason(subject) }));
 }
 
 interface Props {
@@ -25,11 +25,11 @@ interface Props {
 export function ActionButtons({ reference, size, className = 'px-5 pt-3 phone:px-[14px]' }: Props): JSX.Element | null {
   // Subscribing to the texts alone avoids a render for every snapshot.
   useCluster((state) =>
-    buttonsFor(state, reference)
+    buttonStatesFor(state, reference)
       .map(({ label, disabled }) => `${label} ${disabled}`)
       .join(),
   );
-  const buttons = buttonsFor(useCluster.getState(), reference);
+  const buttons = buttonStatesFor(useCluster.getState(), reference);
   if (buttons.length === 0) return null;
   return (
     <fieldset className={`flex flex-wrap gap-2 ${className}`} aria-label={t`Actions`}>

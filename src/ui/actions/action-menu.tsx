@@ -7,7 +7,7 @@ import { AnchoredMenu, type MenuItem } from '../components/menu.tsx';
 import { useIsPhone } from '../state/breakpoints.ts';
 import { type OpenMenu, useCluster } from '../state/cluster-store.ts';
 import { type Action, actionsFor, type Subject, subjectName, subjectOf } from './actions.ts';
-import { keysUnderAlt } from './keyboard.ts';
+import { altKeyCandidates } from './keyboard.ts';
 import { performAction, performKey } from './perform.ts';
 import { hasTerminal } from './typing.ts';
 
@@ -29,7 +29,7 @@ function ContextMenu({ menu, subject }: { menu: OpenMenu; subject: Subject }): J
   useEffect(() => {
     // The keys that the menu lists take precedence over its type-ahead.
     const onKeyDown = (event: KeyboardEvent): void => {
-      const keys = event.altKey ? keysUnderAlt(event) : hasTerminal() ? [] : [event.key];
+      const keys = event.altKey ? altKeyCandidates(event) : hasTerminal() ? [] : [event.key];
       if (event.ctrlKey || event.metaKey || !keys.some((key) => performKey(key, menu.ref))) return;
       event.preventDefault();
       event.stopPropagation();
@@ -45,9 +45,9 @@ function ContextMenu({ menu, subject }: { menu: OpenMenu; subject: Subject }): J
 
   const others = picked.includes(menu.ref) ? picked.length - 1 : 0;
   const offered = actionsFor(subject).filter(
-    ({ isOfCable, isDebug }) => (isOfCable || !menu.isOfCable) && !(isDebug && others > 0),
+    ({ isInCableMenu: isOfCable, isDebug }) => (isOfCable || !menu.isOfCable) && !(isDebug && others > 0),
   );
-  const reasons = offered.map((action) => action.disabled(subject));
+  const reasons = offered.map((action) => action.disabledReason(subject));
   const item = (action: Action): MenuItem => {
     const index = offered.indexOf(action);
     const reason = reasons[index] ?? null;

@@ -45,7 +45,7 @@ function effectOf(id: string, ref: `${string}:${string}`, snapshot = world()): s
     .flat()
     .find((row) => row.id === id);
   if (!subject || !action) return 'nothing';
-  const disabled = action.disabled(subject);
+  const disabled = action.disabledReason(subject);
   if (disabled) return `(${disabled})`;
   return action
     .effects(subject)

@@ -47,31 +47,32 @@ export interface Action {
   /** A double click on its button performs it twice. Other actions would undo themselves, or fail. */
   isRepeatable?: true;
   /** The context menu of a node's network cable offers it too. */
-  isOfCable?: true;
+  isInCableMenu?: true;
   /** It inspects one container, so a multiple selection does not offer it. A real swarm says why if it cannot. */
   isDebug?: true;
   /** Returns why the action is not possible now, or null if it is. */
-  disabled(subject: Subject): string | null;
+  disabledReason(subject: Subject): string | null;
   effects(subject: Subject): Effect[];
 }
 
 const hostOf = (subject: Subject): string => subject.machine?.name ?? subject.node?.machine ?? '';
 const fault = (fault: Fault, note?: string): Effect[] => [{ type: 'fault', fault, note }];
-const onManager = (command: string): Effect[] => [{ type: 'command', host: null, command }];
+const managerCommand = (command: string): Effect[] => [{ type: 'command', host: null, command }];
 
-function poweredOff(subject: Subject): string | null {
+function poweredOffReason(subject: Subject): string | null {
   const node = hostOf(subject);
   return subject.machine?.power ? null : t`${node} is powered off`;
 }
 
-function daemonDown(subject: Subject): string | null {
+function daemonDownReason(subject: Subject): string | null {
   const node = hostOf(subject);
   return (
-    poweredOff(subject) ?? (subject.machine?.daemon === 'stopped' ? t`The daemon on ${node} is not running` : null)
+    poweredOffReason(subject) ??
+    (subject.machine?.daemon === 'stopped' ? t`The daemon on ${node} is not running` : null)
   );
 }
 
-function unlisted(subject: Subject): string | null {
+function notInSwarmReason(subject: Subject): string | null {
   if (subject.node) return null;
   const node = hostOf(subject);
   if (subject.machine?.swarm === 'inactive') return t`${node} is not in a swarm`;
@@ -82,18 +83,18 @@ function unlisted(subject: Subject): string | null {
 
 /** Docker needs the id where two nodes have the same host name. */
 function nodeArgument({ snapshot, node }: Subject): string {
-  const namesakes = snapshot.nodes.filter(({ machine }) => machine === node?.machine);
-  return (namesakes.length > 1 ? node?.id : node?.machine) ?? '';
+  const sameHostname = snapshot.nodes.filter(({ machine }) => machine === node?.machine);
+  return (sameHostname.length > 1 ? node?.id : node?.machine) ?? '';
 }
 
 export const availabilityCommand = (subject: Subject, availability: NodeView['availability']): string =>
   `docker node update --availability ${availability} ${nodeArgument(subject)}`;
 
-const join = (role: 'manager' | 'worker', label: string): Action => ({
+const joinAction = (role: 'manager' | 'worker', label: string): Action => ({
   id: `join-${role}`,
   isOffered: ({ machine }) => machine?.swarm === 'inactive',
   label: () => label,
-  disabled: daemonDown,
+  disabledReason: daemonDownReason,
   effects: (subject) => [{ type: 'join', role, machine: hostOf(subject) }],
 });
 
@@ -102,15 +103,15 @@ const nodeActions: readonly Action[] = [
     id: 'power',
     key: 'K',
     label: ({ machine }) => (machine?.power ? t`Kill node` : t`Start node`),
-    disabled: () => null,
+    disabledReason: () => null,
     effects: (subject) => fault({ kind: subject.machine?.power ? 'power-off' : 'power-on', machine: hostOf(subject) }),
   },
   {
     id: 'cable',
-    isOfCable: true,
+    isInCableMenu: true,
     key: 'C',
     label: ({ machine }) => (machine?.cable ? t`Disconnect` : t`Reconnect`),
-    disabled: () => null,
+    disabledReason: () => null,
     effects: (subject) =>
       subject.machine?.cable
         ? fault({ kind: 'cable-cut', machine: hostOf(subject) })
@@ -120,7 +121,7 @@ const nodeActions: readonly Action[] = [
     id: 'daemon',
     key: 'R',
     label: ({ machine }) => (machine?.daemon === 'stopped' ? t`Start daemon` : t`Restart daemon`),
-    disabled: poweredOff,
+    disabledReason: poweredOffReason,
     effects: (subject) =>
       fault({
         kind: subject.machine?.daemon === 'stopped' ? 'daemon-start' : 'daemon-restart',
@@ -131,55 +132,60 @@ const nodeActions: readonly Action[] = [
     id: 'drain',
     key: 'D',
     label: ({ node }) => (!node || node.availability === 'active' ? t`Drain` : t`Activate`),
-    disabled: unlisted,
+    disabledReason: notInSwarmReason,
     effects: (subject) =>
-      onManager(availabilityCommand(subject, subject.node?.availability === 'active' ? 'drain' : 'active')),
+      managerCommand(availabilityCommand(subject, subject.node?.availability === 'active' ? 'drain' : 'active')),
   },
   {
     id: 'promote',
     key: 'P',
     label: ({ node }) => (node?.role === 'manager' ? t`Demote` : t`Promote`),
-    disabled: unlisted,
+    disabledReason: notInSwarmReason,
     effects: (subject) =>
-      onManager(`docker node ${subject.node?.role === 'manager' ? 'demote' : 'promote'} ${nodeArgument(subject)}`),
+      managerCommand(`docker node ${subject.node?.role === 'manager' ? 'demote' : 'promote'} ${nodeArgument(subject)}`),
   },
-  join('worker', t`Join as worker`),
-  join('manager', t`Join as manager`),
+  joinAction('worker', t`Join as worker`),
+  joinAction('manager', t`Join as manager`),
   {
     id: 'links',
-    isOfCable: true,
+    isInCableMenu: true,
     isRare: true,
     label: () => t`Link quality…`,
-    disabled: () => null,
+    disabledReason: () => null,
     effects: (subject) => [{ type: 'links', machine: hostOf(subject) }],
   },
   {
     id: 'cut-off',
-    isOfCable: true,
+    isInCableMenu: true,
     isRare: true,
     label: () => t`Partition from the other nodes`,
-    disabled: () => null,
+    disabledReason: () => null,
     effects: (subject) => partitionEffects(subject.snapshot, [hostOf(subject)]),
   },
   {
     id: 'stop-daemon',
     isRare: true,
     label: () => t`Stop daemon`,
-    disabled: daemonDown,
+    disabledReason: daemonDownReason,
     effects: (subject) => fault({ kind: 'daemon-stop', machine: hostOf(subject) }),
   },
 ];
 
-type Choice = readonly [label: string, effects: (node: string) => Effect[]];
+type ToggleState = readonly [label: string, effects: (node: string) => Effect[]];
 
 /** Returns an action that switches a fault on, or off if `isOn` says that the machine has it. */
-function toggle(id: string, isOn: (machine: MachineView) => boolean, on: Choice, off: Choice): Action {
-  const choice = ({ machine }: Subject): Choice => (machine && isOn(machine) ? off : on);
+function toggleFaultAction(
+  id: string,
+  isOn: (machine: MachineView) => boolean,
+  on: ToggleState,
+  off: ToggleState,
+): Action {
+  const choice = ({ machine }: Subject): ToggleState => (machine && isOn(machine) ? off : on);
   return {
     id,
     isRare: true,
     label: (subject) => choice(subject)[0],
-    disabled: poweredOff,
+    disabledReason: poweredOffReason,
     effects: (subject) => choice(subject)[1](hostOf(subject)),
   };
 }
@@ -195,19 +201,19 @@ const swarmPorts: readonly (readonly [number, ...('tcp' | 'udp')[]])[] = [
 ];
 
 const nodeFaults: readonly Action[] = [
-  toggle(
+  toggleFaultAction(
     'pause-daemon',
     ({ troubles }) => troubles?.paused === true,
     [t`Pause daemon`, (machine) => fault({ kind: 'daemon-pause', machine })],
     [t`Resume daemon`, (machine) => fault({ kind: 'daemon-resume', machine })],
   ),
-  toggle(
+  toggleFaultAction(
     'fill-disk',
     ({ troubles }) => troubles?.diskFull === true,
     [t`Fill the disk`, (node) => fault({ kind: 'disk-full', machine: node }, t`Filled the disk of ${node}.`)],
     [t`Free disk space`, restoreDisk],
   ),
-  toggle(
+  toggleFaultAction(
     'slow-disk',
     ({ troubles }) => troubles?.diskSync !== undefined,
     [
@@ -216,7 +222,7 @@ const nodeFaults: readonly Action[] = [
     ],
     [t`Restore disk speed`, restoreDisk],
   ),
-  toggle(
+  toggleFaultAction(
     'fast-clock',
     ({ troubles }) => troubles?.clockRate !== undefined,
     [
@@ -225,7 +231,7 @@ const nodeFaults: readonly Action[] = [
     ],
     [t`Restore clock speed`, resetClock],
   ),
-  toggle(
+  toggleFaultAction(
     'wrong-clock',
     ({ troubles }) => troubles?.clockOffset !== undefined,
     [t`Set the clock an hour ahead`, (machine) => fault({ kind: 'clock-jump', machine, seconds: 3600 })],
@@ -234,7 +240,7 @@ const nodeFaults: readonly Action[] = [
   ...swarmPorts.map(([port, ...protocols]) => {
     const firewall = (kind: 'port-close' | 'port-open') => (machine: string) =>
       protocols.flatMap((protocol) => fault({ kind, machine, port, protocol }));
-    return toggle(
+    return toggleFaultAction(
       `close-${port}`,
       ({ closedPorts }) => closedPorts.some((closed) => closed.port === port && !closed.by),
       [t`Block port ${port}`, firewall('port-close')],
@@ -245,7 +251,7 @@ const nodeFaults: readonly Action[] = [
     id: 'lose-disk',
     isRare: true,
     label: () => t`Wipe the disk`,
-    disabled: poweredOff,
+    disabledReason: poweredOffReason,
     effects: (subject) => {
       const node = hostOf(subject);
       return fault({ kind: 'disk-lost', machine: node, what: 'everything' }, t`Wiped the disk of ${node}.`);
@@ -253,27 +259,27 @@ const nodeFaults: readonly Action[] = [
   },
 ];
 
-const notRunning = ({ container }: Subject): string | null =>
+const notRunningReason = ({ container }: Subject): string | null =>
   container?.state === 'running' ? null : t`The container is not running`;
 
-const isWatched = ({ snapshot }: Subject): boolean => snapshot.machines[0]?.known === 'node';
+const isRealSwarm = ({ snapshot }: Subject): boolean => snapshot.machines[0]?.known === 'node';
 
 /** Returns why no docker command can reach the container, running or not. */
-function outOfReach(subject: Subject): string | null {
+function unreachableReason(subject: Subject): string | null {
   const { machine, container } = subject;
   const node = hostOf(subject);
-  const down = machine && daemonDown(subject);
+  const down = machine && daemonDownReason(subject);
   if (down) return down;
   if (machine?.daemon === 'starting' || machine?.troubles?.paused) return t`The daemon on ${node} does not answer`;
   return container ? null : t`The task has no container`;
 }
 
-const cannotEnter = (subject: Subject): string | null =>
-  isWatched(subject)
+const cannotExecReason = (subject: Subject): string | null =>
+  isRealSwarm(subject)
     ? t`Swarmscope cannot run commands in the containers of a real swarm`
-    : (outOfReach(subject) ?? notRunning(subject));
+    : (unreachableReason(subject) ?? notRunningReason(subject));
 
-const inContainer = (type: 'call' | 'shell' | 'logs', subject: Subject): Effect[] => [
+const containerEffects = (type: 'call' | 'shell' | 'logs', subject: Subject): Effect[] => [
   { type, host: hostOf(subject), container: subject.container?.id ?? '' },
 ];
 
@@ -282,46 +288,47 @@ const containerActions: readonly Action[] = [
     id: 'call',
     isDebug: true,
     label: () => t`Call…`,
-    disabled: (subject) =>
-      cannotEnter(subject) ?? (subject.snapshot.services.length > 0 ? null : t`There is no service to call`),
-    effects: (subject) => inContainer('call', subject),
+    disabledReason: (subject) =>
+      cannotExecReason(subject) ?? (subject.snapshot.services.length > 0 ? null : t`There is no service to call`),
+    effects: (subject) => containerEffects('call', subject),
   },
   {
     id: 'shell',
     isDebug: true,
     label: () => t`Shell`,
-    disabled: cannotEnter,
-    effects: (subject) => inContainer('shell', subject),
+    disabledReason: cannotExecReason,
+    effects: (subject) => containerEffects('shell', subject),
   },
   {
     id: 'logs',
     isDebug: true,
     label: () => t`Logs`,
-    disabled: (subject) => (isWatched(subject) ? null : outOfReach(subject)),
+    disabledReason: (subject) => (isRealSwarm(subject) ? null : unreachableReason(subject)),
     effects: (subject) =>
-      isWatched(subject) && subject.task
+      isRealSwarm(subject) && subject.task
         ? [{ type: 'task-logs', task: subject.task.id }]
-        : inContainer('logs', subject),
+        : containerEffects('logs', subject),
   },
   {
     id: 'kill',
     key: 'K',
     label: () => t`Kill container`,
-    disabled: (subject) => (subject.container?.state === 'paused' ? null : notRunning(subject)) ?? daemonDown(subject),
+    disabledReason: (subject) =>
+      (subject.container?.state === 'paused' ? null : notRunningReason(subject)) ?? daemonDownReason(subject),
     effects: ({ machine, container }) => (machine && container ? [killEffect(machine, container)] : []),
   },
   {
     id: 'move',
     isOffered: ({ task }) => task?.desiredState === 'running',
     label: () => t`Move…`,
-    disabled: () => null,
+    disabledReason: () => null,
     effects: ({ task }) => [{ type: 'form', form: { kind: 'move', object: `task:${task?.id}`, to: null } }],
   },
   {
     id: 'crash',
     isRare: true,
     label: () => t`Crash with exit code 1`,
-    disabled: (subject) => notRunning(subject) ?? poweredOff(subject),
+    disabledReason: (subject) => notRunningReason(subject) ?? poweredOffReason(subject),
     effects: (subject) => {
       const [name, node] = [subjectName(subject), hostOf(subject)];
       return fault(
@@ -341,20 +348,21 @@ function serviceAction(
   return {
     id,
     label: () => label,
-    disabled: ({ service }) => (service ? disabled(service) : t`The service no longer exists.`),
+    disabledReason: ({ service }) => (service ? disabled(service) : t`The service no longer exists.`),
     effects: ({ service }) => (service ? effects(service) : []),
   };
 }
 
-const notScalable = ({ mode }: ServiceView): string | null =>
+const notScalableReason = ({ mode }: ServiceView): string | null =>
   mode === 'global' || mode === 'global-job' ? t`A global service has one task per node` : null;
 
-export const rollbackEffects = ({ name }: ServiceView): Effect[] => onManager(`docker service rollback -d ${name}`);
+export const rollbackEffects = ({ name }: ServiceView): Effect[] =>
+  managerCommand(`docker service rollback -d ${name}`);
 
 const serviceActions: readonly Action[] = [
   {
     isRepeatable: true,
-    ...serviceAction('scale-up', t`Scale up`, ({ id }) => [{ type: 'scale', service: id, by: 1 }], notScalable),
+    ...serviceAction('scale-up', t`Scale up`, ({ id }) => [{ type: 'scale', service: id, by: 1 }], notScalableReason),
   },
   {
     isRepeatable: true,
@@ -362,16 +370,16 @@ const serviceActions: readonly Action[] = [
       'scale-down',
       t`Scale down`,
       ({ id }) => [{ type: 'scale', service: id, by: -1 }],
-      (service) => notScalable(service) ?? (service.desired === 0 ? t`The service has no replicas` : null),
+      (service) => notScalableReason(service) ?? (service.desired === 0 ? t`The service has no replicas` : null),
     ),
   },
-  serviceAction('replace', t`Force update`, ({ name }) => onManager(`docker service update -d --force ${name}`)),
+  serviceAction('replace', t`Force update`, ({ name }) => managerCommand(`docker service update -d --force ${name}`)),
   serviceAction('rollout', t`Roll out a new version…`, ({ id }) => [
     { type: 'form', form: { kind: 'rollout', service: id } },
   ]),
   serviceAction('rollback', t`Roll back`, rollbackEffects),
   serviceAction('attach', t`Attach…`, ({ id }) => [{ type: 'form', form: { kind: 'attach', service: id } }]),
-  serviceAction('remove', t`Remove`, ({ name }) => onManager(`docker service rm ${name}`)),
+  serviceAction('remove', t`Remove`, ({ name }) => managerCommand(`docker service rm ${name}`)),
 ];
 
 /** All actions, in the order of menus and buttons. */
@@ -429,7 +437,7 @@ export const opensForm = (action: Action, subject: Subject): boolean =>
 function isAllowed(action: Action, subject: Subject): boolean {
   // An incident (a troubleshooting exercise) hides the specs that a form would show.
   if (useCluster.getState().withheld && opensForm(action, subject)) return false;
-  if (!isWatched(subject) || action.isDebug) return true;
+  if (!isRealSwarm(subject) || action.isDebug) return true;
   if (!hasCapability('write')) return false;
   const effects = action.effects(subject);
   const isForManager = (effect: Effect) =>
@@ -440,7 +448,9 @@ function isAllowed(action: Action, subject: Subject): boolean {
 /** Returns the enabled action that has this key, if there is one. */
 export function actionForKey(subject: Subject | null, key: string): Action | undefined {
   const wanted = key.toUpperCase();
-  return actionsFor(subject).find((action) => action.key === wanted && subject && action.disabled(subject) === null);
+  return actionsFor(subject).find(
+    (action) => action.key === wanted && subject && action.disabledReason(subject) === null,
+  );
 }
 
 export function subjectName(subject: Subject): string {
@@ -451,8 +461,8 @@ export function subjectName(subject: Subject): string {
 
 /** Returns the host to type a command on: a manager for docker commands, else `preferred` or any host with power. */
 export function typingHost(snapshot: Snapshot, preferred: string | null, command: string): string | null {
-  const live = snapshot.machines.filter((machine) => machine.power);
-  const own = live.find((machine) => machine.name === preferred);
-  if (own && !command.startsWith('docker ')) return own.name;
-  return commandHost(snapshot, preferred) ?? live[0]?.name ?? null;
+  const poweredOn = snapshot.machines.filter((machine) => machine.power);
+  const preferredMachine = poweredOn.find((machine) => machine.name === preferred);
+  if (preferredMachine && !command.startsWith('docker ')) return preferredMachine.name;
+  return commandHost(snapshot, preferred) ?? poweredOn[0]?.name ?? null;
 }

@@ -7,7 +7,7 @@ import type { Micros } from '../../protocol/events.ts';
 import { timeText } from '../narration/time-text.ts';
 import { useCluster, type ViewId } from '../state/cluster-store.ts';
 import { noteUserWork } from '../state/stored-work.ts';
-import { lookAt, showBranch } from './time-control.ts';
+import { seekTo, showBranch } from './time-control.ts';
 
 export interface Bookmark {
   id: number;
@@ -26,12 +26,12 @@ interface BookmarkState {
 
 export const useBookmarks = create<BookmarkState>()(() => ({ list: [], sessionNumber: -1 }));
 
-let last = 0;
+let lastId = 0;
 
 export function bookmarksOf(state: BookmarkState, sessionNumber: number): readonly Bookmark[] {
-  return state.sessionNumber === sessionNumber ? state.list : none;
+  return state.sessionNumber === sessionNumber ? state.list : NO_BOOKMARKS;
 }
-const none: readonly Bookmark[] = [];
+const NO_BOOKMARKS: readonly Bookmark[] = [];
 
 export function defaultName(at: Micros): string {
   const time = timeText(at, 1);
@@ -42,18 +42,18 @@ export function defaultName(at: Micros): string {
 export function addBookmark(): number {
   const { snapshot, branch, sessionNumber, view } = useCluster.getState();
   const at = snapshot?.now ?? 0;
-  last += 1;
-  const bookmark = { id: last, name: defaultName(at), at, branch, view };
+  lastId += 1;
+  const bookmark = { id: lastId, name: defaultName(at), at, branch, view };
   const list = [...bookmarksOf(useBookmarks.getState(), sessionNumber), bookmark].sort((a, b) => a.at - b.at);
   useBookmarks.setState({ list, sessionNumber });
   noteUserWork();
-  return last;
+  return lastId;
 }
 
 /** Imports the bookmarks of a shared or autosaved session. */
 export function importBookmarks(marks: readonly SavedBookmark[]): void {
   const { branch: shown, sessionNumber } = useCluster.getState();
-  const list = marks.map(({ at, name, branch = shown }) => ({ id: ++last, name, at, branch, view: null }));
+  const list = marks.map(({ at, name, branch = shown }) => ({ id: ++lastId, name, at, branch, view: null }));
   useBookmarks.setState({ list: list.sort((a, b) => a.at - b.at), sessionNumber });
 }
 
@@ -75,5 +75,5 @@ export function removeBookmark(id: number): void {
 
 export async function goToBookmark({ branch, at }: Bookmark): Promise<void> {
   if (useCluster.getState().branch !== branch) await showBranch(branch);
-  await lookAt({ at });
+  await seekTo({ at });
 }

@@ -5,7 +5,7 @@ import { useComparison } from '../state/comparison.ts';
 import { useHiddenParts } from '../state/hidden-parts.ts';
 import { isComparisonFrame } from '../state/is-comparison-frame.ts';
 import { useSettings } from '../state/settings.ts';
-import { embeddedIn } from './requested-view.ts';
+import { embeddedPartsIn } from './requested-view.ts';
 
 export function canTestFailures(): boolean {
   const { snapshot, withheld } = useCluster.getState();
@@ -17,6 +17,6 @@ export function canTestFailures(): boolean {
     !useSettings.getState().presentationMode &&
     !useComparison.getState().active &&
     !isComparisonFrame() &&
-    embeddedIn(location.search) === null
+    embeddedPartsIn(location.search) === null
   );
 }

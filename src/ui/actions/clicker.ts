@@ -2,10 +2,10 @@
 import { useSettings } from '../state/settings.ts';
 import { TEXT_FIELDS } from './typing.ts';
 
-export type Direction = 'next' | 'back';
+export type ClickerDirection = 'next' | 'back';
 
 /** Returns true if it handled the click. */
-export type ClickHandler = (direction: Direction) => boolean;
+export type ClickHandler = (direction: ClickerDirection) => boolean;
 
 /** The parts that can handle a click, in order of priority. */
 const RECEIVERS = ['scene', 'story', 'presentation', 'lesson'] as const;
@@ -36,14 +36,14 @@ export function routeClicker(next: Router | null): void {
   updateListener();
 }
 
-let spare: ((direction: Direction) => void) | null = null;
+let fallbackHandler: ((direction: ClickerDirection) => void) | null = null;
 
 /** Handles the clicks that no receiver or focused element needs. Returns a function that stops listening. */
-export function onSpareClick(handler: (direction: Direction) => void): () => void {
-  spare = handler;
+export function onUnhandledClick(handler: (direction: ClickerDirection) => void): () => void {
+  fallbackHandler = handler;
   updateListener();
   return () => {
-    spare = null;
+    fallbackHandler = null;
     updateListener();
   };
 }
@@ -60,12 +60,12 @@ function usesPageKeys(target: EventTarget | null): boolean {
 
 function updateListener(): void {
   // The terminal would take the keys in the bubbling phase.
-  if (handlers.size > 0 || router || spare) addEventListener('keydown', onClickerKey, true);
+  if (handlers.size > 0 || router || fallbackHandler) addEventListener('keydown', onClickerKey, true);
   else removeEventListener('keydown', onClickerKey, true);
 }
 
 /** Offers a click to each receiver in turn. Returns false if none handles it. */
-export function click(direction: Direction): boolean {
+export function dispatchClick(direction: ClickerDirection): boolean {
   return RECEIVERS.some((receiver) => handlers.get(receiver)?.(direction));
 }
 
@@ -79,9 +79,9 @@ export function onClickerKey(event: KeyboardEvent): void {
     document.querySelector('dialog[open], [role=dialog], [role=menu]')
   )
     return;
-  if (!(router?.handle ?? click)(direction)) {
-    if (!spare || usesPageKeys(event.target)) return;
-    spare(direction);
+  if (!(router?.handle ?? dispatchClick)(direction)) {
+    if (!fallbackHandler || usesPageKeys(event.target)) return;
+    fallbackHandler(direction);
   }
   event.preventDefault();
   event.stopPropagation();
@@ -103,7 +103,7 @@ function endTabbing(): void {
   isTabbing = false;
 }
 
-function directionOf({ key, target, ctrlKey, metaKey, altKey, shiftKey }: KeyboardEvent): Direction | null {
+function directionOf({ key, target, ctrlKey, metaKey, altKey, shiftKey }: KeyboardEvent): ClickerDirection | null {
   if (ctrlKey || metaKey || altKey || (shiftKey && key !== ' ')) return null;
   // An element of the speaker notes is no instance of this window's `Element`.
   const isIn = (selector: string): boolean => Boolean((target as Partial<Element> | null)?.closest?.(selector));

@@ -15,17 +15,17 @@ import { setPlaying } from './time-control.ts';
 
 export const LOG_LINES = 20;
 
-const runningOn = async (host: string): Promise<string | null> =>
+const runningCommandOn = async (host: string): Promise<string | null> =>
   (await call({ call: 'running-command', host })).command;
 
 /** Returns a terminal that is at its prompt and reaches `host`: the preferred one, else the host's own, else any. */
-export async function freeTerminal(host: string, preferred: string): Promise<string | null> {
+export async function findIdleTerminal(host: string, preferred: string): Promise<string | null> {
   const { snapshot } = useCluster.getState();
-  const reaching = machineNamed(snapshot, host)?.cable
+  const connectedHosts = machineNamed(snapshot, host)?.cable
     ? snapshot!.machines.filter((one) => one.power && one.cable && !isLaptop(one)).map(({ name }) => name)
     : [];
-  for (const terminal of new Set([reaching.includes(preferred) ? preferred : host, host, ...reaching]))
-    if ((await runningOn(terminal)) === null) return terminal;
+  for (const terminal of new Set([connectedHosts.includes(preferred) ? preferred : host, host, ...connectedHosts]))
+    if ((await runningCommandOn(terminal)) === null) return terminal;
   return null;
 }
 
@@ -35,8 +35,8 @@ function reportBusy(host: string): void {
   openForm({ kind: 'busy', host });
 }
 
-export async function printLogs(host: string, container: string, shown: string): Promise<void> {
-  const terminal = await freeTerminal(host, shown);
+export async function printLogs(host: string, container: string, preferredTerminal: string): Promise<void> {
+  const terminal = await findIdleTerminal(host, preferredTerminal);
   if (terminal === null) return reportBusy(host);
   const command = `docker logs --tail ${LOG_LINES} ${shortId(container)}`;
   showTerminal(terminal);
@@ -46,8 +46,8 @@ export async function printLogs(host: string, container: string, shown: string):
 export async function openShell(host: string, container: string): Promise<void> {
   const info = await call({ call: 'debug-info', host, container });
   const command = shellCommand(container, info);
-  const isOpen = isShellOf(container, await runningOn(host));
-  const terminal = isOpen ? host : await freeTerminal(host, host);
+  const isOpen = isShellOf(container, await runningCommandOn(host));
+  const terminal = isOpen ? host : await findIdleTerminal(host, host);
   if (terminal === null) return reportBusy(host);
   await call({ call: 'seek-story', ms: null });
   showTerminal(terminal);

@@ -5,7 +5,7 @@ import type { DebugInfo, DebugTool } from '../../protocol/debug-info.ts';
 export const shortId = (container: string): string => container.slice(0, 12);
 
 /** Returns a `docker exec` or `docker run` command without the program. `flags` apply to both. */
-export function enterCommand(
+export function execPrefix(
   container: string,
   { tools, freeName }: DebugInfo,
   tool: DebugTool,
@@ -19,7 +19,7 @@ export function enterCommand(
 
 export function shellCommand(container: string, info: DebugInfo): string {
   const shell = info.tools.includes('sh') && !info.tools.includes('bash') ? 'sh' : 'bash';
-  return `${enterCommand(container, info, shell, '-it')} ${shell}`;
+  return `${execPrefix(container, info, shell, '-it')} ${shell}`;
 }
 
 export const isShellOf = (container: string, command: string | null): boolean =>

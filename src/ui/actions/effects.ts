@@ -8,7 +8,7 @@ import { hasCapability, onlyShell } from '../state/capabilities.ts';
 import { useCluster } from '../state/cluster-store.ts';
 import { type FormRequest, openForm } from '../state/dialog.ts';
 import { showTerminal, useDock } from '../state/dock.ts';
-import { storeUntil } from '../state/first-paint.ts';
+import { waitForClusterState } from '../state/first-paint.ts';
 import { machineNamed } from '../state/rows.ts';
 import { ensureSession, printNote, typeCommand } from '../state/terminal-sessions.ts';
 import { chooseLink } from '../state/tools.ts';
@@ -38,69 +38,71 @@ export function commandHost(snapshot: Snapshot, preferred: string | null): strin
   const { machines, quorum } = snapshot;
   const usable = machines.filter(({ power, daemon, role }) => power && daemon === 'running' && role === 'manager');
   const isCutOff = quorum?.members.some(({ machine, reachable }) => machine === preferred && !reachable) ?? false;
-  const own = usable.find(({ name }) => name === preferred);
+  const preferredManager = usable.find(({ name }) => name === preferred);
   const leader = usable.find(({ name }) => name === quorum?.leader);
-  return ((isCutOff ? (leader ?? own) : (own ?? leader)) ?? usable[0])?.name ?? null;
+  return ((isCutOff ? (leader ?? preferredManager) : (preferredManager ?? leader)) ?? usable[0])?.name ?? null;
 }
 
 /** Starts all effects in order, without waiting for any. One Undo takes them all back. */
-export function carryOut(effects: readonly Effect[]): void {
-  for (const [index, effect] of effects.entries()) void perform(effect, index > 0);
+export function runEffects(effects: readonly Effect[]): void {
+  for (const [index, effect] of effects.entries()) void runEffect(effect, index > 0);
 }
 
 /** Resolves when the snapshot shows the outcome. Failures are printed in the terminal, so it never rejects. */
-export async function perform(effect: Effect, continues = false): Promise<ButtonResult> {
+export async function runEffect(effect: Effect, joinsUndoStep = false): Promise<ButtonResult> {
   const { sessionNumber } = useCluster.getState();
   try {
     switch (effect.type) {
       case 'command':
-        return await runCommand(effect.host, effect.command, continues, effect.skipsSeconds);
+        return await runCommand(effect.host, effect.command, joinsUndoStep, effect.skipsSeconds);
       case 'call': {
         const { host, container } = effect;
         openForm({ kind: 'call', container, info: await call({ call: 'debug-info', host, container }) });
-        return done;
+        return SUCCESS;
       }
       case 'shell':
         await openShell(effect.host, effect.container);
-        return done;
+        return SUCCESS;
       case 'logs':
         await printLogs(effect.host, effect.container, shownTerminal());
-        return done;
+        return SUCCESS;
       case 'task-logs':
         showTerminal();
-        return await runCommand(null, `docker service logs --tail ${LOG_LINES} ${effect.task}`, continues);
+        return await runCommand(null, `docker service logs --tail ${LOG_LINES} ${effect.task}`, joinsUndoStep);
       case 'fault':
-        return await injectFault(effect.fault, effect.note, continues);
+        return await injectFault(effect.fault, effect.note, joinsUndoStep);
       case 'scale':
-        return await scale(effect.service, effect.by, continues);
+        return await scale(effect.service, effect.by, joinsUndoStep);
       case 'join':
-        return await press(
+        return await sendButtonRequest(
           {
             kind: 'add-node',
             terminal: shownTerminal(),
             role: effect.role,
             ...(effect.machine && { machine: effect.machine }),
           },
-          continues,
+          joinsUndoStep,
         );
       case 'form':
         openForm(effect.form);
-        return done;
+        return SUCCESS;
       case 'links':
         chooseLink({ from: effect.machine, to: null });
-        return done;
+        return SUCCESS;
     }
   } catch (error) {
     const { message } = error as Error;
     // Loading another cluster cancels whatever was still running in the old one.
-    return useCluster.getState().sessionNumber === sessionNumber ? refuse(message) : { exit: 1, output: message };
+    return useCluster.getState().sessionNumber === sessionNumber
+      ? reportRefusal(message)
+      : { exit: 1, output: message };
   }
 }
 
-const done: ButtonResult = { exit: 0, output: '' };
+const SUCCESS: ButtonResult = { exit: 0, output: '' };
 
 /** Prints why a button did nothing. */
-export function refuse(reason: string): ButtonResult {
+export function reportRefusal(reason: string): ButtonResult {
   printNote(shownTerminal(), reason);
   return { exit: 1, output: reason };
 }
@@ -111,80 +113,83 @@ export function shownTerminal(): string {
 }
 
 /** Limits the wait, because the snapshot never comes if the user seeks or loads another cluster first. */
-const SNAPSHOT_PATIENCE_MS = 2000;
+const SNAPSHOT_TIMEOUT_MS = 2000;
 
 /** Waits for a snapshot that satisfies the condition. */
-async function shown(condition: (snapshot: Snapshot) => boolean): Promise<void> {
-  let isLate = false;
+async function waitForSnapshot(condition: (snapshot: Snapshot) => boolean): Promise<void> {
+  let hasTimedOut = false;
   const isShown = (): boolean => {
     const { snapshot } = useCluster.getState();
-    return isLate || !snapshot || condition(snapshot);
+    return hasTimedOut || !snapshot || condition(snapshot);
   };
-  await Promise.race([storeUntil(isShown), new Promise((resolve) => setTimeout(resolve, SNAPSHOT_PATIENCE_MS))]);
-  isLate = true;
+  await Promise.race([
+    waitForClusterState(isShown),
+    new Promise((resolve) => setTimeout(resolve, SNAPSHOT_TIMEOUT_MS)),
+  ]);
+  hasTimedOut = true;
 }
 
-async function press(request: ButtonRequest, continues: boolean): Promise<ButtonResult> {
+async function sendButtonRequest(request: ButtonRequest, joinsUndoStep: boolean): Promise<ButtonResult> {
   ensureSession(request.terminal);
-  const { result, eventCount } = await call({ call: 'button', request, continues });
-  await shown((snapshot) => snapshot.eventCount >= eventCount);
+  const { result, eventCount } = await call({ call: 'button', request, continues: joinsUndoStep });
+  await waitForSnapshot((snapshot) => snapshot.eventCount >= eventCount);
   return result;
 }
 
 async function runCommand(
   on: string | null,
   command: string,
-  continues: boolean,
+  joinsUndoStep: boolean,
   skipsSeconds?: number,
 ): Promise<ButtonResult> {
   const { snapshot } = useCluster.getState();
   const terminal = shownTerminal();
   const host = on ?? (snapshot && commandHost(snapshot, terminal));
-  if (!host) return refuse(t`No manager is running, and this command needs one: ${command}`);
+  if (!host) return reportRefusal(t`No manager is running, and this command needs one: ${command}`);
   if (hasCapability('shells'))
-    return press(
+    return sendButtonRequest(
       { kind: 'command', terminal, host, command, queue: on === null ? 'swarm' : command, skipsSeconds },
-      continues,
+      joinsUndoStep,
     );
   // A real swarm has only one shell.
   typeCommand(host, command);
-  return done;
+  return SUCCESS;
 }
 
 /** The replica counts that were asked for and that the snapshot does not show yet, by service id. */
 const requestedReplicas = new Map<string, { replicas: number }>();
 
 /** Scales by one from the last requested count, so that quick clicks add up while their commands still run. */
-async function scale(id: string, by: 1 | -1, continues: boolean): Promise<ButtonResult> {
+async function scale(id: string, by: 1 | -1, joinsUndoStep: boolean): Promise<ButtonResult> {
   const { snapshot, sessionNumber } = useCluster.getState();
   const service = snapshot?.services.find((row) => row.id === id);
-  if (!service) return refuse(t`The service no longer exists.`);
+  if (!service) return reportRefusal(t`The service no longer exists.`);
   const key = `${sessionNumber} ${id}`;
   const request = { replicas: (requestedReplicas.get(key)?.replicas ?? service.desired) + by };
-  if (request.replicas < 0) return done;
+  if (request.replicas < 0) return SUCCESS;
   requestedReplicas.set(key, request);
   try {
-    return await runCommand(null, `docker service scale -d ${service.name}=${request.replicas}`, continues);
+    return await runCommand(null, `docker service scale -d ${service.name}=${request.replicas}`, joinsUndoStep);
   } finally {
     if (requestedReplicas.get(key) === request) requestedReplicas.delete(key);
   }
 }
 
-async function injectFault(fault: Fault, note: string | undefined, continues: boolean): Promise<ButtonResult> {
+async function injectFault(fault: Fault, note: string | undefined, joinsUndoStep: boolean): Promise<ButtonResult> {
   const { snapshot } = useCluster.getState();
-  const announce = (host: string): void => {
+  const printCommand = (host: string): void => {
     const command = snapshot && faultCommand(fault, snapshot, host);
     ensureSession(host);
     if (command) send({ type: 'terminal-note', host, text: command, isCommand: true });
   };
   const terminal = shownTerminal();
-  announce(terminal);
-  const result = await causeFault(fault, { continues });
-  if (!result.ok) return refuse(result.error.message);
+  printCommand(terminal);
+  const result = await causeFault(fault, { continues: joinsUndoStep });
+  if (!result.ok) return reportRefusal(result.error.message);
   if (note) printNote(terminal, note);
-  if (fault.kind !== 'power-off' && fault.kind !== 'power-on') return done;
-  await shown((now) => machineNamed(now, fault.machine)?.power !== (fault.kind === 'power-off'));
+  if (fault.kind !== 'power-off' && fault.kind !== 'power-on') return SUCCESS;
+  await waitForSnapshot((now) => machineNamed(now, fault.machine)?.power !== (fault.kind === 'power-off'));
   // The terminal switches away from a node that dies, so the command is printed again in the new one.
-  if (shownTerminal() !== terminal) announce(shownTerminal());
-  return done;
+  if (shownTerminal() !== terminal) printCommand(shownTerminal());
+  return SUCCESS;
 }

@@ -25,7 +25,7 @@ import { showBranch } from './time-control.ts';
 export const TEST_BUTTON_ID = 'failure-test-button';
 export const TEST_PANEL_ID = 'failure-test';
 
-const CHANGES = new Set<EventKind>([
+const OUTDATING_EVENTS = new Set<EventKind>([
   'service.created',
   'service.updated',
   'service.rolled-back',
@@ -69,7 +69,7 @@ export async function runFailureTest(): Promise<void> {
   const run = ++lastRun;
   const { branch } = useCluster.getState();
   beginTest();
-  await reportingErrors(async () => {
+  await withTestErrorReport(async () => {
     const isCancelled = await new Promise<boolean>((resolve) => {
       stopWaiting = () => resolve(true);
       void Promise.resolve(deployment).then(() => resolve(false));
@@ -94,7 +94,7 @@ export function cancelFailureTest(): void {
 export function watchExperiment(experiment: Experiment): Promise<void> {
   const { id } = experiment;
   setTestError('');
-  return reportingErrors(async () => {
+  return withTestErrorReport(async () => {
     await call({ call: 'watch-experiment', id });
     const { branch, setView } = useCluster.getState();
     noteWatchedExperiment(branch, id);
@@ -113,12 +113,12 @@ function viewFor({ failures, tolerated = [] }: Experiment): ViewId {
 /** Leaves the branch of a repeated experiment. Any other branch stays. */
 export function leaveExperiment(): Promise<void> {
   const { result } = useFailureTest.getState();
-  return reportingErrors(async () => {
+  return withTestErrorReport(async () => {
     if (result?.watched[useCluster.getState().branch]) await showBranch(result.branch);
   });
 }
 
-export async function reportingErrors(act: () => Promise<void>): Promise<void> {
+export async function withTestErrorReport(act: () => Promise<void>): Promise<void> {
   const { sessionNumber } = useCluster.getState();
   try {
     await act();
@@ -137,8 +137,10 @@ subscribeToEvents(() => {
   const { result } = useFailureTest.getState();
   const state = useCluster.getState();
   if (!result || result.isOutdated || state.branch !== result.branch) return;
-  const latest = eventsShown(state).findLast((event) => event.at <= result.report.at || CHANGES.has(event.kind));
+  const latest = eventsShown(state).findLast(
+    (event) => event.at <= result.report.at || OUTDATING_EVENTS.has(event.kind),
+  );
   // An Undo can take back what was tested.
-  const isTakenBack = state.actions.jumps > 0 && (state.time.newest ?? state.snapshot!.now) < result.report.at;
-  if (isTakenBack || (latest && latest.at > result.report.at)) markReportOutdated();
+  const isUndone = state.actions.jumps > 0 && (state.time.newest ?? state.snapshot!.now) < result.report.at;
+  if (isUndone || (latest && latest.at > result.report.at)) markReportOutdated();
 });

@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { decodeTextOrNull } from '../../lib/decode-text.ts';
 import { readAll, TooLarge } from '../../sandbox/saved/link-packing.ts';
-import { fileAddress, gistSpellings, gitlabApiAddress, gitlabBranchings } from './file-address.ts';
+import { fileAddress, gistNameVariants, gitlabApiAddress, gitlabBranchVariants } from './file-address.ts';
 
 const TIMEOUT_SECONDS = 15;
 const ANONYMOUS = { credentials: 'omit', referrerPolicy: 'no-referrer', cache: 'no-cache' } as const;
@@ -29,7 +29,7 @@ export function fetchLinked(
 ): Promise<FetchedText> {
   const addresses = INDEX_PAGES.map((index) => fileAddress(typed, page, index).href);
   const anchor = /^(?:https?:\/\/)?gist\.github\.com\/.*(#file-.*)/.exec(typed.trim())?.[1];
-  const tried = addresses.flatMap(anchor ? gistSpellings : gitlabBranchings);
+  const tried = addresses.flatMap(anchor ? gistNameVariants : gitlabBranchVariants);
   return fetchFirst(
     [...new Set(tried)].map((address) => new URL(address)),
     maxBytes,
@@ -90,7 +90,7 @@ async function request(url: URL, file: string, maxBytes: number, cancelled: Abor
   const explain = (message: string): Error =>
     new Error(timeout.aborted ? t`${host} did not send the file within ${TIMEOUT_SECONDS} s. Try again.` : message);
   const response = await fetch(url, { ...ANONYMOUS, signal }).catch(async () => {
-    throw explain(await whyUnread(url, signal));
+    throw explain(await explainFetchFailure(url, signal));
   });
   if (!response.ok) {
     await response.body?.cancel();
@@ -108,7 +108,7 @@ async function request(url: URL, file: string, maxBytes: number, cancelled: Abor
 }
 
 /** Returns why a fetch failed. Browsers hide that, so a `no-cors` request tests whether the host answers at all. */
-function whyUnread(url: URL, signal: AbortSignal): Promise<string> {
+function explainFetchFailure(url: URL, signal: AbortSignal): Promise<string> {
   const { host } = url;
   return fetch(url, { ...ANONYMOUS, signal, method: 'HEAD', mode: 'no-cors' }).then(
     () =>

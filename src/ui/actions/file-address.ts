@@ -49,21 +49,21 @@ export function rawAddress({ host, origin, pathname, hash }: URL): URL | null {
 }
 
 /** Returns the URLs for the usual spellings of a gist's file, whose anchor has lost capitals and underscores. */
-export function gistSpellings(raw: string): string[] {
+export function gistNameVariants(raw: string): string[] {
   const capitals = [/^$/, /.+/, /^./, /\b./g];
-  return ['-', '_'].flatMap((joint) =>
+  return ['-', '_'].flatMap((separator) =>
     capitals.map((letters) =>
       raw.replace(/[^/.]+(?=(\.\w+)?$)/, (stem) =>
-        stem.replace(letters, (one) => one.toUpperCase()).replaceAll('-', joint),
+        stem.replace(letters, (one) => one.toUpperCase()).replaceAll('-', separator),
       ),
     ),
   );
 }
 
 /** Returns the URL for a branch name with 0 to 3 slashes, because GitLab's does not show where the name ends. */
-export function gitlabBranchings(raw: string): string[] {
-  const longer = (address: string): string => address.replace(/(\/-\/raw\/[^/]+)\/(?=[^/?]+\/)/, '$1%2F');
-  return [raw, longer(raw), longer(longer(raw)), longer(longer(longer(raw)))];
+export function gitlabBranchVariants(raw: string): string[] {
+  const extendBranch = (address: string): string => address.replace(/(\/-\/raw\/[^/]+)\/(?=[^/?]+\/)/, '$1%2F');
+  return [raw, extendBranch(raw), extendBranch(extendBranch(raw)), extendBranch(extendBranch(extendBranch(raw)))];
 }
 
 /** Returns the top folder of the repository or gist that a raw file is in, or null. */

@@ -15,7 +15,7 @@ import { WithCode } from '../components/with-code.tsx';
 import { onlyShell, useCapability } from '../state/capabilities.ts';
 import { useCluster } from '../state/cluster-store.ts';
 import { showTerminal, useDock } from '../state/dock.ts';
-import { useRemedies } from '../state/findings.ts';
+import { useHelpLimits } from '../state/findings.ts';
 import { machineNamed } from '../state/rows.ts';
 import { typeCommand } from '../state/terminal-sessions.ts';
 import { typingHost } from './actions.ts';
@@ -26,7 +26,7 @@ const SECOND = 1_000_000;
 const COPIED_MS = 3000;
 
 const severityNames: Record<Severity, string> = { problem: t`Problem`, progress: t`In progress`, note: t`Note` };
-const linkLook = 'px-1.5! font-semibold text-accent!';
+const linkClass = 'px-1.5! font-semibold text-accent!';
 
 interface FindingEntryProps {
   finding: Finding;
@@ -38,7 +38,7 @@ interface FindingEntryProps {
 
 export function FindingEntry({ finding, findings, hasWhy = false }: FindingEntryProps): JSX.Element {
   const { symptom, cause, details, command, host, remedy, misfit } = findingTextOf(finding, findings);
-  const hasRemedy = !useRemedies((state) => state.areHidden) && remedy !== '';
+  const hasRemedy = !useHelpLimits((state) => state.areHidden) && remedy !== '';
   const [showsRemedy, setShowsRemedy] = useState(false);
   const { severity, since } = finding;
   const Icon = SEVERITY_ICONS[severity];
@@ -47,7 +47,7 @@ export function FindingEntry({ finding, findings, hasWhy = false }: FindingEntry
       <p>
         <b className={`font-[650] ${severity === 'problem' ? 'text-danger' : ''}`}>
           <Icon size={14} role="img" aria-label={severityNames[severity]} className="mr-1 inline align-[-2px]" />
-          <WithCode text={symptom} misfit={misfit} />
+          <WithCode text={symptom} wrongPiece={misfit} />
         </b>{' '}
         {!finding.isUndated && <Age since={since} />}
       </p>
@@ -62,14 +62,14 @@ export function FindingEntry({ finding, findings, hasWhy = false }: FindingEntry
               variant="quiet"
               size="small"
               aria-expanded={showsRemedy}
-              className={linkLook}
+              className={linkClass}
               onClick={() => setShowsRemedy(!showsRemedy)}
             >
               {t`How to fix`}
             </Button>
           )}
           {hasWhy && (
-            <Button variant="quiet" size="small" className={linkLook} onClick={() => openWhy(subjectOf(finding))}>
+            <Button variant="quiet" size="small" className={linkClass} onClick={() => openWhy(subjectOf(finding))}>
               {t`Why?`}
             </Button>
           )}

@@ -8,7 +8,7 @@ import type { RequestRef } from '../../protocol/request-story.ts';
 import { type OpenRequest, openRequest } from '../state/client-requests.ts';
 import { historyKey, isPast, useCluster } from '../state/cluster-store.ts';
 import { useComparison } from '../state/comparison.ts';
-import { storeUntil } from '../state/first-paint.ts';
+import { waitForClusterState } from '../state/first-paint.ts';
 import { isFollowing } from '../state/followed.ts';
 import { isComparisonFrame } from '../state/is-comparison-frame.ts';
 import { afterSetup } from '../state/setup-hold.ts';
@@ -20,7 +20,7 @@ import { shownTerminal } from './effects.ts';
 const TIMEOUT_MS = 8000;
 /** Time advances in these steps until the response arrives. After a POST, more passes for the work it causes. */
 const STEP_SECONDS = 0.25;
-export const AFTERMATH_SECONDS = 1.25;
+export const AFTER_POST_SECONDS = 1.25;
 
 /** Returns false in an incident exercise, whose fault a story would reveal, and in a comparison (one playhead). */
 export function useCanFollow(): boolean {
@@ -30,8 +30,8 @@ export function useCanFollow(): boolean {
 
 /** Plays the request's story, or pauses `ms` into it. On failure, prints the reason and returns false. */
 export function followRequest(request: RequestRef, ms?: number): Promise<boolean> {
-  return reported(async () => {
-    await presentShown();
+  return withFollowErrorReport(async () => {
+    await waitForLatestSnapshot();
     const { isFound } = await afterSetup(() => call({ call: 'follow', request, ...(ms !== undefined && { ms }) }));
     if (!isFound) throw new Error(t`It is not in the history that leads to this time.`);
     const { view, setView, select } = useCluster.getState();
@@ -45,10 +45,10 @@ export function followRequest(request: RequestRef, ms?: number): Promise<boolean
  * Waits until the page shows the present. A lesson's goals see only the snapshots that the page receives, and those of
  * a story all precede the request's end.
  */
-async function presentShown(): Promise<void> {
+async function waitForLatestSnapshot(): Promise<void> {
   const before = useCluster.getState();
   const { eventCount } = await call({ call: 'moment' });
-  await storeUntil(() => {
+  await waitForClusterState(() => {
     const state = useCluster.getState();
     const isElsewhere = historyKey(state) !== historyKey(before) || (isPast(state) && !isFollowing(state));
     return (
@@ -65,12 +65,12 @@ export function sendAndFollow(host: string, port: number, form = '', route = fir
   const url = `${route?.isSecure ? 'https' : 'http'}://${host}:${port}${route?.path ?? '/'}`;
   const command = ['curl', ...options.filter(Boolean), url].join(' ');
   printNote(shownTerminal(), t`A client outside the cluster runs: ${command}`);
-  return reported(async () => {
+  return withFollowErrorReport(async () => {
     await stopFollowing();
     const { now: sentAt } = await call({ call: 'moment' });
-    const result = await withTimePassing(sendFromOutside(host, port, form, route).result);
+    const result = await advanceUntilSettled(sendFromOutside(host, port, form, route).result);
     if (!result) return false;
-    if (form) await call({ call: 'advance', seconds: AFTERMATH_SECONDS });
+    if (form) await call({ call: 'advance', seconds: AFTER_POST_SECONDS });
     return followRequest({ flow: result.flow, sentAt });
   });
 }
@@ -104,7 +104,7 @@ export function sendFromOutside(host: string, port: number, form = '', route = f
   return openRequest(connect);
 }
 
-async function withTimePassing<Result>(pending: Promise<Result>): Promise<Result> {
+async function advanceUntilSettled<Result>(pending: Promise<Result>): Promise<Result> {
   let isSettled = false;
   const advance = async (): Promise<void> => {
     while (!isSettled) await call({ call: 'advance', seconds: STEP_SECONDS });
@@ -116,14 +116,14 @@ async function withTimePassing<Result>(pending: Promise<Result>): Promise<Result
   return result;
 }
 
-let opening = 0;
+let pendingFollowCount = 0;
 
 /** Returns true from the call to follow a request until its story has begun. */
-export const isOpeningStory = (): boolean => opening > 0;
+export const isOpeningStory = (): boolean => pendingFollowCount > 0;
 
-async function reported(follow: () => Promise<boolean>): Promise<boolean> {
+async function withFollowErrorReport(follow: () => Promise<boolean>): Promise<boolean> {
   const { sessionNumber } = useCluster.getState();
-  opening++;
+  pendingFollowCount++;
   try {
     return await follow();
   } catch (error) {
@@ -132,7 +132,7 @@ async function reported(follow: () => Promise<boolean>): Promise<boolean> {
       printNote(shownTerminal(), t`The request cannot be followed. ${reason}`);
     return false;
   } finally {
-    opening--;
+    pendingFollowCount--;
   }
 }
 
@@ -149,5 +149,5 @@ export async function stopFollowing(): Promise<void> {
 /** Calls `stopFollowing`, and resolves when the page has left the story. */
 export async function leaveStory(): Promise<void> {
   await stopFollowing();
-  await storeUntil(() => !isFollowing(useCluster.getState()));
+  await waitForClusterState(() => !isFollowing(useCluster.getState()));
 }

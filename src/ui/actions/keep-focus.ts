@@ -5,7 +5,7 @@ const FOCUSABLE = 'button, a[href], input, select, summary, [tabindex]';
 const UNSUITABLE = ':disabled, [tabindex="-1"], .sr-only, .xterm *, [data-control="faults"], [data-control="faults"] *';
 
 /** One ancestor of the focused element, and the position among its children of the child that contains it. */
-interface Place {
+interface DomPosition {
   parent: Element;
   index: number;
 }
@@ -13,18 +13,18 @@ interface Place {
 /** Listens on the whole page. Returns a function that stops it. */
 export function keepFocus(): () => void {
   let focused: Element | null = null;
-  let places: Place[] = [];
+  let positions: DomPosition[] = [];
   // After a click, the space bar has to pause time and not press a button that the user never chose.
   let usesKeyboard = false;
   const observer = new MutationObserver(() => {
     if (focused?.isConnected !== false) return;
     observer.disconnect();
-    const lastPlaces = places;
+    const lastPositions = positions;
     // A dialog or a menu that closes returns the focus itself, within a frame.
     requestAnimationFrame(() =>
       setTimeout(() => {
         if (usesKeyboard && document.activeElement === document.body)
-          neighbourAt(lastPlaces)?.focus({ preventScroll: true });
+          neighbourAt(lastPositions)?.focus({ preventScroll: true });
       }),
     );
   });
@@ -33,8 +33,8 @@ export function keepFocus(): () => void {
   const onFocus = ({ target }: Event): void => {
     observer.disconnect();
     focused = target instanceof Element ? target : null;
-    places = placesOf(focused);
-    for (const { parent } of places) observer.observe(parent, { childList: true });
+    positions = positionsOf(focused);
+    for (const { parent } of positions) observer.observe(parent, { childList: true });
   };
   const onInput = ({ type }: Event): void => {
     usesKeyboard = type === 'keydown';
@@ -47,14 +47,14 @@ export function keepFocus(): () => void {
   };
 }
 
-function placesOf(element: Element | null): Place[] {
+function positionsOf(element: Element | null): DomPosition[] {
   const parent = element?.parentElement;
-  return element && parent ? [{ parent, index: [...parent.children].indexOf(element) }, ...placesOf(parent)] : [];
+  return element && parent ? [{ parent, index: [...parent.children].indexOf(element) }, ...positionsOf(parent)] : [];
 }
 
 /** Returns the control after the removed one, or else before it, in the innermost ancestor that has one. */
-function neighbourAt(places: readonly Place[]): HTMLElement | undefined {
-  for (const { parent, index } of places) {
+function neighbourAt(positions: readonly DomPosition[]): HTMLElement | undefined {
+  for (const { parent, index } of positions) {
     if (!parent.isConnected) continue;
     const controls = [...parent.querySelectorAll<HTMLElement>(FOCUSABLE)].filter(
       (control) => !control.matches(UNSUITABLE) && control.checkVisibility({ visibilityProperty: true }),

@@ -28,37 +28,37 @@ import { addBookmark } from './bookmarks.ts';
 import { isLoadingDialog } from './dialog-typing.ts';
 import { stopFollowing } from './follow-request.ts';
 import { dropHeldText } from './held-text.ts';
-import { changeSpeed, lookAt, stepToNextEvent, togglePlaying } from './time-control.ts';
+import { changeSpeed, seekTo, stepToNextEvent, togglePlaying } from './time-control.ts';
 import { hasTerminal, isUnmodified, listenToTyping, TEXT_FIELDS } from './typing.ts';
-import { reverse } from './undo.ts';
+import { undoOrRedo } from './undo.ts';
 
 export interface KeyBinding {
   keys: string[];
-  does: string;
+  description: string;
   /** Returns false if the key had no effect, which leaves it to the browser. */
   press(key: string, shift: boolean): unknown;
 }
 
 export const keyBindings: readonly KeyBinding[] = [
-  { keys: [' '], does: t`Pause or play`, press: () => !isRehearsed() && togglePlaying() },
-  { keys: ['.'], does: t`Step to the next event`, press: () => void stepToNextEvent() },
-  { keys: [','], does: t`Step back one event`, press: () => void lookAt('back') },
-  { keys: ['<'], does: t`Go back to before the last command or fault`, press: () => void lookAt('command') },
-  { keys: ['n'], does: t`Back to now`, press: () => void lookAt('now') },
-  { keys: ['m'], does: t`Add a bookmark`, press: () => void addBookmark() },
+  { keys: [' '], description: t`Pause or play`, press: () => !isPresentingTalk() && togglePlaying() },
+  { keys: ['.'], description: t`Step to the next event`, press: () => void stepToNextEvent() },
+  { keys: [','], description: t`Step back one event`, press: () => void seekTo('back') },
+  { keys: ['<'], description: t`Go back to before the last command or fault`, press: () => void seekTo('command') },
+  { keys: ['n'], description: t`Back to now`, press: () => void seekTo('now') },
+  { keys: ['m'], description: t`Add a bookmark`, press: () => void addBookmark() },
   {
     keys: ['[', ']'],
-    does: t`Slower or faster`,
+    description: t`Slower or faster`,
     press: (key) => changeSpeed(key === ']' ? 1 : -1),
   },
   ...viewIds.map((id, index) => ({
     keys: [String(index + 1)],
-    does: viewName(id),
+    description: viewName(id),
     press: () => useCluster.getState().setView(id),
   })),
   {
     keys: ['ArrowLeft', 'ArrowRight', 'ArrowUp', 'ArrowDown'],
-    does: t`Select the previous or next node (with Shift: add it to the selection)`,
+    description: t`Select the previous or next node (with Shift: add it to the selection)`,
     press: (key, shift) => {
       const { snapshot, selection, picked, select, pick } = useCluster.getState();
       const next = neighbourMachine(snapshot, selection, key === 'ArrowLeft' || key === 'ArrowUp' ? -1 : 1);
@@ -70,7 +70,7 @@ export const keyBindings: readonly KeyBinding[] = [
   },
   {
     keys: ['Escape'],
-    does: t`Close the inspector or the history, or lower the terminal`,
+    description: t`Close the inspector or the history, or lower the terminal`,
     press: () => {
       if (clearPreview()) return true;
       if (useProjectedTerminal.getState().isTyping) return stopTyping();
@@ -97,18 +97,18 @@ export const keyBindings: readonly KeyBinding[] = [
   },
   {
     keys: ['k'],
-    does: t`Kill or start the selected node, or kill the selected task`,
+    description: t`Kill or start the selected node, or kill the selected task`,
     press: () => actOnSelection('K'),
   },
-  { keys: ['c'], does: t`Disconnect or reconnect the selected node`, press: () => actOnSelection('C') },
-  { keys: ['r'], does: t`Restart the selected node's daemon`, press: () => actOnSelection('R') },
-  { keys: ['d'], does: t`Drain or activate the selected node`, press: () => actOnSelection('D') },
-  { keys: ['p'], does: t`Promote or demote the selected node`, press: () => actOnSelection('P') },
-  { keys: ['x'], does: t`Partition the network`, press: () => toggleTool('scissors') },
-  { keys: ['l'], does: t`Select several`, press: () => toggleTool('lasso') },
+  { keys: ['c'], description: t`Disconnect or reconnect the selected node`, press: () => actOnSelection('C') },
+  { keys: ['r'], description: t`Restart the selected node's daemon`, press: () => actOnSelection('R') },
+  { keys: ['d'], description: t`Drain or activate the selected node`, press: () => actOnSelection('D') },
+  { keys: ['p'], description: t`Promote or demote the selected node`, press: () => actOnSelection('P') },
+  { keys: ['x'], description: t`Partition the network`, press: () => toggleTool('scissors') },
+  { keys: ['l'], description: t`Select several`, press: () => toggleTool('lasso') },
   {
     keys: ['+', '-', '0'],
-    does: t`Zoom the map of a large cluster in, out or to fit`,
+    description: t`Zoom the map of a large cluster in, out or to fit`,
     press: (key) => {
       const { move } = useTools.getState();
       if (key === '0') move?.showAll();
@@ -116,34 +116,34 @@ export const keyBindings: readonly KeyBinding[] = [
       return move !== null;
     },
   },
-  { keys: ['ContextMenu'], does: t`Open the context menu (also Shift+F10)`, press: openMenuOfSelection },
-  { keys: ['t'], does: t`Focus the terminal (Shift+Esc leaves it)`, press: focusTerminal },
-  { keys: ['/'], does: t`Search (also Ctrl+K)`, press: () => openDialog('palette') },
+  { keys: ['ContextMenu'], description: t`Open the context menu (also Shift+F10)`, press: openMenuOfSelection },
+  { keys: ['t'], description: t`Focus the terminal (Shift+Esc leaves it)`, press: focusTerminal },
+  { keys: ['/'], description: t`Search (also Ctrl+K)`, press: () => openDialog('palette') },
   {
     keys: ['v'],
-    does: t`Presentation mode`,
+    description: t`Presentation mode`,
     press: () => changeSettings({ presentationMode: !useSettings.getState().presentationMode }),
   },
-  { keys: ['?'], does: t`Help and shortcuts`, press: () => openDialog('help') },
+  { keys: ['?'], description: t`Help and shortcuts`, press: () => openDialog('help') },
 ];
 
 /** Returns true in a presented talk, where Space must not start the clock after an embedded scene's last step. */
-const isRehearsed = (): boolean => useGuide.getState().stage !== null && useSettings.getState().presentationMode;
+const isPresentingTalk = (): boolean => useGuide.getState().stage !== null && useSettings.getState().presentationMode;
 
-let performing: typeof import('./perform.ts') | null = null;
+let actionsModule: typeof import('./perform.ts') | null = null;
 
 /** Loads the code of the actions, which the first paint does not need. */
-async function fetchActions(): Promise<NonNullable<typeof performing>> {
-  performing ??= await retrying(() => import('./perform.ts'));
-  return performing;
+async function loadActions(): Promise<NonNullable<typeof actionsModule>> {
+  actionsModule ??= await retrying(() => import('./perform.ts'));
+  return actionsModule;
 }
 
 /** Acts synchronously once the actions have loaded, so that the next key cannot overtake this one. */
 function actOnSelection(key: string): boolean {
   const { selection } = useCluster.getState();
   if (!selection) return false;
-  if (performing) performing.performKey(key, selection);
-  else void fetchActions().then(({ performKey }) => performKey(key, selection));
+  if (actionsModule) actionsModule.performKey(key, selection);
+  else void loadActions().then(({ performKey }) => performKey(key, selection));
   return true;
 }
 
@@ -159,7 +159,7 @@ function isPaletteKey(event: KeyboardEvent): boolean {
 export function isPageKeyInTerminal(event: KeyboardEvent): boolean {
   const { altKey, ctrlKey, metaKey, target } = event;
   const isInTerminal = target instanceof Element && target.closest('#terminal .xterm') !== null;
-  return isInTerminal && altKey && !ctrlKey && !metaKey && keysUnderAlt(event).includes('v');
+  return isInTerminal && altKey && !ctrlKey && !metaKey && altKeyCandidates(event).includes('v');
 }
 
 /** Ctrl+Z undoes, and Ctrl+Shift+Z or Ctrl+Y redoes. A Mac has Command in place of Ctrl. */
@@ -191,27 +191,27 @@ export function listenToKeys(): () => void {
     if (
       event.defaultPrevented ||
       event.isComposing ||
-      (takesKeys(event.target, event.key) && !isPageKeyInTerminal(event))
+      (focusNeedsKey(event.target, event.key) && !isPageKeyInTerminal(event))
     )
       return;
     const direction = undoDirection(event);
     if (direction) {
       event.preventDefault();
-      void reverse(direction);
+      void undoOrRedo(direction);
       return;
     }
     const isPlain = isUnmodified(event);
     const isText = event.key.length === 1 && event.key !== ' ' && hasTerminal();
     const isAllowed = isPlain ? useSettings.getState().singleKeys && !isText : !event.ctrlKey && !event.metaKey;
     if (!isAllowed) return;
-    for (const key of isPlain ? [keyOf(event)] : keysUnderAlt(event)) {
+    for (const key of isPlain ? [keyOf(event)] : altKeyCandidates(event)) {
       const binding = keyBindings.find((row) => row.keys.includes(key));
       if (!binding) continue;
       if (binding.press(key, event.shiftKey) !== false) event.preventDefault();
       return;
     }
   };
-  void firstPaint.then(fetchActions);
+  void firstPaint.then(loadActions);
   const listening = new AbortController();
   addEventListener('keydown', cancelLoadingDialog, { capture: true, signal: listening.signal });
   listenToTyping(listening.signal);
@@ -238,14 +238,14 @@ const PUNCTUATION: Readonly<Record<string, string>> = {
  * Returns the keys that an Alt combination may mean: its character, and the key at its position, because Option changes
  * the character on a Mac. Alt with an arrow or Space is left to the system.
  */
-export function keysUnderAlt(event: KeyboardEvent): string[] {
+export function altKeyCandidates(event: KeyboardEvent): string[] {
   const { code, shiftKey } = event;
   const atPosition = /^(?:Key|Digit)(.)$/.exec(code)?.[1]?.toLowerCase() ?? PUNCTUATION[code]?.[shiftKey ? 1 : 0];
   return [keyOf(event), atPosition ?? ''].filter((key) => key.length === 1 && key !== ' ');
 }
 
 /** Returns true if the focused element needs this key itself. */
-function takesKeys(target: EventTarget | null, key: string): boolean {
+function focusNeedsKey(target: EventTarget | null, key: string): boolean {
   if (document.querySelector('dialog[open], [role="menu"], [data-overlay]')) return true;
   if (!(target instanceof HTMLElement)) return false;
   if (target.closest(TEXT_FIELDS)) return true;

@@ -10,7 +10,7 @@ import { handOver } from '../state/activity/first-record.ts';
 import { isScormPackage } from '../state/is-scorm-package.ts';
 import { servedSession } from '../state/server-connection.ts';
 import { readSetting, writeSetting } from '../state/settings.ts';
-import { embeddedIn } from './requested-view.ts';
+import { embeddedPartsIn } from './requested-view.ts';
 
 const LANGUAGE_SETTING = 'swarmscope.language';
 
@@ -35,8 +35,8 @@ export function otherLanguages(): string[] {
 }
 
 /** Returns true if this page may redirect to the language. An embedded page keeps the one that its author chose. */
-function mayLeadTo(language: string): boolean {
-  const isEmbedded = window.parent !== window || embeddedIn(location.search) !== null;
+function canRedirectTo(language: string): boolean {
+  const isEmbedded = window.parent !== window || embeddedPartsIn(location.search) !== null;
   return pageLanguage() === 'en' && !isEmbedded && otherLanguages().includes(language);
 }
 
@@ -45,7 +45,7 @@ export function languageToOffer(): string | null {
   const preferred = navigator.languages
     .map((tag) => tag.split('-')[0]!)
     .find((language) => language === 'en' || translations.includes(language));
-  return preferred && readSetting(LANGUAGE_SETTING) === null && mayLeadTo(preferred) ? preferred : null;
+  return preferred && readSetting(LANGUAGE_SETTING) === null && canRedirectTo(preferred) ? preferred : null;
 }
 
 export async function chooseLanguage(language: string): Promise<void> {
@@ -61,8 +61,9 @@ export async function chooseLanguage(language: string): Promise<void> {
 export async function followChosenLanguage(stay: () => void): Promise<void> {
   const chosen = readSetting(LANGUAGE_SETTING);
   const [navigation] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
-  const isDue = chosen !== null && navigation?.type === 'navigate' && mayLeadTo(chosen);
-  if (isDue && (await canLoad(chosen, AbortSignal.timeout(REDIRECT_TIMEOUT_MS)))) location.replace(addressIn(chosen));
+  const shouldRedirect = chosen !== null && navigation?.type === 'navigate' && canRedirectTo(chosen);
+  if (shouldRedirect && (await canLoad(chosen, AbortSignal.timeout(REDIRECT_TIMEOUT_MS))))
+    location.replace(addressIn(chosen));
   else stay();
 }
 

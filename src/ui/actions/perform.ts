@@ -2,7 +2,7 @@
 import type { ObjectRef } from '../../protocol/events.ts';
 import { useCluster } from '../state/cluster-store.ts';
 import { type Action, actionForKey, actionsFor, opensForm, subjectOf } from './actions.ts';
-import { carryOut } from './effects.ts';
+import { runEffects } from './effects.ts';
 
 /** Skips objects for which the action is disabled or means the opposite, such as Start for Kill. */
 export function performAction(action: Action, ref: ObjectRef): void {
@@ -14,9 +14,9 @@ export function performAction(action: Action, ref: ObjectRef): void {
   const effects = (isForAll ? picked : [ref]).flatMap((one) => {
     const other = subjectOf(snapshot, one);
     if (!other || !actionsFor(other).includes(action)) return [];
-    return action.disabled(other) === null && action.label(other) === label ? action.effects(other) : [];
+    return action.disabledReason(other) === null && action.label(other) === label ? action.effects(other) : [];
   });
-  carryOut(effects);
+  runEffects(effects);
 }
 
 /** Performs the action that has this key. Returns false if the object has none. */

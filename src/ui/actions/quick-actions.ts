@@ -12,7 +12,7 @@ import { startLoad, stopLoad } from '../state/client-requests.ts';
 import { useCluster } from '../state/cluster-store.ts';
 import { containerWithId, locateTask, machineNamed, taskWithId } from '../state/rows.ts';
 import { hasOwnWorker } from '../state/worker-client.ts';
-import { type Effect, perform, refuse } from './effects.ts';
+import { type Effect, reportRefusal, runEffect } from './effects.ts';
 
 /** Returns true if services and nodes may be changed by docker commands. A real swarm needs `--allow-write`. */
 export const useCanChange = (): boolean => useUnlessWithheld('write');
@@ -25,25 +25,25 @@ function useUnlessWithheld(capability: Capability): boolean {
   return useCapability(capability) && !isWithheld;
 }
 
-const snapshotNow = (): Snapshot | null => useCluster.getState().snapshot;
+const currentSnapshot = (): Snapshot | null => useCluster.getState().snapshot;
 
 /** Nodes whose power was switched and whose button does not show it yet. */
-const switching = new Set<string>();
+const pendingPowerSwitches = new Set<string>();
 
 function switchPower(machine: string, kind: 'power-on' | 'power-off'): void {
-  if (switching.has(machine)) return;
-  switching.add(machine);
-  void perform({ type: 'fault', fault: { kind, machine } }).then(() => switching.delete(machine));
+  if (pendingPowerSwitches.has(machine)) return;
+  pendingPowerSwitches.add(machine);
+  void runEffect({ type: 'fault', fault: { kind, machine } }).then(() => pendingPowerSwitches.delete(machine));
 }
 
 export function toggleNodePower(name: string): void {
-  switchPower(name, machineNamed(snapshotNow(), name)?.power ? 'power-off' : 'power-on');
+  switchPower(name, machineNamed(currentSnapshot(), name)?.power ? 'power-off' : 'power-on');
 }
 
 export function killLeader(): void {
-  const leader = snapshotNow()?.quorum?.leader;
+  const leader = currentSnapshot()?.quorum?.leader;
   if (leader) switchPower(leader, 'power-off');
-  else refuse(t`There is no leader to kill.`);
+  else reportRefusal(t`There is no leader to kill.`);
 }
 
 export function killEffect(machine: MachineView, container: ContainerView): Effect {
@@ -51,26 +51,26 @@ export function killEffect(machine: MachineView, container: ContainerView): Effe
 }
 
 export function killContainer(id: string): void {
-  const snapshot = snapshotNow();
+  const snapshot = currentSnapshot();
   const found = containerWithId(snapshot, id);
   if (found?.machine.power && ['running', 'paused'].includes(found.container.state))
-    void perform(killEffect(found.machine, found.container));
-  else refuse(t`The container is not running.`);
+    void runEffect(killEffect(found.machine, found.container));
+  else reportRefusal(t`The container is not running.`);
 }
 
 export function killTask(taskId: string): void {
-  const snapshot = snapshotNow();
+  const snapshot = currentSnapshot();
   const task = taskWithId(snapshot, taskId);
   const container = task && locateTask(snapshot, task).container;
   if (container) killContainer(container.id);
-  else refuse(t`The task has no running container.`);
+  else reportRefusal(t`The task has no running container.`);
 }
 
 /** Runs `docker service create`. The first published port gets clients, except in a lesson or on a server. */
 export async function addService(command: string, publishesPort: boolean): Promise<ButtonResult> {
-  const result = await perform({ type: 'command', host: null, command });
+  const result = await runEffect({ type: 'command', host: null, command });
   const wantsClients = publishesPort && hasOwnWorker() && !hasLesson();
-  if (result.exit === 0 && wantsClients && !ambientLoad(snapshotNow()))
+  if (result.exit === 0 && wantsClients && !ambientLoad(currentSnapshot()))
     await startLoad(ambientOrder(DEFAULT_CLIENT_RATE), true);
   return result;
 }
@@ -91,28 +91,28 @@ export const runningLoads = (snapshot: Snapshot | null): LoadView[] =>
 
 /** Sets the rate of all traffic, as one Undo step. A rush hour (an overload) lasts until the old rate is back. */
 export async function chooseRate(perSecond: number, continues = false): Promise<void> {
-  const rushHour = rushHourIn(snapshotNow());
-  const order = { ...ambientOrder(perSecond), ...(rushHour && perSecond > rushHour.calmRate && { rushHour }) };
-  const stopped = runningLoads(snapshotNow()).filter(({ ambient }) => !ambient || perSecond === 0);
-  if (perSecond > 0) await startLoad(order, continues);
+  const rushHour = rushHourIn(currentSnapshot());
+  const loadSpec = { ...ambientOrder(perSecond), ...(rushHour && perSecond > rushHour.calmRate && { rushHour }) };
+  const stopped = runningLoads(currentSnapshot()).filter(({ ambient }) => !ambient || perSecond === 0);
+  if (perSecond > 0) await startLoad(loadSpec, continues);
   for (const [index, { id }] of stopped.entries()) await stopLoad(id, continues || perSecond > 0 || index > 0);
 }
 
 /** Sets the clients' requests per second; 0 stops them. A new rate resets their counters. */
 export async function setClientRate(perSecond: number, visitors?: boolean): Promise<void> {
-  const load = ambientLoad(snapshotNow());
+  const load = ambientLoad(currentSnapshot());
   if (perSecond > 0) await startLoad(ambientOrder(perSecond, undefined, visitors));
   else if (load?.running) await stopLoad(load.id);
 }
 
 /** Makes the clients use the applications like visitors, or only send `GET /`. Stopped clients start again. */
 export async function switchVisitors(visitors: boolean): Promise<void> {
-  const load = ambientLoad(snapshotNow());
-  const order = load ? ambientOrder(load.perSecond, load.timeout / 1000) : ambientOrder(DEFAULT_CLIENT_RATE);
-  const rush = rushHourIn(snapshotNow());
+  const load = ambientLoad(currentSnapshot());
+  const loadSpec = load ? ambientOrder(load.perSecond, load.timeout / 1000) : ambientOrder(DEFAULT_CLIENT_RATE);
+  const rush = rushHourIn(currentSnapshot());
   // Visitors need all of an application's ports, so the rush hour loses its route.
   await startLoad({
-    ...order,
+    ...loadSpec,
     visitors,
     ...(rush && { rushHour: { service: rush.service, calmRate: rush.calmRate } }),
   });

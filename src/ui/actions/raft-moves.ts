@@ -4,60 +4,60 @@ import { t } from '@lingui/core/macro';
 import type { RaftMove } from '../../protocol/faults.ts';
 import type { MessageView, Snapshot } from '../../protocol/snapshot.ts';
 import { hasLesson } from '../state/activity/activity.ts';
-import { useCluster, wantedTime } from '../state/cluster-store.ts';
+import { requestedPlayback, useCluster } from '../state/cluster-store.ts';
 import { lowerTerminal } from '../state/dock.ts';
 import { useGuide } from '../state/guide.ts';
 import { call } from '../state/worker-client.ts';
-import { perform, refuse } from './effects.ts';
-import { lookAt, setPlaying } from './time-control.ts';
-import { reverse } from './undo.ts';
+import { reportRefusal, runEffect } from './effects.ts';
+import { seekTo, setPlaying } from './time-control.ts';
+import { undoOrRedo } from './undo.ts';
 
 let queue: Promise<unknown> = Promise.resolve();
 
 /** Serialises the actions, so that each reads the worker's state after the one before it. */
-function inTurn(action: () => Promise<unknown>): void {
-  queue = queue.then(action).catch((error: Error) => refuse(error.message));
+function enqueue(action: () => Promise<unknown>): void {
+  queue = queue.then(action).catch((error: Error) => reportRefusal(error.message));
 }
 
-const latest = async (): Promise<Snapshot> => (await call({ call: 'snapshot' })).snapshot;
+const fetchSnapshot = async (): Promise<Snapshot> => (await call({ call: 'snapshot' })).snapshot;
 
-export function makeMove(move: RaftMove): void {
-  inTurn(() => perform({ type: 'fault', fault: move }));
+export function makeRaftMove(move: RaftMove): void {
+  enqueue(() => runEffect({ type: 'fault', fault: move }));
 }
 
 /** Holds back or releases Raft messages. A hold pauses time, or agents' heartbeats would add log entries. */
 export function holdMessages(isHeld: boolean): void {
   if (isHeld) setPlaying(false);
   if (isHeld && !hasLesson()) lowerTerminal();
-  inTurn(async () => {
-    await perform({ type: 'fault', fault: { kind: isHeld ? 'raft-hold' : 'raft-release' } });
+  enqueue(async () => {
+    await runEffect({ type: 'fault', fault: { kind: isHeld ? 'raft-hold' : 'raft-release' } });
     if (!isHeld) setPlaying(true);
   });
 }
 
 /** Undoes the last move, after those that are still queued. */
-export const undoMove = (): void => inTurn(() => reverse('undo'));
+export const undoRaftMove = (): void => enqueue(() => undoOrRedo('undo'));
 
 /** Drops a message. One that has arrived is dropped in a new branch, which begins just before its arrival. */
 export function dropMessage({ id, from, to, departs, arrives }: MessageView): void {
   const positionNow = async (): Promise<number> =>
-    (await latest()).messages
+    (await fetchSnapshot()).messages
       .filter((one) => one.isPending && one.from === from && one.to === to)
       .findIndex((one) => one.id === id) + 1;
-  inTurn(async () => {
-    const { now } = await latest();
+  enqueue(async () => {
+    const { now } = await fetchSnapshot();
     let position = await positionNow();
     // A round of deliveries takes its messages off their links a little before they arrive.
     for (const at of [arrives - 1, departs]) {
       if (position > 0) break;
-      await lookAt({ at });
+      await seekTo({ at });
       position = await positionNow();
     }
-    if (position === 0 || (await latest()).eventCount < useGuide.getState().undoFloor) {
-      await lookAt({ at: now });
-      return refuse(t`That message is too old to be dropped.`);
+    if (position === 0 || (await fetchSnapshot()).eventCount < useGuide.getState().undoFloor) {
+      await seekTo({ at: now });
+      return reportRefusal(t`That message is too old to be dropped.`);
     }
-    return perform({ type: 'fault', fault: { kind: 'raft-drop', from, to, ...(position > 1 && { position }) } });
+    return runEffect({ type: 'fault', fault: { kind: 'raft-drop', from, to, ...(position > 1 && { position }) } });
   });
 }
 
@@ -66,12 +66,13 @@ const COMMAND_SECONDS = 0.05;
 
 /** Advances time a little if a hold has paused it, so that a typed command can run. */
 export function letCommandRun(): void {
-  if (!wantedTime(useCluster.getState()).playing) inTurn(() => call({ call: 'advance', seconds: COMMAND_SECONDS }));
+  if (!requestedPlayback(useCluster.getState()).playing)
+    enqueue(() => call({ call: 'advance', seconds: COMMAND_SECONDS }));
 }
 
 /** Pauses time, and returns a function that resumes it after the moves made meanwhile. */
 export function pauseForMove(): () => void {
-  const { playing } = wantedTime(useCluster.getState());
+  const { playing } = requestedPlayback(useCluster.getState());
   if (playing) setPlaying(false);
-  return () => inTurn(async () => playing && setPlaying(true));
+  return () => enqueue(async () => playing && setPlaying(true));
 }

@@ -1,42 +1,42 @@
 /** Replays a story: the captioned sequence of events that an action caused. This changes nothing in the cluster. */
 import { firstTriggerOf, type StoryView } from '../../protocol/story.ts';
 import { historyKey, isPast, useCluster } from '../state/cluster-store.ts';
-import { storeUntil } from '../state/first-paint.ts';
-import { lookAt, setPlaying } from './time-control.ts';
+import { waitForClusterState } from '../state/first-paint.ts';
+import { seekTo, setPlaying } from './time-control.ts';
 
 /** Ends the store subscription of the running replay. Null if none is running. */
-let stopFollowing: (() => void) | null = null;
+let unsubscribe: (() => void) | null = null;
 
-export const isReplaying = (): boolean => stopFollowing !== null;
+export const isReplaying = (): boolean => unsubscribe !== null;
 
-function forgetReplay(): void {
-  stopFollowing?.();
-  stopFollowing = null;
+function stopWatchingReplay(): void {
+  unsubscribe?.();
+  unsubscribe = null;
 }
 
 /** Plays the story from just before its first action, then returns to the present. */
-export async function replayStory(told: StoryView): Promise<void> {
-  const triggers = (told.parts ?? [told]).map(({ trigger }) => trigger);
+export async function replayStory(replayed: StoryView): Promise<void> {
+  const triggers = (replayed.parts ?? [replayed]).map(({ trigger }) => trigger);
   const history = historyKey(useCluster.getState());
-  await lookAt({ before: firstTriggerOf(told) });
+  await seekTo({ before: firstTriggerOf(replayed) });
   setPlaying(true);
   let hasBegun = false;
-  forgetReplay();
-  stopFollowing = useCluster.subscribe((state) => {
+  stopWatchingReplay();
+  unsubscribe = useCluster.subscribe((state) => {
     const story = state.snapshot?.story;
-    const isOwn = story && [story, ...(story.parts ?? [])].some(({ trigger }) => triggers.includes(trigger));
-    const isOver = hasBegun && story?.trigger === told.trigger && story.phase.is === 'recap';
-    const isLeft = historyKey(state) !== history || (hasBegun && !(isOwn && isPast(state)));
-    if (isOwn && story.phase.is !== 'recap') hasBegun = true;
-    if (isOver || isLeft) forgetReplay();
+    const isReplayedStory = story && [story, ...(story.parts ?? [])].some(({ trigger }) => triggers.includes(trigger));
+    const isOver = hasBegun && story?.trigger === replayed.trigger && story.phase.is === 'recap';
+    const hasLeft = historyKey(state) !== history || (hasBegun && !(isReplayedStory && isPast(state)));
+    if (isReplayedStory && story.phase.is !== 'recap') hasBegun = true;
+    if (isOver || hasLeft) stopWatchingReplay();
     // A user who has paused and moved the playhead to the recap wants to stay there.
-    if (isOver && !isLeft && state.time.playing) void lookAt('now');
+    if (isOver && !hasLeft && state.time.playing) void seekTo('now');
   });
 }
 
 /** Ends a replay early, and resolves when the page shows the present. */
 export async function leaveReplay(): Promise<void> {
-  forgetReplay();
-  await lookAt('now');
-  await storeUntil(() => !isPast(useCluster.getState()));
+  stopWatchingReplay();
+  await seekTo('now');
+  await waitForClusterState(() => !isPast(useCluster.getState()));
 }

@@ -14,7 +14,7 @@ const embeddedParts = ['lenses', 'time', 'terminal', 'inspector'] as const;
 export type EmbeddedPart = (typeof embeddedParts)[number];
 
 /** Returns null if the page is not embedded. An `embed` that names no known part means `time`. */
-export function embeddedIn(search: string): readonly EmbeddedPart[] | null {
+export function embeddedPartsIn(search: string): readonly EmbeddedPart[] | null {
   const wanted = new URLSearchParams(search).get('embed');
   if (wanted === null) return null;
   const parts = embeddedParts.filter((part) => wanted.replace('views', 'lenses').split(',').includes(part));
@@ -38,9 +38,9 @@ export function applyRequestedView(search: string): void {
   if (view) useCluster.getState().setView(view);
   const filter = wanted.get('filter');
   if (!wanted.has('paused') && !wanted.has('play') && filter === null) return;
-  const forget = useCluster.subscribe(({ snapshot }) => {
+  const unsubscribe = useCluster.subscribe(({ snapshot }) => {
     if (!snapshot) return;
-    forget();
+    unsubscribe();
     if (filter !== null) useFilter.getState().setText(filter);
     if (wanted.has('paused') || wanted.has('play')) setPlaying(!wanted.has('paused'));
   });

@@ -8,7 +8,7 @@ import { mayHaveProxy } from '../../stacks/clients/service-roles.ts';
 import { useCluster } from '../state/cluster-store.ts';
 import { printNote } from '../state/terminal-sessions.ts';
 import { call } from '../state/worker-client.ts';
-import { perform, refuse, shownTerminal } from './effects.ts';
+import { reportRefusal, runEffect, shownTerminal } from './effects.ts';
 import { ambientLoad, chooseRate } from './quick-actions.ts';
 import { COST_LABEL, type RushPlan } from './rush-plan.ts';
 
@@ -19,7 +19,7 @@ export async function findProxiedRoutes(): Promise<ProxiedRoute[]> {
   try {
     return (await call({ call: 'proxied-routes' })).routes;
   } catch (error) {
-    refuse((error as Error).message);
+    reportRefusal((error as Error).message);
     return [];
   }
 }
@@ -27,11 +27,12 @@ export async function findProxiedRoutes(): Promise<ProxiedRoute[]> {
 export async function beginRushHour({ service, costMs, perSecond, calmRate, route, command }: RushPlan): Promise<void> {
   const { sessionNumber, snapshot } = useCluster.getState();
   // Afterwards, the clients return to their routes. If they had none for this port, they stay on this one.
-  const known = ambientLoad(snapshot)?.web ?? [];
-  const web = route && !known.some(({ port }) => port === route.port) ? [...known, route] : known;
-  const order = { ...ambientOrder(perSecond), web, rushHour: { service, calmRate, ...(route && { route }) } };
-  const { id } = await call({ call: 'load-start', order, beginsRushHour: true });
-  const hasCost = !command || (await perform({ type: 'command', host: null, command }, true)).exit === 0;
+  const currentRoutes = ambientLoad(snapshot)?.web ?? [];
+  const web =
+    route && !currentRoutes.some(({ port }) => port === route.port) ? [...currentRoutes, route] : currentRoutes;
+  const loadSpec = { ...ambientOrder(perSecond), web, rushHour: { service, calmRate, ...(route && { route }) } };
+  const { id } = await call({ call: 'load-start', order: loadSpec, beginsRushHour: true });
+  const hasCost = !command || (await runEffect({ type: 'command', host: null, command }, true)).exit === 0;
   const now = useCluster.getState();
   if (now.sessionNumber !== sessionNumber) return;
   if (hasCost)

@@ -16,15 +16,15 @@ export const USUAL_MAX_RATE = 200;
 const MAX_RATE = 1000;
 const COSTS_MS = [0.2, 0.5, 1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000];
 /** Response times. At the ideal one, single requests can be seen to queue. At the longest, a few fit the timeout. */
-const ANSWER_MS = { ideal: 200, longest: 2000 } as const;
+const RESPONSE_MS = { ideal: 200, longest: 2000 } as const;
 /** The range of the overload, as a share of the service's capacity. */
-const EXCESS = { least: 0.15, most: 0.3 } as const;
+const OVERLOAD_SHARE = { least: 0.15, most: 0.3 } as const;
 
 export interface RushPlan extends RushHour {
   costMs: number;
   /** The clients' rate, and the part of it that the service gets. They differ only for visitors. */
   perSecond: number;
-  arriving: number;
+  serviceRate: number;
   /** The command that sets the cost. Null if the service has that cost already. */
   command: string | null;
 }
@@ -55,24 +55,24 @@ export const costMsOf = ({ taskLoads }: Snapshot, { id }: ServiceView): number =
 
 export function planRushHour(snapshot: Snapshot, { service, route }: RushTarget): RushPlan | RushObstacle {
   const { tasks, cores } = resourcesOf(snapshot, service);
-  const share = route ? 1 : shareOf(snapshot, service);
+  const share = route ? 1 : trafficShareOf(snapshot, service);
   if (tasks === 0 || !share) return 'no-task';
   const current = snapshot.network?.loads.find(({ ambient, running }) => ambient && running)?.perSecond ?? 0;
-  const excess = Math.min(EXCESS.most, Math.max(EXCESS.least, 1 / tasks));
-  const fullRate = (costMs: number): number => (1000 * cores) / costMs / share;
-  const rushRate = (costMs: number): number => roundedUp(fullRate(costMs) * (1 + excess));
-  const answerMs = (costMs: number): number => (costMs * tasks) / cores;
-  const offIdeal = (costMs: number): number => Math.abs(Math.log(answerMs(costMs) / ANSWER_MS.ideal));
+  const overloadShare = Math.min(OVERLOAD_SHARE.most, Math.max(OVERLOAD_SHARE.least, 1 / tasks));
+  const capacityRate = (costMs: number): number => (1000 * cores) / costMs / share;
+  const rushRate = (costMs: number): number => roundedUp(capacityRate(costMs) * (1 + overloadShare));
+  const responseMs = (costMs: number): number => (costMs * tasks) / cores;
+  const distanceFromIdeal = (costMs: number): number => Math.abs(Math.log(responseMs(costMs) / RESPONSE_MS.ideal));
 
   const own = costMsOf(snapshot, service);
   // A container label would override the service's.
   const isFixed = own > 0 && service.labels?.[COST_LABEL] === undefined;
-  const others = COSTS_MS.filter((cost) => !isFixed && answerMs(cost) <= ANSWER_MS.longest);
-  const costs = [...(own > 0 ? [own] : []), ...others.sort((a, b) => offIdeal(a) - offIdeal(b))];
-  const usual = costs.filter((cost) => rushRate(cost) <= USUAL_MAX_RATE);
+  const others = COSTS_MS.filter((cost) => !isFixed && responseMs(cost) <= RESPONSE_MS.longest);
+  const costs = [...(own > 0 ? [own] : []), ...others.sort((a, b) => distanceFromIdeal(a) - distanceFromIdeal(b))];
+  const withinSlider = costs.filter((cost) => rushRate(cost) <= USUAL_MAX_RATE);
   const costMs =
-    usual.find((cost) => cost === own || fullRate(cost) > current) ??
-    usual[0] ??
+    withinSlider.find((cost) => cost === own || capacityRate(cost) > current) ??
+    withinSlider[0] ??
     costs.findLast((cost) => rushRate(cost) <= MAX_RATE);
   if (costMs === undefined) return 'too-fast';
   if (costMs !== own && !workingQuorum(snapshot)?.leader) return 'no-leader';
@@ -80,8 +80,8 @@ export function planRushHour(snapshot: Snapshot, { service, route }: RushTarget)
     service: service.name,
     costMs,
     perSecond: rushRate(costMs),
-    arriving: Math.round(rushRate(costMs) * share),
-    calmRate: [current, DEFAULT_CLIENT_RATE, 1].find((rate) => rate > 0 && rate < fullRate(costMs)) ?? 0,
+    serviceRate: Math.round(rushRate(costMs) * share),
+    calmRate: [current, DEFAULT_CLIENT_RATE, 1].find((rate) => rate > 0 && rate < capacityRate(costMs)) ?? 0,
     ...(route && { route }),
     command: costMs === own ? null : `docker service update -d --label-add ${COST_LABEL}=${costMs}ms ${service.name}`,
   };
@@ -109,7 +109,7 @@ function resourcesOf(snapshot: Snapshot, service: ServiceView): { tasks: number;
 }
 
 /** Returns the service's share of the visitors' requests, which go by weight. See `engine/client-targets.ts`. */
-function shareOf(snapshot: Snapshot, service: ServiceView): number {
+function trafficShareOf(snapshot: Snapshot, service: ServiceView): number {
   const inUse = new Set(snapshot.network?.loads.find(({ ambient }) => ambient)?.targets.map(({ port }) => port));
   const weightOf = (one: ServiceView): number => {
     const isCalled = webPortsOf(one).some(({ published }) => one.running > 0 || inUse.has(published));

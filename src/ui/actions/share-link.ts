@@ -12,10 +12,10 @@ import { assignmentInUrl, sessionInUrl, sheetInUrl, urlWithSession } from '../st
 import { viewNamed } from '../state/views.ts';
 import { call, onSession } from '../state/worker-client.ts';
 import { exportBookmarks, importBookmarks } from './bookmarks.ts';
-import { embeddedIn, linkedView } from './requested-view.ts';
+import { embeddedPartsIn, linkedView } from './requested-view.ts';
 
 /** Chat and mail programs truncate longer URLs; browsers accept far longer ones. */
-export const longestLink = 16_000;
+export const MAX_LINK_LENGTH = 16_000;
 
 export type SharedSession = { link: string } | { file: string };
 
@@ -33,7 +33,7 @@ export function setSheetSharing(sharing: SheetSharing): void {
 
 /** Returns the lab sheet that comes with a session, if there is one. An embedded page has no space for it. */
 function sheetOf(session: SharedSession): unknown {
-  if (embeddedIn(location.search) !== null) return null;
+  if (embeddedPartsIn(location.search) !== null) return null;
   if ('link' in session) return session.link === sessionInUrl(location.hash) && sheetInUrl(location.hash);
   return session.file.includes('"swarmscopeSheet"') && fieldsOf(parseJson(session.file)).sheet;
 }
@@ -41,7 +41,7 @@ function sheetOf(session: SharedSession): unknown {
 /** Called once before the page connects to the worker, which may already have opened the session in the URL. */
 export function startSharing(): void {
   onSession(({ failure, lens: view, marks, kept: outcome, replay, rescued = [], cancelled, keepsCluster }) => {
-    const source = cancelled && standsAlone(cancelled) ? cancelled : null;
+    const source = cancelled && canReopenAlone(cancelled) ? cancelled : null;
     reportOpened({
       replay: replay?.match === 'different' || replay?.match === 'unverified' ? replay : null,
       rescuedFiles: rescued,
@@ -75,25 +75,25 @@ function closeFailureReport(): void {
 }
 
 /** Returns false for a file or a link other than the URL's: it may hold a lesson's cluster, useless on its own. */
-function standsAlone(source: SessionSource): boolean {
+function canReopenAlone(source: SessionSource): boolean {
   return 'link' in source ? source.link === sessionInUrl(location.hash) : !('file' in source);
 }
 
 /** Opens the assignment that the URL links to, except in an embedded page, which has no space for lessons. */
 export function openLinkedAssignment(): void {
-  if (assignmentInUrl(location) && embeddedIn(location.search) === null) openDialog('assignment-link');
+  if (assignmentInUrl(location) && embeddedPartsIn(location.search) === null) openDialog('assignment-link');
 }
 
 /** Opens a session, with its lab sheet. Returns true if it is shown; otherwise a dialog or notice says why not. */
-export function openSession(moment: SessionSource): Promise<boolean> {
-  if ('kept' in moment || 'copy' in moment) return replaySession(moment);
-  const sheet = sheetOf(moment);
-  return sheet && sheets ? sheets.open(moment, sheet) : replaySession(moment);
+export function openSession(sessionSource: SessionSource): Promise<boolean> {
+  if ('kept' in sessionSource || 'copy' in sessionSource) return replaySession(sessionSource);
+  const sheet = sheetOf(sessionSource);
+  return sheet && sheets ? sheets.open(sessionSource, sheet) : replaySession(sessionSource);
 }
 
 /** Opens only the cluster of a session. */
-export async function replaySession(moment: SessionSource): Promise<boolean> {
-  const { failure, kept: outcome } = await call({ call: 'open', moment });
+export async function replaySession(sessionSource: SessionSource): Promise<boolean> {
+  const { failure, kept: outcome } = await call({ call: 'open', moment: sessionSource });
   return failure === null && (outcome === undefined || outcome.is === 'here');
 }
 
@@ -114,7 +114,7 @@ export interface Shared {
 }
 
 /** Exports the state that is shown. Placeholders replace an import's private values, unless they are asked for. */
-export async function shareMoment(options?: { privateValues?: boolean }): Promise<Shared> {
+export async function shareCurrentState(options?: { privateValues?: boolean }): Promise<Shared> {
   const { view } = useCluster.getState();
   const privateValues = options?.privateValues === true;
   const { link, file, at, hash, contents } = await call({

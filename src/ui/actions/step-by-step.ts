@@ -7,7 +7,7 @@ import { useGuide } from '../state/guide.ts';
 import { afterSetup } from '../state/setup-hold.ts';
 import { noteStepByDecision, noteStepByStep, useStories } from '../state/stories.ts';
 import { call, send } from '../state/worker-client.ts';
-import { lookAt, setPlaying } from './time-control.ts';
+import { seekTo, setPlaying } from './time-control.ts';
 
 /** Sets step-by-step mode for a lesson, a presentation or an export. Paused playback stays paused. */
 export function setStepByStep(stepByStep: boolean): void {
@@ -56,12 +56,12 @@ export function showPreviousCaption(earliest: Micros = 0): boolean {
   const current = story.phase.is === 'recap' ? now : (starts.pop() ?? now);
   const previous = starts.pop();
   if (previous === undefined || current <= earliest) return false;
-  void lookAt({ at: Math.max(previous, earliest) });
+  void seekTo({ at: Math.max(previous, earliest) });
   return true;
 }
 
 /** Rewinds by one caption, or from the first one to just before the story. */
 export function stepStoryBack(): void {
   const story = useCluster.getState().snapshot?.story;
-  if (story && !showPreviousCaption()) void lookAt({ before: firstTriggerOf(story) });
+  if (story && !showPreviousCaption()) void seekTo({ before: firstTriggerOf(story) });
 }

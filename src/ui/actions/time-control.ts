@@ -2,13 +2,13 @@
 
 import type { Micros, TraceEvent } from '../../protocol/events.ts';
 import type { LookTarget, Pace } from '../../protocol/worker-messages.ts';
-import { useCluster, wantedTime } from '../state/cluster-store.ts';
+import { requestedPlayback, useCluster } from '../state/cluster-store.ts';
 import { readSetting, writeSetting } from '../state/settings.ts';
 import { afterSetup } from '../state/setup-hold.ts';
 import { call, hasOwnWorker, requestPlayback, send } from '../state/worker-client.ts';
 
-const minSpeed = 0.001;
-const maxSpeed = 1000;
+const MIN_SPEED = 0.001;
+const MAX_SPEED = 1000;
 
 export function setPlaying(playing: boolean): void {
   requestPlayback({ playing });
@@ -20,24 +20,24 @@ export function setHidden(hidden: boolean): void {
 }
 
 export function togglePlaying(): void {
-  setPlaying(!wantedTime(useCluster.getState()).playing);
+  setPlaying(!requestedPlayback(useCluster.getState()).playing);
 }
 
 export function setSpeed(speed: number): void {
   requestPlayback({ speed: clampSpeed(speed) });
 }
 
-const paceSetting = 'swarmscope.pace-off';
+const AUTO_SPEED_OFF_KEY = 'swarmscope.pace-off';
 
 /** Turns all automatic speed changes on or off, and remembers the choice. */
 export function setAutoSpeed(on: boolean): void {
   const pace: Pace = { elections: on, scheduling: on, waiting: on };
-  writeSetting(paceSetting, on ? '' : Object.keys(pace).join(' '));
+  writeSetting(AUTO_SPEED_OFF_KEY, on ? '' : Object.keys(pace).join(' '));
   requestPlayback({ pace });
 }
 
-export function startPace(): void {
-  const off = (readSetting(paceSetting) ?? '').split(' ');
+export function restoreAutoSpeed(): void {
+  const off = (readSetting(AUTO_SPEED_OFF_KEY) ?? '').split(' ');
   if (off[0] === '') return;
   const { pace } = useCluster.getState().time;
   requestPlayback({
@@ -46,31 +46,31 @@ export function startPace(): void {
 }
 
 export async function stepToNextEvent(): Promise<TraceEvent | null> {
-  if (wantedTime(useCluster.getState()).playing) setPlaying(false);
+  if (requestedPlayback(useCluster.getState()).playing) setPlaying(false);
   const { event } = await afterSetup(() => call({ call: 'step' }));
   return event;
 }
 
 /** Shows another time, paused. Acting there starts a branch of the history. */
-export async function lookAt(target: LookTarget): Promise<Micros> {
+export async function seekTo(target: LookTarget): Promise<Micros> {
   const { at } = await afterSetup(() => call({ call: 'look', target }));
   return at;
 }
 
 /** The latest scrub target, while an earlier one is still being computed. */
-let scrubbed: Micros | null = null;
+let scrubTarget: Micros | null = null;
 let isScrubbing = false;
 
 /** Follows the scrubber, skipping the positions that it passes while one is being computed. */
 export async function scrubTo(at: Micros): Promise<void> {
-  scrubbed = Math.max(0, Math.round(at));
+  scrubTarget = Math.max(0, Math.round(at));
   if (isScrubbing) return;
   isScrubbing = true;
   try {
-    while (scrubbed !== null) {
-      const next: Micros = scrubbed;
-      scrubbed = null;
-      await lookAt({ at: next });
+    while (scrubTarget !== null) {
+      const next: Micros = scrubTarget;
+      scrubTarget = null;
+      await seekTo({ at: next });
     }
   } finally {
     isScrubbing = false;
@@ -83,27 +83,27 @@ export async function showBranch(id: number): Promise<void> {
 }
 
 /** Sets the conditions at which time stops. Throws the worker's message for an invalid one. */
-export async function stopAt(conditions: readonly string[]): Promise<void> {
+export async function setBreakpoints(conditions: readonly string[]): Promise<void> {
   await call({ call: 'stop-at', conditions: [...conditions] });
   useCluster.getState().setStops(conditions);
 }
 
 /** The speeds that the [ and ] keys step through: 1, 2 and 5 in each decade. */
-const stops = [-3, -2, -1, 0, 1, 2]
+const SPEED_STEPS = [-3, -2, -1, 0, 1, 2]
   .flatMap((power) => [1, 2, 5].map((digit) => Number((digit * 10 ** power).toPrecision(1))))
-  .concat(maxSpeed);
+  .concat(MAX_SPEED);
 
 export function changeSpeed(direction: 1 | -1): void {
-  setSpeed(neighbourSpeed(wantedTime(useCluster.getState()).speed, direction));
+  setSpeed(neighbourSpeed(requestedPlayback(useCluster.getState()).speed, direction));
 }
 
 export function neighbourSpeed(speed: number, direction: 1 | -1): number {
   const tolerance = speed * 1e-6;
   return direction > 0
-    ? (stops.find((stop) => stop > speed + tolerance) ?? maxSpeed)
-    : (stops.findLast((stop) => stop < speed - tolerance) ?? minSpeed);
+    ? (SPEED_STEPS.find((stop) => stop > speed + tolerance) ?? MAX_SPEED)
+    : (SPEED_STEPS.findLast((stop) => stop < speed - tolerance) ?? MIN_SPEED);
 }
 
 export function clampSpeed(speed: number): number {
-  return Math.min(maxSpeed, Math.max(minSpeed, speed));
+  return Math.min(MAX_SPEED, Math.max(MIN_SPEED, speed));
 }

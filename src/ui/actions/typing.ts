@@ -16,7 +16,7 @@ import { type HoldOutcome, holdText, isHoldingText, mustHoldText } from './held-
 
 export const TEXT_FIELDS =
   'input:not([type=range], [type=checkbox], [type=radio]), textarea, select, [contenteditable="true"]';
-const KEEPS_KEYS = `:is(${TEXT_FIELDS}):not(dialog [readonly]), [data-editor]`;
+const KEY_CONSUMERS = `:is(${TEXT_FIELDS}):not(dialog [readonly]), [data-editor]`;
 /** Buttons that change the cluster. A click leaves the focus on them, and a key must not press them again. */
 const CHANGING_BUTTONS = '[data-control="faults"], [data-control="scale"]';
 /** These keys continue a command, but do not begin one. */
@@ -36,9 +36,9 @@ const INTERRUPT = '\x03';
 const bracketed = (text: string): string => `\x1b[200~${text.replaceAll('\x1b', '')}\x1b[201~`;
 
 /** True if a command has begun, and the terminal, which may still be loading, has not taken the focus yet. */
-let isHandingOver = false;
+let isFocusMovingToTerminal = false;
 /** True while a click has left the focus on one of `CHANGING_BUTTONS`. */
-let hasClickedChange = false;
+let isOnChangingButton = false;
 
 /**
  * Returns true if no modifier is held, or only AltGr, which Windows reports as Ctrl+Alt. Firefox on a Mac reports
@@ -55,26 +55,26 @@ export function listenToTyping(signal: AbortSignal): void {
   addEventListener(
     'pointerdown',
     (event) => {
-      isHandingOver = false;
-      hasClickedChange = isIn(event, CHANGING_BUTTONS);
+      isFocusMovingToTerminal = false;
+      isOnChangingButton = isIn(event, CHANGING_BUTTONS);
     },
     options,
   );
   addEventListener(
     'focusin',
     (event) => {
-      isHandingOver &&= !isIn(event, TEXT_FIELDS);
-      hasClickedChange &&= isIn(event, CHANGING_BUTTONS);
+      isFocusMovingToTerminal &&= !isIn(event, TEXT_FIELDS);
+      isOnChangingButton &&= isIn(event, CHANGING_BUTTONS);
     },
     options,
   );
   addEventListener(
     'keydown',
     (event) => {
-      if (event.key === 'Tab') isHandingOver = hasClickedChange = false;
+      if (event.key === 'Tab') isFocusMovingToTerminal = isOnChangingButton = false;
       if (event.isComposing || !hasTerminal() || awaitsOverlay()) return;
-      if (showsReplay() && isReplacingCluster()) refuse(event);
-      else if (hold(event) || (!isIn(event, KEEPS_KEYS) && redirect(event))) event.stopPropagation();
+      if (showsReplay() && isReplacingCluster()) blockKey(event);
+      else if (holdKey(event) || (!isIn(event, KEY_CONSUMERS) && redirectKey(event))) event.stopPropagation();
     },
     options,
   );
@@ -83,7 +83,7 @@ export function listenToTyping(signal: AbortSignal): void {
     (event) => {
       const text = event.clipboardData?.getData('text');
       // The terminal is still loading, so no element would take the text.
-      if (text && isHandingOver && !isReplacingCluster()) return sendOrHold(bracketed(text));
+      if (text && isFocusMovingToTerminal && !isReplacingCluster()) return sendOrHold(bracketed(text));
       if (!text || !(isReplacingCluster() || isHeldForSetup()) || !isIn(event, '.xterm')) return;
       event.preventDefault();
       event.stopPropagation();
@@ -104,10 +104,10 @@ export function hasTerminal(): boolean {
 }
 
 /** Buffers the key if its terminal or dialog is still loading. Returns true if it did. */
-function hold(event: KeyboardEvent): boolean {
+function holdKey(event: KeyboardEvent): boolean {
   if (!mustHoldText() || !isUnmodified(event)) return false;
   const { key, target } = event;
-  if (target instanceof Element && target.closest(KEEPS_KEYS) && !target.closest('.xterm, dialog')) return false;
+  if (target instanceof Element && target.closest(KEY_CONSUMERS) && !target.closest('.xterm, dialog')) return false;
   const text = beginsText(key) ? key : isHoldingText() ? CONTINUING_KEYS[key] : undefined;
   if (text === undefined) return false;
   event.preventDefault();
@@ -116,15 +116,15 @@ function hold(event: KeyboardEvent): boolean {
 }
 
 /** Blocks a key while saved work replaces the cluster. The browser's own keys and the Cancel button still work. */
-function refuse(event: KeyboardEvent): void {
+function blockKey(event: KeyboardEvent): void {
   event.stopPropagation();
   const isPress = event.key === 'Enter' || event.key === ' ';
   if (isPress && event.target instanceof Element && event.target.closest('[data-opening]')) return;
-  if (!hold(event) && isPress) event.preventDefault();
+  if (!holdKey(event) && isPress) event.preventDefault();
 }
 
 /** Quotes text that may have been meant for either cluster. At a prompt, the next Enter would run it. */
-function reportUnrun(text: string): void {
+function reportDiscardedText(text: string): void {
   const keys = [...text].reduce(
     (kept, key) => (key === CONTINUING_KEYS.Backspace ? kept.slice(0, -1) : kept + key),
     '',
@@ -136,13 +136,13 @@ function reportUnrun(text: string): void {
 }
 
 function deliverHeld(text: string, outcome: HoldOutcome): void {
-  if (outcome === 'replayed') return reportUnrun(text);
+  if (outcome === 'replayed') return reportDiscardedText(text);
   // The command was meant for another cluster, so it is not run, and the dialog stays to say why.
   if (outcome === 'failed') return sendTyped(shownTerminal(), text.replaceAll('\r', ' '));
   const field = dialogField();
   if (!field) {
     dismissDialogs();
-    return handOver(text);
+    return forwardToTerminal(text);
   }
   field.focus();
   for (const key of text)
@@ -151,10 +151,10 @@ function deliverHeld(text: string, outcome: HoldOutcome): void {
 }
 
 /** Sends the key to the terminal, the editor or a dialog's text field. Returns false if it is meant for none. */
-function redirect(event: KeyboardEvent): boolean {
+function redirectKey(event: KeyboardEvent): boolean {
   const { key, ctrlKey, metaKey, shiftKey, altKey } = event;
   // The space bar pauses time, as it does when nothing has the focus.
-  if (hasClickedChange && key === ' ') blur();
+  if (isOnChangingButton && key === ' ') blur();
   const isPaste = (ctrlKey || metaKey) && !altKey && key.toLowerCase() === 'v';
   const isInterrupt = ctrlKey && !shiftKey && !altKey && key === 'c' && !getSelection()?.toString();
   const text = isInterrupt ? INTERRUPT : isUnmodified(event) ? textOf(key) : undefined;
@@ -181,17 +181,17 @@ function redirect(event: KeyboardEvent): boolean {
     return true;
   }
   if (text !== undefined) event.preventDefault();
-  handOver(text);
+  forwardToTerminal(text);
   return true;
 }
 
-function handOver(text: string | undefined): void {
-  isHandingOver = true;
+function forwardToTerminal(text: string | undefined): void {
+  isFocusMovingToTerminal = true;
   blur();
   showTerminal();
   requestTerminalFocus();
   // A menu holds the focus until it has closed.
-  setTimeout(() => isHandingOver && requestTerminalFocus());
+  setTimeout(() => isFocusMovingToTerminal && requestTerminalFocus());
   if (text !== undefined) sendOrHold(text);
 }
 
@@ -204,8 +204,8 @@ const beginsText = (key: string): boolean => key.length === 1 && key !== ' ';
 
 function textOf(key: string): string | undefined {
   if (beginsText(key)) return key;
-  if (isHandingOver) return CONTINUING_KEYS[key] ?? EDITING_KEYS[key];
-  return hasClickedChange && key === 'Enter' ? CONTINUING_KEYS[key] : undefined;
+  if (isFocusMovingToTerminal) return CONTINUING_KEYS[key] ?? EDITING_KEYS[key];
+  return isOnChangingButton && key === 'Enter' ? CONTINUING_KEYS[key] : undefined;
 }
 
 function closeOverlay(): void {

@@ -5,19 +5,19 @@ import { hasVisitors } from '../../protocol/visitors.ts';
 import { type ActivityState, recordOf, useActivity } from '../state/activity/activity.ts';
 import { isAutosaved } from '../state/activity/first-record.ts';
 import type { Replacement } from '../state/activity/record.ts';
-import { goTo } from '../state/activity/switching.ts';
+import { goToActivity } from '../state/activity/switching.ts';
 import { type ClusterState, useCluster } from '../state/cluster-store.ts';
-import { storeUntil } from '../state/first-paint.ts';
+import { waitForClusterState } from '../state/first-paint.ts';
 import { useGuide } from '../state/guide.ts';
 import { printNote } from '../state/terminal-sessions.ts';
 import { call, hasOwnWorker, loadScenario } from '../state/worker-client.ts';
 import { actionName } from './action-name.ts';
-import { refuse, shownTerminal } from './effects.ts';
+import { reportRefusal, shownTerminal } from './effects.ts';
 
 export type UndoDirection = 'undo' | 'redo';
 
 /** An action, or the replacement of the cluster. */
-export type Reversible = UserAction | Replacement;
+export type UndoTarget = UserAction | Replacement;
 
 const actionsKey = ({ actions }: ClusterState): string => `${actions.changedAt} ${actions.undo?.after}`;
 
@@ -29,12 +29,12 @@ export function replacementOf(before: ClusterState, now: ClusterState): Replacem
 }
 
 /** Returns what Undo or Redo would apply to. Actions before the event `floor` belong to a lesson or its past steps. */
-export function reversible(
+export function undoTarget(
   direction: UndoDirection,
   cluster = useCluster.getState(),
   { phase, replaced, undone }: ActivityState = useActivity.getState(),
   floor = useGuide.getState().undoFloor,
-): Reversible | null {
+): UndoTarget | null {
   // A served cluster has other users, and a real one has no undo.
   if (!hasOwnWorker() || phase !== 'ready') return null;
   const allowed = (one: Undoable | null): UserAction | null => (one && one.after >= floor ? one.action : null);
@@ -46,13 +46,13 @@ export function reversible(
 let queue: Promise<unknown> = Promise.resolve();
 
 /** Undoes or redoes one step. Calls are queued, so that each waits until the page shows the one before it. */
-export function reverse(direction: UndoDirection): Promise<unknown> {
-  queue = queue.then(() => reverseNow(direction)).catch((error: Error) => refuse(error.message));
+export function undoOrRedo(direction: UndoDirection): Promise<unknown> {
+  queue = queue.then(() => applyUndoOrRedo(direction)).catch((error: Error) => reportRefusal(error.message));
   return queue;
 }
 
-async function reverseNow(direction: UndoDirection): Promise<void> {
-  const target = reversible(direction);
+async function applyUndoOrRedo(direction: UndoDirection): Promise<void> {
+  const target = undoTarget(direction);
   if (!target) return;
   if ('cluster' in target) return swapCluster(direction, target);
   const { actions, sessionNumber } = useCluster.getState();
@@ -60,7 +60,7 @@ async function reverseNow(direction: UndoDirection): Promise<void> {
   const { action } = await (direction === 'undo' ? call({ call: 'undo', floor }) : call({ call: 'redo' }));
   if (!action) return;
   const isReplaced = (): boolean => useCluster.getState().sessionNumber !== sessionNumber;
-  await storeUntil(() => isReplaced() || useCluster.getState().actions.jumps > actions.jumps);
+  await waitForClusterState(() => isReplaced() || useCluster.getState().actions.jumps > actions.jumps);
   const name = actionName(action);
   if (!isReplaced()) printNote(shownTerminal(), direction === 'undo' ? t`Undone: ${name}` : t`Redone: ${name}`);
 }
@@ -68,12 +68,12 @@ async function reverseNow(direction: UndoDirection): Promise<void> {
 function swapCluster(direction: UndoDirection, target: Replacement): Promise<void> {
   const record = recordOf(useActivity.getState());
   const { cluster, replaced, undone } = record;
-  const left = cluster === null ? [] : [{ ...target, cluster }];
+  const leaving = cluster === null ? [] : [{ ...target, cluster }];
   const stacks =
     direction === 'undo'
-      ? { replaced: replaced.slice(0, -1), undone: [...undone, ...left] }
-      : { replaced: [...replaced, ...left], undone: undone.slice(0, -1) };
-  return goTo({ ...record, ...stacks, cluster: target.cluster }, 'replace');
+      ? { replaced: replaced.slice(0, -1), undone: [...undone, ...leaving] }
+      : { replaced: [...replaced, ...leaving], undone: undone.slice(0, -1) };
+  return goToActivity({ ...record, ...stacks, cluster: target.cluster }, 'replace');
 }
 
 /** Returns true in free play. A lesson restarts its steps itself, and a served cluster has other users. */
@@ -91,8 +91,8 @@ export async function startOver({ keepsFiles = false } = {}): Promise<void> {
   if (moved.length > 0) printNote(shownTerminal(), t`Some files could not keep their place, and are now at ${places}.`);
 }
 
-export function useReversible(direction: UndoDirection): Reversible | null {
+export function useUndoTarget(direction: UndoDirection): UndoTarget | null {
   const activity = useActivity();
   const floor = useGuide((state) => state.undoFloor);
-  return useCluster((cluster) => reversible(direction, cluster, activity, floor));
+  return useCluster((cluster) => undoTarget(direction, cluster, activity, floor));
 }

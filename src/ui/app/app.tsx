@@ -4,7 +4,7 @@ import { t } from '@lingui/core/macro';
 import { type JSX, Suspense, useEffect, useLayoutEffect } from 'react';
 import { keepFocus } from '../actions/keep-focus.ts';
 import { listenToKeys } from '../actions/keyboard.ts';
-import { embeddedIn } from '../actions/requested-view.ts';
+import { embeddedPartsIn } from '../actions/requested-view.ts';
 import { Dialog } from '../components/dialog.tsx';
 import { ErrorBoundary, type Failure, PanelFailure } from '../components/error-boundary.tsx';
 import { lazyWithRetry, useArrivedParts } from '../components/lazy.tsx';
@@ -45,7 +45,7 @@ const Embedded = lazyWithRetry(async () => ({ default: (await import('./embedded
 const Presentation = lazyWithRetry(async () => ({ default: (await import('./presentation.tsx')).Presentation }));
 
 /** Null unless the page is embedded in another one. */
-const embedded = embeddedIn(location.search);
+const embedded = embeddedPartsIn(location.search);
 
 /** A first paint that takes this long may be waiting for a worker that never answers. */
 const LATE_PAINT_MS = 5000;

@@ -9,7 +9,7 @@ import { recordOf, useActivity } from '../state/activity/activity.ts';
 import { HOME_CLUSTER_KEY, LAST_CLUSTER_KEY } from '../state/activity/first-record.ts';
 import { useClusterOwner } from '../state/cluster-owner.ts';
 import { useCluster } from '../state/cluster-store.ts';
-import { storeUntil } from '../state/first-paint.ts';
+import { waitForClusterState } from '../state/first-paint.ts';
 import { setSaveFailure, showAutosaveNotice, useOpening } from '../state/opening.ts';
 import { askForPersistentStorage } from '../state/persistent-storage.ts';
 import { hasUnsavedWork, protectWork } from '../state/unsaved-work.ts';
@@ -17,25 +17,25 @@ import { call, onCommandRun, onMessage, send, type WorkerConnection } from '../s
 import { reportAuthorship } from './activities/authorship.ts';
 
 /** The entry that the worker has written last, and the time of the user's last action in it in this tab. */
-let written = { id: '', actedAt: 0 };
+let lastWritten = { id: '', actedAt: 0 };
 let lastSent = '';
-let remembered = '';
+let lastStored = '';
 
 /** Call it once, before connecting to the worker. Saving begins with the first cluster, ahead of any input. */
 export async function startAutosave(link: WorkerConnection): Promise<void> {
-  if (link instanceof Worker) endWhenCached(link);
+  if (link instanceof Worker) terminateOnPageCache(link);
   reportAuthorship();
   onMessage('kept', ({ id, actedAt, hasUnsaved }) => {
-    written = { id, actedAt };
-    update();
+    lastWritten = { id, actedAt };
+    sendSavedView();
     if (!hasUnsaved) setSaveFailure(null);
   });
   onMessage('kept-failed', ({ why, isFull }) => setSaveFailure({ why, isFull }));
   onMessage('history-full', () => showAutosaveNotice({ is: 'history full' }));
-  await storeUntil(() => useCluster.getState().snapshot !== null);
-  useCluster.subscribe(({ view }, before) => view !== before.view && update());
-  for (const store of [useActivity, useBookmarks, useClusterOwner]) store.subscribe(update);
-  update();
+  await waitForClusterState(() => useCluster.getState().snapshot !== null);
+  useCluster.subscribe(({ view }, before) => view !== before.view && sendSavedView());
+  for (const store of [useActivity, useBookmarks, useClusterOwner]) store.subscribe(sendSavedView);
+  sendSavedView();
   const { kept: isSaved, besideNewer } = await call({ call: 'keep' });
   if (!isSaved) return;
   addEventListener('beforeunload', () => send({ type: 'save-now' }));
@@ -48,7 +48,7 @@ export async function startAutosave(link: WorkerConnection): Promise<void> {
  * WebKit's back-forward cache freezes a worker even in the middle of a transaction, which blocks the storage for all
  * other pages. So the worker ends, and Back restores the autosave, unless that would lose work.
  */
-function endWhenCached(worker: Worker): void {
+function terminateOnPageCache(worker: Worker): void {
   addEventListener('pagehide', ({ persisted }) => {
     if (!persisted || hasUnsavedWork()) return;
     worker.terminate();
@@ -57,14 +57,14 @@ function endWhenCached(worker: Worker): void {
 }
 
 /** Sends the view to save, if it has changed. Only the activity whose cluster is shown may do that. */
-function update(): void {
+function sendSavedView(): void {
   const { phase, cluster, activity } = useActivity.getState();
   if (phase !== 'ready' || cluster === null || cluster !== useCluster.getState().entry) return;
   const view = currentView();
   const text = JSON.stringify([cluster, view]);
   if (text !== lastSent) send({ type: 'view', entry: cluster, view });
   lastSent = text;
-  if (cluster === written.id) remember(activity.kind);
+  if (cluster === lastWritten.id) storeClusterId(activity.kind);
 }
 
 /** Returns what is saved with the cluster. A talk is saved as free play: only the browser's history restores it. */
@@ -77,10 +77,10 @@ function currentView(): SavedView {
 }
 
 /** Stores the cluster's id, so that a new tab finds it. One that the user has not changed replaces no other id. */
-function remember(kind: string): void {
-  const { id, actedAt } = written;
-  if (remembered === `${id} ${actedAt} ${kind}`) return;
-  remembered = `${id} ${actedAt} ${kind}`;
+function storeClusterId(kind: string): void {
+  const { id, actedAt } = lastWritten;
+  if (lastStored === `${id} ${actedAt} ${kind}`) return;
+  lastStored = `${id} ${actedAt} ${kind}`;
   const keys = kind === 'talk' ? [] : kind === 'free' ? [LAST_CLUSTER_KEY, HOME_CLUSTER_KEY] : [LAST_CLUSTER_KEY];
   try {
     sessionStorage.setItem(LAST_CLUSTER_KEY, id);

@@ -6,7 +6,7 @@
 import { t } from '@lingui/core/macro';
 import { defaultScenario, scenarioNamed } from '../../content/scenarios/scenarios.ts';
 import type { NoEngineMessage, PageMessage, WorkerMessage } from '../../protocol/worker-messages.ts';
-import { firstRecord } from '../state/activity/first-record.ts';
+import { initialOpening } from '../state/activity/first-record.ts';
 import { type Activity, FREE_PLAY } from '../state/activity/record.ts';
 import type { Opening } from '../state/activity/what-opens.ts';
 import { isComparisonFrame } from '../state/is-comparison-frame.ts';
@@ -26,41 +26,41 @@ interface Booted {
   /** Starts the recorded cluster, or the fallback for a linked one. */
   loadCluster(): void;
   /** The messages that the worker has sent so far. */
-  early: WorkerMessage[];
+  earlyMessages: WorkerMessage[];
   /** Registers a listener for a worker that fails to start. */
-  onBroken(listener: (message: string) => void): void;
+  onWorkerError(listener: (message: string) => void): void;
   /** The error in the scenario that the URL asks for; empty if there is none. */
   scenarioFailure: string;
   /** The activity to begin with. */
-  first: Opening;
+  firstActivity: Opening;
 }
 
 function boot(): Booted {
   const early: WorkerMessage[] = [];
-  let broken: string | null = null;
-  let tell = (message: string): void => {
-    broken = message;
+  let startError: string | null = null;
+  let notifyBroken = (message: string): void => {
+    startError = message;
   };
-  const listening = (link: WorkerConnection): WorkerConnection => {
+  const bufferMessages = (link: WorkerConnection): WorkerConnection => {
     link.onmessage = (event) => early.push(event.data);
     return link;
   };
-  const beside = isComparisonFrame() ? window.parent.swarmscopeBeside : undefined;
-  if (beside) {
-    const link = listening(beside.port as unknown as WorkerConnection);
+  const comparisonHost = isComparisonFrame() ? window.parent.swarmscopeBeside : undefined;
+  if (comparisonHost) {
+    const link = bufferMessages(comparisonHost.port as unknown as WorkerConnection);
     return {
       link,
       cluster: 'requested',
       loadCluster: () => {},
-      early,
-      onBroken: () => {},
+      earlyMessages: early,
+      onWorkerError: () => {},
       scenarioFailure: '',
-      first: { record: FREE_PLAY, from: null, followsAutosave: false },
+      firstActivity: { record: FREE_PLAY, from: null, followsAutosave: false },
     };
   }
   const served = servedSession();
   const { start, failure } = served === null ? requestedScenario(location.search) : { start: null, failure: '' };
-  const first = firstRecord();
+  const first = initialOpening();
   const { from } = first;
   // The worker would otherwise play for as long as the page takes to load.
   const paused = new URLSearchParams(location.search).has('paused');
@@ -70,30 +70,30 @@ function boot(): Booted {
     id: 0,
     call: from ? { call: 'open', moment: from, otherwise: start, clients } : { call: 'load', start, paused, clients },
   };
-  const onBroken = (message: string): void => tell(message);
-  const link = listening(served === null ? startWorker(onBroken) : connectServed(served, onBroken));
+  const onBroken = (message: string): void => notifyBroken(message);
+  const link = bufferMessages(served === null ? startWorker(onBroken) : connectServed(served, onBroken));
   const loadCluster = (): void => {
     if (load) link.postMessage(load);
   };
   const isNew = start !== null && from === null;
   const isDefault = isNew && clients !== 'visitors' && isSame(start, scenarioNamed(defaultScenario));
-  const cluster = isNew && bringsCluster(first.record.activity) ? 'linked' : isDefault ? 'recorded' : 'requested';
+  const cluster = isNew && loadsOwnCluster(first.record.activity) ? 'linked' : isDefault ? 'recorded' : 'requested';
   if (cluster === 'requested') loadCluster();
   return {
     link,
     cluster,
     loadCluster,
-    early,
-    onBroken(listener) {
-      tell = listener;
-      if (broken !== null) listener(broken);
+    earlyMessages: early,
+    onWorkerError(listener) {
+      notifyBroken = listener;
+      if (startError !== null) listener(startError);
     },
     scenarioFailure: failure,
-    first,
+    firstActivity: first,
   };
 }
 
-function bringsCluster(activity: Activity): boolean {
+function loadsOwnCluster(activity: Activity): boolean {
   // `play` starts the first cluster, and a scene's must stand still while it is built.
   if (new URLSearchParams(location.search).has('play')) return false;
   if (activity.kind === 'sheet') return activity.address !== '' || sheetInUrl(location.hash) !== null;

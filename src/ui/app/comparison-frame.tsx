@@ -5,7 +5,7 @@ import { listenToKeys } from '../actions/keyboard.ts';
 import { lazyWithRetry } from '../components/lazy.tsx';
 import { card } from '../components/surfaces.ts';
 import { DifferenceMarks } from '../features/comparison/difference-marks.tsx';
-import { differences, marked } from '../features/comparison/differences.ts';
+import { differences, markTargetsOf } from '../features/comparison/differences.ts';
 import { followParentBreakpoints } from '../features/comparison/parent-breakpoints.ts';
 import { useCluster } from '../state/cluster-store.ts';
 import { useAfterFirstPaint } from '../state/first-paint.ts';
@@ -43,15 +43,15 @@ export default function ComparisonFrame() {
   );
 }
 
-const MARK_MS = 200;
+const MARK_THROTTLE_MS = 200;
 const readRight = () => useCluster.getState().snapshot;
 const readLeft = () => window.parent.swarmscopeBeside?.left.getState().snapshot;
 const subscribeToLeft = (listener: () => void) =>
   window.parent.swarmscopeBeside?.left.subscribe(listener) ?? (() => {});
 
 function Marks() {
-  const right = useThrottled(useCluster.subscribe, readRight, MARK_MS);
-  const left = useThrottled(subscribeToLeft, readLeft, MARK_MS);
-  const refs = useMemo(() => marked(left && right ? differences(left, right) : [], 'right'), [left, right]);
+  const right = useThrottled(useCluster.subscribe, readRight, MARK_THROTTLE_MS);
+  const left = useThrottled(subscribeToLeft, readLeft, MARK_THROTTLE_MS);
+  const refs = useMemo(() => markTargetsOf(left && right ? differences(left, right) : [], 'right'), [left, right]);
   return <DifferenceMarks refs={refs} />;
 }

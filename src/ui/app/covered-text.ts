@@ -4,15 +4,15 @@ import { type Box, overlaps } from '../state/geometry.ts';
 
 const PANELS = '[data-floating-panel], [data-dock=raised]';
 /** The Overview changes many times a second, and measuring its text forces a layout. */
-const PAUSE_MS = 100;
+const THROTTLE_MS = 100;
 
 const boxOf = ({ x, y, width, height }: DOMRect): Box => ({ x, y, w: width, h: height });
 
 /** Returns the elements whose own text lies under a panel, wholly or in part. */
-function coveredIn(picture: Element): Set<Element> {
+function coveredIn(overview: Element): Set<Element> {
   const panels = [...document.querySelectorAll(PANELS)].map((panel) => boxOf(panel.getBoundingClientRect()));
   const covered = new Set<Element>();
-  const texts = document.createTreeWalker(picture, NodeFilter.SHOW_TEXT);
+  const texts = document.createTreeWalker(overview, NodeFilter.SHOW_TEXT);
   const range = new Range();
   while (texts.nextNode()) {
     const { currentNode: text } = texts;
@@ -40,11 +40,11 @@ export function useCoveredText(area: RefObject<HTMLElement | null>, hasPanel: bo
     };
     const update = (): void => {
       timer = undefined;
-      const picture = root.querySelector('[data-overview]');
-      mark(picture ? coveredIn(picture) : new Set());
+      const overview = root.querySelector('[data-overview]');
+      mark(overview ? coveredIn(overview) : new Set());
     };
     const schedule = (): void => {
-      timer ??= setTimeout(update, PAUSE_MS);
+      timer ??= setTimeout(update, THROTTLE_MS);
     };
     const observer = new MutationObserver(schedule);
     observer.observe(root, { subtree: true, childList: true, attributeFilter: ['style', 'open'] });

@@ -3,7 +3,7 @@
 import { t } from '@lingui/core/macro';
 import { Download } from 'lucide-react';
 import { useState } from 'react';
-import { masked } from '../actions/masked.ts';
+import { maskPrivateValues } from '../actions/mask-private-values.ts';
 import { startOver } from '../actions/undo.ts';
 import { Button } from '../components/button.tsx';
 import { Dialog } from '../components/dialog.tsx';
@@ -18,7 +18,7 @@ export default function CrashDialog({ crash }: { crash: Crash }) {
   const start = useCluster((state) => (state.isRecorded ? null : state.start));
   const [reason, setReason] = useState('');
   const download = async (): Promise<void> => {
-    const session: unknown = await masked(JSON.parse(crash.session), 'recording');
+    const session: unknown = await maskPrivateValues(JSON.parse(crash.session), 'recording');
     downloadText(`swarmscope-seed-${crash.seed}.json`, JSON.stringify(session), 'application/json');
   };
   return (

@@ -8,7 +8,7 @@ import { useHasLesson, useHasSheet } from '../state/activity/activity.ts';
 import { SCROLLING } from '../state/breakpoints.ts';
 import { useCluster } from '../state/cluster-store.ts';
 import { useComparison } from '../state/comparison.ts';
-import { isDockRaised, lowerForPicture, useDock } from '../state/dock.ts';
+import { isDockRaised, lowerOnViewClick, useDock } from '../state/dock.ts';
 import { useFailureTest } from '../state/failure-test.ts';
 import { useHasLessonColumn } from '../state/guide.ts';
 import { useHiddenParts } from '../state/hidden-parts.ts';
@@ -18,23 +18,23 @@ import { useTerminalTextSize } from '../state/terminal-text-size.ts';
 import { ColumnLoading } from './column-loading.tsx';
 import { useCoveredText } from './covered-text.ts';
 import { Dock } from './dock.tsx';
-import { dockHeights, LEAST_PICTURE, SCROLLING_PAGE } from './dock-height.ts';
+import { dockHeights, MIN_VIEW_HEIGHT, SCROLLING_PAGE_HEIGHT } from './dock-height.ts';
 import { FloatingPanel } from './floating-panel.tsx';
 import { ComparePanel, LessonPanel, SheetPanel } from './lazy-parts.ts';
 import { TopBar } from './top-bar/top-bar.tsx';
 import { ViewOrComparison } from './view-area.tsx';
 
 /** Below its minimum height, the view scrolls instead of shrinking further. */
-const heights = { '--page': `${SCROLLING_PAGE}px`, '--least-picture': `${LEAST_PICTURE}px` } as CSSProperties;
+const heights = { '--page': `${SCROLLING_PAGE_HEIGHT}px`, '--least-picture': `${MIN_VIEW_HEIGHT}px` } as CSSProperties;
 
 export function Desktop() {
   const windowHeight = useWindowHeight();
-  const pageHeight = useMedia(SCROLLING) ? SCROLLING_PAGE : windowHeight;
+  const pageHeight = useMedia(SCROLLING) ? SCROLLING_PAGE_HEIGHT : windowHeight;
   const chosen = useDock((state) => state.height);
   const outputRows = useDock((state) => (state.tab === 'terminal' ? state.outputRows : null));
   const stepRows = useDock((state) => state.step?.rows ?? null);
   const textSize = useTerminalTextSize((state) => state.docked);
-  const dock = dockHeights({ pageHeight, chosen, stepRows, outputRows, textSize });
+  const dock = dockHeights({ pageHeight, chosenHeight: chosen, stepRows, outputRows, textSize });
   const covered = useDock(isDockRaised) ? dock.raised - dock.resting : 0;
   const hasLesson = useHasLesson();
   const isTesting = useFailureTest((state) => state.isOpen);
@@ -61,7 +61,7 @@ export function Desktop() {
             <main
               className="flex min-h-0 min-w-0 flex-1"
               data-beside-lesson={hasLesson || undefined}
-              onPointerUpCapture={lowerForPicture}
+              onPointerUpCapture={lowerOnViewClick}
             >
               <ErrorBoundary>
                 <ViewOrComparison />
@@ -81,12 +81,12 @@ function GuideColumn() {
   const hasLesson = useHasLessonColumn();
   const hasSheet = useHasSheet();
   const isComparing = useComparison((state) => state.active !== null);
-  const isAlone = useHiddenParts(({ hidden }) => hidden.includes('cluster'));
+  const isClusterHidden = useHiddenParts(({ hidden }) => hidden.includes('cluster'));
   if (!hasLesson && !isComparing) return null;
   return (
     <aside
       aria-label={t`Guide`}
-      className={`flex flex-none flex-col ${isAlone ? 'absolute inset-0 z-30 bg-card px-[max(0px,50%-320px)] pt-4 scrolling:pt-0 pb-[max(1rem,100dvh-640px)]' : `${hasSheet ? 'w-[clamp(300px,31vw,600px)]' : 'w-[clamp(300px,26vw,440px)]'} ${card} mt-1 mb-3 ml-3 overflow-clip narrow:w-[clamp(240px,38vw,300px)] narrow:m-0 low:m-0`}`}
+      className={`flex flex-none flex-col ${isClusterHidden ? 'absolute inset-0 z-30 bg-card px-[max(0px,50%-320px)] pt-4 scrolling:pt-0 pb-[max(1rem,100dvh-640px)]' : `${hasSheet ? 'w-[clamp(300px,31vw,600px)]' : 'w-[clamp(300px,26vw,440px)]'} ${card} mt-1 mb-3 ml-3 overflow-clip narrow:w-[clamp(240px,38vw,300px)] narrow:m-0 low:m-0`}`}
     >
       <div className="flex min-h-0 flex-1 flex-col scrolling:sticky scrolling:top-0 scrolling:max-h-[max(240px,100dvh-36px)]">
         <Suspense fallback={null}>

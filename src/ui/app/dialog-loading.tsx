@@ -5,12 +5,12 @@ import { LoadingBar } from '../components/progress-bar.tsx';
 import { floatingCard } from '../components/surfaces.ts';
 
 /** A shorter wait shows nothing, because the indicator would only flash. */
-const QUIET_MS = 500;
+const SHOW_DELAY_MS = 500;
 
 export function DialogLoading(): JSX.Element | null {
   const [isLate, setIsLate] = useState(false);
   useEffect(() => {
-    const timer = setTimeout(() => setIsLate(true), QUIET_MS);
+    const timer = setTimeout(() => setIsLate(true), SHOW_DELAY_MS);
     return () => clearTimeout(timer);
   }, []);
   if (!isLate) return null;

@@ -19,7 +19,7 @@ import {
 } from '../state/dock.ts';
 import { type DockHeights, TABS_HEIGHT } from './dock-height.ts';
 
-export function Dock({ resting, raised, most }: DockHeights): JSX.Element {
+export function Dock({ resting, raised, max: most }: DockHeights): JSX.Element {
   const isRaised = useDock(isDockRaised);
   const isFolded = useDock(isDockFolded);
   const height = isFolded ? TABS_HEIGHT : isRaised ? raised : resting;

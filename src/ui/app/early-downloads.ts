@@ -3,7 +3,7 @@
  * all the bandwidth and runs while the next arrives. These are only hints: the page and the worker still import
  * whatever they use.
  */
-import { activityInAddress } from '../state/activity/address.ts';
+import { activityInUrl } from '../state/activity/address.ts';
 
 /** The files of each part, from `tooling/site/code-parts.mjs`. */
 declare const CODE_PARTS: Record<'page' | 'lesson' | 'talk' | 'engine' | 'programs' | 'commands', string[]>;
@@ -20,7 +20,7 @@ function download(rel: 'modulepreload' | 'prefetch', files: string[]): Promise<u
 }
 
 async function downloadInStages(): Promise<void> {
-  const { kind } = activityInAddress(location.search, location.hash);
+  const { kind } = activityInUrl(location.search, location.hash);
   const activity = kind === 'lesson' ? lesson : kind === 'talk' ? talk : null;
   await download('modulepreload', page);
   const activityCode = download('modulepreload', activity ?? []);

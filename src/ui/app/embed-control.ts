@@ -1,8 +1,8 @@
 /** Connects an embedded page to its parent: time passes only while it is visible, and a slide deck can step it. */
-import { type Direction, routeClicker } from '../actions/clicker.ts';
+import { type ClickerDirection, routeClicker } from '../actions/clicker.ts';
 import { setHidden } from '../actions/time-control.ts';
 import { type DeckMessage, onDeckMessage, sendToParent } from './embed-messages.ts';
-import { loadSteps, playStep, rewind } from './embed-steps.ts';
+import { loadSteps, playStep, rewindFinishedTalk } from './embed-steps.ts';
 
 /** A frame that only touches the edge of the window, as the next slide may, is not visible. */
 const VISIBLE_SHARE = 0.05;
@@ -28,7 +28,7 @@ export function startEmbedControl(): () => void {
   document.addEventListener('visibilitychange', update, { signal });
   update();
 
-  const stepOrPass = (direction: Direction): true => {
+  const stepOrPass = (direction: ClickerDirection): true => {
     const outcome = playStep(direction);
     // Without an answer, the deck waits for a while and then goes on, so a scene that never loads cannot block it.
     if (outcome !== 'loading') sendToParent({ swarmscope: outcome, direction });
@@ -36,7 +36,7 @@ export function startEmbedControl(): () => void {
   };
   const receive = (message: DeckMessage): void => {
     if (message.swarmscope === 'step') return void stepOrPass(message.direction);
-    if (message.swarmscope === 'rewind') return rewind();
+    if (message.swarmscope === 'rewind') return rewindFinishedTalk();
     if (isOnSlide === null) {
       routeClicker({ handle: stepOrPass, takesArrows: true });
       // The deck may have started too late for the first `ready`.

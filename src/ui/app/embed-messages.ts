@@ -1,9 +1,10 @@
 /** The messages between an embedded page and the slide deck around it. They are public: see `docs/scripting.md`. */
-import type { Direction } from '../actions/clicker.ts';
+import type { ClickerDirection } from '../actions/clicker.ts';
 
-export type DeckMessage = { swarmscope: 'show' | 'hide' | 'rewind' } | { swarmscope: 'step'; direction: Direction };
+export type DeckMessage =
+  { swarmscope: 'show' | 'hide' | 'rewind' } | { swarmscope: 'step'; direction: ClickerDirection };
 
-export type EmbedMessage = { swarmscope: 'ready' } | { swarmscope: 'stepped' | 'pass'; direction: Direction };
+export type EmbedMessage = { swarmscope: 'ready' } | { swarmscope: 'stepped' | 'pass'; direction: ClickerDirection };
 
 /** Parses a deck's message. Returns null for any other, because a page may post unrelated ones to its frames. */
 function readDeckMessage(data: unknown): DeckMessage | null {

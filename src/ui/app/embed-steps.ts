@@ -1,7 +1,7 @@
 /** Steps an embedded page for a slide deck: through its talk, or else through the captions in step-by-step mode. */
 
 import { retrying } from '../../lib/retry.ts';
-import { click, type Direction } from '../actions/clicker.ts';
+import { type ClickerDirection, dispatchClick } from '../actions/clicker.ts';
 import { isPresenting } from '../state/activity/activity.ts';
 import { useCluster } from '../state/cluster-store.ts';
 
@@ -20,17 +20,17 @@ export function loadSteps(): void {
 }
 
 /** Plays one step. Returns `pass` if none is left in this direction, so that the deck moves on. */
-export function playStep(direction: Direction): 'stepped' | 'pass' | 'loading' {
+export function playStep(direction: ClickerDirection): 'stepped' | 'pass' | 'loading' {
   if (useCluster.getState().crash) return 'pass';
   if (isPresenting()) {
     if (!presenter?.usePresenter.getState().on) return direction === 'next' ? 'loading' : 'pass';
     if (!presenter.hasStep(direction)) return 'pass';
   }
-  return click(direction) ? 'stepped' : 'pass';
+  return dispatchClick(direction) ? 'stepped' : 'pass';
 }
 
 /** Restarts a talk that has ended. One that was left halfway stays there, so that the speaker can go on. */
-export function rewind(): void {
+export function rewindFinishedTalk(): void {
   if (!presenter || presenter.hasStep('next') || !presenter.hasStep('back')) return;
   presenter.restartTalk();
 }

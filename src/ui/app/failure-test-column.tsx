@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { type JSX, useEffect, useState } from 'react';
 import type { FilePlace } from '../../protocol/failure-test.ts';
-import { leaveExperiment, reportingErrors } from '../actions/failure-test.ts';
+import { leaveExperiment, withTestErrorReport } from '../actions/failure-test.ts';
 import { Button } from '../components/button.tsx';
 import { FailureTestPanel, Notice } from '../features/failure-test/failure-test-panel.tsx';
 import { useEditors } from '../features/terminal/editor/open-editors.ts';
@@ -49,7 +49,7 @@ function EditedFiles(): JSX.Element | null {
   const unsaved = useEditors(({ modified }) => modified.size);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the count drops when a file is saved.
   useEffect(() => {
-    void reportingErrors(async () => {
+    void withTestErrorReport(async () => {
       const { files } = await call({ call: 'edited-files' });
       setNames(Object.keys(files).join(', '));
     });

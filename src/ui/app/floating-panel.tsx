@@ -8,34 +8,35 @@ import type { FailureReport } from '../../protocol/failure-test.ts';
 import { ErrorBoundary } from '../components/error-boundary.tsx';
 import { Splitter } from '../components/splitter.tsx';
 import { floatingCard } from '../components/surfaces.ts';
-import { useListBox } from '../features/problems/list-state.ts';
+import { useProblemListBox } from '../features/problems/list-state.ts';
 import { type ClusterState, useCluster } from '../state/cluster-store.ts';
 import { useFailureTest } from '../state/failure-test.ts';
 import { resizeInspector, useSidePanel } from '../state/side-panel.ts';
-import { usePanelPlace } from '../views/panel-place.ts';
+import { usePanelPosition } from '../views/panel-position.ts';
 import { SidePanel } from './lazy-parts.ts';
 
-const LEAST_WIDTH = 292;
+const MIN_WIDTH = 292;
 /** The width for the failure test's report, which has tables, and for a large window. */
-const WIDE = 360;
+const WIDE_WIDTH = 360;
 
 /** Its parent must begin with the caption, and set `--covered` to the height that the raised dock covers. */
 export function FloatingPanel(): JSX.Element {
   const selection = useCluster((state) => state.selection);
   const isTesting = useFailureTest((state) => state.isOpen);
-  const width = useSidePanel((state) => state.inspectorWidth) ?? (isTesting || innerWidth >= 1800 ? WIDE : LEAST_WIDTH);
+  const width =
+    useSidePanel((state) => state.inspectorWidth) ?? (isTesting || innerWidth >= 1800 ? WIDE_WIDTH : MIN_WIDTH);
   const panel = useRef<HTMLElement>(null);
   const report = useFailureTest(({ isOpen, result }) => (isOpen ? result?.report : undefined));
   const subjects = useCluster(useShallow((state) => subjectsOf(state, report)));
-  const place = usePanelPlace(panel, subjects, useListBox());
-  const isLeft = 'left' in place;
+  const position = usePanelPosition(panel, subjects, useProblemListBox());
+  const isLeft = 'left' in position;
   return (
     <aside
       ref={panel}
       aria-label={t`Inspector`}
       data-control="cluster"
       data-floating-panel
-      style={{ width, ...place }}
+      style={{ width, ...position }}
       className={`absolute top-15 z-20 flex max-h-[calc(100%-64px-var(--covered))] min-h-14 max-w-[min(42vw,100%-24px)] flex-col low:top-13 low:max-h-[calc(100%-56px-var(--covered))] ${floatingCard}`}
     >
       <Splitter
@@ -43,7 +44,7 @@ export function FloatingPanel(): JSX.Element {
         orientation="vertical"
         isReversed={isLeft}
         value={width}
-        min={LEAST_WIDTH}
+        min={MIN_WIDTH}
         max={720}
         onChange={resizeInspector}
         className={isLeft ? '-right-1' : 'left-0'}

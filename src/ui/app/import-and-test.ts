@@ -4,7 +4,7 @@
  */
 import { t } from '@lingui/core/macro';
 import type { Problem } from '../../protocol/failure-test.ts';
-import { openFailureTest, reportingErrors, runFailureTest } from '../actions/failure-test.ts';
+import { openFailureTest, runFailureTest, withTestErrorReport } from '../actions/failure-test.ts';
 import { useEditors } from '../features/terminal/editor/open-editors.ts';
 import { useCluster } from '../state/cluster-store.ts';
 import {
@@ -35,7 +35,7 @@ export const applyFix = ({ id, title }: Problem): Promise<void> =>
       files: after,
       applied: [...applied, { title, before, after }],
       guard: () =>
-        requireTexts(before, (name) => t`Nothing was applied, because you have edited ${name} since the test.`),
+        assertUnedited(before, (name) => t`Nothing was applied, because you have edited ${name} since the test.`),
     };
   });
 
@@ -45,16 +45,16 @@ export const undoFix = (): Promise<void> =>
     return {
       files: before,
       applied: applied.slice(0, -1),
-      guard: () => requireTexts(after, (name) => t`Nothing was undone, because you have edited ${name} since Apply.`),
+      guard: () => assertUnedited(after, (name) => t`Nothing was undone, because you have edited ${name} since Apply.`),
     };
   });
 
 /** Rejects if a file differs from its expected text, or if any file has unsaved edits, which the import would lose. */
-async function requireTexts(expected: Record<string, string>, refusal: (name: string) => string): Promise<void> {
+async function assertUnedited(expected: Record<string, string>, errorMessage: (name: string) => string): Promise<void> {
   const { files } = await call({ call: 'edited-files' });
   const current = { ...useCluster.getState().start?.files, ...files };
   const edited = Object.keys(expected).find((key) => current[key] !== expected[key]);
-  if (edited) throw new Error(refusal(edited));
+  if (edited) throw new Error(errorMessage(edited));
   const { documents, modified } = useEditors.getState();
   const name = documents.find(({ id }) => modified.has(id))?.name;
   if (name !== undefined)
@@ -66,7 +66,7 @@ async function importAndTest(prepare: (applied: readonly AppliedFix[]) => Promis
   let { start, sessionNumber } = useCluster.getState();
   const isReplaced = (): boolean => useCluster.getState().sessionNumber !== sessionNumber;
   beginReimport();
-  await reportingErrors(async () => {
+  await withTestErrorReport(async () => {
     const { files, applied, guard } = await prepare(useFailureTest.getState().applied);
     const plan = await readPlanAgain(start!, {}, files);
     // The user can go on typing while the import is planned, so this comes last.

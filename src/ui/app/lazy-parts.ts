@@ -78,7 +78,9 @@ export async function loadRemainingParts({ drops }: { drops: boolean }): Promise
   await Promise.all([
     watchWorker(),
     retrying(() => import('../state/heartbeats.ts')).then(({ startHeartbeatLog }) => startHeartbeatLog()),
-    retrying(() => import('../features/sharing/asciicast/record-cast.ts')).then(({ startCasts }) => startCasts()),
+    retrying(() => import('../features/sharing/asciicast/record-cast.ts')).then(({ startRecordingCasts: startCasts }) =>
+      startCasts(),
+    ),
     drops && retrying(() => import('./open/page-drops.ts')).then(({ listenToDrops }) => listenToDrops()),
   ]);
   await prefetchTime;
@@ -88,5 +90,7 @@ export async function loadRemainingParts({ drops }: { drops: boolean }): Promise
   await Promise.all(rest.map((load) => retrying<unknown>(load)));
   // A service worker would outlive a SCORM package on the learning platform's site.
   if (servedSession() === null && !isScormPackage())
-    await retrying(() => import('../features/sharing/offline/offline.ts')).then(({ startOffline }) => startOffline());
+    await retrying(() => import('../features/sharing/offline/offline.ts')).then(
+      ({ registerServiceWorker: startOffline }) => startOffline(),
+    );
 }

@@ -37,19 +37,19 @@ export function Phone() {
   );
   const tab = useDock((state) => state.tab);
   const terminalOpen = useDock((state) => !state.isYielding && (state.sheet === 'terminal' || tab !== 'terminal'));
-  const isAlone = useHiddenParts(({ hidden }) => hidden.includes('cluster'));
-  const sheet = useSheet(terminalOpen);
-  const shown = isAlone ? 'lesson' : sheet;
+  const isClusterHidden = useHiddenParts(({ hidden }) => hidden.includes('cluster'));
+  const sheet = useShownPanel(terminalOpen);
+  const shown = isClusterHidden ? 'lesson' : sheet;
   const openTerminalHeight = tab === 'browser' ? 'h-[50dvh] scrolling:h-80' : 'h-[40dvh] scrolling:h-60';
   const maxHeight = useDock(phoneDockHeight);
   const hasLesson = useHasLesson();
   const isReading = hasLesson && shown === 'lesson';
-  const isUp = useDock((state) => state.sheetUp);
-  const guide = useGuideRoom(isUp);
+  const isExpanded = useDock((state) => state.sheetUp);
+  const guide = useGuideSize(isExpanded);
   // An open lesson text takes the space of the caption, and of the terminal unless the step needs that.
   const needsTerminal = useDock((state) => !state.isFolded) || !isReading;
-  const needsCaption = useStories((state) => state.stepByStep || state.stepByDecision) || !(hasLesson && isUp);
-  const [room, { height: resting }] = useElementSize<HTMLDivElement>('border');
+  const needsCaption = useStories((state) => state.stepByStep || state.stepByDecision) || !(hasLesson && isExpanded);
+  const [reservedArea, { height: resting }] = useElementSize<HTMLDivElement>('border');
   const [panels, { height }] = useElementSize<HTMLDivElement>('border');
   const covered = Math.max(0, height - resting);
   useSelectionInSight(shown === 'inspector' ? covered : 0);
@@ -64,18 +64,18 @@ export function Phone() {
       </ErrorBoundary>
       <main
         data-control="cluster"
-        className={`flex min-h-0 flex-1 flex-col scrolling:h-100 scrolling:flex-none ${isAlone ? 'scrolling:absolute scrolling:w-full' : ''}`}
+        className={`flex min-h-0 flex-1 flex-col scrolling:h-100 scrolling:flex-none ${isClusterHidden ? 'scrolling:absolute scrolling:w-full' : ''}`}
       >
         <ErrorBoundary>
           <ViewOrComparison />
         </ErrorBoundary>
       </main>
-      <div ref={room} className={`relative flex-none scrolling:h-auto ${ROOM[guide]}`}>
+      <div ref={reservedArea} className={`relative flex-none scrolling:h-auto ${RESERVED_HEIGHT[guide]}`}>
         <div
           ref={panels}
           className="absolute inset-x-0 bottom-0 z-20 flex min-h-full flex-col justify-end scrolling:static"
         >
-          <Sheet shown={shown} isReading={isReading} isAlone={isAlone} isAboveTerminal={needsTerminal} />
+          <BottomPanel shown={shown} isReading={isReading} isAlone={isClusterHidden} isAboveTerminal={needsTerminal} />
           {/* An open question needs the time bar's space for its answers. */}
           <div data-control="cluster" className="flex-none bg-stage">
             <div className="group-has-data-asking/page:hidden">
@@ -100,7 +100,7 @@ export function Phone() {
 }
 
 /** The height below the view: for the time bar, the terminal's bar, and any lesson or comparison. */
-const ROOM = {
+const RESERVED_HEIGHT = {
   none: 'h-24',
   bar: 'h-[141px]',
   text: 'h-[calc(44dvh+3rem)]',
@@ -108,10 +108,10 @@ const ROOM = {
 } as const;
 
 /** Returns how much of a lesson or comparison is shown. A phone has a Collapse button instead of a divider. */
-function useGuideRoom(isUp: boolean): keyof typeof ROOM {
+function useGuideSize(isExpanded: boolean): keyof typeof RESERVED_HEIGHT {
   const hasLesson = useHasLessonColumn();
   const isComparing = useComparison((state) => state.active !== null);
-  return hasLesson ? (isUp ? 'text' : 'bar') : isComparing ? 'comparison' : 'none';
+  return hasLesson ? (isExpanded ? 'text' : 'bar') : isComparing ? 'comparison' : 'none';
 }
 
 /** Scrolls the selected object out from under the inspector. The stage's scroll padding says how far that is. */
@@ -122,26 +122,26 @@ function useSelectionInSight(covered: number): void {
   }, [selection, covered]);
 }
 
-type SheetContent = Exclude<DockState['sheet'], 'terminal'>;
+type PanelContent = Exclude<DockState['sheet'], 'terminal'>;
 
 /** Returns the panel above the time bar. A lesson that is collapsed leaves only its bar. */
-function useSheet(isCovered: boolean): SheetContent | undefined {
+function useShownPanel(isCovered: boolean): PanelContent | undefined {
   const wanted = useDock((state) => state.sheet);
   const historyOpen = useSidePanel((state) => state.historyOpen);
   const isTesting = useFailureTest((state) => state.isOpen);
-  const isUp = useDock((state) => state.sheetUp);
+  const isExpanded = useDock((state) => state.sheetUp);
   const isEditing = useGuide((state) => state.editingLesson);
   const available = {
     inspector: useCluster((state) => state.isInspecting) || historyOpen || isTesting,
-    lesson: (useHasLesson() && isUp) || isEditing,
+    lesson: (useHasLesson() && isExpanded) || isEditing,
     compare: useComparison((state) => state.active !== null),
   };
   if (isCovered || wanted === 'terminal') return undefined;
   return ([wanted, 'inspector', 'lesson', 'compare'] as const).find((one) => available[one]);
 }
 
-interface SheetProps {
-  shown: SheetContent | undefined;
+interface BottomPanelProps {
+  shown: PanelContent | undefined;
   isReading: boolean;
   /** True if the lesson's step hides the cluster. */
   isAlone: boolean;
@@ -149,8 +149,8 @@ interface SheetProps {
 }
 
 /** The panel above the time bar: the inspector, the lesson or the comparison. Its handle makes it taller. */
-function Sheet({ shown, isReading, isAlone, isAboveTerminal }: SheetProps) {
-  const isUp = useDock((state) => state.sheetUp);
+function BottomPanel({ shown, isReading, isAlone: isClusterHidden, isAboveTerminal }: BottomPanelProps) {
+  const isExpanded = useDock((state) => state.sheetUp);
   const hasLesson = useHasLessonColumn();
   const isEditing = useGuide((state) => state.editingLesson);
   const [GuidePanel, GuideBar] = useHasSheet() ? [SheetPanel, SheetBar] : [LessonPanel, LessonBar];
@@ -170,9 +170,11 @@ function Sheet({ shown, isReading, isAlone, isAboveTerminal }: SheetProps) {
       </aside>
     );
   // The terminal's bar takes its space from the text, or the view would lose its lowest ports.
-  const share = isAboveTerminal ? 'max-h-[calc(44dvh-3rem)]' : 'max-h-[44dvh]';
-  const panelHeight = isUp ? 'h-[48dvh] scrolling:h-100' : 'h-[28dvh] scrolling:h-60';
-  const readingHeight = isAlone ? 'fixed inset-0 top-11 z-10' : `grow ${share} has-data-asking:max-h-[76dvh]`;
+  const maxTextHeight = isAboveTerminal ? 'max-h-[calc(44dvh-3rem)]' : 'max-h-[44dvh]';
+  const panelHeight = isExpanded ? 'h-[48dvh] scrolling:h-100' : 'h-[28dvh] scrolling:h-60';
+  const readingHeight = isClusterHidden
+    ? 'fixed inset-0 top-11 z-10'
+    : `grow ${maxTextHeight} has-data-asking:max-h-[76dvh]`;
   return (
     <aside
       aria-label={shown === 'inspector' ? t`Inspector` : t`Guide`}
@@ -182,9 +184,9 @@ function Sheet({ shown, isReading, isAlone, isAboveTerminal }: SheetProps) {
         type="button"
         // A lesson has this button beside its title, which leaves the row to its text.
         hidden={isReading && !isEditing}
-        aria-expanded={isUp}
-        aria-label={isUp ? t`Collapse the panel` : t`Expand the panel`}
-        onClick={() => setPanelExpanded(!isUp)}
+        aria-expanded={isExpanded}
+        aria-label={isExpanded ? t`Collapse the panel` : t`Expand the panel`}
+        onClick={() => setPanelExpanded(!isExpanded)}
         className="flex h-6 w-full flex-none items-center justify-center"
       >
         <span className="h-1 w-9 rounded-full bg-line2" />

@@ -13,7 +13,7 @@ import { HistoryButton, Scrubber } from '../features/timeline/scrubber.tsx';
 import { Track } from '../features/timeline/track.tsx';
 import { useHasSheet, useIsPresenting } from '../state/activity/activity.ts';
 import { useCapability } from '../state/capabilities.ts';
-import { lowerForPicture } from '../state/dock.ts';
+import { lowerOnViewClick } from '../state/dock.ts';
 import { useDrawings } from '../state/drawings.ts';
 import { useGuide } from '../state/guide.ts';
 import { useHiddenParts } from '../state/hidden-parts.ts';
@@ -85,7 +85,7 @@ export function Presentation() {
         )}
         {/* An export draws this area. The terminal is not zoomed, because xterm would misplace the pointer. */}
         <div data-view-area className="flex min-h-0 min-w-0 flex-1 flex-col bg-stage">
-          <main className="flex min-h-0 min-w-0 flex-1" style={{ zoom: scale }} onPointerUpCapture={lowerForPicture}>
+          <main className="flex min-h-0 min-w-0 flex-1" style={{ zoom: scale }} onPointerUpCapture={lowerOnViewClick}>
             <ErrorBoundary resetKey={stage}>
               <ViewArea />
             </ErrorBoundary>

@@ -6,15 +6,15 @@
 import { limitExceededBy, scenarioNamed } from '../../content/scenarios/scenarios.ts';
 import type { Start } from '../../protocol/start.ts';
 import { createScripting, type Scripting } from '../../scripting/scripting.ts';
-import { type Shared, shareMoment } from '../actions/share-link.ts';
-import { clampSpeed, lookAt, setHidden, showBranch, stopAt } from '../actions/time-control.ts';
+import { type Shared, shareCurrentState } from '../actions/share-link.ts';
+import { clampSpeed, seekTo, setBreakpoints, setHidden, showBranch } from '../actions/time-control.ts';
 import { clusterShown } from '../state/cluster-shown.ts';
-import { useCluster, wantedTime } from '../state/cluster-store.ts';
-import { storeUntil } from '../state/first-paint.ts';
+import { requestedPlayback, useCluster } from '../state/cluster-store.ts';
+import { waitForClusterState } from '../state/first-paint.ts';
 import { afterSetup } from '../state/setup-hold.ts';
 import { virtualNow } from '../state/virtual-now.ts';
 import { call, causeFault, loadScenario, requestPlayback } from '../state/worker-client.ts';
-import { painted } from '../views/canvas/painted.ts';
+import { untilPainted } from '../views/canvas/painted.ts';
 import { noteScript } from './unattended.ts';
 
 export interface Swarmscope extends Scripting {
@@ -43,9 +43,9 @@ async function setTime(request: { playing?: boolean; speed?: number }): Promise<
     (change.playing ?? playing) === playing && (change.speed ?? speed) === speed;
   // A lesson that starts meanwhile overrides the request. It is repeated after the lesson's own has been sent.
   const repeat = (): void => {
-    if (!matches(wantedTime(useCluster.getState()))) requestPlayback(change);
+    if (!matches(requestedPlayback(useCluster.getState()))) requestPlayback(change);
   };
-  await storeUntil(() => {
+  await waitForClusterState(() => {
     if (matches(useCluster.getState().time)) return true;
     queueMicrotask(repeat);
     return false;
@@ -62,7 +62,7 @@ const callInTurn: typeof call = (request) => {
 
 async function load(start: Start): Promise<void> {
   await loadScenario(start);
-  await painted();
+  await untilPainted();
 }
 
 export function createSwarmscope(): Swarmscope {
@@ -76,8 +76,8 @@ export function createSwarmscope(): Swarmscope {
       load,
       virtualNow,
       setTime: (request) => (request.playing ? afterSetup(() => setTime(request)) : setTime(request)),
-      lookAt,
-      stopAt,
+      lookAt: seekTo,
+      stopAt: setBreakpoints,
     }),
     branches() {
       const { branches, branch, snapshot, time } = useCluster.getState();
@@ -90,13 +90,13 @@ export function createSwarmscope(): Swarmscope {
       }));
     },
     branch: showBranch,
-    share: shareMoment,
+    share: shareCurrentState,
     async load(start) {
       const known = typeof start === 'string' ? scenarioNamed(start) : start;
       if (!known) throw new Error(limitExceededBy(String(start)) ?? `There is no start named "${String(start)}".`);
       await load(known);
     },
     ready: clusterShown,
-    painted,
+    painted: untilPainted,
   };
 }

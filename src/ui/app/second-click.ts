@@ -13,7 +13,7 @@ const DESTRUCTIVE = '[data-destructive], [data-control="faults"]:not([data-start
 /** After this time, the user has seen what is under the pointer now. */
 const REPEAT_MS = 1000;
 /** A list that scrolls later than this after a click was scrolled by the user, and not by the click. */
-const OWN_SCROLL_MS = 150;
+const CLICK_SCROLL_MS = 150;
 /** A pointer that stays within this many pixels has not been aimed anew. */
 const SLOP = { mouse: 4, touch: 16 } as const;
 
@@ -26,18 +26,18 @@ interface Press {
   /** All controls at the time of the press. One that is under the pointer later has moved there or was uncovered. */
   controls: Set<Element | string>;
   /** A later click on a destructive button at this position has been blocked already. */
-  hasSpared?: true;
+  hasBlockedLateClick?: true;
 }
 
 /** Listens on the whole page. Returns a function that stops it. */
 export function guardSecondClicks(): () => void {
   let first: Press | null = null;
   let current: Press | null = null;
-  let isStray = false;
+  let isMisdirected = false;
   const listening = new AbortController();
   const options = { capture: true, signal: listening.signal };
-  const swallowStray = (event: MouseEvent): void => {
-    if (!isStray || !event.isTrusted) return;
+  const blockMisdirected = (event: MouseEvent): void => {
+    if (!isMisdirected || !event.isTrusted) return;
     event.preventDefault();
     event.stopImmediatePropagation();
   };
@@ -48,19 +48,20 @@ export function guardSecondClicks(): () => void {
     const isHazard = first !== null && current !== null && isNewHazard(first, current);
     if (first && event.timeStamp - first.event.timeStamp > REPEAT_MS) {
       // A finger does not rest on the screen, so a late tap has been aimed anew.
-      if (isHazard && !first.hasSpared && event.pointerType === 'mouse') first = { ...first, event, hasSpared: true };
+      if (isHazard && !first.hasBlockedLateClick && event.pointerType === 'mouse')
+        first = { ...first, event, hasBlockedLateClick: true };
       else first = null;
     }
-    isStray = first !== null && current !== null && (isHazard || hasShifted(first, current));
-    swallowStray(event);
+    isMisdirected = first !== null && current !== null && (isHazard || hasShifted(first, current));
+    blockMisdirected(event);
   };
   const onClick = (event: MouseEvent): void => {
     // A key or a script has pressed the control.
     if (!event.isTrusted || event.detail === 0 || !current) return;
-    isStray ||= event.detail > 1 && first !== null && isReplaced(first, current);
-    swallowStray(event);
-    if (!isStray) first = current;
-    else if (first?.control?.isConnected && hasLeft(first) && nameOf(first.control) === first.name) {
+    isMisdirected ||= event.detail > 1 && first !== null && isReplaced(first, current);
+    blockMisdirected(event);
+    if (!isMisdirected) first = current;
+    else if (first?.control?.isConnected && hasMovedFromPointer(first) && nameOf(first.control) === first.name) {
       first.event = current.event;
       first.control.dispatchEvent(new MouseEvent('click', event));
     }
@@ -70,11 +71,11 @@ export function guardSecondClicks(): () => void {
   };
   addEventListener('pointerdown', onPointerDown, options);
   addEventListener('click', onClick, options);
-  for (const type of ['pointerup', 'dblclick'] as const) addEventListener(type, swallowStray, options);
+  for (const type of ['pointerup', 'dblclick'] as const) addEventListener(type, blockMisdirected, options);
   addEventListener('pointermove', (event) => first && !isNear(first.event, event) && forget(), options);
   for (const type of ['wheel', 'keydown']) addEventListener(type, forget, { ...options, passive: true });
   const onScroll = ({ timeStamp }: Event): void => {
-    if (first && timeStamp - first.event.timeStamp <= OWN_SCROLL_MS) first.scrolled = scrollAround(first.control);
+    if (first && timeStamp - first.event.timeStamp <= CLICK_SCROLL_MS) first.scrolled = scrollAround(first.control);
   };
   addEventListener('scroll', onScroll, options);
   return () => listening.abort();
@@ -107,7 +108,8 @@ const isNear = (a: PointerEvent, b: PointerEvent): boolean =>
 
 function hasShifted(first: Press, { control }: Press): boolean {
   if (!first.control || (control && keyOf(control) === keyOf(first.control))) return false;
-  if (first.control.isConnected && !first.control.matches(':disabled, [aria-disabled="true"]')) return hasLeft(first);
+  if (first.control.isConnected && !first.control.matches(':disabled, [aria-disabled="true"]'))
+    return hasMovedFromPointer(first);
   // A new control may succeed a used one, as Start succeeds Kill. Only a double click is blocked on that one.
   return control !== null && first.controls.has(keyOf(control));
 }
@@ -123,7 +125,7 @@ function isNewHazard(first: Press, { control, name }: Press): boolean {
 const isReplaced = (first: Press, { control, name }: Press): boolean =>
   control !== null && control !== first.control && name !== first.name;
 
-function hasLeft({ control, event: { clientX: x, clientY: y } }: Press): boolean {
+function hasMovedFromPointer({ control, event: { clientX: x, clientY: y } }: Press): boolean {
   const box = control?.getBoundingClientRect();
   return box !== undefined && (x < box.left || x > box.right || y < box.top || y > box.bottom);
 }

@@ -4,7 +4,7 @@ import { retrying } from '../../lib/retry.ts';
 import { setPlaying } from '../actions/time-control.ts';
 import { SheetPanel } from '../features/sheet/sheet-panel.tsx';
 import { useSheet } from '../player/sheet/sheet-store.ts';
-import { openPage } from '../state/asked-page.ts';
+import { openPage } from '../state/requested-page.ts';
 import { changeSettings } from '../state/settings.ts';
 import { ColumnLoading } from './column-loading.tsx';
 

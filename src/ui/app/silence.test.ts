@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { CHECK_MS, UNANSWERED_PINGS, watchSilence } from './silence.ts';
+import { CHECK_MS, MAX_UNANSWERED_PINGS, watchSilence } from './silence.ts';
 
-const LIMIT_MS = (UNANSWERED_PINGS + 1) * CHECK_MS;
+const LIMIT_MS = (MAX_UNANSWERED_PINGS + 1) * CHECK_MS;
 
 function watched({ answers = false, hidden = false } = {}) {
   const state = { hidden, pings: 0, reports: [] as boolean[], speak: (): void => {} };

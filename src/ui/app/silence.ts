@@ -2,7 +2,7 @@
 import type { PingMessage } from '../../protocol/worker-messages.ts';
 
 export const CHECK_MS = 5000;
-export const UNANSWERED_PINGS = 6;
+export const MAX_UNANSWERED_PINGS = 6;
 
 export interface WatchedWorker {
   postMessage(message: PingMessage): void;
@@ -19,11 +19,11 @@ export function watchSilence(
   isHidden: () => boolean,
   report: (isSilent: boolean) => void,
 ): void {
-  let wasHeard = false;
+  let hasAnswered = false;
   let unanswered = 0;
   let isSilent = false;
   worker.addEventListener('message', () => {
-    wasHeard = true;
+    hasAnswered = true;
     unanswered = 0;
     if (!isSilent) return;
     isSilent = false;
@@ -31,10 +31,10 @@ export function watchSilence(
   });
   setInterval(() => {
     if (isSilent) return;
-    if (wasHeard || isHidden()) {
-      wasHeard = false;
+    if (hasAnswered || isHidden()) {
+      hasAnswered = false;
       unanswered = 0;
-    } else if (unanswered < UNANSWERED_PINGS) {
+    } else if (unanswered < MAX_UNANSWERED_PINGS) {
       unanswered += 1;
       worker.postMessage({ type: 'ping' });
     } else {

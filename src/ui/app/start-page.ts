@@ -2,7 +2,7 @@
 
 import { applyRequestedView } from '../actions/requested-view.ts';
 import { startSharing } from '../actions/share-link.ts';
-import { startPace } from '../actions/time-control.ts';
+import { restoreAutoSpeed } from '../actions/time-control.ts';
 import { forgetEditors, startEditors } from '../features/terminal/editor/open-editors.ts';
 import { startFollowingLiveHost } from '../features/terminal/terminal-host.ts';
 import { setWallClock } from '../narration/time-text.ts';
@@ -10,7 +10,7 @@ import { isAutosaved } from '../state/activity/first-record.ts';
 import { hasCapability } from '../state/capabilities.ts';
 import { onNewSession, useCluster } from '../state/cluster-store.ts';
 import { openDialog } from '../state/dialog.ts';
-import { forgetCluster, lowerForStory, yieldToRequest } from '../state/dock.ts';
+import { lowerForFollowedRequest, lowerForStory, resetDockForNewCluster } from '../state/dock.ts';
 import { deferFirstCluster } from '../state/first-cluster.ts';
 import { firstPaint } from '../state/first-paint.ts';
 import { isFollowing } from '../state/followed.ts';
@@ -23,9 +23,9 @@ import { startActivities } from './activities/navigation.ts';
 import { startAutosave } from './autosave.ts';
 import { booted } from './boot.ts';
 import { readFirstSnapshot } from './first-snapshot.ts';
-import { onOwnStory } from './own-stories.ts';
 import { createSwarmscope, type Swarmscope } from './scripting.ts';
 import { pauseWhenUnattended } from './unattended.ts';
+import { onUserStory } from './user-stories.ts';
 
 declare global {
   interface Window {
@@ -34,16 +34,16 @@ declare global {
 }
 
 export function startPage(): void {
-  const { link, cluster, loadCluster, early, onBroken, scenarioFailure } = booted;
+  const { link, cluster, loadCluster, earlyMessages: early, onWorkerError: onBroken, scenarioFailure } = booted;
   if (cluster === 'linked') deferFirstCluster(loadCluster);
   startTheme();
   startPresentationMode();
   startTerminals();
-  onOwnStory(({ steps }) => {
+  onUserStory(({ steps }) => {
     // `docker swarm init` prints the join command, which the user needs next.
     if (!steps.includes('founded')) lowerForStory();
   });
-  makeRoomForRequests();
+  lowerDockWhileFollowing();
   startEditors();
   startPreviews();
   onNewSession((state) => {
@@ -51,7 +51,7 @@ export function startPage(): void {
     forgetTerminals();
     forgetEditors();
     forgetPreviews();
-    forgetCluster();
+    resetDockForNewCluster();
   });
   if (!isComparisonFrame()) startFollowingLiveHost();
   if (scenarioFailure) openDialog('starts', scenarioFailure);
@@ -59,7 +59,7 @@ export function startPage(): void {
     // The last cluster is restored first, so that it stays if the stack cannot be imported.
     if (/[?&]stack=/.test(location.search)) void firstPaint.then(() => openDialog('open'));
     startSharing();
-    startActivities(booted.first);
+    startActivities(booted.firstActivity);
     applyRequestedView(location.search);
     // The call fails only if the simulation has crashed, which has its own dialog.
     if (isAutosaved()) startAutosave(link).catch((error) => console.debug('Autosave did not start:', error));
@@ -70,16 +70,16 @@ export function startPage(): void {
   connectWorker(link, early);
   // The worker may have failed already, and a cluster that is shown clears the report.
   onBroken((message) => useCluster.getState().crashed(message, ''));
-  if (!isComparisonFrame()) startPace();
+  if (!isComparisonFrame()) restoreAutoSpeed();
   pauseWhenUnattended();
   window.swarmscope = createSwarmscope();
 }
 
-function makeRoomForRequests(): void {
-  let takeBack: (() => void) | undefined;
+function lowerDockWhileFollowing(): void {
+  let restoreDock: (() => void) | undefined;
   useCluster.subscribe((state, before) => {
     if (isFollowing(state) === isFollowing(before)) return;
-    takeBack?.();
-    takeBack = isFollowing(state) ? yieldToRequest() : undefined;
+    restoreDock?.();
+    restoreDock = isFollowing(state) ? lowerForFollowedRequest() : undefined;
   });
 }

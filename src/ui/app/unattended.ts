@@ -1,14 +1,14 @@
 /** Pauses a cluster after a long time without input. Reopening replays all its time, so a night would take long. */
-import { embeddedIn } from '../actions/requested-view.ts';
+import { embeddedPartsIn } from '../actions/requested-view.ts';
 import { setPlaying } from '../actions/time-control.ts';
-import { onNewSession, useCluster, wantedTime } from '../state/cluster-store.ts';
+import { onNewSession, requestedPlayback, useCluster } from '../state/cluster-store.ts';
 import { setUnattended, useOpening } from '../state/opening.ts';
 import { hasOwnWorker } from '../state/worker-client.ts';
 
 const UNATTENDED_MINUTES = 30;
 /** A hidden tab gets its timers once a minute. */
 const CHECK_MS = 60_000;
-const SIGNS_OF_LIFE = ['pointerdown', 'pointermove', 'keydown', 'wheel'] as const;
+const USER_INPUT_EVENTS = ['pointerdown', 'pointermove', 'keydown', 'wheel'] as const;
 
 let isScripted = false;
 
@@ -19,22 +19,22 @@ export function noteScript(): void {
 
 /** Starts the idle check, except for a shared or real cluster, or `?embed=stage`, which is meant for a wall. */
 export function pauseWhenUnattended(): void {
-  if (!hasOwnWorker() || embeddedIn(location.search)?.length === 0) return;
+  if (!hasOwnWorker() || embeddedPartsIn(location.search)?.length === 0) return;
   // Checks are counted and not timed, so that a laptop that has slept is not paused on waking.
-  let checks = 0;
-  const attend = (): void => {
-    checks = 0;
+  let idleChecks = 0;
+  const resetIdleChecks = (): void => {
+    idleChecks = 0;
   };
-  for (const type of SIGNS_OF_LIFE) addEventListener(type, attend, { capture: true, passive: true });
-  onNewSession(attend);
+  for (const type of USER_INPUT_EVENTS) addEventListener(type, resetIdleChecks, { capture: true, passive: true });
+  onNewSession(resetIdleChecks);
   useCluster.subscribe(({ time }, before) => {
     if (!time.playing || before.time.playing) return;
-    attend();
+    resetIdleChecks();
     if (useOpening.getState().wasUnattended) setUnattended(false);
   });
   setInterval(() => {
-    if (isScripted || !wantedTime(useCluster.getState()).playing) return;
-    if (++checks * CHECK_MS < UNATTENDED_MINUTES * 60_000) return;
+    if (isScripted || !requestedPlayback(useCluster.getState()).playing) return;
+    if (++idleChecks * CHECK_MS < UNATTENDED_MINUTES * 60_000) return;
     setPlaying(false);
     setUnattended(true);
   }, CHECK_MS);

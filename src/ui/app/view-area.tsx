@@ -6,7 +6,7 @@ import { retrying } from '../../lib/retry.ts';
 import { ErrorBoundary } from '../components/error-boundary.tsx';
 import { lazyAfter, lazyWithRetry } from '../components/lazy.tsx';
 import { Caption } from '../features/caption/caption.tsx';
-import { useIsListOpen } from '../features/problems/list-state.ts';
+import { useIsProblemListOpen } from '../features/problems/list-state.ts';
 import { ProblemCount } from '../features/problems/problem-count.tsx';
 import { useCapability } from '../state/capabilities.ts';
 import { useCluster } from '../state/cluster-store.ts';
@@ -67,24 +67,24 @@ function CaptionAndView({ isWall = false, hasTools = false }: ViewAreaProps) {
   const view = useCluster((state) => state.view);
   // A talk's scene describes the cut links itself, and needs the space.
   const hasCuts = useHasUndrawnCuts() && !hasScene;
-  const isListOpen = useIsListOpen();
+  const isListOpen = useIsProblemListOpen();
   const content = useRef<HTMLDivElement>(null);
-  const over = useRef<HTMLCanvasElement>(null);
+  const transitionCanvas = useRef<HTMLCanvasElement>(null);
   useEffect(() => {
-    let leave = (): void => {};
-    let gone = false;
+    let dispose = (): void => {};
+    let isUnmounted = false;
     const fetched = prefetchTime
       .then(() => retrying(() => import('./view-transition.ts')))
       .then(({ ViewTransition }) => {
-        if (gone || !over.current || !content.current) return;
-        const transition = new ViewTransition(over.current, content.current);
-        leave = () => transition.dispose();
+        if (isUnmounted || !transitionCanvas.current || !content.current) return;
+        const transition = new ViewTransition(transitionCanvas.current, content.current);
+        dispose = () => transition.dispose();
       });
     // The transition is optional: without it, views switch at once.
     fetched.catch((error) => console.debug('The view transition could not be loaded:', error));
     return () => {
-      gone = true;
-      leave();
+      isUnmounted = true;
+      dispose();
     };
   }, []);
   const shownMessages = useCluster(({ view }) =>
@@ -139,7 +139,7 @@ function CaptionAndView({ isWall = false, hasTools = false }: ViewAreaProps) {
             </div>
             <Suspense fallback={null}>{hasFlags && view === 'cluster' && <GoalFlags />}</Suspense>
             <ViewOverlays />
-            <canvas ref={over} className="pointer-events-none absolute inset-0 h-full w-full" width={0} />
+            <canvas ref={transitionCanvas} className="pointer-events-none absolute inset-0 h-full w-full" width={0} />
           </div>
           {/* A phone's panels cover whole nodes, so the stage can be scrolled out from under them. */}
           <div className="h-(--covered) desktop:hidden" />

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { ObjectShape } from '../views/canvas/objects/view-shapes.ts';
-import { between } from './view-transition.ts';
+import { interpolateShape } from './view-transition.ts';
 
 const card: ObjectShape = {
   ref: 'machine:node1',
@@ -26,7 +26,7 @@ describe('a shape between two views', () => {
     [0, card],
     [1, seat],
   ])('at %d equals its source or its destination', (share, form) => {
-    const { box, size } = between(card, seat, share);
+    const { box, size } = interpolateShape(card, seat, share);
     expect({ box, size }).toEqual({
       box: form.box,
       size: form.size,
@@ -34,7 +34,7 @@ describe('a shape between two views', () => {
   });
 
   it('is halfway in position, shape and colour', () => {
-    const half = between(card, seat, 0.5);
+    const half = interpolateShape(card, seat, 0.5);
     expect(half.box).toEqual({ x: 50, y: 100, w: 190, h: 110 });
     expect(half.fill).toBe('rgb(128, 128, 128)');
   });

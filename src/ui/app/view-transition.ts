@@ -9,12 +9,12 @@ import { useCluster, type ViewId } from '../state/cluster-store.ts';
 import { elementShapes } from '../views/canvas/objects/element-shapes.ts';
 import { type ObjectShape, paintedShapes, transitions } from '../views/canvas/objects/view-shapes.ts';
 
-const SWITCH_MS = 400;
+const DURATION_MS = 400;
 /** How long to wait for a view whose code is loading, and for a loaded one to show a node or task. */
-const PATIENCE_MS = 1200;
-const LAYOUT_MS = 100;
+const LOAD_TIMEOUT_MS = 1200;
+const LAYOUT_TIMEOUT_MS = 100;
 /** The new view itself fades in from this progress on. Progress runs from 0 to 1. */
-const REVEAL = 0.7;
+const FADE_IN_START = 0.7;
 
 type Shapes = ReadonlyMap<ObjectRef, ObjectShape>;
 
@@ -29,19 +29,19 @@ function shapesOf(view: ViewId): Shapes {
   return new Map(moving.map((shape) => [shape.ref, shape]));
 }
 
-interface Switch {
+interface Transition {
   from: Shapes;
   to: ViewId;
-  begun: number;
+  requestedAt: number;
   /** When the new view's shapes were known; null until then. */
-  since: number | null;
+  movingSince: number | null;
   shapes: Shapes;
 }
 
 export class ViewTransition {
   readonly #canvas: HTMLCanvasElement;
   readonly #content: HTMLElement;
-  #current: Switch | null = null;
+  #current: Transition | null = null;
   #frameId = 0;
   readonly #unsubscribe: () => void;
   readonly #reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
@@ -72,39 +72,40 @@ export class ViewTransition {
 
   #begin(from: ViewId, to: ViewId): void {
     if (this.#reducedMotion.matches) return;
-    const fromShapes = this.#current ? shownAt(this.#current, this.#currentProgress()) : shapesOf(from);
+    const fromShapes = this.#current ? shapesAt(this.#current, this.#currentProgress()) : shapesOf(from);
     if (fromShapes.size === 0) return this.finish();
-    this.#current = { from: fromShapes, to, begun: performance.now(), since: null, shapes: new Map() };
+    this.#current = { from: fromShapes, to, requestedAt: performance.now(), movingSince: null, shapes: new Map() };
     this.#content.style.opacity = '0';
     cancelAnimationFrame(this.#frameId);
     this.#paint();
   }
 
   #currentProgress(): number {
-    const since = this.#current?.since ?? null;
-    return since === null ? 0 : Math.min(1, (performance.now() - since) / SWITCH_MS);
+    const since = this.#current?.movingSince ?? null;
+    return since === null ? 0 : Math.min(1, (performance.now() - since) / DURATION_MS);
   }
 
   #paint = (): void => {
-    const now = this.#current;
-    if (!now) return;
-    const wall = performance.now();
-    if (now.since === null && wall > now.begun) {
+    const transition = this.#current;
+    if (!transition) return;
+    const time = performance.now();
+    if (transition.movingSince === null && time > transition.requestedAt) {
       const isLoading = this.#content.querySelector('[aria-busy="true"]') !== null;
-      const shapes = isLoading ? now.shapes : shapesOf(now.to);
+      const shapes = isLoading ? transition.shapes : shapesOf(transition.to);
       if (shapes.size > 0) {
-        now.shapes = shapes;
-        now.since = wall;
-      } else if (wall - now.begun > (isLoading ? PATIENCE_MS : LAYOUT_MS)) return this.finish();
+        transition.shapes = shapes;
+        transition.movingSince = time;
+      } else if (time - transition.requestedAt > (isLoading ? LOAD_TIMEOUT_MS : LAYOUT_TIMEOUT_MS))
+        return this.finish();
     }
-    const share = this.#currentProgress();
-    if (share >= 1) return this.finish();
-    this.#draw(now, share);
-    this.#content.style.opacity = String(Math.max(0, (share - REVEAL) / (1 - REVEAL)));
+    const progress = this.#currentProgress();
+    if (progress >= 1) return this.finish();
+    this.#draw(transition, progress);
+    this.#content.style.opacity = String(Math.max(0, (progress - FADE_IN_START) / (1 - FADE_IN_START)));
     this.#frameId = requestAnimationFrame(this.#paint);
   };
 
-  #draw(now: Switch, share: number): void {
+  #draw(transition: Transition, progress: number): void {
     const { offsetWidth: width, offsetHeight: height } = this.#content;
     const density = window.devicePixelRatio || 1;
     this.#canvas.width = Math.round(width * density);
@@ -112,48 +113,48 @@ export class ViewTransition {
     const ctx = this.#canvas.getContext('2d');
     if (!ctx) return;
     ctx.scale(density, density);
-    const fades = share > REVEAL ? 1 - (share - REVEAL) / (1 - REVEAL) : 1;
-    for (const [ref, shape] of shownAt(now, share)) {
-      const isEntering = !now.from.has(ref);
-      const isLeaving = now.since !== null && !now.shapes.has(ref);
-      const fade = Math.min(1, share * 1.6);
-      const strength = isEntering ? fade : isLeaving ? 1 - fade : 1;
-      drawShape(ctx, shape, strength * fades);
+    const canvasOpacity = progress > FADE_IN_START ? 1 - (progress - FADE_IN_START) / (1 - FADE_IN_START) : 1;
+    for (const [ref, shape] of shapesAt(transition, progress)) {
+      const isEntering = !transition.from.has(ref);
+      const isLeaving = transition.movingSince !== null && !transition.shapes.has(ref);
+      const fade = Math.min(1, progress * 1.6);
+      const opacity = isEntering ? fade : isLeaving ? 1 - fade : 1;
+      drawShape(ctx, shape, opacity * canvasOpacity);
     }
   }
 }
 
 /** Returns the shapes at this progress of the transition, nodes first so that tasks are drawn over them. */
-function shownAt({ from, shapes }: Switch, share: number): Map<ObjectRef, ObjectShape> {
+function shapesAt({ from, shapes }: Transition, progress: number): Map<ObjectRef, ObjectShape> {
   // Eases in and out.
-  const eased = share < 0.5 ? 4 * share ** 3 : 1 - (-2 * share + 2) ** 3 / 2;
+  const eased = progress < 0.5 ? 4 * progress ** 3 : 1 - (-2 * progress + 2) ** 3 / 2;
   const shown = new Map<ObjectRef, ObjectShape>();
   for (const [ref, shape] of from) {
-    const goal = shapes.get(ref);
-    shown.set(ref, goal ? between(shape, goal, eased) : shape);
+    const target = shapes.get(ref);
+    shown.set(ref, target ? interpolateShape(shape, target, eased) : shape);
   }
   for (const [ref, shape] of shapes) if (!shown.has(ref)) shown.set(ref, shape);
   return new Map([...shown].sort(([a], [b]) => Number(a.startsWith('task:')) - Number(b.startsWith('task:'))));
 }
 
-export function between(a: ObjectShape, b: ObjectShape, share: number): ObjectShape {
-  const mix = (from: number, to: number): number => from + (to - from) * share;
-  const isNear = share < 0.5;
+export function interpolateShape(a: ObjectShape, b: ObjectShape, progress: number): ObjectShape {
+  const mix = (from: number, to: number): number => from + (to - from) * progress;
+  const isFirstHalf = progress < 0.5;
   return {
-    ...(isNear ? a : b),
+    ...(isFirstHalf ? a : b),
     box: { x: mix(a.box.x, b.box.x), y: mix(a.box.y, b.box.y), w: mix(a.box.w, b.box.w), h: mix(a.box.h, b.box.h) },
     radius: mix(a.radius, b.radius),
-    fill: interpolateRgb(a.fill, b.fill)(share),
-    edge: interpolateRgb(a.edge, b.edge)(share),
-    ink: interpolateRgb(a.ink, b.ink)(share),
+    fill: interpolateRgb(a.fill, b.fill)(progress),
+    edge: interpolateRgb(a.edge, b.edge)(progress),
+    ink: interpolateRgb(a.ink, b.ink)(progress),
     size: mix(a.size, b.size),
   };
 }
 
-function drawShape(ctx: CanvasRenderingContext2D, shape: ObjectShape, strength: number): void {
-  if (strength <= 0.01) return;
+function drawShape(ctx: CanvasRenderingContext2D, shape: ObjectShape, opacity: number): void {
+  if (opacity <= 0.01) return;
   const { x, y, w, h } = shape.box;
-  ctx.globalAlpha = strength;
+  ctx.globalAlpha = opacity;
   ctx.beginPath();
   ctx.roundRect(x, y, w, h, Math.max(0, Math.min(shape.radius, w / 2, h / 2)));
   ctx.fillStyle = shape.fill;

@@ -22,7 +22,7 @@ export function Wall({ children }: { children: ReactNode }): JSX.Element {
     const { machines = [], services = [] } = snapshot ?? {};
     const tasks = services.reduce((sum, { desired }) => sum + desired, 0);
     const fitting = LAYOUTS.find(
-      (most) => machines.length <= most.nodes && services.length <= most.services && tasks <= most.tasks,
+      (limits) => machines.length <= limits.nodes && services.length <= limits.services && tasks <= limits.tasks,
     );
     return fitting ?? LARGEST_LAYOUT;
   });

@@ -12,13 +12,13 @@ export interface ChosenFile {
   file: Blob | null;
 }
 
-export const chosenIn = (files: Iterable<File>): ChosenFile[] =>
+export const listChosenFiles = (files: Iterable<File>): ChosenFile[] =>
   [...files].map((file) => ({ path: file.webkitRelativePath || file.name, file }));
 
 /** Lists the dropped files. Call it during the drop event, after which the browser withdraws the items. */
-export async function droppedIn({ items, files }: DataTransfer): Promise<ChosenFile[]> {
+export async function listDroppedFiles({ items, files }: DataTransfer): Promise<ChosenFile[]> {
   const queue = [...items].flatMap((item) => item.webkitGetAsEntry() ?? []);
-  if (!queue.some((entry) => entry.isDirectory)) return chosenIn(files);
+  if (!queue.some((entry) => entry.isDirectory)) return listChosenFiles(files);
   const found: ChosenFile[] = [];
   for (const entry of queue) {
     const path = entry.fullPath.slice(1);

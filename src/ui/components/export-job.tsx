@@ -19,7 +19,7 @@ export interface ExportJob {
   onProgress(change: Partial<Progress>): void;
 }
 
-interface Exporting {
+interface ExportState {
   start(make: (job: ExportJob) => Promise<File>): Promise<void>;
   /** Null unless an export runs. */
   cancel: (() => void) | null;
@@ -27,21 +27,21 @@ interface Exporting {
   status: { text?: string; failure?: string };
 }
 
-const BEGUN: Progress = { share: 0, seconds: 0 };
+const NO_PROGRESS: Progress = { share: 0, seconds: 0 };
 
 /** The export is cancelled when the component unmounts. */
-export function useExportJob(): Exporting {
+export function useExportJob(): ExportState {
   const [job, setJob] = useState<AbortController | null>(null);
-  const [progress, setProgress] = useState(BEGUN);
-  const [status, setStatus] = useState<Exporting['status']>({});
+  const [progress, setProgress] = useState(NO_PROGRESS);
+  const [status, setStatus] = useState<ExportState['status']>({});
   useEffect(() => () => job?.abort(), [job]);
   const onProgress: ExportJob['onProgress'] = (change) =>
     setProgress((before) => (shallow(before, { ...before, ...change }) ? before : { ...before, ...change }));
-  const start: Exporting['start'] = async (make) => {
+  const start: ExportState['start'] = async (make) => {
     const controller = new AbortController();
     const { signal } = controller;
     setJob(controller);
-    setProgress(BEGUN);
+    setProgress(NO_PROGRESS);
     setStatus({ text: t`Exporting… Keep this tab in front.` });
     try {
       const file = await make({ signal, onProgress });
@@ -58,7 +58,7 @@ export function useExportJob(): Exporting {
   return { start, cancel: job && (() => job.abort()), progress, status };
 }
 
-export function ExportProgress({ cancel, progress: { share, seconds }, status }: Exporting): JSX.Element {
+export function ExportProgress({ cancel, progress: { share, seconds }, status }: ExportState): JSX.Element {
   return (
     <>
       {cancel && (

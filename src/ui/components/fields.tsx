@@ -12,10 +12,15 @@ interface CheckboxProps {
 }
 
 export function Checkbox({ checked, onChange, isNeutral, className, children }: CheckboxProps): JSX.Element {
-  const look = `size-4 flex-none ${isNeutral ? 'accent-(--t1)' : 'accent-accent'}`;
+  const inputClass = `size-4 flex-none ${isNeutral ? 'accent-(--t1)' : 'accent-accent'}`;
   return (
     <label className={`flex items-center ${className}`}>
-      <input type="checkbox" checked={checked} onChange={({ target }) => onChange(target.checked)} className={look} />
+      <input
+        type="checkbox"
+        checked={checked}
+        onChange={({ target }) => onChange(target.checked)}
+        className={inputClass}
+      />
       {children}
     </label>
   );

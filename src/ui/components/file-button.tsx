@@ -1,7 +1,7 @@
 /** A button that opens the browser's chooser for files or for a folder. */
 import { type JSX, useRef } from 'react';
 import { Button, type ButtonProps } from './button.tsx';
-import { type ChosenFile, chosenIn } from './chosen-files.ts';
+import { type ChosenFile, listChosenFiles } from './chosen-files.ts';
 
 interface FileButtonProps extends ButtonProps {
   takes?: 'file' | 'files' | 'folder';
@@ -22,7 +22,7 @@ export function FileButton({ takes = 'files', accept, onChoose, ...button }: Fil
         multiple={takes !== 'file'}
         {...(takes === 'folder' && { webkitdirectory: '' })}
         onChange={({ target }) => {
-          const chosen = chosenIn(target.files ?? []);
+          const chosen = listChosenFiles(target.files ?? []);
           // Choosing the same file again, after correcting it, must count as a change.
           target.value = '';
           if (chosen.length > 0) onChoose(chosen);

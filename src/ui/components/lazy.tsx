@@ -74,14 +74,14 @@ export const dismissMissingPart = (): void => useHasMissingPart.setState(false);
  * dialog covers that notice, and shows the failure itself. Browsers may cache a failure until the page is reloaded.
  */
 function LoadFailure() {
-  const place = useRef<HTMLDivElement>(null);
+  const element = useRef<HTMLDivElement>(null);
   const [isInDialog, setIsInDialog] = useState(false);
   useEffect(() => {
-    if (place.current?.closest('dialog, [role="dialog"]')) setIsInDialog(true);
+    if (element.current?.closest('dialog, [role="dialog"]')) setIsInDialog(true);
     else reportMissingPart();
   }, []);
   return (
-    <div ref={place} data-load-failure hidden={!isInDialog}>
+    <div ref={element} data-load-failure hidden={!isInDialog}>
       {isInDialog && (
         <div role="alert" className={`${dangerNote} flex flex-wrap items-center gap-3 text-small`}>
           {t`A part of the page could not be loaded.`}

@@ -16,7 +16,7 @@ interface Hint {
 }
 
 /** A hand at rest still moves the pointer by this many pixels. */
-const TREMOR = 6;
+const JITTER_PX = 6;
 
 export function PointerTooltip({ find }: { find: HintFinder }): JSX.Element | null {
   const id = useId();
@@ -51,10 +51,13 @@ function listen(find: HintFinder, onHint: (hint: Hint | null) => void): () => vo
     const text = target && !target.closest('[data-has-tooltip]') && find(target, at);
     if (!text) return;
     shownAt = at;
-    onHint({ text, box: at ? { x: at.x, y: at.y - TREMOR, height: 2 * TREMOR } : target.getBoundingClientRect() });
+    onHint({
+      text,
+      box: at ? { x: at.x, y: at.y - JITTER_PX, height: 2 * JITTER_PX } : target.getBoundingClientRect(),
+    });
   };
   const onMove = ({ pointerType, buttons, clientX: x, clientY: y }: PointerEvent): void => {
-    if (shownAt && Math.hypot(x - shownAt.x, y - shownAt.y) <= TREMOR) return;
+    if (shownAt && Math.hypot(x - shownAt.x, y - shownAt.y) <= JITTER_PX) return;
     hide();
     if (pointerType !== 'touch' && buttons === 0)
       timer = setTimeout(() => show(document.elementFromPoint(x, y), new DOMPoint(x, y)), HOVER_DELAY_MS);

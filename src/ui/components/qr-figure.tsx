@@ -6,7 +6,7 @@ import { Button } from './button.tsx';
 import { qrCode, qrSvg } from './qr-code.ts';
 
 /** A longer link makes modules too small to scan from the back of a classroom. */
-const longestScan = 1200;
+const MAX_SCANNABLE_LENGTH = 1200;
 
 export function QrFigure({ address }: { address: string }): JSX.Element {
   const image = useRef<HTMLImageElement>(null);
@@ -22,7 +22,7 @@ export function QrFigure({ address }: { address: string }): JSX.Element {
         onPointerUp={() => document.fullscreenElement && void document.exitFullscreen()}
         className="w-[min(100%,440px)] bg-white"
       />
-      {address.length > longestScan && (
+      {address.length > MAX_SCANNABLE_LENGTH && (
         <p className="text-small text-t2">{t`This code is dense, so scan it from close up.`}</p>
       )}
       {document.fullscreenEnabled && (

@@ -1,6 +1,6 @@
 /** A slider with fixed stops, and its value as text. It takes effect on release, or after the last key press. */
 import { type JSX, useEffect, useRef, useState } from 'react';
-import { InputRest } from './input-rest.ts';
+import { InputDebouncer } from './input-debouncer.ts';
 
 interface Props {
   label: string;
@@ -15,12 +15,12 @@ interface Props {
 export function Slider({ label, stops, value, text, onChoose, textClassName }: Props): JSX.Element {
   // The chosen stop is shown until `value` has caught up with it.
   const [shown, setShown] = useState(value);
-  const [keys] = useState(() => new InputRest('keys'));
+  const [keys] = useState(() => new InputDebouncer('keys'));
   const drag = useRef<{ stop?: number } | null>(null);
   const applied = useRef(value);
   useEffect(() => {
     applied.current = value;
-    if (!drag.current && !keys.isMoving) setShown(value);
+    if (!drag.current && !keys.isPending) setShown(value);
   }, [value, keys]);
 
   const choose = (stop: number): void => {
@@ -31,7 +31,7 @@ export function Slider({ label, stops, value, text, onChoose, textClassName }: P
     setShown(stop);
     keys.cancel();
     if (drag.current) drag.current.stop = stop;
-    else keys.moved(() => choose(stop));
+    else keys.noteEvent(() => choose(stop));
   };
   const release = (): void => {
     if (drag.current?.stop !== undefined) choose(drag.current.stop);

@@ -17,7 +17,7 @@ export function Splitter(props: {
   const sign = props.isReversed ? -1 : 1;
   const drag = useRef<{ from: number; value: number } | null>(null);
   const clamp = (wanted: number) => Math.round(Math.min(max, Math.max(min, wanted)));
-  const place = (event: PointerEvent) => (orientation === 'horizontal' ? event.clientY : event.clientX);
+  const pointerPosition = (event: PointerEvent) => (orientation === 'horizontal' ? event.clientY : event.clientX);
   const onKeyDown = (event: KeyboardEvent) => {
     const step = { ArrowUp: 16, ArrowLeft: 16, ArrowDown: -16, ArrowRight: -16 }[event.key];
     if (step === undefined) return;
@@ -38,11 +38,11 @@ export function Splitter(props: {
       aria-valuemax={max}
       className={`absolute z-10 touch-none hover:bg-line2/40 ${shape} ${className}`}
       onPointerDown={(event) => {
-        drag.current = { from: place(event), value };
+        drag.current = { from: pointerPosition(event), value };
         event.currentTarget.setPointerCapture(event.pointerId);
       }}
       onPointerMove={(event) => {
-        if (drag.current) onChange(clamp(drag.current.value + sign * (drag.current.from - place(event))));
+        if (drag.current) onChange(clamp(drag.current.value + sign * (drag.current.from - pointerPosition(event))));
       }}
       onPointerUp={() => {
         drag.current = null;

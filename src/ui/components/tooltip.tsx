@@ -32,7 +32,7 @@ type TriggerProps = Pick<DOMAttributes<Element>, keyof Handlers | 'onClick'> & {
 export function useTooltip(
   content: ReactNode,
   shortcut: string | undefined,
-  own: Handlers,
+  triggerHandlers: Handlers,
   opensOnTap = false,
 ): { triggerProps: TriggerProps; overlay: ReactNode } {
   const id = useId();
@@ -55,16 +55,16 @@ export function useTooltip(
     'data-has-tooltip': true,
     ...(anchor && { 'aria-describedby': id }),
     onPointerEnter(event) {
-      own.onPointerEnter?.(event as never);
+      triggerHandlers.onPointerEnter?.(event as never);
       const target = event.currentTarget;
       if (event.pointerType === 'mouse') timer.current = setTimeout(() => setAnchor(target), HOVER_DELAY_MS);
     },
     onPointerLeave(event) {
-      own.onPointerLeave?.(event as never);
+      triggerHandlers.onPointerLeave?.(event as never);
       hide();
     },
     onPointerDown(event) {
-      own.onPointerDown?.(event as never);
+      triggerHandlers.onPointerDown?.(event as never);
       press.current = { isTouch: event.pointerType !== 'mouse', wasOpen: anchor !== null };
       hide();
     },
@@ -77,11 +77,11 @@ export function useTooltip(
       },
     }),
     onFocus(event) {
-      own.onFocus?.(event as never);
+      triggerHandlers.onFocus?.(event as never);
       if (event.currentTarget.matches(':focus-visible')) setAnchor(event.currentTarget);
     },
     onBlur(event) {
-      own.onBlur?.(event as never);
+      triggerHandlers.onBlur?.(event as never);
       hide();
     },
   };

@@ -4,17 +4,17 @@ import { inlineCode } from './surfaces.ts';
 interface WithCodeProps {
   text: string;
   /** The piece of code that is marked as wrong. */
-  misfit?: string | undefined;
+  wrongPiece?: string | undefined;
   /** Renders each piece between the pieces of code. */
   prose?(piece: string): ReactNode;
 }
 
 /** Sets the pieces between backticks as code. */
-export function WithCode({ text, misfit, prose }: WithCodeProps): JSX.Element[] {
-  return marked(text, /`([^`]+)`/, (piece) => (piece === misfit ? asMisfit(piece) : asCode(piece)), prose);
+export function WithCode({ text, wrongPiece: misfit, prose }: WithCodeProps): JSX.Element[] {
+  return renderMatches(text, /`([^`]+)`/, (piece) => (piece === misfit ? asWrongCode(piece) : asCode(piece)), prose);
 }
 
-const asMisfit = (piece: string): JSX.Element => (
+const asWrongCode = (piece: string): JSX.Element => (
   <mark className="bg-transparent text-danger underline decoration-wavy decoration-1 underline-offset-2">
     {asCode(piece)}
   </mark>
@@ -23,7 +23,7 @@ const asMisfit = (piece: string): JSX.Element => (
 /** A flag that is broken after a dash reads as another one. */
 const asCode = (piece: string): JSX.Element => (
   <code translate="no" className={inlineCode}>
-    {marked(piece, /(?<=^| )(--?[a-z][\w-]*)/, (flag) => (
+    {renderMatches(piece, /(?<=^| )(--?[a-z][\w-]*)/, (flag) => (
       <span className="whitespace-nowrap">{flag}</span>
     ))}
   </code>
@@ -32,7 +32,7 @@ const asCode = (piece: string): JSX.Element => (
 type Render = (piece: string) => ReactNode;
 
 /** Renders what the pattern's only group captures with `mark`, and the rest with `plain`. */
-export function marked(text: string, pattern: RegExp, mark: Render, plain: Render = String): JSX.Element[] {
+export function renderMatches(text: string, pattern: RegExp, mark: Render, plain: Render = String): JSX.Element[] {
   return text.split(pattern).map((piece, index) => (
     // biome-ignore lint/suspicious/noArrayIndexKey: a piece can occur twice, and the pieces never move.
     <Fragment key={index}>{index % 2 === 0 ? plain(piece) : mark(piece)}</Fragment>

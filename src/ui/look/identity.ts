@@ -58,7 +58,7 @@ export function serviceIdentity(hueIndex: number, theme: Theme): Identity {
 }
 
 /** CSS images in the current text colour, for a narrow strip: hatching, a line, rungs and a dot. */
-const marks = [
+const patterns = [
   'repeating-linear-gradient(135deg, currentColor 0 1.5px, transparent 1.5px 4px)',
   'linear-gradient(90deg, transparent 3px, currentColor 3px 5.5px, transparent 5.5px)',
   'repeating-linear-gradient(transparent 0 3px, currentColor 3px 6px)',
@@ -66,9 +66,9 @@ const marks = [
 ] as const;
 
 /** Returns the pattern that tells a service from the earlier ones of its hue. The first twelve have none. */
-export function hueMark(hueIndex: number): string | undefined {
-  const round = Math.floor(hueIndex / serviceHues.length);
-  return round < 1 ? undefined : marks[(round - 1) % marks.length];
+export function huePattern(hueIndex: number): string | undefined {
+  const cycle = Math.floor(hueIndex / serviceHues.length);
+  return cycle < 1 ? undefined : patterns[(cycle - 1) % patterns.length];
 }
 
 /** Hue of a Raft term. Neighbours always differ, so it needs no stripes. Term 0 has the hue of term 6. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { hueMark, serviceIdentity, termIdentity } from './identity.ts';
+import { huePattern, serviceIdentity, termIdentity } from './identity.ts';
 import { networkColour } from './network-colour.ts';
 import { palettes, presentationPalettes } from './palette.ts';
 import css from './tokens.css?raw';
@@ -84,7 +84,7 @@ describe('identity', () => {
   it('gives services the bright hues first, and stripes from the thirteenth on', () => {
     const fills = [0, 1, 2, 3, 4, 5].map((index) => serviceIdentity(index, 'dark').fill);
     expect(fills).toEqual(['#FBCB6B', '#93E3FC', '#D6A1CC', '#00B778', '#AA8BFE', '#FF7A1F']);
-    expect(HUES.filter((index) => serviceIdentity(index, 'dark').striped || hueMark(index))).toEqual([]);
+    expect(HUES.filter((index) => serviceIdentity(index, 'dark').striped || huePattern(index))).toEqual([]);
     expect(serviceIdentity(12, 'dark')).toMatchObject({ fill: '#FBCB6B', striped: true });
   });
 

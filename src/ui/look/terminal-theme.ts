@@ -3,18 +3,18 @@ import type { ITheme } from '@xterm/xterm';
 import { palettes, type Theme } from './palette.ts';
 
 /** Hues identify services and networks, so the ANSI colours are shades of the text colour. */
-export function themeOf(theme: Theme): ITheme {
+export function terminalThemeOf(theme: Theme): ITheme {
   const { terminal, well, t1, t2, t3 } = palettes[theme];
-  const ground = theme === 'dark' ? terminal : well;
+  const backgroundColour = theme === 'dark' ? terminal : well;
   return {
-    background: ground,
+    background: backgroundColour,
     foreground: t1,
     cursor: t1,
-    cursorAccent: ground,
+    cursorAccent: backgroundColour,
     selectionBackground: t1,
-    selectionForeground: ground,
+    selectionForeground: backgroundColour,
     selectionInactiveBackground: t3,
-    black: ground,
+    black: backgroundColour,
     red: t1,
     green: t1,
     yellow: t1,

@@ -9,7 +9,7 @@ import { nodeWithId, serviceWithId, splitRef, taskName, taskWithId } from '../st
 import { isUncommitted } from './uncommitted.ts';
 
 /** Looks names up by id. Each returns undefined for an object that no longer exists. */
-export interface Names {
+export interface NameLookup {
   task(id: string): string | undefined;
   service(id: string): string | undefined;
   node(id: string): string | undefined;
@@ -20,13 +20,13 @@ export interface Names {
   isUncommitted?(event: TraceEvent): boolean;
 }
 
-export function namesOf(snapshot: Snapshot | null, log: readonly TraceEvent[] = []): Names {
+export function nameLookupOf(snapshot: Snapshot | null, log: readonly TraceEvent[] = []): NameLookup {
   let deleted: ReadonlyMap<string, string> | undefined;
   return {
     isUncommitted: (event) => isUncommitted(event, log, snapshot),
     task: (id) => {
       const task = taskWithId(snapshot, id);
-      if (!task) return (deleted ??= numberedTasks(log)).get(id);
+      if (!task) return (deleted ??= taskNamesFromLog(log)).get(id);
       // Sentences name the node themselves, so a task without a number goes by its service's name.
       return task.slot === 0 && task.serviceName ? task.serviceName : taskName(task);
     },
@@ -40,7 +40,7 @@ export function namesOf(snapshot: Snapshot | null, log: readonly TraceEvent[] = 
   };
 }
 
-function numberedTasks(log: readonly TraceEvent[]): Map<string, string> {
+function taskNamesFromLog(log: readonly TraceEvent[]): Map<string, string> {
   const names = new Map<string, string>();
   for (const { kind, data, objects } of log)
     if (kind === 'task.created' && data.service && data.slot)
@@ -49,8 +49,8 @@ function numberedTasks(log: readonly TraceEvent[]): Map<string, string> {
 }
 
 /** The names of the objects that an event is about. A name is empty if the event has no such object. */
-export interface Subjects {
-  names: Names;
+export interface EventSubjects {
+  names: NameLookup;
   /** The host on which the event happened. */
   host: string;
   node: string;
@@ -66,11 +66,11 @@ export interface Subjects {
 
 /** A sentence for every kind in `Payloads`. The compiler rejects a missing kind and an unknown one. */
 export type SentenceTable<Payloads> = {
-  [Kind in keyof Payloads & EventKind]: (data: EventOf<Kind>['data'], subjects: Subjects) => CaptionText;
+  [Kind in keyof Payloads & EventKind]: (data: EventOf<Kind>['data'], subjects: EventSubjects) => CaptionText;
 };
 
 /** Prefers the snapshot's names, then those in the payload, which outlive the objects, then short ids. */
-export function subjectsOf({ objects, machine, data }: TraceEvent, names: Names): Subjects {
+export function subjectsOf({ objects, machine, data }: TraceEvent, names: NameLookup): EventSubjects {
   const nodeId = objectId(objects, 'node');
   const serviceId = objectId(objects, 'service');
   const taskId = objectId(objects, 'task');

@@ -16,7 +16,7 @@ export const narratorLevels: readonly { level: NarratorLevel; about: string }[] 
 type PhaseName = StoryView['phase']['is'];
 
 /** A beginner reads these in place of the second sentence. */
-const concepts: Partial<Record<PhaseName, string>> = {
+const beginnerExplanations: Partial<Record<PhaseName, string>> = {
   election: t`The managers vote to make one of them the leader.`,
   majority: t`The leader is the one manager that decides what runs where.`,
   down: t`Swarm gives up on a node that stays silent, and replaces its containers.`,
@@ -26,8 +26,13 @@ const concepts: Partial<Record<PhaseName, string>> = {
 };
 
 /** Rewrites a phase's caption for `level`. `event` caused the phase, if the page still has it. */
-export function atLevel(text: CaptionText, phase: PhaseName, level: NarratorLevel, event?: TraceEvent): CaptionText {
-  if (level === 'beginner') return { ...text, rest: concepts[phase] ?? text.rest };
+export function captionAtLevel(
+  text: CaptionText,
+  phase: PhaseName,
+  level: NarratorLevel,
+  event?: TraceEvent,
+): CaptionText {
+  if (level === 'beginner') return { ...text, rest: beginnerExplanations[phase] ?? text.rest };
   if (!event || level === 'user') return text;
   const raw = [event.kind, ...shortFields(event), `#${event.id}`].join(' ');
   return { ...text, rest: `${text.rest} [${raw}]`.trim() };

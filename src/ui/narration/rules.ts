@@ -188,12 +188,12 @@ export const rules: readonly Rule[] = [
 
 /** Returns the rule that an event follows, or null if there is none. */
 export function ruleOf(event: TraceEvent): Rule | null {
-  const kind = topicOf(event);
+  const kind = ruleKeyOf(event);
   return rules.find(({ kinds }) => kinds.some((prefix) => kind.startsWith(prefix))) ?? null;
 }
 
 /** Returns the kind whose rule fits the event's payload, or an empty string if none does. */
-function topicOf({ kind, data }: TraceEvent): string {
+function ruleKeyOf({ kind, data }: TraceEvent): string {
   if (kind === 'packet.failed' && data.reason === 'name not found') return 'dns.';
   if (kind === 'node.updated') return '';
   if (kind === 'node.state') return data.state === 'down' ? kind : '';

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { laneOf } from '../../diagnosis/facts/lanes.ts';
 import { testEvent as event } from '../../testing/fixtures/protocol/test-event.ts';
-import { namesOf, subjectsOf } from './event-subjects.ts';
+import { nameLookupOf, subjectsOf } from './event-subjects.ts';
 import { sentenceText } from './sentences.ts';
 
 const names = {
@@ -170,7 +170,7 @@ it.each([
   [{}, 'mmhmo3772rqw'],
 ])('names a deleted task from its event: %j', (data, name) => {
   const removed = event('task.removed', data, { objects: ['task:mmhmo3772rqwaaaaaaaaaaaaa'] });
-  expect(subjectsOf(removed, namesOf(null)).task).toBe(name);
+  expect(subjectsOf(removed, nameLookupOf(null)).task).toBe(name);
 });
 
 it.each([

@@ -3,7 +3,7 @@ import { t } from '@lingui/core/macro';
 import { type CaptionText, captionLines } from '../../diagnosis/words/wording.ts';
 import type { EventPayloads } from '../../protocol/event-payloads.ts';
 import type { EventKind, EventOf, TraceEvent } from '../../protocol/events.ts';
-import { type Names, type SentenceTable, subjectsOf } from './event-subjects.ts';
+import { type NameLookup, type SentenceTable, subjectsOf } from './event-subjects.ts';
 import { inputSentences } from './sentences/inputs.ts';
 import { networkSentences } from './sentences/network.ts';
 import { nodeSentences } from './sentences/nodes.ts';
@@ -28,7 +28,7 @@ const sentences: SentenceTable<EventPayloads> = {
 
 export const eventKinds = Object.keys(sentences) as readonly EventKind[];
 
-export function sentenceOf<Kind extends EventKind>(event: TraceEvent & EventOf<Kind>, names: Names): CaptionText {
+export function sentenceOf<Kind extends EventKind>(event: TraceEvent & EventOf<Kind>, names: NameLookup): CaptionText {
   const { kind, data }: EventOf<Kind> = event;
   const subjects = subjectsOf(event, names);
   const sentence = sentences[kind](data, subjects);
@@ -42,6 +42,6 @@ export function sentenceOf<Kind extends EventKind>(event: TraceEvent & EventOf<K
 }
 
 /** Returns both parts of the sentence as plain text. */
-export const sentenceText = (event: TraceEvent, names: Names): string => plainText(sentenceOf(event, names));
+export const sentenceText = (event: TraceEvent, names: NameLookup): string => plainText(sentenceOf(event, names));
 
 const plainText = ({ lead, rest }: CaptionText): string => (rest ? `${lead} ${rest}` : lead);

@@ -4,11 +4,11 @@ import { reachabilityOf } from '../../protocol/reachability.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import { eventWithId, nextEvent } from '../state/event-log.ts';
 
-const PROPOSAL =
+const PROPOSAL_KINDS =
   /^((service|network|secret|config|cluster)\.(created|updated|removed|rolled-back)|node\.(updated|joined|role)|task\.(created|desired)|scheduler\.decision)$/;
 
 /** A leader has one write in flight at a time, so the first of these on its host tells that write's fate. */
-const OUTCOMES: ReadonlySet<EventKind> = new Set([
+const OUTCOME_KINDS: ReadonlySet<EventKind> = new Set([
   'store.commit',
   'raft.stepped-down',
   'manager.leader.stopped',
@@ -20,8 +20,8 @@ const OUTCOMES: ReadonlySet<EventKind> = new Set([
 export function isUncommitted(event: TraceEvent, log: readonly TraceEvent[], snapshot: Snapshot | null): boolean {
   const { id, kind, machine } = event;
   // A watched swarm shows only what has been committed.
-  if (!PROPOSAL.test(kind) || !snapshot || snapshot.machines[0]?.known || !eventWithId(log, id)) return false;
-  const outcome = nextEvent(log, id, (one) => one.machine === machine && OUTCOMES.has(one.kind));
+  if (!PROPOSAL_KINDS.test(kind) || !snapshot || snapshot.machines[0]?.known || !eventWithId(log, id)) return false;
+  const outcome = nextEvent(log, id, (one) => one.machine === machine && OUTCOME_KINDS.has(one.kind));
   if (outcome?.kind === 'store.commit') return false;
   const successor = nextEvent(log, id, (one) => one.kind === 'manager.leader.started');
   if (successor?.kind === 'manager.leader.started') return !successor.data.inherited?.includes(id);

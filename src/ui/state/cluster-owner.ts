@@ -1,6 +1,6 @@
 /**
- * Keeps apart the students who share a browser. The cluster of an assignment belongs to the student who takes it, also after
- * its lesson has ended. While somebody else is at work, it is neither shown nor listed, and nothing of it is deleted.
+ * Separates the work of students who share a browser. An assignment's cluster belongs to the student who takes it, even
+ * after the lesson. While another student is at work, it is neither shown nor listed, but it is not deleted.
  */
 
 import { create } from 'zustand';
@@ -12,12 +12,12 @@ import { onSettingFromOtherTab, readSetting, writeSetting } from './settings.ts'
 import { call, hasOwnWorker, loadScenario, onSession } from './worker-client.ts';
 
 /** The list is stored, because it is needed before the assignments have loaded. */
-const setting = 'swarmscope.absent-students';
+const STORAGE_KEY = 'swarmscope.absent-students';
 
 interface ClusterOwner {
   /** The id of the student whose cluster is shown, if it is a student's. */
   student: string | null;
-  /** The ids of the students whose work has been put aside. */
+  /** The ids of the students other than the current one. */
   absent: readonly string[];
   /** The ids of the students whose work this tab has deleted. It may still hold their unsaved texts. */
   deleted: readonly string[];
@@ -25,7 +25,7 @@ interface ClusterOwner {
 
 export const useClusterOwner = create<ClusterOwner>()(() => ({
   student: null,
-  absent: readSetting(setting)?.split(' ') ?? [],
+  absent: readSetting(STORAGE_KEY)?.split(' ') ?? [],
   deleted: [],
 }));
 
@@ -33,18 +33,18 @@ export function isAbsent(student: string | null, { absent, deleted } = useCluste
   return student !== null && [...absent, ...deleted].includes(student);
 }
 
-export const assignCluster = (student: string | null): void => useClusterOwner.setState({ student });
+export const setClusterOwner = (student: string | null): void => useClusterOwner.setState({ student });
 
 export function setAbsentStudents(absent: readonly string[]): void {
   if (absent.join() === useClusterOwner.getState().absent.join()) return;
-  writeSetting(setting, absent.join(' '));
+  writeSetting(STORAGE_KEY, absent.join(' '));
   useClusterOwner.setState({ absent });
 }
 
 let replacing: Promise<void> | null = null;
 
 /** Replaces the cluster, and with it the terminals, their history, the files and the editors. */
-export function putClusterAway(): Promise<void> {
+export function replaceWithDefaultCluster(): Promise<void> {
   replacing ??= loadScenario(defaultScenario, { clients: true }).finally(() => {
     replacing = null;
     // Undo must not bring it back.
@@ -63,15 +63,15 @@ export async function deleteClustersOf(students: readonly string[]): Promise<voi
     if (!elsewhere) await call({ call: 'kept', ask: { drop: id } });
 }
 
-onNewSession(() => assignCluster(null));
+onNewSession(() => setClusterOwner(null));
 
 onSession(({ kept }) => {
-  if (kept?.is === 'here') assignCluster(studentOf(kept.view));
+  if (kept?.is === 'here') setClusterOwner(studentOf(kept.view));
 });
 
 // Another tab has changed the student, or this one has restored an earlier student's cluster.
 useClusterOwner.subscribe(({ student }) => {
-  if (isAbsent(student)) void putClusterAway();
+  if (isAbsent(student)) void replaceWithDefaultCluster();
 });
 
-onSettingFromOtherTab(setting, (value) => useClusterOwner.setState({ absent: value?.split(' ') ?? [] }));
+onSettingFromOtherTab(STORAGE_KEY, (value) => useClusterOwner.setState({ absent: value?.split(' ') ?? [] }));

@@ -3,7 +3,7 @@ import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
 import type { TraceEvent } from '../../protocol/events.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { TimeState } from '../../protocol/worker-messages.ts';
-import { outagesShown, useCluster, wantedTime } from './cluster-store.ts';
+import { outagesShown, requestedPlayback, useCluster } from './cluster-store.ts';
 import { appendEvents, createEventLog, EVENT_CAP, eventWithId, firstEventAt, prependEvents } from './event-log.ts';
 import { extrapolate, timeAtStart } from './virtual-now.ts';
 
@@ -151,7 +151,7 @@ describe('a playback request', () => {
     useCluster.getState().requestTime({ speed: 2 });
     useCluster.getState().requestTime({ playing: false });
     heard({});
-    expect(wantedTime(useCluster.getState())).toEqual({
+    expect(requestedPlayback(useCluster.getState())).toEqual({
       speed: 2,
       playing: false,
       autoSlow: true,
@@ -161,7 +161,7 @@ describe('a playback request', () => {
     expect(useCluster.getState().requestedTime).toEqual({ playing: false });
     heard({ speed: 2, playing: false });
     heard({ speed: 3 });
-    expect(wantedTime(useCluster.getState())).toEqual({
+    expect(requestedPlayback(useCluster.getState())).toEqual({
       speed: 3,
       playing: true,
       autoSlow: true,
@@ -172,7 +172,7 @@ describe('a playback request', () => {
   it('to play is dropped if the worker has paused again before the next snapshot', () => {
     const pausedAfter = (requests: number): boolean => {
       useCluster.getState().applyDelta({ now: 0, eventCount: 0 }, [], time({ playing: false }), requests);
-      return !wantedTime(useCluster.getState()).playing;
+      return !requestedPlayback(useCluster.getState()).playing;
     };
     useCluster.getState().requestTime({ playing: true });
     const { timeRequests } = useCluster.getState();
@@ -182,6 +182,6 @@ describe('a playback request', () => {
   it('is dropped when another cluster is loaded', () => {
     useCluster.getState().requestTime({ playing: false });
     useCluster.getState().loadSession(empty, time(), scenarioNamed('blank')!);
-    expect(wantedTime(useCluster.getState()).playing).toBe(true);
+    expect(requestedPlayback(useCluster.getState()).playing).toBe(true);
   });
 });

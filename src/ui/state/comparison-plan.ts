@@ -4,7 +4,7 @@ import type { LoadOrder } from '../../protocol/network-call.ts';
 import type { CompareWith } from '../../protocol/worker-messages.ts';
 
 /** An action that is applied to both sides at once. */
-export interface Move {
+export interface ComparisonAction {
   label: string;
   command?: { host: string; command: string };
   faults?: readonly Fault[];
@@ -20,5 +20,5 @@ export interface Comparison {
   left: string;
   right: string;
   with: CompareWith;
-  moves: readonly Move[];
+  moves: readonly ComparisonAction[];
 }

@@ -11,7 +11,7 @@ vi.mock('./worker-client.ts', () => ({
   openComparisonPort: (port: MessagePort) => port.close(),
 }));
 
-vi.mock('./activity/first-record.ts', () => ({ hasHistory: () => false, isAutosaved: () => false }));
+vi.mock('./activity/first-record.ts', () => ({ usesBrowserHistory: () => false, isAutosaved: () => false }));
 
 const snapshotAt = (now: number): Snapshot => ({ now }) as Snapshot;
 const other = create<ClusterState>()(() => useCluster.getInitialState());

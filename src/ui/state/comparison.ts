@@ -9,10 +9,10 @@ import type { ObjectRef } from '../../protocol/events.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { CompareWith } from '../../protocol/worker-messages.ts';
 import { unlessAborted } from './abortable.ts';
-import { nameActivity, settleActivity, useActivity } from './activity/activity.ts';
+import { markActivityReady, setActivityTitle, useActivity } from './activity/activity.ts';
 import { atActivityEnd, continueInCopy, duringActivity, enterActivity, leaveActivity } from './activity/switching.ts';
 import { type ClusterState, isPast, useCluster } from './cluster-store.ts';
-import type { Comparison, Move } from './comparison-plan.ts';
+import type { Comparison, ComparisonAction } from './comparison-plan.ts';
 import { splitRef } from './rows.ts';
 import { throttled } from './throttle.ts';
 import { call, causeFault, hasOwnWorker, onMessage, openComparisonPort } from './worker-client.ts';
@@ -24,7 +24,7 @@ export interface ComparisonHost {
   /** The left side's store. */
   left: typeof useCluster;
   /** Registers the iframe's store. Returns a function that unregisters it. */
-  attach(world: typeof useCluster): () => void;
+  attach(otherStore: typeof useCluster): () => void;
 }
 
 declare global {
@@ -33,8 +33,8 @@ declare global {
   }
 }
 
-/** How a command ended on the other side. */
-export interface Repeated {
+/** The result of a command that was mirrored to the other side. */
+export interface MirroredResult {
   exit: number;
   screen: string;
 }
@@ -53,7 +53,7 @@ export interface ComparisonState {
   snapshots: { left: Snapshot; right: Snapshot } | null;
   /** The other side's store. */
   rightStore: typeof useCluster | null;
-  repeated: Repeated | null;
+  repeated: MirroredResult | null;
   /** On a narrow screen one side is shown at a time. */
   shownSide: 'left' | 'right';
 }
@@ -82,15 +82,15 @@ export async function compare(plan: Plan): Promise<boolean> {
     set({ failure: t`A served cluster cannot be compared with another one.` });
     return false;
   }
-  const isOfBranches = 'branch' in plan.with;
+  const comparesBranches = 'branch' in plan.with;
   const { ended } = enterActivity({ kind: 'comparison', preset: plan.id ?? '', plan }, plan.title);
   atActivityEnd(endComparison);
   set({ isPreparing: true });
   const isStarted = await duringActivity(async (signal) => {
     await unlessAborted(signal, ended);
     // Both branches belong to the cluster that is shown.
-    if (isOfBranches) await unlessAborted(signal, continueInCopy());
-    if (await unlessAborted(signal, connect(plan, plan.with, !isOfBranches))) return true;
+    if (comparesBranches) await unlessAborted(signal, continueInCopy());
+    if (await unlessAborted(signal, connect(plan, plan.with, !comparesBranches))) return true;
     await leaveActivity({ isFailure: true });
     return false;
   });
@@ -101,7 +101,7 @@ export async function compare(plan: Plan): Promise<boolean> {
 export async function resumeComparison(plan: Plan, both: boolean): Promise<boolean> {
   const { signal } = useActivity.getState();
   atActivityEnd(endComparison);
-  nameActivity(plan.title);
+  setActivityTitle(plan.title);
   const isResumed = await connect(plan, 'branch' in plan.with ? plan.with : { autosaved: true }, both);
   return isResumed || signal.aborted;
 }
@@ -115,7 +115,7 @@ function connect(plan: Plan, other: CompareWith, both: boolean): Promise<boolean
     const { port1, port2 } = new MessageChannel();
     openComparisonPort(port2);
     window.swarmscopeBeside = { port: port1, left: useCluster, attach };
-    onMessage('compare-over', forget);
+    onMessage('compare-over', clearComparison);
     onMessage('ran-beside', (repeated) => set({ repeated }));
     const count = useComparison.getState().count + 1;
     set({ active: plan, count, both, snapshots: null, repeated: null, shownSide: 'left' });
@@ -131,10 +131,10 @@ function connect(plan: Plan, other: CompareWith, both: boolean): Promise<boolean
 
 /** Compares the branch shown with another one. */
 export function compareBranch(id: number): Promise<boolean> {
-  return compare(ofBranches(useCluster.getState().branch, id));
+  return compare(branchComparison(useCluster.getState().branch, id));
 }
 
-function ofBranches(branch: number, id: number): Omit<Comparison, 'id'> {
+function branchComparison(branch: number, id: number): Omit<Comparison, 'id'> {
   return {
     title: t`Branch ${branch} vs. branch ${id}`,
     about: t`Two branches of the same cluster at the same time.`,
@@ -148,14 +148,14 @@ function ofBranches(branch: number, id: number): Omit<Comparison, 'id'> {
 useComparison.subscribe(({ active, both }, before) => {
   const hasChanged = active?.title !== before.active?.title || both !== before.both;
   if (!active || !hasChanged) return;
-  nameActivity(active.title);
-  settleActivity({ activity: { kind: 'comparison', preset: active.id ?? '', plan: active, both } });
+  setActivityTitle(active.title);
+  markActivityReady({ activity: { kind: 'comparison', preset: active.id ?? '', plan: active, both } });
 });
 
 function endComparison(): undefined {
-  forget();
+  clearComparison();
   set({ isPreparing: false });
-  // The sides part only once their entry is closed. A talk's slide has no cluster, and leaves it open.
+  // The worker ends the comparison only once its autosave is closed. A talk's slide has no cluster, and leaves it open.
   const stop = useActivity.subscribe(({ phase, activity, cluster }) => {
     if (phase !== 'ready' || (activity.kind === 'talk' && cluster === null)) return;
     stop();
@@ -163,73 +163,71 @@ function endComparison(): undefined {
   });
 }
 
-function forget(): void {
+function clearComparison(): void {
   delete window.swarmscopeBeside;
   set({ active: null, snapshots: null, rightStore: null, repeated: null });
 }
 
 /** Sets whether later commands, faults and load apply to both sides. */
-export async function setBoth(on: boolean): Promise<void> {
+export async function setMirrored(on: boolean): Promise<void> {
   set({ both: on });
   await call({ call: 'compare-both', on });
 }
 
-/** Applies an action of a preset. */
-export async function makeMove({ command, faults = [], load }: Move): Promise<void> {
+export async function applyComparisonAction({ command, faults = [], load }: ComparisonAction): Promise<void> {
   await Promise.all(faults.map((fault, index) => causeFault(fault, { continues: index > 0 })));
   if (load) await call({ call: 'load-start', order: load });
   if (command) await call({ call: 'run', ...command });
 }
 
-/** Selects an object on each side. */
 export function selectBoth(refs: { left: ObjectRef | null; right: ObjectRef | null }): void {
   if (refs.left) useCluster.getState().select(refs.left);
-  const { rightStore: world } = useComparison.getState();
-  if (world && refs.right) world.getState().select(refs.right);
+  const { rightStore: otherStore } = useComparison.getState();
+  if (otherStore && refs.right) otherStore.getState().select(refs.right);
 }
 
 /** Snapshots arrive at display rate; the list of differences needs fewer. */
-const READ_MS = 200;
+const READ_INTERVAL_MS = 200;
 
-/** Compared branches are named anew, because a side can switch to another branch or begin one. */
-function readSides(world: typeof useCluster): void {
-  const [left, right] = [useCluster.getState(), world.getState()];
+/** Reads both snapshots. It also updates the branch names, because a side can switch or begin a branch. */
+function readSides(otherStore: typeof useCluster): void {
+  const [left, right] = [useCluster.getState(), otherStore.getState()];
   const { active } = useComparison.getState();
   if (!active || !left.snapshot || !right.snapshot) return;
   set({
     snapshots: { left: left.snapshot, right: right.snapshot },
-    active: 'branch' in active.with ? ofBranches(left.branch, right.branch) : active,
+    active: 'branch' in active.with ? branchComparison(left.branch, right.branch) : active,
   });
 }
 
-function attach(world: typeof useCluster): () => void {
-  set({ rightStore: world });
-  readSides(world);
-  const readSoon = throttled(readSides, READ_MS);
+function attach(otherStore: typeof useCluster): () => void {
+  set({ rightStore: otherStore });
+  readSides(otherStore);
+  const readSoon = throttled(readSides, READ_INTERVAL_MS);
   const onChange = (state: ClusterState, before: ClusterState): void => {
-    if (state.snapshot !== before.snapshot || state.branch !== before.branch) readSoon(world);
+    if (state.snapshot !== before.snapshot || state.branch !== before.branch) readSoon(otherStore);
   };
-  const stopPictures = world.subscribe((state, before) => {
+  const stopReadingRight = otherStore.subscribe((state, before) => {
     onChange(state, before);
     if (state.view !== before.view) useCluster.getState().setView(state.view);
   });
-  const follow = (state = useCluster.getState()) => {
-    const other = world.getState();
+  const syncRight = (state = useCluster.getState()) => {
+    const other = otherStore.getState();
     if (other.view !== state.view) other.setView(state.view);
     if (other.theme !== state.theme) other.setTheme(state.theme);
   };
-  follow();
-  const stopFollowing = useCluster.subscribe((state, before) => {
-    follow(state);
+  syncRight();
+  const stopReadingLeft = useCluster.subscribe((state, before) => {
+    syncRight(state);
     onChange(state, before);
     if (isPast(state) && !isPast(before)) set({ repeated: null });
     // A machine is the same on both sides; tasks and services have ids of their own.
     if (state.selection === before.selection || state.selection === null) return;
-    if (splitRef(state.selection).kind === 'machine') world.getState().select(state.selection);
+    if (splitRef(state.selection).kind === 'machine') otherStore.getState().select(state.selection);
   });
   return () => {
     readSoon.cancel();
-    stopPictures();
-    stopFollowing();
+    stopReadingRight();
+    stopReadingLeft();
   };
 }

@@ -1,4 +1,4 @@
-/** The drawings that the user or a lesson's step has asked for. */
+/** Stores which drawings (optional details in the Overview, such as volumes) the user or a lesson has turned on. */
 import { create } from 'zustand';
 import type { Drawing, RequestedDrawings } from '../../course/format/page-parts.ts';
 
@@ -12,4 +12,4 @@ export const toggleDrawing = (name: Drawing, subject = ''): void =>
   useDrawings.getState()[name] === subject ? closeDrawing(name) : openDrawing(name, subject);
 
 /** Opens these drawings, and closes all others. */
-export const showDrawings = (asked: RequestedDrawings = {}): void => useDrawings.setState(asked, true);
+export const showDrawings = (requested: RequestedDrawings = {}): void => useDrawings.setState(requested, true);

@@ -29,7 +29,7 @@ function splitTerm(term: string): [key: string, value: string | null] {
 function hasLabel({ labels = {} }: Filterable, term: string): boolean {
   const [key, value] = splitTerm(term);
   return Object.entries(labels).some(
-    ([ownKey, own]) => ownKey.toLowerCase() === key && (!value || own.toLowerCase() === value),
+    ([labelKey, labelValue]) => labelKey.toLowerCase() === key && (!value || labelValue.toLowerCase() === value),
   );
 }
 
@@ -41,7 +41,7 @@ function matches(object: Filterable, term: string): boolean {
 }
 
 /** Caches the result for the latest arguments, so that unchanged rows keep their identity from one snapshot to the next. */
-function latest<Args extends unknown[], Result>(compute: (...args: Args) => Result): (...args: Args) => Result {
+function memoizeLast<Args extends unknown[], Result>(compute: (...args: Args) => Result): (...args: Args) => Result {
   let cached: { args: Args; result: Result } | null = null;
   return (...args) => {
     if (!cached?.args.every((arg, index) => arg === args[index])) cached = { args, result: compute(...args) };
@@ -55,23 +55,23 @@ export const termsOf = (text: string): string[] =>
     .split(/[\s,]+/)
     .filter(Boolean);
 
-const servicesMatching = latest((services: ServiceView[], text: string) =>
+const servicesMatching = memoizeLast((services: ServiceView[], text: string) =>
   services.filter((service) => termsOf(text).some((term) => matches(service, term))),
 );
 
-const machinesMatching = latest((machines: MachineView[], nodes: NodeView[], text: string) => {
+const machinesMatching = memoizeLast((machines: MachineView[], nodes: NodeView[], text: string) => {
   const terms = termsOf(text);
   const labels = new Map(nodes.map((node) => [node.machine, { ...node.engineLabels, ...node.labels }]));
   return machines.filter(({ name }) => terms.some((term) => matches({ name, labels: labels.get(name) }, term)));
 });
 
-const tasksOf = latest((tasks: Snapshot['tasks'], services: ServiceView[]) => {
+const tasksOf = memoizeLast((tasks: Snapshot['tasks'], services: ServiceView[]) => {
   const ids = new Set(services.map(({ id }) => id));
   return tasks.filter(({ serviceId }) => serviceId !== null && ids.has(serviceId));
 });
 
 /** Returns the snapshot with only the machines, services and tasks that pass the filter; without a filter, the same object. */
-export const filterSnapshot: (snapshot: Snapshot, text: string) => Snapshot = latest(
+export const filterSnapshot: (snapshot: Snapshot, text: string) => Snapshot = memoizeLast(
   (snapshot: Snapshot, text: string) => {
     if (termsOf(text).length === 0) return snapshot;
     const services = servicesMatching(snapshot.services, text);

@@ -1,11 +1,11 @@
 /**
- * A linked lesson, sheet, talk or comparison loads the page's first cluster itself. The default scenario is its fallback, and starts only
- * if something needs a cluster before that, or if the link leads nowhere.
+ * Defers the default scenario when a link opens a lesson, sheet, talk or comparison, which loads its own cluster. The
+ * default starts only if something needs a cluster before that, or if the link leads nowhere.
  */
 
 import type { PageCall } from '../../protocol/worker-messages.ts';
 import { useCluster } from './cluster-store.ts';
-import { storeUntil } from './first-paint.ts';
+import { waitForClusterState } from './first-paint.ts';
 import { requestedClients, requestedScenario } from './requested-scenario.ts';
 
 /** Null once any cluster has been requested. */
@@ -17,7 +17,7 @@ export function deferFirstCluster(load: () => void): void {
 
 export const isFirstClusterDeferred = (): boolean => loadFallback !== null;
 
-/** Makes sure that the worker will have a cluster for the call that is about to be sent, and returns the call to send. */
+/** Makes sure that the worker will have a cluster for this call. Returns the call to send in its place. */
 export function provideClusterFor(request: PageCall): PageCall {
   if (!loadFallback || request.call === 'kept' || request.call === 'is-unused') return request;
   if (!loadsCluster(request)) loadFallback();
@@ -31,8 +31,8 @@ const loadsCluster = (request: PageCall): boolean =>
   request.call === 'load' || request.call === 'open' || (request.call === 'compare' && 'left' in request.with);
 
 /** Resolves once the page has a cluster, which is the fallback unless another has been requested. */
-export function anyCluster(): Promise<void> {
+export function ensureCluster(): Promise<void> {
   loadFallback?.();
   loadFallback = null;
-  return storeUntil(() => useCluster.getState().snapshot !== null);
+  return waitForClusterState(() => useCluster.getState().snapshot !== null);
 }

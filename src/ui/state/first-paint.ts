@@ -1,7 +1,4 @@
-/**
- * Signals the first paint of a cluster. Everything that it does not need (pointer input, terminals, inspector, History)
- * loads afterwards.
- */
+/** Signals the first paint of a cluster. Pointer input, terminals, the inspector and the History load after it. */
 
 import { useEffect, useState } from 'react';
 import { unlessAborted } from './abortable.ts';
@@ -12,7 +9,6 @@ const viewMounted = new Promise<void>((resolve) => {
   resolveViewMounted = resolve;
 });
 
-/** Called when the view area has mounted. */
 export function markViewMounted(): void {
   resolveViewMounted();
 }
@@ -20,17 +16,13 @@ export function markViewMounted(): void {
 export const nextFrame = (): Promise<void> => new Promise((resolve) => requestAnimationFrame(() => resolve()));
 
 /** Waits until the store satisfies a condition. Rejects if the signal has been aborted. */
-export function storeUntil(condition: () => boolean, signal?: AbortSignal): Promise<void> {
-  if (signal)
-    return unlessAborted(
-      signal,
-      storeUntil(() => signal.aborted || condition()),
-    );
+export function waitForClusterState(condition: () => boolean, signal?: AbortSignal): Promise<void> {
+  if (signal) {
+    const metOrAborted = waitForClusterState(() => signal.aborted || condition());
+    return unlessAborted(signal, metOrAborted);
+  }
   return new Promise((resolve) => {
-    if (condition()) {
-      resolve();
-      return;
-    }
+    if (condition()) return resolve();
     const stop = useCluster.subscribe(() => {
       if (!condition()) return;
       stop();
@@ -41,20 +33,19 @@ export function storeUntil(condition: () => boolean, signal?: AbortSignal): Prom
 
 /** Resolves after the first frame that shows a cluster. */
 export const firstPaint: Promise<void> = (async () => {
-  await storeUntil(() => useCluster.getState().snapshot !== null);
+  await waitForClusterState(() => useCluster.getState().snapshot !== null);
   await viewMounted;
   // The cluster is painted in the next frame, which is on screen when the one after it begins.
   for (let count = 0; count < 2; count++) await nextFrame();
 })();
 
-/** Returns true after the first paint. */
 export function useAfterFirstPaint(): boolean {
   const [painted, setPainted] = useState(false);
   useEffect(() => {
-    let current = true;
-    void firstPaint.then(() => current && setPainted(true));
+    let isMounted = true;
+    void firstPaint.then(() => isMounted && setPainted(true));
     return () => {
-      current = false;
+      isMounted = false;
     };
   }, []);
   return painted;

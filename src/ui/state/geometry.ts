@@ -1,4 +1,4 @@
-/** Positions on the canvas. */
+/** The types for points, boxes and zoom that the views share. */
 
 export interface Point {
   x: number;
@@ -11,7 +11,7 @@ export interface Box extends Point {
 }
 
 /** Zoom and pan: screen = world * k + (x, y). */
-export interface View {
+export interface ViewTransform {
   k: number;
   x: number;
   y: number;

@@ -16,8 +16,8 @@ describe('the heartbeat log', () => {
 
   it('records each heartbeat once, with its outcome', () => {
     const heartbeatLog = new HeartbeatLog();
-    heartbeatLog.take(picture(10, [message(1, 5, 'dispatcher.heartbeat'), message(2, 6, 'raft.heartbeat')]));
-    heartbeatLog.take(
+    heartbeatLog.record(picture(10, [message(1, 5, 'dispatcher.heartbeat'), message(2, 6, 'raft.heartbeat')]));
+    heartbeatLog.record(
       picture(20, [
         message(1, 5, 'dispatcher.heartbeat', 'node2 has no power'),
         message(3, 15, 'dispatcher.heartbeat'),

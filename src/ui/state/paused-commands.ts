@@ -1,18 +1,18 @@
-/** A lesson, a scene and a hold of Raft messages pause time themselves, and let it run only for a command that needs it. */
-import { useCluster, wantedTime } from './cluster-store.ts';
+/** Detects commands that need time to run, so that a lesson or scene that has paused time can resume it. */
+import { requestedPlayback, useCluster } from './cluster-store.ts';
 import { onCommandRun } from './worker-client.ts';
 
-/** Listens for a command that is entered in paused time and then waits or changes something. Returns a function that unsubscribes. */
+/** Listens for a command that is entered while paused and then waits or makes a change. Returns an unsubscriber. */
 export function onCommandNeedsTime(listener: () => void, signal?: AbortSignal): () => void {
   let entered: { host: string; serial: number } | null = null;
   const check = (): void => {
     const state = useCluster.getState();
-    if (wantedTime(state).playing) entered = null;
+    if (requestedPlayback(state).playing) entered = null;
     if (!entered || (!state.terminalWaits[entered.host] && state.actions.changedAt !== entered.serial)) return;
     entered = null;
     listener();
   };
-  const stops = [
+  const unsubscribers = [
     onCommandRun((host) => {
       entered = { host, serial: useCluster.getState().actions.serial };
       check();
@@ -23,7 +23,7 @@ export function onCommandNeedsTime(listener: () => void, signal?: AbortSignal): 
     }),
   ];
   const stopAll = (): void => {
-    for (const stop of stops) stop();
+    for (const stop of unsubscribers) stop();
   };
   signal?.addEventListener('abort', stopAll);
   return stopAll;

@@ -1,24 +1,26 @@
-/** The page's one count of requests: in a lesson's step with goals the count that they judge, and otherwise all since the start. */
+/**
+ * Counts the clients' requests for all displays: since the step began if a lesson's goals judge them, else in total.
+ */
 import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import { useCluster } from './cluster-store.ts';
 
-type Field = 'answered' | 'clientErrors' | 'failed' | 'waiting';
-type StepCount = Record<Field | 'began', number>;
+type CountField = 'answered' | 'clientErrors' | 'failed' | 'waiting';
+type StepCount = Record<CountField | 'began', number>;
 
 export const useStepCount = create<{ step: StepCount | null }>()(() => ({ step: null }));
 
 export const showStepCount = (step: StepCount | null): void => useStepCount.setState({ step });
 
-/** A change of the rate replaces the clients' load, so only its `overall` reaches back to the start. */
-export const requestTotal = (snapshot: Snapshot | null, field: Field): number =>
+/** Sums a field over all loads. A change of the rate replaces a load, so only `overall` reaches back to the start. */
+export const requestTotal = (snapshot: Snapshot | null, field: CountField): number =>
   snapshot?.network?.loads.reduce(
     (sum, one) => sum + (field === 'waiting' ? (one.waiting ?? 0) : ((one.overall ?? one)[field] ?? 0)),
     0,
   ) ?? 0;
 
-export function useRequestCount(field: Field): number {
+export function useRequestCount(field: CountField): number {
   const total = useCluster(({ snapshot }) => requestTotal(snapshot, field));
   return useStepCount(({ step }) => step?.[field]) ?? total;
 }

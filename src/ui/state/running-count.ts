@@ -31,7 +31,7 @@ interface Tally extends Pick<Snapshot, 'machines' | 'nodes' | 'tasks' | 'links'>
   old: Counts;
 }
 
-let latest: Tally = { machines: [], nodes: [], tasks: [], hosts: new Map(), total: new Map(), old: new Map() };
+let latestTally: Tally = { machines: [], nodes: [], tasks: [], hosts: new Map(), total: new Map(), old: new Map() };
 
 export interface TaskCounts {
   /** The containers that run, without `old`. On a watched swarm, the running tasks on nodes that are not Down. */
@@ -55,7 +55,7 @@ export function taskCounts(snapshot: Snapshot, service: ServiceView): TaskCounts
   return {
     running: service.live ?? service.running,
     old: 0,
-    unconfirmed: reportOf(snapshot).unconfirmed.get(id) ?? 0,
+    unconfirmed: watchedCountsOf(snapshot).unconfirmed.get(id) ?? 0,
     finished,
   };
 }
@@ -67,42 +67,49 @@ export function hostsRunning(snapshot: Snapshot, { id }: ServiceView): string[] 
 
 /** Counts the tasks that run on a host, by the id of their service. */
 export const runningOn = (snapshot: Snapshot, host: string): Counts | undefined =>
-  (hidesContainers(snapshot) ? reportOf(snapshot) : tallyOf(snapshot)).hosts.get(host)?.counts;
+  (hidesContainers(snapshot) ? watchedCountsOf(snapshot) : tallyOf(snapshot)).hosts.get(host)?.counts;
 
-/** True for a watched swarm, and also for the masked snapshot of an incident, so no capability can answer this. */
+/** Returns true if the snapshot lists no containers: for a watched (real) swarm, and for an incident's masked one. */
 const hidesContainers = ({ machines }: Snapshot): boolean => machines[0]?.known === 'node';
 export const isStopping = ({ desiredState }: TaskView): boolean =>
   desiredState === 'shutdown' || desiredState === 'remove';
 const countOne = (counts: Counts, service: string): Counts => counts.set(service, (counts.get(service) ?? 0) + 1);
 
-/** The running tasks that a watched swarm reports: by host where the node answers, and in total where it is unreachable. */
-interface Report extends Pick<Snapshot, 'nodes' | 'tasks'> {
+/** The running tasks that a watched swarm reports: by host for reachable nodes, and in total for the others. */
+interface WatchedCounts extends Pick<Snapshot, 'nodes' | 'tasks'> {
   hosts: Map<string, { counts: Counts }>;
   unconfirmed: Counts;
 }
 
-let report: Report | undefined;
+let latestReport: WatchedCounts | undefined;
 
-function reportOf(snapshot: Snapshot): Report {
+function watchedCountsOf(snapshot: Snapshot): WatchedCounts {
   const { nodes, tasks } = snapshot;
-  if (report?.nodes === nodes && report.tasks === tasks) return report;
-  report = { nodes, tasks, hosts: new Map(), unconfirmed: new Map() };
+  if (latestReport?.nodes === nodes && latestReport.tasks === tasks) return latestReport;
+  latestReport = { nodes, tasks, hosts: new Map(), unconfirmed: new Map() };
   for (const task of tasks) {
     const { serviceId, state, machine, nodeId } = task;
     if (serviceId === null || machine === null || state !== 'running') continue;
     const node = nodeWithId(snapshot, nodeId);
-    if (isUnreachable(machineNamed(snapshot, machine), node)) countOne(report.unconfirmed, serviceId);
+    if (isUnreachable(machineNamed(snapshot, machine), node)) countOne(latestReport.unconfirmed, serviceId);
     else if (node?.state !== 'down' && !isStopping(task))
-      report.hosts.set(machine, { counts: countOne(report.hosts.get(machine)?.counts ?? new Map(), serviceId) });
+      latestReport.hosts.set(machine, {
+        counts: countOne(latestReport.hosts.get(machine)?.counts ?? new Map(), serviceId),
+      });
   }
-  return report;
+  return latestReport;
 }
 
 function tallyOf(snapshot: Snapshot): Tally {
   const { machines, nodes, tasks, links } = snapshot;
-  if (latest.machines !== machines || latest.nodes !== nodes || latest.tasks !== tasks || latest.links !== links)
-    latest = updateTally(latest, snapshot);
-  return latest;
+  if (
+    latestTally.machines !== machines ||
+    latestTally.nodes !== nodes ||
+    latestTally.tasks !== tasks ||
+    latestTally.links !== links
+  )
+    latestTally = updateTally(latestTally, snapshot);
+  return latestTally;
 }
 
 /** Counts again only on the hosts whose containers, tasks or node have changed. */
@@ -112,7 +119,7 @@ function updateTally(before: Tally, snapshot: Snapshot): Tally {
   const changed = removed.concat(added);
   const touched = new Set([...changed, ...changedRows(before.nodes, nodes).added].map(({ machine }) => machine));
   // The task of a removed node names no host, but may still have a container on any.
-  const isAnywhere = changed.some(({ machine, nodeId }) => machine === null && nodeId !== null);
+  const affectsAnyHost = changed.some(({ machine, nodeId }) => machine === null && nodeId !== null);
   const hosts = new Map<string, HostCount>();
   const [total, old] = [new Map(before.total), new Map(before.old)];
   for (const machine of machines) {
@@ -120,30 +127,35 @@ function updateTally(before: Tally, snapshot: Snapshot): Tally {
     if (!power) continue;
     const isDown = (nodeWithId(snapshot, nodeId)?.state ?? 'down') === 'down';
     const isOutOfReach = isDown || isOutOfContact(machine, snapshot);
-    const known = before.hosts.get(name);
-    if (known?.containers === containers && known.isOutOfReach === isOutOfReach && !isAnywhere && !touched.has(name)) {
-      hosts.set(name, known);
+    const previous = before.hosts.get(name);
+    if (
+      previous?.containers === containers &&
+      previous.isOutOfReach === isOutOfReach &&
+      !affectsAnyHost &&
+      !touched.has(name)
+    ) {
+      hosts.set(name, previous);
       continue;
     }
     const counts = countContainers(snapshot, containers, isOutOfReach, isDown);
     const host = { containers, isOutOfReach, ...counts };
     hosts.set(name, host);
-    add(total, host.counts, 1);
-    add(old, host.old, 1);
+    addCounts(total, host.counts, 1);
+    addCounts(old, host.old, 1);
   }
-  for (const [name, known] of before.hosts) {
-    if (hosts.get(name) === known) continue;
-    add(total, known.counts, -1);
-    add(old, known.old, -1);
+  for (const [name, previous] of before.hosts) {
+    if (hosts.get(name) === previous) continue;
+    addCounts(total, previous.counts, -1);
+    addCounts(old, previous.old, -1);
   }
   return { machines, nodes, tasks, links, hosts, total, old };
 }
 
-function add(total: Counts, counts: Counts, sign: 1 | -1): void {
+function addCounts(total: Counts, counts: Counts, sign: 1 | -1): void {
   for (const [service, count] of counts) total.set(service, (total.get(service) ?? 0) + sign * count);
 }
 
-/** Counts a node's running containers by service. A task that the managers are stopping no longer counts, unless its node cannot know. */
+/** Counts a node's running containers by service. A stopping task no longer counts, unless its node cannot know. */
 function countContainers(
   snapshot: Snapshot,
   containers: MachineView['containers'],
@@ -161,7 +173,7 @@ function countContainers(
     const service = task ? task.serviceId : rowWith(endpoints, networkKeys.endpoints, id)?.service;
     if (!service) continue;
     countOne(counts, service);
-    // A task that is not on record may also be newer than the last manager's log, so only its node's state makes it old.
+    // An unknown task may just be newer than the last manager's log, so it counts as old only on a Down node.
     if (task ? isStopping(task) || nodeWithId(snapshot, task.nodeId)?.state === 'down' : isDown) countOne(old, service);
   }
   return { counts, old };

@@ -1,4 +1,4 @@
-/** Describes how far a service is from its desired state. Every view shows the tasks that really run, never Docker's count. */
+/** Describes how far a service is from its desired state. It counts the tasks that really run, unlike Docker. */
 
 import { t } from '@lingui/core/macro';
 import type { ServiceView, Snapshot } from '../../protocol/snapshot.ts';
@@ -13,20 +13,20 @@ export interface ServiceStatus {
   figure: string;
   /** A few words on what keeps the service from its desired state; empty if there is nothing to add. */
   note: string;
-  /** The figure in words. */
+  /** The count as a phrase, such as "4 of 6 running". */
   summary: string;
   /** Tasks have died, are unconfirmed or cannot be placed, or a watched service's update is paused. */
   isFailing: boolean;
 }
 
-/** Why a service's missing tasks are not simply starting. `stalled`: they wait for a leader, an address or an absent node. */
-type TaskTrouble = 'crash-loop' | 'task-rejected' | 'stalled';
+/** Why missing tasks are not simply starting. If `stalled`, they wait for a leader, an address or an absent node. */
+type TaskProblem = 'crash-loop' | 'task-rejected' | 'stalled';
 
-export function statusIn(snapshot: Snapshot, row: ServiceView): ServiceStatus {
+export function serviceStatusIn(snapshot: Snapshot, row: ServiceView): ServiceStatus {
   const [service, counts] = withEmptySlots(snapshot, row, taskCounts(snapshot, row));
-  const trouble = missingTasks(service, counts) > 0 ? troubleOf(snapshot, service) : undefined;
-  const status = serviceStatus(service, counts, trouble);
   const missing = missingTasks(service, counts);
+  const problem = missing > 0 ? taskProblemOf(snapshot, service) : undefined;
+  const status = serviceStatus(service, counts, problem);
   const isOnlyPaused =
     missing > 0 && service.updateStatus?.state !== 'updating' && pausedTasks(snapshot, service) >= missing;
   return isOnlyPaused ? { ...status, note: t`${missing} paused` } : status;
@@ -37,7 +37,10 @@ function pausedTasks({ findings = [] }: Snapshot, { id }: ServiceView): number {
   return finding?.code === 'task-paused' ? finding.figures.others + 1 : 0;
 }
 
-/** The task rows do not tell a slot that was lost with its node, or a task that exited with code 0 because it was stopped as unhealthy. */
+/**
+ * Corrects the counts from the findings. The task rows do not reveal a slot that was lost with its node, or a task that
+ * exited with code 0 because it was stopped as unhealthy.
+ */
 function withEmptySlots(
   { findings = [] }: Snapshot,
   service: ServiceView,
@@ -56,10 +59,10 @@ function withEmptySlots(
   ];
 }
 
-/** Says why `docker service ls` has another figure than the picture. Empty while they agree. */
-export function dockerRemark(snapshot: Snapshot, service: ServiceView): string {
+/** Explains why `docker service ls` shows another count than the views. It is empty while they agree. */
+export function replicasMismatchText(snapshot: Snapshot, service: ServiceView): string {
   const { id, name, completed } = service;
-  const [figure, shown] = [dockerFigure(snapshot, service), statusIn(snapshot, service).figure];
+  const [figure, shown] = [dockerReplicas(snapshot, service), serviceStatusIn(snapshot, service).figure];
   if (completed !== undefined || figure === shown) return '';
   const listed = snapshot.tasks.filter(({ serviceId, state }) => serviceId === id && state === 'running');
   if (listed.some(({ nodeId }) => nodeWithId(snapshot, nodeId)?.state === 'down'))
@@ -70,10 +73,10 @@ export function dockerRemark(snapshot: Snapshot, service: ServiceView): string {
 }
 
 /** The REPLICAS column of `docker service ls`. */
-export const dockerFigure = ({ tasks }: Snapshot, { id, live, running, desired }: ServiceView): string =>
+export const dockerReplicas = ({ tasks }: Snapshot, { id, live, running, desired }: ServiceView): string =>
   `${live === undefined ? taskTally(tasks, id).listed : running}/${desired}`;
 
-function troubleOf({ findings = [], tasks }: Snapshot, { id }: ServiceView): TaskTrouble | undefined {
+function taskProblemOf({ findings = [], tasks }: Snapshot, { id }: ServiceView): TaskProblem | undefined {
   const waitsOn = (node: string): boolean => Boolean(taskTally(tasks, id).withoutContainer.get(node));
   const has = (wanted: string): boolean => findings.some(({ code, subject }) => code === wanted && subject.id === id);
   const isStalled = findings.some(
@@ -86,11 +89,11 @@ function troubleOf({ findings = [], tasks }: Snapshot, { id }: ServiceView): Tas
   return isStalled || has('unallocated') ? 'stalled' : (['crash-loop', 'task-rejected'] as const).find(has);
 }
 
-/** Returns how many more tasks should run. Finished ones are not missed, and a global service no longer counts them as desired. */
+/** Returns how many more tasks should run. Finished ones count as present, or for a global service as not desired. */
 export const missingTasks = ({ desired, mode }: ServiceView, { running, finished }: TaskCounts): number =>
   Math.max(0, desired - running - (mode === 'global' ? 0 : finished));
 
-export function serviceStatus(service: ServiceView, counts: TaskCounts, trouble?: TaskTrouble): ServiceStatus {
+export function serviceStatus(service: ServiceView, counts: TaskCounts, problem?: TaskProblem): ServiceStatus {
   const { running, old, unconfirmed, finished } = counts;
   const { desired, completed, unfit = 0, left = 0, failed = 0 } = service;
   const isPaused = service.live !== undefined && service.updateStatus?.state.endsWith('paused') === true;
@@ -102,32 +105,32 @@ export function serviceStatus(service: ServiceView, counts: TaskCounts, trouble?
       running > 0
         ? t`${completed} of ${desired} completed, ${running} running`
         : t`${completed} of ${desired} completed`;
-    return { count, figure, note: jobNote(service, counts, trouble), summary, isFailing: isStuck };
+    return { count, figure, note: jobNote(service, counts, problem), summary, isFailing: isStuck };
   }
   const missing = missingTasks(service, counts);
   // Nothing is starting in the place of a task that the managers still count.
   const hasLost = running < service.running || old > 0;
   const note =
-    unconfirmed > 0 ? t`out of contact` : progressNote(service, counts, missing, hasLost ? 'stalled' : trouble);
+    unconfirmed > 0 ? t`out of contact` : progressNote(service, counts, missing, hasLost ? 'stalled' : problem);
   const isFailing = isStuck || unconfirmed > 0 || (missing > 0 && (hasLost || failed > 0));
   const summary =
     finished > 0 ? t`${running} of ${desired} running, ${finished} completed` : t`${running} of ${desired} running`;
   return { count, figure, note, summary, isFailing };
 }
 
-function jobNote(service: ServiceView, counts: TaskCounts, trouble: TaskTrouble | undefined): string {
+function jobNote(service: ServiceView, counts: TaskCounts, problem: TaskProblem | undefined): string {
   const { running } = counts;
   const { desired, completed, starting = 0 } = service;
   if (desired === 0) return t`no tasks`;
   if (completed === desired) return t`completed`;
-  return running > 0 ? t`${running} running` : progressNote(service, counts, starting, trouble);
+  return running > 0 ? t`${running} running` : progressNote(service, counts, starting, problem);
 }
 
 function progressNote(
   service: ServiceView,
   counts: TaskCounts,
   starting: number,
-  trouble: TaskTrouble | undefined,
+  problem: TaskProblem | undefined,
 ): string {
   const { unfit = 0, updateStatus, mode } = service;
   const { running, finished } = counts;
@@ -144,9 +147,9 @@ function progressNote(
   }
   if (unfit > 0) return t`${unfit} pending`;
   if (left > 0) return t`${left} not restarted`;
-  if (starting > 0 && trouble === 'stalled') return t`${starting} missing`;
-  if (starting > 0 && trouble === 'task-rejected') return t`${starting} cannot start`;
-  if (starting > 0) return trouble ? t`${starting} restarting` : t`${starting} starting`;
+  if (starting > 0 && problem === 'stalled') return t`${starting} missing`;
+  if (starting > 0 && problem === 'task-rejected') return t`${starting} cannot start`;
+  if (starting > 0) return problem ? t`${starting} restarting` : t`${starting} starting`;
   if (finished > 0) return running > 0 ? t`${finished} completed` : t`completed`;
   return mode === 'global' ? t`global` : '';
 }

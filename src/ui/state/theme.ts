@@ -4,7 +4,7 @@ import type { Theme } from '../look/palette.ts';
 import { useCluster } from './cluster-store.ts';
 import { readSetting, useSettings, writeSetting } from './settings.ts';
 
-const setting = 'swarmscope.theme';
+const STORAGE_KEY = 'swarmscope.theme';
 
 /** Adopts the theme that the script in `index.html` has set, and follows the system until the user chooses one. */
 export function startTheme(): void {
@@ -13,14 +13,14 @@ export function startTheme(): void {
     if (useCluster.getState().theme !== theme) useCluster.getState().setTheme(theme);
   };
   const system = matchMedia('(prefers-color-scheme: light)');
-  const wanted = (): Theme => {
+  const preferredTheme = (): Theme => {
     // Our hues must suit the background that the system forces.
-    const saved = matchMedia('(forced-colors: active)').matches ? null : readSetting(setting);
+    const saved = matchMedia('(forced-colors: active)').matches ? null : readSetting(STORAGE_KEY);
     if (saved === 'light' || saved === 'dark') return saved;
     return system.matches ? 'light' : 'dark';
   };
-  apply(wanted());
-  system.addEventListener('change', () => apply(wanted()));
+  apply(preferredTheme());
+  system.addEventListener('change', () => apply(preferredTheme()));
   useCluster.subscribe((state, before) => {
     if (state.theme !== before.theme) document.documentElement.dataset.theme = state.theme;
   });
@@ -33,8 +33,7 @@ export function startPresentationMode(): void {
   useSettings.subscribe(({ presentationMode }) => apply(presentationMode));
 }
 
-/** Applies and remembers the user's choice. */
 export function chooseTheme(theme: Theme): void {
-  writeSetting(setting, theme);
+  writeSetting(STORAGE_KEY, theme);
   useCluster.getState().setTheme(theme);
 }

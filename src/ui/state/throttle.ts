@@ -3,7 +3,7 @@
  * that a script can wait for an up-to-date page.
  */
 
-const waiting = new Set<() => void>();
+const pendingCalls = new Set<() => void>();
 
 /** Calls at most once per interval, with the latest value. `cancel` drops a pending call. */
 export function throttled<Value>(
@@ -19,18 +19,18 @@ export function throttled<Value>(
   const cancel = (): void => {
     if (timer !== null) clearTimeout(timer);
     timer = null;
-    waiting.delete(run);
+    pendingCalls.delete(run);
   };
-  const later = (value: Value): void => {
+  const schedule = (value: Value): void => {
     latest = value;
     if (timer !== null) return;
     timer = setTimeout(run, intervalMs);
-    waiting.add(run);
+    pendingCalls.add(run);
   };
-  return Object.assign(later, { cancel });
+  return Object.assign(schedule, { cancel });
 }
 
 /** Makes all pending calls now. */
 export function flushThrottled(): void {
-  for (const run of [...waiting]) run();
+  for (const run of [...pendingCalls]) run();
 }

@@ -1,4 +1,4 @@
-/** Work that exists only in this page. The browser asks before the user leaves it. */
+/** Makes the browser ask before the user leaves a page that has unsaved work. */
 
 const checks = new Set<() => boolean>();
 
@@ -6,9 +6,9 @@ export const hasUnsavedWork = (): boolean => [...checks].some((isUnsaved) => isU
 
 export function protectWork(isUnsaved: () => boolean): void {
   checks.add(isUnsaved);
-  globalThis.addEventListener?.('beforeunload', askFirst);
+  globalThis.addEventListener?.('beforeunload', confirmLeaving);
 }
 
-function askFirst(event: Event): void {
+function confirmLeaving(event: Event): void {
   if (hasUnsavedWork()) event.preventDefault();
 }

@@ -1,7 +1,7 @@
 /**
- * The page's side of the worker protocol: it makes calls, sends one-way messages, and puts what the worker pushes into
- * the store. It confirms each snapshot once it is drawn, and only then does the worker send the next, so a slow page
- * gets fewer snapshots and never a backlog.
+ * The page's side of the worker protocol: it makes calls, sends one-way messages, and stores what the worker pushes. It
+ * confirms each snapshot once it is drawn, and only then gets the next, so a slow page never has a backlog.
+ * `onSession`, `onFaultCaused`, `onTerminalOutput` and `onCommandRun` return a function that unsubscribes.
  */
 
 import type { ObjectRef, TraceEvent } from '../../protocol/events.ts';
@@ -21,7 +21,7 @@ import { takeCommandEnds } from './command-ends.ts';
 import { EVENT_CAP } from './event-log.ts';
 import { noteTestProgress } from './failure-test.ts';
 import { provideClusterFor } from './first-cluster.ts';
-import { noteOpening, setWaitingForCode } from './opening.ts';
+import { setOpeningProgress, setWaitingForCode } from './opening.ts';
 import { clearRequests, replaceRequests } from './request-history.ts';
 import { isHeldForSetup } from './setup-hold.ts';
 import { snapshotPace } from './snapshot-pace.ts';
@@ -41,7 +41,7 @@ interface Pending {
   reject(error: Error): void;
 }
 
-let link: WorkerConnection | null = null;
+let connection: WorkerConnection | null = null;
 /** The messages that were sent before the page connected. */
 let unsent: PageMessage[] = [];
 let lastCall = 0;
@@ -59,59 +59,56 @@ export function onMessage<Type extends WorkerMessage['type']>(
 
 /** Returns false for a served or watched cluster, which cannot be compared and gets no default clients. */
 export function hasOwnWorker(): boolean {
-  return link instanceof Worker;
+  return connection instanceof Worker;
 }
 
 /** The worker that runs the cluster; null for a served or watched one. */
 export function ownWorker(): Worker | null {
-  return link instanceof Worker ? link : null;
+  return connection instanceof Worker ? connection : null;
 }
 
 /** Hands the worker a port on which to serve the right side of a comparison. */
 export function openComparisonPort(port: MessagePort): void {
-  if (!(link instanceof Worker)) throw new Error('a served cluster stands alone');
+  if (!(connection instanceof Worker)) throw new Error('a served cluster stands alone');
   const message: ComparisonMessage = { type: 'beside' };
-  link.postMessage(message, [port]);
+  connection.postMessage(message, [port]);
 }
 
 const sessionListeners = new Set<(result: PageCallResult<'open'>) => void>();
 
-/** Listens for the outcome of opening a session. Returns a function that unsubscribes. */
 export function onSession(listener: (result: PageCallResult<'open'>) => void): () => void {
   sessionListeners.add(listener);
   return () => sessionListeners.delete(listener);
 }
 
 /** The recorded cluster that is on screen while the worker is still creating it. */
-let awaited: FirstWorld['world'] | null = null;
+let prerecorded: FirstWorld['world'] | null = null;
 
-/**
- * Shows the snapshot that was recorded at build time. Its clock starts once the worker has created the same cluster.
- */
+/** Shows the snapshot that was recorded at build time. Its clock starts once the worker has the same cluster. */
 export function showFirstSnapshot({ world, events }: FirstWorld): void {
-  awaited = world;
+  prerecorded = world;
   useCluster.getState().showRecorded(world.snapshot, world.time, world.start, unpackEvents(events));
 }
 
 /** Returns true if the worker's snapshot equals the recorded one, so that only the clock has to start. */
-function isAwaited({ snapshot }: FirstWorld['world']): boolean {
-  const isSame = awaited !== null && JSON.stringify(awaited.snapshot) === JSON.stringify(snapshot);
-  awaited = null;
+function matchesPrerecorded({ snapshot }: FirstWorld['world']): boolean {
+  const isSame = prerecorded !== null && JSON.stringify(prerecorded.snapshot) === JSON.stringify(snapshot);
+  prerecorded = null;
   return isSame;
 }
 
 /** Connects the page and processes the messages that arrived early. Called once, before the first render. */
 export function connectWorker(to: WorkerConnection, early: readonly WorkerMessage[] = []): void {
-  link = to;
-  link.onmessage = (event) => receive(event.data);
+  connection = to;
+  connection.onmessage = (event) => receive(event.data);
   for (const message of early) receive(message);
-  for (const message of unsent) link.postMessage(message);
+  for (const message of unsent) connection.postMessage(message);
   unsent = [];
 }
 
 /** Sends a message that has no reply. */
 export function send(message: PageMessage): void {
-  if (link) link.postMessage(message);
+  if (connection) connection.postMessage(message);
   else unsent.push(message);
 }
 
@@ -144,7 +141,7 @@ export const isReplacingCluster = (): boolean =>
     ({ kind, sessionNumber }) => kind === 'open' && sessionNumber === useCluster.getState().sessionNumber,
   );
 
-/** Loads another cluster and resolves when its first snapshot is in the store. `clients` sends traffic to its published ports. */
+/** Loads a cluster, and resolves once its first snapshot is stored. `clients` sends traffic to its published ports. */
 export async function loadScenario(
   start: Start | string,
   { clients = false, paused = false }: { clients?: OpeningClients; paused?: boolean } = {},
@@ -161,13 +158,12 @@ export async function causeFault(fault: Fault, { continues = false } = {}): Prom
 
 const faultListeners = new Set<(fault: Fault) => void>();
 
-/** Listens for the faults that the page injects. Returns a function that unsubscribes. */
 export function onFaultCaused(listener: (fault: Fault) => void): () => void {
   faultListeners.add(listener);
   return () => faultListeners.delete(listener);
 }
 
-/** Asks the worker to pause, play or change the pace. Play is ignored during a lesson's setup, whose step sets the time. */
+/** Asks the worker to pause, play or change the pace. Play is ignored during a lesson's setup. */
 export function requestPlayback(wanted: TimeRequest): void {
   const request = wanted.playing && isHeldForSetup() ? { ...wanted, playing: false } : wanted;
   useCluster.getState().requestTime(request);
@@ -194,7 +190,6 @@ export async function revealWithheld(): Promise<void> {
   if (useCluster.getState().sessionNumber === sessionNumber) useCluster.getState().reveal(events);
 }
 
-/** Listens for terminal output. Returns a function that unsubscribes. */
 export function onTerminalOutput(listener: (host: string, data: string) => void): () => void {
   terminalListeners.add(listener);
   return () => terminalListeners.delete(listener);
@@ -202,7 +197,6 @@ export function onTerminalOutput(listener: (host: string, data: string) => void)
 
 const commandListeners = new Set<(host: string, command: string) => void>();
 
-/** Listens for the command lines that are run. Returns a function that unsubscribes. */
 export function onCommandRun(listener: (host: string, command: string) => void): () => void {
   commandListeners.add(listener);
   return () => commandListeners.delete(listener);
@@ -213,21 +207,21 @@ function receive(message: WorkerMessage): void {
   switch (message.type) {
     case 'result':
       if (message.result.call === 'open') for (const listener of [...sessionListeners]) listener(message.result);
-      settle(message.id)?.resolve(message.result);
+      takePending(message.id)?.resolve(message.result);
       return;
     case 'failed':
       // The first cluster is requested by `boot.ts`, so no pending call waits for it.
       if (message.id === 0) store.crashed(message.message, '');
-      settle(message.id)?.reject(new Error(message.message));
+      takePending(message.id)?.reject(new Error(message.message));
       return;
     case 'world':
       clearRequests();
-      if (isAwaited(message)) return store.beginTime(message.time, message.entry);
+      if (matchesPrerecorded(message)) return store.beginTime(message.time, message.entry);
       store.loadSession(message.snapshot, message.time, message.start, {
         entry: message.entry ?? null,
         isOpened: message.isOpened ?? false,
       });
-      void fetchEventsSince(message.snapshot.eventCount - historyLimit);
+      void fetchEventsSince(message.snapshot.eventCount - INITIAL_EVENT_LIMIT);
       return;
     case 'delta':
       store.applyDelta(message.delta, message.events, message.time, message.timeRequest, message.undo);
@@ -266,7 +260,7 @@ function receive(message: WorkerMessage): void {
     case 'waiting-for-code':
       return setWaitingForCode(message.isWaiting);
     case 'opening':
-      return noteOpening(message.world);
+      return setOpeningProgress(message.world);
     case 'failure-test-progress':
       return noteTestProgress(message.progress);
     case 'terminal-line':
@@ -286,7 +280,7 @@ function receive(message: WorkerMessage): void {
 }
 
 /** How many earlier events are fetched when a cluster opens. */
-const historyLimit = 4000;
+const INITIAL_EVENT_LIMIT = 4000;
 
 /** Adds earlier events to the page's log, as far back as it has room. */
 export async function fetchEventsSince(first: number): Promise<void> {
@@ -296,14 +290,14 @@ export async function fetchEventsSince(first: number): Promise<void> {
   useCluster.getState().addOlderEvents(sessionNumber, events);
 }
 
-function settle(id: number): Pending | undefined {
+function takePending(id: number): Pending | undefined {
   const waiting = pending.get(id);
   pending.delete(id);
   return waiting;
 }
 
 /** The minimum interval between snapshots. `virtualNow()` keeps things moving in between. */
-const snapshotIntervalMs = 30;
+const SNAPSHOT_INTERVAL_MS = 30;
 let lastConfirmed = 0;
 let drawnSequence = 0;
 let confirming = false;
@@ -321,13 +315,13 @@ function sendDrawn(): void {
 
 function confirmDrawn(sequence: number): void {
   drawnSequence = sequence;
-  // In the paused past, a snapshot answers the user, who may be dragging the playhead.
+  // A paused view of the past confirms at once, because the user may be dragging the playhead.
   const { playing, newest } = useCluster.getState().time;
   if (!playing && newest !== null) return sendDrawn();
   if (confirming) return;
   confirming = true;
   const confirm = () => {
-    const wait = lastConfirmed + snapshotIntervalMs - performance.now();
+    const wait = lastConfirmed + SNAPSHOT_INTERVAL_MS - performance.now();
     if (wait > 4 && !document.hidden) {
       setTimeout(confirm, wait);
       return;

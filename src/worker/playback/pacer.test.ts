@@ -69,7 +69,7 @@ describe('the rate', () => {
     const pacer = new Pacer();
     pacer.speed = speed;
     pacer.autoSlow = autoSlow;
-    pacer.notice(mood === 'calm' ? [] : [limitOf(mood)]);
+    pacer.setLimits(mood === 'calm' ? [] : [limitOf(mood)]);
     expect(pacer.state(7)).toMatchObject({ now: 7, rate, slowed });
   });
 });
@@ -90,19 +90,19 @@ describe('a decision', () => {
     [0.01, 0.0002],
   ])('at speed %d: %d', (speed, rate) => {
     const pacer = pacerAt(speed);
-    pacer.notice([decision]);
+    pacer.setLimits([decision]);
     expect(pacer.rate).toBeCloseTo(rate, 8);
   });
 
   test('ends a slice, so that the pace is decided anew', () => {
     const pacer = pacerAt(1);
-    pacer.notice([decision]);
+    pacer.setLimits([decision]);
     expect(pacer.slice(100, 315, 99_000)).toBe(5);
   });
 
   test('is not slowed while a real client polls', () => {
     const pacer = pacerAt(1);
-    pacer.notice([decision]);
+    pacer.setLimits([decision]);
     pacer.notePoll(0);
     pacer.tick(900);
     expect(pacer.rate).toBe(1);
@@ -113,9 +113,9 @@ describe('a decision', () => {
   test('is not watched when that is turned off, and the others still are', () => {
     const pacer = pacerAt(1);
     pacer.pace = { ...pacer.pace, scheduling: false };
-    pacer.notice([decision]);
+    pacer.setLimits([decision]);
     expect(pacer.state(5)).toMatchObject({ rate: 1, slowed: null });
-    pacer.notice([limitOf('voting')]);
+    pacer.setLimits([limitOf('voting')]);
     expect(pacer.state(5)).toMatchObject({ rate: 0.5, slowed: 'election' });
   });
 });
@@ -152,7 +152,7 @@ describe('waiting', () => {
 
   test('is not skipped while there is something to watch', () => {
     const pacer = waiting(1300);
-    pacer.notice([limitOf('leaderless')]);
+    pacer.setLimits([limitOf('leaderless')]);
     expect(pacer.state(0)).toMatchObject({ rate: 1, slowed: null, skipping: null });
   });
 });

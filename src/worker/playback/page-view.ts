@@ -16,7 +16,7 @@ import type { Branch } from '../../sandbox/history/time-travel.ts';
 import type { World } from '../../sandbox/simulation/world.ts';
 import type { WorldDriver } from '../../sandbox/simulation/world-driver.ts';
 import { PageNetwork } from './page-network.ts';
-import { diffSnapshots, isOnlyLater } from './snapshot-delta.ts';
+import { diffSnapshots, isTimeOnlyDelta } from './snapshot-delta.ts';
 
 /** The most events sent with one snapshot. The page can request the rest. */
 const MAX_EVENTS = 2_000;
@@ -131,7 +131,7 @@ export class PageView {
   publish(next: Snapshot, executed: number, wall: number, time: TimeState): void {
     const delta = diffSnapshots(this.#published!, next);
     this.#publishedAt.executed = executed;
-    if (!this.#isNews && this.#canWait(wall, next.now, time.playing) && isOnlyLater(delta)) return;
+    if (!this.#isNews && this.#canWait(wall, next.now, time.playing) && isTimeOnlyDelta(delta)) return;
     this.#publishedAt.wall = wall;
     this.#published = next;
     const events = this.#events;

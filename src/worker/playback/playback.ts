@@ -1,6 +1,7 @@
 /**
  * Drives time in one simulation: plays at the pacer's rate, advances by a duration or one event, rewinds, and stops at
- * breakpoints. Its `Publisher` sends the result to the pages.
+ * breakpoints. Its `Publisher` sends the result to the pages. The "live end" is the newest time of a branch, and a
+ * "story" is the narration of an action's effects or of a followed request.
  */
 
 import { t } from '@lingui/core/macro';
@@ -36,11 +37,11 @@ export interface PlaybackHost extends PublisherHost {
 }
 
 const PLAY_SLICE = 250_000;
-/** A longer story gets checkpoints all the same, or going back would have to replay all of it. */
-const CHECKPOINT_WAITS_FOR: Micros = 60_000_000;
+/** A story delays checkpoints for at most this long, or going back would have to replay all of it. */
+const MAX_CHECKPOINT_DELAY: Micros = 60_000_000;
 
 /** How often to check whether the swarm is only waiting for a timer. */
-const LOOK_AHEAD_MS = 300;
+const IDLE_CHECK_MS = 300;
 
 /** During a manual advance, pages are updated this often. */
 const ADVANCE_BUDGET_MS = 100;
@@ -67,7 +68,7 @@ export class Playback {
   /** The pacer was last told of a story in progress, so it must also be told of its end. */
   #isPacing = false;
   /** The wall time of the next check for an idle wait. */
-  #nextLookAhead = 0;
+  #nextIdleCheckAt = 0;
   /** Part of a microsecond that is still to pass. */
   #fraction = 0;
 
@@ -82,7 +83,7 @@ export class Playback {
     this.alignClock();
     // The first events go out with the first change.
     const events = this.loaded.driver.world.takeEvents();
-    this.#noticePace();
+    this.#resetPace();
     for (const page of this.#host.pages) {
       this.show(page, isOpened);
       page.note(events);
@@ -101,36 +102,36 @@ export class Playback {
     this.#publisher.forgetFrame();
     if (this.#followed) return this.#tickStory(this.#followed, pacer.tick(startedAt));
     this.alignClock();
-    if (!isLed) this.#lookAhead();
+    if (!isLed) this.#checkIdleWait();
     const wantedMs = isLed ? 0 : pacer.tick(startedAt);
     const doneMs = await this.#play(wantedMs, () => platform.wallNow() >= startedAt + budget || !pacer.playing);
     if (!isLed) pacer.finish(wantedMs, doneMs);
     await this.#host.syncFollower();
-    if (!this.#mustNotFreeze) this.loaded.travel.saveCheckpoint(() => platform.wallNow());
-    if (pacer.playing || !this.loaded.travel.isPast) this.lookAround();
+    if (!this.#defersCheckpoint) this.loaded.travel.saveCheckpoint(() => platform.wallNow());
+    if (pacer.playing || !this.loaded.travel.isPast) this.processEvents();
     this.flushTerminals();
   }
 
   /** A checkpoint of a large cluster can take seconds, so it waits for the end of a story that is playing. */
-  get #mustNotFreeze(): boolean {
+  get #defersCheckpoint(): boolean {
     const { isLarge, now } = this.loaded.travel.shown;
-    const isTelling = this.#storySince !== null && now - this.#storySince < CHECKPOINT_WAITS_FOR;
-    return isLarge && isTelling && this.#host.pacer.playing;
+    const isStoryPlaying = this.#storySince !== null && now - this.#storySince < MAX_CHECKPOINT_DELAY;
+    return isLarge && isStoryPlaying && this.#host.pacer.playing;
   }
 
   /** Periodically tells the pacer which timer the swarm is waiting for. */
-  #lookAhead(): void {
+  #checkIdleWait(): void {
     const { platform, pacer } = this.#host;
     const wall = platform.wallNow();
-    if (!pacer.playing || wall < this.#nextLookAhead) return;
+    if (!pacer.playing || wall < this.#nextIdleCheckAt) return;
     const wasSkipping = pacer.isSkipping;
     pacer.noteWaiting(waitedFor(this.loaded.travel.shown.snapshot()));
     const took = platform.wallNow() - wall;
-    this.#nextLookAhead = wall + Math.max(LOOK_AHEAD_MS, took * 40);
+    this.#nextIdleCheckAt = wall + Math.max(IDLE_CHECK_MS, took * 40);
     if (pacer.isSkipping !== wasSkipping) this.#host.timeChanged();
   }
 
-  /** Plays one frame of an export while time is paused, and returns the time that is then shown, or a followed request's. Breakpoints are ignored. */
+  /** Plays one frame of an export, ignoring breakpoints. Returns the time then shown, or that of a followed request. */
   async playFrame(ms: number, until?: Micros): Promise<Micros> {
     const { pacer, platform } = this.#host;
     const { driver, travel } = this.loaded;
@@ -142,7 +143,7 @@ export class Playback {
     await this.loaded.typed();
     // A tick may or may not have come since the last input.
     await driver.advance(driver.world.now);
-    this.lookAround();
+    this.processEvents();
     pacer.beginFrame(ms);
     pacer.noteWaiting(waitedFor(travel.shown.snapshot()));
     pacer.played(await this.#play(ms, () => false, until, new Breakpoints()));
@@ -157,40 +158,40 @@ export class Playback {
     wallMs: number,
     mustEnd: () => boolean,
     last: Micros = Number.POSITIVE_INFINITY,
-    stops = this.#host.breakpoints,
+    breakpoints = this.#host.breakpoints,
   ): Promise<number> {
     const { travel, driver } = this.loaded;
     const { pacer } = this.#host;
     // Programs may have something to do at this very moment.
     await driver.advance(driver.world.now);
-    if (!pacer.hasLimits && travel.shown.highlights.length > 0) this.lookAround();
+    if (!pacer.hasLimits && travel.shown.highlights.length > 0) this.processEvents();
     let left = wallMs;
     while (left > 0 && !mustEnd()) {
       const { rate, hasCallers } = pacer;
       const { now: from, nextEventAt } = travel.shown;
       const slice = this.#wholeMicros(pacer.slice(left, from, nextEventAt));
       const until = Math.max(from, Math.min(from + slice, last, this.pauseAt ?? last));
-      let isAttended = false;
-      const stopOn = this.#attending(stops, () => {
-        isAttended = true;
+      let hasPacingEvent = false;
+      const stopOn = this.#stopPredicate(breakpoints, () => {
+        hasPacingEvent = true;
       });
-      const stopWhen = this.#watching();
-      const hasNews = (): boolean => isAttended || stopWhen() || pacer.hasCallers !== hasCallers;
+      const stopWhen = this.#newHighlightTest();
+      const mustRepace = (): boolean => hasPacingEvent || stopWhen() || pacer.hasCallers !== hasCallers;
       Object.assign(driver, { stopOn, stopWhen });
       if (travel.isPast) travel.playPast(Math.min(until, from + PLAY_SLICE), { stopWhen, ...(stopOn && { stopOn }) });
-      else await driver.advance(until, () => mustEnd() || hasNews() || stops.isMet, PLAY_SLICE);
+      else await driver.advance(until, () => mustEnd() || mustRepace() || breakpoints.isMet, PLAY_SLICE);
       Object.assign(driver, { stopOn: undefined, stopWhen: undefined });
-      if (this.#stopIfMet() || this.#pauseIfDue()) break;
+      if (this.#pauseAtBreakpoint() || this.#pauseIfDue()) break;
       const { now } = travel.shown;
       left -= Math.max((now - from) / (1000 * rate), 1e-6);
-      if (now === from && !hasNews()) break;
-      this.lookAround();
+      if (now === from && !mustRepace()) break;
+      this.processEvents();
     }
     return wallMs - Math.max(0, left);
   }
 
   /** Returns a test for what changes the pace without an event: a new highlight. */
-  #watching(): () => boolean {
+  #newHighlightTest(): () => boolean {
     const { pacer } = this.#host;
     const { shown } = this.loaded.travel;
     const { highlightCount } = shown;
@@ -199,7 +200,7 @@ export class Playback {
   }
 
   /** Advances virtual time as fast as possible. A breakpoint ends it early. */
-  async advance(seconds: number, stops = this.#host.breakpoints): Promise<AdvanceResult> {
+  async advance(seconds: number, breakpoints = this.#host.breakpoints): Promise<AdvanceResult> {
     const { platform, pacer } = this.#host;
     const { travel, driver } = this.loaded;
     this.stopFollowing();
@@ -212,9 +213,9 @@ export class Playback {
     let events = 0;
     let pauseAt = startedAt + ADVANCE_BUDGET_MS;
     while (travel.shown.now < until) {
-      const { stopOn } = stops;
+      const { stopOn } = breakpoints;
       driver.stopOn = stopOn;
-      const isOver = (): boolean => platform.wallNow() >= pauseAt || stops.isMet;
+      const isOver = (): boolean => platform.wallNow() >= pauseAt || breakpoints.isMet;
       if (travel.isPast)
         travel.playPast(Math.min(until, travel.shown.now + ADVANCE_SLICE, driver.world.now), {
           ...(stopOn && { stopOn }),
@@ -222,10 +223,10 @@ export class Playback {
       else events += await driver.advance(travel.shown.now < lookBack ? lookBack : until, isOver, ADVANCE_SLICE);
       driver.stopOn = undefined;
       travel.saveCheckpoint(() => platform.wallNow(), travel.shown.now === lookBack);
-      const isStopped = this.#stopIfMet() || stops.isMet;
+      const isStopped = this.#pauseAtBreakpoint() || breakpoints.isMet;
       this.#collectEvents();
       if (!isStopped && !travel.isPast && travel.shown.now < until && platform.wallNow() < pauseAt) continue;
-      this.#notice(false);
+      this.#updatePace(false);
       this.publish();
       this.flushTerminals();
       await this.#host.syncFollower();
@@ -241,7 +242,7 @@ export class Playback {
     };
   }
 
-  /** Advances until a stop condition holds or is met, and returns false if `seconds` pass first. Breakpoints are ignored. */
+  /** Advances until a condition is met, ignoring breakpoints. Returns false if `seconds` pass first. */
   async waitFor(condition: string, seconds: number): Promise<boolean> {
     const awaited = new Breakpoints();
     awaited.set([condition]);
@@ -282,27 +283,27 @@ export class Playback {
       if (!travel.isPast) this.#movedInTime();
     }
     if (!travel.isPast) await driver.advance(at, undefined, ADVANCE_SLICE);
-    this.lookAround();
+    this.processEvents();
     travel.saveCheckpoint(() => this.#host.platform.wallNow());
     this.flushTerminals();
     this.publish();
   }
 
   /** Returns a predicate that stops at breakpoints, at the events of stories, and at the end of a wait. */
-  #attending({ stopOn }: Breakpoints, note: () => void): AdvanceOptions['stopOn'] {
+  #stopPredicate({ stopOn }: Breakpoints, note: () => void): AdvanceOptions['stopOn'] {
     const { pacer } = this.#host;
     const { watchesStories, isSkipping: skips } = pacer;
     const hasStory = this.#hasStory;
     if (!skips && !watchesStories) return stopOn;
     return (event) => {
-      const isAttended = (skips && isNotable(event)) || (watchesStories && concernsStories(event, hasStory));
-      if (isAttended) note();
-      return (stopOn?.(event) ?? false) || isAttended;
+      const hasPacingEvent = (skips && isNotable(event)) || (watchesStories && concernsStories(event, hasStory));
+      if (hasPacingEvent) note();
+      return (stopOn?.(event) ?? false) || hasPacingEvent;
     };
   }
 
   /** Pauses and returns true if a breakpoint has been hit. */
-  #stopIfMet(): boolean {
+  #pauseAtBreakpoint(): boolean {
     const stopped = this.#host.breakpoints.take();
     if (!stopped) return false;
     this.#host.pacer.pause();
@@ -344,9 +345,9 @@ export class Playback {
   }
 
   /** Plays a request's story, or pauses at `ms` of it. */
-  follow(retold: ReplayedRequest, ms?: number): void {
+  follow(replayed: ReplayedRequest, ms?: number): void {
     const { pacer, platform } = this.#host;
-    this.#followed = new FollowedRequest(retold, this.#followed?.wasPlaying ?? pacer.isMeantToPlay);
+    this.#followed = new FollowedRequest(replayed, this.#followed?.wasPlaying ?? pacer.isMeantToPlay);
     pacer.tick(platform.wallNow());
     this.seekStory(ms ?? 0, ms === undefined);
   }
@@ -395,7 +396,7 @@ export class Playback {
     const { pacer } = this.#host;
     this.stopFollowing();
     this.#collectEvents();
-    if (target === 'now') this.lookNow();
+    if (target === 'now') this.seekToLive();
     else {
       if (!travel.isPast) this.loaded.wasPlaying = pacer.isMeantToPlay;
       pacer.pause();
@@ -411,7 +412,7 @@ export class Playback {
   }
 
   /** Returns to the live end, and resumes if time was running before. */
-  lookNow(): void {
+  seekToLive(): void {
     const { travel, wasPlaying } = this.loaded;
     this.stopFollowing();
     if (!travel.isPast) return;
@@ -487,26 +488,26 @@ export class Playback {
     this.#followed = null;
     this.loaded.checks = new LiveInvariants();
     this.#publisher.forgetFrame();
-    this.#noticePace();
+    this.#resetPace();
     for (const page of this.#host.pages) page.timeChanged = true;
     this.#host.wake();
   }
 
   /** Updates the pace for the time that is shown. The wall time spent on getting there is not caught up. */
-  #noticePace(): void {
+  #resetPace(): void {
     const { pacer, isLed, platform } = this.#host;
     if (!isLed) pacer.noteSeek();
     this.#fraction = 0;
-    this.#notice(false);
+    this.#updatePace(false);
     if (!isLed) pacer.tick(platform.wallNow());
   }
 
   /** Tells the pacer about the shown state. In step-by-step mode, a new caption pauses time if `mayPause` is set. */
-  #notice(mayPause: boolean): void {
+  #updatePace(mayPause: boolean): void {
     const { pacer, isLed } = this.#host;
     const snapshot = this.#publisher.frameSnapshot();
     const { rate } = pacer;
-    pacer.notice(limitsIn(snapshot, pacer), this.#host);
+    pacer.setLimits(limitsIn(snapshot, pacer), this.#host);
     if (pacer.rate !== rate) this.#host.timeChanged();
     const { pacing, story } = this.diagnose(snapshot);
     this.#isPacing = this.#hasStory;
@@ -516,32 +517,32 @@ export class Playback {
     this.#host.timeChanged();
   }
 
-  /** Updates the pace if an event may have changed it. */
-  lookAround(): void {
+  /** Collects the new events, and updates the pace if one of them may have changed it. */
+  processEvents(): void {
     const { pacer, platform } = this.#host;
     const { travel } = this.loaded;
     const newest = this.#collectEvents();
-    const fresh = travel.isPast ? travel.shown.takeEvents() : newest;
-    if (fresh.some(isNotable)) pacer.noteEvent(platform.wallNow());
-    const matters = (event: TraceEvent): boolean => canChangeMood(event) || concernsStories(event, false);
+    const newEvents = travel.isPast ? travel.shown.takeEvents() : newest;
+    if (newEvents.some(isNotable)) pacer.noteEvent(platform.wallNow());
+    const matters = (event: TraceEvent): boolean => canChangeLeader(event) || concernsStories(event, false);
     const isLimited = pacer.hasLimits || travel.shown.highlights.length > 0;
-    if (isLimited || this.#isPacing || this.#hasStory || fresh.some(matters)) this.#notice(true);
+    if (isLimited || this.#isPacing || this.#hasStory || newEvents.some(matters)) this.#updatePace(true);
   }
 
   #collectEvents(): TraceEvent[] {
-    const fresh = this.loaded.driver.world.takeEvents();
-    for (const page of this.#host.pages) page.note(fresh);
-    noteEvents(this.loaded.driver.world, fresh);
-    return fresh;
+    const newEvents = this.loaded.driver.world.takeEvents();
+    for (const page of this.#host.pages) page.note(newEvents);
+    noteEvents(this.loaded.driver.world, newEvents);
+    return newEvents;
   }
 
   /** Diagnoses a snapshot of the shown moment, and notes its outages and its story. */
   diagnose(snapshot: Snapshot): DiagnosisResult {
     const { shown, isPast, branch } = this.loaded.travel;
-    const verdict = diagnose(shown, snapshot);
-    if (!isPast) noteOutages(branch, verdict.findings);
-    this.#storySince = verdict.story && verdict.story.phase.is !== 'recap' ? verdict.story.startedAt : null;
-    return verdict;
+    const diagnosis = diagnose(shown, snapshot);
+    if (!isPast) noteOutages(branch, diagnosis.findings);
+    this.#storySince = diagnosis.story && diagnosis.story.phase.is !== 'recap' ? diagnosis.story.startedAt : null;
+    return diagnosis;
   }
 
   get #hasStory(): boolean {
@@ -579,5 +580,6 @@ function lastCommand(world: World, upTo: EventId): EventId {
 }
 
 /** Only these kinds of event change the leader. */
-const moodKinds = ['raft.', 'manager.', 'machine.', 'daemon.', 'swarm.', 'input.fault'];
-const canChangeMood = ({ kind }: TraceEvent): boolean => moodKinds.some((start) => kind.startsWith(start));
+const LEADERSHIP_EVENT_KINDS = ['raft.', 'manager.', 'machine.', 'daemon.', 'swarm.', 'input.fault'];
+const canChangeLeader = ({ kind }: TraceEvent): boolean =>
+  LEADERSHIP_EVENT_KINDS.some((start) => kind.startsWith(start));

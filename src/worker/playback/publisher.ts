@@ -1,6 +1,6 @@
 /**
- * Sends one simulation to the pages: its snapshots, no faster than each page draws them, its branches, and the output of
- * its terminals. The invariants are checked on the snapshots that it sends.
+ * Sends one simulation to the pages: its snapshots, no faster than each page draws them, its branches, and the output
+ * of its terminals. The invariants are checked on the snapshots that it sends.
  */
 
 import { t } from '@lingui/core/macro';
@@ -44,13 +44,13 @@ const UNWATCHED_CHECK_MS = 1000;
 const MAX_BRANCH_EVENTS = 20_000;
 
 /** The rate of virtual time during a followed request. Pages divide by it. */
-const STANDSTILL = 1e-9;
+const STANDSTILL_RATE = 1e-9;
 
 export class Publisher {
   readonly #host: PublisherHost;
   readonly #loaded: LoadedWorld;
   readonly #shown: ShownMoment;
-  /** The last one that the pages were told of. On a copy, it ends without an event. */
+  /** The last published request that ran on a copy of the cluster. No event reports its end, so it is compared. */
   #copiedRequest: TypedRequest | null = null;
   readonly #frame = new FrameSnapshot();
   readonly #throttle = new PublishThrottle();
@@ -67,7 +67,7 @@ export class Publisher {
     this.#shown = shown;
   }
 
-  /** At a paused live end, no later frame would make up for a snapshot that an input has outdated, so none is shared. */
+  /** Returns this frame's cached snapshot, or a fresh one at a paused live end, where no frame would follow. */
   frameSnapshot(): Snapshot {
     const { shown, isPast } = this.#loaded.travel;
     return this.#host.pacer.playing || isPast ? this.#frame.of(shown) : shown.snapshot();
@@ -85,7 +85,7 @@ export class Publisher {
     const isAutosaved = this.#host.platform.createAutosave !== undefined;
     page.post({ type: 'world', snapshot, time: this.timeState, start, ...(isAutosaved && { entry, isOpened }) });
     page.showHistory(travel.branch);
-    if (travel.views().length > 1) page.post(branches(travel, 0));
+    if (travel.views().length > 1) page.post(branchesMessage(travel, 0));
     for (const [host, data] of terminals?.screens() ?? []) page.post({ type: 'terminal-output', host, data });
     if (routes) page.post({ type: 'terminal-waits', waits: routes.waits });
     for (const document of editors.documents()) page.post({ type: 'editor-open', document });
@@ -94,12 +94,12 @@ export class Publisher {
   /** Tells the pages of another branch, which shares the events up to `lastCommon` with theirs. */
   showBranch(lastCommon: EventId, isQuiet = false): void {
     for (const page of this.#host.pages)
-      page.post(branches(this.#loaded.travel, page.leaveBranch(lastCommon), isQuiet));
+      page.post(branchesMessage(this.#loaded.travel, page.leaveBranch(lastCommon), isQuiet));
   }
 
   /** The state that is shown, with its findings and its story. */
   snapshot(): Snapshot {
-    return this.#shown.followed?.snapshot ?? this.#explained(this.#loaded.travel.shown.snapshot());
+    return this.#shown.followed?.snapshot ?? this.#withDiagnosis(this.#loaded.travel.shown.snapshot());
   }
 
   #withTraffic(snapshot: Snapshot): Snapshot {
@@ -112,13 +112,13 @@ export class Publisher {
     return { ...snapshot, ...shown.recentTraffic(since, shownMessages === 'raft'), ...(isRecent && { typedRequest }) };
   }
 
-  #explained(snapshot: Snapshot): Snapshot {
+  #withDiagnosis(snapshot: Snapshot): Snapshot {
     const { story, findings, surprises, earlyCalls, lastAction } = this.#shown.diagnose(snapshot);
     return { ...snapshot, story, findings, surprises, earlyCalls, lastAction };
   }
 
-  /** Adds the invariants to a snapshot. The first violation of each is logged, or stops time where the platform has no log. */
-  #checked(snapshot: Snapshot): Snapshot {
+  /** Adds the invariant checks. The first violation of each is logged, or pauses time if the platform has no log. */
+  #withInvariants(snapshot: Snapshot): Snapshot {
     const checks = this.#loaded.checks.look(snapshot);
     this.#checkedAt = this.#host.platform.wallNow();
     const violated = checks.find(
@@ -158,17 +158,18 @@ export class Publisher {
     const copied = this.#loaded.routes?.copiedRequest ?? null;
     if (copied !== this.#copiedRequest) this.#host.timeChanged();
     this.#copiedRequest = copied;
-    const waiting = [...pages].filter((page) =>
+    const readyPages = [...pages].filter((page) =>
       this.#shown.followed ? page.wantsNews : page.wantsSnapshot(world, wall, pacer.playing),
     );
-    if (waiting.length === 0) {
-      if (platform.logViolation && wall - this.#checkedAt >= UNWATCHED_CHECK_MS) this.#checked(world.snapshot());
+    if (readyPages.length === 0) {
+      if (platform.logViolation && wall - this.#checkedAt >= UNWATCHED_CHECK_MS) this.#withInvariants(world.snapshot());
       return;
     }
     const snapshot =
-      this.#shown.followed?.snapshot ?? this.#withTraffic(this.#checked(this.#explained(this.frameSnapshot())));
-    for (const page of waiting) page.showHistory(this.#loaded.travel.branch);
-    for (const page of waiting) page.publish(snapshot, world.executed, wall, this.timeState);
+      this.#shown.followed?.snapshot ??
+      this.#withTraffic(this.#withInvariants(this.#withDiagnosis(this.frameSnapshot())));
+    for (const page of readyPages) page.showHistory(this.#loaded.travel.branch);
+    for (const page of readyPages) page.publish(snapshot, world.executed, wall, this.timeState);
     this.#throttle.note(wall, platform.wallNow());
     this.#frame.clear();
   }
@@ -181,7 +182,7 @@ export class Publisher {
     const { snapshot, ms: storyMs } = followed;
     return {
       ...pacer.state(snapshot.now, branch.world.now),
-      rate: STANDSTILL,
+      rate: STANDSTILL_RATE,
       slowed: t`packet`,
       skipping: null,
       storyMs,
@@ -198,9 +199,9 @@ export class Publisher {
       if (this.#loaded.isGone) return;
       for (const [host, data] of output) this.#host.post({ type: 'terminal-output', host, data });
     };
-    const keeping = this.#host.saveInputs();
-    if (!keeping && !this.#heldOutput) return post();
-    const held = Promise.all([this.#heldOutput, keeping]).then(() => {
+    const saving = this.#host.saveInputs();
+    if (!saving && !this.#heldOutput) return post();
+    const held = Promise.all([this.#heldOutput, saving]).then(() => {
       if (this.#heldOutput === held) this.#heldOutput = null;
       post();
     });
@@ -209,7 +210,7 @@ export class Publisher {
 }
 
 /** Describes the branches for a page that already has the events up to `keep`. */
-function branches(travel: TimeTravel, keep: EventId, isQuiet = false): WorkerMessage {
+function branchesMessage(travel: TimeTravel, keep: EventId, isQuiet = false): WorkerMessage {
   const events = [...travel.branch.world.events()].filter(({ id }) => id > keep).slice(-MAX_BRANCH_EVENTS);
   return {
     type: 'branches',

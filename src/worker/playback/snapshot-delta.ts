@@ -90,7 +90,7 @@ export function diffSnapshots(before: Snapshot, after: Snapshot): SnapshotDelta 
   };
 }
 
-const PASSING_TIME: ReadonlySet<string> = new Set([
+const TIME_ONLY_FIELDS: ReadonlySet<string> = new Set([
   'now',
   'eventCount',
   'removedRecentMessages',
@@ -98,8 +98,8 @@ const PASSING_TIME: ReadonlySet<string> = new Set([
 ]);
 
 /** Returns true if nothing has happened but that time has passed. */
-export function isOnlyLater(delta: SnapshotDelta): boolean {
-  return Object.keys(delta).every((key) => PASSING_TIME.has(key));
+export function isTimeOnlyDelta(delta: SnapshotDelta): boolean {
+  return Object.keys(delta).every((key) => TIME_ONLY_FIELDS.has(key));
 }
 
 function diffNetwork(before: Partial<NetworkView> = {}, after: Partial<NetworkView> = {}): NetworkDelta {

@@ -1,4 +1,4 @@
-/** Turns the pacing of a story's current phase into a rate: slow enough to read the caption, and fast through waits. */
+/** Paces a story (the narration of an action's effects): slow enough to read each caption, fast through waits. */
 
 import type { StoryPacing } from '../../diagnosis/select-story.ts';
 import type { Micros } from '../../protocol/events.ts';
@@ -30,30 +30,30 @@ export class StoryPace {
     this.#shownMs += wallMs;
   }
 
-  /** Ends the slow motion of this story. A command takes milliseconds of virtual time, which would otherwise take seconds. */
+  /** Ends this story's slow motion, in which a command's few virtual milliseconds would take seconds. */
   hurry(): void {
     this.#hurried = this.#pacing;
   }
 
   /** An election that begins after the command is still shown, since people type commands while they wait for it. */
   get isHurried(): boolean {
-    const [now, then] = [this.#pacing, this.#hurried];
-    return now !== null && now.story === then?.story && (!now.isVote || then.isVote === true);
+    const [current, hurried] = [this.#pacing, this.#hurried];
+    return current !== null && current.story === hurried?.story && (!current.isVote || hurried.isVote === true);
   }
 
   /** Virtual seconds per wall second at a chosen speed of 1. */
   get factor(): number {
     if (!this.#pacing) return 1;
     const { span, readMs, until, isWait } = this.#pacing;
-    const even = Math.max(span, 1) / (readMs * 1000);
+    const evenRate = Math.max(span, 1) / (readMs * 1000);
     // A known end is reached at an even rate. The margin covers ticks that were cut short.
-    if (this.#shownMs < (until === undefined ? readMs : 2 * readMs)) return even;
-    return isWait ? Math.max(even, SKIP_FACTOR) : 1;
+    if (this.#shownMs < (until === undefined ? readMs : 2 * readMs)) return evenRate;
+    return isWait ? Math.max(evenRate, SKIP_FACTOR) : 1;
   }
 
   /** How much virtual time may pass before the phase ends. */
-  remaining(now: Micros): Micros {
+  remaining(current: Micros): Micros {
     const until = this.#pacing?.until ?? 0;
-    return until > now ? until - now : Number.POSITIVE_INFINITY;
+    return until > current ? until - current : Number.POSITIVE_INFINITY;
   }
 }

@@ -9,7 +9,7 @@ import type { Start } from '../../protocol/start.ts';
 import type { PageCall, PageCallResult, WorkerMessage } from '../../protocol/worker-messages.ts';
 import { createMessageTurn } from '../../sandbox/simulation/message-turn.ts';
 import * as commands from '../commands.ts';
-import { type PageLink, Session } from './session.ts';
+import { type PageConnection, Session } from './session.ts';
 
 await commands.fetchTools();
 
@@ -28,8 +28,8 @@ const start = (managers: number, seed = 7): Start => ({
 class Pages {
   readonly #session: Session;
   readonly received: WorkerMessage[] = [];
-  left: PageLink;
-  right: PageLink | null = null;
+  left: PageConnection;
+  right: PageConnection | null = null;
   #wall = 0;
   #timers: { at: number; callback: () => void }[] = [];
   #turn = createMessageTurn();

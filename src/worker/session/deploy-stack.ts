@@ -1,6 +1,7 @@
 /**
- * Deploys a script's stack onto the loaded cluster. Host names, hardware and drivers are fixed when a cluster forms, so a
- * cluster that nothing has touched is formed again with them. Any other gets what can be added while it runs.
+ * Deploys a stack for the scripting API. Host names, hardware and drivers are fixed when a cluster forms, so an
+ * untouched cluster is formed again to suit the stack. Any other gets only what can be added while it runs. An
+ * assumption is something that the stack needs and the import has supplied, such as a variable or a node label.
  */
 
 import { t } from '@lingui/core/macro';
@@ -26,9 +27,9 @@ import { maskingRefusals } from '../../stacks/masking/masks.ts';
 import type { LoadedWorld } from '../playback/loaded-world.ts';
 import type { SessionContext } from './session-context.ts';
 
-const LIMIT = 120_000_000;
+const DAEMON_TIMEOUT = 120_000_000;
 /** The managers create the tasks and begin the updates within this time. */
-const ORCHESTRATION = 1_000_000;
+const ORCHESTRATION_TIME = 1_000_000;
 
 /** Must run in `context.exclusive`. `reload` replaces the cluster. */
 export async function deployStack(
@@ -50,7 +51,7 @@ export async function deployStack(
     env: request.env,
     choices: request.choices,
   };
-  const stack = await maskingRefusals(material, async () => plan(base, project, request));
+  const stack = await maskingRefusals(material, async () => planStack(base, project, request));
   const { name, assumptions } = stack.start.imported!;
   const files = { ...loaded.start.files, ...stack.start.files };
   const notes = [...stack.notes];
@@ -75,7 +76,7 @@ export async function deployStack(
   // The failure test covers earlier stacks too, so it lists their assumptions as well.
   const all = new Map([...earlier, ...applied].map((assumption) => [assumption.id, assumption]));
   loaded.start = { ...loaded.start, files, imported: { ...stack.start.imported!, assumptions: [...all.values()] } };
-  await loaded.driver.advance(loaded.driver.world.now + ORCHESTRATION);
+  await loaded.driver.advance(loaded.driver.world.now + ORCHESTRATION_TIME);
   return { name, assumptions: applied, notes };
 }
 
@@ -107,7 +108,11 @@ function projectOnHost(paths: readonly string[], disk: FileSystem, host: string)
   return { files, stackFiles, source: stackFiles[0]!, swarm: '', candidates: [] };
 }
 
-function plan(base: Start, project: Project, { name, env = {}, choices = {}, local }: DeployRequest): StackScenario {
+function planStack(
+  base: Start,
+  project: Project,
+  { name, env = {}, choices = {}, local }: DeployRequest,
+): StackScenario {
   const dotEnv = keyOf(`${folderOf(project.stackFiles[0]!)}/.env`);
   const files = new Map(project.files);
   const lines = writeDotEnv(Object.entries(env));
@@ -161,9 +166,9 @@ async function supplyWhileRunning(
   notes: string[],
 ): Promise<Assumption[]> {
   const snapshot = driver.world.snapshot();
-  const ask = async (request: ApiRequest): Promise<ApiResponse> => {
+  const callApi = async (request: ApiRequest): Promise<ApiResponse> => {
     const answer = driver.client(host).request(request);
-    const isAnswered = await driver.settle(answer, driver.world.now + LIMIT);
+    const isAnswered = await driver.settle(answer, driver.world.now + DAEMON_TIMEOUT);
     if (!isAnswered) throw new CallError(t`the daemon does not answer`);
     const response = await answer.catch((error: Error) => Promise.reject(new CallError(error.message)));
     if (response.status >= 400 && response.status !== 409)
@@ -173,14 +178,14 @@ async function supplyWhileRunning(
   const { assumptions } = wanted.imported!;
   const unneeded = new Set<string>();
   for (const { method, path, body } of wanted.requests?.slice(base.requests?.length ?? 0) ?? [])
-    if ((await ask({ method, path, body })).status === 409)
+    if ((await callApi({ method, path, body })).status === 409)
       unneeded.add(`external:${path.split('/')[1]!.slice(0, -1)} ${(body as { Name: string }).Name}`);
   for (const [index, { id, labels }] of nodesOf(snapshot).entries()) {
     const added = Object.entries(wanted.hosts[index]?.labels ?? {}).filter(([key]) => !Object.hasOwn(labels, key));
     if (added.length === 0) continue;
-    const { Spec, Version } = (await ask({ method: 'GET', path: `/nodes/${id}` })).body as Node;
+    const { Spec, Version } = (await callApi({ method: 'GET', path: `/nodes/${id}` })).body as Node;
     const body = { ...Spec, Labels: { ...labels, ...Object.fromEntries(added) } };
-    await ask({ method: 'POST', path: `/nodes/${id}/update`, query: { version: String(Version?.Index) }, body });
+    await callApi({ method: 'POST', path: `/nodes/${id}/update`, query: { version: String(Version?.Index) }, body });
   }
   const placeholders = new Set(assumptions.filter(({ kind }) => kind === 'file').map(({ name }) => name));
   for (const key of placeholders)
@@ -190,11 +195,11 @@ async function supplyWhileRunning(
   for (const { name } of snapshot.machines) {
     const disk = runner.host(name)!.files;
     for (const [key, text] of Object.entries(wanted.files ?? {}))
-      if (!unneeded.has(`file:${key}`)) write(disk, resolvePath(HOME, key), text);
+      if (!unneeded.has(`file:${key}`)) overwriteFile(disk, resolvePath(HOME, key), text);
     const missing = Object.entries(paths).filter(([path]) => !isShared(path) && disk.modifiedAt?.(path) === null);
     for (const [path, text] of missing)
       if (text === null) disk.makeDirectory(path);
-      else write(disk, path, text);
+      else overwriteFile(disk, path, text);
   }
   const changesVolume = (name: string, value: string): boolean =>
     name.startsWith('volume ') &&
@@ -210,14 +215,14 @@ async function supplyWhileRunning(
   return assumptions.filter((one) => isPossible(one) && !unneeded.has(one.id));
 }
 
-function write(disk: FileSystem, path: string, text: string): void {
+function overwriteFile(disk: FileSystem, path: string, text: string): void {
   if (disk.read(path) === text) return;
   for (let folder = parentOf(path); !disk.isDirectory(folder); folder = parentOf(folder)) disk.remove(folder);
   if (disk.isDirectory(path)) disk.remove(path);
   disk.write(path, text);
 }
 
-/** Uses a new shell, so that the script's variables and directory neither matter nor change. Returns Docker's warnings. */
+/** Deploys in a new shell, isolated from the script's variables and directory. Returns Docker's warnings. */
 async function runDeployment(
   runner: CommandRunner,
   host: string,
@@ -229,7 +234,7 @@ async function runDeployment(
   const source = new CancelSource();
   const io = { stdin: new TextInput(''), stdout: nowhere, stderr, signal: source.signal };
   const ended = runner.createShell(host)!.execute(command, io);
-  if (!(await driver.settle(ended, driver.world.now + LIMIT))) {
+  if (!(await driver.settle(ended, driver.world.now + DAEMON_TIMEOUT))) {
     source.abort();
     throw new CallError(t`the daemon does not answer`);
   }

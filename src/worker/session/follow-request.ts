@@ -1,4 +1,4 @@
-/** Begins to follow a request of the recording, or of a terminal's copy of a paused moment. */
+/** Starts showing a request's path hop by hop, by replaying it from the recording or from a terminal's copy. */
 
 import { t } from '@lingui/core/macro';
 import { requiredCode } from '../../lib/required-code.ts';
@@ -8,25 +8,25 @@ import { fieldsOf } from '../../protocol/untrusted.ts';
 import { InvalidSessionError } from '../../sandbox/saved/saved-session.ts';
 import type { SessionContext } from './session-context.ts';
 
-const loadRetelling = () => requiredCode(() => import('../../sandbox/history/replay-request.ts'));
+const loadRequestReplay = () => requiredCode(() => import('../../sandbox/history/replay-request.ts'));
 
-/** Plays its story, or with `ms` pauses there. Returns false if there is no such request. */
+/** Plays the request, or with `ms` pauses at that point of it. Returns false if there is no such request. */
 export async function followRequest(session: SessionContext, request: RequestRef, ms?: number): Promise<boolean> {
   if (session.isLed || session.follower()) throw new CallError(t`A request cannot be followed during a comparison.`);
-  const { replayRequest: retellRequest } = await loadRetelling();
+  const { replayRequest } = await loadRequestReplay();
   const playback = session.current();
   const { travel, routes } = playback.loaded;
   const run = request.copyOf === undefined ? travel.run : routes?.copiedRun(request.copyOf);
-  const retold = run && retellRequest(request, run);
-  if (retold) playback.follow(retold, ms);
-  return Boolean(retold);
+  const replayed = run && replayRequest(request, run);
+  if (replayed) playback.follow(replayed, ms);
+  return Boolean(replayed);
 }
 
-/** Follows the request that a link names. Without a valid one, the link shows its moment. */
-export async function followSaved(session: SessionContext, place: unknown): Promise<void> {
-  const { request, ms, copy } = fieldsOf(place);
+/** Follows the request that a link names. If that is invalid, the link just shows its cluster. */
+export async function followSaved(session: SessionContext, position: unknown): Promise<void> {
+  const { request, ms, copy } = fieldsOf(position);
   const { flow, sentAt, copyOf } = fieldsOf(request);
-  if (!isAmount(flow) || !isAmount(sentAt) || !isAmount(ms)) return;
+  if (!isNonNegative(flow) || !isNonNegative(sentAt) || !isNonNegative(ms)) return;
   const ref = { flow, sentAt: Math.floor(sentAt) };
   if (typeof copyOf === 'string') await followOnSavedCopy(session, { ...ref, copyOf }, copy, ms);
   else await followRequest(session, ref, ms);
@@ -39,15 +39,15 @@ async function followOnSavedCopy(
   copy: unknown,
   ms: number,
 ): Promise<void> {
-  const [{ replayRequest: retellRequest }, { readSavedCopy }] = await Promise.all([
-    loadRetelling(),
+  const [{ replayRequest }, { readSavedCopy }] = await Promise.all([
+    loadRequestReplay(),
     requiredCode(() => import('../sharing/readers.ts')),
   ]);
   const playback = session.current();
   const run = readSavedCopy(copy, playback.loaded.travel.shown);
   try {
-    const retold = run && retellRequest(request, run);
-    if (retold) playback.follow(retold, ms);
+    const replayed = run && replayRequest(request, run);
+    if (replayed) playback.follow(replayed, ms);
   } catch (error) {
     throw new InvalidSessionError(
       t`This saved cluster cannot be played: ${error instanceof Error ? error.message : String(error)}`,
@@ -55,4 +55,4 @@ async function followOnSavedCopy(
   }
 }
 
-const isAmount = (value: unknown): value is number => Number.isFinite(value) && (value as number) >= 0;
+const isNonNegative = (value: unknown): value is number => Number.isFinite(value) && (value as number) >= 0;

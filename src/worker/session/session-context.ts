@@ -4,7 +4,7 @@ import type { Start } from '../../protocol/start.ts';
 import type { OpeningClients } from '../../protocol/worker-messages.ts';
 import type { TimeTravel } from '../../sandbox/history/time-travel.ts';
 import type { LazyAutosave } from '../autosave/lazy-autosave.ts';
-import type { Restored } from '../playback/loaded-world.ts';
+import type { RestoredState } from '../playback/loaded-world.ts';
 import type { Playback, PlaybackHost } from '../playback/playback.ts';
 import type { ReplayMonitor } from './replay-monitor.ts';
 
@@ -14,7 +14,7 @@ export interface SessionContext extends PlaybackHost {
   /** Begins a new cluster; `clients` starts client traffic to its published ports. */
   loadNew(start: Start, clients: OpeningClients): Promise<unknown>;
   /** Replaces the current simulation with a replayed one. */
-  load(start: Start, travel: TimeTravel, restored: Restored): Playback;
+  load(start: Start, travel: TimeTravel, restored: RestoredState): Playback;
   hasWorld(): boolean;
   hasCrashed(): boolean;
   /** Throws `CallError` if no cluster is loaded. */

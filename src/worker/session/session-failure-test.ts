@@ -37,7 +37,7 @@ export class SessionFailureTest {
     const stops = this.#stops;
     const { runFailureTest } = await retrying(() => import('../../stacks/failure-test/failure-test.ts'));
     const { loaded } = this.#context.current();
-    const runner = await loaded.whileHere(loaded.commands());
+    const runner = await loaded.unlessReplaced(loaded.commands());
     return this.#context.exclusive(async () => {
       if (loaded.isGone) return null;
       const { travel, start } = loaded;

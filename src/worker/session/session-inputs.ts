@@ -54,7 +54,7 @@ export class SessionInputs {
   async run({ host, command, columns = DEFAULT_COLUMNS, timeout = RUN_SECONDS }: PageCall<'run'>): Promise<RunResult> {
     const loaded = this.#loaded;
     if (!loaded.hasHost(host)) throw new CallError(t`no host is named "${host}"`);
-    const runner = await loaded.whileHere(loaded.commands());
+    const runner = await loaded.unlessReplaced(loaded.commands());
     loaded.beforeInput();
     loaded.actions.announce({ kind: 'command', host, command });
     loaded.noteCommand(host, command);
@@ -108,7 +108,7 @@ export class SessionInputs {
     const loaded = this.#loaded;
     const { driver } = loaded;
     const { request, continues } = call;
-    if (!loaded.buttons) await loaded.whileHere(loaded.commands());
+    if (!loaded.buttons) await loaded.unlessReplaced(loaded.commands());
     const other = isRepeated ? null : this.#mirror();
     if (other) void other.#repeatButton(call, this);
     loaded.beforeInput();
@@ -120,7 +120,7 @@ export class SessionInputs {
     if (skip > 0 || !this.#context.pacer.playing)
       await this.#context.exclusive(() => driver.settle(done, driver.world.now + (skip || BUTTON_LIMIT[request.kind])));
     this.#context.wake();
-    const result = await loaded.whileHere(done);
+    const result = await loaded.unlessReplaced(done);
     return { result, eventCount: driver.world.lastEventId };
   }
 
@@ -161,7 +161,7 @@ export class SessionInputs {
   }
 
   #withoutSlowMotion<Answer>(pending: Promise<Answer>): Promise<Answer> {
-    const answer = this.#loaded.whileHere(pending);
+    const answer = this.#loaded.unlessReplaced(pending);
     this.#context.pacer.noteCaller(answer);
     return answer;
   }
@@ -178,7 +178,7 @@ export class SessionInputs {
   /** Sends a real client's request to a host's daemon. */
   openStream(host: string, request: ApiRequest, onChunk: (chunk: ApiChunk) => void): ReturnType<ApiClient['stream']> {
     const playback = this.#context.current();
-    playback.lookNow();
+    playback.seekToLive();
     const { driver } = playback.loaded;
     const { world } = driver;
     playback.alignClock();
@@ -209,7 +209,7 @@ export class SessionInputs {
     if (!isRead({ method })) this.#announce({ kind: 'request', method, path });
     const answer = network.browse(channel, connect);
     this.#context.wake();
-    return loaded.whileHere(answer);
+    return loaded.unlessReplaced(answer);
   }
 
   fault(call: PageCall<'fault'>, isRepeated = false): FaultResult {
@@ -221,7 +221,7 @@ export class SessionInputs {
     const result = driver.fault(fault);
     if (result.ok && fault.kind === 'machine-create') this.#loaded.machineCreated(fault.machine, fault.address);
     terminals?.powerMayHaveChanged();
-    this.#context.current().lookAround();
+    this.#context.current().processEvents();
     return result;
   }
 

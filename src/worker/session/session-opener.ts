@@ -13,28 +13,30 @@ import { listSavedFiles, type SavedFiles } from '../../sandbox/saved/saved-files
 import { InvalidSessionError, positionOf, type SavedSession } from '../../sandbox/saved/saved-session.ts';
 import type { Position } from '../../sandbox/simulation/recording.ts';
 import { continuesEntry, type RestoredEntry, UnreadableEntryError } from '../autosave/autosave-api.ts';
-import type { Restored } from '../playback/loaded-world.ts';
+import type { RestoredState } from '../playback/loaded-world.ts';
 import { followSaved } from './follow-request.ts';
 import type { SessionContext } from './session-context.ts';
 
 type OpenCall = PageCall<'open'>;
 type EntrySource = Extract<OpenCall['moment'], { kept: unknown } | { copy: unknown }>;
 type SharedSource = Exclude<OpenCall['moment'], EntrySource>;
-type Opened = AnswerOf<'open'>;
+type OpenResult = AnswerOf<'open'>;
 
 /**
  * The current simulation stays until the replay of the new one has finished. Loads `otherwise` if the saved work cannot
  * be opened and no cluster is loaded yet.
  */
 export async function openSavedWork(
-  host: SessionContext,
+  context: SessionContext,
   { moment, otherwise, clients = false }: OpenCall,
-): Promise<Opened> {
-  const opened = await ('kept' in moment || 'copy' in moment ? openAutosave(host, moment) : openShared(host, moment));
+): Promise<OpenResult> {
+  const opened = await ('kept' in moment || 'copy' in moment
+    ? openAutosave(context, moment)
+    : openShared(context, moment));
   const isOpened = opened.failure === null && (!opened.kept || opened.kept.is === 'here');
   if (isOpened) return opened;
-  const keepsCluster = host.hasWorld();
-  if (!keepsCluster && otherwise) await host.loadNew(otherwise, clients);
+  const keepsCluster = context.hasWorld();
+  if (!keepsCluster && otherwise) await context.loadNew(otherwise, clients);
   return { ...opened, keepsCluster };
 }
 
@@ -57,49 +59,58 @@ export function isUnused(from: SharedSource): Promise<boolean> {
   );
 }
 
-async function openShared(host: SessionContext, from: SharedSource): Promise<Opened> {
+async function openShared(context: SessionContext, from: SharedSource): Promise<OpenResult> {
   const { readSavedFiles, restoreActions } = await loadReaders();
   let files: SavedFiles | null = null;
   try {
     const moment = await readShared(from);
     files = readSavedFiles(moment.files);
-    const opened = await host.replays.watch('session', (report) => replaySavedSession(moment, host.platform, report));
+    const opened = await context.replays.watch('session', (report) =>
+      replaySavedSession(moment, context.platform, report),
+    );
     restoreActions(opened, undefined);
     // With branches, a session also holds what came after the position that was shown.
     const end = moment.branches?.[opened.travel.branch.id - 1];
     const isPast = end && (moment.at < end.at || moment.executed < end.executed || end.inputs.length > 0);
     // A link does not say when its work was done, so that counts as long ago.
     const times = { changedAt: hasWork(moment) ? 1 : 0, actedAt: 0 };
-    const hash = enter(host, opened, { shells: { files, screens: {} }, times }, isPast ? positionOf(moment) : null);
+    const hash = activateReplayed(
+      context,
+      opened,
+      { shells: { files, screens: {} }, times },
+      isPast ? positionOf(moment) : null,
+    );
     // Only an exact replay numbers its requests as they were saved.
-    if (opened.report.match === 'exact') await followSaved(host, moment.followed);
+    if (opened.report.match === 'exact') await followSaved(context, moment.followed);
     const marks = delayBookmarks(bookmarksOf(moment), opened.delay);
     return { failure: null, lens: moment.lens ?? null, hash, marks, replay: opened.report };
   } catch (error) {
     if (!(error instanceof InvalidSessionError)) throw error;
-    const refused: Opened = { failure: error.message, lens: null, hash: '' };
-    if (error instanceof ReplayCancelled) return { ...refused, cancelled: from };
+    const failed: OpenResult = { failure: error.message, lens: null, hash: '' };
+    if (error instanceof ReplayCancelled) return { ...failed, cancelled: from };
     const rescued = listSavedFiles(files ?? readSavedFiles(error.files));
-    return { ...refused, rescued };
+    return { ...failed, rescued };
   }
 }
 
 /** Continues the first available of these autosave entries. */
-async function openAutosave(host: SessionContext, from: EntrySource): Promise<Opened> {
+async function openAutosave(context: SessionContext, from: EntrySource): Promise<OpenResult> {
   const ids = 'kept' in from ? from.kept : [from.copy];
-  const { pacer, autosave } = host;
-  const shown = host.hasWorld() && !host.hasCrashed() ? host.current().loaded : null;
+  const { pacer, autosave } = context;
+  const shown = context.hasWorld() && !context.hasCrashed() ? context.current().loaded : null;
   if (shown && shown.entry === ids[0])
-    return outcome({ is: 'here', title: shown.start.title, at: shown.travel.shown.now, view: shown.view });
+    return autosaveResult({ is: 'here', title: shown.start.title, at: shown.travel.shown.now, view: shown.view });
   const entries = autosave.open();
-  if (!entries) return outcome({ is: 'none', elsewhere: null });
+  if (!entries) return autosaveResult({ is: 'none', elsewhere: null });
   let restored: RestoredEntry | null = null;
   try {
     const taken = await entries.take(ids, 'copy' in from);
     restored = taken.restored;
-    if (!restored) return outcome({ is: 'none', elsewhere: taken.missed });
+    if (!restored) return autosaveResult({ is: 'none', elsewhere: taken.missed });
     const { session: moment, head } = restored;
-    const opened = await host.replays.watch('kept', (report) => replaySavedSession(moment, host.platform, report));
+    const opened = await context.replays.watch('kept', (report) =>
+      replaySavedSession(moment, context.platform, report),
+    );
     const { readPlayhead, restoreActions } = await loadReaders();
     restoreActions(opened, head.actions);
     const { match } = opened.report;
@@ -107,13 +118,13 @@ async function openAutosave(host: SessionContext, from: EntrySource): Promise<Op
     const { shells, otherSide, changedAt = 0, actedAt = 0 } = head;
     const entry = continuesEntry(match) && !restored.isCopy ? restored.id : undefined;
     const times = { changedAt, actedAt: entry ? actedAt : 0 };
-    const hash = enter(host, opened, { shells, times, entry, view, otherSide }, readPlayhead(head));
+    const hash = activateReplayed(context, opened, { shells, times, entry, view, otherSide }, readPlayhead(head));
     entries.own(restored, match);
     pacer.playIf(head.playing && head.shown === null);
     pacer.speed = head.speed;
-    host.current().loaded.wasPlaying = head.playing;
+    context.current().loaded.wasPlaying = head.playing;
     const { now } = opened.travel.shown;
-    return { ...outcome({ is: 'here', title: head.title, at: now, view }, hash), replay: opened.report };
+    return { ...autosaveResult({ is: 'here', title: head.title, at: now, view }, hash), replay: opened.report };
   } catch (error) {
     const id = error instanceof UnreadableEntryError ? error.id : restored?.id;
     if (!id || !(error instanceof UnreadableEntryError || error instanceof InvalidSessionError)) throw error;
@@ -121,8 +132,8 @@ async function openAutosave(host: SessionContext, from: EntrySource): Promise<Op
     // The mark also keeps a cancelled entry in which only time has passed from being dropped as unused.
     const rescued = listSavedFiles(await entries.markUnreadable(id, why));
     if (error instanceof ReplayCancelled)
-      return { ...outcome({ is: 'stopped' }), cancelled: 'copy' in from ? from : { kept: [id] } };
-    return { ...outcome({ is: 'aside', id, why }), rescued };
+      return { ...autosaveResult({ is: 'stopped' }), cancelled: 'copy' in from ? from : { kept: [id] } };
+    return { ...autosaveResult({ is: 'aside', id, why }), rescued };
   } finally {
     entries.release();
   }
@@ -132,11 +143,16 @@ async function openAutosave(host: SessionContext, from: EntrySource): Promise<Op
  * Makes the replayed simulation the current one, and returns the event hash at the playhead. Its pending requests are
  * abandoned, because their clients no longer exist. Only an exact replay has the saved position; any other has its time.
  */
-function enter(host: SessionContext, opened: OpenedSession, restored: Restored, playhead: Playhead | null): string {
+function activateReplayed(
+  context: SessionContext,
+  opened: OpenedSession,
+  restored: RestoredState,
+  playhead: Playhead | null,
+): string {
   const { world, travel, start, delay, report } = opened;
   const hash = world.eventHash;
   travel.branch.recording.apply(world, { kind: 'abandon' });
-  const playback = host.load(start, travel, restored);
+  const playback = context.load(start, travel, restored);
   if (!playhead) return hash;
   playback.look(
     report.match === 'exact' && 'inputs' in playhead ? { position: playhead } : { at: playhead.at + delay },
@@ -147,13 +163,15 @@ function enter(host: SessionContext, opened: OpenedSession, restored: Restored, 
 type Playhead = Position | Pick<Position, 'at'>;
 
 /** Replays the second cluster of the comparison that was autosaved with the current one. Throws `CallError`. */
-export async function replayOtherSide(host: SessionContext): Promise<OpenedSession & { restored: Restored }> {
-  const { otherSide } = host.current().loaded;
+export async function replayOtherSide(context: SessionContext): Promise<OpenedSession & { restored: RestoredState }> {
+  const { otherSide } = context.current().loaded;
   if (!otherSide || !('session' in otherSide)) throw new CallError(t`The other cluster has not been saved.`);
   const { readSavedShells, restoreActions, validateSession } = await loadReaders();
   try {
     const session = validateSession(otherSide.session);
-    const opened = await host.replays.watch('kept', (report) => replaySavedSession(session, host.platform, report));
+    const opened = await context.replays.watch('kept', (report) =>
+      replaySavedSession(session, context.platform, report),
+    );
     restoreActions(opened, otherSide.actions);
     opened.travel.branch.recording.apply(opened.world, { kind: 'abandon' });
     return { ...opened, restored: { shells: readSavedShells(otherSide.shells) } };
@@ -162,7 +180,7 @@ export async function replayOtherSide(host: SessionContext): Promise<OpenedSessi
   }
 }
 
-function outcome(autosave: AutosaveOutcome, hash = ''): Opened {
+function autosaveResult(autosave: AutosaveOutcome, hash = ''): OpenResult {
   const lens = autosave.is === 'here' ? (autosave.view.lens ?? null) : null;
   return { failure: null, lens, hash, kept: autosave };
 }

@@ -13,7 +13,7 @@ import { Screen } from '../../shell/text/screen.ts';
 import * as commands from '../commands.ts';
 import type { SessionPlatform } from '../platform.ts';
 import { diffSnapshots } from '../playback/snapshot-delta.ts';
-import { type PageLink, Session } from './session.ts';
+import { type PageConnection, Session } from './session.ts';
 
 // Loads the tools up front, because the fake clock does not wait for imports.
 await commands.fetchTools();
@@ -39,7 +39,7 @@ function inOrder(snapshot: Snapshot): Snapshot {
 
 /** A page at the other end, with a wall clock that the test moves. */
 class Page {
-  readonly session: PageLink;
+  readonly session: PageConnection;
   readonly received: WorkerMessage[] = [];
   snapshot: Snapshot | null = null;
   draws = true;

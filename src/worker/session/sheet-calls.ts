@@ -9,7 +9,7 @@ import type { HostTerminal } from '../terminals/host-terminal.ts';
 const noHost = (host: string): string => t`The host ${host} does not exist yet.`;
 
 async function openTerminal(loaded: LoadedWorld, host: string): Promise<HostTerminal | null> {
-  await loaded.whileHere(loaded.commands());
+  await loaded.unlessReplaced(loaded.commands());
   return loaded.terminals?.open(host) ?? null;
 }
 

@@ -12,11 +12,11 @@ import type { SessionContext } from './session-context.ts';
 
 const sidesOf = (leader: SessionContext): SessionContext[] => [leader, leader.follower()].flatMap((side) => side ?? []);
 const branchOf = (side: SessionContext): Branch => side.current().loaded.travel.branch;
-const lastOf = (side: SessionContext): LoggedAction | undefined => branchOf(side).actions.done.at(-1);
+const lastActionOf = (side: SessionContext): LoggedAction | undefined => branchOf(side).actions.done.at(-1);
 
 /** Returns the side whose last action is the latest. */
 function actingSide(sides: readonly SessionContext[]): SessionContext {
-  const timeOf = (side: SessionContext): number => lastOf(side)?.position.at ?? -1;
+  const timeOf = (side: SessionContext): number => lastActionOf(side)?.position.at ?? -1;
   return sides.reduce((latest, side) => (timeOf(side) > timeOf(latest) ? side : latest));
 }
 
@@ -42,14 +42,14 @@ export async function undo(leader: SessionContext, floor: number): Promise<UserA
   const { undo: last } = undoState(leader);
   if (!last || last.after < floor) return null;
   const sides = sidesOf(leader);
-  const latest = lastOf(actingSide(sides))!;
-  const twins = sides.map(lastOf).filter((one) => one && isTwin(one, latest));
-  const at = Math.min(...twins.map((one) => one!.position.at));
+  const latest = lastActionOf(actingSide(sides))!;
+  const mirrored = sides.map(lastActionOf).filter((one) => one && isMirrorOf(one, latest));
+  const at = Math.min(...mirrored.map((one) => one!.position.at));
   await onBothSides(leader, (side) => {
     const playback = side.current();
     const { travel, terminals } = playback.loaded;
-    const own = lastOf(side);
-    const logged = own && twins.includes(own) ? own : null;
+    const own = lastActionOf(side);
+    const logged = own && mirrored.includes(own) ? own : null;
     if (logged?.action.kind === 'command') terminals?.interrupt(logged.action.host, logged.action.command);
     travel.lookNow();
     const { actions, recording } = travel.branch;
@@ -64,10 +64,10 @@ export async function undo(leader: SessionContext, floor: number): Promise<UserA
   return last.action;
 }
 
-/** A mirrored action starts at the same time, or once the other side's code has loaded. */
+/** An action that is mirrored to the other side starts at most this much later, once that side's code has loaded. */
 const MIRROR_LAG = 1_000_000;
 
-const isTwin = (one: LoggedAction, other: LoggedAction): boolean =>
+const isMirrorOf = (one: LoggedAction, other: LoggedAction): boolean =>
   deepEqual(one.action, other.action) && Math.abs(one.position.at - other.position.at) <= MIRROR_LAG;
 
 /** Must run in `leader.exclusive`. Returns null if there is nothing to redo. */
@@ -90,14 +90,14 @@ export async function redo(leader: SessionContext): Promise<UserAction | null> {
   return next.action;
 }
 
-const STRIDE = 250_000;
+const REPLAY_SLICE = 250_000;
 
 /** Replays in one go, so that no input meets the branch halfway. It leaves checkpoints and outages as playing does. */
 function replayTo(branch: Branch, firstInput: number, end: Position, wallNow: () => number): void {
   const { world, recording, checkpoints } = branch;
   const replayer = new Replayer(world, recording.inputs, firstInput);
-  while (world.now + STRIDE < end.at) {
-    replayer.playTo(world.now + STRIDE);
+  while (world.now + REPLAY_SLICE < end.at) {
+    replayer.playTo(world.now + REPLAY_SLICE);
     checkpoints.saveCheckpoint(world, replayer.position.inputs, wallNow);
     sampleOutages(branch);
   }

@@ -15,7 +15,7 @@ import { readersOf } from '../../stacks/import/supply-files.ts';
 import { DOT_ENV_EXAMPLES } from '../../stacks/import/supply-variables.ts';
 import { findPrivateValues, type Material } from '../../stacks/masking/private-values.ts';
 import { type MountedText, simulatedTexts, variablesNaming } from './simulated-files.ts';
-import { loadedStack, type Work } from './unused-files.ts';
+import { loadedStack, type SavedWork } from './unused-files.ts';
 
 export const EMPTIED = '# placeholder\n';
 /** Keys, certificates and password hashes, which keep their form. */
@@ -57,7 +57,7 @@ export function fileContents(start: Start, material: Material): FileContents {
 }
 
 /** Covers the copies on the hosts, in bind mounts and in configs. */
-export function withContents<Saved extends Work>(work: Saved, { replacements }: FileContents): Saved {
+export function withContents<Saved extends SavedWork>(work: Saved, { replacements }: FileContents): Saved {
   const names = new Set(Object.keys(work.start.files ?? {}).map((path) => nameOf(`/${path}`)));
   const encoded = (base64: string): string => {
     const text = replacements.get(decodeBase64Text(base64));

@@ -11,7 +11,7 @@ import { InvalidSessionError, type SavedSession } from '../../sandbox/saved/save
 import { readSessionFile } from '../../sandbox/saved/session-file.ts';
 import { createMessageTurn } from '../../sandbox/simulation/message-turn.ts';
 import * as commands from '../commands.ts';
-import { type PageLink, Session } from '../session/session.ts';
+import { type PageConnection, Session } from '../session/session.ts';
 
 await commands.fetchTools();
 
@@ -30,7 +30,7 @@ const start: Start = {
 class Page {
   world: Cluster | null = null;
   readonly received: WorkerMessage[] = [];
-  readonly #line: PageLink;
+  readonly #line: PageConnection;
   readonly #turn = createMessageTurn();
   #nextCall = 1;
 

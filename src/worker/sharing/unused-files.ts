@@ -15,17 +15,17 @@ import type { Files } from '../../stacks/import/project-files.ts';
 import { usedFiles } from '../../stacks/import/used-files.ts';
 import { editedFiles } from '../terminals/edited-files.ts';
 
-export type Work = Pick<SavedSession, 'start' | 'inputs' | 'files' | 'branches'>;
+export type SavedWork = Pick<SavedSession, 'start' | 'inputs' | 'files' | 'branches'>;
 
-/** The copies on the hosts and in bind mounts go too. A copy that the user has edited is their work, and stays. */
-export function withoutUnusedFiles<Saved extends Work>(work: Saved): Saved {
-  const used = usedIn(work);
+/** Also removes their copies on the hosts and in bind mounts, except those that the user has edited. */
+export function withoutUnusedFiles<Saved extends SavedWork>(work: Saved): Saved {
+  const used = usedFilesOf(work);
   if (!used) return work;
-  const own = Object.entries(requestOf(work.start).files!);
+  const importedFiles = Object.entries(requestOf(work.start).files!);
   // A bind mount or an archive has another folder before the name.
   const idOf = (path: string, text: string): string => `${nameOf(`/${path}`)}/${text}`;
-  const changes = new Map(own.map(([key, text]) => [idOf(key, text), used.get(key)]));
-  for (const [key, text] of own) if (used.get(key) === text) changes.delete(idOf(key, text));
+  const changes = new Map(importedFiles.map(([key, text]) => [idOf(key, text), used.get(key)]));
+  for (const [key, text] of importedFiles) if (used.get(key) === text) changes.delete(idOf(key, text));
   return JSON.parse(JSON.stringify(work), (key, value: unknown) => {
     if (key === 'ownFiles' && Array.isArray(value)) return [...used.keys()];
     if (Array.isArray(value)) return value.filter((item) => item !== undefined);
@@ -37,12 +37,12 @@ export function withoutUnusedFiles<Saved extends Work>(work: Saved): Saved {
 }
 
 /**
- * Includes what the edited stack needs, and the further stacks that were deployed. Returns null if the stack cannot be
- * loaded from the scenario alone. All its files are then masked and listed.
+ * Returns the files that the stack, its edited version and any further deployed stacks use. Returns null if the stack
+ * cannot be loaded from the scenario alone. All its files are then masked and listed.
  */
-function usedIn({ start, inputs, files: disks = {} }: Work): Files | null {
+function usedFilesOf({ start, inputs, files: disks = {} }: SavedWork): Files | null {
   const request = requestOf(start);
-  const first = usedBy(request, start);
+  const first = stackUsage(request, start);
   if (!first) return null;
   const files = { ...request.files, ...editedFiles(request.files!, disks) };
   const deployed = inputs
@@ -53,14 +53,14 @@ function usedIn({ start, inputs, files: disks = {} }: Work): Files | null {
     )
     .filter((name) => !name.startsWith(`${start.imported!.name}_`));
   const others = (deployed.length > 0 ? findStacks(new Map(Object.entries(files))) : [])
-    .map((stackFiles) => usedBy({ ...request, files, stackFiles }, start))
+    .map((stackFiles) => stackUsage({ ...request, files, stackFiles }, start))
     .filter((stack) => stack?.services.every((service) => deployed.some((name) => name.endsWith(`_${service}`))));
   return new Map(
-    [...others, usedBy({ ...request, files }, start), first].flatMap((stack) => [...(stack?.files ?? [])]),
+    [...others, stackUsage({ ...request, files }, start), first].flatMap((stack) => [...(stack?.files ?? [])]),
   );
 }
 
-function usedBy(request: ImportRequest, start: Start): { files: Files; services: string[] } | null {
+function stackUsage(request: ImportRequest, start: Start): { files: Files; services: string[] } | null {
   const found = loadedStack(start, request);
   if (!found) return null;
   const { files } = usedFiles({ ...found.project, keptFiles: new Map() }, found.loaded, start.hosts);

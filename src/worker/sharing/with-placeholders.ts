@@ -10,12 +10,12 @@ import { replaceInOutput, replaceValues } from '../../stacks/masking/replace-val
 import { rewrittenStacks } from '../../stacks/masking/stack-scalars.ts';
 import type { LoadedWorld } from '../playback/loaded-world.ts';
 import { configsIn, EMPTIED, fileContents, withContents } from './file-contents.ts';
-import { type Work, withoutUnusedFiles } from './unused-files.ts';
+import { type SavedWork, withoutUnusedFiles } from './unused-files.ts';
 
 const ONLY_PLACEHOLDERS = /^((-----[A-Z ]+-----|placeholder(\d*|-password))\s*)+$/;
 
 /** The event hash covers no values, so the result replays as the original does. */
-export function withPlaceholders<Saved extends Work>(original: Saved): { masked: Saved; contents: SharedItem[] } {
+export function withPlaceholders<Saved extends SavedWork>(original: Saved): { masked: Saved; contents: SharedItem[] } {
   const used = withoutUnusedFiles(original);
   const before = materialOf(used);
   const files = fileContents(used.start, before);
@@ -89,17 +89,17 @@ function terminalHolder(output: string): Holder {
 }
 
 /** The names, paths and fixed words of saved work, without the texts that hold the values of variables. */
-const vocabularyOf = (work: Work): string =>
+const vocabularyOf = (work: SavedWork): string =>
   JSON.stringify(work, (key, value: unknown) =>
     typeof value === 'string' && (/[=\n]/.test(value) || /^(value$|variable:)/.test(key)) ? undefined : value,
   );
 
-const inputsOf = ({ inputs, branches = [] }: Work): Work['inputs'] => [
+const inputsOf = ({ inputs, branches = [] }: SavedWork): SavedWork['inputs'] => [
   ...inputs,
   ...branches.flatMap((one) => one.inputs),
 ];
 
-function materialOf(work: Work): Material {
+function materialOf(work: SavedWork): Material {
   const { files = {}, imported, requests = [], title } = work.start;
   const copies = listSavedFiles(work.files ?? {}).map(({ path, text }) => [keyOf(path), text] as const);
   const versions = new Map<string, Set<string>>();

@@ -10,13 +10,13 @@ import { countUserInputs } from '../../sandbox/history/ambient-clients.ts';
 import { createMessageTurn } from '../../sandbox/simulation/message-turn.ts';
 import { Screen } from '../../shell/text/screen.ts';
 import * as commands from '../commands.ts';
-import { type PageLink, Session } from '../session/session.ts';
+import { type PageConnection, Session } from '../session/session.ts';
 
 await commands.fetchTools();
 
 /** A page on a paused session. */
 class Page {
-  readonly link: PageLink;
+  readonly link: PageConnection;
   readonly #screen = new Screen(200, 200);
   readonly #waiting = new Map<number, (message: WorkerMessage) => void>();
 

@@ -1,4 +1,4 @@
-/** Collects what the last command of a lab sheet has left in its terminal, so that it can be judged. */
+/** Collects the output and shell state after a lab sheet's command, from which its success is judged. */
 import { variablesOf } from '../../course/sheets/running/missing-dependencies.ts';
 import type { CommandTrace } from '../../protocol/sheet-trial.ts';
 import { Screen } from '../../shell/text/screen.ts';
@@ -11,16 +11,16 @@ export function traceOf(terminals: TerminalSessions, terminal: HostTerminal, lin
   const screen = new Screen(COLUMNS);
   screen.write(terminal.typedOutput);
   const shells = terminals.states();
-  const own = shells[terminal.host];
+  const shell = shells[terminal.host];
   const unset = variablesOf(line)
-    .filter((name) => !own?.variables.some(([one, value]) => one === name && value !== ''))
+    .filter((name) => !shell?.variables.some(([one, value]) => one === name && value !== ''))
     .map((name) => {
       const values = Object.values(shells).map(({ variables }) => variables.find(([one]) => one === name)?.[1]);
       return { name, elsewhere: [...new Set(values.flatMap((value) => value || []))] };
     });
   return {
     lines: screen.lines().filter((one) => one.trim() !== ''),
-    directory: own?.cwd ?? '',
+    directory: shell?.cwd ?? '',
     unset,
     facts: [...terminal.facts],
     isUnsaved: terminal.isEditUnsaved,

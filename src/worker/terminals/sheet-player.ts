@@ -1,4 +1,7 @@
-/** Plays a lab sheet in the terminals of a cluster of its own, as its buttons would. */
+/**
+ * Tests a lab sheet (a Markdown tutorial with runnable commands) by running all its parts in a separate cluster, as a
+ * user would with its buttons. It yields a verdict for each part.
+ */
 import { t } from '@lingui/core/macro';
 import { obsoleteChoices } from '../../course/sheets/chosen-values.ts';
 import { splitCommands } from '../../course/sheets/commands.ts';
@@ -35,12 +38,12 @@ const READING_SECONDS = 15;
 const WATCHING_SECONDS = 20;
 const COMMAND_SECONDS = 300;
 const SIZE = { columns: 400, rows: 50 };
-const STARTING_CHECKS = 2;
+const MAX_START_RETRIES = 2;
 
 /** With `isDone`, the command needs the user, but leaves nothing undone that later ones need. */
-type Played = CommandOutcome & { isDone?: true };
+type PlayedOutcome = CommandOutcome & { isDone?: true };
 
-const saved = (failure: string | null): CommandOutcome =>
+const saveOutcome = (failure: string | null): CommandOutcome =>
   failure === null ? WORKS : { outcome: 'fails', reason: failure };
 
 /** The commands of a block run without a pause, so its tasks may not be up yet. */
@@ -100,7 +103,7 @@ export class SheetPlayer {
   }
 
   /** Returns an outcome for each command, and a last one for what they have deployed. */
-  async #play(part: SheetPart): Promise<Played[]> {
+  async #play(part: SheetPart): Promise<PlayedOutcome[]> {
     const { kind, text, host, path } = part;
     const terminal = this.#terminals.open(host, SIZE);
     if (!terminal)
@@ -112,13 +115,13 @@ export class SheetPlayer {
         { outcome: 'needs-user', reason: t`This is only a part of a file, or the sheet does not name the file.` },
       ];
     const before = this.sandbox.world.snapshot();
-    const outcomes: Played[] = [];
+    const outcomes: PlayedOutcome[] = [];
     for (const [index, written] of (kind === 'file' ? [text] : splitCommands(text)).entries()) {
-      let outcome = await this.#carryOut(terminal, part, written, index);
+      let outcome = await this.#runCommand(terminal, part, written, index);
       if (outcome.outcome === 'fails' && outcomes.at(-1)?.outcome === 'works' && mayBeEarly(outcome)) {
-        await this.#pass(READING_SECONDS);
+        await this.#advance(READING_SECONDS);
         const command = commandCode(written);
-        if ((await this.#carryOut(terminal, part, written, index)).outcome === 'works')
+        if ((await this.#runCommand(terminal, part, written, index)).outcome === 'works')
           outcome = {
             outcome: 'needs-user',
             reason: t`${command} comes too early at first. Run it again.`,
@@ -127,11 +130,11 @@ export class SheetPlayer {
       }
       outcomes.push(outcome);
     }
-    await this.#pass(READING_SECONDS);
+    await this.#advance(READING_SECONDS);
     return kind === 'command' ? [...outcomes, await this.#checkDeployed(terminal, text, before)] : outcomes;
   }
 
-  async #carryOut(terminal: HostTerminal, part: SheetPart, written: string, index: number): Promise<Played> {
+  async #runCommand(terminal: HostTerminal, part: SheetPart, written: string, index: number): Promise<PlayedOutcome> {
     const { host } = part;
     if (terminal.state === null)
       return {
@@ -143,22 +146,22 @@ export class SheetPlayer {
     const pieces = this.fill(written, host);
     const line = filledText(pieces);
     if (line === null) return missingValue(pieces);
-    if (part.kind === 'file') return saved(terminal.save(part.path, line));
+    if (part.kind === 'file') return saveOutcome(terminal.save(part.path, line));
     const outcome = await this.#run(terminal, line, expectedOutputFor(this.sheet, part, index));
     const repair = repairFor(outcome.lack, line, traceOf(this.#terminals, terminal, line), this.#document, part);
-    if (repair?.kind === 'download') return saved(terminal.save(repair.path, repair.text));
+    if (repair?.kind === 'download') return saveOutcome(terminal.save(repair.path, repair.text));
     if (repair?.kind === 'value' && !Object.hasOwn(this.#values, repair.key)) this.#values[repair.key] = repair.value;
     else if (repair?.kind !== 'files' || terminal.supply(repair.files) === 0) return outcome;
-    return this.#carryOut(terminal, part, written, index);
+    return this.#runCommand(terminal, part, written, index);
   }
 
-  async #run(terminal: HostTerminal, line: string, printed: ExpectedOutput): Promise<Played> {
+  async #run(terminal: HostTerminal, line: string, expected: ExpectedOutput): Promise<PlayedOutcome> {
     const command = commandCode(line);
     const editors = this.#openedEditors;
     const hasEnded = (): boolean => terminal.running === null;
     terminal.type(line);
-    await this.#pass(WATCHING_SECONDS, hasEnded);
-    if (!isEndless(line) && !terminal.isReading) await this.#pass(COMMAND_SECONDS - WATCHING_SECONDS, hasEnded);
+    await this.#advance(WATCHING_SECONDS, hasEnded);
+    if (!isEndless(line) && !terminal.isReading) await this.#advance(COMMAND_SECONDS - WATCHING_SECONDS, hasEnded);
     const trace = traceOf(this.#terminals, terminal, line);
     if (!hasEnded()) {
       const { isReading } = terminal;
@@ -167,20 +170,20 @@ export class SheetPlayer {
       const message = asInlineCode(trace.lines.findLast((one) => !/^\d+\/\d+: *$/.test(one)) ?? '…');
       if (!isEndless(line))
         return { outcome: 'fails', reason: t`${command} has not ended after five minutes: ${message}` };
-      const sofar = judgeCommand(line, true, trace, printed);
-      if (sofar.outcome === 'fails') return sofar;
+      const outcomeSoFar = judgeCommand(line, true, trace, expected);
+      if (outcomeSoFar.outcome === 'fails') return outcomeSoFar;
       return { outcome: 'needs-user', reason: t`${command} runs until you press Ctrl-C.`, isDone: true };
     }
     if (this.#openedEditors > editors) return { outcome: 'needs-user', reason: t`${command} opens an editor.` };
     const end = terminal.typedEnd;
 
-    return judgeCommand(line, end === 0 || end === 'power-off', trace, printed);
+    return judgeCommand(line, end === 0 || end === 'power-off', trace, expected);
   }
 
   /** Runs a command that is not the sheet's, to explain a verdict. Returns no lines if it fails. */
-  async #ask(terminal: HostTerminal, line: string): Promise<string[]> {
+  async #runDiagnostic(terminal: HostTerminal, line: string): Promise<string[]> {
     terminal.type(line);
-    await this.#pass(WATCHING_SECONDS, () => terminal.running === null);
+    await this.#advance(WATCHING_SECONDS, () => terminal.running === null);
     const lines = terminal.typedEnd === 0 ? traceOf(this.#terminals, terminal, line).lines : [];
     if (terminal.running !== null) await this.#stop(terminal);
     return lines;
@@ -190,29 +193,29 @@ export class SheetPlayer {
   async #stop(terminal: HostTerminal): Promise<void> {
     for (const key of ['\x03', '\x04']) {
       terminal.input(key);
-      await this.#pass(WATCHING_SECONDS, () => terminal.running === null);
+      await this.#advance(WATCHING_SECONDS, () => terminal.running === null);
       if (terminal.running === null) return;
     }
     terminal.setPower(false);
     terminal.setPower(true);
   }
 
-  /** Some services only fail until their database is up. */
+  /** Checks that the deployed services start. It retries, because some fail only until their database is up. */
   async #checkDeployed(terminal: HostTerminal, text: string, before: Snapshot): Promise<CommandOutcome> {
     const { world } = this.sandbox;
     const ids = splitCommands(text).flatMap((command) => deployedBy(command, before, world.snapshot()));
-    let trouble = findStartProblem(ids, text, world.snapshot());
-    for (let wait = 0; trouble && wait < STARTING_CHECKS; wait++) {
-      await this.#pass(READING_SECONDS);
-      trouble = findStartProblem(ids, text, world.snapshot());
+    let problem = findStartProblem(ids, text, world.snapshot());
+    for (let wait = 0; problem && wait < MAX_START_RETRIES; wait++) {
+      await this.#advance(READING_SECONDS);
+      problem = findStartProblem(ids, text, world.snapshot());
     }
-    if (!trouble) return WORKS;
-    const log = trouble.logs ? await this.#ask(terminal, trouble.logs) : [];
-    const { lack } = trouble;
-    return { outcome: 'fails', reason: trouble.reason(errorAmong(log)), ...(lack && { lack }) };
+    if (!problem) return WORKS;
+    const log = problem.logs ? await this.#runDiagnostic(terminal, problem.logs) : [];
+    const { lack } = problem;
+    return { outcome: 'fails', reason: problem.reason(errorAmong(log)), ...(lack && { lack }) };
   }
 
-  async #pass(seconds: number, isOver?: () => boolean): Promise<void> {
+  async #advance(seconds: number, isOver?: () => boolean): Promise<void> {
     const { world, runner } = this.sandbox;
     runner.driver.touch();
     for (let second = 0; second < seconds && !isOver?.(); second++) {

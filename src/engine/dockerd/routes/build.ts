@@ -246,7 +246,7 @@ function closeStage(build: Build): void {
 
 // ---- instructions
 
-/** Finds a source of `COPY` or `ADD` that is missing from the build context. */
+/** Finds a source of `COPY_PREFIX` or `ADD` that is missing from the build context. */
 function missingSource(build: Build, { name, words, list, documents }: Instruction): string | null {
   if (name !== 'COPY' && name !== 'ADD') return null;
   if (words.some((word) => word.startsWith('--from='))) return null;

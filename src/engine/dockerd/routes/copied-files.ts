@@ -1,5 +1,5 @@
 /**
- * Computes the files that `COPY` and `ADD` put into an image. `moby: builder/dockerfile/copy.go`. Simplified: `ADD`
+ * Computes the files that `COPY_PREFIX` and `ADD` put into an image. `moby: builder/dockerfile/copy.go`. Simplified: `ADD`
  * neither downloads nor extracts.
  */
 

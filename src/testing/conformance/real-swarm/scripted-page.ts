@@ -4,13 +4,13 @@ import { stripVTControlCharacters } from 'node:util';
 import type { WatchedSwarm } from '../../../node/watch/watch-swarm.ts';
 import type { ApiResponse } from '../../../protocol/api.ts';
 import type { PageMessage, WorkerMessage } from '../../../protocol/worker-messages.ts';
-import type { PageLink } from '../../../worker/session/session.ts';
+import type { PageConnection } from '../../../worker/session/session.ts';
 
 const TIMEOUT_MS = 60_000;
 
 export class ScriptedPage {
   readonly #inbox = new EventEmitter();
-  readonly #link: PageLink;
+  readonly #link: PageConnection;
   #nextId = 1;
   #screen = '';
 

@@ -3,8 +3,8 @@
 import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { durationText } from '../../../ui/features/timeline/chapter-text.ts';
-import { chaptersOf, storyAt } from '../../../ui/features/timeline/chapters.ts';
-import { entriesOf } from '../../../ui/features/timeline/use-actions.ts';
+import { layOutChapters, storyAt } from '../../../ui/features/timeline/chapters.ts';
+import { buildActionEntries } from '../../../ui/features/timeline/use-actions.ts';
 import { Viewer } from '../../fixtures/worker/viewer.ts';
 import { trueDurations } from '../../invariants/narration/durations.ts';
 import { FullTrace } from '../../invariants/narration/full-trace.ts';
@@ -18,7 +18,7 @@ async function play(moves, scenario = 'first-swarm') {
   return viewer;
 }
 
-const entries = ({ actions, beats }) => entriesOf(actions, beats);
+const entries = ({ actions, beats }) => buildActionEntries(actions, beats);
 const timed = (viewer) =>
   entries(viewer).flatMap(({ chapters }) =>
     chapters.flatMap(({ label, duration }) => (duration === null ? [] : `${label} ${durationText(duration)}`)),
@@ -100,7 +100,7 @@ test.each([
   ['set -a; source .env; docker stack deploy -c compose.yaml app', 'deploy app'],
   ['cd shop && docker service scale web=3', 'scale web=3'],
 ])('%s is briefly named %s', (command, name) => {
-  expect(entriesOf([{ action: { kind: 'command', command }, at: 1, after: 1 }], [])[1].briefName).toBe(name);
+  expect(buildActionEntries([{ action: { kind: 'command', command }, at: 1, after: 1 }], [])[1].briefName).toBe(name);
 });
 
 test('a node is not called Down while the new leader still waits for it', async () => {
@@ -118,7 +118,7 @@ test('the time bar shows the steps of an update and of the failure that overlaps
   await viewer.call({ call: 'advance', seconds: 120 });
   const [all, { beats, snapshot }] = [entries(viewer), viewer];
   const focus = { current: 2, open: storyAt(beats, all[2], snapshot.now), isStuck: false, isOver: true, growth: 0 };
-  const chaptersAt = (width) => chaptersOf(all, beats, { ...focus, width }, () => 90);
+  const chaptersAt = (width) => layOutChapters(all, beats, { ...focus, width }, () => 90);
   for (let width = 0; width < 1400; width += 20)
     expect(chaptersAt(width).every((chapter) => Number.isFinite(chapter.width))).toBe(true);
   const steps = chaptersAt(780).flatMap(({ story, names }) => (story ? `${names} ${story.step}` : []));

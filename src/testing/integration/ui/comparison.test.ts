@@ -6,7 +6,7 @@ import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import type { Cluster } from '../../../engine/cluster.ts';
 import { createCluster } from '../../../images/clusters.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
-import { differences, marked } from '../../../ui/features/comparison/differences.ts';
+import { differences, markTargetsOf } from '../../../ui/features/comparison/differences.ts';
 import { comparisons, settingText, withSetting } from '../../../ui/features/comparison/presets.ts';
 
 const SECOND = 1_000_000;
@@ -38,8 +38,8 @@ describe('the differences', () => {
       left: 'worker',
       right: 'worker, powered off, down',
     });
-    expect(marked(found, 'left').has('machine:node4')).toBe(true);
-    expect(marked(found, 'right').has('machine:node4')).toBe(true);
+    expect(markTargetsOf(found, 'left').has('machine:node4')).toBe(true);
+    expect(markTargetsOf(found, 'right').has('machine:node4')).toBe(true);
     const moved = found.find(({ what }) => /^web\.\d$/.test(what))!;
     expect(moved.left).toBe('running on node4');
     expect(moved.right).toMatch(/^running on node[1235]$/);
@@ -58,8 +58,8 @@ describe('the differences', () => {
     const [from] = log.left.split(':');
     expect(log.right.startsWith(`${from}: `)).toBe(true);
     expect(log.left).not.toBe(log.right);
-    expect(marked(found, 'left').has(`log:${from}`)).toBe(true);
-    expect(marked(found, 'right').has(`log:${from}`)).toBe(true);
+    expect(markTargetsOf(found, 'left').has(`log:${from}`)).toBe(true);
+    expect(markTargetsOf(found, 'right').has(`log:${from}`)).toBe(true);
   });
 
   it('include published ports, networks and load balancers', () => {
@@ -81,7 +81,7 @@ describe('the differences', () => {
     expect(port.left).toBe('open on every node');
     expect(port.right).toMatch(/^node\d, node\d \(host mode\)$/);
     const ports = (side: 'left' | 'right') =>
-      [...marked(found, side)].filter((mark) => mark.startsWith('port:')).length;
+      [...markTargetsOf(found, side)].filter((mark) => mark.startsWith('port:')).length;
     expect([ports('left'), ports('right')]).toEqual([5, 2]);
   });
 

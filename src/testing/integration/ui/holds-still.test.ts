@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { deepEqual } from '../../../lib/deep-equal.ts';
-import { suggestions } from '../../../ui/features/terminal/suggestions.ts';
+import { suggestCommands } from '../../../ui/features/terminal/suggestions.ts';
 import { layoutOverview } from '../../../ui/views/overview/layout/layout.ts';
 import { testEvery } from '../../fixtures/sample.ts';
 import { modelOf } from '../../fixtures/ui/overview.ts';
@@ -45,7 +45,7 @@ function expectStill(snapshots, moves = 0) {
   });
   const host = snapshots.at(-1).machines.find(({ power }) => power).name;
   const told = snapshots.slice(1).filter(({ story }) => story && story.phase.is !== 'recap');
-  const offers = new Set(told.map((snapshot) => suggestions(snapshot, host, null).join()));
+  const offers = new Set(told.map((snapshot) => suggestCommands(snapshot, host, null).join()));
   expect(counts).toEqual(SPACES.map(() => moves));
   expect([...offers]).toHaveLength(1);
 }

@@ -7,19 +7,20 @@ import type { ObjectRef } from '../../../protocol/events.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { actionsFor, subjectOf } from '../../../ui/actions/actions.ts';
 import { detailRowsOf } from '../../../ui/features/inspector/detail-rows.ts';
-import { inspect } from '../../../ui/features/inspector/subject.ts';
+import { resolveSelection } from '../../../ui/features/inspector/subject.ts';
 import { summaryOf } from '../../../ui/features/inspector/summary.ts';
 import { machineNamed, taskName } from '../../../ui/state/rows.ts';
-import { statusIn } from '../../../ui/state/service-status.ts';
+import { serviceStatusIn } from '../../../ui/state/service-status.ts';
 import { after } from '../../fixtures/ui/after-moves.ts';
 import { CaptionReader } from '../../fixtures/ui/caption-reader.ts';
 import { readInspector } from '../../fixtures/ui/inspector-reader.ts';
 import { modelOf } from '../../fixtures/ui/overview.ts';
 
-const statusOf = (snapshot: Snapshot, ref: ObjectRef): string => summaryOf(snapshot, inspect(snapshot, [], ref)).status;
+const statusOf = (snapshot: Snapshot, ref: ObjectRef): string =>
+  summaryOf(snapshot, resolveSelection(snapshot, [], ref)).status;
 
 function rowsOf(snapshot: Snapshot, ref: ObjectRef): Record<string, string> {
-  const { main, more } = detailRowsOf(snapshot, inspect(snapshot, [], ref));
+  const { main, more } = detailRowsOf(snapshot, resolveSelection(snapshot, [], ref));
   return Object.fromEntries(
     [...main, ...more].map(({ name, values }) => [name, values.map(({ text }) => text).join()]),
   );
@@ -29,7 +30,7 @@ function whyDisabled(snapshot: Snapshot, ref: ObjectRef, action: string): string
   const subject = subjectOf(snapshot, ref)!;
   return actionsFor(subject)
     .find(({ id }) => id === action)!
-    .disabled(subject);
+    .disabledReason(subject);
 }
 
 const containerOn = (snapshot: Snapshot, host: string) => machineNamed(snapshot, host)!.containers[0]!;
@@ -43,7 +44,7 @@ test.each([
 ])('after %s, the inspector and the Services column count %s', async (moves, count) => {
   const snapshot = await after('first-swarm', moves);
   const web = snapshot.services[0]!;
-  expect(statusIn(snapshot, web).summary).toBe(count);
+  expect(serviceStatusIn(snapshot, web).summary).toBe(count);
   expect(statusOf(snapshot, `service:${web.id}`)).toBe(count);
 });
 

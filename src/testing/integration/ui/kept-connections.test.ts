@@ -6,7 +6,7 @@ import { routesAt } from '../../../diagnosis/requests/proxy-routes.ts';
 import { createCluster } from '../../../images/clusters.ts';
 import { sendFromOutside } from '../../../ui/actions/follow-request.ts';
 import { useBrowser } from '../../../ui/features/terminal/browser/browser-state.ts';
-import { forgetKept } from '../../../ui/features/terminal/browser/kept-connections.ts';
+import { forgetConnections } from '../../../ui/features/terminal/browser/keep-alive.ts';
 import { followedAt } from '../../../ui/state/followed.ts';
 import { call, connectWorker } from '../../../ui/state/worker-client.ts';
 import { stepCaption } from '../../../ui/views/canvas/request/step-caption.ts';
@@ -57,7 +57,7 @@ beforeEach(async () => {
     loadCommands: async () => commands,
   }).attach((data) => ['result', 'failed'].includes(data.type) && link.onmessage({ data }));
   connectWorker(link);
-  forgetKept();
+  forgetConnections();
   const hosts = [1, 2, 3].map((n) => ({ name: `node${n}`, address: `192.168.99.10${n}` }));
   await call({
     call: 'load',

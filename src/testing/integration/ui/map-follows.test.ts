@@ -3,8 +3,8 @@
 import { expect, test } from 'vitest';
 import type { Fault } from '../../../protocol/faults.ts';
 import { messageMarks } from '../../../ui/views/canvas/marks/message-marks.ts';
-import { MapModeller, type MapNode } from '../../../ui/views/overview/map/map-model.ts';
-import { wholeTile } from '../../../ui/views/overview/map/steady-tile.ts';
+import { MapModelBuilder, type MapNode } from '../../../ui/views/overview/map/map-model.ts';
+import { fullTile } from '../../../ui/views/overview/map/steady-tile.ts';
 import { swarmOf } from '../../fixtures/cli-user.ts';
 import { modelOf } from '../../fixtures/ui/overview.ts';
 
@@ -16,7 +16,7 @@ const marksOf = ({ name, role, tone, session, notes, tiles }: MapNode) => ({
   countdowns: notes.flatMap(({ countdown }) => countdown ?? []),
   looks: tiles.map(({ ref, look, outdated }) => [ref, look, outdated]).sort(),
   tiles: tiles
-    .map(wholeTile)
+    .map(fullTile)
     .map(({ ref, look, label, states }) => [ref, label, look === 'running' || states])
     .sort(),
 });
@@ -32,7 +32,7 @@ test.each<Fault | string>([
   await swarm.run('node1', 'docker service create -d --name web --replicas 6 nginx:1.26');
   await swarm.run('node4', 'docker run -d nginx:1.26');
   await swarm.wait(20);
-  const modeller = new MapModeller();
+  const modeller = new MapModelBuilder();
   let assignments = 0;
   for (let tick = 0; tick < 130; tick++) {
     if (tick === 1) await (typeof step === 'string' ? swarm.run('node1', step) : swarm.fault(step));

@@ -6,13 +6,13 @@ import { parseMove } from '../../../course/format/move.ts';
 import { streamAt } from '../../../engine/kernel/random.ts';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
-import { inspect } from '../../../ui/features/inspector/subject.ts';
+import { resolveSelection } from '../../../ui/features/inspector/subject.ts';
 import { type Summary, summaryOf } from '../../../ui/features/inspector/summary.ts';
 import { diagramOf } from '../../../ui/views/application/diagram.ts';
 import { conditionNote } from '../../../ui/views/canvas/node-condition.ts';
 import type { TaskLook } from '../../../ui/views/canvas/task-condition.ts';
 import type { ColumnNode } from '../../../ui/views/parts/columns/plan.ts';
-import { managerFace } from '../../../ui/views/raft/manager-face.ts';
+import { managerSummary } from '../../../ui/views/raft/manager-summary.ts';
 import { managersOf } from '../../../ui/views/raft/managers.ts';
 import { type SchedulerScene, sceneOf } from '../../../ui/views/scheduler/scene.ts';
 import { CaptionReader } from '../../fixtures/ui/caption-reader.ts';
@@ -57,7 +57,8 @@ const onColumns = ({
 const UNDECIDED = { subject: null, placement: null, decisions: [], isChosen: false, isPast: false };
 const schedulerScene = (snapshot: Snapshot): SchedulerScene => sceneOf(snapshot, snapshot, UNDECIDED, {});
 const applicationTiles = (snapshot: Snapshot) => diagramOf(snapshot, '').shown.flatMap(({ tiles }) => tiles);
-const inspected = (snapshot: Snapshot, ref: ObjectRef): Summary => summaryOf(snapshot, inspect(snapshot, [], ref));
+const inspected = (snapshot: Snapshot, ref: ObjectRef): Summary =>
+  summaryOf(snapshot, resolveSelection(snapshot, [], ref));
 
 const VIEWS: Record<string, View> = {
   Application: {
@@ -77,7 +78,7 @@ const VIEWS: Record<string, View> = {
   Raft: {
     nodes: (snapshot) =>
       managersOf(snapshot).map(({ name }) => {
-        const { role, fault } = managerFace(name, snapshot)!;
+        const { role, fault } = managerSummary(name, snapshot)!;
         return { name, words: [role === 'Follower' ? 'Manager' : role, fault?.text] };
       }),
     names: 'managers',
@@ -170,7 +171,7 @@ function expectSameNodes(snapshot: Snapshot, story: string): void {
         if (isCountingDown !== undefined)
           expect(isCountingDown, `the countdown of ${where}`).toBe(Boolean(session?.missed));
       if (names === 'none' || (names === 'managers' && !isManager)) continue;
-      const urgent = line.tone === 'danger' && !line.isOfRaft ? plain(phrases(line.wordings[0]!)) : [role];
+      const urgent = line.tone === 'danger' && !line.isRaftOnly ? plain(phrases(line.wordings[0]!)) : [role];
       expect(said, where).toEqual(expect.arrayContaining(urgent));
     }
   }

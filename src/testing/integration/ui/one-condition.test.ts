@@ -4,12 +4,12 @@ import { describe, expect, test } from 'vitest';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { detailRowsOf } from '../../../ui/features/inspector/detail-rows.ts';
-import { inspect } from '../../../ui/features/inspector/subject.ts';
+import { resolveSelection } from '../../../ui/features/inspector/subject.ts';
 import { type Summary, summaryOf } from '../../../ui/features/inspector/summary.ts';
-import { statusIn } from '../../../ui/state/service-status.ts';
+import { serviceStatusIn } from '../../../ui/state/service-status.ts';
 import { workloadsOf } from '../../../ui/views/application/workloads.ts';
 import type { TaskLook } from '../../../ui/views/canvas/task-condition.ts';
-import { MapModeller } from '../../../ui/views/overview/map/map-model.ts';
+import { MapModelBuilder } from '../../../ui/views/overview/map/map-model.ts';
 import { type SlotState, slotsOf } from '../../../ui/views/overview/sidebar/slots.ts';
 
 import { sceneOf } from '../../../ui/views/scheduler/scene.ts';
@@ -17,7 +17,8 @@ import { after as play } from '../../fixtures/ui/after-moves.ts';
 import { networkOf } from '../../fixtures/ui/network.ts';
 import { modelOf } from '../../fixtures/ui/overview.ts';
 
-const summaryFor = (snapshot: Snapshot, ref: ObjectRef): Summary => summaryOf(snapshot, inspect(snapshot, [], ref));
+const summaryFor = (snapshot: Snapshot, ref: ObjectRef): Summary =>
+  summaryOf(snapshot, resolveSelection(snapshot, [], ref));
 const named = <Node extends { name: string }>(nodes: readonly Node[], name: string): Node =>
   nodes.find((node) => node.name === name)!;
 
@@ -42,7 +43,7 @@ test.each<[TaskLook, string, string, SlotState, string, number]>([
   const undecided = { subject: null, placement: null, decisions: [], isChosen: false, isPast: false };
   expect({
     overview: named(modelOf(snapshot).nodes, 'node4').tiles.find(isIt)?.look,
-    map: named(new MapModeller().describe(snapshot).nodes, 'node4').tiles.find(isIt)?.look,
+    map: named(new MapModelBuilder().describe(snapshot).nodes, 'node4').tiles.find(isIt)?.look,
     network: named(networkOf(snapshot).nodes, 'node4').tiles.find(isIt)?.look,
     scheduler: named(sceneOf(snapshot, snapshot, undecided, {}).nodes, 'node4').tiles.find(isIt)?.look,
     inspector: summaryFor(snapshot, ref).look,
@@ -62,7 +63,7 @@ describe('the inspector of a node', () => {
       '!link-cut node4 node5; !disk-full node4; !clock-jump node4 90; !port-close node4 9000/tcp; 2',
     ];
     const snapshot = await play('first-swarm', moves.join('; '));
-    const { main } = detailRowsOf(snapshot, inspect(snapshot, [], 'machine:node4'));
+    const { main } = detailRowsOf(snapshot, resolveSelection(snapshot, [], 'machine:node4'));
     const shown = [
       ...summaryFor(snapshot, 'machine:node4').status.split(' · '),
       ...main.flatMap(({ values }) => values.map(({ text }) => text)),
@@ -94,7 +95,7 @@ test('Services counts the running containers that are drawn, even if the last ma
     '!partition node1; 20; node2: docker service scale -d web=20; 40; !power-off node2; !power-off node3; 30';
   const snapshot = await play('first-swarm', moves);
   const drawn = modelOf(snapshot).nodes.flatMap(({ tiles }) => tiles.filter(({ look }) => look === 'running'));
-  expect(statusIn(snapshot, named(snapshot.services, 'web')).count).toBe(drawn.length);
+  expect(serviceStatusIn(snapshot, named(snapshot.services, 'web')).count).toBe(drawn.length);
 });
 
 test('the tasks of a service that has been removed are not taken for a new version', async () => {

@@ -4,7 +4,7 @@ import { expect } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { parseMove } from '../../../course/format/move.ts';
 import { liveContainers } from '../../../protocol/really-running.ts';
-import { showsCount } from '../../../ui/features/caption/caption-controls.ts';
+import { showsProblemCount } from '../../../ui/features/caption/caption-controls.ts';
 import { captionOf } from '../../../ui/features/caption/caption-text.ts';
 import { testEvery } from '../../fixtures/sample.ts';
 import { CaptionReader, READER } from '../../fixtures/ui/caption-reader.ts';
@@ -27,7 +27,7 @@ function isCovered(subject, caption, { findings }) {
   const text = [caption.lead, caption.rest, caption.remark].join(' ');
   if (new RegExp(`\\b${subject}\\b|\\d+ (nodes|services|more)`).test(text)) return true;
   const own = findings.filter((one) => one.subject.name === subject || one.figures.disconnected === subject);
-  if (showsCount(findings, caption.told, Boolean(caption.why)) && own.length > 0) return true;
+  if (showsProblemCount(findings, caption.told, Boolean(caption.why)) && own.length > 0) return true;
   // The story of a lost quorum speaks of the managers as a whole, and of what that means for every task.
   return Boolean(caption.story?.steps.includes('quorum-lost')) && own.every(({ id }) => caption.told.includes(id));
 }

@@ -3,13 +3,13 @@
 import { expect, test } from 'vitest';
 import { stopOf } from '../../../protocol/request-story.ts';
 import { overlaps } from '../../../ui/state/geometry.ts';
-import { labelCourse } from '../../../ui/views/canvas/request/label-course.ts';
-import { boxAround, packetShare, pointAt } from '../../../ui/views/canvas/request/story-marks.ts';
+import { labelPlacement } from '../../../ui/views/canvas/request/label-placement.ts';
+import { boxAround, packetShare, pointAt } from '../../../ui/views/canvas/request/request-trail.ts';
 import { layoutOverview } from '../../../ui/views/overview/layout/layout.ts';
 import { followedModel } from '../../../ui/views/overview/model/followed-model.ts';
-import { turned } from '../../../ui/views/parts/columns/frame.ts';
-import { serviceLooks } from '../../../ui/views/parts/columns/service-looks.ts';
-import { boxOf, restShare, stepLine } from '../../../ui/views/parts/wiring/step-lines.ts';
+import { swapIfSideways } from '../../../ui/views/parts/columns/frame.ts';
+import { serviceStylesOf } from '../../../ui/views/parts/columns/service-styles.ts';
+import { packetRestFraction, placeBoxOf, stepLine } from '../../../ui/views/parts/wiring/step-lines.ts';
 import { example, follow, stepSnapshots } from '../../fixtures/worker/following.ts';
 
 const SPACES = [
@@ -26,8 +26,8 @@ function checkStep(layout, story, step) {
   const areaOf = (place) => {
     const card = layout.cards.get(place.machine);
     return place.is === 'balancer'
-      ? turned(layout, { ...turned(layout, card.box), y: layout.lanes.get(network), h: 0 })
-      : boxOf(layout, place);
+      ? swapIfSideways(layout, { ...swapIfSideways(layout, card.box), y: layout.lanes.get(network), h: 0 })
+      : placeBoxOf(layout, place);
   };
   const about = `${step.kind} ${JSON.stringify(step.way)} in ${layout.width} px`;
   expect([touches(areaOf(step.way[0]), line[0]), touches(areaOf(step.way.at(-1)), line.at(-1))], about).toEqual([
@@ -39,7 +39,7 @@ function checkStep(layout, story, step) {
     about,
   ).toEqual([]);
 
-  const upright = line.map((point) => turned(layout, point));
+  const upright = line.map((point) => swapIfSideways(layout, point));
   const levels = upright.flatMap(({ y }, at) => (y === upright[at - 1]?.y ? y : []));
   const used = [...layout.lanes].flatMap(([id, y]) => (levels.includes(y) ? id : []));
   expect(
@@ -49,13 +49,13 @@ function checkStep(layout, story, step) {
   if (step.tunnel && step.way.length > 1) expect(used, about).toContain(network);
 
   const ends = [step.sender, step.receiver].flatMap((place) => (place?.is === 'container' ? areaOf(place) : []));
-  const rest = packetShare(step, stopOf(step), restShare(layout, story, step));
+  const rest = packetShare(step, stopOf(step), packetRestFraction(layout, story, step));
   if (network && step.way.length > 1 && step.kind !== 'drop')
     expect(
-      Math.abs(layout.lanes.get(network) - turned(layout, pointAt(line, rest)).y) < 0.5,
+      Math.abs(layout.lanes.get(network) - swapIfSideways(layout, pointAt(line, rest)).y) < 0.5,
       `rests on its network: ${about}`,
     ).toBe(true);
-  const labelAt = labelCourse(line, rest, { width: 240, height: 62 }, { size: layout, ends, obstacles: [] });
+  const labelAt = labelPlacement(line, rest, { width: 240, height: 62 }, { size: layout, ends, obstacles: [] });
   for (const share of [0, 0.25, rest, 0.75, 1])
     expect(
       ends.filter((end) => overlaps(end, labelAt(share).box)),
@@ -67,7 +67,7 @@ function checkStep(layout, story, step) {
 /** Checks each step at each size, and returns those of the laptop. */
 async function drawn(viewer, command) {
   const story = await follow(viewer, command);
-  const models = (await stepSnapshots(viewer)).map((one) => followedModel(one, story, serviceLooks(one)));
+  const models = (await stepSnapshots(viewer)).map((one) => followedModel(one, story, serviceStylesOf(one)));
   await viewer.call({ call: 'seek-story', ms: null });
   return SPACES.map((space) =>
     story.steps.map((step, index) => checkStep(layoutOverview(models[index], { ...space, measure }), story, step)),

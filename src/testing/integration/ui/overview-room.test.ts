@@ -4,13 +4,13 @@ import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { overlaps } from '../../../ui/state/geometry.ts';
 import { labelsOf } from '../../../ui/views/overview/labels/label.ts';
-import { standingLabels } from '../../../ui/views/overview/labels/standing-labels.ts';
-import { bandOf } from '../../../ui/views/overview/layout/groups.ts';
+import { placeStaticLabels } from '../../../ui/views/overview/labels/static-labels.ts';
+import { raftBandOf } from '../../../ui/views/overview/layout/groups.ts';
 import { layoutOverview } from '../../../ui/views/overview/layout/layout.ts';
 import { markFrame } from '../../../ui/views/overview/marks/mark-frame.ts';
 import { overviewModel } from '../../../ui/views/overview/model/model.ts';
 import { wallsOf } from '../../../ui/views/parts/columns/areas.ts';
-import { serviceLooks } from '../../../ui/views/parts/columns/service-looks.ts';
+import { serviceStylesOf } from '../../../ui/views/parts/columns/service-styles.ts';
 import { testEvery } from '../../fixtures/sample.ts';
 import { after } from '../../fixtures/ui/after-moves.ts';
 import { layoutOf, modelOf } from '../../fixtures/ui/overview.ts';
@@ -41,10 +41,10 @@ testEvery(3, [
     await viewer.call({ call: 'step-beat', direction: 'next' });
     const { snapshot } = viewer;
     const { events } = await viewer.call({ call: 'events' });
-    const model = overviewModel(snapshot, snapshot, serviceLooks(snapshot), events);
+    const model = overviewModel(snapshot, snapshot, serviceStylesOf(snapshot), events);
     for (const [width, height] of SIZES) {
       const layout = layoutOverview(model, { width, height, clients: 'left', measure });
-      const labels = standingLabels(layout, measure);
+      const labels = placeStaticLabels(layout, measure);
       const check = (holds, what) => holds || faults.add(`${what} at ${width}x${height}, ${snapshot.story?.phase.is}`);
       const count = (kind) => labelsOf(labels, kind).length;
       check(layout.names.length === model.networks.length, 'network names');
@@ -108,7 +108,7 @@ test('a running task has no word, except for its version during an update', asyn
 
 test('a single manager has no Raft band, and a volume stands below the tasks of its node', async () => {
   const layout = layoutOf(await after('blog', '1'));
-  expect(bandOf(layout)).toBeNull();
+  expect(raftBandOf(layout)).toBeNull();
   const { tiles, fixtures, foot } = layout.cards.get('node2');
   expect(fixtures).toMatchObject([{ is: 'volume', isLarge: true }, { text: 'storage=fast' }]);
   expect(tiles.map(({ box }) => box.y + box.h <= foot.y)).toEqual([true, true]);

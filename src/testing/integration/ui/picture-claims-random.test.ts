@@ -5,7 +5,7 @@ import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { parseMove } from '../../../course/format/move.ts';
 import { streamAt } from '../../../engine/kernel/random.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
-import { dockerRemark, statusIn } from '../../../ui/state/service-status.ts';
+import { replicasMismatchText, serviceStatusIn } from '../../../ui/state/service-status.ts';
 import { diagramOf, linksOf } from '../../../ui/views/application/diagram.ts';
 import { explainLink } from '../../../ui/views/application/explain-link.ts';
 import { cutsOf } from '../../../ui/views/canvas/tools/cuts.ts';
@@ -72,9 +72,9 @@ test.each(SEEDS)('seed %i', async (seed) => {
   }
   const [web] = snapshot.services;
   if (!web) return;
-  const { note, count } = statusIn(snapshot, web);
+  const { note, count } = serviceStatusIn(snapshot, web);
   expect(note, story).not.toMatch(/ starting$/);
-  const quoted = /Docker says (\d+)/.exec(dockerRemark(snapshot, web))?.[1] ?? String(count);
+  const quoted = /Docker says (\d+)/.exec(replicasMismatchText(snapshot, web))?.[1] ?? String(count);
   const leader = snapshot.machines.find(({ name, power }) => power && name === snapshot.quorum?.leader)?.name;
   const listed = leader && /replicated +(\d+)\//.exec(await run(leader, 'docker service ls'))?.[1];
   if (listed) expect(quoted, story).toBe(listed);

@@ -6,12 +6,12 @@ import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { workingQuorum } from '../../../diagnosis/facts/working-quorum.ts';
 import { NO_SERVICE } from '../../../ui/look/identity.ts';
 import { taskCounts } from '../../../ui/state/running-count.ts';
-import { statusIn } from '../../../ui/state/service-status.ts';
+import { serviceStatusIn } from '../../../ui/state/service-status.ts';
 import { diagramOf, linksOf } from '../../../ui/views/application/diagram.ts';
 import { explainLink } from '../../../ui/views/application/explain-link.ts';
 import { nodeProblems } from '../../../ui/views/canvas/node-problems.ts';
 import { cutsOf } from '../../../ui/views/canvas/tools/cuts.ts';
-import { MapModeller } from '../../../ui/views/overview/map/map-model.ts';
+import { MapModelBuilder } from '../../../ui/views/overview/map/map-model.ts';
 import { overviewModel } from '../../../ui/views/overview/model/model.ts';
 import { slotsOf } from '../../../ui/views/overview/sidebar/slots.ts';
 import { placeTray } from '../../../ui/views/parts/columns/tray.ts';
@@ -46,7 +46,7 @@ describe('the Services column', () => {
     ],
   ])('after %s notes "%s"', async (moves, note) => {
     const snapshot = await after('first-swarm', moves);
-    expect(statusIn(snapshot, snapshot.services[0]!).note).toBe(note);
+    expect(serviceStatusIn(snapshot, snapshot.services[0]!).note).toBe(note);
   });
 });
 
@@ -195,7 +195,7 @@ test.each([
   ],
 ])('the map describes a node after %s', async (moves, index, says) => {
   const snapshot = await after('first-swarm', moves);
-  expect(new MapModeller().describe(snapshot).nodes[index]).toMatchObject(says);
+  expect(new MapModelBuilder().describe(snapshot).nodes[index]).toMatchObject(says);
 });
 
 test('a call to the alias of another stack leads to its service', async () => {
@@ -249,5 +249,5 @@ test('slots and counts follow the containers, and a task that never passed its c
 
 test('a paused task is not called missing', async () => {
   const snapshot = await after('first-swarm', 'node2: docker pause $(docker ps -q); 10');
-  expect(statusIn(snapshot, snapshot.services[0]!)).toMatchObject({ figure: '5/6', note: '1 paused' });
+  expect(serviceStatusIn(snapshot, snapshot.services[0]!)).toMatchObject({ figure: '5/6', note: '1 paused' });
 });

@@ -3,7 +3,7 @@
 import { afterEach, expect, test } from 'vitest';
 import { exitText } from '../../../diagnosis/words/findings/task-words.ts';
 import { limitTerms } from '../../../ui/state/pending-terms.ts';
-import { messageLook } from '../../../ui/views/canvas/marks/message-looks.ts';
+import { messageStyle } from '../../../ui/views/canvas/marks/message-styles.ts';
 import { raftOf } from '../../../ui/views/overview/model/raft-model.ts';
 import { testCluster, web } from '../../fixtures/ui/overview.ts';
 import { messageOf } from '../../fixtures/ui/snapshots.ts';
@@ -24,7 +24,7 @@ test.each([
 
 test('a vote request names its term in the Overview once that is introduced, and always in the Raft view', () => {
   const vote = messageOf('raft.vote-request', 'node1', 'node2', 0, 400, { term: 4 });
-  const labels = () => (['sessions', 'raft'] as const).map((shown) => messageLook(vote, cluster, shown)!.label);
+  const labels = () => (['sessions', 'raft'] as const).map((shown) => messageStyle(vote, cluster, shown)!.label);
   limitTerms([]);
   expect(labels()).toEqual(['Vote for me', 'RequestVote, term 4']);
   limitTerms(['term']);

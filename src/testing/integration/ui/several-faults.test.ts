@@ -6,7 +6,7 @@ import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { parseMove } from '../../../course/format/move.ts';
 import { dropText } from '../../../ui/views/canvas/request/route-text.ts';
 import { partitionsOf } from '../../../ui/views/canvas/tools/partitions.ts';
-import { MapModeller } from '../../../ui/views/overview/map/map-model.ts';
+import { MapModelBuilder } from '../../../ui/views/overview/map/map-model.ts';
 import { LessonPlayer } from '../../fixtures/lesson-player.ts';
 import { CaptionReader } from '../../fixtures/ui/caption-reader.ts';
 import { readInspector } from '../../fixtures/ui/inspector-reader.ts';
@@ -25,7 +25,7 @@ async function play(...moves: string[]) {
       const { role, notes } = modelOf(snapshot).nodes.find((node) => node.name === name)!;
       return [role, ...notes.map(({ text, countdown }) => countdown ?? text)];
     },
-    onMap: (name: string) => new MapModeller().describe(snapshot).nodes.find((node) => node.name === name)!,
+    onMap: (name: string) => new MapModelBuilder().describe(snapshot).nodes.find((node) => node.name === name)!,
     network: () => networkOf(snapshot).nodes.map((node) => ({ ...node, problems: node.notes.map(({ text }) => text) })),
   };
 }

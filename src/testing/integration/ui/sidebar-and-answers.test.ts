@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { parseMove } from '../../../course/format/move.ts';
 import { ruleOf } from '../../../ui/narration/rules.ts';
-import { statusIn } from '../../../ui/state/service-status.ts';
+import { serviceStatusIn } from '../../../ui/state/service-status.ts';
 import { managersOf } from '../../../ui/views/raft/managers.ts';
 import { raftStatus } from '../../../ui/views/raft/status-text.ts';
 import { LessonPlayer } from '../../fixtures/lesson-player.ts';
@@ -19,7 +19,7 @@ async function play(...moves: string[]) {
   const { snapshot, events } = reader;
   return {
     ...reader,
-    note: (name: string) => statusIn(snapshot, snapshot.services.find((one) => one.name === name)!).note,
+    note: (name: string) => serviceStatusIn(snapshot, snapshot.services.find((one) => one.name === name)!).note,
     log: (kind: string) => events.filter((event) => event.kind === kind).map(reader.sentence),
   };
 }

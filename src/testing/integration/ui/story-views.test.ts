@@ -4,7 +4,7 @@
 import { expect, test } from 'vitest';
 import { routeOf } from '../../../diagnosis/requests/route.ts';
 import { workloadsOf } from '../../../ui/views/application/workloads.ts';
-import { blaming } from '../../../ui/views/canvas/failing-services.ts';
+import { findingsAgainstSubject } from '../../../ui/views/canvas/failing-services.ts';
 import { hasPathFailedSince } from '../../../ui/views/network/failed-path.ts';
 import { NetworkWorld, outside } from '../../fixtures/network-world.ts';
 import { networkOf } from '../../fixtures/ui/network.ts';
@@ -85,5 +85,5 @@ test.each([
     figures: { from: null },
     cause: { finding: 'cause' },
   };
-  expect(blaming([cause, failing] as never)).toEqual(isBlamed ? [failing] : []);
+  expect(findingsAgainstSubject([cause, failing] as never)).toEqual(isBlamed ? [failing] : []);
 });

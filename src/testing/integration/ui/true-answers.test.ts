@@ -7,7 +7,7 @@ import { parseMove } from '../../../course/format/move.ts';
 import { stateVerdict } from '../../../course/goals/state-checks.ts';
 import { requestQuestion } from '../../../diagnosis/why/questions/questions.ts';
 import type { ObjectRef } from '../../../protocol/events.ts';
-import { managerFace } from '../../../ui/views/raft/manager-face.ts';
+import { managerSummary } from '../../../ui/views/raft/manager-summary.ts';
 import { managersOf } from '../../../ui/views/raft/managers.ts';
 import { raftStatus } from '../../../ui/views/raft/status-text.ts';
 import { filterText, hasDetails, headingText, placementOf, rankText } from '../../../ui/views/scheduler/placement.ts';
@@ -203,7 +203,7 @@ describe('the Raft view', () => {
 
   test('does not call a manager that has left stopped', async () => {
     const { snapshot } = await play(LEAVES);
-    expect(managersOf(snapshot).map(({ name }) => managerFace(name, snapshot)?.role)).toEqual([
+    expect(managersOf(snapshot).map(({ name }) => managerSummary(name, snapshot)?.role)).toEqual([
       'Leader',
       'Follower',
       'Left the swarm',

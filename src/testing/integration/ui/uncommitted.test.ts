@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { parseMove } from '../../../course/format/move.ts';
 import { milestonesOf } from '../../../ui/features/timeline/milestones.ts';
-import { namesOf } from '../../../ui/narration/event-subjects.ts';
+import { nameLookupOf } from '../../../ui/narration/event-subjects.ts';
 import { slotLanes } from '../../../ui/views/scheduler/slot-lanes.ts';
 import { LessonPlayer } from '../../fixtures/lesson-player.ts';
 import { readInspector } from '../../fixtures/ui/inspector-reader.ts';
@@ -24,7 +24,7 @@ async function play(scenario, ...moves) {
         events,
         0,
         undefined,
-        namesOf(snapshot, events).isUncommitted,
+        nameLookupOf(snapshot, events).isUncommitted,
       ).marks.map(({ text }) => text),
   };
 }

@@ -9,7 +9,7 @@ import { taskCounts } from '../../../ui/state/running-count.ts';
 import { serviceStatus } from '../../../ui/state/service-status.ts';
 import { workloadsOf } from '../../../ui/views/application/workloads.ts';
 import { nodeProblems } from '../../../ui/views/canvas/node-problems.ts';
-import { MapModeller } from '../../../ui/views/overview/map/map-model.ts';
+import { MapModelBuilder } from '../../../ui/views/overview/map/map-model.ts';
 import { networkOf } from '../../fixtures/ui/network.ts';
 import { modelOf } from '../../fixtures/ui/overview.ts';
 import { taskOf, withNode } from '../../fixtures/ui/snapshots.ts';
@@ -39,7 +39,7 @@ const cardText = (snapshot: Snapshot, name: string) => {
   return [role, ...notes.map(({ text, countdown }) => countdown ?? text)];
 };
 const onMap = (snapshot: Snapshot, name: string) =>
-  new MapModeller().describe(snapshot).nodes.find((node) => node.name === name)!;
+  new MapModelBuilder().describe(snapshot).nodes.find((node) => node.name === name)!;
 const workloadOf = (snapshot: Snapshot, name: string) =>
   workloadsOf(snapshot, new Map()).find((one) => one.name === name)!;
 const networkTasks = (snapshot: Snapshot, host: string) =>
@@ -98,7 +98,7 @@ describe.each<[string, string, Step[], string]>([
         .map(({ ref }) => ref)
         .sort(),
     ).toEqual(running.toSorted());
-    const marks = new MapModeller().describe(snapshot).nodes.flatMap((node) => node.tiles);
+    const marks = new MapModelBuilder().describe(snapshot).nodes.flatMap((node) => node.tiles);
     expect(
       marks
         .filter(({ look }) => look === 'running')

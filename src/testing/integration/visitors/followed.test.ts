@@ -6,7 +6,7 @@ import { ambientOrder } from '../../../protocol/network-call.ts';
 import { followedAt } from '../../../ui/state/followed.ts';
 import { routeText } from '../../../ui/views/canvas/request/route-text.ts';
 import { stepCaption } from '../../../ui/views/canvas/request/step-caption.ts';
-import { questionText } from '../../../ui/views/canvas/request/step-labels.ts';
+import { querySummary } from '../../../ui/views/canvas/request/step-labels.ts';
 import { INSTALL_DRUPAL } from '../../fixtures/visited.ts';
 import { example, follow, stepSnapshots } from '../../fixtures/worker/following.ts';
 
@@ -50,7 +50,7 @@ describe.each([2, 20])('at %i requests a second', (perSecond) => {
   it('a post is written once', async () => {
     const viewer = await visited('blog', perSecond);
     const { exchanges } = await follow(viewer, "curl -d 'title=mine&body=x' localhost:3001/posts");
-    expect(exchanges.map(questionText)).toEqual(['POST /posts', 'INSERT INTO posts']);
+    expect(exchanges.map(querySummary)).toEqual(['POST /posts', 'INSERT INTO posts']);
     expect(await told(viewer)).toContain('writes to db.1');
   });
 
@@ -80,7 +80,7 @@ it("the two queries of a long blog's page can be told apart", async () => {
   const viewer = await visited('blog', 20);
   const { exchanges } = await follow(viewer, 'curl localhost:3001');
   expect(await told(viewer)).toMatch(/calls db.1\..*calls db.1 again\./s);
-  expect(exchanges.map(questionText)).toEqual(['GET /', 'SELECT COUNT … FROM posts', 'SELECT … FROM posts']);
+  expect(exchanges.map(querySummary)).toEqual(['GET /', 'SELECT COUNT … FROM posts', 'SELECT … FROM posts']);
 });
 
 it('an installed Drupal reads its database', async () => {

@@ -6,7 +6,7 @@ import { send } from '../../state/worker-client.ts';
 export function reportAuthorship(): void {
   let hasInteracted = false;
   /** True if the user has asked for the activity that is opening. */
-  let isChosen = false;
+  let isUserRequested = false;
   let wasScripted = false;
   const onInteraction = (): void => {
     hasInteracted = true;
@@ -14,13 +14,13 @@ export function reportAuthorship(): void {
   for (const type of ['pointerdown', 'click', 'keydown', 'drop', 'popstate'])
     addEventListener(type, onInteraction, { capture: true, once: true });
   useActivity.subscribe(({ signal, phase, isScripted, cluster }, before) => {
-    if (signal !== before.signal) isChosen = hasInteracted;
+    if (signal !== before.signal) isUserRequested = hasInteracted;
     // The last action of an abandoned setup may still be running.
     const isOn = isScripted || phase === 'preparing' || (phase === 'requested' && wasScripted);
     if (isOn !== wasScripted) send({ type: 'scripted', isOn });
     wasScripted = isOn;
-    if (!isChosen || phase !== 'ready' || cluster === null || cluster !== useCluster.getState().entry) return;
-    isChosen = false;
+    if (!isUserRequested || phase !== 'ready' || cluster === null || cluster !== useCluster.getState().entry) return;
+    isUserRequested = false;
     send({ type: 'acted', entry: cluster, isChange: false });
   });
 }

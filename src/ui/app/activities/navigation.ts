@@ -11,25 +11,25 @@ import { useHasMissingPart } from '../../components/lazy.tsx';
 import { unlessAborted } from '../../state/abortable.ts';
 import {
   type ActivityState,
+  markActivityReady,
   setReplacedClusters,
-  settleActivity,
   uncoverCluster,
   useActivity,
 } from '../../state/activity/activity.ts';
 import {
   enterHistory,
-  type HistoryMove,
+  type HistoryMode,
   leaveHistoryEntry,
   ownsHistoryEntry,
 } from '../../state/activity/browser-history.ts';
 import { recordInHistory } from '../../state/activity/first-record.ts';
 import { FREE_PLAY, type Replacement, recordIn } from '../../state/activity/record.ts';
-import { duringActivity, goTo, runActivity, setRunner, transition } from '../../state/activity/switching.ts';
+import { duringActivity, goToActivity, runActivity, setRunner, transition } from '../../state/activity/switching.ts';
 import { startTabTitle } from '../../state/activity/tab-title.ts';
-import { namesFile, type Opening } from '../../state/activity/what-opens.ts';
+import { linksToFile, type Opening } from '../../state/activity/what-opens.ts';
 import { type ClusterState, useCluster } from '../../state/cluster-store.ts';
 import { closeDialog } from '../../state/dialog.ts';
-import { storeUntil } from '../../state/first-paint.ts';
+import { waitForClusterState } from '../../state/first-paint.ts';
 import { dismissAutosaveNotice } from '../../state/opening.ts';
 import { sessionInUrl } from '../../state/requested-session.ts';
 import { servedSession } from '../../state/server-connection.ts';
@@ -41,7 +41,7 @@ import { startSharingSheets } from './shared-sheets.ts';
 type Opened = PageCallResult<'open'>;
 
 const get = useActivity.getState;
-const viewIn = ({ kept }: Opened): SavedView | null => (kept?.is === 'here' ? kept.view : null);
+const savedViewOf = ({ kept }: Opened): SavedView | null => (kept?.is === 'here' ? kept.view : null);
 
 /** Undo goes back through this many clusters. */
 const MAX_REPLACED = 10;
@@ -57,11 +57,13 @@ export function startActivities(first: Opening): void {
   });
   useActivity.subscribe(({ phase }, { phase: earlier, activity }) => {
     const isArriving = phase === 'ready' && earlier !== 'ready';
-    if (isArriving && activity.kind === 'free' && activity.homework && !namesFile(location))
+    if (isArriving && activity.kind === 'free' && activity.homework && !linksToFile(location))
       void reopenHomework(activity.homework);
   });
   useHasMissingPart.subscribe(uncoverCluster);
-  useCluster.subscribe((state, before) => state.sessionNumber !== before.sessionNumber && onCluster(state, before));
+  useCluster.subscribe(
+    (state, before) => state.sessionNumber !== before.sessionNumber && onClusterReplaced(state, before),
+  );
   onSession(onOpened);
   addEventListener('popstate', onPopState);
   addEventListener('hashchange', onHashChange);
@@ -78,16 +80,16 @@ function begin({ record, from, followsAutosave }: Opening): Promise<void> {
   });
   return duringActivity(async (signal) => {
     const opened = from && (await unlessAborted(signal, nextOpened()));
-    const view = opened && viewIn(opened);
-    if (view && namesFile(location)) dismissAutosaveNotice();
+    const view = opened && savedViewOf(opened);
+    if (view && linksToFile(location)) dismissAutosaveNotice();
     if (followsAutosave && view) return continueSaved(view, 'revisit');
     if (followsAutosave) enterHistory('revisit');
     if (view || !isFree) return runActivity(view);
     // A failed autosave falls back to the URL's session. A cancelled one does not, as that would take nearly as long.
     const link = opened?.kept && opened.kept.is !== 'stopped' ? sessionInUrl(location.hash) : null;
     if (link !== null) await openSession({ link });
-    await storeUntil(() => useCluster.getState().snapshot !== null, signal);
-    settleActivity();
+    await waitForClusterState(() => useCluster.getState().snapshot !== null, signal);
+    markActivityReady();
   });
 }
 
@@ -101,7 +103,7 @@ function nextOpened(): Promise<Opened> {
 }
 
 /** Continues the activity that was saved with the cluster that has just opened. */
-function continueSaved(view: SavedView, move: HistoryMove, home = recordIn(view).home): Promise<void> {
+function continueSaved(view: SavedView, move: HistoryMode, home = recordIn(view).home): Promise<void> {
   const record = { ...recordIn(view), cluster: useCluster.getState().entry, home };
   transition(record, { move, hidesCluster: record.activity.kind !== 'free', isClusterGone: true });
   return runActivity(view);
@@ -116,7 +118,7 @@ function onPopState(): void {
   const isShown = phase === 'ready' && cluster !== null && cluster === record.cluster;
   if (isShown && activity.kind === record.activity.kind) return enterHistory('revisit');
   closeDialog();
-  void goTo(record, 'revisit');
+  void goToActivity(record, 'revisit');
 }
 
 /** Opens a link that was pasted into the address bar. Back and Forward change the fragment too, and are ignored. */
@@ -132,38 +134,42 @@ function onHashChange(): void {
 }
 
 /** Set while a saved cluster is shown, and the view and activity that were saved with it have not arrived. */
-let arriving: { left: ActivityState; replacement: Replacement | null; signal: AbortSignal } | null = null;
+let pendingSwitch: { left: ActivityState; replacement: Replacement | null; signal: AbortSignal } | null = null;
 
 /** Ends the activity when another cluster is loaded, except for a talk, whose speaker may show any cluster. */
-function onCluster(state: ClusterState, before: ClusterState): void {
-  const left = get();
-  if (left.phase !== 'ready' || left.activity.kind === 'talk') return;
-  const replacement = left.activity.kind === 'free' ? replacementOf(before, state) : null;
-  arriving = { left, replacement, signal: transition(FREE_PLAY, { isClusterGone: true }).signal };
-  if (!state.isOpened) arrive(null);
+function onClusterReplaced(state: ClusterState, before: ClusterState): void {
+  const previous = get();
+  if (previous.phase !== 'ready' || previous.activity.kind === 'talk') return;
+  const replacement = previous.activity.kind === 'free' ? replacementOf(before, state) : null;
+  pendingSwitch = { left: previous, replacement, signal: transition(FREE_PLAY, { isClusterGone: true }).signal };
+  if (!state.isOpened) finishSwitch(null);
 }
 
 function onOpened(opened: Opened): void {
-  const view = viewIn(opened);
-  const left = get();
-  if (!arriving && view && left.phase === 'ready' && recordIn(view).activity.kind !== 'free')
-    arriving = { left, replacement: null, signal: transition(FREE_PLAY, { isClusterGone: true }).signal };
-  if (arriving) arrive(view);
-  else if (!ownsHistoryEntry() && left.phase === 'ready') enterHistory('revisit');
+  const view = savedViewOf(opened);
+  const previous = get();
+  if (!pendingSwitch && view && previous.phase === 'ready' && recordIn(view).activity.kind !== 'free')
+    pendingSwitch = {
+      left: previous,
+      replacement: null,
+      signal: transition(FREE_PLAY, { isClusterGone: true }).signal,
+    };
+  if (pendingSwitch) finishSwitch(view);
+  else if (!ownsHistoryEntry() && previous.phase === 'ready') enterHistory('revisit');
 }
 
-function arrive(view: SavedView | null): void {
-  const { left, replacement, signal } = arriving!;
-  arriving = null;
+function finishSwitch(view: SavedView | null): void {
+  const { left: previous, replacement, signal } = pendingSwitch!;
+  pendingSwitch = null;
   if (signal.aborted) return;
-  const wasFree = left.activity.kind === 'free';
+  const wasFree = previous.activity.kind === 'free';
   // A pasted link has its own entry already.
   const isLink = !ownsHistoryEntry();
   if (view && recordIn(view).activity.kind !== 'free')
-    return void continueSaved(view, isLink ? 'revisit' : 'push', wasFree ? left.cluster : left.home);
+    return void continueSaved(view, isLink ? 'revisit' : 'push', wasFree ? previous.cluster : previous.home);
   // No scenario can recreate an imported stack, so it counts as the user's work.
   if (!view && useCluster.getState().start?.imported) noteUserWork();
-  if (replacement) setReplacedClusters([...left.replaced, replacement].slice(-MAX_REPLACED));
-  settleActivity();
+  if (replacement) setReplacedClusters([...previous.replaced, replacement].slice(-MAX_REPLACED));
+  markActivityReady();
   enterHistory(isLink ? 'revisit' : wasFree ? 'replace' : 'push');
 }

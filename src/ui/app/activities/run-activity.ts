@@ -4,11 +4,11 @@ import { retrying } from '../../../lib/retry.ts';
 import { openSession } from '../../actions/share-link.ts';
 import { reportMissingPart } from '../../components/lazy.tsx';
 import { unlessAborted } from '../../state/abortable.ts';
-import { settleActivity } from '../../state/activity/activity.ts';
+import { markActivityReady } from '../../state/activity/activity.ts';
 import { recordIn } from '../../state/activity/record.ts';
-import { continueInCopy, duringActivity, type Runner } from '../../state/activity/switching.ts';
+import { type ActivityRunner, continueInCopy, duringActivity } from '../../state/activity/switching.ts';
 import { expandPanel } from '../../state/dock.ts';
-import { anyCluster, isFirstClusterDeferred } from '../../state/first-cluster.ts';
+import { ensureCluster, isFirstClusterDeferred } from '../../state/first-cluster.ts';
 import { requestedClients, requestedScenario } from '../../state/requested-scenario.ts';
 import { sessionInUrl, sheetInUrl } from '../../state/requested-session.ts';
 import { loadScenario } from '../../state/worker-client.ts';
@@ -17,38 +17,38 @@ import { loadScenario } from '../../state/worker-client.ts';
  * Waits for the code, and for a cluster unless the activity loads the first one. Gives null after a failed download,
  * for which the page's notice offers a reload.
  */
-async function loaded<Module>(signal: AbortSignal, load: () => Promise<Module>): Promise<Module | null> {
+async function loadActivityCode<Module>(signal: AbortSignal, load: () => Promise<Module>): Promise<Module | null> {
   const module = await retrying(load).catch(() => null);
   if (!module) reportMissingPart();
-  if (!module || !isFirstClusterDeferred()) await anyCluster();
+  if (!module || !isFirstClusterDeferred()) await ensureCluster();
   signal.throwIfAborted();
   return module;
 }
 
-export const runRecord: Runner = async ({ activity }, view, signal) => {
+export const runRecord: ActivityRunner = async ({ activity }, view, signal) => {
   switch (activity.kind) {
     case 'free':
       if (!view) await unlessAborted(signal, openAddress());
       // Free play must not overwrite the work of another activity.
       else if (recordIn(view).activity.kind !== 'free') await unlessAborted(signal, continueInCopy());
-      return settleActivity();
+      return markActivityReady();
     case 'lesson':
     case 'homework': {
       expandPanel('lesson');
-      const code = await loaded(signal, () => import('../../player/play/lesson-activity.ts'));
+      const code = await loadActivityCode(signal, () => import('../../player/play/lesson-activity.ts'));
       return code?.runLesson(activity, view, signal);
     }
     case 'sheet': {
       if (!view && sheetInUrl(location.hash)) return openSheetInAddress(signal);
-      const code = await loaded(signal, () => import('../../player/sheet/sheet-activity.ts'));
+      const code = await loadActivityCode(signal, () => import('../../player/sheet/sheet-activity.ts'));
       return code?.runSheet(activity, view, signal);
     }
     case 'talk': {
-      const code = await loaded(signal, () => import('../../features/presenting/presenter-state.ts'));
+      const code = await loadActivityCode(signal, () => import('../../features/presenting/presenter-state.ts'));
       return code?.runTalk(activity, view !== null);
     }
     case 'comparison': {
-      const code = await loaded(signal, () => import('../../features/comparison/run-comparison.ts'));
+      const code = await loadActivityCode(signal, () => import('../../features/comparison/run-comparison.ts'));
       return code?.runComparison(activity, view !== null);
     }
   }
@@ -56,7 +56,7 @@ export const runRecord: Runner = async ({ activity }, view, signal) => {
 
 /** Opens the lab sheet in the URL, which holds the sheet's cluster too. */
 async function openSheetInAddress(signal: AbortSignal): Promise<void> {
-  if (await loaded(signal, () => import('../../player/sheet/shared-sheet.ts'))) await openAddress();
+  if (await loadActivityCode(signal, () => import('../../player/sheet/shared-sheet.ts'))) await openAddress();
 }
 
 /** Loads the cluster that the URL names, for an entry of the browser's history that has no autosave. */
@@ -70,7 +70,7 @@ async function openAddress(): Promise<void> {
 /** Shows an assignment's list again, which was open when free play was left. */
 export function reopenHomework(assignment: string): Promise<void> {
   return duringActivity(async (signal) => {
-    const code = await loaded(signal, () => import('../../player/homework/open-assignment.ts'));
+    const code = await loadActivityCode(signal, () => import('../../player/homework/open-assignment.ts'));
     code?.showHomework(assignment);
   });
 }

@@ -13,16 +13,16 @@ import { ContinueCard } from '../../features/lessons/course-map/continue-card.ts
 import { CourseMap } from '../../features/lessons/course-map/course-map.tsx';
 import { writeProgressFile } from '../../features/lessons/course-map/progress-file.ts';
 import { ReviewButton } from '../../features/lessons/review/review-button.tsx';
-import { Failure } from '../../player/controls/file-controls.tsx';
+import { Failure } from '../../player/controls/failure.tsx';
 import { useLesson } from '../../player/store/lesson-store.ts';
 import { closeDialog, openDialog, useDialog } from '../../state/dialog.ts';
-import { useRemedies } from '../../state/findings.ts';
+import { useHelpLimits } from '../../state/findings.ts';
 import { hasManual } from '../../state/manual.ts';
 
 export default function ChooserDialog(): JSX.Element {
   const progress = useLesson((state) => state.progress);
   const failure = useDialog((state) => state.failure);
-  const isGraded = useRemedies((state) => state.isGraded);
+  const isGraded = useHelpLimits((state) => state.isGraded);
   const save = (): void => downloadText('swarmscope-progress.json', writeProgressFile(progress), 'application/json');
   return (
     <Dialog title={t`Learn`} onClose={closeDialog} width="w-[1300px]">

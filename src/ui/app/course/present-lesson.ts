@@ -4,10 +4,10 @@ import { demoOf } from '../../../course/talks/demo.ts';
 import { talkOfScene } from '../../../course/talks/talk.ts';
 import { retrying } from '../../../lib/retry.ts';
 import { closeRecorder } from '../../features/authoring/lesson-recorder.ts';
-import { tidied } from '../../player/store/user-lessons.ts';
+import { normalizeLesson } from '../../player/store/user-lessons.ts';
 
 export async function presentLesson(lesson: Lesson): Promise<void> {
   const { beginTalk } = await retrying(() => import('../../features/presenting/presenter-state.ts'));
   closeRecorder();
-  beginTalk(talkOfScene(demoOf(tidied(lesson))));
+  beginTalk(talkOfScene(demoOf(normalizeLesson(lesson))));
 }

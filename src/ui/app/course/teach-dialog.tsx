@@ -15,10 +15,10 @@ import { AssignmentShare } from '../../features/homework/editor/assignment-share
 import { openClassResults } from '../../features/homework/grading/open-results.ts';
 import { ScormExportButton } from '../../features/homework/scorm/export-button.tsx';
 import { PresenterSection } from '../../features/presenting/presenter-section.tsx';
-import { Failure } from '../../player/controls/file-controls.tsx';
+import { Failure } from '../../player/controls/failure.tsx';
 import { openAssignment } from '../../player/homework/open-assignment.ts';
 import { forSharing, markShared, saveAssignment, useOwnAssignments } from '../../player/homework/own-assignments.ts';
-import { tidied } from '../../player/store/user-lessons.ts';
+import { normalizeLesson } from '../../player/store/user-lessons.ts';
 import { closeDialog } from '../../state/dialog.ts';
 import { presentLesson } from './present-lesson.ts';
 
@@ -93,7 +93,7 @@ export default function TeachDialog(): JSX.Element {
 function assignmentOf(lesson: Lesson): Assignment {
   const { assignments } = useOwnAssignments.getState();
   const known = assignments.findLast(({ items }) => items.length === 1 && items[0]!.id === lesson.id);
-  const assignment = known ?? newAssignment(tidied(lesson).title, [currentItem(lesson.id, [lesson])!]);
+  const assignment = known ?? newAssignment(normalizeLesson(lesson).title, [currentItem(lesson.id, [lesson])!]);
   saveAssignment(assignment);
   return assignment;
 }

@@ -9,8 +9,8 @@ import { fieldClass } from '../../components/control-classes.ts';
 export type Choices = Readonly<Record<string, string>>;
 
 /** A longer list starts with its groups closed, and has a filter. */
-export const SHORT_LIST = 8;
-const NAMED_SERVICES = 4;
+export const SHORT_LIST_LENGTH = 8;
+const MAX_NAMED_SERVICES = 4;
 
 const groupNames: Readonly<Record<AssumptionKind, string>> = {
   override: t`Overridden settings`,
@@ -39,7 +39,7 @@ export function AssumptionList(props: {
   const { assumptions, choices, onChange } = props;
   const [filter, setFilter] = useState('');
   const wanted = filter.trim().toLowerCase();
-  const isLong = assumptions.length > SHORT_LIST;
+  const isLong = assumptions.length > SHORT_LIST_LENGTH;
   const shown = assumptions.filter(
     ({ name, value, services }) => !isLong || [name, value, ...services].join('\n').toLowerCase().includes(wanted),
   );
@@ -124,9 +124,9 @@ function Row(props: {
     spellCheck: false,
     autoCapitalize: 'off',
   };
-  const look = `${fieldClass} w-full scroll-mb-28 text-small ${choice === undefined ? '' : 'border-accent! ring-1 ring-accent'}`;
-  const first = services.slice(0, NAMED_SERVICES).join(', ');
-  const more = services.length - NAMED_SERVICES;
+  const fieldClasses = `${fieldClass} w-full scroll-mb-28 text-small ${choice === undefined ? '' : 'border-accent! ring-1 ring-accent'}`;
+  const first = services.slice(0, MAX_NAMED_SERVICES).join(', ');
+  const more = services.length - MAX_NAMED_SERVICES;
   return (
     <li className="grid items-start gap-x-4 gap-y-1 py-1 desktop:grid-cols-[minmax(0,1fr)_300px]">
       <p id={id} className="min-w-0 text-small wrap-anywhere">
@@ -139,7 +139,7 @@ function Row(props: {
       </p>
       {options ? (
         options.length > 0 && (
-          <select {...field} className={`${look} h-8 phone:h-11`}>
+          <select {...field} className={`${fieldClasses} h-8 phone:h-11`}>
             {options.map((option) => (
               <option key={option} value={option}>
                 {((kind === 'driver' || options.includes('shared')) && storageNames[option]) || option || t`None`}
@@ -148,9 +148,9 @@ function Row(props: {
           </select>
         )
       ) : kind === 'file' || kind === 'external' ? (
-        <textarea {...field} rows={3} wrap="off" className={`${look} py-1 font-mono`} />
+        <textarea {...field} rows={3} wrap="off" className={`${fieldClasses} py-1 font-mono`} />
       ) : (
-        <input {...field} className={`${look} h-8 font-mono phone:h-11`} />
+        <input {...field} className={`${fieldClasses} h-8 font-mono phone:h-11`} />
       )}
     </li>
   );

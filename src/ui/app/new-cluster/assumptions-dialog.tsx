@@ -8,7 +8,7 @@ import { Dialog } from '../../components/dialog.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
 import { closeDialog } from '../../state/dialog.ts';
 import { send } from '../../state/worker-client.ts';
-import { AssumptionList, type Choices, SHORT_LIST } from './assumption-list.tsx';
+import { AssumptionList, type Choices, SHORT_LIST_LENGTH } from './assumption-list.tsx';
 import { Differences } from './differences.tsx';
 import { FormFooter } from './form-footer.tsx';
 import { FormingDialog } from './forming-dialog.tsx';
@@ -72,7 +72,7 @@ export default function AssumptionsDialog(): JSX.Element {
             choices={choices}
             onChange={(changed) => useDraft.setState({ of: start, choices: changed })}
           />
-          <InferredCallList isOpen={assumptions.length <= SHORT_LIST} />
+          <InferredCallList isOpen={assumptions.length <= SHORT_LIST_LENGTH} />
           {notes.length > 0 && <Differences notes={notes} className="border-t border-line pt-2" />}
           {assumptions.length > 0 && (
             <FormFooter failure={failure} hint={hint}>

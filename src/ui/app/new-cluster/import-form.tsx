@@ -22,11 +22,11 @@ import {
   type Source,
   useImport,
 } from './import-state.ts';
-import { useOpen } from './open-state.ts';
+import { useOpenDialog } from './open-state.ts';
 
 export function ImportForm(): JSX.Element {
   const { source, plan } = useImport();
-  const activity = useOpen((state) => state.activity);
+  const activity = useOpenDialog((state) => state.progressText);
   const failure = useDialog((state) => state.failure);
   const confirm = useRef<HTMLButtonElement>(null);
   // The control that led to the review has gone, and the focus with it.

@@ -13,7 +13,7 @@ import { servedSession } from '../../state/server-connection.ts';
 import type { Choices } from './assumption-list.tsx';
 import { fetchStack } from './fetch-stack.ts';
 import { openPlan, readPlan } from './open-plan.ts';
-import { cancelStep, enterOpenText, run, showOpenProgress } from './open-state.ts';
+import { cancelOpenStep, enterOpenText, runOpenStep, showOpenProgress } from './open-state.ts';
 
 /** Files that were chosen, dropped or fetched. */
 export interface Source {
@@ -38,10 +38,10 @@ interface ImportState {
   choices: Choices;
 }
 
-const unplanned = { plan: null, choices: {} };
-const blank: ImportState = { ...unplanned, text: '', source: null, stack: null, merges: true, stackName: null };
+const NO_PLAN = { plan: null, choices: {} };
+const EMPTY_STATE: ImportState = { ...NO_PLAN, text: '', source: null, stack: null, merges: true, stackName: null };
 
-export const useImport = create<ImportState>()(() => blank);
+export const useImport = create<ImportState>()(() => EMPTY_STATE);
 const { getState: get, setState: set } = useImport;
 
 useDialog.subscribe(({ dialog }, before) => {
@@ -52,7 +52,7 @@ useDialog.subscribe(({ dialog }, before) => {
 
 /** Cancels the import, and removes `?stack=` from the URL, so that a reload continues what the user does next. */
 export function cancelImport(): void {
-  cancelStep();
+  cancelOpenStep();
   const page = new URL(location.href);
   if (!page.searchParams.has('stack')) return;
   page.search = page.search
@@ -64,8 +64,8 @@ export function cancelImport(): void {
 }
 
 export function forgetSource(): void {
-  cancelStep();
-  set(blank);
+  cancelOpenStep();
+  set(EMPTY_STATE);
 }
 
 /** Returns to the dialog's first page. Its text stays. */
@@ -74,7 +74,7 @@ export function backToOpen(): void {
   openDialog('open');
 }
 
-function request(): ImportRequest {
+function buildRequest(): ImportRequest {
   const { text, source, stack, merges, stackName, choices } = get();
   const stackFiles = stack === null ? undefined : source?.stacks[stack]?.slice(0, merges ? undefined : 1);
   return {
@@ -87,20 +87,20 @@ function request(): ImportRequest {
   };
 }
 
-async function review(signal: AbortSignal): Promise<ImportPlan> {
-  set(unplanned);
+async function planImport(signal: AbortSignal): Promise<ImportPlan> {
+  set(NO_PLAN);
   showOpenProgress(t`Trying it on a separate cluster…`);
-  const plan = await readPlan(request());
+  const plan = await readPlan(buildRequest());
   signal.throwIfAborted();
   return plan;
 }
 
-async function open(plan: ImportPlan, seenNotes: readonly string[] | null): Promise<void> {
+async function openImport(plan: ImportPlan, seenNotes: readonly string[] | null): Promise<void> {
   await openPlan(plan, seenNotes, get().source?.host);
   closeDialog();
 }
 
-function show(plan: ImportPlan): false {
+function showReview(plan: ImportPlan): false {
   set({ plan });
   return false;
 }
@@ -108,9 +108,9 @@ function show(plan: ImportPlan): false {
 /** Imports pasted text. It opens without a review if there is nothing to report or to choose. */
 export async function importText(text: string, signal: AbortSignal): Promise<unknown> {
   set({ text });
-  const plan = await review(signal);
+  const plan = await planImport(signal);
   const hasChoices = plan.needsName || plan.start.imported?.assumptions.length;
-  return plan.notes.length > 0 || hasChoices ? show(plan) : open(plan, []);
+  return plan.notes.length > 0 || hasChoices ? showReview(plan) : openImport(plan, []);
 }
 
 /** Imports files. `text` is empty, or a pasted stack file that needs them, or a description of their swarm. */
@@ -119,18 +119,18 @@ export async function importFiles(read: ReadFiles, text: string, signal: AbortSi
   if (Object.keys(read.files).length === 0) throw new Error(t`Skipped: ${list}.`);
   set({ text, source: { ...read, stacks: [] }, stack: null, merges: false });
   // A stack file may be incomplete without its override. If it fails with that too, the second error is shown.
-  const plan = await review(signal).catch(() => {
+  const plan = await planImport(signal).catch(() => {
     signal.throwIfAborted();
     set({ merges: true });
-    return review(signal);
+    return planImport(signal);
   });
   const stacks = plan.candidates ?? [];
   const merges = (plan.start.imported?.stackFiles.length ?? 0) > 1;
   set({ source: { ...read, stacks }, stack: stacks.length > 0 ? 0 : null, merges });
-  return show(plan);
+  return showReview(plan);
 }
 
-const reviewAgain = (): Promise<void> => run('', (signal) => review(signal).then(show));
+const reviewAgain = (): Promise<void> => runOpenStep('', (signal) => planImport(signal).then(showReview));
 
 export const renameStack = (stackName: string): void => set({ stackName });
 export const chooseAssumptions = (choices: Choices): void => set({ choices });
@@ -146,15 +146,15 @@ export function chooseMerging(merges: boolean): Promise<void> {
 }
 
 async function fetchAndReview(addresses: readonly string[], name: string | null, signal: AbortSignal) {
-  set(blank);
+  set(EMPTY_STATE);
   const { stackFiles, ...fetched } = await fetchStack(addresses, location.href, signal);
   signal.throwIfAborted();
   set({ source: { ...fetched, name: name || fetched.name, stacks: [stackFiles] }, stack: 0 });
-  return review(signal);
+  return planImport(signal);
 }
 
 export const importAddresses = (addresses: readonly string[], signal: AbortSignal): Promise<false> =>
-  fetchAndReview(addresses, null, signal).then(show);
+  fetchAndReview(addresses, null, signal).then(showReview);
 
 /**
  * Imports what `?stack=` names, if anything. It opens without a review, because the cluster that it replaces is
@@ -167,18 +167,18 @@ export async function importLinkedStack(): Promise<void> {
   const addresses = wanted.getAll('stack').map((address) => address.trim().replaceAll(' ', '+'));
   if (addresses.length === 0) return;
   enterOpenText(addresses.join(' '));
-  await run(t`Fetching the stack…`, async (signal) => {
+  await runOpenStep(t`Fetching the stack…`, async (signal) => {
     const plan = await fetchAndReview(addresses, wanted.get('stack_name'), signal);
-    if (servedSession() !== null) return show(plan);
-    await open(plan, null);
+    if (servedSession() !== null) return showReview(plan);
+    await openImport(plan, null);
     return applyRequestedView(search);
   });
 }
 
 export const confirmImport = (plan: ImportPlan): Promise<void> =>
-  run(t`Importing…`, async (signal) => {
+  runOpenStep(t`Importing…`, async (signal) => {
     const { choices, stackName } = get();
-    const chosen = Object.keys(choices).length > 0 || stackName !== null ? await readPlan(request()) : plan;
+    const chosen = Object.keys(choices).length > 0 || stackName !== null ? await readPlan(buildRequest()) : plan;
     signal.throwIfAborted();
-    await open(chosen, plan.notes);
+    await openImport(chosen, plan.notes);
   });

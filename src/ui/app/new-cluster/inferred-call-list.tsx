@@ -4,7 +4,7 @@ import { Download } from 'lucide-react';
 import { type JSX, useState } from 'react';
 import type { InferredCall } from '../../../protocol/inferred-call.ts';
 import { describeSource, exportBlocks, switchCommand } from '../../../stacks/report/inferred-calls.ts';
-import { perform } from '../../actions/effects.ts';
+import { runEffect } from '../../actions/effects.ts';
 import { Alert } from '../../components/alert.tsx';
 import { Button } from '../../components/button.tsx';
 import { downloadText } from '../../components/download.ts';
@@ -20,7 +20,7 @@ export function InferredCallList({ isOpen }: { isOpen: boolean }): JSX.Element |
   const stacks = [...new Set(calls.flatMap(({ from }) => serviceOf(from)?.stack ?? []))];
   const toggle = async (call: InferredCall): Promise<void> => {
     const command = switchCommand(call, !call.isOff, { services });
-    const { exit, output } = await perform({ type: 'command', host: null, command });
+    const { exit, output } = await runEffect({ type: 'command', host: null, command });
     setFailure(exit === 0 ? '' : output);
   };
   return (

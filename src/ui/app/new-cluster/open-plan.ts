@@ -5,7 +5,7 @@ import type { Start } from '../../../protocol/start.ts';
 import type { ImportPlan } from '../../../protocol/worker-messages.ts';
 import { requestOf } from '../../../stacks/docker-output/request-of.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { endOf } from '../../state/command-ends.ts';
+import { waitForCommandEnd } from '../../state/command-ends.ts';
 import { keepLowUntil } from '../../state/dock.ts';
 import { noteDeployment } from '../../state/failure-test.ts';
 import { typeCommand } from '../../state/terminal-sessions.ts';
@@ -57,7 +57,7 @@ export async function openPlan(
 ): Promise<void> {
   await loadScenario(start, { clients: web ? { web } : false });
   if (command) {
-    const deployment = endOf(start.hosts[0]!.name, command);
+    const deployment = waitForCommandEnd(start.hosts[0]!.name, command);
     noteDeployment(deployment);
     keepLowUntil(deployment);
     typeCommand(start.hosts[0]!.name, command);

@@ -3,37 +3,37 @@ import { create } from 'zustand';
 import { clearDialogFailure, openDialog } from '../../state/dialog.ts';
 
 /** One step of opening something. It rejects with a message for the user, and returns false if nothing has opened. */
-export type Step = (signal: AbortSignal) => unknown;
+export type OpenStep = (signal: AbortSignal) => unknown;
 
 export interface Answer {
   label: string;
   about: string;
-  step: Step;
+  step: OpenStep;
 }
 
-interface OpenState {
+interface OpenDialogState {
   text: string;
   question: { text: string; answers: readonly Answer[] } | null;
   /** Says what is being done. Empty when idle. */
-  activity: string;
+  progressText: string;
   /** Says what was done, if nothing on the page shows it. */
   outcome: string;
 }
 
-const idle: Omit<OpenState, 'text'> = { question: null, activity: '', outcome: '' };
-export const useOpen = create<OpenState>()(() => ({ ...idle, text: '' }));
+const idle: Omit<OpenDialogState, 'text'> = { question: null, progressText: '', outcome: '' };
+export const useOpenDialog = create<OpenDialogState>()(() => ({ ...idle, text: '' }));
 
-export const enterOpenText = (text: string): void => useOpen.setState({ text });
-export const showOpenProgress = (activity: string): void => useOpen.setState({ activity });
-export const showOpenOutcome = (outcome: string): void => useOpen.setState({ outcome });
+export const enterOpenText = (text: string): void => useOpenDialog.setState({ text });
+export const showOpenProgress = (activity: string): void => useOpenDialog.setState({ progressText: activity });
+export const showOpenOutcome = (outcome: string): void => useOpenDialog.setState({ outcome });
 
-let job = new AbortController();
+let controller = new AbortController();
 
 /** Runs one step, and cancels the one before it. */
-export async function run(activity: string, step: Step): Promise<void> {
-  cancelStep();
-  job = new AbortController();
-  const { signal } = job;
+export async function runOpenStep(activity: string, step: OpenStep): Promise<void> {
+  cancelOpenStep();
+  controller = new AbortController();
+  const { signal } = controller;
   showOpenProgress(activity);
   clearDialogFailure();
   try {
@@ -44,12 +44,12 @@ export async function run(activity: string, step: Step): Promise<void> {
   if (!signal.aborted) showOpenProgress('');
 }
 
-export function cancelStep(): void {
-  job.abort();
-  useOpen.setState(idle);
+export function cancelOpenStep(): void {
+  controller.abort();
+  useOpenDialog.setState(idle);
 }
 
-export function ask(text: string, answers: readonly Answer[]): false {
-  useOpen.setState({ question: { text, answers } });
+export function askQuestion(text: string, answers: readonly Answer[]): false {
+  useOpenDialog.setState({ question: { text, answers } });
   return false;
 }

@@ -26,8 +26,8 @@ export function SizeForm({ onCreate }: { onCreate: (start: Start) => void }): JS
   const [problem, setProblem] = useState<string | null>(null);
   const titleId = useId();
   const largeId = useId();
-  const mostManagers = nodes >= 1 ? Math.min(nodes, MAX_MANAGERS) : MAX_MANAGERS;
-  const managers = Math.min(chosenManagers ?? managersFor(nodes || 1), mostManagers);
+  const maxManagers = nodes >= 1 ? Math.min(nodes, MAX_MANAGERS) : MAX_MANAGERS;
+  const managers = Math.min(chosenManagers ?? managersFor(nodes || 1), maxManagers);
   const submit = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault();
     const exceeded = sizeProblem({ nodes, managers, tasks });
@@ -41,7 +41,7 @@ export function SizeForm({ onCreate }: { onCreate: (start: Start) => void }): JS
         <h3 id={titleId} className="mb-1 font-[650]">{t`Custom size`}</h3>
         <div className="flex flex-wrap items-end gap-x-3 gap-y-2">
           <NumberField label={t`Nodes`} value={nodes} min={1} max={maxNodes} onChange={setNodes} />
-          <NumberField label={t`Managers`} value={managers} min={1} max={mostManagers} onChange={setManagers} />
+          <NumberField label={t`Managers`} value={managers} min={1} max={maxManagers} onChange={setManagers} />
           <NumberField label={t`Replicas of web`} value={tasks} min={0} max={maxTasks} onChange={setTasks} />
           <Button type="submit">{t`Create cluster`}</Button>
         </div>

@@ -12,16 +12,16 @@ import { withSources } from '../../features/homework/editor/assignment-edits.ts'
 import { MAX_PROGRESS_FILE, mergeProgress, readProgressFile } from '../../features/lessons/course-map/progress-file.ts';
 import { sceneWithId } from '../../features/presenting/catalogue.ts';
 import { beginTalk } from '../../features/presenting/presenter-state.ts';
-import { assignmentIn, unpackAssignment } from '../../player/homework/assignment-transfer.ts';
+import { parseAssignment, unpackAssignment } from '../../player/homework/assignment-transfer.ts';
 import { openAssignment } from '../../player/homework/open-assignment.ts';
 import { markShared, saveAssignment, useOwnAssignments } from '../../player/homework/own-assignments.ts';
 import { openLesson } from '../../player/play/open-lesson.ts';
 import { requiredLessons } from '../../player/store/course.ts';
+import { pathProgress } from '../../player/store/course-progress.ts';
 import { saveProgress, useLesson } from '../../player/store/lesson-store.ts';
-import { standingIn } from '../../player/store/standing.ts';
 import { addUserLesson } from '../../player/store/user-lessons.ts';
 import { openDialog } from '../../state/dialog.ts';
-import { type Answer, ask, showOpenOutcome } from '../new-cluster/open-state.ts';
+import { type Answer, askQuestion, showOpenOutcome } from '../new-cluster/open-state.ts';
 
 export const courseOpeners = { lesson: offerLesson, assignment: offerAssignment, talk: present, progress: addProgress };
 
@@ -33,7 +33,7 @@ function present(text: string): void {
   beginTalk(readTalk(text, 'own', sceneWithId));
 }
 
-const forTeacher = (step: () => unknown): Answer => ({
+const addToTeachAnswer = (step: () => unknown): Answer => ({
   label: t`Add it to Teach`,
   about: t`For teachers: edit it, hand it out and grade it.`,
   step,
@@ -42,7 +42,7 @@ const forTeacher = (step: () => unknown): Answer => ({
 function offerLesson(text: string, origin: string): false {
   const lesson = lessonIn(text);
   const { title, source } = lesson;
-  return ask(t`“${title}” is a lesson. What do you want to do?`, [
+  return askQuestion(t`“${title}” is a lesson. What do you want to do?`, [
     {
       label: t`Take the lesson`,
       about: t`It starts now, and stays under Learn.`,
@@ -51,12 +51,12 @@ function offerLesson(text: string, origin: string): false {
     {
       label: t`Do it as an assignment`,
       about: t`Enter your name, work on it, and hand in the result.`,
-      step: () => openAssignment(assignmentIn(text), origin),
+      step: () => openAssignment(parseAssignment(text), origin),
     },
     ...(source
       ? [{ label: t`Present it`, about: t`For teachers: play it step by step for a class.`, step: () => present(text) }]
       : []),
-    forTeacher(() => {
+    addToTeachAnswer(() => {
       addUserLesson(lesson);
       openDialog('teach');
     }),
@@ -68,7 +68,7 @@ function lessonIn(text: string): Lesson {
     return readLessonFile(text, '');
   } catch (error) {
     if (error instanceof LessonMistake)
-      ask(t`This lesson has a mistake.`, [
+      askQuestion(t`This lesson has a mistake.`, [
         { label: t`Fix it in the editor`, about: '', step: () => editMarkdown(text) },
       ]);
     throw error;
@@ -76,20 +76,20 @@ function lessonIn(text: string): Lesson {
 }
 
 function offerAssignment(text: string, origin: string): false {
-  const assignment = assignmentIn(text);
+  const assignment = parseAssignment(text);
   const { title } = assignment;
-  return ask(t`“${title}” is an assignment. What do you want to do?`, [
+  return askQuestion(t`“${title}” is an assignment. What do you want to do?`, [
     {
       label: t`Do the assignment`,
       about: t`Enter your name, work on it, and hand in the result.`,
       step: () => openAssignment(assignment, origin),
     },
-    forTeacher(() => keepCopy(withSources(assignment))),
+    addToTeachAnswer(() => saveTeacherCopy(withSources(assignment))),
   ]);
 }
 
 /** Saves an assignment under Teach. It asks before replacing another version of it. */
-function keepCopy(opened: Assignment): unknown {
+function saveTeacherCopy(opened: Assignment): unknown {
   const { assignments, deleted } = useOwnAssignments.getState();
   const stored = [...assignments, ...deleted].find(({ id }) => id === opened.id);
   const step = (): void => {
@@ -99,7 +99,7 @@ function keepCopy(opened: Assignment): unknown {
   };
   if (!stored || writeAssignment(stored) === writeAssignment(opened)) return step();
   const { title } = opened;
-  return ask(t`This browser has another version of “${title}”.`, [
+  return askQuestion(t`This browser has another version of “${title}”.`, [
     { label: t`Keep this browser's version`, about: '', step: () => openDialog('teach') },
     { label: t`Replace it with the file`, about: '', step },
   ]);
@@ -110,6 +110,6 @@ function addProgress(text: string): void {
   const opened = readProgressFile(encodeUtf8(text));
   const merged = mergeProgress(useLesson.getState().progress, opened);
   saveProgress(merged);
-  const [inFile, done] = [standingIn(requiredLessons, opened).done, standingIn(requiredLessons, merged).done];
+  const [inFile, done] = [pathProgress(requiredLessons, opened).done, pathProgress(requiredLessons, merged).done];
   showOpenOutcome(t`Progress merged. Lessons completed in the file: ${inFile}. In total: ${done}.`);
 }

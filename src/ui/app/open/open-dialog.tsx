@@ -7,7 +7,7 @@ import { choice, fieldClass } from '../../components/control-classes.ts';
 import { Dialog } from '../../components/dialog.tsx';
 import { FileButton } from '../../components/file-button.tsx';
 import { WorkList } from '../../features/sharing/autosave/my-work.tsx';
-import { Failure } from '../../player/controls/file-controls.tsx';
+import { Failure } from '../../player/controls/failure.tsx';
 import { isAutosaved } from '../../state/activity/first-record.ts';
 import { isPhoneNow } from '../../state/breakpoints.ts';
 import { useCapability } from '../../state/capabilities.ts';
@@ -16,13 +16,13 @@ import { send } from '../../state/worker-client.ts';
 import { FormingDialog } from '../new-cluster/forming-dialog.tsx';
 import { ImportForm } from '../new-cluster/import-form.tsx';
 import { backToOpen, cancelImport, importLinkedStack, useImport } from '../new-cluster/import-state.ts';
-import { type Answer, enterOpenText, run, useOpen } from '../new-cluster/open-state.ts';
+import { type Answer, enterOpenText, runOpenStep, useOpenDialog } from '../new-cluster/open-state.ts';
 import { openFiles, openTyped } from './open-input.ts';
 
 export default function OpenDialog(): JSX.Element {
   const canReplace = useCapability('scenarios');
   const failure = useDialog((state) => state.failure);
-  const question = useOpen((state) => state.question);
+  const question = useOpenDialog((state) => state.question);
   const isReview = useImport(({ plan, source }) => plan !== null || Boolean(source?.stacks.length));
   useEffect(() => void (canReplace && importLinkedStack()), [canReplace]);
   const cancel = (): void => {
@@ -48,7 +48,7 @@ export default function OpenDialog(): JSX.Element {
 }
 
 function Inputs({ failure }: { failure: string }): JSX.Element {
-  const { text, activity, outcome } = useOpen();
+  const { text, progressText: activity, outcome } = useOpenDialog();
   const field = useRef<HTMLTextAreaElement>(null);
   // A phone's keyboard would cover My work.
   useEffect(() => void (isPhoneNow() || field.current?.focus()), []);
@@ -120,7 +120,7 @@ function Question({
           key={label}
           type="button"
           data-begin-here
-          onClick={() => void run(t`Loading…`, step)}
+          onClick={() => void runOpenStep(t`Loading…`, step)}
           className={`${choice} mb-2 block px-3 py-2.5`}
         >
           <span className="block font-semibold">{label}</span>

@@ -1,14 +1,14 @@
 import { expect, test, vi } from 'vitest';
 import type { ChosenFile } from '../../components/chosen-files.ts';
 import { useDialog } from '../../state/dialog.ts';
-import { useOpen } from '../new-cluster/open-state.ts';
+import { useOpenDialog } from '../new-cluster/open-state.ts';
 import { openFiles } from './open-input.ts';
 
 /** Resolves to the refusal or the question that the dialog shows. */
 async function answerTo(chosen: ChosenFile[]): Promise<string> {
   openFiles(chosen);
-  await vi.waitUntil(() => useOpen.getState().activity === '', { interval: 5, timeout: 20_000 });
-  return useDialog.getState().failure || (useOpen.getState().question?.text ?? '');
+  await vi.waitUntil(() => useOpenDialog.getState().progressText === '', { interval: 5, timeout: 20_000 });
+  return useDialog.getState().failure || (useOpenDialog.getState().question?.text ?? '');
 }
 
 const pages = (count: number, command: string): ChosenFile[] =>

@@ -19,13 +19,13 @@ import { fetchLinked } from '../../actions/fetch-text.ts';
 import { openSession } from '../../actions/share-link.ts';
 import type { ChosenFile } from '../../components/chosen-files.ts';
 import { type ReadFiles, readFiles } from '../../components/read-files.ts';
-import { holdsResult, openResults } from '../../features/homework/grading/dropped-results.ts';
+import { containsResultFile, openResults } from '../../features/homework/grading/dropped-results.ts';
 import { readCast } from '../../features/sharing/asciicast/read-cast.ts';
 import { unlessAborted } from '../../state/abortable.ts';
 import { useActivity } from '../../state/activity/activity.ts';
 import { closeDialog, openDialog, useDialog } from '../../state/dialog.ts';
 import { forgetSource, importAddresses, importFiles, importText } from '../new-cluster/import-state.ts';
-import { type Answer, ask, enterOpenText, run, useOpen } from '../new-cluster/open-state.ts';
+import { type Answer, askQuestion, enterOpenText, runOpenStep, useOpenDialog } from '../new-cluster/open-state.ts';
 import { openLink } from './open-link.ts';
 
 const MAX_MEGABYTES = 100;
@@ -41,12 +41,12 @@ interface Origin {
   address?: string;
 }
 
-const foundIn = (text: string, path = ''): Recognised[] =>
+const recogniseText = (text: string, path = ''): Recognised[] =>
   recognise(text, path).map((kind) => ({ kind, path, text: bareJson(text) }));
 
 export function openTyped(): void {
   forgetSource();
-  void run(t`Loading…`, (signal) => openOneOf(foundIn(useOpen.getState().text), {}, signal));
+  void runOpenStep(t`Loading…`, (signal) => openOneOf(recogniseText(useOpenDialog.getState().text), {}, signal));
 }
 
 /** Opens a pasted tutorial. Any other text waits in the field, because the paste may be an accident. */
@@ -57,17 +57,17 @@ export function openPasted(text: string): void {
   if (isTutorial(text) && recognise(text)[0] !== 'stack') openTyped();
 }
 
-export function openFiles(coming: Promise<ChosenFile[]> | ChosenFile[]): void {
+export function openFiles(pendingFiles: Promise<ChosenFile[]> | ChosenFile[]): void {
   const isOnSheet = useActivity.getState().activity.kind === 'sheet' && useDialog.getState().dialog === null;
   forgetSource();
   if (!isOnSheet) openDialog('open');
-  void run(t`Reading the files…`, async (signal) => {
-    const chosen = await coming;
-    if (await unlessAborted(signal, holdsResult(chosen))) return openResults(chosen);
+  void runOpenStep(t`Reading the files…`, async (signal) => {
+    const chosen = await pendingFiles;
+    if (await unlessAborted(signal, containsResultFile(chosen))) return openResults(chosen);
     const only = chosen.length === 1 ? chosen[0] : undefined;
     const text = only ? await unlessAborted(signal, textOf(only)) : null;
-    const single = foundIn(text ?? '', only?.path);
-    if (isOnSheet && !isMarkdownName(only?.path ?? '') && single.every(isMaterial))
+    const single = recogniseText(text ?? '', only?.path);
+    if (isOnSheet && !isMarkdownName(only?.path ?? '') && single.every(isSheetMaterial))
       return (await retrying(() => import('../../features/sheet/setup-dialog.tsx'))).openSetup(chosen);
     if (only && text === null)
       throw new Error(
@@ -77,17 +77,17 @@ export function openFiles(coming: Promise<ChosenFile[]> | ChosenFile[]): void {
     openDialog('open');
     const found = only ? single : recogniseFolder(folder.files);
     // A pasted stack file may need these files.
-    if (found.length === 0 && typed('stack')) return importFiles(folder, typed('stack'), signal);
+    if (found.length === 0 && typedTextOfKind('stack')) return importFiles(folder, typedTextOfKind('stack'), signal);
     return openOneOf(found, { folder }, signal);
   });
 }
 
 /** Returns true for a file that the open lab sheet may need on its hosts. */
-const isMaterial = ({ kind, text }: Recognised): boolean =>
+const isSheetMaterial = ({ kind, text }: Recognised): boolean =>
   kind === 'stack' || kind === 'swarm' || (kind === 'sheet' && !isTutorial(text));
 
-function typed(kind: 'stack' | 'swarm'): string {
-  const { text } = useOpen.getState();
+function typedTextOfKind(kind: 'stack' | 'swarm'): string {
+  const { text } = useOpenDialog.getState();
   return recognise(text).includes(kind) ? text : '';
 }
 
@@ -118,11 +118,11 @@ function openOneOf(found: readonly Recognised[], origin: Origin, signal: AbortSi
   const count = origin.folder ? excessivePageCount(origin.folder.files) : null;
   const limit =
     count === null ? null : t`This folder has ${count} pages, but a tutorial can have at most ${MAX_PAGES}.`;
-  if (found.length === 1 && !limit) return open(found[0]!, origin, signal);
+  if (found.length === 1 && !limit) return openRecognised(found[0]!, origin, signal);
   if (found.length > 0)
-    return ask(
+    return askQuestion(
       [...(limit ? [limit] : []), t`What do you want to open?`].join(' '),
-      found.map((one) => ({ ...describe(one), step: (next) => open(one, origin, next) })),
+      found.map((one) => ({ ...describe(one), step: (next) => openRecognised(one, origin, next) })),
     );
   const list = origin.folder?.skipped.join('; ');
   const refusal =
@@ -146,7 +146,7 @@ function describe({ kind, path, pages }: Recognised): Omit<Answer, 'step'> {
   return { label, about: t`Shows the text beside the cluster, with Run on each command.` };
 }
 
-async function open(
+async function openRecognised(
   { kind, path, text, pages }: Recognised,
   { folder, address }: Origin,
   signal: AbortSignal,
@@ -161,7 +161,7 @@ async function open(
       const addresses = text.trim().split(/\s+/);
       if (addresses.length > 1) return importAddresses(addresses, signal);
       const fetched = await fetchLinked(text, location.href, MAX_FETCHED_BYTES, signal);
-      return openOneOf(foundIn(fetched.text, fetched.source.pathname), { address: fetched.source.href }, signal);
+      return openOneOf(recogniseText(fetched.text, fetched.source.pathname), { address: fetched.source.href }, signal);
     }
     case 'cast': {
       const cast = readCast(text);
@@ -172,7 +172,7 @@ async function open(
       // Any other file may have prompts or prose around its stack, as pasted text does.
       if (path && !isYamlName(path) && !/^\s*(\{|version:|services:)/.test(text)) return importText(text, signal);
       if (address) return importAddresses([address], signal);
-      return folder ? importFiles(folder, typed('swarm'), signal) : importText(text, signal);
+      return folder ? importFiles(folder, typedTextOfKind('swarm'), signal) : importText(text, signal);
     case 'swarm':
       return importText(text, signal);
     case 'sheet': {

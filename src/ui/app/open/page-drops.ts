@@ -2,7 +2,7 @@
 import { type ContentKind, isTutorial, recognise } from '../../../course/opening/recognise.ts';
 import { retrying } from '../../../lib/retry.ts';
 import { TEXT_FIELDS } from '../../actions/typing.ts';
-import { droppedIn } from '../../components/chosen-files.ts';
+import { listDroppedFiles } from '../../components/chosen-files.ts';
 import { hasCapability } from '../../state/capabilities.ts';
 import { useDialog } from '../../state/dialog.ts';
 
@@ -39,7 +39,7 @@ export function listenToDrops(): void {
   addEventListener('drop', (event) => {
     if (!isForPage(event)) return;
     event.preventDefault();
-    const dropped = droppedIn(event.dataTransfer!);
+    const dropped = listDroppedFiles(event.dataTransfer!);
     void load().then(({ openFiles }) => openFiles(dropped));
   });
 }

@@ -8,20 +8,20 @@ import type { TraceEvent } from '../../../protocol/events.ts';
 import type { MachineView, Snapshot, TaskView } from '../../../protocol/snapshot.ts';
 import { actionName } from '../../actions/action-name.ts';
 import { actionsFor, opensForm, subjectOf } from '../../actions/actions.ts';
-import { additions } from '../../actions/additions.ts';
+import { addMenuItems } from '../../actions/add-menu-items.ts';
 import { addBookmark, bookmarksOf, goToBookmark, useBookmarks } from '../../actions/bookmarks.ts';
 import { canTestFailures } from '../../actions/can-test.ts';
-import { carryOut, commandHost } from '../../actions/effects.ts';
+import { commandHost, runEffects } from '../../actions/effects.ts';
 import { openFailureTest } from '../../actions/failure-test.ts';
 import { chooseLanguage, languageName, otherLanguages } from '../../actions/language.ts';
 import { linkEffects, partitionEffects, restoreEffects } from '../../actions/link-effects.ts';
 import { performAction } from '../../actions/perform.ts';
-import { lookAt, setSpeed, stepToNextEvent, stopAt, togglePlaying } from '../../actions/time-control.ts';
-import { canStartOver, reverse, reversible, startOver } from '../../actions/undo.ts';
+import { seekTo, setBreakpoints, setSpeed, stepToNextEvent, togglePlaying } from '../../actions/time-control.ts';
+import { canStartOver, startOver, undoOrRedo, undoTarget } from '../../actions/undo.ts';
 import { comparisons } from '../../features/comparison/presets.ts';
-import { suggestions } from '../../features/terminal/suggestions.ts';
-import { namesOf } from '../../narration/event-subjects.ts';
-import { weightOf } from '../../narration/event-weight.ts';
+import { suggestCommands } from '../../features/terminal/suggestions.ts';
+import { importanceOf } from '../../narration/event-importance.ts';
+import { nameLookupOf } from '../../narration/event-subjects.ts';
 import { sentenceText } from '../../narration/sentences.ts';
 import { timeText } from '../../narration/time-text.ts';
 import { useActivity } from '../../state/activity/activity.ts';
@@ -43,10 +43,10 @@ import { viewIds, viewName } from '../../state/views.ts';
 import { loadScenario } from '../../state/worker-client.ts';
 import { ACTION_KEYWORDS, KEYWORDS } from './keywords.ts';
 import { type Entry, isReadOnly } from './rank.ts';
-import { shortlister } from './shortlist.ts';
+import { createShortlist } from './shortlist.ts';
 
 /** Breakpoint conditions that name no object. They are commands to the worker, and are not translated. */
-const plainStops = [
+const GENERAL_BREAKPOINTS = [
   'leader changes',
   'election starts',
   'request fails',
@@ -54,29 +54,29 @@ const plainStops = [
   'container exits',
   'message lost',
 ];
-const MOMENTS = 60;
+const MAX_EVENT_ENTRIES = 60;
 /** Only links between managers are listed; the others are reached through a node's own entry. */
-const MOST_PAIRS = 21;
+const MAX_LINK_PAIRS = 21;
 
 type Ref = `${string}:${string}`;
 
 /** Returns the entries to search for a query. */
 export function entriesOf(snapshot: Snapshot, events: readonly TraceEvent[]): (query: string) => Entry[] {
   const host = commandHost(snapshot, useDock.getState().terminalHost) ?? snapshot.machines[0]?.name ?? null;
-  const first = [...doors(), ...showing(), ...adding()];
+  const first = [...defaultEntries(), ...pageEntries(), ...addEntries()];
   const aboutObjects = objectEntries(snapshot);
   const last = [
-    ...linkActions(snapshot),
-    ...suggestions(snapshot, host, useCluster.getState().selection).map(running),
-    ...stops(snapshot),
-    ...moments(snapshot, events),
-    ...comparing(),
-    ...bookmarks(),
+    ...linkEntries(snapshot),
+    ...suggestCommands(snapshot, host, useCluster.getState().selection).map(runCommandEntry),
+    ...breakpointEntries(snapshot),
+    ...eventEntries(snapshot, events),
+    ...comparisonEntries(),
+    ...bookmarkEntries(),
     ...scenarios.map(
       (start): Entry => ({
         group: t`Scenario`,
         text: start.title,
-        changes: true,
+        changesCluster: true,
         run: () => void loadScenario(start, { clients: clientsFromMenu(start) }),
       }),
     ),
@@ -87,7 +87,7 @@ export function entriesOf(snapshot: Snapshot, events: readonly TraceEvent[]): (q
 /** Returns the entry for a query that is itself a command, a time or a breakpoint. */
 export function entriesOfQuery(query: string): Entry[] {
   const text = query.trim();
-  if (/^docker\s+\S/.test(text)) return [running(text)];
+  if (/^docker\s+\S/.test(text)) return [runCommandEntry(text)];
   const moment = /^(?:(\d+):)?(?:(\d+):)?(\d+(?:\.\d+)?)\s*s?$/.exec(text);
   if (moment) {
     const [, first, second, seconds] = moment;
@@ -95,10 +95,10 @@ export function entriesOfQuery(query: string): Entry[] {
     const minutes = Number(second ?? first ?? 0);
     const at = Math.round((hours * 3600 + minutes * 60 + Number(seconds)) * 1e6);
     const time = timeText(at, 1);
-    return [{ group: t`Time`, text: t`Go to ${time}`, run: () => void lookAt({ at }) }];
+    return [{ group: t`Time`, text: t`Go to ${time}`, run: () => void seekTo({ at }) }];
   }
   const stop = /^stop (?:at |when )?(.+)$/i.exec(text);
-  return stop ? [stopping(stop[1]!)] : [];
+  return stop ? [breakpointEntry(stop[1]!)] : [];
 }
 
 /** Returns an entry that searches the events. It changes nothing, so it can lead the list for any query. */
@@ -110,85 +110,94 @@ export function eventSearch(query: string): Entry {
   };
 }
 
-const show = (text: string, run: () => void, keywords?: string): Entry => ({ group: t`Show`, text, run, keywords });
+const showEntry = (text: string, run: () => void, keywords?: string): Entry => ({
+  group: t`Show`,
+  text,
+  run,
+  keywords,
+});
 
 /** Returns the short list that is offered before the user types. */
-export function doors(): Entry[] {
+export function defaultEntries(): Entry[] {
   const simulated = [
-    show(t`Learn: all lessons`, () => openDialog('lessons'), KEYWORDS.learn),
-    show(t`Open a file, a link, pasted text or your saved work`, () => openDialog('open'), KEYWORDS.open),
-    show(t`Teach: present, assign, grade, make a lesson`, () => openDialog('teach')),
+    showEntry(t`Learn: all lessons`, () => openDialog('lessons'), KEYWORDS.learn),
+    showEntry(t`Open a file, a link, pasted text or your saved work`, () => openDialog('open'), KEYWORDS.open),
+    showEntry(t`Teach: present, assign, grade, make a lesson`, () => openDialog('teach')),
   ];
   return [
-    show(t`Glossary`, () => openDialog('glossary')),
+    showEntry(t`Glossary`, () => openDialog('glossary')),
     ...(hasCapability('scenarios') ? simulated : []),
-    show(t`History`, () => showHistory(), KEYWORDS.history),
-    show(t`Help and shortcuts`, () => openDialog('help')),
+    showEntry(t`History`, () => showHistory(), KEYWORDS.history),
+    showEntry(t`Help and shortcuts`, () => openDialog('help')),
   ];
 }
 
-export function starting(lesson: string, text: string): Entry {
+export function lessonEntry(lesson: string, text: string): Entry {
   const run = (): void => {
     const { activity } = useActivity.getState();
     if (activity.kind !== 'lesson' || activity.lesson !== lesson) void requestActivity({ kind: 'lesson', lesson });
   };
-  return { group: t`Learn`, text, changes: true, run };
+  return { group: t`Learn`, text, changesCluster: true, run };
 }
 
-function showing(): Entry[] {
+function pageEntries(): Entry[] {
   const time = (text: string, run: () => void): Entry => ({ group: t`Time`, text, run });
   return [
     ...viewIds.map(
       (id): Entry => ({ group: t`View`, text: viewName(id), run: () => useCluster.getState().setView(id) }),
     ),
     ...(hasCapability('scenarios')
-      ? [{ ...starting(FIRST_LESSON, t`Take the 10-minute intro`), keywords: KEYWORDS.intro }]
+      ? [{ ...lessonEntry(FIRST_LESSON, t`Take the 10-minute intro`), keywords: KEYWORDS.intro }]
       : []),
     ...undoEntries(),
     time(t`Pause or play`, togglePlaying),
-    time(t`Back to before the last command or fault`, () => void lookAt('command')),
-    time(t`Back to before the last event`, () => void lookAt('back')),
+    time(t`Back to before the last command or fault`, () => void seekTo('command')),
+    time(t`Back to before the last event`, () => void seekTo('back')),
     ...(hasCapability('virtualTime') ? [time(t`Step to the next event`, () => void stepToNextEvent())] : []),
-    time(t`Back to now`, () => void lookAt('now')),
+    time(t`Back to now`, () => void seekTo('now')),
     ...[0.001, 0.1, 1, 10, 100, 1000].map((speed) => time(t`Speed ×${speed}`, () => setSpeed(speed))),
-    ...(canTestFailures() ? [show(t`Failure test`, openFailureTest)] : []),
-    show(t`Dark theme`, () => chooseTheme('dark'), KEYWORDS.darkTheme),
-    show(t`Light theme`, () => chooseTheme('light'), KEYWORDS.lightTheme),
+    ...(canTestFailures() ? [showEntry(t`Failure test`, openFailureTest)] : []),
+    showEntry(t`Dark theme`, () => chooseTheme('dark'), KEYWORDS.darkTheme),
+    showEntry(t`Light theme`, () => chooseTheme('light'), KEYWORDS.lightTheme),
     ...otherLanguages().map(languageEntry),
-    show(t`Larger terminal text`, () => changeTerminalTextSize(1), KEYWORDS.textSize),
-    show(t`Smaller terminal text`, () => changeTerminalTextSize(-1), KEYWORDS.textSize),
-    show(t`Presentation mode`, () => changeSettings({ presentationMode: !useSettings.getState().presentationMode })),
-    ...(hasCapability('scenarios') ? [show(t`Assumptions and inferred calls`, () => openDialog('assumptions'))] : []),
-    show(t`Share`, () => openDialog('share')),
-    show(t`Present: speaker notes, clicker keys, prepared talks`, () => void present()),
+    showEntry(t`Larger terminal text`, () => changeTerminalTextSize(1), KEYWORDS.textSize),
+    showEntry(t`Smaller terminal text`, () => changeTerminalTextSize(-1), KEYWORDS.textSize),
+    showEntry(t`Presentation mode`, () =>
+      changeSettings({ presentationMode: !useSettings.getState().presentationMode }),
+    ),
+    ...(hasCapability('scenarios')
+      ? [showEntry(t`Assumptions and inferred calls`, () => openDialog('assumptions'))]
+      : []),
+    showEntry(t`Share`, () => openDialog('share')),
+    showEntry(t`Present: speaker notes, clicker keys, prepared talks`, () => void present()),
   ];
 }
 
 /** The entry shows the language's own name, such as Deutsch. Its name in the page's language finds it too. */
 function languageEntry(language: string): Entry {
   const translated = new Intl.DisplayNames(i18n.locale, { type: 'language' }).of(language);
-  return show(languageName(language), () => void chooseLanguage(language), `${translated} ${KEYWORDS.language}`);
+  return showEntry(languageName(language), () => void chooseLanguage(language), `${translated} ${KEYWORDS.language}`);
 }
 
-function adding(): Entry[] {
-  return additions().map(({ label, description, effect }) => ({
+function addEntries(): Entry[] {
+  return addMenuItems().map(({ label, description, effect }) => ({
     group: t`Action`,
     text: t`Add: ${label}`,
     keywords: `${KEYWORDS.add} ${description}`,
-    changes: effect.type !== 'form',
-    run: () => carryOut([effect]),
+    changesCluster: effect.type !== 'form',
+    run: () => runEffects([effect]),
   }));
 }
 
 function undoEntries(): Entry[] {
-  const entry = (text: string, run: () => unknown): Entry => ({ group: t`Time`, text, changes: true, run });
-  const reversing = (['undo', 'redo'] as const).flatMap((direction) => {
-    const action = reversible(direction);
+  const entry = (text: string, run: () => unknown): Entry => ({ group: t`Time`, text, changesCluster: true, run });
+  const undoAndRedo = (['undo', 'redo'] as const).flatMap((direction) => {
+    const action = undoTarget(direction);
     const name = action && actionName(action);
-    return name ? entry(direction === 'undo' ? t`Undo: ${name}` : t`Redo: ${name}`, () => reverse(direction)) : [];
+    return name ? entry(direction === 'undo' ? t`Undo: ${name}` : t`Redo: ${name}`, () => undoOrRedo(direction)) : [];
   });
   return [
-    ...reversing,
+    ...undoAndRedo,
     ...(canStartOver() ? [{ ...entry(t`Start over`, startOver), keywords: KEYWORDS.startOver }] : []),
   ];
 }
@@ -198,41 +207,44 @@ async function present(): Promise<void> {
   startPresenting();
 }
 
-function goTo(text: string, ref: Ref): Entry {
+function goToEntry(text: string, ref: Ref): Entry {
   return { group: t`Go to`, text, run: () => useCluster.getState().select(ref) };
 }
 
 type Shortlist = { machines: readonly MachineView[]; tasks: readonly TaskView[] };
 
 function objectEntries(snapshot: Snapshot): (query: string) => Entry[] {
-  const machinesFor = shortlister(snapshot.machines, ({ name, role }) => `${name} ${role ?? ''}`);
-  const tasksFor = shortlister(snapshot.tasks, (task) => `${taskName(task)} ${task.state}`);
+  const machinesFor = createShortlist(snapshot.machines, ({ name, role }) => `${name} ${role ?? ''}`);
+  const tasksFor = createShortlist(snapshot.tasks, (task) => `${taskName(task)} ${task.state}`);
   return (query) => {
     const shortlist = { machines: machinesFor(query), tasks: tasksFor(query) };
-    return [...objects(snapshot, shortlist), ...actions(snapshot, shortlist)];
+    return [...goToEntries(snapshot, shortlist), ...actionEntries(snapshot, shortlist)];
   };
 }
 
-function objects({ machines: hosts, services }: Snapshot, { machines, tasks }: Shortlist): Entry[] {
+function goToEntries({ machines: hosts, services }: Snapshot, { machines, tasks }: Shortlist): Entry[] {
   return [
     ...machines.map(({ name, role }) =>
-      goTo(role === 'manager' ? t`${name}, manager` : role === 'worker' ? t`${name}, worker` : name, `machine:${name}`),
+      goToEntry(
+        role === 'manager' ? t`${name}, manager` : role === 'worker' ? t`${name}, worker` : name,
+        `machine:${name}`,
+      ),
     ),
-    ...services.map(({ id, name }) => goTo(t`${name}, service`, `service:${id}`)),
+    ...services.map(({ id, name }) => goToEntry(t`${name}, service`, `service:${id}`)),
     ...tasks.map((task) => {
       const [name, state] = [taskName(task), task.state];
-      return goTo(t`${name}, task (${state})`, `task:${task.id}`);
+      return goToEntry(t`${name}, task (${state})`, `task:${task.id}`);
     }),
     ...hosts.flatMap(({ name: node, containers }) =>
       containers
         .filter(({ taskId }) => taskId === null)
-        .map(({ id, name }) => goTo(t`${name}, container on ${node}`, `container:${id}`)),
+        .map(({ id, name }) => goToEntry(t`${name}, container on ${node}`, `container:${id}`)),
     ),
   ];
 }
 
 /** Returns the enabled actions of nodes, services and running tasks. */
-function actions(snapshot: Snapshot, { machines, tasks }: Shortlist): Entry[] {
+function actionEntries(snapshot: Snapshot, { machines, tasks }: Shortlist): Entry[] {
   const refs: { ref: Ref; name: string }[] = [
     ...machines.map(({ name }) => ({ ref: `machine:${name}` as const, name })),
     ...snapshot.services.map(({ id, name }) => ({ ref: `service:${id}` as const, name })),
@@ -243,16 +255,16 @@ function actions(snapshot: Snapshot, { machines, tasks }: Shortlist): Entry[] {
   return refs.flatMap(({ ref, name }) => {
     const subject = subjectOf(snapshot, ref);
     if (!subject) return [];
-    const harmless = goTo(name, ref);
+    const harmless = goToEntry(name, ref);
     return actionsFor(subject)
-      .filter((action) => action.disabled(subject) === null)
+      .filter((action) => action.disabledReason(subject) === null)
       .map(
         (action): Entry => ({
           group: t`Action`,
           text: `${action.label(subject).replace(/ ?…$/, '')}: ${name}`,
           keywords: ACTION_KEYWORDS[action.id],
-          changes: !opensForm(action, subject),
-          harmless,
+          changesCluster: !opensForm(action, subject),
+          harmlessAlternative: harmless,
           run: () => performAction(action, ref),
         }),
       );
@@ -260,9 +272,9 @@ function actions(snapshot: Snapshot, { machines, tasks }: Shortlist): Entry[] {
 }
 
 /** Returns entries that cut and restore links, as the keyboard's alternative to the mouse gestures. */
-function linkActions(snapshot: Snapshot): Entry[] {
+function linkEntries(snapshot: Snapshot): Entry[] {
   const tool = (text: string, run: () => void): Entry => ({ group: t`Tool`, text, run });
-  const act = (text: string, run: () => void): Entry => ({ group: t`Action`, text, changes: true, run });
+  const act = (text: string, run: () => void): Entry => ({ group: t`Action`, text, changesCluster: true, run });
   const picked = useCluster
     .getState()
     .picked.map(splitRef)
@@ -276,13 +288,13 @@ function linkActions(snapshot: Snapshot): Entry[] {
     { ...tool(t`Partition the network`, () => toggleTool('scissors')), keywords: KEYWORDS.partition },
     tool(t`Select several objects`, () => toggleTool('lasso')),
     ...(links.length > 0
-      ? [{ ...act(t`Restore all links`, () => carryOut(restoreEffects(snapshot))), keywords: KEYWORDS.restore }]
+      ? [{ ...act(t`Restore all links`, () => runEffects(restoreEffects(snapshot))), keywords: KEYWORDS.restore }]
       : []),
-    ...(picked.length > 1 ? [act(t`Isolate ${nodes}`, () => carryOut(partitionEffects(snapshot, picked)))] : []),
+    ...(picked.length > 1 ? [act(t`Isolate ${nodes}`, () => runEffects(partitionEffects(snapshot, picked)))] : []),
     ...pairs
-      .slice(0, MOST_PAIRS)
+      .slice(0, MAX_LINK_PAIRS)
       .flatMap(([from, to]) => [
-        act(t`Cut the link between ${from} and ${to}`, () => carryOut(linkEffects(links, [from, to], true))),
+        act(t`Cut the link between ${from} and ${to}`, () => runEffects(linkEffects(links, [from, to], true))),
         tool(t`Delay, jitter and loss of the link between ${from} and ${to}`, () => chooseLink({ from, to })),
       ]),
   ];
@@ -302,24 +314,29 @@ function onManager(act: (host: string, command: string) => void, command: string
 const CUT_LINE = '\x05\x15';
 
 /** Returns an entry that types a command at a manager's prompt, without running it. */
-export function typing(command: string): Entry {
+export function typeCommandEntry(command: string): Entry {
   return { group: t`Type`, text: command, isCommand: true, run: () => onManager(sendInput, CUT_LINE + command) };
 }
 
-function running(command: string): Entry {
-  const harmless = typing(command);
+function runCommandEntry(command: string): Entry {
+  const harmless = typeCommandEntry(command);
   return {
     ...harmless,
     group: t`Run`,
-    changes: !isReadOnly(command),
-    harmless,
+    changesCluster: !isReadOnly(command),
+    harmlessAlternative: harmless,
     run: () => onManager(typeCommand, command),
   };
 }
 
-function comparing(): Entry[] {
+function comparisonEntries(): Entry[] {
   const { branches, branch } = useCluster.getState();
-  const entry = (text: string, run: () => void, changes = false): Entry => ({ group: t`Compare`, text, changes, run });
+  const entry = (text: string, run: () => void, changes = false): Entry => ({
+    group: t`Compare`,
+    text,
+    changesCluster: changes,
+    run,
+  });
   if (useComparison.getState().active) return [entry(t`End the comparison`, () => void leaveActivity(), true)];
   return [
     ...comparisons.map((one) => entry(one.title, () => void compare(one), true)),
@@ -330,7 +347,7 @@ function comparing(): Entry[] {
   ];
 }
 
-function bookmarks(): Entry[] {
+function bookmarkEntries(): Entry[] {
   const list = bookmarksOf(useBookmarks.getState(), useCluster.getState().sessionNumber);
   return [
     { group: t`Time`, text: t`Add a bookmark`, run: () => void addBookmark() },
@@ -341,33 +358,33 @@ function bookmarks(): Entry[] {
   ];
 }
 
-function stops({ machines, services }: Snapshot): Entry[] {
+function breakpointEntries({ machines, services }: Snapshot): Entry[] {
   return [
-    ...plainStops,
+    ...GENERAL_BREAKPOINTS,
     ...services.flatMap(({ name }) => [`task ${name}.* failed`, `task ${name}.* running`, `update ${name} completed`]),
     ...machines.map(({ name }) => `node ${name} down`),
-  ].map(stopping);
+  ].map(breakpointEntry);
 }
 
-function stopping(condition: string): Entry {
+function breakpointEntry(condition: string): Entry {
   return {
     group: t`Breakpoint`,
     text: t`Stop when ${condition}`,
-    run: () => void stopAt([...new Set([...useCluster.getState().stops, condition])]),
+    run: () => void setBreakpoints([...new Set([...useCluster.getState().stops, condition])]),
   };
 }
 
-function moments(snapshot: Snapshot, events: readonly TraceEvent[]): Entry[] {
-  const names = namesOf(snapshot, events);
+function eventEntries(snapshot: Snapshot, events: readonly TraceEvent[]): Entry[] {
+  const names = nameLookupOf(snapshot, events);
   return events
-    .filter((event) => weightOf(event) >= 3)
-    .slice(-MOMENTS)
+    .filter((event) => importanceOf(event) >= 3)
+    .slice(-MAX_EVENT_ENTRIES)
     .reverse()
     .map((event) => ({
       group: t`Time`,
       text: `${timeText(event.at, 1)} ${sentenceText(event, names)}`,
       run: () => {
-        void lookAt({ event: event.id });
+        void seekTo({ event: event.id });
         useCluster.getState().select(`event:${event.id}`);
       },
     }));

@@ -9,24 +9,24 @@ export function matchScore(text: string, query: string): number {
   for (const word of wanted) {
     const at = found.indexOf(word);
     if (at < 0) return 0;
-    score += at === 0 ? 8 : isBeginning(found, at) || isBeginning(found, found.indexOf(` ${word}`) + 1) ? 5 : 1;
+    score += at === 0 ? 8 : isWordStart(found, at) || isWordStart(found, found.indexOf(` ${word}`) + 1) ? 5 : 1;
   }
   return score / wanted.length + 1 / (1 + text.length / 20);
 }
 
-const isBeginning = (text: string, at: number): boolean => at > 0 && /[\s.:/-]/.test(text[at - 1] ?? '');
+const isWordStart = (text: string, at: number): boolean => at > 0 && /[\s.:/-]/.test(text[at - 1] ?? '');
 
 /** Returns the best matches first. Entries with equal scores keep their order. */
 export function bestMatches<Entry>(
   entries: readonly Entry[],
   textOf: (entry: Entry) => string,
   query: string,
-  most: number,
+  limit: number,
 ): Entry[] {
   return entries
     .map((entry, order) => ({ entry, order, score: matchScore(textOf(entry), query) }))
     .filter(({ score }) => score > 0)
     .sort((a, b) => b.score - a.score || a.order - b.order)
-    .slice(0, most)
+    .slice(0, limit)
     .map(({ entry }) => entry);
 }

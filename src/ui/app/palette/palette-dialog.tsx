@@ -10,7 +10,7 @@ import { eventsShown, useCluster } from '../../state/cluster-store.ts';
 import { closeDialog } from '../../state/dialog.ts';
 import { entriesOf } from './entries.ts';
 import type { Entry } from './rank.ts';
-import { type Offer, resultsFor } from './results.ts';
+import { type EntrySource, resultsFor } from './results.ts';
 
 export default function PaletteDialog() {
   const [query, setQuery] = useState('');
@@ -19,7 +19,7 @@ export default function PaletteDialog() {
   const field = useRef<HTMLInputElement>(null);
   const list = useId();
   // The entries come from one snapshot, so that the list does not move under the pointer.
-  const offer = useMemo((): Offer => {
+  const entrySource = useMemo((): EntrySource => {
     const state = useCluster.getState();
     const { snapshot } = state;
     if (!snapshot) return { entriesFor: () => [], names: new Set() };
@@ -27,9 +27,9 @@ export default function PaletteDialog() {
     return { entriesFor: entriesOf(snapshot, eventsShown(state)), names };
   }, []);
   const answers = useSearch(query);
-  const found = useMemo(
-    () => resultsFor(query, offer, answers, showsAll ? null : () => setShowsAll(true)),
-    [query, offer, answers, showsAll],
+  const results = useMemo(
+    () => resultsFor(query, entrySource, answers, showsAll ? null : () => setShowsAll(true)),
+    [query, entrySource, answers, showsAll],
   );
   const choose = (entry: Entry | undefined) => {
     if (!entry) return;
@@ -42,12 +42,12 @@ export default function PaletteDialog() {
     const step = steps[event.key];
     if (step !== undefined) {
       event.preventDefault();
-      const next = Math.max(0, Math.min(found.length - 1, active + step));
+      const next = Math.max(0, Math.min(results.length - 1, active + step));
       setActive(next);
       document.getElementById(`${list}-${next}`)?.scrollIntoView({ block: 'nearest' });
     } else if (event.key === 'Enter') {
       event.preventDefault();
-      choose(found[active]);
+      choose(results[active]);
     }
   };
   return (
@@ -62,7 +62,7 @@ export default function PaletteDialog() {
         role="combobox"
         aria-expanded="true"
         aria-controls={list}
-        aria-activedescendant={found.length > 0 ? `${list}-${active}` : undefined}
+        aria-activedescendant={results.length > 0 ? `${list}-${active}` : undefined}
         aria-label={t`Ask a question, or search for an object, action or command`}
         placeholder={t`A term, a lesson or a question. Or: kill node3, --constraint, 0:17`}
         value={query}
@@ -75,7 +75,7 @@ export default function PaletteDialog() {
         className={`${fieldClass} h-10 w-full px-3 text-lens`}
       />
       <p role="status" className="min-h-6 px-3 pt-1 text-small text-t2">
-        {answers.notice || (found.length === 0 ? t`No results` : '')}
+        {answers.notice || (results.length === 0 ? t`No results` : '')}
       </p>
       <div
         key={query}
@@ -84,7 +84,7 @@ export default function PaletteDialog() {
         aria-label={t`Results`}
         className="h-[clamp(120px,100*var(--dvh)-186px,640px)] overflow-y-auto"
       >
-        {found.map((entry, index) => (
+        {results.map((entry, index) => (
           // biome-ignore lint/a11y/useKeyWithClickEvents: the keys are the input's.
           <div
             // biome-ignore lint/suspicious/noArrayIndexKey: two tasks of one slot have the same text.

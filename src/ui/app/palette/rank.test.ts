@@ -9,8 +9,8 @@ const entry = (group: string, text: string, more: Partial<Entry> = {}): Entry =>
 });
 const fallback = entry('Show', 'Search the events');
 const entries = [
-  entry('Action', 'Remove: web', { changes: true, harmless: entry('Go to', 'web') }),
-  entry('Scenario', 'Empty', { changes: true }),
+  entry('Action', 'Remove: web', { changesCluster: true, harmlessAlternative: entry('Go to', 'web') }),
+  entry('Scenario', 'Empty', { changesCluster: true }),
   entry('Go to', 'web, service'),
 ];
 const texts = (query: string) => harmlessFirst(rank([], entries, query), fallback).map(({ text }) => text);
@@ -27,7 +27,7 @@ describe('the first result', () => {
 
   it('changes nothing for any part of any entry', () => {
     const queries = entries.flatMap(({ text }) => [...text].flatMap((_, at) => [text.slice(0, at), text.slice(at)]));
-    expect(queries.filter((query) => harmlessFirst(rank([], entries, query), fallback)[0]?.changes)).toEqual([]);
+    expect(queries.filter((query) => harmlessFirst(rank([], entries, query), fallback)[0]?.changesCluster)).toEqual([]);
   });
 });
 

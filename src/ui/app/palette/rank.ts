@@ -10,9 +10,9 @@ export interface Entry {
   keywords?: string;
   isCommand?: boolean;
   /** Running it changes or replaces the cluster. */
-  changes?: boolean;
+  changesCluster?: boolean;
   /** The entry to put before this one if it would otherwise come first. */
-  harmless?: Entry;
+  harmlessAlternative?: Entry;
   /** The passage of documentation that is shown in place of `text`. */
   hit?: Hit;
   /** Running it does not close the search. */
@@ -20,24 +20,25 @@ export interface Entry {
   run(): void;
 }
 
-const MOST_RESULTS = 40;
+const MAX_RESULTS = 40;
 /** Words that a query may contain without meaning anything. */
 const FILLERS = t`a an the to of my`.split(' ');
 
 /** Returns the entries that match the query, best first. `exact` ones come from the query itself and lead. */
 export function rank(exact: readonly Entry[], entries: readonly Entry[], query: string): Entry[] {
-  const byText = bestMatches(entries, ({ group, text }) => `${text} ${group}`, query, MOST_RESULTS);
+  const byText = bestMatches(entries, ({ group, text }) => `${text} ${group}`, query, MAX_RESULTS);
   const others = entries.filter((entry) => entry.keywords && !byText.includes(entry));
-  const essence = query.replace(/\S+/g, (word) => (FILLERS.includes(word.toLowerCase()) ? '' : word)).trim() || query;
-  const byKeywords = bestMatches(others, ({ text, keywords }) => `${text} ${keywords}`, essence, MOST_RESULTS);
-  const matches = [...byText, ...byKeywords].slice(0, MOST_RESULTS);
+  const withoutFillers =
+    query.replace(/\S+/g, (word) => (FILLERS.includes(word.toLowerCase()) ? '' : word)).trim() || query;
+  const byKeywords = bestMatches(others, ({ text, keywords }) => `${text} ${keywords}`, withoutFillers, MAX_RESULTS);
+  const matches = [...byText, ...byKeywords].slice(0, MAX_RESULTS);
   return [...exact, ...matches.filter(({ text }) => !exact.some((entry) => entry.text === text))];
 }
 
 /** Puts a harmless entry before a first one that changes the cluster. `fallback` must be harmless. */
 export function harmlessFirst(found: Entry[], fallback: Entry): Entry[] {
   const [first] = found;
-  return first?.changes ? [first.harmless ?? fallback, ...found] : found;
+  return first?.changesCluster ? [first.harmlessAlternative ?? fallback, ...found] : found;
 }
 
 /** Returns true for a single docker command that only reads. */

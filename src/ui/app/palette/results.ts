@@ -1,15 +1,15 @@
 /** Merges the palette's actions and objects for a query with the matching passages of documentation. */
 import { t } from '@lingui/core/macro';
 import type { Hit } from '../../../course/search/search.ts';
-import { addressOf } from '../../player/search/hit-text.tsx';
-import type { Answers } from '../../player/search/use-search.ts';
-import { doors, entriesOfQuery, eventSearch, starting, typing } from './entries.ts';
+import { hitUrl } from '../../player/search/hit-text.tsx';
+import type { SearchResults } from '../../player/search/use-search.ts';
+import { defaultEntries, entriesOfQuery, eventSearch, lessonEntry, typeCommandEntry } from './entries.ts';
 import { type Entry, harmlessFirst, rank } from './rank.ts';
 
 /** At most this many entries come before the passages, unless the user asks for more. */
-const LEADING = 2;
+const MAX_LEADING_ENTRIES = 2;
 
-export interface Offer {
+export interface EntrySource {
   entriesFor(query: string): Entry[];
   /** The names of the cluster's nodes and services, in lower case. */
   names: ReadonlySet<string>;
@@ -18,38 +18,38 @@ export interface Offer {
 /** Returns the rows of the palette. `showAll` expands the entries, and is null once it has been called. */
 export function resultsFor(
   query: string,
-  offer: Offer,
-  { search, hits, lessons }: Answers,
+  entrySource: EntrySource,
+  { search, hits, lessons }: SearchResults,
   showAll: (() => void) | null,
 ): Entry[] {
-  if (query.trim() === '') return doors();
+  if (query.trim() === '') return defaultEntries();
   const exact = entriesOfQuery(query);
   // `2377` could be a time, and `docker swarm ports` a command.
   const isNumber = /^\d{3,}$/.test(query.trim());
   const isQuestion =
     hits.length > 0 && (isNumber || (exact[0]?.isCommand === true && !search?.isCommand(query.trim())));
-  const matching = (words: string): Entry[] => rank(isQuestion ? [] : exact, offer.entriesFor(words), words);
+  const matching = (words: string): Entry[] => rank(isQuestion ? [] : exact, entrySource.entriesFor(words), words);
   const asTyped = matching(query);
   const entries = asTyped.length > 0 || !search ? asTyped : matching(search.corrected(query));
-  const passages = [...hits.map(reading), ...(isQuestion ? exact : [])];
+  const passages = [...hits.map(passageEntry), ...(isQuestion ? exact : [])];
   // Starting a lesson replaces the cluster, so the best passage stays ahead.
-  passages.splice(1, 0, ...lessons.map(({ lesson, title }) => starting(lesson!, t`Start the lesson: ${title}`)));
-  const namesObject = query.split(/[\s.]+/).some((word) => offer.names.has(word.toLowerCase()));
+  passages.splice(1, 0, ...lessons.map(({ lesson, title }) => lessonEntry(lesson!, t`Start the lesson: ${title}`)));
+  const namesObject = query.split(/[\s.]+/).some((word) => entrySource.names.has(word.toLowerCase()));
   if (hits.length === 0 || namesObject || (exact.length > 0 && !isQuestion))
     return harmlessFirst([...entries, ...passages], eventSearch(query.trim()));
 
   // The best passage takes the place of the harmless first entry, so that no row moves when it arrives.
-  const first = entries[0]?.changes ? passages.splice(0, 1) : [];
-  const count = entries.length - LEADING;
+  const first = entries[0]?.changesCluster ? passages.splice(0, 1) : [];
+  const count = entries.length - MAX_LEADING_ENTRIES;
   if (!showAll || count < 2) return [...first, ...entries, ...passages];
   const more: Entry = { group: '', text: t`Show ${count} more like these`, staysOpen: true, run: showAll };
-  return [...first, ...entries.slice(0, LEADING), more, ...passages];
+  return [...first, ...entries.slice(0, MAX_LEADING_ENTRIES), more, ...passages];
 }
 
-function reading(hit: Hit): Entry {
+function passageEntry(hit: Hit): Entry {
   const { command, title } = hit.passage;
-  const address = addressOf(hit);
-  if (command && !address) return { ...typing(`${command} --help`), hit };
+  const address = hitUrl(hit);
+  if (command && !address) return { ...typeCommandEntry(`${command} --help`), hit };
   return {
     group: '',
     text: title,

@@ -1,12 +1,12 @@
 import { expect, it } from 'vitest';
-import { shortlister } from './shortlist.ts';
+import { createShortlist } from './shortlist.ts';
 
 const names = Array.from({ length: 5000 }, (_, index) => `web.${index + 1}`);
-const shortlist = shortlister(names, (name) => name);
+const shortlist = createShortlist(names, (name) => name);
 
 it('keeps a short list whole', () => {
   const few = names.slice(0, 100);
-  expect(shortlister(few, (name) => name)('web.7')).toBe(few);
+  expect(createShortlist(few, (name) => name)('web.7')).toBe(few);
 });
 
 it('puts the named object first, whatever else the query says', () => {

@@ -1,15 +1,15 @@
 /** Picks the objects that a query may mean. A large cluster has too many to build entries for all of them. */
 
 /** A list up to this length is not shortened. */
-const SEARCHED_WHOLE = 200;
+const MAX_UNFILTERED_ROWS = 200;
 const SHORTLIST_LENGTH = 50;
 
 /** Returns a function that gives the rows whose names contain most of a query, short names first. */
-export function shortlister<Row>(
+export function createShortlist<Row>(
   rows: readonly Row[],
   nameOf: (row: Row) => string,
 ): (query: string) => readonly Row[] {
-  if (rows.length <= SEARCHED_WHOLE) return () => rows;
+  if (rows.length <= MAX_UNFILTERED_ROWS) return () => rows;
   const named = rows.map((row) => ({ row, name: nameOf(row).toLowerCase() }));
   return (query) => {
     const words = query.toLowerCase().split(/\s+/).filter(Boolean);

@@ -63,7 +63,7 @@ export default function HelpDialog() {
       <h3 className="mt-5 mb-2 font-[650]">{t`Keyboard shortcuts`}</h3>
       <dl className="grid grid-cols-[auto_1fr] gap-x-4 gap-y-[6px] sm:grid-cols-[auto_1fr_auto_1fr]">
         {keyBindings.map((binding) => (
-          <div key={binding.does} className="contents">
+          <div key={binding.description} className="contents">
             <dt className="flex gap-1">
               {binding.keys.map((key) => {
                 const name = keyNames[key] ?? shortcutName(key) ?? key;
@@ -79,7 +79,7 @@ export default function HelpDialog() {
                 );
               })}
             </dt>
-            <dd className="text-t2">{binding.does}</dd>
+            <dd className="text-t2">{binding.description}</dd>
           </div>
         ))}
       </dl>

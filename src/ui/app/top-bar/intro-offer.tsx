@@ -12,7 +12,7 @@ import { useMedia } from '../../state/hooks.ts';
 import { readSetting, writeSetting } from '../../state/settings.ts';
 
 /** The key is public, and dates from when the tour was offered here. */
-const setting = 'swarmscope.tour';
+const INTRO_OFFERED_KEY = 'swarmscope.tour';
 
 export function IntroOffer() {
   const hasLesson = useHasLessonColumn();
@@ -20,9 +20,9 @@ export function IntroOffer() {
   const isImported = useCluster((state) => state.start?.imported !== undefined);
   const isMedium = useMedia('(min-width: 1260px)');
   useEffect(() => {
-    if (hasLesson) writeSetting(setting, 'offered');
+    if (hasLesson) writeSetting(INTRO_OFFERED_KEY, 'offered');
   }, [hasLesson]);
-  if (hasLesson || isImported || readSetting(setting) !== null) return null;
+  if (hasLesson || isImported || readSetting(INTRO_OFFERED_KEY) !== null) return null;
   return (
     <Button
       tooltip={t`New to Swarm? Kill a container, kill the leader, follow a request and roll out an update.`}

@@ -25,12 +25,12 @@ import { type JSX, useRef, useState } from 'react';
 import { retrying } from '../../../lib/retry.ts';
 import { canTestFailures } from '../../actions/can-test.ts';
 import { chooseLanguage, languageName, otherLanguages } from '../../actions/language.ts';
-import { canStartOver, reverse, reversible, startOver } from '../../actions/undo.ts';
+import { canStartOver, startOver, undoOrRedo, undoTarget } from '../../actions/undo.ts';
 import { lazyWithRetry } from '../../components/lazy.tsx';
 import { Menu, type MenuItem, type MenuSection } from '../../components/menu.tsx';
 import { AnchoredPopover } from '../../components/popover.tsx';
 import { Slider } from '../../components/slider.tsx';
-import { openList } from '../../features/problems/list-state.ts';
+import { openProblemList } from '../../features/problems/list-state.ts';
 import { isPhoneNow } from '../../state/breakpoints.ts';
 import { hasCapability } from '../../state/capabilities.ts';
 import { useCluster } from '../../state/cluster-store.ts';
@@ -99,8 +99,8 @@ function sections(hasTeach: boolean, openSetting: (setting: Setting) => void): M
   return [
     {
       items: [
-        ...(isNarrow && reversible('redo')
-          ? [{ label: t`Redo`, icon: Redo2, onAction: () => void reverse('redo') }]
+        ...(isNarrow && undoTarget('redo')
+          ? [{ label: t`Redo`, icon: Redo2, onAction: () => void undoOrRedo('redo') }]
           : []),
         ...(hasSearch ? [{ label: t`Search`, icon: Search, onAction: () => openDialog('palette') }] : []),
         ...(hasTeach ? ifSimulated({ label: t`Teach`, icon: GraduationCap, onAction: () => openDialog('teach') }) : []),
@@ -162,7 +162,7 @@ function captionItems(openOptions: () => void): MenuItem[] {
   const story = snapshot?.story;
   const items: MenuItem[] = [];
   if (!withheld && !hidden.includes('problems'))
-    items.push({ label: t`Problem list`, icon: ListChecks, onAction: openList });
+    items.push({ label: t`Problem list`, icon: ListChecks, onAction: openProblemList });
   if (hidden.includes('story')) return items;
   if (story?.phase.is === 'recap')
     items.push({ label: t`Dismiss the recap`, icon: X, onAction: () => dismissRecaps(story.trigger) });

@@ -65,7 +65,7 @@ function Actions({ iconsOnly, isPhone = false }: { iconsOnly: boolean; isPhone?:
   const isCopy = useCluster((state) => state.start?.name === 'taken-home');
   const isImported = useCluster((state) => state.start?.imported !== undefined);
   // The German labels set this width.
-  const hasRoomForTeach = useMedia('(min-width: 1200px)');
+  const hasSpaceForTeach = useMedia('(min-width: 1200px)');
   const dialogButton = { variant: 'quiet', 'aria-haspopup': 'dialog' } as const;
   return (
     <div className={`flex flex-none items-center justify-end desktop:gap-0.5 ${isPhone ? 'ml-auto' : ''}`}>
@@ -79,7 +79,7 @@ function Actions({ iconsOnly, isPhone = false }: { iconsOnly: boolean; isPhone?:
             onClick={() => openDialog('lessons')}
             {...(iconsOnly ? { icon: BookOpen, 'aria-label': t`Learn` } : { children: t`Learn` })}
           />
-          {hasRoomForTeach && (
+          {hasSpaceForTeach && (
             <Button {...dialogButton} onClick={() => openDialog('teach')}>
               {t`Teach`}
             </Button>
@@ -113,7 +113,7 @@ function Actions({ iconsOnly, isPhone = false }: { iconsOnly: boolean; isPhone?:
         onClick={() => openDialog('palette')}
       />
       <FullScreenButton />
-      <MoreMenu hasTeach={!hasRoomForTeach} />
+      <MoreMenu hasTeach={!hasSpaceForTeach} />
     </div>
   );
 }

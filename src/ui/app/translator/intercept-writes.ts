@@ -3,7 +3,7 @@
 /** Must call `write` and return its result. `node` is the one whose text or children will change. */
 type Interceptor = (node: Node, write: () => unknown) => unknown;
 
-const TO_ITSELF = [
+const WRITES_TO_SELF = [
   ...[
     'appendChild',
     'insertBefore',
@@ -16,15 +16,15 @@ const TO_ITSELF = [
   ],
   ...['nodeValue', 'data', 'appendData', 'textContent', 'innerText', 'innerHTML'],
 ];
-const TO_PARENT = ['remove', 'before', 'after', 'replaceWith'];
+const WRITES_TO_PARENT = ['remove', 'before', 'after', 'replaceWith'];
 
 export function interceptWrites(intercept: Interceptor): void {
   for (const { prototype } of [Node, CharacterData, Element, HTMLElement])
-    for (const name of [...TO_ITSELF, ...TO_PARENT]) {
+    for (const name of [...WRITES_TO_SELF, ...WRITES_TO_PARENT]) {
       const descriptor = Object.getOwnPropertyDescriptor(prototype, name);
       if (!descriptor) continue;
       const kind = descriptor.set ? 'set' : 'value';
-      const changesParent = TO_PARENT.includes(name);
+      const changesParent = WRITES_TO_PARENT.includes(name);
       Object.defineProperty(prototype, name, {
         [kind](this: Node, ...values: unknown[]): unknown {
           const node = changesParent ? (this.parentNode ?? this) : this;

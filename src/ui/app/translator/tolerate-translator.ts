@@ -14,7 +14,7 @@ import { rememberOriginals, restoreAround } from './translated-blocks.ts';
 export function tolerateTranslator(): void {
   let isTranslated = false;
   // One batch of records comes from one script.
-  const notice = (records: MutationRecord[]): void => {
+  const onMutations = (records: MutationRecord[]): void => {
     if (!isTranslated) {
       isTranslated = document.documentElement.lang !== i18n.locale || records.some(addsFont);
       if (!isTranslated) return;
@@ -22,13 +22,13 @@ export function tolerateTranslator(): void {
     }
     rememberOriginals(records);
   };
-  const observer = new MutationObserver(notice);
+  const observer = new MutationObserver(onMutations);
   observer.observe(document.body, { subtree: true, childList: true, characterDataOldValue: true });
-  new MutationObserver(() => notice(observer.takeRecords())).observe(document.documentElement, {
+  new MutationObserver(() => onMutations(observer.takeRecords())).observe(document.documentElement, {
     attributeFilter: ['lang'],
   });
   // An automatic translation may have begun before this script.
-  notice([]);
+  onMutations([]);
 }
 
 /** Returns true if the record adds a `<font>`, which translators create and the page never does. */
@@ -42,9 +42,9 @@ function guardWrites(observer: MutationObserver): void {
   const changed: Node[] = [];
   const ownRecords: MutationRecord[] = [];
   let isWriting = false;
-  const asPage = (write: () => unknown): unknown => {
-    const foreign = observer.takeRecords();
-    if (foreign.length > 0) rememberOriginals(foreign);
+  const runAsPageWrite = (write: () => unknown): unknown => {
+    const translatorRecords = observer.takeRecords();
+    if (translatorRecords.length > 0) rememberOriginals(translatorRecords);
     isWriting = true;
     try {
       return write();
@@ -57,13 +57,13 @@ function guardWrites(observer: MutationObserver): void {
     const nodes = changed.splice(0);
     // A translator that runs as a script of the page shares its prototypes.
     if (ownRecords.some(addsFont)) rememberOriginals(ownRecords);
-    else asPage(() => renewSentences(nodes));
+    else runAsPageWrite(() => renewSentences(nodes));
     ownRecords.length = 0;
   };
   interceptWrites((node, write) => {
     if (isWriting) return write();
     if (changed.push(node) === 1) queueMicrotask(finish);
-    return asPage(() => {
+    return runAsPageWrite(() => {
       changed.push(...restoreAround(node));
       return write();
     });

@@ -10,11 +10,11 @@ import { stepOf } from '../../player/store/lesson-store.ts';
 import { addHint, changeStep, useRecorder } from './lesson-recorder.ts';
 
 /** Edits the hints. The author makes a mistake while recording, and then selects it as a hint's condition. */
-export function Hints() {
+export function HintFields() {
   const hints = useRecorder(stepOf)?.hints ?? [];
   const proposed = useRecorder((state) => state.proposed);
-  const change = (at: number, one: Partial<Hint>) =>
-    changeStep({ hints: hints.map((hint, index) => (index === at ? { ...hint, ...one } : hint)) });
+  const change = (at: number, fields: Partial<Hint>) =>
+    changeStep({ hints: hints.map((hint, index) => (index === at ? { ...hint, ...fields } : hint)) });
   return (
     <details open={hints.length > 0 || undefined}>
       <summary className="cursor-pointer text-small text-t2 phone:min-h-11">{t`Hints for mistakes`}</summary>
@@ -68,13 +68,14 @@ export function Hints() {
   );
 }
 
-const blank: Prediction = { question: '', answers: ['', ''], right: 0, because: '' };
-const MOST_ANSWERS = 6;
+const EMPTY_QUESTION: Prediction = { question: '', answers: ['', ''], right: 0, because: '' };
+const MAX_ANSWERS = 6;
 
-export function Question() {
+export function QuestionFields() {
   const predict = useRecorder(stepOf)?.predict;
-  if (!predict) return <Button onClick={() => changeStep({ predict: blank })}>{t`Add a prediction question`}</Button>;
-  const change = (one: Partial<Prediction>) => changeStep({ predict: { ...predict, ...one } });
+  if (!predict)
+    return <Button onClick={() => changeStep({ predict: EMPTY_QUESTION })}>{t`Add a prediction question`}</Button>;
+  const change = (fields: Partial<Prediction>) => changeStep({ predict: { ...predict, ...fields } });
   return (
     <fieldset className={`${well} p-3`}>
       <legend className="px-1 text-small text-t2">{t`Prediction question: select the correct answer`}</legend>
@@ -118,7 +119,7 @@ export function Question() {
           </div>
         );
       })}
-      {predict.answers.length < MOST_ANSWERS && (
+      {predict.answers.length < MAX_ANSWERS && (
         <Button onClick={() => change({ answers: [...predict.answers, ''] })}>{t`Add an answer`}</Button>
       )}
       <div className="mt-2">

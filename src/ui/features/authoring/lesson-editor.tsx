@@ -8,21 +8,21 @@ import { Checkbox } from '../../components/fields.tsx';
 import { accentNote } from '../../components/surfaces.ts';
 import { CheckField, Labelled, TextField, wideField } from '../../player/controls/editor-fields.tsx';
 import { SavedFileReport } from '../../player/playtest/saved-file-report.tsx';
-import { saveAsFile } from '../../player/store/lesson-files.ts';
+import { downloadLesson } from '../../player/store/download-lesson.ts';
 import { draftProblem, useUserLessons } from '../../player/store/user-lessons.ts';
-import { Hints, Question } from './hints-and-question.tsx';
+import { HintFields, QuestionFields } from './hints-and-question.tsx';
 import {
   changeGoal,
   changeLesson,
   changeStep,
   closeRecorder,
   goToStep,
-  isSame,
+  isSameCheck,
+  previewLesson,
   removeStep,
+  setGoalSelected,
   setRecording,
   switchToMarkdown,
-  tickGoal,
-  tryLesson,
   useRecorder,
 } from './lesson-recorder.ts';
 import { SourceEditor } from './source-editor.tsx';
@@ -30,12 +30,12 @@ import { SourceEditor } from './source-editor.tsx';
 export function LessonEditor({ onPresent }: { onPresent: (lesson: Lesson) => void }) {
   const { lesson, stepIndex, isRecording, notice } = useRecorder();
   const isLost = useUserLessons((state) => state.isLost);
-  const [saved, setSaved] = useState<Lesson | null>(null);
+  const [savedLesson, setSaved] = useState<Lesson | null>(null);
   const step = lesson?.steps[stepIndex];
   if (lesson?.source !== undefined)
     return <SourceEditor lesson={lesson} source={lesson.source} onPresent={onPresent} />;
   if (!lesson || !step) return null;
-  const lacks = draftProblem(lesson);
+  const problem = draftProblem(lesson);
   const [number, total] = [stepIndex + 1, lesson.steps.length];
   return (
     <section aria-label={t`Lesson editor`} className="flex min-h-0 flex-1 flex-col">
@@ -71,11 +71,11 @@ export function LessonEditor({ onPresent }: { onPresent: (lesson: Lesson) => voi
             />
           )}
         </Labelled>
-        <Goals />
-        <ChallengeBox isChallenge={step.kind === 'challenge'} />
-        <Hints />
-        <Question />
-        <Button variant="quiet" icon={FileText} disabled={lacks !== null} onClick={switchToMarkdown}>
+        <GoalList />
+        <ChallengeCheckbox isChallenge={step.kind === 'challenge'} />
+        <HintFields />
+        <QuestionFields />
+        <Button variant="quiet" icon={FileText} disabled={problem !== null} onClick={switchToMarkdown}>
           {t`Edit as Markdown`}
         </Button>
         <p role="status" className={notice || isLost ? accentNote : 'sr-only'}>
@@ -86,14 +86,14 @@ export function LessonEditor({ onPresent }: { onPresent: (lesson: Lesson) => voi
         <Button variant="primary" onClick={() => goToStep(stepIndex + 1)}>
           {t`Next step`}
         </Button>
-        <Button disabled={lacks !== null} onClick={() => void tryLesson()}>
+        <Button disabled={problem !== null} onClick={() => void previewLesson()}>
           {t`Preview`}
         </Button>
-        <Button disabled={lacks !== null} onClick={() => onPresent(lesson)}>{t`Present`}</Button>
+        <Button disabled={problem !== null} onClick={() => onPresent(lesson)}>{t`Present`}</Button>
         <Button
-          disabled={lacks !== null}
+          disabled={problem !== null}
           onClick={() => {
-            saveAsFile(lesson);
+            downloadLesson(lesson);
             setSaved(lesson);
           }}
         >
@@ -113,14 +113,14 @@ export function LessonEditor({ onPresent }: { onPresent: (lesson: Lesson) => voi
             onClick={removeStep}
           />
         </span>
-        {lacks && <p className="basis-full text-small text-t2">{lacks}</p>}
-        {saved === lesson && <SavedFileReport lesson={lesson} />}
+        {problem && <p className="basis-full text-small text-t2">{problem}</p>}
+        {savedLesson === lesson && <SavedFileReport lesson={lesson} />}
       </footer>
     </section>
   );
 }
 
-function ChallengeBox({ isChallenge }: { isChallenge: boolean }) {
+function ChallengeCheckbox({ isChallenge }: { isChallenge: boolean }) {
   return (
     <div>
       <Checkbox
@@ -138,11 +138,11 @@ function ChallengeBox({ isChallenge }: { isChallenge: boolean }) {
 }
 
 /** Lists the step's goals and the proposed ones in a fixed order, so that ticking one does not move it. */
-function Goals() {
+function GoalList() {
   const { lesson, stepIndex, proposed } = useRecorder();
   const goals = lesson?.steps[stepIndex]?.goals ?? [];
-  const others = proposed.filter(({ check }) => !goals.some((goal) => isSame(goal.check, check)));
-  const all = [...goals, ...others].toSorted((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1));
+  const otherProposals = proposed.filter(({ check }) => !goals.some((goal) => isSameCheck(goal.check, check)));
+  const all = [...goals, ...otherProposals].toSorted((a, b) => (keyOf(a) < keyOf(b) ? -1 : 1));
   return (
     <fieldset>
       <legend className="mb-1 text-small text-t2">{t`Goals: changes since the step started`}</legend>
@@ -150,7 +150,7 @@ function Goals() {
         <p className="text-small text-t3">{t`Change the cluster to get suggestions. A step without goals is text only.`}</p>
       )}
       {all.map((goal) => (
-        <GoalLine key={keyOf(goal)} goal={goal} isGoal={goals.includes(goal)} />
+        <GoalRow key={keyOf(goal)} goal={goal} isGoal={goals.includes(goal)} />
       ))}
     </fieldset>
   );
@@ -158,7 +158,7 @@ function Goals() {
 
 const keyOf = ({ check }: Goal): string => JSON.stringify(check);
 
-function GoalLine({ goal, isGoal }: { goal: Goal; isGoal: boolean }) {
+function GoalRow({ goal, isGoal }: { goal: Goal; isGoal: boolean }) {
   const { say } = goal;
   return (
     <div className="flex items-start gap-2 py-[3px] phone:min-h-11">
@@ -166,7 +166,7 @@ function GoalLine({ goal, isGoal }: { goal: Goal; isGoal: boolean }) {
         type="checkbox"
         aria-label={t`Goal: ${say}`}
         checked={isGoal}
-        onChange={(event) => tickGoal(goal, event.target.checked)}
+        onChange={(event) => setGoalSelected(goal, event.target.checked)}
         className={`size-4 flex-none accent-accent ${isGoal ? 'mt-[9px]' : 'mt-[2px]'}`}
       />
       {isGoal ? (

@@ -18,12 +18,18 @@ import type { Fault } from '../../../protocol/faults.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import type { Start } from '../../../protocol/start.ts';
 import { exportBookmarks } from '../../actions/bookmarks.ts';
-import { promptOf, tokensNow } from '../../player/play/lesson-moves.ts';
+import { beginLesson } from '../../player/play/lesson-controller.ts';
+import { fetchJoinTokens, waitForPrompt } from '../../player/play/lesson-moves.ts';
 import { forgetResult } from '../../player/play/lesson-record.ts';
-import { beginLesson } from '../../player/play/lesson-state.ts';
 import { withSolutionAsButtons } from '../../player/store/form-challenge.ts';
 import { stepOf } from '../../player/store/lesson-store.ts';
-import { markdownDraft, newId, saveUserLesson, tidied, useUserLessons } from '../../player/store/user-lessons.ts';
+import {
+  markdownDraft,
+  newLessonId,
+  normalizeLesson,
+  saveUserLesson,
+  useUserLessons,
+} from '../../player/store/user-lessons.ts';
 import { leaveActivity } from '../../state/activity/switching.ts';
 import { isPast, useCluster } from '../../state/cluster-store.ts';
 import { closeDialog } from '../../state/dialog.ts';
@@ -32,7 +38,7 @@ import { eventsAfter, eventWithId } from '../../state/event-log.ts';
 import { setEditingLesson, useGuide } from '../../state/guide.ts';
 import { throttled } from '../../state/throttle.ts';
 import { call, loadScenario, onCommandRun, onFaultCaused } from '../../state/worker-client.ts';
-import { prolonged, type Wait, waitedSeconds } from './recorded-wait.ts';
+import { extendedWait, type Wait, waitedSeconds } from './recorded-wait.ts';
 
 interface RecorderState {
   /** Null while no lesson is being edited. */
@@ -48,7 +54,7 @@ interface RecorderState {
   previewed: string | null;
 }
 
-const nothing: RecorderState = {
+const initialState: RecorderState = {
   lesson: null,
   stepIndex: 0,
   isRecording: false,
@@ -57,7 +63,7 @@ const nothing: RecorderState = {
   previewed: null,
 };
 
-export const useRecorder = create<RecorderState>()(() => nothing);
+export const useRecorder = create<RecorderState>()(() => initialState);
 
 const get = useRecorder.getState;
 const set = useRecorder.setState;
@@ -66,7 +72,7 @@ const set = useRecorder.setState;
 let before: Snapshot | null = null;
 let commands: string[] = [];
 /** The number of manual Raft moves (`raftHold.moves`) in the latest snapshot. It drops when the author undoes one. */
-let heldMoves = 0;
+let raftMoveCount = 0;
 let isLastMoveFault = true;
 
 const emptyStep: Step = { title: '', text: [] };
@@ -81,7 +87,7 @@ export async function recordLesson(start: Start | null): Promise<void> {
   if (start) await loadScenario(start);
   const isLessonView = view === 'cluster' || view === 'raft' || view === 'network';
   const lesson: Lesson = {
-    id: newId(),
+    id: newLessonId(),
     title: '',
     about: '',
     start: from,
@@ -102,7 +108,7 @@ export function editUserLesson(id: string): void {
 
 /** Stores this Markdown as a new lesson and opens it in the editor. */
 export function editMarkdown(source: string): void {
-  const lesson = markdownDraft(source, newId());
+  const lesson = markdownDraft(source, newLessonId());
   saveUserLesson(lesson);
   open(lesson, false);
 }
@@ -110,7 +116,7 @@ export function editMarkdown(source: string): void {
 /** Leaves the form for the lesson's Markdown, which has more kinds of blocks. */
 export function switchToMarkdown(): void {
   const { lesson } = get();
-  const source = lesson && markdownOf(tidied(lesson));
+  const source = lesson && markdownOf(normalizeLesson(lesson));
   if (source) changeSource(source);
   else set({ notice: t`This lesson has an action that cannot be written in Markdown.` });
 }
@@ -128,25 +134,25 @@ function open(lesson: Lesson, isRecording: boolean): void {
   closeDialog();
   setEditingLesson(true);
   showGuide();
-  set({ ...nothing, lesson, isRecording });
+  set({ ...initialState, lesson, isRecording });
   beginStep();
 }
 
 export function closeRecorder(): void {
-  set(nothing);
+  set(initialState);
   before = null;
   setEditingLesson(false);
   closeGuide();
 }
 
 /** Closes the editor and starts the lesson as a learner would. */
-export async function tryLesson(): Promise<void> {
+export async function previewLesson(): Promise<void> {
   const { lesson } = get();
   if (!lesson) return;
   closeRecorder();
   set({ previewed: lesson.id });
   forgetResult(lesson.id);
-  await beginLesson(tidied(lesson));
+  await beginLesson(normalizeLesson(lesson));
 }
 
 export function setRecording(isRecording: boolean): void {
@@ -172,14 +178,14 @@ export function changeStep(change: Partial<Step>): void {
 export function goToStep(index: number): void {
   const { lesson } = get();
   if (!lesson || index < 0) return;
-  keepLastWait();
+  appendFinalWait();
   if (index >= lesson.steps.length) changeLesson({ steps: [...lesson.steps, emptyStep] });
   set({ stepIndex: Math.min(index, lesson.steps.length) });
   beginStep();
 }
 
 /** Ends the step with a wait button, unless it has a goal that waits for the effects of the last action. */
-function keepLastWait(): void {
+function appendFinalWait(): void {
   const { lesson, stepIndex, isRecording } = get();
   const step = lesson?.steps[stepIndex];
   const waited = waitedSeconds(wait);
@@ -202,36 +208,36 @@ export function addHint({ check }: Goal): void {
 }
 
 /** Adds a proposed goal to the step, or removes it. */
-export function tickGoal(goal: Goal, isGoal: boolean): void {
+export function setGoalSelected(goal: Goal, isGoal: boolean): void {
   const { lesson, stepIndex, proposed } = get();
-  const others = (lesson?.steps[stepIndex]?.goals ?? []).filter(({ check }) => !isSame(check, goal.check));
+  const others = (lesson?.steps[stepIndex]?.goals ?? []).filter(({ check }) => !isSameCheck(check, goal.check));
   changeStep({ goals: isGoal ? [...others, goal] : others });
-  if (!isGoal && !proposed.some(({ check }) => isSame(check, goal.check))) set({ proposed: [...proposed, goal] });
+  if (!isGoal && !proposed.some(({ check }) => isSameCheck(check, goal.check))) set({ proposed: [...proposed, goal] });
 }
 
 export function changeGoal(goal: Goal, change: Partial<Goal>): void {
   const goals = stepOf(get())?.goals ?? [];
-  changeStep({ goals: goals.map((one) => (isSame(one.check, goal.check) ? { ...one, ...change } : one)) });
+  changeStep({ goals: goals.map((one) => (isSameCheck(one.check, goal.check) ? { ...one, ...change } : one)) });
 }
 
-export function isSame(one: Check, other: Check): boolean {
+export function isSameCheck(one: Check, other: Check): boolean {
   return JSON.stringify(one) === JSON.stringify(other);
 }
 
 function beginStep(): void {
   before = useCluster.getState().snapshot;
   commands = [];
-  heldMoves = before?.raftHold?.moves ?? 0;
+  raftMoveCount = before?.raftHold?.moves ?? 0;
   beginWait();
   set({ proposed: [], notice: '' });
 }
 
 /** Appends the action to the step's text as a button. */
-function record(text: string | null, what: string, waited: number): void {
+function recordAction(text: string | null, description: string, waited: number): void {
   const step = stepOf(get());
   if (!step) return;
   if (text === null || /[\]\n]/.test(text)) {
-    set({ notice: t`This action cannot be recorded in a lesson: ${what}` });
+    set({ notice: t`This action cannot be recorded in a lesson: ${description}` });
     return;
   }
   const paragraphs = step.text.at(-1) === '' ? step.text.slice(0, -1) : step.text;
@@ -265,21 +271,24 @@ function takeWait(): number {
   return waited;
 }
 
-function noteChange(now: Snapshot, last: Snapshot | null): void {
+function extendWait(now: Snapshot, last: Snapshot | null): void {
   if (now.now < wait.since) return beginWait();
-  const news = eventsAfter(useCluster.getState().events.list, last?.eventCount ?? 0);
-  wait = prolonged(wait, news, now.now);
+  const newEvents = eventsAfter(useCluster.getState().events.list, last?.eventCount ?? 0);
+  wait = extendedWait(wait, newEvents, now.now);
 }
 
 /** Replaces this swarm's join tokens with their placeholders. */
 async function withoutTokens(command: string): Promise<string> {
-  const tokens = command.includes('SWMTKN-') ? await tokensNow() : null;
+  const tokens = command.includes('SWMTKN-') ? await fetchJoinTokens() : null;
   if (!tokens) return command;
-  return Object.entries(joinTokens).reduce((text, [mark, role]) => text.replaceAll(tokens[role], mark), command);
+  return Object.entries(joinTokens).reduce(
+    (text, [placeholder, role]) => text.replaceAll(tokens[role], placeholder),
+    command,
+  );
 }
 
 /** Keeps recorded commands in the order in which they ran. */
-let written: Promise<void> = Promise.resolve();
+let recordingQueue: Promise<void> = Promise.resolve();
 
 /** Also checks that the editor is still shown, because another lesson may have replaced it. */
 const isRecordingNow = (): boolean => get().isRecording && useGuide.getState().editingLesson;
@@ -288,10 +297,12 @@ onCommandRun((host, command) => {
   if (!isRecordingNow()) return;
   const waited = takeWait();
   commands.push(command);
-  const begun = commands.length;
+  const commandCount = commands.length;
   // Time that passes during the command passes again on replay, so it needs no wait.
-  void promptOf(host).then((isBack) => isBack && begun === commands.length && beginWait());
-  written = written.then(async () => record(`${host}: ${await withoutTokens(command)}`, command, waited));
+  void waitForPrompt(host).then((hasEnded) => hasEnded && commandCount === commands.length && beginWait());
+  recordingQueue = recordingQueue.then(async () =>
+    recordAction(`${host}: ${await withoutTokens(command)}`, command, waited),
+  );
 });
 
 onFaultCaused((fault: Fault) => {
@@ -299,13 +310,13 @@ onFaultCaused((fault: Fault) => {
   if (!isRecordingNow() || !snapshot) return;
   const waited = takeWait();
   const text = writeFault(toLessonFault(fault, snapshot));
-  written = written.then(() => record(text && `!${text}`, fault.kind, waited));
+  recordingQueue = recordingQueue.then(() => recordAction(text && `!${text}`, fault.kind, waited));
 });
 
 /** Removes the buttons of the moves that Undo has taken back. */
 function dropUndoneMoves({ raftHold }: Snapshot): void {
-  const undone = raftHold ? heldMoves - raftHold.moves : 0;
-  heldMoves = raftHold?.moves ?? 0;
+  const undone = raftHold ? raftMoveCount - raftHold.moves : 0;
+  raftMoveCount = raftHold?.moves ?? 0;
   // A command that only reads is a button but no move.
   const pattern = isLastMoveFault ? /^\[![^\]]+\]$/ : /^\[(?!wait )[^\]]+\]$/;
   isLastMoveFault = eventWithId(useCluster.getState().events.list, raftHold?.lastMove ?? 0)?.kind !== 'input.request';
@@ -315,7 +326,7 @@ function dropUndoneMoves({ raftHold }: Snapshot): void {
   changeStep({ text: text.filter((_, at) => !buttons.includes(at)) });
 }
 
-const PROPOSE_MS = 400;
+const PROPOSAL_INTERVAL_MS = 400;
 
 const updateProposals = throttled((now: Snapshot) => {
   if (!before || !isRecordingNow()) return;
@@ -324,13 +335,13 @@ const updateProposals = throttled((now: Snapshot) => {
   if (now.eventCount < before.eventCount) before = now;
   const goals = proposeGoals(before, now, commands);
   if (JSON.stringify(goals) !== JSON.stringify(proposed)) set({ proposed: goals });
-}, PROPOSE_MS);
+}, PROPOSAL_INTERVAL_MS);
 
 useCluster.subscribe((state, last) => {
   if (!isRecordingNow()) return;
   if (state.sessionNumber !== last.sessionNumber) return beginStep();
   if (!state.snapshot || state.snapshot === last.snapshot) return;
   if (!isPast(state)) dropUndoneMoves(state.snapshot);
-  noteChange(state.snapshot, last.snapshot);
+  extendWait(state.snapshot, last.snapshot);
   updateProposals(state.snapshot);
 });

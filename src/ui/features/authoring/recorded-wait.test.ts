@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { TraceEvent } from '../../../protocol/events.ts';
-import { prolonged, waitedSeconds } from './recorded-wait.ts';
+import { extendedWait, waitedSeconds } from './recorded-wait.ts';
 
 const event = (seconds: number, kind: string): TraceEvent => ({
   id: seconds,
@@ -13,7 +13,7 @@ const events = [event(14, 'node.state'), event(19, 'task.state'), event(28, 'net
 
 /** Returns the recorded wait when snapshots arrive at these seconds. */
 function waited(...pictures: number[]): number {
-  return waitedSeconds(pictures.reduce((wait, at) => prolonged(wait, events, at * 1e6), { since: 0, until: 0 }));
+  return waitedSeconds(pictures.reduce((wait, at) => extendedWait(wait, events, at * 1e6), { since: 0, until: 0 }));
 }
 
 it('lasts until the last change, whenever snapshots arrive', () => {

@@ -5,12 +5,12 @@ import type { Lesson } from '../../../course/format/lesson.ts';
 import { mistakeLine } from '../../../course/format/lesson-formats.ts';
 import { Button, CloseButton } from '../../components/button.tsx';
 import { PlaytestReport } from '../../player/playtest/playtest-report.tsx';
-import { saveAsFile } from '../../player/store/lesson-files.ts';
+import { downloadLesson } from '../../player/store/download-lesson.ts';
 import { draftProblem, useUserLessons } from '../../player/store/user-lessons.ts';
-import { changeSource, closeRecorder, tryLesson } from './lesson-recorder.ts';
+import { changeSource, closeRecorder, previewLesson } from './lesson-recorder.ts';
 
 /** The text area lies over an invisible copy of its text that carries the line numbers, so both must wrap alike. */
-const wrapping = 'font-mono text-small leading-5 whitespace-pre-wrap wrap-anywhere';
+const textClasses = 'font-mono text-small leading-5 whitespace-pre-wrap wrap-anywhere';
 
 export function SourceEditor({
   lesson,
@@ -22,18 +22,18 @@ export function SourceEditor({
   onPresent: (lesson: Lesson) => void;
 }): JSX.Element {
   const isLost = useUserLessons((state) => state.isLost);
-  const area = useRef<HTMLTextAreaElement>(null);
+  const textArea = useRef<HTMLTextAreaElement>(null);
   const rows = useRef<HTMLDivElement>(null);
-  const [played, setPlayed] = useState<string | null>(null);
+  const [playtestedSource, setPlaytestedSource] = useState<string | null>(null);
   const problem = draftProblem(lesson);
-  const faulty = useMemo(() => (problem === null ? null : mistakeLine(source)), [problem, source]);
-  const hasReport = played === source && problem === null;
+  const errorLine = useMemo(() => (problem === null ? null : mistakeLine(source)), [problem, source]);
+  const hasReport = playtestedSource === source && problem === null;
   const lines = source.split(/\r\n?|\n/);
   const stepCount = lesson.steps.length;
-  const goToMistake = (line: number): void => {
+  const goToLine = (line: number): void => {
     const start = lines.slice(0, line - 1).reduce((offset, text) => offset + text.length + 1, 0);
-    area.current?.focus({ preventScroll: true });
-    area.current?.setSelectionRange(start, start);
+    textArea.current?.focus({ preventScroll: true });
+    textArea.current?.setSelectionRange(start, start);
     rows.current?.children[line - 1]?.scrollIntoView({ block: 'center' });
   };
   return (
@@ -44,12 +44,12 @@ export function SourceEditor({
       </header>
       <div className="min-h-0 flex-1 overflow-y-auto border-y border-line bg-well focus-within:border-accent">
         <div className="relative min-h-full py-2">
-          <div ref={rows} translate="no" aria-hidden="true" className={wrapping}>
+          <div ref={rows} translate="no" aria-hidden="true" className={textClasses}>
             {lines.map((text, index) => {
               const number = index + 1;
-              const isFaulty = number === faulty;
+              const hasError = number === errorLine;
               return (
-                <div key={number} className={`flex ${isFaulty ? 'bg-danger/15' : ''}`}>
+                <div key={number} className={`flex ${hasError ? 'bg-danger/15' : ''}`}>
                   <span className="w-10 flex-none pr-2 text-right whitespace-nowrap text-t3">{number}</span>
                   <span className="invisible min-w-0 flex-1 pr-2">{text}</span>
                 </div>
@@ -57,14 +57,14 @@ export function SourceEditor({
             })}
           </div>
           <textarea
-            ref={area}
+            ref={textArea}
             aria-label={t`Markdown of the lesson`}
             aria-invalid={problem !== null}
             spellCheck={false}
             autoCapitalize="off"
             value={source}
             onChange={({ target }) => changeSource(target.value)}
-            className={`absolute inset-0 size-full resize-none overflow-hidden bg-transparent py-2 pr-2 pl-10 text-t1 outline-none ${wrapping}`}
+            className={`absolute inset-0 size-full resize-none overflow-hidden bg-transparent py-2 pr-2 pl-10 text-t1 outline-none ${textClasses}`}
           />
         </div>
       </div>
@@ -75,20 +75,20 @@ export function SourceEditor({
               plural(stepCount, { one: '# step, no syntax errors.', other: '# steps, no syntax errors.' }))}{' '}
           {isLost && t`This browser cannot store the lesson. Save it as a file.`}
         </p>
-        {hasReport && <PlaytestReport title={lesson.title} file={source} onGoTo={goToMistake} />}
-        {faulty === null ? (
-          <Button variant="primary" disabled={problem !== null} onClick={() => void tryLesson()}>
+        {hasReport && <PlaytestReport title={lesson.title} file={source} onGoTo={goToLine} />}
+        {errorLine === null ? (
+          <Button variant="primary" disabled={problem !== null} onClick={() => void previewLesson()}>
             {t`Preview`}
           </Button>
         ) : (
-          <Button onClick={() => goToMistake(faulty)}>{t`Go to line ${faulty}`}</Button>
+          <Button onClick={() => goToLine(errorLine)}>{t`Go to line ${errorLine}`}</Button>
         )}
         <Button disabled={problem !== null} onClick={() => onPresent(lesson)}>{t`Present`}</Button>
-        <Button disabled={problem !== null} onClick={() => setPlayed(source)}>{t`Play the solution`}</Button>
+        <Button disabled={problem !== null} onClick={() => setPlaytestedSource(source)}>{t`Play the solution`}</Button>
         <Button
           onClick={() => {
-            saveAsFile(lesson);
-            setPlayed(source);
+            downloadLesson(lesson);
+            setPlaytestedSource(source);
           }}
         >{t`Save as a file`}</Button>
       </footer>

@@ -6,30 +6,30 @@ import { scenarios } from '../../../content/scenarios/scenarios.ts';
 import type { Lesson } from '../../../course/format/lesson.ts';
 import { Button } from '../../components/button.tsx';
 import { lineField, listRow } from '../../components/control-classes.ts';
-import { Failure } from '../../player/controls/file-controls.tsx';
+import { Failure } from '../../player/controls/failure.tsx';
 import { useHomework } from '../../player/homework/homework-store.ts';
 import { hasStudent, linkedLessonOf } from '../../player/homework/practice.ts';
 import { openLesson } from '../../player/play/open-lesson.ts';
 import { SavedFileReport } from '../../player/playtest/saved-file-report.tsx';
 import { lessonSources, summaries } from '../../player/store/course.ts';
-import { saveAsFile } from '../../player/store/lesson-files.ts';
+import { downloadLesson } from '../../player/store/download-lesson.ts';
 import {
   deleteUserLesson,
   draftProblem,
+  normalizeLesson,
   saveUserLesson,
-  tidied,
   useUserLessons,
 } from '../../player/store/user-lessons.ts';
 import { editMarkdown, editUserLesson, recordLesson } from './lesson-recorder.ts';
 
 /** The list in the Learn dialog, which omits lessons that a student is taking as an assignment. */
 export function LessonsToTake(): JSX.Element {
-  const own = useUserLessons((state) => state.lessons);
+  const userLessons = useUserLessons((state) => state.lessons);
   // A student who continued here would do work that is not handed in.
   const assigned = useHomework((state) => state.homework)
     .filter(hasStudent)
-    .map((one) => linkedLessonOf(one, own));
-  return <UserLessonList lessons={own.filter((lesson) => !assigned.includes(lesson))} />;
+    .map((one) => linkedLessonOf(one, userLessons));
+  return <UserLessonList lessons={userLessons.filter((lesson) => !assigned.includes(lesson))} />;
 }
 
 /** The list in the Teach dialog, with buttons to present, share, edit and save each lesson. */
@@ -43,7 +43,7 @@ export function LessonsToEdit({
   const lessons = useUserLessons((state) => state.lessons);
   const [saved, setSaved] = useState<Lesson | null>(null);
   const controls = (lesson: Lesson): ReactNode => {
-    const { title } = tidied(lesson);
+    const { title } = normalizeLesson(lesson);
     return (
       <>
         <Button disabled={draftProblem(lesson) !== null} onClick={() => onPresent(lesson)}>{t`Present`}</Button>
@@ -56,7 +56,7 @@ export function LessonsToEdit({
           icon={Download}
           aria-label={t`Save ${title} as a file`}
           onClick={() => {
-            saveAsFile(lesson);
+            downloadLesson(lesson);
             setSaved(lesson);
           }}
         />
@@ -71,7 +71,7 @@ export function LessonsToEdit({
         </div>
       )}
       <p className="mb-2 text-t2">{t`Record what you do in a cluster, or edit a copy of a built-in lesson.`}</p>
-      <RecordForm />
+      <NewLessonForm />
     </UserLessonList>
   );
 }
@@ -83,7 +83,7 @@ function UserLessonList(props: {
 }) {
   const { lessons, controls, children } = props;
   const [removed, setRemoved] = useState<Lesson | null>(null);
-  const title = removed ? tidied(removed).title : '';
+  const title = removed ? normalizeLesson(removed).title : '';
   if (lessons.length === 0 && !removed && !children) return null;
   return (
     <section aria-labelledby="own-lessons" className="mb-4 not-first:mt-3">
@@ -91,9 +91,9 @@ function UserLessonList(props: {
       {lessons.length > 0 && (
         <ul className="mb-3">
           {lessons.map((lesson) => (
-            <UserLesson key={lesson.id} lesson={lesson} onRemoved={setRemoved}>
+            <UserLessonRow key={lesson.id} lesson={lesson} onRemoved={setRemoved}>
               {controls?.(lesson)}
-            </UserLesson>
+            </UserLessonRow>
           ))}
         </ul>
       )}
@@ -115,9 +115,9 @@ function UserLessonList(props: {
   );
 }
 
-function UserLesson(props: { lesson: Lesson; onRemoved: (lesson: Lesson) => void; children: ReactNode }) {
+function UserLessonRow(props: { lesson: Lesson; onRemoved: (lesson: Lesson) => void; children: ReactNode }) {
   const { lesson, onRemoved, children } = props;
-  const { title } = tidied(lesson);
+  const { title } = normalizeLesson(lesson);
   const remove = () => {
     deleteUserLesson(lesson.id);
     onRemoved(lesson);
@@ -140,17 +140,17 @@ function UserLesson(props: { lesson: Lesson; onRemoved: (lesson: Lesson) => void
   );
 }
 
-const here = 'here';
+const CURRENT_CLUSTER = 'here';
 /** Prefixes the option of a lesson to copy, since a lesson and a scenario can have the same name. */
-const COPY = 'copy:';
+const COPY_PREFIX = 'copy:';
 
-function RecordForm() {
+function NewLessonForm() {
   const [failure, setFailure] = useState('');
-  const [from, setFrom] = useState(here);
+  const [from, setFrom] = useState(CURRENT_CLUSTER);
   const id = useId();
   const submit = (event: FormEvent) => {
     event.preventDefault();
-    if (from.startsWith(COPY)) return editMarkdown(lessonSources.get(from.slice(COPY.length))!);
+    if (from.startsWith(COPY_PREFIX)) return editMarkdown(lessonSources.get(from.slice(COPY_PREFIX.length))!);
     recordLesson(scenarios.find(({ name }) => name === from) ?? null).catch((error: Error) =>
       setFailure(error.message),
     );
@@ -162,7 +162,7 @@ function RecordForm() {
         {t`Starting from:`}
       </label>
       <select id={id} value={from} onChange={(event) => setFrom(event.target.value)} className={lineField}>
-        <option value={here}>{t`The current cluster`}</option>
+        <option value={CURRENT_CLUSTER}>{t`The current cluster`}</option>
         <optgroup label={t`Scenarios`}>
           {scenarios.map(({ name, title }) => (
             <option key={name} value={name}>
@@ -172,7 +172,7 @@ function RecordForm() {
         </optgroup>
         <optgroup label={t`A copy of a lesson`}>
           {summaries.map(({ id, title }) => (
-            <option key={id} value={COPY + id}>
+            <option key={id} value={COPY_PREFIX + id}>
               {title}
             </option>
           ))}

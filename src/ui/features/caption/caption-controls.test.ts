@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { mainControl, showsCount } from './caption-controls.ts';
+import { mainControl, showsProblemCount } from './caption-controls.ts';
 
 const moving = { phase: { is: 'election' }, steps: ['timers', 'election'] };
 const recap = { ...moving, phase: { is: 'recap' } };
@@ -25,7 +25,7 @@ test('the count replaces Why? only for a problem that the caption does not tell'
     { id: 'a', severity: 'problem' },
     { id: 'b', severity: 'progress' },
   ];
-  expect(showsCount(findings, ['a'], true)).toBe(false);
-  expect(showsCount(findings, ['b'], true)).toBe(true);
-  expect(showsCount(findings, ['a'], false)).toBe(true);
+  expect(showsProblemCount(findings, ['a'], true)).toBe(false);
+  expect(showsProblemCount(findings, ['b'], true)).toBe(true);
+  expect(showsProblemCount(findings, ['a'], false)).toBe(true);
 });

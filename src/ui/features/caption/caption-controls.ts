@@ -7,7 +7,7 @@ import type { PagePart } from '../../../course/format/page-parts.ts';
 import type { Finding } from '../../../protocol/finding.ts';
 import type { StoryView } from '../../../protocol/story.ts';
 
-export interface Moment {
+export interface CaptionState {
   /** The change that is being narrated, such as a failover. Its last phase is the `recap`. */
   story: Pick<StoryView, 'phase' | 'steps'> | null;
   isStepping: boolean;
@@ -19,17 +19,21 @@ export interface Moment {
 
 export type MainControl = 'next' | 'fix' | 'follow' | 'step-by-step' | 'replay' | 'kill-leader';
 
-export function mainControl({ story, isStepping, hasFix, hasRequest, hidden }: Moment): MainControl {
-  const isMoving = story !== null && story.phase.is !== 'recap';
+export function mainControl({ story, isStepping, hasFix, hasRequest, hidden }: CaptionState): MainControl {
+  const isInProgress = story !== null && story.phase.is !== 'recap';
   const offersStory = story !== null && story.steps.length > 1 && !hidden.includes('story');
-  if (isMoving && isStepping) return 'next';
+  if (isInProgress && isStepping) return 'next';
   if (hasFix) return 'fix';
   if (hasRequest) return 'follow';
-  if (offersStory) return isMoving ? 'step-by-step' : 'replay';
+  if (offersStory) return isInProgress ? 'step-by-step' : 'replay';
   return 'kill-leader';
 }
 
 /** Returns true if the problem count replaces Why?: there is no Why?, or the caption leaves out a problem. */
-export function showsCount(findings: readonly Finding[], told: readonly string[], hasWhy: boolean): boolean {
-  return !hasWhy || findings.some(({ id, severity }) => severity === 'problem' && !told.includes(id));
+export function showsProblemCount(
+  findings: readonly Finding[],
+  coveredIds: readonly string[],
+  hasWhy: boolean,
+): boolean {
+  return !hasWhy || findings.some(({ id, severity }) => severity === 'problem' && !coveredIds.includes(id));
 }

@@ -13,15 +13,15 @@ import type { EventId, ObjectRef, TraceEvent } from '../../../protocol/events.ts
 import type { FailureReport } from '../../../protocol/failure-test.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { currentOf, type StoryView } from '../../../protocol/story.ts';
-import { atLevel } from '../../narration/levels.ts';
+import { captionAtLevel } from '../../narration/levels.ts';
 import type { Followed } from '../../state/followed.ts';
 import type { NarratorLevel } from '../../state/settings.ts';
 import { stepCaption } from '../../views/canvas/request/step-caption.ts';
 import { typedCaption } from '../../views/canvas/request/typed-caption.ts';
 import { describeHold } from './hold-text.ts';
-import { describeHealthy, type Outlook } from './idle-caption.ts';
+import { describeHealthy, type IdleCaptionOptions } from './idle-caption.ts';
 
-export interface Reader extends Outlook {
+export interface CaptionContext extends IdleCaptionOptions {
   level: NarratorLevel;
   isPlaying: boolean;
   /** The page has the buttons that deliver and drop held Raft messages. */
@@ -40,30 +40,30 @@ export interface Caption extends CaptionText, Partial<Pick<CaptionChoice, 'offer
   told: readonly string[];
 }
 
-export function captionOf(snapshot: Snapshot, reader: Reader): Caption {
-  const { followed, report, stepBeganAt } = reader;
+export function captionOf(snapshot: Snapshot, context: CaptionContext): Caption {
+  const { followed, report, stepBeganAt } = context;
   const choice = chooseCaption({ ...snapshot, isFollowing: followed !== null, reportAt: report?.at, stepBeganAt });
   const { topic, story, offer, told } = choice;
-  const words = WORDS[topic.is] as Words<CaptionTopic['is']>;
-  const text = withSecondLine(words(topic, snapshot, reader), choice, snapshot.findings ?? []);
+  const describe = DESCRIBERS[topic.is] as Describer<CaptionTopic['is']>;
+  const text = withSecondLine(describe(topic, snapshot, context), choice, snapshot.findings ?? []);
   return { ...text, topic: topic.is, story, offer, told };
 }
 
-type Words<Name extends CaptionTopic['is']> = (
+type Describer<Name extends CaptionTopic['is']> = (
   topic: CaptionTopic & { is: Name },
   snapshot: Snapshot,
-  reader: Reader,
+  context: CaptionContext,
 ) => CaptionText;
 
-const WORDS: { [Name in CaptionTopic['is']]: Words<Name> } = {
+const DESCRIBERS: { [Name in CaptionTopic['is']]: Describer<Name> } = {
   'held-messages': (_, snapshot, { view, hasMoves, isPlaying }) =>
     describeHold(snapshot, view === 'raft' && hasMoves, isPlaying),
   'followed-request': (_, snapshot, { followed }) => stepCaption(followed!, snapshot),
   request: ({ request }, snapshot) => typedCaption(request, snapshot),
-  story: ({ story }, _, reader) => ({ ...storyText(story, reader), why: subjectOf(currentOf(story)) }),
+  story: ({ story }, _, context) => ({ ...storyText(story, context), why: whySubjectOf(currentOf(story)) }),
   finding: ({ finding }, { findings }) => describeFinding(finding, findings!),
   report: (_, __, { report }) => captionLines(report!.headline, report!.lead),
-  healthy: (_, snapshot, reader) => describeHealthy(snapshot, reader),
+  healthy: (_, snapshot, context) => describeHealthy(snapshot, context),
   nothing: () => captionLines(''),
 };
 
@@ -71,16 +71,16 @@ const WORDS: { [Name in CaptionTopic['is']]: Words<Name> } = {
  * Describes a story (a narrated change, such as a failover). While time plays, there is time to read only the first
  * sentence. A real swarm cannot be paused, so it gets the full text.
  */
-function storyText(story: StoryView, { level, isPlaying, isWatched, eventWithId }: Reader): CaptionText {
+function storyText(story: StoryView, { level, isPlaying, isWatched, eventWithId }: CaptionContext): CaptionText {
   const { phase } = story;
   const { isJoint, ...text } = describeStory(story);
   if (isJoint) return { keepsReason: phase.is !== 'recap', ...text };
   if (isPlaying && !isWatched && phase.is !== 'recap') return { ...text, rest: '' };
-  return atLevel(text, phase.is, level, eventWithId(story.cause));
+  return captionAtLevel(text, phase.is, level, eventWithId(story.cause));
 }
 
 /** Returns the object that Why? opens. No event explains silence, so those steps open the node or the quorum. */
-function subjectOf({ phase, steps, cause }: StoryView): ObjectRef {
+function whySubjectOf({ phase, steps, cause }: StoryView): ObjectRef {
   if (phase.is === 'heartbeats') return `machine:${phase.node}`;
   return steps.includes('quorum-lost') ? 'swarm:quorum' : `event:${cause}`;
 }

@@ -16,7 +16,7 @@ import { firstPaint } from '../../state/first-paint.ts';
 import { isFollowing } from '../../state/followed.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { useStories } from '../../state/stories.ts';
-import { mainControl, showsCount } from './caption-controls.ts';
+import { mainControl, showsProblemCount } from './caption-controls.ts';
 import type { Caption as ShownCaption } from './caption-text.ts';
 import { FaultsMenu, KillLeaderButton } from './faults-menu.tsx';
 import { FittedText } from './fitted-text.tsx';
@@ -32,7 +32,7 @@ export interface CaptionProps {
 export function Caption({ count }: CaptionProps) {
   const parts = useStoryParts();
   const text = useCaption(parts);
-  if (text.topic !== 'held-messages') return <StoryCaption count={count} parts={parts} text={text} />;
+  if (text.topic !== 'held-messages') return <StandardCaption count={count} parts={parts} text={text} />;
   return (
     <Suspense fallback={<div data-control="hold-caption" className="h-15 flex-none low:h-13" />}>
       <HoldCaption text={text} />
@@ -40,9 +40,9 @@ export function Caption({ count }: CaptionProps) {
   );
 }
 
-function StoryCaption({ count, parts, text }: CaptionProps & { parts: StoryParts | null; text: ShownCaption }) {
+function StandardCaption({ count, parts, text }: CaptionProps & { parts: StoryParts | null; text: ShownCaption }) {
   const { story, offer, told } = text;
-  const follows = useCluster(isFollowing);
+  const isFollowingRequest = useCluster(isFollowing);
   const isSimulated = useCanFault();
   const isGuided = useIsGuided();
   // In a lesson, the student has to find the fix.
@@ -50,7 +50,7 @@ function StoryCaption({ count, parts, text }: CaptionProps & { parts: StoryParts
   const isStepping = useStories((state) => state.stepByStep);
   const hidden = useHiddenParts((state) => state.hidden);
   const main = mainControl({ story, isStepping, hasFix: Boolean(fix), hasRequest: offer !== undefined, hidden });
-  const hasCount = showsCount(useFindings(), told, Boolean(text.why));
+  const hasCount = showsProblemCount(useFindings(), told, Boolean(text.why));
   return (
     <div data-caption data-control="caption" className="@container flex-none in-data-reading:hidden">
       <div className="flex h-15 gap-x-4 px-5 pb-1 @max-[640px]:h-auto @max-[640px]:flex-col @max-[640px]:px-4 desktop:low:h-13 desktop:low:flex-row desktop:low:gap-x-1 desktop:low:px-2 desktop:low:pb-0">
@@ -61,7 +61,7 @@ function StoryCaption({ count, parts, text }: CaptionProps & { parts: StoryParts
         <div className="flex items-center justify-end gap-1.5 @max-[640px]:h-9 desktop:low:h-auto phone:h-11!">
           {count(hasCount)}
           {!hasCount && text.why && <WhyButton subject={text.why} />}
-          {follows ? (
+          {isFollowingRequest ? (
             parts && <parts.FollowingButtons />
           ) : (
             <>

@@ -1,18 +1,18 @@
 /** The caption's two lines, in the largest font that fits their box. If they are too long, they merge into one. */
 import type { ReactNode } from 'react';
 import type { CaptionText } from '../../../diagnosis/words/wording.ts';
-import { useFittedType } from '../../components/use-fitted-type.ts';
-import { marked, WithCode } from '../../components/with-code.tsx';
+import { useFittedFontSize } from '../../components/use-fitted-font-size.ts';
+import { renderMatches, WithCode } from '../../components/with-code.tsx';
 import { usePublishedHeadline } from '../../state/caption-subject.ts';
 
-const SIZES = [21, 19, 18, 17, 16, 15, 14, 13];
+const FONT_SIZES = [21, 19, 18, 17, 16, 15, 14, 13];
 
 /** Captures the middle of a long name. The end stays, because it distinguishes the services of a stack. */
 const MIDDLE_OF_NAME = /(?<=(?:^|[^\w./:@-])[a-z\d][\w-]{7})([\w-]{8,})(?=[\w-]{12})/;
 
 /** Long names lose their middle if the text would not fit otherwise. */
 const withShrinkingNames = (text: string): ReactNode[] =>
-  marked(text, MIDDLE_OF_NAME, (middle) => (
+  renderMatches(text, MIDDLE_OF_NAME, (middle) => (
     <span className="in-data-tight:after:content-['…']">
       <span className="in-data-tight:hidden">{middle}</span>
     </span>
@@ -26,7 +26,7 @@ export function FittedText({
   className: string;
 }) {
   usePublishedHeadline(lead, isAlarming);
-  const box = useFittedType(SIZES, `${lead} ${rest} ${remark}`);
+  const box = useFittedFontSize(FONT_SIZES, `${lead} ${rest} ${remark}`);
   return (
     <div
       ref={box}
@@ -36,7 +36,7 @@ export function FittedText({
       <p className="flex min-h-full items-center">
         <span>
           <b className={`block font-bold tracking-[-0.01em] in-data-tight:inline ${isAlarming ? 'text-danger' : ''}`}>
-            <WithCode text={lead} misfit={misfit} prose={withShrinkingNames} />
+            <WithCode text={lead} wrongPiece={misfit} prose={withShrinkingNames} />
           </b>{' '}
           <span className="mt-[0.1em] block min-h-[1.2em] text-[max(13px,0.715em)] text-t2 in-data-tight:inline in-data-tight:text-[1em]">
             <WithCode text={rest} prose={withShrinkingNames} />

@@ -6,8 +6,8 @@ import { type JSX, useEffect } from 'react';
 import type { CaptionText } from '../../../diagnosis/words/wording.ts';
 import type { RaftMove } from '../../../protocol/faults.ts';
 import { actionName } from '../../actions/action-name.ts';
-import { holdMessages, letCommandRun, makeMove, undoMove } from '../../actions/raft-moves.ts';
-import { useReversible } from '../../actions/undo.ts';
+import { holdMessages, letCommandRun, makeRaftMove, undoRaftMove } from '../../actions/raft-moves.ts';
+import { useUndoTarget } from '../../actions/undo.ts';
 import { Button, type ButtonProps } from '../../components/button.tsx';
 import { useHasLesson } from '../../state/activity/activity.ts';
 import { useCluster } from '../../state/cluster-store.ts';
@@ -20,7 +20,7 @@ export default function HoldCaption({ text }: { text: CaptionText }): JSX.Elemen
   const isEmpty = useCluster(({ snapshot }) => !snapshot || pendingCount(snapshot) === 0);
   const isRaftView = useCluster(({ view }) => view === 'raft');
   const hasMoves = useHiddenParts(({ hidden }) => !hidden.includes('moves'));
-  const isFree = !useHasLesson();
+  const isOutsideLesson = !useHasLesson();
   useEffect(() => onCommandNeedsTime(letCommandRun), []);
   return (
     <div data-caption data-control="hold-caption" className="@container flex-none">
@@ -28,8 +28,10 @@ export default function HoldCaption({ text }: { text: CaptionText }): JSX.Elemen
         <div className="flex h-14 min-w-0 flex-1 in-data-reading:hidden @max-[560px]:h-11 @max-[560px]:flex-none">
           <FittedText text={text} className="flex-1" />
         </div>
-        {hasMoves && isRaftView && <Moves isEmpty={isEmpty} />}
-        {isFree && !isRaftView && <Button onClick={() => holdMessages(false)}>{t`Stop holding messages`}</Button>}
+        {hasMoves && isRaftView && <MoveButtons isEmpty={isEmpty} />}
+        {isOutsideLesson && !isRaftView && (
+          <Button onClick={() => holdMessages(false)}>{t`Stop holding messages`}</Button>
+        )}
       </div>
     </div>
   );
@@ -40,24 +42,24 @@ function MoveButton({ isIdle, onClick, ...button }: ButtonProps & { isIdle: bool
   return <Button {...button} aria-disabled={isIdle} className="phone:px-1.5!" onClick={isIdle ? undefined : onClick} />;
 }
 
-function Moves({ isEmpty }: { isEmpty: boolean }): JSX.Element {
-  const undo = useReversible('undo');
+function MoveButtons({ isEmpty }: { isEmpty: boolean }): JSX.Element {
+  const undo = useUndoTarget('undo');
   const name = undo && actionName(undo);
-  const isPaper = useCluster(({ start }) => start?.profile === 'paper');
-  const [beat, lease] = isPaper ? ['45 ms', '150 ms'] : ['1 s', '10 s'];
-  const making = (move: RaftMove) => (): void => makeMove(move);
+  const hasPaperTiming = useCluster(({ start }) => start?.profile === 'paper');
+  const [heartbeatText, electionTimeoutText] = hasPaperTiming ? ['45 ms', '150 ms'] : ['1 s', '10 s'];
+  const handlerFor = (move: RaftMove) => (): void => makeRaftMove(move);
   return (
     <div className="flex flex-none flex-col items-end gap-1 @max-[560px]:flex-row @max-[560px]:flex-wrap @max-[560px]:justify-between">
       <div className="flex gap-1.5 phone:gap-1">
-        <MoveButton icon={Undo2} isIdle={!undo} tooltip={name && t`Undo: ${name}`} onClick={undoMove}>
+        <MoveButton icon={Undo2} isIdle={!undo} tooltip={name && t`Undo: ${name}`} onClick={undoRaftMove}>
           <span className="phone:sr-only">{t({ message: 'Undo', context: 'move' })}</span>
         </MoveButton>
         <MoveButton
           data-destructive
           isIdle={isEmpty}
-          onClick={making({ kind: 'raft-drop-all' })}
+          onClick={handlerFor({ kind: 'raft-drop-all' })}
         >{t`Drop all`}</MoveButton>
-        <MoveButton variant="primary" isIdle={isEmpty} onClick={making({ kind: 'raft-deliver-all' })}>
+        <MoveButton variant="primary" isIdle={isEmpty} onClick={handlerFor({ kind: 'raft-deliver-all' })}>
           {t`Deliver all`}
         </MoveButton>
       </div>
@@ -66,16 +68,16 @@ function Moves({ isEmpty }: { isEmpty: boolean }): JSX.Element {
         <Button
           size="small"
           tooltip={t`A leader sends a heartbeat.`}
-          onClick={making({ kind: 'raft-tick', ticks: isPaper ? 3 : 1 })}
+          onClick={handlerFor({ kind: 'raft-tick', ticks: hasPaperTiming ? 3 : 1 })}
         >
-          +{beat}
+          +{heartbeatText}
         </Button>
         <Button
           size="small"
           tooltip={t`After this long without a heartbeat, a follower listens to candidates.`}
-          onClick={making({ kind: 'raft-tick', ticks: 10 })}
+          onClick={handlerFor({ kind: 'raft-tick', ticks: 10 })}
         >
-          +{lease}
+          +{electionTimeoutText}
         </Button>
       </fieldset>
     </div>

@@ -11,9 +11,9 @@ import type { ContainerView, Snapshot } from '../../../protocol/snapshot.ts';
 import { isLaptop } from '../../../protocol/start.ts';
 import type { ViewId } from '../../state/cluster-store.ts';
 
-export type Cluster = Pick<Snapshot, 'machines' | 'nodes' | 'services' | 'quorum' | 'links' | 'networks'>;
+export type ClusterSnapshot = Pick<Snapshot, 'machines' | 'nodes' | 'services' | 'quorum' | 'links' | 'networks'>;
 
-export interface Outlook {
+export interface IdleCaptionOptions {
   view: ViewId;
   /** The caption may suggest what to try. A lesson or a presenter makes its own suggestions. */
   invites: boolean;
@@ -24,18 +24,21 @@ export interface Outlook {
 }
 
 /** Caches the last text, because describing a large cluster is slow. */
-let latest: { inputs: unknown[]; text: CaptionText } | undefined;
+let cached: { inputs: unknown[]; text: CaptionText } | undefined;
 
-export function describeHealthy(cluster: Cluster, { view, invites, isWatched, isWithheld }: Outlook): CaptionText {
+export function describeHealthy(
+  cluster: ClusterSnapshot,
+  { view, invites, isWatched, isWithheld }: IdleCaptionOptions,
+): CaptionText {
   if (isWithheld) return describeIncident(cluster, view);
   const { machines, nodes, services, quorum, links, networks } = cluster;
   const inputs = [machines, nodes, services, quorum, links, networks, view, invites, isWatched, i18n.locale];
-  if (!latest || !shallow(latest.inputs, inputs))
-    latest = { inputs, text: describeCluster(cluster, view, invites, isWatched) };
-  return latest.text;
+  if (!cached || !shallow(cached.inputs, inputs))
+    cached = { inputs, text: describeCluster(cluster, view, invites, isWatched) };
+  return cached.text;
 }
 
-function describeIncident({ nodes }: Cluster, view: ViewId): CaptionText {
+function describeIncident({ nodes }: ClusterSnapshot, view: ViewId): CaptionText {
   const advice = t`Find the cause in the terminal.`;
   if (view !== 'cluster') return captionLines(advice);
   return captionLines(
@@ -44,40 +47,46 @@ function describeIncident({ nodes }: Cluster, view: ViewId): CaptionText {
   );
 }
 
-export function describeCluster(cluster: Cluster, view: ViewId, invites: boolean, isWatched = false): CaptionText {
-  const reach = reachabilityOf(cluster);
+export function describeCluster(
+  cluster: ClusterSnapshot,
+  view: ViewId,
+  invites: boolean,
+  isWatched = false,
+): CaptionText {
+  const reachability = reachabilityOf(cluster);
   return (
-    describeFormation(cluster, reach, invites) ??
+    describeFormation(cluster, reachability, invites) ??
     describeUnknownNodes(cluster) ??
-    (view === 'raft' ? describeRaft(cluster, reach) : null) ??
+    (view === 'raft' ? describeRaft(cluster, reachability) : null) ??
     describeView(cluster, view, isWatched) ??
     describePlainContainer(cluster) ??
     describeOverview(cluster, invites)
   );
 }
 
-function describeFormation(cluster: Cluster, reach: Reachability, invites: boolean): CaptionText | null {
+function describeFormation(cluster: ClusterSnapshot, reachability: Reachability, invites: boolean): CaptionText | null {
   const { machines, nodes } = cluster;
-  const isListed = (name: string): boolean => reach.leader === null || nodes.some(({ machine }) => machine === name);
+  const isListed = (name: string): boolean =>
+    reachability.leader === null || nodes.some(({ machine }) => machine === name);
   const locked = machines.find(({ name, swarm, power }) => power && swarm === 'locked' && isListed(name))?.name;
   if (locked)
     return captionLines(t`${locked} is locked.`, t`It rejoins the swarm when you run \`docker swarm unlock\` on it.`);
-  const first = machines.find((machine) => !isLaptop(machine) || reach.total > 0);
+  const first = machines.find((machine) => !isLaptop(machine) || reachability.total > 0);
   if (!first && machines.length > 0) {
     const command = code('docker-machine create m1');
     return captionLines(t`There are no machines yet.`, invites ? t`Create one: ${command}` : '');
   }
   if (!first) return captionLines(t`This cluster has no nodes.`, invites ? t`Add a node to begin.` : '');
-  if (reach.total === 0) {
+  if (reachability.total === 0) {
     const host = machines.find((one) => !isLaptop(one) && one.power && one.daemon === 'running');
     const command = code(`docker swarm init --advertise-addr ${host?.address}`);
     const node = host?.name;
     return captionLines(t`There is no swarm yet.`, invites && node ? t`Create one on ${node}: ${command}` : '');
   }
-  return reach.leader === null ? captionLines(t`The swarm is starting.`) : null;
+  return reachability.leader === null ? captionLines(t`The swarm is starting.`) : null;
 }
 
-function describeUnknownNodes({ nodes }: Cluster): CaptionText | null {
+function describeUnknownNodes({ nodes }: ClusterSnapshot): CaptionText | null {
   // A single Unknown node is usually one that is just joining.
   if (nodes.filter(({ state }) => state === 'unknown').length < 2) return null;
   return captionLines(
@@ -86,16 +95,20 @@ function describeUnknownNodes({ nodes }: Cluster): CaptionText | null {
   );
 }
 
-function describeRaft({ quorum }: Cluster, reach: Reachability): CaptionText {
-  const leader = reach.leader ?? '';
+function describeRaft({ quorum }: ClusterSnapshot, reachability: Reachability): CaptionText {
+  const leader = reachability.leader ?? '';
   const term = quorum?.term ?? 0;
   return captionLines(
     term > 0 && isIntroduced('term') ? t`${leader} is the leader in term ${term}.` : t`${leader} is the leader.`,
-    toleranceText({ ...reach, reachable: reach.group.length }),
+    toleranceText({ ...reachability, reachable: reachability.group.length }),
   );
 }
 
-function describeView({ services, nodes, networks }: Cluster, view: ViewId, isWatched: boolean): CaptionText | null {
+function describeView(
+  { services, nodes, networks }: ClusterSnapshot,
+  view: ViewId,
+  isWatched: boolean,
+): CaptionText | null {
   if (services.length === 0) return null;
   const count = services.length;
   if (view === 'application')
@@ -121,10 +134,10 @@ function describeView({ services, nodes, networks }: Cluster, view: ViewId, isWa
     );
   }
   if (view !== 'network') return null;
-  const inMesh = services.flatMap(({ name, ports, running }) =>
+  const ingressPorts = services.flatMap(({ name, ports, running }) =>
     ports.filter(({ mode }) => mode === 'ingress').map((port) => ({ name, port, running })),
   );
-  const published = inMesh.find(({ running }) => running > 0) ?? inMesh[0];
+  const published = ingressPorts.find(({ running }) => running > 0) ?? ingressPorts[0];
   if (!published && services.some(({ networks = [] }) => networks.length > 0))
     return captionLines(
       t`Containers on the same overlay network can call each other by name.`,
@@ -152,19 +165,19 @@ function describeView({ services, nodes, networks }: Cluster, view: ViewId, isWa
 }
 
 /** From this many nodes on, the view draws workers as tiles without a name or a button. */
-const NAMELESS_FROM = 100;
+const LARGE_CLUSTER_NODES = 100;
 
 /** Exit codes from 128 on come from a signal, such as that of `docker stop`, and are not failures. */
-const isTelling = ({ state, exitCode }: ContainerView): boolean =>
+const isRunningOrFailed = ({ state, exitCode }: ContainerView): boolean =>
   state === 'running' || (exitCode > 0 && exitCode < 128);
 
 /** Returns a text if the newest running or failed container comes from `docker run` or Compose, not from a task. */
-function describePlainContainer({ machines }: Cluster): CaptionText | null {
-  if (machines.length >= NAMELESS_FROM) return null;
+function describePlainContainer({ machines }: ClusterSnapshot): CaptionText | null {
+  if (machines.length >= LARGE_CLUSTER_NODES) return null;
   let [node, newest]: [string, ContainerView?] = [''];
   for (const { name, power, nodeId, containers } of machines)
     for (const one of power && nodeId ? containers : [])
-      if (isTelling(one) && (one.startedAt ?? -1) >= (newest?.startedAt ?? 0)) [node, newest] = [name, one];
+      if (isRunningOrFailed(one) && (one.startedAt ?? -1) >= (newest?.startedAt ?? 0)) [node, newest] = [name, one];
   if (newest?.taskId !== null) return null;
   const [container, command] = [newest.name, code(newest.compose ? 'docker stack deploy' : 'docker service create')];
   const { state, exitCode } = newest;
@@ -196,7 +209,7 @@ function overviewHeadline(size: number, count: number, service: string): string 
   });
 }
 
-function describeOverview(cluster: Cluster, invites: boolean): CaptionText {
+function describeOverview(cluster: ClusterSnapshot, invites: boolean): CaptionText {
   // Here a node is Down only if it has left, and a service without tasks wants none.
   const nodes = cluster.nodes.filter(({ state }) => state !== 'down');
   const services = cluster.services.filter(({ running }) => running > 0);
@@ -217,7 +230,7 @@ function describeOverview(cluster: Cluster, invites: boolean): CaptionText {
   }
   if (!invites) return captionLines(lead);
   if (count === 0) return captionLines(lead, t`Add a service to see its tasks scheduled.`);
-  const worker = size >= NAMELESS_FROM && nodes.findLast(({ role }) => role === 'worker')?.machine;
+  const worker = size >= LARGE_CLUSTER_NODES && nodes.findLast(({ role }) => role === 'worker')?.machine;
   if (worker) return captionLines(lead, t`To kill a worker, run \`docker-machine kill ${worker}\`.`);
   if (count > 1) return captionLines(lead, t`The Application view shows how they connect.`);
   if (services[0]?.restarts || services[0]?.completed !== undefined) return captionLines(lead);

@@ -5,7 +5,7 @@ import { useId } from 'react';
 import { narratorLevels } from '../../narration/levels.ts';
 import { changeSettings, type NarratorLevel, useSettings } from '../../state/settings.ts';
 
-const names: Readonly<Record<NarratorLevel, string>> = {
+const LEVEL_NAMES: Readonly<Record<NarratorLevel, string>> = {
   beginner: t`Beginner`,
   user: t`Docker user`,
   engineer: t`Engineer`,
@@ -17,17 +17,17 @@ export function LevelChoice() {
   return (
     <fieldset>
       <legend className="mb-1 font-[650]">{t`Level of detail`}</legend>
-      {narratorLevels.map((one) => (
-        <label key={one.level} className="flex min-h-6 items-baseline gap-2 py-[3px] phone:min-h-11">
+      {narratorLevels.map((option) => (
+        <label key={option.level} className="flex min-h-6 items-baseline gap-2 py-[3px] phone:min-h-11">
           <input
             type="radio"
             name={name}
-            checked={level === one.level}
-            onChange={() => changeSettings({ narratorLevel: one.level })}
+            checked={level === option.level}
+            onChange={() => changeSettings({ narratorLevel: option.level })}
             className="accent-accent"
           />
-          <span className="whitespace-nowrap">{names[one.level]}</span>
-          <span className="text-small text-t2">{one.about}</span>
+          <span className="whitespace-nowrap">{LEVEL_NAMES[option.level]}</span>
+          <span className="text-small text-t2">{option.about}</span>
         </label>
       ))}
     </fieldset>

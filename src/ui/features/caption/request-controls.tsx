@@ -7,14 +7,14 @@ import { recentFailure } from '../../../protocol/request-history.ts';
 import { onClicker } from '../../actions/clicker.ts';
 import { followRequest, seekStory, stopFollowing, useCanFollow } from '../../actions/follow-request.ts';
 import { stepBeat } from '../../actions/step-by-step.ts';
-import { lookAt, setPlaying } from '../../actions/time-control.ts';
+import { seekTo, setPlaying } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
 import { followedIn } from '../../state/followed.ts';
 import { useIsUnguided } from '../../state/guide.ts';
 import { isLessonFigure } from '../../state/is-lesson-figure.ts';
 import { useRequestHistory } from '../../state/request-history.ts';
-import { mostTelling } from '../../views/canvas/request/typed-caption.ts';
+import { requestToExplain } from '../../views/canvas/request/typed-caption.ts';
 
 /** The request to offer: the one that the user has just sent, or a recent failed one. */
 export type RequestOffer = 'typed' | 'failed';
@@ -22,7 +22,7 @@ export type RequestOffer = 'typed' | 'failed';
 export function FollowButton({ offer }: { offer: RequestOffer }): JSX.Element | null {
   const request = useCluster(({ snapshot }) =>
     offer === 'typed'
-      ? snapshot?.typedRequest && mostTelling(snapshot.typedRequest)
+      ? snapshot?.typedRequest && requestToExplain(snapshot.typedRequest)
       : recentFailure(useRequestHistory.getState().groups, snapshot?.now ?? 0),
   );
   if (!useCanFollow() || !request) return null;
@@ -56,7 +56,7 @@ export function FollowingButtons(): JSX.Element {
         variant={isOver ? 'primary' : 'default'}
         size="large"
         shortcut="Escape"
-        onClick={() => void (isGuided ? stopFollowing() : lookAt('now'))}
+        onClick={() => void (isGuided ? stopFollowing() : seekTo('now'))}
       >
         {t`Back to now`}
       </Button>

@@ -4,12 +4,12 @@ import { t } from '@lingui/core/macro';
 import { Footprints, RotateCcw, StepForward } from 'lucide-react';
 import { type JSX, useEffect } from 'react';
 import type { StoryView } from '../../../protocol/story.ts';
-import { click, onClicker } from '../../actions/clicker.ts';
+import { dispatchClick, onClicker } from '../../actions/clicker.ts';
 import { replayStory } from '../../actions/replay-story.ts';
 import { playNextCaption, setStepByStep, showPreviousCaption, stepStoryBack } from '../../actions/step-by-step.ts';
 import { Button } from '../../components/button.tsx';
 import { hasLesson } from '../../state/activity/activity.ts';
-import { useCluster, wantedTime } from '../../state/cluster-store.ts';
+import { requestedPlayback, useCluster } from '../../state/cluster-store.ts';
 import { useGuide } from '../../state/guide.ts';
 
 export function ReplayButton({ story }: { story: StoryView }): JSX.Element {
@@ -37,7 +37,7 @@ export function StepByStepButton(): JSX.Element {
 
 /** Also handles a presenter's clicker. It is never `disabled`, so that it keeps the keyboard focus. */
 export function NextButton(): JSX.Element {
-  const isPlaying = useCluster((state) => wantedTime(state).playing);
+  const isPlaying = useCluster((state) => requestedPlayback(state).playing);
   useEffect(
     () =>
       onClicker('story', (direction) => {
@@ -56,7 +56,7 @@ export function NextButton(): JSX.Element {
       tooltip={t`Play the next step`}
       aria-disabled={isPlaying}
       size="large"
-      onClick={() => click('next')}
+      onClick={() => dispatchClick('next')}
     >
       {t`Next`}
     </Button>

@@ -17,9 +17,9 @@ import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { usePendingTerms } from '../../state/pending-terms.ts';
 import { useSettings } from '../../state/settings.ts';
 import { useShownStory } from '../../state/stories.ts';
-import type { Caption, Reader } from './caption-text.ts';
+import type { Caption, CaptionContext } from './caption-text.ts';
 import { describeHealthy } from './idle-caption.ts';
-import { dueAt, type Lines, linesOf } from './reading-time.ts';
+import { replaceableAt, type ShownLines, updateLines } from './reading-time.ts';
 
 export type StoryParts = typeof import('./story-parts.ts');
 
@@ -33,23 +33,24 @@ export const useIsGuided = (): boolean =>
 
 /** `parts` is the lazily loaded code, or null until it has arrived. */
 export function useCaption(parts: StoryParts | null): Caption {
-  const settings = useReaderSettings();
+  const settings = useCaptionSettings();
   const story = useShownStory();
   const pendingTerms = usePendingTerms((state) => state.terms);
-  const known = useRef<Caption>(undefined);
+  const previous = useRef<Caption>(undefined);
   const latest = useCluster((state) => {
     const { snapshot } = state;
-    const reader = readerOf(state, settings);
-    const caption = parts && snapshot ? parts.captionOf({ ...snapshot, story }, reader) : firstCaption(state, reader);
-    known.current = keep(known.current, caption);
-    return known.current;
+    const context = contextOf(state, settings);
+    const caption =
+      parts && snapshot ? parts.captionOf({ ...snapshot, story }, context) : fallbackCaption(state, context);
+    previous.current = keep(previous.current, caption);
+    return previous.current;
   });
   return useReadingTime(latest, [parts, pendingTerms, ...Object.values(settings)]);
 }
 
-type ReaderSettings = Pick<Reader, 'level' | 'invites' | 'isWatched' | 'hasMoves' | 'report' | 'stepBeganAt'>;
+type CaptionSettings = Pick<CaptionContext, 'level' | 'invites' | 'isWatched' | 'hasMoves' | 'report' | 'stepBeganAt'>;
 
-function useReaderSettings(): ReaderSettings {
+function useCaptionSettings(): CaptionSettings {
   const branch = useCluster((state) => state.branch);
   return {
     level: useSettings((state) => state.narratorLevel),
@@ -63,7 +64,7 @@ function useReaderSettings(): ReaderSettings {
   };
 }
 
-const readerOf = (state: ClusterState, settings: ReaderSettings): Reader => ({
+const contextOf = (state: ClusterState, settings: CaptionSettings): CaptionContext => ({
   ...settings,
   view: state.view,
   isWithheld: state.withheld !== null,
@@ -73,16 +74,19 @@ const readerOf = (state: ClusterState, settings: ReaderSettings): Reader => ({
 });
 
 /** The caption until `story-parts.ts` has loaded. Only a healthy cluster can be described without it. */
-function firstCaption({ snapshot }: ClusterState, reader: Reader): Caption {
+function fallbackCaption({ snapshot }: ClusterState, context: CaptionContext): Caption {
   const caption = { topic: 'nothing', story: null, told: [] } as const;
   if (!snapshot) return { ...caption, ...captionLines(t`The cluster is starting.`) };
-  if (reader.stepBeganAt !== undefined) return { ...caption, ...captionLines('') };
-  const hasNews = snapshot.story || snapshot.findings?.length;
-  return { ...caption, ...(hasNews ? captionLines(t`Loading the explanation…`) : describeHealthy(snapshot, reader)) };
+  if (context.stepBeganAt !== undefined) return { ...caption, ...captionLines('') };
+  const needsExplanation = snapshot.story || snapshot.findings?.length;
+  return {
+    ...caption,
+    ...(needsExplanation ? captionLines(t`Loading the explanation…`) : describeHealthy(snapshot, context)),
+  };
 }
 
 /** Returns values that only a user's action changes. After such a change, the caption is replaced at once. */
-const actionsIn = (state: ClusterState): unknown[] => {
+const userActionKeys = (state: ClusterState): unknown[] => {
   const { snapshot, view, time } = state;
   const { commands, lastAction, typedRequest, followed } = snapshot ?? {};
   return [
@@ -98,18 +102,18 @@ const actionsIn = (state: ClusterState): unknown[] => {
 };
 
 /** Delays a new caption until there has been time to read the old one. While time is paused, nothing is delayed. */
-function useReadingTime(latest: Caption, choices: readonly unknown[]): Caption {
-  const actions = useCluster(useShallow((state) => [...actionsIn(state), ...choices]));
-  const [, update] = useReducer((count: number) => count + 1, 0);
-  const shown = useRef({ caption: latest, lines: [] as Lines, actions });
+function useReadingTime(latest: Caption, extraKeys: readonly unknown[]): Caption {
+  const actionKeys = useCluster(useShallow((state) => [...userActionKeys(state), ...extraKeys]));
+  const [, rerender] = useReducer((count: number) => count + 1, 0);
+  const shown = useRef({ caption: latest, lines: [] as ShownLines, actions: actionKeys });
   const { playing, speed } = useCluster.getState().time;
-  const isFree = !playing || shown.current.actions !== actions;
-  const lines = isFree ? shown.current.lines.map(({ text }) => ({ text, readAt: 0 })) : shown.current.lines;
-  const waitMs = dueAt(lines, latest) - performance.now();
+  const canReplaceNow = !playing || shown.current.actions !== actionKeys;
+  const lines = canReplaceNow ? shown.current.lines.map(({ text }) => ({ text, readAt: 0 })) : shown.current.lines;
+  const waitMs = replaceableAt(lines, latest) - performance.now();
   const caption = waitMs > 0 ? shown.current.caption : latest;
   useLayoutEffect(() => {
-    shown.current = { caption, lines: linesOf(lines, caption, performance.now(), speed), actions };
-    const timer = waitMs > 0 ? setTimeout(update, waitMs) : undefined;
+    shown.current = { caption, lines: updateLines(lines, caption, performance.now(), speed), actions: actionKeys };
+    const timer = waitMs > 0 ? setTimeout(rerender, waitMs) : undefined;
     return () => clearTimeout(timer);
   });
   return caption;

@@ -36,7 +36,7 @@ export default function WatchedCaption({ hasControls, count }: WatchedCaptionPro
           <FittedText text={text} className="flex-1" />
           {count(true)}
         </div>
-        {stale && <Age stale={stale} />}
+        {stale && <SnapshotAge stale={stale} />}
         {hasControls && (
           <div className="col-start-2 row-start-2 flex items-center justify-end gap-1">
             {text.why && <WhyButton subject={text.why} />}
@@ -47,7 +47,7 @@ export default function WatchedCaption({ hasControls, count }: WatchedCaptionPro
   );
 }
 
-function Age({ stale }: { stale: StaleView }): JSX.Element {
+function SnapshotAge({ stale }: { stale: StaleView }): JSX.Element {
   const text = useCluster(({ snapshot }) => ageText(stale, snapshot?.now ?? stale.since));
   return (
     <p className="flex items-center gap-1.5 text-lens font-bold text-danger tabular-nums">

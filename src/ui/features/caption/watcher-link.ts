@@ -11,9 +11,9 @@ import { isPast, useCluster } from '../../state/cluster-store.ts';
 
 const CHECK_MS = 1000;
 /** The watcher sends a snapshot every second, so the connection is dead after this time without one. */
-const SILENT_MS = 10_000;
+const TIMEOUT_MS = 10_000;
 /** Several checks must fail, so that a frozen tab can first read its messages. Background checks may take a minute. */
-const SILENT_CHECKS = 3;
+const MIN_SILENT_CHECKS = 3;
 const PROBE_MS = 3000;
 
 export interface PageAccess {
@@ -25,19 +25,19 @@ export interface PageAccess {
 /** Returns a function that stops the monitoring. */
 export function monitorWatcherLink(page: PageAccess): () => void {
   let silentChecks = 0;
-  let heardAt = Date.now();
+  let lastSnapshotAt = Date.now();
   let stop = (): void => {};
   const giveUp = (): void => {
     stop();
-    stop = showLostLink(page, heardAt);
+    stop = showLostLink(page, lastSnapshotAt);
   };
   const unsubscribe = useCluster.subscribe((state, before) => {
     if (state.crash) giveUp();
-    else if (state.snapshot !== before.snapshot) [silentChecks, heardAt] = [0, Date.now()];
+    else if (state.snapshot !== before.snapshot) [silentChecks, lastSnapshotAt] = [0, Date.now()];
   });
   const check = (): void => {
     silentChecks = isPast(useCluster.getState()) ? 0 : silentChecks + 1;
-    if (silentChecks >= SILENT_CHECKS && Date.now() - heardAt >= SILENT_MS) giveUp();
+    if (silentChecks >= MIN_SILENT_CHECKS && Date.now() - lastSnapshotAt >= TIMEOUT_MS) giveUp();
   };
   const timer = setInterval(check, CHECK_MS);
   stop = () => {
@@ -49,7 +49,7 @@ export function monitorWatcherLink(page: PageAccess): () => void {
 }
 
 /** Shows the last snapshot as stale and polls for the watcher. Returns a function that stops the timers. */
-function showLostLink(page: PageAccess, heardAt: number): () => void {
+function showLostLink(page: PageAccess, lastSnapshotAt: number): () => void {
   const { snapshot, outages, time } = useCluster.getState();
   if (!snapshot) return () => {};
   const stale = {
@@ -59,20 +59,20 @@ function showLostLink(page: PageAccess, heardAt: number): () => void {
     lastGoodAt: snapshot.stale ? snapshot.stale.lastGoodAt : snapshot.now,
     manager: page.host,
   } as const;
-  const lost = { ...snapshot, stale, story: null, findings: [unreadable(stale)] };
-  useCluster.getState().setOutages(endedByLoss(outages, time.newest ?? snapshot.now));
-  const age = (): void =>
-    useCluster.getState().showStale({ ...lost, now: snapshot.now + (Date.now() - heardAt) * 1000 });
+  const lost = { ...snapshot, stale, story: null, findings: [unreadableFinding(stale)] };
+  useCluster.getState().setOutages(withConnectionOutage(outages, time.newest ?? snapshot.now));
+  const updateAge = (): void =>
+    useCluster.getState().showStale({ ...lost, now: snapshot.now + (Date.now() - lastSnapshotAt) * 1000 });
   const probe = async (): Promise<void> => {
     if (await page.isWatcherBack()) page.reload();
   };
-  age();
-  const timers = [setInterval(age, CHECK_MS), setInterval(probe, PROBE_MS)];
+  updateAge();
+  const timers = [setInterval(updateAge, CHECK_MS), setInterval(probe, PROBE_MS)];
   return () => timers.forEach(clearInterval);
 }
 
 /** Returns the problem that replaces all others, because the last ones may no longer be true. */
-function unreadable({ reason, manager, since, lastGoodAt }: StaleView): Finding {
+function unreadableFinding({ reason, manager, since, lastGoodAt }: StaleView): Finding {
   return {
     id: 'swarm-unreadable',
     code: 'swarm-unreadable',
@@ -86,7 +86,7 @@ function unreadable({ reason, manager, since, lastGoodAt }: StaleView): Finding 
   };
 }
 
-const endedByLoss = (outages: readonly OutageSpan[], at: Micros): OutageSpan[] => [
+const withConnectionOutage = (outages: readonly OutageSpan[], at: Micros): OutageSpan[] => [
   ...outages.map((span) => ({ ...span, to: span.to ?? at })),
   { kind: 'unreadable', from: at, to: null, seenAt: at, names: [], more: 0 },
 ];

@@ -22,16 +22,16 @@ export default function CompareDialog() {
   const isPreparing = useComparison((state) => state.isPreparing);
   const branches = useCluster((state) => state.branches);
   const branch = useCluster((state) => state.branch);
-  const begin = (going: Promise<boolean>) => void going.then((isThere) => isThere && closeDialog());
-  const others = branches.filter(({ id }) => id !== branch);
+  const begin = (starting: Promise<boolean>) => void starting.then((hasStarted) => hasStarted && closeDialog());
+  const otherBranches = branches.filter(({ id }) => id !== branch);
   return (
     <Dialog title={t`Compare side by side`} onClose={closeDialog} width="w-[560px]">
       <Alert message={failure || linkFailure} className={`${dangerNote} mb-3 font-semibold`} />
       <p className="mb-3 text-t2">{t`Two clusters run on one clock. Your actions apply to both, and their differences are marked.`}</p>
-      {others.length > 0 && (
+      {otherBranches.length > 0 && (
         <Choices
           title={t`Branches of this cluster`}
-          choices={others.map(({ id, from, end }) => ({
+          choices={otherBranches.map(({ id, from, end }) => ({
             key: String(id),
             name: t`Branch ${id}`,
             about: branchText(from?.at ?? null, end),
@@ -92,7 +92,7 @@ function Choices(props: {
 }
 
 /** Compares the current scenario with a copy that has other settings. */
-function SettingForm({ disabled, onBegin }: { disabled: boolean; onBegin(going: Promise<boolean>): void }) {
+function SettingForm({ disabled, onBegin }: { disabled: boolean; onBegin(starting: Promise<boolean>): void }) {
   const start = useCluster((state) => state.start);
   const [seed, setSeed] = useState((start?.seed ?? 41) + 1);
   const [managers, setManagers] = useState(start?.managers ?? 0);

@@ -8,11 +8,11 @@ import { ScrollRegion } from '../../components/scroll-region.tsx';
 import { singlePress } from '../../components/single-press.ts';
 import { dangerNote } from '../../components/surfaces.ts';
 import { leaveActivity } from '../../state/activity/switching.ts';
-import { makeMove, selectBoth, setBoth, useComparison } from '../../state/comparison.ts';
+import { applyComparisonAction, selectBoth, setMirrored, useComparison } from '../../state/comparison.ts';
 import { type Difference, differences } from './differences.ts';
 
 /** Further differences are only counted. */
-const SHOWN = 40;
+const MAX_ROWS = 40;
 
 export default function ComparePanel() {
   const active = useComparison((state) => state.active);
@@ -34,22 +34,22 @@ export default function ComparePanel() {
         <Checkbox
           className="mt-2 min-h-6 gap-2 text-small text-t2 phone:min-h-11"
           checked={both}
-          onChange={(isChecked) => void setBoth(isChecked)}
+          onChange={(isChecked) => void setMirrored(isChecked)}
           isNeutral
         >
           {t`Apply my actions to both sides`}
         </Checkbox>
-        <Moves />
-        <Repeated />
+        <SuggestedActions />
+        <RightSideFailure />
         <DifferenceList left={active.left} right={active.right} />
       </ScrollRegion>
     </section>
   );
 }
 
-function Moves() {
+function SuggestedActions() {
   const moves = useComparison((state) => state.active?.moves ?? []);
-  const [busy, setBusy] = useState('');
+  const [runningLabel, setRunningLabel] = useState('');
   if (moves.length === 0) return null;
   return (
     <fieldset aria-label={t`Suggested actions`} className="mt-2 flex min-w-0 flex-wrap gap-1.5">
@@ -58,10 +58,10 @@ function Moves() {
           key={move.label}
           size="small"
           {...singlePress}
-          disabled={busy === move.label}
+          disabled={runningLabel === move.label}
           onClick={() => {
-            setBusy(move.label);
-            void makeMove(move).finally(() => setBusy(''));
+            setRunningLabel(move.label);
+            void applyComparisonAction(move).finally(() => setRunningLabel(''));
           }}
         >
           {move.label}
@@ -72,7 +72,7 @@ function Moves() {
 }
 
 /** Commands are repeated on the right cluster. This shows the output of the last one if it failed there. */
-function Repeated() {
+function RightSideFailure() {
   const repeated = useComparison((state) => state.repeated);
   const right = useComparison((state) => state.active?.right ?? '');
   if (!repeated || repeated.exit === 0) return null;
@@ -91,7 +91,7 @@ function DifferenceList({ left, right }: { left: string; right: string }) {
   const found = useMemo(() => snapshots && differences(snapshots.left, snapshots.right), [snapshots]);
   if (!found) return null;
   const count = found.length;
-  const hidden = count - SHOWN;
+  const hidden = count - MAX_ROWS;
   return (
     <>
       <h3 className="mt-3 text-body font-[650]" aria-live="polite">
@@ -113,8 +113,8 @@ function DifferenceList({ left, right }: { left: string; right: string }) {
             </tr>
           </thead>
           <tbody>
-            {found.slice(0, SHOWN).map((one) => (
-              <Row key={one.what} difference={one} />
+            {found.slice(0, MAX_ROWS).map((one) => (
+              <DifferenceRow key={one.what} difference={one} />
             ))}
           </tbody>
         </table>
@@ -124,7 +124,7 @@ function DifferenceList({ left, right }: { left: string; right: string }) {
   );
 }
 
-function Row({ difference }: { difference: Difference }) {
+function DifferenceRow({ difference }: { difference: Difference }) {
   const { what, left, right, refs } = difference;
   return (
     <tr className="border-t border-line align-top">

@@ -1,21 +1,21 @@
 /** Draws dashed frames over a view, around the objects that differ between the two compared clusters. */
 import { useEffect, useRef } from 'react';
 import { measureIn, watchObjectBoxes } from '../../views/canvas/objects/object-boxes.ts';
-import type { Marked } from './differences.ts';
+import type { MarkTarget } from './differences.ts';
 import { type Mark, markBoxes } from './mark-boxes.ts';
 
 const GAP = 3;
 
-export function DifferenceMarks({ refs }: { refs: ReadonlySet<Marked> }) {
+export function DifferenceMarks({ refs }: { refs: ReadonlySet<MarkTarget> }) {
   const layer = useRef<SVGSVGElement>(null);
-  const current = useRef(refs);
+  const latestRefs = useRef(refs);
   const redraw = useRef(() => {});
   useEffect(() => {
-    redraw.current = () => layer.current && draw(layer.current, current.current);
+    redraw.current = () => layer.current && draw(layer.current, latestRefs.current);
     return watchObjectBoxes(redraw.current);
   }, []);
   useEffect(() => {
-    current.current = refs;
+    latestRefs.current = refs;
     redraw.current();
   }, [refs]);
   return (
@@ -34,10 +34,10 @@ export function DifferenceMarks({ refs }: { refs: ReadonlySet<Marked> }) {
   );
 }
 
-function draw(layer: SVGSVGElement, refs: ReadonlySet<Marked>): void {
+function draw(layer: SVGSVGElement, refs: ReadonlySet<MarkTarget>): void {
   const stage = document.getElementById('stage');
   if (!stage) return;
-  const own = measureIn(stage)(layer);
+  const layerBox = measureIn(stage)(layer);
   const marks = markBoxes(stage, refs);
   const paths = [false, true].map((isNode) =>
     marks
@@ -45,11 +45,11 @@ function draw(layer: SVGSVGElement, refs: ReadonlySet<Marked>): void {
       .map(framePath)
       .join(''),
   );
-  layer.style.clipPath = `inset(${-own.y}px 0 0 0)`;
+  layer.style.clipPath = `inset(${-layerBox.y}px 0 0 0)`;
   // Each kind of frame is drawn twice: a halo, then the dashes.
   [...layer.children].forEach((child, index) => {
     child.setAttribute('d', paths[index >> 1] ?? '');
-    child.setAttribute('transform', `translate(${-own.x} ${-own.y})`);
+    child.setAttribute('transform', `translate(${-layerBox.x} ${-layerBox.y})`);
   });
   layer.dataset.marks = String(marks.length);
 }

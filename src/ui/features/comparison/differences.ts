@@ -12,15 +12,15 @@ import type { LoadFailure, LoadView } from '../../../protocol/network-view.ts';
 import type { MachineView, RaftView, ServiceView, Snapshot, TaskView } from '../../../protocol/snapshot.ts';
 import { nameOf } from '../../../protocol/task-slot.ts';
 import { machineNamed, nodeOfMachine } from '../../state/rows.ts';
-import { statusIn } from '../../state/service-status.ts';
+import { serviceStatusIn } from '../../state/service-status.ts';
 import { networkDifferences } from './network-differences.ts';
-import { paired } from './paired.ts';
+import { pairByName } from './pair-by-name.ts';
 
 /**
  * An object to frame, or a part of one view: `log:42` (the entries from 42 on), `port:node2/80/tcp`, `overlay:NAME` or
  * `balancer:KEY`. The last three are `data-shows` attributes of the Network view.
  */
-export type Marked = ObjectRef;
+export type MarkTarget = ObjectRef;
 
 /** One row of the table. */
 export interface Difference {
@@ -31,7 +31,7 @@ export interface Difference {
   /** The object on each side, if the subject is one. */
   refs?: { left: ObjectRef | null; right: ObjectRef | null };
   /** Further parts to mark. */
-  parts?: { left: readonly Marked[]; right: readonly Marked[] };
+  parts?: { left: readonly MarkTarget[]; right: readonly MarkTarget[] };
 }
 
 /** Returns all differences, the most important first. */
@@ -39,26 +39,26 @@ export function differences(left: Snapshot, right: Snapshot): Difference[] {
   // Without a running manager, a snapshot lists no service and no task, although they exist.
   const isListed = !hasNoRunningManager(left) && !hasNoRunningManager(right);
   return [
-    ...ofSwarm(left, right),
-    ...ofLogs(left, right),
-    ...ofRequests(left, right),
-    ...(isListed ? ofServices(left, right) : []),
+    ...swarmDifferences(left, right),
+    ...logDifferences(left, right),
+    ...requestDifferences(left, right),
+    ...(isListed ? serviceDifferences(left, right) : []),
     ...networkDifferences(left, right),
-    ...ofMachines(left, right),
-    ...(isListed ? ofTasks(left, right) : []),
+    ...machineDifferences(left, right),
+    ...(isListed ? taskDifferences(left, right) : []),
   ].filter((one) => one.left !== one.right);
 }
 
 /** Returns everything to mark on one side. */
-export function marked(found: readonly Difference[], side: 'left' | 'right'): ReadonlySet<Marked> {
-  return new Set(found.flatMap(({ refs, parts }) => [...(refs?.[side] ? [refs[side]] : []), ...(parts?.[side] ?? [])]));
+export function markTargetsOf(rows: readonly Difference[], side: 'left' | 'right'): ReadonlySet<MarkTarget> {
+  return new Set(rows.flatMap(({ refs, parts }) => [...(refs?.[side] ? [refs[side]] : []), ...(parts?.[side] ?? [])]));
 }
 
-function ofSwarm(left: Snapshot, right: Snapshot): Difference[] {
-  const row = (what: string, words: (side: Snapshot) => string): Difference => ({
+function swarmDifferences(left: Snapshot, right: Snapshot): Difference[] {
+  const row = (what: string, text: (side: Snapshot) => string): Difference => ({
     what,
-    left: words(left),
-    right: words(right),
+    left: text(left),
+    right: text(right),
   });
   return [
     row(t`Quorum`, quorumText),
@@ -83,22 +83,22 @@ function quorumText(side: Snapshot): string {
 const machineRef = (name: string | null | undefined): ObjectRef | null => (name ? `machine:${name}` : null);
 
 /** Finds where the committed logs diverge, or at the earliest the oldest entry that the snapshots still hold. */
-function ofLogs(left: Snapshot, right: Snapshot): Difference[] {
+function logDifferences(left: Snapshot, right: Snapshot): Difference[] {
   const [a, b] = [longestLog(left), longestLog(right)];
   if (!a || !b) return [];
   const known = new Map(committed(b).map((entry) => [entry.index, entry]));
-  const parted = committed(a).find(({ index, term, note }) => {
+  const firstMismatch = committed(a).find(({ index, term, note }) => {
     const other = known.get(index);
     return other && (other.term !== term || other.note !== note);
   });
-  const from = parted?.index ?? Math.min(a.commitIndex, b.commitIndex) + 1;
-  const words = (raft: RaftView) => {
+  const from = firstMismatch?.index ?? Math.min(a.commitIndex, b.commitIndex) + 1;
+  const text = (raft: RaftView) => {
     const entry = committed(raft).find(({ index }) => index === from);
     const index = raft.commitIndex;
     return entry ? `${from}: ${entry.note}` : t`committed up to entry ${index}`;
   };
-  const parts: Marked[] = [`log:${from}`];
-  return [{ what: t`Raft log`, left: words(a), right: words(b), parts: { left: parts, right: parts } }];
+  const parts: MarkTarget[] = [`log:${from}`];
+  return [{ what: t`Raft log`, left: text(a), right: text(b), parts: { left: parts, right: parts } }];
 }
 
 const committed = ({ entries, commitIndex }: RaftView) => entries.filter(({ index }) => index <= commitIndex);
@@ -111,9 +111,9 @@ function longestLog({ machines }: Snapshot): RaftView | null {
   );
 }
 
-function ofRequests(left: Snapshot, right: Snapshot): Difference[] {
-  const sums = (side: Snapshot) => sumOf(side.network?.loads ?? []);
-  const [a, b] = [sums(left), sums(right)];
+function requestDifferences(left: Snapshot, right: Snapshot): Difference[] {
+  const totalsOf = (side: Snapshot) => requestTotals(side.network?.loads ?? []);
+  const [a, b] = [totalsOf(left), totalsOf(right)];
   return [
     { what: t`Failed requests`, left: failureText(a), right: failureText(b) },
     { what: t`Answered by`, left: taskCount(a.answering), right: taskCount(b.answering) },
@@ -122,14 +122,14 @@ function ofRequests(left: Snapshot, right: Snapshot): Difference[] {
 
 const taskCount = (count: number): string => plural(count, { one: '# task', other: '# tasks' });
 
-interface Sum {
+interface RequestTotals {
   sent: number;
   failed: number;
-  why: string;
+  mainReason: string;
   answering: number;
 }
 
-function sumOf(loads: readonly LoadView[]): Sum {
+function requestTotals(loads: readonly LoadView[]): RequestTotals {
   const reasons = new Map<LoadFailure['reason'], number>();
   const answering = new Set<string>();
   const sum = { sent: 0, failed: 0 };
@@ -139,22 +139,22 @@ function sumOf(loads: readonly LoadView[]): Sum {
     for (const { reason, count } of load.failures) reasons.set(reason, (reasons.get(reason) ?? 0) + count);
     for (const container of Object.keys(load.byContainer)) answering.add(container);
   }
-  const [most] = [...reasons].sort((a, b) => b[1] - a[1]);
-  return { ...sum, why: most ? dropReasonText(most[0]) : '', answering: answering.size };
+  const [mostFrequent] = [...reasons].sort((a, b) => b[1] - a[1]);
+  return { ...sum, mainReason: mostFrequent ? dropReasonText(mostFrequent[0]) : '', answering: answering.size };
 }
 
-function failureText({ sent, failed, why: reason }: Sum): string {
+function failureText({ sent, failed, mainReason: reason }: RequestTotals): string {
   if (sent === 0) return t`none sent`;
   return reason === '' ? t`${failed} of ${sent}` : t`${failed} of ${sent} (${reason})`;
 }
 
-function ofServices(left: Snapshot, right: Snapshot): Difference[] {
-  return paired(left.services, right.services, ({ name }) => name).flatMap(([name, a, b]) => {
+function serviceDifferences(left: Snapshot, right: Snapshot): Difference[] {
+  return pairByName(left.services, right.services, ({ name }) => name).flatMap(([name, a, b]) => {
     const refs = { left: serviceRef(a), right: serviceRef(b) };
-    const row = (what: string, words: (service: ServiceView, side: Snapshot) => string): Difference => ({
+    const row = (what: string, text: (service: ServiceView, side: Snapshot) => string): Difference => ({
       what,
-      left: a ? words(a, left) : t`absent`,
-      right: b ? words(b, right) : t`absent`,
+      left: a ? text(a, left) : t`absent`,
+      right: b ? text(b, right) : t`absent`,
       refs,
     });
     return [
@@ -162,7 +162,9 @@ function ofServices(left: Snapshot, right: Snapshot): Difference[] {
       ...(a && b
         ? [
             row(t`Update of ${name}`, ({ updateStatus }) => updateStatus?.state.replaceAll('_', ' ') ?? t`none`),
-            ...(a.updateStatus || b.updateStatus ? [row(t`Tasks of ${name} with its current image`, newTasks)] : []),
+            ...(a.updateStatus || b.updateStatus
+              ? [row(t`Tasks of ${name} with its current image`, updatedTasksText)]
+              : []),
             row(t`Image of ${name}`, ({ image }) => image),
           ]
         : []),
@@ -172,28 +174,28 @@ function ofServices(left: Snapshot, right: Snapshot): Difference[] {
 
 const serviceRef = (service: ServiceView | undefined): ObjectRef | null => (service ? `service:${service.id}` : null);
 
-const runningText = (service: ServiceView, side: Snapshot): string => statusIn(side, service).summary;
+const runningText = (service: ServiceView, side: Snapshot): string => serviceStatusIn(side, service).summary;
 
 /** Returns true if the task has stopped, but the managers do not know yet and list it as running. */
-const isOnlyListed = (task: TaskView, side: Snapshot): boolean =>
+const isStaleRunning = (task: TaskView, side: Snapshot): boolean =>
   task.state === 'running' && stopCause(task, machineNamed(side, task.machine)) !== null;
 
 /** Counts the running tasks that have the service's current image. */
-function newTasks(service: ServiceView, side: Snapshot): string {
+function updatedTasksText(service: ServiceView, side: Snapshot): string {
   const done = side.tasks.filter(
     (task) =>
       task.serviceId === service.id &&
       task.image === service.image &&
       task.state === 'running' &&
       task.desiredState === 'running' &&
-      !isOnlyListed(task, side),
+      !isStaleRunning(task, side),
   );
   const [updated, desired] = [done.length, service.desired];
   return t`${updated} of ${desired}`;
 }
 
-function ofMachines(left: Snapshot, right: Snapshot): Difference[] {
-  return paired(left.machines, right.machines, ({ name }) => name).flatMap(([name, a, b]) => {
+function machineDifferences(left: Snapshot, right: Snapshot): Difference[] {
+  return pairByName(left.machines, right.machines, ({ name }) => name).flatMap(([name, a, b]) => {
     const refs = { left: machineRef(a?.name), right: machineRef(b?.name) };
     const roles =
       a?.raft && b?.raft ? [{ what: t`Raft role of ${name}`, left: a.raft.role, right: b.raft.role, refs }] : [];
@@ -212,21 +214,21 @@ function ofMachines(left: Snapshot, right: Snapshot): Difference[] {
 function machineText(side: Snapshot, machine: MachineView): string {
   const listed = nodeOfMachine(side, machine.name);
   const node = listed && machine.power && hasLeft(machine, listed.id) ? undefined : listed;
-  const words = [(side.quorum ? node?.role : machine.role) ?? t`not in the swarm`];
-  if (!machine.power) words.push(t`powered off`);
+  const text = [(side.quorum ? node?.role : machine.role) ?? t`not in the swarm`];
+  if (!machine.power) text.push(t`powered off`);
   else if (machine.daemon !== 'running')
-    words.push(machine.daemon === 'starting' ? t`daemon starting` : t`daemon stopped`);
-  if (!machine.cable) words.push(t`disconnected`);
-  if (node && node.state !== 'ready') words.push(node.state);
-  if (node && node.availability !== 'active') words.push(node.availability);
-  return words.join(', ');
+    text.push(machine.daemon === 'starting' ? t`daemon starting` : t`daemon stopped`);
+  if (!machine.cable) text.push(t`disconnected`);
+  if (node && node.state !== 'ready') text.push(node.state);
+  if (node && node.availability !== 'active') text.push(node.availability);
+  return text.join(', ');
 }
 
 /** Compares the node and state of the newest task in each slot. */
-function ofTasks(left: Snapshot, right: Snapshot): Difference[] {
+function taskDifferences(left: Snapshot, right: Snapshot): Difference[] {
   const common = new Set(left.services.map(({ name }) => name));
-  const here = (side: Snapshot) => slotsOf(side).filter(({ serviceName }) => common.has(serviceName));
-  return paired(here(left), here(right), slotName).map(([name, a, b]) => ({
+  const commonSlots = (side: Snapshot) => newestTaskPerSlot(side).filter(({ serviceName }) => common.has(serviceName));
+  return pairByName(commonSlots(left), commonSlots(right), slotName).map(([name, a, b]) => ({
     what: name,
     left: a ? taskText(a, left) : t`absent`,
     right: b ? taskText(b, right) : t`absent`,
@@ -241,7 +243,7 @@ function slotName(task: TaskView): string {
   return task.slot > 0 ? nameOf(task) : t`${service} on ${node}`;
 }
 
-function slotsOf({ tasks }: Snapshot): TaskView[] {
+function newestTaskPerSlot({ tasks }: Snapshot): TaskView[] {
   const newest = new Map<string, TaskView>();
   for (const task of tasks) {
     const known = newest.get(slotName(task));
@@ -254,6 +256,6 @@ function slotsOf({ tasks }: Snapshot): TaskView[] {
 }
 
 function taskText(task: TaskView, side: Snapshot): string {
-  const [state, node] = [isOnlyListed(task, side) ? t`stopped` : task.state, task.machine];
+  const [state, node] = [isStaleRunning(task, side) ? t`stopped` : task.state, task.machine];
   return node && task.slot > 0 ? t`${state} on ${node}` : state;
 }

@@ -2,7 +2,7 @@
 
 import type { Box } from '../../state/geometry.ts';
 import { measureIn, objectBoxes } from '../../views/canvas/objects/object-boxes.ts';
-import type { Marked } from './differences.ts';
+import type { MarkTarget } from './differences.ts';
 
 export interface Mark {
   box: Box;
@@ -13,22 +13,22 @@ export interface Mark {
 /** More frames than this would hide the view. */
 const MAX_MARKS = 80;
 
-export function markBoxes(stage: HTMLElement, marked: ReadonlySet<Marked>): Mark[] {
-  if (marked.size === 0) return [];
+export function markBoxes(stage: HTMLElement, targets: ReadonlySet<MarkTarget>): Mark[] {
+  if (targets.size === 0) return [];
   const measure = measureIn(stage);
   const parts = [...stage.querySelectorAll('[data-shows]')].map(
-    (element) => [element.getAttribute('data-shows') as Marked, measure(element)] as const,
+    (element) => [element.getAttribute('data-shows') as MarkTarget, measure(element)] as const,
   );
   const marks = [...objectBoxes(), ...parts]
-    .filter(([ref]) => marked.has(ref))
+    .filter(([ref]) => targets.has(ref))
     .map(([ref, box]) => ({ box, isNode: ref.startsWith('machine:') }));
-  const log = logBox(stage, marked);
+  const log = logBox(stage, targets);
   return [...(log ? [{ box: log, isNode: false }] : []), ...marks].slice(0, MAX_MARKS);
 }
 
 /** Returns one box around the Raft log entries from the first one that differs. */
-function logBox(stage: HTMLElement, marked: ReadonlySet<Marked>): Box | null {
-  const first = [...marked].find((ref) => ref.startsWith('log:'))?.slice('log:'.length);
+function logBox(stage: HTMLElement, targets: ReadonlySet<MarkTarget>): Box | null {
+  const first = [...targets].find((ref) => ref.startsWith('log:'))?.slice('log:'.length);
   if (first === undefined) return null;
   const cells = [...stage.querySelectorAll('[data-log-index]')]
     .filter((cell) => Number(cell.getAttribute('data-log-index')) >= Number(first))

@@ -1,11 +1,11 @@
 /** Compares the networks of two clusters: published ports, overlay networks and load balancers. */
 import { plural, t } from '@lingui/core/macro';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
-import type { Difference, Marked } from './differences.ts';
-import { paired } from './paired.ts';
+import type { Difference, MarkTarget } from './differences.ts';
+import { pairByName } from './pair-by-name.ts';
 
 export function networkDifferences(left: Snapshot, right: Snapshot): Difference[] {
-  return [...ofPorts(left, right), ...ofNetworks(left, right), ...ofBalancers(left, right)];
+  return [...portDifferences(left, right), ...overlayDifferences(left, right), ...balancerDifferences(left, right)];
 }
 
 /** A published port, with its mode on each node where it is open. */
@@ -16,9 +16,9 @@ interface Port {
 
 function portsOf({ network, machines }: Snapshot): Port[] {
   const ports = new Map<string, Port>();
-  const isOn = new Set(machines.filter(({ power }) => power).map(({ name }) => name));
+  const poweredOn = new Set(machines.filter(({ power }) => power).map(({ name }) => name));
   const add = (machine: string, port: number, protocol: string, mode: 'ingress' | 'host') => {
-    if (port === 0 || !isOn.has(machine)) return;
+    if (port === 0 || !poweredOn.has(machine)) return;
     const name = `${port}/${protocol}`;
     const found = ports.get(name) ?? { name, modes: new Map() };
     ports.set(name, found);
@@ -31,12 +31,12 @@ function portsOf({ network, machines }: Snapshot): Port[] {
   return [...ports.values()];
 }
 
-function ofPorts(left: Snapshot, right: Snapshot): Difference[] {
-  return paired(portsOf(left), portsOf(right), ({ name }) => name).map(([name, a, b]) => {
-    const differing = (own: Port | undefined, other: Port | undefined): Marked[] =>
-      [...(own?.modes ?? [])]
+function portDifferences(left: Snapshot, right: Snapshot): Difference[] {
+  return pairByName(portsOf(left), portsOf(right), ({ name }) => name).map(([name, a, b]) => {
+    const differing = (side: Port | undefined, other: Port | undefined): MarkTarget[] =>
+      [...(side?.modes ?? [])]
         .filter(([machine, mode]) => other?.modes.get(machine) !== mode)
-        .map(([machine]): Marked => `port:${machine}/${name}`);
+        .map(([machine]): MarkTarget => `port:${machine}/${name}`);
     const port = name.replace('/tcp', '');
     return {
       what: t`Port ${port}`,
@@ -48,7 +48,7 @@ function ofPorts(left: Snapshot, right: Snapshot): Difference[] {
 }
 
 /** More nodes than this are counted instead of named. */
-const MOST_NAMES = 4;
+const MAX_NAMES = 4;
 
 function portText(port: Port | undefined, { machines }: Snapshot): string {
   if (!port) return t`closed`;
@@ -56,26 +56,26 @@ function portText(port: Port | undefined, { machines }: Snapshot): string {
   const isHost = [...port.modes.values()].includes('host');
   if (open.length === machines.length && !isHost) return t`open on every node`;
   const count = open.length;
-  const nodes = count > MOST_NAMES ? plural(count, { one: '# node', other: '# nodes' }) : open.join(', ');
+  const nodes = count > MAX_NAMES ? plural(count, { one: '# node', other: '# nodes' }) : open.join(', ');
   return isHost ? t`${nodes} (host mode)` : nodes;
 }
 
-function ofNetworks(left: Snapshot, right: Snapshot): Difference[] {
+function overlayDifferences(left: Snapshot, right: Snapshot): Difference[] {
   const overlays = ({ network }: Snapshot) => [
     ...new Map((network?.overlays ?? []).map((overlay) => [overlay.name, overlay])).values(),
   ];
-  return paired(overlays(left), overlays(right), ({ name }) => name).map(([name, a, b]) => {
-    const words = (overlay: typeof a) =>
+  return pairByName(overlays(left), overlays(right), ({ name }) => name).map(([name, a, b]) => {
+    const describe = (overlay: typeof a) =>
       overlay
         ? [overlay.encrypted ? t`encrypted` : t`unencrypted`, overlay.internal ? t`internal` : '']
             .filter(Boolean)
             .join(', ')
         : t`absent`;
-    const parts: Marked[] = [`overlay:${name}`];
+    const parts: MarkTarget[] = [`overlay:${name}`];
     return {
       what: t`Network ${name}`,
-      left: words(a),
-      right: words(b),
+      left: describe(a),
+      right: describe(b),
       parts: { left: a ? parts : [], right: b ? parts : [] },
     };
   });
@@ -85,36 +85,36 @@ function ofNetworks(left: Snapshot, right: Snapshot): Difference[] {
 type Balancers = Map<string, { key: string; tasks: number }>;
 
 function balancersOf({ network, machines }: Snapshot): { name: string; balancers: Balancers }[] {
-  const isOn = new Set(machines.filter(({ power }) => power).map(({ name }) => name));
+  const poweredOn = new Set(machines.filter(({ power }) => power).map(({ name }) => name));
   const found = new Map<string, Balancers>();
-  for (const { key, machine, name, network: of, destinations } of network?.balancers ?? []) {
-    if (!isOn.has(machine)) continue;
+  for (const { key, machine, name, network: networkId, destinations } of network?.balancers ?? []) {
+    if (!poweredOn.has(machine)) continue;
     const balancers = found.get(name) ?? new Map();
     found.set(name, balancers);
-    const isIngress = network?.overlays.some((overlay) => overlay.network === of && overlay.ingress);
+    const isIngress = network?.overlays.some((overlay) => overlay.network === networkId && overlay.ingress);
     balancers.set(`${machine} ${isIngress}`, { key, tasks: destinations.filter(({ weight }) => weight > 0).length });
   }
   return [...found].map(([name, balancers]) => ({ name, balancers }));
 }
 
-function ofBalancers(left: Snapshot, right: Snapshot): Difference[] {
-  return paired(balancersOf(left), balancersOf(right), ({ name }) => name).map(([name, leftRow, rightRow]) => {
+function balancerDifferences(left: Snapshot, right: Snapshot): Difference[] {
+  return pairByName(balancersOf(left), balancersOf(right), ({ name }) => name).map(([name, leftRow, rightRow]) => {
     const [a, b] = [leftRow?.balancers, rightRow?.balancers];
-    const differing = (own?: Balancers, other?: Balancers): Marked[] =>
-      [...(own ?? [])]
-        .filter(([place, { tasks }]) => other?.get(place)?.tasks !== tasks)
-        .map(([, { key }]): Marked => `balancer:${key}`);
-    const words = (own?: Balancers) => {
-      if (!own) return t`none`;
-      const counts = [...own.values()].map(({ tasks }) => tasks);
+    const differing = (side?: Balancers, other?: Balancers): MarkTarget[] =>
+      [...(side ?? [])]
+        .filter(([location, { tasks }]) => other?.get(location)?.tasks !== tasks)
+        .map(([, { key }]): MarkTarget => `balancer:${key}`);
+    const describe = (side?: Balancers) => {
+      if (!side) return t`none`;
+      const counts = [...side.values()].map(({ tasks }) => tasks);
       const [least, most] = [Math.min(...counts), Math.max(...counts)];
       if (least !== most) return t`${least} to ${most} tasks`;
       return plural(most, { one: '# task each', other: '# tasks each' });
     };
     return {
       what: t`Load balancers of ${name}`,
-      left: words(a),
-      right: words(b),
+      left: describe(a),
+      right: describe(b),
       parts: { left: differing(a, b), right: differing(b, a) },
     };
   });

@@ -5,14 +5,14 @@ import { hostsNamed } from '../../../content/scenarios/scenarios.ts';
 import type { Fault } from '../../../protocol/faults.ts';
 import { CLIENT_TIMEOUT_MS } from '../../../protocol/network-call.ts';
 import type { Start, StartService } from '../../../protocol/start.ts';
-import type { Comparison, Move } from '../../state/comparison-plan.ts';
+import type { Comparison, ComparisonAction } from '../../state/comparison-plan.ts';
 
 /** Both clusters run this long before they are shown. */
 export const SETTLE_SECONDS = 12;
 
 const web: StartService = { name: 'web', image: 'nginx:1.26', replicas: 4, mode: 'replicated' };
 
-function swarm(title: string, managers: number, services: StartService[] = []): Start {
+function scenarioOf(title: string, managers: number, services: StartService[] = []): Start {
   return {
     name: 'compared',
     title,
@@ -25,13 +25,13 @@ function swarm(title: string, managers: number, services: StartService[] = []): 
   };
 }
 
-const power = (kind: 'power-off' | 'power-on', machine: string): Move => ({
+const powerAction = (kind: 'power-off' | 'power-on', machine: string): ComparisonAction => ({
   label: kind === 'power-off' ? t`Kill ${machine}` : t`Start ${machine}`,
   faults: [{ kind, machine }],
 });
 
 /** Returns the faults that cut or restore every link between two groups of nodes, in both directions. */
-function links(kind: 'link-cut' | 'link-mend', some: readonly string[], others: readonly string[]): Fault[] {
+function linkFaults(kind: 'link-cut' | 'link-mend', some: readonly string[], others: readonly string[]): Fault[] {
   return some.flatMap((a) =>
     others.flatMap((b): Fault[] => [
       { kind, from: a, to: b },
@@ -41,7 +41,7 @@ function links(kind: 'link-cut' | 'link-mend', some: readonly string[], others: 
 }
 
 const everyNode = ['node1', 'node2', 'node3', 'node4', 'node5'].map((host) => ({ host, port: 80 }));
-const traffic = (perSecond: number): Move => ({
+const trafficAction = (perSecond: number): ComparisonAction => ({
   label: t`Send ${perSecond} requests per second`,
   load: { targets: everyNode, path: '/', perSecond, timeoutMs: CLIENT_TIMEOUT_MS },
 });
@@ -56,23 +56,23 @@ const managers: Comparison = {
   left: t`3 managers`,
   right: t`4 managers`,
   with: {
-    left: { start: swarm(t`3 managers`, 3, [web]) },
-    right: { start: swarm(t`4 managers`, 4, [web]) },
+    left: { start: scenarioOf(t`3 managers`, 3, [web]) },
+    right: { start: scenarioOf(t`4 managers`, 4, [web]) },
     settleSeconds: SETTLE_SECONDS,
   },
   moves: [
-    power('power-off', 'node1'),
-    power('power-off', 'node2'),
-    power('power-on', 'node1'),
-    power('power-on', 'node2'),
-    { label: t`Partition node1 and node2 from the rest`, faults: links('link-cut', firstTwo, otherThree) },
-    { label: t`Heal the partition`, faults: links('link-mend', firstTwo, otherThree) },
+    powerAction('power-off', 'node1'),
+    powerAction('power-off', 'node2'),
+    powerAction('power-on', 'node1'),
+    powerAction('power-on', 'node2'),
+    { label: t`Partition node1 and node2 from the rest`, faults: linkFaults('link-cut', firstTwo, otherThree) },
+    { label: t`Heal the partition`, faults: linkFaults('link-mend', firstTwo, otherThree) },
     { label: t`Scale web to 8`, command: { host: 'node3', command: 'docker service scale -d web=8' } },
   ],
 };
 
-const orderOf = (order: string) => ({
-  start: swarm(order, 3),
+const withUpdateOrder = (order: string) => ({
+  start: scenarioOf(order, 3),
   commands: [
     {
       host: 'node1',
@@ -87,9 +87,9 @@ const order: Comparison = {
   about: t`stop-first stops the old tasks before the new ones run. start-first starts the new tasks first.`,
   left: 'stop-first',
   right: 'start-first',
-  with: { left: orderOf('stop-first'), right: orderOf('start-first'), settleSeconds: SETTLE_SECONDS },
+  with: { left: withUpdateOrder('stop-first'), right: withUpdateOrder('start-first'), settleSeconds: SETTLE_SECONDS },
   moves: [
-    traffic(10),
+    trafficAction(10),
     {
       label: t`Update web to nginx:1.27`,
       command: { host: 'node1', command: 'docker service update -d --image nginx:1.27 web' },
@@ -98,8 +98,8 @@ const order: Comparison = {
   ],
 };
 
-const publishedAs = (title: string, publish: string) => ({
-  start: swarm(title, 3),
+const withPublishMode = (title: string, publish: string) => ({
+  start: scenarioOf(title, 3),
   commands: [
     {
       host: 'node1',
@@ -115,15 +115,15 @@ const publish: Comparison = {
   left: 'ingress',
   right: 'mode=host',
   with: {
-    left: publishedAs('ingress', 'published=80,target=80'),
-    right: publishedAs('mode=host', 'mode=host,published=80,target=80'),
+    left: withPublishMode('ingress', 'published=80,target=80'),
+    right: withPublishMode('mode=host', 'mode=host,published=80,target=80'),
     settleSeconds: SETTLE_SECONDS,
   },
   moves: [
-    traffic(10),
+    trafficAction(10),
     { label: t`Scale web to 5`, command: { host: 'node1', command: 'docker service scale -d web=5' } },
     { label: t`Scale web to 6`, command: { host: 'node1', command: 'docker service scale -d web=6' } },
-    power('power-off', 'node5'),
+    powerAction('power-off', 'node5'),
   ],
 };
 
@@ -131,26 +131,28 @@ const publish: Comparison = {
 export const comparisons: readonly Comparison[] = [managers, order, publish];
 
 /** Returns the scenario with the settings changed; its nodes and services stay. */
-export function withSetting(start: Start, { seed, managers: wanted, profile, preVote }: Partial<Start>): Start {
-  const members = start.managers + start.workers;
-  const count = wanted === undefined ? start.managers : Math.max(1, Math.min(members, wanted));
+export function withSetting(scenario: Start, { seed, managers: wanted, profile, preVote }: Partial<Start>): Start {
+  const members = scenario.managers + scenario.workers;
+  const count = wanted === undefined ? scenario.managers : Math.max(1, Math.min(members, wanted));
   return {
-    ...start,
-    seed: seed ?? start.seed,
+    ...scenario,
+    seed: seed ?? scenario.seed,
     managers: members === 0 ? 0 : count,
     workers: members === 0 ? 0 : members - count,
-    profile: profile ?? start.profile,
-    preVote: preVote ?? start.preVote ?? false,
+    profile: profile ?? scenario.profile,
+    preVote: preVote ?? scenario.preVote ?? false,
   };
 }
 
 /** Names the settings in which `start` differs from `other`. */
-export function settingText(start: Start, other: Start): string {
-  const words: string[] = [];
-  const { seed, managers: count } = start;
-  if (seed !== other.seed) words.push(t`seed ${seed}`);
-  if (start.managers !== other.managers) words.push(plural(count, { one: '# manager', other: '# managers' }));
-  if (start.profile !== other.profile) words.push(start.profile === 'paper' ? t`Raft paper timing` : t`Swarm timing`);
-  if ((start.preVote ?? false) !== (other.preVote ?? false)) words.push(start.preVote ? t`pre-vote` : t`no pre-vote`);
-  return words.join(', ') || t`same settings`;
+export function settingText(scenario: Start, other: Start): string {
+  const parts: string[] = [];
+  const { seed, managers: count } = scenario;
+  if (seed !== other.seed) parts.push(t`seed ${seed}`);
+  if (scenario.managers !== other.managers) parts.push(plural(count, { one: '# manager', other: '# managers' }));
+  if (scenario.profile !== other.profile)
+    parts.push(scenario.profile === 'paper' ? t`Raft paper timing` : t`Swarm timing`);
+  if ((scenario.preVote ?? false) !== (other.preVote ?? false))
+    parts.push(scenario.preVote ? t`pre-vote` : t`no pre-vote`);
+  return parts.join(', ') || t`same settings`;
 }

@@ -6,7 +6,7 @@ import { TabList } from '../../components/tabs.tsx';
 import { useIsPhone } from '../../state/breakpoints.ts';
 import { showSide, useComparison } from '../../state/comparison.ts';
 import { DifferenceMarks } from './difference-marks.tsx';
-import { differences, marked } from './differences.ts';
+import { differences, markTargetsOf } from './differences.ts';
 
 export default function SideBySide({ children }: { children: ReactNode }) {
   const active = useComparison((state) => state.active);
@@ -15,7 +15,7 @@ export default function SideBySide({ children }: { children: ReactNode }) {
   const shownSide = useComparison((state) => state.shownSide);
   const isNarrow = useIsPhone();
   const leftMarks = useMemo(
-    () => marked(snapshots ? differences(snapshots.left, snapshots.right) : [], 'left'),
+    () => markTargetsOf(snapshots ? differences(snapshots.left, snapshots.right) : [], 'left'),
     [snapshots],
   );
   if (!active) return children;

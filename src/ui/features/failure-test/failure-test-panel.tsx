@@ -24,17 +24,17 @@ import { openDialog } from '../../state/dialog.ts';
 import { type TestResult, useFailureTest } from '../../state/failure-test.ts';
 import { Disclosure } from './disclosure.tsx';
 import { ExportMenu } from './export-menu.tsx';
-import type { ShowsPlaces } from './place-button.tsx';
 import { ProblemList } from './problem-list.tsx';
-import type { AppliesFixes } from './remedies.tsx';
+import type { ApplyFixProps } from './remedies.tsx';
 import { ReportScope } from './report-scope.tsx';
+import type { ShowInFileProps } from './show-in-file-button.tsx';
 
 /** `notice` is shown above the report, and is mounted again for each new report. */
 export function FailureTestPanel({
   onShowPlace,
   onApply,
   notice,
-}: ShowsPlaces & AppliesFixes & { notice: ReactNode }): JSX.Element {
+}: ShowInFileProps & ApplyFixProps & { notice: ReactNode }): JSX.Element {
   const { progress, result, error, isImporting } = useFailureTest();
   const panel = useRef<HTMLElement>(null);
   const isRunning = progress !== null || isImporting;
@@ -43,7 +43,7 @@ export function FailureTestPanel({
     // A test can end while the user is typing.
     if (!document.activeElement?.closest('#terminal, input, textarea, dialog')) panel.current?.focus();
   }, [isRunning]);
-  const shown = isRunning ? null : result;
+  const shownResult = isRunning ? null : result;
   return (
     <section
       ref={panel}
@@ -61,13 +61,13 @@ export function FailureTestPanel({
           className="phone:order-last desktop:-ml-1"
         />
         <h2 className="mr-auto text-large font-[650]">{t`Failure test`}</h2>
-        {!isRunning && <RunAgain result={result} />}
-        {shown && <ExportMenu report={shown.report} />}
+        {!isRunning && <RunAgainButton result={result} />}
+        {shownResult && <ExportMenu report={shownResult.report} />}
       </div>
       <Alert message={error} className={`${dangerNote} mx-3 mb-2 flex-none`} />
       {!isRunning && (
         <div role="status" className="flex-none">
-          {shown && <Standing result={shown} />}
+          {shownResult && <OutdatedNotice result={shownResult} />}
           {notice}
         </div>
       )}
@@ -79,19 +79,19 @@ export function FailureTestPanel({
               ? t`Trying remedies on copies of the files…`
               : progress
                 ? t`Running experiments on copies of the cluster…`
-                : shown?.report.headline}
+                : shownResult?.report.headline}
         </p>
         {progress && <Progress progress={progress} />}
-        {shown &&
-          (shown.report.problems.length > 0 ? (
-            <ProblemList report={shown.report} onShowPlace={onShowPlace} onApply={onApply} />
+        {shownResult &&
+          (shownResult.report.problems.length > 0 ? (
+            <ProblemList report={shownResult.report} onShowPlace={onShowPlace} onApply={onApply} />
           ) : (
             <p className="px-1 empty:hidden">
-              <WithCode text={shown.report.lead} />
+              <WithCode text={shownResult.report.lead} />
             </p>
           ))}
-        {shown && <ReportScope report={shown.report} onShowPlace={onShowPlace} />}
-        {shown && <Assumptions report={shown.report} />}
+        {shownResult && <ReportScope report={shownResult.report} onShowPlace={onShowPlace} />}
+        {shownResult && <Assumptions report={shownResult.report} />}
       </div>
     </section>
   );
@@ -104,12 +104,12 @@ function closeOnEscape(event: KeyboardEvent): void {
   closeFailureTest();
 }
 
-const numbered = (number: number, total: number, title: string): string => t`${number} of ${total}: ${title}`;
+const progressText = (number: number, total: number, title: string): string => t`${number} of ${total}: ${title}`;
 
 function Progress({ progress: { done, total, title, isRemedy } }: { progress: FailureTestProgress }): JSX.Element {
   // The first experiment only starts the services, and the report does not count it among the failures.
-  const experimentText = done > 0 ? numbered(done, total - 1, title) : title || t`Copying the cluster`;
-  const text = isRemedy ? numbered(done + 1, total, title) : experimentText;
+  const experimentText = done > 0 ? progressText(done, total - 1, title) : title || t`Copying the cluster`;
+  const text = isRemedy ? progressText(done + 1, total, title) : experimentText;
   return (
     <div className="space-y-2 px-1">
       <ProgressBar
@@ -130,7 +130,7 @@ function Progress({ progress: { done, total, title, isRemedy } }: { progress: Fa
  * Reruns the test. While an experiment is replayed, it asks which cluster to test: the replay's branch may have a dead
  * node, but the user may also have tried a remedy there.
  */
-function RunAgain({ result }: { result: TestResult | null }): JSX.Element {
+function RunAgainButton({ result }: { result: TestResult | null }): JSX.Element {
   const isWatching = useCluster(({ branch }) => result?.watched[branch] !== undefined);
   if (!isWatching) return <Button size="small" onClick={() => void runFailureTest()}>{t`Run again`}</Button>;
   const items = [
@@ -141,7 +141,7 @@ function RunAgain({ result }: { result: TestResult | null }): JSX.Element {
 }
 
 /** Shows a notice if the cluster on screen is not the one that the report describes. */
-function Standing({ result: { report, branch, isOutdated, watched } }: { result: TestResult }): ReactNode {
+function OutdatedNotice({ result: { report, branch, isOutdated, watched } }: { result: TestResult }): ReactNode {
   const shownBranch = useCluster((state) => state.branch);
   const title = report.experiments.find(({ id }) => id === watched[shownBranch])?.title;
   const time = timeText(report.at, 0);

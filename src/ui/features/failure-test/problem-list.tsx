@@ -12,27 +12,27 @@ import { openDialog } from '../../state/dialog.ts';
 import { selectProblem, useFailureTest } from '../../state/failure-test.ts';
 import { Disclosure } from './disclosure.tsx';
 import { ExperimentList } from './experiment-list.tsx';
-import { PlaceButton, type ShowsPlaces } from './place-button.tsx';
-import { type AppliesFixes, namesOf, Remedies } from './remedies.tsx';
+import { type ApplyFixProps, Remedies, serviceNames } from './remedies.tsx';
+import { ShowInFileButton, type ShowInFileProps } from './show-in-file-button.tsx';
 
-type Props = ShowsPlaces & AppliesFixes & { report: FailureReport };
+type Props = ShowInFileProps & ApplyFixProps & { report: FailureReport };
 
 export function ProblemList(props: Props): JSX.Element {
   const { problems } = props.report;
-  const shown = useFailureTest(({ selected }) => problems.find(({ id }) => id === selected));
+  const selectedProblem = useFailureTest(({ selected }) => problems.find(({ id }) => id === selected));
   return (
     <>
       <ul aria-label={t`Errors and risks`} className="space-y-0.5">
         {problems.map((problem) => (
-          <Title key={problem.id} problem={problem} isSelected={problem === shown} />
+          <ProblemTitle key={problem.id} problem={problem} isSelected={problem === selectedProblem} />
         ))}
       </ul>
-      {shown && <Details key={shown.id} problem={shown} {...props} />}
+      {selectedProblem && <ProblemDetails key={selectedProblem.id} problem={selectedProblem} {...props} />}
     </>
   );
 }
 
-function Title({ problem, isSelected }: { problem: Problem; isSelected: boolean }): JSX.Element {
+function ProblemTitle({ problem, isSelected }: { problem: Problem; isSelected: boolean }): JSX.Element {
   const { id, severity, title, cases } = problem;
   const isError = severity === 'error';
   const Icon = isError ? OctagonX : TriangleAlert;
@@ -46,26 +46,26 @@ function Title({ problem, isSelected }: { problem: Problem; isSelected: boolean 
       >
         <Icon size={16} aria-hidden="true" className="flex-none" />
         <b>{isError ? t`Error: ${title}` : t`Risk: ${title}`}</b>{' '}
-        <span className="min-w-8 flex-1 truncate text-right text-t2">{namesOf(cases)}</span>
+        <span className="min-w-8 flex-1 truncate text-right text-t2">{serviceNames(cases)}</span>
       </button>
     </li>
   );
 }
 
-function Details({ problem, report, onShowPlace, onApply }: Props & { problem: Problem }): JSX.Element {
+function ProblemDetails({ problem, report, onShowPlace, onApply }: Props & { problem: Problem }): JSX.Element {
   const { id, title, cases } = problem;
   const experiments = report.experiments.filter((one) => problem.experiments.includes(one.id));
   const [first, ...others] = cases.map((one) => (
-    <Case
+    <AffectedService
       key={one.service}
       of={one}
       experiment={experiments.find((each) => each.id === one.experiment)!}
       onShowPlace={onShowPlace}
     />
   ));
-  const names = namesOf(cases.slice(1));
+  const names = serviceNames(cases.slice(1));
   const causes = cases.map(({ cause }) => cause).filter(Boolean);
-  const premises = cases.flatMap(({ restsOn }) => restsOn.map(({ text }) => text));
+  const assumptions = cases.flatMap(({ restsOn }) => restsOn.map(({ text }) => text));
   return (
     <section aria-label={title} className={`${well} divide-y divide-line px-2.5 *:py-1.5`}>
       <div>
@@ -76,12 +76,12 @@ function Details({ problem, report, onShowPlace, onApply }: Props & { problem: P
         {/* Advice often refers to the cause, and without a fix there is space for it. */}
         {causes.length > 0 && (
           <Disclosure summary={t`Why it happens`} isOpen={!problem.fix}>
-            <Sentences texts={causes} />
+            <UniqueParagraphs texts={causes} />
           </Disclosure>
         )}
-        {premises.length > 0 && (
+        {assumptions.length > 0 && (
           <Disclosure summary={<b className="text-accent">{t`This rests on an assumption`}</b>}>
-            <Sentences texts={premises} />
+            <UniqueParagraphs texts={assumptions} />
             <Button size="small" onClick={() => openDialog('assumptions')}>{t`Change the assumptions`}</Button>
           </Disclosure>
         )}
@@ -106,7 +106,9 @@ function Details({ problem, report, onShowPlace, onApply }: Props & { problem: P
   );
 }
 
-function Case(props: ShowsPlaces & { of: Problem['cases'][number]; experiment: Experiment }): JSX.Element {
+function AffectedService(
+  props: ShowInFileProps & { of: Problem['cases'][number]; experiment: Experiment },
+): JSX.Element {
   const { of, experiment, onShowPlace } = props;
   const { title } = experiment;
   return (
@@ -118,13 +120,13 @@ function Case(props: ShowsPlaces & { of: Problem['cases'][number]; experiment: E
         <Button size="small" aria-label={t`Watch it: ${title}`} onClick={() => void watchExperiment(experiment)}>
           {t`Watch it`}
         </Button>
-        <PlaceButton place={of.place} service={of.name} onShowPlace={onShowPlace} />
+        <ShowInFileButton place={of.place} service={of.name} onShowPlace={onShowPlace} />
       </div>
     </div>
   );
 }
 
-function Sentences({ texts }: { texts: readonly string[] }): JSX.Element[] {
+function UniqueParagraphs({ texts }: { texts: readonly string[] }): JSX.Element[] {
   return [...new Set(texts)].map((text) => (
     <p key={text}>
       <WithCode text={text} />

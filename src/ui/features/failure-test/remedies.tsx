@@ -5,16 +5,16 @@ import type { Fix, Problem } from '../../../protocol/failure-test.ts';
 import { Button } from '../../components/button.tsx';
 import { WithCode } from '../../components/with-code.tsx';
 
-export interface AppliesFixes {
+export interface ApplyFixProps {
   onApply(problem: Problem): void;
 }
 
-export const namesOf = (cases: Problem['cases']): string => cases.map(({ name }) => name).join(', ');
+export const serviceNames = (cases: Problem['cases']): string => cases.map(({ name }) => name).join(', ');
 
-export function Remedies({ problem, onApply }: AppliesFixes & { problem: Problem }): JSX.Element {
+export function Remedies({ problem, onApply }: ApplyFixProps & { problem: Problem }): JSX.Element {
   const { cases, fix, whyNoFix } = problem;
-  const cured = cases.filter(({ service }) => fix?.services.includes(service));
-  const advised = cases.filter((one) => one.remedy && !cured.includes(one));
+  const fixedCases = cases.filter(({ service }) => fix?.services.includes(service));
+  const advisedCases = cases.filter((one) => one.remedy && !fixedCases.includes(one));
   const price = fix?.price.join(' ');
   return (
     <>
@@ -31,7 +31,7 @@ export function Remedies({ problem, onApply }: AppliesFixes & { problem: Problem
               {t`Apply`}
             </Button>
           </div>
-          <Words cases={cured} total={cases.length} />
+          <RemedyTexts cases={fixedCases} total={cases.length} />
           {price && (
             <p>
               <b>{t`Price:`}</b> <WithCode text={price} />
@@ -42,10 +42,10 @@ export function Remedies({ problem, onApply }: AppliesFixes & { problem: Problem
           ))}
         </div>
       )}
-      {advised.length > 0 && (
+      {advisedCases.length > 0 && (
         <div className="space-y-1">
           <h3 className="font-bold">{t`Advice, not tried`}</h3>
-          <Words cases={advised} total={cases.length} />
+          <RemedyTexts cases={advisedCases} total={cases.length} />
         </div>
       )}
       {whyNoFix && (
@@ -58,12 +58,13 @@ export function Remedies({ problem, onApply }: AppliesFixes & { problem: Problem
 }
 
 /** Shows each distinct remedy once, with the names of its services unless it applies to all `total` of them. */
-function Words({ cases, total }: { cases: Problem['cases']; total: number }): JSX.Element[] {
+function RemedyTexts({ cases, total }: { cases: Problem['cases']; total: number }): JSX.Element[] {
   return [...new Set(cases.map(({ remedy }) => remedy))].map((text) => {
-    const own = cases.filter(({ remedy }) => remedy === text);
+    const matchingCases = cases.filter(({ remedy }) => remedy === text);
     return (
       <p key={text}>
-        <WithCode text={text} /> {own.length < total && <span className="text-t2">({namesOf(own)})</span>}
+        <WithCode text={text} />{' '}
+        {matchingCases.length < total && <span className="text-t2">({serviceNames(matchingCases)})</span>}
       </p>
     );
   });
@@ -80,18 +81,18 @@ function Diff({ file, diff }: Fix['changes'][number]): JSX.Element {
         className="font-mono text-small whitespace-pre-wrap *:block *:pr-1.5 *:pl-[12ch] *:-indent-[11ch]"
       >
         {diff.split('\n').map((line, index) => {
-          const start = /^@@ -(\d+)/.exec(line)?.[1];
+          const hunkStartLine = /^@@ -(\d+)/.exec(line)?.[1];
           return (
             <span
               // biome-ignore lint/suspicious/noArrayIndexKey: a line can occur twice, and the lines never move.
               key={index}
               className={
-                start
+                hunkStartLine
                   ? 'bg-card text-t2'
                   : (LINE_COLOURS[line.charAt(0)] ?? 'overflow-hidden text-ellipsis whitespace-pre text-t2')
               }
             >
-              {start ? `${file}:${start}` : line}
+              {hunkStartLine ? `${file}:${hunkStartLine}` : line}
             </span>
           );
         })}

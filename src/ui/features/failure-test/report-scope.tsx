@@ -4,9 +4,9 @@ import { Check } from 'lucide-react';
 import type { JSX } from 'react';
 import type { Coverage, FailureReport } from '../../../protocol/failure-test.ts';
 import { ExperimentList } from './experiment-list.tsx';
-import { PlaceButton, type ShowsPlaces } from './place-button.tsx';
+import { ShowInFileButton, type ShowInFileProps } from './show-in-file-button.tsx';
 
-export function ReportScope({ report, onShowPlace }: ShowsPlaces & { report: FailureReport }): JSX.Element {
+export function ReportScope({ report, onShowPlace }: ShowInFileProps & { report: FailureReport }): JSX.Element {
   const passed = report.experiments.filter((one) => one.passed);
   const tolerated = passed.filter((one) => one.tolerated);
   // The first experiment only starts the services. The report's headline does not count it either.
@@ -20,7 +20,7 @@ export function ReportScope({ report, onShowPlace }: ShowsPlaces & { report: Fai
           ) : (
             <b>{t`${name} accepts ${problem}, which no longer applies.`}</b>
           )}
-          <PlaceButton place={place} service={name} onShowPlace={onShowPlace} />
+          <ShowInFileButton place={place} service={name} onShowPlace={onShowPlace} />
         </p>
       ))}
       <ExperimentList

@@ -9,10 +9,10 @@ import { CommandForm } from './command-form.tsx';
 import { Presets, SelectField, TextField } from './form-fields.tsx';
 import {
   apiDraft,
-  CACHED_API,
+  CACHED_API_IMAGE,
   cacheFor,
   createCommand,
-  PLAIN_API,
+  PLAIN_API_IMAGE,
   presetsFor,
   type ServiceDraft,
   validate,
@@ -28,9 +28,9 @@ export function AddServiceForm({ snapshot }: { snapshot: Snapshot }): JSX.Elemen
   const edit = (change: Partial<ServiceDraft>): void => setDraft({ ...draft, ...change });
   const choosePreset = (image: string): void => {
     const preset = presets.find((one) => one.draft.image === image)!.draft;
-    edit({ ...preset, ...(image === PLAIN_API && apiDraft(preset, Boolean(draft.network))) });
+    edit({ ...preset, ...(image === PLAIN_API_IMAGE && apiDraft(preset, Boolean(draft.network))) });
   };
-  const callsCache = draft.image === CACHED_API;
+  const callsCache = draft.image === CACHED_API_IMAGE;
   const { name: cache, isReached } = cacheFor(snapshot, draft.network);
   return (
     <CommandForm
@@ -42,7 +42,7 @@ export function AddServiceForm({ snapshot }: { snapshot: Snapshot }): JSX.Elemen
     >
       <Presets
         label={t`Start from`}
-        value={callsCache ? PLAIN_API : draft.image}
+        value={callsCache ? PLAIN_API_IMAGE : draft.image}
         options={presets.map((preset) => [preset.draft.image, preset.label])}
         onChange={choosePreset}
       />
@@ -81,7 +81,7 @@ export function AddServiceForm({ snapshot }: { snapshot: Snapshot }): JSX.Elemen
       >
         {t`Global: one task on every node`}
       </Checkbox>
-      {(callsCache || draft.image === PLAIN_API) && (
+      {(callsCache || draft.image === PLAIN_API_IMAGE) && (
         <Checkbox
           className="min-h-6 gap-2 text-small phone:min-h-11"
           checked={callsCache}

@@ -30,16 +30,16 @@ export function AttachForm({ snapshot, service }: { snapshot: Snapshot; service:
       submit={t`Update service`}
     >
       {GROUPS.map(({ kind, title, add }) => {
-        const ofKind = rows.filter((row) => row.kind === kind);
+        const groupRows = rows.filter((row) => row.kind === kind);
         return (
           <fieldset key={kind} className="min-w-0">
             <legend className="text-small font-semibold">{title}</legend>
-            {ofKind.length === 0 && (
+            {groupRows.length === 0 && (
               <Button size="small" icon={Plus} onClick={() => openForm({ kind: 'add', object: kind })}>
                 {add}
               </Button>
             )}
-            {ofKind.map((row) => (
+            {groupRows.map((row) => (
               <Fragment key={rows.indexOf(row)}>
                 <Checkbox
                   className="min-h-7 gap-2 wrap-anywhere phone:min-h-11"

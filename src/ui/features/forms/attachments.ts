@@ -16,18 +16,18 @@ export interface Attachment {
 export const overlaysOf = ({ networks = [] }: Snapshot): SwarmNetworkView[] =>
   networks.filter(({ driver, ingress }) => driver === 'overlay' && !ingress);
 
-export const isOn = ({ networks = [] }: ServiceView, overlay: SwarmNetworkView): boolean =>
+export const isOnNetwork = ({ networks = [] }: ServiceView, overlay: SwarmNetworkView): boolean =>
   networks.some(({ id }) => id === overlay.id);
 
 export const unusedOverlay = (snapshot: Snapshot): SwarmNetworkView | undefined =>
-  overlaysOf(snapshot).findLast((overlay) => !snapshot.services.some((service) => isOn(service, overlay)));
+  overlaysOf(snapshot).findLast((overlay) => !snapshot.services.some((service) => isOnNetwork(service, overlay)));
 
 /** Guesses a new service's network: an unused one, or else that of the newest service outside a stack. */
 export function likelyOverlay(snapshot: Snapshot): SwarmNetworkView | undefined {
   const [newest] = snapshot.services
     .filter(({ stack, networks }) => !stack && networks)
     .sort((a, b) => b.hueIndex - a.hueIndex);
-  return unusedOverlay(snapshot) ?? overlaysOf(snapshot).find((overlay) => newest && isOn(newest, overlay));
+  return unusedOverlay(snapshot) ?? overlaysOf(snapshot).find((overlay) => newest && isOnNetwork(newest, overlay));
 }
 
 export function attachmentsOf(
@@ -41,9 +41,9 @@ export function attachmentsOf(
   const unmounted = snapshot.machines
     .flatMap(({ volumes = [] }) => volumes)
     .filter(({ name, anonymous }) => !anonymous && !mounted.some(({ source }) => source === name));
-  const joined = networks.map(({ id }) => id);
+  const networkIds = networks.map(({ id }) => id);
   return [
-    ...overlaysOf(snapshot).map(({ id, name }) => row('network', name, joined.includes(id))),
+    ...overlaysOf(snapshot).map(({ id, name }) => row('network', name, networkIds.includes(id))),
     ...mounted.map(({ source, target }) => row('volume', source, true, target)),
     ...[...new Set(unmounted.map(({ name }) => name))].map((name) => row('volume', name, false, `/${name}`)),
     ...(snapshot.cluster?.secrets ?? []).map((name) => row('secret', name, secrets.includes(name))),
@@ -67,11 +67,11 @@ export function pathErrors({ mounts = [] }: ServiceView, rows: readonly Attachme
 
 /** Returns null if nothing would change. */
 export function attachCommand(service: string, rows: readonly Attachment[]): string | null {
-  const flags = rows.filter(({ isAttached, isWanted }) => isAttached !== isWanted).flatMap(flagOf);
+  const flags = rows.filter(({ isAttached, isWanted }) => isAttached !== isWanted).flatMap(updateFlags);
   return flags.length > 0 ? `docker service update -d ${flags.map(quoteForTrace).join(' ')} ${service}` : null;
 }
 
-function flagOf({ kind, name, isWanted, path }: Attachment): string[] {
+function updateFlags({ kind, name, isWanted, path }: Attachment): string[] {
   if (kind !== 'volume') return [`--${kind}-${isWanted ? 'add' : 'rm'}`, name];
   return isWanted ? ['--mount-add', `type=volume,source=${name},target=${path}`] : ['--mount-rm', path];
 }

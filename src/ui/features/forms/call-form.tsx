@@ -10,7 +10,7 @@ import { Dialog } from '../../components/dialog.tsx';
 import { closeDialog } from '../../state/dialog.ts';
 import { serviceWithId } from '../../state/rows.ts';
 import { callCommand } from './call-command.ts';
-import { type CallTarget, callTargets, connectOffer } from './call-targets.ts';
+import { type CallTarget, callTargets, connectCommand } from './call-targets.ts';
 import { CommandForm } from './command-form.tsx';
 import { SelectField, TextField } from './form-fields.tsx';
 import { runCall } from './run-call.ts';
@@ -24,8 +24,8 @@ interface Props {
 
 export function CallForm({ snapshot, container, info }: Props): JSX.Element {
   const subject = subjectOf(snapshot, `container:${container}`);
-  const own = serviceWithId(snapshot, subject?.task?.serviceId ?? null);
-  const targets = callTargets(snapshot, container, own, info.ports);
+  const callerService = serviceWithId(snapshot, subject?.task?.serviceId ?? null);
+  const targets = callTargets(snapshot, container, callerService, info.ports);
   const [choice, setChoice] = useState<{ id?: string; port?: string }>({});
   const [isConnecting, setConnecting] = useState(false);
   const canFollow = useCanFollow();
@@ -34,22 +34,22 @@ export function CallForm({ snapshot, container, info }: Props): JSX.Element {
     return <Dialog title={t`Error`} onClose={closeDialog}>{t`The container is not running.`}</Dialog>;
 
   const [caller, node, name] = [subjectName(subject), subject.machine.name, target.service.name];
-  const offer = own && !target.network ? connectOffer(snapshot, own, target.service) : null;
-  if (offer && isConnecting) return <ConnectForm {...offer} />;
-  const isAlone = targets.every(({ service }) => service === own);
+  const connection = callerService && !target.network ? connectCommand(snapshot, callerService, target.service) : null;
+  if (connection && isConnecting) return <ConnectForm {...connection} />;
+  const isOnlyService = targets.every(({ service }) => service === callerService);
   const port = choice.port ?? String(target.port ?? '');
   const isValid = port === '' || (/^[1-9]\d*$/.test(port) && Number(port) <= MAX_PORT);
   const { command, tool } = callCommand(container, info, name, isValid ? Number(port) || null : (target.port ?? null));
   return (
     <CommandForm
       title={t`Call from ${caller}`}
-      intro={isAlone ? t`There is no other service yet. Choose Add, then Service, to get one to call.` : ''}
+      intro={isOnlyService ? t`There is no other service yet. Choose Add, then Service, to get one to call.` : ''}
       host={node}
       command={command}
       errors={isValid ? {} : { port: t`Enter a port from 1 to ${MAX_PORT}, or none for a ping.` }}
       submit={target.network ? t`Call` : t`Call anyway`}
       run={() => runCall(node, name, command, canFollow)}
-      aside={offer && <Button onClick={() => setConnecting(true)}>{t`Connect them…`}</Button>}
+      aside={connection && <Button onClick={() => setConnecting(true)}>{t`Connect them…`}</Button>}
     >
       <div className="grid grid-cols-[1fr_7rem] gap-2">
         <SelectField
@@ -68,7 +68,7 @@ export function CallForm({ snapshot, container, info }: Props): JSX.Element {
         />
       </div>
       <p role="status" className="text-small wrap-anywhere">
-        {networkText(caller, target, offer ? undefined : own)}
+        {networkText(caller, target, connection ? undefined : callerService)}
       </p>
       <p className="text-small text-t2">
         {info.tools.includes(tool)

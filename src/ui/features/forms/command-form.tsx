@@ -2,13 +2,13 @@
 import { t } from '@lingui/core/macro';
 import { type FormEvent, type JSX, type ReactNode, useEffect, useRef, useState } from 'react';
 import type { ButtonResult } from '../../../protocol/buttons.ts';
-import { perform } from '../../actions/effects.ts';
+import { runEffect } from '../../actions/effects.ts';
 import { Button } from '../../components/button.tsx';
 import { CommandBlock } from '../../components/command-block.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
 import { closeDialog } from '../../state/dialog.ts';
-import { CommandText, errorId, type FieldErrors, ShownErrors } from './form-fields.tsx';
+import { CommandText, errorId, type FieldErrors, FieldErrorsContext } from './form-fields.tsx';
 
 interface Props {
   title: string;
@@ -30,20 +30,20 @@ interface Props {
 export function CommandForm(props: Props): JSX.Element {
   const { title, intro, command, host = null, errors, children } = props;
   const lacksManager = useCluster(({ snapshot }) => host === null && !snapshot?.quorum);
-  const [wasTried, setTried] = useState(false);
+  const [wasSubmitted, setSubmitted] = useState(false);
   const [failure, setFailure] = useState({ command: '', output: '' });
   const [isRunning, setRunning] = useState(false);
   const form = useRef<HTMLFormElement>(null);
-  const shownErrors = wasTried && !isRunning ? errors : {};
+  const shownErrors = wasSubmitted && !isRunning ? errors : {};
 
   const submit = async (event: FormEvent): Promise<void> => {
     event.preventDefault();
     if (isRunning || command === null) return;
-    setTried(true);
-    const [invalid] = Object.keys(errors);
-    if (invalid) return form.current?.querySelector<HTMLElement>(`[name="${invalid}"]`)?.focus();
+    setSubmitted(true);
+    const [firstInvalidField] = Object.keys(errors);
+    if (firstInvalidField) return form.current?.querySelector<HTMLElement>(`[name="${firstInvalidField}"]`)?.focus();
     setRunning(true);
-    const { exit, output } = await (props.run?.(command) ?? perform({ type: 'command', host, command }));
+    const { exit, output } = await (props.run?.(command) ?? runEffect({ type: 'command', host, command }));
     // The user may have closed this dialog and opened another.
     if (!form.current) return;
     if (exit === 0) return closeDialog();
@@ -56,7 +56,7 @@ export function CommandForm(props: Props): JSX.Element {
     <Dialog title={title} onClose={closeDialog} width="w-[460px]">
       <form ref={form} onSubmit={(event) => void submit(event)} noValidate className="grid grid-cols-1 gap-2.5">
         {intro && <p className="text-small text-t2">{intro}</p>}
-        <ShownErrors value={shownErrors}>{children}</ShownErrors>
+        <FieldErrorsContext value={shownErrors}>{children}</FieldErrorsContext>
         <CommandBlock className="min-h-13 px-3 py-2">
           {command === null ? t`Nothing has changed yet.` : <CommandText command={command} />}
         </CommandBlock>

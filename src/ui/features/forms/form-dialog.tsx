@@ -9,17 +9,17 @@ import { AddNetworkForm, AddSecretForm, AddVolumeForm } from './add-object-forms
 import { AddServiceForm } from './add-service-form.tsx';
 import { AttachForm } from './attach-form.tsx';
 import { CallForm } from './call-form.tsx';
-import { MoveAnswer } from './move-answer.tsx';
+import { MoveTaskExplanation } from './move-task-explanation.tsx';
 import { RolloutForm } from './rollout-form.tsx';
 
-const ADDING = { service: AddServiceForm, network: AddNetworkForm, volume: AddVolumeForm, secret: AddSecretForm };
-const UPDATING = { rollout: RolloutForm, attach: AttachForm };
+const ADD_FORMS = { service: AddServiceForm, network: AddNetworkForm, volume: AddVolumeForm, secret: AddSecretForm };
+const UPDATE_FORMS = { rollout: RolloutForm, attach: AttachForm };
 
 export default function FormDialog(): JSX.Element | null {
   const form = useDialog((state) => state.form);
   const [{ snapshot }] = useState(useCluster.getState);
   if (!form || !snapshot) return null;
-  if (form.kind === 'move') return <MoveAnswer snapshot={snapshot} object={form.object} to={form.to} />;
+  if (form.kind === 'move') return <MoveTaskExplanation snapshot={snapshot} object={form.object} to={form.to} />;
   if (form.kind === 'call') return <CallForm snapshot={snapshot} container={form.container} info={form.info} />;
   if (form.kind === 'busy') {
     const node = form.host;
@@ -30,10 +30,10 @@ export default function FormDialog(): JSX.Element | null {
     );
   }
   if (form.kind === 'add') {
-    const Form = ADDING[form.object];
+    const Form = ADD_FORMS[form.object];
     return <Form snapshot={snapshot} />;
   }
-  const Form = UPDATING[form.kind];
+  const Form = UPDATE_FORMS[form.kind];
   const service = serviceWithId(snapshot, form.service);
   return service ? (
     <Form snapshot={snapshot} service={service} />

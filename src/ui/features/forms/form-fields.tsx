@@ -6,12 +6,12 @@ import { lineField } from '../../components/control-classes.ts';
 /** Error messages by field name. */
 export type FieldErrors = Partial<Record<string, string>>;
 
-export const ShownErrors = createContext<FieldErrors>({});
+export const FieldErrorsContext = createContext<FieldErrors>({});
 
 export const errorId = (field: string): string => `form-error-${field}`;
 
-const LABEL = 'grid min-w-0 content-end gap-0.5 text-small text-t2';
-const CONTROL = `${lineField} w-full text-body`;
+const LABEL_CLASSES = 'grid min-w-0 content-end gap-0.5 text-small text-t2';
+const CONTROL_CLASSES = `${lineField} w-full text-body`;
 
 interface TextProps extends Omit<ComponentProps<'input'>, 'onChange'> {
   name: string;
@@ -21,9 +21,9 @@ interface TextProps extends Omit<ComponentProps<'input'>, 'onChange'> {
 }
 
 export function TextField({ label, keepsSpaces, onChange, ...input }: TextProps): JSX.Element {
-  const isInvalid = input.name in useContext(ShownErrors);
+  const isInvalid = input.name in useContext(FieldErrorsContext);
   return (
-    <label className={LABEL}>
+    <label className={LABEL_CLASSES}>
       {label}
       <input
         autoComplete="off"
@@ -33,7 +33,7 @@ export function TextField({ label, keepsSpaces, onChange, ...input }: TextProps)
         aria-describedby={isInvalid ? errorId(input.name) : undefined}
         {...input}
         onChange={({ target }) => onChange(keepsSpaces ? target.value : target.value.trim())}
-        className={CONTROL}
+        className={CONTROL_CLASSES}
       />
     </label>
   );
@@ -49,9 +49,9 @@ interface ChoiceProps {
 export function SelectField({ label, value, options, onChange }: ChoiceProps): JSX.Element {
   const id = useId();
   return (
-    <div className={LABEL}>
+    <div className={LABEL_CLASSES}>
       <label htmlFor={id}>{label}</label>
-      <select id={id} value={value} onChange={({ target }) => onChange(target.value)} className={CONTROL}>
+      <select id={id} value={value} onChange={({ target }) => onChange(target.value)} className={CONTROL_CLASSES}>
         {options.map(([option, text]) => (
           <option key={option} value={option}>
             {text}

@@ -5,9 +5,9 @@ import { quoteForTrace } from '../../../lib/text/quoting.ts';
 import type { ServiceView, Snapshot, TaskView } from '../../../protocol/snapshot.ts';
 import { availabilityCommand } from '../../actions/actions.ts';
 import { machineNamed, nodeOfMachine, nodeWithId, serviceWithId } from '../../state/rows.ts';
-import { isRolling } from './rollout.ts';
+import { hasRollingUpdates } from './rollout.ts';
 
-export interface Offer {
+export interface MoveOffer {
   label: string;
   consequence: string;
   /** Null if it cannot work, in which case `consequence` says why. */
@@ -15,42 +15,46 @@ export interface Offer {
 }
 
 /** `to` is the host on which the task was dropped. Jobs get no offers: a drain skips them, an update reruns them. */
-export function moveOffers(snapshot: Snapshot, task: TaskView, to: string | null): Offer[] {
+export function moveOffers(snapshot: Snapshot, task: TaskView, to: string | null): MoveOffer[] {
   const service = serviceWithId(snapshot, task.serviceId);
-  if (!service || !isRolling(service)) return [];
-  const home = nodeWithId(snapshot, task.nodeId);
-  const pin = to !== null && to !== home?.machine ? [pinOffer(snapshot, service, to)] : [];
-  if (!home || home.availability === 'drain') return pin;
-  const [node, name] = [home.machine, service.name];
+  if (!service || !hasRollingUpdates(service)) return [];
+  const currentNode = nodeWithId(snapshot, task.nodeId);
+  const pin = to !== null && to !== currentNode?.machine ? [pinOffer(snapshot, service, to)] : [];
+  if (!currentNode || currentNode.availability === 'drain') return pin;
+  const [node, name] = [currentNode.machine, service.name];
   const drain = {
     label: t`Drain ${node}`,
     consequence: t`The tasks of every service stop there. Replicas are replaced on other nodes, if any is suitable.`,
-    command: availabilityCommand({ snapshot, node: home }, 'drain'),
+    command: availabilityCommand({ snapshot, node: currentNode }, 'drain'),
   };
   if (pin[0]?.command) return [drain, ...pin];
   const avoid = {
     label: t`Keep ${name} off ${node}`,
     consequence: t`A constraint. No task of ${name} may run there, and other services stay.`,
-    command: constrain(service, `node.hostname!=${node}`, ({ operator, value }) => operator === '==' && value === node),
+    command: constraintCommand(
+      service,
+      `node.hostname!=${node}`,
+      ({ operator, value }) => operator === '==' && value === node,
+    ),
   };
   return [drain, avoid, ...pin];
 }
 
-function pinOffer(snapshot: Snapshot, service: ServiceView, node: string): Offer {
+function pinOffer(snapshot: Snapshot, service: ServiceView, node: string): MoveOffer {
   const { name, constraints = [] } = service;
   const label = t`Run ${name} only on ${node}`;
   const { state, availability } = nodeOfMachine(snapshot, node) ?? {};
   if (state !== 'ready' || availability !== 'active' || !machineNamed(snapshot, node)?.power)
     return { label, consequence: t`Only a running node that is Ready and Active can take new tasks.`, command: null };
-  const others = constraints.filter((text) => !acceptedConstraints([text]).some(isOnHostname)).join(', ');
+  const otherConstraints = constraints.filter((text) => !acceptedConstraints([text]).some(isOnHostname)).join(', ');
   const consequence = [
     t`A constraint. It applies to all tasks of ${name}, not just this one.`,
-    others && t`${node} must also match ${others}.`,
+    otherConstraints && t`${node} must also match ${otherConstraints}.`,
   ];
   return {
     label,
     consequence: consequence.join(' ').trim(),
-    command: constrain(
+    command: constraintCommand(
       service,
       `node.hostname==${node}`,
       ({ operator, value }) => (operator === '==') !== (value === node),
@@ -61,7 +65,7 @@ function pinOffer(snapshot: Snapshot, service: ServiceView, node: string): Offer
 const isOnHostname = ({ key }: Constraint): boolean => key.toLowerCase() === 'node.hostname';
 
 /** Returns the command that adds a constraint, and removes the host name constraints that contradict it. */
-function constrain(
+function constraintCommand(
   { name, constraints = [] }: ServiceView,
   added: string,
   contradicts: (old: Constraint) => boolean,

@@ -4,12 +4,12 @@ import { type JSX, useState } from 'react';
 import { withDefaultTag } from '../../../docker/image-reference.ts';
 import type { ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
 import { rollbackEffects } from '../../actions/actions.ts';
-import { carryOut } from '../../actions/effects.ts';
+import { runEffects } from '../../actions/effects.ts';
 import { Button } from '../../components/button.tsx';
 import { closeDialog } from '../../state/dialog.ts';
 import { CommandForm } from './command-form.tsx';
 import { Presets, SelectField, TextField } from './form-fields.tsx';
-import { isRolling, type Rollout, rolloutCommand, type Versions, versionsOf } from './rollout.ts';
+import { hasRollingUpdates, type Rollout, rolloutCommand, type Versions, versionsOf } from './rollout.ts';
 import { imageErrors } from './service-draft.ts';
 
 export function RolloutForm({ snapshot, service }: { snapshot: Snapshot; service: ServiceView }): JSX.Element {
@@ -20,18 +20,18 @@ export function RolloutForm({ snapshot, service }: { snapshot: Snapshot; service
   const edit = (change: Partial<Rollout>): void => setRollout({ ...rollout, ...change });
   const { image } = rollout;
   // An image that was built here may have been pushed again under the same tag.
-  const isSame = versions.good !== null && withDefaultTag(image) === withDefaultTag(current);
+  const isSameImage = versions.good !== null && withDefaultTag(image) === withDefaultTag(current);
   const canRollBack = updateStatus !== null && !updateStatus.state.startsWith('rollback');
   const rollBack = (): void => {
     closeDialog();
-    carryOut(rollbackEffects(service));
+    runEffects(rollbackEffects(service));
   };
   return (
     <CommandForm
       title={t`Roll out a new version of ${name}`}
       intro={t`Its image is ${current}. Swarm replaces the tasks with new ones, a few at a time.`}
       command={rolloutCommand(service, rollout)}
-      errors={isSame ? { image: t`${name} already has this image.` } : imageErrors(image)}
+      errors={isSameImage ? { image: t`${name} already has this image.` } : imageErrors(image)}
       submit={t`Roll out`}
       aside={canRollBack && <Button onClick={rollBack}>{t`Roll back the last update`}</Button>}
     >
@@ -46,7 +46,7 @@ export function RolloutForm({ snapshot, service }: { snapshot: Snapshot; service
       />
       <TextField name="image" label={t`Image`} value={image} onChange={(typed) => edit({ image: typed })} />
       <p className="min-h-5 text-small text-t2">{imageNote(image, versions)}</p>
-      {isRolling(service) && (
+      {hasRollingUpdates(service) && (
         <div className="grid grid-cols-[3fr_2fr_4fr] gap-2 phone:grid-cols-1">
           <SelectField
             label={t`Parallelism`}

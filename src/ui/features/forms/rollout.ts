@@ -26,17 +26,17 @@ const tagOf = (image: string): string => parseImageReference(image)?.tag ?? 'lat
 
 export function versionsOf({ machines, pushedImages = [], tasks }: Snapshot, service: ServiceView): Versions {
   const repository = repositoryOf(service.image);
-  const isOwn = ({ name }: { name: string }): boolean => repositoryOf(name) === repository;
+  const isSameRepository = ({ name }: { name: string }): boolean => repositoryOf(name) === repository;
   // After a failed update the spec names a bad tag, so the next version is derived from the running tasks.
   const running = tasks.filter(({ serviceId, state }) => serviceId === service.id && state === 'running');
-  const tags = running.filter(({ image }) => isOwn({ name: image })).map(({ image }) => tagOf(image));
-  const wanted = tagOf(service.image);
-  const tag = tags.includes(wanted) ? wanted : (tags[0] ?? wanted);
+  const tags = running.filter(({ image }) => isSameRepository({ name: image })).map(({ image }) => tagOf(image));
+  const specTag = tagOf(service.image);
+  const tag = tags.includes(specTag) ? specTag : (tags[0] ?? specTag);
   const next = `${repository}:${nextTag(tag.replace(/-missing$/, ''))}`;
   const broken = `${next}-missing`;
-  const [newest] = pushedImages.filter(isOwn).sort((a, b) => b.createdAt - a.createdAt);
-  if (newest) return { good: tagOf(newest.name) === wanted ? null : newest.name, broken };
-  return { good: machines.some(({ builtImages }) => builtImages?.some(isOwn)) ? null : next, broken };
+  const [newest] = pushedImages.filter(isSameRepository).sort((a, b) => b.createdAt - a.createdAt);
+  if (newest) return { good: tagOf(newest.name) === specTag ? null : newest.name, broken };
+  return { good: machines.some(({ builtImages }) => builtImages?.some(isSameRepository)) ? null : next, broken };
 }
 
 /** Returns the next minor version. The next major one may not exist, or may refuse the old one's data. */
@@ -49,9 +49,9 @@ export function nextTag(tag: string): string {
 const revisionOf = (tag: string): number => Number(/-r(\d+)$/.exec(tag)?.[1] ?? 1);
 
 /** Returns false for a job, which takes no update settings. */
-export const isRolling = ({ mode }: ServiceView): boolean => mode === 'replicated' || mode === 'global';
+export const hasRollingUpdates = ({ mode }: ServiceView): boolean => mode === 'replicated' || mode === 'global';
 
 export function rolloutCommand(service: ServiceView, { image, parallelism, delay, order }: Rollout): string {
-  const pace = ` --update-parallelism ${parallelism} --update-delay ${delay} --update-order ${order}`;
-  return `docker service update -d --image ${quoteForTrace(image)}${isRolling(service) ? pace : ''} ${service.name}`;
+  const updateFlags = ` --update-parallelism ${parallelism} --update-delay ${delay} --update-order ${order}`;
+  return `docker service update -d --image ${quoteForTrace(image)}${hasRollingUpdates(service) ? updateFlags : ''} ${service.name}`;
 }

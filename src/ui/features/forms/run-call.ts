@@ -4,8 +4,8 @@ import type { Micros } from '../../../protocol/events.ts';
 import type { FlowView } from '../../../protocol/network-view.ts';
 import type { RequestRef } from '../../../protocol/request-story.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
-import { freeTerminal } from '../../actions/container-terminal.ts';
-import { perform, shownTerminal } from '../../actions/effects.ts';
+import { findIdleTerminal } from '../../actions/container-terminal.ts';
+import { runEffect, shownTerminal } from '../../actions/effects.ts';
 import { followRequest, stopFollowing } from '../../actions/follow-request.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { setTerminalHost, showTerminal } from '../../state/dock.ts';
@@ -16,22 +16,27 @@ import { TIMEOUT_SECONDS } from './call-command.ts';
 const LIMIT_SECONDS = TIMEOUT_SECONDS + 9;
 
 /** Fails only if the command sent no request. A failed request counts as a success, because following it shows why. */
-export async function runCall(host: string, name: string, command: string, follows: boolean): Promise<ButtonResult> {
+export async function runCall(
+  host: string,
+  name: string,
+  command: string,
+  shouldFollow: boolean,
+): Promise<ButtonResult> {
   await stopFollowing();
   // An open shell would hold the output back.
-  const terminalHost = await freeTerminal(host, shownTerminal());
+  const terminalHost = await findIdleTerminal(host, shownTerminal());
   if (terminalHost) setTerminalHost(terminalHost);
   const { now } = await call({ call: 'moment' });
-  const result = await perform({ type: 'command', host, command, skipsSeconds: LIMIT_SECONDS });
+  const result = await runEffect({ type: 'command', host, command, skipsSeconds: LIMIT_SECONDS });
   const { snapshot } = useCluster.getState();
-  const request = snapshot && sentRequest(snapshot, host, name, now);
+  const request = snapshot && findSentRequest(snapshot, host, name, now);
   if (!request) return result;
-  if (!follows || !(await followRequest(request))) showTerminal();
+  if (!shouldFollow || !(await followRequest(request))) showTerminal();
   return { ...result, exit: 0 };
 }
 
 /** Finds the call's request. It is not always the latest one, because a loop in a terminal may have sent another. */
-function sentRequest(
+function findSentRequest(
   { typedRequest, network }: Snapshot,
   host: string,
   name: string,

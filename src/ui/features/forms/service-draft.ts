@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { freeName } from '../../../lib/free-name.ts';
 import type { ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
-import { isOn, overlaysOf } from './attachments.ts';
+import { isOnNetwork, overlaysOf } from './attachments.ts';
 import { nameErrors } from './names.ts';
 
 export interface ServiceDraft {
@@ -20,7 +20,7 @@ export interface ServiceDraft {
 
 export type DraftErrors = Partial<Record<'name' | 'image' | 'replicas' | 'port', string>>;
 
-type Existing = readonly Pick<ServiceView, 'name' | 'ports'>[];
+type ExistingServices = readonly Pick<ServiceView, 'name' | 'ports'>[];
 
 export interface Preset {
   label: string;
@@ -30,19 +30,19 @@ export interface Preset {
 const MAX_REPLICAS = 1000;
 export const MAX_PORT = 65_535;
 
-export const PLAIN_API = 'traefik/whoami';
+export const PLAIN_API_IMAGE = 'traefik/whoami';
 /** The products API of the microservices example. It reads the Redis at `REDIS_HOST` for each request. */
-export const CACHED_API = 'embair/swarm-demo:products';
+export const CACHED_API_IMAGE = 'embair/swarm-demo:products';
 
-const namesOf = (services: Existing): string[] => services.map(({ name }) => name);
+const namesOf = (services: ExistingServices): string[] => services.map(({ name }) => name);
 
-const ownerOf = (port: number, services: Existing) =>
+const servicePublishing = (port: number, services: ExistingServices) =>
   services.find(({ ports }) => ports.some(({ published, protocol }) => published === port && protocol === 'tcp'));
 
 /** Returns the presets, with names and ports that no service uses yet. */
-export function presetsFor(services: Existing): Preset[] {
+export function presetsFor(services: ExistingServices): Preset[] {
   let published = 8080;
-  while (ownerOf(published, services)) published++;
+  while (servicePublishing(published, services)) published++;
   const port = `${published}:80`;
   const draft = (name: string, image: string, rest: Partial<ServiceDraft>): ServiceDraft => ({
     name: freeName(name, namesOf(services)),
@@ -55,7 +55,7 @@ export function presetsFor(services: Existing): Preset[] {
   });
   return [
     { label: t`Web server`, draft: draft('web', 'nginx:1.26', { replicas: '3', port }) },
-    { label: t`API`, draft: draft('api', PLAIN_API, { replicas: '2', port }) },
+    { label: t`API`, draft: draft('api', PLAIN_API_IMAGE, { replicas: '2', port }) },
     { label: t`Cache`, draft: draft('cache', 'redis:7', {}) },
     { label: t`Agent`, draft: draft('agent', 'alpine', { isGlobal: true, args: 'sleep infinity' }) },
   ];
@@ -63,7 +63,7 @@ export function presetsFor(services: Existing): Preset[] {
 
 /** Switches the API preset between its two images, which listen on different ports. */
 export const apiDraft = ({ port }: ServiceDraft, callsCache: boolean): Partial<ServiceDraft> => ({
-  image: callsCache ? CACHED_API : PLAIN_API,
+  image: callsCache ? CACHED_API_IMAGE : PLAIN_API_IMAGE,
   port: port.replace(/:\d+$/, callsCache ? ':8080' : ':80'),
 });
 
@@ -71,22 +71,26 @@ export const apiDraft = ({ port }: ServiceDraft, callsCache: boolean): Partial<S
 export function cacheFor(snapshot: Snapshot, network: string | undefined): { name: string; isReached: boolean } {
   const overlay = overlaysOf(snapshot).find(({ name }) => name === network);
   const caches = snapshot.services.filter(({ image }) => /^redis([:@]|$)/.test(image));
-  const reached = caches.find((cache) => overlay && isOn(cache, overlay));
-  const name = (reached ?? caches.find(({ stack }) => !stack))?.name ?? freeName('cache', namesOf(snapshot.services));
-  return { name, isReached: reached !== undefined };
+  const reachableCache = caches.find((cache) => overlay && isOnNetwork(cache, overlay));
+  const name =
+    (reachableCache ?? caches.find(({ stack }) => !stack))?.name ?? freeName('cache', namesOf(snapshot.services));
+  return { name, isReached: reachableCache !== undefined };
 }
 
 export const imageErrors = (image: string): DraftErrors =>
   /^[a-z\d][\w./:@-]*$/.test(image) ? {} : { image: t`Enter an image, such as nginx:1.26.` };
 
-export function validate({ name, image, isGlobal, replicas, port }: ServiceDraft, services: Existing): DraftErrors {
+export function validate(
+  { name, image, isGlobal, replicas, port }: ServiceDraft,
+  services: ExistingServices,
+): DraftErrors {
   const errors: DraftErrors = { ...nameErrors(name, namesOf(services)), ...imageErrors(image) };
   if (!isGlobal && !(/^\d+$/.test(replicas) && Number(replicas) <= MAX_REPLICAS))
     errors.replicas = t`Replicas must be a whole number from 0 to ${MAX_REPLICAS}.`;
   if (port === '') return errors;
   const numbers = /^\d+:\d+$/.test(port) ? port.split(':').map(Number) : [0];
   const [published = 0] = numbers;
-  const owner = ownerOf(published, services)?.name;
+  const owner = servicePublishing(published, services)?.name;
   if (numbers.some((number) => number < 1 || number > MAX_PORT))
     errors.port = t`Enter the published port and the container's port, such as 8080:80.`;
   else if (owner) errors.port = t`${owner} already publishes port ${published}.`;

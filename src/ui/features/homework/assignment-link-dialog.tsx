@@ -4,35 +4,35 @@ import { t } from '@lingui/core/macro';
 import { type JSX, useEffect, useState } from 'react';
 import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
-import { Failure } from '../../player/controls/file-controls.tsx';
-import { readLinked } from '../../player/homework/assignment-transfer.ts';
+import { Failure } from '../../player/controls/failure.tsx';
+import { readLinkedAssignment } from '../../player/homework/assignment-transfer.ts';
 import { openAssignment } from '../../player/homework/open-assignment.ts';
 import { openSheetText } from '../../player/sheet/received-sheet.ts';
-import { resumeUnfetched } from '../../player/sheet/sheet-activity.ts';
+import { resumeSavedCopy } from '../../player/sheet/sheet-activity.ts';
 import { hasCapability } from '../../state/capabilities.ts';
 import { closeDialog, openDialog } from '../../state/dialog.ts';
 import { assignmentInUrl, urlWithoutAssignment } from '../../state/requested-session.ts';
 import { openFromAddress } from './linked-lesson.ts';
 
 /** Removes the link from the URL, so that a reload continues the work and the same link can be pasted again. */
-function forgetLink(): void {
+function removeLinkFromUrl(): void {
   history.replaceState(history.state, '', urlWithoutAssignment(location.href));
 }
 
 function close(): void {
-  forgetLink();
+  removeLinkFromUrl();
   closeDialog();
 }
 
-function turnToOpen(): void {
-  forgetLink();
+function showOpenDialog(): void {
+  removeLinkFromUrl();
   openDialog('open');
 }
 
 export default function AssignmentLinkDialog(): JSX.Element {
   const [linked, setLinked] = useState(() => assignmentInUrl(location));
   const [failure, setFailure] = useState<string | null>(null);
-  const refusal = hasCapability('scenarios')
+  const unsupportedMessage = hasCapability('scenarios')
     ? null
     : t`This page watches a real swarm. Assignments open only in the simulator.`;
   const readUrl = (): void => {
@@ -45,25 +45,25 @@ export default function AssignmentLinkDialog(): JSX.Element {
   });
   useEffect(() => {
     if (!linked) return closeDialog();
-    if (refusal) return;
+    if (unsupportedMessage) return;
     const request = new AbortController();
-    readLinked(linked, location.href, request.signal)
+    readLinkedAssignment(linked, location.href, request.signal)
       .then(
-        (read) => {
+        (content) => {
           if (request.signal.aborted) return;
           close();
-          if ('sheet' in read) void openSheetText(read.sheet, { address: read.address });
-          else if ('address' in linked) void openFromAddress(read.assignment, read.origin);
-          else openAssignment(read.assignment, read.origin);
+          if ('sheet' in content) void openSheetText(content.sheet, { address: content.address });
+          else if ('address' in linked) void openFromAddress(content.assignment, content.origin);
+          else openAssignment(content.assignment, content.origin);
         },
         async (error: Error) => {
-          if (!('address' in linked && (await resumeUnfetched(linked.address, request.signal, close)))) throw error;
+          if (!('address' in linked && (await resumeSavedCopy(linked.address, request.signal, close)))) throw error;
         },
       )
       .catch((error: Error) => request.signal.aborted || setFailure(error.message));
     return () => request.abort();
-  }, [linked, refusal]);
-  const message = refusal ?? failure;
+  }, [linked, unsupportedMessage]);
+  const message = unsupportedMessage ?? failure;
   // An address can also name a lesson or a lab sheet.
   const isAddress = linked && 'address' in linked;
   const failureTitle = isAddress ? t`The link could not be opened` : t`The assignment could not be opened`;
@@ -73,7 +73,7 @@ export default function AssignmentLinkDialog(): JSX.Element {
       {failure && (
         <div className="flex flex-wrap gap-2">
           {isAddress && <Button onClick={readUrl}>{t`Try again`}</Button>}
-          <Button onClick={turnToOpen}>{t`Open a file or My work`}</Button>
+          <Button onClick={showOpenDialog}>{t`Open a file or My work`}</Button>
         </div>
       )}
     </Dialog>

@@ -2,26 +2,32 @@
 import { slugOf } from '../../../course/grading/assignment-file.ts';
 import { writeResult } from '../../../course/grading/result.ts';
 import { downloadText } from '../../components/download.ts';
-import { judge, recordingsStored, recordUnsolved } from '../../player/homework/graded-challenge.ts';
-import { isSettled, itemsToHandIn, readableItems, resultIn, standingOf } from '../../player/homework/homework-items.ts';
+import { recordingsStored, recordUnsolved, replayAndSave } from '../../player/homework/graded-challenge.ts';
+import {
+  homeworkProgress,
+  isStepDecided,
+  itemsToHandIn,
+  readableItems,
+  resultIn,
+} from '../../player/homework/homework-items.ts';
 import { type Homework, homeworkOf, useHomework } from '../../player/homework/homework-store.ts';
-import { assignedItem } from '../../player/play/take-item.ts';
+import { assignedItem } from '../../player/play/homework-item.ts';
 
-export interface HandedIn {
+export interface HandInResult {
   file: string;
   /** Why the unsolved challenges (graded exercises) could not be replayed first, or null if they were. */
   failure: string | null;
 }
 
 /** Downloads the result as it stands. */
-export async function handIn({ assignment: { id: assignmentId }, ...given }: Homework): Promise<HandedIn | null> {
+export async function handIn({ assignment: { id: assignmentId }, ...given }: Homework): Promise<HandInResult | null> {
   const latest = (): Homework | undefined => {
     const homework = homeworkOf(useHomework.getState(), assignmentId);
     return homework?.id === given.id ? homework : undefined;
   };
   await recordUnsolved();
   await recordingsStored();
-  const failure = await judgeUnsolved(latest()).catch((error: unknown) =>
+  const failure = await replayUnsolved(latest()).catch((error: unknown) =>
     error instanceof Error ? error.message : String(error),
   );
   const homework = latest();
@@ -29,7 +35,7 @@ export async function handIn({ assignment: { id: assignmentId }, ...given }: Hom
   const { assignment, id, name, formerNames } = homework;
   const items = itemsToHandIn(homework);
   const { title } = assignment;
-  const { percent } = standingOf(homework).grade;
+  const { percent } = homeworkProgress(homework).grade;
   const date = new Date().toISOString();
   const file = `${slugOf(title)}-${slugOf(name)}.result.json`;
   const result = {
@@ -46,15 +52,15 @@ export async function handIn({ assignment: { id: assignmentId }, ...given }: Hom
 }
 
 /** Replays unsolved challenges as the teacher will, since a replay can find goals met that the page has missed. */
-async function judgeUnsolved(homework: Homework | undefined): Promise<null> {
+async function replayUnsolved(homework: Homework | undefined): Promise<null> {
   if (!homework) return null;
   for (const item of readableItems(homework.assignment)) {
     const { lesson } = item;
     const { work = {}, recordings = {} } = resultIn(homework, item) ?? {};
     for (const [index, recording] of Object.entries(recordings)) {
       const step = Number(index);
-      if (!isSettled(lesson, step, { work }))
-        await judge({ assigned: assignedItem(homework, item), lesson, step }, recording);
+      if (!isStepDecided(lesson, step, { work }))
+        await replayAndSave({ assigned: assignedItem(homework, item), lesson, step }, recording);
     }
   }
   return null;

@@ -9,13 +9,13 @@ import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import { singlePress } from '../../components/single-press.ts';
 import { accentNote, dialogFooter } from '../../components/surfaces.ts';
-import { itemsOf, type Standing, standingOf } from '../../player/homework/homework-items.ts';
+import { type HomeworkProgress, homeworkProgress, itemsOf } from '../../player/homework/homework-items.ts';
 import { type Homework, homeworkOf, useHomework } from '../../player/homework/homework-store.ts';
 import { originText, pointsText } from '../../player/homework/homework-texts.ts';
 import { StorageAlert } from '../../player/homework/storage-alert.tsx';
 import { useCapability } from '../../state/capabilities.ts';
 import { closeDialog } from '../../state/dialog.ts';
-import { type HandedIn, handIn } from './hand-in.ts';
+import { type HandInResult, handIn } from './hand-in.ts';
 import { ItemList } from './item-list.tsx';
 import { useVisit } from './scorm/platform-visit.ts';
 import { StudentForm } from './student-form.tsx';
@@ -26,7 +26,7 @@ export default function HomeworkDialog(): JSX.Element | null {
   const [draft, setDraft] = useState<string | null>(null);
   if (!homework || !isSimulated) return null;
   const { assignment, id, name, isOnPlatform } = homework;
-  const standing = standingOf(homework);
+  const standing = homeworkProgress(homework);
   const items = itemsOf(assignment);
   const isRenaming = name !== '' && draft !== null && draft.trim() !== name;
   return (
@@ -52,19 +52,19 @@ export default function HomeworkDialog(): JSX.Element | null {
           </fieldset>
         )}
         <p className="text-small text-t2">{t`Each item has one attempt: your first answer counts, and Hint and Show me cannot be taken back. Each item has its own cluster.`}</p>
-        <Summary key={`result ${id}`} homework={homework} standing={standing} isRenaming={isRenaming} />
+        <ScoreFooter key={`result ${id}`} homework={homework} standing={standing} isRenaming={isRenaming} />
       </div>
     </Dialog>
   );
 }
 
-function Summary(props: { homework: Homework; standing: Standing; isRenaming: boolean }): JSX.Element {
+function ScoreFooter(props: { homework: Homework; standing: HomeworkProgress; isRenaming: boolean }): JSX.Element {
   const { homework, standing, isRenaming } = props;
   const isRecorded = useVisit((visit) => visit.isRecorded);
-  const [handedIn, setHandedIn] = useState<HandedIn | 'writing' | null>(null);
+  const [handedIn, setHandedIn] = useState<HandInResult | 'writing' | null>(null);
   const { grade, isComplete } = standing;
   const { percent } = grade;
-  const write = async (): Promise<void> => {
+  const downloadResult = async (): Promise<void> => {
     if (handedIn === 'writing') return;
     setHandedIn('writing');
     setHandedIn(await handIn(homework));
@@ -82,7 +82,7 @@ function Summary(props: { homework: Homework; standing: Standing; isRenaming: bo
             icon={Download}
             disabled={homework.name === '' || isRenaming}
             aria-busy={handedIn === 'writing'}
-            onClick={() => void write()}
+            onClick={() => void downloadResult()}
           >
             {t`Hand in`}
           </Button>
@@ -90,7 +90,7 @@ function Summary(props: { homework: Homework; standing: Standing; isRenaming: bo
       </div>
       <div role="status" className="empty:hidden">
         {isRenaming && <p>{t`Confirm or undo the changed name before you hand in.`}</p>}
-        {handedIn === 'writing' ? t`Writing the result…` : handedIn && <Receipt {...handedIn} />}
+        {handedIn === 'writing' ? t`Writing the result…` : handedIn && <HandInNote {...handedIn} />}
       </div>
       <p className="text-small text-t2">
         {homework.isOnPlatform
@@ -103,7 +103,7 @@ function Summary(props: { homework: Homework; standing: Standing; isRenaming: bo
   );
 }
 
-function Receipt({ file, failure }: HandedIn): JSX.Element {
+function HandInNote({ file, failure }: HandInResult): JSX.Element {
   return (
     <p className={accentNote}>
       <b>{t`Send the file ${file} from your downloads to your teacher.`}</b>{' '}

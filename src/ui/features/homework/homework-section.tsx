@@ -6,8 +6,8 @@ import { type JSX, useId, useState } from 'react';
 import { Button } from '../../components/button.tsx';
 import { singlePress } from '../../components/single-press.ts';
 import { well } from '../../components/surfaces.ts';
-import { standingOf } from '../../player/homework/homework-items.ts';
-import { type Homework, idsOf, removeHomework, useHomework } from '../../player/homework/homework-store.ts';
+import { homeworkProgress } from '../../player/homework/homework-items.ts';
+import { type Homework, removeHomework, studentIdsOf, useHomework } from '../../player/homework/homework-store.ts';
 import { originText, pointsText } from '../../player/homework/homework-texts.ts';
 import { showHomework } from '../../player/homework/open-assignment.ts';
 import { hasStudent, linkedLessonOf } from '../../player/homework/practice.ts';
@@ -16,8 +16,10 @@ import { useUserLessons } from '../../player/store/user-lessons.ts';
 import { deleteClustersOf } from '../../state/cluster-owner.ts';
 
 export function HomeworkSection(): JSX.Element | null {
-  const own = useUserLessons((state) => state.lessons);
-  const all = useHomework((state) => state.homework).filter((one) => hasStudent(one) || !linkedLessonOf(one, own));
+  const userLessons = useUserLessons((state) => state.lessons);
+  const all = useHomework((state) => state.homework).filter(
+    (one) => hasStudent(one) || !linkedLessonOf(one, userLessons),
+  );
   const titleId = useId();
   if (all.length === 0) return null;
   return (
@@ -25,24 +27,24 @@ export function HomeworkSection(): JSX.Element | null {
       <h3 id={titleId} className="mb-1 font-[650]">{t`Your assignments`}</h3>
       <ul {...singlePress} className={`divide-y divide-line ${well}`}>
         {all.map((homework) => (
-          <Row key={homework.assignment.id} homework={homework} />
+          <AssignmentRow key={homework.assignment.id} homework={homework} />
         ))}
       </ul>
     </section>
   );
 }
 
-function Row({ homework }: { homework: Homework }): JSX.Element {
+function AssignmentRow({ homework }: { homework: Homework }): JSX.Element {
   const { assignment, name, others, isOnPlatform } = homework;
   const [isRemoving, setRemoving] = useState(false);
-  const { items, grade } = standingOf(homework);
+  const { items, grade } = homeworkProgress(homework);
   const { title } = assignment;
   const [done, total] = [items.filter(({ state }) => state === 'done').length, assignment.items.length];
   const names = [name, ...others.map((other) => other.name)].filter(Boolean).join(', ');
-  const facts = [name, t`Finished: ${done} of ${total}`, pointsText(grade), originText(homework)];
+  const details = [name, t`Finished: ${done} of ${total}`, pointsText(grade), originText(homework)];
   const deleteWork = (): void => {
     removeHomework(assignment.id);
-    const students = [homework, ...others].flatMap(idsOf);
+    const students = [homework, ...others].flatMap(studentIdsOf);
     deleteFilesOf(students);
     void deleteClustersOf(students);
   };
@@ -50,7 +52,7 @@ function Row({ homework }: { homework: Homework }): JSX.Element {
     <li className="flex flex-wrap items-center gap-x-2 gap-y-1 px-3 py-1.5 wrap-anywhere">
       <p className="min-w-0 flex-1 basis-56">
         <b className="mr-2 font-semibold">{title}</b>{' '}
-        <span className="text-small text-t2">{facts.filter(Boolean).join(' · ')}</span>
+        <span className="text-small text-t2">{details.filter(Boolean).join(' · ')}</span>
       </p>
       <Button aria-label={t`Open ${title}`} onClick={() => showHomework(assignment.id)}>{t`Open`}</Button>
       {!isOnPlatform && (

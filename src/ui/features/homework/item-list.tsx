@@ -6,14 +6,14 @@ import type { Lesson } from '../../../course/format/lesson.ts';
 import { isIncident } from '../../../course/incidents/incident.ts';
 import { Button } from '../../components/button.tsx';
 import { well } from '../../components/surfaces.ts';
-import type { ItemStanding } from '../../player/homework/homework-items.ts';
+import type { ItemProgress } from '../../player/homework/homework-items.ts';
 import type { Homework } from '../../player/homework/homework-store.ts';
 import { pointsText } from '../../player/homework/homework-texts.ts';
+import { openHomeworkItem } from '../../player/play/homework-item.ts';
 import { returnToLesson } from '../../player/play/open-lesson.ts';
-import { takeItem } from '../../player/play/take-item.ts';
 import { useLesson } from '../../player/store/lesson-store.ts';
 
-export function ItemList({ homework, items }: { homework: Homework; items: readonly ItemStanding[] }): JSX.Element {
+export function ItemList({ homework, items }: { homework: Homework; items: readonly ItemProgress[] }): JSX.Element {
   const next = items.find(({ state }) => state !== 'done');
   return (
     <ol aria-label={t`Items`} className={`divide-y divide-line ${well}`}>
@@ -26,7 +26,7 @@ export function ItemList({ homework, items }: { homework: Homework; items: reado
 
 const icons = { new: Circle, changed: Circle, started: CircleDashed, done: CircleCheck };
 
-function Item({ homework, item, isNext }: { homework: Homework; item: ItemStanding; isNext: boolean }): JSX.Element {
+function Item({ homework, item, isNext }: { homework: Homework; item: ItemProgress; isNext: boolean }): JSX.Element {
   const { lesson, state, step, grade } = item;
   const titleId = useId();
   const isRunning = useLesson(
@@ -52,7 +52,7 @@ function Item({ homework, item, isNext }: { homework: Homework; item: ItemStandi
         variant={isNext && homework.name !== '' ? 'primary' : 'default'}
         aria-describedby={titleId}
         disabled={homework.name === ''}
-        onClick={isRunning ? returnToLesson : () => takeItem(homework, item)}
+        onClick={isRunning ? returnToLesson : () => openHomeworkItem(homework, item)}
         className="min-w-20"
       >
         {label}
@@ -64,7 +64,7 @@ function Item({ homework, item, isNext }: { homework: Homework; item: ItemStandi
 const kindText = (lesson: Lesson): string =>
   isIncident(lesson) ? t`Exercise` : lesson.pass === undefined ? t`Lesson` : t`Test`;
 
-function stateText(state: ItemStanding['state']): string {
+function stateText(state: ItemProgress['state']): string {
   if (state === 'changed') return t`Changed since you took it, so it begins anew`;
   return state === 'new' ? t`Not started` : state === 'started' ? t`In progress` : t`Finished`;
 }

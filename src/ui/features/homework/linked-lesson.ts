@@ -8,28 +8,31 @@ import type { Assignment } from '../../../course/grading/assignment.ts';
 import { isSameLayout, layoutOf } from '../../../course/grading/work.ts';
 import { homeworkOf, receiveAssignment, useHomework } from '../../player/homework/homework-store.ts';
 import { openAssignment } from '../../player/homework/open-assignment.ts';
-import { hasStudent, linkedLessonOf, plainLessonOf } from '../../player/homework/practice.ts';
-import { openAsked } from '../../player/play/open-lesson.ts';
+import { hasStudent, linkedLessonOf, practiceLessonOf } from '../../player/homework/practice.ts';
+import { resumeOrBeginLesson } from '../../player/play/open-lesson.ts';
 import { lessonWithId } from '../../player/store/lesson-lookup.ts';
 import { useLesson } from '../../player/store/lesson-store.ts';
-import { addUserLesson, copyAmong, saveUserLesson, useUserLessons } from '../../player/store/user-lessons.ts';
+import { addUserLesson, findIdenticalLesson, saveUserLesson, useUserLessons } from '../../player/store/user-lessons.ts';
 import { showActivityNote, useActivity } from '../../state/activity/activity.ts';
 
 /** Starts a single lesson, unless a student here takes it as homework. Anything else opens as an assignment. */
 export async function openFromAddress(assignment: Assignment, origin: string): Promise<void> {
-  const lesson = plainLessonOf(assignment);
-  const known = homeworkOf(useHomework.getState(), assignment.id);
-  if (!lesson || (known && hasStudent(known))) return openAssignment(assignment, origin);
+  const lesson = practiceLessonOf(assignment);
+  const homework = homeworkOf(useHomework.getState(), assignment.id);
+  if (!lesson || (homework && hasStudent(homework))) return openAssignment(assignment, origin);
   const { lessons } = useUserLessons.getState();
-  const earlier = known?.origin === origin && !copyAmong(lessons, lesson) ? linkedLessonOf(known, lessons) : undefined;
+  const earlierVersion =
+    homework?.origin === origin && !findIdenticalLesson(lessons, lesson)
+      ? linkedLessonOf(homework, lessons)
+      : undefined;
   // Saved steps and answers still apply to a lesson whose wording has been corrected.
-  const isCorrected = earlier && isSameLayout(layoutOf(earlier), layoutOf(lesson));
-  if (isCorrected) saveUserLesson({ ...lesson, id: earlier.id });
+  const isCorrected = earlierVersion && isSameLayout(layoutOf(earlierVersion), layoutOf(lesson));
+  if (isCorrected) saveUserLesson({ ...lesson, id: earlierVersion.id });
   receiveAssignment(assignment, origin);
-  const own = lessonWithId(addUserLesson(lesson));
-  if (!own) return;
-  await openAsked(own, {});
-  if (!earlier || useLesson.getState().lesson?.id !== own.id) return;
+  const storedLesson = lessonWithId(addUserLesson(lesson));
+  if (!storedLesson) return;
+  await resumeOrBeginLesson(storedLesson, {});
+  if (!earlierVersion || useLesson.getState().lesson?.id !== storedLesson.id) return;
   if (!isCorrected) showActivityNote(t`The lesson has other steps now. Any earlier work is under Open > My work.`);
   else if (useActivity.getState().resumed) showActivityNote(t`The lesson has changed. Your cluster is as you left it.`);
 }

@@ -14,9 +14,9 @@ import {
   studentNamed,
   switchStudent,
 } from '../../player/homework/homework-store.ts';
-import { copyFiles } from '../../player/play/learner-files.ts';
-import { abandonLesson } from '../../player/play/lesson-state.ts';
-import { putClusterAway } from '../../state/cluster-owner.ts';
+import { backUpFiles } from '../../player/play/learner-files.ts';
+import { abandonLesson } from '../../player/play/lesson-controller.ts';
+import { replaceWithDefaultCluster } from '../../state/cluster-owner.ts';
 
 interface StudentFormProps {
   homework: Homework;
@@ -34,31 +34,31 @@ export function StudentForm({ homework, draft, setDraft }: StudentFormProps): JS
     if (document.activeElement === document.body) input.current?.focus();
   });
   const fieldId = useId();
-  const entered = (draft ?? name).trim();
-  const isChanged = entered !== '' && entered !== name;
-  const isOtherName = isChanged && nameKey(entered) !== nameKey(name);
-  const earlier = isOtherName ? studentNamed(others, entered) : undefined;
-  const leavesWork = isOtherName && hasBegun(homework);
-  const canCorrect = leavesWork && !(earlier && hasBegun(earlier));
-  const mayBeTypo = canCorrect && areSimilarNames(name, entered);
-  const changeTo = async (next?: string): Promise<void> => {
+  const enteredName = (draft ?? name).trim();
+  const isChanged = enteredName !== '' && enteredName !== name;
+  const isOtherName = isChanged && nameKey(enteredName) !== nameKey(name);
+  const existingStudent = isOtherName ? studentNamed(others, enteredName) : undefined;
+  const wouldLeaveWork = isOtherName && hasBegun(homework);
+  const canCorrect = wouldLeaveWork && !(existingStudent && hasBegun(existingStudent));
+  const mayBeTypo = canCorrect && areSimilarNames(name, enteredName);
+  const switchToStudent = async (next?: string): Promise<void> => {
     await recordUnsolved();
     await recordingsStored();
-    await copyFiles();
+    await backUpFiles();
     setDraft(null);
     switchStudent(assignment.id, next);
     if (name === '') return;
     await abandonLesson();
-    await putClusterAway();
+    await replaceWithDefaultCluster();
   };
   const rename = (): void => {
     setDraft(null);
-    nameStudent(assignment.id, id, entered);
+    nameStudent(assignment.id, id, enteredName);
   };
   // Enter never reassigns one student's work. If the new name may be a typo correction, the student must choose.
   const save = (): void => {
     if (mayBeTypo) question.current?.focus();
-    else if (leavesWork || earlier) void changeTo(entered);
+    else if (wouldLeaveWork || existingStudent) void switchToStudent(enteredName);
     else rename();
   };
   return (
@@ -83,13 +83,13 @@ export function StudentForm({ homework, draft, setDraft }: StudentFormProps): JS
             className={`${wideField} phone:min-h-11`}
           />
         </div>
-        {(name === '' || isChanged) && !leavesWork && (
+        {(name === '' || isChanged) && !wouldLeaveWork && (
           <Button type="submit" variant="primary" disabled={!isChanged}>
             {name === '' ? t`Save the name` : t`Change the name`}
           </Button>
         )}
         {name !== '' && (
-          <Button tooltip={t`Start afresh. The work of ${name} is kept.`} onClick={() => void changeTo()}>
+          <Button tooltip={t`Start afresh. The work of ${name} is kept.`} onClick={() => void switchToStudent()}>
             {t`Another student`}
           </Button>
         )}
@@ -100,20 +100,20 @@ export function StudentForm({ homework, draft, setDraft }: StudentFormProps): JS
       {draft?.length === MAX_NAME && (
         <p role="alert" className="text-small text-danger">{t`A name ends after ${MAX_NAME} characters.`}</p>
       )}
-      {leavesWork && (
+      {wouldLeaveWork && (
         <div className="flex flex-wrap gap-2 rounded-control bg-accent-soft p-2.5">
           <p ref={question} role="alert" tabIndex={-1} className="w-full text-small">
             {t`The work below belongs to ${name}. It is kept for them if you are someone else.`}{' '}
             {canCorrect && t`If you correct your own name, your teacher sees both names.`}
           </p>
-          <Button onClick={() => void changeTo(entered)}>{t`I am someone else`}</Button>
+          <Button onClick={() => void switchToStudent(enteredName)}>{t`I am someone else`}</Button>
           {canCorrect && <Button onClick={rename}>{t`Correct my name`}</Button>}
         </div>
       )}
       {others.length > 0 && (
         <div className="flex flex-wrap gap-2">
           {others.map(({ id: other, name }) => (
-            <Button key={other} size="small" className="max-w-full" onClick={() => void changeTo(name)}>
+            <Button key={other} size="small" className="max-w-full" onClick={() => void switchToStudent(name)}>
               <span className="truncate">{t`Continue as ${name}`}</span>
             </Button>
           ))}

@@ -3,7 +3,7 @@ import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { sentences } from '../../../diagnosis/words/findings/words.ts';
 import type { TraceEvent } from '../../../protocol/events.ts';
-import { namesOf, objectId, subjectsOf } from '../../narration/event-subjects.ts';
+import { nameLookupOf, objectId, subjectsOf } from '../../narration/event-subjects.ts';
 import { timeText } from '../../narration/time-text.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { DecisionTable } from '../../views/scheduler/decision-table.tsx';
@@ -12,10 +12,10 @@ import { Evidence } from './evidence.tsx';
 import { ObjectLink } from './object-link.tsx';
 import { WhyNot } from './why-not.tsx';
 
-export function Decision({ event }: { event: TraceEvent }): JSX.Element | null {
+export function SchedulerDecision({ event }: { event: TraceEvent }): JSX.Element | null {
   if (!hasDetails(event)) return null;
   const { snapshot } = useCluster.getState();
-  const { service } = subjectsOf(event, namesOf(snapshot));
+  const { service } = subjectsOf(event, nameLookupOf(snapshot));
   const placement = placementOf(event, snapshot, service);
   const time = timeText(event.at, 0);
   const note = sentences(t`Made at ${time}.`, `${filterText(placement)}.`, placement.chosen && rankText(placement));

@@ -31,7 +31,7 @@ import type {
 import type { TaskLoad } from '../../../protocol/task-load.ts';
 import { hasSlot } from '../../../protocol/task-slot.ts';
 import { timeText } from '../../narration/time-text.ts';
-import { heldText } from '../../state/held-data.ts';
+import { heldDataText } from '../../state/held-data.ts';
 import { openHostPorts, portText } from '../../state/host-ports.ts';
 import { amountText, reservationsOf, reservedByNode, reservedName, shareText } from '../../state/reservations.ts';
 import { locateTask, machineNamed, nodeWithId, refName, taskName, taskWithId } from '../../state/rows.ts';
@@ -57,27 +57,27 @@ export interface DetailRows {
 /** Longer lists end with a count. */
 const MAX_VALUES = 24;
 
-type Text = string | false | null | undefined;
-const row = (name: string, ...texts: Text[]): DetailRow => ({
+type OptionalText = string | false | null | undefined;
+const textRow = (name: string, ...texts: OptionalText[]): DetailRow => ({
   name,
   values: texts.flatMap((text) => (text ? [{ text }] : [])),
 });
-const mono = (name: string, ...texts: Text[]): DetailRow => ({ ...row(name, ...texts), style: 'mono' });
-const pairs = (labels: Readonly<Record<string, string>> = {}): string[] =>
+const monoRow = (name: string, ...texts: OptionalText[]): DetailRow => ({ ...textRow(name, ...texts), style: 'mono' });
+const labelTexts = (labels: Readonly<Record<string, string>> = {}): string[] =>
   Object.entries(labels).map(([key, value]) => `${key}=${value}`);
 const nodeLink = (name: string): DetailValue => ({ text: name, ref: `machine:${name}` });
 const taskLink = (task: TaskView): DetailValue => ({ text: taskName(task), ref: `task:${task.id}` });
-const time = (at: Micros | null): Text => at !== null && timeText(at);
+const optionalTime = (at: Micros | null): OptionalText => at !== null && timeText(at);
 
-function links(name: string, values: readonly DetailValue[]): DetailRow {
+function linkRow(name: string, values: readonly DetailValue[]): DetailRow {
   const count = values.length - MAX_VALUES;
   return { name, values: count > 0 ? [...values.slice(0, MAX_VALUES), { text: t`and ${count} more` }] : values };
 }
 
 export function detailRowsOf(snapshot: Snapshot, inspected: Inspected): DetailRows {
   const { main, more } = allRows(snapshot, inspected);
-  const isSet = ({ values }: DetailRow) => values.length > 0;
-  return { main: main.filter(isSet), more: more.filter(isSet) };
+  const hasValues = ({ values }: DetailRow) => values.length > 0;
+  return { main: main.filter(hasValues), more: more.filter(hasValues) };
 }
 
 function allRows(snapshot: Snapshot, inspected: Inspected): DetailRows {
@@ -121,10 +121,10 @@ function hostPortsRow(
       })),
     )
     .sort((a, b) => a.text.localeCompare(b.text, 'en', { numeric: true }));
-  return { ...links(t`Host ports`, values), style: 'mono' };
+  return { ...linkRow(t`Host ports`, values), style: 'mono' };
 }
 
-const onNode = ({ machine }: TaskView, port: string): string => `${machine}:${port}`;
+const nodePortText = ({ machine }: TaskView, port: string): string => `${machine}:${port}`;
 
 function nodeRows(snapshot: Snapshot, machine: MachineView, node: NodeView | undefined): DetailRows {
   const { now, tasks } = snapshot;
@@ -136,41 +136,41 @@ function nodeRows(snapshot: Snapshot, machine: MachineView, node: NodeView | und
   const standalone = machine.containers.filter(({ taskId }) => taskId === null);
   return {
     main: [
-      mono(t`IP address`, machine.address),
-      row(t`Availability`, node && nodeStateText(node.availability)),
-      row(t`Raft role`, raft && raftRoleText(raftRoles[raft.role], raft.term)),
-      row(t`Role change`, node?.becomes && (node.becomes === 'manager' ? t`Being promoted` : t`Being demoted`)),
-      links(t`Tasks`, own.filter(isWanted).map(taskLink)),
-      row(t`CPUs in use`, loads.length > 0 && `${figure(totalOf(loads, 'cores'))} / ${cpus}`),
-      ...reservations.map((one) => row(reservedName(one.resource), shareText(one))),
+      monoRow(t`IP address`, machine.address),
+      textRow(t`Availability`, node && nodeStateText(node.availability)),
+      textRow(t`Raft role`, raft && raftRoleText(raftRoles[raft.role], raft.term)),
+      textRow(t`Role change`, node?.becomes && (node.becomes === 'manager' ? t`Being promoted` : t`Being demoted`)),
+      linkRow(t`Tasks`, own.filter(isWanted).map(taskLink)),
+      textRow(t`CPUs in use`, loads.length > 0 && `${formatNumber(totalOf(loads, 'cores'))} / ${cpus}`),
+      ...reservations.map((one) => textRow(reservedName(one.resource), shareText(one))),
       hostPortsRow(snapshot, own, (task, port) => `${port} (${task.serviceName})`),
-      links(
+      linkRow(
         t`Containers`,
         standalone.map(({ id, name }) => ({ text: name, ref: `container:${id}` })),
       ),
-      mono(t`Labels`, ...pairs(node?.labels)),
+      monoRow(t`Labels`, ...labelTexts(node?.labels)),
     ],
     more: [
-      mono(t`Node ID`, node?.id),
-      row(t`Status`, node && nodeStateText(node.state)),
-      row(t`Message`, node?.message),
-      row(
+      monoRow(t`Node ID`, node?.id),
+      textRow(t`Status`, node && nodeStateText(node.state)),
+      textRow(t`Message`, node?.message),
+      textRow(
         t`Manager status`,
         node?.manager && (node.manager.leader ? 'Leader' : reachabilities[node.manager.reachability]),
       ),
-      row(t`Resources`, plural(cpus, { one: `# CPU, ${memory}`, other: `# CPUs, ${memory}` })),
+      textRow(t`Resources`, plural(cpus, { one: `# CPU, ${memory}`, other: `# CPUs, ${memory}` })),
       ...(machine.known === 'node' ? [] : hostRows(machine)),
-      links(t`Session with`, machine.sessionWith ? [nodeLink(machine.sessionWith)] : []),
-      row(t`Certificate`, node?.certificate && certificateText(node.certificate, now)),
-      mono(t`Architecture`, machine.architecture),
-      mono(t`Engine labels`, ...pairs(node?.engineLabels)),
-      mono(t`Generic resources`, ...(node?.genericResources ?? []).map(({ kind, value }) => `${kind}=${value}`)),
-      row(t`Commit index`, raft && String(raft.commitIndex)),
-      row(t`Last applied`, raft && String(raft.lastApplied)),
-      row(t`Log entries`, raft && `${raft.firstIndex}–${raft.lastIndex}`),
-      links(t`Raft members`, (raft?.members ?? []).map(nodeLink)),
-      row(t`Secrets`, machine.secrets?.join(', ')),
-      row(t`Configs`, machine.configs?.join(', ')),
+      linkRow(t`Session with`, machine.sessionWith ? [nodeLink(machine.sessionWith)] : []),
+      textRow(t`Certificate`, node?.certificate && certificateText(node.certificate, now)),
+      monoRow(t`Architecture`, machine.architecture),
+      monoRow(t`Engine labels`, ...labelTexts(node?.engineLabels)),
+      monoRow(t`Generic resources`, ...(node?.genericResources ?? []).map(({ kind, value }) => `${kind}=${value}`)),
+      textRow(t`Commit index`, raft && String(raft.commitIndex)),
+      textRow(t`Last applied`, raft && String(raft.lastApplied)),
+      textRow(t`Log entries`, raft && `${raft.firstIndex}–${raft.lastIndex}`),
+      linkRow(t`Raft members`, (raft?.members ?? []).map(nodeLink)),
+      textRow(t`Secrets`, machine.secrets?.join(', ')),
+      textRow(t`Configs`, machine.configs?.join(', ')),
     ],
   };
 }
@@ -200,12 +200,12 @@ function hostRows(machine: MachineView): DetailRow[] {
       return empty ? t`${name} (empty, unused)` : t`${name} (has data, unused)`;
     });
   return [
-    row(t`Power`, power ? t`On` : t`Off since ${since}`),
-    row(t`Docker daemon`, troubles?.paused ? t`frozen` : daemon),
-    row(t`Network`, cable ? power && t`Connected` : t`Disconnected`),
-    row(t`Swarm state`, daemon !== 'stopped' && swarm),
-    row(t`All containers`, String(containers.length)),
-    row(t`Local volumes`, ...volumeTexts),
+    textRow(t`Power`, power ? t`On` : t`Off since ${since}`),
+    textRow(t`Docker daemon`, troubles?.paused ? t`frozen` : daemon),
+    textRow(t`Network`, cable ? power && t`Connected` : t`Disconnected`),
+    textRow(t`Swarm state`, daemon !== 'stopped' && swarm),
+    textRow(t`All containers`, String(containers.length)),
+    textRow(t`Local volumes`, ...volumeTexts),
   ];
 }
 
@@ -217,7 +217,7 @@ function certificateText({ expiresAt, renewing }: NonNullable<NodeView['certific
 
 function addressesRow({ network }: Snapshot, containerId: string | null): DetailRow {
   const interfaces = network?.endpoints.find(({ container }) => container === containerId)?.interfaces ?? [];
-  return row(
+  return textRow(
     t`IP addresses`,
     ...interfaces
       .filter(({ kind }) => kind !== 'gateway')
@@ -225,7 +225,7 @@ function addressesRow({ network }: Snapshot, containerId: string | null): Detail
   );
 }
 
-const figure = (value: number): string =>
+const formatNumber = (value: number): string =>
   value.toLocaleString(i18n.locale, { maximumFractionDigits: value < 1 ? 2 : 1 });
 
 function loadRows(load: TaskLoad | undefined): DetailRow[] {
@@ -233,18 +233,18 @@ function loadRows(load: TaskLoad | undefined): DetailRow[] {
   const { isWorker, busy, waiting, arriving, capacity, boundBy } = load;
   const cost = spanText(load.cost);
   const perSecond = (rate: string): string => t`${rate} a second`;
-  const bounds = { core: null, limit: t`(held back by its CPU limit)`, node: t`(shares the node's CPUs)` };
+  const limitNotes = { core: null, limit: t`(held back by its CPU limit)`, node: t`(shares the node's CPUs)` };
   return [
-    row(t`CPU time`, isWorker ? t`${cost} per item (assumed)` : t`${cost} per request (assumed)`),
-    row(t`Busy`, percentText(busy)),
-    row(t`Gets`, perSecond(figure(arriving))),
-    row(t`Can handle`, perSecond(figure(capacity)), bounds[boundBy]),
-    row(t`Queue`, !isWorker && queueText(waiting)),
+    textRow(t`CPU time`, isWorker ? t`${cost} per item (assumed)` : t`${cost} per request (assumed)`),
+    textRow(t`Busy`, percentText(busy)),
+    textRow(t`Gets`, perSecond(formatNumber(arriving))),
+    textRow(t`Can handle`, perSecond(formatNumber(capacity)), limitNotes[boundBy]),
+    textRow(t`Queue`, !isWorker && queueText(waiting)),
   ];
 }
 
 /** In any other state, Docker's exit code of 0 is only a default. */
-const EXITED: readonly TaskStateName[] = ['complete', 'failed', 'shutdown'];
+const EXITED_STATES: readonly TaskStateName[] = ['complete', 'failed', 'shutdown'];
 
 function taskRows(snapshot: Snapshot, task: TaskView): DetailRows {
   const { machine, container } = locateTask(snapshot, task);
@@ -256,45 +256,45 @@ function taskRows(snapshot: Snapshot, task: TaskView): DetailRows {
     task.exitCode !== null &&
     container?.state !== 'running' &&
     container?.state !== 'created' &&
-    EXITED.includes(task.state);
+    EXITED_STATES.includes(task.state);
   return {
     main: [
-      { ...row(t`Error`, errorText(task.err)), style: 'error' },
-      links(t`Service`, task.serviceId ? [{ text: task.serviceName, ref: `service:${task.serviceId}` }] : []),
-      links(
+      { ...textRow(t`Error`, errorText(task.err)), style: 'error' },
+      linkRow(t`Service`, task.serviceId ? [{ text: task.serviceName, ref: `service:${task.serviceId}` }] : []),
+      linkRow(
         t`Node`,
         task.machine
           ? [nodeLink(task.machine)]
           : [{ text: task.nodeId === null ? t`Not assigned` : shortId(task.nodeId) }],
       ),
-      mono(t`Image`, shortImageName(task.image)),
+      monoRow(t`Image`, shortImageName(task.image)),
       addressesRow(snapshot, task.containerId),
-      hostPortsRow(snapshot, [task], onNode),
-      row(
+      hostPortsRow(snapshot, [task], nodePortText),
+      textRow(
         t`Reservation`,
         nanoCpus > 0 && `${amountText('cpu', nanoCpus)} CPU`,
         memoryBytes > 0 && amountText('memory', memoryBytes),
       ),
       ...loadRows(loadOf(snapshot, container?.id ?? null)),
-      row(t`Stored data`, current?.holds && heldText(current.holds)),
-      row(t`Health`, current?.health),
-      row(t`Exit code`, hasExited && String(task.exitCode)),
-      links(t`Next task`, successor ? [taskLink(successor)] : []),
+      textRow(t`Stored data`, current?.holds && heldDataText(current.holds)),
+      textRow(t`Health`, current?.health),
+      textRow(t`Exit code`, hasExited && String(task.exitCode)),
+      linkRow(t`Next task`, successor ? [taskLink(successor)] : []),
     ],
     more: [
-      mono(t`Task ID`, task.id),
-      row(t`Current state`, taskStateText(task.state)),
-      row(t`Desired state`, taskStateText(task.desiredState)),
-      row(t`Message`, task.message),
-      row(t`Slot`, hasSlot(task) && String(task.slot)),
-      links(
+      monoRow(t`Task ID`, task.id),
+      textRow(t`Current state`, taskStateText(task.state)),
+      textRow(t`Desired state`, taskStateText(task.desiredState)),
+      textRow(t`Message`, task.message),
+      textRow(t`Slot`, hasSlot(task) && String(task.slot)),
+      linkRow(
         t`Container`,
         task.containerId ? [{ text: shortId(task.containerId), ref: container && `container:${container.id}` }] : [],
       ),
-      row(t`Container state`, current?.state),
-      row(t`Created`, time(task.createdAt)),
-      row(t`Last change`, time(task.since)),
-      mono(t`Pinned image`, task.image !== shortImageName(task.image) && task.image),
+      textRow(t`Container state`, current?.state),
+      textRow(t`Created`, optionalTime(task.createdAt)),
+      textRow(t`Last change`, optionalTime(task.since)),
+      monoRow(t`Pinned image`, task.image !== shortImageName(task.image) && task.image),
     ],
   };
 }
@@ -312,50 +312,50 @@ function serviceRows(snapshot: Snapshot, service: ServiceView): DetailRows {
     .map(({ virtualIp }) => virtualIp);
   return {
     main: [
-      mono(t`Image`, shortImageName(service.image)),
-      row(t`Mode`, service.mode),
-      mono(
+      monoRow(t`Image`, shortImageName(service.image)),
+      textRow(t`Mode`, service.mode),
+      monoRow(
         t`Ports`,
         ...service.ports.map(
           ({ published, target, protocol, mode }) => `${published || '*'}→${target}/${protocol} (${mode})`,
         ),
       ),
-      hostPortsRow(snapshot, tasks, onNode),
-      links(
+      hostPortsRow(snapshot, tasks, nodePortText),
+      linkRow(
         t`Networks`,
         networks
           .filter((one) => isAttached(service, one))
           .map(({ id, name }) => ({ text: name, ref: `network:${id}` })),
       ),
-      mono(t`Mounts`, ...(service.mounts ?? []).map(({ type, source, target }) => `${source || type}:${target}`)),
-      mono(t`Secrets`, ...(service.secrets ?? [])),
-      links(
+      monoRow(t`Mounts`, ...(service.mounts ?? []).map(({ type, source, target }) => `${source || type}:${target}`)),
+      monoRow(t`Secrets`, ...(service.secrets ?? [])),
+      linkRow(
         t`Tasks`,
         tasks
           .filter(isWanted)
           .sort((a, b) => a.slot - b.slot)
           .map(taskLink),
       ),
-      row(
+      textRow(
         t`Not restarted`,
         left ? plural(left, { one: '# task (restart policy)', other: '# tasks (restart policy)' }) : null,
       ),
-      row(t`Update`, updateStatus?.message || updateStatus?.state),
+      textRow(t`Update`, updateStatus?.message || updateStatus?.state),
     ],
     more: [
-      mono(t`Service ID`, service.id),
-      row(t`Stack`, service.stack),
-      mono(t`Virtual IPs`, ...new Set(virtualIps)),
-      mono(t`Labels`, ...pairs(service.labels)),
-      mono(t`Pinned image`, service.image !== shortImageName(service.image) && service.image),
+      monoRow(t`Service ID`, service.id),
+      textRow(t`Stack`, service.stack),
+      monoRow(t`Virtual IPs`, ...new Set(virtualIps)),
+      monoRow(t`Labels`, ...labelTexts(service.labels)),
+      monoRow(t`Pinned image`, service.image !== shortImageName(service.image) && service.image),
     ],
   };
 }
 
-function networkRows({ services, network: view }: Snapshot, network: SwarmNetworkView): DetailRows {
-  const overlays = view?.overlays.filter((one) => one.network === network.id) ?? [];
+function networkRows({ services, network: networkState }: Snapshot, network: SwarmNetworkView): DetailRows {
+  const overlays = networkState?.overlays.filter((one) => one.network === network.id) ?? [];
   const [overlay] = overlays;
-  const endpoints = (view?.endpoints ?? []).flatMap(({ container, task, name, interfaces }): DetailValue[] => {
+  const endpoints = (networkState?.endpoints ?? []).flatMap(({ container, task, name, interfaces }): DetailValue[] => {
     const address = interfaces.find((one) => one.network === network.id)?.address;
     if (!address) return [];
     const text = `${shortContainerName(name)} (${withoutPrefixLength(address)})`;
@@ -364,30 +364,30 @@ function networkRows({ services, network: view }: Snapshot, network: SwarmNetwor
   const yesNo = (is: boolean) => (is ? t`Yes` : t`No`);
   return {
     main: [
-      mono(t`Subnet`, network.subnet),
-      links(
+      monoRow(t`Subnet`, network.subnet),
+      linkRow(
         t`Services`,
         services
           .filter((service) => isAttached(service, network))
           .map(({ id, name }) => ({ text: name, ref: `service:${id}` })),
       ),
-      links(
+      linkRow(
         t`Nodes`,
         overlays.map(({ machine }) => nodeLink(machine)),
       ),
-      links(
+      linkRow(
         t`Containers`,
         endpoints.sort((a, b) => a.text.localeCompare(b.text, 'en', { numeric: true })),
       ),
     ],
     more: [
-      mono(t`Network ID`, network.id),
-      row(t`Driver`, network.driver),
-      row(t`Stack`, network.stack),
-      row(t`Internal`, yesNo(network.internal)),
-      row(t`Encrypted`, overlay && yesNo(overlay.encrypted)),
-      row(t`VXLAN ID (VNI)`, overlay && String(overlay.vni)),
-      row('MTU', overlay && String(overlay.mtu)),
+      monoRow(t`Network ID`, network.id),
+      textRow(t`Driver`, network.driver),
+      textRow(t`Stack`, network.stack),
+      textRow(t`Internal`, yesNo(network.internal)),
+      textRow(t`Encrypted`, overlay && yesNo(overlay.encrypted)),
+      textRow(t`VXLAN ID (VNI)`, overlay && String(overlay.vni)),
+      textRow('MTU', overlay && String(overlay.mtu)),
     ],
   };
 }
@@ -396,19 +396,19 @@ function containerRows(snapshot: Snapshot, machine: MachineView, container: Cont
   const task = taskWithId(snapshot, container.taskId);
   return {
     main: [
-      mono(t`Image`, shortImageName(container.image)),
-      links(t`Node`, [nodeLink(machine.name)]),
-      links(t`Task`, task ? [taskLink(task)] : container.taskId ? [] : [{ text: t`None; Swarm does not manage it` }]),
+      monoRow(t`Image`, shortImageName(container.image)),
+      linkRow(t`Node`, [nodeLink(machine.name)]),
+      linkRow(t`Task`, task ? [taskLink(task)] : container.taskId ? [] : [{ text: t`None; Swarm does not manage it` }]),
       addressesRow(snapshot, container.id),
       ...loadRows(loadOf(snapshot, container.id)),
-      row(t`Stored data`, machine.power && container.holds && heldText(container.holds)),
-      row(t`Health`, machine.power && container.health),
-      row(t`Exit code`, container.state === 'exited' && String(container.exitCode)),
+      textRow(t`Stored data`, machine.power && container.holds && heldDataText(container.holds)),
+      textRow(t`Health`, machine.power && container.health),
+      textRow(t`Exit code`, container.state === 'exited' && String(container.exitCode)),
     ],
     more: [
-      mono(t`Container ID`, container.id),
-      row(t`Started`, time(container.startedAt)),
-      row(t`Finished`, time(container.finishedAt)),
+      monoRow(t`Container ID`, container.id),
+      textRow(t`Started`, optionalTime(container.startedAt)),
+      textRow(t`Finished`, optionalTime(container.finishedAt)),
     ],
   };
 }
@@ -418,12 +418,12 @@ function quorumRows({ members, needed, leader, term, leaderlessSince }: QuorumVi
   const nodes = (isReachable: boolean) =>
     members.filter(({ reachable }) => reachable === isReachable).map(({ machine }) => nodeLink(machine));
   return [
-    links(t`Leader`, leader ? [nodeLink(leader)] : []),
-    row(t`No leader since`, time(leaderlessSince)),
-    row(t`Term`, String(term)),
-    row(t`Needed for quorum`, plural(total, { one: `${needed} of # manager`, other: `${needed} of # managers` })),
-    links(t`Reachable`, nodes(true)),
-    links(t`Unreachable`, nodes(false)),
+    linkRow(t`Leader`, leader ? [nodeLink(leader)] : []),
+    textRow(t`No leader since`, optionalTime(leaderlessSince)),
+    textRow(t`Term`, String(term)),
+    textRow(t`Needed for quorum`, plural(total, { one: `${needed} of # manager`, other: `${needed} of # managers` })),
+    linkRow(t`Reachable`, nodes(true)),
+    linkRow(t`Unreachable`, nodes(false)),
   ];
 }
 
@@ -431,25 +431,27 @@ function clusterRows({ settings, rootDigest, rootRotation, addressPools, subnetS
   const total = rootRotation?.nodes ?? 0;
   const done = total - (rootRotation?.left ?? 0);
   return [
-    ...settingRows(settings).map(({ name, value }) => row(name, value)),
-    mono(t`Root CA digest`, rootDigest),
-    row(t`Root CA rotation`, rootRotation && t`Certificates renewed: ${done} of ${total}`),
-    mono(t`Address pools`, ...addressPools),
-    mono(t`Subnet size`, `/${subnetSize}`),
+    ...settingRows(settings).map(({ name, value }) => textRow(name, value)),
+    monoRow(t`Root CA digest`, rootDigest),
+    textRow(t`Root CA rotation`, rootRotation && t`Certificates renewed: ${done} of ${total}`),
+    monoRow(t`Address pools`, ...addressPools),
+    monoRow(t`Subnet size`, `/${subnetSize}`),
   ];
 }
 
 function eventRows(snapshot: Snapshot, { id, kind, at, cause, machine, objects, data }: TraceEvent): DetailRow[] {
   return [
-    mono(t`Event`, `#${id}`),
-    mono(t`Kind`, kind),
-    mono(t`Time`, timeText(at, 6)),
-    links(t`Cause`, cause > 0 ? [{ text: `#${cause}`, ref: `event:${cause}` }] : []),
-    links(t`Node`, machine ? [nodeLink(machine)] : []),
-    links(
+    monoRow(t`Event`, `#${id}`),
+    monoRow(t`Kind`, kind),
+    monoRow(t`Time`, timeText(at, 6)),
+    linkRow(t`Cause`, cause > 0 ? [{ text: `#${cause}`, ref: `event:${cause}` }] : []),
+    linkRow(t`Node`, machine ? [nodeLink(machine)] : []),
+    linkRow(
       t`Objects`,
       objects.map((ref) => ({ text: refName(snapshot, ref), ref })),
     ),
-    ...Object.entries(data).map(([key, value]) => mono(key, typeof value === 'string' ? value : JSON.stringify(value))),
+    ...Object.entries(data).map(([key, value]) =>
+      monoRow(key, typeof value === 'string' ? value : JSON.stringify(value)),
+    ),
   ];
 }

@@ -4,7 +4,7 @@ import { History } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { Inspected } from '../../../diagnosis/why/inspected.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
-import { lookAt } from '../../actions/time-control.ts';
+import { seekTo } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
 import { type DetailRow, detailRowsOf } from './detail-rows.ts';
 import { ImageNote } from './image-note.tsx';
@@ -32,7 +32,7 @@ export function Details({
           </summary>
           <Rows rows={more} />
           {inspected.kind === 'task' && (
-            <Button icon={History} className="mt-2" onClick={() => void lookAt({ at: inspected.task.createdAt })}>
+            <Button icon={History} className="mt-2" onClick={() => void seekTo({ at: inspected.task.createdAt })}>
               {t`Go to its creation`}
             </Button>
           )}

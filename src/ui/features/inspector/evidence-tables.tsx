@@ -10,7 +10,7 @@ import { eventsShown, useCluster } from '../../state/cluster-store.ts';
 import { Evidence, Table } from './evidence.tsx';
 import { ObjectLink } from './object-link.tsx';
 
-const answers: Record<Ballot['answer'], string> = { yes: t`Yes`, no: t`No`, none: t`No reply` };
+const VOTE_LABELS: Record<Ballot['answer'], string> = { yes: t`Yes`, no: t`No`, none: t`No reply` };
 
 export function ElectionTable({ event }: { event: ElectionEvent }) {
   const state = useCluster.getState();
@@ -38,7 +38,7 @@ export function ElectionTable({ event }: { event: ElectionEvent }) {
               cells: [
                 voter,
                 <span key="vote">
-                  <b className={`font-[650] ${answer === 'yes' ? 'text-t1' : 'text-danger'}`}>{answers[answer]}.</b>{' '}
+                  <b className={`font-[650] ${answer === 'yes' ? 'text-t1' : 'text-danger'}`}>{VOTE_LABELS[answer]}.</b>{' '}
                   {reason}
                 </span>,
               ],

@@ -17,11 +17,11 @@ export function FindingList({ own, findings }: Record<'own' | 'findings', readon
     <ul aria-label={t`Its problems`} className={`mb-3 divide-y divide-line ${well}`}>
       {own.map((finding, index) => {
         const cause = causes[index];
-        const isNamedHere = cause && !own.includes(cause) && causes.indexOf(cause) === index;
+        const showsCause = cause && !own.includes(cause) && causes.indexOf(cause) === index;
         return (
           <li key={finding.id} className="px-3 py-2">
             <FindingEntry finding={finding} findings={findings} />
-            {isNamedHere && (
+            {showsCause && (
               <p className="mt-1 text-body text-t2">
                 {t`Cause:`}{' '}
                 <ObjectLink to={subjectOf(cause)}>

@@ -20,18 +20,19 @@ const EXAMPLE = `x-swarmscope:
 function containerOf(snapshot: Snapshot, inspected: Inspected): ContainerView | undefined {
   if (inspected.kind === 'container') return inspected.container;
   if (inspected.kind !== 'task' && inspected.kind !== 'service') return undefined;
-  const isOwn = ({ taskId }: ContainerView): boolean =>
+  const belongsToObject = ({ taskId }: ContainerView): boolean =>
     inspected.kind === 'task'
       ? taskId === inspected.task.id
       : taskWithId(snapshot, taskId)?.serviceId === inspected.service.id;
   let best: ContainerView | undefined;
   for (const { containers } of snapshot.machines)
     for (const container of containers)
-      if (container.startedAt !== null && (!best || isBetter(container, best)) && isOwn(container)) best = container;
+      if (container.startedAt !== null && (!best || isPreferred(container, best)) && belongsToObject(container))
+        best = container;
   return best;
 }
 
-function isBetter(a: ContainerView, b: ContainerView): boolean {
+function isPreferred(a: ContainerView, b: ContainerView): boolean {
   return (Number(a.state === 'running') - Number(b.state === 'running') || a.startedAt! - b.startedAt!) > 0;
 }
 

@@ -7,13 +7,13 @@ import { findingsAbout, type Inspected, objectsOf } from '../../../diagnosis/why
 import type { ObjectRef, TraceEvent } from '../../../protocol/events.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { ActionButtons } from '../../actions/action-buttons.tsx';
-import { lookAt } from '../../actions/time-control.ts';
+import { seekTo } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
 import { TabList } from '../../components/tabs.tsx';
 import { WithCode } from '../../components/with-code.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useFailureTest } from '../../state/failure-test.ts';
-import { findingsNow } from '../../state/findings.ts';
+import { currentFindings } from '../../state/findings.ts';
 import { chooseInspectorTab, type InspectorTab, useSidePanel } from '../../state/side-panel.ts';
 import { EventList } from '../../views/canvas/events/event-list.tsx';
 import { BeliefLabel } from '../../views/canvas/node-symbol.tsx';
@@ -23,10 +23,10 @@ import { Details } from './details.tsx';
 import { FindingList } from './finding-list.tsx';
 import { JsonView } from './json-view.tsx';
 import { RequestInspector } from './request-inspector.tsx';
-import { inspect, jsonRequest } from './subject.ts';
+import { jsonRequest, resolveSelection } from './subject.ts';
 import { summaryOf } from './summary.ts';
 import { useQuestions } from './use-questions.ts';
-import { useSlowSnapshot } from './use-snapshot.ts';
+import { useThrottledSnapshot } from './use-snapshot.ts';
 import { QuestionList, Why } from './why.tsx';
 
 export default function Inspector() {
@@ -36,9 +36,9 @@ export default function Inspector() {
 }
 
 function ObjectInspector({ selection }: { selection: ObjectRef }) {
-  const snapshot = useSlowSnapshot();
+  const snapshot = useThrottledSnapshot();
   if (!snapshot) return null;
-  const inspected = inspect(snapshot, useCluster.getState().events.list, selection);
+  const inspected = resolveSelection(snapshot, useCluster.getState().events.list, selection);
   return (
     <div className="flex min-h-0 flex-1 flex-col phone:min-h-fit phone:flex-none" data-selection={selection}>
       <Heading snapshot={snapshot} inspected={inspected} />
@@ -50,7 +50,7 @@ function ObjectInspector({ selection }: { selection: ObjectRef }) {
       {inspected.kind === 'gone' ? (
         <>
           <div className="flex-none desktop:max-h-[30vh] overflow-y-auto px-4 pt-3 empty:hidden">
-            <FindingList own={findingsAbout(inspected, findingsNow())} findings={findingsNow()} />
+            <FindingList own={findingsAbout(inspected, currentFindings())} findings={currentFindings()} />
           </div>
           <EventList objects={objectsOf(inspected)} />
         </>
@@ -70,7 +70,7 @@ function Heading({ snapshot, inspected }: { snapshot: Snapshot; inspected: Inspe
   );
   const isOverHistory = useSidePanel((state) => state.historyOpen);
   const isOverTest = useFailureTest((state) => state.isOpen);
-  const back = isOverHistory ? t`Back to the history` : isOverTest ? t`Back to the failure test` : null;
+  const backLabel = isOverHistory ? t`Back to the history` : isOverTest ? t`Back to the failure test` : null;
   return (
     <div className="flex items-start gap-2 px-4 pt-3 phone:pt-0">
       <div className="min-w-0 flex-1">
@@ -90,8 +90,8 @@ function Heading({ snapshot, inspected }: { snapshot: Snapshot; inspected: Inspe
       </div>
       <Button
         variant="quiet"
-        icon={back ? ArrowLeft : X}
-        aria-label={back ?? t`Close the inspector`}
+        icon={backLabel ? ArrowLeft : X}
+        aria-label={backLabel ?? t`Close the inspector`}
         shortcut="Escape"
         onClick={() => useCluster.getState().select(null)}
         className="-mr-1 desktop:order-first desktop:-ml-2"
@@ -112,13 +112,13 @@ function Swatch({ inspected }: { inspected: Inspected }) {
 function TimeButtons({ event: { id } }: { event: TraceEvent }) {
   return (
     <fieldset className="flex flex-wrap gap-2 px-4 pt-2.5" aria-label={t`Time travel`}>
-      <Button icon={History} onClick={() => void lookAt({ event: id })}>{t`Go to this event`}</Button>
-      <Button onClick={() => void lookAt({ before: id })}>{t`Just before it`}</Button>
+      <Button icon={History} onClick={() => void seekTo({ event: id })}>{t`Go to this event`}</Button>
+      <Button onClick={() => void seekTo({ before: id })}>{t`Just before it`}</Button>
     </fieldset>
   );
 }
 
-const labels: Record<InspectorTab, string> = { facts: t`Details`, why: t`Why`, events: t`Events`, json: 'JSON' };
+const TAB_LABELS: Record<InspectorTab, string> = { facts: t`Details`, why: t`Why`, events: t`Events`, json: 'JSON' };
 const objectTabs: readonly InspectorTab[] = ['facts', 'why', 'events', 'json'];
 const eventTabs: readonly InspectorTab[] = ['why', 'facts'];
 
@@ -129,10 +129,10 @@ function Tabs({ snapshot, inspected }: { snapshot: Snapshot; inspected: Inspecte
   const [eventTab, setEventTab] = useState<InspectorTab>('why');
   const active = isEvent ? eventTab : objectTab;
   const open = (tab: InspectorTab) => (isEvent ? setEventTab(tab) : chooseInspectorTab(tab));
-  const known = useQuestions(inspected, active === 'facts' || active === 'why');
-  const [asked, setAsked] = useState('');
+  const questionState = useQuestions(inspected, active === 'facts' || active === 'why');
+  const [chosenQuestion, setChosenQuestion] = useState('');
   const ask = (question: string) => {
-    setAsked(question);
+    setChosenQuestion(question);
     open('why');
     document.getElementById('inspector-tab-tab-why')?.focus();
   };
@@ -142,12 +142,12 @@ function Tabs({ snapshot, inspected }: { snapshot: Snapshot; inspected: Inspecte
         name={t`Inspector tabs`}
         controls="inspector-tab"
         className="mx-4 mt-2.5 flex-none"
-        tabs={(isEvent ? eventTabs : objectTabs).map((id) => ({ id, label: labels[id] }))}
+        tabs={(isEvent ? eventTabs : objectTabs).map((id) => ({ id, label: TAB_LABELS[id] }))}
         active={active}
         onChange={open}
       />
       <div
-        key={`${active} ${asked}`}
+        key={`${active} ${chosenQuestion}`}
         id="inspector-tab"
         role="tabpanel"
         aria-labelledby={`inspector-tab-tab-${active}`}
@@ -156,10 +156,12 @@ function Tabs({ snapshot, inspected }: { snapshot: Snapshot; inspected: Inspecte
       >
         {active === 'facts' && (
           <Details snapshot={snapshot} inspected={inspected}>
-            {!isEvent && <QuestionList name={t`Questions`} questions={known.questions} onAsk={ask} previewsFirst />}
+            {!isEvent && (
+              <QuestionList name={t`Questions`} questions={questionState.questions} onAsk={ask} previewsFirst />
+            )}
           </Details>
         )}
-        {active === 'why' && <Why inspected={inspected} known={known} asked={asked} onAsk={ask} />}
+        {active === 'why' && <Why inspected={inspected} known={questionState} asked={chosenQuestion} onAsk={ask} />}
         {active === 'events' &&
           (inspected.kind === 'swarm' ? <EventList lane="raft" /> : <EventList objects={objectsOf(inspected)} />)}
         {active === 'json' && <JsonView request={jsonRequest(snapshot, inspected)} />}

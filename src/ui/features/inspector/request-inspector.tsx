@@ -19,12 +19,12 @@ export function RequestInspector(): JSX.Element | null {
     state.snapshot?.network?.flows.find((one) => `flow:${one.id}` === state.selection),
   );
   const canFollow = useCanFollow();
-  const world = useCluster.getState();
-  const { snapshot } = world;
+  const cluster = useCluster.getState();
+  const { snapshot } = cluster;
   if (!snapshot) return null;
   const text = flow && routeText(snapshot, routeOf(snapshot, flow));
-  const isTroubled = flow && (flow.state === 'failed' || flow.hops.at(-1)?.result === 'dropped');
-  const question = isTroubled && requestQuestion(flow, { snapshot, events: eventsShown(world) });
+  const hasFailed = flow && (flow.state === 'failed' || flow.hops.at(-1)?.result === 'dropped');
+  const question = hasFailed && requestQuestion(flow, { snapshot, events: eventsShown(cluster) });
   return (
     <div
       className="flex min-h-0 flex-1 flex-col gap-3 overflow-y-auto px-5 py-4 *:flex-none"
@@ -40,7 +40,7 @@ export function RequestInspector(): JSX.Element | null {
           aria-label={t`Close`}
           shortcut="Escape"
           className="desktop:order-first desktop:-ml-3"
-          onClick={() => world.select(null)}
+          onClick={() => cluster.select(null)}
         />
       </div>
       {text ? (

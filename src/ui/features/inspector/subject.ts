@@ -17,7 +17,7 @@ import {
   taskWithId,
 } from '../../state/rows.ts';
 
-export function inspect(snapshot: Snapshot, events: readonly TraceEvent[], ref: ObjectRef): Inspected {
+export function resolveSelection(snapshot: Snapshot, events: readonly TraceEvent[], ref: ObjectRef): Inspected {
   const { kind, id } = splitRef(ref);
   const gone: Inspected = { kind: 'gone', ref };
   switch (kind) {

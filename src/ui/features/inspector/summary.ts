@@ -7,16 +7,16 @@ import type { Inspected } from '../../../diagnosis/why/inspected.ts';
 import { shortContainerName, shortId, taskStateText } from '../../../diagnosis/words/docker-terms.ts';
 import type { ObjectRef, TraceEvent } from '../../../protocol/events.ts';
 import type { MachineView, NodeView, ServiceView, Snapshot, StaleView, TaskView } from '../../../protocol/snapshot.ts';
-import { namesOf } from '../../narration/event-subjects.ts';
+import { nameLookupOf } from '../../narration/event-subjects.ts';
 import { sentenceOf } from '../../narration/sentences.ts';
 import { timeText } from '../../narration/time-text.ts';
 import { machineNamed, nodeWithId, splitRef, taskName } from '../../state/rows.ts';
 import { taskCounts } from '../../state/running-count.ts';
-import { dockerRemark, missingTasks, statusIn } from '../../state/service-status.ts';
+import { missingTasks, replicasMismatchText, serviceStatusIn } from '../../state/service-status.ts';
 import { linkNotes } from '../../views/canvas/link-notes.ts';
-import { beliefOf } from '../../views/canvas/node-line.ts';
-import { nodeStatus, timedNotes } from '../../views/canvas/node-status.ts';
-import { containerCondition, type TaskLook, taskCondition, troubleWord } from '../../views/canvas/task-condition.ts';
+import { leaderBeliefOf } from '../../views/canvas/node-line.ts';
+import { nodeStatus, notesWithCountdowns } from '../../views/canvas/node-status.ts';
+import { containerCondition, problemText, type TaskLook, taskCondition } from '../../views/canvas/task-condition.ts';
 import { hasEnded } from '../../views/canvas/task-states.ts';
 import { cutsOf } from '../../views/canvas/tools/cuts.ts';
 import { TASK_LOOKS } from '../../views/parts/task-looks.ts';
@@ -36,7 +36,7 @@ export interface Summary extends Status {
   title: string;
 }
 
-const fine = (status: string): Status => ({ status, isFailing: false });
+const healthy = (status: string): Status => ({ status, isFailing: false });
 const failing = (status: string): Status => ({ status, isFailing: true });
 
 export function summaryOf(snapshot: Snapshot, inspected: Inspected, log: readonly TraceEvent[] = []): Summary {
@@ -66,20 +66,20 @@ export function summaryOf(snapshot: Snapshot, inspected: Inspected, log: readonl
         type: t`Container`,
         title: shortContainerName(name),
         status: power ? t`State on ${node}: ${state}` : t`${node} is powered off.`,
-        isFailing: !power || isTroubled(containerCondition(inspected.container, inspected.machine).look),
+        isFailing: !power || isAbnormal(containerCondition(inspected.container, inspected.machine).look),
       };
     }
     case 'network': {
       const { name, ingress, subnet, driver } = inspected.network;
       const type = driver === 'overlay' ? t`Overlay network` : t`Network`;
       if (ingress)
-        return { type, title: name, ...fine(t`Carries requests from published ports to tasks (routing mesh).`) };
-      if (driver !== 'overlay') return { type, title: name, ...fine('') };
+        return { type, title: name, ...healthy(t`Carries requests from published ports to tasks (routing mesh).`) };
+      if (driver !== 'overlay') return { type, title: name, ...healthy('') };
       return {
         type,
         title: name,
         ...(subnet
-          ? fine(t`Containers on it reach each other by name, as long as gossip and VXLAN pass between their nodes.`)
+          ? healthy(t`Containers on it reach each other by name, as long as gossip and VXLAN pass between their nodes.`)
           : failing(t`Waiting for a subnet`)),
       };
     }
@@ -91,8 +91,8 @@ export function summaryOf(snapshot: Snapshot, inspected: Inspected, log: readonl
       };
     case 'event': {
       const time = timeText(inspected.event.at);
-      const { lead, rest } = sentenceOf(inspected.event, namesOf(snapshot, log));
-      return { type: t`Event at ${time}`, title: lead, ...fine(rest) };
+      const { lead, rest } = sentenceOf(inspected.event, nameLookupOf(snapshot, log));
+      return { type: t`Event at ${time}`, title: lead, ...healthy(rest) };
     }
     case 'gone':
       return unlistedSummary(snapshot, inspected.ref);
@@ -103,7 +103,7 @@ export function summaryOf(snapshot: Snapshot, inspected: Inspected, log: readonl
 function unlistedSummary(snapshot: Snapshot, ref: ObjectRef): Summary {
   const { kind, id } = splitRef(ref);
   const title = `${kind} ${shortId(id)}`;
-  if (kind === 'event') return { type: t`Event`, title, ...fine(t`This event is no longer in the log.`) };
+  if (kind === 'event') return { type: t`Event`, title, ...healthy(t`This event is no longer in the log.`) };
   const node = kind === 'node' && nodeWithId(snapshot, id);
   if (node) {
     const status = t`Its host no longer exists, but the managers still list this node.`;
@@ -111,37 +111,37 @@ function unlistedSummary(snapshot: Snapshot, ref: ObjectRef): Summary {
   }
   for (const { machine: host, interfaces } of (kind === 'network' && snapshot.network?.endpoints) || []) {
     const bridge = interfaces.find((one) => one.network === id && one.kind === 'bridge');
-    if (bridge) return { type: t`Network`, title: bridge.networkName, ...fine(t`It exists only on ${host}.`) };
+    if (bridge) return { type: t`Network`, title: bridge.networkName, ...healthy(t`It exists only on ${host}.`) };
   }
   const hasNoManager = hasNoRunningManager(snapshot);
   if (kind === 'swarm' && hasNoManager)
     return { type: t`Swarm`, title: t`Quorum and settings`, ...failing(t`No manager is running.`) };
   const missing = { type: t`Not found`, title };
   if (!['node', 'service', 'task', 'network'].includes(kind))
-    return { ...missing, ...fine(t`It does not exist at this time.`) };
+    return { ...missing, ...healthy(t`It does not exist at this time.`) };
   if (hasNoManager) return { ...missing, ...failing(t`No manager is running.`) };
-  return { ...missing, ...fine(t`This swarm does not list it at this time.`) };
+  return { ...missing, ...healthy(t`This swarm does not list it at this time.`) };
 }
 
 /** Lists the role and every note of the node. Its address and its labels are among the details. */
 function hostStatus(machine: MachineView, node: NodeView | undefined, snapshot: Snapshot): Status {
-  const { role, tone, notes: own } = nodeStatus(machine, node, snapshot);
+  const { role, tone, notes: baseNotes } = nodeStatus(machine, node, snapshot);
   const notes = [
-    ...timedNotes(own, machine, node, snapshot.now).filter(({ kind }) => kind !== 'plate'),
-    ...linkNotes(machine.name, cutsOf(snapshot).odd, snapshot.links),
+    ...notesWithCountdowns(baseNotes, machine, node, snapshot.now).filter(({ kind }) => kind !== 'plate'),
+    ...linkNotes(machine.name, cutsOf(snapshot).faultyLinks, snapshot.links),
   ];
   // For a failed node, `role` says why it is out of service, so its swarm role is added.
-  const isOut = tone === 'failed' && machine.known !== 'node';
-  const member = isOut && (machine.swarm === 'locked' ? 'manager' : (node ?? machine).role);
-  const roles = member ? [role, member === 'manager' ? t`Manager` : t`Worker`] : [role];
+  const isOutOfService = tone === 'failed' && machine.known !== 'node';
+  const swarmRole = isOutOfService && (machine.swarm === 'locked' ? 'manager' : (node ?? machine).role);
+  const roles = swarmRole ? [role, swarmRole === 'manager' ? t`Manager` : t`Worker`] : [role];
   return {
     status: [...roles, ...notes.map(({ text }) => text)].join(' · '),
-    belief: beliefOf(machine, node, snapshot)?.wordings[0],
+    belief: leaderBeliefOf(machine, node, snapshot)?.wordings[0],
     isFailing: tone === 'failed' || notes.some((note) => note.tone === 'danger'),
   };
 }
 
-const stillListed: Record<StopCause, (node: string) => string> = {
+const STALE_RUNNING_TEXTS: Record<StopCause, (node: string) => string> = {
   'host-removed': (node) => t`${node} no longer exists, but the managers still list this task as Running.`,
   'powered-off': (node) => t`${node} is powered off, but the managers still list this task as Running.`,
   left: (node) => t`${node} left the swarm, but the managers still list this task as Running.`,
@@ -153,27 +153,32 @@ const stillListed: Record<StopCause, (node: string) => string> = {
     t`This task ended when its container on ${node} exited, although that was started again. The managers still list it as Running.`,
 };
 
-const isTroubled = (look: TaskLook): boolean =>
+const isAbnormal = (look: TaskLook): boolean =>
   TASK_LOOKS[look].isAlarming === true || look === 'paused' || look === 'unconfirmed';
 
 function taskStatus(task: TaskView, snapshot: Snapshot): Status {
   const condition = taskCondition(task, snapshot);
   const { look, belief } = condition;
   const node = task.machine;
-  const common = { look, isFailing: isTroubled(look) || task.err !== '' };
-  const contrast = node && task.state === 'running' && contrastText(task, node, look, snapshot);
-  if (contrast) return { ...common, status: contrast };
-  const placed = (state: string): string => (node ? t`${state} on ${node}` : state);
+  const common = { look, isFailing: isAbnormal(look) || task.err !== '' };
+  const mismatch = node && task.state === 'running' && mismatchText(task, node, look, snapshot);
+  if (mismatch) return { ...common, status: mismatch };
+  const withNode = (state: string): string => (node ? t`${state} on ${node}` : state);
   const [state, desired] = [taskStateText(task.state), taskStateText(task.desiredState)];
-  const record = task.state !== task.desiredState && t`Current state: ${state}. Desired state: ${desired}.`;
-  if (!isTroubled(look) || hasEnded(task.state)) return { ...common, status: record || placed(state) };
-  return { ...common, status: placed(troubleWord(condition)), belief, ...(record && { remark: record }) };
+  const recordedStates = task.state !== task.desiredState && t`Current state: ${state}. Desired state: ${desired}.`;
+  if (!isAbnormal(look) || hasEnded(task.state)) return { ...common, status: recordedStates || withNode(state) };
+  return {
+    ...common,
+    status: withNode(problemText(condition)),
+    belief,
+    ...(recordedStates && { remark: recordedStates }),
+  };
 }
 
 /** Says how a task's real state differs from the managers' record of Running. Empty if it needs no such sentence. */
-function contrastText(task: TaskView, node: string, look: TaskLook, snapshot: Snapshot): string {
+function mismatchText(task: TaskView, node: string, look: TaskLook, snapshot: Snapshot): string {
   const cause = stopCause(task, machineNamed(snapshot, node));
-  if (cause) return stillListed[cause](node);
+  if (cause) return STALE_RUNNING_TEXTS[cause](node);
   if (look === 'paused')
     return t`Its container on ${node} is paused, but the managers still list this task as Running.`;
   if (look === 'unconfirmed') return t`Last reported as Running. The leader has no contact with ${node}.`;
@@ -182,10 +187,10 @@ function contrastText(task: TaskView, node: string, look: TaskLook, snapshot: Sn
 }
 
 function serviceStatus(snapshot: Snapshot, service: ServiceView): Status {
-  const { summary, isFailing } = statusIn(snapshot, service);
-  const isShort = service.completed === undefined && missingTasks(service, taskCounts(snapshot, service)) > 0;
-  const remark = dockerRemark(snapshot, service) || undefined;
-  return { status: summary, isFailing: isFailing || isShort, remark };
+  const { summary, isFailing } = serviceStatusIn(snapshot, service);
+  const lacksTasks = service.completed === undefined && missingTasks(service, taskCounts(snapshot, service)) > 0;
+  const remark = replicasMismatchText(snapshot, service) || undefined;
+  return { status: summary, isFailing: isFailing || lacksTasks, remark };
 }
 
 const staleStatus = ({ cause }: StaleView): Status =>
@@ -196,6 +201,6 @@ function quorumStatus({ members, needed, leader, staleLeader }: WorkingQuorum): 
     return failing(t`No quorum. The swarm accepts no changes.`);
   if (!leader && staleLeader) return failing(t`No working leader. The swarm accepts no changes until it has one.`);
   return leader
-    ? fine(t`${leader} is the leader.`)
+    ? healthy(t`${leader} is the leader.`)
     : failing(t`No leader. The swarm accepts no changes until one is elected.`);
 }

@@ -10,7 +10,7 @@ import { eventsShown, subscribeToEvents, useCluster } from '../../state/cluster-
 import { useThrottled } from '../../state/hooks.ts';
 import { fetchEvents } from '../../state/worker-client.ts';
 
-export interface KnownQuestions {
+export interface QuestionState {
   /** The object's events, oldest first. */
   own: readonly TraceEvent[];
   questions: readonly Question[];
@@ -18,30 +18,30 @@ export interface KnownQuestions {
   isLoaded: boolean;
 }
 
-const MOST_OWN_EVENTS = 4000;
+const MAX_OBJECT_EVENTS = 4000;
 /** Only this many of the newest events are searched for changes to the object. */
 const RECENT_EVENTS = 2000;
 const REFRESH_MS = 300;
 const noEvents: readonly TraceEvent[] = [];
 
 /** The caller is remounted for each selection. While `isShown` is false, nothing is fetched or derived. */
-export function useQuestions(inspected: Inspected, isShown: boolean): KnownQuestions {
+export function useQuestions(inspected: Inspected, isShown: boolean): QuestionState {
   const key = objectsOf(inspected).join(' ');
   const objects = useMemo(() => (key ? (key.split(' ') as ObjectRef[]) : []), [key]);
-  const readNewest = useCallback(() => newestAbout(eventsShown(useCluster.getState()), objects), [objects]);
-  const newest = useThrottled(subscribeToEvents, readNewest, REFRESH_MS);
+  const readNewest = useCallback(() => newestEventAbout(eventsShown(useCluster.getState()), objects), [objects]);
+  const newestEventId = useThrottled(subscribeToEvents, readNewest, REFRESH_MS);
   const [own, setOwn] = useState<readonly TraceEvent[] | null>(null);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a change of `newest` means that the object has new events.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a change of `newestEventId` means that the object has new events.
   useEffect(() => {
     if (!isShown) return;
     let isCurrent = true;
-    void Promise.all(objects.map((object) => fetchEvents({ object, limit: MOST_OWN_EVENTS }))).then((lists) => {
+    void Promise.all(objects.map((object) => fetchEvents({ object, limit: MAX_OBJECT_EVENTS }))).then((lists) => {
       if (isCurrent) setOwn(mergeChains(lists));
     });
     return () => {
       isCurrent = false;
     };
-  }, [objects, newest, isShown]);
+  }, [objects, newestEventId, isShown]);
   const state = useCluster.getState();
   const { snapshot } = state;
   const questions =
@@ -50,7 +50,7 @@ export function useQuestions(inspected: Inspected, isShown: boolean): KnownQuest
 }
 
 /** Returns the id of the newest key event about these objects. Without objects, any Raft event counts. */
-function newestAbout(events: readonly TraceEvent[], objects: readonly ObjectRef[]): EventId {
+function newestEventAbout(events: readonly TraceEvent[], objects: readonly ObjectRef[]): EventId {
   const isAbout = (event: TraceEvent) =>
     objects.length === 0 ? laneOf(event.kind) === 'raft' : event.objects.some((ref) => objects.includes(ref));
   return events.slice(-RECENT_EVENTS).findLast((event) => isKeyEvent(event) && isAbout(event))?.id ?? 0;

@@ -7,7 +7,7 @@ import { withoutStaleLeader } from './last-known.ts';
 const REFRESH_MS = 200;
 const read = (): Snapshot | null => useCluster.getState().snapshot;
 
-export function useSlowSnapshot(): Snapshot | null {
+export function useThrottledSnapshot(): Snapshot | null {
   useThrottled(useCluster.subscribe, read, REFRESH_MS);
   // A render for another reason, such as a new selection, must not see an older snapshot.
   const snapshot = read();

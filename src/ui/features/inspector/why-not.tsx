@@ -5,26 +5,26 @@ import { workingQuorum } from '../../../diagnosis/facts/working-quorum.ts';
 import { dockerErrorText, rejectionText } from '../../../diagnosis/words/reasons.ts';
 import type { Fit, TriedChange } from '../../../protocol/fit.ts';
 import { hasSlot } from '../../../protocol/task-slot.ts';
-import { perform } from '../../actions/effects.ts';
+import { runEffect } from '../../actions/effects.ts';
 import { Button } from '../../components/button.tsx';
 import { Menu } from '../../components/menu.tsx';
 import { well } from '../../components/surfaces.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { useRemedies } from '../../state/findings.ts';
+import { useHelpLimits } from '../../state/findings.ts';
 import { taskWithId } from '../../state/rows.ts';
 import { call } from '../../state/worker-client.ts';
 
 export function WhyNot({ task }: { task: string }) {
   /** The result, or a status message. */
   const [outcome, setOutcome] = useState<Fit | string>('');
-  const hidesRemedies = useRemedies((state) => state.areHidden);
+  const hidesRemedies = useHelpLimits((state) => state.areHidden);
   const { snapshot } = useCluster.getState();
-  const row = taskWithId(snapshot, task);
-  const here = row?.machine;
-  const others = [...new Set(snapshot?.nodes.map(({ machine }) => machine))].filter((name) => name !== here);
+  const taskView = taskWithId(snapshot, task);
+  const currentNode = taskView?.machine;
+  const otherNodes = [...new Set(snapshot?.nodes.map(({ machine }) => machine))].filter((name) => name !== currentNode);
   // A global service's task is created for one node, and no change would bring it to another.
-  if (!row || !hasSlot(row) || others.length === 0 || hidesRemedies) return null;
-  const test = (machine: string) => {
+  if (!taskView || !hasSlot(taskView) || otherNodes.length === 0 || hidesRemedies) return null;
+  const testPlacement = (machine: string) => {
     const current = useCluster.getState().snapshot;
     if (!current || !workingQuorum(current)?.leader)
       return setOutcome(t`Without a working leader, the scheduler assigns no task to any node.`);
@@ -37,9 +37,11 @@ export function WhyNot({ task }: { task: string }) {
   return (
     <div className="mt-3">
       <Menu
-        sections={[{ items: others.map((node) => ({ label: t`Why not on ${node}?`, onAction: () => test(node) })) }]}
+        sections={[
+          { items: otherNodes.map((node) => ({ label: t`Why not on ${node}?`, onAction: () => testPlacement(node) })) },
+        ]}
       >
-        {here ? t`Why not another node?` : t`What would fix this?`}
+        {currentNode ? t`Why not another node?` : t`What would fix this?`}
       </Menu>
       <div role="status" className="mt-2 text-body wrap-anywhere">
         {typeof outcome === 'string' ? outcome : <FitResult fit={outcome} />}
@@ -64,7 +66,7 @@ function FitResult({ fit }: { fit: Fit }) {
       </p>
       {changes.length === 0 && <p className="mt-1 text-t2">{t`The page has no change to test for that.`}</p>}
       {changes.map((change) => (
-        <Change key={change.words} change={change} fit={fit} />
+        <TestedChange key={change.words} change={change} fit={fit} />
       ))}
     </>
   );
@@ -80,7 +82,7 @@ function resultText({ result, machine: chosen, seconds, error }: TriedChange, { 
     : t`In a test, ${task} was assigned to ${chosen}.`;
 }
 
-function Change({ change, fit }: { change: TriedChange; fit: Fit }) {
+function TestedChange({ change, fit }: { change: TriedChange; fit: Fit }) {
   return (
     <div className={`mt-2 ${well} px-3 py-2`}>
       <p className="font-semibold">{change.words}</p>
@@ -98,6 +100,6 @@ function Change({ change, fit }: { change: TriedChange; fit: Fit }) {
 }
 
 async function apply({ faults, commands }: TriedChange): Promise<void> {
-  for (const fault of faults) await perform({ type: 'fault', fault });
-  for (const command of commands) await perform({ type: 'command', host: null, command });
+  for (const fault of faults) await runEffect({ type: 'fault', fault });
+  for (const command of commands) await runEffect({ type: 'command', host: null, command });
 }

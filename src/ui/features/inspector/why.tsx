@@ -9,25 +9,25 @@ import { mergeChains, walkCauses, withDecision } from '../../../diagnosis/why/wh
 import { type EventId, isKind, type TraceEvent } from '../../../protocol/events.ts';
 import { well } from '../../components/surfaces.ts';
 import { WithCode } from '../../components/with-code.tsx';
-import { namesOf } from '../../narration/event-subjects.ts';
+import { nameLookupOf } from '../../narration/event-subjects.ts';
 import { RuleLine } from '../../narration/rule-line.tsx';
 import { sentenceText } from '../../narration/sentences.ts';
 import { useCapability } from '../../state/capabilities.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { eventWithId } from '../../state/event-log.ts';
-import { findingsNow, useRemedies } from '../../state/findings.ts';
+import { currentFindings, useHelpLimits } from '../../state/findings.ts';
 import { fetchEvents } from '../../state/worker-client.ts';
-import { Chain } from './chain.tsx';
-import { Decision } from './decision.tsx';
+import { CauseChain } from './cause-chain.tsx';
+import { SchedulerDecision } from './decision.tsx';
 import { ElectionTable, UpdateTable } from './evidence-tables.tsx';
 import { FindingList } from './finding-list.tsx';
-import type { KnownQuestions } from './use-questions.ts';
+import type { QuestionState } from './use-questions.ts';
 
 const noEvents: readonly TraceEvent[] = [];
 
 interface WhyProps {
   inspected: Inspected;
-  known: KnownQuestions;
+  known: QuestionState;
   /** The question that the user chose. If it no longer applies, the first (most urgent) one is answered. */
   asked: string;
   onAsk(question: string): void;
@@ -36,10 +36,10 @@ interface WhyProps {
 export function Why({ inspected, known: { own, questions, isLoaded }, asked, onAsk }: WhyProps) {
   const question = questions.find((one) => one.question === asked) ?? questions[0];
   const hasWholeHistory = useCapability('wholeHistory');
-  const findings = findingsNow();
-  const ownFindings = findingsAbout(inspected, findings);
+  const findings = currentFindings();
+  const objectFindings = findingsAbout(inspected, findings);
   if (!isLoaded) return null;
-  if (!question && ownFindings.length === 0)
+  if (!question && objectFindings.length === 0)
     return (
       <p className="text-t2">
         {hasWholeHistory ? t`The log has no events about it.` : t`Nothing has happened to it since the page connected.`}
@@ -47,7 +47,7 @@ export function Why({ inspected, known: { own, questions, isLoaded }, asked, onA
     );
   return (
     <>
-      <FindingList own={ownFindings} findings={findings} />
+      <FindingList own={objectFindings} findings={findings} />
       {question && <Answer question={question} own={inspected.kind === 'task' ? own : noEvents} />}
       {inspected.kind === 'service' && <UpdateTable service={inspected.service} own={own} />}
       <QuestionList name={t`Other questions`} questions={questions.filter((one) => one !== question)} onAsk={onAsk} />
@@ -66,7 +66,7 @@ interface QuestionListProps {
 export function QuestionList({ name, questions, onAsk, previewsFirst = false }: QuestionListProps) {
   if (questions.length === 0) return null;
   const { snapshot, events } = useCluster.getState();
-  const names = namesOf(snapshot, events.list);
+  const names = nameLookupOf(snapshot, events.list);
   return (
     <section aria-label={name} className={`mt-3 divide-y divide-line overflow-hidden ${well}`}>
       {questions.map(({ question, event, isProblem }, index) => (
@@ -92,9 +92,9 @@ export function QuestionList({ name, questions, onAsk, previewsFirst = false }: 
 /** Shows a question with its answer. For a task, `own` holds its events, so that its placement joins the chain. */
 export function Answer({ question, own }: { question: Question; own: readonly TraceEvent[] }) {
   const chain = useChain(own, question);
-  const hidesRemedy = useRemedies((state) => state.areHidden);
+  const hidesRemedy = useHelpLimits((state) => state.areHidden);
   const facts = question.remedy && !hidesRemedy ? [...question.facts, question.remedy] : question.facts;
-  const ends = [question.event, ...question.also];
+  const explainedEvents = [question.event, ...question.also];
   // Other tasks' decisions are skipped: the chain of an unscheduled task can include its predecessor's placement.
   const task = question.event.objects.find((object) => object.startsWith('task:'));
   const decision = chain
@@ -103,7 +103,7 @@ export function Answer({ question, own }: { question: Question; own: readonly Tr
   const isAboutDecision = decision && (own.length > 0 || decision.id === question.event.id);
   const isAboutLeadership =
     question.event.kind !== 'node.state' &&
-    ends.some(({ kind }) => kind.startsWith('raft.') || kind.startsWith('manager.leader.'));
+    explainedEvents.some(({ kind }) => kind.startsWith('raft.') || kind.startsWith('manager.leader.'));
   const election = isAboutLeadership
     ? [question.event, ...question.also.toReversed(), ...chain.toReversed()].find(
         isKind('raft.vote', 'raft.leader', 'raft.election.started'),
@@ -117,8 +117,12 @@ export function Answer({ question, own }: { question: Question; own: readonly Tr
           <WithCode text={facts.join(' ')} />
         </p>
       )}
-      <Chain chain={chain} ends={new Set(ends.map(({ id }) => id))} />
-      {election ? <ElectionTable event={election} /> : decision && <Decision key={decision.id} event={decision} />}
+      <CauseChain chain={chain} ends={new Set(explainedEvents.map(({ id }) => id))} />
+      {election ? (
+        <ElectionTable event={election} />
+      ) : (
+        decision && <SchedulerDecision key={decision.id} event={decision} />
+      )}
       <RuleLine event={election ?? (isAboutDecision ? decision : question.event)} />
     </>
   );
@@ -126,8 +130,8 @@ export function Answer({ question, own }: { question: Question; own: readonly Tr
 
 /** Looks an event up in the page's log, then in the worker's longer one. */
 async function findEvent(id: EventId): Promise<TraceEvent | null> {
-  const remembered = eventWithId(useCluster.getState().events.list, id);
-  if (remembered) return remembered;
+  const local = eventWithId(useCluster.getState().events.list, id);
+  if (local) return local;
   const [found] = await fetchEvents({ from: id, limit: 1 });
   return found?.id === id ? found : null;
 }

@@ -10,7 +10,7 @@ import { Button } from '../../components/button.tsx';
 import { well } from '../../components/surfaces.ts';
 import { useRunningHomework } from '../../player/homework/assigned-work.ts';
 import { challengeAt } from '../../player/homework/graded-challenge.ts';
-import { isSettled, standingOf } from '../../player/homework/homework-items.ts';
+import { homeworkProgress, isStepDecided } from '../../player/homework/homework-items.ts';
 import type { Homework } from '../../player/homework/homework-store.ts';
 import { originText, pointsText } from '../../player/homework/homework-texts.ts';
 import { showHomework } from '../../player/homework/open-assignment.ts';
@@ -44,7 +44,7 @@ export function AssignmentNotes({ homework }: { homework: Homework }): JSX.Eleme
 }
 
 /** Tells the student how the current step is scored, before they act. */
-export function AssignedRules(): JSX.Element | null {
+export function ScoringRules(): JSX.Element | null {
   const state = useLesson();
   const homework = useRunningHomework();
   const { lesson, stepIndex } = state;
@@ -52,27 +52,28 @@ export function AssignedRules(): JSX.Element | null {
   const [worth, cost, forCause] = [POINTS.challenge, POINTS.hint.toLocaleString(i18n.locale), POINTS.question];
   const isRepair = lesson !== null && isIncident(lesson) && stepIndex === INCIDENT_STEPS.repair;
   const isDiagnosis = challenge !== null && challenge.step !== stepIndex;
-  const isOpen = challenge !== null && !isSettled(challenge.lesson, challenge.step, state);
-  const grade = homework && standingOf(homework).items.find(({ id }) => id === state.assigned?.item)?.grade;
+  const isUnsettled = challenge !== null && !isStepDecided(challenge.lesson, challenge.step, state);
+  const grade = homework && homeworkProgress(homework).items.find(({ id }) => id === state.assigned?.item)?.grade;
   const earned = grade?.challenges.find(({ step }) => step === challenge?.step)?.points.toLocaleString(i18n.locale);
   const isUnscored = grade?.questions.some(({ step, isScored }) => step === stepIndex && !isScored);
   const rules = [
     lesson?.steps[stepIndex]?.predict &&
       (isUnscored ? t`This prediction earns no points.` : t`Your first answer counts.`),
-    isOpen && !isRepair && t`A graded exercise starts from a prepared cluster.`,
+    isUnsettled && !isRepair && t`A graded exercise starts from a prepared cluster.`,
     isDiagnosis && t`The right cause at your first try is worth ${forCause} point.`,
-    earned && !isOpen && t`This exercise has earned ${earned} of ${worth} points.`,
-    isOpen && (isRepair || isDiagnosis ? t`The repair is worth ${worth} points.` : t`It is worth ${worth} points.`),
-    isOpen && lesson?.steps[stepIndex]?.clues?.length && t`Each Hint costs ${cost}.`,
-    isOpen && t`Show me costs all points.`,
+    earned && !isUnsettled && t`This exercise has earned ${earned} of ${worth} points.`,
+    isUnsettled &&
+      (isRepair || isDiagnosis ? t`The repair is worth ${worth} points.` : t`It is worth ${worth} points.`),
+    isUnsettled && lesson?.steps[stepIndex]?.clues?.length && t`Each Hint costs ${cost}.`,
+    isUnsettled && t`Show me costs all points.`,
   ].filter(Boolean);
   return rules.length > 0 ? <p className="-mt-1.5 text-small text-t2">{rules.join(' ')}</p> : null;
 }
 
 /** The points of the item that has just ended, and the way back to its assignment. */
-export function ItemEnd({ homework }: { homework: Homework }): JSX.Element {
+export function AssignmentItemEnd({ homework }: { homework: Homework }): JSX.Element {
   const id = useLesson((state) => state.assigned?.item);
-  const { items, isComplete } = standingOf(homework);
+  const { items, isComplete } = homeworkProgress(homework);
   const item = items.find((one) => one.id === id);
   return (
     <div className={`space-y-2 ${well} p-3`}>

@@ -7,7 +7,7 @@ import { Button } from '../../components/button.tsx';
 import { singlePress } from '../../components/single-press.ts';
 import { dangerNote } from '../../components/surfaces.ts';
 import { type ChallengeNotice as Notice, useChallenge } from '../../player/homework/graded-challenge.ts';
-import { beginStepAgain } from '../../player/play/lesson-state.ts';
+import { restartStep } from '../../player/play/lesson-controller.ts';
 import { stepOf, useLesson } from '../../player/store/lesson-store.ts';
 import { InlineText } from '../../player/text/lesson-text.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
@@ -28,7 +28,7 @@ export function ChallengeNotice({ className }: { className: string }): JSX.Eleme
             size="small"
             icon={RotateCcw}
             {...singlePress}
-            onClick={() => void beginStepAgain()}
+            onClick={() => void restartStep()}
           >{t`Restart the exercise`}</Button>
         </div>
       )}

@@ -13,14 +13,14 @@ import { InlineText } from '../../player/text/lesson-text.tsx';
 import { showTerminal } from '../../state/dock.ts';
 import { requestTerminalFocus } from '../../state/terminal-sessions.ts';
 
-interface FadedProps {
+interface FadedCommandProps {
   host: string;
   command: FadedCommand;
   isBusy: boolean;
   onReveal: () => void;
 }
 
-const card = `${well} space-y-1.5 px-3 py-2`;
+const cardClasses = `${well} space-y-1.5 px-3 py-2`;
 
 /** A command with gaps to fill in. It runs only if all are right, because a wrong word could be `rm` for `ps`. */
 export function GapCommand({
@@ -29,26 +29,26 @@ export function GapCommand({
   isBusy,
   onReveal,
   onRun,
-}: FadedProps & { onRun: () => void }): JSX.Element {
+}: FadedCommandProps & { onRun: () => void }): JSX.Element {
   const [filled, setFilled] = useState<Readonly<Record<number, string>>>({});
   const [wrong, setWrong] = useState<readonly number[]>([]);
-  const task = useId();
-  const gaps = command.words.flatMap((word, index) => ('gap' in word ? [index] : []));
+  const instructionId = useId();
+  const gapIndexes = command.words.flatMap((word, index) => ('gap' in word ? [index] : []));
   const submit = (event: FormEvent<HTMLFormElement>): void => {
     event.preventDefault();
     const mistakes = wrongGaps(command.words, filled);
     setWrong(mistakes);
     if (mistakes.length === 0) onRun();
-    else event.currentTarget.querySelectorAll('input')[gaps.indexOf(mistakes[0]!)]?.focus();
+    else event.currentTarget.querySelectorAll('input')[gapIndexes.indexOf(mistakes[0]!)]?.focus();
   };
   return (
-    <form data-faded="gaps" aria-labelledby={task} onSubmit={submit} className={card}>
-      <Task id={task} label={t`Fill in the gaps:`} command={command} />
+    <form data-faded="gaps" aria-labelledby={instructionId} onSubmit={submit} className={cardClasses}>
+      <Instruction id={instructionId} label={t`Fill in the gaps:`} command={command} />
       <p translate="no" className="flex flex-wrap items-center gap-x-[1ch] gap-y-1 font-mono text-small">
         <span className="text-t3">{host}$</span>
         {[...command.words.entries()].map(([index, word]) => {
           if ('text' in word) return <span key={index}>{word.text}</span>;
-          const number = gaps.indexOf(index) + 1;
+          const number = gapIndexes.indexOf(index) + 1;
           const isOption = word.gap[0]!.startsWith('--');
           return (
             <input
@@ -82,15 +82,15 @@ export function GapCommand({
   );
 }
 
-export function TypedCommand({ host, command, isBusy, onReveal }: FadedProps): JSX.Element {
-  const task = useId();
+export function TypeItPrompt({ host, command, isBusy, onReveal }: FadedCommandProps): JSX.Element {
+  const instructionId = useId();
   const openTerminal = (): void => {
     showTerminal(host);
     requestTerminalFocus();
   };
   return (
-    <fieldset data-faded="typed" aria-labelledby={task} className={`min-w-0 ${card}`}>
-      <Task id={task} label={t`Type on ${host}:`} command={command} />
+    <fieldset data-faded="typed" aria-labelledby={instructionId} className={`min-w-0 ${cardClasses}`}>
+      <Instruction id={instructionId} label={t`Type on ${host}:`} command={command} />
       <Actions onReveal={onReveal}>
         <Button size="small" icon={SquareTerminal} disabled={isBusy} onClick={openTerminal}>
           {t`Go to ${host}`}
@@ -100,7 +100,7 @@ export function TypedCommand({ host, command, isBusy, onReveal }: FadedProps): J
   );
 }
 
-function Task({ id, label, command }: { id: string; label: string; command: FadedCommand }): JSX.Element {
+function Instruction({ id, label, command }: { id: string; label: string; command: FadedCommand }): JSX.Element {
   return (
     <p id={id} className="text-body">
       <b className="text-accent">{label}</b> <InlineText text={command.instruction} />

@@ -6,9 +6,9 @@ import { isIncident } from '../../../course/incidents/incident.ts';
 import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import { singlePress } from '../../components/single-press.ts';
-import { openChallenge } from '../../player/homework/graded-challenge.ts';
+import { activeChallenge } from '../../player/homework/graded-challenge.ts';
 import { hintLabel } from '../../player/play/incident-state.ts';
-import { showNextClue } from '../../player/play/lesson-record.ts';
+import { showNextHint } from '../../player/play/lesson-record.ts';
 import { type LessonState, stepOf, useLesson, visitOf, workOf } from '../../player/store/lesson-store.ts';
 
 interface HelpButtonsProps {
@@ -19,50 +19,50 @@ interface HelpButtonsProps {
 
 function hasPointsAtStake(state: LessonState): boolean {
   const { lesson, assigned, wasSolutionShown } = state;
-  if (assigned) return openChallenge(state) !== null;
+  if (assigned) return activeChallenge(state) !== null;
   if (lesson && isIncident(lesson)) return !wasSolutionShown;
   return lesson?.pass !== undefined && stepOf(state)?.kind === 'challenge' && !workOf(state).shown;
 }
 
 export function HelpButtons({ isBusy, solution }: HelpButtonsProps): JSX.Element {
-  const { cluesShown, hasRunSolution } = useLesson(visitOf);
-  const clues = useLesson((state) => stepOf(state)?.clues?.length ?? 0);
+  const { hintsShown: cluesShown, hasRunSolution } = useLesson(visitOf);
+  const hintCount = useLesson((state) => stepOf(state)?.clues?.length ?? 0);
   const hint = useLesson(hintLabel);
-  const isCostly = useLesson(hasPointsAtStake);
-  const [isAsking, setAsking] = useState(false);
-  const showMe = useRef<HTMLButtonElement>(null);
-  const hasClue = cluesShown < clues;
+  const costsPoints = useLesson(hasPointsAtStake);
+  const [isConfirming, setConfirming] = useState(false);
+  const showMeButton = useRef<HTMLButtonElement>(null);
+  const hasMoreHints = cluesShown < hintCount;
   const close = (): void => {
-    flushSync(() => setAsking(false));
-    showMe.current?.focus();
+    flushSync(() => setConfirming(false));
+    showMeButton.current?.focus();
   };
   const show = (): void => {
-    setAsking(false);
+    setConfirming(false);
     void solution?.show();
   };
   return (
     <div {...singlePress} className="contents">
-      {clues > 0 && (
+      {hintCount > 0 && (
         <Button
           disabled={isBusy}
-          aria-disabled={!hasClue}
-          onClick={hasClue ? showNextClue : undefined}
+          aria-disabled={!hasMoreHints}
+          onClick={hasMoreHints ? showNextHint : undefined}
           className="aria-disabled:cursor-default aria-disabled:opacity-45"
         >
           {hint}
         </Button>
       )}
-      {solution && !hasClue && (
+      {solution && !hasMoreHints && (
         <Button
-          ref={showMe}
+          ref={showMeButton}
           disabled={isBusy || hasRunSolution}
           tooltip={solution.tooltip}
-          onClick={isCostly ? () => setAsking(true) : show}
+          onClick={costsPoints ? () => setConfirming(true) : show}
         >
           {t`Show me`}
         </Button>
       )}
-      {isAsking && (
+      {isConfirming && (
         <Dialog title={t`Show the solution?`} onClose={close} width="w-[420px]">
           <p>{t`You then earn no points for solving this. It cannot be taken back.`}</p>
           <div className="mt-4 flex flex-wrap justify-end gap-2">

@@ -8,15 +8,15 @@ import { wrongGuessCost } from '../../../course/incidents/points.ts';
 import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import { dialogFooter } from '../../components/surfaces.ts';
-import { nameCause, showCause } from '../../player/play/incident-state.ts';
+import { showCause, submitGuess } from '../../player/play/incident-state.ts';
 import { useIncident } from '../../player/play/incident-store.ts';
-import { nextStep } from '../../player/play/lesson-state.ts';
+import { nextStep } from '../../player/play/lesson-controller.ts';
 import { useLesson } from '../../player/store/lesson-store.ts';
 import { InlineText } from '../../player/text/lesson-text.tsx';
 import { HelpButtons } from './help-buttons.tsx';
 
-async function continueIf(isNamed: Promise<boolean>): Promise<void> {
-  if (await isNamed) nextStep();
+async function continueIf(isCauseFound: Promise<boolean>): Promise<void> {
+  if (await isCauseFound) nextStep();
 }
 
 export function DiagnosisFooter({ className }: { className: string }): JSX.Element | null {
@@ -53,7 +53,7 @@ function CauseDialog({ incident, onClose }: { incident: Incident; onClose: () =>
       <form
         onSubmit={(event) => {
           event.preventDefault();
-          if (chosen) void continueIf(nameCause(chosen));
+          if (chosen) void continueIf(submitGuess(chosen));
         }}
       >
         <div className="grid grid-cols-[repeat(auto-fit,minmax(260px,1fr))] gap-x-5 gap-y-3">

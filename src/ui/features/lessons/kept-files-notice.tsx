@@ -2,12 +2,12 @@
 import { plural, t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { accentNote, dangerNote } from '../../components/surfaces.ts';
-import { useKeptFiles } from '../../player/play/learner-files.ts';
+import { useRestoreNotice } from '../../player/play/learner-files.ts';
 
-const MOST_LISTED = 3;
+const MAX_LISTED = 3;
 
 export function KeptFilesNotice({ className }: { className: string }): JSX.Element {
-  const { moved, failure } = useKeptFiles();
+  const { moved, failure } = useRestoreNotice();
   const { length: count } = moved;
   return (
     <div aria-live="polite" className={`flex-none text-small wrap-anywhere ${className}`}>
@@ -15,8 +15,8 @@ export function KeptFilesNotice({ className }: { className: string }): JSX.Eleme
         <p className={`mt-1.5 ${accentNote}`}>
           {plural(count, { one: 'Your earlier file is kept as:', other: 'Your # earlier files are kept as:' })}{' '}
           <code translate="no" className="block font-mono whitespace-pre-line">
-            {moved.slice(0, MOST_LISTED).join('\n')}
-            {count > MOST_LISTED && ' …'}
+            {moved.slice(0, MAX_LISTED).join('\n')}
+            {count > MAX_LISTED && ' …'}
           </code>
         </p>
       )}

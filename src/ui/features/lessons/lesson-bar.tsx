@@ -8,7 +8,7 @@ import { readInline } from '../../../course/format/markdown/read-inline.ts';
 import { violationText } from '../../../course/format/puzzle-rules.ts';
 import { carriedQuestion } from '../../../course/steps/prediction-timing.ts';
 import { Button } from '../../components/button.tsx';
-import { nextStep } from '../../player/play/lesson-state.ts';
+import { nextStep } from '../../player/play/lesson-controller.ts';
 import { useObstacle } from '../../player/play/obstacle-store.ts';
 import {
   awaitsAnswer,
@@ -27,20 +27,20 @@ export default function LessonBar(): JSX.Element {
   const step = useLesson(stepOf);
   const isEditing = useGuide((state) => state.editingLesson);
   const title = useLesson(titleOf);
-  const goal = useLesson(openGoal);
-  const mistake = useLesson(({ watched }) => (goal && !watched.foul ? watched.hint : undefined));
-  const isFoul = useLesson(({ watched }) => Boolean(watched.foul));
+  const goal = useLesson(nextGoalText);
+  const mistakeHint = useLesson(({ watched }) => (goal && !watched.foul ? watched.hint : undefined));
+  const hasViolation = useLesson(({ watched }) => Boolean(watched.foul));
   const isCurrent = useLesson((state) => state.stepIndex === state.reached);
   const obstacle = useObstacle((state) => (isCurrent ? state.obstacle : null));
   const moves = useLesson(({ watched }) => (step?.puzzle && isCurrent && !watched.foul ? watched.moves : undefined));
   const isDone = useLesson(canContinue) && step?.goals !== undefined;
-  const hasVerdict = useLesson(({ lesson, stepIndex }) =>
+  const hasFeedback = useLesson(({ lesson, stepIndex }) =>
     Boolean(step?.predict ?? (lesson && carriedQuestion(lesson, stepIndex))),
   );
   const open = (): void => showGuide();
   return (
     <div
-      className={`mx-2 flex min-h-11 flex-none items-stretch rounded-card shadow-card ${obstacle ? 'bg-danger-soft' : mistake ? 'bg-accent-soft' : 'bg-card'}`}
+      className={`mx-2 flex min-h-11 flex-none items-stretch rounded-card shadow-card ${obstacle ? 'bg-danger-soft' : mistakeHint ? 'bg-accent-soft' : 'bg-card'}`}
     >
       <button type="button" onClick={open} className="flex min-w-0 flex-1 items-center gap-2 px-3.5 py-1 text-left">
         <ChevronUp size={16} aria-hidden="true" className="flex-none" />
@@ -49,8 +49,8 @@ export default function LessonBar(): JSX.Element {
           {obstacle && <ObstacleTitle isCertain={obstacle.isCertain} />}
           {goal && !obstacle && (
             <span className="block text-small text-t2">
-              {!isFoul && <b>{mistake ? t`Hint:` : `${t`Goal`}:`} </b>}
-              {plainText(readInline(mistake || goal))}
+              {!hasViolation && <b>{mistakeHint ? t`Hint:` : `${t`Goal`}:`} </b>}
+              {plainText(readInline(mistakeHint || goal))}
             </span>
           )}
         </span>
@@ -58,8 +58,13 @@ export default function LessonBar(): JSX.Element {
       </button>
       {/* The feedback on a prediction must not be skipped. */}
       {isDone && (
-        <Button variant="primary" size="large" onClick={hasVerdict ? open : nextStep} className="h-auto! rounded-card!">
-          {hasVerdict ? t`See the answer` : t`Next`}
+        <Button
+          variant="primary"
+          size="large"
+          onClick={hasFeedback ? open : nextStep}
+          className="h-auto! rounded-card!"
+        >
+          {hasFeedback ? t`See the answer` : t`Next`}
         </Button>
       )}
     </div>
@@ -71,7 +76,7 @@ function titleOf(state: LessonState): string {
   return stepOf(state)?.title ?? endTitle(state.lesson, state);
 }
 
-function openGoal(state: LessonState): string | undefined {
+function nextGoalText(state: LessonState): string | undefined {
   if (visitOf(state).isDone || awaitsAnswer(state)) return undefined;
   if (state.watched.foul) return violationText(state.watched.foul);
   return stepOf(state)?.goals?.find((_, index) => !state.watched.goals[index])?.say;

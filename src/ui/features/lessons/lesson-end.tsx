@@ -8,17 +8,17 @@ import { isIncident } from '../../../course/incidents/incident.ts';
 import { Button } from '../../components/button.tsx';
 import { singlePress } from '../../components/single-press.ts';
 import { useRunningHomework } from '../../player/homework/assigned-work.ts';
-import { beginIncident, beginLesson, enterStep, goToStep } from '../../player/play/lesson-state.ts';
+import { beginIncident, beginLesson, enterStep, goToStep } from '../../player/play/lesson-controller.ts';
 import { openLesson } from '../../player/play/open-lesson.ts';
 import { lessonWithId } from '../../player/store/lesson-lookup.ts';
 import { useLesson } from '../../player/store/lesson-store.ts';
 import { openDialog } from '../../state/dialog.ts';
-import { ItemEnd } from './assigned-parts.tsx';
+import { AssignmentItemEnd } from './assigned-parts.tsx';
 import { endTitle } from './end-title.ts';
 import { IncidentResult } from './incident-result.tsx';
-import { padding } from './lesson-step.tsx';
+import { panelPadding } from './lesson-step.tsx';
 import { PathEnd } from './path-end.tsx';
-import { ReviewButton, ReviewScope } from './review/review-button.tsx';
+import { OtherLessonsNote, ReviewButton } from './review/review-button.tsx';
 import { HelpUsed, TestScore } from './test-score.tsx';
 
 export function LessonEnd({ lesson }: { lesson: Lesson }): JSX.Element {
@@ -27,11 +27,11 @@ export function LessonEnd({ lesson }: { lesson: Lesson }): JSX.Element {
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => heading.current?.focus(), []);
   return (
-    <div {...singlePress} className={`space-y-3 overflow-y-auto py-3 text-large ${padding}`}>
+    <div {...singlePress} className={`space-y-3 overflow-y-auto py-3 text-large ${panelPadding}`}>
       <h3 ref={heading} tabIndex={-1} className="text-title font-bold outline-none">
         {title}
       </h3>
-      {homework && <ItemEnd homework={homework} />}
+      {homework && <AssignmentItemEnd homework={homework} />}
       <IncidentResult />
       {homework ? (
         <>
@@ -57,7 +57,7 @@ function CourseEnd({ lesson }: { lesson: Lesson }): JSX.Element {
       {isPassed && !hasSkipped && <PathEnd lessonId={lesson.id} />}
       {!isIncident(lesson) && <HelpUsed />}
       {!isTest && <p>{t`Keep experimenting with this cluster, or start another lesson.`}</p>}
-      {!isIncident(lesson) && <ReviewScope lessonId={lesson.id} />}
+      {!isIncident(lesson) && <OtherLessonsNote lessonId={lesson.id} />}
       <div className="flex flex-wrap gap-2">
         {isIncident(lesson) && (
           <Button variant="primary" onClick={() => void beginIncident()}>{t`Another exercise`}</Button>

@@ -1,8 +1,8 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { Lesson } from '../../../course/format/lesson.ts';
 import { redactForFile } from '../../../course/grading/work.ts';
-import { answerWith, noteCompletion, noteSolutionShown, showNextClue } from '../../player/play/lesson-record.ts';
-import { lessonToResume, lessonWithId, shownOrder } from '../../player/store/lesson-lookup.ts';
+import { noteSolutionShown, recordCompletion, showNextHint, submitAnswer } from '../../player/play/lesson-record.ts';
+import { lessonToResume, lessonWithId, shownAnswerOrder } from '../../player/store/lesson-lookup.ts';
 import { awaitsAnswer, notStarted, updateVisit, useLesson, visitOf } from '../../player/store/lesson-store.ts';
 import { readProgress } from '../../player/store/progress.ts';
 import { markdownDraft, useUserLessons } from '../../player/store/user-lessons.ts';
@@ -33,11 +33,11 @@ function enterChallenge(): void {
 
 function take(answer: number, help = (): void => {}, id = 'own-quiz'): void {
   const lesson = begin(id);
-  answerWith([answer]);
+  submitAnswer([answer]);
   enterChallenge();
   help();
   updateVisit(1, { isDone: true });
-  noteCompletion(lesson);
+  recordCompletion(lesson);
 }
 
 function reload(): void {
@@ -53,7 +53,7 @@ describe('a test', () => {
   it('is done only when passed, and stays done with its best score', () => {
     take(1, noteSolutionShown);
     expect([state().progress.done, result()?.best]).toEqual([[], 0]);
-    take(0, showNextClue);
+    take(0, showNextHint);
     take(1);
     expect(state().progress.done).toEqual(['own-quiz']);
     expect(result()).toMatchObject({ attempt: 2, best: 87, hints: 1, solutions: 1 });
@@ -61,16 +61,16 @@ describe('a test', () => {
 
   it('keeps a wrong answer and the help after a reload, and moves on only when finished', () => {
     begin();
-    answerWith([1]);
+    submitAnswer([1]);
     enterChallenge();
-    showNextClue();
+    showNextHint();
     noteSolutionShown();
     reload();
     expect(lessonToResume('own-quiz', 0, 1)?.steps[0]?.title).toBe('One');
     begin();
     expect(awaitsAnswer(state())).toBe(false);
     enterChallenge();
-    expect(visitOf(state()).cluesShown).toBe(1);
+    expect(visitOf(state()).hintsShown).toBe(1);
     take(0);
     expect(result()).toMatchObject({ best: 0, hints: 1, solutions: 1 });
     expect(lessonToResume('own-quiz', 0, 2)?.attempt).toBe(0);
@@ -80,7 +80,7 @@ describe('a test', () => {
 
   it('takes over the answers of another tab', () => {
     begin();
-    answerWith([1]);
+    submitAnswer([1]);
     const { progress } = state();
     useLesson.setState({ progress: readProgress(null) });
     begin();
@@ -90,7 +90,7 @@ describe('a test', () => {
 
   it('drops the answers to questions that were edited', () => {
     begin();
-    answerWith([1]);
+    submitAnswer([1]);
     useUserLessons.setState({ lessons: [markdownDraft(quiz.replace('say: B', 'say: B, right: true'), 'own-quiz')] });
     begin();
     expect(awaitsAnswer(state())).toBe(true);
@@ -104,7 +104,8 @@ it('a lesson that is no test records its help, keeps its order and starts afresh
   expect(awaitsAnswer(state())).toBe(true);
   expect(result('own-plain')).toMatchObject({ attempt: 1, work: {}, solutions: 1 });
   expect(result('own-plain')?.best).toBeUndefined();
-  const orderIn = (attempt: number) => shownOrder(lesson, lesson.steps[0]!.predict!, { lesson: '', attempt, step: 0 });
+  const orderIn = (attempt: number) =>
+    shownAnswerOrder(lesson, lesson.steps[0]!.predict!, { lesson: '', attempt, step: 0 });
   expect([0, 1, 2, 3, 4, 5].map(orderIn)).toEqual(Array(6).fill([0, 1]));
 });
 
@@ -121,7 +122,7 @@ it('a missed question is reviewed until it is answered correctly, or its lesson 
 
 describe('results', () => {
   it('travel in a progress file, and merging keeps the best score and the later attempt', () => {
-    take(0, showNextClue);
+    take(0, showNextHint);
     const school = readProgressFile(Buffer.from(writeProgressFile(state().progress)));
     expect(school).toEqual({ ...state().progress, results: redactForFile(state().progress.results!) });
     useLesson.setState({ ...notStarted, progress: readProgress(null) });

@@ -10,14 +10,21 @@ import { carriedQuestion } from '../../../course/steps/prediction-timing.ts';
 import { Button } from '../../components/button.tsx';
 import { accentNote } from '../../components/surfaces.ts';
 import { isDiagnosing } from '../../player/play/incident-state.ts';
-import { placeOf } from '../../player/play/step-places.ts';
-import { awaitsAnswer, isJudged, isWatched, useLesson, visitOf, workOf } from '../../player/store/lesson-store.ts';
+import { stepEndOf } from '../../player/play/step-review.ts';
+import {
+  awaitsAnswer,
+  isAnswerRevealed,
+  isStepComplete,
+  useLesson,
+  visitOf,
+  workOf,
+} from '../../player/store/lesson-store.ts';
 import { InlineText } from '../../player/text/lesson-text.tsx';
 import { PHONE, SCROLLING } from '../../state/breakpoints.ts';
 import { showTab, useDock } from '../../state/dock.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { useMedia } from '../../state/hooks.ts';
-import { AssignedRules } from './assigned-parts.tsx';
+import { ScoringRules } from './assigned-parts.tsx';
 import { ChallengeNotice } from './challenge-notice.tsx';
 import { DiagnosisFooter } from './incident-diagnosis.tsx';
 import { KeptFilesNotice } from './kept-files-notice.tsx';
@@ -26,77 +33,81 @@ import { AnswerFeedback } from './question-card.tsx';
 import { StepBlock } from './step-block.tsx';
 import { StepFooter } from './step-footer.tsx';
 import { Goals } from './step-goals.tsx';
-import { Revealed, StepScroller } from './step-scroller.tsx';
-import { StepWorth } from './test-score.tsx';
+import { ScrollIntoView, StepScroller } from './step-scroller.tsx';
+import { TestRules } from './test-score.tsx';
 
-export const padding = 'px-4 narrow:px-3.5';
+export const panelPadding = 'px-4 narrow:px-3.5';
 
 export function LessonStep({ step }: { step: Step }): JSX.Element {
   const heading = useRef<HTMLHeadingElement>(null);
-  const isBeginning = useLesson((state) => state.busy === 'beginning');
-  const isAsking = useLesson(awaitsAnswer);
+  const isSettingUp = useLesson((state) => state.busy === 'beginning');
+  const isAwaitingAnswer = useLesson(awaitsAnswer);
   const isDiagnosis = useLesson(isDiagnosing);
   const isAssigned = useLesson((state) => state.assigned !== null);
-  const isReview = useLesson((state) => state.stepIndex < state.reached);
+  const isPastStep = useLesson((state) => state.stepIndex < state.reached);
   const isSkipped = useLesson((state) => state.skipped.includes(state.stepIndex));
-  const hasPlace = useLesson((state) => placeOf(state) !== null);
+  const hasSavedState = useLesson((state) => stepEndOf(state) !== null);
   const hasCluster = useHiddenParts(({ hidden }) => !hidden.includes('cluster'));
-  const [wasAsking] = useState(isAsking);
+  const [wasAwaitingAnswer] = useState(isAwaitingAnswer);
   // Focuses the new step's title, unless the user has moved the focus into the step during the setup.
   useEffect(() => {
     const isInside = heading.current?.parentElement?.contains(document.activeElement);
-    if (!isBeginning && !isInside) heading.current?.focus({ preventScroll: !matchMedia(SCROLLING).matches });
-  }, [isBeginning]);
+    if (!isSettingUp && !isInside) heading.current?.focus({ preventScroll: !matchMedia(SCROLLING).matches });
+  }, [isSettingUp]);
   const blocks = blocksOf(step);
   const questionEnd = blocks.findIndex(({ kind }) => kind === 'question') + 1 || blocks.length;
   const render = (some: readonly Block[]): JSX.Element[] =>
     [...some.entries()].map(([index, block]) => <StepBlock key={index} block={block} step={step} />);
-  const rest = isAsking ? [] : render(blocks.slice(questionEnd));
-  const goals = isAsking ? undefined : step.goals;
+  const afterQuestion = isAwaitingAnswer ? [] : render(blocks.slice(questionEnd));
+  const goals = isAwaitingAnswer ? undefined : step.goals;
   // On a phone, several goals with their notes would leave no space for the text.
   const isCrowded = useMedia(PHONE) && (step.kind === 'challenge' || (goals?.length ?? 0) > 1);
   const isInline = useMedia(SCROLLING) || isCrowded;
   return (
     <>
-      <StepScroller className={`space-y-2.5 pt-3.5 pb-2.5 text-large wrap-anywhere phone:pt-2 ${padding}`}>
+      <StepScroller className={`space-y-2.5 pt-3.5 pb-2.5 text-large wrap-anywhere phone:pt-2 ${panelPadding}`}>
         <h3 ref={heading} tabIndex={-1} className="mb-2 text-title font-bold outline-none">
           {step.title}
         </h3>
-        {isAssigned ? <AssignedRules /> : <StepWorth step={step} />}
-        {isBeginning && <p role="status" className="text-t2">{t`Setting up the cluster for this lesson…`}</p>}
-        {isReview && hasCluster && (
+        {isAssigned ? <ScoringRules /> : <TestRules step={step} />}
+        {isSettingUp && <p role="status" className="text-t2">{t`Setting up the cluster for this lesson…`}</p>}
+        {isPastStep && hasCluster && (
           <p className="text-small text-t2">
             {isSkipped && `${t`You have skipped this step.`} `}
-            {hasPlace
+            {hasSavedState
               ? t`This is the cluster at the end of this step. What you try here does not change the later steps.`
               : t`The picture shows the cluster as it is now, not as it was in this step.`}
           </p>
         )}
         {render(blocks.slice(0, questionEnd))}
-        {wasAsking && rest.length > 0 ? <Revealed className="space-y-2.5">{rest}</Revealed> : rest}
-        {(step.url !== undefined || step.panels?.includes('browser')) && <OpenBrowser />}
+        {wasAwaitingAnswer && afterQuestion.length > 0 ? (
+          <ScrollIntoView className="space-y-2.5">{afterQuestion}</ScrollIntoView>
+        ) : (
+          afterQuestion
+        )}
+        {(step.url !== undefined || step.panels?.includes('browser')) && <OpenBrowserButton />}
         {goals && isInline && <InlineGoals goals={goals} />}
-        <Messages step={step} />
+        <HintsAndFeedback step={step} />
       </StepScroller>
       {goals && !isInline && (
         <div
-          className={`relative max-h-2/5 flex-none overflow-y-auto border-t border-line pt-1 has-[~*_[data-obstacle]]:max-h-1/5 phone:max-h-[16dvh] phone:has-[~*_[data-obstacle]]:hidden ${padding}`}
+          className={`relative max-h-2/5 flex-none overflow-y-auto border-t border-line pt-1 has-[~*_[data-obstacle]]:max-h-1/5 phone:max-h-[16dvh] phone:has-[~*_[data-obstacle]]:hidden ${panelPadding}`}
         >
           <Goals goals={goals} />
         </div>
       )}
-      {step.puzzle && <MoveCount step={step} className={padding} />}
-      <KeptFilesNotice className={padding} />
-      {isAssigned && <ChallengeNotice className={padding} />}
-      {isDiagnosis ? <DiagnosisFooter className={padding} /> : <StepFooter step={step} className={padding} />}
+      {step.puzzle && <MoveCount step={step} className={panelPadding} />}
+      <KeptFilesNotice className={panelPadding} />
+      {isAssigned && <ChallengeNotice className={panelPadding} />}
+      {isDiagnosis ? <DiagnosisFooter className={panelPadding} /> : <StepFooter step={step} className={panelPadding} />}
     </>
   );
 }
 
 /** Shows the goals below the text, and scrolls to them once met. Space is reserved for notes, so nothing shifts. */
 function InlineGoals({ goals }: { goals: readonly Goal[] }): JSX.Element {
-  const isJustDone = useLesson((state) => isWatched(state) && state.stepIndex === state.reached);
-  const Box = isJustDone ? Revealed : 'div';
+  const isJustDone = useLesson((state) => isStepComplete(state) && state.stepIndex === state.reached);
+  const Box = isJustDone ? ScrollIntoView : 'div';
   return (
     <Box className="relative min-h-[16dvh] border-t border-line pt-2">
       <Goals goals={goals} />
@@ -105,7 +116,7 @@ function InlineGoals({ goals }: { goals: readonly Goal[] }): JSX.Element {
 }
 
 /** Opens the Browser tab that the step uses. A phone starts without it, because it would cover the text. */
-function OpenBrowser(): JSX.Element | null {
+function OpenBrowserButton(): JSX.Element | null {
   const isOpen = useDock((state) => state.tab === 'browser');
   if (isOpen) return null;
   const open = (): void => showTab('browser');
@@ -113,38 +124,41 @@ function OpenBrowser(): JSX.Element | null {
 }
 
 /** Shows hints while the step is open, and the feedback on a prediction once the learner has seen the result. */
-function Messages({ step }: { step: Step }): JSX.Element {
-  const { isDone, cluesShown } = useLesson(visitOf);
+function HintsAndFeedback({ step }: { step: Step }): JSX.Element {
+  const { isDone, hintsShown: cluesShown } = useLesson(visitOf);
   const { answer } = useLesson(workOf);
-  const hasVerdict = useLesson(isJudged);
-  const carried = useLesson((state) =>
-    state.lesson && isWatched(state) ? carriedQuestion(state.lesson, state.stepIndex) : undefined,
+  const hasVerdict = useLesson(isAnswerRevealed);
+  const earlierQuestion = useLesson((state) =>
+    state.lesson && isStepComplete(state) ? carriedQuestion(state.lesson, state.stepIndex) : undefined,
   );
-  const earlier = useLesson((state) => workOf(state, state.stepIndex - 1));
-  const isAsking = useLesson(awaitsAnswer);
-  const isReview = useLesson((state) => state.stepIndex < state.reached);
-  const mistake = useLesson((state) => state.watched.hint);
+  const earlierWork = useLesson((state) => workOf(state, state.stepIndex - 1));
+  const isAwaitingAnswer = useLesson(awaitsAnswer);
+  const isPastStep = useLesson((state) => state.stepIndex < state.reached);
+  const mistakeHint = useLesson((state) => state.watched.hint);
   const isScored = useLesson(
     ({ lesson, assigned }) => lesson !== null && (assigned !== null || lesson.pass !== undefined || isIncident(lesson)),
   );
-  const hints = isDone || isAsking ? [] : [...(step.clues ?? []).slice(0, cluesShown), ...(mistake ? [mistake] : [])];
+  const hints =
+    isDone || isAwaitingAnswer
+      ? []
+      : [...(step.clues ?? []).slice(0, cluesShown), ...(mistakeHint ? [mistakeHint] : [])];
   return (
     <div role="status" className="space-y-1.5 text-lens">
       {hints.map((hint) => (
         <Message key={hint} isNew>
-          <b>{isScored && hint === mistake ? t`Free hint:` : t`Hint:`}</b> <InlineText text={hint} />
+          <b>{isScored && hint === mistakeHint ? t`Free hint:` : t`Hint:`}</b> <InlineText text={hint} />
         </Message>
       ))}
-      {carried && (
-        <Message isNew={!isReview}>
+      {earlierQuestion && (
+        <Message isNew={!isPastStep}>
           <span className="block text-small font-semibold">
-            <InlineText text={carried.question} />
+            <InlineText text={earlierQuestion.question} />
           </span>{' '}
-          <AnswerFeedback predict={carried} answer={earlier.answer} />
+          <AnswerFeedback predict={earlierQuestion} answer={earlierWork.answer} />
         </Message>
       )}
       {step.predict && hasVerdict && (
-        <Message isNew={!isReview}>
+        <Message isNew={!isPastStep}>
           <AnswerFeedback predict={step.predict} answer={answer} />
         </Message>
       )}
@@ -153,6 +167,6 @@ function Messages({ step }: { step: Step }): JSX.Element {
 }
 
 function Message({ isNew, children }: { isNew: boolean; children: ReactNode }): JSX.Element {
-  const Box = isNew ? Revealed : 'div';
+  const Box = isNew ? ScrollIntoView : 'div';
   return <Box className={`${accentNote} py-2`}>{children}</Box>;
 }

@@ -12,29 +12,29 @@ import { Button } from '../../components/button.tsx';
 import { CommandBlockButton } from '../../components/command-block.tsx';
 import { choice } from '../../components/control-classes.ts';
 import { singlePress } from '../../components/single-press.ts';
-import { failureOf, interruptHosts, type Outcome, perform } from '../../player/play/lesson-moves.ts';
-import { outsideStory } from '../../player/play/step-request.ts';
-import { releaseTime } from '../../player/play/step-scene.ts';
+import { type ActionOutcome, failureText, interruptHosts, performMove } from '../../player/play/lesson-moves.ts';
+import { releaseTime } from '../../player/play/step-presentation.ts';
+import { afterLeavingStory } from '../../player/play/step-request.ts';
 import { type LessonState, stepOf, useLesson, visitOf } from '../../player/store/lesson-store.ts';
 import { Words } from '../../player/text/lesson-text.tsx';
 import { PHONE } from '../../state/breakpoints.ts';
 import { isUndone, useCluster } from '../../state/cluster-store.ts';
 import { useMedia } from '../../state/hooks.ts';
 import { call, onCommandRun } from '../../state/worker-client.ts';
-import { GapCommand, TypedCommand } from './faded-move.tsx';
-import { metBefore } from './met-commands.ts';
+import { GapCommand, TypeItPrompt } from './faded-move.tsx';
+import { commandsSeenBefore } from './seen-commands.ts';
 
 const icons = { command: CornerDownLeft, fault: Zap, wait: Clock3, clients: Users };
 
 export function MoveButton({ move: written }: { move: Move }): JSX.Element {
-  const start = useLesson((state) => visitOf(state).start) ?? useCluster.getState().snapshot;
+  const startSnapshot = useLesson((state) => visitOf(state).start) ?? useCluster.getState().snapshot;
   const isBusy = useLesson((state) => state.busy !== null);
-  const [outcome, setOutcome] = useState<'new' | 'running' | Outcome>('new');
-  const move = start ? resolveHostPlaceholders(written, start) : written;
+  const [outcome, setOutcome] = useState<'new' | 'running' | ActionOutcome>('new');
+  const move = startSnapshot ? resolveHostPlaceholders(written, startSnapshot) : written;
   const faded = useMemo(() => (written.kind === 'command' ? fadedCommand(written.command) : null), [written]);
   const form = useLesson((state) =>
-    faded && state.lesson && !isOver(state)
-      ? commandFormOf(faded, metBefore(state.lesson.id, state.progress))
+    faded && state.lesson && !isStepOver(state)
+      ? commandFormOf(faded, commandsSeenBefore(state.lesson.id, state.progress))
       : 'button',
   );
   const isPhone = useMedia(PHONE);
@@ -48,33 +48,33 @@ export function MoveButton({ move: written }: { move: Move }): JSX.Element {
   useEffect(() => {
     if (lastMove) setOutcome((before) => (before === 'refused' ? 'new' : before));
   }, [lastMove]);
-  const [blocker, setBlocker] = useState<string | null>(null);
-  const ended = useRef<Promise<Outcome> | null>(null);
-  useEffect(() => onCommandRun((on) => on === hostOf(move) && setBlocker(null)));
-  const [endedAt, setEndedAt] = useState<number | null>(null);
-  const isTakenBack = useCluster((state) => endedAt !== null && isUndone(state, endedAt));
-  const phase = isTakenBack && outcome !== 'running' ? 'new' : outcome;
+  const [blockingCommand, setBlockingCommand] = useState<string | null>(null);
+  const pendingOutcome = useRef<Promise<ActionOutcome> | null>(null);
+  useEffect(() => onCommandRun((on) => on === hostOf(move) && setBlockingCommand(null)));
+  const [endSerial, setEndSerial] = useState<number | null>(null);
+  const wasUndone = useCluster((state) => endSerial !== null && isUndone(state, endSerial));
+  const phase = wasUndone && outcome !== 'running' ? 'new' : outcome;
   const isDone = phase === 'done' || phase === 0;
-  const failure = failureOf(phase);
+  const failure = failureText(phase);
   const failureId = useId();
   const Icon = isDone ? Check : failure ? X : icons[move.kind];
   const host = hostOf(move);
   // A join token is long and means nothing to a reader. The button types the real one.
   const command = moveLabel(move).replace(/\{\{[a-z]+-token\}\}/, 'SWMTKN-1-…');
-  const act = async (): Promise<void> => {
+  const runMove = async (): Promise<void> => {
     setOutcome('running');
     releaseTime();
-    if (host !== null) void call({ call: 'running-command', host }).then(({ command }) => setBlocker(command));
-    const ending = perform(move);
-    ended.current = ending;
+    if (host !== null) void call({ call: 'running-command', host }).then(({ command }) => setBlockingCommand(command));
+    const ending = performMove(move);
+    pendingOutcome.current = ending;
     setOutcome(await ending);
-    setEndedAt(useCluster.getState().actions.serial);
+    setEndSerial(useCluster.getState().actions.serial);
   };
-  const press = (): Promise<void> => outsideStory(act);
+  const press = (): Promise<void> => afterLeavingStory(runMove);
   // Ctrl+C also discards the queued command, so it is typed again.
   const interrupt = async (): Promise<void> => {
     interruptHosts([move]);
-    if ((await ended.current) === 'refused') await press();
+    if ((await pendingOutcome.current) === 'refused') await press();
   };
   if (faded && host !== null && form !== 'button' && !isRevealed) {
     const props = { host, command: faded, isBusy, onReveal: () => setRevealed(true) };
@@ -83,7 +83,7 @@ export function MoveButton({ move: written }: { move: Move }): JSX.Element {
       void press();
     };
     // On a phone, the terminal would cover the request while the learner types.
-    return form === 'typed' && !isPhone ? <TypedCommand {...props} /> : <GapCommand {...props} onRun={run} />;
+    return form === 'typed' && !isPhone ? <TypeItPrompt {...props} /> : <GapCommand {...props} onRun={run} />;
   }
   const Control = host === null ? 'button' : CommandBlockButton;
   return (
@@ -121,12 +121,12 @@ export function MoveButton({ move: written }: { move: Move }): JSX.Element {
           )}
         </span>
       </Control>
-      {phase === 'running' && host !== null && blocker !== null && (
+      {phase === 'running' && host !== null && blockingCommand !== null && (
         <div className="flex items-center gap-2 text-small text-t2">
           <p role="status" className="min-w-0 flex-1">
             {t`This waits, because the terminal of ${host} is still running:`}{' '}
             <code translate="no" className="line-clamp-1 font-mono">
-              {blocker}
+              {blockingCommand}
             </code>
           </p>
           <Button size="small" onClick={() => void interrupt()}>{t`Interrupt it`}</Button>
@@ -139,6 +139,6 @@ export function MoveButton({ move: written }: { move: Move }): JSX.Element {
 const hostOf = (move: Move): string | null => (move.kind === 'command' ? move.host : null);
 
 /** Returns true once the step has nothing left to do. It then shows its commands. */
-function isOver(state: LessonState): boolean {
+function isStepOver(state: LessonState): boolean {
   return state.stepIndex < state.reached || (stepOf(state)?.goals !== undefined && visitOf(state).isDone);
 }

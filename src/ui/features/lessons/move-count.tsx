@@ -7,23 +7,23 @@ import { violationText } from '../../../course/format/puzzle-rules.ts';
 import { Button } from '../../components/button.tsx';
 import { singlePress } from '../../components/single-press.ts';
 import { dangerNote } from '../../components/surfaces.ts';
-import { beginStepAgain } from '../../player/play/lesson-state.ts';
+import { restartStep } from '../../player/play/lesson-controller.ts';
 import { useLesson, visitOf } from '../../player/store/lesson-store.ts';
 
 export function MoveCount({ step, className }: { step: Step; className: string }): JSX.Element {
   const { moves = 0, foul } = useLesson((state) => state.watched);
   const { isDone, solvedIn, hasRunSolution } = useLesson(visitOf);
-  const isShowing = useLesson((state) => state.busy === 'showing');
+  const isShowingSolution = useLesson((state) => state.busy === 'showing');
   const solution = solutionOf(step);
   const best = solution.length;
-  const next = isShowing && hasRunSolution ? solution[moves] : undefined;
+  const next = isShowingSolution && hasRunSolution ? solution[moves] : undefined;
   const move = next?.kind === 'fault' && next.words;
   return (
     <div role="status" className={`flex-none pt-1.5 text-small ${className}`}>
       {foul && !isDone ? (
         <div data-obstacle="" className={`space-y-1 ${dangerNote}`}>
           <p>{violationText(foul)}</p>
-          <Button data-destructive size="small" icon={RotateCcw} {...singlePress} onClick={() => void beginStepAgain()}>
+          <Button data-destructive size="small" icon={RotateCcw} {...singlePress} onClick={() => void restartStep()}>
             {t`Restart the step`}
           </Button>
         </div>

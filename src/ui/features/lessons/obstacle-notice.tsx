@@ -8,7 +8,7 @@ import { Button } from '../../components/button.tsx';
 import { singlePress } from '../../components/single-press.ts';
 import { accentNote, dangerNote } from '../../components/surfaces.ts';
 import { WithCode } from '../../components/with-code.tsx';
-import { restoreCluster } from '../../player/play/lesson-state.ts';
+import { restoreCluster } from '../../player/play/lesson-controller.ts';
 import { type RestoreReason, useObstacle } from '../../player/play/obstacle-store.ts';
 import { hidesRemedies } from '../../player/play/remedy-rule.ts';
 import { useLesson, visitOf } from '../../player/store/lesson-store.ts';

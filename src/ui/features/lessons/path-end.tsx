@@ -4,18 +4,18 @@ import type { JSX } from 'react';
 import { Button } from '../../components/button.tsx';
 import { well } from '../../components/surfaces.ts';
 import { continueLesson } from '../../player/play/open-lesson.ts';
-import { pathOf } from '../../player/store/course.ts';
+import { coursePathOf } from '../../player/store/course.ts';
+import { lessonAfter, pathProgress } from '../../player/store/course-progress.ts';
 import { useLesson } from '../../player/store/lesson-store.ts';
-import { lessonAfter, standingIn } from '../../player/store/standing.ts';
 import { openDialog } from '../../state/dialog.ts';
 import { durationText } from './course-map/duration-text.ts';
 import { completionText, PathProgress } from './course-map/path-progress.tsx';
 
 export function PathEnd({ lessonId }: { lessonId: string }): JSX.Element | null {
   const progress = useLesson((state) => state.progress);
-  const path = pathOf(lessonId);
+  const path = coursePathOf(lessonId);
   if (!path) return null;
-  const { done, total } = standingIn(path.lessons, progress);
+  const { done, total } = pathProgress(path.lessons, progress);
   const next = lessonAfter(lessonId, path.lessons, progress);
   const title = next?.title ?? '';
   return (

@@ -2,9 +2,9 @@ import { expect, it } from 'vitest';
 import { paths } from '../../../course/outline.ts';
 import { commandFormOf, fadedCommand } from '../../../course/steps/fading.ts';
 import { essentials, requiredLessons, summaries } from '../../player/store/course.ts';
+import { lessonStatusOf, lessonToContinue, pathProgress } from '../../player/store/course-progress.ts';
 import { readProgress } from '../../player/store/progress.ts';
-import { lessonToContinue, standingIn, statusOf } from '../../player/store/standing.ts';
-import { metBefore } from './met-commands.ts';
+import { commandsSeenBefore } from './seen-commands.ts';
 
 const ids = essentials.lessons.map(({ id }) => id);
 const after = (done: string[]) => ({ done, steps: {}, points: 0 });
@@ -16,7 +16,7 @@ it('every lesson is on exactly one path', () => {
 
 it('Essentials keeps the order of the outline, and stays short', () => {
   expect(paths[0]!.chapters[0]!.lessons).toEqual(ids);
-  expect(standingIn(essentials.lessons, after([])).minutes).toBeLessThan(110);
+  expect(pathProgress(essentials.lessons, after([])).minutes).toBeLessThan(110);
 });
 
 const RELEASED = `ten-minutes init-and-join who-is-who create-and-scale leader-dies drupal-and-postgres routing-mesh
@@ -28,14 +28,14 @@ it.each([
   ['the course', requiredLessons, requiredLessons.flatMap(({ id }) => (id === 'rush-hour' ? [] : id))],
 ])('%s, completed in an earlier release, stays complete', (_, lessons, done) => {
   const progress = readProgress(JSON.stringify({ swarmscopeProgress: 1, ...after(done), last: 'shop' }));
-  expect(standingIn(lessons, progress)).toMatchObject({ done: done.length, total: done.length, minutesLeft: 0 });
+  expect(pathProgress(lessons, progress)).toMatchObject({ done: done.length, total: done.length, minutesLeft: 0 });
   expect(lessonToContinue(lessons, progress)).toBeNull();
-  expect(statusOf('rush-hour', progress)).toBe('new');
+  expect(lessonStatusOf('rush-hour', progress)).toBe('new');
 });
 
 it('a later lesson counts while Essentials is unfinished, and once it is done', () => {
   expect(lessonToContinue(essentials.lessons, after(RELEASED.slice(0, 4)))?.id).toBe('rush-hour');
-  expect(standingIn(essentials.lessons, after(ids))).toMatchObject({ done: 12, total: 12 });
+  expect(pathProgress(essentials.lessons, after(ids))).toMatchObject({ done: 12, total: 12 });
 });
 
 it.each([
@@ -45,5 +45,7 @@ it.each([
   ['blog', 'docker stack deploy -c a.yml a', 'gaps'],
   ['voting-stack', 'docker stack deploy -c a.yml a', 'typed'],
 ])('with only Essentials done before %s, `%s` has the form %s', (id, command, form) => {
-  expect(commandFormOf(fadedCommand(command)!, metBefore(id, after(ids.slice(0, ids.indexOf(id)))))).toBe(form);
+  expect(commandFormOf(fadedCommand(command)!, commandsSeenBefore(id, after(ids.slice(0, ids.indexOf(id)))))).toBe(
+    form,
+  );
 });

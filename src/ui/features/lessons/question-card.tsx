@@ -25,14 +25,14 @@ export interface QuestionCardProps {
 
 export function QuestionCard({ label, predict, order, answer, phase, onAnswer }: QuestionCardProps): JSX.Element {
   const question = useId();
-  const [ticked, setTicked] = useState<readonly number[]>([]);
-  const rights = correctAnswers(predict);
+  const [selected, setSelected] = useState<readonly number[]>([]);
+  const correctIndexes = correctAnswers(predict);
   const isOpen = phase === 'open';
   const isJudged = phase === 'judged';
-  const hasSeveral = rights.length > 1;
+  const isMultiSelect = correctIndexes.length > 1;
   const choose = (index: number): void => {
-    if (!hasSeveral) onAnswer([index]);
-    else setTicked(ticked.includes(index) ? ticked.filter((other) => other !== index) : [...ticked, index]);
+    if (!isMultiSelect) onAnswer([index]);
+    else setSelected(selected.includes(index) ? selected.filter((other) => other !== index) : [...selected, index]);
   };
   return (
     <fieldset
@@ -43,16 +43,16 @@ export function QuestionCard({ label, predict, order, answer, phase, onAnswer }:
     >
       <p id={question} className="text-lens font-semibold">
         <span className="block text-small font-medium text-t3">
-          {hasSeveral ? `${label} · ${t`Choose all that apply`}` : label}
+          {isMultiSelect ? `${label} · ${t`Choose all that apply`}` : label}
         </span>{' '}
         <InlineText text={predict.question} />
       </p>
       {order.map((index) => {
-        const [isChosen, isCorrect] = [(answer ?? ticked).includes(index), rights.includes(index)];
+        const [isChosen, isCorrect] = [(answer ?? selected).includes(index), correctIndexes.includes(index)];
         if (!isOpen && !isChosen && !(isJudged && isCorrect)) return null;
-        const [Box, Verdict] = [isChosen ? SquareCheck : Square, isCorrect ? CircleCheck : CircleX];
-        const marked = isJudged && !isCorrect ? 'bg-danger-soft' : 'bg-accent-soft';
-        const look = isOpen && !isChosen ? choice : `w-full rounded-control text-left phone:min-h-11 ${marked}`;
+        const [CheckboxIcon, VerdictIcon] = [isChosen ? SquareCheck : Square, isCorrect ? CircleCheck : CircleX];
+        const background = isJudged && !isCorrect ? 'bg-danger-soft' : 'bg-accent-soft';
+        const classes = isOpen && !isChosen ? choice : `w-full rounded-control text-left phone:min-h-11 ${background}`;
         return (
           <button
             key={index}
@@ -61,14 +61,14 @@ export function QuestionCard({ label, predict, order, answer, phase, onAnswer }:
             aria-pressed={isChosen}
             aria-disabled={!isOpen}
             onClick={() => isOpen && choose(index)}
-            className={`flex items-center gap-2 px-2.5 py-1.5 text-body ${look} ${isOpen ? '' : 'cursor-default'}`}
+            className={`flex items-center gap-2 px-2.5 py-1.5 text-body ${classes} ${isOpen ? '' : 'cursor-default'}`}
           >
-            {hasSeveral && <Box size={16} aria-hidden="true" className="flex-none text-t2" />}
+            {isMultiSelect && <CheckboxIcon size={16} aria-hidden="true" className="flex-none text-t2" />}
             <span className="min-w-0 flex-1">
               <Answer text={predict.answers[index]!} />
             </span>
             {isJudged && (
-              <Verdict
+              <VerdictIcon
                 size={16}
                 role="img"
                 aria-label={isCorrect ? t`Correct answer` : t`Wrong answer`}
@@ -78,8 +78,8 @@ export function QuestionCard({ label, predict, order, answer, phase, onAnswer }:
           </button>
         );
       })}
-      {hasSeveral && isOpen && (
-        <Button variant="primary" disabled={ticked.length === 0} onClick={() => onAnswer(ticked)}>
+      {isMultiSelect && isOpen && (
+        <Button variant="primary" disabled={selected.length === 0} onClick={() => onAnswer(selected)}>
           {t`Submit answer`}
         </Button>
       )}
@@ -89,32 +89,32 @@ export function QuestionCard({ label, predict, order, answer, phase, onAnswer }:
 
 /** A button cannot contain other controls, so names, terms and links are plain text in an answer. */
 function Answer({ text }: { text: string }): JSX.Element {
-  const inert = readInline(text).map((inline) =>
+  const plainInlines = readInline(text).map((inline) =>
     inline.kind === 'code' ? inline : ({ kind: 'text', text: inline.text } as const),
   );
-  return <LessonText text={inert} />;
+  return <LessonText text={plainInlines} />;
 }
 
 export function AnswerFeedback({ predict, answer }: Pick<QuestionCardProps, 'predict' | 'answer'>): JSX.Element {
   const { answers, feedback, because } = predict;
-  const rights = correctAnswers(predict);
+  const correctIndexes = correctAnswers(predict);
   if (!answer) return <InlineText text={because} />;
   const verdict = <b>{isRight(predict, answer) ? t`Correct.` : t`Not quite.`} </b>;
-  if (rights.length === 1 || !feedback || isRight(predict, answer))
+  if (correctIndexes.length === 1 || !feedback || isRight(predict, answer))
     return (
       <>
         {verdict}
-        <InlineText text={(rights.length === 1 ? feedback?.[answer[0]!] : undefined) ?? because} />
+        <InlineText text={(correctIndexes.length === 1 ? feedback?.[answer[0]!] : undefined) ?? because} />
       </>
     );
-  const mistakes = [...answers.keys()].filter((index) => answer.includes(index) !== rights.includes(index));
+  const mistakes = [...answers.keys()].filter((index) => answer.includes(index) !== correctIndexes.includes(index));
   return (
     <>
       {verdict}
       {mistakes.map((index) => (
         <span key={index} className="mt-1 block">
           <span className="block text-small font-semibold">
-            {rights.includes(index) ? t`Also correct:` : t`Not correct:`} <Answer text={answers[index]!} />
+            {correctIndexes.includes(index) ? t`Also correct:` : t`Not correct:`} <Answer text={answers[index]!} />
           </span>
           <InlineText text={feedback[index]!} />
         </span>

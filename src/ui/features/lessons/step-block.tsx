@@ -4,7 +4,7 @@ import type { Block } from '../../../course/format/blocks.ts';
 import type { Step } from '../../../course/format/lesson.ts';
 import { ContentBlock } from '../../player/text/content-block.tsx';
 import { MoveButton } from './move-button.tsx';
-import { Question } from './step-question.tsx';
+import { StepQuestion } from './step-question.tsx';
 
 export function StepBlock({ block, step }: { block: Block; step: Step }): JSX.Element | null {
   switch (block.kind) {
@@ -17,7 +17,7 @@ export function StepBlock({ block, step }: { block: Block; step: Step }): JSX.El
         </div>
       );
     case 'question':
-      return step.predict ? <Question predict={step.predict} /> : null;
+      return step.predict ? <StepQuestion predict={step.predict} /> : null;
     default:
       return <ContentBlock block={block} />;
   }

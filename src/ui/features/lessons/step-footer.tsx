@@ -7,12 +7,12 @@ import { onClicker } from '../../actions/clicker.ts';
 import { replayStory } from '../../actions/replay-story.ts';
 import { Button } from '../../components/button.tsx';
 import { useChallenge } from '../../player/homework/graded-challenge.ts';
-import { enterStep, showSolution } from '../../player/play/lesson-state.ts';
+import { enterStep, showSolution } from '../../player/play/lesson-controller.ts';
 import {
   awaitsAnswer,
   canContinue,
   isGraded,
-  isWatched,
+  isStepComplete,
   type LessonState,
   stepOf,
   useLesson,
@@ -27,7 +27,7 @@ import { useNextFocus } from './use-next-focus.ts';
 /** Returns the playback for Watch again. Graded work has none, because acting in the past can cost points. */
 function storyToReplay(state: LessonState): StoryView | undefined {
   const isCurrent = state.stepIndex === state.reached && !isGraded(state);
-  return isCurrent && stepOf(state)?.time === 'decisions' && isWatched(state) ? visitOf(state).story : undefined;
+  return isCurrent && stepOf(state)?.time === 'decisions' && isStepComplete(state) ? visitOf(state).story : undefined;
 }
 
 export function StepFooter({ step, className }: { step: Step; className: string }): JSX.Element {
@@ -35,11 +35,11 @@ export function StepFooter({ step, className }: { step: Step; className: string 
   const isBusy = useLesson((state) => state.busy !== null);
   const isChecking = useChallenge((state) => state.notice?.is === 'checking');
   const stepIndex = useLesson((state) => state.stepIndex);
-  const isOver = useLesson(isWatched);
+  const isComplete = useLesson(isStepComplete);
   const story = useLesson(storyToReplay);
-  const isAsking = useLesson(awaitsAnswer);
+  const isAwaitingAnswer = useLesson(awaitsAnswer);
   const isReady = useLesson(canContinue);
-  const offersHelp = step.goals !== undefined && !isDone && !isAsking;
+  const offersHelp = step.goals !== undefined && !isDone && !isAwaitingAnswer;
   const solution = solutionOf(step).length > 0 ? { tooltip: t`Run the solution`, show: showSolution } : null;
   const next = useNextFocus(isReady);
   const back = useRef<HTMLButtonElement>(null);
@@ -69,14 +69,14 @@ export function StepFooter({ step, className }: { step: Step; className: string 
       </Button>
       {offersHelp && <HelpButtons isBusy={isBusy || isChecking} solution={solution} />}
       {story && <Button disabled={isBusy} onClick={() => void replayStory(story)}>{t`Watch again`}</Button>}
-      {step.goals && !isAsking && (
+      {step.goals && !isAwaitingAnswer && (
         <div className="flex desktop:hidden">
           <GoalControls isCompact />
         </div>
       )}
       <PrimaryButton ref={next} />
       <p role="status" className="sr-only">
-        {isOver && step.goals ? t`Step completed.` : ''}
+        {isComplete && step.goals ? t`Step completed.` : ''}
       </p>
     </div>
   );

@@ -8,17 +8,17 @@ import { buttonsOf, type Goal } from '../../../course/format/lesson.ts';
 import { goalsRevealAnswer } from '../../../course/steps/prediction-timing.ts';
 import { Button } from '../../components/button.tsx';
 import { singlePress } from '../../components/single-press.ts';
+import { restartStep } from '../../player/play/lesson-controller.ts';
 import { skipTime } from '../../player/play/lesson-moves.ts';
-import { beginStepAgain } from '../../player/play/lesson-state.ts';
-import { isWatched, type LessonState, stepOf, useLesson, visitOf } from '../../player/store/lesson-store.ts';
+import { isStepComplete, type LessonState, stepOf, useLesson, visitOf } from '../../player/store/lesson-store.ts';
 import { InlineText } from '../../player/text/lesson-text.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
-import { Proof } from './step-proof.tsx';
+import { WatchFailureOffer } from './watch-failure-offer.tsx';
 
 /** Returns true while the goals would reveal a prediction's answer. After a mistake they are shown anyway. */
-function withholdsGoals(state: LessonState): boolean {
+function hidesGoals(state: LessonState): boolean {
   const step = stepOf(state);
-  if (!step || !goalsRevealAnswer(step) || isWatched(state)) return false;
+  if (!step || !goalsRevealAnswer(step) || isStepComplete(state)) return false;
   const { hint, broken, seen = [] } = state.watched;
   // Between two buttons, a goal has a note although nothing is wrong.
   const hasMissed = buttonsOf(step).length === 1 && seen.some(Boolean);
@@ -26,7 +26,7 @@ function withholdsGoals(state: LessonState): boolean {
 }
 
 export function Goals({ goals }: { goals: readonly Goal[] }): JSX.Element {
-  const isWithheld = useLesson(withholdsGoals);
+  const areGoalsHidden = useLesson(hidesGoals);
   const isChallenge = useLesson((state) => stepOf(state)?.kind === 'challenge');
   const isPuzzle = useLesson((state) => stepOf(state)?.puzzle === true);
   const watched = useLesson((state) => state.watched);
@@ -40,7 +40,7 @@ export function Goals({ goals }: { goals: readonly Goal[] }): JSX.Element {
         <GoalControls />
       </div>
       <ul aria-labelledby={title} className="space-y-1 text-lens">
-        {isWithheld && (
+        {areGoalsHidden && (
           <li className="flex gap-2">
             <Circle size={18} aria-hidden="true" className="mt-px flex-none text-t3" />
             <span>
@@ -49,7 +49,7 @@ export function Goals({ goals }: { goals: readonly Goal[] }): JSX.Element {
             </span>
           </li>
         )}
-        {[...(isWithheld ? [] : goals).entries()].map(([index, { say, check, feedback }]) => {
+        {[...(areGoalsHidden ? [] : goals).entries()].map(([index, { say, check, feedback }]) => {
           const isFailed = !isDone && watched.broken[index] === true;
           const isPending = !isDone && !isFailed && isInvariant(check);
           const isMet = isDone || (!isPending && watched.goals[index] === true);
@@ -58,7 +58,7 @@ export function Goals({ goals }: { goals: readonly Goal[] }): JSX.Element {
           const isFirstMention = seen.indexOf(seen[index] ?? '') === index;
           const note = isChecking ? t`Checking…` : isFirstMention && seen[index];
           // A puzzle's goals are met in turn, so only the next one has a note. This leaves space for the view.
-          const saw = !isDone && (!isPuzzle || index === watched.goals.indexOf(false)) && note;
+          const shownNote = !isDone && (!isPuzzle || index === watched.goals.indexOf(false)) && note;
           const Icon = isFailed ? CircleX : isMet ? CircleCheck : isPending ? CircleDashed : Circle;
           const color = isFailed ? 'text-danger' : isMet ? 'text-good' : 'text-t3';
           return (
@@ -72,8 +72,8 @@ export function Goals({ goals }: { goals: readonly Goal[] }): JSX.Element {
                     <InlineText text={feedback} />
                   </span>
                 )}
-                {saw && <span className="block text-small text-t2">{saw}</span>}
-                {!saw && (isPending || countsFailures) && (
+                {shownNote && <span className="block text-small text-t2">{shownNote}</span>}
+                {!shownNote && (isPending || countsFailures) && (
                   <span className="block text-small text-t2">
                     {countsFailures
                       ? plural(failedRequests, {
@@ -93,31 +93,31 @@ export function Goals({ goals }: { goals: readonly Goal[] }): JSX.Element {
           );
         })}
       </ul>
-      {isDone && isChallenge && <Proof goals={goals} />}
+      {isDone && isChallenge && <WatchFailureOffer goals={goals} />}
     </>
   );
 }
 
 /** The buttons that skip time and restart the step. On a phone they are in the footer, without labels. */
 export function GoalControls({ isCompact = false }: { isCompact?: boolean }): JSX.Element | null {
-  const isOver = useLesson(isWatched);
+  const isComplete = useLesson(isStepComplete);
   const isCurrent = useLesson((state) => state.stepIndex === state.reached && state.busy !== 'beginning');
   // Skipping would not move the Raft timers, which have their own buttons.
-  const isHeld = useCluster((state) => Boolean(state.snapshot?.raftHold));
+  const isRaftManual = useCluster((state) => Boolean(state.snapshot?.raftHold));
   if (!isCurrent) return null;
-  const skip = t`Skip 10 s`;
+  const skipLabel = t`Skip 10 s`;
   return (
     <>
-      {!isOver && !isHeld && (
+      {!isComplete && !isRaftManual && (
         <Button
           variant="quiet"
           size="small"
           icon={FastForward}
-          aria-label={skip}
+          aria-label={skipLabel}
           tooltip={t`Advance the simulation by 10 seconds`}
           onClick={() => void skipTime(10)}
         >
-          {isCompact ? undefined : skip}
+          {isCompact ? undefined : skipLabel}
         </Button>
       )}
       <Button
@@ -127,7 +127,7 @@ export function GoalControls({ isCompact = false }: { isCompact?: boolean }): JS
         icon={RotateCcw}
         {...singlePress}
         aria-label={t`Restart the step`}
-        onClick={() => void beginStepAgain()}
+        onClick={() => void restartStep()}
       />
     </>
   );

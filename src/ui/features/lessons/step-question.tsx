@@ -3,17 +3,17 @@ import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { Prediction } from '../../../course/format/lesson.ts';
-import { answerWith, askedQuestion } from '../../player/play/lesson-record.ts';
-import { shownOrder } from '../../player/store/lesson-lookup.ts';
-import { awaitsAnswer, isJudged, stepOf, useLesson, workOf } from '../../player/store/lesson-store.ts';
+import { askedQuestion, submitAnswer } from '../../player/play/lesson-record.ts';
+import { shownAnswerOrder } from '../../player/store/lesson-lookup.ts';
+import { awaitsAnswer, isAnswerRevealed, stepOf, useLesson, workOf } from '../../player/store/lesson-store.ts';
 import { QuestionCard } from './question-card.tsx';
 
-export function Question({ predict }: { predict: Prediction }): JSX.Element {
-  const hasVerdict = useLesson(isJudged);
+export function StepQuestion({ predict }: { predict: Prediction }): JSX.Element {
+  const hasVerdict = useLesson(isAnswerRevealed);
   const { answer } = useLesson(workOf);
   const isOpen = useLesson(awaitsAnswer);
   const hasGoals = useLesson((state) => stepOf(state)?.goals !== undefined);
-  const order = useLesson(useShallow((state) => shownOrder(state.lesson, predict, askedQuestion(state))));
+  const order = useLesson(useShallow((state) => shownAnswerOrder(state.lesson, predict, askedQuestion(state))));
   return (
     <QuestionCard
       label={hasGoals || predict.verdict ? t`Predict` : t`Question`}
@@ -21,7 +21,7 @@ export function Question({ predict }: { predict: Prediction }): JSX.Element {
       order={order}
       answer={answer}
       phase={isOpen ? 'open' : hasVerdict ? 'judged' : 'answered'}
-      onAnswer={answerWith}
+      onAnswer={submitAnswer}
     />
   );
 }

@@ -6,10 +6,10 @@ import { Button } from '../../components/button.tsx';
 import { SCROLLING } from '../../state/breakpoints.ts';
 
 /** Less hidden content than this, in pixels, is only padding. */
-const SLACK = 12;
+const PADDING_TOLERANCE = 12;
 
 /** Scrolls at once if the whole page scrolls, where an animation would outlast the step and hide the next title. */
-const behavior = (): ScrollBehavior =>
+const scrollBehavior = (): ScrollBehavior =>
   matchMedia(`(prefers-reduced-motion: reduce), ${SCROLLING}`).matches ? 'instant' : 'smooth';
 
 export function StepScroller({ className, children }: { className: string; children: ReactNode }): JSX.Element {
@@ -19,7 +19,7 @@ export function StepScroller({ className, children }: { className: string; child
     const element = scroller.current!;
     // The parent's height includes the row of the button, which the text gets once nothing is left to read.
     const measure = (): void =>
-      setHasMore(element.scrollHeight - element.parentElement!.clientHeight - element.scrollTop > SLACK);
+      setHasMore(element.scrollHeight - element.parentElement!.clientHeight - element.scrollTop > PADDING_TOLERANCE);
     const resizes = new ResizeObserver(measure);
     resizes.observe(element);
     resizes.observe(element.firstElementChild!);
@@ -30,7 +30,7 @@ export function StepScroller({ className, children }: { className: string; child
     };
   }, []);
   const pageDown = (): void =>
-    scroller.current?.scrollBy({ top: scroller.current.clientHeight * 0.7, behavior: behavior() });
+    scroller.current?.scrollBy({ top: scroller.current.clientHeight * 0.7, behavior: scrollBehavior() });
   return (
     <div className="relative flex min-h-0 flex-1 flex-col">
       {/* biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll the text. */}
@@ -56,12 +56,12 @@ export function StepScroller({ className, children }: { className: string; child
 }
 
 /** Content that the learner has just caused to appear. It scrolls into view, from its top if it is too tall. */
-export function Revealed({ className, children }: { className: string; children: ReactNode }): JSX.Element {
+export function ScrollIntoView({ className, children }: { className: string; children: ReactNode }): JSX.Element {
   const element = useRef<HTMLDivElement>(null);
   useEffect(() => {
-    const own = element.current!;
-    const isTall = own.offsetHeight > (own.closest('[data-step-text]')?.clientHeight ?? 0);
-    own.scrollIntoView({ block: isTall ? 'start' : 'nearest', behavior: behavior() });
+    const box = element.current!;
+    const isTall = box.offsetHeight > (box.closest('[data-step-text]')?.clientHeight ?? 0);
+    box.scrollIntoView({ block: isTall ? 'start' : 'nearest', behavior: scrollBehavior() });
   }, []);
   return (
     <div ref={element} className={`scroll-my-2.5 ${className}`}>

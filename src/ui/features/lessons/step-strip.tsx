@@ -2,24 +2,24 @@
 import { t } from '@lingui/core/macro';
 import type { JSX, KeyboardEvent } from 'react';
 import type { Lesson } from '../../../course/format/lesson.ts';
-import { goToStep } from '../../player/play/lesson-state.ts';
+import { goToStep } from '../../player/play/lesson-controller.ts';
 import { isGraded, useLesson } from '../../player/store/lesson-store.ts';
 
 export function StepStrip({ lesson }: { lesson: Lesson }): JSX.Element {
   const stepIndex = useLesson((state) => state.stepIndex);
   const reached = useLesson((state) => state.reached);
   const skipped = useLesson((state) => state.skipped);
-  const isFixed = useLesson(isGraded) || lesson.steps.length === 1;
-  const barOf = (index: number): string => {
-    const isEarned = index <= reached && !skipped.includes(index);
-    const colour = !isEarned ? 'bg-line' : index <= stepIndex ? 'bg-accent' : 'bg-accent/40';
+  const isReadOnly = useLesson(isGraded) || lesson.steps.length === 1;
+  const barClasses = (index: number): string => {
+    const isReached = index <= reached && !skipped.includes(index);
+    const colour = !isReached ? 'bg-line' : index <= stepIndex ? 'bg-accent' : 'bg-accent/40';
     return `block h-[5px] flex-1 rounded-full ${colour}`;
   };
-  if (isFixed)
+  if (isReadOnly)
     return (
       <div aria-hidden="true" data-progress="" className="mx-4 flex flex-none gap-1 narrow:mx-3.5">
         {[...lesson.steps.keys()].map((index) => (
-          <span key={index} className={barOf(index)} />
+          <span key={index} className={barClasses(index)} />
         ))}
       </div>
     );
@@ -47,7 +47,7 @@ export function StepStrip({ lesson }: { lesson: Lesson }): JSX.Element {
             onClick={() => goToStep(index)}
             className="flex h-6 min-w-0 flex-1 items-start rounded-control px-0.5 pt-1.5 -outline-offset-2 *:transition-transform hover:*:scale-y-200"
           >
-            <span className={barOf(index)} />
+            <span className={barClasses(index)} />
           </button>
         );
       })}

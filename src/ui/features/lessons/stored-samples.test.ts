@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { readAssignment } from '../../../course/grading/assignment-file.ts';
 import { studentOf } from '../../../protocol/autosave.ts';
-import { readableItems, standingOf } from '../../player/homework/homework-items.ts';
+import { homeworkProgress, readableItems } from '../../player/homework/homework-items.ts';
 import { receiveAssignment, useHomework } from '../../player/homework/homework-store.ts';
 import { savedWork } from '../../player/store/results.ts';
 import { readProgressFile } from './course-map/progress-file.ts';
@@ -20,7 +20,7 @@ test.each([
   onTestFinished(() => void vi.unstubAllGlobals());
   receiveAssignment(assignment, 'link');
   const [homework] = useHomework.getState().homework;
-  expect([standingOf(homework).grade.points, homework.formerNames]).toEqual([16, formerNames]);
+  expect([homeworkProgress(homework).grade.points, homework.formerNames]).toEqual([16, formerNames]);
 });
 
 test('a progress file without the right answers continues its attempt', () => {

@@ -12,7 +12,7 @@ import { useLesson } from '../../player/store/lesson-store.ts';
 const numberText = (value: number): string => value.toLocaleString(i18n.locale);
 
 /** States a test's rules in advance: the pass mark in the first step, and the cost of help in a challenge. */
-export function StepWorth({ step }: { step: Step }): JSX.Element | null {
+export function TestRules({ step }: { step: Step }): JSX.Element | null {
   const lesson = useLesson((state) => state.lesson);
   const isFirst = useLesson((state) => state.stepIndex === 0);
   if (lesson?.pass === undefined || !(isFirst || step.kind === 'challenge')) return null;

@@ -7,20 +7,20 @@ import { type RefObject, useEffect, useRef } from 'react';
  */
 export function useNextFocus(isReady: boolean): RefObject<HTMLButtonElement | null> {
   const next = useRef<HTMLButtonElement>(null);
-  const waitsInPicture = useRef(false);
+  const pressedKeyInView = useRef(false);
   useEffect(() => {
-    const listening = new AbortController();
-    const note = (event: Event): void => {
+    const controller = new AbortController();
+    const trackInput = (event: Event): void => {
       const isPress = event instanceof KeyboardEvent && (event.key === 'Enter' || event.key === ' ');
-      waitsInPicture.current = isPress && event.target instanceof Element && event.target.matches('main button');
+      pressedKeyInView.current = isPress && event.target instanceof Element && event.target.matches('main button');
     };
     for (const type of ['keydown', 'pointerdown'])
-      addEventListener(type, note, { capture: true, signal: listening.signal });
-    return () => listening.abort();
+      addEventListener(type, trackInput, { capture: true, signal: controller.signal });
+    return () => controller.abort();
   }, []);
   useEffect(() => {
     const focused = document.activeElement;
-    if (isReady && (focused === document.body || (waitsInPicture.current && focused?.matches('main button'))))
+    if (isReady && (focused === document.body || (pressedKeyInView.current && focused?.matches('main button'))))
       next.current?.focus();
   }, [isReady]);
   return next;

@@ -28,7 +28,7 @@ export function sceneWithId(id: string): Scene | undefined {
 let talks: readonly Talk[] | undefined;
 
 /** The talks are parsed on first use, because a link to one scene needs none of them. */
-export function shippedTalks(): readonly Talk[] {
+export function builtInTalks(): readonly Talk[] {
   talks ??= TALK_IDS.map((id) => readTalk(talkSource(id)!, id, sceneWithId));
   return talks;
 }

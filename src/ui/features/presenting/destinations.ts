@@ -1,24 +1,24 @@
 /** Lists the scenes, talks and stops (parts of a talk) to jump to, for the presenter's menu and the notes window. */
 import { t } from '@lingui/core/macro';
 import type { MenuSection } from '../../components/menu.tsx';
-import { sceneSummaries, shippedTalks } from './catalogue.ts';
+import { builtInTalks, sceneSummaries } from './catalogue.ts';
 import { beginScene, beginTalk, type PresenterState } from './presenter-state.ts';
 
 export const sceneShortcut = (index: number): string | undefined => (index < 9 ? `Shift+${index + 1}` : undefined);
 
-export function destinations({ talk, positions, at }: PresenterState): MenuSection[] {
+export function jumpMenuSections({ talk, positions, at }: PresenterState): MenuSection[] {
   const current = positions[at]?.stop;
-  const isLong = talk !== null && talk.stops.length > 1;
+  const hasSeveralStops = talk !== null && talk.stops.length > 1;
   const scenes = sceneSummaries.map(({ id, title }, index) => ({
     id: `scene ${id}`,
     label: title,
     shortcut: sceneShortcut(index),
-    checked: !isLong && talk?.id === id,
+    checked: !hasSeveralStops && talk?.id === id,
     onAction: () => beginScene(id),
   }));
   const sceneSection: MenuSection = { title: t`Scenes`, selection: 'single', items: scenes };
-  if (!isLong) {
-    const talks = shippedTalks().map((one) => ({
+  if (!hasSeveralStops) {
+    const talks = builtInTalks().map((one) => ({
       id: `talk ${one.id}`,
       label: one.title,
       onAction: () => beginTalk(one),

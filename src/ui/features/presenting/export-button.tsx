@@ -17,7 +17,7 @@ export function ExportButton(): JSX.Element {
   const isOpen = useIsOpen();
   const button = useRef<HTMLButtonElement>(null);
   // The focus would otherwise go to the page's last control, which ends the talk.
-  const leave = (): void => {
+  const closeAndRefocus = (): void => {
     flushSync(close);
     button.current?.focus();
   };
@@ -31,7 +31,7 @@ export function ExportButton(): JSX.Element {
           onClick={() => useIsOpen.setState(true)}
         />
       )}
-      <Suspense fallback={null}>{isOpen && <ExportDialog onClose={leave} />}</Suspense>
+      <Suspense fallback={null}>{isOpen && <ExportDialog onClose={closeAndRefocus} />}</Suspense>
     </>
   );
 }

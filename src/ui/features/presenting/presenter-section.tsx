@@ -7,7 +7,7 @@ import { Button } from '../../components/button.tsx';
 import { listRow } from '../../components/control-classes.ts';
 import { downloadText } from '../../components/download.ts';
 import { well } from '../../components/surfaces.ts';
-import { sceneSource, sceneSummaries, sceneWithId, shippedTalks, talkSource } from './catalogue.ts';
+import { builtInTalks, sceneSource, sceneSummaries, sceneWithId, talkSource } from './catalogue.ts';
 import { beginTalk, startPresenting } from './presenter-state.ts';
 
 export function PresenterSection(): JSX.Element {
@@ -16,7 +16,7 @@ export function PresenterSection(): JSX.Element {
       <h3 id="presenting" className="mb-1 text-large font-bold">{t`Talks and scenes`}</h3>
       <p className="mb-2 text-t2">{t`Page Down asks the class a question, plays the step and shows the answer. To write your own, download one and edit it.`}</p>
       <ul aria-label={t`Talks`} className={`${well} mb-2 p-1`}>
-        {shippedTalks().map((talk) => (
+        {builtInTalks().map((talk) => (
           <Entry
             key={talk.id}
             {...talk}

@@ -20,19 +20,25 @@ import {
 } from '../../../course/talks/talk.ts';
 import { termsInTalk } from '../../../course/talks/talk-terms.ts';
 import { type Fault, isRaftMove } from '../../../protocol/faults.ts';
-import { type Direction, onClicker } from '../../actions/clicker.ts';
+import { type ClickerDirection, onClicker } from '../../actions/clicker.ts';
 import { leaveStory } from '../../actions/follow-request.ts';
 import { holdMessages } from '../../actions/raft-moves.ts';
 import { playNextCaption, showPreviousCaption } from '../../actions/step-by-step.ts';
 import { setPlaying } from '../../actions/time-control.ts';
-import { isPresenting, moveTalk, prepareActivity, settleActivity, useActivity } from '../../state/activity/activity.ts';
+import {
+  isPresenting,
+  markActivityReady,
+  prepareActivity,
+  setTalkPosition,
+  useActivity,
+} from '../../state/activity/activity.ts';
 import type { ActivityOf, TalkSource } from '../../state/activity/record.ts';
 import { atActivityEnd, enterActivity } from '../../state/activity/switching.ts';
 import { type ClusterState, isPast, useCluster } from '../../state/cluster-store.ts';
 import { closeDialog } from '../../state/dialog.ts';
 import { choosePanel, closeTab } from '../../state/dock.ts';
 import { showDrawings } from '../../state/drawings.ts';
-import { anyCluster, isFirstClusterDeferred } from '../../state/first-cluster.ts';
+import { ensureCluster, isFirstClusterDeferred } from '../../state/first-cluster.ts';
 import { isFollowing } from '../../state/followed.ts';
 import { clearStage, drawRequestsFrom, showOnStage, useGuide } from '../../state/guide.ts';
 import { hidePageParts, useHiddenParts } from '../../state/hidden-parts.ts';
@@ -45,9 +51,9 @@ import { spotlightObjects } from '../../state/spotlight.ts';
 import { noteUserWork } from '../../state/stored-work.ts';
 import { useStories } from '../../state/stories.ts';
 import { call } from '../../state/worker-client.ts';
-import { sceneWithId, shippedTalks } from './catalogue.ts';
-import { onOtherAction, playStep, reachStep, type Take } from './scene-player.ts';
-import { openStory, showStoryStep, storyStepTo } from './scene-story.ts';
+import { builtInTalks, sceneWithId } from './catalogue.ts';
+import { onOtherAction, type Playback, playStep, reachStep } from './scene-player.ts';
+import { adjacentStoryStep, openStory, showStoryStep } from './scene-story.ts';
 
 export interface PresenterState {
   on: boolean;
@@ -67,7 +73,7 @@ export interface PresenterState {
   controls: boolean;
 }
 
-const begun: PresenterState = {
+const initialState: PresenterState = {
   on: false,
   talk: null,
   positions: [],
@@ -80,7 +86,7 @@ const begun: PresenterState = {
   controls: false,
 };
 
-export const usePresenter = create<PresenterState>()(() => begun);
+export const usePresenter = create<PresenterState>()(() => initialState);
 
 const get = usePresenter.getState;
 const set = usePresenter.setState;
@@ -89,34 +95,34 @@ export const toggleAllControls = (): void => set({ controls: !get().controls });
 
 export const isBusy = ({ status }: PresenterState): boolean => status === 'loading' || status === 'playing';
 
-export const showsEverything = ({ controls, status }: PresenterState): boolean => controls || status === 'improvising';
+export const showsAllControls = ({ controls, status }: PresenterState): boolean => controls || status === 'improvising';
 
 let abandon = new AbortController();
 let skip = new AbortController();
 /** Serialises the player's runs, so that an aborted one cannot touch the next one's cluster. */
-let runs: Promise<void> = Promise.resolve();
+let runQueue: Promise<void> = Promise.resolve();
 /** The virtual time at which the latest step began. */
-let stepBegan = 0;
+let stepStartTime = 0;
 /** The virtual time at which the scene waits. */
-let waitsAt = Number.POSITIVE_INFINITY;
+let pauseTime = Number.POSITIVE_INFINITY;
 
 export function startPresenting(): void {
   const { ended } = enterActivity({ kind: 'talk', source: null }, t`Presenter`, isPresenting());
   // The activity before may still be recording its cluster.
-  runs = Promise.all([runs, ended]).then(() => {});
-  listen();
-  set({ ...begun, on: true });
+  runQueue = Promise.all([runQueue, ended]).then(() => {});
+  subscribeAll();
+  set({ ...initialState, on: true });
 }
 
-function listen(): void {
+function subscribeAll(): void {
   closeDialog();
   const { signal } = useActivity.getState();
   document.addEventListener('keydown', onKey, { capture: true, signal });
   const subscriptions = [
     onClicker('scene', onClick),
     onOtherAction((fault) => {
-      if (fault || runsOn(useCluster.getState())) onSpeakerActs(fault);
-      else improvise();
+      if (fault || isTimeRunning(useCluster.getState())) onSpeakerActs(fault);
+      else startImprovising();
       if (get().status === 'improvising') noteUserWork();
     }),
     onCommandNeedsTime(() => get().status === 'improvising' && onSpeakerActs()),
@@ -124,16 +130,16 @@ function listen(): void {
     useSettings.subscribe(hideParts),
     usePresenter.subscribe(saveTalk),
     usePresenter.subscribe(showCommands),
-    usePresenter.subscribe(limitLabels),
+    usePresenter.subscribe(limitLabelTerms),
     useCluster.subscribe((state, before) => {
       if (state.view !== before.view) hideParts();
       if (state.entry !== before.entry) saveTalk(get());
       const isReplaced = state.sessionNumber !== before.sessionNumber;
       const isWaiting = get().status === 'waiting';
       const hasJumped = state.actions.jumps > before.actions.jumps;
-      if (isReplaced || hasJumped || (isWaiting && isRewound(state) && !isRewound(before))) improvise();
-      else if (isWaiting && runsOn(state) && !runsOn(before)) onSpeakerActs();
-      else if (isWaiting && (state.snapshot?.now ?? 0) > waitsAt) improvise();
+      if (isReplaced || hasJumped || (isWaiting && isRewound(state) && !isRewound(before))) startImprovising();
+      else if (isWaiting && isTimeRunning(state) && !isTimeRunning(before)) onSpeakerActs();
+      else if (isWaiting && (state.snapshot?.now ?? 0) > pauseTime) startImprovising();
     }),
   ];
   for (const stop of subscriptions) signal.addEventListener('abort', () => stop());
@@ -142,7 +148,7 @@ function listen(): void {
 
 /** Following a request also shows the past, but it changes nothing, so it does not count as improvising. */
 const isRewound = (state: ClusterState): boolean => isPast(state) && !isFollowing(state);
-const runsOn = (state: ClusterState): boolean => state.time.playing && !isFollowing(state);
+const isTimeRunning = (state: ClusterState): boolean => state.time.playing && !isFollowing(state);
 
 function endTalk(): Promise<void> {
   abandon.abort();
@@ -150,10 +156,10 @@ function endTalk(): Promise<void> {
   spotlightObjects([]);
   hidePageParts([]);
   showDrawings();
-  set(begun);
+  set(initialState);
   projectStep(null, null);
   limitTerms(null);
-  return runs;
+  return runQueue;
 }
 
 function sourceOf(talk: Talk): TalkSource {
@@ -163,7 +169,7 @@ function sourceOf(talk: Talk): TalkSource {
 
 function talkFrom(source: TalkSource): Talk | undefined {
   if ('own' in source) return source.own;
-  if ('talk' in source) return shippedTalks().find(({ id }) => id === source.talk);
+  if ('talk' in source) return builtInTalks().find(({ id }) => id === source.talk);
   const scene = sceneWithId(source.scene);
   return scene && talkOfScene(scene);
 }
@@ -175,19 +181,19 @@ function saveTalk({ talk, positions, at, status }: PresenterState): void {
   const cluster = isImprovised || (status !== 'loading' && entry === useActivity.getState().home) ? entry : null;
   const position = talk && { source: sourceOf(talk), stop: positions[at]!.stop, at, isImprovised };
   const change = { activity: { kind: 'talk', source: null, ...position }, cluster } as const;
-  moveTalk({ title: talk?.title ?? t`Presenter`, isScripted: talk !== null && !isImprovised, ...change });
+  setTalkPosition({ title: talk?.title ?? t`Presenter`, isScripted: talk !== null && !isImprovised, ...change });
   if (status === 'loading') prepareActivity();
-  else settleActivity(change);
+  else markActivityReady(change);
 }
 
 /** Runs a talk from its record. `isRestored` says that the cluster on screen was saved with it. */
 export function runTalk({ source, stop = 0, at, isImprovised }: ActivityOf<'talk'>, isRestored: boolean): void {
   const talk = source && talkFrom(source);
-  listen();
+  subscribeAll();
   if (!talk) {
     const id = Object.values(source ?? {}).join();
     const failure = source && ('talk' in source ? t`There is no talk “${id}”.` : t`There is no scene “${id}”.`);
-    void anyCluster();
+    void ensureCluster();
     return set({ on: true, failure });
   }
   const positions = positionsOf(talk);
@@ -227,31 +233,31 @@ export function beginScene(id: string): void {
 }
 
 /** Returns true if a press in this direction would do anything. */
-export function hasStep(direction: Direction): boolean {
+export function hasStep(direction: ClickerDirection): boolean {
   const { talk, positions, at, status } = get();
   if (!talk) return false;
   if (status === 'improvising' || storyStep(direction) !== null) return true;
   return direction === 'next' ? status === 'playing' || at < positions.length - 1 : at > 0;
 }
 
-function storyStep(direction: Direction): number | null {
-  return isBusy(get()) || useGuide.getState().stage !== 'scene' ? null : storyStepTo(direction);
+function storyStep(direction: ClickerDirection): number | null {
+  return isBusy(get()) || useGuide.getState().stage !== 'scene' ? null : adjacentStoryStep(direction);
 }
 
-function onClick(direction: Direction): boolean {
+function onClick(direction: ClickerDirection): boolean {
   const { talk, at, status } = get();
   if (!talk) return false;
   const { time, snapshot } = useCluster.getState();
   const waitsAtCaption = useStories.getState().stepByStep && !time.playing && Boolean(snapshot?.story);
-  const inStory = storyStep(direction);
-  if (inStory !== null) void showStoryStep(inStory);
+  const storyStepIndex = storyStep(direction);
+  if (storyStepIndex !== null) void showStoryStep(storyStepIndex);
   else if (status === 'improvising') {
     if (waitsAtCaption && snapshot?.story?.phase.is !== 'recap') return false;
     goTo(at);
   } else if (status === 'playing' && direction === 'next') {
     if (waitsAtCaption) playNextCaption();
     else skip.abort();
-  } else if (status === 'playing' && waitsAtCaption && showPreviousCaption(stepBegan)) return true;
+  } else if (status === 'playing' && waitsAtCaption && showPreviousCaption(stepStartTime)) return true;
   else if (hasStep(direction)) goTo(direction === 'next' ? at + 1 : at - 1, {}, direction === 'next');
   return true;
 }
@@ -264,7 +270,7 @@ function goTo(at: number, change: Partial<PresenterState> = {}, isWatched = fals
   const plays =
     stop.kind === 'scene' && isWatched && phase === 'after' && sceneMoves(stop.scene.steps[step]!).length > 0;
   abandon.abort();
-  waitsAt = Number.POSITIVE_INFINITY;
+  pauseTime = Number.POSITIVE_INFINITY;
   abandon = new AbortController();
   skip = new AbortController();
   stopTyping();
@@ -278,18 +284,20 @@ function goTo(at: number, change: Partial<PresenterState> = {}, isWatched = fals
   });
   showOnStage(stop.kind === 'scene' ? 'scene' : 'slide');
   setPlaying(false);
-  runs = runs.then(closeStory);
-  const take: Take = { abandon: abandon.signal, skip: skip.signal, onStep, onCommand };
+  runQueue = runQueue.then(stopFollowingRequest);
+  const playback: Playback = { abandon: abandon.signal, skip: skip.signal, onStep, onCommand };
   if (stop.kind !== 'scene') {
-    if (isFirstClusterDeferred()) runs = runs.then(() => prepareScene(talk!.stops.slice(index), take));
+    if (isFirstClusterDeferred()) runQueue = runQueue.then(() => prepareScene(talk!.stops.slice(index), playback));
     return;
   }
   showView(stop.scene, positions[at]!);
-  runs = runs.then(() => run(stop.scene, phase === 'after' && !plays ? step + 1 : step, plays, isWatched, take));
+  runQueue = runQueue.then(() =>
+    runScene(stop.scene, phase === 'after' && !plays ? step + 1 : step, plays, isWatched, playback),
+  );
 }
 
 /** Stops following a request and stays paused, although leaving one that the speaker opened would resume time. */
-async function closeStory(): Promise<void> {
+async function stopFollowingRequest(): Promise<void> {
   if (!hasOpenedStory && !isFollowing(useCluster.getState())) return;
   hasOpenedStory = false;
   await leaveStory();
@@ -303,44 +311,51 @@ let hasOpenedStory = false;
 let isBuilding = false;
 
 /** Loads a cluster behind a slide that a link has opened. It is the next scene's, which then opens at once. */
-async function prepareScene(stops: Talk['stops'], take: Take): Promise<void> {
+async function prepareScene(stops: Talk['stops'], playback: Playback): Promise<void> {
   const next = stops.find((stop) => stop.kind === 'scene');
-  if (!next) return anyCluster();
+  if (!next) return ensureCluster();
   isBuilding = true;
   // The scene reports the failure when its turn comes.
-  await reachStep(next.scene, 0, take).catch((error) => console.debug('The next scene was not prepared:', error));
+  await reachStep(next.scene, 0, playback).catch((error) => console.debug('The next scene was not prepared:', error));
   isBuilding = false;
 }
 
-async function run(scene: Scene, steps: number, playsNext: boolean, isWatched: boolean, take: Take): Promise<void> {
-  if (take.abandon.aborted) return;
+async function runScene(
+  scene: Scene,
+  steps: number,
+  playsNext: boolean,
+  isWatched: boolean,
+  playback: Playback,
+): Promise<void> {
+  if (playback.abandon.aborted) return;
   try {
     isBuilding = true;
-    await reachStep(scene, steps, take).finally(() => {
+    await reachStep(scene, steps, playback).finally(() => {
       isBuilding = false;
     });
-    if (take.abandon.aborted) return;
+    if (playback.abandon.aborted) return;
     // Loading a cluster can change the view.
     showView(scene, get().positions[get().at]!);
-    if (playsNext) await playStep(scene, steps, take);
+    if (playsNext) await playStep(scene, steps, playback);
     const { now } = await call({ call: 'moment' });
-    if (take.abandon.aborted) return;
+    if (playback.abandon.aborted) return;
     const { step, phase } = get().positions[get().at]!;
     hasOpenedStory = phase === 'after' && scene.steps[step]!.follow === true;
-    if (hasOpenedStory) await openStory(scene.steps[step]!, stepBegan, isWatched ? 'first' : 'last', take.abandon);
-    if (take.abandon.aborted) return;
-    waitsAt = now;
-    drawRequestsFrom(phase === 'before' ? now : stepBegan);
+    if (hasOpenedStory)
+      await openStory(scene.steps[step]!, stepStartTime, isWatched ? 'first' : 'last', playback.abandon);
+    if (playback.abandon.aborted) return;
+    pauseTime = now;
+    drawRequestsFrom(phase === 'before' ? now : stepStartTime);
     set({ status: 'waiting' });
   } catch (error) {
-    if (take.abandon.aborted) return;
+    if (playback.abandon.aborted) return;
     const reason = error instanceof Error ? error.message : String(error);
     set({ status: 'waiting', failure: t`The scene could not be played. ${reason}` });
   }
 }
 
 function onStep(at: number): void {
-  stepBegan = at;
+  stepStartTime = at;
   drawRequestsFrom(at);
   set({ commandHosts: [] });
 }
@@ -353,16 +368,17 @@ function onCommand(host: string): void {
 function showCommands({ talk, positions, at, status, commandHosts }: PresenterState): void {
   const hasBegun = status !== 'loading' && positions[at]?.phase === 'after';
   const stepHosts = !talk || status === 'improvising' ? null : hasBegun ? commandHosts : [];
-  const proof = talk && hasBegun && status === 'waiting' ? (sceneStepAt(talk, positions[at]!)?.mark ?? null) : null;
-  projectStep(stepHosts, proof);
+  const highlightedOutput =
+    talk && hasBegun && status === 'waiting' ? (sceneStepAt(talk, positions[at]!)?.mark ?? null) : null;
+  projectStep(stepHosts, highlightedOutput);
   // A phone has no projected terminal, so its usual one opens for the commands.
   if (stepHosts) choosePanel(stepHosts.length > 0 ? 'terminal' : 'inspector');
 }
 
 /** Limits labels to the terms introduced so far, except in a teacher's own talk or while all controls show. */
-function limitLabels(state: PresenterState): void {
+function limitLabelTerms(state: PresenterState): void {
   const { talk, positions, at } = state;
-  const isGuided = talk !== null && !('own' in sourceOf(talk)) && !showsEverything(state);
+  const isGuided = talk !== null && !('own' in sourceOf(talk)) && !showsAllControls(state);
   limitTerms(isGuided ? termsInTalk(talk, positions[at]!) : null);
 }
 
@@ -382,7 +398,7 @@ function hideParts(): void {
 function partsToHide(state: PresenterState): PagePart[] {
   const position = state.positions[state.at];
   const stop = position && state.talk?.stops[position.stop];
-  if (!position || stop?.kind !== 'scene' || showsEverything(state) || !useSettings.getState().presentationMode)
+  if (!position || stop?.kind !== 'scene' || showsAllControls(state) || !useSettings.getState().presentationMode)
     return [];
   const { snapshot, view } = useCluster.getState();
   // A shortcut has opened a view that the scene has not prepared, and the tabs lead back.
@@ -395,7 +411,7 @@ function partsToHide(state: PresenterState): PagePart[] {
 }
 
 /** Hands the cluster to the speaker. Returns false if no scene is shown, or if the player made the change. */
-function improvise(): boolean {
+function startImprovising(): boolean {
   if (isBuilding || useGuide.getState().stage !== 'scene') return false;
   abandon.abort();
   drawRequestsFrom(0);
@@ -408,7 +424,7 @@ function improvise(): boolean {
  * a manual Raft move keeps them held.
  */
 function onSpeakerActs(fault?: Fault): void {
-  if (!improvise()) return;
+  if (!startImprovising()) return;
   if (!useCluster.getState().snapshot?.raftHold) setPlaying(true);
   else if (!fault || !isRaftMove(fault)) holdMessages(false);
 }

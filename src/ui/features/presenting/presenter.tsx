@@ -4,45 +4,45 @@ import { t } from '@lingui/core/macro';
 import { ChevronLeft, ChevronRight, Hand } from 'lucide-react';
 import { type JSX, useEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
-import { click } from '../../actions/clicker.ts';
-import { embeddedIn } from '../../actions/requested-view.ts';
+import { dispatchClick } from '../../actions/clicker.ts';
+import { embeddedPartsIn } from '../../actions/requested-view.ts';
 import { Alert } from '../../components/alert.tsx';
 import { Button } from '../../components/button.tsx';
 import { Menu } from '../../components/menu.tsx';
 import { leaveActivity } from '../../state/activity/switching.ts';
 import { useSettings } from '../../state/settings.ts';
-import { destinations } from './destinations.ts';
+import { jumpMenuSections } from './destinations.ts';
 import { ExportButton } from './export-button.tsx';
 import { hasStep, isBusy, toggleAllControls, usePresenter } from './presenter-state.ts';
 import { prepareWindow, SpeakerNotes } from './speaker-notes.tsx';
 import { Spotlight } from './spotlight.tsx';
 
 /** In presentation mode the bar floats over the header. Otherwise it is the last row of the page. */
-const FLOATING = 'md:fixed md:top-0 md:right-12 md:z-20';
+const FLOATING_CLASSES = 'md:fixed md:top-0 md:right-12 md:z-20';
 
-const isEmbedded = embeddedIn(location.search) !== null;
+const isEmbedded = embeddedPartsIn(location.search) !== null;
 
 export default function Presenter(): JSX.Element {
   const state = usePresenter();
   const { talk, positions, at, blank, spotlight, controls, failure } = state;
   const floats = useSettings(({ presentationMode }) => presentationMode) && !isEmbedded;
-  const [notes, setNotes] = useState<Window | null>(null);
+  const [notesWindow, setNotesWindow] = useState<Window | null>(null);
   const [isBlocked, setBlocked] = useState(false);
-  useEffect(() => () => notes?.close(), [notes]);
+  useEffect(() => () => notesWindow?.close(), [notesWindow]);
   const openNotes = () => {
     const opened = window.open('', 'swarmscope-notes', 'width=560,height=640');
     setBlocked(opened === null);
-    if (opened) setNotes(prepareWindow(opened, () => setNotes(null)));
+    if (opened) setNotesWindow(prepareWindow(opened, () => setNotesWindow(null)));
   };
   return (
     <>
       <aside
         aria-label={t`Presenter`}
         aria-busy={isBusy(state)}
-        className={`flex flex-none flex-wrap items-center justify-end gap-1.5 rounded-card bg-stage p-1 ${floats ? FLOATING : ''}`}
+        className={`flex flex-none flex-wrap items-center justify-end gap-1.5 rounded-card bg-stage p-1 ${floats ? FLOATING_CLASSES : ''}`}
       >
         {!talk && failure && <Alert message={failure} className="max-w-64 truncate px-2 text-danger" />}
-        <Menu variant={talk ? 'quiet' : 'primary'} sections={() => destinations(state)}>
+        <Menu variant={talk ? 'quiet' : 'primary'} sections={() => jumpMenuSections(state)}>
           {talk ? (
             <>
               <span className="max-w-40 truncate xl:max-w-72">{talk.stops[positions[at]!.stop]!.title}</span>{' '}
@@ -67,19 +67,21 @@ export default function Presenter(): JSX.Element {
               aria-label={t`Previous step`}
               shortcut="PageUp"
               aria-disabled={!hasStep('back')}
-              onClick={() => click('back')}
+              onClick={() => dispatchClick('back')}
             />
             <Button
               icon={ChevronRight}
               aria-label={t`Next step`}
               shortcut="PageDown"
               aria-disabled={!hasStep('next')}
-              onClick={() => click('next')}
+              onClick={() => dispatchClick('next')}
             />
           </>
         )}
         {!isEmbedded && <ExportButton />}
-        {!notes && <Button onClick={openNotes}>{isBlocked ? t`Pop-up blocked. Try again` : t`Speaker notes`}</Button>}
+        {!notesWindow && (
+          <Button onClick={openNotes}>{isBlocked ? t`Pop-up blocked. Try again` : t`Speaker notes`}</Button>
+        )}
         <Button variant="quiet" onClick={() => void leaveActivity()}>
           {t`End`}
         </Button>
@@ -92,7 +94,7 @@ export default function Presenter(): JSX.Element {
           className="fixed inset-0 z-50 bg-[#000]"
         />
       )}
-      {notes && createPortal(<SpeakerNotes />, notes.document.body)}
+      {notesWindow && createPortal(<SpeakerNotes />, notesWindow.document.body)}
     </>
   );
 }

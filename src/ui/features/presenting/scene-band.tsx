@@ -6,19 +6,19 @@
 import { t } from '@lingui/core/macro';
 import type { JSX, ReactNode } from 'react';
 import { Alert } from '../../components/alert.tsx';
-import { useFittedType } from '../../components/use-fitted-type.ts';
+import { useFittedFontSize } from '../../components/use-fitted-font-size.ts';
 import { InlineText } from '../../player/text/lesson-text.tsx';
 import { useFollowed } from '../../state/followed.ts';
 import { useStories } from '../../state/stories.ts';
 import { AnsweredQuestion, OpenQuestion } from './answers.tsx';
-import { showsEverything, usePresenter } from './presenter-state.ts';
+import { showsAllControls, usePresenter } from './presenter-state.ts';
 import './scene-band.css';
 
-const SIZES = [21, 20, 19, 18, 17, 16, 15, 14, 13];
+const FONT_SIZES = [21, 20, 19, 18, 17, 16, 15, 14, 13];
 
 export default function SceneBand({ caption }: { caption: ReactNode }): JSX.Element | null {
   const { talk, positions, at, status, failure } = usePresenter();
-  const isFree = usePresenter(showsEverything);
+  const hasAllControls = usePresenter(showsAllControls);
   const stepByStep = useStories((state) => state.stepByStep);
   const followed = useFollowed();
   const position = positions[at];
@@ -30,49 +30,49 @@ export default function SceneBand({ caption }: { caption: ReactNode }): JSX.Elem
       return (
         <>
           {caption}
-          <Fitted>
+          <FittedText>
             {status === 'improvising' && <p className="text-[0.7em] text-t2">{t`Page Down returns to the scene.`}</p>}
-          </Fitted>
+          </FittedText>
         </>
       );
     if (failure)
       return (
-        <Fitted>
+        <FittedText>
           <Alert message={failure} className="text-danger" />
-        </Fitted>
+        </FittedText>
       );
     if (followed && !(predict && followed.step.kind === 'recap'))
       return (
         <>
-          <Fitted>
+          <FittedText>
             <h2 className="font-bold">{predict ? <InlineText text={predict.question} /> : title}</h2>
-          </Fitted>
+          </FittedText>
           {caption}
         </>
       );
     if (!predict)
       return (
         <>
-          <Fitted>
+          <FittedText>
             <h2 className="my-auto text-[1.3em] font-bold">{title}</h2>
-          </Fitted>
-          {isFree && status === 'waiting' && caption}
+          </FittedText>
+          {hasAllControls && status === 'waiting' && caption}
         </>
       );
     return (
-      <Fitted>
+      <FittedText>
         {position.phase === 'before' || status === 'playing' ? (
           <OpenQuestion predict={predict} className="@min-[560px]:grid-cols-[repeat(auto-fit,minmax(150px,1fr))]" />
         ) : (
           <AnsweredQuestion predict={predict} />
         )}
-      </Fitted>
+      </FittedText>
     );
   };
   return (
     <section
       aria-label={t`Scene`}
-      data-rehearsed={isFree ? undefined : true}
+      data-rehearsed={hasAllControls ? undefined : true}
       data-following={followed ? true : undefined}
       className="@container flex-none"
     >
@@ -81,10 +81,10 @@ export default function SceneBand({ caption }: { caption: ReactNode }): JSX.Elem
   );
 }
 
-function Fitted({ children }: { children: ReactNode }): JSX.Element {
+function FittedText({ children }: { children: ReactNode }): JSX.Element {
   return (
     <div
-      ref={useFittedType(SIZES, children)}
+      ref={useFittedFontSize(FONT_SIZES, children)}
       aria-live="polite"
       className="flex min-h-0 flex-1 flex-col gap-[0.2em] overflow-y-auto px-3 pt-1.5 pb-0.5 leading-[1.15] wrap-anywhere transition-none *:flex-none **:transition-none"
     >

@@ -13,14 +13,14 @@ import { shownTerminal } from '../../actions/effects.ts';
 import { faultCommand } from '../../actions/fault-command.ts';
 import { setClientRate } from '../../actions/quick-actions.ts';
 import { openSession } from '../../actions/share-link.ts';
-import { latestSnapshot, performQuietly, withTokens } from '../../player/play/lesson-moves.ts';
+import { latestSnapshot, performSilently, withJoinTokens } from '../../player/play/lesson-moves.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { setTerminalHost } from '../../state/dock.ts';
 import { ensureSession, printNote, typeCommand } from '../../state/terminal-sessions.ts';
 import { call, causeFault, onCommandRun, onFaultCaused, send } from '../../state/worker-client.ts';
 
 /** The signals and callbacks of one run of the player. */
-export interface Take {
+export interface Playback {
   abandon: AbortSignal;
   /** Fast-forwards the rest of the run. */
   skip: AbortSignal;
@@ -33,97 +33,97 @@ export interface Take {
 /** The state of the cluster after the last step. Null while a step plays, and after one that was abandoned. */
 let reached: { scene: Scene; steps: number; state: string } | null = null;
 
-const ownFaults = new WeakSet<Fault>();
+const sceneFaults = new WeakSet<Fault>();
 /** The scene's commands that have yet to start. The speaker may type one of them again later. */
-const ownCommands: string[] = [];
+const pendingSceneCommands: string[] = [];
 
-function takeOwn(command: string): boolean {
-  const index = ownCommands.indexOf(command);
-  if (index >= 0) ownCommands.splice(index, 1);
+function consumeSceneCommand(command: string): boolean {
+  const index = pendingSceneCommands.indexOf(command);
+  if (index >= 0) pendingSceneCommands.splice(index, 1);
   return index >= 0;
 }
 
 /** Listens for commands and faults that are not a scene's. Returns a function that unsubscribes. */
 export function onOtherAction(listener: (fault?: Fault) => void): () => void {
-  const stops = [
-    onCommandRun((_host, command) => takeOwn(command) || listener()),
-    onFaultCaused((fault) => ownFaults.has(fault) || listener(fault)),
+  const unsubscribers = [
+    onCommandRun((_host, command) => consumeSceneCommand(command) || listener()),
+    onFaultCaused((fault) => sceneFaults.has(fault) || listener(fault)),
   ];
   return () => {
-    for (const stop of stops) stop();
+    for (const stop of unsubscribers) stop();
   };
 }
 
 const now = async (): Promise<Micros> => (await call({ call: 'moment' })).now;
 
-async function clusterState(): Promise<string> {
+async function clusterFingerprint(): Promise<string> {
   const { now, eventCount } = await call({ call: 'moment' });
   return `${useCluster.getState().sessionNumber} ${now} ${eventCount}`;
 }
 
 /** Leaves the cluster paused, with the scene's first `steps` steps played. */
-export async function reachStep(scene: Scene, steps: number, take: Take): Promise<void> {
-  if (reached?.scene === scene && reached.steps === steps && reached.state === (await clusterState())) return;
+export async function reachStep(scene: Scene, steps: number, playback: Playback): Promise<void> {
+  if (reached?.scene === scene && reached.steps === steps && reached.state === (await clusterFingerprint())) return;
   reached = null;
-  ownCommands.length = 0;
-  hasExplainedMachine = false;
+  pendingSceneCommands.length = 0;
+  hasExplainedDockerMachine = false;
   if (scene.moment === undefined) await call({ call: 'load', start: scene.start, paused: true });
   else if (!(await openSession({ link: scene.moment }))) throw new Error(t`The saved cluster could not be opened.`);
   send({ type: 'time', playing: false });
   for (const text of scene.setup ?? []) {
-    if (take.abandon.aborted) return;
-    await performQuietly(
+    if (playback.abandon.aborted) return;
+    await performSilently(
       text.includes('{{') ? resolveHostPlaceholders(parseMove(text), await latestSnapshot()) : parseMove(text),
     );
   }
-  reached = { scene, steps: 0, state: await clusterState() };
-  for (let index = 0; index < steps && !take.abandon.aborted; index++)
-    await playStep(scene, index, { ...take, skip: AbortSignal.abort() });
+  reached = { scene, steps: 0, state: await clusterFingerprint() };
+  for (let index = 0; index < steps && !playback.abandon.aborted; index++)
+    await playStep(scene, index, { ...playback, skip: AbortSignal.abort() });
 }
 
 /** Plays a step, which must have been reached. Throws if the cluster refuses one of its faults. */
-export async function playStep(scene: Scene, index: number, take: Take): Promise<void> {
+export async function playStep(scene: Scene, index: number, playback: Playback): Promise<void> {
   reached = null;
   const start = await latestSnapshot();
-  take.onStep(start.now);
+  playback.onStep(start.now);
   for (const move of sceneMoves(scene.steps[index]!)) {
-    if (take.abandon.aborted) return;
+    if (playback.abandon.aborted) return;
     const resolved = resolveHostPlaceholders(move, start);
-    await perform(resolved, take);
-    if (scene.awaitsCommands && resolved.kind === 'command') await finishCommand(resolved.host, take);
+    await perform(resolved, playback);
+    if (scene.awaitsCommands && resolved.kind === 'command') await finishCommand(resolved.host, playback);
   }
-  if (!take.abandon.aborted) reached = { scene, steps: index + 1, state: await clusterState() };
+  if (!playback.abandon.aborted) reached = { scene, steps: index + 1, state: await clusterFingerprint() };
 }
 
-async function perform(move: Move, take: Take): Promise<void> {
-  if (move.kind === 'wait') return waitFor(move.seconds, take);
+async function perform(move: Move, playback: Playback): Promise<void> {
+  if (move.kind === 'wait') return waitFor(move.seconds, playback);
   if (move.kind === 'clients') return setClientRate(move.perSecond, move.visitors);
   if (move.kind === 'fault') {
     const snapshot = await latestSnapshot();
     const fault = resolveFault(move.fault, snapshot);
     const host = printFault(fault, snapshot);
-    ownFaults.add(fault);
+    sceneFaults.add(fault);
     const result = await causeFault(fault);
     if (!result.ok) throw new Error(`${move.words}: ${result.error.message}`);
-    if (host) take.onCommand(host);
+    if (host) playback.onCommand(host);
     return;
   }
-  const command = await withTokens(move.command);
-  ownCommands.push(command);
+  const command = await withJoinTokens(move.command);
+  pendingSceneCommands.push(command);
   setTerminalHost(move.host);
   typeCommand(move.host, command);
   // The command starts before the next action, and before any time passes.
   await call({ call: 'advance', seconds: 0 });
-  take.onCommand(move.host);
+  playback.onCommand(move.host);
 }
 
 /** A scene can be shown alone, so each explains its first `docker-machine`. */
-let hasExplainedMachine = false;
+let hasExplainedDockerMachine = false;
 
 /** Prints a fault's command in a terminal that survives it. Returns the host, or null if there is no command. */
 function printFault(fault: Fault, snapshot: Snapshot): string | null {
-  const dying = fault.kind === 'power-off' ? fault.machine : null;
-  const survivors = snapshot.machines.filter(({ name, power }) => power && name !== dying);
+  const poweredOffHost = fault.kind === 'power-off' ? fault.machine : null;
+  const survivors = snapshot.machines.filter(({ name, power }) => power && name !== poweredOffHost);
   const shown = shownTerminal();
   const host = (survivors.find(({ name }) => name === shown) ?? survivors[0])?.name ?? shown;
   const command = faultCommand(fault, snapshot, host);
@@ -131,8 +131,8 @@ function printFault(fault: Fault, snapshot: Snapshot): string | null {
   setTerminalHost(host);
   ensureSession(host);
   send({ type: 'terminal-note', host, text: command, isCommand: true });
-  if (command.startsWith('docker-machine') && !hasExplainedMachine) {
-    hasExplainedMachine = true;
+  if (command.startsWith('docker-machine') && !hasExplainedDockerMachine) {
+    hasExplainedDockerMachine = true;
     printNote(host, t`docker-machine is not part of Swarm. It powers machines on and off, and logs in to them.`);
   }
   return host;
@@ -141,35 +141,35 @@ function printFault(fault: Fault, snapshot: Snapshot): string | null {
 const COMMAND_SECONDS = { poll: 0.5, limit: 120 } as const;
 
 /** Lets time pass until the host's command has ended. Ctrl+C is not recorded, so one that goes on is interrupted. */
-async function finishCommand(host: string, take: Take): Promise<void> {
-  for (let waited = 0; !take.abandon.aborted; waited += COMMAND_SECONDS.poll) {
+async function finishCommand(host: string, playback: Playback): Promise<void> {
+  for (let waited = 0; !playback.abandon.aborted; waited += COMMAND_SECONDS.poll) {
     if ((await call({ call: 'running-command', host })).command === null) return;
     if (waited >= COMMAND_SECONDS.limit) return send({ type: 'terminal-interrupt', host });
-    await waitFor(COMMAND_SECONDS.poll, take);
+    await waitFor(COMMAND_SECONDS.poll, playback);
   }
 }
 
 /** Lets exactly `seconds` of virtual time pass, at the pace of the captions unless the step is skipped. */
-async function waitFor(seconds: number, { abandon, skip }: Take): Promise<void> {
+async function waitFor(seconds: number, { abandon, skip }: Playback): Promise<void> {
   const until = (await now()) + Math.round(seconds * 1e6);
   if (seconds > 0) await playUntil(until, AbortSignal.any([abandon, skip]));
   // A pause lets the worker finish its frame, and an advance waits for that. Only then does the clock stand still.
   await call({ call: 'advance', seconds: 0 });
   // A breakpoint ends an advance early.
-  for (let left = until - (await now()); left > 0 && !abandon.aborted; left = until - (await now()))
-    await call({ call: 'advance', seconds: left / 1e6 });
+  for (let remaining = until - (await now()); remaining > 0 && !abandon.aborted; remaining = until - (await now()))
+    await call({ call: 'advance', seconds: remaining / 1e6 });
 }
 
-let passTime: ((until: Micros) => Promise<void>) | undefined;
+let timeDriver: ((until: Micros) => Promise<void>) | undefined;
 
 /** Replaces the way in which waits are played. An export advances frame by frame, while time stays paused. */
-export function passTimeWith(step: typeof passTime): void {
-  passTime = step;
+export function setTimeDriver(step: typeof timeDriver): void {
+  timeDriver = step;
 }
 
 function playUntil(until: Micros, signal: AbortSignal): Promise<void> {
   if (signal.aborted) return Promise.resolve();
-  if (passTime) return passTime(until);
+  if (timeDriver) return timeDriver(until);
   send({ type: 'time', pauseAt: until, playing: true });
   return new Promise((resolve) => {
     const end = (): void => {

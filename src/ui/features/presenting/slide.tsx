@@ -4,17 +4,17 @@ import type { JSX } from 'react';
 import type { Stop } from '../../../course/talks/talk.ts';
 import { isLoopback } from '../../actions/file-address.ts';
 import { qrCode, qrSvg } from '../../components/qr-code.ts';
-import { useFittedType } from '../../components/use-fitted-type.ts';
+import { useFittedFontSize } from '../../components/use-fitted-font-size.ts';
 import { ContentBlock } from '../../player/text/content-block.tsx';
 import { AnsweredQuestion, OpenQuestion } from './answers.tsx';
 import { usePresenter } from './presenter-state.ts';
 
-const SIZES = [30, 28, 26, 24, 22, 20, 18, 16, 14];
+const FONT_SIZES = [30, 28, 26, 24, 22, 20, 18, 16, 14];
 
 export default function Slide(): JSX.Element | null {
   const talk = usePresenter((state) => state.talk);
   const position = usePresenter(({ positions, at }) => positions[at]);
-  const box = useFittedType(SIZES, position);
+  const box = useFittedFontSize(FONT_SIZES, position);
   const stop = position && talk?.stops[position.stop];
   if (!talk || !stop) return null;
   return (
@@ -27,7 +27,7 @@ export default function Slide(): JSX.Element | null {
           {stop.title}
         </h2>
         {stop.kind === 'lesson' ? (
-          <Invitation stop={stop} page={talk.address ?? location.origin + location.pathname} />
+          <LessonLink stop={stop} page={talk.address ?? location.origin + location.pathname} />
         ) : (
           <Body stop={stop} />
         )}
@@ -54,7 +54,7 @@ function Body({ stop: { kind, blocks, minutes } }: { stop: Stop }): JSX.Element 
   );
 }
 
-function Invitation({ stop, page }: { stop: Stop & { kind: 'lesson' }; page: string }): JSX.Element {
+function LessonLink({ stop, page }: { stop: Stop & { kind: 'lesson' }; page: string }): JSX.Element {
   const address = new URL(page);
   address.search = '';
   address.hash = '';

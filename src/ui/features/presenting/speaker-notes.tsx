@@ -4,12 +4,12 @@ import type { JSX } from 'react';
 import { plainText, textsOf } from '../../../course/format/blocks.ts';
 import { blocksOf } from '../../../course/format/lesson.ts';
 import { questionAt, type Talk, type TalkPosition } from '../../../course/talks/talk.ts';
-import { click, onClickerKey } from '../../actions/clicker.ts';
+import { dispatchClick, onClickerKey } from '../../actions/clicker.ts';
 import { Button } from '../../components/button.tsx';
 import { listRow } from '../../components/control-classes.ts';
 import { InlineText } from '../../player/text/lesson-text.tsx';
 import { RightAnswer } from './answers.tsx';
-import { destinations } from './destinations.ts';
+import { jumpMenuSections } from './destinations.ts';
 import { hasStep, usePresenter } from './presenter-state.ts';
 
 /** Returns the notes for a position of a talk. The notes of a whole scene come with its first step. */
@@ -41,7 +41,7 @@ export function SpeakerNotes(): JSX.Element {
       ) : (
         <h1 className="mb-3 text-heading font-[650]">{t`Choose a scene`}</h1>
       )}
-      {destinations(state).map(({ title, items }) => (
+      {jumpMenuSections(state).map(({ title, items }) => (
         <section key={title} className="mb-4 text-body">
           <h2 className="border-b border-line pb-1 font-[650]">{title}</h2>
           {items.map(({ id, label, shortcut, checked, onAction }) => (
@@ -97,27 +97,27 @@ function CurrentNotes({
       ))}
       <p className="text-t2">{isImprovising ? t`Page Down returns to the scene.` : nextText(talk, position, next)}</p>
       <p className="flex gap-3">
-        <Button size="large" disabled={!hasStep('back')} onClick={() => click('back')}>{t`Back`}</Button>
-        <Button size="large" disabled={!hasStep('next')} onClick={() => click('next')}>{t`Next step`}</Button>
+        <Button size="large" disabled={!hasStep('back')} onClick={() => dispatchClick('back')}>{t`Back`}</Button>
+        <Button size="large" disabled={!hasStep('next')} onClick={() => dispatchClick('next')}>{t`Next step`}</Button>
       </p>
     </div>
   );
 }
 
 /** Gives the notes window the page's styles and theme. */
-export function prepareWindow(other: Window, onClosed: () => void): Window {
-  const { document: its } = other;
-  its.title = t`Swarmscope: speaker notes`;
-  its.head.replaceChildren(
+export function prepareWindow(notesWindow: Window, onClosed: () => void): Window {
+  const { document: notesDocument } = notesWindow;
+  notesDocument.title = t`Swarmscope: speaker notes`;
+  notesDocument.head.replaceChildren(
     ...[...document.querySelectorAll('link[rel="stylesheet"], style')].map((style) => {
-      const copy = its.importNode(style, true);
+      const copy = notesDocument.importNode(style, true);
       if (style instanceof HTMLLinkElement) (copy as HTMLLinkElement).href = style.href;
       return copy;
     }),
   );
-  its.documentElement.dataset.theme = document.documentElement.dataset.theme;
-  its.body.replaceChildren();
-  other.addEventListener('keydown', onClickerKey, true);
-  other.addEventListener('pagehide', onClosed);
-  return other;
+  notesDocument.documentElement.dataset.theme = document.documentElement.dataset.theme;
+  notesDocument.body.replaceChildren();
+  notesWindow.addEventListener('keydown', onClickerKey, true);
+  notesWindow.addEventListener('pagehide', onClosed);
+  return notesWindow;
 }

@@ -5,8 +5,8 @@ import { unzoomedSize } from '../../state/element-scale.ts';
 import type { Box } from '../../state/geometry.ts';
 import { type ObjectBoxes, watchObjectBoxes } from '../../views/canvas/objects/object-boxes.ts';
 
-const SPOT = 150;
-const MARGIN = 14;
+const POINTER_RADIUS_PX = 150;
+const OBJECT_MARGIN_PX = 14;
 
 /** Dims everything but the selected object, else the hovered one, else a circle around the pointer. */
 export function Spotlight(): JSX.Element {
@@ -19,29 +19,29 @@ export function Spotlight(): JSX.Element {
     const stopWatching = watchObjectBoxes((next) => {
       boxes = next;
     });
-    const follow = () => {
+    const updateSpot = () => {
       const { selection, hover } = useCluster.getState();
       const ref = selection ?? hover;
-      const place = (ref && spotAround(boxes.get(ref))) || {
-        x: pointer.x - SPOT,
-        y: pointer.y - SPOT,
-        w: 2 * SPOT,
-        h: 2 * SPOT,
-        round: SPOT,
+      const area = (ref && spotAround(boxes.get(ref))) || {
+        x: pointer.x - POINTER_RADIUS_PX,
+        y: pointer.y - POINTER_RADIUS_PX,
+        w: 2 * POINTER_RADIUS_PX,
+        h: 2 * POINTER_RADIUS_PX,
+        round: POINTER_RADIUS_PX,
       };
       Object.assign(spot.current!.style, {
-        transform: `translate(${place.x}px, ${place.y}px)`,
-        width: `${place.w}px`,
-        height: `${place.h}px`,
-        borderRadius: `${place.round}px`,
+        transform: `translate(${area.x}px, ${area.y}px)`,
+        width: `${area.w}px`,
+        height: `${area.h}px`,
+        borderRadius: `${area.round}px`,
       });
-      frame = requestAnimationFrame(follow);
+      frame = requestAnimationFrame(updateSpot);
     };
     const move = (event: PointerEvent) => {
       pointer = { x: event.clientX, y: event.clientY };
     };
     document.addEventListener('pointermove', move);
-    follow();
+    updateSpot();
     return () => {
       stopWatching();
       cancelAnimationFrame(frame);
@@ -62,10 +62,10 @@ function spotAround(box: Box | undefined): (Box & { round: number }) | null {
   const { left, top } = stage.getBoundingClientRect();
   const { scale } = unzoomedSize(stage);
   return {
-    x: left + box.x * scale - MARGIN,
-    y: top + box.y * scale - MARGIN,
-    w: box.w * scale + 2 * MARGIN,
-    h: box.h * scale + 2 * MARGIN,
-    round: MARGIN,
+    x: left + box.x * scale - OBJECT_MARGIN_PX,
+    y: top + box.y * scale - OBJECT_MARGIN_PX,
+    w: box.w * scale + 2 * OBJECT_MARGIN_PX,
+    h: box.h * scale + 2 * OBJECT_MARGIN_PX,
+    round: OBJECT_MARGIN_PX,
   };
 }

@@ -8,11 +8,17 @@ import { Button } from '../../components/button.tsx';
 import { SEVERITY_ICONS } from '../../components/severity-icons.ts';
 import { useCapability } from '../../state/capabilities.ts';
 import { isPast, useCluster } from '../../state/cluster-store.ts';
-import { COUNT_ID, closeList, LIST_ID, openList, useIsListOpen } from './list-state.ts';
+import {
+  closeProblemList,
+  openProblemList,
+  PROBLEM_COUNT_ID,
+  PROBLEM_LIST_ID,
+  useIsProblemListOpen,
+} from './list-state.ts';
 import { SEVERITIES } from './problem-groups.ts';
 import { showInTab } from './tab-status.ts';
 
-interface Tally {
+interface SeverityCount {
   severity: Severity;
   count: number;
 }
@@ -25,8 +31,8 @@ interface Props {
 }
 
 export function ProblemCount({ hasControls, isWanted }: Props): JSX.Element | null {
-  const { severity, count } = useCluster(useShallow(({ snapshot }) => worstOf(snapshot?.findings ?? [])));
-  const isOpen = useIsListOpen();
+  const { severity, count } = useCluster(useShallow(({ snapshot }) => countWorst(snapshot?.findings ?? [])));
+  const isOpen = useIsProblemListOpen();
   const isAlarming = severity === 'problem' && count > 0;
   const label = labelOf({ severity, count });
   useTabStatus(isAlarming ? count : 0);
@@ -36,13 +42,13 @@ export function ProblemCount({ hasControls, isWanted }: Props): JSX.Element | nu
   const [Icon, Chevron] = [SEVERITY_ICONS[count > 0 ? severity : 'note'], isOpen ? ChevronUp : ChevronDown];
   return (
     <Button
-      id={COUNT_ID}
+      id={PROBLEM_COUNT_ID}
       data-control="problems"
       variant={isAlarming ? 'danger' : 'quiet'}
       aria-label={label}
       aria-expanded={isOpen}
-      aria-controls={isOpen ? LIST_ID : undefined}
-      onClick={isOpen ? closeList : openList}
+      aria-controls={isOpen ? PROBLEM_LIST_ID : undefined}
+      onClick={isOpen ? closeProblemList : openProblemList}
       className="self-center tabular-nums @max-[900px]:gap-1! @max-[900px]:px-1.5!"
     >
       <Icon size={16} aria-hidden="true" className="@min-[900px]:hidden" />
@@ -58,13 +64,13 @@ function useTabStatus(count: number): void {
   const isWatched = !useCapability('virtualTime');
   const caveat = useCluster((state) => isWatched && (isPast(state) ? t`Recorded` : state.snapshot?.stale && t`Stale`));
   useEffect(() => {
-    const words = [count > 0 && labelOf({ severity: 'problem', count }), caveat].filter(Boolean).join(' · ');
-    return words ? showInTab(words, count) : undefined;
+    const status = [count > 0 && labelOf({ severity: 'problem', count }), caveat].filter(Boolean).join(' · ');
+    return status ? showInTab(status, count) : undefined;
   }, [count, caveat]);
 }
 
 /** Counts the findings of the worst severity that occurs. */
-function worstOf(findings: readonly Finding[]): Tally {
+function countWorst(findings: readonly Finding[]): SeverityCount {
   for (const severity of SEVERITIES) {
     const count = findings.reduce((sum, finding) => sum + Number(finding.severity === severity), 0);
     if (count > 0) return { severity, count };
@@ -72,7 +78,7 @@ function worstOf(findings: readonly Finding[]): Tally {
   return { severity: 'problem', count: 0 };
 }
 
-function labelOf({ severity, count }: Tally): string {
+function labelOf({ severity, count }: SeverityCount): string {
   if (count === 0) return t`No problems`;
   switch (severity) {
     case 'problem':

@@ -21,26 +21,26 @@ import { Button } from '../../components/button.tsx';
 import { floatingCard } from '../../components/surfaces.ts';
 import { useIsPhone } from '../../state/breakpoints.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { findingsNow } from '../../state/findings.ts';
+import { currentFindings } from '../../state/findings.ts';
 import { useThrottled } from '../../state/hooks.ts';
 import { measureIn } from '../../views/canvas/objects/object-boxes.ts';
-import { usePanelPlace } from '../../views/panel-place.ts';
-import { closeList, LIST_ID, setListBox } from './list-state.ts';
+import { usePanelPosition } from '../../views/panel-position.ts';
+import { closeProblemList, PROBLEM_LIST_ID, setProblemListBox } from './list-state.ts';
 import { groupFindings, type ProblemGroup, SEVERITIES } from './problem-groups.ts';
 
 const REFRESH_MS = 200;
-const FIRST_GROUPS = 10;
-const FIRST_EFFECTS = 3;
-const PAGE = 25;
+const INITIAL_GROUPS = 10;
+const INITIAL_EFFECTS = 3;
+const PAGE_SIZE = 25;
 
 const titles: Record<Severity, string> = { problem: t`Problems`, progress: t`In progress`, note: t`Notes` };
 
 export default function ProblemList(): JSX.Element {
-  const findings = useThrottled(useCluster.subscribe, findingsNow, REFRESH_MS);
+  const findings = useThrottled(useCluster.subscribe, currentFindings, REFRESH_MS);
   const groups = useMemo(() => groupFindings(findings), [findings]);
   const list = useRef<HTMLElement>(null);
-  const worst = groups.filter(({ severity }) => severity === groups[0]!.severity).slice(0, FIRST_GROUPS);
-  const place = usePanelPlace(
+  const worst = groups.filter(({ severity }) => severity === groups[0]!.severity).slice(0, INITIAL_GROUPS);
+  const position = usePanelPosition(
     list,
     worst.map(({ root }) => subjectOf(root)),
   );
@@ -48,9 +48,9 @@ export default function ProblemList(): JSX.Element {
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new position moves the box.
   useLayoutEffect(() => {
     const stage = document.getElementById('stage');
-    setListBox(stage && list.current && measureIn(stage)(list.current));
-    return () => setListBox(null);
-  }, [place]);
+    setProblemListBox(stage && list.current && measureIn(stage)(list.current));
+    return () => setProblemListBox(null);
+  }, [position]);
   useEffect(() => {
     // The list takes the focus, a frame later because a closing menu moves the focus itself.
     const frame = requestAnimationFrame(() => setTimeout(() => list.current?.focus()));
@@ -59,11 +59,11 @@ export default function ProblemList(): JSX.Element {
   return (
     <section
       ref={list}
-      id={LIST_ID}
+      id={PROBLEM_LIST_ID}
       aria-label={t`Problem list`}
       tabIndex={-1}
       onKeyDown={closeOnEscape}
-      style={isPhone ? undefined : place}
+      style={isPhone ? undefined : position}
       className={`absolute top-0 z-20 flex max-h-[max(160px,100%-var(--covered,0px)-4px)] flex-col overflow-hidden outline-none in-data-reading:hidden phone:inset-x-3 phone:max-h-[max(60%,min(240px,100%-4px))] desktop:w-90 desktop:max-w-[max(264px,45%)] ${floatingCard}`}
     >
       <Button
@@ -72,7 +72,7 @@ export default function ProblemList(): JSX.Element {
         icon={X}
         aria-label={t`Close the problem list`}
         shortcut="Escape"
-        onClick={closeList}
+        onClick={closeProblemList}
         className="absolute top-0.5 right-3 z-2 phone:top-0 phone:right-0"
       />
       <div className="min-h-0 scroll-pt-12 overflow-y-auto overscroll-contain">
@@ -94,7 +94,7 @@ function closeOnEscape(event: KeyboardEvent): void {
   if (event.key !== 'Escape') return;
   // The same key would also close the inspector.
   event.preventDefault();
-  closeList();
+  closeProblemList();
 }
 
 interface SectionProps {
@@ -110,7 +110,12 @@ function Section({ title, groups, findings }: SectionProps): JSX.Element | null 
       <h2 className="sticky top-0 z-1 flex h-7 items-center bg-card px-3 text-small font-[650] text-t2 phone:h-11">
         {title}
       </h2>
-      <PagedList name={title} items={groups} first={FIRST_GROUPS} className="divide-y divide-line *:px-3 *:py-2">
+      <PagedList
+        name={title}
+        items={groups}
+        initialCount={INITIAL_GROUPS}
+        className="divide-y divide-line *:px-3 *:py-2"
+      >
         {({ root, effects }) => (
           <li key={root.id} tabIndex={-1} className="-outline-offset-2">
             <FindingEntry finding={root} findings={findings} hasWhy />
@@ -126,7 +131,7 @@ function Effects({ effects, findings }: Record<'effects' | 'findings', readonly 
   return (
     <div className="mt-2 border-l-2 border-line pl-2.5">
       <p aria-hidden="true" className="text-small text-t3">{t`As a result`}</p>
-      <PagedList name={t`As a result`} items={effects} first={FIRST_EFFECTS} className="space-y-2">
+      <PagedList name={t`As a result`} items={effects} initialCount={INITIAL_EFFECTS} className="space-y-2">
         {(effect) => (
           <li key={effect.id} tabIndex={-1}>
             <FindingEntry finding={effect} findings={findings} hasWhy />
@@ -141,13 +146,13 @@ interface PagedListProps<Item> {
   name: string;
   items: readonly Item[];
   /** How many items are shown until the user asks for more. */
-  first: number;
+  initialCount: number;
   className: string;
   /** Renders an item as an `li` that can take the focus. */
   children(item: Item): ReactNode;
 }
 
-function PagedList<Item>({ name, items, first, className, children }: PagedListProps<Item>): JSX.Element {
+function PagedList<Item>({ name, items, initialCount: first, className, children }: PagedListProps<Item>): JSX.Element {
   const [{ from, to }, setPage] = useState({ from: 0, to: first });
   const list = useRef<HTMLUListElement>(null);
   useEffect(() => {
@@ -160,9 +165,9 @@ function PagedList<Item>({ name, items, first, className, children }: PagedListP
       {items.slice(0, to).map((item) => children(item))}
       {hidden > 0 && (
         <li>
-          <Button size="small" onClick={() => setPage({ from: to, to: to + PAGE })}>
-            {hidden > PAGE
-              ? t`Show ${PAGE} of ${hidden} more`
+          <Button size="small" onClick={() => setPage({ from: to, to: to + PAGE_SIZE })}>
+            {hidden > PAGE_SIZE
+              ? t`Show ${PAGE_SIZE} of ${hidden} more`
               : plural(hidden, { one: 'Show # more', other: 'Show # more' })}
           </Button>
         </li>

@@ -3,10 +3,10 @@
 import { setTabStatus } from '../../state/activity/tab-title.ts';
 
 /** Returns a function that restores both. */
-export function showInTab(words: string, problems: number): () => void {
+export function showInTab(status: string, problems: number): () => void {
   const link = document.querySelector<HTMLLinkElement>('link[rel="icon"]');
   const icon = link?.href ?? '';
-  setTabStatus(words);
+  setTabStatus(status);
   if (link && problems > 0) link.href = countIcon(problems);
   return () => {
     setTabStatus('');

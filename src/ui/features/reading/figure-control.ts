@@ -6,9 +6,9 @@
 import { useEffect } from 'react';
 import { FOLLOW_PARTS } from '../../../course/steps/step-parts.ts';
 import { followRequest } from '../../actions/follow-request.ts';
-import { lookAt, setPlaying, showBranch } from '../../actions/time-control.ts';
-import { catchUp } from '../../player/play/lesson-moves.ts';
-import { showScene } from '../../player/play/step-scene.ts';
+import { seekTo, setPlaying, showBranch } from '../../actions/time-control.ts';
+import { waitForLatestSnapshot } from '../../player/play/lesson-moves.ts';
+import { applyStepSettings } from '../../player/play/step-presentation.ts';
 import { isPhoneNow } from '../../state/breakpoints.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { beginFigureStep } from '../../state/guide.ts';
@@ -20,51 +20,51 @@ import type { FigureCue, FigureReport } from './figure-scene.ts';
 import { keepInSight } from './subject-in-sight.ts';
 
 export default function FigureControl(): null {
-  useEffect(followCues, []);
+  useEffect(listenForCues, []);
   return null;
 }
 
-const report = (message: FigureReport): void => window.parent.postMessage(message, location.origin);
+const postToPage = (message: FigureReport): void => window.parent.postMessage(message, location.origin);
 
-function followCues(): () => void {
+function listenForCues(): () => void {
   const { branch } = useCluster.getState();
   let latest: FigureCue | null = null;
-  let showing = fetchEventsSince(0);
-  let leaveSubject = (): void => {};
-  const enter = async (cue: FigureCue): Promise<void> => {
-    leaveSubject();
+  let cueQueue = fetchEventsSince(0);
+  let stopScrolling = (): void => {};
+  const applyCue = async (cue: FigureCue): Promise<void> => {
+    stopScrolling();
     await show(cue, branch);
-    leaveSubject = keepInSight(cue.scene.subject);
-    report({ swarmscope: 'shows-cue' });
+    stopScrolling = keepInSight(cue.scene.subject);
+    postToPage({ swarmscope: 'shows-cue' });
   };
   const receive = ({ source, origin, data }: MessageEvent<FigureCue | null>): void => {
     if (source !== window.parent || origin !== location.origin || data?.swarmscope !== 'cue') return;
     latest = data;
     // The steps that the reader scrolls past meanwhile are skipped.
-    showing = showing.then(() => (data === latest ? enter(data) : undefined)).catch(reportError);
+    cueQueue = cueQueue.then(() => (data === latest ? applyCue(data) : undefined)).catch(reportError);
   };
   // Playback pauses at a time, when the next step's first action may have happened too. Seeking is exact.
   const unsubscribe = useCluster.subscribe(({ time }, before) => {
-    if (before.time.playing && !time.playing && time.now === latest?.to.at) void lookAt(latest.to);
+    if (before.time.playing && !time.playing && time.now === latest?.to.at) void seekTo(latest.to);
   });
   overridePresentationMode(false);
   addEventListener('message', receive);
-  report({ swarmscope: 'awaits-cue' });
+  postToPage({ swarmscope: 'awaits-cue' });
   return () => {
     unsubscribe();
-    leaveSubject();
+    stopScrolling();
     removeEventListener('message', receive);
   };
 }
 
-async function show({ scene, from, to, story }: FigureCue, recorded: number): Promise<void> {
+async function show({ scene, from, to, story }: FigureCue, recordedBranch: number): Promise<void> {
   const { settings, moments } = scene;
   const request = story && scene.request;
   // An action from an object's menu has started another branch.
-  if (useCluster.getState().branch !== recorded) await showBranch(recorded);
-  await lookAt(request ? to : from);
-  await catchUp();
-  showScene(settings);
+  if (useCluster.getState().branch !== recordedBranch) await showBranch(recordedBranch);
+  await seekTo(request ? to : from);
+  await waitForLatestSnapshot();
+  applyStepSettings(settings);
   const hidden = isPhoneNow() ? scene.hidden.concat('caption') : scene.hidden;
   hidePageParts(request ? hidden.filter((part) => !FOLLOW_PARTS.includes(part)) : hidden);
   beginFigureStep(moments.began.at);

@@ -5,14 +5,14 @@ import { LAYERS, PAGE_PARTS, type PagePart } from '../../../course/format/page-p
 import type { RecordedStep, RunPosition, StepPositions } from '../../../course/reading/recorded-lesson.ts';
 import { hiddenParts } from '../../../course/steps/step-parts.ts';
 import type { RequestRef } from '../../../protocol/request-story.ts';
-import { type StepSettings, settingsOf } from '../../player/play/step-settings.ts';
-import { type Subject, subjectOf } from './step-subject.ts';
+import { type StepSettings, stepSettingsOf } from '../../player/play/step-settings.ts';
+import { type StepSubject, subjectOf } from './step-subject.ts';
 
 /** Describes how the figure shows one step of the lesson. */
 export interface FigureScene {
   settings: StepSettings;
   hidden: readonly PagePart[];
-  subject: Subject;
+  subject: StepSubject;
   moments: StepPositions;
   request?: RequestRef;
   /** True if the step follows a request, or has actions that take time. */
@@ -34,23 +34,23 @@ export interface FigureReport {
 }
 
 /** The step decides whether these are shown. */
-const WATCHED_PARTS: readonly PagePart[] = [...LAYERS, 'caption'];
+const STEP_DEPENDENT_PARTS: readonly PagePart[] = [...LAYERS, 'caption'];
 /** A reader only watches, so of the controls, only those of time remain. */
-const KEPT_PARTS: readonly PagePart[] = ['cluster', 'history'];
+const ALWAYS_SHOWN_PARTS: readonly PagePart[] = ['cluster', 'history'];
 
-export function sceneOf(lesson: Lesson, index: number, recorded: RecordedStep): FigureScene {
+export function figureSceneOf(lesson: Lesson, index: number, recorded: RecordedStep): FigureScene {
   const { start, moments, opening, solution, request } = recorded;
   const hasActions = [...opening, ...solution].some(({ move }) => move.kind !== 'clients');
-  const ofStep = hiddenParts(
+  const hiddenByStep = hiddenParts(
     lesson,
     index,
     start.networks?.map(({ name }) => name),
   );
-  const settings = settingsOf(lesson, index, start);
+  const settings = stepSettingsOf(lesson, index, start);
   return {
     settings: { ...settings, url: null, snippets: [] },
     hidden: PAGE_PARTS.filter((part) =>
-      WATCHED_PARTS.includes(part) ? ofStep.includes(part) : !KEPT_PARTS.includes(part),
+      STEP_DEPENDENT_PARTS.includes(part) ? hiddenByStep.includes(part) : !ALWAYS_SHOWN_PARTS.includes(part),
     ),
     subject: subjectOf(lesson.steps[index]!, settings.spotlight, recorded),
     moments,

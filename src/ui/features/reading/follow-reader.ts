@@ -5,8 +5,8 @@ import type { FigureCue, FigureReport, FigureScene } from './figure-scene.ts';
 const READING_LINE = 0.3;
 
 export function startFigure(figure: HTMLElement): void {
-  const part = <Part extends HTMLElement>(selector: string): Part => figure.querySelector<Part>(selector)!;
-  const frame = document.importNode(part<HTMLTemplateElement>('template').content, true).querySelector('iframe')!;
+  const find = <Part extends HTMLElement>(selector: string): Part => figure.querySelector<Part>(selector)!;
+  const frame = document.importNode(find<HTMLTemplateElement>('template').content, true).querySelector('iframe')!;
   const steps = [...document.querySelectorAll<HTMLElement>('.step')];
   let current: HTMLElement | undefined;
   /** The step at the reading line. A click can make another step the current one, until this one changes. */
@@ -15,18 +15,18 @@ export function startFigure(figure: HTMLElement): void {
   const cue = (isReplay = false): void => {
     if (current) frame.contentWindow?.postMessage(cueOf(current, isReplay), location.origin);
   };
-  const enter = (step: HTMLElement, isReplay = false): void => {
+  const activateStep = (step: HTMLElement, isReplay = false): void => {
     current?.removeAttribute('aria-current');
     current = step;
     step.setAttribute('aria-current', 'step');
-    part('.moment').textContent = step.dataset.caption ?? step.querySelector('h2')!.textContent;
-    part<HTMLAnchorElement>('.try').href = step.querySelector<HTMLAnchorElement>('.try')!.href;
-    part('.replay').hidden = !sceneIn(step).canReplay;
+    find('.moment').textContent = step.dataset.caption ?? step.querySelector('h2')!.textContent;
+    find<HTMLAnchorElement>('.try').href = step.querySelector<HTMLAnchorElement>('.try')!.href;
+    find('.replay').hidden = !sceneIn(step).canReplay;
     cue(isReplay);
   };
-  const follow = (): void => {
+  const syncWithScroll = (): void => {
     const step = stepInView(steps, figure);
-    if (step !== inView && step !== current) enter(step);
+    if (step !== inView && step !== current) activateStep(step);
     inView = step;
   };
 
@@ -35,24 +35,26 @@ export function startFigure(figure: HTMLElement): void {
     if (data?.swarmscope === 'awaits-cue') cue();
     if (data?.swarmscope === 'shows-cue') figure.dataset.ready = '';
   });
-  for (const type of ['scroll', 'resize']) addEventListener(type, follow);
+  for (const type of ['scroll', 'resize']) addEventListener(type, syncWithScroll);
   for (const step of steps) {
-    answerIn(step)?.addEventListener('toggle', () => enter(step, answerIn(step)?.open && !prefersStill()));
+    answerIn(step)?.addEventListener('toggle', () =>
+      activateStep(step, answerIn(step)?.open && !prefersReducedMotion()),
+    );
     // As in the lesson, whose text may say so, a click on an action plays it.
     for (const action of step.querySelectorAll('.command > p, .action'))
-      action.addEventListener('click', () => getSelection()?.isCollapsed && enter(step, true));
+      action.addEventListener('click', () => getSelection()?.isCollapsed && activateStep(step, true));
   }
-  part('.replay').addEventListener('click', () => cue(true));
-  part('.fold').addEventListener('click', () =>
-    part('.fold').setAttribute('aria-expanded', String(!figure.toggleAttribute('data-folded'))),
+  find('.replay').addEventListener('click', () => cue(true));
+  find('.fold').addEventListener('click', () =>
+    find('.fold').setAttribute('aria-expanded', String(!figure.toggleAttribute('data-folded'))),
   );
-  follow();
-  part('.screen').append(frame);
+  syncWithScroll();
+  find('.screen').append(frame);
 }
 
 const answerIn = (step: HTMLElement): HTMLDetailsElement | null => step.querySelector('.question details');
 const sceneIn = (step: HTMLElement): FigureScene => JSON.parse(step.dataset.scene!);
-const prefersStill = (): boolean => matchMedia('(prefers-reduced-motion: reduce)').matches;
+const prefersReducedMotion = (): boolean => matchMedia('(prefers-reduced-motion: reduce)').matches;
 
 function cueOf(step: HTMLElement, isReplay: boolean): FigureCue {
   const scene = sceneIn(step);
@@ -61,13 +63,18 @@ function cueOf(step: HTMLElement, isReplay: boolean): FigureCue {
   if (isReplay && scene.canReplay) return { ...cue, from: began, to: ended, story: 'played' };
   // While the answer to a prediction is collapsed, the figure must not reveal it either.
   if (answerIn(step)?.open === false) return { ...cue, from: opened, to: opened };
-  return { ...cue, from: prefersStill() ? ended : acted, to: ended, story: prefersStill() ? 'ended' : 'played' };
+  return {
+    ...cue,
+    from: prefersReducedMotion() ? ended : acted,
+    to: ended,
+    story: prefersReducedMotion() ? 'ended' : 'played',
+  };
 }
 
 function stepInView(steps: readonly HTMLElement[], figure: HTMLElement): HTMLElement {
   const { left, bottom } = figure.getBoundingClientRect();
-  const isAbove = left < steps[0]!.getBoundingClientRect().right;
-  const top = isAbove ? bottom : 0;
+  const isFigureAboveText = left < steps[0]!.getBoundingClientRect().right;
+  const top = isFigureAboveText ? bottom : 0;
   const line = top + (innerHeight - top) * READING_LINE;
   return steps.findLast((step) => step.getBoundingClientRect().top <= line) ?? steps[0]!;
 }

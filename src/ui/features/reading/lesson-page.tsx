@@ -5,7 +5,7 @@ import type { JSX } from 'react';
 import type { Lesson } from '../../../course/format/lesson.ts';
 import { readableSteps, simulatorAddress } from '../../../course/reading/readable.ts';
 import type { RecordedLesson } from '../../../course/reading/recorded-lesson.ts';
-import { type FigureScene, sceneOf } from './figure-scene.ts';
+import { type FigureScene, figureSceneOf } from './figure-scene.ts';
 import { RecordedPage } from './recorded-page.tsx';
 import { StepContent } from './step-content.tsx';
 import { TermList, termsOf } from './term-list.tsx';
@@ -32,7 +32,7 @@ export function LessonPage({ lesson, recording, path, previous, next }: Props): 
       <article>
         {readableSteps(lesson).map((step, index) => {
           const recorded = recording.steps[index];
-          const scene = recorded ? sceneOf(lesson, index, recorded) : lastScene(lesson, recording);
+          const scene = recorded ? figureSceneOf(lesson, index, recorded) : lastScene(lesson, recording);
           return (
             <section
               key={step.number}
@@ -73,7 +73,7 @@ export function LessonPage({ lesson, recording, path, previous, next }: Props): 
 
 /** From the first challenge on, the figure stays at the end of the recording. */
 function lastScene(lesson: Lesson, { steps }: RecordedLesson): FigureScene {
-  const scene = sceneOf(lesson, steps.length - 1, steps.at(-1)!);
+  const scene = figureSceneOf(lesson, steps.length - 1, steps.at(-1)!);
   const { ended } = scene.moments;
   return {
     ...scene,

@@ -26,9 +26,9 @@ export function readingPages(sources: ReadingSources): Map<string, () => Promise
     if (!parsed.has(id)) parsed.set(id, readMarkdownLesson(sources.markdownOf(id), id));
     return parsed.get(id)!;
   };
-  const html = ({ title, about }: Heading, page: ReactNode): string =>
+  const renderPage = ({ title, about }: Heading, page: ReactNode): string =>
     `<!doctype html>${renderToStaticMarkup(<Document {...{ title, about, sources }}>{page}</Document>)}`;
-  const listed = paths
+  const readablePaths = paths
     .map(({ title, chapters }) => ({ title, ids: chapters.flatMap(({ lessons }) => lessons).filter(isReadable) }))
     .filter(({ ids }) => ids.length > 0);
 
@@ -39,19 +39,22 @@ export function readingPages(sources: ReadingSources): Map<string, () => Promise
   };
   const summary = { title: t`Docker Swarm on two pages`, about: t`A summary of Essentials, to print and revise from` };
   pages.set('index.html', async () => {
-    const all = listed.map(({ title, ids }) => ({ title, lessons: ids.map(lessonOf) }));
-    return html(index, <IndexPage {...index} paths={all} summary={summary} />);
+    const all = readablePaths.map(({ title, ids }) => ({ title, lessons: ids.map(lessonOf) }));
+    return renderPage(index, <IndexPage {...index} paths={all} summary={summary} />);
   });
   pages.set('summary.html', async () =>
-    html(summary, <SummaryPage {...summary} lessons={listed[0]!.ids.map(lessonOf)} />),
+    renderPage(summary, <SummaryPage {...summary} lessons={readablePaths[0]!.ids.map(lessonOf)} />),
   );
-  for (const { title: path, ids } of listed)
+  for (const { title: path, ids } of readablePaths)
     for (const [at, id] of ids.entries())
       pages.set(`${id}.html`, async () => {
         const [lesson, recording] = [lessonOf(id), await sources.recordingOf(id)];
-        const end = ids === listed[0]!.ids ? { id: 'summary', ...summary } : { id: 'index', title: t`All lessons` };
-        const [previous, next = end] = [ids[at - 1], ids[at + 1]].map((other) => (other ? lessonOf(other) : undefined));
-        return html(lesson, <LessonPage {...{ lesson, recording, path, previous, next }} />);
+        const lastLink =
+          ids === readablePaths[0]!.ids ? { id: 'summary', ...summary } : { id: 'index', title: t`All lessons` };
+        const [previous, next = lastLink] = [ids[at - 1], ids[at + 1]].map((other) =>
+          other ? lessonOf(other) : undefined,
+        );
+        return renderPage(lesson, <LessonPage {...{ lesson, recording, path, previous, next }} />);
       });
   return pages;
 }

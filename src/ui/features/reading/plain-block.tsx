@@ -17,16 +17,16 @@ export function PlainBlock({ block }: { block: Block }): ReactNode {
         </p>
       );
     case 'list':
-      return block.ordered ? <ol>{each('li', block.items)}</ol> : <ul>{each('li', block.items)}</ul>;
+      return block.ordered ? <ol>{textElements('li', block.items)}</ol> : <ul>{textElements('li', block.items)}</ul>;
     case 'table':
       return (
         <table>
           <thead>
-            <tr>{each('th', block.head)}</tr>
+            <tr>{textElements('th', block.head)}</tr>
           </thead>
           <tbody>
             {[...block.rows.entries()].map(([index, row]) => (
-              <tr key={index}>{each('td', row)}</tr>
+              <tr key={index}>{textElements('td', row)}</tr>
             ))}
           </tbody>
         </table>
@@ -45,7 +45,7 @@ export function PlainBlock({ block }: { block: Block }): ReactNode {
     case 'image':
       return block.url === null ? <p>{block.alt}</p> : <img src={block.url} alt={block.alt} />;
     case 'figure':
-      return block.name === 'quorum-table' ? <Quorums /> : <Figure name={block.name} />;
+      return block.name === 'quorum-table' ? <QuorumTable /> : <Figure name={block.name} />;
     case 'managers':
       return <ManagersFigure managers={block.managers} />;
     case 'buttons':
@@ -54,7 +54,7 @@ export function PlainBlock({ block }: { block: Block }): ReactNode {
   }
 }
 
-function each(Tag: 'li' | 'th' | 'td', texts: readonly Text[]): JSX.Element[] {
+function textElements(Tag: 'li' | 'th' | 'td', texts: readonly Text[]): JSX.Element[] {
   return [...texts.entries()].map(([index, text]) => (
     <Tag key={index}>
       <PlainText text={text} />
@@ -78,10 +78,10 @@ export function CodeText({ text }: { text: string }): ReactNode[] {
 }
 
 export function PlainText({ text }: { text: Text }): JSX.Element[] {
-  return [...text.entries()].map(([index, inline]) => <Span key={index} inline={inline} />);
+  return [...text.entries()].map(([index, inline]) => <PlainInline key={index} inline={inline} />);
 }
 
-function Span({ inline }: { inline: Inline }): ReactNode {
+function PlainInline({ inline }: { inline: Inline }): ReactNode {
   switch (inline.kind) {
     case 'text':
       return inline.text;
@@ -108,7 +108,7 @@ function Span({ inline }: { inline: Inline }): ReactNode {
 }
 
 /** A static quorum table. The lesson player's version is made of buttons. */
-function Quorums(): JSX.Element {
+function QuorumTable(): JSX.Element {
   const rows = [
     { name: t`Managers`, count: (managers: number) => managers },
     { name: t`Quorum`, count: quorumOf },

@@ -17,15 +17,23 @@ interface Props {
 }
 
 export function StepContent({ lessonId, step: { blocks, predict, number }, recorded }: Props): JSX.Element {
-  const left = [...(recorded?.solution ?? [])];
+  const remainingMoves = [...(recorded?.solution ?? [])];
   const questionAt = predict ? blocks.findIndex(({ kind }) => kind === 'question') : blocks.length;
   const lastButtons = blocks.findLastIndex(({ kind }) => kind === 'buttons');
   // A solution can do more than the buttons, such as what the text asks the learner to click.
-  const take = (moves: readonly Move[], isLast: boolean): RecordedMove[] =>
-    recorded ? left.splice(0, isLast ? left.length : moves.length) : moves.map((move) => ({ move, output: [] }));
+  const takeRecordedMoves = (moves: readonly Move[], isLast: boolean): RecordedMove[] =>
+    recorded
+      ? remainingMoves.splice(0, isLast ? remainingMoves.length : moves.length)
+      : moves.map((move) => ({ move, output: [] }));
   const content = [...blocks.entries()].map(([index, block]) => {
     if (block.kind === 'buttons')
-      return <Actions key={index} moves={take(block.moves, index === lastButtons)} isFolded={index > questionAt} />;
+      return (
+        <Actions
+          key={index}
+          moves={takeRecordedMoves(block.moves, index === lastButtons)}
+          isFolded={index > questionAt}
+        />
+      );
     if (block.kind !== 'question' || !predict) return <PlainBlock key={index} block={block} />;
     const order = answerOrder(predict.answers.length, { lesson: lessonId, attempt: 0, step: number - 1 });
     return <Question key={index} predict={predict} order={order} />;
@@ -35,7 +43,7 @@ export function StepContent({ lessonId, step: { blocks, predict, number }, recor
     <>
       <Actions moves={opening} isFolded={false} />
       {content}
-      <Actions moves={left} isFolded={predict !== undefined} />
+      <Actions moves={remainingMoves} isFolded={predict !== undefined} />
     </>
   );
 }
@@ -54,7 +62,7 @@ function Actions({ moves, isFolded }: { moves: readonly RecordedMove[]; isFolded
     }
     const text = output.join('\n').trimEnd();
     // Columns must stay aligned, but a message can wrap.
-    const printed = text && (
+    const outputListing = text && (
       <Listing>
         <samp className={/\S {3,}\S/.test(text) ? undefined : 'wraps'}>{text}</samp>
       </Listing>
@@ -67,13 +75,13 @@ function Actions({ moves, isFolded }: { moves: readonly RecordedMove[]; isFolded
             <CodeText text={move.command} />
           </kbd>
         </p>
-        {printed && isFolded ? (
+        {outputListing && isFolded ? (
           <details>
             <summary>{t`Show the output`}</summary>
-            {printed}
+            {outputListing}
           </details>
         ) : (
-          printed
+          outputListing
         )}
       </div>
     );
@@ -82,8 +90,8 @@ function Actions({ moves, isFolded }: { moves: readonly RecordedMove[]; isFolded
 
 function Question({ predict, order }: { predict: Prediction; order: readonly number[] }): JSX.Element {
   const { question, answers, feedback, because } = predict;
-  const right = order.filter((index) => correctAnswers(predict).includes(index));
-  const reasons = new Set(right.map((index) => feedback?.[index] || because));
+  const correctIndexes = order.filter((index) => correctAnswers(predict).includes(index));
+  const reasons = new Set(correctIndexes.map((index) => feedback?.[index] || because));
   return (
     <div className="question">
       <p>
@@ -101,7 +109,7 @@ function Question({ predict, order }: { predict: Prediction; order: readonly num
       <details>
         <summary>{t`Show the answer`}</summary>
         <ol type="A">
-          {right.map((index) => (
+          {correctIndexes.map((index) => (
             <li key={index} value={order.indexOf(index) + 1}>
               <PlainText text={readInline(answers[index]!)} />
             </li>

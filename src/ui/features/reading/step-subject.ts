@@ -3,7 +3,7 @@ import { plainText, textsOf } from '../../../course/format/blocks.ts';
 import { blocksOf, type LessonPanel, type Step } from '../../../course/format/lesson.ts';
 import type { RecordedStep } from '../../../course/reading/recorded-lesson.ts';
 
-export interface Subject {
+export interface StepSubject {
   /** The tab of the view that the step is about. It takes precedence over `names`. */
   panel?: LessonPanel;
   /** Words that may name a node, service, task or network, the most relevant first. */
@@ -14,13 +14,13 @@ export interface Subject {
  * Nearly every step in the Raft view chooses one of its two tabs, also if it is about the ring. So those count only if
  * the text speaks of them, in English or German.
  */
-const TOPICS: Partial<Record<LessonPanel, RegExp>> = {
+const PANEL_KEYWORDS: Partial<Record<LessonPanel, RegExp>> = {
   log: /\b(logs?|entry|entries|eintr[aä]g\w*|index|table|tabelle)\b/i,
   messages: /chart|diagramm|snapshot/i,
 };
-const WINDOWS: readonly LessonPanel[] = ['terminal', 'browser', 'history', 'events', 'timeline'];
+const PANELS_OUTSIDE_VIEW: readonly LessonPanel[] = ['terminal', 'browser', 'history', 'events', 'timeline'];
 
-export function subjectOf(step: Step, spotlight: readonly string[], { opening, solution }: RecordedStep): Subject {
+export function subjectOf(step: Step, spotlight: readonly string[], { opening, solution }: RecordedStep): StepSubject {
   const texts = blocksOf(step).flatMap(textsOf);
   const prose = [step.title, ...texts.map(plainText), ...(step.predict?.answers ?? [])].join('\n');
   const moves = [...solution, ...opening].map(({ move }) => move);
@@ -31,7 +31,9 @@ export function subjectOf(step: Step, spotlight: readonly string[], { opening, s
     ...moves.flatMap((move) => (move.kind === 'command' ? (move.command.match(/[a-z][\w.-]*/g) ?? []) : [])),
   ];
   return {
-    panel: step.panels?.find((panel) => !WINDOWS.includes(panel) && (TOPICS[panel]?.test(prose) ?? true)),
+    panel: step.panels?.find(
+      (panel) => !PANELS_OUTSIDE_VIEW.includes(panel) && (PANEL_KEYWORDS[panel]?.test(prose) ?? true),
+    ),
     names: [...new Set(names)],
   };
 }

@@ -4,11 +4,11 @@ import { useCluster } from '../../state/cluster-store.ts';
 import { followedIn } from '../../state/followed.ts';
 import { namedObject } from '../../state/named-object.ts';
 import { objectElements, watchObjectBoxes } from '../../views/canvas/objects/object-boxes.ts';
-import { reveal } from '../../views/canvas/reveal.ts';
-import type { Subject } from './step-subject.ts';
+import { scrollIntoContainer } from '../../views/canvas/reveal.ts';
+import type { StepSubject } from './step-subject.ts';
 
 /** The selectors of each tab's elements, the most relevant first. */
-const PANEL_PARTS: Partial<Record<LessonPanel, readonly string[]>> = {
+const PANEL_SELECTORS: Partial<Record<LessonPanel, readonly string[]>> = {
   log: ['[data-log]'],
   messages: ['#raft-details'],
   packet: ['.packet-picture [aria-current]', '[data-packet="outer"]', '[data-packet="bare"]', '.packet-picture'],
@@ -19,8 +19,8 @@ const PANEL_PARTS: Partial<Record<LessonPanel, readonly string[]>> = {
 };
 
 /** Keeps the subject visible until the reader interacts with the figure. Returns a function that stops it. */
-export function keepInSight(subject: Subject): () => void {
-  const stopWatching = watchObjectBoxes(() => show(elementsOf(subject)));
+export function keepInSight(subject: StepSubject): () => void {
+  const stopWatching = watchObjectBoxes(() => scrollToElements(elementsOf(subject)));
   const listeners = new AbortController();
   const stop = (): void => {
     stopWatching();
@@ -31,19 +31,19 @@ export function keepInSight(subject: Subject): () => void {
   return stop;
 }
 
-function elementsOf({ panel, names }: Subject): Element[] {
-  const parts = ((panel && PANEL_PARTS[panel]) ?? []).flatMap((selector) => document.querySelector(selector) ?? []);
+function elementsOf({ panel, names }: StepSubject): Element[] {
+  const parts = ((panel && PANEL_SELECTORS[panel]) ?? []).flatMap((selector) => document.querySelector(selector) ?? []);
   if (parts.length > 0) return parts;
   const state = useCluster.getState();
   // The view follows a request by itself, until the request has arrived.
   const followed = followedIn(state);
   if (followed && followed.step.kind !== 'recap') return [];
-  const named = drawn(names);
+  const named = elementsNamed(names);
   // Without a subject, the figure must not stay where the previous step has left it.
-  return named.length > 0 ? named : drawn(state.snapshot?.machines.map(({ name }) => name) ?? []);
+  return named.length > 0 ? named : elementsNamed(state.snapshot?.machines.map(({ name }) => name) ?? []);
 }
 
-function drawn(names: readonly string[]): Element[] {
+function elementsNamed(names: readonly string[]): Element[] {
   const { snapshot, theme } = useCluster.getState();
   const elements = objectElements();
   return names.flatMap((name) => {
@@ -57,11 +57,11 @@ function drawn(names: readonly string[]): Element[] {
 }
 
 /** Scrolls each scrollable ancestor of the first element, from the inside out. */
-function show(elements: readonly Element[]): void {
-  for (let around = elements[0]?.parentElement; around; around = around.parentElement) {
-    if (around.scrollHeight <= around.clientHeight || getComputedStyle(around).overflowY !== 'auto') continue;
-    const inside = elements.filter((element) => around.contains(element));
+function scrollToElements(elements: readonly Element[]): void {
+  for (let ancestor = elements[0]?.parentElement; ancestor; ancestor = ancestor.parentElement) {
+    if (ancestor.scrollHeight <= ancestor.clientHeight || getComputedStyle(ancestor).overflowY !== 'auto') continue;
+    const inside = elements.filter((element) => ancestor.contains(element));
     const boxes = inside.map((element) => element.getBoundingClientRect());
-    reveal(around, boxes);
+    scrollIntoContainer(ancestor, boxes);
   }
 }

@@ -27,7 +27,7 @@ export function SummaryPage({
             <h2>
               <a href={`${lesson.id}.html`}>{lesson.title}</a>
             </h2>
-            {[...pointsOf(lesson).entries()].map(([index, block]) => (
+            {[...recapBlocks(lesson).entries()].map(([index, block]) => (
               <PlainBlock key={index} block={block} />
             ))}
           </section>
@@ -63,7 +63,7 @@ export function SummaryPage({
 }
 
 /** Returns a lesson's recap. Paragraphs without a bold term only suggest further reading, and are left out. */
-function pointsOf(lesson: Lesson): Block[] {
+function recapBlocks(lesson: Lesson): Block[] {
   return readableSteps(lesson)
     .flatMap(({ kind, blocks }) => (kind === 'recap' ? blocks : []))
     .filter((block) => block.kind !== 'paragraph' || block.text.some(({ kind }) => kind === 'strong'));
@@ -77,12 +77,13 @@ function commandsOf(lessons: readonly Lesson[]): string[] {
     .flatMap(readableSteps)
     .flatMap(({ blocks }) => blocks.flatMap((block) => (block.kind === 'buttons' ? block.moves : [])))
     .flatMap((move) => (move.kind === 'command' && !/[|;&]/.test(move.command) ? [move.command] : []));
-  const known = new Set<string>();
+  const seenUsages = new Set<string>();
   const isNew = (command: string): boolean => {
     const [, object, verb, ...rest] = command.split(' ');
-    const before = known.size;
-    for (const flag of ['', ...rest.filter((word) => word.startsWith('--'))]) known.add(`${object} ${verb} ${flag}`);
-    return known.size > before;
+    const before = seenUsages.size;
+    for (const flag of ['', ...rest.filter((word) => word.startsWith('--'))])
+      seenUsages.add(`${object} ${verb} ${flag}`);
+    return seenUsages.size > before;
   };
   return SWARM_OBJECTS.flatMap((object) =>
     commands

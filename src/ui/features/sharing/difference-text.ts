@@ -4,7 +4,7 @@ import type { ReplayDifference } from '../../../protocol/replay.ts';
 import { timeText } from '../../narration/time-text.ts';
 
 /** Causes come before their effects, and the coarse before the fine. */
-const order: readonly ReplayDifference['code'][] = [
+const PRIORITY: readonly ReplayDifference['code'][] = [
   'input-failed',
   'leader',
   'node',
@@ -16,7 +16,7 @@ const order: readonly ReplayDifference['code'][] = [
 
 /** Returns one sentence for each difference, the most important first. */
 export function differenceTexts(differences: readonly ReplayDifference[]): string[] {
-  const sorted = differences.toSorted((a, b) => order.indexOf(a.code) - order.indexOf(b.code));
+  const sorted = differences.toSorted((a, b) => PRIORITY.indexOf(a.code) - PRIORITY.indexOf(b.code));
   const texts = sorted.map((difference) => {
     const { branch } = difference;
     const sentence = differenceText(difference);
@@ -35,17 +35,17 @@ function differenceText(difference: ReplayDifference): string {
         : t`${now} is the leader now. It was ${saved}.`;
     }
     case 'node': {
-      const { name, saved, now } = readable(difference);
+      const { name, saved, now } = withReadableStates(difference);
       if (now === null) return t`Node ${name} is no longer in the swarm.`;
       return saved === null ? t`Node ${name} is new.` : t`Node ${name} is now “${now}”. It was “${saved}”.`;
     }
     case 'service': {
-      const { name, saved, now } = readable(difference);
+      const { name, saved, now } = withReadableStates(difference);
       if (now === null) return t`Service ${name} no longer exists.`;
       return saved === null ? t`Service ${name} is new.` : t`Service ${name} is now “${now}”. It was “${saved}”.`;
     }
     case 'task': {
-      const { name, saved, now } = readable(difference);
+      const { name, saved, now } = withReadableStates(difference);
       if (now === null) return t`Task ${name} no longer exists.`;
       return saved === null ? t`Task ${name} is new.` : t`Task ${name} is now “${now}”. It was “${saved}”.`;
     }
@@ -64,6 +64,6 @@ function differenceText(difference: ReplayDifference): string {
 }
 
 /** A state is a list of Docker's words, such as `ready active manager`. */
-function readable({ name, saved, now }: Extract<ReplayDifference, { name: string }>) {
+function withReadableStates({ name, saved, now }: Extract<ReplayDifference, { name: string }>) {
   return { name, saved: saved?.replaceAll(' ', ', ') ?? null, now: now?.replaceAll(' ', ', ') ?? null };
 }

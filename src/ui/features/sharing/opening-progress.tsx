@@ -22,13 +22,15 @@ const titles: Readonly<Record<OpeningWorld['from'], string>> = {
 
 export function OpeningProgress(): JSX.Element | null {
   const opening = useOpening((state) => state.opening);
-  const isChoosing = useDialog(({ dialog }) => dialog === 'starts' || dialog === 'open' || dialog === 'assumptions');
-  const isFirst = useCluster((state) => state.snapshot === null);
+  const hasOwnProgress = useDialog(
+    ({ dialog }) => dialog === 'starts' || dialog === 'open' || dialog === 'assumptions',
+  );
+  const isFirstCluster = useCluster((state) => state.snapshot === null);
   // These dialogs have their own progress bar for a new swarm.
-  if (!opening || (isChoosing && opening.from === 'start')) return null;
+  if (!opening || (hasOwnProgress && opening.from === 'start')) return null;
   // A modal dialog makes the rest of the page inert, so the progress card goes inside the topmost one.
   const parent = [...document.querySelectorAll('dialog:modal')].at(-1) ?? document.body;
-  const coversCluster = showsReplay() && !isFirst;
+  const coversCluster = showsReplay() && !isFirstCluster;
   return createPortal(
     <>
       {coversCluster && <div className="fixed inset-0 z-30 cursor-progress bg-stage/60" />}
@@ -38,13 +40,13 @@ export function OpeningProgress(): JSX.Element | null {
         className={`fixed inset-x-0 top-0 z-30 mx-auto mt-16 w-80 max-w-[calc(100vw-24px)] ${floatingCard} p-4`}
       >
         <OpeningBar opening={opening} />
-        {opening.from !== 'start' && <p className="mt-2 text-small text-t2 tabular-nums">{stageOf(opening)}</p>}
+        {opening.from !== 'start' && <p className="mt-2 text-small text-t2 tabular-nums">{progressText(opening)}</p>}
         {coversCluster && (
           <p className="mt-2 text-small text-t2">{t`Meanwhile, commands and clicks have no effect.`}</p>
         )}
-        {(opening.from !== 'start' || isFirst) && (
+        {(opening.from !== 'start' || isFirstCluster) && (
           <div className="mt-3 flex items-center justify-between gap-3">
-            <p className="text-small text-t2">{afterCancelling(opening, isFirst)}</p>
+            <p className="text-small text-t2">{cancelHint(opening, isFirstCluster)}</p>
             <Button className="shrink-0" onClick={() => send({ type: 'open-stop' })}>{t`Cancel`}</Button>
           </div>
         )}
@@ -54,15 +56,15 @@ export function OpeningProgress(): JSX.Element | null {
   );
 }
 
-function stageOf({ time }: OpeningWorld): string {
+function progressText({ time }: OpeningWorld): string {
   if (!time) return titles.start;
   const [played, total] = [timeText(time.played, 0), timeText(time.total, 0)];
   return t`${played} of ${total} in simulated time`;
 }
 
-function afterCancelling({ from }: OpeningWorld, isFirst: boolean): string {
+function cancelHint({ from }: OpeningWorld, isFirstCluster: boolean): string {
   if (from === 'recording') return t`If you cancel, this run is not graded.`;
-  if (!isFirst) return t`If you cancel, your current cluster stays as it is.`;
+  if (!isFirstCluster) return t`If you cancel, your current cluster stays as it is.`;
   return from === 'kept'
     ? t`If you cancel, it stays saved and a new cluster starts.`
     : t`If you cancel, a new cluster starts.`;

@@ -3,7 +3,7 @@
 import { t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
 import { useEffect, useState } from 'react';
-import { longestLink, type Shared, shareMoment } from '../../actions/share-link.ts';
+import { MAX_LINK_LENGTH, type Shared, shareCurrentState } from '../../actions/share-link.ts';
 import { Alert } from '../../components/alert.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import { LinkLine } from '../../components/link-line.tsx';
@@ -24,7 +24,7 @@ export default function ShareDialog() {
   const isWithheld = useCluster((state) => state.withheld !== null);
   const hasFailed = useOpening((state) => Boolean(state.sessionFailure));
   const lesson = useActivity(({ activity }) => ('lesson' in activity && activity.lesson) || null);
-  return isWithheld && !hasFailed && lesson !== null ? <IncidentDialog id={lesson} /> : <MomentDialog />;
+  return isWithheld && !hasFailed && lesson !== null ? <IncidentDialog id={lesson} /> : <ClusterDialog />;
 }
 
 /** An unsolved incident (a troubleshooting exercise) is shared by its id, because its session reveals the fault. */
@@ -35,28 +35,28 @@ function IncidentDialog({ id }: { id: string }) {
         {t`Anyone who opens this link gets the same exercise from its start. Once you have named the cause, you can share the cluster itself.`}
       </p>
       <LinkLine address={urlWithLesson(id, location.href)} label={t`Link to this exercise`}>
-        <FoldedQrCode address={urlWithLesson(id, location.href)} />
+        <CollapsedQrCode address={urlWithLesson(id, location.href)} />
       </LinkLine>
     </Dialog>
   );
 }
 
-function MomentDialog() {
+function ClusterDialog() {
   const failure = useOpening((state) => state.sessionFailure);
   const whichCluster = useRemainingClusterText();
-  const [safe, setSafe] = useState<Shared | string | null>(null);
-  const [withValues, setWithValues] = useState<Shared | string | null>(null);
+  const [masked, setMasked] = useState<Shared | string | null>(null);
+  const [unmasked, setUnmasked] = useState<Shared | string | null>(null);
   const [hasPlaceholders, setHasPlaceholders] = useState(true);
   useEffect(() => {
-    shareMoment().then(setSafe, (error: Error) => setSafe(error.message));
+    shareCurrentState().then(setMasked, (error: Error) => setMasked(error.message));
   }, []);
-  const choose = (placeholders: boolean): void => {
+  const togglePlaceholders = (placeholders: boolean): void => {
     setHasPlaceholders(placeholders);
-    if (withValues === null)
-      shareMoment({ privateValues: true }).then(setWithValues, (error: Error) => setWithValues(error.message));
+    if (unmasked === null)
+      shareCurrentState({ privateValues: true }).then(setUnmasked, (error: Error) => setUnmasked(error.message));
   };
-  const shared = hasPlaceholders ? safe : (withValues ?? safe);
-  const contents = typeof safe === 'string' ? undefined : safe?.contents;
+  const shared = hasPlaceholders ? masked : (unmasked ?? masked);
+  const contents = typeof masked === 'string' ? undefined : masked?.contents;
   const close = () => {
     closeDialog();
     setSessionFailure('');
@@ -73,18 +73,18 @@ function MomentDialog() {
       )}
       {failure && <RescuedFiles />}
       {!failure && contents && (
-        <SharedContents contents={contents} hasPlaceholders={hasPlaceholders} onChange={choose} />
+        <SharedContents contents={contents} hasPlaceholders={hasPlaceholders} onChange={togglePlaceholders} />
       )}
       {!failure && typeof shared === 'string' && <p role="alert">{t`This cluster cannot be shared: ${shared}.`}</p>}
-      {!failure && shared !== null && typeof shared !== 'string' && <Moment shared={shared} />}
+      {!failure && shared !== null && typeof shared !== 'string' && <ClusterLink shared={shared} />}
       {!failure && <Exports shared={typeof shared === 'string' ? null : shared} hasPlaceholders={hasPlaceholders} />}
     </Dialog>
   );
 }
 
-function Moment({ shared }: { shared: Shared }) {
+function ClusterLink({ shared }: { shared: Shared }) {
   const { address, at } = shared;
-  const isLong = address.length > longestLink;
+  const isLong = address.length > MAX_LINK_LENGTH;
   const time = timeText(at, 1);
   const thousands = Math.round(address.length / 1000);
   return (
@@ -102,7 +102,7 @@ function Moment({ shared }: { shared: Shared }) {
         </p>
       ) : (
         <LinkLine address={address} label={t`Link to this cluster`}>
-          <FoldedQrCode address={address} />
+          <CollapsedQrCode address={address} />
         </LinkLine>
       )}
     </>
@@ -110,7 +110,7 @@ function Moment({ shared }: { shared: Shared }) {
 }
 
 /** The code is computed only when it is asked for. */
-function FoldedQrCode({ address }: { address: string }) {
+function CollapsedQrCode({ address }: { address: string }) {
   const [shown, setShown] = useState(false);
   return (
     <details className="mt-2" onToggle={(event) => setShown(event.currentTarget.open)}>

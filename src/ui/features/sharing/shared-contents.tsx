@@ -13,23 +13,23 @@ interface Props {
 }
 
 export function SharedContents({ contents, hasPlaceholders, onChange }: Props): JSX.Element {
-  const named = (state: SharedItem['is'], only?: SharedItem['kind']): string[] =>
+  const namesWith = (state: SharedItem['is'], onlyKind?: SharedItem['kind']): string[] =>
     contents
-      .filter(({ kind, is }) => kind === (only ?? kind) && (hasPlaceholders ? is : 'kept') === state)
+      .filter(({ kind, is }) => kind === (onlyKind ?? kind) && (hasPlaceholders ? is : 'kept') === state)
       .map(({ name }) => name);
   const included: NameRow[] = [
-    [t`Files, unchanged`, named('kept', 'file')],
-    [t`Files, partly replaced`, named('partly-replaced', 'file')],
-    [t`Variables, unchanged`, named('kept', 'variable')],
-    [t`Variables, partly replaced`, named('partly-replaced', 'variable')],
-    [t`Secrets, unchanged`, named('kept', 'secret')],
-    [t`Secrets, partly replaced`, named('partly-replaced', 'secret')],
+    [t`Files, unchanged`, namesWith('kept', 'file')],
+    [t`Files, partly replaced`, namesWith('partly-replaced', 'file')],
+    [t`Variables, unchanged`, namesWith('kept', 'variable')],
+    [t`Variables, partly replaced`, namesWith('partly-replaced', 'variable')],
+    [t`Secrets, unchanged`, namesWith('kept', 'secret')],
+    [t`Secrets, partly replaced`, namesWith('partly-replaced', 'secret')],
   ];
-  const withheld: NameRow[] = [
-    [t`Files, replaced`, named('replaced', 'file')],
-    [t`Variables, replaced`, named('replaced', 'variable')],
-    [t`Secrets, replaced`, named('replaced', 'secret')],
-    [t`Left out`, named('left-out')],
+  const excluded: NameRow[] = [
+    [t`Files, replaced`, namesWith('replaced', 'file')],
+    [t`Variables, replaced`, namesWith('replaced', 'variable')],
+    [t`Secrets, replaced`, namesWith('replaced', 'secret')],
+    [t`Left out`, namesWith('left-out')],
   ];
   return (
     <div className={`${well} mb-3 p-3`}>
@@ -42,7 +42,7 @@ export function SharedContents({ contents, hasPlaceholders, onChange }: Props): 
           : t`Anyone who gets the link, the file or an export can read your passwords and keys.`}
       </p>
       <Group name={t`In the link`} rows={included} />
-      <Group name={t`Not in the link`} rows={withheld} />
+      <Group name={t`Not in the link`} rows={excluded} />
     </div>
   );
 }

@@ -14,13 +14,13 @@ import { Button } from '../../components/button.tsx';
 import type { ChosenFile } from '../../components/chosen-files.ts';
 import { FileButton } from '../../components/file-button.tsx';
 import { readFiles } from '../../components/read-files.ts';
-import { sourceOf } from '../../player/sheet/fetch-files.ts';
+import { findFileSource } from '../../player/sheet/fetch-files.ts';
 import { addFiles, useSheet } from '../../player/sheet/sheet-store.ts';
 import { showActivityNote } from '../../state/activity/activity.ts';
 import { useAttempt } from './use-attempt.ts';
 
 /** Lets a button's label wrap, because one with a path or a host may need two lines. */
-export const WRAPS = 'h-auto! min-h-6 max-w-full py-0.5 text-left whitespace-normal!';
+export const WRAPPING_BUTTON = 'h-auto! min-h-6 max-w-full py-0.5 text-left whitespace-normal!';
 
 interface Props {
   part: SheetPart;
@@ -41,14 +41,14 @@ export function FileRemedies({ part, lack, directory, onSupplied }: Props): JSX.
   const download = splitCommands(part.text)
     .map(downloadOf)
     .find((one) => one?.url === lack.name);
-  const missing = lack.kind === 'file' ? lack.name : download?.path;
-  const offers = missing ? fileOffers(missing, open.sheet, open.saved.document, part) : [];
-  const source = sourceOf(lack, part, directory, open);
+  const missingPath = lack.kind === 'file' ? lack.name : download?.path;
+  const offers = missingPath ? fileOffers(missingPath, open.sheet, open.saved.document, part) : [];
+  const source = findFileSource(lack, part, directory, open);
   const host = source?.host ?? '';
-  const privacy = t`Share includes these files, so leave out private ones`;
-  const supply = (files: Files, remark: string, folderName?: string): void => {
+  const privacyHint = t`Share includes these files, so leave out private ones`;
+  const supply = (files: Files, note: string, folderName?: string): void => {
     addFiles(files, lack.kind === 'repository' ? readClone(['clone', lack.name])?.name : folderName);
-    if (remark) showActivityNote(remark);
+    if (note) showActivityNote(note);
     onSupplied();
   };
   const fetchFiles = (): void =>
@@ -59,17 +59,18 @@ export function FileRemedies({ part, lack, directory, onSupplied }: Props): JSX.
   const choose = (chosen: ChosenFile[]): void =>
     attempt(async (signal) => {
       const { name, files, skipped } = await readFiles(chosen);
-      const [only, another] = Object.values(files);
+      const [firstFile, secondFile] = Object.values(files);
       const left = skipped.join('; ');
-      if (only === undefined) throw new Error(t`Left out: ${left}`);
+      if (firstFile === undefined) throw new Error(t`Left out: ${left}`);
       // A single file is the missing one, whatever it is called.
-      const isTheOne = missing && !name && another === undefined;
-      if (!signal.aborted) supply(isTheOne ? { [missing]: only } : files, left && t`Left out: ${left}`, name);
+      const isMissingFile = missingPath && !name && secondFile === undefined;
+      if (!signal.aborted)
+        supply(isMissingFile ? { [missingPath]: firstFile } : files, left && t`Left out: ${left}`, name);
     });
   return (
     <>
       {source && (
-        <Button size="small" className={WRAPS} aria-busy={isBusy} onClick={fetchFiles}>
+        <Button size="small" className={WRAPPING_BUTTON} aria-busy={isBusy} onClick={fetchFiles}>
           {isBusy ? t`Loading…` : source.isBeside ? t`Fetch the files beside the sheet` : t`Fetch from ${host}`}
         </Button>
       )}
@@ -77,15 +78,20 @@ export function FileRemedies({ part, lack, directory, onSupplied }: Props): JSX.
         <Button
           key={`${offer.source} ${offer.name}`}
           size="small"
-          className={WRAPS}
+          className={WRAPPING_BUTTON}
           onClick={() => supply(offer.files, '')}
         >
           {labelOf(offer)}
         </Button>
       ))}
-      {missing && <FileButton size="small" tooltip={privacy} onChoose={choose}>{t`Choose files`}</FileButton>}
+      {missingPath && <FileButton size="small" tooltip={privacyHint} onChoose={choose}>{t`Choose files`}</FileButton>}
       {lack.kind !== 'download' && (
-        <FileButton size="small" takes="folder" tooltip={privacy} onChoose={choose}>{t`Choose a folder`}</FileButton>
+        <FileButton
+          size="small"
+          takes="folder"
+          tooltip={privacyHint}
+          onChoose={choose}
+        >{t`Choose a folder`}</FileButton>
       )}
       {error && (
         <p role="alert" className="order-last w-full text-danger">

@@ -4,9 +4,9 @@ import { isInit, isJoin } from '../../../course/sheets/command-shapes.ts';
 import { blockAt, isSamePage } from '../../../course/sheets/pages.ts';
 import type { Sheet, SheetPage } from '../../../course/sheets/sheet.ts';
 import { MAX_PAGES } from '../../../course/sheets/tutorial-pages.ts';
-import { type Effect, perform } from '../../actions/effects.ts';
+import { type Effect, runEffect } from '../../actions/effects.ts';
 import { latestSnapshot } from '../../player/play/lesson-moves.ts';
-import { locationsOf, readPage, resolveLink } from '../../player/sheet/linked-pages.ts';
+import { pageLocationsOf, readPage, resolveLink } from '../../player/sheet/linked-pages.ts';
 import { revisedSheet } from '../../player/sheet/revised-sheet.ts';
 import { parseSheet, restartSheet } from '../../player/sheet/sheet-activity.ts';
 import { extendSheet, type Open, revealBlock, useSheet } from '../../player/sheet/sheet-store.ts';
@@ -20,7 +20,7 @@ const PROVISIONING_SECONDS = 120;
 export async function followLink(target: URL, from: number, source?: string): Promise<void> {
   const { signal } = useActivity.getState();
   const indexOf = (location: string): number =>
-    locationsOf(useSheet.getState().open!.saved).findIndex((one) => isSamePage(one, location));
+    pageLocationsOf(useSheet.getState().open!.saved).findIndex((one) => isSamePage(one, location));
   let index = indexOf(target.href);
   if (index < 0) {
     const page =
@@ -42,71 +42,75 @@ const usesSwarm = ({ parts }: Sheet): boolean =>
   );
 
 /** Returns a new page's index: before the pages that the page `from` links to after it, and otherwise last. */
-function placeOf(page: SheetPage, from: number, { saved, sheet }: Open): number {
-  const locations = locationsOf(saved);
-  const listed = sheet.pages[from]!.links.flatMap((href) =>
+function insertionIndex(page: SheetPage, from: number, { saved, sheet }: Open): number {
+  const locations = pageLocationsOf(saved);
+  const linkedUrls = sheet.pages[from]!.links.flatMap((href) =>
     URL.canParse(href, locations[from]) ? resolveLink(href, locations[from]!).href : [],
   );
-  const rankOf = (location: string): number => listed.findIndex((one) => isSamePage(one, location));
+  const rankOf = (location: string): number => linkedUrls.findIndex((one) => isSamePage(one, location));
   const rank = rankOf(page.location);
-  const place = locations.findIndex((location, index) => index > from && rank >= 0 && rankOf(location) > rank);
-  return place < 0 ? locations.length : place;
+  const insertAt = locations.findIndex((location, index) => index > from && rank >= 0 && rankOf(location) > rank);
+  return insertAt < 0 ? locations.length : insertAt;
 }
 
 async function addPage(page: SheetPage, from: number): Promise<void> {
-  const { open, ends: ownEnds } = useSheet.getState();
+  const { open, ends: previousEnds } = useSheet.getState();
   const { saved, sheet } = open!;
-  const place = placeOf(page, from, open!);
-  const pages = (saved.document.pages ?? []).toSpliced(place - 1, 0, page);
+  const insertAt = insertionIndex(page, from, open!);
+  const pages = (saved.document.pages ?? []).toSpliced(insertAt - 1, 0, page);
   if (pages.length >= MAX_PAGES) throw new Error(t`A sheet can have at most ${MAX_PAGES} pages.`);
-  const { document, ends } = revisedSheet(saved.document, ownEnds, { ...saved.document, pages, corrections: {} });
-  const afresh = parseSheet({ ...saved, document: { ...document, begun: undefined } });
+  const { document, ends } = revisedSheet(saved.document, previousEnds, { ...saved.document, pages, corrections: {} });
+  const freshSheet = parseSheet({ ...saved, document: { ...document, begun: undefined } });
   const note = t`This page needs other hosts, so it begins on a new cluster.`;
   // An introduction says nothing about the swarm, so its cluster was a mere guess.
-  if (!usesSwarm(sheet) && afresh.sheet.setup.start !== sheet.setup.start) {
-    await restartSheet(afresh.saved);
+  if (!usesSwarm(sheet) && freshSheet.sheet.setup.start !== sheet.setup.start) {
+    await restartSheet(freshSheet.saved);
     return showActivityNote(note);
   }
   if (useActivity.getState().note === note) showActivityNote('');
-  const continued = parseSheet({ ...saved, document: { ...document, begun: sheet.setup } });
-  const joined = await addHosts(continued.sheet, sheet.setup.hosts, place);
+  const extendedSheet = parseSheet({ ...saved, document: { ...document, begun: sheet.setup } });
+  const joined = await addHosts(extendedSheet.sheet, sheet.setup.hosts, insertAt);
   if (useSheet.getState().open?.saved !== saved)
     throw new Error(t`The sheet has changed meanwhile. Follow the link again.`);
   // An earlier page may have gained a button that joins such a host.
   const done = { failure: '', serial: useCluster.getState().actions.serial };
-  const joins = continued.sheet.parts.filter(
-    ({ host, text, page: on }) => on < place && joined.includes(host) && isJoin(text),
+  const joins = extendedSheet.sheet.parts.filter(
+    ({ host, text, page: on }) => on < insertAt && joined.includes(host) && isJoin(text),
   );
-  extendSheet(continued, { ...ends, ...Object.fromEntries(joins.map(({ id }) => [id, done])) });
+  extendSheet(extendedSheet, { ...ends, ...Object.fromEntries(joins.map(({ id }) => [id, done])) });
   noteUserWork();
 }
 
 /** Creates the hosts that a new page needs. Resolves to those that it has also joined, because the page does not. */
-async function addHosts({ setup, parts, author }: Sheet, known: readonly string[], page: number): Promise<string[]> {
+async function addHosts(
+  { setup, parts, author }: Sheet,
+  existingHosts: readonly string[],
+  page: number,
+): Promise<string[]> {
   if (setup.start === 'laptop') return [];
   const joined: string[] = [];
   const { signal } = useActivity.getState();
-  const carryOut = async (effect: Effect): Promise<void> => {
+  const performOrThrow = async (effect: Effect): Promise<void> => {
     signal.throwIfAborted();
-    const { exit, output } = await perform(effect);
+    const { exit, output } = await runEffect(effect);
     if (exit !== 0) throw new Error(output);
   };
   for (const [index, name] of setup.hosts.entries()) {
     const { machines, quorum } = await latestSnapshot();
     const host = machines.find(({ power }) => power)?.name;
-    if (known.includes(name) || machines.some((machine) => machine.name === name) || !host) continue;
-    await carryOut({
+    if (existingHosts.includes(name) || machines.some((machine) => machine.name === name) || !host) continue;
+    await performOrThrow({
       type: 'command',
       host,
       command: `docker-machine create ${name}`,
       skipsSeconds: PROVISIONING_SECONDS,
     });
-    const joinsItself = parts.some(
+    const isJoinedByPage = parts.some(
       (part) => part.page === page && part.host === name && (isJoin(part.text) || isInit(part.text)),
     );
     const role = author.managers.has(author.hosts[index]!) ? 'manager' : 'worker';
-    if (!quorum?.leader || joinsItself) continue;
-    await carryOut({ type: 'join', role, machine: name });
+    if (!quorum?.leader || isJoinedByPage) continue;
+    await performOrThrow({ type: 'join', role, machine: name });
     joined.push(name);
   }
   return joined;

@@ -4,22 +4,22 @@ import type { JSX } from 'react';
 import type { ChosenFile } from '../../components/chosen-files.ts';
 import { FileButton } from '../../components/file-button.tsx';
 import { readFiles } from '../../components/read-files.ts';
-import { locationsOf, PageNotAtHand, resolveLink } from '../../player/sheet/linked-pages.ts';
+import { PageNotIncludedError, pageLocationsOf, resolveLink } from '../../player/sheet/linked-pages.ts';
 import { useSheet } from '../../player/sheet/sheet-store.ts';
 import { followLink } from './follow-link.ts';
 import { useAttempt } from './use-attempt.ts';
 
-const reveal = (element: HTMLElement | null): void => void element?.scrollIntoView({ block: 'nearest' });
+const scrollIntoView = (element: HTMLElement | null): void => void element?.scrollIntoView({ block: 'nearest' });
 
 export function JumpLink({ text, href, page }: { text: string; href: string; page: number }): JSX.Element {
   const { isBusy, error, attempt } = useAttempt();
-  const target = (): URL => resolveLink(href, locationsOf(useSheet.getState().open!.saved)[page]!);
+  const target = (): URL => resolveLink(href, pageLocationsOf(useSheet.getState().open!.saved)[page]!);
   const choose = (chosen: ChosenFile[]): void =>
     attempt(async () => {
       const { files, skipped } = await readFiles(chosen);
       const [source] = Object.values(files);
       const left = skipped.join('; ');
-      if (source === undefined) throw new PageNotAtHand(t`Left out: ${left}`);
+      if (source === undefined) throw new PageNotIncludedError(t`Left out: ${left}`);
       await followLink(target(), page, source);
     });
   return (
@@ -37,7 +37,7 @@ export function JumpLink({ text, href, page }: { text: string; href: string; pag
       </a>
       {isBusy && <span role="status" className="ml-1.5 text-small text-t2">{t`Loading…`}</span>}
       {error && (
-        <span ref={reveal} className="my-1 flex flex-wrap items-center gap-1.5 text-small">
+        <span ref={scrollIntoView} className="my-1 flex flex-wrap items-center gap-1.5 text-small">
           <span role="alert" className="text-danger">
             {error.message}
           </span>

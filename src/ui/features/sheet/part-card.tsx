@@ -10,18 +10,18 @@ import { Button } from '../../components/button.tsx';
 import { CommandBlock } from '../../components/command-block.tsx';
 import { Menu, type MenuSection } from '../../components/menu.tsx';
 import { well } from '../../components/surfaces.ts';
-import { statusOf } from '../../player/sheet/part-state.ts';
+import { partStatusOf } from '../../player/sheet/part-state.ts';
 import { correctPart, useSheet } from '../../player/sheet/sheet-store.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { PartEditor } from './part-editor.tsx';
-import { PartNotes, useEnd } from './part-notes.tsx';
-import { usePieces, type Value, valuesIn } from './pieces.ts';
+import { PartNotes, usePartResult } from './part-notes.tsx';
+import { usePieces, type ValuePiece, valuesIn } from './pieces.ts';
 import { runPart, stopPart } from './run-part.ts';
-import { useTrouble } from './use-trouble.ts';
+import { useStartProblem } from './use-start-problem.ts';
 import { ValueForm } from './value-form.tsx';
 
 /** Longer join tokens are shortened, because one would fill three lines. */
-const LONGEST_VALUE = 24;
+const MAX_TOKEN_LENGTH = 24;
 
 export function PartCard({ part }: { part: SheetPart }): JSX.Element {
   const [isEditing, setEditing] = useState(false);
@@ -43,7 +43,7 @@ export function PartCard({ part }: { part: SheetPart }): JSX.Element {
           <EditButton onClick={edit} />
         </div>
       ) : (
-        <ActiveCard part={part} onEdit={edit} />
+        <RunnableCard part={part} onEdit={edit} />
       )}
     </div>
   );
@@ -53,18 +53,18 @@ function EditButton({ onClick }: { onClick(): void }): JSX.Element {
   return <Button variant="quiet" size="small" icon={Pencil} aria-label={t`Edit this block`} onClick={onClick} />;
 }
 
-function ActiveCard({ part, onEdit }: { part: SheetPart; onEdit(): void }): JSX.Element {
+function RunnableCard({ part, onEdit }: { part: SheetPart; onEdit(): void }): JSX.Element {
   const { id, host, path } = part;
   const isFile = part.kind === 'file';
   const pieces = usePieces(part.text, host);
   const isRunning = useSheet(({ runs }) => runs[id]?.is === 'running') && !isFile;
-  const end = useEnd(id);
-  const status = statusOf(end);
-  const trouble = useTrouble(part, end);
-  const isDone = status === 'done' && !trouble.reason;
+  const result = usePartResult(id);
+  const status = partStatusOf(result);
+  const problem = useStartProblem(part, result);
+  const isDone = status === 'done' && !problem.reason;
   const [editedKey, setEditedKey] = useState<string | null>(null);
   const values = valuesIn(pieces);
-  const edited = values.find(({ key }) => key === editedKey);
+  const editedValue = values.find(({ key }) => key === editedKey);
   const press = (): void => {
     if (isRunning) stopPart(part);
     else if (isFile && path === '') onEdit();
@@ -115,20 +115,20 @@ function ActiveCard({ part, onEdit }: { part: SheetPart; onEdit(): void }): JSX.
         </pre>
       </CommandBlock>
       <div className="grid grid-cols-1 gap-1.5 px-1.5 pt-1.5 pb-1 empty:hidden">
-        {edited ? (
-          <ValueForm key={edited.key} piece={edited} onClose={() => setEditedKey(null)} />
+        {editedValue ? (
+          <ValueForm key={editedValue.key} piece={editedValue} onClose={() => setEditedKey(null)} />
         ) : (
           values.some(({ value }) => value !== null) && (
             <p className="text-small text-t2">{t`Underlined values are filled in for your swarm. Click one to change it.`}</p>
           )
         )}
-        <PartNotes part={part} trouble={trouble} onEdit={onEdit} />
+        <PartNotes part={part} trouble={problem} onEdit={onEdit} />
       </div>
     </div>
   );
 }
 
-function ValueButton({ piece: { value, written }, onClick }: { piece: Value; onClick(): void }): JSX.Element {
+function ValueButton({ piece: { value, written }, onClick }: { piece: ValuePiece; onClick(): void }): JSX.Element {
   const text = value ?? written;
   return (
     <button
@@ -138,7 +138,7 @@ function ValueButton({ piece: { value, written }, onClick }: { piece: Value; onC
       className={`min-h-6 text-left underline underline-offset-2 ${value === null ? 'text-t2 italic decoration-dashed' : 'text-accent'}`}
     >
       {text.replace(/SWMTKN\S+/g, (token) =>
-        token.length > LONGEST_VALUE ? `${token.slice(0, 13)}…${token.slice(-4)}` : token,
+        token.length > MAX_TOKEN_LENGTH ? `${token.slice(0, 13)}…${token.slice(-4)}` : token,
       )}
     </button>
   );

@@ -6,7 +6,7 @@ import { Button } from '../../components/button.tsx';
 import { fieldClass, lineField } from '../../components/control-classes.ts';
 import { correctPart, useSheet } from '../../player/sheet/sheet-store.ts';
 
-const KINDS: Record<SheetPart['kind'], string> = {
+const KIND_LABELS: Record<SheetPart['kind'], string> = {
   command: t`Commands to run`,
   file: t`A file to save`,
   output: t`Only to read`,
@@ -39,7 +39,7 @@ export function PartEditor({ part, onClose }: { part: SheetPart; onClose(): void
         onChange={({ target }) => setDraft({ ...draft, kind: target.value as SheetPart['kind'] })}
         className={`${lineField} grow`}
       >
-        {Object.entries(KINDS).map(([value, label]) => (
+        {Object.entries(KIND_LABELS).map(([value, label]) => (
           <option key={value} value={value}>
             {label}
           </option>

@@ -9,7 +9,7 @@ import { commandCode } from '../../../course/sheets/running/outcomes.ts';
 import type { SheetPart } from '../../../course/sheets/sheet.ts';
 import { Button } from '../../components/button.tsx';
 import { WithCode } from '../../components/with-code.tsx';
-import type { PartEnd } from '../../player/sheet/part-state.ts';
+import type { PartResult } from '../../player/sheet/part-state.ts';
 import { changePart, useSheet } from '../../player/sheet/sheet-store.ts';
 import { isUndone, useCluster } from '../../state/cluster-store.ts';
 import { FileRemedies } from './file-remedies.tsx';
@@ -17,17 +17,17 @@ import { usePieces, valuesIn } from './pieces.ts';
 import { PreparationButton } from './preparation-button.tsx';
 import { HostButtons, lacksFiles, Remedies, RewordButton } from './remedies.tsx';
 import { runPart, skipCommand } from './run-part.ts';
-import type { ShownTrouble } from './use-trouble.ts';
+import type { ShownProblem } from './use-start-problem.ts';
 import { ValueForm } from './value-form.tsx';
 
 /** Returns the result of a part's last run, unless Undo has taken that run back. */
-export function useEnd(id: string): PartEnd | undefined {
-  const end = useSheet(({ ends }) => ends[id]);
-  return useCluster((state) => (end && !isUndone(state, end.serial) ? end : undefined));
+export function usePartResult(id: string): PartResult | undefined {
+  const result = useSheet(({ ends }) => ends[id]);
+  return useCluster((state) => (result && !isUndone(state, result.serial) ? result : undefined));
 }
 
 interface Props {
-  trouble: ShownTrouble;
+  trouble: ShownProblem;
   part: SheetPart;
   onEdit(): void;
 }
@@ -36,23 +36,24 @@ export function PartNotes({ part, trouble, onEdit }: Props): JSX.Element | null 
   const { id, host, path } = part;
   const run = useSheet(({ runs }) => runs[id]);
   const verdict = useSheet(({ verdicts }) => verdicts[id]);
-  const end = useEnd(id);
+  const result = usePartResult(id);
   // A command on its own can have a value that the whole block lacks, if another line has markup.
-  const waiting = run?.is === 'asking' ? (part.kind === 'file' ? part.text : splitCommands(part.text)[run.next]) : '';
-  const values = valuesIn(usePieces(waiting ?? '', host));
-  const asked = run?.is === 'asking' && values.find(({ key }) => key === run.key);
+  const waitingText =
+    run?.is === 'asking' ? (part.kind === 'file' ? part.text : splitCommands(part.text)[run.next]) : '';
+  const values = valuesIn(usePieces(waitingText ?? '', host));
+  const askedValue = run?.is === 'asking' && values.find(({ key }) => key === run.key);
   // An earlier step may have supplied the value since. Only a run that is half done still needs the form to continue.
-  if (asked && (asked.value === null || run.next > 0))
+  if (askedValue && (askedValue.value === null || run.next > 0))
     return (
       <ValueForm
-        key={asked.key}
-        piece={asked}
+        key={askedValue.key}
+        piece={askedValue}
         onClose={() => changePart(id, { is: 'abandoned' })}
         onSet={() => void runPart(part, run.next)}
         onSkip={() => skipCommand(part, run.next)}
       >
-        <HostButtons part={part} hosts={asked.hosts ?? []} from={run.next} />
-        <RewordButton part={part} command={waiting ?? ''} from={run.next} />
+        <HostButtons part={part} hosts={askedValue.hosts ?? []} from={run.next} />
+        <RewordButton part={part} command={waitingText ?? ''} from={run.next} />
       </ValueForm>
     );
   if (run?.is === 'blocked')
@@ -76,13 +77,13 @@ export function PartNotes({ part, trouble, onEdit }: Props): JSX.Element | null 
         <Button size="small" onClick={() => void runPart(part, 0, 'replace')}>{t`Replace the file`}</Button>
       </div>
     );
-  if (end?.failure)
+  if (result?.failure)
     return (
       <>
         <p role="status" className="text-small whitespace-pre-line text-danger">
-          <WithCode text={end.failure} />
+          <WithCode text={result.failure} />
         </p>
-        <Remedies part={part} end={end} onEdit={onEdit} />
+        <Remedies part={part} end={result} onEdit={onEdit} />
       </>
     );
   const { reason, advice, kind, name = '' } = trouble;
@@ -101,14 +102,14 @@ export function PartNotes({ part, trouble, onEdit }: Props): JSX.Element | null 
         <Button size="small" onClick={onEdit}>{t`Edit`}</Button>
       </div>
     );
-  const progress = end ? progressOf(part, end) : '';
+  const progress = result ? progressText(part, result) : '';
   if (progress)
     return (
       <p role="status" className="text-small text-t2">
         <WithCode text={progress} />
       </p>
     );
-  if ((end && end.next === undefined) || !verdict?.reason) return null;
+  if ((result && result.next === undefined) || !verdict?.reason) return null;
   return (
     <div className="flex flex-wrap items-center gap-1.5 text-small">
       <p className="w-full text-t2">
@@ -126,7 +127,7 @@ export function PartNotes({ part, trouble, onEdit }: Props): JSX.Element | null 
   );
 }
 
-function progressOf({ kind, text }: SheetPart, { next, isSkipped, note = '' }: PartEnd): string {
+function progressText({ kind, text }: SheetPart, { next, isSkipped, note = '' }: PartResult): string {
   const commands = kind === 'file' ? [] : splitCommands(text);
   const command = next ? commandCode(commands[next] ?? '') : '';
   if (next) return next < commands.length ? t`Run continues with ${command}.` : '';

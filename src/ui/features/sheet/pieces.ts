@@ -11,9 +11,9 @@ import { useSheet } from '../../player/sheet/sheet-store.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { throttled } from '../../state/throttle.ts';
 
-export type Value = Exclude<FilledPiece, string>;
+export type ValuePiece = Exclude<FilledPiece, string>;
 
-export const valuesIn = (pieces: readonly FilledPiece[]): Value[] =>
+export const valuesIn = (pieces: readonly FilledPiece[]): ValuePiece[] =>
   pieces.filter((piece) => typeof piece !== 'string');
 
 export function piecesOf(
@@ -31,8 +31,8 @@ export function piecesOf(
 const REFRESH_MS = 400;
 
 /** Counts throttled snapshots, because a long sheet has hundreds of parts that must not update on each one. */
-const useRefreshes = create(() => 0);
-useCluster.subscribe(throttled(() => useRefreshes.setState((count) => count + 1), REFRESH_MS));
+const useRefreshCount = create(() => 0);
+useCluster.subscribe(throttled(() => useRefreshCount.setState((count) => count + 1), REFRESH_MS));
 
 /** Keeps its result's identity while the values stay the same. `unchosen` is the key of a value yet to be chosen. */
 export function usePieces(text: string, host: string, unchosen?: string): FilledPiece[] {
@@ -40,15 +40,15 @@ export function usePieces(text: string, host: string, unchosen?: string): Filled
   const select = useMemo(() => {
     const fill = (): FilledPiece[] => piecesOf(text, host, useCluster.getState().snapshot, open, unchosen);
     let pieces = fill();
-    let filledAt = useRefreshes.getState();
-    const isFixed = valuesIn(pieces).length === 0;
+    let filledAt = useRefreshCount.getState();
+    const hasNoValues = valuesIn(pieces).length === 0;
     return (refreshes: number): FilledPiece[] => {
-      if (isFixed || refreshes === filledAt) return pieces;
+      if (hasNoValues || refreshes === filledAt) return pieces;
       filledAt = refreshes;
       const next = fill();
       if (JSON.stringify(next) !== JSON.stringify(pieces)) pieces = next;
       return pieces;
     };
   }, [text, host, open, unchosen]);
-  return useRefreshes(select);
+  return useRefreshCount(select);
 }

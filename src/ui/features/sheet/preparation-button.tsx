@@ -3,15 +3,15 @@ import type { JSX } from 'react';
 import { type Preparation, preparationFor } from '../../../course/sheets/running/preparations.ts';
 import type { Lack } from '../../../protocol/sheet-trial.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
-import { perform } from '../../actions/effects.ts';
+import { runEffect } from '../../actions/effects.ts';
 import { Button } from '../../components/button.tsx';
 import { useSheet } from '../../player/sheet/sheet-store.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { WRAPS } from './file-remedies.tsx';
+import { WRAPPING_BUTTON } from './file-remedies.tsx';
 import { useAttempt } from './use-attempt.ts';
 
 /** The most virtual time that is skipped while waiting for one command. */
-const STEP_SECONDS = 120;
+const MAX_STEP_SECONDS = 120;
 
 interface Props {
   lack: Lack;
@@ -23,13 +23,16 @@ interface Props {
 export function PreparationButton({ lack, command, host, onPrepared }: Props): JSX.Element | null {
   const sheet = useSheet(({ open }) => open!.sheet);
   const { isBusy, error, attempt } = useAttempt();
-  const offered = (snapshot: Snapshot | null): Preparation | undefined =>
+  const findPreparation = (snapshot: Snapshot | null): Preparation | undefined =>
     snapshot ? preparationFor(lack, { sheet, command, host, snapshot }) : undefined;
-  const label = useCluster(({ snapshot }) => offered(snapshot)?.label);
+  const label = useCluster(({ snapshot }) => findPreparation(snapshot)?.label);
   const prepare = (): void =>
     attempt(async (signal) => {
-      for (const [index, step] of (offered(useCluster.getState().snapshot)?.steps ?? []).entries()) {
-        const { exit, output } = await perform({ type: 'command', ...step, skipsSeconds: STEP_SECONDS }, index > 0);
+      for (const [index, step] of (findPreparation(useCluster.getState().snapshot)?.steps ?? []).entries()) {
+        const { exit, output } = await runEffect(
+          { type: 'command', ...step, skipsSeconds: MAX_STEP_SECONDS },
+          index > 0,
+        );
         if (exit !== 0) throw new Error(output);
         if (signal.aborted) return;
       }
@@ -38,7 +41,7 @@ export function PreparationButton({ lack, command, host, onPrepared }: Props): J
   return (
     <>
       {label && (
-        <Button size="small" className={WRAPS} aria-busy={isBusy} onClick={prepare}>
+        <Button size="small" className={WRAPPING_BUTTON} aria-busy={isBusy} onClick={prepare}>
           {label}
         </Button>
       )}

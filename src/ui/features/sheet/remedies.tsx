@@ -12,31 +12,31 @@ import type { SheetPart } from '../../../course/sheets/sheet.ts';
 import type { Lack } from '../../../protocol/sheet-trial.ts';
 import type { MachineView } from '../../../protocol/snapshot.ts';
 import { isLaptop } from '../../../protocol/start.ts';
-import { carryOut } from '../../actions/effects.ts';
+import { runEffects } from '../../actions/effects.ts';
 import { Button } from '../../components/button.tsx';
 import { WithCode } from '../../components/with-code.tsx';
-import { type PartEnd, statusOf } from '../../player/sheet/part-state.ts';
-import { changePart, correctPart, revealBlock, setValue, useSheet } from '../../player/sheet/sheet-store.ts';
+import { type PartResult, partStatusOf } from '../../player/sheet/part-state.ts';
+import { changePart, correctPart, revealBlock, setPlaceholderValue, useSheet } from '../../player/sheet/sheet-store.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { FileRemedies, WRAPS } from './file-remedies.tsx';
-import { usePieces, type Value, valuesIn } from './pieces.ts';
+import { FileRemedies, WRAPPING_BUTTON } from './file-remedies.tsx';
+import { usePieces, type ValuePiece, valuesIn } from './pieces.ts';
 import { PreparationButton } from './preparation-button.tsx';
 import { runPart, skipCommand } from './run-part.ts';
 import { ValueForm } from './value-form.tsx';
 
-const MOST_CHOICES = 4;
+const MAX_CHOICES = 4;
 /** Destructive commands are not retried after a name is replaced, so that the user first sees what they affect. */
-const REMOVES = /\b(rm|remove|kill|stop|demote|disconnect|drain)\b/;
+const DESTRUCTIVE_COMMAND = /\b(rm|remove|kill|stop|demote|disconnect|drain)\b/;
 
 export const lacksFiles = (lack: Lack | undefined): lack is Lack =>
   ['file', 'repository', 'download'].includes(lack?.kind ?? '');
 
-const numberOf = (name: string): string | undefined => /\d+$/.exec(name)?.[0];
+const trailingNumber = (name: string): string | undefined => /\d+$/.exec(name)?.[0];
 
 const runsContainers = ({ containers }: MachineView): boolean => containers.some(({ state }) => state === 'running');
 
 /** For each kind of missing dependency, tests whether a host has it. */
-const HAS_IT: Partial<Record<Lack['kind'], (machine: MachineView, name: string) => boolean>> = {
+const HOST_PROVIDES: Partial<Record<Lack['kind'], (machine: MachineView, name: string) => boolean>> = {
   manager: ({ role }) => role === 'manager',
   worker: ({ role }) => role === 'worker',
   power: ({ role }) => role === 'manager',
@@ -45,20 +45,21 @@ const HAS_IT: Partial<Record<Lack['kind'], (machine: MachineView, name: string) 
   container: ({ containers }, name) => containers.some((one) => one.name.startsWith(name) || one.id.startsWith(name)),
 };
 
-export function Remedies({ part, end, onEdit }: { part: SheetPart; end: PartEnd; onEdit(): void }): JSX.Element {
+export function Remedies({ part, end, onEdit }: { part: SheetPart; end: PartResult; onEdit(): void }): JSX.Element {
   const { lack, next = 0, directory = '' } = end;
   const command = splitCommands(part.text)[next] ?? '';
   const hosts = useCluster(
     useShallow(({ snapshot }) =>
       (snapshot?.machines ?? [])
         .filter(
-          (machine) => machine.power && machine.name !== part.host && lack && HAS_IT[lack.kind]?.(machine, lack.name),
+          (machine) =>
+            machine.power && machine.name !== part.host && lack && HOST_PROVIDES[lack.kind]?.(machine, lack.name),
         )
         .map(({ name }) => name),
     ),
   );
   // Another host would create a second swarm.
-  const isFounded = useCluster(
+  const swarmExists = useCluster(
     ({ snapshot }) =>
       lack?.kind === 'outsider' && isInit(command) && snapshot?.machines.some(({ role }) => role === 'manager'),
   );
@@ -66,19 +67,24 @@ export function Remedies({ part, end, onEdit }: { part: SheetPart; end: PartEnd;
   const retry = (): void => void runPart(part, next);
   return (
     <div className="flex flex-wrap items-center gap-1.5 text-small">
-      <Cause part={part} command={command} lack={lack} />
+      <EarlierBlockHint part={part} command={command} lack={lack} />
       {lack && (
-        <Candidates part={part} command={command} lack={lack} onChosen={REMOVES.test(command) ? awaitRun : retry} />
+        <NameChoices
+          part={part}
+          command={command}
+          lack={lack}
+          onChosen={DESTRUCTIVE_COMMAND.test(command) ? awaitRun : retry}
+        />
       )}
       {lacksFiles(lack) && <FileRemedies part={part} lack={lack} directory={directory} onSupplied={retry} />}
-      {isFounded ? (
+      {swarmExists ? (
         <p className="w-full text-t2">{t`The swarm exists already. Skip this command to keep it.`}</p>
       ) : (
         <HostButtons part={part} hosts={hosts} from={next} />
       )}
       {lack && <PreparationButton lack={lack} command={command} host={part.host} onPrepared={retry} />}
       <RewordButton part={part} command={command} from={next} />
-      <StartButtons host={part.host} onStarted={awaitRun} />
+      <PowerOnButtons host={part.host} onStarted={awaitRun} />
       <Button size="small" onClick={onEdit}>{t`Edit`}</Button>
       <Button size="small" onClick={() => skipCommand(part, next)}>{t`Skip`}</Button>
     </div>
@@ -86,7 +92,7 @@ export function Remedies({ part, end, onEdit }: { part: SheetPart; end: PartEnd;
 }
 
 /** Starts the part's own host, or the managers that a swarm without a leader misses. */
-function StartButtons({ host, onStarted }: { host: string; onStarted(): void }): JSX.Element[] {
+function PowerOnButtons({ host, onStarted }: { host: string; onStarted(): void }): JSX.Element[] {
   const stopped = useCluster(
     useShallow(({ snapshot }) =>
       (snapshot?.machines ?? [])
@@ -95,7 +101,7 @@ function StartButtons({ host, onStarted }: { host: string; onStarted(): void }):
     ),
   );
   const start = (machine: string): void => {
-    carryOut([{ type: 'fault', fault: { kind: 'power-on', machine } }]);
+    runEffects([{ type: 'fault', fault: { kind: 'power-on', machine } }]);
     onStarted();
   };
   return stopped.map((node) => <Button key={node} size="small" onClick={() => start(node)}>{t`Start ${node}`}</Button>);
@@ -116,9 +122,14 @@ export function HostButtons({
     void runPart({ ...part, host }, from);
   };
   return hosts
-    .slice(0, MOST_CHOICES)
+    .slice(0, MAX_CHOICES)
     .map((host) => (
-      <Button key={host} size="small" className={WRAPS} onClick={() => runOn(host)}>{t`Run on ${host}`}</Button>
+      <Button
+        key={host}
+        size="small"
+        className={WRAPPING_BUTTON}
+        onClick={() => runOn(host)}
+      >{t`Run on ${host}`}</Button>
     ));
 }
 
@@ -140,7 +151,7 @@ export function RewordButton({
     void runPart({ ...part, text }, from);
   };
   return (
-    <Button size="small" className={WRAPS} onClick={reword}>
+    <Button size="small" className={WRAPPING_BUTTON} onClick={reword}>
       {rewording.label}
     </Button>
   );
@@ -153,14 +164,18 @@ interface FailedCommand {
 }
 
 /** Links to an earlier block that has not run, if the failed command probably depends on it. */
-function Cause({ part, command, lack }: Omit<FailedCommand, 'lack'> & { lack: Lack | undefined }): JSX.Element | null {
+function EarlierBlockHint({
+  part,
+  command,
+  lack,
+}: Omit<FailedCommand, 'lack'> & { lack: Lack | undefined }): JSX.Element | null {
   const cause = useSheet(({ open, ends }) => {
     const parts = open?.sheet.parts ?? [];
     const index = parts.findIndex(({ id }) => id === part.id);
-    const above = parts.slice(0, Math.max(0, index));
-    const isUnmet = ({ id, kind }: SheetPart): boolean =>
-      kind !== 'output' && ['open', 'skipped'].includes(statusOf(ends[id]));
-    return causeOf(command, lack, above.filter(isUnmet))?.id;
+    const earlierParts = parts.slice(0, Math.max(0, index));
+    const hasNotRun = ({ id, kind }: SheetPart): boolean =>
+      kind !== 'output' && ['open', 'skipped'].includes(partStatusOf(ends[id]));
+    return causeOf(command, lack, earlierParts.filter(hasNotRun))?.id;
   });
   if (!cause) return null;
   return (
@@ -176,21 +191,21 @@ function Cause({ part, command, lack }: Omit<FailedCommand, 'lack'> & { lack: La
 }
 
 /** Offers replacements for a name that the sheet uses but this swarm does not have. */
-function Candidates({ part, command, lack, onChosen }: FailedCommand & { onChosen(): void }): JSX.Element | null {
+function NameChoices({ part, command, lack, onChosen }: FailedCommand & { onChosen(): void }): JSX.Element | null {
   const key = choiceKey(lack);
   const [isTyping, setTyping] = useState(false);
-  const piece: Value | undefined = valuesIn(usePieces(command, part.host, key)).find((one) => one.key === key);
+  const piece: ValuePiece | undefined = valuesIn(usePieces(command, part.host, key)).find((one) => one.key === key);
   const { name } = lack;
-  const isThere =
+  const nameExists =
     /^(localhost|127\.|0\.0)/.test(name) || piece?.choices?.some(({ value, label }) => [value, label].includes(name));
-  if (!piece || isThere) return null;
+  if (!piece || nameExists) return null;
   if (isTyping) return <ValueForm piece={piece} onClose={() => setTyping(false)} onSet={onChosen} />;
-  const resembles = ({ label }: { label: string }): number =>
+  const similarity = ({ label }: { label: string }): number =>
     2 * Number(label.includes(name) || name.includes(label)) +
-    Number(numberOf(label) !== undefined && numberOf(label) === numberOf(name));
-  const choices = (piece.choices ?? []).toSorted((a, b) => resembles(b) - resembles(a)).slice(0, MOST_CHOICES);
-  const use = (value: string): void => {
-    setValue(key, value);
+    Number(trailingNumber(label) !== undefined && trailingNumber(label) === trailingNumber(name));
+  const choices = (piece.choices ?? []).toSorted((a, b) => similarity(b) - similarity(a)).slice(0, MAX_CHOICES);
+  const chooseValue = (value: string): void => {
+    setPlaceholderValue(key, value);
     onChosen();
   };
   const written = asInlineCode(piece.written);
@@ -200,7 +215,7 @@ function Candidates({ part, command, lack, onChosen }: FailedCommand & { onChose
         <WithCode text={t`Instead of ${written}, use:`} />
       </span>
       {choices.map(({ value, label }) => (
-        <Button key={value} size="small" translate="no" className={WRAPS} onClick={() => use(value)}>
+        <Button key={value} size="small" translate="no" className={WRAPPING_BUTTON} onClick={() => chooseValue(value)}>
           {label}
         </Button>
       ))}

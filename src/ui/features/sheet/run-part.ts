@@ -17,9 +17,9 @@ import { deployedBy } from '../../../course/sheets/running/start-problems.ts';
 import type { SheetDocument, SheetPart } from '../../../course/sheets/sheet.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { setPlaying } from '../../actions/time-control.ts';
-import { catchUp, failureOf, latestSnapshot, runInTerminal } from '../../player/play/lesson-moves.ts';
-import type { PartEnd, PartRun } from '../../player/sheet/part-state.ts';
-import { changePart, revealBlock, setValue, useSheet } from '../../player/sheet/sheet-store.ts';
+import { failureText, latestSnapshot, runInTerminal, waitForLatestSnapshot } from '../../player/play/lesson-moves.ts';
+import type { PartResult, PartRun } from '../../player/sheet/part-state.ts';
+import { changePart, revealBlock, setPlaceholderValue, useSheet } from '../../player/sheet/sheet-store.ts';
 import { useActivity } from '../../state/activity/activity.ts';
 import { isPhoneNow } from '../../state/breakpoints.ts';
 import { isUndone, useCluster } from '../../state/cluster-store.ts';
@@ -39,11 +39,11 @@ const INTERRUPTED = 130;
  */
 export type WhenBlocked = 'ask' | 'interrupt' | 'type' | 'replace';
 
-type Ending = Omit<PartEnd, 'serial'>;
+type RunResult = Omit<PartResult, 'serial'>;
 
 const stepsOf = ({ kind, text }: SheetPart): string[] => (kind === 'file' ? [text] : splitCommands(text));
 
-function endOf(id: string): PartEnd | undefined {
+function lastResultOf(id: string): PartResult | undefined {
   const end = useSheet.getState().ends[id];
   return end && !isUndone(useCluster.getState(), end.serial) ? end : undefined;
 }
@@ -51,18 +51,18 @@ function endOf(id: string): PartEnd | undefined {
 /** Without `from`, a part continues where it has stopped. */
 export async function runPart(
   part: SheetPart,
-  from = endOf(part.id)?.next ?? 0,
+  from = lastResultOf(part.id)?.next ?? 0,
   whenBlocked: WhenBlocked = 'ask',
 ): Promise<void> {
   const run = new PartRunner(part, from, whenBlocked);
-  await run.carryOut().catch((error: Error) => run.end({ failure: error.message, next: run.next }));
+  await run.execute().catch((error: Error) => run.end({ failure: error.message, next: run.next }));
 }
 
 /** Continues after the command at `index`. */
 export function skipCommand(part: SheetPart, index: number): void {
   const { serial } = useCluster.getState().actions;
   const next = index + 1 < stepsOf(part).length ? index + 1 : undefined;
-  changePart(part.id, { is: 'skipped', end: { serial, next, deployed: endOf(part.id)?.deployed ?? [] } });
+  changePart(part.id, { is: 'skipped', end: { serial, next, deployed: lastResultOf(part.id)?.deployed ?? [] } });
   if (next !== undefined) void runPart(part, next);
 }
 
@@ -82,16 +82,16 @@ class PartRunner {
   readonly #jumps = useCluster.getState().actions.jumps;
   readonly #signal = useActivity.getState().signal;
   /** The result of the part's previous run. */
-  readonly #previousResult: PartEnd | undefined;
+  readonly #previousResult: PartResult | undefined;
   /** The fields that this run has collected so far. They go into its result, however it ends. */
-  readonly #collected: Pick<PartEnd, 'note' | 'isSkipped' | 'isUnsure' | 'deployed'> = {};
+  readonly #collected: Pick<PartResult, 'note' | 'isSkipped' | 'isUnsure' | 'deployed'> = {};
 
   constructor(part: SheetPart, from: number, whenBlocked: WhenBlocked) {
     this.next = from;
     this.#part = part;
     this.#steps = stepsOf(part);
     this.#whenBlocked = whenBlocked;
-    this.#previousResult = endOf(part.id);
+    this.#previousResult = lastResultOf(part.id);
     const { note, isSkipped, isUnsure, deployed } = (from > 0 && this.#previousResult) || {};
     Object.assign(this.#collected, { note, isSkipped, isUnsure, deployed });
     changePart(part.id, { is: 'started', run: this.#run });
@@ -108,24 +108,24 @@ class PartRunner {
   }
 
   /** Records the run's result. `question` is what the run waits for the user to answer. */
-  end(ending: Ending, question?: PartRun): void {
+  end(result: RunResult, question?: PartRun): void {
     const { id } = this.#part;
     const { serial } = useCluster.getState().actions;
     if (!this.#isCurrent) {
       if (useSheet.getState().runs[id] === this.#run) changePart(id, { is: 'abandoned' });
       return;
     }
-    changePart(id, { is: 'ended', end: { ...this.#collected, ...ending, serial }, question });
-    if (ending.failure) revealBlock({ part: id, hasFailed: true });
+    changePart(id, { is: 'ended', end: { ...this.#collected, ...result, serial }, question });
+    if (result.failure) revealBlock({ part: id, hasFailed: true });
     // On a phone, the terminal has taken the sheet's place.
-    if ((ending.failure || question) && isPhoneNow()) expandPanel('lesson');
+    if ((result.failure || question) && isPhoneNow()) expandPanel('lesson');
   }
 
   #pause(question?: PartRun): void {
     this.end({ failure: '', next: this.next }, question);
   }
 
-  async carryOut(): Promise<void> {
+  async execute(): Promise<void> {
     const { kind, host } = this.#part;
     // The user may have supplied what the command lacked.
     const { lack, directory = '', next: failed } = this.#previousResult ?? {};
@@ -156,8 +156,8 @@ class PartRunner {
       if (command !== null) setPlaying(true);
       if (command !== null && this.#whenBlocked === 'type') return this.#typeIntoProgram();
       if (command !== null) send({ type: 'terminal-interrupt', host });
-      const ending = await this.#runCommand(text, snapshot);
-      if (ending) return this.end(ending);
+      const result = await this.#runCommand(text, snapshot);
+      if (result) return this.end(result);
     }
     this.end({ failure: '' });
   }
@@ -170,15 +170,15 @@ class PartRunner {
     const { host, path } = this.#part;
     const stored = (await call({ call: 'read-file', host, path })).text?.trim();
     if (!this.#shouldContinue) return this.#pause();
-    const isListed = (part: SheetPart): boolean =>
+    const hasStoredText = (part: SheetPart): boolean =>
       part.kind === 'file' && filledText(piecesOf(part.text, host, snapshot))?.trim() === stored;
-    if (stored && this.#whenBlocked === 'ask' && !useSheet.getState().open!.sheet.parts.some(isListed))
+    if (stored && this.#whenBlocked === 'ask' && !useSheet.getState().open!.sheet.parts.some(hasStoredText))
       return this.#pause({ is: 'overwriting' });
     this.end({ failure: (await call({ call: 'save-file', host, path, text })).failure ?? '' });
   }
 
   #dropObsoleteChoices(snapshot: Snapshot): void {
-    for (const key of obsoleteChoices(this.#document.values, snapshot)) setValue(key, '');
+    for (const key of obsoleteChoices(this.#document.values, snapshot)) setPlaceholderValue(key, '');
   }
 
   /** Sends the remaining lines to the program that is running, so their outcome is unknown. */
@@ -197,25 +197,25 @@ class PartRunner {
   }
 
   /** Runs one command. Resolves to the part's result if the run ends here, and to undefined if it goes on. */
-  async #runCommand(text: string, before: Snapshot): Promise<Ending | undefined> {
+  async #runCommand(text: string, before: Snapshot): Promise<RunResult | undefined> {
     const { host } = this.#part;
     const { next } = this;
     const ids = deployedBy(text, before, before);
     for (const id of Object.keys(useSheet.getState().ends)) changePart(id, { is: 'superseded', ids });
     const stopListening = onCommandNeedsTime(() => setPlaying(true), this.#signal);
-    const status = await runInTerminal(host, text).finally(catchUp).finally(stopListening);
+    const status = await runInTerminal(host, text).finally(waitForLatestSnapshot).finally(stopListening);
     if (!this.#isCurrent) return { failure: '', next };
     const isStopped = status === INTERRUPTED || !this.#shouldContinue;
     const { trace } = await call({ call: 'trace-command', host, command: text });
     if (!this.#isCurrent) return { failure: '', next };
     // Stop ends only the wait for a service. The cluster then shows whether it starts.
-    const continues = trace.lines.some((line) => line.includes('Operation continuing in background'));
-    if (isStopped && status !== 0 && !isEndless(text) && !continues)
+    const continuesInBackground = trace.lines.some((line) => line.includes('Operation continuing in background'));
+    if (isStopped && status !== 0 && !isEndless(text) && !continuesInBackground)
       return { failure: t`Stopped before its end.`, next };
-    if (typeof status !== 'number') return { failure: failureOf(status) ?? '', next };
+    if (typeof status !== 'number') return { failure: failureText(status) ?? '', next };
     const { sheet } = useSheet.getState().open!;
-    const printed = expectedOutputFor(sheet, this.#part, next);
-    const { outcome, reason, error, lack } = judgeCommand(text, status === 0 || isStopped, trace, printed);
+    const expectedOutput = expectedOutputFor(sheet, this.#part, next);
+    const { outcome, reason, error, lack } = judgeCommand(text, status === 0 || isStopped, trace, expectedOutput);
     if (outcome !== 'fails') {
       const after = await latestSnapshot();
       if (this.#isCurrent) this.#dropObsoleteChoices(after);
@@ -226,11 +226,11 @@ class PartRunner {
       return isStopped && this.next < this.#steps.length ? { failure: '', next: this.next } : undefined;
     }
     if (!isStopped && (await this.#repair(repairFor(lack, text, trace, this.#document, this.#part)))) return undefined;
-    const exit = isStopped ? null : failureOf(status);
-    const which = this.#steps.length > 1 ? ` ${commandCode(this.#steps[next]!)}` : '';
-    const failure = error && exit ? `${exit}:${which}\n${asInlineCode(error)}` : reason;
-    const isMisplaced = hidesMissingManager(lack, { sheet, command: this.#steps[next]!, host, snapshot: before });
-    return { failure, next, lack: isMisplaced ? { kind: 'manager', name: '' } : lack, directory: trace.directory };
+    const exit = isStopped ? null : failureText(status);
+    const failedCommand = this.#steps.length > 1 ? ` ${commandCode(this.#steps[next]!)}` : '';
+    const failure = error && exit ? `${exit}:${failedCommand}\n${asInlineCode(error)}` : reason;
+    const needsManager = hidesMissingManager(lack, { sheet, command: this.#steps[next]!, host, snapshot: before });
+    return { failure, next, lack: needsManager ? { kind: 'manager', name: '' } : lack, directory: trace.directory };
   }
 
   /** Applies an automatic repair, such as supplying a file. Resolves to false if that changes nothing. */
@@ -246,7 +246,7 @@ class PartRunner {
       return true;
     }
     if (!repair || Object.hasOwn(this.#document.values, repair.key)) return false;
-    setValue(repair.key, repair.value);
+    setPlaceholderValue(repair.key, repair.value);
     return true;
   }
 }

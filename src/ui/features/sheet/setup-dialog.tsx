@@ -12,7 +12,7 @@ import { FileButton } from '../../components/file-button.tsx';
 import { Menu } from '../../components/menu.tsx';
 import { readFiles } from '../../components/read-files.ts';
 import { Labelled } from '../../player/controls/editor-fields.tsx';
-import { Failure } from '../../player/controls/file-controls.tsx';
+import { Failure } from '../../player/controls/failure.tsx';
 import type { SavedSheet } from '../../player/sheet/saved-sheet.ts';
 import { restartSheet } from '../../player/sheet/sheet-activity.ts';
 import { offerFiles, useSheet } from '../../player/sheet/sheet-store.ts';
@@ -26,7 +26,7 @@ export function openSetup(chosen: readonly ChosenFile[] = []): void {
 
 const close = (): void => offerFiles(null);
 
-const STARTS: Record<SheetSetup['start'], string> = {
+const START_LABELS: Record<SheetSetup['start'], string> = {
   hosts: t`Hosts that are in no swarm yet`,
   swarm: t`A running swarm`,
   laptop: t`Only a laptop: the sheet creates its machines`,
@@ -45,14 +45,14 @@ export function SetupDialog(props: Props): JSX.Element | null {
 function SetupForm({ saved, setup, chosen }: Props & { chosen: readonly ChosenFile[] }): JSX.Element {
   const [start, setStart] = useState(setup.start);
   const [names, setNames] = useState(setup.hosts.join(' '));
-  const [{ folder, skipped }, setRead] = useState({ folder: saved.document.folder, skipped: '' });
+  const [{ folder, skipped }, setFolderState] = useState({ folder: saved.document.folder, skipped: '' });
   const [failure, setFailure] = useState('');
   useEffect(() => {
     if (chosen.length === 0) return;
     readFiles(chosen).then(
       // Single files join the folder that there is.
       ({ name, files, skipped: left }) =>
-        setRead(({ folder: old }) => ({
+        setFolderState(({ folder: old }) => ({
           folder: name ? { name, files } : { name: old?.name ?? '', files: { ...old?.files, ...files } },
           skipped: left.join('; '),
         })),
@@ -69,7 +69,7 @@ function SetupForm({ saved, setup, chosen }: Props & { chosen: readonly ChosenFi
   const examples = Object.entries(exampleProjects).map(([name, files]) => ({
     label: name,
     isName: true,
-    onAction: () => setRead({ folder: { name, files }, skipped: '' }),
+    onAction: () => setFolderState({ folder: { name, files }, skipped: '' }),
   }));
   const count = Object.keys(folder?.files ?? {}).length;
   return (
@@ -83,7 +83,7 @@ function SetupForm({ saved, setup, chosen }: Props & { chosen: readonly ChosenFi
               onChange={({ target }) => setStart(target.value as SheetSetup['start'])}
               className={`${lineField} w-full`}
             >
-              {Object.entries(STARTS).map(([value, label]) => (
+              {Object.entries(START_LABELS).map(([value, label]) => (
                 <option key={value} value={value}>
                   {label}
                 </option>
@@ -118,7 +118,10 @@ function SetupForm({ saved, setup, chosen }: Props & { chosen: readonly ChosenFi
             )}
           </span>
           {folder && (
-            <Button variant="quiet" onClick={() => setRead({ folder: undefined, skipped: '' })}>{t`Remove`}</Button>
+            <Button
+              variant="quiet"
+              onClick={() => setFolderState({ folder: undefined, skipped: '' })}
+            >{t`Remove`}</Button>
           )}
         </div>
         {skipped && <p className="text-small text-t2 wrap-anywhere">{t`Left out: ${skipped}`}</p>}

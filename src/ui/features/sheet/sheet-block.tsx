@@ -4,7 +4,7 @@ import { Image } from 'lucide-react';
 import { type JSX, memo } from 'react';
 import type { SheetBlock } from '../../../course/sheets/sheet.ts';
 import { Button } from '../../components/button.tsx';
-import { allowPicturesFrom, useSheet } from '../../player/sheet/sheet-store.ts';
+import { allowImagesFrom, useSheet } from '../../player/sheet/sheet-store.ts';
 import { Table } from '../../player/text/content-block.tsx';
 import { LessonImage } from '../../player/text/lesson-image.tsx';
 import { PartCard } from './part-card.tsx';
@@ -57,7 +57,7 @@ function Block({ block }: { block: SheetBlock }): JSX.Element {
     case 'table':
       return <Table {...block} Cell={Prose} />;
     case 'image':
-      return <Picture {...block} />;
+      return <SheetImage {...block} />;
     case 'code':
       return (
         <div className="space-y-1.5">
@@ -70,15 +70,15 @@ function Block({ block }: { block: SheetBlock }): JSX.Element {
 }
 
 /** Loading a picture tells its host who reads the sheet, so that needs a click. */
-function Picture({ alt, address }: Extract<SheetBlock, { kind: 'image' }>): JSX.Element {
+function SheetImage({ alt, address }: Extract<SheetBlock, { kind: 'image' }>): JSX.Element {
   const base = useSheet(({ open }) => open?.saved.address) || undefined;
-  const allowed = useSheet((state) => state.pictureHosts);
+  const allowed = useSheet((state) => state.imageHosts);
   const url = URL.canParse(address, base) ? new URL(address, base) : null;
-  const isOwn = url?.origin === location.origin || /^data:image\//i.test(address);
+  const isLocal = url?.origin === location.origin || /^data:image\//i.test(address);
   const description = alt || t`A picture`;
-  if (!url || !(isOwn || url.protocol === 'https:')) return <LessonImage kind="image" alt={description} url={null} />;
+  if (!url || !(isLocal || url.protocol === 'https:')) return <LessonImage kind="image" alt={description} url={null} />;
   const { host } = url;
-  if (isOwn || allowed.includes(host)) return <LessonImage kind="image" alt={description} url={url.href} />;
+  if (isLocal || allowed.includes(host)) return <LessonImage kind="image" alt={description} url={url.href} />;
   return (
     <p className="grid grid-cols-1 gap-1 rounded-control border border-dashed border-line2 p-1.5 text-small text-t2">
       {alt}
@@ -86,7 +86,7 @@ function Picture({ alt, address }: Extract<SheetBlock, { kind: 'image' }>): JSX.
         size="small"
         icon={Image}
         className="h-auto! min-h-6 whitespace-normal!"
-        onClick={() => allowPicturesFrom(host)}
+        onClick={() => allowImagesFrom(host)}
       >
         {t`Load the pictures from ${host}`}
       </Button>

@@ -8,18 +8,18 @@ import { Button, CloseButton } from '../../components/button.tsx';
 import { Menu, type MenuSection } from '../../components/menu.tsx';
 import { ResumedNote } from '../../player/controls/resumed-note.tsx';
 import { reportSheetFailure, restartSheet } from '../../player/sheet/sheet-activity.ts';
-import { type Open, revealBlock, titleOf, useSheet } from '../../player/sheet/sheet-store.ts';
+import { type Open, revealBlock, sheetTitle, useSheet } from '../../player/sheet/sheet-store.ts';
 import { leaveActivity } from '../../state/activity/switching.ts';
 import { setPanelExpanded } from '../../state/dock.ts';
 import { changeSettings } from '../../state/settings.ts';
 import { useReadingPosition } from './reading-position.ts';
 import { openSetup, SetupDialog } from './setup-dialog.tsx';
 import { Blocks } from './sheet-block.tsx';
-import { Browse } from './sheet-text.tsx';
+import { BrowseContext } from './sheet-text.tsx';
 import { TrialDialog } from './trial-dialog.tsx';
 
 /** The number of elements before the sheet's first block: one row of buttons. */
-const BEFORE_BLOCKS = 1;
+const FIRST_BLOCK_INDEX = 1;
 
 interface Props {
   onBrowse(url: string): void;
@@ -33,30 +33,30 @@ export function SheetPanel(props: Props): JSX.Element | null {
 }
 
 /** Scrolls to the bottom of a failed block, where its remedies are, unless the reader has scrolled elsewhere. */
-function revealEnd(card: Element | null | undefined, text: Element): void {
-  const [own, { bottom }] = [card?.getBoundingClientRect(), text.getBoundingClientRect()];
-  if (own && own.top < bottom && own.bottom > bottom) card?.scrollIntoView({ block: 'end' });
+function scrollToCardBottom(card: Element | null | undefined, text: Element): void {
+  const [cardBox, { bottom }] = [card?.getBoundingClientRect(), text.getBoundingClientRect()];
+  if (cardBox && cardBox.top < bottom && cardBox.bottom > bottom) card?.scrollIntoView({ block: 'end' });
 }
 
 function OpenSheet({ saved, sheet, onBrowse, onDraft }: Props & Open): JSX.Element {
   const text = useRef<HTMLElement>(null);
   const [isTrying, setTrying] = useState(false);
   useReadingPosition(text);
-  const goal = useSheet((state) => state.goal);
+  const scrollTarget = useSheet((state) => state.goal);
   useEffect(() => {
-    if (!goal) return;
+    if (!scrollTarget) return;
     const element =
-      'part' in goal
-        ? text.current?.querySelector(`[data-part="${CSS.escape(goal.part)}"]`)
-        : text.current?.children[BEFORE_BLOCKS + goal.block];
+      'part' in scrollTarget
+        ? text.current?.querySelector(`[data-part="${CSS.escape(scrollTarget.part)}"]`)
+        : text.current?.children[FIRST_BLOCK_INDEX + scrollTarget.block];
     revealBlock(null);
-    if ('hasFailed' in goal) return revealEnd(element, text.current!);
+    if ('hasFailed' in scrollTarget) return scrollToCardBottom(element, text.current!);
     element?.scrollIntoView({ block: 'start' });
     // A closing menu or dialog returns the focus to its button first.
     setTimeout(() =>
       (element?.querySelector('button') ?? (element as HTMLElement | null))?.focus({ preventScroll: true }),
     );
-  }, [goal]);
+  }, [scrollTarget]);
   const headings = sheet.blocks.flatMap((block, index) => (block.kind === 'heading' ? { ...block, index } : []));
   const contents = (): MenuSection[] => {
     const top = headings.reduce((least, { depth }) => Math.min(least, depth), Infinity);
@@ -67,7 +67,7 @@ function OpenSheet({ saved, sheet, onBrowse, onDraft }: Props & Open): JSX.Eleme
     }));
     return [{ items }];
   };
-  const tools = [
+  const menuItems = [
     {
       label: t`Try this sheet`,
       description: t`Plays it on a copy, and lists what does not work`,
@@ -95,11 +95,11 @@ function OpenSheet({ saved, sheet, onBrowse, onDraft }: Props & Open): JSX.Eleme
     <section aria-label={t`Lab sheet`} className="flex min-h-0 flex-1 flex-col">
       <header className="flex flex-none items-center pt-1.5 pb-1 pr-2 pl-4 phone:py-0">
         <div className="min-w-0 flex-1 text-small">
-          <h2 className="truncate font-semibold">{titleOf(sheet)}</h2>
+          <h2 className="truncate font-semibold">{sheetTitle(sheet)}</h2>
           {host && <p className="truncate text-small text-t2">{t`From ${host}`}</p>}
         </div>
         {headings.length > 1 && <Menu variant="quiet" size="small" sections={contents}>{t`Contents`}</Menu>}
-        <Menu variant="quiet" icon={Ellipsis} aria-label={t`Sheet options`} sections={[{ items: tools }]} />
+        <Menu variant="quiet" icon={Ellipsis} aria-label={t`Sheet options`} sections={[{ items: menuItems }]} />
         <Button
           variant="quiet"
           icon={ChevronDown}
@@ -120,9 +120,9 @@ function OpenSheet({ saved, sheet, onBrowse, onDraft }: Props & Open): JSX.Eleme
           <Button size="small" onClick={() => setTrying(true)}>{t`Try this sheet`}</Button>
           <Button size="small" onClick={() => openSetup()}>{t`Hosts and files…`}</Button>
         </div>
-        <Browse value={onBrowse}>
+        <BrowseContext value={onBrowse}>
           <Blocks blocks={sheet.blocks} />
-        </Browse>
+        </BrowseContext>
       </article>
       <SetupDialog saved={saved} setup={sheet.setup} />
       {isTrying && <TrialDialog document={saved.document} sheet={sheet} onClose={() => setTrying(false)} />}

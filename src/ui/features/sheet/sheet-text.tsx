@@ -5,18 +5,18 @@ import { createContext, type JSX, useContext, useState } from 'react';
 import { filledText } from '../../../course/sheets/fill-in.ts';
 import type { SheetInline, SheetPart, SheetText } from '../../../course/sheets/sheet.ts';
 import { inlineCode } from '../../components/surfaces.ts';
-import { ownPageAt } from '../../player/sheet/linked-pages.ts';
+import { sheetPageAt } from '../../player/sheet/linked-pages.ts';
 import { useSheet } from '../../player/sheet/sheet-store.ts';
 import { LessonText } from '../../player/text/lesson-text.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
 import { JumpLink } from './jump-link.tsx';
 import { PartCard } from './part-card.tsx';
-import { piecesOf, type Value, valuesIn } from './pieces.ts';
+import { piecesOf, type ValuePiece, valuesIn } from './pieces.ts';
 import { runPart } from './run-part.ts';
 import { ValueForm } from './value-form.tsx';
 
 /** Provides the function that opens a URL in the Browser tab. Features cannot import each other. */
-export const Browse = createContext<((url: string) => void) | null>(null);
+export const BrowseContext = createContext<((url: string) => void) | null>(null);
 
 export function Prose({ text }: { text: SheetText }): JSX.Element[] {
   return [...text.entries()].map(([index, inline]) => {
@@ -24,7 +24,7 @@ export function Prose({ text }: { text: SheetText }): JSX.Element[] {
     if (inline.kind === 'command') return <InlineCommand key={index} part={inline.part} />;
     if (inline.kind === 'jump') return <JumpLink key={index} {...inline} />;
     const saved = useSheet.getState().open?.saved;
-    const ownPage = inline.kind === 'link' && saved ? ownPageAt(inline.url, saved) : null;
+    const ownPage = inline.kind === 'link' && saved ? sheetPageAt(inline.url, saved) : null;
     if (ownPage) return <JumpLink key={index} text={inline.text} href={ownPage} page={0} />;
     // A lesson links bold text to the object of that name. In a sheet, such a match would be an accident.
     if (inline.kind === 'strong') return <strong key={index}>{inline.text}</strong>;
@@ -34,9 +34,9 @@ export function Prose({ text }: { text: SheetText }): JSX.Element[] {
 
 /** A command within a sentence. Once run, it becomes a full card, so that its host and text can be corrected. */
 function InlineCommand({ part }: { part: SheetPart }): JSX.Element {
-  const [isUsed, setUsed] = useState(false);
+  const [wasRun, setWasRun] = useState(false);
   const { host, text: command } = part;
-  if (isUsed)
+  if (wasRun)
     return (
       <div className="my-1.5">
         <PartCard part={part} />
@@ -44,7 +44,7 @@ function InlineCommand({ part }: { part: SheetPart }): JSX.Element {
     );
   const label = t`Run on ${host}: ${command}`;
   const run = (): void => {
-    setUsed(true);
+    setWasRun(true);
     if (part.kind === 'command') void runPart(part);
   };
   return (
@@ -63,8 +63,8 @@ function InlineCommand({ part }: { part: SheetPart }): JSX.Element {
 }
 
 function PageLink({ link: { text, url, host } }: { link: Extract<SheetInline, { kind: 'page' }> }): JSX.Element {
-  const browse = useContext(Browse);
-  const [missing, setMissing] = useState<Value>();
+  const browse = useContext(BrowseContext);
+  const [missing, setMissing] = useState<ValuePiece>();
   const open = (): void => {
     const pieces = piecesOf(url, host, useCluster.getState().snapshot);
     const address = filledText(pieces);

@@ -6,7 +6,7 @@ import type { PartVerdict } from '../../../protocol/sheet-trial.ts';
 import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import { WithCode } from '../../components/with-code.tsx';
-import { Failure } from '../../player/controls/file-controls.tsx';
+import { Failure } from '../../player/controls/failure.tsx';
 import { changePart, forgetVerdicts, revealBlock, type SheetState, useSheet } from '../../player/sheet/sheet-store.ts';
 import { call, onMessage } from '../../state/worker-client.ts';
 import { openSetup } from './setup-dialog.tsx';
@@ -17,9 +17,9 @@ interface Props {
   onClose(): void;
 }
 
-const MOST_BUTTONLESS = 50;
+const MAX_BUTTONLESS_ROWS = 50;
 
-const OUTCOMES: Record<PartVerdict['outcome'], string> = {
+const OUTCOME_LABELS: Record<PartVerdict['outcome'], string> = {
   works: t`Works`,
   ran: t`Ran`,
   fails: t`Fails`,
@@ -29,9 +29,9 @@ const OUTCOMES: Record<PartVerdict['outcome'], string> = {
 export function TrialDialog({ document, sheet: { parts, buttonless }, onClose }: Props): JSX.Element {
   const end = useTrial(document);
   const verdicts = useSheet((state) => state.verdicts);
-  const active = parts.filter(({ kind }) => kind !== 'output');
-  const rows = active.flatMap((part) => (verdicts[part.id] ? { ...verdicts[part.id]!, part } : []));
-  const [total, played] = [active.length, rows.length];
+  const runnableParts = parts.filter(({ kind }) => kind !== 'output');
+  const rows = runnableParts.flatMap((part) => (verdicts[part.id] ? { ...verdicts[part.id]!, part } : []));
+  const [total, played] = [runnableParts.length, rows.length];
   const working = rows.filter(({ outcome }) => outcome === 'works').length;
   const result =
     total === 0
@@ -41,15 +41,17 @@ export function TrialDialog({ document, sheet: { parts, buttonless }, onClose }:
     onClose();
     act();
   };
-  const unread = buttonless.length;
-  const goButton = (goal: SheetState['goal']): JSX.Element => (
-    <Button size="small" onClick={closeAnd(() => revealBlock(goal))}>{t`Go to the block`}</Button>
+  const buttonlessCount = buttonless.length;
+  const goButton = (scrollTarget: SheetState['goal']): JSX.Element => (
+    <Button size="small" onClick={closeAnd(() => revealBlock(scrollTarget))}>{t`Go to the block`}</Button>
   );
   return (
     <Dialog title={t`Try this sheet`} onClose={onClose}>
       <p role="status" className="font-semibold">
         {end ? result : t`Playing the sheet on a copy…`}{' '}
-        {end && unread > 0 && plural(unread, { one: '# command has no button.', other: '# commands have no button.' })}
+        {end &&
+          buttonlessCount > 0 &&
+          plural(buttonlessCount, { one: '# command has no button.', other: '# commands have no button.' })}
       </p>
       {!end && (
         <progress aria-label={t`Blocks played`} value={played} max={total} className="mt-1 w-full accent-accent" />
@@ -63,13 +65,13 @@ export function TrialDialog({ document, sheet: { parts, buttonless }, onClose }:
             <li key={row.part.id} className="flex items-start gap-3 border-t border-line py-2">
               <div className="min-w-0 flex-1">
                 <Verdict {...row} />
-                <Consequences rows={rows.filter(({ cause }) => cause === row.part.id)} />
+                <DependentFailures rows={rows.filter(({ cause }) => cause === row.part.id)} />
               </div>
               {goButton({ part: row.part.id })}
             </li>
           ))}
         {end &&
-          [...buttonless.slice(0, MOST_BUTTONLESS).entries()].map(([index, { command, block }]) => (
+          [...buttonless.slice(0, MAX_BUTTONLESS_ROWS).entries()].map(([index, { command, block }]) => (
             <li key={index} className="flex items-start gap-3 border-t border-line py-2">
               <div className="min-w-0 flex-1">
                 <code translate="no" className="line-clamp-2 font-mono">
@@ -96,12 +98,12 @@ function Verdict({ part, outcome, reason }: Row): JSX.Element {
         translate="no"
         className="line-clamp-2 font-mono whitespace-pre-line"
       >{`${part.host}: ${part.path || part.text}`}</code>
-      <b className={outcome === 'fails' ? 'text-danger' : ''}>{OUTCOMES[outcome]}.</b> <WithCode text={reason} />
+      <b className={outcome === 'fails' ? 'text-danger' : ''}>{OUTCOME_LABELS[outcome]}.</b> <WithCode text={reason} />
     </>
   );
 }
 
-function Consequences({ rows }: { rows: readonly Row[] }): JSX.Element | null {
+function DependentFailures({ rows }: { rows: readonly Row[] }): JSX.Element | null {
   const count = rows.length;
   if (count === 0) return null;
   return (
@@ -128,19 +130,19 @@ function useTrial(document: SheetDocument): { failure?: string } | null {
   const [end, setEnd] = useState<{ failure?: string } | null>(null);
   useEffect(() => {
     const run = Math.random().toString(36);
-    let isAwaited = true;
+    let isMounted = true;
     forgetVerdicts();
     onMessage(
       'sheet-verdict',
-      ({ run: of, verdict }) => isAwaited && of === run && changePart(verdict.part, { is: 'tried', verdict }),
+      ({ run: of, verdict }) => isMounted && of === run && changePart(verdict.part, { is: 'tried', verdict }),
     );
     call({ call: 'try-sheet', run, document }).then(
       ({ isComplete }) =>
-        isAwaited && setEnd(isComplete ? {} : { failure: t`The trial stopped before the end of the sheet.` }),
-      ({ message }: Error) => isAwaited && setEnd({ failure: message }),
+        isMounted && setEnd(isComplete ? {} : { failure: t`The trial stopped before the end of the sheet.` }),
+      ({ message }: Error) => isMounted && setEnd({ failure: message }),
     );
     return () => {
-      isAwaited = false;
+      isMounted = false;
       void call({ call: 'cancel-playtest', run });
     };
   }, [document]);

@@ -4,13 +4,13 @@ import { type JSX, type ReactNode, useEffect, useRef, useState } from 'react';
 import { Button } from '../../components/button.tsx';
 import { lineField } from '../../components/control-classes.ts';
 import { WithCode } from '../../components/with-code.tsx';
-import { setValue, useSheet } from '../../player/sheet/sheet-store.ts';
-import type { Value } from './pieces.ts';
+import { setPlaceholderValue, useSheet } from '../../player/sheet/sheet-store.ts';
+import type { ValuePiece } from './pieces.ts';
 
-const MOST_CHOICES = 12;
+const MAX_CHOICES = 12;
 
 interface Props {
-  piece: Value;
+  piece: ValuePiece;
   onClose(): void;
   /** Is called in place of `onClose` once there is a value. */
   onSet?(): void;
@@ -28,15 +28,15 @@ export function ValueForm({
   children,
 }: Props): JSX.Element {
   const [typed, setTyped] = useState<string | null>(null);
-  const isOwn = useSheet(({ open }) => Object.hasOwn(open?.saved.document.values ?? {}, key));
+  const isUserValue = useSheet(({ open }) => Object.hasOwn(open?.saved.document.values ?? {}, key));
   const input = useRef<HTMLInputElement>(null);
   useEffect(() => {
     input.current?.focus();
     input.current?.form?.scrollIntoView({ block: 'nearest' });
   }, []);
   const text = typed ?? value ?? '';
-  const use = (chosen: string): void => {
-    if (chosen !== value) setValue(key, chosen);
+  const applyValue = (chosen: string): void => {
+    if (chosen !== value) setPlaceholderValue(key, chosen);
     onSet();
   };
   return (
@@ -44,7 +44,7 @@ export function ValueForm({
       className="flex w-full flex-wrap gap-1.5 rounded-control bg-accent-soft p-2 text-small"
       onSubmit={(event) => {
         event.preventDefault();
-        use(text.trim());
+        applyValue(text.trim());
       }}
     >
       {value === null && why && (
@@ -63,14 +63,22 @@ export function ValueForm({
           className={`${lineField} font-mono`}
         />
       </label>
-      {choices.slice(0, MOST_CHOICES).map((choice) => (
-        <Button key={choice.value} size="small" translate="no" className="max-w-full" onClick={() => use(choice.value)}>
+      {choices.slice(0, MAX_CHOICES).map((choice) => (
+        <Button
+          key={choice.value}
+          size="small"
+          translate="no"
+          className="max-w-full"
+          onClick={() => applyValue(choice.value)}
+        >
           <span className="truncate">{choice.label}</span>
         </Button>
       ))}
       {children}
       <div className="flex w-full flex-wrap justify-end gap-1.5">
-        {isOwn && <Button size="small" className="mr-auto" onClick={() => use('')}>{t`Forget my value`}</Button>}
+        {isUserValue && (
+          <Button size="small" className="mr-auto" onClick={() => applyValue('')}>{t`Forget my value`}</Button>
+        )}
         {onSkip && <Button size="small" variant="quiet" onClick={onSkip}>{t`Skip`}</Button>}
         <Button size="small" variant="quiet" onClick={onClose}>{t`Cancel`}</Button>
         <Button size="small" variant="primary" type="submit" disabled={text.trim() === ''}>{t`Use this value`}</Button>

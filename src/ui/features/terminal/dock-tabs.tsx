@@ -26,7 +26,7 @@ export function DockTabs({ host, isCovered, hasDocument }: DockTabsProps): JSX.E
   const hasTraffic = useCapability('traffic');
   const isWide = useMedia(WIDE);
   const readerMode = useSettings((state) => state.readerMode);
-  const hostButton = {
+  const hostButtonProps = {
     variant: 'quiet',
     size: 'small',
     translate: 'no',
@@ -36,17 +36,17 @@ export function DockTabs({ host, isCovered, hasDocument }: DockTabsProps): JSX.E
     <>
       {!hasShells || isCovered ? (
         <Button
-          {...hostButton}
-          aria-label={hasShells ? hostButton['aria-label'] : undefined}
+          {...hostButtonProps}
+          aria-label={hasShells ? hostButtonProps['aria-label'] : undefined}
           className={isCovered ? '' : 'font-semibold text-t1!'}
-          onClick={() => enter(host)}
+          onClick={() => openTerminal(host)}
         >
           {/* A watched swarm's terminal moves to another manager in a fail-over, so only its prompt names one. */}
           {hasShells ? host : t`Terminal`}
         </Button>
       ) : (
         <Menu
-          {...hostButton}
+          {...hostButtonProps}
           placement="top start"
           sections={() => hostSections(host)}
           className="font-semibold text-t1!"
@@ -102,7 +102,7 @@ function SideBySideButton(): JSX.Element | null {
   );
 }
 
-function enter(host: string): void {
+function openTerminal(host: string): void {
   showTerminal(host);
   // The menu holds the focus until it has closed.
   setTimeout(requestTerminalFocus);
@@ -122,7 +122,7 @@ function hostSections(current: string): MenuSection[] {
     checked: name === current,
     disabled: !power,
     onAction: () => {
-      enter(name);
+      openTerminal(name);
       // A host whose shell waits for its editor has nothing else to show.
       if (useEditors.getState().documents.some(({ host }) => host === name)) showTab('editor');
     },

@@ -7,9 +7,9 @@ import { send } from '../../state/worker-client.ts';
 
 /** Hand-written files are far smaller than this. */
 const MAX_BYTES = 1_000_000;
-const MOST_FILES = 20;
+const MAX_FILES = 20;
 
-export function takeDroppedFiles(element: HTMLElement, host: string): void {
+export function acceptDroppedFiles(element: HTMLElement, host: string): void {
   const onDragOver = (event: DragEvent) => {
     if (!event.dataTransfer?.types.includes('Files')) return;
     event.preventDefault();
@@ -23,23 +23,23 @@ export function takeDroppedFiles(element: HTMLElement, host: string): void {
     onDragLeave();
     if (!event.dataTransfer?.types.includes('Files')) return;
     event.preventDefault();
-    void take(host, [...event.dataTransfer.files]);
+    void copyToHost(host, [...event.dataTransfer.files]);
   };
   element.addEventListener('dragover', onDragOver);
   element.addEventListener('dragleave', onDragLeave);
   element.addEventListener('drop', onDrop);
 }
 
-async function take(host: string, files: readonly File[]): Promise<void> {
+async function copyToHost(host: string, files: readonly File[]): Promise<void> {
   const texts: { name: string; text: string }[] = [];
-  for (const file of files.slice(0, MOST_FILES)) {
+  for (const file of files.slice(0, MAX_FILES)) {
     const read = await readText(file);
     const { name } = file;
     if ('text' in read) texts.push({ name, text: read.text });
     else printNote(host, read.refusal);
   }
   const count = files.length;
-  if (count > MOST_FILES) printNote(host, t`Only the first ${MOST_FILES} of ${count} files were read.`);
+  if (count > MAX_FILES) printNote(host, t`Only the first ${MAX_FILES} of ${count} files were read.`);
   if (texts.length > 0) send({ type: 'terminal-drop', host, files: texts });
 }
 

@@ -5,71 +5,71 @@
 import { FitAddon } from '@xterm/addon-fit';
 import type { Terminal } from '@xterm/xterm';
 import { useDock } from '../../state/dock.ts';
-import { noteProjectedHeight, projectedTypeSize, useProjectedTerminal } from '../../state/projected-terminal.ts';
+import { noteProjectedHeight, projectedFontSize, useProjectedTerminal } from '../../state/projected-terminal.ts';
 import { useTerminalTextSize } from '../../state/terminal-text-size.ts';
 import { throttled } from '../../state/throttle.ts';
 import { onCommandRun } from '../../state/worker-client.ts';
-import type { TableFit } from './fit-tables.ts';
-import { type Excerpt, lastCommands } from './last-commands.ts';
+import type { TerminalFit } from './fit-tables.ts';
+import { lastCommandRows, type RowRange } from './last-commands.ts';
 
 const MAX_WINDOW_SHARE = 0.42;
 /** The font shrinks to this share of the chosen size at most. A table that still does not fit scrolls. */
-const LEAST_TYPE_SHARE = 0.65;
+const MIN_FONT_SCALE = 0.65;
 const REFIT_MS = 60;
 /** A terminal that has been lowered shows this many of its last rows. */
 const LOWERED_ROWS = 2;
 
-export function fitProjector(terminal: Terminal, element: HTMLElement, host: string): TableFit {
+export function fitProjector(terminal: Terminal, element: HTMLElement, host: string): TerminalFit {
   const addon = new FitAddon();
   terminal.loadAddon(addon);
   const inner = terminal.element!.parentElement!;
   const screen = inner.querySelector<HTMLElement>('.xterm-screen')!;
   Object.assign(element.style, { overflowY: 'auto', scrollbarWidth: 'none', maxHeight: '100%', height: '0' });
 
-  let lowerings = useDock.getState().lowerings;
+  let loweringsAtLastCommand = useDock.getState().lowerings;
   const stopCounting = onCommandRun(() => {
-    lowerings = useDock.getState().lowerings;
+    loweringsAtLastCommand = useDock.getState().lowerings;
   });
 
-  const excerpt = (): Excerpt => {
+  const visibleRows = (): RowRange => {
     const { isTyping, stepHosts } = useProjectedTerminal.getState();
     const count = stepHosts?.filter((one) => one === host).length ?? 1;
     const { active } = terminal.buffer;
     if (active.type === 'alternate') return { start: 0, end: terminal.rows, tableColumns: 0 };
-    const whole = lastCommands(active, count, isTyping);
+    const allRows = lastCommandRows(active, count, isTyping);
     // A talk's step refers to its output, so that stays visible.
-    const isLowered = stepHosts === null && lowerings !== useDock.getState().lowerings;
-    return isLowered ? { ...whole, start: Math.max(whole.start, whole.end - LOWERED_ROWS) } : whole;
+    const isLowered = stepHosts === null && loweringsAtLastCommand !== useDock.getState().lowerings;
+    return isLowered ? { ...allRows, start: Math.max(allRows.start, allRows.end - LOWERED_ROWS) } : allRows;
   };
 
   /** Trying sizes is slow, so it is repeated only when one of its inputs has changed. */
-  let fitted = '';
-  const fitType = ({ start, end, tableColumns }: Excerpt): void => {
-    const chosen = Math.round(projectedTypeSize() * useTerminalTextSize.getState().projected);
+  let lastInputs = '';
+  const fitFontSize = ({ start, end, tableColumns }: RowRange): void => {
+    const preferredSize = Math.round(projectedFontSize() * useTerminalTextSize.getState().projected);
     // The prompt takes a row even where it is not shown.
     const tableRows = tableColumns && Math.max(end, terminal.buffer.active.cursorY + 1) - start;
-    const inputs = [chosen, tableColumns, tableRows, element.offsetWidth, innerHeight].join();
-    if (inputs === fitted) return;
+    const inputs = [preferredSize, tableColumns, tableRows, element.offsetWidth, innerHeight].join();
+    if (inputs === lastInputs) return;
     Object.assign(inner.style, { width: '', height: `${Math.round(innerHeight * MAX_WINDOW_SHARE)}px` });
-    for (let size = chosen; ; size--) {
+    for (let size = preferredSize; ; size--) {
       terminal.options.fontSize = size;
-      const room = addon.proposeDimensions();
-      if (!room || Number.isNaN(room.cols)) return;
-      const isWider = tableColumns > room.cols;
+      const available = addon.proposeDimensions();
+      if (!available || Number.isNaN(available.cols)) return;
+      const isWider = tableColumns > available.cols;
       // Wrapped rows are counted again after the resize.
-      const isTaller = tableColumns <= terminal.cols && tableRows > room.rows;
-      if ((isWider || isTaller) && size - 1 >= chosen * LEAST_TYPE_SHARE) continue;
-      if (isWider) inner.style.width = `${Math.ceil((element.offsetWidth * tableColumns) / room.cols)}px`;
-      terminal.resize(Math.max(tableColumns, room.cols), room.rows);
-      fitted = inputs;
+      const isTaller = tableColumns <= terminal.cols && tableRows > available.rows;
+      if ((isWider || isTaller) && size - 1 >= preferredSize * MIN_FONT_SCALE) continue;
+      if (isWider) inner.style.width = `${Math.ceil((element.offsetWidth * tableColumns) / available.cols)}px`;
+      terminal.resize(Math.max(tableColumns, available.cols), available.rows);
+      lastInputs = inputs;
       return;
     }
   };
 
   const fit = (): void => {
     if (element.offsetParent === null) return;
-    fitType(excerpt());
-    const { start, end } = excerpt();
+    fitFontSize(visibleRows());
+    const { start, end } = visibleRows();
     const rowHeight = screen.offsetHeight / terminal.rows;
     const top = Math.max(0, start);
     const height = Math.round(Math.max(0, end - top) * rowHeight);

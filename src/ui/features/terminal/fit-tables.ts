@@ -8,25 +8,25 @@ import { useTerminalTextSize } from '../../state/terminal-text-size.ts';
 import { onCommandRun } from '../../state/worker-client.ts';
 import { TableWidth } from './table-width.ts';
 
-const TYPE_SIZE = 13;
+const FONT_SIZE = 13;
 
-export interface TableFit {
+export interface TerminalFit {
   fit(): void;
   write(data: string): void;
   stop(): void;
 }
 
 /** `element` scrolls, and contains the terminal's own element. */
-export function fitTables(terminal: Terminal, element: HTMLElement, host: string): TableFit {
+export function fitTables(terminal: Terminal, element: HTMLElement, host: string): TerminalFit {
   const addon = new FitAddon();
   terminal.loadAddon(addon);
   const table = new TableWidth();
-  let isInSight = true;
+  let isVisible = true;
   const refit = (): void => {
     const inner = terminal.element?.parentElement;
     if (element.offsetParent === null || !inner) return;
     const { scrollLeft } = element;
-    terminal.options.fontSize = Math.round(TYPE_SIZE * useTerminalTextSize.getState().docked);
+    terminal.options.fontSize = Math.round(FONT_SIZE * useTerminalTextSize.getState().docked);
     inner.style.width = '';
     const visible = addon.proposeDimensions();
     if (!visible || Number.isNaN(visible.cols)) return;
@@ -34,15 +34,15 @@ export function fitTables(terminal: Terminal, element: HTMLElement, host: string
     if (isWider) inner.style.width = `${Math.ceil((element.offsetWidth * table.columns) / visible.cols)}px`;
     // A scrollbar may have taken a row.
     const { rows } = addon.proposeDimensions() ?? visible;
-    terminal.resize(isWider ? table.columns : visible.cols, isInSight ? rows : terminal.rows);
+    terminal.resize(isWider ? table.columns : visible.cols, isVisible ? rows : terminal.rows);
     element.scrollLeft = scrollLeft;
   };
   // Until xterm has noticed that it is in sight again, it scrolls by its old height, which would hide the last rows.
-  const sight = new IntersectionObserver((entries) => {
-    isInSight = entries.at(-1)!.isIntersecting;
+  const visibility = new IntersectionObserver((entries) => {
+    isVisible = entries.at(-1)!.isIntersecting;
     refit();
   });
-  sight.observe(element);
+  visibility.observe(element);
   const narrow = (): void => {
     if (table.columns === 0) return;
     table.reset();
@@ -53,7 +53,7 @@ export function fitTables(terminal: Terminal, element: HTMLElement, host: string
     const visibleColumns = (terminal.cols * element.clientWidth) / element.scrollWidth;
     if (terminal.buffer.active.cursorX + data.length >= visibleColumns - 2) narrow();
   });
-  const stopNarrowing = onCommandRun((on) => on === host && narrow());
+  const stopNarrowing = onCommandRun((commandHost) => commandHost === host && narrow());
   return {
     fit: refit,
     write: (data) => {
@@ -62,7 +62,7 @@ export function fitTables(terminal: Terminal, element: HTMLElement, host: string
       terminal.write(data);
     },
     stop: () => {
-      sight.disconnect();
+      visibility.disconnect();
       stopNarrowing();
     },
   };

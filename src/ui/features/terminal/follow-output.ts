@@ -13,20 +13,20 @@ export function followOutput(terminal: Terminal, element: HTMLElement, host: str
     if (isFollowing && !isAtEnd()) terminal.scrollToBottom();
   };
   const options = { capture: true, passive: true };
-  const letGo = (): void => {
+  const stopFollowing = (): void => {
     isFollowing = false;
   };
-  for (const type of ['wheel', 'pointerdown']) element.addEventListener(type, letGo, options);
+  for (const type of ['wheel', 'pointerdown']) element.addEventListener(type, stopFollowing, options);
   // A click that only focuses the terminal is not scrolling.
   const resumeAtEnd = (): void => {
     isFollowing ||= isAtEnd();
   };
   element.addEventListener('pointerup', resumeAtEnd, options);
-  element.addEventListener('keydown', ({ key }) => key === 'PageUp' && letGo(), options);
+  element.addEventListener('keydown', ({ key }) => key === 'PageUp' && stopFollowing(), options);
   terminal.onRender(follow);
   terminal.onWriteParsed(follow);
-  return onCommandRun((on) => {
-    if (on !== host) return;
+  return onCommandRun((commandHost) => {
+    if (commandHost !== host) return;
     isFollowing = true;
     follow();
   });

@@ -4,7 +4,7 @@ import { TableWidth } from './table-width.ts';
 
 const PROMPT = /^[\w-]+@[\w.-]+:[~/][^$]*\$( |$)/;
 
-export interface Excerpt {
+export interface RowRange {
   /** The first row, counted from the top of the screen. It is negative if it has scrolled out. */
   start: number;
   /** The row after the last. */
@@ -14,17 +14,17 @@ export interface Excerpt {
 }
 
 /** Returns the rows of the last `count` commands and their output. `withPrompt` adds the prompt below them. */
-export function lastCommands(buffer: IBuffer, count: number, withPrompt: boolean): Excerpt {
+export function lastCommandRows(buffer: IBuffer, count: number, withPrompt: boolean): RowRange {
   const { baseY, cursorY } = buffer;
-  const [open, ...earlier] = linesUpFrom(buffer, baseY + cursorY);
-  const isOutput = count > 0 && open!.text !== '' && !PROMPT.test(open!.text);
-  let end = withPrompt || isOutput ? baseY + cursorY + 1 : open!.row;
+  const [cursorLine, ...earlier] = linesUpFrom(buffer, baseY + cursorY);
+  const isOutput = count > 0 && cursorLine!.text !== '' && !PROMPT.test(cursorLine!.text);
+  let end = withPrompt || isOutput ? baseY + cursorY + 1 : cursorLine!.row;
   // A progress display moves the cursor up, and so does the editing of a long line.
   if (withPrompt || isOutput)
     for (let row = end; row < buffer.length; row++) if (buffer.getLine(row)?.translateToString(true)) end = row + 1;
   const commands = earlier.filter(({ text }) => PROMPT.test(text));
   const hasLostPrompt = count > 0 && commands.length === 0 && baseY > 0;
-  const start = hasLostPrompt ? 0 : (commands.slice(0, count).at(-1) ?? open!).row;
+  const start = hasLostPrompt ? 0 : (commands.slice(0, count).at(-1) ?? cursorLine!).row;
   const table = new TableWidth();
   for (const { row, text } of earlier.toReversed()) if (row >= start) table.read(`${text}\n`);
   return { start: start - baseY, end: end - baseY, tableColumns: table.columns };

@@ -2,10 +2,10 @@
 import type { Terminal } from '@xterm/xterm';
 import { palettes } from '../../look/palette.ts';
 import { useProjectedTerminal } from '../../state/projected-terminal.ts';
-import { keepMarked, type Subject } from './marks.ts';
+import { keepMarked, type MarkSource } from './marks.ts';
 import { promptPattern } from './names-in-line.ts';
 
-const PROOF: Subject<string> = {
+const PROOF: MarkSource<string> = {
   current: () => useProjectedTerminal.getState().proof,
   subscribe: (listener) => useProjectedTerminal.subscribe(({ proof }, before) => proof !== before.proof && listener()),
   refreshMs: 60,

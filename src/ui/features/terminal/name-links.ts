@@ -6,9 +6,9 @@
 import type { ILink, Terminal } from '@xterm/xterm';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import { palettes } from '../../look/palette.ts';
-import { openPage } from '../../state/asked-page.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { hasManual, manualAddress } from '../../state/manual.ts';
+import { openPage } from '../../state/requested-page.ts';
 import { HOVERED, keepMarked } from './marks.ts';
 import { type NameInLine, namesInLine } from './names-in-line.ts';
 
@@ -20,17 +20,17 @@ function namesAt(terminal: Terminal, line: number, host: string): NameInLine[] {
 }
 
 /** `onHover` is called when the pointer enters or leaves a link. Returns a function that stops the marking. */
-export function linkNames(terminal: Terminal, host: string, hovering: (ref: ObjectRef | null) => void): () => void {
+export function linkNames(terminal: Terminal, host: string, onHover: (ref: ObjectRef | null) => void): () => void {
   terminal.registerLinkProvider({
-    provideLinks: (y, found) => {
+    provideLinks: (y, callback) => {
       const names = namesAt(terminal, y - 1, host).filter(({ target }) => !('manual' in target) || hasManual());
-      found(names.length === 0 ? undefined : names.map((name) => linkOf(name, y, hovering)));
+      callback(names.length === 0 ? undefined : names.map((name) => linkOf(name, y, onHover)));
     },
   });
   return markHovered(terminal, host);
 }
 
-function linkOf({ from, to, target }: NameInLine, y: number, hovering: (ref: ObjectRef | null) => void): ILink {
+function linkOf({ from, to, target }: NameInLine, y: number, onHover: (ref: ObjectRef | null) => void): ILink {
   const ref = 'ref' in target ? target.ref : null;
   return {
     range: { start: { x: from + 1, y }, end: { x: to, y } },
@@ -41,8 +41,8 @@ function linkOf({ from, to, target }: NameInLine, y: number, hovering: (ref: Obj
       else if ('manual' in target) window.open(manualAddress(target.manual), '_blank', 'noreferrer');
       else useCluster.getState().select(target.ref);
     },
-    hover: () => ref && hovering(ref),
-    leave: () => ref && hovering(null),
+    hover: () => ref && onHover(ref),
+    leave: () => ref && onHover(null),
   };
 }
 

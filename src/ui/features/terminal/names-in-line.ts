@@ -28,7 +28,7 @@ export function namesInLine(line: string, snapshot: Snapshot, host: string): Nam
     found.push({ from: note.index, to: note.index + note[0].length, target: { manual } });
   }
   for (const match of line.slice(start).matchAll(/https?:\/\/[\w.-]+(?::\d+)?(?:\/[^\s"'<>)]*)?/g)) {
-    const url = pageIn(match[0], snapshot, host);
+    const url = clusterUrl(match[0], snapshot, host);
     if (url) found.push({ from: start + match.index, to: start + match.index + match[0].length, target: { url } });
   }
   for (const match of line.slice(start).matchAll(/[A-Za-z0-9][\w.-]*/g)) {
@@ -36,7 +36,7 @@ export function namesInLine(line: string, snapshot: Snapshot, host: string): Nam
     const name = match[0].replace(/[.-]+$/, '');
     if (from < end || found.some((page) => from >= page.from && from < page.to)) continue;
     const ref = objectNamed(snapshot, name);
-    if (!ref || !isApart(line, from, from + name.length, ref)) continue;
+    if (!ref || !isStandalone(line, from, from + name.length, ref)) continue;
     end = from + name.length;
     found.push({ from, to: end, target: { ref } });
   }
@@ -47,13 +47,13 @@ export function namesInLine(line: string, snapshot: Snapshot, host: string): Nam
  * Returns true if the name stands alone. `nginx` in `nginx:1.26` and `web` in `--name=/web` do not; the names in
  * `node1:8080` and `web.1@node1` do.
  */
-function isApart(line: string, from: number, to: number, ref: ObjectRef): boolean {
+function isStandalone(line: string, from: number, to: number, ref: ObjectRef): boolean {
   const isPrefix = line[to] === ':' && /\S/.test(line[to + 1] ?? ' ');
   if (isPrefix && !(ref.startsWith('machine:') && /^:\d+(?![\w.])/.test(line.slice(to)))) return false;
   return !/[-/_.]/.test(line[from - 1] ?? ' ') || line.slice(0, from).endsWith('//');
 }
 
-function pageIn(url: string, snapshot: Snapshot, host: string): string | null {
+function clusterUrl(url: string, snapshot: Snapshot, host: string): string | null {
   const name = /^https?:\/\/([\w.-]+)/.exec(url)?.[1] ?? '';
   if (name === 'localhost' || name === '127.0.0.1') return url.replace(name, host);
   return snapshot.machines.some((machine) => machine.name === name || machine.address === name) ? url : null;
@@ -83,12 +83,12 @@ function objectNamed({ machines, nodes, services, tasks }: Snapshot, word: strin
 /** `web.1.ID` names one task. `web.1` names the slot's task that should be running, or else its first. */
 function taskNamed(tasks: Snapshot['tasks'], word: string): TaskView | undefined {
   const [prefix, last] = splitAtLastDot(word);
-  const isIn = ({ serviceName, slot, nodeId }: TaskView, [service, place]: [string, string]): boolean =>
-    serviceName === service && (slot > 0 ? String(slot) : nodeId) === place;
+  const isInSlot = ({ serviceName, slot, nodeId }: TaskView, [service, slotOrNode]: [string, string]): boolean =>
+    serviceName === service && (slot > 0 ? String(slot) : nodeId) === slotOrNode;
   const exact = tasks.find(({ id }) => id === last);
-  if (exact && isIn(exact, splitAtLastDot(prefix))) return exact;
+  if (exact && isInSlot(exact, splitAtLastDot(prefix))) return exact;
   const slot: [string, string] = [prefix, last];
-  const inSlot = tasks.filter((task) => isIn(task, slot));
+  const inSlot = tasks.filter((task) => isInSlot(task, slot));
   return inSlot.findLast(({ desiredState }) => desiredState === 'running') ?? inSlot[0];
 }
 

@@ -4,58 +4,58 @@ import { isDockRaised, noteOutputRows, useDock } from '../../state/dock.ts';
 import { isRunningScript, onCommandRun } from '../../state/worker-client.ts';
 
 /** The rows for a program that takes the whole screen, such as `watch`. */
-const FULL_SCREEN = 24;
+const FULL_SCREEN_ROWS = 24;
 /** Compose cuts its progress display to the terminal's height, so its output never shows how many rows it needs. */
-const FITS_ITSELF = /\bdocker[ -]compose\b[^|;&]* (up|down|create|start|stop|restart|kill|rm|pull|push)\b/;
+const COMPOSE_PROGRESS = /\bdocker[ -]compose\b[^|;&]* (up|down|create|start|stop|restart|kill|rm|pull|push)\b/;
 
 /** Output can precede the snapshot whose narration lowers the dock. This delay keeps it from bouncing. */
-const STORY_LAG_MS = 120;
+const REPORT_DELAY_MS = 120;
 
 export function reportOutputRows(terminal: Terminal, host: string): { markCommand(): void; stop(): void } {
-  let command: IMarker | undefined;
-  let lowerings = useDock.getState().lowerings;
+  let commandMarker: IMarker | undefined;
+  let loweringsAtLastCommand = useDock.getState().lowerings;
   let timer: ReturnType<typeof setTimeout> | undefined;
   let restingRows = 0;
   /** The most rows that the command has taken. A progress display moves the cursor up again. */
-  let most = 0;
-  const note = (rows: number): void => {
+  let maxRows = 0;
+  const reportRows = (rows: number): void => {
     if (!isDockRaised(useDock.getState())) restingRows = terminal.rows;
-    if (rows <= most) return;
-    most = rows;
+    if (rows <= maxRows) return;
+    maxRows = rows;
     noteOutputRows(rows, restingRows);
   };
-  const forget = (): void => {
-    command?.dispose();
-    command = undefined;
+  const clearMarker = (): void => {
+    commandMarker?.dispose();
+    commandMarker = undefined;
   };
   const report = (): void => {
     timer = undefined;
-    if (!command || lowerings !== useDock.getState().lowerings) return;
+    if (!commandMarker || loweringsAtLastCommand !== useDock.getState().lowerings) return;
     const { type, baseY, cursorY } = terminal.buffer.active;
-    note(type === 'alternate' ? FULL_SCREEN : baseY + cursorY - command.line + 1);
+    reportRows(type === 'alternate' ? FULL_SCREEN_ROWS : baseY + cursorY - commandMarker.line + 1);
   };
   terminal.onWriteParsed(() => {
-    timer ??= setTimeout(report, STORY_LAG_MS);
+    timer ??= setTimeout(report, REPORT_DELAY_MS);
   });
   const mark = (): void => {
-    forget();
-    command = terminal.registerMarker(terminal.buffer.active.cursorX === 0 ? -1 : 0);
+    clearMarker();
+    commandMarker = terminal.registerMarker(terminal.buffer.active.cursorX === 0 ? -1 : 0);
   };
   // xterm parses its input later, so the mark waits in the same queue.
   const markCommand = (): void => terminal.write('', mark);
-  const stopMarking = onCommandRun((on, line) => {
+  const stopMarking = onCommandRun((commandHost, line) => {
     clearTimeout(timer);
     report();
-    forget();
-    lowerings = useDock.getState().lowerings;
-    most = 0;
-    if (on !== host) return;
+    clearMarker();
+    loweringsAtLastCommand = useDock.getState().lowerings;
+    maxRows = 0;
+    if (commandHost !== host) return;
     markCommand();
-    if (FITS_ITSELF.test(line) && !isRunningScript()) note(FULL_SCREEN);
+    if (COMPOSE_PROGRESS.test(line) && !isRunningScript()) reportRows(FULL_SCREEN_ROWS);
   });
   const stop = (): void => {
     stopMarking();
-    forget();
+    clearMarker();
   };
   return { markCommand, stop };
 }

@@ -12,15 +12,15 @@ export function PreviewOfLine({ host }: { host: string | null }) {
   return (
     <div role="status" className="pointer-events-none absolute inset-2 z-[5] flex items-end justify-end">
       {preview ? (
-        <Verdicts preview={preview} />
+        <PreviewResult preview={preview} />
       ) : (
-        host !== null && isDestructive && <Hint onClick={() => sendInput(host, PREVIEW_KEY)} />
+        host !== null && isDestructive && <PreviewButton onClick={() => sendInput(host, PREVIEW_KEY)} />
       )}
     </div>
   );
 }
 
-function Hint({ onClick }: { onClick(): void }) {
+function PreviewButton({ onClick }: { onClick(): void }) {
   return (
     <button
       type="button"
@@ -36,7 +36,7 @@ function Hint({ onClick }: { onClick(): void }) {
   );
 }
 
-function Verdicts({ preview }: { preview: Preview }) {
+function PreviewResult({ preview }: { preview: Preview }) {
   const { host, seconds } = preview;
   return (
     <section

@@ -9,7 +9,7 @@ import {
   beginProjecting,
   endProjecting,
   openPrompt,
-  projectedTypeSize,
+  projectedFontSize,
   stopTyping,
   useProjectedTerminal,
 } from '../../state/projected-terminal.ts';
@@ -30,15 +30,15 @@ export function ProjectedTerminal(): JSX.Element {
     closeTab();
     return endProjecting;
   }, []);
-  const resting = Math.ceil(RESERVED_EMS * projectedTypeSize()) + PADDING;
-  const rows = Math.max(useSlowToShrink(height, isTyping) + PADDING, resting);
+  const restingHeight = Math.ceil(RESERVED_EMS * projectedFontSize()) + PADDING;
+  const rowsHeight = Math.max(useDelayedShrink(height, isTyping) + PADDING, restingHeight);
   const isOpen = isTyping || hasOtherTab;
-  const shown = hasOtherTab ? windowHeight * 0.45 : rows + (isOpen ? TABS_HEIGHT : 0);
+  const shownHeight = hasOtherTab ? windowHeight * 0.45 : rowsHeight + (isOpen ? TABS_HEIGHT : 0);
   return (
     <div
       onFocusCapture={openPrompt}
       className={`relative z-10 flex-none ${isOpen || height > 0 ? '' : 'opacity-0'}`}
-      style={{ height: shown, marginTop: resting - shown }}
+      style={{ height: shownHeight, marginTop: restingHeight - shownHeight }}
     >
       <TerminalPanel isProjected hidesTabs={!isOpen} heightButton={<Controls />} />
     </div>
@@ -48,13 +48,13 @@ export function ProjectedTerminal(): JSX.Element {
 const SHRINK_DELAY_MS = 800;
 
 /** Between Enter and the output, the terminal must not shrink only to grow again. */
-function useSlowToShrink(height: number, isSlow: boolean): number {
-  const [held, setHeld] = useState(height);
+function useDelayedShrink(height: number, isDelayed: boolean): number {
+  const [delayed, setDelayed] = useState(height);
   useEffect(() => {
-    const timer = setTimeout(() => setHeld(height), SHRINK_DELAY_MS);
+    const timer = setTimeout(() => setDelayed(height), SHRINK_DELAY_MS);
     return () => clearTimeout(timer);
   }, [height]);
-  return isSlow ? Math.max(held, height) : height;
+  return isDelayed ? Math.max(delayed, height) : height;
 }
 
 function Controls(): JSX.Element {
@@ -65,16 +65,16 @@ function Controls(): JSX.Element {
   };
   return (
     <div className="ml-auto flex gap-1">
-      {([-1, 1] as const).map((by) => (
+      {([-1, 1] as const).map((direction) => (
         <Button
-          key={by}
+          key={direction}
           variant="quiet"
           size="small"
-          icon={by > 0 ? AArrowUp : AArrowDown}
-          aria-label={by > 0 ? t`Larger terminal text` : t`Smaller terminal text`}
-          aria-disabled={nextTerminalTextSize(by) === undefined}
+          icon={direction > 0 ? AArrowUp : AArrowDown}
+          aria-label={direction > 0 ? t`Larger terminal text` : t`Smaller terminal text`}
+          aria-disabled={nextTerminalTextSize(direction) === undefined}
           className="aria-disabled:opacity-45"
-          onClick={() => changeTerminalTextSize(by)}
+          onClick={() => changeTerminalTextSize(direction)}
         />
       ))}
       <Button variant="quiet" size="small" onClick={close}>{t`Stop typing (Esc)`}</Button>

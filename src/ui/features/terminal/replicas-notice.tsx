@@ -1,23 +1,24 @@
 /** Explains why the REPLICAS column of `docker service ls` differs from the view. The output stays Docker's own. */
 import { type JSX, useEffect, useState } from 'react';
 import { useCluster } from '../../state/cluster-store.ts';
-import { useRemedies } from '../../state/findings.ts';
-import { dockerFigure, dockerRemark } from '../../state/service-status.ts';
+import { useHelpLimits } from '../../state/findings.ts';
+import { dockerReplicas, replicasMismatchText } from '../../state/service-status.ts';
 import { onCommandRun, onTerminalOutput } from '../../state/worker-client.ts';
 
 const LISTS_SERVICES = /\bdocker\s+(service\s+(ls|list)|stack\s+services)\b/;
-const ROW = /(\S+) +(?:replicated|global) +(\d+\/\d+)/g;
+const REPLICAS_ROW = /(\S+) +(?:replicated|global) +(\d+\/\d+)/g;
 
 export function ReplicasNotice({ host }: { host: string }): JSX.Element | null {
   const [printed, setPrinted] = useState<Record<string, string> | null>(null);
   useEffect(() => {
     let isListing = false;
-    const stopCommands = onCommandRun((on, line) => {
-      isListing = on === host && LISTS_SERVICES.test(line);
+    const stopCommands = onCommandRun((commandHost, line) => {
+      isListing = commandHost === host && LISTS_SERVICES.test(line);
       setPrinted(null);
     });
-    const stopOutput = onTerminalOutput((on, output) => {
-      const rows = isListing && on === host ? [...output.matchAll(ROW)].map((row) => row.slice(1)) : [];
+    const stopOutput = onTerminalOutput((commandHost, output) => {
+      const rows =
+        isListing && commandHost === host ? [...output.matchAll(REPLICAS_ROW)].map((row) => row.slice(1)) : [];
       if (rows.length > 0) setPrinted((before) => ({ ...before, ...Object.fromEntries(rows) }));
     });
     // The notice would cover a long command.
@@ -29,11 +30,11 @@ export function ReplicasNotice({ host }: { host: string }): JSX.Element | null {
       removeEventListener('keydown', dismiss, true);
     };
   }, [host]);
-  const isGraded = useRemedies((state) => state.isGraded);
+  const isGraded = useHelpLimits((state) => state.isGraded);
   const remark = useCluster(({ snapshot, withheld, terminalWaits }) => {
     if (!printed || !snapshot || withheld || isGraded || terminalWaits[host]) return undefined;
-    const current = snapshot.services.filter((service) => printed[service.name] === dockerFigure(snapshot, service));
-    return current.map((service) => dockerRemark(snapshot, service)).find(Boolean);
+    const current = snapshot.services.filter((service) => printed[service.name] === dockerReplicas(snapshot, service));
+    return current.map((service) => replicasMismatchText(snapshot, service)).find(Boolean);
   });
   return remark ? <p className="rounded-control border border-line2 bg-card px-3 text-small">{remark}</p> : null;
 }

@@ -5,7 +5,7 @@
 import type { IBuffer, IMarker, Terminal } from '@xterm/xterm';
 
 /** Progress bars and spinners, which are not read out. */
-const DRAWINGS = /\[=*> *\]|[\u2800-\u28ff]/g;
+const PROGRESS_GRAPHICS = /\[=*> *\]|[\u2800-\u28ff]/g;
 
 /** Text that changes merely because time passes. It is read with its line, but does not make the line new. */
 const CLOCKS = [
@@ -18,7 +18,7 @@ const CLOCKS = [
   /(?<=\bUp )(?:Less than a|About an?|\d+) \w+/,
 ];
 
-const spoken = (line: string): string => line.replace(DRAWINGS, '').replace(/\s+/g, ' ').trim();
+const spoken = (line: string): string => line.replace(PROGRESS_GRAPHICS, '').replace(/\s+/g, ' ').trim();
 const withoutClocks = (line: string): string => CLOCKS.reduce((text, clock) => text.replace(clock, ''), spoken(line));
 
 interface Screen {
@@ -71,7 +71,7 @@ function newText(before: Screen, lines: readonly string[], typed = ''): string[]
   const unmatched = before.lines.filter((_, index) => index !== before.cursorLine).map(withoutClocks);
   const changes = lines.map((line, index) => {
     const unfinished = index === before.cursorLine && before.lines[index];
-    if (unfinished) return editOf(unfinished, line, typed);
+    if (unfinished) return changedPart(unfinished, line, typed);
     const match = unmatched.indexOf(withoutClocks(line));
     if (match < 0) return line;
     unmatched.splice(match, 1);
@@ -81,13 +81,13 @@ function newText(before: Screen, lines: readonly string[], typed = ''): string[]
 }
 
 /** Returns the cursor's line from its first changed word, or nothing if the user has only typed or deleted. */
-function editOf(before: string, line: string, typed: string): string {
-  let same = 0;
-  while (same < line.length && line[same] === before[same]) same++;
-  const rest = line.slice(same);
-  const isTyped = typed.includes(rest.trim()) || rest === typed + before.slice(same);
-  if (isTyped || before.slice(same).endsWith(rest)) return '';
-  return line.slice(line.lastIndexOf(' ', same) + 1);
+function changedPart(before: string, line: string, typed: string): string {
+  let commonLength = 0;
+  while (commonLength < line.length && line[commonLength] === before[commonLength]) commonLength++;
+  const rest = line.slice(commonLength);
+  const isTyped = typed.includes(rest.trim()) || rest === typed + before.slice(commonLength);
+  if (isTyped || before.slice(commonLength).endsWith(rest)) return '';
+  return line.slice(line.lastIndexOf(' ', commonLength) + 1);
 }
 
 function startOfLine(buffer: IBuffer, row: number): number {

@@ -7,26 +7,26 @@ import { useCluster } from '../../state/cluster-store.ts';
 import { showTerminal } from '../../state/dock.ts';
 import { typeCommand } from '../../state/terminal-sessions.ts';
 import { useElementSize } from '../../views/canvas/element-size.ts';
-import { suggestions } from './suggestions.ts';
+import { suggestCommands } from './suggestions.ts';
 
 /** The width of a character of the 13 px monospaced font, and a chip's padding and gap. */
 const CHARACTER_WIDTH = 7.85;
 const CHIP_EXTRA = 24;
-const MOST_SHOWN = 3;
+const MAX_CHIPS = 3;
 
 export function SuggestedCommands({ host, className }: { host: string; className: string }) {
   const [row, size] = useElementSize<HTMLFieldSetElement>();
-  let room = size.width;
+  let freeWidth = size.width;
   const lines = useCluster(({ snapshot, selection }) =>
-    snapshot ? suggestions(snapshot, host, selection).join('\n') : '',
+    snapshot ? suggestCommands(snapshot, host, selection).join('\n') : '',
   );
   const shown = lines
     .split('\n')
-    .slice(0, MOST_SHOWN)
+    .slice(0, MAX_CHIPS)
     .filter((command) => {
       const width = command.length * CHARACTER_WIDTH + CHIP_EXTRA;
-      if (command === '' || width > room) return false;
-      room -= width;
+      if (command === '' || width > freeWidth) return false;
+      freeWidth -= width;
       return true;
     });
   const run = (command: string) => {

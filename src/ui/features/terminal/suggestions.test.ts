@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { MachineView } from '../../../protocol/snapshot.ts';
 import { LAPTOP } from '../../../protocol/start.ts';
 import { steadySwarm, withMachine } from '../../../testing/fixtures/ui/snapshots.ts';
-import { suggestions } from './suggestions.ts';
+import { suggestCommands } from './suggestions.ts';
 import { liveHost } from './terminal-host.ts';
 
 const steady = steadySwarm({ managers: 3, workers: 2, services: [{ name: 'web', replicas: 6 }] });
@@ -52,31 +52,31 @@ describe('suggested commands', () => {
       'docker service rollback web',
     ],
   ])('%s', (_, snapshot, host, selection, command) => {
-    expect(suggestions(snapshot, host, selection).slice(0, 3)).toContainEqual(expect.stringContaining(command));
+    expect(suggestCommands(snapshot, host, selection).slice(0, 3)).toContainEqual(expect.stringContaining(command));
   });
 
   it('neither curl nor scale a published database', () => {
     const ports = [{ published: 3307, target: 3306, protocol: 'tcp', mode: 'ingress' }];
     const db = { ...web, id: 'db', name: 'db', image: 'mysql:8', ports };
     const site = { ...web, ports: [{ ...ports[0], published: 8080, target: 80 }] };
-    expect(suggestions({ ...steady, services: [db, site] }, 'node1', null)).toEqual([
+    expect(suggestCommands({ ...steady, services: [db, site] }, 'node1', null)).toEqual([
       'docker service ls',
       'docker service scale web=10',
       'curl localhost:8080',
     ]);
-    expect(suggestions({ ...steady, services: [db] }, 'node1', 'service:db')).toEqual(['docker service ps db']);
+    expect(suggestCommands({ ...steady, services: [db] }, 'node1', 'service:db')).toEqual(['docker service ps db']);
   });
 
   it("take the clients' route through a proxy", () => {
     const ports = [{ published: 80, target: 80, protocol: 'tcp', mode: 'ingress' }];
     const network = { loads: [{ web: [{ port: 80, host: 'shop.test', path: '/api', tls: false }] }] };
-    expect(suggestions({ ...steady, services: [{ ...web, ports }], network }, 'node1', null)).toContain(
+    expect(suggestCommands({ ...steady, services: [{ ...web, ports }], network }, 'node1', null)).toContain(
       "curl -H 'Host: shop.test' localhost/api",
     );
   });
 
   it('offer a worker nothing that needs a manager', () => {
-    const commands = suggestions(steady, 'node4', null);
+    const commands = suggestCommands(steady, 'node4', null);
     expect(commands).toContain('docker ps');
     expect(commands.filter((command) => /^docker (node|service)/.test(command))).toEqual([]);
   });

@@ -11,19 +11,19 @@ import { machineNamed, nodeWithId, serviceWithId, splitRef, taskWithId } from '.
 import { hasEnded } from '../../views/canvas/task-states.ts';
 
 /** Returns commands for the terminal of `hostName`, the most useful first. None of them removes anything. */
-export function suggestions(snapshot: Snapshot, hostName: string | null, selection: ObjectRef | null): string[] {
+export function suggestCommands(snapshot: Snapshot, hostName: string | null, selection: ObjectRef | null): string[] {
   const host = machineNamed(snapshot, hostName);
   const { story } = snapshot;
-  const isTelling = story && story.phase.is !== 'recap';
+  const isNarrating = story && story.phase.is !== 'recap';
   const hasDeadHost = snapshot.machines.some(({ power }) => !power);
   const service =
     selectedService(snapshot, selection) ??
-    (isTelling || hasDeadHost ? serviceActedOn(snapshot) : undefined) ??
+    (isNarrating || hasDeadHost ? serviceActedOn(snapshot) : undefined) ??
     serviceOfInterest(snapshot);
-  const inspect = service ? `docker service ps ${service.name}` : 'docker service ls';
+  const listTasks = service ? `docker service ps ${service.name}` : 'docker service ls';
   // The shell of a real swarm is on none of the nodes, and a troubleshooting exercise hides each host's state.
   if (!hasCapability('shells') || !host || host.known === 'node')
-    return [...new Set(['docker node ls', 'docker service ls', inspect])];
+    return [...new Set(['docker node ls', 'docker service ls', listTasks])];
   if (!host.power) return [];
   if (host.daemon === 'stopped') return ['sudo systemctl start docker'];
   if (host.swarm === 'locked') return ['docker swarm unlock', 'docker info'];
@@ -33,23 +33,23 @@ export function suggestions(snapshot: Snapshot, hostName: string | null, selecti
       snapshot.quorum ? 'docker-machine ls' : `docker swarm init --advertise-addr ${host.address}`,
       'docker info',
     ];
-  const request = requestTo(snapshot, [...(service ? [service] : []), ...snapshot.services]);
+  const request = curlCommands(snapshot, [...(service ? [service] : []), ...snapshot.services]);
   if (host.role !== 'manager') return ['docker ps', ...request, 'docker info'];
   // While a change is narrated, the leader and the counts keep changing, so the suggestions ignore them.
-  if (isTelling ? story.steps.includes('quorum-lost') : !snapshot.quorum?.leader)
+  if (isNarrating ? story.steps.includes('quorum-lost') : !snapshot.quorum?.leader)
     return ['docker node ls', ...request, 'docker ps'];
-  if (hasDeadHost || (isTelling && service)) {
-    const isOfNodes = hasDeadHost || lostHosts(snapshot).size > 0;
-    return [isOfNodes ? 'docker node ls' : 'docker service ls', inspect, ...request];
+  if (hasDeadHost || (isNarrating && service)) {
+    const isAboutNodes = hasDeadHost || lostHosts(snapshot).size > 0;
+    return [isAboutNodes ? 'docker node ls' : 'docker service ls', listTasks, ...request];
   }
   if (!service) return ['docker node ls', 'docker service create --name web --replicas 4 -p 80:80 nginx:1.26'];
-  if (service.updateStatus?.state === 'paused') return [inspect, `docker service rollback ${service.name}`];
+  if (service.updateStatus?.state === 'paused') return [listTasks, `docker service rollback ${service.name}`];
   if (service.running < service.desired) return ['docker service ls', `docker service ps --no-trunc ${service.name}`];
   const node = selectedNode(snapshot, selection);
   const overview = snapshot.services.length > 1 ? 'docker service ls' : 'docker node ls';
-  const first = node ? `docker node ps ${node.name}` : selection ? inspect : overview;
-  const scaled = selectedService(snapshot, selection) ?? application(snapshot, service);
-  const scale = isScalable(scaled) ? `docker service scale ${scaled.name}=${scaled.desired + 4}` : inspect;
+  const first = node ? `docker node ps ${node.name}` : selection ? listTasks : overview;
+  const scaled = selectedService(snapshot, selection) ?? serviceToScale(snapshot, service);
+  const scale = isScalable(scaled) ? `docker service scale ${scaled.name}=${scaled.desired + 4}` : listTasks;
   return [...new Set([first, scale, ...request])];
 }
 
@@ -102,10 +102,10 @@ const isScalable = (service: ServiceView): boolean =>
   service.mode === 'replicated' && isStateless(service) && !service.ports.some(({ mode }) => mode === 'host');
 
 /** Returns the service to scale: the one that a proxy calls, or else this one, or else any that is scalable. */
-function application(snapshot: Snapshot, service: ServiceView): ServiceView {
+function serviceToScale(snapshot: Snapshot, service: ServiceView): ServiceView {
   const called = canProxy(service) ? callNeighbours(service.id, 'called', snapshot) : [];
-  const behind = snapshot.services.filter(({ id }) => called.includes(id));
-  return [...behind, service, ...snapshot.services].find(isScalable) ?? service;
+  const backends = snapshot.services.filter(({ id }) => called.includes(id));
+  return [...backends, service, ...snapshot.services].find(isScalable) ?? service;
 }
 
 function selectedNode(snapshot: Snapshot, selection: ObjectRef | null): MachineView | undefined {
@@ -113,7 +113,7 @@ function selectedNode(snapshot: Snapshot, selection: ObjectRef | null): MachineV
 }
 
 /** Returns a `curl` command for the first published web port. Behind a proxy, it uses the clients' host and path. */
-function requestTo({ network }: Snapshot, services: readonly ServiceView[]): string[] {
+function curlCommands({ network }: Snapshot, services: readonly ServiceView[]): string[] {
   const port = services.flatMap(webPortsOf).find(({ mode }) => mode === 'ingress')?.published;
   if (port === undefined) return [];
   const route = network?.loads.flatMap(({ web = [] }) => web).find((one) => one.port === port && !one.tls);

@@ -1,8 +1,8 @@
 /** Measures the tables in a terminal's output, which arrives in pieces of any length. */
 
-const ESCAPES = /\u001b\[[0-9;?]*[A-Za-z]/g;
+const ANSI_ESCAPES = /\u001b\[[0-9;?]*[A-Za-z]/g;
 /** Rows that are wider than this are wrapped. */
-const MOST_COLUMNS = 400;
+const MAX_COLUMNS = 400;
 
 export class TableWidth {
   /** The length of the longest row since the last reset. */
@@ -12,11 +12,11 @@ export class TableWidth {
 
   read(data: string): void {
     const lines = (this.#unfinished + data).split('\n');
-    this.#unfinished = (lines.pop() ?? '').slice(-4 * MOST_COLUMNS);
+    this.#unfinished = (lines.pop() ?? '').slice(-4 * MAX_COLUMNS);
     for (const line of lines) {
-      const row = line.replace(ESCAPES, '').trimEnd().split('\r').at(-1) ?? '';
+      const row = line.replace(ANSI_ESCAPES, '').trimEnd().split('\r').at(-1) ?? '';
       this.#isInTable = row.includes('   ') && (this.#isInTable || isHeader(row));
-      if (this.#isInTable) this.columns = Math.max(this.columns, Math.min(row.length, MOST_COLUMNS));
+      if (this.#isInTable) this.columns = Math.max(this.columns, Math.min(row.length, MAX_COLUMNS));
     }
   }
 

@@ -16,37 +16,37 @@ export default function TerminalBody({ host }: { host: string }) {
   // A new cluster gets new terminals.
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new `sessionNumber` means a new cluster.
   useEffect(() => {
-    const made = views.current;
+    const created = views.current;
     return () => {
-      for (const view of made.values()) void view.then((done) => done.dispose());
-      made.clear();
+      for (const view of created.values()) void view.then((ready) => ready.dispose());
+      created.clear();
     };
   }, [sessionNumber]);
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: in a new cluster, the host has a new terminal.
   useEffect(() => {
-    let current = true;
+    let isCurrent = true;
     const shown = viewOf(views.current, host, parent.current);
     void shown.then((view) => {
-      if (!current) return;
+      if (!isCurrent) return;
       for (const sibling of parent.current?.children ?? []) (sibling as HTMLElement).hidden = sibling !== view.element;
       view.fit();
       if (takeFocusRequest(host)) view.focus();
     });
-    const watch = new ResizeObserver(() => void shown.then((view) => current && view.fit()));
-    if (parent.current) watch.observe(parent.current);
+    const resizeObserver = new ResizeObserver(() => void shown.then((view) => isCurrent && view.fit()));
+    if (parent.current) resizeObserver.observe(parent.current);
     const onFocus = () => void shown.then((view) => takeFocusRequest(host) && view.focus());
     document.addEventListener('swarmscope:focus-terminal', onFocus);
     return () => {
-      current = false;
-      watch.disconnect();
+      isCurrent = false;
+      resizeObserver.disconnect();
       document.removeEventListener('swarmscope:focus-terminal', onFocus);
     };
   }, [host, sessionNumber]);
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: a newly shown host's terminal needs the mode too.
   useEffect(() => {
-    for (const view of views.current.values()) void view.then((done) => done.setScreenReaderMode(readerMode));
+    for (const view of views.current.values()) void view.then((ready) => ready.setScreenReaderMode(readerMode));
   }, [readerMode, host, sessionNumber]);
 
   return <div ref={parent} translate="no" className="absolute inset-0 overflow-hidden" />;

@@ -10,7 +10,7 @@ import { moveTerminal } from '../../state/terminal-sessions.ts';
 /** Returns the chosen host while it exists, otherwise the first one. */
 export function useTerminalHost(): string | null {
   const chosen = useDock((state) => state.terminalHost);
-  return useCluster(({ start, snapshot }) => onlyShell(start) ?? hostOf(snapshot, chosen)?.name ?? null);
+  return useCluster(({ start: scenario, snapshot }) => onlyShell(scenario) ?? hostOf(snapshot, chosen)?.name ?? null);
 }
 
 function hostOf(snapshot: Snapshot | null, chosen: string | null): MachineView | undefined {
@@ -26,11 +26,11 @@ export function liveHost(machines: readonly MachineView[]): MachineView | undefi
 
 /** Starts to keep the terminal on a live host. Called once. */
 export function startFollowingLiveHost(): void {
-  const follow = (): void => {
-    const world = useCluster.getState();
-    const { snapshot } = world;
+  const leaveDeadHost = (): void => {
+    const cluster = useCluster.getState();
+    const { snapshot } = cluster;
     // Reviewing an earlier failure does not move the terminal.
-    if (!snapshot || !hasCapability('shells') || isPast(world)) return;
+    if (!snapshot || !hasCapability('shells') || isPast(cluster)) return;
     const current = hostOf(snapshot, useDock.getState().terminalHost);
     if (!current || current.power) return;
     const target = liveHost(snapshot.machines);
@@ -42,9 +42,9 @@ export function startFollowingLiveHost(): void {
     moveTerminal(from, to, t`${from} went down, so this terminal moved to ${to}.`);
   };
   useCluster.subscribe((state, before) => {
-    if (state.snapshot?.machines !== before.snapshot?.machines || isPast(state) !== isPast(before)) follow();
+    if (state.snapshot?.machines !== before.snapshot?.machines || isPast(state) !== isPast(before)) leaveDeadHost();
   });
   useDock.subscribe((state, before) => {
-    if (state.terminalHost !== before.terminalHost) follow();
+    if (state.terminalHost !== before.terminalHost) leaveDeadHost();
   });
 }

@@ -22,10 +22,10 @@ import { SuggestedCommands } from './suggested-commands.tsx';
 import { useTerminalHost } from './terminal-host.ts';
 import { WaitNotice } from './wait-notice.tsx';
 
-const browserWindow = () => import('./browser/browser-window.tsx');
-const BrowserWindow = lazyWithRetry(browserWindow);
-const editorPane = () => import('./editor/editor-pane.tsx');
-const EditorPane = lazyWithRetry(editorPane);
+const importBrowserWindow = () => import('./browser/browser-window.tsx');
+const BrowserWindow = lazyWithRetry(importBrowserWindow);
+const importEditorPane = () => import('./editor/editor-pane.tsx');
+const EditorPane = lazyWithRetry(importEditorPane);
 const PreviewOfLine = lazyAfter(engineRuns, async () => ({
   default: (await import('./preview-of-line.tsx')).PreviewOfLine,
 }));
@@ -39,7 +39,7 @@ export async function loadTerminal(): Promise<typeof import('./terminal-body.tsx
 
 /** Loads the code of the Browser and the editor. */
 export async function loadBrowserAndEditor(): Promise<void> {
-  await Promise.all([browserWindow(), editorPane()]);
+  await Promise.all([importBrowserWindow(), importEditorPane()]);
 }
 
 interface TerminalPanelProps {
@@ -72,7 +72,7 @@ export function TerminalPanel({
   const hasLesson = useHasLesson();
   const editor = useEditorOf(host);
   const sessionNumber = useCluster((state) => state.sessionNumber);
-  const isRecorded = useCluster((state) => state.isRecorded);
+  const isEngineLoading = useCluster((state) => state.isRecorded);
   // biome-ignore lint/correctness/useExhaustiveDependencies: a new cluster needs a new session.
   useEffect(() => {
     let isCurrent = true;
@@ -126,7 +126,7 @@ export function TerminalPanel({
           data-theme="dark"
           className={`absolute inset-y-0 left-0 flex flex-col text-t1 ${isBeside ? 'w-1/2' : 'w-full'} ${isCovered ? 'invisible' : ''}`}
         >
-          {isRecorded && <p className="px-4 font-mono text-small text-t2">{t`Loading the simulator`}</p>}
+          {isEngineLoading && <p className="px-4 font-mono text-small text-t2">{t`Loading the simulator`}</p>}
           <div className="relative min-h-0 flex-1">{host && <TerminalBody host={host} />}</div>
           {host && <WaitNotice host={host} />}
           <PreviewOfLine host={host} />

@@ -4,7 +4,7 @@ import { t } from '@lingui/core/macro';
 import { ChevronsRight, Play } from 'lucide-react';
 import type { JSX, ReactNode } from 'react';
 import type { TerminalWait } from '../../../protocol/terminal-time.ts';
-import { lookAt, setPlaying } from '../../actions/time-control.ts';
+import { seekTo, setPlaying } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
 import { isPhoneNow } from '../../state/breakpoints.ts';
 import { useCluster } from '../../state/cluster-store.ts';
@@ -33,9 +33,9 @@ function Reason({ wait }: { wait: TerminalWait }): ReactNode {
   // Playing would only let the command time out.
   if (isHeld) return <span className="pr-3">{t`This command is waiting, because Raft messages are held.`}</span>;
   const isPaused = wait === 'paused';
-  const goOn = (): void => {
+  const resume = (): void => {
     if (isPaused) setPlaying(true);
-    else void lookAt('now');
+    else void seekTo('now');
     // The button disappears. On a phone, the focus would open the keyboard.
     if (!isPhoneNow()) requestTerminalFocus();
   };
@@ -44,7 +44,7 @@ function Reason({ wait }: { wait: TerminalWait }): ReactNode {
       {isPaused
         ? t`This command is waiting, because time is paused.`
         : t`This command is waiting, because you are viewing the past.`}
-      <Button variant="inverse" size="small" icon={isPaused ? Play : ChevronsRight} onClick={goOn}>
+      <Button variant="inverse" size="small" icon={isPaused ? Play : ChevronsRight} onClick={resume}>
         {isPaused ? t`Play to continue` : t`Back to now`}
       </Button>
     </>

@@ -5,7 +5,7 @@
 
 import { t } from '@lingui/core/macro';
 import { Terminal } from '@xterm/xterm';
-import { themeOf } from '../../look/terminal-theme.ts';
+import { terminalThemeOf } from '../../look/terminal-theme.ts';
 import { markProof } from './mark-proof.ts';
 import '@xterm/xterm/css/xterm.css';
 import type { ObjectRef } from '../../../protocol/events.ts';
@@ -18,7 +18,7 @@ import { clearPreview } from '../../state/preview-state.ts';
 import { stopTyping, useProjectedTerminal } from '../../state/projected-terminal.ts';
 import { attachSink, PREVIEW_KEY, resizeTerminal, sendInput, sendTyped } from '../../state/terminal-sessions.ts';
 import { useTerminalTextSize } from '../../state/terminal-text-size.ts';
-import { takeDroppedFiles } from './drop-files.ts';
+import { acceptDroppedFiles } from './drop-files.ts';
 import { fitProjector } from './fit-projector.ts';
 import { fitTables } from './fit-tables.ts';
 import { followOutput } from './follow-output.ts';
@@ -54,7 +54,7 @@ export async function createTerminalView(host: string, parent: HTMLElement): Pro
     cursorBlink: false,
     cursorInactiveStyle: 'outline',
     scrollback: 2000,
-    theme: themeOf('dark'),
+    theme: terminalThemeOf('dark'),
     minimumContrastRatio: isProjected ? 7 : 4.5,
     // Needed for the decorations that mark the selected object's rows.
     allowProposedApi: true,
@@ -63,25 +63,25 @@ export async function createTerminalView(host: string, parent: HTMLElement): Pro
   inner.className = 'h-full';
   terminal.open(inner);
   terminal.textarea?.setAttribute('aria-label', t`Terminal of ${host}. Shift+Escape leaves it.`);
-  terminal.attachCustomKeyEventHandler((event) => keepForPreview(event, host) && keepForTerminal(event, terminal));
+  terminal.attachCustomKeyEventHandler((event) => handlePreviewKey(event, host) && handleTerminalKey(event, terminal));
   terminal.onData((data) => sendTyped(host, data));
   terminal.onResize(({ cols, rows }) => resizeTerminal(host, cols, rows));
   const stopLinks = linkNames(terminal, host, watchHover(terminal, element));
   const stopMarking = markSelected(terminal);
-  const stopProving = markProof(terminal);
+  const stopMarkingProof = markProof(terminal);
   // xterm takes the focus on a mouse event, which not every browser sends for a tap.
   element.addEventListener('click', () => terminal.focus());
-  takeDroppedFiles(element, host);
+  acceptDroppedFiles(element, host);
   const stopFollowing = followOutput(terminal, element, host);
   const rows = isProjected ? null : reportOutputRows(terminal, host);
-  const tables = (isProjected ? fitProjector : fitTables)(terminal, element, host);
-  const stopSizing = useTerminalTextSize.subscribe(tables.fit);
-  tables.fit();
-  const detach = attachSink(host, { write: tables.write, markCommand: rows?.markCommand });
+  const sizing = (isProjected ? fitProjector : fitTables)(terminal, element, host);
+  const stopSizing = useTerminalTextSize.subscribe(sizing.fit);
+  sizing.fit();
+  const detach = attachSink(host, { write: sizing.write, markCommand: rows?.markCommand });
   let stopReaderMode: (() => void) | null = null;
   return {
     element,
-    fit: tables.fit,
+    fit: sizing.fit,
     focus: () => terminal.focus(),
     setScreenReaderMode: (on) => {
       if (on === (stopReaderMode !== null)) return;
@@ -91,10 +91,10 @@ export async function createTerminalView(host: string, parent: HTMLElement): Pro
     dispose: () => {
       detach();
       stopReaderMode?.();
-      tables.stop();
+      sizing.stop();
       stopLinks();
       stopMarking();
-      stopProving();
+      stopMarkingProof();
       stopFollowing();
       rows?.stop();
       stopSizing();
@@ -109,7 +109,7 @@ export async function createTerminalView(host: string, parent: HTMLElement): Pro
  * Returns true if xterm should handle the key. Tab completes, so Shift+Escape is the keyboard's way out. Ctrl+V is left
  * to the browser, and so is Ctrl+C while text is selected; without a selection it interrupts.
  */
-function keepForTerminal(event: KeyboardEvent, terminal: Terminal): boolean {
+function handleTerminalKey(event: KeyboardEvent, terminal: Terminal): boolean {
   if (event.type !== 'keydown') return true;
   if (isPageKeyInTerminal(event)) return false;
   if (event.key === 'Escape' && event.shiftKey) {
@@ -136,7 +136,7 @@ function keepForTerminal(event: KeyboardEvent, terminal: Terminal): boolean {
  * Handles the keys of the command preview, and returns true if xterm should get the key. Any key closes a preview;
  * Escape does only that. On a Mac, Option-P types a letter and has to be translated.
  */
-function keepForPreview(event: KeyboardEvent, host: string): boolean {
+function handlePreviewKey(event: KeyboardEvent, host: string): boolean {
   if (event.type !== 'keydown' || ['Alt', 'Control', 'Meta', 'Shift'].includes(event.key)) return true;
   if (event.altKey && event.code === 'KeyP') {
     event.preventDefault();
@@ -155,16 +155,16 @@ async function fontLoaded(): Promise<void> {
  * Highlights in the view the object named by the row under the pointer. A name directly under the pointer takes
  * precedence.
  */
-function watchHover(terminal: Terminal, element: HTMLElement): (named: ObjectRef | null) => void {
+function watchHover(terminal: Terminal, element: HTMLElement): (hoveredName: ObjectRef | null) => void {
   let row = -1;
-  let named: ObjectRef | null = null;
-  let told: ObjectRef | null = null;
-  const tell = () => {
-    const ref = named ?? (row < 0 ? null : refInRow(terminal, row));
+  let hoveredName: ObjectRef | null = null;
+  let reported: ObjectRef | null = null;
+  const updateHover = () => {
+    const ref = hoveredName ?? (row < 0 ? null : refInRow(terminal, row));
     // Mouse events follow pointer events, so the view may already have set a hover of its own.
     const { hover, setHover } = useCluster.getState();
-    if (ref !== null || hover === told) setHover(ref);
-    told = ref;
+    if (ref !== null || hover === reported) setHover(ref);
+    reported = ref;
   };
   const onMove = (event: MouseEvent) => {
     const screen = element.querySelector('.xterm-screen')?.getBoundingClientRect();
@@ -172,17 +172,17 @@ function watchHover(terminal: Terminal, element: HTMLElement): (named: ObjectRef
     const next = Math.floor(((event.clientY - screen.top) / screen.height) * terminal.rows);
     if (next === row) return;
     row = next;
-    tell();
+    updateHover();
   };
   const onLeave = () => {
     row = -1;
-    named = null;
-    tell();
+    hoveredName = null;
+    updateHover();
   };
   element.addEventListener('mousemove', onMove);
   element.addEventListener('pointerleave', onLeave);
   return (ref) => {
-    named = ref;
-    tell();
+    hoveredName = ref;
+    updateHover();
   };
 }

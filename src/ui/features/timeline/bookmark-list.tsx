@@ -15,19 +15,21 @@ import {
 import { Button, CloseButton } from '../../components/button.tsx';
 import { timeText } from '../../narration/time-text.ts';
 import { type ClusterState, useCluster } from '../../state/cluster-store.ts';
-import { reportedEndOf } from './track-axis.ts';
+import { newestReportedTime } from './track-axis.ts';
 
 /** Returns the newest time of a branch, or -1 if the branch no longer exists. */
 function endOfBranch(state: ClusterState, branch: number): number {
-  return branch === state.branch ? reportedEndOf(state) : (state.branches.find(({ id }) => id === branch)?.end ?? -1);
+  return branch === state.branch
+    ? newestReportedTime(state)
+    : (state.branches.find(({ id }) => id === branch)?.end ?? -1);
 }
 
 export function BookmarkList(): JSX.Element {
   const sessionNumber = useCluster((state) => state.sessionNumber);
-  const current = useCluster((state) => state.branch);
+  const currentBranch = useCluster((state) => state.branch);
   const list = useBookmarks((state) => bookmarksOf(state, sessionNumber));
   const isUndone = useCluster(useShallow((state) => list.map(({ at, branch }) => at > endOfBranch(state, branch))));
-  const [added, setAdded] = useState(0);
+  const [addedId, setAddedId] = useState(0);
   return (
     <>
       <div className="flex min-h-7 items-center justify-between">
@@ -36,7 +38,7 @@ export function BookmarkList(): JSX.Element {
           size="small"
           icon={Bookmark}
           shortcut="m"
-          onClick={() => setAdded(addBookmark())}
+          onClick={() => setAddedId(addBookmark())}
         >{t`Add a bookmark`}</Button>
       </div>
       <ul aria-label={t`Bookmarks`}>
@@ -49,7 +51,7 @@ export function BookmarkList(): JSX.Element {
                 aria-label={t`Name of the bookmark at ${time}`}
                 value={name}
                 // biome-ignore lint/a11y/noAutofocus: a new bookmark is named next.
-                autoFocus={id === added}
+                autoFocus={id === addedId}
                 onFocus={(event) => event.target.select()}
                 onChange={(event) => renameBookmark(id, event.target.value)}
                 className="h-6 min-w-0 flex-1 rounded-control border border-line2 bg-stage px-2 phone:h-11"
@@ -62,7 +64,7 @@ export function BookmarkList(): JSX.Element {
               >
                 {isUndone[index]
                   ? t`${time} was undone`
-                  : branch === current
+                  : branch === currentBranch
                     ? t`Go to ${time}`
                     : t`Go to ${time}, branch ${branch}`}
               </Button>

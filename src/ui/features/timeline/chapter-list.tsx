@@ -3,7 +3,7 @@
 import { t } from '@lingui/core/macro';
 import { type CSSProperties, type JSX, memo } from 'react';
 import { currentOf } from '../../../protocol/story.ts';
-import { lookAt } from '../../actions/time-control.ts';
+import { seekTo } from '../../actions/time-control.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { showHistory } from '../../state/side-panel.ts';
 import { useElementSize } from '../../views/canvas/element-size.ts';
@@ -11,14 +11,14 @@ import type { Measure } from '../../views/canvas/geometry.ts';
 import { useMeasure } from '../../views/canvas/measure.ts';
 import { durationText, stepLabels } from './chapter-text.ts';
 import type { Chapter } from './chapters.ts';
-import { MIN_SHARE, type Span } from './rail.tsx';
-import { LABEL } from './track-axis.ts';
+import { MIN_SEGMENT_SHARE, type TrackSpan } from './rail.tsx';
+import { LABEL_FONT } from './track-axis.ts';
 import { stuckStepOf } from './use-chapters.ts';
 
 /** A track of fewer pixels names only the current step. */
-export const NARROW_TRACK = 400;
+export const NARROW_TRACK_WIDTH = 400;
 
-interface Row {
+interface LabelRow {
   width: number;
   measure: Measure;
   /** The current step's label may use the whole row, and the others are left out. */
@@ -31,13 +31,13 @@ interface Props {
 }
 
 export default memo(function ChapterList({ chapters, current }: Props): JSX.Element {
-  const stuck = useCluster(stuckStepOf);
-  const isCounting = useCluster(
+  const stuckStep = useCluster(stuckStepOf);
+  const awaitsHeartbeats = useCluster(
     ({ snapshot }) => snapshot?.story && currentOf(snapshot.story).phase.is === 'heartbeats',
   );
   const [list, { width }] = useElementSize<HTMLOListElement>();
-  const isInStory = current.story !== null || (current.kind === 'gap' && stuck !== undefined);
-  const row = { width, measure: useMeasure(), isSolo: width < NARROW_TRACK && isInStory };
+  const isInStory = current.story !== null || (current.kind === 'gap' && stuckStep !== undefined);
+  const row = { width, measure: useMeasure(), isSolo: width < NARROW_TRACK_WIDTH && isInStory };
   return (
     <ol ref={list} aria-label={t`Steps`} className="track-chapters">
       {chapters.map((chapter, index) => {
@@ -45,14 +45,14 @@ export default memo(function ChapterList({ chapters, current }: Props): JSX.Elem
         const key = `${kind} ${entries[0]?.key ?? index}`;
         const item = { chapter, row, isCurrent: chapter === current };
         if (!story && kind !== 'gap') return row.isSolo ? null : <ActionItem key={key} {...item} />;
-        if (!story && stuck && item.isCurrent) {
-          const [step] = stepLabels(stuck, []);
+        if (!story && stuckStep && item.isCurrent) {
+          const [step] = stepLabels(stuckStep, []);
           return <ChapterItem key={key} {...item} look="stuck" labels={[t`Stuck at: ${step}`, t`Stuck`]} />;
         }
-        if (!story || width < MIN_SHARE) return null;
+        if (!story || width < MIN_SEGMENT_SHARE) return null;
         // After an election, the `down` chapter begins with the wait for heartbeats, and is named so until that ends.
         const step =
-          item.isCurrent && isCounting && story.step === 'down'
+          item.isCurrent && awaitsHeartbeats && story.step === 'down'
             ? 'heartbeats'
             : (chapter.beats.at(-1)?.story?.namedAs ?? story.step);
         const [labels, text] = [stepLabels(step, story.nodes, chapter.names), duration ? durationText(duration) : ''];
@@ -62,10 +62,13 @@ export default memo(function ChapterList({ chapters, current }: Props): JSX.Elem
   );
 });
 
-const placeOf = ({ left, width }: Span): CSSProperties => ({ left: `${100 * left}%`, width: `${100 * width}%` });
+const positionStyle = ({ left, width }: TrackSpan): CSSProperties => ({
+  left: `${100 * left}%`,
+  width: `${100 * width}%`,
+});
 
-const widthOf = (text: string, { row, isCurrent }: Pick<ItemProps, 'row' | 'isCurrent'>): number =>
-  row.measure(text, LABEL.size, isCurrent ? LABEL.bold : LABEL.regular);
+const labelWidth = (text: string, { row, isCurrent }: Pick<ItemProps, 'row' | 'isCurrent'>): number =>
+  row.measure(text, LABEL_FONT.size, isCurrent ? LABEL_FONT.bold : LABEL_FONT.regular);
 
 function ActionItem(props: Pick<ItemProps, 'row' | 'isCurrent'> & { chapter: Chapter }): JSX.Element {
   const { chapter, row, isCurrent } = props;
@@ -73,13 +76,13 @@ function ActionItem(props: Pick<ItemProps, 'row' | 'isCurrent'> & { chapter: Cha
   const { name, briefName, before } = entries[0]!;
   const count = entries.filter((entry) => entry.kind !== 'setup').length;
   const folded = kind === 'earlier' ? t`${count} earlier` : t`${count} later`;
-  const fits = (text: string): boolean => widthOf(text, props) + LABEL.gap <= chapter.width * row.width;
+  const fits = (text: string): boolean => labelWidth(text, props) + LABEL_FONT.gap <= chapter.width * row.width;
   // A long command says what it does at its start, and to which object at its end.
   const words = briefName.split(' ');
-  const cuts = [2, 1].map((kept) => `${words.slice(0, kept).join(' ')} … ${words.at(-1)}`);
-  const label = [briefName, ...cuts, words[0]!].find(fits);
+  const abbreviations = [2, 1].map((kept) => `${words.slice(0, kept).join(' ')} … ${words.at(-1)}`);
+  const label = [briefName, ...abbreviations, words[0]!].find(fits);
   return (
-    <li data-chapter={kind} aria-current={isCurrent || undefined} style={placeOf(chapter)}>
+    <li data-chapter={kind} aria-current={isCurrent || undefined} style={positionStyle(chapter)}>
       <p>
         {kind === 'action' ? (
           // biome-ignore lint/a11y/useSemanticElements: A time has no address, and a button "kill node1" would promise to kill.
@@ -88,7 +91,7 @@ function ActionItem(props: Pick<ItemProps, 'row' | 'isCurrent'> & { chapter: Cha
             role="link"
             className="truncate"
             title={t`Go to just before: ${name}`}
-            onClick={() => void lookAt(before)}
+            onClick={() => void seekTo(before)}
           >
             {label ?? (entries[0]!.kind === 'setup' ? <span className="sr-only">{briefName}</span> : briefName)}
           </button>
@@ -103,29 +106,30 @@ function ActionItem(props: Pick<ItemProps, 'row' | 'isCurrent'> & { chapter: Cha
 }
 
 interface ItemProps {
-  chapter: Span;
+  chapter: TrackSpan;
   look: Chapter['kind'] | 'stuck';
-  row: Row;
+  row: LabelRow;
   labels: readonly [whole: string, ...short: string[]];
   duration?: string;
   isCurrent: boolean;
 }
 
 /** Chooses the longest label that fits, and adds the duration if that fits too. `shift` keeps both within the row. */
-function textsOf(props: ItemProps): { label: string; hasDuration: boolean; shift: number } {
+function fitLabel(props: ItemProps): { label: string; hasDuration: boolean; shift: number } {
   const { chapter, row, labels, duration, isCurrent } = props;
-  const room = row.isSolo ? (isCurrent ? row.width : 0) : chapter.width * row.width - LABEL.gap;
-  const label = labels.find((one) => widthOf(one, props) <= room) ?? '';
-  const both = widthOf(label, props) + row.measure(` · ${duration}`, LABEL.size, LABEL.regular);
-  const hasDuration = Boolean(label && duration) && both <= room;
-  const rest = (1 - chapter.left) * row.width - (hasDuration ? both : widthOf(label, props));
-  return { label, hasDuration, shift: Math.min(0, rest) };
+  const space = row.isSolo ? (isCurrent ? row.width : 0) : chapter.width * row.width - LABEL_FONT.gap;
+  const label = labels.find((one) => labelWidth(one, props) <= space) ?? '';
+  const widthWithDuration =
+    labelWidth(label, props) + row.measure(` · ${duration}`, LABEL_FONT.size, LABEL_FONT.regular);
+  const hasDuration = Boolean(label && duration) && widthWithDuration <= space;
+  const spaceLeft = (1 - chapter.left) * row.width - (hasDuration ? widthWithDuration : labelWidth(label, props));
+  return { label, hasDuration, shift: Math.min(0, spaceLeft) };
 }
 
 export function ChapterItem(props: ItemProps): JSX.Element {
   const { chapter, look, labels, duration, isCurrent } = props;
   const [label] = labels;
-  const shown = textsOf(props);
+  const shown = fitLabel(props);
   return (
     <li
       data-chapter={look}
@@ -133,7 +137,7 @@ export function ChapterItem(props: ItemProps): JSX.Element {
       data-control={look === 'coming' || look === 'stuck' ? 'caption' : undefined}
       aria-current={isCurrent ? 'step' : undefined}
       title={duration ? `${label}, ${duration}` : label}
-      style={placeOf(chapter)}
+      style={positionStyle(chapter)}
     >
       <p style={{ marginLeft: shown.shift }}>
         <span className={shown.label === label ? undefined : 'sr-only'}>{label}</span>{' '}

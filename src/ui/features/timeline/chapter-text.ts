@@ -6,25 +6,25 @@ import type { Micros } from '../../../protocol/events.ts';
 
 type Labels = [whole: string, ...short: string[]];
 
-const MOST_NAMES = 3;
+const MAX_NAMES = 3;
 /** These steps happen on the surviving nodes, so naming the failed ones would mislead. */
-const ELSEWHERE: readonly ChapterStep[] = ['timers', 'election', 'takeover'];
+const UNNAMED_STEPS: readonly ChapterStep[] = ['timers', 'election', 'takeover'];
 
 /** Returns a step's label and its short forms. `names` are its subjects, if several changes overlap. */
 export function stepLabels(step: ChapterStep, nodes: readonly string[], names: readonly string[] = []): Labels {
-  if (names.length === 0 || ELSEWHERE.includes(step)) return plainLabels(step, nodes);
-  const [whole, ...short] = plainLabels(step, []);
-  const subjects = subjectsOf(names);
+  if (names.length === 0 || UNNAMED_STEPS.includes(step)) return plainLabels(step, nodes);
+  const [full, ...short] = plainLabels(step, []);
+  const subjects = subjectsText(names);
   if (step === 'rescheduled') return [t`Tasks of ${subjects} rescheduled`, t`Tasks of ${subjects}`, ...short];
   const named = (label: string): string => namedLabel(label, names);
-  return [named(whole), ...short.map(named), ...(short.length > 0 ? short : [whole])];
+  return [named(full), ...short.map(named), ...(short.length > 0 ? short : [full])];
 }
 
-const subjectsOf = (names: readonly string[]): string =>
-  names.length > MOST_NAMES ? `${names[0]} +${names.length - 1}` : names.join(', ');
+const subjectsText = (names: readonly string[]): string =>
+  names.length > MAX_NAMES ? `${names[0]} +${names.length - 1}` : names.join(', ');
 
 export function namedLabel(label: string, names: readonly string[]): string {
-  const subjects = subjectsOf(names);
+  const subjects = subjectsText(names);
   return t`${subjects}: ${label}`;
 }
 

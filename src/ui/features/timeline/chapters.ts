@@ -63,15 +63,16 @@ const WIDTHS = { step: 62, leastStep: 46, longestName: 150, fold: 72, padding: 1
 const SHORT_GAP: Micros = 30_000_000;
 const NEVER = Number.POSITIVE_INFINITY;
 
-const START: Beat = { at: 0, story: null, highlight: null, stop: null };
+const EMPTY_BEAT: Beat = { at: 0, story: null, highlight: null, stop: null };
 
 /** Returns the entry's story at this time, or else its last one before it, or else its first. */
 export function storyAt(beats: readonly Beat[], { from, until }: ActionEntry, now: Micros): EventId | null {
-  const own = beats.filter(
+  const matching = beats.filter(
     ({ at, story }, index) => story && at < (until ?? NEVER) && (beats[index + 1]?.at ?? NEVER) > from,
   );
   return (
-    (own.findLast(({ at }) => at <= now && now >= from) ?? own.find(({ at }) => at >= from))?.story?.trigger ?? null
+    (matching.findLast(({ at }) => at <= now && now >= from) ?? matching.find(({ at }) => at >= from))?.story
+      ?.trigger ?? null
   );
 }
 
@@ -89,40 +90,41 @@ export const chapterAt = (chapters: readonly Chapter[], at: Micros): Chapter =>
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
 /** Action names get the width of their text, and the steps share the rest. An empty history is a single gap. */
-export function chaptersOf(
+export function layOutChapters(
   entries: readonly ActionEntry[],
   beats: readonly Beat[],
   focus: ChapterFocus,
   textWidth: (text: string) => number,
 ): Chapter[] {
   const { width } = focus;
-  const [from, to] = openEntries(entries, beats, focus);
-  const pixelsOf = ({ kind, entries: [entry] }: Chapter): number => {
+  const [from, to] = expandedRange(entries, beats, focus);
+  const fixedWidthOf = ({ kind, entries: [entry] }: Chapter): number => {
     if (kind === 'action') return Math.min(WIDTHS.longestName, textWidth(entry!.briefName) + WIDTHS.padding);
     return kind === 'earlier' || kind === 'later' ? Math.min(WIDTHS.fold, width / 4) : 0;
   };
-  const roomBeside = (list: readonly Chapter[]): number => width - sum(list.map(pixelsOf));
-  const named = entries.map((entry) => closed(entry, beats));
-  let open = entries.slice(from, to + 1).flatMap((entry) => opened(entry, beats, focus.open));
-  const shown = (first: number, last: number): Chapter[] => [
-    ...(first > 1 ? [spanning('earlier', entries.slice(0, first))] : []),
-    ...named.slice(first > 1 ? first : 0, from),
+  const flexibleWidth = (list: readonly Chapter[]): number => width - sum(list.map(fixedWidthOf));
+  const collapsed = entries.map((entry) => collapsedChapter(entry, beats));
+  let open = entries.slice(from, to + 1).flatMap((entry) => expandedChapters(entry, beats, focus.open));
+  const chaptersBetween = (first: number, last: number): Chapter[] => [
+    ...(first > 1 ? [linearChapter('earlier', entries.slice(0, first))] : []),
+    ...collapsed.slice(first > 1 ? first : 0, from),
     ...open,
-    ...named.slice(to + 1, last + 1),
-    ...(last + 1 < entries.length ? [spanning('later', entries.slice(last + 1))] : []),
+    ...collapsed.slice(to + 1, last + 1),
+    ...(last + 1 < entries.length ? [linearChapter('later', entries.slice(last + 1))] : []),
   ];
   const weigh = (chapter: Chapter): number => {
     if (open.length > 1 && chapter.entries.length > 0) return chapter.kind === 'gap' ? GAP_WEIGHTS.least / 2 : 0;
     if (chapter.story && chapter.names.length > 0)
-      return (textWidth(leastLabelOf(chapter, chapter.story, open)) + WIDTHS.padding / 2) / WIDTHS.leastStep;
+      return (textWidth(shortestLabelOf(chapter, chapter.story, open)) + WIDTHS.padding / 2) / WIDTHS.leastStep;
     return focus.isStuck && chapter === open.at(-1) ? GAP_WEIGHTS.most : weightOf(chapter, focus);
   };
   // A narrow track has space for either the steps or the names.
-  const isCramped = open.length > 1 && roomBeside(shown(from, to)) < WIDTHS.leastStep * sum(open.map(weigh));
+  const isCramped =
+    open.length > 1 && flexibleWidth(chaptersBetween(from, to)) < WIDTHS.leastStep * sum(open.map(weigh));
   const prefersNames = entries.length > (width < WIDTHS.leastStory ? 1 : 2);
-  if (isCramped && focus.isOver && prefersNames && from === to) open = [named[from]!];
+  if (isCramped && focus.isOver && prefersNames && from === to) open = [collapsed[from]!];
   else if (isCramped || entries.length === 1)
-    for (const one of [named[0]!, ...open]) if (one.kind === 'action') one.kind = 'gap';
+    for (const one of [collapsed[0]!, ...open]) if (one.kind === 'action') one.kind = 'gap';
 
   // Further actions are named on both sides for as long as the steps keep their space.
   const perStep = Math.max(WIDTHS.step, width / 13);
@@ -130,30 +132,30 @@ export function chaptersOf(
   let [first, last] = [from, to];
   for (let count = -1; count < last - first; ) {
     count = last - first;
-    if (first > 0 && roomBeside(shown(first - 1, last)) >= reserved) first--;
-    if (last + 1 < entries.length && roomBeside(shown(first, last + 1)) >= reserved) last++;
+    if (first > 0 && flexibleWidth(chaptersBetween(first - 1, last)) >= reserved) first--;
+    if (last + 1 < entries.length && flexibleWidth(chaptersBetween(first, last + 1)) >= reserved) last++;
   }
-  const chapters = shown(first, last);
-  const perWeight = Math.max(1, roomBeside(chapters)) / sum(chapters.map(weigh));
-  const widths = chapters.map((chapter) => pixelsOf(chapter) + perWeight * weigh(chapter));
+  const chapters = chaptersBetween(first, last);
+  const perWeight = Math.max(1, flexibleWidth(chapters)) / sum(chapters.map(weigh));
+  const widths = chapters.map((chapter) => fixedWidthOf(chapter) + perWeight * weigh(chapter));
   const shares = widths.map((one) => one / sum(widths));
   return chapters.map((chapter, index) => ({ ...chapter, left: sum(shares.slice(0, index)), width: shares[index]! }));
 }
 
 /** Returns the range of entries to expand: all of a joint story if their steps fit, or else the current one. */
-function openEntries(entries: readonly ActionEntry[], beats: readonly Beat[], focus: ChapterFocus): [number, number] {
+function expandedRange(entries: readonly ActionEntry[], beats: readonly Beat[], focus: ChapterFocus): [number, number] {
   const { current, open, width } = focus;
   const joint = open === null ? undefined : jointsOf(beats).get(open)?.first;
-  const own = entries.flatMap((entry, index) => (index === current || entry.joint === joint ? index : []));
-  const steps = sum(own.map((index) => entries[index]!.chapters.length));
-  return steps * WIDTHS.leastStep <= width ? [own[0]!, own.at(-1)!] : [current, current];
+  const matching = entries.flatMap((entry, index) => (index === current || entry.joint === joint ? index : []));
+  const steps = sum(matching.map((index) => entries[index]!.chapters.length));
+  return steps * WIDTHS.leastStep <= width ? [matching[0]!, matching.at(-1)!] : [current, current];
 }
 
 /**
  * Returns the label for which a step of a joint story reserves space: the shortest one, with a name only where the
  * subject changes. An action's name serves for the step after it, and several names are left to the tooltip.
  */
-function leastLabelOf(chapter: Chapter, story: BeatStory, open: readonly Chapter[]): string {
+function shortestLabelOf(chapter: Chapter, story: BeatStory, open: readonly Chapter[]): string {
   const before = open.slice(0, open.indexOf(chapter));
   const isNew = before.findLast((one) => one.story)?.names.join() !== chapter.names.join();
   const isNamed = isNew && chapter.names.length === 1 && before.at(-1)?.kind !== 'action';
@@ -166,24 +168,24 @@ function emptyChapter(kind: Chapter['kind'], story: BeatStory | null, from: Micr
 }
 
 /** Returns one chapter for all these entries, in which time is linear. */
-function spanning(kind: Chapter['kind'], entries: readonly ActionEntry[]): Chapter {
+function linearChapter(kind: Chapter['kind'], entries: readonly ActionEntry[]): Chapter {
   const [{ from }, { until }] = [entries[0]!, entries.at(-1)!];
-  return { ...emptyChapter(kind, null, from), entries, until, beats: [{ ...START, at: from }] };
+  return { ...emptyChapter(kind, null, from), entries, until, beats: [{ ...EMPTY_BEAT, at: from }] };
 }
 
 /** Returns the entry as one chapter. It keeps its beats, so that a drag across it passes even the briefest step. */
-function closed(entry: ActionEntry, beats: readonly Beat[]): Chapter {
-  const chapter = spanning('action', [entry]);
-  const own = beats.filter(
+function collapsedChapter(entry: ActionEntry, beats: readonly Beat[]): Chapter {
+  const chapter = linearChapter('action', [entry]);
+  const matching = beats.filter(
     ({ at }, index) => at < (entry.until ?? NEVER) && (beats[index + 1]?.at ?? NEVER) > entry.from,
   );
-  chapter.beats.push(...own.map((beat) => ({ ...beat, at: Math.max(beat.at, entry.from) })));
+  chapter.beats.push(...matching.map((beat) => ({ ...beat, at: Math.max(beat.at, entry.from) })));
   return chapter;
 }
 
 /** Returns the action's chapter, then the steps of the open story and of stories that earlier actions have begun. */
-function opened(entry: ActionEntry, beats: readonly Beat[], open: EventId | null): Chapter[] {
-  const chapters = [spanning('action', [entry])];
+function expandedChapters(entry: ActionEntry, beats: readonly Beat[], open: EventId | null): Chapter[] {
+  const chapters = [linearChapter('action', [entry])];
   const joints = jointsOf(beats);
   const isOpen = (trigger: EventId): boolean => open !== null && storyIdOf(trigger, joints) === storyIdOf(open, joints);
   for (const [index, beat] of beats.entries()) {
@@ -202,13 +204,13 @@ function opened(entry: ActionEntry, beats: readonly Beat[], open: EventId | null
     chapter.duration = next?.lasted;
     chapter.names = [...new Set([...chapter.names, ...namesOf(story, joints)])];
   }
-  const moving = beats.at(-1)?.story;
-  if (entry.until !== null || !moving || !isOpen(moving.trigger)) return chapters;
-  return [...chapters, ...comingAfter(moving), emptyChapter('gap', null, NEVER)];
+  const activeStory = beats.at(-1)?.story;
+  if (entry.until !== null || !activeStory || !isOpen(activeStory.trigger)) return chapters;
+  return [...chapters, ...upcomingChapters(activeStory), emptyChapter('gap', null, NEVER)];
 }
 
 /** Returns the chapters of the expected steps. A step that several parts of a joint story expect appears once. */
-function comingAfter(story: BeatStory): Chapter[] {
+function upcomingChapters(story: BeatStory): Chapter[] {
   const parts = story.joint?.parts ?? [{ names: [], coming: story.coming }];
   const steps = parts.toSorted((a, b) => b.coming.length - a.coming.length).flatMap(({ coming }) => coming);
   return [...new Set(steps)].map((step) => ({

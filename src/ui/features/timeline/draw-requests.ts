@@ -6,7 +6,7 @@ import { serviceIdentity } from '../../look/identity.ts';
 import { palettes, type Theme } from '../../look/palette.ts';
 import { countOf, failedSpans, type RequestBar, rightOf } from './request-bars.ts';
 
-export interface Strip {
+export interface StripState {
   bars: readonly RequestBar[];
   width: number;
   height: number;
@@ -19,13 +19,13 @@ export interface Strip {
 }
 
 /** Returns the requests of a bar that share its worst outcome. */
-const worstOf = ({ groups, main }: RequestBar): RequestGroup[] =>
+const worstGroups = ({ groups, main }: RequestBar): RequestGroup[] =>
   groups.filter(({ outcome }) => outcome === main.outcome);
 
-const isCounted = (bar: RequestBar, { since, now }: Strip): boolean =>
-  worstOf(bar).some(({ first }) => first.sentAt >= since && first.endedAt <= now);
+const isCounted = (bar: RequestBar, { since, now }: StripState): boolean =>
+  worstGroups(bar).some(({ first }) => first.sentAt >= since && first.endedAt <= now);
 
-const FAINT = 0.3;
+const FAINT_ALPHA = 0.3;
 
 function fill(
   ctx: CanvasRenderingContext2D,
@@ -39,13 +39,13 @@ function fill(
   ctx.fillRect(Math.round(from), top, Math.round(to) - Math.round(from), bottom - top);
 }
 
-export function drawFailures(ctx: CanvasRenderingContext2D, strip: Strip): void {
+export function drawFailures(ctx: CanvasRenderingContext2D, strip: StripState): void {
   const { bars, width, height, theme } = strip;
   ctx.clearRect(0, 0, width, height);
   for (const span of failedSpans(bars)) {
     // Faint red on the blue chapter would be purple.
     fill(ctx, palettes[theme].stage, span.left, span.right, 0, height);
-    ctx.globalAlpha = FAINT;
+    ctx.globalAlpha = FAINT_ALPHA;
     fill(ctx, palettes[theme].danger, span.left, span.right, 0, height);
     const counted = span.bars.filter((bar) => isCounted(bar, strip));
     ctx.globalAlpha = 1;
@@ -57,25 +57,25 @@ export function drawFailures(ctx: CanvasRenderingContext2D, strip: Strip): void 
  * Draws answers grey, slow ones dark and failures red. The answers of a service being updated have its hue, and are
  * pale if their version is outdated. They dip while the update leaves the service short of tasks.
  */
-export function drawBand(ctx: CanvasRenderingContext2D, strip: Strip): void {
+export function drawBand(ctx: CanvasRenderingContext2D, strip: StripState): void {
   const { bars, width, height, now, updated, theme } = strip;
   ctx.clearRect(0, 0, width, height);
   // A version that is still to come is not outdated.
   const isCurrent = ({ image, first }: RequestGroup): boolean => image === updated?.image || first.endedAt > now;
   for (const bar of bars) {
     const { x, left, right, groups, main } = bar;
-    ctx.globalAlpha = isCounted(bar, strip) ? 1 : FAINT;
+    ctx.globalAlpha = isCounted(bar, strip) ? 1 : FAINT_ALPHA;
     const versions = groups.filter(({ service, outcome }) => service === updated?.id && outcome !== 'failed');
     // A faint hue would pass for an outdated version.
     if (updated && versions.length > 0 && ctx.globalAlpha === 1) {
       const hue = serviceIdentity(updated.hueIndex, theme).fill;
-      const level = versions.some(({ shortage }) => shortage) ? height / 2 : height;
-      const current = Math.ceil((level * countOf(versions, isCurrent)) / countOf(versions));
-      fill(ctx, `${hue}66`, left, right, height - level, height);
-      fill(ctx, hue, left, right, height - current, height);
+      const barHeight = versions.some(({ shortage }) => shortage) ? height / 2 : height;
+      const currentHeight = Math.ceil((barHeight * countOf(versions, isCurrent)) / countOf(versions));
+      fill(ctx, `${hue}66`, left, right, height - barHeight, height);
+      fill(ctx, hue, left, right, height - currentHeight, height);
     } else fill(ctx, `${palettes[theme].line2}90`, left, right, 0, height);
     // The width follows the share, or a few failures in every bar would look like a complete outage.
-    const end = x + Math.max(3, (bar.width * countOf(worstOf(bar))) / countOf(groups));
+    const end = x + Math.max(3, (bar.width * countOf(worstGroups(bar))) / countOf(groups));
     if (main.outcome === 'failed') fill(ctx, palettes[theme].danger, x, end, 0, height);
     // Where tasks have a CPU cost (`longest` is set), the Clients card plots the waiting time instead.
     else if (main.outcome === 'slow' && !main.longest) fill(ctx, palettes[theme].t2, x, end, 0, height);

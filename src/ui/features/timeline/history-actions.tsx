@@ -6,25 +6,25 @@ import { t } from '@lingui/core/macro';
 import { ChevronRight } from 'lucide-react';
 import { Fragment, type JSX, type ReactNode } from 'react';
 import type { EventId, Micros } from '../../../protocol/events.ts';
-import { lookAt } from '../../actions/time-control.ts';
+import { seekTo } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
 import { timeText } from '../../narration/time-text.ts';
 import { historyKey, isPast, useCluster } from '../../state/cluster-store.ts';
 import { unfoldInHistory, useSidePanel } from '../../state/side-panel.ts';
 import { EventRows } from '../../views/canvas/events/event-list.tsx';
 import { durationText } from './chapter-text.ts';
-import { type ActionChapter, type ActionEntry, useActions } from './use-actions.ts';
+import { type ActionChapter, type ActionEntry, useActionEntries } from './use-actions.ts';
 
-const reveal = (element: HTMLElement | null): void => void element?.scrollIntoView({ block: 'nearest' });
+const scrollToElement = (element: HTMLElement | null): void => void element?.scrollIntoView({ block: 'nearest' });
 
 /** Scrolls only the list. `scrollIntoView` would also move a page that embeds this one, unasked. */
-function follow(element: HTMLElement | null): void {
+function scrollListTo(element: HTMLElement | null): void {
   element?.closest('section')?.scrollTo({ top: element.offsetTop });
 }
 
 /** Lists the actions whose names contain `text`. */
-export function FoundActions({ text }: { text: string }): JSX.Element {
-  const found = useActions().filter(
+export function MatchingActions({ text }: { text: string }): JSX.Element {
+  const found = useActionEntries().filter(
     ({ kind, name }) => kind === 'action' && name.toLowerCase().includes(text.toLowerCase()),
   );
   return (
@@ -33,29 +33,29 @@ export function FoundActions({ text }: { text: string }): JSX.Element {
         <li key={entry.key} className="flex items-center gap-1.5 py-1">
           <time className="text-small text-t3">{timeText(entry.from, 0)}</time>
           <span className="min-w-0 flex-1 font-semibold wrap-anywhere">{entry.name}</span>
-          <GoBefore entry={entry} />
+          <GoBeforeButton entry={entry} />
         </li>
       ))}
     </ol>
   );
 }
 
-function GoBefore({ entry: { name, before } }: { entry: ActionEntry }): JSX.Element {
+function GoBeforeButton({ entry: { name, before } }: { entry: ActionEntry }): JSX.Element {
   return (
     <Button
       size="small"
       aria-label={t`Go to before: ${name}`}
-      onClick={() => void lookAt(before)}
+      onClick={() => void seekTo(before)}
     >{t`Go to before`}</Button>
   );
 }
 
 export function HistoryActions(): JSX.Element {
-  const entries = useActions();
+  const entries = useActionEntries();
   const history = useCluster(historyKey);
   const chosen = useSidePanel(({ unfolded }) => (unfolded?.history === history ? unfolded : null));
   const { action, step } = chosen ?? { action: entries.slice(1).at(-1)?.key, step: null };
-  const unfold = (action: string | null, step: number | null): void => unfoldInHistory({ history, action, step });
+  const expand = (action: string | null, step: number | null): void => unfoldInHistory({ history, action, step });
   const joint = entries.find(({ key }) => key === action)?.joint ?? null;
   const first = entries.find((entry) => entry.key === action || (joint !== null && entry.joint === joint));
   const current = useCluster((state) =>
@@ -69,15 +69,15 @@ export function HistoryActions(): JSX.Element {
         return (
           <Fragment key={key}>
             <li
-              ref={chosen ? (key === action ? reveal : null) : entry === first ? follow : null}
+              ref={chosen ? (key === action ? scrollToElement : null) : entry === first ? scrollListTo : null}
               className="scroll-mb-7 border-t border-line"
             >
               <div className={`flex items-center gap-1 pr-4 ${index > current ? 'text-t3' : ''}`}>
-                <Fold isOpen={isOpen} onClick={() => unfold(isOpen ? null : key, null)}>
+                <ExpandButton isOpen={isOpen} onClick={() => expand(isOpen ? null : key, null)}>
                   <time className="text-small text-t3">{timeText(entry.from, 0)}</time>
                   <span className={`my-1 font-semibold ${isOpen ? '' : 'line-clamp-2'}`}>{name}</span>
-                </Fold>
-                {entry.kind !== 'setup' && <GoBefore entry={entry} />}
+                </ExpandButton>
+                {entry.kind !== 'setup' && <GoBeforeButton entry={entry} />}
               </div>
               {isOpen && (
                 <Steps
@@ -85,11 +85,11 @@ export function HistoryActions(): JSX.Element {
                   upTo={entries[index + 1]?.after}
                   isCurrent={index === current}
                   open={key === action ? step : null}
-                  onOpen={(one) => unfold(key, one)}
+                  onOpen={(one) => expand(key, one)}
                 />
               )}
             </li>
-            {index === current && <ShownTime />}
+            {index === current && <PlayheadRow />}
           </Fragment>
         );
       })}
@@ -119,13 +119,13 @@ function Steps({ entry: { after, chapters }, upTo, isCurrent, open, onOpen }: St
     <ol className="pb-1 pl-4">
       {chapters.map(({ label, from, duration, continues }, index) => (
         <li key={`${from} ${label}`} aria-current={index === current && 'step'}>
-          <Fold isOpen={index === open} onClick={() => onOpen(index === open ? null : index)}>
+          <ExpandButton isOpen={index === open} onClick={() => onOpen(index === open ? null : index)}>
             <span className={index === current ? 'font-semibold text-accent' : ''}>{label}</span>
             {duration !== null && <span className="text-small text-t3">{durationText(duration)}</span>}
             {continues && (
               <span className="ml-auto max-w-[45%] pr-4 text-right text-small text-t2">{t`continues “${continues}”`}</span>
             )}
-          </Fold>
+          </ExpandButton>
           {index === open && (
             <EventRows
               range={{
@@ -142,7 +142,7 @@ function Steps({ entry: { after, chapters }, upTo, isCurrent, open, onOpen }: St
   );
 }
 
-function Fold({
+function ExpandButton({
   isOpen,
   onClick,
   children,
@@ -164,7 +164,7 @@ function Fold({
   );
 }
 
-function ShownTime(): JSX.Element {
+function PlayheadRow(): JSX.Element {
   const time = useCluster((state) => (isPast(state) ? timeText(state.snapshot!.now, 0) : null));
   return (
     <li aria-current="time" className="bg-accent-soft px-4 py-0.5 font-semibold">

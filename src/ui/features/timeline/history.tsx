@@ -8,7 +8,7 @@ import { fetchEventsSince } from '../../state/worker-client.ts';
 import { EventList, EventRegion } from '../../views/canvas/events/event-list.tsx';
 import { BookmarkList } from './bookmark-list.tsx';
 import { BranchList } from './branch-list.tsx';
-import { FoundActions, HistoryActions } from './history-actions.tsx';
+import { HistoryActions, MatchingActions } from './history-actions.tsx';
 
 export function History({ canCompare }: { canCompare: boolean }): JSX.Element {
   const text = useSidePanel((state) => state.eventText);
@@ -39,7 +39,7 @@ export function History({ canCompare }: { canCompare: boolean }): JSX.Element {
         </EventRegion>
       ) : (
         <>
-          <FoundActions text={text.trim()} />
+          <MatchingActions text={text.trim()} />
           <EventList text={text} />
         </>
       )}

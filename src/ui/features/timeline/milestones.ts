@@ -66,7 +66,7 @@ function serviceLabel(event: EventOf<`service.${'created' | 'updated' | 'rolled-
 }
 
 /** Events this close together can belong to one command. */
-const SAME_COMMAND: Micros = 2_000_000;
+const SAME_COMMAND_WITHIN: Micros = 2_000_000;
 
 export function milestonesOf(events: readonly TraceEvent[], snapshot: Snapshot | null = null): Milestone[] {
   const milestones: Milestone[] = [];
@@ -75,13 +75,14 @@ export function milestonesOf(events: readonly TraceEvent[], snapshot: Snapshot |
   for (const event of events) {
     const description = describe(event);
     if (!description || isUncommitted(event, events, snapshot)) continue;
-    const follows = previous && event.at - previous.at < SAME_COMMAND ? previous.kind : null;
+    const precedingKind = previous && event.at - previous.at < SAME_COMMAND_WITHIN ? previous.kind : null;
     // The first manager's election is part of creating the swarm.
-    if (event.kind === 'manager.leader.started' && follows === 'swarm.init') continue;
+    if (event.kind === 'manager.leader.started' && precedingKind === 'swarm.init') continue;
     // A manual rollback changes both the spec and the update's status.
-    if (event.kind === 'service.update-status' && follows && description.label === milestones.at(-1)?.label) continue;
+    if (event.kind === 'service.update-status' && precedingKind && description.label === milestones.at(-1)?.label)
+      continue;
     // The services of a stack share one milestone.
-    services = event.kind === 'service.created' && follows === event.kind ? services + 1 : 1;
+    services = event.kind === 'service.created' && precedingKind === event.kind ? services + 1 : 1;
     if (services > 1) {
       milestones.pop();
       description.label = plural(services, { one: '# service created', other: '# services created' });
@@ -95,7 +96,7 @@ export function milestonesOf(events: readonly TraceEvent[], snapshot: Snapshot |
 const DOT_WIDTH = 12;
 /** A generous average for 13 px text. */
 const CHARACTER_WIDTH = 7;
-const MOST_LABELS = 5;
+const MAX_LABELS = 5;
 
 /** Places milestones within `width` pixels. Where space is short, the newest win. */
 export function placeMilestones(
@@ -116,7 +117,7 @@ export function placeMilestones(
     const fitsRight = x + needed <= Math.min(limit, width - DOT_WIDTH);
     // Only the newest label may hide older dots.
     const fitsLeft = x - needed >= (older && labels > 0 ? xOf(older) : 0);
-    const side = labels >= MOST_LABELS ? null : fitsRight ? 'right' : fitsLeft ? 'left' : null;
+    const side = labels >= MAX_LABELS ? null : fitsRight ? 'right' : fitsLeft ? 'left' : null;
     if (side) labels += 1;
     limit = side === 'left' ? x - needed : x;
     placed.push({ ...milestone, side });

@@ -8,11 +8,11 @@ import { Tooltip } from '../../components/tooltip.tsx';
 import { outageLines, outageText } from './outage-text.ts';
 import type { TrackMap } from './track-map.ts';
 
-const OF_THE_SWARM: readonly OutageKind[] = ['unreadable', 'quorum', 'leader', 'no-manager', 'several-swarms'];
+const SWARM_WIDE_OUTAGES: readonly OutageKind[] = ['unreadable', 'quorum', 'leader', 'no-manager', 'several-swarms'];
 
 function tintOf(kind: OutageKind): string {
   if (kind === 'unknown') return 'border-b-2 border-dotted border-stage';
-  return OF_THE_SWARM.includes(kind) ? 'bg-(--outage)' : 'border-b-2 border-(--outage)';
+  return SWARM_WIDE_OUTAGES.includes(kind) ? 'bg-(--outage)' : 'border-b-2 border-(--outage)';
 }
 
 interface Props {
@@ -23,15 +23,16 @@ interface Props {
 
 export default function OutageMarks({ spans, map }: Props): JSX.Element {
   const lengthOf = ({ from, to }: OutageSpan): number => (to ?? Number.MAX_SAFE_INTEGER) - from;
-  const lowestFirst = spans.toSorted(
+  const stackingOrder = spans.toSorted(
     (a, b) =>
-      Number(OF_THE_SWARM.includes(a.kind)) - Number(OF_THE_SWARM.includes(b.kind)) || lengthOf(b) - lengthOf(a),
+      Number(SWARM_WIDE_OUTAGES.includes(a.kind)) - Number(SWARM_WIDE_OUTAGES.includes(b.kind)) ||
+      lengthOf(b) - lengthOf(a),
   );
   const percent = (at: Micros): number => 100 * map.shareOf(at);
   return (
     <ul aria-label={t`Outages`} data-control="history" className="track-outages">
       {spans.map((span) => (
-        <Tooltip key={`${span.kind} ${span.from} ${span.to}`} content={<Hint span={span} spans={spans} />}>
+        <Tooltip key={`${span.kind} ${span.from} ${span.to}`} content={<OutageTooltip span={span} spans={spans} />}>
           <li
             data-at={span.from}
             data-until={span.to ?? Number.MAX_SAFE_INTEGER}
@@ -40,7 +41,7 @@ export default function OutageMarks({ spans, map }: Props): JSX.Element {
             style={{
               left: `${percent(span.from)}%`,
               right: `${100 - percent(span.to ?? Number.MAX_SAFE_INTEGER)}%`,
-              zIndex: lowestFirst.indexOf(span),
+              zIndex: stackingOrder.indexOf(span),
             }}
             className="pointer-events-auto absolute top-0 -bottom-2.5 min-w-1.5"
           >
@@ -53,6 +54,6 @@ export default function OutageMarks({ spans, map }: Props): JSX.Element {
   );
 }
 
-function Hint({ span, spans }: { span: OutageSpan; spans: readonly OutageSpan[] }): JSX.Element {
+function OutageTooltip({ span, spans }: { span: OutageSpan; spans: readonly OutageSpan[] }): JSX.Element {
   return <span className="whitespace-pre-line first-line:font-bold">{outageLines(span, spans).join('\n')}</span>;
 }

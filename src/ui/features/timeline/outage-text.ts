@@ -41,13 +41,13 @@ function kindText({ kind, names: first, more: count }: OutageSpan): string {
   }
 }
 
-const MOST_LINES = 6;
+const MAX_LINES = 6;
 
 /** Returns a mark's tooltip. It also lists the overlapping outages, because the mark hides them. */
 export function outageLines(span: OutageSpan, all: readonly OutageSpan[]): string[] {
   const endOf = ({ to }: OutageSpan): number => to ?? Number.POSITIVE_INFINITY;
   const others = all.filter((other) => other !== span && other.from < endOf(span) && span.from < endOf(other));
-  const lines = [span, ...others].slice(0, MOST_LINES).map(outageText);
-  const count = others.length + 1 - MOST_LINES;
+  const lines = [span, ...others].slice(0, MAX_LINES).map(outageText);
+  const count = others.length + 1 - MAX_LINES;
   return count > 0 ? [...lines, t`and ${count} more`] : lines;
 }

@@ -3,18 +3,18 @@ import type { JSX, ReactNode } from 'react';
 import './track.css';
 
 /** A part of the track, in fractions of its width. */
-export interface Span {
+export interface TrackSpan {
   left: number;
   width: number;
 }
 
 /** A segment below this fraction of the track is narrower than the gap between two, and is not drawn. */
-export const MIN_SHARE = 0.003;
+export const MIN_SEGMENT_SHARE = 0.003;
 
 interface Props {
-  segments: readonly Span[];
+  segments: readonly TrackSpan[];
   /** The blue segment, if the children do not draw it. */
-  current: Span | undefined;
+  current: TrackSpan | undefined;
   /** The current segment is a narrated step, and stays blue during an outage. */
   isStep: boolean;
   /** Further layers. One of them is the `track-future`, which begins at the playhead. */
@@ -22,7 +22,7 @@ interface Props {
 }
 
 export function Rail({ segments, current, isStep, children }: Props): JSX.Element {
-  const starts = new Set([0, ...segments.filter(({ width }) => width >= MIN_SHARE).map(({ left }) => left)]);
+  const starts = new Set([0, ...segments.filter(({ width }) => width >= MIN_SEGMENT_SHARE).map(({ left }) => left)]);
   return (
     <div className="track-rail">
       {current && (

@@ -8,10 +8,10 @@ import { timeText } from '../../narration/time-text.ts';
 import type { TrackMap } from './track-map.ts';
 
 /** In pixels. Intervals are joined until a bar and its gap are this wide. */
-const LEAST_PITCH = 5;
-const WIDEST_BAR = 14;
+const MIN_PITCH = 5;
+const MAX_BAR_WIDTH = 14;
 /** A click this many pixels beside a bar still hits it. */
-const REACH = 12;
+const HIT_DISTANCE = 12;
 /** Requests that are at most this far apart leave no gap between their bars. */
 const STEADY_WITHIN: Micros = 1_000_000;
 /** Failures that are at most this far apart, in microseconds and in pixels, are drawn as one span. */
@@ -43,13 +43,13 @@ export function requestBars(history: RequestHistory, map: TrackMap, width: numbe
       if (cells.length > 0 && sentAt - until <= STEADY_WITHIN) cells.at(-1)!.right = left;
       until = cell.until;
       // A segment of the track can be narrower than a bar. Its requests then join the bar before.
-      if (cell.right >= left) cells.push({ left, right: Math.max(cell.right, left + LEAST_PITCH), groups: [] });
+      if (cell.right >= left) cells.push({ left, right: Math.max(cell.right, left + MIN_PITCH), groups: [] });
     }
     cells.at(-1)!.groups.push(group);
   }
   return cells.map(({ left, right, groups }) => {
     const main = groups.reduce((worst, group) => (rank(group) > rank(worst) ? group : worst));
-    const barWidth = Math.min(WIDEST_BAR, right - left - 1);
+    const barWidth = Math.min(MAX_BAR_WIDTH, right - left - 1);
     // A bar stands as close to its request as its interval allows, and the newest is never out of sight.
     const centred = Math.max(left, map.shareOf(main.first.sentAt) * width - barWidth / 2);
     return { x: Math.min(centred, right - 1 - barWidth, width - 3), width: barWidth, left, right, groups, main };
@@ -65,7 +65,7 @@ function cellAt(
 ): { left: number; right: number; until: Micros } {
   const segment = map.segmentAt(at);
   const scale = (segment.width * width) / Math.max(1, segment.until - segment.from);
-  const interval = shortest * 2 ** Math.max(0, Math.ceil(Math.log2(LEAST_PITCH / (shortest * scale))));
+  const interval = shortest * 2 ** Math.max(0, Math.ceil(Math.log2(MIN_PITCH / (shortest * scale))));
   const from = at - (at % interval);
   const until = Math.min(from + interval, segment.until);
   return { left: map.shareOf(Math.max(from, segment.from)) * width, right: map.shareOf(until) * width, until };
@@ -74,8 +74,8 @@ function cellAt(
 /** Returns the bar under the pointer. A nearby failed or slow one wins, because it is a narrow target. */
 export function barAt(bars: readonly RequestBar[], x: number): RequestBar | undefined {
   const distance = (bar: RequestBar): number => Math.abs(bar.x + bar.width / 2 - x);
-  const near = bars.filter((bar) => distance(bar) <= REACH).sort((a, b) => distance(a) - distance(b));
-  return near.find(isTroubled) ?? near[0] ?? bars.find(({ left, right }) => left <= x && x < right);
+  const near = bars.filter((bar) => distance(bar) <= HIT_DISTANCE).sort((a, b) => distance(a) - distance(b));
+  return near.find(isSlowOrFailed) ?? near[0] ?? bars.find(({ left, right }) => left <= x && x < right);
 }
 
 export interface FailedSpan {
@@ -106,7 +106,7 @@ export function failureAt(bars: readonly RequestBar[], x: number): RequestBar | 
   return span?.bars.findLast((bar) => bar.x <= x) ?? span?.bars[0];
 }
 
-export const isTroubled = ({ main }: RequestBar): boolean => main.outcome !== 'answered';
+export const isSlowOrFailed = ({ main }: RequestBar): boolean => main.outcome !== 'answered';
 
 export const countOf = (groups: readonly RequestGroup[], matches = (_: RequestGroup): boolean => true): number =>
   groups.reduce((sum, group) => sum + (matches(group) ? group.count : 0), 0);

@@ -2,7 +2,7 @@
 
 import { t } from '@lingui/core/macro';
 import { type JSX, type KeyboardEvent, type Ref, useEffect, useImperativeHandle, useRef } from 'react';
-import { lookAt } from '../../actions/time-control.ts';
+import { seekTo } from '../../actions/time-control.ts';
 import { animateFromNow } from '../../components/animate-from-now.ts';
 import { isPast, useCluster } from '../../state/cluster-store.ts';
 import { useDrawings } from '../../state/drawings.ts';
@@ -11,9 +11,17 @@ import { useRequestCount, useRequestPeriod, useStepCount } from '../../state/req
 import { useRequestHistory } from '../../state/request-history.ts';
 import { onTick, TICK_MS } from '../../state/ui-tick.ts';
 import type { Chapter } from './chapters.ts';
-import { drawBand, drawFailures, type Strip } from './draw-requests.ts';
-import { barAt, barText, failureAt, isTroubled, type RequestBar, requestBars, updatedService } from './request-bars.ts';
-import { endOf, shownOf } from './track-axis.ts';
+import { drawBand, drawFailures, type StripState } from './draw-requests.ts';
+import {
+  barAt,
+  barText,
+  failureAt,
+  isSlowOrFailed,
+  type RequestBar,
+  requestBars,
+  updatedService,
+} from './request-bars.ts';
+import { newestTime, playheadTime } from './track-axis.ts';
 import { TrackMap } from './track-map.ts';
 
 /** While time plays, redraws are this far apart. In between, a linear strip is scaled down, to `belowScale` at most. */
@@ -34,27 +42,27 @@ interface Props {
   width: number;
   chapters: readonly Chapter[];
   /** The band's legend has the count of failures. */
-  saysCount: boolean;
+  showsCount: boolean;
 }
 
-export default function RequestStrip({ ref, width, chapters, saysCount }: Props): JSX.Element {
+export default function RequestStrip({ ref, width, chapters, showsCount: saysCount }: Props): JSX.Element {
   const canvas = useRef<HTMLCanvasElement>(null);
   const bars = useRef<readonly RequestBar[]>([]);
-  const subject = useDrawings(({ requests }) => requests);
+  const bandService = useDrawings(({ requests }) => requests);
   const theme = useCluster((state) => state.theme);
   const since = useStepCount(({ step }) => step?.began ?? 0);
   const [failed, period] = [useRequestCount('failed'), useRequestPeriod()];
   const label = t`Requests: ${failed} failed ${period}`;
   const windowHeight = useWindowHeight();
-  const isBand = subject !== undefined;
+  const isBand = bandService !== undefined;
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: The zoom of presentation mode follows the window.
   useEffect(() => {
     const element = canvas.current!;
     const ctx = sizedContext(element, width);
-    let drawn = { inputs: [] as unknown[], end: 0, wallMs: 0, rate: 0 };
+    let lastDraw = { inputs: [] as unknown[], end: 0, wallMs: 0, rate: 0 };
     const isLinear = chapters.length === 1 && chapters[0]!.beats.length === 1;
-    let squeezing: Animation | null = null;
+    let shrinking: Animation | null = null;
     const draw = (): void => {
       const [state, history] = [useCluster.getState(), useRequestHistory.getState()];
       const { snapshot } = state;
@@ -62,31 +70,32 @@ export default function RequestStrip({ ref, width, chapters, saysCount }: Props)
       const { services, network, now } = snapshot;
       const rate = isLinear && state.time.playing && !isPast(state) && !state.isRecorded ? state.time.rate : 0;
       // This changes when the bars have moved by about a pixel.
-      const length = Math.round(Math.log(endOf(state)) * 400);
+      const length = Math.round(Math.log(newestTime(state)) * 400);
       const inputs = [history, services, network?.loads, length, rate];
-      if (inputs.every((input, index) => input === drawn.inputs[index])) return;
-      const [end, wallMs] = [endOf(state), performance.now()];
-      const scale = drawn.end / end;
-      const waitMs = history === drawn.inputs[0] ? REDRAW.withoutNewsMs : REDRAW.afterMs;
-      const canWait = state.time.playing && wallMs - drawn.wallMs < waitMs && scale > REDRAW.belowScale && scale <= 1;
-      if (canWait && rate === drawn.rate) return;
-      drawn = { inputs, end, wallMs, rate };
-      const updated = services.find(({ name }) => name === subject) ?? updatedService(history, services);
+      if (inputs.every((input, index) => input === lastDraw.inputs[index])) return;
+      const [end, wallMs] = [newestTime(state), performance.now()];
+      const scale = lastDraw.end / end;
+      const waitMs = history === lastDraw.inputs[0] ? REDRAW.withoutNewsMs : REDRAW.afterMs;
+      const canWait =
+        state.time.playing && wallMs - lastDraw.wallMs < waitMs && scale > REDRAW.belowScale && scale <= 1;
+      if (canWait && rate === lastDraw.rate) return;
+      lastDraw = { inputs, end, wallMs, rate };
+      const updated = services.find(({ name }) => name === bandService) ?? updatedService(history, services);
       const map = new TrackMap(chapters, end);
       bars.current = requestBars(history, map, width, updated?.id);
       const strip = { bars: bars.current, width, height: HEIGHT, since, now, updated, theme };
       (isBand ? drawBand : drawFailures)(ctx, strip);
-      describe(element, strip);
-      squeezing?.cancel();
-      squeezing = rate > 0 ? squeeze(element, end / 1000 / rate) : null;
+      updateAria(element, strip);
+      shrinking?.cancel();
+      shrinking = rate > 0 ? animateShrink(element, end / 1000 / rate) : null;
     };
     draw();
     const stop = onTick(draw);
     return () => {
       stop();
-      squeezing?.cancel();
+      shrinking?.cancel();
     };
-  }, [chapters, width, subject, since, theme, windowHeight]);
+  }, [chapters, width, bandService, since, theme, windowHeight]);
 
   const barUnder = (clientX: number): RequestBar | undefined => {
     // A lesson can hide the requests.
@@ -98,7 +107,7 @@ export default function RequestStrip({ ref, width, chapters, saysCount }: Props)
   useImperativeHandle(ref, () => ({
     pick(clientX) {
       const bar = barUnder(clientX);
-      if (bar) void showRequest(bar);
+      if (bar) void seekToRequest(bar);
       return bar !== undefined;
     },
     textAt(clientX) {
@@ -122,7 +131,7 @@ export default function RequestStrip({ ref, width, chapters, saysCount }: Props)
       {isBand && (
         <p className="track-legend">
           {saysCount ? label : t`Requests`}
-          {subject && ` · ${t`Full colour: current version of ${subject}`}`}
+          {bandService && ` · ${t`Full colour: current version of ${bandService}`}`}
         </p>
       )}
     </div>
@@ -130,7 +139,7 @@ export default function RequestStrip({ ref, width, chapters, saysCount }: Props)
 }
 
 /** Keeps the drawing on an axis that doubles its length in `doublingMs`. The browser does that off the main thread. */
-function squeeze(canvas: HTMLCanvasElement, doublingMs: number): Animation {
+function animateShrink(canvas: HTMLCanvasElement, doublingMs: number): Animation {
   const steps = 10;
   const transform = Array.from(
     { length: steps + 1 },
@@ -149,7 +158,7 @@ function sizedContext(canvas: HTMLCanvasElement, width: number): CanvasRendering
 }
 
 /** Gives screen readers the bar at the playhead. */
-function describe(canvas: HTMLCanvasElement, { bars, now }: Strip): void {
+function updateAria(canvas: HTMLCanvasElement, { bars, now }: StripState): void {
   // A focused slider is read out at every change.
   if (document.activeElement === canvas && useCluster.getState().time.playing) return;
   const position = positionAt(bars, now);
@@ -163,14 +172,14 @@ function describe(canvas: HTMLCanvasElement, { bars, now }: Strip): void {
 const positionAt = (bars: readonly RequestBar[], shown: number): number =>
   bars.find(({ main }) => main.first.endedAt === shown)?.main.first.sentAt ?? shown;
 
-async function showRequest({ main: { first } }: RequestBar): Promise<void> {
-  await lookAt({ at: first.endedAt, request: first });
+async function seekToRequest({ main: { first } }: RequestBar): Promise<void> {
+  await seekTo({ at: first.endedAt, request: first });
   useCluster.getState().select(`flow:${first.flow}`);
 }
 
 /** Arrows move by a bar, Page Up and Page Down to a slow or failed request, Home and End to the ends. */
 function onKey(event: KeyboardEvent, bars: readonly RequestBar[]): void {
-  const shown = positionAt(bars, shownOf(useCluster.getState()));
+  const shown = positionAt(bars, playheadTime(useCluster.getState()));
   const earlier = bars.filter(({ main }) => main.first.sentAt < shown);
   const later = bars.filter(({ main }) => main.first.sentAt > shown);
   const targets: Record<string, RequestBar | undefined> = {
@@ -178,12 +187,12 @@ function onKey(event: KeyboardEvent, bars: readonly RequestBar[]): void {
     ArrowDown: earlier.at(-1),
     ArrowRight: later[0],
     ArrowUp: later[0],
-    PageDown: earlier.findLast(isTroubled),
-    PageUp: later.find(isTroubled),
+    PageDown: earlier.findLast(isSlowOrFailed),
+    PageUp: later.find(isSlowOrFailed),
     Home: bars[0],
     End: bars.at(-1),
   };
   if (event.key in targets) event.preventDefault();
   const bar = targets[event.key];
-  if (bar) void showRequest(bar);
+  if (bar) void seekToRequest(bar);
 }

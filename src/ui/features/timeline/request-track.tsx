@@ -8,14 +8,14 @@ import { type Followed, onStoryTime } from '../../state/followed.ts';
 import { useElementSize } from '../../views/canvas/element-size.ts';
 import { useMeasure } from '../../views/canvas/measure.ts';
 import { chapterLabels } from '../../views/canvas/request/step-labels.ts';
-import { ChapterItem, NARROW_TRACK } from './chapter-list.tsx';
+import { ChapterItem, NARROW_TRACK_WIDTH } from './chapter-list.tsx';
 import { Rail } from './rail.tsx';
-import { CLICK_SLACK } from './track-axis.ts';
+import { DRAG_THRESHOLD } from './track-axis.ts';
 
 export default function RequestTrack({ followed: { story, index } }: { followed: Followed }): JSX.Element {
   const snapshot = useCluster((state) => state.snapshot!);
   const [list, size] = useElementSize<HTMLOListElement>();
-  const row = { width: size.width, measure: useMeasure(), isSolo: size.width < NARROW_TRACK };
+  const row = { width: size.width, measure: useMeasure(), isSolo: size.width < NARROW_TRACK_WIDTH };
   const { steps } = story;
   const length = lengthMs(story);
   const spans = steps.map(({ startMs, endMs }) => ({ left: startMs / length, width: (endMs - startMs) / length }));
@@ -35,15 +35,20 @@ export default function RequestTrack({ followed: { story, index } }: { followed:
     const { left, width } = currentTarget.getBoundingClientRect();
     return ((clientX - left) / width) * length;
   };
-  const show = (step: number): void => void seekStory(stopOf(steps[step] ?? steps[index]!));
+  const seekToStep = (step: number): void => void seekStory(stopOf(steps[step] ?? steps[index]!));
   const onKeyDown = (event: KeyboardEvent): void => {
-    const [back, on] = [index - 1, index + 1];
-    const step = { ArrowLeft: back, ArrowDown: back, ArrowRight: on, ArrowUp: on, Home: 0, End: steps.length - 1 }[
-      event.key
-    ];
+    const [back, forward] = [index - 1, index + 1];
+    const step = {
+      ArrowLeft: back,
+      ArrowDown: back,
+      ArrowRight: forward,
+      ArrowUp: forward,
+      Home: 0,
+      End: steps.length - 1,
+    }[event.key];
     if (step === undefined) return;
     event.preventDefault();
-    show(step);
+    seekToStep(step);
   };
   return (
     <>
@@ -64,19 +69,19 @@ export default function RequestTrack({ followed: { story, index } }: { followed:
         }}
         onPointerMove={(event) => {
           if (!drag.current) return;
-          drag.current.hasMoved ||= Math.abs(event.clientX - drag.current.from) > CLICK_SLACK;
+          drag.current.hasMoved ||= Math.abs(event.clientX - drag.current.from) > DRAG_THRESHOLD;
           if (drag.current.hasMoved) void seekStory(msAt(event));
         }}
-        onPointerUp={(event) => drag.current?.hasMoved === false && show(stepIndexAt(story, msAt(event)))}
+        onPointerUp={(event) => drag.current?.hasMoved === false && seekToStep(stepIndexAt(story, msAt(event)))}
         onLostPointerCapture={() => {
           drag.current = null;
         }}
       />
       <ol ref={list} aria-label={t`Steps`} className="track-chapters">
         {steps.map((step, position) => {
-          const [whole, short] = chapterLabels(step, snapshot);
+          const [full, short] = chapterLabels(step, snapshot);
           const number = position + 1;
-          const cut = [8, 6, 4].map((letters) => `${number} ${short.slice(0, letters)}…`);
+          const abbreviations = [8, 6, 4].map((letters) => `${number} ${short.slice(0, letters)}…`);
           return (
             <ChapterItem
               key={step.startMs}
@@ -84,7 +89,9 @@ export default function RequestTrack({ followed: { story, index } }: { followed:
               look={step.kind === 'drop' ? 'stuck' : 'step'}
               row={row}
               labels={
-                step.kind === 'recap' ? [whole] : [`${number} ${whole}`, `${number} ${short}`, ...cut, String(number)]
+                step.kind === 'recap'
+                  ? [full]
+                  : [`${number} ${full}`, `${number} ${short}`, ...abbreviations, String(number)]
               }
               isCurrent={position === index}
             />

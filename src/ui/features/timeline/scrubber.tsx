@@ -3,7 +3,7 @@
 import { t } from '@lingui/core/macro';
 import { ChevronsRight, History, OctagonPause, X } from 'lucide-react';
 import type { JSX, ReactNode } from 'react';
-import { lookAt, stopAt } from '../../actions/time-control.ts';
+import { seekTo, setBreakpoints } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
 import { Menu } from '../../components/menu.tsx';
 import { useCapability } from '../../state/capabilities.ts';
@@ -12,14 +12,14 @@ import { isFollowing } from '../../state/followed.ts';
 import { setHistoryOpen, showHistory, useSidePanel } from '../../state/side-panel.ts';
 import { hasOwnWorker } from '../../state/worker-client.ts';
 import { useElementSize } from '../../views/canvas/element-size.ts';
+import { NewBranchNotice } from './new-branch-notice.tsx';
 import { SpeedMenu } from './speed-menu.tsx';
 import { Track } from './track.tsx';
 import { Clock, Transport } from './transport.tsx';
 import { RedoButton, UndoButton } from './undo-buttons.tsx';
-import { WayBack } from './way-back.tsx';
 
 /** Below these widths in pixels, the bar drops its text labels, and then its step buttons, to widen the track. */
-const LEAST_WIDTH = { words: 800, steps: 560 } as const;
+const MIN_WIDTH = { words: 800, steps: 560 } as const;
 
 export function TimeBar({ phone = false }: { phone?: boolean }): JSX.Element {
   return (
@@ -45,19 +45,19 @@ export function Scrubber({ phone = false, hasUndo = false, children }: ScrubberP
   // A phone's clock says that the engine is loading, and needs the speed menu's space for that.
   const isLoading = useCluster(({ isRecorded }) => isRecorded && phone);
   const [bar, { width }] = useElementSize<HTMLDivElement>('border');
-  const lacks = (least: number): boolean => phone || (width > 0 && width < least);
-  const [isTight, foldsSteps] = [lacks(LEAST_WIDTH.words), lacks(LEAST_WIDTH.steps)];
+  const isNarrowerThan = (minWidth: number): boolean => phone || (width > 0 && width < minWidth);
+  const [isTight, foldsSteps] = [isNarrowerThan(MIN_WIDTH.words), isNarrowerThan(MIN_WIDTH.steps)];
   // A phone has one place for Undo and Back to now, and its Redo is in the More menu.
   const hasOnlyUndo = phone && hasUndo && !showsPast;
   return (
     <div ref={bar} className="relative">
-      <WayBack />
+      <NewBranchNotice />
       <div className={`@container/time flex items-center ${isTight ? 'px-3 phone:pr-1' : 'gap-0.5 px-5'}`}>
         {hasVirtualTime && <Transport foldsSteps={foldsSteps} />}
         <div className={`flex flex-none items-center ${!hasVirtualTime ? '' : isTight ? 'min-w-22' : 'min-w-42'}`}>
           <Clock
-            saysLoading={phone}
-            mostDecimals={isTight ? 0 : 3}
+            showsLoading={phone}
+            maxDecimals={isTight ? 0 : 3}
             className={isTight ? 'ml-2 text-small!' : 'mr-0.5 ml-1 text-body!'}
           />
           {hasVirtualTime ? (
@@ -83,7 +83,7 @@ export function Scrubber({ phone = false, hasUndo = false, children }: ScrubberP
 
 /** The button is invisible at the newest time, but keeps its space. */
 function BackToNow(): ReactNode {
-  const follows = useCluster(isFollowing);
+  const isFollowingRequest = useCluster(isFollowing);
   const hasVirtualTime = useCapability('virtualTime');
   const showsPast = useCluster(isPast);
   return (
@@ -92,10 +92,12 @@ function BackToNow(): ReactNode {
       aria-label={t`Back to now`}
       shortcut="n"
       tooltip={
-        hasVirtualTime && !follows ? t`You are viewing the past. A change here starts a new branch.` : t`Back to now`
+        hasVirtualTime && !isFollowingRequest
+          ? t`You are viewing the past. A change here starts a new branch.`
+          : t`Back to now`
       }
       className={`gap-0.5! px-2! ${showsPast ? '' : 'invisible'}`}
-      onClick={() => void lookAt('now')}
+      onClick={() => void seekTo('now')}
     >
       <span className="@max-[1000px]/time:hidden">{t`Now`}</span>
     </Button>
@@ -130,15 +132,15 @@ export function HistoryButton(): ReactNode {
 
 /** The conditions that pause time, and the one that has just done so. */
 function Breakpoints() {
-  const stops = useCluster((state) => state.stops);
+  const breakpoints = useCluster((state) => state.stops);
   const condition = useCluster((state) => state.stopped?.condition);
-  const count = stops.length;
+  const count = breakpoints.length;
   if (count === 0) return null;
   const label = condition ? t`Stopped: ${condition}` : t`Breakpoints: ${count}`;
-  const items = stops.map((stop) => ({
+  const items = breakpoints.map((stop) => ({
     label: stop,
     icon: X,
-    onAction: () => void stopAt(stops.filter((other) => other !== stop)),
+    onAction: () => void setBreakpoints(breakpoints.filter((other) => other !== stop)),
   }));
   return (
     <Menu

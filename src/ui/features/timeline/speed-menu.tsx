@@ -6,7 +6,7 @@ import { stepBeat, toggleStepByStep } from '../../actions/step-by-step.ts';
 import { setAutoSpeed, setSpeed } from '../../actions/time-control.ts';
 import { Menu, type MenuItem, type MenuSection } from '../../components/menu.tsx';
 import { rateText } from '../../narration/time-text.ts';
-import { type ClusterState, useCluster, wantedTime } from '../../state/cluster-store.ts';
+import { type ClusterState, requestedPlayback, useCluster } from '../../state/cluster-store.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { useStories } from '../../state/stories.ts';
 
@@ -34,9 +34,9 @@ interface Props {
 }
 
 export function SpeedMenu({ isTight, hasSteps }: Props): JSX.Element {
-  const speed = useCluster((state) => wantedTime(state).speed);
-  const playing = useCluster((state) => wantedTime(state).playing);
-  const isAuto = useCluster((state) => Object.values(wantedTime(state).pace).includes(true));
+  const speed = useCluster((state) => requestedPlayback(state).speed);
+  const playing = useCluster((state) => requestedPlayback(state).playing);
+  const isAuto = useCluster((state) => Object.values(requestedPlayback(state).pace).includes(true));
   const isSlowed = useCluster(({ time }) => time.slowed !== null);
   const isWithheld = useCluster(({ withheld }) => withheld !== null);
   const note = useCluster(paceNote);

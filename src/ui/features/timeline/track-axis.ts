@@ -3,15 +3,15 @@ import type { Micros } from '../../../protocol/events.ts';
 import type { ClusterState } from '../../state/cluster-store.ts';
 import { virtualNow } from '../../state/virtual-now.ts';
 
-export const shownOf = ({ snapshot, time }: ClusterState): Micros =>
+export const playheadTime = ({ snapshot, time }: ClusterState): Micros =>
   time.playing ? virtualNow() : (snapshot?.now ?? 0);
-export const endOf = (state: ClusterState): Micros => Math.max(1, state.time.newest ?? shownOf(state));
+export const newestTime = (state: ClusterState): Micros => Math.max(1, state.time.newest ?? playheadTime(state));
 /** Like `newestTime`, but constant between two snapshots, as a React render requires. */
-export const reportedEndOf = ({ time, snapshot }: ClusterState): Micros =>
+export const newestReportedTime = ({ time, snapshot }: ClusterState): Micros =>
   Math.max(1, time.newest ?? snapshot?.now ?? 0);
 
 /** A pointer that moves less than this many pixels has clicked, not dragged. */
-export const CLICK_SLACK = 4;
+export const DRAG_THRESHOLD = 4;
 
 /** The font of the labels in `track.css`, and the pixels that stay free after each. */
-export const LABEL = { size: 13, regular: 400, bold: 700, gap: 8 } as const;
+export const LABEL_FONT = { size: 13, regular: 400, bold: 700, gap: 8 } as const;

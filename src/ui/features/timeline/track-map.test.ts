@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { chaptersOf, lastGapGrowth, storyAt } from './chapters.ts';
+import { lastGapGrowth, layOutChapters, storyAt } from './chapters.ts';
 import { requestBars } from './request-bars.ts';
 import { TrackMap } from './track-map.ts';
-import { entriesOf } from './use-actions.ts';
+import { buildActionEntries } from './use-actions.ts';
 
 const SECOND = 1e6;
 const HOUR = 3600 * SECOND;
@@ -45,10 +45,10 @@ function track(beats, end, now = end, width = 800) {
   const known = beats.filter(({ at }) => at <= end);
   const action = { kind: 'command', command: 'docker service scale web=7' };
   const actions = known.filter(({ at, story }) => at === story?.trigger).map(({ at }) => ({ action, at, after: at }));
-  const entries = entriesOf(actions, known);
+  const entries = buildActionEntries(actions, known);
   const current = entries.findLastIndex(({ from }) => from <= now);
   const focus = { current, width, open: storyAt(known, entries[current], now), growth: lastGapGrowth(known, end) };
-  const chapters = chaptersOf(entries, known, focus, () => 70);
+  const chapters = layOutChapters(entries, known, focus, () => 70);
   const election = chapters.find((chapter) => chapter.story?.step === 'election');
   return { chapters, election, map: new TrackMap(chapters, end) };
 }

@@ -31,9 +31,9 @@ const EXPECTED_HIGHLIGHTS: Partial<Record<ChapterStep, number>> = {
   slots: 12,
 };
 /** The expected duration of a caption that does not state one. */
-const USUAL_SPAN: Micros = 3_000_000;
+const DEFAULT_CAPTION_SPAN: Micros = 3_000_000;
 /** After a story, the playhead takes this long to reach the end of the track. */
-const RUN_OUT: Micros = 4_000_000;
+const RUN_OUT_TIME: Micros = 4_000_000;
 
 export class TrackMap {
   readonly #chapters: readonly Chapter[];
@@ -88,17 +88,17 @@ function segmentsOf(chapter: Chapter, end: Micros): Segment[] {
 }
 
 function weightOf({ story, highlight }: Beat, duration: Micros, chapterLength: Micros): number {
-  if (highlight) return WEIGHTS.highlight * bounded(duration / Math.max(1, highlight.span));
-  return story ? bounded(duration / (story.span || USUAL_SPAN)) : (WEIGHTS.gap * duration) / chapterLength;
+  if (highlight) return WEIGHTS.highlight * softLimit(duration / Math.max(1, highlight.span));
+  return story ? softLimit(duration / (story.span || DEFAULT_CAPTION_SPAN)) : (WEIGHTS.gap * duration) / chapterLength;
 }
 
 /** A beat that outlasts its expected time keeps growing, up to twice its weight. */
-const bounded = (ratio: number): number => (ratio <= 1 ? ratio : 2 - 1 / ratio);
+const softLimit = (ratio: number): number => (ratio <= 1 ? ratio : 2 - 1 / ratio);
 
 /** Returns the share of a chapter's width that its time has filled. It never falls. */
 function progressOf({ story, from, until }: Chapter, weight: number, length: Micros): number {
   if (until !== null) return 1;
-  if (!story) return from === 0 ? 1 : Math.min(1, length / RUN_OUT);
+  if (!story) return from === 0 ? 1 : Math.min(1, length / RUN_OUT_TIME);
   const expected = 1 + WEIGHTS.least + WEIGHTS.highlight * (EXPECTED_HIGHLIGHTS[story.step] ?? 0);
   return weight / (Math.max(expected, weight) + WEIGHTS.least);
 }

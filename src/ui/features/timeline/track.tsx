@@ -14,7 +14,7 @@ import {
 import type { Micros } from '../../../protocol/events.ts';
 import type { OutageSpan } from '../../../protocol/outage-span.ts';
 import type { LookTarget } from '../../../protocol/worker-messages.ts';
-import { lookAt, scrubTo } from '../../actions/time-control.ts';
+import { scrubTo, seekTo } from '../../actions/time-control.ts';
 import { lazyAfter, lazyWithRetry } from '../../components/lazy.tsx';
 import { timeText } from '../../narration/time-text.ts';
 import { type ClusterState, isPast, outagesShown, subscribeToEvents, useCluster } from '../../state/cluster-store.ts';
@@ -29,9 +29,9 @@ import { type Chapter, chapterAt } from './chapters.ts';
 import { type Milestone, milestonesOf, placeMilestones } from './milestones.ts';
 import { Rail } from './rail.tsx';
 import type { RequestStripHandle } from './request-strip.tsx';
-import { CLICK_SLACK, endOf, reportedEndOf, shownOf } from './track-axis.ts';
+import { DRAG_THRESHOLD, newestReportedTime, newestTime, playheadTime } from './track-axis.ts';
 import { TrackMap } from './track-map.ts';
-import { nextAction, useChapters, useCurrentChapter } from './use-chapters.ts';
+import { upcomingActionChapter, useChapters, useCurrentChapter } from './use-chapters.ts';
 
 const OutageMarks = lazyWithRetry(() => import('./outage-marks.tsx'));
 const RequestTrack = lazyWithRetry(() => import('./request-track.tsx'));
@@ -41,9 +41,9 @@ const SECOND: Micros = 1_000_000;
 /** The playhead is redrawn whenever it would have moved by this many pixels. */
 const STEP_PIXELS = 2;
 /** An outage of fewer pixels is hard to hit, so a click on it seeks to its start instead of the clicked time. */
-const SHORT_OUTAGE = 24;
+const SHORT_OUTAGE_PIXELS = 24;
 /** A pointer this many pixels above the rail is still on it. */
-const RAIL_SLACK = 3;
+const RAIL_HIT_MARGIN = 3;
 
 function readMilestones(): Milestone[] {
   const { events, snapshot } = useCluster.getState();
@@ -72,49 +72,51 @@ export function Track(props: Props): JSX.Element {
 type Pin = { current: { share: number; at: Micros } | null };
 
 function SessionTrack({ isLinear = false, className }: Props): JSX.Element {
-  const [isHeld, setHeld] = useState(false);
+  const [isFrozen, setFrozen] = useState(false);
   const pin: Pin = useRef(null);
   const isBand = useDrawings(({ requests }) => requests !== undefined);
   const strip = useRef<RequestStripHandle>(null);
   const hasRequests = useRequestHistory(({ groups }) => groups.length > 0);
   const isWithheld = useCluster(({ withheld }) => withheld !== null);
   const [slider, { width }] = useElementSize<HTMLDivElement>();
-  const chapters = useChapters(width, { isHeld, isLinear });
+  const chapters = useChapters(width, { isHeld: isFrozen, isLinear });
   const current = useCurrentChapter(chapters);
   const milestones = useThrottled(subscribeToEvents, readMilestones, 500);
   const outages = useCluster(outagesShown);
-  const mapOf = (state: ClusterState): TrackMap => new TrackMap(chapters, reportedEndOf(state));
-  const place = (map: TrackMap) =>
+  const mapOf = (state: ClusterState): TrackMap => new TrackMap(chapters, newestReportedTime(state));
+  const placeLabels = (map: TrackMap) =>
     chapters.length > 1 ? [] : placeMilestones(milestones, ({ at }) => map.shareOf(at) * width, width);
   // Labels are placed again when their sides change. `followTime` moves them.
-  useCluster((state) => String(place(mapOf(state)).map(({ id, side }) => [id, side])));
+  useCluster((state) => String(placeLabels(mapOf(state)).map(({ id, side }) => [id, side])));
   const map = mapOf(useCluster.getState());
-  const placed = place(map);
-  const passedAt = useCluster(({ snapshot }) => placed.findLast(({ at }) => at <= (snapshot?.now ?? 0))?.at ?? 0);
+  const placed = placeLabels(map);
+  const lastMilestoneAt = useCluster(
+    ({ snapshot }) => placed.findLast(({ at }) => at <= (snapshot?.now ?? 0))?.at ?? 0,
+  );
   useLayoutEffect(() => (slider.current ? followTime(slider.current, chapters, width, pin) : undefined));
 
   const drag = useRef<{ from: number; target: EventTarget; hasMoved: boolean } | null>(null);
   // The chapters stay as they are after a drag, until something else moves the playhead.
   useEffect(() => {
-    if (!isHeld) return;
+    if (!isFrozen) return;
     return useCluster.subscribe((state, before) => {
       const hasLeft = before.snapshot?.now === pin.current?.at && state.snapshot?.now !== pin.current?.at;
-      const goesOn = isPast(before) && (state.time.playing || !isPast(state));
-      if (drag.current || !(hasLeft || goesOn || state.pastActions !== before.pastActions)) return;
+      const hasResumed = isPast(before) && (state.time.playing || !isPast(state));
+      if (drag.current || !(hasLeft || hasResumed || state.pastActions !== before.pastActions)) return;
       pin.current = null;
-      setHeld(false);
+      setFrozen(false);
     });
-  }, [isHeld]);
+  }, [isFrozen]);
   const scrub = ({ clientX, currentTarget }: PointerEvent) => {
     const { left, width } = currentTarget.getBoundingClientRect();
     const share = (clientX - left) / width;
-    const end = endOf(useCluster.getState());
+    const end = newestTime(useCluster.getState());
     const at = new TrackMap(chapters, end).timeAt(share);
     pin.current = share > 0.995 || at >= end ? null : { share: Math.max(0, share), at };
     void scrubTo(pin.current?.at ?? Number.MAX_SAFE_INTEGER);
   };
   const isOnRail = ({ clientY, currentTarget }: PointerEvent): boolean =>
-    clientY >= currentTarget.querySelector('.track-rail')!.getBoundingClientRect().top - RAIL_SLACK;
+    clientY >= currentTarget.querySelector('.track-rail')!.getBoundingClientRect().top - RAIL_HIT_MARGIN;
   const onPointerUp = (event: PointerEvent): void => {
     if (!drag.current || drag.current.hasMoved) return;
     const target = drag.current.target as HTMLElement;
@@ -123,8 +125,8 @@ function SessionTrack({ isLinear = false, className }: Props): JSX.Element {
     if (isOnRail(event) && strip.current?.pick(event.clientX)) return;
     const id = target.closest<HTMLElement>('[data-event]')?.dataset.event;
     const outage = target.closest<HTMLElement>('[data-outage]');
-    if (id) void lookAt({ event: Number(id) });
-    else if (outage && outage.offsetWidth < SHORT_OUTAGE) void lookAt({ at: Number(outage.dataset.seenAt) });
+    if (id) void seekTo({ event: Number(id) });
+    else if (outage && outage.offsetWidth < SHORT_OUTAGE_PIXELS) void seekTo({ at: Number(outage.dataset.seenAt) });
     else scrub(event);
   };
   return (
@@ -136,12 +138,12 @@ function SessionTrack({ isLinear = false, className }: Props): JSX.Element {
           event.currentTarget.setPointerCapture(event.pointerId);
           drag.current = { from: event.clientX, target: event.target, hasMoved: false };
           pin.current = null;
-          setHeld(true);
+          setFrozen(true);
         }}
         onPointerMove={(event) => {
           event.currentTarget.title = (!drag.current && isOnRail(event) && strip.current?.textAt(event.clientX)) || '';
           if (!drag.current) return;
-          drag.current.hasMoved ||= Math.abs(event.clientX - drag.current.from) > CLICK_SLACK;
+          drag.current.hasMoved ||= Math.abs(event.clientX - drag.current.from) > DRAG_THRESHOLD;
           if (drag.current.hasMoved) scrub(event);
         }}
         onPointerUp={onPointerUp}
@@ -150,7 +152,7 @@ function SessionTrack({ isLinear = false, className }: Props): JSX.Element {
           // Collapsed actions have too few pixels for their steps, so the one that the playhead is dropped on expands.
           const kind = pin.current && chapterAt(chapters, pin.current.at).kind;
           if (kind === 'earlier' || kind === 'later') pin.current = null;
-          setHeld(pin.current !== null);
+          setFrozen(pin.current !== null);
         }}
       >
         <div
@@ -181,11 +183,11 @@ function SessionTrack({ isLinear = false, className }: Props): JSX.Element {
         </div>
         {chapters.length > 1 && <ChapterList chapters={chapters} current={current} />}
         <Rail segments={chapters} current={chapters.length > 1 ? current : undefined} isStep={current.story !== null}>
-          {chapters.length === 1 && <div data-at={passedAt} className="track-current w-full" />}
+          {chapters.length === 1 && <div data-at={lastMilestoneAt} className="track-current w-full" />}
           <Suspense fallback={null}>{outages.length > 0 && <OutageMarks spans={outages} map={map} />}</Suspense>
           <div className="track-future" />
           {hasRequests && !isWithheld && width > 0 && (
-            <RequestStrip ref={strip} chapters={chapters} width={width} saysCount={isLinear} />
+            <RequestStrip ref={strip} chapters={chapters} width={width} showsCount={isLinear} />
           )}
           {placed.map(({ id, at }) => (
             <div key={id} data-at={at} className="track-joint" />
@@ -201,31 +203,31 @@ function SessionTrack({ isLinear = false, className }: Props): JSX.Element {
 function followTime(slider: HTMLElement, chapters: readonly Chapter[], width: number, pin: Pin): () => void {
   const track = slider.closest('[data-track]')!;
   const written = new WeakMap<Element, string>();
-  const isNew = (element: Element, key: string): boolean =>
+  const hasChanged = (element: Element, key: string): boolean =>
     written.get(element) !== key && Boolean(written.set(element, key));
   const write = (): void => {
     const state = useCluster.getState();
-    const end = endOf(state);
-    const shown = Math.min(end, shownOf(state));
-    const ahead = state.time.rate * TICK_MS.most * 1000;
+    const end = newestTime(state);
+    const shown = Math.min(end, playheadTime(state));
+    const lookahead = state.time.rate * TICK_MS.most * 1000;
     const map = new TrackMap(chapters, end);
-    const later = new TrackMap(chapters, Math.max(end, shown + ahead));
+    const laterMap = new TrackMap(chapters, Math.max(end, shown + lookahead));
     const xOf = (at: Micros): number => Math.round(map.shareOf(at) * width);
-    const share = pin.current?.at === shown ? pin.current.share : nextAction(chapters, state)?.left;
-    const handle = share === undefined ? xOf(shown) : Math.round(share * width);
+    const share = pin.current?.at === shown ? pin.current.share : upcomingActionChapter(chapters, state)?.left;
+    const playheadX = share === undefined ? xOf(shown) : Math.round(share * width);
     // A custom property on the track would restyle everything inside it.
     for (const mark of track.querySelectorAll<HTMLElement>('[data-at], .track-playhead, .track-future')) {
       const { at, until } = mark.dataset;
-      const [left, right] = [at ? xOf(Number(at)) : handle, until ? width - xOf(Number(until)) : 0];
-      if (!isNew(mark, `${left} ${right}`)) continue;
+      const [left, right] = [at ? xOf(Number(at)) : playheadX, until ? width - xOf(Number(until)) : 0];
+      if (!hasChanged(mark, `${left} ${right}`)) continue;
       if (until) Object.assign(mark.style, { left: `${left}px`, right: `${right}px` });
       else mark.style.transform = `translateX(${left}px)`;
     }
     // Only the playhead asks for ticks of its own. The other marks merely drift as the axis grows.
-    const drift = later.shareOf(shown + ahead) - map.shareOf(shown);
-    if (drift * width > STEP_PIXELS) tickAfter((ahead * STEP_PIXELS) / (drift * width));
+    const drift = laterMap.shareOf(shown + lookahead) - map.shareOf(shown);
+    if (drift * width > STEP_PIXELS) tickAfter((lookahead * STEP_PIXELS) / (drift * width));
     const [max, now] = [String(Math.floor(end / SECOND)), String(Math.floor(shown / SECOND))];
-    if (isNew(slider, `${max} ${now}`))
+    if (hasChanged(slider, `${max} ${now}`))
       Object.assign(slider, { ariaValueMax: max, ariaValueNow: now, ariaValueText: timeText(shown, 0) });
   };
   write();
@@ -237,24 +239,24 @@ function followTime(slider: HTMLElement, chapters: readonly Chapter[], width: nu
  * Shift, and otherwise by a milestone, unless they serve as a presenter's clicker.
  */
 function onKey(event: KeyboardEvent, milestones: readonly Milestone[], outages: readonly OutageSpan[]): void {
-  const shown = shownOf(useCluster.getState());
+  const shown = playheadTime(useCluster.getState());
   const stride = event.shiftKey ? 10 * SECOND : SECOND;
   const stops: { at: Micros; target: LookTarget }[] = event.shiftKey
     ? outages.map(({ seenAt: at }) => ({ at, target: { at } })).sort((a, b) => a.at - b.at)
     : milestones.map(({ at, id }) => ({ at, target: { event: id } }));
   const previous = stops.findLast(({ at }) => at < shown);
   const next = stops.find(({ at }) => at > shown);
-  const moves: Record<string, () => Promise<unknown>> = {
+  const keyActions: Record<string, () => Promise<unknown>> = {
     ArrowLeft: () => scrubTo(shown - stride),
     ArrowDown: () => scrubTo(shown - stride),
     ArrowRight: () => scrubTo(shown + stride),
     ArrowUp: () => scrubTo(shown + stride),
-    PageDown: () => (previous ? lookAt(previous.target) : scrubTo(0)),
-    PageUp: () => (next ? lookAt(next.target) : scrubTo(Number.MAX_SAFE_INTEGER)),
+    PageDown: () => (previous ? seekTo(previous.target) : scrubTo(0)),
+    PageUp: () => (next ? seekTo(next.target) : scrubTo(Number.MAX_SAFE_INTEGER)),
     Home: () => scrubTo(0),
-    End: () => lookAt('now'),
+    End: () => seekTo('now'),
   };
-  const move = moves[event.key];
+  const move = keyActions[event.key];
   if (!move) return;
   event.preventDefault();
   void move();

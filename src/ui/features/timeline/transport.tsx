@@ -3,13 +3,13 @@
 import { t } from '@lingui/core/macro';
 import { Pause, Play, SkipBack, SkipForward } from 'lucide-react';
 import { type JSX, useEffect, useLayoutEffect, useRef } from 'react';
-import { onSpareClick } from '../../actions/clicker.ts';
+import { onUnhandledClick } from '../../actions/clicker.ts';
 import { stepBeat } from '../../actions/step-by-step.ts';
 import { togglePlaying } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
 import { decimalsFor, timeText } from '../../narration/time-text.ts';
 import { useCapability } from '../../state/capabilities.ts';
-import { useCluster, wantedTime } from '../../state/cluster-store.ts';
+import { requestedPlayback, useCluster } from '../../state/cluster-store.ts';
 import { useIsUnguided } from '../../state/guide.ts';
 import { onTick, tickAfter } from '../../state/ui-tick.ts';
 import { virtualNow } from '../../state/virtual-now.ts';
@@ -23,7 +23,7 @@ export function Transport({ foldsSteps }: { foldsSteps: boolean }): JSX.Element 
   const hasKeys = useIsUnguided() && !isWithheld;
   useEffect(
     () =>
-      hasKeys ? onSpareClick((direction) => void stepBeat(direction === 'next' ? 'next' : 'previous')) : undefined,
+      hasKeys ? onUnhandledClick((direction) => void stepBeat(direction === 'next' ? 'next' : 'previous')) : undefined,
     [hasKeys],
   );
   if (foldsSteps) return <PlayButton />;
@@ -51,7 +51,7 @@ export function Transport({ foldsSteps }: { foldsSteps: boolean }): JSX.Element 
 
 /** The button has the accent colour while time is paused. */
 function PlayButton(): JSX.Element {
-  const playing = useCluster((state) => wantedTime(state).playing);
+  const playing = useCluster((state) => requestedPlayback(state).playing);
   return (
     <Button
       variant={playing ? 'inverse' : 'primary'}
@@ -67,13 +67,17 @@ function PlayButton(): JSX.Element {
 
 interface ClockProps {
   className?: string;
-  mostDecimals?: number;
+  maxDecimals?: number;
   /** Until the engine runs, a word stands in for the time. A wider window says so in its terminal. */
-  saysLoading?: boolean;
+  showsLoading?: boolean;
 }
 
 /** The virtual clock. It updates outside React, and shows fractions only while paused or in slow motion. */
-export function Clock({ className = '', mostDecimals = 3, saysLoading = false }: ClockProps) {
+export function Clock({
+  className = '',
+  maxDecimals: mostDecimals = 3,
+  showsLoading: saysLoading = false,
+}: ClockProps) {
   const hasVirtualTime = useCapability('virtualTime');
   const isLoading = useCluster(({ isRecorded }) => isRecorded && saysLoading);
   const ref = useRef<HTMLTimeElement>(null);

@@ -45,23 +45,35 @@ export interface ActionEntry {
 }
 
 /** A story that begins with such a step, this long after the last action, has begun by itself. */
-const UNPROMPTED: readonly ChapterStep[] = ['task-fails', 'leader-fails', 'leader-steps-down', 'election', 'down'];
+const SPONTANEOUS_STEPS: readonly ChapterStep[] = [
+  'task-fails',
+  'leader-fails',
+  'leader-steps-down',
+  'election',
+  'down',
+];
 const PROMPTED_WITHIN: Micros = 10_000_000;
 
-function entryOf(kind: ActionEntry['kind'], from: Micros, after: EventId, name: string, briefName = name): ActionEntry {
+function newEntry(
+  kind: ActionEntry['kind'],
+  from: Micros,
+  after: EventId,
+  name: string,
+  briefName = name,
+): ActionEntry {
   const before = { at: Math.max(0, from - 1) };
   return { key: '', kind, name, briefName, from, until: null, after, before, chapters: [], joint: null };
 }
 
-export function entriesOf(actions: readonly PastAction[], beats: readonly Beat[]): ActionEntry[] {
-  const entries = [entryOf('setup', 0, 0, t`Setup`)];
+export function buildActionEntries(actions: readonly PastAction[], beats: readonly Beat[]): ActionEntry[] {
+  const entries = [newEntry('setup', 0, 0, t`Setup`)];
   for (const { action, at, after } of actions) {
-    const entry = entryOf('action', at, after, actionName(action), actionName(action, true));
+    const entry = newEntry('action', at, after, actionName(action), actionName(action, true));
     // While time is paused, several actions share a time.
     entries.push(at === entries.at(-1)!.from ? { ...entry, before: { at, upTo: after } } : entry);
   }
   // Each step is listed under the last entry that began before it.
-  let [own, newest] = [0, 0];
+  let [entryIndex, newestTrigger] = [0, 0];
   let chapter: ActionChapter | undefined;
   let names: string[] = [];
   const joints = jointsOf(beats);
@@ -73,34 +85,36 @@ export function entriesOf(actions: readonly PastAction[], beats: readonly Beat[]
     // A second action's step is listed under that action, even if the first action is at the same step.
     const isSameStory =
       story.trigger === previous?.trigger ||
-      (previous && storyIdOf(previous.trigger, joints) === joint && (entries[own + 1]?.from ?? at + 1) > at);
-    const goesOn = isSameStory && story.step === previous?.step;
-    names = [...new Set([...(goesOn ? names : []), ...namesOf(story, joints)])];
+      (previous && storyIdOf(previous.trigger, joints) === joint && (entries[entryIndex + 1]?.from ?? at + 1) > at);
+    const isSameStep = isSameStory && story.step === previous?.step;
+    names = [...new Set([...(isSameStep ? names : []), ...namesOf(story, joints)])];
     const [label] = stepLabels(story.namedAs ?? story.step, story.nodes, names);
-    if (chapter && goesOn) {
+    if (chapter && isSameStep) {
       chapter.label = label;
       continue;
     }
-    while (entries[own + 1] && entries[own + 1]!.from <= at) own++;
-    const { from, after, name } = entries[own]!;
-    const isNew = story.trigger > Math.max(newest, after) && label !== name;
-    if (isNew && at - from > PROMPTED_WITHIN && UNPROMPTED.includes(story.step))
-      entries.splice(++own, 0, entryOf('unprompted', at, story.trigger - 1, label));
-    newest = Math.max(newest, story.trigger);
-    const origin = entries.findLastIndex((entry) => entry.after < story.trigger);
-    if (joint !== null) for (const entry of [entries[origin], entries[own]]) if (entry) entry.joint = joint;
-    const continues = origin < own && joint === null ? (entries[origin]?.briefName ?? null) : null;
-    entries[own]!.chapters.push((chapter = { step: story.step, label, from: at, duration: null, continues }));
+    while (entries[entryIndex + 1] && entries[entryIndex + 1]!.from <= at) entryIndex++;
+    const { from, after, name } = entries[entryIndex]!;
+    const isNew = story.trigger > Math.max(newestTrigger, after) && label !== name;
+    if (isNew && at - from > PROMPTED_WITHIN && SPONTANEOUS_STEPS.includes(story.step))
+      entries.splice(++entryIndex, 0, newEntry('unprompted', at, story.trigger - 1, label));
+    newestTrigger = Math.max(newestTrigger, story.trigger);
+    const originIndex = entries.findLastIndex((entry) => entry.after < story.trigger);
+    if (joint !== null) for (const entry of [entries[originIndex], entries[entryIndex]]) if (entry) entry.joint = joint;
+    const continues = originIndex < entryIndex && joint === null ? (entries[originIndex]?.briefName ?? null) : null;
+    entries[entryIndex]!.chapters.push((chapter = { step: story.step, label, from: at, duration: null, continues }));
   }
   return entries.map((one, row) => ({ ...one, key: `${row} ${one.from}`, until: entries[row + 1]?.from ?? null }));
 }
 
 /** Returns the actions, oldest first. A troubleshooting exercise hides all steps, and the actions Undo cannot reach. */
-export function useActions(): readonly ActionEntry[] {
+export function useActionEntries(): readonly ActionEntry[] {
   const actions = useCluster(({ pastActions }) => pastActions);
   const beats = useCluster(beatsShown);
   const isWithheld = useCluster(({ withheld }) => withheld !== null);
-  const floor = useGuide(({ undoFloor, setupEnd }) => (isWithheld ? undoFloor || Number.POSITIVE_INFINITY : setupEnd));
-  const shown = useMemo(() => actions.filter(({ after }) => after >= floor), [actions, floor]);
-  return useMemo(() => entriesOf(shown, beats), [shown, beats]);
+  const firstEventId = useGuide(({ undoFloor, setupEnd }) =>
+    isWithheld ? undoFloor || Number.POSITIVE_INFINITY : setupEnd,
+  );
+  const shown = useMemo(() => actions.filter(({ after }) => after >= firstEventId), [actions, firstEventId]);
+  return useMemo(() => buildActionEntries(shown, beats), [shown, beats]);
 }

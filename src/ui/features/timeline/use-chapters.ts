@@ -5,9 +5,9 @@ import { NO_BEATS } from '../../../protocol/beat.ts';
 import type { StoryStep } from '../../../protocol/story.ts';
 import { beatsShown, type ClusterState, useCluster } from '../../state/cluster-store.ts';
 import { useMeasure } from '../../views/canvas/measure.ts';
-import { type Chapter, chapterAt, chaptersOf, lastGapGrowth, storyAt } from './chapters.ts';
-import { LABEL, reportedEndOf } from './track-axis.ts';
-import { type ActionEntry, entriesOf, useActions } from './use-actions.ts';
+import { type Chapter, chapterAt, lastGapGrowth, layOutChapters, storyAt } from './chapters.ts';
+import { LABEL_FONT, newestReportedTime } from './track-axis.ts';
+import { type ActionEntry, buildActionEntries, useActionEntries } from './use-actions.ts';
 
 /** Returns the step that the story at the playhead cannot complete. */
 export function stuckStepOf({ snapshot }: ClusterState): StoryStep | undefined {
@@ -22,16 +22,19 @@ function isJustBefore({ from, after }: ActionEntry, { snapshot, time }: ClusterS
 }
 
 /** Returns the chapter of the action that the playhead is just before. Several actions can share a time. */
-export const nextAction = (chapters: readonly Chapter[], state: ClusterState): Chapter | undefined =>
+export const upcomingActionChapter = (chapters: readonly Chapter[], state: ClusterState): Chapter | undefined =>
   chapters.find(({ kind, entries }) => kind === 'action' && isJustBefore(entries[0]!, state));
 
 export const useCurrentChapter = (chapters: readonly Chapter[]): Chapter =>
-  useCluster((state) => nextAction(chapters, state) ?? chapterAt(chapters, state.snapshot?.now ?? 0));
+  useCluster((state) => upcomingActionChapter(chapters, state) ?? chapterAt(chapters, state.snapshot?.now ?? 0));
 
 /** While `isHeld` is true, as during a drag, the chapters do not change. */
 export function useChapters(width: number, { isHeld = false, isLinear = false, hasNames = true }): readonly Chapter[] {
-  const [all, measure] = [useActions(), useMeasure()];
-  const entries = useMemo(() => (hasNames && !isLinear ? all : entriesOf([], NO_BEATS)), [all, hasNames, isLinear]);
+  const [allEntries, measure] = [useActionEntries(), useMeasure()];
+  const entries = useMemo(
+    () => (hasNames && !isLinear ? allEntries : buildActionEntries([], NO_BEATS)),
+    [allEntries, hasNames, isLinear],
+  );
   const inputsOf = (state: ClusterState) => {
     const beats = isLinear ? NO_BEATS : beatsShown(state);
     const now = state.snapshot?.now ?? 0;
@@ -43,15 +46,17 @@ export function useChapters(width: number, { isHeld = false, isLinear = false, h
     const isStuck = next < 0 && stuckStepOf(state) !== undefined;
     const isOver = next < 0 && !isStuck && !beats.findLast(({ at }) => at <= now)?.story;
     const open = storyAt(beats, entries[current]!, now);
-    const growth = lastGapGrowth(beats, reportedEndOf(state));
+    const growth = lastGapGrowth(beats, newestReportedTime(state));
     return { entries, beats, current, open, isStuck, isOver, growth };
   };
-  const last = useRef<ReturnType<typeof inputsOf>>(null);
-  const inputs = useCluster(useShallow((state) => (isHeld && last.current) || inputsOf(state)));
-  last.current = inputs;
+  const lastInputs = useRef<ReturnType<typeof inputsOf>>(null);
+  const inputs = useCluster(useShallow((state) => (isHeld && lastInputs.current) || inputsOf(state)));
+  lastInputs.current = inputs;
   return useMemo(
     () =>
-      chaptersOf(inputs.entries, inputs.beats, { ...inputs, width }, (text) => measure(text, LABEL.size, LABEL.bold)),
+      layOutChapters(inputs.entries, inputs.beats, { ...inputs, width }, (text) =>
+        measure(text, LABEL_FONT.size, LABEL_FONT.bold),
+      ),
     [inputs, width, measure],
   );
 }

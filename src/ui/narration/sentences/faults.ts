@@ -3,9 +3,9 @@ import { plural, t } from '@lingui/core/macro';
 import { spanText } from '../../../diagnosis/words/span-text.ts';
 import { type CaptionText, captionLines, shortList } from '../../../diagnosis/words/wording.ts';
 import { type Fault, isRaftMove, type RaftMove } from '../../../protocol/faults.ts';
-import type { Names } from '../event-subjects.ts';
+import type { NameLookup } from '../event-subjects.ts';
 
-export function faultSentence(fault: Fault, names: Names): CaptionText {
+export function faultSentence(fault: Fault, names: NameLookup): CaptionText {
   if (isRaftMove(fault)) return captionLines(raftMoveSentence(fault));
   if ('machines' in fault) return groupSentence(fault);
   if ('from' in fault) return linkSentence(fault);

@@ -6,9 +6,9 @@ import { spanText } from '../../../diagnosis/words/span-text.ts';
 import { captionLines, joinNames } from '../../../diagnosis/words/wording.ts';
 import type { RaftPayloads } from '../../../protocol/event-payloads.ts';
 import { majorityOf } from '../../../protocol/reachability.ts';
-import type { Names, SentenceTable } from '../event-subjects.ts';
+import type { NameLookup, SentenceTable } from '../event-subjects.ts';
 
-const memberName = ({ nodeId, raftId }: RaftPayloads['raft.member.add'], names: Names): string =>
+const memberName = ({ nodeId, raftId }: RaftPayloads['raft.member.add'], names: NameLookup): string =>
   names.node(nodeId ?? '') ?? shortId(nodeId ?? raftId);
 
 /** A silence is mentioned from this many seconds on: the shortest election timeout, less one tick. */

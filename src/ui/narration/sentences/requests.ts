@@ -2,17 +2,17 @@
 import { t } from '@lingui/core/macro';
 import { shortId } from '../../../diagnosis/words/docker-terms.ts';
 import type { InputPayloads } from '../../../protocol/event-payloads.ts';
-import type { Names, Subjects } from '../event-subjects.ts';
+import type { EventSubjects, NameLookup } from '../event-subjects.ts';
 
 /** Builds the sentence for a route. `id` is the first group of the route's pattern. */
-type Wording = (host: string, id: string, names: Names) => string;
+type SentenceBuilder = (host: string, id: string, names: NameLookup) => string;
 
-const named =
-  (kind: 'service' | 'node', words: (name: string) => string): Wording =>
+const withObjectName =
+  (kind: 'service' | 'node', buildSentence: (name: string) => string): SentenceBuilder =>
   (_, id, names) =>
-    words(names[kind](id) ?? (id.length === 25 ? shortId(id) : id));
+    buildSentence(names[kind](id) ?? (id.length === 25 ? shortId(id) : id));
 
-const routes: readonly (readonly [RegExp, Wording])[] = [
+const routes: readonly (readonly [RegExp, SentenceBuilder])[] = [
   [/^POST \/swarm\/init$/, (host) => t`${host} was asked to initialise a swarm.`],
   [/^POST \/swarm\/join$/, (host) => t`${host} was asked to join the swarm.`],
   [/^POST \/swarm\/leave$/, (host) => t`${host} was asked to leave the swarm.`],
@@ -21,14 +21,17 @@ const routes: readonly (readonly [RegExp, Wording])[] = [
   [/^POST \/services\/create$/, () => t`A new service was requested.`],
   [
     /^POST \/services\/([^/]+)\/update$/,
-    named('service', (service) => t`The swarm was asked to update the service ${service}.`),
+    withObjectName('service', (service) => t`The swarm was asked to update the service ${service}.`),
   ],
   [
     /^DELETE \/services\/([^/]+)$/,
-    named('service', (service) => t`The swarm was asked to remove the service ${service}.`),
+    withObjectName('service', (service) => t`The swarm was asked to remove the service ${service}.`),
   ],
-  [/^POST \/nodes\/([^/]+)\/update$/, named('node', (node) => t`The swarm was asked to update the node ${node}.`)],
-  [/^DELETE \/nodes\/([^/]+)$/, named('node', (node) => t`The swarm was asked to remove the node ${node}.`)],
+  [
+    /^POST \/nodes\/([^/]+)\/update$/,
+    withObjectName('node', (node) => t`The swarm was asked to update the node ${node}.`),
+  ],
+  [/^DELETE \/nodes\/([^/]+)$/, withObjectName('node', (node) => t`The swarm was asked to remove the node ${node}.`)],
   [/^POST \/networks\/create$/, () => t`A new network was requested.`],
   [/^DELETE \/networks\/[^/]+$/, (host) => t`${host} was asked to remove a network.`],
   [/^POST \/networks\/[^/]+\/connect$/, (host) => t`${host} was asked to connect a container to a network.`],
@@ -60,11 +63,11 @@ const routes: readonly (readonly [RegExp, Wording])[] = [
   [/^POST \/build$/, (host) => t`${host} was asked to build an image.`],
 ];
 
-export function requestText({ method, path }: InputPayloads['input.request'], { host, names }: Subjects): string {
+export function requestText({ method, path }: InputPayloads['input.request'], { host, names }: EventSubjects): string {
   const request = `${method} ${path}`;
-  for (const [pattern, words] of routes) {
+  for (const [pattern, buildSentence] of routes) {
     const match = pattern.exec(request);
-    if (match) return words(host, match[1] ?? '', names);
+    if (match) return buildSentence(host, match[1] ?? '', names);
   }
   return t`You sent ${request} to ${host}.`;
 }

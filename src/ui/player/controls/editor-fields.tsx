@@ -1,4 +1,4 @@
-/** Fields of the lesson editor. */
+/** The form fields of the editors for lessons and assignments. */
 import { t } from '@lingui/core/macro';
 import { type ComponentProps, type JSX, type ReactNode, useId, useState } from 'react';
 import type { Check } from '../../../course/format/check.ts';
@@ -25,7 +25,7 @@ export function Labelled({ name, children }: { name: string; children: (id: stri
 export function CheckField({ check, onChange }: { check: Check; onChange: (check: Check) => void }) {
   const [text, setText] = useState(() => JSON.stringify(check));
   const [failure, setFailure] = useState('');
-  const take = () => {
+  const applyText = () => {
     try {
       onChange(readCheckText(text));
       setFailure('');
@@ -42,7 +42,7 @@ export function CheckField({ check, onChange }: { check: Check; onChange: (check
         rows={2}
         value={text}
         onChange={(event) => setText(event.target.value)}
-        onBlur={take}
+        onBlur={applyText}
         className={`${wideField} mt-1 block font-mono break-all`}
       />
       <Alert message={failure} className="mt-1 text-danger" />

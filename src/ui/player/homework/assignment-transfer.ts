@@ -1,4 +1,4 @@
-/** Writes and reads an assignment as a link and as a file. Whatever is read may come from anyone, so its size is limited. */
+/** Writes and reads an assignment as a link or a file. The input is untrusted, so its size is limited. */
 import { t } from '@lingui/core/macro';
 import type { Assignment } from '../../../course/grading/assignment.ts';
 import { MAX_ASSIGNMENT, readAssignment, slugOf, writeAssignment } from '../../../course/grading/assignment-file.ts';
@@ -12,9 +12,9 @@ import { lessonSources } from '../store/course.ts';
 import { withAbsoluteImages } from './absolute-images.ts';
 import { forSharing } from './own-assignments.ts';
 
-export const assignmentIn = (text: string): Assignment => readAssignment(text, (id) => lessonSources.get(id));
+export const parseAssignment = (text: string): Assignment => readAssignment(text, (id) => lessonSources.get(id));
 
-export async function linkTo(assignment: Assignment, page: string): Promise<string> {
+export async function assignmentLink(assignment: Assignment, page: string): Promise<string> {
   return urlWithAssignment(await compress(writeAssignment(forSharing(assignment))), page);
 }
 
@@ -22,8 +22,8 @@ export function downloadAssignment(assignment: Assignment): void {
   downloadText(`${slugOf(assignment.title)}.assignment.md`, writeAssignment(assignment), 'text/markdown');
 }
 
-/** Resolves to the assignment and to the name of its source, or to the text of a lab sheet. Rejects with a message for the user. */
-export async function readLinked(
+/** Resolves to the assignment and its origin, or to a lab sheet's text. Rejects with a message for the user. */
+export async function readLinkedAssignment(
   linked: LinkedAssignment,
   page: string,
   signal: AbortSignal,
@@ -31,7 +31,7 @@ export async function readLinked(
   if ('address' in linked) {
     const { text, source: base } = await fetchLinked(linked.address, page, MAX_ASSIGNMENT, signal);
     if (isSheet(text, base.pathname) || readScenarioIndex(text)) return { sheet: text, address: base.href };
-    const assignment = assignmentIn(text);
+    const assignment = parseAssignment(text);
     const items = assignment.items.map(({ id, source }) =>
       source === undefined ? { id } : { id, source: withAbsoluteImages(source, base.href) },
     );
@@ -48,5 +48,5 @@ export async function unpackAssignment(packed: string): Promise<Assignment> {
         : t`This link is incomplete or was changed. Copy all of it, or ask for the assignment as a file.`,
     );
   });
-  return assignmentIn(text);
+  return parseAssignment(text);
 }

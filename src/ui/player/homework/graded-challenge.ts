@@ -1,6 +1,7 @@
 /**
- * Runs the graded challenges of an assignment. Each starts from a prepared cluster, and is solved only when the replay
- * of its recording says so, because the teacher's page will do the same.
+ * Runs the graded challenges (exercise steps) of an assignment. Each starts from a prepared cluster. It counts as
+ * solved only if a replay of the student's recorded inputs meets its goals, because that is how the teacher's page
+ * grades it.
  */
 
 import { create } from 'zustand';
@@ -16,13 +17,13 @@ import { unlessAborted } from '../../state/abortable.ts';
 import { isPast, useCluster } from '../../state/cluster-store.ts';
 import { call, onCommandRun } from '../../state/worker-client.ts';
 import { type AssignedItem, type LessonState, updateVisit, useLesson } from '../store/lesson-store.ts';
-import { changeResult, resultOf } from './assigned-work.ts';
-import { isSettled } from './homework-items.ts';
+import { itemResultOf, updateItemResult } from './assigned-work.ts';
+import { isStepDecided } from './homework-items.ts';
 import { homeworkOf, useHomework } from './homework-store.ts';
 
 export type ChallengeNotice =
   | { is: 'checking' }
-  /** `isFirst`: the replay may only lag behind the page, which the next one will show. */
+  /** The replay missed goals. If it `isFirst`, it may only lag behind the page, and the next one will tell. */
   | { is: 'unconfirmed'; goals: ChallengeReplay['goals']; isFirst: boolean }
   | { is: 'unrecorded' }
   | { is: 'failed'; why: string };
@@ -30,12 +31,12 @@ export type ChallengeNotice =
 export const useChallenge = create<{ notice: ChallengeNotice | null }>()(() => ({ notice: null }));
 
 const notify = (notice: ChallengeNotice | null): void => useChallenge.setState({ notice });
-const reasonOf = (error: unknown): string => (error instanceof Error ? error.message : String(error));
+const errorMessage = (error: unknown): string => (error instanceof Error ? error.message : String(error));
 
 export interface AssignedChallenge {
   assigned: AssignedItem;
   lesson: Lesson;
-  /** The graded step. */
+  /** The index of the graded step. */
   step: number;
 }
 
@@ -47,10 +48,10 @@ export function challengeAt({ assigned, lesson }: LessonState, index: number): A
 }
 
 /** Returns the challenge that runs in the current cluster, unless its points are decided. */
-export function openChallenge(state = useLesson.getState()): AssignedChallenge | null {
+export function activeChallenge(state = useLesson.getState()): AssignedChallenge | null {
   const isRunning = state.busy !== 'beginning' && state.visits[state.reached]?.start;
   const challenge = isRunning ? challengeAt(state, state.reached) : null;
-  return challenge && !isSettled(challenge.lesson, challenge.step, state) ? challenge : null;
+  return challenge && !isStepDecided(challenge.lesson, challenge.step, state) ? challenge : null;
 }
 
 /** Replaces the current cluster by that of the challenge. Returns false, with a notice, if that fails. */
@@ -64,41 +65,46 @@ export async function openPreparedCluster(
     const { file } = await unlessAborted(signal, call({ call: 'prepare-challenge', challenge, seed }));
     return (await call({ call: 'open', moment: { file } })).failure;
   };
-  const why = await unlessAborted(signal, open().catch(reasonOf));
+  const why = await unlessAborted(signal, open().catch(errorMessage));
   if (why !== null) notify({ is: 'failed', why });
   return why === null;
 }
 
-/** Returns null if the shown moment does not belong to the challenge. */
-async function record(
+/** Fetches the challenge's recording. Returns null if the cluster that is shown is not the challenge's. */
+async function fetchRecording(
   { assigned, lesson, step }: AssignedChallenge,
   metAt?: Micros,
 ): Promise<ChallengeRecording | null> {
   const { sessionNumber } = useCluster.getState();
-  const hints = claimedHints(lesson, step, resultOf(assigned));
+  const hints = claimedHints(lesson, step, itemResultOf(assigned));
   const request = { call: 'record-challenge', hints, ...(metAt !== undefined && { metAt }) } as const;
   const { recording } = await call(request);
   return useCluster.getState().sessionNumber === sessionNumber ? recording : null;
 }
 
-function keep({ assigned, lesson, step }: AssignedChallenge, recording: ChallengeRecording, isSolved: boolean): void {
+function saveRecording(
+  { assigned, lesson, step }: AssignedChallenge,
+  recording: ChallengeRecording,
+  isSolved: boolean,
+): void {
   const { metAt: _, ...unsolved } = recording;
-  changeResult(assigned, ({ work, recordings }) => {
-    if (isSettled(lesson, step, { work })) return {};
+  updateItemResult(assigned, ({ work, recordings }) => {
+    if (isStepDecided(lesson, step, { work })) return {};
     if (!isSolved) return { recordings: { ...recordings, [step]: unsolved } };
     return { recordings: { ...recordings, [step]: recording }, work: addWork(work, { [step]: { solved: true } }) };
   });
 }
 
-/** Keeps the recording, as solved if its replay meets the goals. Resolves to the reason if it cannot be replayed. */
-export async function judge(
+/** Replays a recording, and saves it as solved if it meets the goals. Resolves to a message if the replay fails. */
+export async function replayAndSave(
   challenge: AssignedChallenge,
   recording: ChallengeRecording,
 ): Promise<ChallengeReplay | string> {
   const request = { challenge: challengeOf(challenge.lesson, challenge.step), recording };
   const { replay } = await call({ call: 'replay-challenge', ...request });
-  // A pass that only the replay has seen is claimed too, so that a later release looks for it as closely.
-  if (typeof replay !== 'string' && replay.isSolved) keep(challenge, { metAt: replay.recordedAt, ...recording }, true);
+  // If only the replay saw the goals met, its time is saved as `metAt`, so that a later release checks that time too.
+  if (typeof replay !== 'string' && replay.isSolved)
+    saveRecording(challenge, { metAt: replay.recordedAt, ...recording }, true);
   return replay;
 }
 
@@ -106,7 +112,7 @@ export async function judge(
 const jobs = new Set<Promise<void>>();
 
 function track(job: Promise<void>): Promise<void> {
-  const tracked = job.catch((error: unknown) => notify({ is: 'failed', why: reasonOf(error) }));
+  const tracked = job.catch((error: unknown) => notify({ is: 'failed', why: errorMessage(error) }));
   jobs.add(tracked);
   return tracked.then(() => void jobs.delete(tracked));
 }
@@ -117,44 +123,47 @@ export async function recordingsStored(): Promise<void> {
 }
 
 /** The student has acted, or the goals have changed, since the latest recording. */
-let hasNews = false;
+let hasUnrecordedChanges = false;
 
 /** Records the open challenge as it stands, so that the teacher sees which goals were missed. */
 export async function recordUnsolved(): Promise<void> {
-  const challenge = openChallenge();
+  const challenge = activeChallenge();
   if (!challenge) return;
-  hasNews = false;
-  await track(record(challenge).then((recording) => void (recording && keep(challenge, recording, false))));
+  hasUnrecordedChanges = false;
+  await track(
+    fetchRecording(challenge).then((recording) => void (recording && saveRecording(challenge, recording, false))),
+  );
 }
 
 /** The latest replay that has not confirmed the goals. The next is due after `wait`, or as soon as the student acts. */
-let refusal: { at: Micros; wait: Micros; commands: number } | null = null;
-let commands = 0;
+let unconfirmed: { at: Micros; wait: Micros; commands: number } | null = null;
+let commandCount = 0;
 /** Counts the starts and ends of challenges, so that a late replay says nothing about another run. */
-let runs = 0;
+let runCount = 0;
 
-const FIRST_WAIT: Micros = 1_000_000;
+const FIRST_RETRY_DELAY: Micros = 1_000_000;
 
 export function forgetVerdict(): void {
-  runs++;
-  refusal = null;
+  runCount++;
+  unconfirmed = null;
   notify(null);
 }
 
-/** Has the goals confirmed once the page sees them met. `onVerdict` is called after a replay that has not solved the step. */
+/** Starts a replay to confirm goals that the page sees as met. Calls `onVerdict` after the replay. */
 export function confirmGoals(challenge: AssignedChallenge, areMet: boolean, now: Micros, onVerdict: () => void): void {
   if (useChallenge.getState().notice?.is === 'checking') return;
-  if (!areMet) return void (refusal && forgetVerdict());
-  if (refusal?.commands === commands && now >= refusal.at && now < refusal.at + refusal.wait) return;
-  const isFirst = refusal === null;
-  refusal = { at: now, wait: refusal ? 2 * refusal.wait : FIRST_WAIT, commands };
-  const run = runs;
+  if (!areMet) return void (unconfirmed && forgetVerdict());
+  if (unconfirmed?.commands === commandCount && now >= unconfirmed.at && now < unconfirmed.at + unconfirmed.wait)
+    return;
+  const isFirst = unconfirmed === null;
+  unconfirmed = { at: now, wait: unconfirmed ? 2 * unconfirmed.wait : FIRST_RETRY_DELAY, commands: commandCount };
+  const run = runCount;
   notify({ is: 'checking' });
   const check = async (): Promise<void> => {
-    const recording = await record(challenge, now);
-    if (recording) keep(challenge, recording, false);
-    const replay = recording && (await judge(challenge, recording));
-    if (run !== runs) return;
+    const recording = await fetchRecording(challenge, now);
+    if (recording) saveRecording(challenge, recording, false);
+    const replay = recording && (await replayAndSave(challenge, recording));
+    if (run !== runCount) return;
     notify(noticeOf(replay, isFirst));
     onVerdict();
   };
@@ -167,40 +176,40 @@ function noticeOf(replay: ChallengeReplay | string | null, isFirst: boolean): Ch
   return replay.isSolved ? null : { is: 'unconfirmed', goals: replay.goals, isFirst };
 }
 
-/** A closed tab loses at most this much of an unsolved challenge's recording. */
-const RECORDING_MS = 5000;
+/** An unsolved challenge is recorded at this interval, so a closed tab loses no more than that. */
+const RECORDING_INTERVAL_MS = 5000;
 let timer: ReturnType<typeof setTimeout> | undefined;
 
 /** The `sessionNumber` of a cluster whose challenge began before this page did. */
 let resumedSession: number | null = null;
 
-/** The page has not seen what happened before a reload, so replays look for the goals too from now on. */
+/** Continues a challenge after a reload. The page has missed earlier events, so every recording is now replayed. */
 export function resumeChallenge(): void {
   resumedSession = useCluster.getState().sessionNumber;
-  noteNews();
+  scheduleRecording();
 }
 
-async function recordNews(): Promise<void> {
+async function recordChanges(): Promise<void> {
   clearTimeout(timer);
   timer = undefined;
-  const challenge = openChallenge();
+  const challenge = activeChallenge();
   const cluster = useCluster.getState();
-  if (!challenge || !hasNews || isPast(cluster)) return;
+  if (!challenge || !hasUnrecordedChanges || isPast(cluster)) return;
   await recordUnsolved();
-  const recording = resultOf(challenge.assigned).recordings[challenge.step];
-  if (recording && cluster.sessionNumber === resumedSession && openChallenge())
-    await track(judge(challenge, recording).then(() => {}));
+  const recording = itemResultOf(challenge.assigned).recordings[challenge.step];
+  if (recording && cluster.sessionNumber === resumedSession && activeChallenge())
+    await track(replayAndSave(challenge, recording).then(() => {}));
 }
 
-function noteNews(): void {
-  if (!openChallenge()) return;
-  hasNews = true;
-  timer ??= setTimeout(recordNews, RECORDING_MS);
+function scheduleRecording(): void {
+  if (!activeChallenge()) return;
+  hasUnrecordedChanges = true;
+  timer ??= setTimeout(recordChanges, RECORDING_INTERVAL_MS);
 }
 
 onCommandRun(() => {
-  commands++;
-  noteNews();
+  commandCount++;
+  scheduleRecording();
 });
 
 useLesson.subscribe(({ watched, work, assigned, reached, visits }, before) => {
@@ -209,9 +218,9 @@ useLesson.subscribe(({ watched, work, assigned, reached, visits }, before) => {
     forgetVerdict();
     updateVisit(reached, { isDone: true });
   }
-  // A recording is sealed with the number of hints.
+  // A recording includes the number of hints, so a new hint outdates it.
   const hasNewHint = Object.entries(work).some(([step, { hints }]) => hints !== before.work[step]?.hints);
-  if (hasNewHint || watched.goals.join() !== before.watched.goals.join()) noteNews();
+  if (hasNewHint || watched.goals.join() !== before.watched.goals.join()) scheduleRecording();
 });
 
-globalThis.addEventListener?.('visibilitychange', recordNews);
+globalThis.addEventListener?.('visibilitychange', recordChanges);

@@ -1,4 +1,4 @@
-/** The lessons of an assignment, and where a student stands in each. */
+/** Parses the items (lessons) of an assignment, and computes a student's progress and grade in each. */
 
 import type { Lesson } from '../../../course/format/lesson.ts';
 import { BadLesson } from '../../../course/format/markdown/mistake.ts';
@@ -14,11 +14,11 @@ import { lessonSources } from '../store/course.ts';
 import type { ItemVersion, StudentWork } from './homework-storage.ts';
 import type { Homework } from './homework-store.ts';
 
-const read = new WeakMap<Assignment, readonly GradedItem[] | BadLesson>();
+const parsedItems = new WeakMap<Assignment, readonly GradedItem[] | BadLesson>();
 
-/** Returns the error if an item cannot be read, as when a later release has stored it. */
+/** Returns the parsed items, or the error if one cannot be read, as when a later release has stored it. */
 export function itemsOf(assignment: Assignment): readonly GradedItem[] | BadLesson {
-  return cached(read, assignment, readItems);
+  return cached(parsedItems, assignment, readItems);
 }
 
 function readItems(assignment: Assignment): readonly GradedItem[] | BadLesson {
@@ -36,8 +36,8 @@ export function readableItems(assignment: Assignment): readonly GradedItem[] {
   return items instanceof BadLesson ? [] : items;
 }
 
-/** Returns the student's work on one version of an item, and what `otherVersions` must hold when that goes into `items`. */
-export function versionOf(
+/** Finds the student's work on one version (`layout`) of an item. `others` is the rest of `otherVersions`. */
+export function findItemVersion(
   student: StudentWork,
   item: string,
   layout: string,
@@ -51,12 +51,14 @@ export function versionOf(
   return { found, others: all.filter((version) => version !== found) };
 }
 
-/** Returns nothing if the student has not opened the item, or only when it had other steps or answers. */
+/**
+ * Returns the student's result, unless they have not opened the item, or only a version with other steps or answers.
+ */
 export function resultIn(student: StudentWork, { id, lesson }: GradedItem): ItemResult | undefined {
-  return versionOf(student, id, layoutOf(lesson)).found?.result;
+  return findItemVersion(student, id, layoutOf(lesson)).found?.result;
 }
 
-/** Work that no longer counts here gets a layout that fits no lesson, because a file cannot show that the right answers have changed. */
+/** Returns the results to hand in. Outdated work gets an invalid layout, as a file cannot show changed answers. */
 export function itemsToHandIn(homework: Homework): StudentWork['items'] {
   const { assignment, items } = homework;
   const begun = readableItems(assignment).filter(({ id }) => Object.hasOwn(items, id));
@@ -68,7 +70,7 @@ export function itemsToHandIn(homework: Homework): StudentWork['items'] {
 }
 
 /** Returns true if the points of a graded step are decided, so that its recording must stay as it is. */
-export function isSettled(lesson: Lesson, step: number, { work }: Pick<ItemResult, 'work'>): boolean {
+export function isStepDecided(lesson: Lesson, step: number, { work }: Pick<ItemResult, 'work'>): boolean {
   const wasCauseShown = isIncident(lesson) && work[INCIDENT_STEPS.diagnosis]?.shown;
   return Boolean(work[step]?.solved || work[step]?.shown || wasCauseShown);
 }
@@ -79,7 +81,7 @@ export function isDiagnosed(lesson: Lesson, { work, guesses = [] }: ItemResult):
   return work[INCIDENT_STEPS.diagnosis]?.shown === true || lesson.causes.some((cause) => guesses.includes(cause));
 }
 
-export interface ItemStanding extends GradedItem {
+export interface ItemProgress extends GradedItem {
   /** `changed`: the work was done on an earlier version of the item, and does not count. */
   state: 'new' | 'changed' | 'started' | 'done';
   /** The step at which the student continues. One past the last means that none is left. */
@@ -87,36 +89,36 @@ export interface ItemStanding extends GradedItem {
   grade: ItemGrade;
 }
 
-export interface Standing {
-  items: ItemStanding[];
+export interface HomeworkProgress {
+  items: ItemProgress[];
   grade: Grade;
   isComplete: boolean;
 }
 
-export function standingOf(homework: Homework): Standing {
+export function homeworkProgress(homework: Homework): HomeworkProgress {
   const readable = readableItems(homework.assignment);
   const grade = claimedGrade(readable, { items: itemsToHandIn(homework) });
-  const items = readable.map((item, index) => itemStanding(homework, item, grade.items[index]!));
+  const items = readable.map((item, index) => itemProgress(homework, item, grade.items[index]!));
   return { items, grade, isComplete: items.length > 0 && items.every(({ state }) => state === 'done') };
 }
 
-function itemStanding(student: StudentWork, item: GradedItem, grade: ItemGrade): ItemStanding {
-  const { found } = versionOf(student, item.id, layoutOf(item.lesson));
+function itemProgress(student: StudentWork, item: GradedItem, grade: ItemGrade): ItemProgress {
+  const { found } = findItemVersion(student, item.id, layoutOf(item.lesson));
   if (!found) return { ...item, grade, step: 0, state: grade.failure ? 'changed' : 'new' };
   const { lesson } = item;
   const { result, reached } = found;
   const { work } = result;
   const { length } = lesson.steps;
   const diagnosed = isDiagnosed(lesson, result);
-  const open = [
+  const unfinishedSteps = [
     ...grade.questions.filter(({ answer }) => answer === null && !diagnosed).map(({ step }) => step),
-    ...gradedSteps(lesson).filter((step) => !isSettled(lesson, step, result)),
+    ...gradedSteps(lesson).filter((step) => !isStepDecided(lesson, step, result)),
   ];
-  // A learning platform keeps only the work, which shows how far the student has come at least.
+  // A learning platform does not store `reached`, so the steps with work give a lower bound.
   const passed = [...lesson.steps.keys()].map((step) => (work[step]?.solved ? step + 1 : work[step] ? step : 0));
   const furthest = Math.max(reached, diagnosed ? INCIDENT_STEPS.repair : 0, ...passed);
   const mustDiagnose = isIncident(lesson) && !diagnosed && !work[INCIDENT_STEPS.repair]?.solved;
-  const step = mustDiagnose ? INCIDENT_STEPS.diagnosis : Math.min(furthest, length, ...open);
-  const isDone = open.length === 0 && (grade.total > 0 || step === length);
+  const step = mustDiagnose ? INCIDENT_STEPS.diagnosis : Math.min(furthest, length, ...unfinishedSteps);
+  const isDone = unfinishedSteps.length === 0 && (grade.total > 0 || step === length);
   return { ...item, grade, step, state: isDone ? 'done' : 'started' };
 }

@@ -7,7 +7,7 @@ import { type Assignment, predictionsSchema } from '../../../course/grading/assi
 import { type ItemResult, itemResultSchema, type Result } from '../../../course/grading/result.ts';
 import { readSetting, writeSetting } from '../../state/settings.ts';
 
-export interface Received {
+export interface ReceivedAssignment {
   assignment: Assignment;
   /** The host that served it, `link`, or the name of its file. Null for the teacher's own. */
   origin: string | null;
@@ -25,12 +25,12 @@ export interface StudentWork extends Required<Pick<Result, 'id' | 'name' | 'form
   reached: Readonly<Record<string, number>>;
   /** The work on other versions of the items than those in `items`. */
   otherVersions?: readonly ItemVersion[] | undefined;
-  /** A name that is entered before any work brings a new id. The clusters of a practice run still have one of these. */
+  /** The student's earlier ids. Entering a name before any work changes the id, but autosaves keep the old one. */
   formerIds?: readonly string[] | undefined;
 }
 
-const ASSIGNMENT = 'swarmscope.homework.assignment.';
-const WORK = 'swarmscope.homework.work.';
+const ASSIGNMENT_KEY_PREFIX = 'swarmscope.homework.assignment.';
+const WORK_KEY_PREFIX = 'swarmscope.homework.work.';
 
 const json = v.pipe(v.string(), v.parseJson());
 const step = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
@@ -72,29 +72,29 @@ const studentsSchema = v.pipe(
   ),
 );
 
-export const readReceived = (id: string): Received | null =>
-  v.parse(v.fallback(v.nullable(receivedSchema), null), readSetting(ASSIGNMENT + id));
+export const readReceived = (id: string): ReceivedAssignment | null =>
+  v.parse(v.fallback(v.nullable(receivedSchema), null), readSetting(ASSIGNMENT_KEY_PREFIX + id));
 
-/** The student who is at work comes first. */
+/** Returns the work of each student who has used this browser, the current student's first. */
 export const readStudents = (id: string): StudentWork[] =>
-  v.parse(v.fallback(studentsSchema, []), readSetting(WORK + id));
+  v.parse(v.fallback(studentsSchema, []), readSetting(WORK_KEY_PREFIX + id));
 
-/** Returns false if the storage is full or blocked. */
-export const writeReceived = ({ assignment, origin }: Received): boolean =>
-  writeSetting(ASSIGNMENT + assignment.id, JSON.stringify({ assignment, origin }));
+/** Both writers return false if the storage is full or blocked. */
+export const writeReceived = ({ assignment, origin }: ReceivedAssignment): boolean =>
+  writeSetting(ASSIGNMENT_KEY_PREFIX + assignment.id, JSON.stringify({ assignment, origin }));
 
-/** Returns false if the storage is full or blocked. */
 export const writeStudents = (id: string, students: readonly StudentWork[]): boolean =>
-  writeSetting(WORK + id, JSON.stringify(students));
+  writeSetting(WORK_KEY_PREFIX + id, JSON.stringify(students));
 
-export function removeStored(id: string): void {
-  for (const key of [WORK + id, ASSIGNMENT + id]) if (readSetting(key) !== null) localStorage.removeItem(key);
+export function removeStoredAssignment(id: string): void {
+  for (const key of [WORK_KEY_PREFIX + id, ASSIGNMENT_KEY_PREFIX + id])
+    if (readSetting(key) !== null) localStorage.removeItem(key);
 }
 
-export function storedIds(): string[] {
+export function storedAssignmentIds(): string[] {
   try {
-    const keys = Object.keys(globalThis.localStorage ?? {}).filter((key) => key.startsWith(ASSIGNMENT));
-    return keys.map((key) => key.slice(ASSIGNMENT.length)).sort();
+    const keys = Object.keys(globalThis.localStorage ?? {}).filter((key) => key.startsWith(ASSIGNMENT_KEY_PREFIX));
+    return keys.map((key) => key.slice(ASSIGNMENT_KEY_PREFIX.length)).sort();
   } catch (error) {
     // Blocked storage holds nothing. The first write reports it.
     if (error instanceof DOMException) return [];
@@ -105,7 +105,8 @@ export function storedIds(): string[] {
 /** Reports the id of each assignment that another tab changes. */
 export function onChangeInOtherTab(listener: (id: string, part: 'assignment' | 'work' | 'removed') => void): void {
   globalThis.addEventListener?.('storage', ({ key, newValue }) => {
-    if (key?.startsWith(ASSIGNMENT)) listener(key.slice(ASSIGNMENT.length), newValue ? 'assignment' : 'removed');
-    else if (key?.startsWith(WORK) && newValue) listener(key.slice(WORK.length), 'work');
+    if (key?.startsWith(ASSIGNMENT_KEY_PREFIX))
+      listener(key.slice(ASSIGNMENT_KEY_PREFIX.length), newValue ? 'assignment' : 'removed');
+    else if (key?.startsWith(WORK_KEY_PREFIX) && newValue) listener(key.slice(WORK_KEY_PREFIX.length), 'work');
   });
 }

@@ -3,7 +3,7 @@ import type { Assignment } from '../../../course/grading/assignment.ts';
 import type { ItemResult } from '../../../course/grading/result.ts';
 import { isAbsent } from '../../state/cluster-owner.ts';
 import { askForPersistentStorage } from '../../state/persistent-storage.ts';
-import { itemsToHandIn, standingOf } from './homework-items.ts';
+import { homeworkProgress, itemsToHandIn } from './homework-items.ts';
 import { readStudents } from './homework-storage.ts';
 import {
   changeStudent,
@@ -53,7 +53,7 @@ it.each<[ItemResult['work'], number, string]>([
   (work, step, state) => {
     restoreHomework(assignment, 'Ada', { own: itemWith(work) });
     changeStudent('week', current().id, () => ({}));
-    expect(standingOf(current()).items).toMatchObject([{ step, state }]);
+    expect(homeworkProgress(current()).items).toMatchObject([{ step, state }]);
     expect(stored.size).toBe(0);
   },
 );

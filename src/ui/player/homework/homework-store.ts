@@ -1,7 +1,4 @@
-/**
- * The assignments that this browser has received, and the students' work on them. Every change starts from what is
- * stored and is stored at once, so that two tabs do not overwrite each other.
- */
+/** Stores received assignments and students' work. Each change reads and writes storage, so tabs do not clash. */
 
 import { create } from 'zustand';
 import { type Assignment, nameKey } from '../../../course/grading/assignment.ts';
@@ -10,23 +7,23 @@ import { setAbsentStudents } from '../../state/cluster-owner.ts';
 import { askForPersistentStorage } from '../../state/persistent-storage.ts';
 import {
   onChangeInOtherTab,
-  type Received,
+  type ReceivedAssignment,
   readReceived,
   readStudents,
-  removeStored,
+  removeStoredAssignment,
   type StudentWork,
-  storedIds,
+  storedAssignmentIds,
   writeReceived,
   writeStudents,
 } from './homework-storage.ts';
 
 /** An assignment with the work of the student who is taking it. */
-export interface Homework extends Received, StudentWork {
+export interface Homework extends ReceivedAssignment, StudentWork {
   /** The work of the other students who have used this browser. */
   others: readonly StudentWork[];
-  /** A learning platform names the student and keeps the work. The browser stores none of it. */
+  /** True in a learning platform (SCORM), which names the student and stores the work instead of the browser. */
   isOnPlatform: boolean;
-  /** The data that the browser has refused to store. */
+  /** Each flag is set if local storage has refused that data. */
   unsaved: { assignment: boolean; work: boolean };
 }
 
@@ -39,7 +36,7 @@ export interface HomeworkState {
 const allSaved: Homework['unsaved'] = { assignment: false, work: false };
 
 export const useHomework = create<HomeworkState>()(() => ({
-  homework: storedIds().flatMap((id) => stored(id) ?? []),
+  homework: storedAssignmentIds().flatMap((id) => readHomework(id) ?? []),
   shown: null,
 }));
 
@@ -49,25 +46,17 @@ export function homeworkOf({ homework }: HomeworkState, assignmentId: string | n
 
 export const chooseHomework = (shown: string): void => useHomework.setState({ shown });
 
-const known = (assignmentId: string): Homework | undefined => homeworkOf(useHomework.getState(), assignmentId);
+const findHomework = (assignmentId: string): Homework | undefined => homeworkOf(useHomework.getState(), assignmentId);
 
 function newStudent(name = ''): StudentWork {
   const id = [...crypto.getRandomValues(new Uint32Array(3))].map((part) => part.toString(36)).join('');
   return { id, name, formerNames: [], items: {}, reached: {} };
 }
 
-export const idsOf = ({ id, formerIds = [] }: StudentWork): string[] => [...formerIds, id];
+export const studentIdsOf = ({ id, formerIds = [] }: StudentWork): string[] => [...formerIds, id];
 
-function studentsOf({
-  id,
-  formerIds,
-  name,
-  formerNames,
-  items,
-  reached,
-  otherVersions,
-  others,
-}: Homework): StudentWork[] {
+function studentsOf(homework: Homework): StudentWork[] {
+  const { id, formerIds, name, formerNames, items, reached, otherVersions, others } = homework;
   return [{ id, formerIds, name, formerNames, items, reached, otherVersions }, ...others];
 }
 
@@ -77,13 +66,13 @@ function withStudents([current = newStudent(), ...others]: readonly StudentWork[
   return { ...current, otherVersions: current.otherVersions, formerIds: current.formerIds, others };
 }
 
-function stored(id: string): Homework | null {
+function readHomework(id: string): Homework | null {
   const received = readReceived(id);
   return received && { ...received, ...withStudents(readStudents(id)), isOnPlatform: false, unsaved: allSaved };
 }
 
-function put(changed: Homework): void {
-  const before = known(changed.assignment.id);
+function upsertHomework(changed: Homework): void {
+  const before = findHomework(changed.assignment.id);
   useHomework.setState(({ homework }) => ({
     homework: before ? homework.map((one) => (one === before ? changed : one)) : [...homework, changed],
   }));
@@ -91,38 +80,41 @@ function put(changed: Homework): void {
 
 /** Returns the stored work, together with what this tab could not store. */
 function latestStudents(homework: Homework): StudentWork[] {
-  const own = studentsOf(homework);
+  const inMemory = studentsOf(homework);
   const saved = homework.isOnPlatform ? [] : readStudents(homework.assignment.id);
   if (saved.length > 0 && !homework.unsaved.work) return saved;
-  const merged = own.map((student) => {
+  const merged = inMemory.map((student) => {
     const { items, reached } = saved.find(({ id }) => id === student.id) ?? student;
     return { ...student, items: { ...items, ...student.items }, reached: { ...reached, ...student.reached } };
   });
-  return [...merged, ...saved.filter(({ id }) => !own.some((student) => student.id === id))];
+  return [...merged, ...saved.filter(({ id }) => !inMemory.some((student) => student.id === id))];
 }
 
 function changeStudents(assignmentId: string, change: (students: StudentWork[]) => StudentWork[]): void {
-  const homework = known(assignmentId);
+  const homework = findHomework(assignmentId);
   if (!homework) return;
   const changed = { ...homework, ...withStudents(change(latestStudents(homework))) };
-  if (homework.isOnPlatform) return put(changed);
+  if (homework.isOnPlatform) return upsertHomework(changed);
   if (changed.name !== '') void askForPersistentStorage();
   // The work comes first, because the assignment can be opened again.
   const work = !writeStudents(assignmentId, studentsOf(changed));
-  put({ ...changed, unsaved: { work, assignment: homework.unsaved.assignment && !writeReceived(homework) } });
+  upsertHomework({
+    ...changed,
+    unsaved: { work, assignment: homework.unsaved.assignment && !writeReceived(homework) },
+  });
 }
 
 /** Adds an assignment, or updates the one with its id. The work on it stays. */
 export function receiveAssignment(assignment: Assignment, origin: string | null): void {
-  const before = known(assignment.id) ?? { ...withStudents([]), isOnPlatform: false, unsaved: allSaved };
-  put({ ...before, assignment, origin, unsaved: { ...before.unsaved, assignment: !before.isOnPlatform } });
+  const before = findHomework(assignment.id) ?? { ...withStudents([]), isOnPlatform: false, unsaved: allSaved };
+  upsertHomework({ ...before, assignment, origin, unsaved: { ...before.unsaved, assignment: !before.isOnPlatform } });
   changeStudents(assignment.id, (students) => students);
 }
 
-/** Takes over the work that a learning platform has kept. The name is then fixed, and no file has to be handed in. */
+/** Loads the work that a learning platform (SCORM) has stored. The name is then fixed, and no file is handed in. */
 export function restoreHomework(assignment: Assignment, name: string, items: Result['items']): void {
   const student = { id: `platform ${nameKey(name)}`, name, formerNames: [], items, reached: {} };
-  put({ assignment, origin: null, ...student, others: [], isOnPlatform: true, unsaved: allSaved });
+  upsertHomework({ assignment, origin: null, ...student, others: [], isOnPlatform: true, unsaved: allSaved });
 }
 
 export function changeStudent(
@@ -141,14 +133,14 @@ export function studentNamed(students: readonly StudentWork[], name: string): St
   return students.find((student) => nameKey(student.name) === nameKey(name));
 }
 
-/** Enters or corrects a student's name. They keep their work, and replace a namesake who has none. */
+/** Sets a student's name. They keep their work, and replace a student with the same name who has none. */
 export function nameStudent(assignmentId: string, studentId: string, name: string): void {
   const isOtherName = (other: string): boolean => nameKey(other) !== nameKey(name);
   const named = (student: StudentWork): StudentWork => {
     const formerNames = [...student.formerNames, student.name].filter(isOtherName);
     // Two results with one id look like a copy, and somebody else may have handed in an empty one.
     const keepsId = hasBegun(student) || formerNames.length === 0;
-    return keepsId ? { ...student, name, formerNames } : { ...newStudent(name), formerIds: idsOf(student) };
+    return keepsId ? { ...student, name, formerNames } : { ...newStudent(name), formerIds: studentIdsOf(student) };
   };
   changeStudents(assignmentId, (students) =>
     students
@@ -160,7 +152,7 @@ export function nameStudent(assignmentId: string, studentId: string, name: strin
 /** Puts the current work aside, and continues that of the earlier student with this name or begins afresh. */
 export function switchStudent(assignmentId: string, name = ''): void {
   changeStudents(assignmentId, (students) => {
-    // An earlier release allowed namesakes, who take turns.
+    // An earlier release allowed several students with one name. They are chosen in turn.
     const next = studentNamed(students.toReversed(), name) ?? newStudent(name);
     return [next, ...students.filter((student) => student !== next && student.name !== '')];
   });
@@ -168,26 +160,26 @@ export function switchStudent(assignmentId: string, name = ''): void {
 
 /** Deletes an assignment with the work of all its students. */
 export function removeHomework(assignmentId: string): void {
-  removeStored(assignmentId);
+  removeStoredAssignment(assignmentId);
   useHomework.setState(({ homework }) => ({
     homework: homework.filter(({ assignment }) => assignment.id !== assignmentId),
   }));
 }
 
-function reportAbsent({ homework }: HomeworkState): void {
-  setAbsentStudents(homework.flatMap(({ others }) => others.flatMap(idsOf)));
+function publishAbsentStudents({ homework }: HomeworkState): void {
+  setAbsentStudents(homework.flatMap(({ others }) => others.flatMap(studentIdsOf)));
 }
 
-reportAbsent(useHomework.getState());
-useHomework.subscribe(reportAbsent);
+publishAbsentStudents(useHomework.getState());
+useHomework.subscribe(publishAbsentStudents);
 
 onChangeInOtherTab((id, part) => {
-  const homework = known(id);
+  const homework = findHomework(id);
   if (homework?.isOnPlatform) return;
   if (part === 'removed')
     return useHomework.setState((state) => ({ homework: state.homework.filter((one) => one !== homework) }));
   const changed = homework
     ? { ...homework, ...(part === 'assignment' && readReceived(id)), ...withStudents(latestStudents(homework)) }
-    : stored(id);
-  if (changed) put(changed);
+    : readHomework(id);
+  if (changed) upsertHomework(changed);
 });

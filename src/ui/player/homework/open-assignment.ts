@@ -1,18 +1,17 @@
 /** Shows an assignment to the student. */
 import type { Assignment } from '../../../course/grading/assignment.ts';
-import { moveActivity, useActivity } from '../../state/activity/activity.ts';
+import { setActivityPosition, useActivity } from '../../state/activity/activity.ts';
 import { hasCapability } from '../../state/capabilities.ts';
 import { openDialog, useDialog } from '../../state/dialog.ts';
 import { chooseHomework, homeworkOf, receiveAssignment, useHomework } from './homework-store.ts';
 
-/** Stores the assignment and shows it. `origin` is the host that served it, `link`, a file name, or null for the teacher's own. */
+/** Stores the assignment and shows it. `origin` is described in `ReceivedAssignment`. */
 export function openAssignment(assignment: Assignment, origin: string | null): void {
   if (!hasCapability('scenarios')) return;
   receiveAssignment(assignment, origin);
   showHomework(assignment.id);
 }
 
-/** Shows an assignment that has been received or restored. */
 export function showHomework(assignmentId: string): void {
   chooseHomework(assignmentId);
   openDialog('homework');
@@ -25,7 +24,8 @@ function noteShownHomework(): void {
   const state = useHomework.getState();
   const shown = useDialog.getState().dialog === 'homework' ? homeworkOf(state, state.shown)?.assignment : undefined;
   const title = shown?.title ?? '';
-  if (shown?.id !== activity.homework || title !== known) moveActivity({ kind: 'free', homework: shown?.id }, title);
+  if (shown?.id !== activity.homework || title !== known)
+    setActivityPosition({ kind: 'free', homework: shown?.id }, title);
 }
 
 for (const store of [useDialog, useHomework, useActivity]) store.subscribe(noteShownHomework);

@@ -1,7 +1,4 @@
-/**
- * Persists the teacher's assignments in local storage. Each holds the source of every lesson, so that results are graded
- * against what was handed out, whatever happens to the course or to the teacher's own lessons.
- */
+/** Persists the teacher's assignments. Each includes its lessons' source, so grading uses what was handed out. */
 import * as v from 'valibot';
 import { create } from 'zustand';
 import { type Assignment, predictionsSchema } from '../../../course/grading/assignment.ts';
@@ -11,15 +8,15 @@ import { lessonSources } from '../store/course.ts';
 
 interface OwnAssignments {
   assignments: Assignment[];
-  /** These can be restored until they are deleted for good. */
+  /** The assignments in the trash, which can be restored. */
   deleted: Assignment[];
-  /** The ids of the assignments that students may have. */
+  /** The ids of the assignments that have been shared with students. */
   shared: string[];
   /** The browser's storage is full or blocked, so only a file outlives the page. */
   isLost: boolean;
 }
 
-const setting = 'swarmscope.own-assignments';
+const STORAGE_KEY = 'swarmscope.own-assignments';
 
 const entrySchema = v.looseObject({
   title: v.string(),
@@ -37,10 +34,10 @@ const storedSchema = v.fallback(v.pipe(v.string(), v.parseJson(), v.record(v.str
 let unsaved: Record<string, Entry | undefined> = {};
 
 /** Reads the storage anew, because another tab may have written to it. */
-const entries = (): Record<string, unknown> => ({ ...v.parse(storedSchema, readSetting(setting)), ...unsaved });
+const readEntries = (): Record<string, unknown> => ({ ...v.parse(storedSchema, readSetting(STORAGE_KEY)), ...unsaved });
 
 function currentState(): OwnAssignments {
-  const readable = Object.entries(entries()).flatMap(([id, entry]) =>
+  const readable = Object.entries(readEntries()).flatMap(([id, entry]) =>
     v.is(entrySchema, entry) ? [{ ...entry, id }] : [],
   );
   const plain = ({ id, title, predictions, items }: Assignment): Assignment => ({ id, title, predictions, items });
@@ -54,30 +51,30 @@ function currentState(): OwnAssignments {
 
 export const useOwnAssignments = create<OwnAssignments>()(currentState);
 
-onSettingFromOtherTab(setting, () => useOwnAssignments.setState(currentState()));
+onSettingFromOtherTab(STORAGE_KEY, () => useOwnAssignments.setState(currentState()));
 
-function write(id: string, entry: Entry | undefined): void {
+function writeEntry(id: string, entry: Entry | undefined): void {
   unsaved[id] = entry;
-  if (writeSetting(setting, JSON.stringify(entries()))) unsaved = {};
+  if (writeSetting(STORAGE_KEY, JSON.stringify(readEntries()))) unsaved = {};
   useOwnAssignments.setState(currentState());
 }
 
-function change(id: string, changes: Partial<Entry>): void {
-  const entry = entries()[id];
-  write(id, { ...(v.is(entrySchema, entry) ? entry : { title: '', items: [] }), ...changes });
+function updateEntry(id: string, changes: Partial<Entry>): void {
+  const entry = readEntries()[id];
+  writeEntry(id, { ...(v.is(entrySchema, entry) ? entry : { title: '', items: [] }), ...changes });
 }
 
 /** Stores an assignment, replacing the one with the same id. */
 export function saveAssignment({ id, title, predictions, items }: Assignment): void {
   void askForPersistentStorage();
-  change(id, { title, predictions, items: [...items], isDeleted: false });
+  updateEntry(id, { title, predictions, items: [...items], isDeleted: false });
 }
 
-export const markShared = (id: string): void => change(id, { isShared: true });
-export const deleteAssignment = (id: string): void => change(id, { isDeleted: true });
-export const deleteForGood = (id: string): void => write(id, undefined);
+export const markShared = (id: string): void => updateEntry(id, { isShared: true });
+export const deleteAssignment = (id: string): void => updateEntry(id, { isDeleted: true });
+export const deletePermanently = (id: string): void => writeEntry(id, undefined);
 
-/** Leaves out each source that the student's page has too. A lesson that differs from the course's keeps its source. */
+/** Returns the assignment without the Markdown of unchanged course lessons, which the student's page has too. */
 export function forSharing(assignment: Assignment): Assignment {
   const items = assignment.items.map((item) => (item.source === lessonSources.get(item.id) ? { id: item.id } : item));
   return { ...assignment, items };

@@ -1,4 +1,7 @@
-/** Checks the goals of the furthest step against the same snapshots and events as the rest of the page draws. */
+/**
+ * Checks the goals of the lesson's furthest step against each new snapshot, event and command. It publishes their
+ * state, and marks the step as done. A `Moment` is a position in one branch of the cluster's history.
+ */
 
 import type { Step } from '../../../course/format/lesson.ts';
 import { goalFlags } from '../../../course/goals/goal-flags.ts';
@@ -13,16 +16,16 @@ import { isFollowing } from '../../state/followed.ts';
 import { setGoalFlags } from '../../state/goal-flags.ts';
 import { showStepCount } from '../../state/request-count.ts';
 import { onCommandRun, onTerminalOutput } from '../../state/worker-client.ts';
-import { confirmGoals, forgetVerdict, openChallenge } from '../homework/graded-challenge.ts';
-import { notStarted, showGoals, stepOf, updateVisit, useLesson, visitOf, workOf } from '../store/lesson-store.ts';
-import { type Moment, momentOf, precedes, type StepHistory, stands } from '../store/step-history.ts';
+import { activeChallenge, confirmGoals, forgetVerdict } from '../homework/graded-challenge.ts';
+import { notStarted, setGoalState, stepOf, updateVisit, useLesson, visitOf, workOf } from '../store/lesson-store.ts';
+import { isNotUndone, type Moment, momentOf, precedes, type StepHistory } from '../store/step-history.ts';
 import { hasActionSettled } from './action-settled.ts';
 import { PromptFilter } from './prompt-filter.ts';
 import { hidesAnswers, hidesRemedies } from './remedy-rule.ts';
-import { noteStory } from './step-story.ts';
+import { updateStoryProgress } from './step-story.ts';
 import { startTrials } from './trial-runner.ts';
 
-interface Watching {
+interface WatchState {
   step: Step;
   watch: StepWatch;
   start: Moment & { snapshot: Snapshot };
@@ -31,16 +34,17 @@ interface Watching {
   wasSettled?: boolean;
 }
 
-let watching: Watching | null = null;
-/** The watch of the newest moment, which is set aside while an earlier one is shown. */
-let parked: Watching | null = null;
+let watching: WatchState | null = null;
+/** The watch of the present, which is suspended while the learner looks at the past. */
+let suspended: WatchState | null = null;
 
-const withMoment = (snapshot: Snapshot): Watching['shown'] => ({ ...momentOf(snapshot), snapshot });
+const withMoment = (snapshot: Snapshot): WatchState['shown'] => ({ ...momentOf(snapshot), snapshot });
 
-/** A step is tried again only so often that its history has to remember. */
+/** The step's history keeps this many moments per goal, one for each time that the step was retried. */
 const MAX_MOMENTS = 20;
 
-const historyNow = (): StepHistory | undefined => visitOf(useLesson.getState(), useLesson.getState().reached).history;
+const currentHistory = (): StepHistory | undefined =>
+  visitOf(useLesson.getState(), useLesson.getState().reached).history;
 
 /** Derives the goals of the furthest step from its history, and follows them from now on. */
 export function watchGoals(): void {
@@ -50,14 +54,16 @@ export function watchGoals(): void {
   const { snapshot } = useCluster.getState();
   if (!step || !start || !history || !snapshot) return;
   watching = newWatch({ step, start: { ...history.start, snapshot: start }, shown: withMoment(snapshot) });
-  parked = null;
-  showGoals(withSettledFeedback(watching.watch.state, notStarted.watched, false));
+  suspended = null;
+  setGoalState(withSettledFeedback(watching.watch.state, notStarted.watched, false));
   publishRequests(watching);
   if (start !== snapshot) observe();
 }
 
-/** A step without goals usually looks back at the requests before it. */
-function publishRequests({ step, watch, start, shown }: Watching): void {
+/**
+ * Publishes the step's request counts. A step without goals has none, because it usually discusses earlier requests.
+ */
+function publishRequests({ step, watch, start, shown }: WatchState): void {
   const hasClients = shown.snapshot.network?.loads.some(({ ambient }) => ambient);
   showStepCount(step.goals && hasClients && precedes(start, shown) ? { ...watch.requests } : null);
 }
@@ -65,10 +71,10 @@ function publishRequests({ step, watch, start, shown }: Watching): void {
 /** Returns true if the furthest step's goals were met, and no Undo has taken that back. The points of homework stay. */
 export function wereGoalsMet(): boolean {
   const state = useLesson.getState();
-  return Boolean(historyNow()?.done.some(stands) || (state.assigned && workOf(state, state.reached).solved));
+  return Boolean(currentHistory()?.done.some(isNotUndone) || (state.assigned && workOf(state, state.reached).solved));
 }
 
-function followUndo(): void {
+function handleUndo(): void {
   const { lesson, reached } = useLesson.getState();
   if (!watching) return;
   forgetVerdict();
@@ -79,31 +85,33 @@ function followUndo(): void {
 }
 
 export function stopWatchingGoals(): void {
-  [watching, parked] = [null, null];
+  watching = null;
+  suspended = null;
   showStepCount(null);
   forgetVerdict();
 }
 
 /** Returns a watch that knows what has happened between the step's start and the shown moment. */
-function newWatch({ step, start, shown }: Omit<Watching, 'watch' | 'lastEvent'>): Watching {
+function newWatch({ step, start, shown }: Omit<WatchState, 'watch' | 'lastEvent'>): WatchState {
   const events = eventsUpTo(eventsAfter(useCluster.getState().events.list, start.eventCount), shown.eventCount);
-  const sighted = historyNow()?.sightings.map((moments) => moments.some((moment) => precedes(moment, shown)));
+  const sighted = currentHistory()?.sightings.map((moments) => moments.some((moment) => precedes(moment, shown)));
   const earlier = { start: start.snapshot, events, sighted };
   const watch = new StepWatch(step, shown.snapshot, precedes(start, shown) ? earlier : undefined);
   return { step, watch, start, shown, lastEvent: shown.eventCount };
 }
 
-/** Returns the watch for a newly shown snapshot. That is another one if the learner has moved in time. */
-function watchingAt(current: Watching, snapshot: Snapshot): Watching {
+/** Returns the watch for a newly shown snapshot. After a jump in time, that is a new watch or the suspended one. */
+function watchFor(current: WatchState, snapshot: Snapshot): WatchState {
   const cluster = useCluster.getState();
   const { step, start } = current;
   const shown = withMoment(snapshot);
-  const resumed = !isPast(cluster) && parked !== null && parked.shown.branch === shown.branch ? parked : current;
-  parked = isPast(cluster) ? (parked ?? current) : null;
+  const resumed =
+    !isPast(cluster) && suspended !== null && suspended.shown.branch === shown.branch ? suspended : current;
+  suspended = isPast(cluster) ? (suspended ?? current) : null;
   const isInStep = precedes(start, shown);
   // A branch from before the step's start begins the step anew. A puzzle has only one starting position.
-  const moments = { shown, start: isInStep || parked || step.puzzle ? start : shown };
-  const entersStep = (parked !== null || step.puzzle) && isInStep && !precedes(start, resumed.shown);
+  const moments = { shown, start: isInStep || suspended || step.puzzle ? start : shown };
+  const entersStep = (suspended !== null || step.puzzle) && isInStep && !precedes(start, resumed.shown);
   if (precedes(resumed.shown, shown) && !entersStep) return { ...resumed, ...moments };
   return newWatch({ step, ...moments });
 }
@@ -114,52 +122,52 @@ function observe(): void {
   // A followed request shows earlier snapshots, but the cluster stays at the moment from which it is followed.
   const snapshot = isFollowing(cluster) ? watching?.shown.snapshot : cluster.snapshot;
   if (!watching || !snapshot) return;
-  if (snapshot !== watching.shown.snapshot) watching = watchingAt(watching, snapshot);
-  const isNewest = isFollowing(cluster) ? parked === null : !isPast(cluster);
+  if (snapshot !== watching.shown.snapshot) watching = watchFor(watching, snapshot);
+  const isNewest = isFollowing(cluster) ? suspended === null : !isPast(cluster);
   const { step, watch, start, shown, lastEvent } = watching;
-  const fresh = eventsAfter(events.list, lastEvent).filter(({ id }) => id <= snapshot.eventCount);
-  watching.lastEvent = fresh.at(-1)?.id ?? lastEvent;
+  const newEvents = eventsAfter(events.list, lastEvent).filter(({ id }) => id <= snapshot.eventCount);
+  watching.lastEvent = newEvents.at(-1)?.id ?? lastEvent;
   const isSettled = hasActionSettled();
   if (isSettled && !watching.wasSettled) watch.noteSettled();
   watching.wasSettled = isSettled;
-  const seen = withSettledFeedback(watch.observe(snapshot, fresh), useLesson.getState().watched, isSettled);
+  const seen = withSettledFeedback(watch.observe(snapshot, newEvents), useLesson.getState().watched, isSettled);
   publishRequests(watching);
   const watched: StepState =
     step.puzzle && !precedes(start, shown) ? { ...notStarted.watched, foul: 'before-start' } : seen;
   if (isNewest) {
     saveHistory(watching, watched.done);
-    noteMoves(watched);
+    recordPuzzleMoves(watched);
   }
-  noteStory();
+  updateStoryProgress();
   const state = useLesson.getState();
-  if (JSON.stringify(watched) !== JSON.stringify(state.watched)) showGoals(watched);
-  const graded = step.goals && openChallenge(state);
+  if (JSON.stringify(watched) !== JSON.stringify(state.watched)) setGoalState(watched);
+  const graded = step.goals && activeChallenge(state);
   if (graded) confirmGoals(graded, watched.done, snapshot.now, observe);
   else if (step.goals && watched.done && isNewest && !visitOf(state, state.reached).isDone)
     updateVisit(state.reached, { isDone: true });
   if (!visitOf(useLesson.getState(), state.reached).isDone) startTrials(watch, observe);
 }
 
-function saveHistory({ step, watch, start: { snapshot: _, ...start }, shown }: Watching, isDone: boolean): void {
-  const before = historyNow();
+function saveHistory({ step, watch, start: { snapshot: _, ...start }, shown }: WatchState, isDone: boolean): void {
+  const before = currentHistory();
   if (!before) return;
   const now = momentOf(shown);
-  const noted = (moments: Moment[] = [], isSeen: boolean): Moment[] =>
+  const withSighting = (moments: Moment[] = [], isSeen: boolean): Moment[] =>
     isSeen && !moments.some((moment) => precedes(moment, now)) ? [...moments, now].slice(-MAX_MOMENTS) : moments;
   const history: StepHistory = {
     ...before,
     start,
-    // A branch from before the step's start has none of its own actions.
+    // A branch from before the step's start does not contain the actions of the step's `run`.
     openedAfter: start.eventCount === before.start.eventCount ? before.openedAfter : undefined,
-    sightings: watch.sighted.map((was, index) => noted(before.sightings[index], was)),
+    sightings: watch.sighted.map((was, index) => withSighting(before.sightings[index], was)),
     // Only a replay confirms the goals of a graded challenge.
-    done: noted(before.done, isDone && step.goals !== undefined && !openChallenge()),
+    done: withSighting(before.done, isDone && step.goals !== undefined && !activeChallenge()),
   };
   if (JSON.stringify(history) !== JSON.stringify(before)) updateVisit(useLesson.getState().reached, { history });
 }
 
-/** Keeps the count with which a puzzle was solved. Undoing the last of those moves opens the puzzle again. */
-function noteMoves({ moves, foul, done }: StepState): void {
+/** Records how many moves a puzzle took. Undoing the last of them makes it unsolved again. */
+function recordPuzzleMoves({ moves, foul, done }: StepState): void {
   if (moves === undefined || foul) return;
   const state = useLesson.getState();
   const { solvedIn } = visitOf(state, state.reached);
@@ -168,7 +176,7 @@ function noteMoves({ moves, foul, done }: StepState): void {
     updateVisit(state.reached, { solvedIn: undefined, isDone: false, hasRunSolution: false });
 }
 
-/** Tells the picture what the goals still lack, unless that would give away a prediction, a challenge or an incident. */
+/** Flags the unmet goals in the views, unless that would give away a prediction, a challenge or an incident. */
 function publishGoalFlags(): void {
   const { snapshot } = useCluster.getState();
   const state = useLesson.getState();
@@ -176,15 +184,15 @@ function publishGoalFlags(): void {
   const goals = step?.kind === 'challenge' ? undefined : step?.goals;
   if (!state.lesson || !goals || !snapshot || snapshot.followed || !watching) return setGoalFlags([]);
   if (visitOf(state).isDone || step?.predict || isIncident(state.lesson)) return setGoalFlags([]);
-  const open = goals.flatMap(({ check }, index) => (state.watched.goals[index] ? [] : [check]));
-  setGoalFlags(goalFlags(open, snapshot));
+  const unmetChecks = goals.flatMap(({ check }, index) => (state.watched.goals[index] ? [] : [check]));
+  setGoalFlags(goalFlags(unmetChecks, snapshot));
 }
 
-/** A command in the past that begins no branch, such as `cat`, counts for the newest moment too. */
-const watches = (): Set<StepWatch> => new Set([watching, parked].flatMap((one) => one?.watch ?? []));
+/** Returns both watches, because a read-only command in the past, such as `cat`, counts for the present too. */
+const activeWatches = (): Set<StepWatch> => new Set([watching, suspended].flatMap((one) => one?.watch ?? []));
 
 onCommandRun((host, command) => {
-  for (const watch of watches()) watch.noteCommand(host, command);
+  for (const watch of activeWatches()) watch.noteCommand(host, command);
   observe();
 });
 
@@ -192,7 +200,7 @@ const prompts = new PromptFilter();
 
 onTerminalOutput((host, output) => {
   const printed = prompts.filter(host, output);
-  for (const watch of watches()) watch.noteOutput(host, printed);
+  for (const watch of activeWatches()) watch.noteOutput(host, printed);
   observe();
 });
 
@@ -203,7 +211,7 @@ useLesson.subscribe((state) => restrictHelp({ areHidden: hidesRemedies(state), i
 useCluster.subscribe((state, before) => {
   const hasEnded = state.actions.runningSince === null && before.actions.runningSince !== null;
   if ((state.snapshot === before.snapshot && !hasEnded) || state.sessionNumber !== before.sessionNumber) return;
-  if (state.actions.jumps !== before.actions.jumps) followUndo();
+  if (state.actions.jumps !== before.actions.jumps) handleUndo();
   else observe();
   publishGoalFlags();
 });

@@ -1,4 +1,4 @@
-/** The state of an incident: its fault is hidden until the learner names the cause, and fixing it earns points. */
+/** Runs an incident (a troubleshooting exercise): hides its fault until it is diagnosed, and scores the repair. */
 
 import { t } from '@lingui/core/macro';
 import { type CauseId, causes } from '../../../course/incidents/causes.ts';
@@ -14,7 +14,7 @@ import { setTerminalHost } from '../../state/dock.ts';
 import { noteUserWork } from '../../state/stored-work.ts';
 import { dismissRecaps } from '../../state/stories.ts';
 import { call, fetchEvents, revealWithheld } from '../../state/worker-client.ts';
-import { noteGuess, resultOf } from '../homework/assigned-work.ts';
+import { itemResultOf, noteGuess } from '../homework/assigned-work.ts';
 import { recordUnsolved } from '../homework/graded-challenge.ts';
 import {
   type LessonState,
@@ -26,16 +26,16 @@ import {
   visitOf,
 } from '../store/lesson-store.ts';
 import {
-  type Attempt,
   forfeitPoints,
+  type IncidentAttempt,
   newAttempt,
   noteDiagnosisTime,
   noteFix,
   noteHints,
   noteIncidentResult,
-  noteReportedCluster,
   noteWrongGuess,
   replaceAttempt,
+  setInitialInventory,
   useIncident,
 } from './incident-store.ts';
 import { noteSolutionShown } from './lesson-record.ts';
@@ -55,7 +55,7 @@ export function hideFault(): void {
 }
 
 /** Checks a guess. A correct one reveals the cluster, and resolves to true if the incident is still open by then. */
-export async function nameCause(cause: CauseId): Promise<boolean> {
+export async function submitGuess(cause: CauseId): Promise<boolean> {
   const { lesson, assigned } = useLesson.getState();
   if (!lesson || !isIncident(lesson)) return false;
   noteUserWork();
@@ -75,7 +75,7 @@ async function revealCause(lesson: Incident): Promise<boolean> {
   return true;
 }
 
-/** Names the cause for the learner, who then earns no points. */
+/** Reveals the cause to a learner who gives up, and who then earns no points. */
 export async function showCause(lesson: Incident): Promise<boolean> {
   await recordUnsolved();
   const state = useLesson.getState();
@@ -94,10 +94,10 @@ export function hintLabel({ lesson, assigned }: LessonState): string {
 export function resumeIncident(saved: unknown): void {
   const { lesson, reached, assigned } = useLesson.getState();
   if (!lesson || !isIncident(lesson) || typeof saved !== 'object') return;
-  const attempt: Attempt = { ...newAttempt, ...saved };
+  const attempt: IncidentAttempt = { ...newAttempt, ...saved };
   replaceAttempt(attempt);
   if (attempt.wasShown) markSolutionShown();
-  if (!assigned) updateVisit(reached, { cluesShown: attempt.hints[reached] ?? 0 });
+  if (!assigned) updateVisit(reached, { hintsShown: attempt.hints[reached] ?? 0 });
   if (reached >= INCIDENT_STEPS.debrief && !attempt.fix) void recordFix();
 }
 
@@ -114,7 +114,7 @@ async function recordStart(): Promise<void> {
   const { lesson } = useLesson.getState();
   const before = await takeInventory();
   const now = useLesson.getState();
-  if (now.lesson === lesson && now.busy !== 'beginning') noteReportedCluster(before);
+  if (now.lesson === lesson && now.busy !== 'beginning') setInitialInventory(before);
 }
 
 async function recordFix(): Promise<void> {
@@ -127,10 +127,10 @@ async function recordFix(): Promise<void> {
   noteFix({ began: before.now, changes: changesBetween(before, after, events), after });
 }
 
-/** Restarting a step goes back to the last event before it, which can be a moment before the report. */
+/** Restarting a step rewinds to the last event before it, which can be this long before the incident began. */
 const RESTART_MARGIN: Micros = 2_000_000;
 
-/** Returns true if the shown cluster does not descend from the one that was reported. */
+/** Returns true if the learner has gone back to before the incident began, or is on a branch from there. */
 function isRewound({ now, eventCount }: Inventory): boolean {
   const { snapshot, branches, branch } = useCluster.getState();
   const originOf = (id: number): BranchView['from'] | undefined => branches.find((one) => one.id === id)?.from;
@@ -151,32 +151,32 @@ function awardPoints({ id, formerId, level }: Incident): void {
 }
 
 /** Copies the help that was used into the attempt. Restarting a step takes none of it back. */
-function noteHelp(state: LessonState): void {
+function syncHelpUsed(state: LessonState): void {
   const attempt = useIncident.getState();
   const hints = [INCIDENT_STEPS.diagnosis, INCIDENT_STEPS.repair].map((step) =>
-    Math.max(attempt.hints[step] ?? 0, visitOf(state, step).cluesShown),
+    Math.max(attempt.hints[step] ?? 0, visitOf(state, step).hintsShown),
   );
   if (hints.some((count, step) => count !== attempt.hints[step])) noteHints(hints);
   if (state.wasSolutionShown && !attempt.wasShown) forfeitPoints();
 }
 
-/** An assignment has one attempt, so its wrong guesses and its help outlast the cluster. */
-function attemptToBegin({ lesson, assigned }: LessonState): Attempt {
+/** Returns the attempt to start with. In an assignment, earlier wrong guesses and hints still count. */
+function initialAttempt({ lesson, assigned }: LessonState): IncidentAttempt {
   if (!assigned || !lesson || !isIncident(lesson)) return newAttempt;
-  const { guesses = [], work } = resultOf(assigned);
-  const named = guesses.filter((guess): guess is CauseId => Object.hasOwn(causes, guess));
-  const wrongGuesses = named.filter((guess) => !lesson.causes.includes(guess));
+  const { guesses = [], work } = itemResultOf(assigned);
+  const knownGuesses = guesses.filter((guess): guess is CauseId => Object.hasOwn(causes, guess));
+  const wrongGuesses = knownGuesses.filter((guess) => !lesson.causes.includes(guess));
   const hints = [INCIDENT_STEPS.diagnosis, INCIDENT_STEPS.repair].map((step) => work[step]?.hints ?? 0);
   return { ...newAttempt, wrongGuesses, hints, wasShown: Object.values(work).some(({ shown }) => shown) };
 }
 
 useLesson.subscribe((state, before) => {
   const { lesson, reached, busy } = state;
-  if (lesson !== before.lesson || busy === 'beginning') return replaceAttempt(attemptToBegin(state));
+  if (lesson !== before.lesson || busy === 'beginning') return replaceAttempt(initialAttempt(state));
   if (!lesson || !isIncident(lesson)) return;
   if (before.busy === 'beginning' && reached < INCIDENT_STEPS.debrief) void recordStart();
   if (reached === INCIDENT_STEPS.debrief && before.reached < reached) void recordFix();
   if (useIncident.getState().result) return;
-  noteHelp(state);
+  syncHelpUsed(state);
   if (reached === INCIDENT_STEPS.repair && visitOf(state, reached).isDone) awardPoints(lesson);
 });

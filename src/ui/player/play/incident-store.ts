@@ -1,10 +1,10 @@
-/** The learner's attempt at an incident. It is saved with the cluster, so that a reload neither refunds hints nor loses the review. */
+/** Stores the attempt at an incident (a troubleshooting exercise). It is autosaved, so a reload refunds no hint. */
 import { create } from 'zustand';
 import type { CauseId } from '../../../course/incidents/causes.ts';
 import type { FixRecord } from '../../../course/incidents/review.ts';
 import type { Inventory } from '../../../protocol/inventory.ts';
 
-export interface Attempt {
+export interface IncidentAttempt {
   wrongGuesses: readonly CauseId[];
   /** The number of hints that each step has shown. */
   hints: readonly number[];
@@ -12,15 +12,15 @@ export interface Attempt {
   wasShown: boolean;
   /** The simulated time that the diagnosis took. Sessions of earlier versions do not have it. */
   diagnosisSeconds: number | null;
-  /** The cluster at the time of the report. Sessions of earlier versions do not have it. */
+  /** The cluster when the incident began. Sessions of earlier versions do not have it. */
   before: Inventory | null;
   /** What the learner changed, once the repair is over. */
   fix: FixRecord | null;
-  /** The outcome of a fixed incident. `wasRewound` means that the learner went back to a time before the report. */
+  /** The outcome once it is fixed. `wasRewound` means that the learner went back to before the incident. */
   result: { seconds: number; points: number; wasRewound: boolean } | null;
 }
 
-export const newAttempt: Attempt = {
+export const newAttempt: IncidentAttempt = {
   wrongGuesses: [],
   hints: [],
   wasShown: false,
@@ -30,17 +30,17 @@ export const newAttempt: Attempt = {
   result: null,
 };
 
-export const useIncident = create<Attempt>()(() => newAttempt);
+export const useIncident = create<IncidentAttempt>()(() => newAttempt);
 
 const set = useIncident.setState;
 
-export const replaceAttempt = (attempt: Attempt): void => set(attempt);
-export const noteReportedCluster = (before: Inventory): void => set({ before });
+export const replaceAttempt = (attempt: IncidentAttempt): void => set(attempt);
+export const setInitialInventory = (before: Inventory): void => set({ before });
 export const noteHints = (hints: readonly number[]): void => set({ hints });
 export const forfeitPoints = (): void => set({ wasShown: true });
 export const noteDiagnosisTime = (diagnosisSeconds: number): void => set({ diagnosisSeconds });
 export const noteFix = (fix: FixRecord): void => set({ fix });
-export const noteIncidentResult = (result: Attempt['result']): void => set({ result });
+export const noteIncidentResult = (result: IncidentAttempt['result']): void => set({ result });
 
 export function noteWrongGuess(cause: CauseId): void {
   set(({ wrongGuesses }) => ({ wrongGuesses: [...new Set([...wrongGuesses, cause])] }));

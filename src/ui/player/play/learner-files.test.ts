@@ -1,7 +1,7 @@
 import { beforeEach, expect, test, vi } from 'vitest';
 import type { SavedFile } from '../../../protocol/autosave.ts';
 import { readFiles, writeFiles } from '../store/stored-files.ts';
-import { closeFiles, copyFiles, openFiles, returnFiles } from './learner-files.ts';
+import { backUpFiles, closeFileBackup, openFileBackup, restoreFiles } from './learner-files.ts';
 
 const owner = { lesson: 'one', student: 's1' };
 const file = (path: string, text: string): SavedFile => ({ host: 'node1', path, text });
@@ -27,10 +27,10 @@ beforeEach(async () => {
     },
   });
   [disk, isFull] = [[file('mine', 'old'), file('spare', '')], false];
-  closeFiles();
-  openFiles(owner, 0, 'restored');
-  await returnFiles();
-  await copyFiles();
+  closeFileBackup();
+  openFileBackup(owner, 0, 'restored');
+  await restoreFiles();
+  await backUpFiles();
   return () => vi.unstubAllGlobals();
 });
 
@@ -38,10 +38,10 @@ test('a tab stores only its own changes, and continues with those of another', a
   const others = [file('mine', 'new'), file('second', '')];
   writeFiles({ ...owner, step: 1, files: [...others, file('spare', '')] });
   disk = [file('mine', 'old'), file('note', '')];
-  await copyFiles();
+  await backUpFiles();
   expect(readFiles(owner)).toMatchObject({ step: 1, files: [file('note', ''), ...others] });
-  openFiles(owner, 1, 'restored');
-  await returnFiles();
+  openFileBackup(owner, 1, 'restored');
+  await restoreFiles();
   expect(disk).toEqual([file('note', ''), ...others]);
 });
 
@@ -49,7 +49,7 @@ test('a change that the storage refused is stored with the next', async () => {
   for (const name of ['refused', 'next']) {
     isFull = name === 'refused';
     disk = [file(name, ''), ...disk];
-    await copyFiles();
+    await backUpFiles();
   }
   expect(readFiles(owner)?.files).toEqual(disk);
 });

@@ -1,4 +1,4 @@
-/** Keeps a copy of the files that the learner writes in a lesson, and returns them whenever it has replaced them or its cluster. */
+/** Backs up the learner's files on the hosts, and restores them after a lesson has replaced them or its cluster. */
 import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
 import type { SavedFile } from '../../../protocol/autosave.ts';
@@ -8,36 +8,39 @@ import { call, isLoadingCluster } from '../../state/worker-client.ts';
 import { useLesson } from '../store/lesson-store.ts';
 import { type FileOwner, isSameOwner, latestFiles, readFiles, writeFiles } from '../store/stored-files.ts';
 
-interface KeptFiles {
-  /** The `host:path` of each file that could not return to its place. */
+interface RestoreNotice {
+  /** The `host:path` of each file that was restored to another path than its own. */
   moved: readonly string[];
   failure: string | null;
 }
 
-const nothing: KeptFiles = { moved: [], failure: null };
+const NO_NOTICE: RestoreNotice = { moved: [], failure: null };
 
-export const useKeptFiles = create<KeptFiles>()(() => nothing);
+export const useRestoreNotice = create<RestoreNotice>()(() => NO_NOTICE);
 
-/** A closed tab leaves the changes of at most this time to the autosave alone. */
-const COPY_MS = 1000;
+/** The files are backed up at this interval. Later changes are only in the autosave. */
+const BACKUP_INTERVAL_MS = 1000;
 
-interface Copy {
+interface FileBackup {
   owner: FileOwner;
-  /** The learner's files, the newest first, once the listings under way have arrived. */
+  /** The learner's files, newest first. It resolves when the pending listings have arrived. */
   files: Promise<SavedFile[]>;
   /** The files that the lesson itself has written while it built the cluster. */
-  given: Promise<SavedFile[]>;
+  lessonFiles: Promise<SavedFile[]>;
   /** The furthest step, and the one that was stored with the files. */
   step: number;
   storedStep: number;
-  /** The cluster from before the lesson, which neither gives nor gets files. */
+  /** The `sessionNumber` of the cluster from before the lesson, whose files are neither backed up nor restored. */
   foreignSession: number | null;
-  /** Set while the cluster may lack some of the files. It names the cluster that they come from. */
-  held: { session: number | null; isAfresh: boolean; lacksRoom?: boolean } | null;
+  /**
+   * Set while a restore is pending. `session` is the cluster that the files come from. With `isAfresh`, they must not
+   * return to their own paths. `lacksRoom` means that local storage could not hold them.
+   */
+  pendingRestore: { session: number | null; isAfresh: boolean; lacksRoom?: boolean } | null;
 }
 
-/** It outlasts its lesson for as long as the cluster does. */
-let current: Copy | null = null;
+/** The current backup. It outlasts its lesson for as long as the cluster does. */
+let current: FileBackup | null = null;
 
 const session = (): number => useCluster.getState().sessionNumber;
 const keyOf = ({ host, path, text }: SavedFile): string => `${host}\0${path}\0${text}`;
@@ -47,46 +50,47 @@ function without(files: readonly SavedFile[], others: readonly SavedFile[]): Sav
   return files.filter((file) => !known.has(keyOf(file)));
 }
 
-function report(error: unknown): null {
-  useKeptFiles.setState({ failure: error instanceof Error ? error.message : String(error) });
+function reportFailure(error: unknown): null {
+  useRestoreNotice.setState({ failure: error instanceof Error ? error.message : String(error) });
   return null;
 }
 
-const listFiles = (): Promise<SavedFile[] | null> => call({ call: 'list-files' }).then(({ files }) => files, report);
+const listFiles = (): Promise<SavedFile[] | null> =>
+  call({ call: 'list-files' }).then(({ files }) => files, reportFailure);
 
-export function noteGivenFiles(): void {
-  if (current) current.given = listFiles().then((files) => files ?? []);
+export function noteLessonFiles(): void {
+  if (current) current.lessonFiles = listFiles().then((files) => files ?? []);
 }
 
-/** Brings the copy up to date, and stores it. */
-export async function copyFiles(): Promise<void> {
-  const copy = current;
-  if (!copy || copy.foreignSession === session() || isLoadingCluster() || useLesson.getState().busy === 'beginning')
+/** Updates the backup from the hosts, and stores it. */
+export async function backUpFiles(): Promise<void> {
+  const backup = current;
+  if (!backup || backup.foreignSession === session() || isLoadingCluster() || useLesson.getState().busy === 'beginning')
     return;
-  const { owner, held, step } = copy;
-  copy.files = Promise.all([listFiles(), copy.given, copy.files]).then(([all, given, before]) => {
+  const { owner, pendingRestore, step } = backup;
+  backup.files = Promise.all([listFiles(), backup.lessonFiles, backup.files]).then(([all, given, before]) => {
     if (!all || useClusterOwner.getState().deleted.some((id) => id === owner.student)) return before;
-    const own = without(all, given);
-    const files = held ? [...own, ...without(before, own)] : own;
+    const learnerFiles = without(all, given);
+    const files = pendingRestore ? [...learnerFiles, ...without(before, learnerFiles)] : learnerFiles;
     // Only this tab's changes are stored. A file that another tab has changed too is kept in both versions.
     const added = without(files, before);
     const changed = [...added, ...without(before, files)];
-    const hasMoved = step !== copy.storedStep;
+    const hasMoved = step !== backup.storedStep;
     if (changed.length > 0 || (files.length > 0 && hasMoved))
       writeFiles({
         ...owner,
         step: hasMoved ? step : (readFiles(owner)?.step ?? step),
         files: [...added, ...without(latestFiles(owner, before), changed)],
       });
-    copy.storedStep = step;
+    backup.storedStep = step;
     return files;
   });
-  await copy.files;
+  await backup.files;
 }
 
-/** Turns to the files of a lesson that is about to open at a step. If that is a step back, they will stay out of its way. */
-export function openFiles(owner: FileOwner, step: number, cluster: 'new' | 'repeated' | 'restored'): void {
-  void copyFiles();
+/** Loads the backup of a lesson that is about to open. If it opens at an earlier step, files go to other paths. */
+export function openFileBackup(owner: FileOwner, step: number, cluster: 'new' | 'repeated' | 'restored'): void {
+  void backUpFiles();
   const same = current && isSameOwner(current.owner, owner) ? current : null;
   const stored = readFiles(owner);
   const storedStep = same?.step ?? stored?.step ?? step;
@@ -95,60 +99,60 @@ export function openFiles(owner: FileOwner, step: number, cluster: 'new' | 'repe
   current = {
     owner,
     files: same?.files.then((known) => latestFiles(owner, known)) ?? Promise.resolve(stored?.files ?? []),
-    given: Promise.resolve([]),
+    lessonFiles: Promise.resolve([]),
     step,
     storedStep,
     foreignSession: isNew ? session() : null,
-    held: {
+    pendingRestore: {
       session: null,
       isAfresh: isNew && (isRepeated || step < storedStep),
       lacksRoom: isNew && !same && stored?.files === null,
     },
   };
-  useKeptFiles.setState(nothing);
+  useRestoreNotice.setState(NO_NOTICE);
 }
 
-/** Runs an action and returns the files afterwards. If another action interrupts it, that one returns them. */
-export async function keepingFiles(action: () => Promise<unknown>): Promise<void> {
-  useKeptFiles.setState(nothing);
-  void copyFiles();
-  if (current) current.held = { session: session(), isAfresh: false, ...current.held };
+/** Runs an action, and then restores the files. If another action interrupts it, that one restores them. */
+export async function withFilesPreserved(action: () => Promise<unknown>): Promise<void> {
+  useRestoreNotice.setState(NO_NOTICE);
+  void backUpFiles();
+  if (current) current.pendingRestore = { session: session(), isAfresh: false, ...current.pendingRestore };
   try {
     await action();
   } finally {
-    if (useLesson.getState().busy === null) await returnFiles();
+    if (useLesson.getState().busy === null) await restoreFiles();
   }
 }
 
-export async function returnFiles(): Promise<void> {
-  const copy = current;
-  if (!copy?.held || copy.foreignSession === session()) return;
-  const { held } = copy;
-  const files = await copy.files;
-  if (copy !== current || copy.held !== held || isLoadingCluster()) return;
-  if (held.lacksRoom) report(t`there was no room to store them`);
+export async function restoreFiles(): Promise<void> {
+  const backup = current;
+  if (!backup?.pendingRestore || backup.foreignSession === session()) return;
+  const { pendingRestore } = backup;
+  const files = await backup.files;
+  if (backup !== current || backup.pendingRestore !== pendingRestore || isLoadingCluster()) return;
+  if (pendingRestore.lacksRoom) reportFailure(t`there was no room to store them`);
   if (files.length > 0) {
     // In the same cluster, a file is missing only because the lesson has removed it on purpose.
-    const inPlace = !held.isAfresh && held.session !== session();
-    const done = await call({ call: 'return-files', files, inPlace }).catch(report);
-    if (!done || copy !== current || copy.held !== held) return;
-    useKeptFiles.setState({ moved: done.moved });
+    const inPlace = !pendingRestore.isAfresh && pendingRestore.session !== session();
+    const done = await call({ call: 'return-files', files, inPlace }).catch(reportFailure);
+    if (!done || backup !== current || backup.pendingRestore !== pendingRestore) return;
+    useRestoreNotice.setState({ moved: done.moved });
   }
-  copy.held = null;
-  void copyFiles();
+  backup.pendingRestore = null;
+  void backUpFiles();
 }
 
-/** The cluster is no longer the lesson's. The stored copy stays. */
-export function closeFiles(): void {
+/** Stops backing up, because the cluster is no longer the lesson's. The stored backup stays. */
+export function closeFileBackup(): void {
   current = null;
 }
 
 let timer: ReturnType<typeof setInterval> | undefined;
 
 useLesson.subscribe(({ lesson, reached }, before) => {
-  if (reached !== before.reached) useKeptFiles.setState(nothing);
+  if (reached !== before.reached) useRestoreNotice.setState(NO_NOTICE);
   if (current && lesson) current.step = reached;
   if (lesson === before.lesson) return;
   clearInterval(timer);
-  if (lesson) timer = setInterval(() => void (current?.held || copyFiles()), COPY_MS);
+  if (lesson) timer = setInterval(() => void (current?.pendingRestore || backUpFiles()), BACKUP_INTERVAL_MS);
 });

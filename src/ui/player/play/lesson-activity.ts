@@ -1,4 +1,4 @@
-/** Connects the lesson with the page's activity: saves its position with its cluster, and runs it from such a record. */
+/** Starts or resumes a lesson or homework when a link, a reload or Back makes it the page's activity. */
 
 import { t } from '@lingui/core/macro';
 import * as v from 'valibot';
@@ -8,18 +8,18 @@ import { useActivity } from '../../state/activity/activity.ts';
 import type { ActivityOf } from '../../state/activity/record.ts';
 import { leaveActivity } from '../../state/activity/switching.ts';
 import { openDialog } from '../../state/dialog.ts';
-import { anyCluster } from '../../state/first-cluster.ts';
-import { standingOf } from '../homework/homework-items.ts';
+import { ensureCluster } from '../../state/first-cluster.ts';
+import { homeworkProgress } from '../homework/homework-items.ts';
 import { homeworkOf, useHomework } from '../homework/homework-store.ts';
 import { showHomework } from '../homework/open-assignment.ts';
 import { lessonToResume, lessonWithId } from '../store/lesson-lookup.ts';
 import { isUserLesson, useUserLessons } from '../store/user-lessons.ts';
+import { itemToResume, openHomeworkItem } from './homework-item.ts';
 import { resumeIncident } from './incident-state.ts';
-import { beginLesson, resumeLesson } from './lesson-state.ts';
-import { openAsked } from './open-lesson.ts';
-import { itemToResume, takeItem } from './take-item.ts';
+import { beginLesson, resumeLesson } from './lesson-controller.ts';
+import { resumeOrBeginLesson } from './open-lesson.ts';
 
-/** `view` was saved with the cluster that is shown. Without it, the lesson builds its cluster. */
+/** `view` is the page state that was autosaved with the shown cluster. If it is null, the lesson builds a cluster. */
 export async function runLesson(
   activity: ActivityOf<'lesson' | 'homework'>,
   view: SavedView | null,
@@ -32,8 +32,8 @@ export async function runLesson(
   if (activity.kind === 'homework') return openHomework(activity);
   const lesson = lessonWithId(activity.lesson);
   // The cluster of a user's own lesson may fail to form, and the page then needs one to return to.
-  if (useUserLessons.getState().lessons.some(({ id }) => id === activity.lesson)) void anyCluster();
-  if (lesson) return openAsked(lesson, { step: activity.step });
+  if (useUserLessons.getState().lessons.some(({ id }) => id === activity.lesson)) void ensureCluster();
+  if (lesson) return resumeOrBeginLesson(lesson, { step: activity.step });
   const id = activity.lesson;
   openDialog(
     'lessons',
@@ -44,11 +44,12 @@ export async function runLesson(
   await leaveActivity({ isFailure: true });
 }
 
-/** An address leads to the assignment, and only the student's own entry of the browser's history into an item. */
+/** Opens the item if the browser's history names it for this student. A URL opens only the list of items. */
 async function openHomework({ assignment, student, item }: ActivityOf<'homework'>): Promise<void> {
   const homework = homeworkOf(useHomework.getState(), assignment);
-  const standing = homework && homework.id === student && standingOf(homework).items.find(({ id }) => id === item);
-  if (standing) return takeItem(homework, standing);
+  const itemProgress =
+    homework && homework.id === student && homeworkProgress(homework).items.find(({ id }) => id === item);
+  if (itemProgress) return openHomeworkItem(homework, itemProgress);
   if (homework) showHomework(assignment);
   else
     openDialog('lessons', t`This browser has not received that assignment. Open the link or file from your teacher.`);
@@ -57,7 +58,7 @@ async function openHomework({ assignment, student, item }: ActivityOf<'homework'
 
 const reviewSchema = v.object({ branch: v.number(), wasPlaying: v.boolean() });
 
-/** If the lesson is gone, or belongs to another student or attempt, its cluster stays for free play. */
+/** Resumes a saved lesson. If it is gone, or is another student's or attempt's, its cluster stays for free play. */
 async function resume(view: SavedView, signal: AbortSignal): Promise<void> {
   const { attempt, drift, history, histories, shownStep, review, skipped } = view;
   const step = typeof view.step === 'number' ? view.step : 0;

@@ -1,4 +1,7 @@
-/** Carries out the actions of a lesson: its setup out of sight, and everything else as the learner would. */
+/**
+ * Performs a lesson's actions (`Move`): commands, faults, waits and changes of the client rate. The setup runs
+ * silently. Everything else is typed into the terminal, as the learner would do it.
+ */
 
 import { t } from '@lingui/core/macro';
 import { resolveFault } from '../../../course/format/fault-text.ts';
@@ -8,14 +11,14 @@ import { setClientRate } from '../../actions/quick-actions.ts';
 import { setPlaying } from '../../actions/time-control.ts';
 import { isPhoneNow } from '../../state/breakpoints.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { type CommandEnd, endOf } from '../../state/command-ends.ts';
+import { type CommandEnd, waitForCommandEnd } from '../../state/command-ends.ts';
 import { setSideBySide, setTerminalHost, showTerminal, useDock } from '../../state/dock.ts';
-import { storeUntil } from '../../state/first-paint.ts';
+import { waitForClusterState } from '../../state/first-paint.ts';
 import { printNote, typeCommand } from '../../state/terminal-sessions.ts';
 import { call, causeFault, onTerminalOutput, send } from '../../state/worker-client.ts';
 import { slicesOf } from './time-slices.ts';
 
-/** Asks the worker, because the page's snapshot lags behind its replies. */
+/** Fetches the snapshot from the worker, because the page's own lags behind the worker's replies. */
 export async function latestSnapshot(): Promise<Snapshot> {
   return (await call({ call: 'snapshot' })).snapshot;
 }
@@ -30,14 +33,14 @@ export async function runSetup(setup: readonly string[], signal: AbortSignal): P
     const move = text.includes('{{')
       ? resolveHostPlaceholders(parseMove(text), await latestSnapshot())
       : parseMove(text);
-    await performQuietly(move);
+    await performSilently(move);
   }
 }
 
 /** Carries out one action without the terminal, and returns what it printed. */
-export async function performQuietly(move: Move): Promise<string> {
+export async function performSilently(move: Move): Promise<string> {
   if (move.kind === 'command') {
-    const { result } = await call({ call: 'run', host: move.host, command: await withTokens(move.command) });
+    const { result } = await call({ call: 'run', host: move.host, command: await withJoinTokens(move.command) });
     return `${result.screen}\n`;
   }
   if (move.kind === 'fault') await causeFault(resolveFault(move.fault, await latestSnapshot()));
@@ -51,18 +54,18 @@ async function advance(seconds: number): Promise<void> {
 }
 
 /** Waits until the page shows what the worker has done so far, or another moment that the learner has chosen. */
-export async function catchUp(): Promise<void> {
+export async function waitForLatestSnapshot(): Promise<void> {
   const { now, eventCount } = await latestSnapshot();
   const shown = useCluster.getState().snapshot;
   if (shown && shown.now >= now && shown.eventCount >= eventCount) return;
-  await storeUntil(() => useCluster.getState().snapshot !== shown);
+  await waitForClusterState(() => useCluster.getState().snapshot !== shown);
 }
 
 /** Skips time in slices, because goals see only the snapshots that the page receives. */
 export async function skipTime(seconds: number): Promise<void> {
   const { sessionNumber } = useCluster.getState();
   for (const slice of slicesOf(seconds)) {
-    await catchUp();
+    await waitForLatestSnapshot();
     if (useCluster.getState().sessionNumber !== sessionNumber) return;
     const { result } = await call({ call: 'advance', seconds: slice });
     // A breakpoint has stopped time.
@@ -70,10 +73,10 @@ export async function skipTime(seconds: number): Promise<void> {
   }
 }
 
-/** How an action has ended: a command's end, or whether any other action was possible. */
-export type Outcome = CommandEnd | 'done';
+/** How a command has ended. Any other action is `done` or `refused`. */
+export type ActionOutcome = CommandEnd | 'done';
 
-export function failureOf(status: Outcome | 'new' | 'running'): string | null {
+export function failureText(status: ActionOutcome | 'new' | 'running'): string | null {
   if (status === 'refused') return t`Not possible now`;
   if (status === 'power-off') return t`Ended because the host went off`;
   return typeof status === 'number' && status !== 0 ? t`Failed with exit status ${status}` : null;
@@ -82,12 +85,12 @@ export function failureOf(status: Outcome | 'new' | 'running'): string | null {
 /** Such a command has succeeded when its host goes off. */
 const POWERS_OFF = /\b(reboot|poweroff|halt|shutdown)\b/;
 
-/** Such a command prints only a name, and its effect is in the picture. */
+/** A detached command prints only a name, and the views show its effect. */
 const DETACHED = /^docker (service|stack) [^;|&]* (-d|--detach)( [^;|&]*)?$/;
 
-/** Carries out one action, whose roles have been resolved, and resolves when it has ended. */
-export async function perform(move: Move): Promise<Outcome> {
-  if (move.kind === 'command') return runInTerminal(move.host, await withTokens(move.command));
+/** Performs one action, whose host placeholders have been resolved. Resolves when it has ended. */
+export async function performMove(move: Move): Promise<ActionOutcome> {
+  if (move.kind === 'command') return runInTerminal(move.host, await withJoinTokens(move.command));
   if (move.kind !== 'fault') {
     await (move.kind === 'wait' ? skipTime(move.seconds) : setClientRate(move.perSecond, move.visitors));
     return 'done';
@@ -106,15 +109,15 @@ export async function perform(move: Move): Promise<Outcome> {
   return 'refused';
 }
 
-export async function runInTerminal(host: string, command: string): Promise<Outcome> {
+export async function runInTerminal(host: string, command: string): Promise<ActionOutcome> {
   // The step's page stays in sight where there is room for both.
   if (useDock.getState().tab === 'browser') setSideBySide(true);
-  // On a phone, the terminal would take half of the picture.
+  // On a phone, the terminal would cover half of the view.
   const isQuiet = isPhoneNow() && DETACHED.test(command);
   if (isQuiet) setTerminalHost(host);
   else showTerminal(host);
   const isOff = useCluster.getState().snapshot?.machines.find(({ name }) => name === host)?.power !== true;
-  const ended = endOf(host, command);
+  const ended = waitForCommandEnd(host, command);
   typeCommand(host, command);
   const end = isOff ? 'refused' : await ended;
   const outcome = end === 'power-off' && POWERS_OFF.test(command) ? 0 : end;
@@ -128,28 +131,30 @@ export function interruptHosts(moves: readonly Move[]): void {
   for (const host of hosts) send({ type: 'terminal-interrupt', host });
 }
 
-/** Carries out actions in order, each after the previous command has finished. `pauseMs` precedes each move of a hold. */
-export async function performAll(moves: readonly Move[], signal: AbortSignal, pauseMs = 0): Promise<void> {
+/** Performs actions one after the other. While Raft messages are held, it waits `pauseMs` before each fault. */
+export async function performMoves(moves: readonly Move[], signal: AbortSignal, pauseMs = 0): Promise<void> {
   for (const [index, move] of moves.entries()) {
     const isHeld = move.kind === 'fault' && (await latestSnapshot()).raftHold;
     // The goals must see the result of every action, which the next one may take back.
-    if (index > 0 || isHeld) await catchUp();
+    if (index > 0 || isHeld) await waitForLatestSnapshot();
     if (isHeld) await new Promise((resolve) => setTimeout(resolve, pauseMs));
     signal.throwIfAborted();
-    const ended = perform(move);
-    await (move.kind === 'command' ? Promise.race([ended, new Promise((end) => setTimeout(end, PROMPT_MS))]) : ended);
+    const ended = performMove(move);
+    await (move.kind === 'command'
+      ? Promise.race([ended, new Promise((end) => setTimeout(end, PROMPT_TIMEOUT_MS))])
+      : ended);
   }
 }
 
 /** Replaces the placeholders for join tokens. Without a leader, they stay in the command. */
-export async function withTokens(command: string): Promise<string> {
-  const tokens = command.includes('{{') ? await tokensNow() : null;
+export async function withJoinTokens(command: string): Promise<string> {
+  const tokens = command.includes('{{') ? await fetchJoinTokens() : null;
   if (!tokens) return command;
   return Object.entries(joinTokens).reduce((text, [mark, role]) => text.replaceAll(mark, tokens[role]), command);
 }
 
 /** Asks the leader for the join tokens. Returns null if there is no leader. */
-export async function tokensNow(): Promise<Record<'Worker' | 'Manager', string> | null> {
+export async function fetchJoinTokens(): Promise<Record<'Worker' | 'Manager', string> | null> {
   const leader = (await latestSnapshot()).quorum?.leader;
   if (!leader) return null;
   const request = { method: 'GET', path: '/swarm' } as const;
@@ -159,10 +164,10 @@ export async function tokensNow(): Promise<Record<'Worker' | 'Manager', string> 
 }
 
 /** The solution waits this long, in real time, for a command to finish. */
-const PROMPT_MS = 30_000;
+const PROMPT_TIMEOUT_MS = 30_000;
 
 /** Resolves to true when the host's prompt returns, or to false after the timeout. */
-export function promptOf(host: string): Promise<boolean> {
+export function waitForPrompt(host: string): Promise<boolean> {
   return new Promise((resolve) => {
     let seen = '';
     const end = (hasPrompt: boolean): void => {
@@ -170,7 +175,7 @@ export function promptOf(host: string): Promise<boolean> {
       clearTimeout(timer);
       resolve(hasPrompt);
     };
-    const timer = setTimeout(() => end(false), PROMPT_MS);
+    const timer = setTimeout(() => end(false), PROMPT_TIMEOUT_MS);
     const stop = onTerminalOutput((from, text) => {
       if (from !== host) return;
       seen = (seen + text).slice(-2000);

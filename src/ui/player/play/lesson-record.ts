@@ -1,7 +1,4 @@
-/**
- * Records the learner's answers, the help that they use, and the lessons that they complete. Each is saved at once, so
- * that neither a reload nor opening a test again takes it back.
- */
+/** Records answers, hints and completed lessons. Each is saved at once, so that a reload cannot take it back. */
 
 import type { Lesson } from '../../../course/format/lesson.ts';
 import { addWork, countHelp, isRight, type StepWork, scoreOf } from '../../../course/grading/score.ts';
@@ -26,8 +23,8 @@ import { type LessonResult, missedAfter, savedWork } from '../store/results.ts';
 
 const get = useLesson.getState;
 
-/** An incident keeps its own account, and each has another id. The work on an assignment is not part of the progress. */
-const hasResults = (lesson: Lesson | null): lesson is Lesson =>
+/** Returns true if the results go into the course progress. Incidents and assignments store theirs elsewhere. */
+const tracksResults = (lesson: Lesson | null): lesson is Lesson =>
   lesson !== null && !('causes' in lesson) && !get().assigned;
 
 /** Names the question of the step that is shown. */
@@ -35,32 +32,32 @@ export function askedQuestion(state: LessonState): AskedQuestion {
   return { lesson: state.lesson?.id ?? '', attempt: state.attempt, step: stepOf(state)?.position ?? state.stepIndex };
 }
 
-export function answerWith(answer: readonly number[]): void {
+export function submitAnswer(answer: readonly number[]): void {
   const state = get();
   const predict = stepOf(state)?.predict;
   if (!predict || workOf(state).answer) return;
-  noteWork(state.stepIndex, { answer });
-  if (hasResults(state.lesson)) noteAnswer(askedQuestion(state), isRight(predict, answer));
+  recordStepWork(state.stepIndex, { answer });
+  if (tracksResults(state.lesson)) updateMissedQuestions(askedQuestion(state), isRight(predict, answer));
 }
 
-/** Keeps the list of missed questions, for an answer in a lesson or in the review. */
-export function noteAnswer(question: AskedQuestion, wasRight: boolean): void {
+/** Updates the list of missed questions after an answer in a lesson or in the review. */
+export function updateMissedQuestions(question: AskedQuestion, wasRight: boolean): void {
   saveProgress({ missed: missedAfter(get().progress.missed ?? [], question, wasRight) });
 }
 
-export function showNextClue(): void {
-  const cluesShown = visitOf(get()).cluesShown + 1;
-  updateVisit(get().stepIndex, { cluesShown });
-  noteWork(get().stepIndex, { hints: cluesShown });
+export function showNextHint(): void {
+  const cluesShown = visitOf(get()).hintsShown + 1;
+  updateVisit(get().stepIndex, { hintsShown: cluesShown });
+  recordStepWork(get().stepIndex, { hints: cluesShown });
 }
 
 export function noteSolutionShown(): void {
   markSolutionShown();
-  noteWork(get().stepIndex, { shown: true });
+  recordStepWork(get().stepIndex, { shown: true });
 }
 
-/** A test is done only if it was passed, and a lesson only if no step was skipped. A later attempt that fails takes nothing away. */
-export function noteCompletion(lesson: Lesson): void {
+/** Marks a lesson as done, unless a step was skipped or a test failed. A later failure does not revoke that. */
+export function recordCompletion(lesson: Lesson): void {
   const { progress, work, assigned, skipped } = get();
   if (assigned || skipped.length > 0) return;
   const { percent, isPassed } = scoreOf(lesson, work);
@@ -77,7 +74,7 @@ export function forgetResult(id: string): void {
   saveProgress({ results });
 }
 
-function noteWork(index: number, change: StepWork): void {
+function recordStepWork(index: number, change: StepWork): void {
   const { assigned, lesson } = get();
   noteUserWork();
   if (assigned && lesson) return noteAssignedWork(assigned, lesson, index, change);
@@ -94,7 +91,7 @@ function noteWork(index: number, change: StepWork): void {
 /** Saves the current attempt with a change. If another tab has begun a later attempt, that one stays. */
 function updateResult(change: (result: LessonResult) => Partial<LessonResult>): void {
   const { lesson, attempt, work, progress } = get();
-  if (!hasResults(lesson)) return;
+  if (!tracksResults(lesson)) return;
   const saved = progress.results?.[lesson.id] ?? { attempt, work, layout: '', hints: 0, solutions: 0 };
   const { finished: _, ...unfinished } = saved;
   const current = { ...(saved.attempt === attempt ? saved : unfinished), attempt, work, layout: layoutOf(lesson) };
@@ -102,7 +99,7 @@ function updateResult(change: (result: LessonResult) => Partial<LessonResult>): 
   saveProgress({ results: { ...progress.results, [lesson.id]: { ...result, ...change(result) } } });
 }
 
-/** A lesson without attempts of its own starts afresh if the learner asks for that. In any other case the saved work continues. */
+/** Loads the saved answers and hints, or begins a new attempt if the learner starts over. */
 function loadWork(lesson: Lesson, state: LessonState): void {
   const result = state.progress.results?.[lesson.id];
   const isNewAttempt = lesson.attempt !== undefined && state.busy === 'beginning' && state.stepIndex === 0;
@@ -114,7 +111,7 @@ function loadWork(lesson: Lesson, state: LessonState): void {
 
 useLesson.subscribe((state, before) => {
   const { lesson, work, attempt, progress, reached, visits } = state;
-  if (!hasResults(lesson)) return;
+  if (!tracksResults(lesson)) return;
   if (work === notStarted.work) return loadWork(lesson, state);
   // Another tab may work on the same attempt.
   if (progress.results !== before.progress.results) {
@@ -122,5 +119,5 @@ useLesson.subscribe((state, before) => {
     if (saved !== work) setWork(addWork(work, saved));
   }
   const isSolved = lesson.steps[reached]?.kind === 'challenge' && visits[reached]?.isDone === true;
-  if (isSolved && !workOf(get(), reached).solved) noteWork(reached, { solved: true });
+  if (isSolved && !workOf(get(), reached).solved) recordStepWork(reached, { solved: true });
 });

@@ -1,7 +1,7 @@
 /**
- * Raises the notice of a dead end. That takes two things: the cluster differs from what the lesson expects, and the step's
- * solution, tried on a copy, no longer works. So harmless exploring raises none. A notice waits until the action has settled,
- * and then stays for as long as it is true.
+ * Detects that the learner has made the current step unsolvable, and shows a notice. Two things must hold: the cluster
+ * has drifted from what the lesson expects, and a rehearsal of the solution on a copy fails. So harmless exploring
+ * shows none. The notice waits until the last action has settled, and stays for as long as it is true.
  */
 
 import { DriftWatch, initialDrift } from '../../../course/dead-ends/drift.ts';
@@ -13,19 +13,19 @@ import { isPast, useCluster } from '../../state/cluster-store.ts';
 import { useLesson, visitOf } from '../store/lesson-store.ts';
 import { hasActionSettled } from './action-settled.ts';
 import { forgetObstacles, noteStartingDrift, setDiffers, showObstacle, useObstacle } from './obstacle-store.ts';
-import { wouldComplete } from './step-rehearsal.ts';
+import { wouldCompleteStep } from './step-rehearsal.ts';
 
-interface Watching {
+interface WatchState {
   step: Step;
   watch: DriftWatch;
   /** The step was done at the previous snapshot, and the action that completed it had settled. */
   wasDone: boolean;
-  /** The situation of the latest rehearsal, and whether the solution failed in it. */
+  /** The cluster state of the latest rehearsal, as JSON, and whether the solution failed in it. */
   rehearsed: { situation: string; fails: boolean } | null;
   isRehearsing: boolean;
 }
 
-let watching: Watching | null = null;
+let watching: WatchState | null = null;
 
 /** The least real time between two rehearsals, because a cluster in trouble changes all the time. */
 const REHEARSAL_PAUSE_MS = 1000;
@@ -36,7 +36,7 @@ export function stopWatchingObstacles(): void {
   forgetObstacles();
 }
 
-/** A step that begins again takes up the drift that it first began with. */
+/** Starts watching a step. A restarted step reuses the drift with which it first began. */
 export function watchObstacles(lesson: Lesson, index: number, start: Snapshot): void {
   const step = lesson.steps[index];
   if (!step || isIncident(lesson)) return;
@@ -59,27 +59,27 @@ function observe(): void {
   publish();
 }
 
-/** The expectation has taken over what the learner did, and cannot go back in time. So it begins again. */
-function followUndo(): void {
+/** Restarts the watch after Undo, because its expected state includes the learner's actions and cannot be rewound. */
+function handleUndo(): void {
   const state = useLesson.getState();
   const { start } = visitOf(state, state.reached);
   if (watching && state.lesson && start && !state.review) watchObstacles(state.lesson, state.reached, start);
 }
 
 function publish(): void {
-  const known = useObstacle.getState();
+  const published = useObstacle.getState();
   const isSettled = hasActionSettled();
-  const obstacle = isSettled || known.obstacle ? currentObstacle() : null;
-  if (JSON.stringify(obstacle) !== JSON.stringify(known.obstacle)) showObstacle(obstacle);
+  const obstacle = isSettled || published.obstacle ? currentObstacle() : null;
+  if (JSON.stringify(obstacle) !== JSON.stringify(published.obstacle)) showObstacle(obstacle);
   const differs =
-    (isSettled || known.differs) &&
+    (isSettled || published.differs) &&
     watching?.step.kind !== 'challenge' &&
     !isPast(useCluster.getState()) &&
     hasDrifted();
-  if (differs !== known.differs) setDiffers(differs);
+  if (differs !== published.differs) setDiffers(differs);
 }
 
-/** Also starts a rehearsal if the latest is out of date. Its verdict holds until the next has one. */
+/** Returns the obstacle according to the latest rehearsal, and starts a new rehearsal if that one is out of date. */
 function currentObstacle(): ReturnType<typeof obstacleOf> {
   const cluster = useCluster.getState();
   const state = useLesson.getState();
@@ -99,17 +99,17 @@ function currentObstacle(): ReturnType<typeof obstacleOf> {
   return watching.rehearsed?.fails ? obstacle : null;
 }
 
-async function rehearse(mine: Watching, situation: string): Promise<void> {
-  mine.isRehearsing = true;
+async function rehearse(watchState: WatchState, situation: string): Promise<void> {
+  watchState.isRehearsing = true;
   try {
-    mine.rehearsed = { situation, fails: !(await wouldComplete(solutionOf(mine.step))) };
+    watchState.rehearsed = { situation, fails: !(await wouldCompleteStep(solutionOf(watchState.step))) };
   } catch (error) {
     // The worker refuses a rehearsal whose cluster has been replaced, and nobody needs its verdict then.
-    if (mine === watching) throw error;
+    if (watchState === watching) throw error;
   }
   publish();
   await new Promise((resolve) => setTimeout(resolve, REHEARSAL_PAUSE_MS));
-  mine.isRehearsing = false;
+  watchState.isRehearsing = false;
   publish();
 }
 
@@ -118,6 +118,6 @@ useLesson.subscribe(publish);
 useCluster.subscribe((state, before) => {
   const hasChanged = state.snapshot !== before.snapshot || state.actions.runningSince !== before.actions.runningSince;
   if (!hasChanged || state.sessionNumber !== before.sessionNumber) return;
-  if (state.actions.jumps !== before.actions.jumps) followUndo();
+  if (state.actions.jumps !== before.actions.jumps) handleUndo();
   observe();
 });

@@ -5,18 +5,18 @@ import { firstUnfinishedStep } from '../../../course/grading/score.ts';
 import { isIncident } from '../../../course/incidents/incident.ts';
 import { isPuzzle } from '../../../course/outline.ts';
 import { unlessAborted } from '../../state/abortable.ts';
+import { findSavedWork } from '../../state/activity/find-saved-work.ts';
 import { duringActivity, resumeWork } from '../../state/activity/switching.ts';
-import { workOn } from '../../state/activity/work-on.ts';
 import { closeDialog } from '../../state/dialog.ts';
 import { expandPanel } from '../../state/dock.ts';
 import { setEditingLesson } from '../../state/guide.ts';
-import { storedWork } from '../../state/stored-work.ts';
+import { listAutosaves } from '../../state/stored-work.ts';
+import { lessonStatusOf, stepToContinue } from '../store/course-progress.ts';
 import { lessonWithId } from '../store/lesson-lookup.ts';
 import { isGraded, saveProgress, useLesson } from '../store/lesson-store.ts';
 import { savedWork } from '../store/results.ts';
-import { statusOf, stepToContinue } from '../store/standing.ts';
-import { copyFiles } from './learner-files.ts';
-import { beginLesson, beginLessonAt } from './lesson-state.ts';
+import { backUpFiles } from './learner-files.ts';
+import { beginLesson, beginLessonAt } from './lesson-controller.ts';
 
 export function openLesson(id: string): void {
   const lesson = lessonWithId(id);
@@ -26,39 +26,39 @@ export function openLesson(id: string): void {
 /** Opens a lesson where it was left. One that is finished begins afresh. */
 export async function continueLesson(id: string): Promise<void> {
   const lesson = lessonWithId(id);
-  if (lesson) await openAsked(lesson, { repeats: true });
+  if (lesson) await resumeOrBeginLesson(lesson, { repeats: true });
 }
 
 /**
- * Resumes the learner's work on a lesson, or else builds the cluster of the step to which they have got. `step` asks for
- * another one, except in graded work. Only with `repeats` does a finished lesson lose its answers.
+ * Resumes the learner's work on a lesson, or else builds the cluster of the step to which they have got. `step` asks
+ * for another one, except in graded work. Only with `repeats` does a finished lesson lose its answers.
  */
-export function openAsked(lesson: Lesson, asked: { step?: number; repeats?: boolean }): Promise<void> {
+export function resumeOrBeginLesson(lesson: Lesson, options: { step?: number; repeats?: boolean }): Promise<void> {
   return duringActivity(async (signal) => {
     const { id, attempt } = lesson;
-    const step = isGraded({ lesson, assigned: null }) ? undefined : asked.step;
-    const stored = await unlessAborted(signal, storedWork());
-    const stepIndex = earnedStep(lesson);
-    const startsOver = asked.repeats === true && statusOf(id, useLesson.getState().progress) === 'done';
+    const step = isGraded({ lesson, assigned: null }) ? undefined : options.step;
+    const stored = await unlessAborted(signal, listAutosaves());
+    const stepIndex = resumeStep(lesson);
+    const startsOver = options.repeats === true && lessonStatusOf(id, useLesson.getState().progress) === 'done';
     const begin = (): Promise<void> =>
       step === undefined ? beginLesson(lesson, { stepIndex, startsOver }) : beginLessonAt(lesson, step);
-    const work = workOn({ kind: 'lesson', lesson: id, step }, stored);
+    const work = findSavedWork({ kind: 'lesson', lesson: id, step }, stored);
     // Progress that was imported from another browser may be further on than any cluster here.
     const isBehind =
       step === undefined && !stored.some(({ view }) => view.lesson === id && (view.step ?? 0) >= stepIndex);
     const end = startsOver ? completingStep(lesson) : lesson.steps.length;
-    if (!work || isBehind || (asked.repeats && (work.view.step ?? 0) >= end)) return begin();
+    if (!work || isBehind || (options.repeats && (work.view.step ?? 0) >= end)) return begin();
     closeDialog();
     setEditingLesson(false);
     // The lesson's cluster may have gone on in free play, and got more files there.
-    void copyFiles();
+    void backUpFiles();
     if (!isIncident(lesson) && !isPuzzle(id)) saveProgress({ last: id });
     await resumeWork(work, { begin, startOver: attempt === undefined ? () => beginLesson(lesson) : undefined });
   });
 }
 
-/** An attempt skips no step whose points are still to be earned. */
-function earnedStep(lesson: Lesson): number {
+/** Returns the step at which to continue. A graded attempt skips no step whose points are still to be earned. */
+function resumeStep(lesson: Lesson): number {
   const { progress } = useLesson.getState();
   const { id, attempt, steps } = lesson;
   const limit =

@@ -1,7 +1,7 @@
 /** Keeps the lesson's position in the page's activity, which saves it with the cluster. `lesson-activity.ts` reads it back. */
 import type { Lesson } from '../../../course/format/lesson.ts';
 import type { SavedView } from '../../../protocol/autosave.ts';
-import { prepareActivity, settleActivity, useActivity } from '../../state/activity/activity.ts';
+import { markActivityReady, prepareActivity, useActivity } from '../../state/activity/activity.ts';
 import type { Activity } from '../../state/activity/record.ts';
 import { isGraded, type LessonState, useLesson } from '../store/lesson-store.ts';
 import { useIncident } from './incident-store.ts';
@@ -19,7 +19,10 @@ export function activityOf(
   return { kind: 'lesson', lesson: lesson.id, step };
 }
 
-function detailsOf(lesson: Lesson, { assigned, reached, stepIndex, visits, review, skipped }: LessonState): SavedView {
+function savedLessonState(
+  lesson: Lesson,
+  { assigned, reached, stepIndex, visits, review, skipped }: LessonState,
+): SavedView {
   const incident = useIncident.getState();
   const isSettingUp = reached < lesson.steps.length && !visits[reached]?.start;
   return {
@@ -38,16 +41,16 @@ function detailsOf(lesson: Lesson, { assigned, reached, stepIndex, visits, revie
 function save(): void {
   const state = useLesson.getState();
   const { lesson, busy } = state;
-  const { phase, activity: known, details: saved } = useActivity.getState();
+  const { phase, activity: savedActivity, details: saved } = useActivity.getState();
   if (!lesson || phase === 'requested') return;
   if (busy === 'beginning') return prepareActivity();
-  const [activity, details] = [activityOf(lesson, state), detailsOf(lesson, state)];
-  if (phase !== 'ready' || JSON.stringify([activity, details]) !== JSON.stringify([known, saved]))
-    settleActivity({ activity, details });
+  const [activity, details] = [activityOf(lesson, state), savedLessonState(lesson, state)];
+  if (phase !== 'ready' || JSON.stringify([activity, details]) !== JSON.stringify([savedActivity, saved]))
+    markActivityReady({ activity, details });
 }
 
 /** Saves the lesson until its activity ends, so that it cannot write itself into the record of the next. */
-export function keepSavingLesson(): void {
+export function startSavingLesson(): void {
   const { signal } = useActivity.getState();
   for (const store of [useLesson, useObstacle, useIncident]) signal.addEventListener('abort', store.subscribe(save));
 }

@@ -1,4 +1,4 @@
-/** Keeps out of the learner's way what the current step does not need: layers, controls and the recaps of earlier steps. */
+/** Hides the layers, controls and recaps that the lesson's step does not need, and limits how far Undo goes. */
 
 import { movesOf } from '../../../course/format/lesson.ts';
 import { LAYERS, type PagePart } from '../../../course/format/page-parts.ts';
@@ -19,13 +19,13 @@ import { dismissRecaps, useStories } from '../../state/stories.ts';
 import { onCommandRun } from '../../state/worker-client.ts';
 import { lessonSources } from '../store/course.ts';
 import { type LessonState, stepOf, useLesson, visitOf } from '../store/lesson-store.ts';
-import { placeOf } from './step-places.ts';
+import { stepEndOf } from './step-review.ts';
 import { viewOf } from './step-settings.ts';
 
-/** The learner has typed a command of their own in this lesson, and its effect can be in any layer, or a node that is off. */
+/** The learner has typed a command that the lesson does not expect, whose effect may be in a hidden layer. */
 let hasExplored = false;
 
-/** In this step, the learner has typed a command of their own, or one that has led to trouble which the text does not explain. */
+/** Whether the learner has typed an unexpected command in this step, and whether a problem has followed it. */
 let detour: 'none' | 'harmless' | 'trouble' = 'none';
 
 function partsToHide(): PagePart[] {
@@ -48,9 +48,9 @@ function partsToHide(): PagePart[] {
   return hidden.filter((part) => !revealed.includes(part));
 }
 
-/** A word with a placeholder, such as `{{leader}}`, stands for any word. */
-function isInstance(typed: string, foreseen: string): boolean {
-  const [words, expected] = [typed.trim().split(/\s+/), foreseen.split(/\s+/)];
+/** Compares a typed command with the lesson's. A placeholder, such as `{{leader}}`, matches any word. */
+function matchesCommand(typed: string, pattern: string): boolean {
+  const [words, expected] = [typed.trim().split(/\s+/), pattern.split(/\s+/)];
   return words.length === expected.length && expected.every((word, at) => word.includes('{{') || word === words[at]);
 }
 
@@ -58,14 +58,14 @@ function noteCommand(_host: string, command: string): void {
   const state = useLesson.getState();
   const step = stepOf(state);
   if (!step || state.busy) return;
-  if (movesOf(step).some((move) => move.kind === 'command' && isInstance(command, move.command))) return;
+  if (movesOf(step).some((move) => move.kind === 'command' && matchesCommand(command, move.command))) return;
   hasExplored = true;
   if (detour === 'none') detour = 'harmless';
   releaseStepRows();
   hideParts();
 }
 
-function isNewTrouble({ code, severity, since }: Finding): boolean {
+function isNewProblem({ code, severity, since }: Finding): boolean {
   return (severity === 'problem' || code === 'command-waiting') && since >= (useGuide.getState().stepBeganAt ?? 0);
 }
 
@@ -74,11 +74,11 @@ function hideParts(): void {
   const [hidden, step] = [partsToHide(), stepOf(state)];
   hidePageParts(hidden);
   limitTerms(state.lesson && termsInLesson(state.lesson, state.stepIndex, lessonSources));
-  const speaksFreely = !step || hidden.length === 0 || namedParts(step, []).includes('caption');
-  noteStepBegan(speaksFreely ? null : (visitOf(state, state.reached).start?.now ?? 0));
+  const isCaptionUnrestricted = !step || hidden.length === 0 || namedParts(step, []).includes('caption');
+  noteStepBegan(isCaptionUnrestricted ? null : (visitOf(state, state.reached).start?.now ?? 0));
 }
 
-/** Outside a lesson, a scene may hide parts of its own. */
+/** Does nothing outside a lesson, because a talk's scene may hide parts of its own. */
 function refresh(): void {
   if (useLesson.getState().lesson) hideParts();
 }
@@ -89,18 +89,18 @@ function dismissEarlierRecaps(): void {
   if (start) dismissRecaps(start.eventCount);
 }
 
-/** Only the learner's own actions can be undone: those in the furthest step, or what they have tried in an earlier one. */
+/** Returns the event beyond which Undo must not go. Only the learner's own actions in the shown step can be undone. */
 function undoFloorOf(state: LessonState): number {
   const { lesson, busy, review, stepIndex, reached } = state;
   if (!lesson) return 0;
   const { history } = visitOf(state, reached);
-  const place = placeOf(state);
-  if (place && review && review.branch !== useCluster.getState().branch) return place.eventCount;
+  const stepEnd = stepEndOf(state);
+  if (stepEnd && review && review.branch !== useCluster.getState().branch) return stepEnd.eventCount;
   if (busy || review || stepIndex < reached || !history) return Number.MAX_SAFE_INTEGER;
   return history.openedAfter ?? history.start.eventCount;
 }
 
-function noteUndoFloor(): void {
+function updateUndoFloor(): void {
   const state = useLesson.getState();
   const undoFloor = undoFloorOf(state);
   const first = Object.values(state.visits).find(({ history }) => history)?.history;
@@ -108,7 +108,7 @@ function noteUndoFloor(): void {
   limitUndo(undoFloor, setupEnd);
 }
 
-/** Follows the lesson from now on. */
+/** Subscribes to the stores. It is called once. */
 export function startStepFocus(): void {
   useLesson.subscribe((state, before) => {
     if (state.lesson !== before.lesson || state.busy === 'beginning') hasExplored = false;
@@ -117,12 +117,12 @@ export function startStepFocus(): void {
     if (isNewVisit) detour = 'none';
     if (isNewVisit || state.lesson !== before.lesson || state.stepIndex !== before.stepIndex) hideParts();
     if (isNewVisit) dismissEarlierRecaps();
-    noteUndoFloor();
+    updateUndoFloor();
   });
   useCluster.subscribe((state, before) => {
     if (state.view !== before.view || isFollowing(state) !== isFollowing(before)) refresh();
-    if (state.branch !== before.branch) noteUndoFloor();
-    if (detour === 'harmless' && state.snapshot?.findings?.some(isNewTrouble)) {
+    if (state.branch !== before.branch) updateUndoFloor();
+    if (detour === 'harmless' && state.snapshot?.findings?.some(isNewProblem)) {
       detour = 'trouble';
       refresh();
     }

@@ -1,10 +1,10 @@
 /** Chooses the panels that a lesson's step asks for. */
 
 import { asksForHistory } from '../../../course/format/lesson.ts';
-import { askForPanels } from '../../state/asked-panels.ts';
 import { isPhoneNow } from '../../state/breakpoints.ts';
 import { arrangeForStep, setTerminalHost } from '../../state/dock.ts';
 import { chooseRaftPanel } from '../../state/raft-panel.ts';
+import { requestPanels } from '../../state/requested-panels.ts';
 import { setHistoryOpen } from '../../state/side-panel.ts';
 import type { StepSettings } from './step-settings.ts';
 
@@ -23,7 +23,7 @@ export function openStepPanels({ panels, host, rows }: StepSettings): void {
     },
   );
   if (host !== null) setTerminalHost(host);
-  askForPanels([...panels]);
+  requestPanels([...panels]);
   setHistoryOpen(asksForHistory(panels));
   const raftPanel = panels.find((panel) => panel === 'log' || panel === 'messages');
   if (raftPanel) chooseRaftPanel(raftPanel);

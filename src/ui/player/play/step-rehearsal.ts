@@ -1,11 +1,11 @@
-/** Asks the worker whether actions would complete the furthest step from here. The learner's cluster stays as it is. */
+/** Asks the worker whether actions would complete the furthest step. It tries them on a copy of the cluster. */
 import { remainingChecks } from '../../../course/dead-ends/remaining-checks.ts';
 import { writeMove } from '../../../course/format/markdown/write-markdown.ts';
 import { type Move, resolveHostPlaceholders } from '../../../course/format/move.ts';
 import { call } from '../../state/worker-client.ts';
 import { useLesson, visitOf } from '../store/lesson-store.ts';
 
-export async function wouldComplete(moves: readonly Move[]): Promise<boolean> {
+export async function wouldCompleteStep(moves: readonly Move[]): Promise<boolean> {
   const state = useLesson.getState();
   const { lesson, reached, watched } = state;
   if (watched.broken.includes(true)) return false;

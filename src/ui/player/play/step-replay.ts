@@ -1,4 +1,4 @@
-/** Plays a step that the learner has already done, so that a lesson can continue after it. */
+/** Silently plays a step's solution, to build the cluster that a later step expects. */
 
 import { type Step, solutionOf } from '../../../course/format/lesson.ts';
 import { parseMove, resolveHostPlaceholders } from '../../../course/format/move.ts';
@@ -8,7 +8,7 @@ import { setPlaying } from '../../actions/time-control.ts';
 import { unlessAborted } from '../../state/abortable.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { eventsAfter } from '../../state/event-log.ts';
-import { catchUp, latestSnapshot, performQuietly } from './lesson-moves.ts';
+import { latestSnapshot, performSilently, waitForLatestSnapshot } from './lesson-moves.ts';
 import { runTrials } from './trial-runner.ts';
 
 /** Virtual seconds that the goals may take after the solution. The lesson then goes on without them. */
@@ -22,16 +22,16 @@ export async function replayStep(step: Step, signal: AbortSignal): Promise<Snaps
   const watch = new StepWatch(step, start);
   let lastEvent = start.eventCount;
   const observe = async (): Promise<void> => {
-    await unlessAborted(signal, catchUp());
+    await unlessAborted(signal, waitForLatestSnapshot());
     const { snapshot, events } = useCluster.getState();
     if (!snapshot) return;
-    const fresh = eventsAfter(events.list, lastEvent).filter(({ id }) => id <= snapshot.eventCount);
-    lastEvent = fresh.at(-1)?.id ?? lastEvent;
-    watch.observe(snapshot, fresh);
+    const newEvents = eventsAfter(events.list, lastEvent).filter(({ id }) => id <= snapshot.eventCount);
+    lastEvent = newEvents.at(-1)?.id ?? lastEvent;
+    watch.observe(snapshot, newEvents);
   };
-  for (const written of [...(step.run ?? []).map(parseMove), ...solutionOf(step)]) {
-    const move = resolveHostPlaceholders(written, start);
-    const output = await performQuietly(move);
+  for (const unresolved of [...(step.run ?? []).map(parseMove), ...solutionOf(step)]) {
+    const move = resolveHostPlaceholders(unresolved, start);
+    const output = await performSilently(move);
     if (move.kind === 'command') {
       watch.noteCommand(move.host, move.command);
       watch.noteOutput(move.host, output);
@@ -39,7 +39,7 @@ export async function replayStep(step: Step, signal: AbortSignal): Promise<Snaps
     await observe();
   }
   for (let passed = 0; passed < TIMEOUT_SECONDS && !watch.state.done; passed += SLICE_SECONDS) {
-    await performQuietly({ kind: 'wait', seconds: SLICE_SECONDS });
+    await performSilently({ kind: 'wait', seconds: SLICE_SECONDS });
     await observe();
     await unlessAborted(signal, runTrials(watch));
   }

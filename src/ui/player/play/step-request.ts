@@ -1,8 +1,11 @@
-/** Follows the request of a step with `follow`, and ends any followed request or replay before the lesson acts. */
+/**
+ * Starts following a request (showing its path hop by hop, as a "story") in steps that have `follow`. It also ends any
+ * followed request or replay before the lesson acts on the cluster.
+ */
 
 import { explainsEarlierRequest, requestToFollow } from '../../../course/steps/request-to-follow.ts';
 import type { Micros } from '../../../protocol/events.ts';
-import { AFTERMATH_SECONDS, followRequest, isOpeningStory, leaveStory } from '../../actions/follow-request.ts';
+import { AFTER_POST_SECONDS, followRequest, isOpeningStory, leaveStory } from '../../actions/follow-request.ts';
 import { isReplaying, leaveReplay } from '../../actions/replay-story.ts';
 import { unlessAborted } from '../../state/abortable.ts';
 import { duringActivity } from '../../state/activity/switching.ts';
@@ -13,24 +16,24 @@ import { awaitsAnswer, stepOf, useLesson, visitOf } from '../store/lesson-store.
 
 const get = useLesson.getState;
 
-/** A request from `since` on is to be followed, once the command on `host` has ended. */
-let due: { host: string | null; since: Micros } | null = null;
+/** Set while a request sent at `since` or later is to be followed, once the command on `host` has ended. */
+let pending: { host: string | null; since: Micros } | null = null;
 /** Set from the call to follow until the worker has answered it. */
-let opening: Promise<unknown> | null = null;
+let followCall: Promise<unknown> | null = null;
 let isLeaving = false;
 
 /**
- * Runs an action that reads or changes the cluster. A story shows earlier snapshots, so it ends first. A second click in
- * that time is dropped, because it was aimed at the same step.
+ * Ends any followed request or replay, which shows earlier snapshots, and then runs the action. A second call during
+ * that wait is dropped, because it was aimed at the same step.
  */
-export async function outsideStory(action: () => unknown): Promise<void> {
-  due = null;
+export async function afterLeavingStory(action: () => unknown): Promise<void> {
+  pending = null;
   if (isLeaving) return;
-  if (!opening && !isFollowing(useCluster.getState()) && !isReplaying()) return void (await action());
+  if (!followCall && !isFollowing(useCluster.getState()) && !isReplaying()) return void (await action());
   await duringActivity(async (signal) => {
     isLeaving = true;
     try {
-      await unlessAborted(signal, Promise.resolve(opening).then(leaveStory));
+      await unlessAborted(signal, Promise.resolve(followCall).then(leaveStory));
       if (isReplaying()) await unlessAborted(signal, leaveReplay());
     } finally {
       isLeaving = false;
@@ -41,18 +44,20 @@ export async function outsideStory(action: () => unknown): Promise<void> {
 
 /** Returns true between the end of a request and the start of its story. */
 export function isAboutToFollow(): boolean {
-  return opening !== null || isOpeningStory() || (due !== null && useCluster.getState().actions.runningSince === null);
+  return (
+    followCall !== null || isOpeningStory() || (pending !== null && useCluster.getState().actions.runningSince === null)
+  );
 }
 
-/** Called when the cluster of the step that is open is shown. */
+/** Follows the request of an earlier step, if the shown step explains it. Call it once the step's cluster is shown. */
 export function followEarlierRequest(): void {
   const step = stepOf(get());
   if (!step?.follow || !explainsEarlierRequest(step)) return;
-  due = { host: null, since: 0 };
-  check();
+  pending = { host: null, since: 0 };
+  followIfAllowed();
 }
 
-/** Once the goals are met, typing is quick again, and the caption offers to follow. */
+/** Schedules following a command's request. Once the goals are met, the caption only offers to follow. */
 function noteCommand(host: string): void {
   const state = get();
   const step = stepOf(state);
@@ -60,43 +65,43 @@ function noteCommand(host: string): void {
   const isSolved = step?.goals && visitOf(state).isDone && !state.review && !state.busy;
   const shownAt = snapshot?.followed ? time.newest : snapshot?.now;
   // The commands of Show me, or of `run`, count as one.
-  const since = (state.busy ? due?.since : null) ?? shownAt ?? 0;
-  due =
+  const since = (state.busy ? pending?.since : null) ?? shownAt ?? 0;
+  pending =
     step?.follow && !explainsEarlierRequest(step) && !isSolved && state.busy !== 'beginning' ? { host, since } : null;
 }
 
-/** The story would give an open question's answer away, and would hold up the lesson's own actions. */
-function check(): void {
-  if (due && !get().busy && !awaitsAnswer(get())) void duringActivity(followIfEnded);
+/** Follows the pending request, unless that would answer an open question or hold up the lesson's own actions. */
+function followIfAllowed(): void {
+  if (pending && !get().busy && !awaitsAnswer(get())) void duringActivity(followIfEnded);
 }
 
 async function followIfEnded(): Promise<void> {
-  const [asked, step] = [due, stepOf(get())];
-  if (!asked || !step) return;
-  const { host, since } = asked;
+  const [scheduled, step] = [pending, stepOf(get())];
+  if (!scheduled || !step) return;
+  const { host, since } = scheduled;
   if (host !== null && (await call({ call: 'running-command', host })).command !== null) return;
   const { typed } = await call({ call: 'typed-request' });
   const request = requestToFollow(step, typed, since);
-  if (due !== asked) return;
-  due = null;
+  if (pending !== scheduled) return;
+  pending = null;
   if (!request) return;
-  const passed = host === null || request.copyOf ? null : call({ call: 'advance', seconds: AFTERMATH_SECONDS });
-  const commandsBefore = commands;
-  opening = Promise.resolve(passed).then(() => commands === commandsBefore && followRequest(request));
-  await opening.finally(() => {
-    opening = null;
+  const advancing = host === null || request.copyOf ? null : call({ call: 'advance', seconds: AFTER_POST_SECONDS });
+  const commandsBefore = commandCount;
+  followCall = Promise.resolve(advancing).then(() => commandCount === commandsBefore && followRequest(request));
+  await followCall.finally(() => {
+    followCall = null;
   });
 }
 
 /** Counts the commands, because a story that began during one would keep it waiting. */
-let commands = 0;
+let commandCount = 0;
 
 onCommandRun((host) => {
-  commands++;
+  commandCount++;
   noteCommand(host);
 });
-onTerminalOutput((host) => host === due?.host && check());
+onTerminalOutput((host) => host === pending?.host && followIfAllowed());
 useLesson.subscribe((state, before) => {
-  if (stepOf(state) !== stepOf(before)) due = null;
-  if (state.busy !== before.busy || state.work !== before.work) check();
+  if (stepOf(state) !== stepOf(before)) pending = null;
+  if (state.busy !== before.busy || state.work !== before.work) followIfAllowed();
 });

@@ -1,6 +1,7 @@
 /**
- * Lets the learner see what their action causes. A prediction is judged, and its step can be left, only when that story
- * is over. With `time: decisions`, the story also waits for the learner at each decision.
+ * Tracks whether the story (the caption's narration of what the learner's action has caused) is still playing. A
+ * prediction is judged, and its step can be left, only after that. With `time: decisions`, time also pauses at each
+ * decision in the story.
  */
 import { hasSettled } from '../../../course/goals/settled.ts';
 import { mustWatchToEnd } from '../../../course/steps/prediction-timing.ts';
@@ -10,7 +11,7 @@ import { setStepByDecision } from '../../actions/step-by-step.ts';
 import { type ClusterState, isPast, useCluster } from '../../state/cluster-store.ts';
 import { followedIn, isFollowing } from '../../state/followed.ts';
 import { useStories } from '../../state/stories.ts';
-import { isWatched, type LessonState, stepOf, updateVisit, useLesson } from '../store/lesson-store.ts';
+import { isStepComplete, type LessonState, stepOf, updateVisit, useLesson } from '../store/lesson-store.ts';
 import { isAboutToFollow } from './step-request.ts';
 
 /** Returns the story that is shown, unless an earlier step has caused all of it. */
@@ -18,7 +19,7 @@ function storySince(start: Snapshot, { story }: Snapshot): StoryView | null {
   return story && (story.parts?.at(-1) ?? story).trigger > start.eventCount ? story : null;
 }
 
-function isUnderWay(cluster: ClusterState, snapshot: Snapshot, story: StoryView | null): boolean {
+function isStoryPlaying(cluster: ClusterState, snapshot: Snapshot, story: StoryView | null): boolean {
   const followed = followedIn(cluster);
   if (followed) return followed.index < followed.story.steps.length - 1;
   // Time stands still while Raft messages are held, so no story could end.
@@ -26,21 +27,25 @@ function isUnderWay(cluster: ClusterState, snapshot: Snapshot, story: StoryView 
   return isAboutToFollow() || !hasSettled({ ...snapshot, story }, cluster.actions.runningSince);
 }
 
-/** Notes whether the furthest step's story is under way. Once the learner has seen its end, a later story changes nothing. */
-export function noteStory(): void {
-  const [state, cluster] = [useLesson.getState(), useCluster.getState()];
+/** Records whether the furthest step's story is playing. Once one has ended, later ones change nothing. */
+export function updateStoryProgress(): void {
+  const state = useLesson.getState();
+  const cluster = useCluster.getState();
   const { lesson, reached, review, busy } = state;
-  const [visit, { snapshot }] = [state.visits[reached], cluster];
-  if (!lesson || !visit?.start || !snapshot || !mustWatchToEnd(lesson, reached) || isWatched(state, reached)) return;
+  const visit = state.visits[reached];
+  const { snapshot } = cluster;
+  if (!lesson || !visit?.start || !snapshot || !mustWatchToEnd(lesson, reached) || isStepComplete(state, reached))
+    return;
   if (review || busy === 'beginning' || (isPast(cluster) && !isFollowing(cluster))) return;
   const story = storySince(visit.start, snapshot);
-  const isUnfolding = busy === 'showing' || isUnderWay(cluster, snapshot, story);
-  if (isUnfolding !== Boolean(visit.isUnfolding)) updateVisit(reached, { isUnfolding, story: story ?? undefined });
+  const isUnfolding = busy === 'showing' || isStoryPlaying(cluster, snapshot, story);
+  if (isUnfolding !== Boolean(visit.isStoryPlaying))
+    updateVisit(reached, { isStoryPlaying: isUnfolding, story: story ?? undefined });
 }
 
-/** The lesson's own actions play through, because their commands would never end in a pause. */
+/** Returns false while the lesson runs its own actions, because their commands would never end in a pause. */
 function waitsAtDecisions(state: LessonState): boolean {
-  return stepOf(state)?.time === 'decisions' && state.busy === null && !isWatched(state);
+  return stepOf(state)?.time === 'decisions' && state.busy === null && !isStepComplete(state);
 }
 
 useLesson.subscribe((state) => {
@@ -49,4 +54,4 @@ useLesson.subscribe((state) => {
 });
 
 // A followed request moves on without a new snapshot.
-useCluster.subscribe(({ time }, before) => time.storyMs !== before.time.storyMs && noteStory());
+useCluster.subscribe(({ time }, before) => time.storyMs !== before.time.storyMs && updateStoryProgress());

@@ -4,13 +4,13 @@ import { ExternalLink } from 'lucide-react';
 import type { JSX } from 'react';
 import { headingOf } from '../../../course/search/heading.ts';
 import type { Hit } from '../../../course/search/search.ts';
-import { useRemedies } from '../../state/findings.ts';
+import { useHelpLimits } from '../../state/findings.ts';
 import { isScormPackage } from '../../state/is-scorm-package.ts';
 import { hasManual } from '../../state/manual.ts';
 
-/** The page that says more. It opens in a tab of its own, which leaves the cluster alone. */
-export function addressOf({ passage: { address, lesson } }: Hit): string | undefined {
-  if (useRemedies.getState().isGraded || isScormPackage()) return undefined;
+/** Returns the URL of a hit's full page, which opens in a new tab. Graded work and SCORM packages get none. */
+export function hitUrl({ passage: { address, lesson } }: Hit): string | undefined {
+  if (useHelpLimits.getState().isGraded || isScormPackage()) return undefined;
   return hasManual() ? address && `./${address}` : lesson && `?lesson=${lesson}`;
 }
 
@@ -23,7 +23,7 @@ export function HitText({ hit }: { hit: Hit }): JSX.Element {
         <span lang={language} translate={hit.passage.command ? 'no' : undefined} className="font-semibold">
           {title}
         </span>{' '}
-        {addressOf(hit) && <ExternalLink size={12} aria-label={t`Opens in a new tab`} className="inline text-t3" />}
+        {hitUrl(hit) && <ExternalLink size={12} aria-label={t`Opens in a new tab`} className="inline text-t3" />}
         <span lang={language} className="block whitespace-pre-wrap text-t2">
           {hit.pieces.map(({ text, isCode, isMatch }, index) => {
             const Tag = isMatch ? 'mark' : 'span';

@@ -6,16 +6,16 @@ import { PASSAGES_FILE, type Passage } from '../../../course/search/passage.ts';
 import { SCOPES } from '../../../course/search/scopes.ts';
 import type { Hit, Search } from '../../../course/search/search.ts';
 import { hasCapability } from '../../state/capabilities.ts';
-import { useRemedies } from '../../state/findings.ts';
+import { useHelpLimits } from '../../state/findings.ts';
 import { hasManual } from '../../state/manual.ts';
 
-/** The single file has the passages in its HTML. */
+/** The single-file build has the passages inline in its HTML. */
 const loadSearch = searchLoader(async () => {
   const inline = document.getElementById('passages');
   return inline ? new Response(inline.textContent) : fetch(`./${PASSAGES_FILE}`);
 });
 
-export interface Answers {
+export interface SearchResults {
   /** Null until it has loaded. */
   search: Search | null;
   hits: readonly Hit[];
@@ -25,25 +25,25 @@ export interface Answers {
   notice: string;
 }
 
-/** Nothing is loaded before the first letter. */
-export function useSearch(query: string): Answers {
+/** Returns the results for a query. The index is loaded when the first letter is typed. */
+export function useSearch(query: string): SearchResults {
   const [search, setSearch] = useState<Search | null>(null);
   const [hasFailed, setHasFailed] = useState(false);
-  const isGraded = useRemedies((state) => state.isGraded);
-  const wanted = query.trim();
+  const isGraded = useHelpLimits((state) => state.isGraded);
+  const trimmed = query.trim();
   useEffect(() => {
-    if (wanted !== '') loadSearch().then(setSearch, () => setHasFailed(true));
-  }, [wanted]);
+    if (trimmed !== '') loadSearch().then(setSearch, () => setHasFailed(true));
+  }, [trimmed]);
   return useMemo(() => {
-    if (wanted === '') return { search, hits: [], lessons: [], notice: '' };
+    if (trimmed === '') return { search, hits: [], lessons: [], notice: '' };
     const failure = t`The search could not be loaded. Check the connection, and type again.`;
     if (!search) return { search, hits: [], lessons: [], notice: hasFailed ? failure : t`Loading…` };
     const scope = isGraded ? SCOPES.graded : { ...SCOPES.course, ...(!hasManual() && { manual: 0 }) };
     const notice = isGraded
       ? t`The glossary, the lessons and the manual are not searched during a test, troubleshooting or an assignment.`
       : '';
-    const hits = search.find(wanted, scope);
-    const lessons = isGraded || !hasCapability('scenarios') ? [] : search.lessonsOn(wanted, hits);
+    const hits = search.find(trimmed, scope);
+    const lessons = isGraded || !hasCapability('scenarios') ? [] : search.lessonsOn(trimmed, hits);
     return { search, hits, lessons, notice };
-  }, [search, wanted, hasFailed, isGraded]);
+  }, [search, trimmed, hasFailed, isGraded]);
 }

@@ -1,7 +1,7 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { readSheet } from '../../../course/sheets/read-sheet.ts';
 import { mockWeb } from '../../../testing/fixtures/ui/mock-web.ts';
-import { sourceOf } from './fetch-files.ts';
+import { findFileSource } from './fetch-files.ts';
 
 const ROOT = 'https://raw.githubusercontent.com/me/labs/HEAD/';
 const STACK = 'services:\n  a:\n    build: ./web\nconfigs:\n  b:\n    file: ./site.conf\n';
@@ -14,7 +14,7 @@ function fetchFor(lack, commands, served, address = `${ROOT}one/lab.md`, directo
   asked = mockWeb(Object.fromEntries(Object.entries(served).map(([path, text]) => [ROOT + path, text])), otherwise);
   const document = { source: `~~~\n${commands}\n~~~`, corrections: {}, values: {} };
   const sheet = readSheet(document);
-  return sourceOf(lack, sheet.parts[0], directory, { saved: { address, document }, sheet })?.fetch(
+  return findFileSource(lack, sheet.parts[0], directory, { saved: { address, document }, sheet })?.fetch(
     new AbortController().signal,
   );
 }

@@ -1,4 +1,7 @@
-/** Fetches the files that a sheet's commands lack: from beside the sheet, or from where it clones or downloads them. */
+/**
+ * Fetches a file that a command of a lab sheet (a Markdown tutorial) needs but the host does not have. It looks next to
+ * the sheet's URL, and in the repository or at the URL from which the sheet clones or downloads it.
+ */
 import { t } from '@lingui/core/macro';
 import { normalizeCommand } from '../../../course/sheets/command-shapes.ts';
 import { splitCommands } from '../../../course/sheets/commands.ts';
@@ -12,12 +15,12 @@ import type { Lack } from '../../../protocol/sheet-trial.ts';
 import { fetchFile, fetchText, NotFound, RateLimited } from '../../actions/fetch-text.ts';
 import { rawAddress, repositoryRoot } from '../../actions/file-address.ts';
 import { MAX_FILE_BYTES, MAX_TOTAL_BYTES } from '../../components/read-files.ts';
-import { locationsOf } from './linked-pages.ts';
+import { pageLocationsOf } from './linked-pages.ts';
 import type { Open } from './sheet-store.ts';
 
 const MAX_REQUESTS = 150;
 
-export interface Fetched {
+export interface FetchedFiles {
   files: Files;
   /** One sentence for each file that exists and was left out, the latest first. */
   skipped: string[];
@@ -27,59 +30,68 @@ export interface FileSource {
   host: string;
   isBeside: boolean;
   /** Rejects with a message for the user. */
-  fetch(signal: AbortSignal): Promise<Fetched>;
+  fetch(signal: AbortSignal): Promise<FetchedFiles>;
 }
 
-/** `directory` is the terminal's. Returns null if there is nowhere to fetch from. */
-export function sourceOf(lack: Lack, part: SheetPart, directory: string, { saved, sheet }: Open): FileSource | null {
-  const at = sheet.parts.findIndex(({ id }) => id === part.id);
+/**
+ * Returns where to fetch a missing file, download or repository, or null. `directory` is the shell's working directory.
+ */
+export function findFileSource(
+  dependency: Lack,
+  part: SheetPart,
+  directory: string,
+  { saved, sheet }: Open,
+): FileSource | null {
+  const partIndex = sheet.parts.findIndex(({ id }) => id === part.id);
   const commands = (parts: readonly SheetPart[]): string[] =>
     parts.flatMap(({ kind, text }) => (kind === 'command' ? splitCommands(text) : []));
-  const source = (address: string, isBeside: boolean, get: (crawl: Crawl) => Promise<unknown>): FileSource => ({
+  const source = (address: string, isBeside: boolean, get: (crawler: FileCrawler) => Promise<unknown>): FileSource => ({
     host: new URL(address).host,
     isBeside,
     async fetch(signal) {
-      const crawl = new Crawl(signal);
-      await get(crawl);
-      return crawl;
+      const crawler = new FileCrawler(signal);
+      await get(crawler);
+      return crawler;
     },
   });
-  if (lack.kind === 'download') {
-    const url = URL.canParse(lack.name) && lack.name.startsWith('https:') ? new URL(lack.name) : null;
+  if (dependency.kind === 'download') {
+    const url = URL.canParse(dependency.name) && dependency.name.startsWith('https:') ? new URL(dependency.name) : null;
     const download = commands([part])
       .map(downloadOf)
-      .find((one) => one?.url === lack.name);
+      .find((one) => one?.url === dependency.name);
     if (!url || url.username || !download) return null;
-    return source(url.href, false, (crawl) => crawl.download(rawAddress(url) ?? url, download.path));
+    return source(url.href, false, (crawler) => crawler.download(rawAddress(url) ?? url, download.path));
   }
-  const clone = commands([...sheet.parts.slice(0, Math.max(0, at)), part])
+  const clone = commands([...sheet.parts.slice(0, Math.max(0, partIndex)), part])
     .map((command) => readClone(/^git (clone [^;&|]+)/.exec(normalizeCommand(command))?.[1]?.trim().split(' ') ?? []))
-    .findLast((one) => one && (lack.kind === 'file' || one.url === lack.name));
-  const cloned = clone && rootOfClone(clone.url);
-  if (lack.kind === 'repository') {
-    if (!cloned) return null;
-    const paths = pathsWithin(clone.directory, filesUsedBy(sheet.parts.slice(at)));
-    return source(cloned, false, async (crawl) => {
-      await crawl.add(cloned, ['README.md', ...paths]);
-      if (Object.keys(crawl.files).length === 0)
-        throw new Error(crawl.skipped[0] ?? t`None of the repository's files was found. It may be private, or gone.`);
+    .findLast((one) => one && (dependency.kind === 'file' || one.url === dependency.name));
+  const cloneRoot = clone && rootOfClone(clone.url);
+  if (dependency.kind === 'repository') {
+    if (!cloneRoot) return null;
+    const paths = pathsWithin(clone.directory, filesUsedBy(sheet.parts.slice(partIndex)));
+    return source(cloneRoot, false, async (crawler) => {
+      await crawler.add(cloneRoot, ['README.md', ...paths]);
+      if (Object.keys(crawler.files).length === 0)
+        throw new Error(crawler.skipped[0] ?? t`None of the repository's files was found. It may be private, or gone.`);
     });
   }
-  const location = locationsOf(saved)[part.page]!;
-  const beside = location.startsWith('http') ? new URL('.', location).href : null;
+  const location = pageLocationsOf(saved)[part.page]!;
+  const sheetFolder = location.startsWith('http') ? new URL('.', location).href : null;
   // Killercoda keeps a scenario's files beside its index.
   const assets = /\/index\.json(\?|$)/.test(saved.address) ? new URL('assets/', saved.address).href : null;
   const roots = [
-    ...new Set([assets, beside, repositoryRoot(location), cloned].filter((root): root is string => Boolean(root))),
+    ...new Set(
+      [assets, sheetFolder, repositoryRoot(location), cloneRoot].filter((root): root is string => Boolean(root)),
+    ),
   ];
   if (roots.length === 0) return null;
   const written = new Set(sheet.parts.map(({ path }) => path));
   const others = filesUsedBy(sheet.parts.filter(({ page }) => page === part.page)).filter((path) => !written.has(path));
-  return source(roots[0]!, beside !== null, async (crawl) => {
-    const isFound = await crawl.search(roots, lack.name, directory, others);
-    const { name } = lack;
+  return source(roots[0]!, sheetFolder !== null, async (crawler) => {
+    const isFound = await crawler.search(roots, dependency.name, directory, others);
+    const { name } = dependency;
     if (!isFound)
-      throw new Error(crawl.skipped[0] ?? t`${name} was not found there. If you have it, choose it instead.`);
+      throw new Error(crawler.skipped[0] ?? t`${name} was not found there. If you have it, choose it instead.`);
   });
 }
 
@@ -89,13 +101,13 @@ function rootOfClone(url: string): string | null {
 }
 
 /** Collects files by name, with the files that they refer to, up to the limits of a folder. */
-class Crawl implements Fetched {
+class FileCrawler implements FetchedFiles {
   readonly files: Record<string, string> = {};
   readonly skipped: string[] = [];
   readonly #signal: AbortSignal;
-  readonly #answers = new Map<string, string | null>();
+  readonly #responses = new Map<string, string | null>();
   #bytes = 0;
-  #isRefused = false;
+  #isRateLimited = false;
 
   constructor(signal: AbortSignal) {
     this.#signal = signal;
@@ -105,7 +117,7 @@ class Crawl implements Fetched {
     this.files[path] = (await fetchFile(url, MAX_FILE_BYTES, this.#signal)).text;
   }
 
-  /** The files are stored by their paths, after `prefix`. They are fetched in turn, so that a refusal stops the rest. */
+  /** Fetches files and stores each as `prefix` + path. They load in turn, so that a rate limit stops the rest. */
   async add(root: string, paths: readonly string[], prefix = ''): Promise<void> {
     for (const path of paths) {
       const text = await this.#get(root + path);
@@ -115,22 +127,25 @@ class Crawl implements Fetched {
     }
   }
 
-  /** The terminal's directory may mirror one below a root, and the missing path may begin above it. */
+  /**
+   * Looks for a missing path below each root, and returns true if it is found. It tries every suffix of the working
+   * directory and of the path, because either may overlap the root. `others` are fetched along with it.
+   */
   async search(
     roots: readonly string[],
     missing: string,
     directory: string,
     others: readonly string[],
   ): Promise<boolean> {
-    const tails = (path: string): string[] => path.split('/').map((_, cut, all) => all.slice(cut).join('/'));
-    const mirrored = tails(directory.replace(/^\/home\/docker\/?/, ''))
+    const suffixes = (path: string): string[] => path.split('/').map((_, cut, all) => all.slice(cut).join('/'));
+    const mirrored = suffixes(directory.replace(/^\/home\/docker\/?/, ''))
       .filter(Boolean)
       .map((tail) => `${tail}/`);
     for (const name of missing === COMPOSE_NAMES[0] ? COMPOSE_NAMES : [missing])
       for (const root of roots)
         for (const [base, path] of [
           ...mirrored.map((one) => [one, name]),
-          ...tails(name).map((tail) => ['', tail]),
+          ...suffixes(name).map((tail) => ['', tail]),
         ] as [string, string][]) {
           // A missing directory is there if the sheet's files are in it.
           const inside = pathsWithin(name, others);
@@ -149,28 +164,25 @@ class Crawl implements Fetched {
 
   /** Resolves to null for a file that is missing or left out. */
   async #get(address: string): Promise<string | null> {
-    if (this.#isRefused) return null;
-    if (!this.#answers.has(address)) {
-      if (this.#answers.size >= MAX_REQUESTS)
+    if (this.#isRateLimited) return null;
+    if (!this.#responses.has(address)) {
+      if (this.#responses.size >= MAX_REQUESTS)
         return this.#skip(t`The sheet names too many files. Choose its folder instead.`);
-      this.#answers.set(address, await this.#fetch(new URL(address)));
+      this.#responses.set(address, await this.#fetch(new URL(address)));
     }
-    return this.#answers.get(address) ?? null;
+    return this.#responses.get(address) ?? null;
   }
 
   async #fetch(url: URL): Promise<string | null> {
     try {
       // Some hosts answer with a page of their own for any missing file.
-      const { text } = await (/\.(html?|php)$/.test(url.pathname) ? fetchFile : fetchText)(
-        url,
-        MAX_FILE_BYTES,
-        this.#signal,
-      );
+      const download = /\.(html?|php)$/.test(url.pathname) ? fetchFile : fetchText;
+      const { text } = await download(url, MAX_FILE_BYTES, this.#signal);
       this.#bytes += text.length;
       return this.#bytes > MAX_TOTAL_BYTES ? this.#skip(t`Files beyond 5 MB were left out.`) : text;
     } catch (error) {
       this.#signal.throwIfAborted();
-      this.#isRefused = error instanceof RateLimited;
+      this.#isRateLimited = error instanceof RateLimited;
       return error instanceof NotFound ? null : this.#skip((error as Error).message);
     }
   }

@@ -4,12 +4,12 @@ import { locationInFolder, pathOf } from '../../../course/sheets/pages.ts';
 import type { SheetDocument, SheetPage } from '../../../course/sheets/sheet.ts';
 import { readScenarioIndex, scenarioPages } from '../../../course/sheets/tutorial-pages.ts';
 import { fetchText } from '../../actions/fetch-text.ts';
-import { FORMAT, type SavedSheet } from './saved-sheet.ts';
+import { type SavedSheet, SHEET_FORMAT } from './saved-sheet.ts';
 
 export interface SheetOrigin {
   /** Where the text was fetched from. */
   address?: string | undefined;
-  /** That of its file, within the folder if there is one. */
+  /** The path of the sheet's file, relative to `folder` if there is one. */
   path?: string;
   folder?: SheetDocument['folder'];
   /** The paths of the folder's further pages. */
@@ -28,5 +28,5 @@ export async function newSheet(text: string, origin: SheetOrigin, signal: AbortS
     ? await scenarioPages(index, location, read)
     : [{ source: text, ...(!address && path && { location }) }, ...(origin.pages ?? []).map(inFolder)];
   const document = { ...first!, ...(pages.length > 0 && { pages: pages as SheetPage[] }), ...(folder && { folder }) };
-  return { swarmscopeSheet: FORMAT, address, document: { ...document, corrections: {}, values: {} } };
+  return { swarmscopeSheet: SHEET_FORMAT, address, document: { ...document, corrections: {}, values: {} } };
 }

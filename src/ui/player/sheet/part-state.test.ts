@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { type PartEnd, type PartEvent, type PartState, reducePart, statusOf } from './part-state.ts';
+import { type PartEvent, type PartResult, type PartState, partStatusOf, reducePart } from './part-state.ts';
 
 const STARTED: PartEvent = { is: 'started', run: { is: 'running' } };
-const ended = (end: Partial<PartEnd> = {}): PartEvent => ({ is: 'ended', end: { failure: '', serial: 1, ...end } });
+const ended = (end: Partial<PartResult> = {}): PartEvent => ({ is: 'ended', end: { failure: '', serial: 1, ...end } });
 const after = (...events: PartEvent[]): PartState => events.reduce(reducePart, {});
 
 test.each<[string, PartEvent[]]>([
@@ -13,7 +13,7 @@ test.each<[string, PartEvent[]]>([
   ['open', [ended(), STARTED]],
   ['open', [ended(), { is: 'corrected', keepsProgress: true }]],
 ])('a part is %s after %j', (status, events) => {
-  expect(statusOf(after(STARTED, ...events).end)).toBe(status);
+  expect(partStatusOf(after(STARTED, ...events).end)).toBe(status);
 });
 
 test('a correction of a later command does not forget that an earlier one was skipped or unsure', () => {

@@ -1,12 +1,15 @@
-/** The state of one part of a lab sheet, and all the ways in which it changes. */
+/**
+ * A reducer for the state of one part of a lab sheet (a Markdown tutorial): a block of commands or a file, with its Run
+ * or Save button. `PartResult` is saved, so its field names are fixed.
+ */
 import type { Lack, PartVerdict } from '../../../protocol/sheet-trial.ts';
 
-export interface PartEnd {
-  /** With code in backticks. Empty unless a command has failed. */
+export interface PartResult {
+  /** The error message, with code in backticks. It is empty unless a command has failed. */
   failure: string;
   /** The index of the command at which Run continues. Absent once the part has reached its end. */
   next?: number | undefined;
-  /** The missing thing that made the command fail, and the directory in which it ran. */
+  /** The missing dependency that made the command fail, and the directory in which it ran. */
   lack?: Lack | undefined;
   directory?: string;
   /** A remark of the simulator on a command that has not failed. */
@@ -15,11 +18,11 @@ export interface PartEnd {
   isSkipped?: true;
   /** It is not known how one of its commands has ended. */
   isUnsure?: true;
-  /** The ids of the services and containers that it has created or changed, and no later command has. */
+  /** The ids of the services and containers that this part was the last to create or change. */
   deployed?: readonly string[];
-  /** Why one of them did not start, when that was last seen. It stands once that one is gone or has been changed. */
+  /** Why one of those did not start, when last seen. It stays after that one is removed or changed. */
   trouble?: { id: string; reason: string } | undefined;
-  /** That of `UndoState`, so that Undo takes the mark back too. */
+  /** The serial number of its action in `UndoState`, so that Undo also clears the part's check mark. */
   serial: number;
 }
 
@@ -32,8 +35,8 @@ export type PartRun =
   | { is: 'asking'; key: string; next: number };
 
 export interface PartState {
-  /** Only this is saved. */
-  end?: PartEnd | undefined;
+  /** The result of the last run. Only this field is saved. */
+  end?: PartResult | undefined;
   run?: PartRun | undefined;
   verdict?: PartVerdict | undefined;
 }
@@ -41,21 +44,21 @@ export interface PartState {
 export type PartEvent =
   | { is: 'started'; run: PartRun }
   /** `question` is what the run waits for. A run that the user has stopped asks none. */
-  | { is: 'ended'; end: PartEnd; question?: PartRun | undefined }
+  | { is: 'ended'; end: PartResult; question?: PartRun | undefined }
   | { is: 'abandoned' }
-  | { is: 'skipped'; end: Pick<PartEnd, 'serial' | 'next' | 'deployed'> }
+  | { is: 'skipped'; end: Pick<PartResult, 'serial' | 'next' | 'deployed'> }
   /** The user has supplied what the failed command lacked, and Run tries it again. */
   | { is: 'remedied' }
   /** The commands that have run need not run again, unless they have changed. */
   | { is: 'corrected'; keepsProgress: boolean }
-  /** A later command changes these services, and its failure must not cost this part its tick. */
+  /** A later command changes these services, so their failure no longer counts against this part. */
   | { is: 'superseded'; ids: readonly string[] }
-  | { is: 'observed'; trouble: PartEnd['trouble'] }
+  | { is: 'observed'; trouble: PartResult['trouble'] }
   | { is: 'tried'; verdict: PartVerdict | undefined };
 
 export function reducePart(state: PartState, event: PartEvent): PartState {
   const { end, run } = state;
-  const amend = (change: Partial<PartEnd>): PartState => ({ ...state, end: end && { ...end, ...change } });
+  const withResult = (change: Partial<PartResult>): PartState => ({ ...state, end: end && { ...end, ...change } });
   switch (event.is) {
     case 'started':
       return { ...state, end: undefined, run: event.run };
@@ -66,22 +69,22 @@ export function reducePart(state: PartState, event: PartEvent): PartState {
     case 'skipped':
       return { ...state, end: { ...event.end, failure: '', isSkipped: true }, run: undefined };
     case 'remedied':
-      return amend({ failure: '', lack: undefined });
+      return withResult({ failure: '', lack: undefined });
     case 'corrected':
       return event.keepsProgress && end?.next ? { end: { ...end, failure: '', lack: undefined } } : {};
     case 'superseded':
       return end?.deployed?.some((id) => event.ids.includes(id))
-        ? amend({ deployed: end.deployed.filter((id) => !event.ids.includes(id)) })
+        ? withResult({ deployed: end.deployed.filter((id) => !event.ids.includes(id)) })
         : state;
     case 'observed':
-      return amend({ trouble: event.trouble });
+      return withResult({ trouble: event.trouble });
     case 'tried':
       return { ...state, verdict: event.verdict };
   }
 }
 
-/** An `open` part has not reached its end. Only a `done` one gets a tick. */
-export function statusOf(end: PartEnd | undefined): 'open' | 'skipped' | 'ran' | 'done' {
+/** An `open` part has not reached its end, and one that `ran` has an unknown outcome. Only `done` gets a check mark. */
+export function partStatusOf(end: PartResult | undefined): 'open' | 'skipped' | 'ran' | 'done' {
   if (end?.failure !== '' || end.next !== undefined) return 'open';
   return end.isSkipped ? 'skipped' : end.isUnsure ? 'ran' : 'done';
 }

@@ -1,13 +1,13 @@
-/** Carries a user's corrections and ticks over to a new version of their sheet, in which the blocks may have moved. */
+/** Carries a user's corrections and results over to a new version of a lab sheet, whose blocks may have moved. */
 import { diffArrays } from 'diff';
 import { readSheet } from '../../../course/sheets/read-sheet.ts';
 import type { SheetBlock, SheetDocument, SheetPart } from '../../../course/sheets/sheet.ts';
 
 type ByPart<Row> = Readonly<Record<string, Row>>;
 
-/** A block whose text has changed loses its correction and its tick, so that the new text shows. */
+/** Matches the parts by a diff. One whose text has changed loses its correction and result, so the new text shows. */
 export function revisedSheet<End>(
-  own: SheetDocument,
+  current: SheetDocument,
   ends: ByPart<End>,
   latest: SheetDocument,
 ): { document: SheetDocument; ends: ByPart<End> } {
@@ -15,26 +15,26 @@ export function revisedSheet<End>(
   // The user may have followed links to further pages.
   const pages = [
     ...listed,
-    ...(own.pages ?? []).filter((page) => !listed.some((one) => one.location === page.location)),
+    ...(current.pages ?? []).filter((page) => !listed.some((one) => one.location === page.location)),
   ];
-  const { hasFormat1Parts } = Object.keys(corrections).length > 0 ? latest : own;
-  const revised = { ...own, source, location, title, hasFormat1Parts, pages: pages.length > 0 ? pages : undefined };
-  const [before, now] = [partsOf(own), partsOf(revised)];
+  const { hasFormat1Parts } = Object.keys(corrections).length > 0 ? latest : current;
+  const revised = { ...current, source, location, title, hasFormat1Parts, pages: pages.length > 0 ? pages : undefined };
+  const [before, after] = [partsOf(current), partsOf(revised)];
   const ids: [old: string, now: string][] = [];
-  for (const { added, removed, count } of diffArrays(before.map(keyIn(own)), now.map(keyIn(revised)))) {
-    const [olds, news] = [before.splice(0, added ? 0 : count), now.splice(0, removed ? 0 : count)];
-    if (!added && !removed) for (const [index, { id }] of olds.entries()) ids.push([id, news[index]!.id]);
+  for (const { added, removed, count } of diffArrays(before.map(diffKeyIn(current)), after.map(diffKeyIn(revised)))) {
+    const [oldParts, newParts] = [before.splice(0, added ? 0 : count), after.splice(0, removed ? 0 : count)];
+    if (!added && !removed) for (const [index, { id }] of oldParts.entries()) ids.push([id, newParts[index]!.id]);
   }
-  const moved = <Row>(rows: ByPart<Row>): ByPart<Row> =>
+  const remapIds = <Row>(rows: ByPart<Row>): ByPart<Row> =>
     Object.fromEntries(ids.filter(([old]) => old in rows).map(([old, id]) => [id, rows[old]!]));
   return {
-    document: { ...revised, corrections: { ...corrections, ...moved(own.corrections) } },
-    ends: moved(ends),
+    document: { ...revised, corrections: { ...corrections, ...remapIds(current.corrections) } },
+    ends: remapIds(ends),
   };
 }
 
-/** The same command on another page is another block. */
-const keyIn =
+/** Returns a function that gives a part's key for the diff. The key includes the part's page. */
+const diffKeyIn =
   ({ pages = [] }: SheetDocument) =>
   ({ text, page }: SheetPart): string =>
     `${pages[page - 1]?.location ?? ''} ${text}`;

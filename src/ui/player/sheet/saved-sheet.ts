@@ -1,13 +1,13 @@
-/** The form in which an autosave, a link and a session file hold a lab sheet. Any of them may come from a stranger. */
+/** Defines and validates the format in which autosaves, links and session files hold a lab sheet. All are untrusted. */
 import { t } from '@lingui/core/macro';
 import * as v from 'valibot';
 import type { SheetDocument } from '../../../course/sheets/sheet.ts';
 import { MAX_PAGES } from '../../../course/sheets/tutorial-pages.ts';
 
-export const FORMAT = 2;
+export const SHEET_FORMAT = 2;
 
 export interface SavedSheet {
-  swarmscopeSheet: typeof FORMAT;
+  swarmscopeSheet: typeof SHEET_FORMAT;
   document: SheetDocument;
   /** Where it was fetched from. Empty for a file or pasted text. */
   address: string;
@@ -24,7 +24,7 @@ const setup = v.optional(v.object({ start: v.picklist(['hosts', 'swarm', 'laptop
 const location = v.pipe(v.string(), v.url(), v.regex(/^(https?|file):/));
 const title = v.optional(v.string());
 const schema = v.object({
-  swarmscopeSheet: v.picklist([1, FORMAT]),
+  swarmscopeSheet: v.picklist([1, SHEET_FORMAT]),
   address: v.union([v.literal(''), v.pipe(v.string(), v.url(), v.regex(/^https?:/))]),
   document: v.object({
     source: v.string(),
@@ -40,16 +40,27 @@ const schema = v.object({
   }),
 });
 
-/** Corrections and ticks refer to parts by their position, so a sheet of format 1 that has any keeps its parts. Throws an error with a message for the user. */
-export function readSavedSheet(saved: unknown, hasTicks = false): SavedSheet {
+/**
+ * Validates a saved sheet, and throws a message for the user if it is invalid. Corrections and results refer to parts
+ * by position, so a sheet of format 1 that has any keeps its old division into parts.
+ */
+export function readSavedSheet(saved: unknown, hasResults = false): SavedSheet {
   const { success, output } = v.safeParse(schema, saved);
   if (!success) throw new Error(t`The saved lab sheet is damaged, or comes from a newer version of Swarmscope.`);
   const { swarmscopeSheet, address, document } = output;
-  const keepsParts = swarmscopeSheet === 1 && (hasTicks || Object.keys(document.corrections).length > 0);
-  return { swarmscopeSheet: FORMAT, address, document: keepsParts ? { ...document, hasFormat1Parts: true } : document };
+  const keepsParts = swarmscopeSheet === 1 && (hasResults || Object.keys(document.corrections).length > 0);
+  return {
+    swarmscopeSheet: SHEET_FORMAT,
+    address,
+    document: keepsParts ? { ...document, hasFormat1Parts: true } : document,
+  };
 }
 
-/** The values that the user was asked for may be passwords, and an address's query may hold a token. */
+/** Strips what may be secret: the values that the user has entered, and the query of the sheet's URL. */
 export function forSharing({ document, address }: SavedSheet): SavedSheet {
-  return { swarmscopeSheet: FORMAT, address: address.replace(/[?#].*/s, ''), document: { ...document, values: {} } };
+  return {
+    swarmscopeSheet: SHEET_FORMAT,
+    address: address.replace(/[?#].*/s, ''),
+    document: { ...document, values: {} },
+  };
 }

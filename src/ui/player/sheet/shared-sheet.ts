@@ -7,17 +7,17 @@ import { replaySession, type SharedSession } from '../../actions/share-link.ts';
 import { unlessAborted } from '../../state/abortable.ts';
 import { recordOf, useActivity } from '../../state/activity/activity.ts';
 import { enterHistory } from '../../state/activity/browser-history.ts';
-import { duringActivity, enterActivity, goTo, leaveActivity } from '../../state/activity/switching.ts';
-import { workOn } from '../../state/activity/work-on.ts';
+import { findSavedWork } from '../../state/activity/find-saved-work.ts';
+import { duringActivity, enterActivity, goToActivity, leaveActivity } from '../../state/activity/switching.ts';
 import { useDialog } from '../../state/dialog.ts';
 import { useOpening } from '../../state/opening.ts';
-import { storedWork } from '../../state/stored-work.ts';
+import { listAutosaves } from '../../state/stored-work.ts';
 import { call } from '../../state/worker-client.ts';
 import { forSharing, readSavedSheet } from './saved-sheet.ts';
 import { parseSheet, reportSheetFailure, resumeSheet, showSheet, workOnSheet } from './sheet-activity.ts';
-import { type Open, titleOf, useSheet } from './sheet-store.ts';
+import { type Open, sheetTitle, useSheet } from './sheet-store.ts';
 
-/** Room for the largest sheet and folder. */
+/** The limit on the unpacked size, which fits the largest sheet with its folder. */
 const MAX_BYTES = 20_000_000;
 
 export async function withSheet<Shared extends { address: string; file: string }>(shared: Shared): Promise<Shared> {
@@ -29,8 +29,9 @@ export async function withSheet<Shared extends { address: string; file: string }
 }
 
 /**
- * A link holds the sheet as packed text, and a file as an object. Work that began from the same link or file resumes. If
- * its cluster is unused, it names only the sheet, and any work on that resumes. Resolves to true if the sheet is shown.
+ * Opens a shared session with its sheet, which is packed text in a link and an object in a file. Earlier work that
+ * began from the same link or file resumes. If the shared cluster is untouched, any work on that sheet resumes.
+ * Resolves to true if the sheet is shown.
  */
 export async function openSharedSheet(session: SharedSession, shared: unknown): Promise<boolean> {
   await duringActivity(async (signal) => {
@@ -40,12 +41,12 @@ export async function openSharedSheet(session: SharedSession, shared: unknown): 
     );
     if (open instanceof Error) return openWithoutSheet(session, open);
     const { address } = open.saved;
-    const moment = sha256(JSON.stringify([session, shared]));
-    const stored = await unlessAborted(signal, storedWork());
+    const digest = sha256(JSON.stringify([session, shared]));
+    const stored = await unlessAborted(signal, listAutosaves());
     const onSheet = workOnSheet(open, stored);
     const isUnused = onSheet && (await unlessAborted(signal, call({ call: 'is-unused', moment: session }))).isUnused;
-    const work = isUnused ? onSheet : workOn({ kind: 'sheet', address, moment }, stored);
-    const begin = (): Promise<void> => beginAt(session, open, moment);
+    const work = isUnused ? onSheet : findSavedWork({ kind: 'sheet', address, moment: digest }, stored);
+    const begin = (): Promise<void> => beginSharedSheet(session, open, digest);
     return work ? resumeSheet(work, open.saved, begin) : begin();
   });
   const { dialog, failure } = useDialog.getState();
@@ -61,13 +62,16 @@ async function openWithoutSheet(session: SharedSession, failure: Error): Promise
 }
 
 /** If the session does not open, the page returns to where it was. */
-function beginAt(session: SharedSession, open: Open, moment: string): Promise<void> {
+function beginSharedSheet(session: SharedSession, open: Open, digest: string): Promise<void> {
   const before = useActivity.getState();
-  const { ended } = enterActivity({ kind: 'sheet', address: open.saved.address, moment }, titleOf(open.sheet));
+  const { ended } = enterActivity(
+    { kind: 'sheet', address: open.saved.address, moment: digest },
+    sheetTitle(open.sheet),
+  );
   return duringActivity(async (signal) => {
     await unlessAborted(signal, ended);
     if (!(await unlessAborted(signal, replaySession(session))))
-      return before.phase === 'ready' ? goTo(recordOf(before), 'replace') : leaveActivity({ isFailure: true });
+      return before.phase === 'ready' ? goToActivity(recordOf(before), 'replace') : leaveActivity({ isFailure: true });
     // The address drops the link, so that it can be followed again.
     enterHistory('replace');
     showSheet(open);

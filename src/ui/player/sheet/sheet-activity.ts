@@ -1,4 +1,4 @@
-/** Begins and resumes a lab sheet as the page's activity. A sheet that cannot be read leaves the cluster alone. */
+/** Begins and resumes a lab sheet (a runnable Markdown tutorial). An unreadable one leaves the cluster alone. */
 
 import { t } from '@lingui/core/macro';
 import * as v from 'valibot';
@@ -11,7 +11,8 @@ import { LACK_KINDS } from '../../../protocol/sheet-trial.ts';
 import { fetchLinked } from '../../actions/fetch-text.ts';
 import { fileAddress } from '../../actions/file-address.ts';
 import { unlessAborted } from '../../state/abortable.ts';
-import { nameActivity, settleActivity, showActivityNote, useActivity } from '../../state/activity/activity.ts';
+import { markActivityReady, setActivityTitle, showActivityNote, useActivity } from '../../state/activity/activity.ts';
+import { findSavedWork } from '../../state/activity/find-saved-work.ts';
 import type { ActivityOf } from '../../state/activity/record.ts';
 import {
   atActivityEnd,
@@ -20,12 +21,11 @@ import {
   leaveActivity,
   resumeWork,
 } from '../../state/activity/switching.ts';
-import { workOn } from '../../state/activity/work-on.ts';
 import { hasCapability } from '../../state/capabilities.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { closeDialog, openDialog } from '../../state/dialog.ts';
 import { expandPanel } from '../../state/dock.ts';
-import { noteUserWork, storedWork } from '../../state/stored-work.ts';
+import { listAutosaves, noteUserWork } from '../../state/stored-work.ts';
 import { loadScenario } from '../../state/worker-client.ts';
 import { newSheet } from './new-sheet.ts';
 import { revisedSheet } from './revised-sheet.ts';
@@ -36,7 +36,7 @@ import {
   reviseSheet,
   type SheetState,
   savedDetails,
-  titleOf,
+  sheetTitle,
   unloadSheet,
   useSheet,
 } from './sheet-store.ts';
@@ -55,8 +55,8 @@ export function showSheet(open: Open, ends: SheetState['ends'] = {}): void {
   atActivityEnd(() => void unloadSheet());
   loadSheet(open, ends);
   expandPanel('lesson');
-  nameActivity(titleOf(open.sheet));
-  settleActivity({ details: savedDetails(useSheet.getState()) });
+  setActivityTitle(sheetTitle(open.sheet));
+  markActivityReady({ details: savedDetails(useSheet.getState()) });
 }
 
 export function reportSheetFailure({ message }: Pick<Error, 'message'>): void {
@@ -64,17 +64,20 @@ export function reportSheetFailure({ message }: Pick<Error, 'message'>): void {
 }
 
 export const workOnSheet = ({ saved, sheet }: Open, stored: readonly AutosaveSummary[]): AutosaveSummary | null =>
-  workOn({ kind: 'sheet', address: saved.address, text: saved.document.source, title: titleOf(sheet) }, stored);
+  findSavedWork(
+    { kind: 'sheet', address: saved.address, text: saved.document.source, title: sheetTitle(sheet) },
+    stored,
+  );
 
 /** Resumes the user's work on a sheet, or else starts it. Rejects with a message for the user. */
 export function openSheet(saved: SavedSheet): Promise<void> {
   return duringActivity(async (signal) => {
-    const work = workOnSheet(parseSheet(saved), await unlessAborted(signal, storedWork()));
+    const work = workOnSheet(parseSheet(saved), await unlessAborted(signal, listAutosaves()));
     return work ? resumeSheet(work, saved, () => beginSheet(saved)) : beginSheet(saved);
   });
 }
 
-/** `latest` is the sheet as its teacher has it now. `start` opens that instead. */
+/** Resumes saved work, and updates its text to the `latest` version. `start` begins afresh instead. */
 export async function resumeSheet(
   work: AutosaveSummary,
   latest: SavedSheet,
@@ -84,24 +87,25 @@ export async function resumeSheet(
   const resumed = { begin, startOver: begin };
   closeDialog();
   await resumeWork(work, resumed);
-  if (useActivity.getState().resumed === resumed) revise(latest);
+  if (useActivity.getState().resumed === resumed) updateToLatest(latest);
 }
 
 /** Gives the open sheet the text of its latest version. */
-function revise({ document: latest }: SavedSheet): void {
-  const { open: own, ends: ownEnds } = useSheet.getState();
-  if (!own) return;
-  const { document, ends } = revisedSheet(own.saved.document, ownEnds, latest);
-  const open = parseSheet({ ...own.saved, document });
+function updateToLatest({ document: latest }: SavedSheet): void {
+  const { open: current, ends: currentEnds } = useSheet.getState();
+  if (!current) return;
+  const { document, ends } = revisedSheet(current.saved.document, currentEnds, latest);
+  const open = parseSheet({ ...current.saved, document });
   const textOf = ({ source, pages = [] }: SheetDocument): string => source + pages.map((page) => page.source).join('');
-  const isChanged = textOf(document) !== textOf(own.saved.document);
+  const isChanged = textOf(document) !== textOf(current.saved.document);
   reviseSheet(open, ends, isChanged);
   if (!isChanged) return;
-  nameActivity(titleOf(open.sheet));
+  setActivityTitle(sheetTitle(open.sheet));
   showActivityNote(t`The sheet has changed. Your cluster is as you left it.`);
 }
 
-const noteUnfetched = (): void => showActivityNote(t`The sheet could not be fetched, so this is your saved copy.`);
+const showFetchFailedNote = (): void =>
+  showActivityNote(t`The sheet could not be fetched, so this is your saved copy.`);
 
 /** Starts the open sheet again, with the user's corrections, hosts and files. */
 export async function restartSheet(saved: SavedSheet): Promise<void> {
@@ -120,7 +124,7 @@ async function beginSheet(saved: SavedSheet, moment?: string): Promise<void> {
     ...saved,
     document: { ...saved.document, values: {}, begun: undefined, hasFormat1Parts: keepsParts },
   });
-  const title = titleOf(open.sheet);
+  const title = sheetTitle(open.sheet);
   const start = { ...scenarioOfSheet(open.sheet, saved.document), title };
   closeDialog();
   const { ended } = enterActivity({ kind: 'sheet', address: saved.address, moment }, title);
@@ -143,14 +147,14 @@ async function fetchSheet(address: string, signal: AbortSignal): Promise<SavedSh
 }
 
 /** Opens the user's own copy of a sheet that cannot be fetched. Resolves to false if there is none. */
-export async function resumeUnfetched(address: string, signal: AbortSignal, onFound?: () => void): Promise<boolean> {
+export async function resumeSavedCopy(address: string, signal: AbortSignal, onFound?: () => void): Promise<boolean> {
   const { href } = fileAddress(address, location.href, 'README.md');
-  const work = workOn({ kind: 'sheet', address: href }, await unlessAborted(signal, storedWork()));
+  const work = findSavedWork({ kind: 'sheet', address: href }, await unlessAborted(signal, listAutosaves()));
   if (!work) return false;
   onFound?.();
   const begin = (): Promise<void> => beginSheet(readSavedSheet(work.view.sheet)).catch(reportSheetFailure);
   void resumeWork(work, { begin, startOver: begin });
-  noteUnfetched();
+  showFetchFailedNote();
   return true;
 }
 
@@ -166,7 +170,7 @@ const endSchema = v.object({
 });
 const endsSchema = v.record(v.string(), v.optional(endSchema));
 
-/** `view` was saved with the cluster that is shown. Without it, the sheet is fetched again, or asked for. */
+/** Restores the sheet from `view`, the page state that was autosaved with the cluster, or else fetches it again. */
 export async function runSheet(
   { address, moment }: ActivityOf<'sheet'>,
   view: SavedView | null,
@@ -180,8 +184,8 @@ export async function runSheet(
       // A reload gets the teacher's corrections. A shared sheet stays as it was shared.
       if (address && !moment && !resumed)
         void unlessAborted(signal, fetchSheet(address, signal))
-          .then(revise)
-          .catch(() => signal.aborted || noteUnfetched());
+          .then(updateToLatest)
+          .catch(() => signal.aborted || showFetchFailedNote());
       return;
     }
     if (resumed) return void (await resumed.begin());
@@ -190,7 +194,7 @@ export async function runSheet(
         t`This address does not contain the lab sheet. Open its file, or ask for a link made with Share.`,
       );
     const saved = await unlessAborted(signal, fetchSheet(address, signal)).catch(async (error: unknown) =>
-      (await resumeUnfetched(address, signal)) ? null : Promise.reject(error),
+      (await resumeSavedCopy(address, signal)) ? null : Promise.reject(error),
     );
     if (saved) await openSheet(saved);
   } catch (error) {

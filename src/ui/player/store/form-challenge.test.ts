@@ -4,7 +4,7 @@ import { buttonsOf, type Lesson, type Step } from '../../../course/format/lesson
 import { lessonFileOf, readLessonFile, toEditorForm } from '../../../course/format/lesson-formats.ts';
 import { gradedSteps } from '../../../course/grading/challenge.ts';
 import { withSolutionAsButtons } from './form-challenge.ts';
-import { draftProblem, readStoredLessons, storedForm, tidied } from './user-lessons.ts';
+import { draftProblem, normalizeLesson, readStoredLessons, storedForm } from './user-lessons.ts';
 
 const step: Step = {
   title: 'Scale',
@@ -19,7 +19,7 @@ test('a challenge of the form survives the storage', () => {
 });
 
 test('its file is graded and shows no buttons, and opens in the form as it was', () => {
-  const { text, extension } = lessonFileOf(tidied(recorded));
+  const { text, extension } = lessonFileOf(normalizeLesson(recorded));
   const opened = readLessonFile(text, 'own-a');
   expect(extension).toBe('md');
   expect(gradedSteps(opened)).toEqual([0]);

@@ -5,10 +5,10 @@ import { readMarkdownLesson } from '../../../course/format/markdown/read-markdow
 import { firstUnfinishedStep } from '../../../course/grading/score.ts';
 import { incidentWithId } from '../../../course/incidents/incident.ts';
 import { type AskedQuestion, answerOrder } from '../../../course/steps/answer-order.ts';
-import { type CourseChapter, courseLesson, pathOf } from './course.ts';
+import { type CourseChapter, courseLesson, coursePathOf } from './course.ts';
 import { useLesson } from './lesson-store.ts';
 import { attemptToTake, savedWork } from './results.ts';
-import { draftProblem, tidied, useUserLessons } from './user-lessons.ts';
+import { draftProblem, normalizeLesson, useUserLessons } from './user-lessons.ts';
 
 /**
  * The id of a lesson that was merged into another gives its successor. The default attempt is the one that the learner
@@ -18,18 +18,20 @@ export function lessonWithId(
   id: string,
   attempt = attemptToTake(useLesson.getState().progress.results?.[id]),
 ): Lesson | undefined {
-  const drawn = incidentWithId(id);
-  if (drawn) return drawn;
-  const own = useUserLessons.getState().lessons.find((lesson) => lesson.id === id);
-  if (!own) return courseLesson(id, attempt);
-  if (draftProblem(own) !== null) return undefined;
-  const { source } = own;
-  return tidied(source && own.attempt !== undefined ? { ...readMarkdownLesson(source, id, attempt), source } : own);
+  const incident = incidentWithId(id);
+  if (incident) return incident;
+  const userLesson = useUserLessons.getState().lessons.find((lesson) => lesson.id === id);
+  if (!userLesson) return courseLesson(id, attempt);
+  if (draftProblem(userLesson) !== null) return undefined;
+  const { source } = userLesson;
+  return normalizeLesson(
+    source && userLesson.attempt !== undefined ? { ...readMarkdownLesson(source, id, attempt), source } : userLesson,
+  );
 }
 
 /**
- * Returns the attempt that was saved with a cluster. It cannot continue if the answers before its step are gone, as they
- * are once a later attempt has begun.
+ * Returns the attempt that was saved with a cluster. It cannot continue if the answers before its step are gone, as
+ * they are once a later attempt has begun.
  */
 export function lessonToResume(id: string, attempt = 0, step = 0): Lesson | undefined {
   const lesson = lessonWithId(id, attempt);
@@ -40,11 +42,11 @@ export function lessonToResume(id: string, attempt = 0, step = 0): Lesson | unde
 }
 
 export function chapterOf(lesson: Lesson): CourseChapter | undefined {
-  return pathOf(lesson.id)?.chapters.find(({ lessons }) => lessons.some(({ id }) => id === lesson.id));
+  return coursePathOf(lesson.id)?.chapters.find(({ lessons }) => lessons.some(({ id }) => id === lesson.id));
 }
 
-/** A user's lesson keeps its order unless it has attempts, because an answer may say "Both of the above". */
-export function shownOrder(lesson: Lesson | null, { answers }: Prediction, question: AskedQuestion): number[] {
+/** Returns the answers' order. A user's lesson without attempts is not shuffled: it may say "Both of the above". */
+export function shownAnswerOrder(lesson: Lesson | null, { answers }: Prediction, question: AskedQuestion): number[] {
   const isShuffled = lesson !== null && (lesson.attempt !== undefined || chapterOf(lesson) !== undefined);
   return isShuffled ? answerOrder(answers.length, question) : [...answers.keys()];
 }

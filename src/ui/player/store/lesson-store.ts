@@ -1,4 +1,4 @@
-/** The state of the current lesson. `lesson-state.ts` moves through it, and `goal-watch.ts` checks its goals. */
+/** The state of the running lesson. `lesson-controller.ts` moves between its steps, and `goal-watch.ts` checks its goals. */
 
 import { create } from 'zustand';
 import type { Lesson, Step } from '../../../course/format/lesson.ts';
@@ -12,19 +12,19 @@ import { onProgressFromOtherTab, type Progress, readProgress, writeProgress } fr
 import type { StepHistory } from './step-history.ts';
 
 /** The learner's progress in one step. It is kept when they go back. */
-export interface Visit {
+export interface StepVisit {
   /** The cluster at the step's start, which decides who `{{leader}}` and `{{follower}}` are. */
   start: Snapshot | null;
   /** All goals have been met at the same time. */
   isDone: boolean;
-  /** The story of the learner's action is under way, in a step that waits for its end. */
-  isUnfolding?: boolean;
-  /** That story, which Watch again replays. */
+  /** The caption is still narrating the effects of the learner's action, and the step waits for it. */
+  isStoryPlaying?: boolean;
+  /** That narration, which the button Watch again replays. */
   story?: StoryView | undefined;
   /** The moves that a puzzle took. */
   solvedIn?: number | undefined;
   history?: StepHistory | undefined;
-  cluesShown: number;
+  hintsShown: number;
   /** Show me has run the solution since the step began, so its commands must not run again. */
   hasRunSolution: boolean;
 }
@@ -34,7 +34,7 @@ export interface AssignedItem {
   assignment: string;
   student: string;
   item: string;
-  /** The `layoutOf` its lesson. */
+  /** Identifies the version of the item's lesson (`layoutOf`). */
   layout: string;
 }
 
@@ -46,12 +46,12 @@ export interface LessonState {
   stepIndex: number;
   /** The furthest step that was opened. Its goals are watched even while an earlier step is shown. */
   reached: number;
-  visits: Readonly<Record<number, Visit>>;
+  visits: Readonly<Record<number, StepVisit>>;
   /** The steps that were played from their solutions because the learner jumped over them. They earn nothing. */
   skipped: readonly number[];
-  /** Set while an earlier step shows its own moment: the branch and the playback to which the furthest step returns. */
+  /** Set while the cluster is rewound to an earlier step. It holds the branch and play state to return to. */
   review: { branch: number; wasPlaying: boolean } | null;
-  /** The learner has asked to take it afresh, so their earlier answers and place no longer count. */
+  /** The learner has asked to start over, so their earlier answers and position no longer count. */
   startsOver: boolean;
   /** The attempt at this lesson, counted from 0. */
   attempt: number;
@@ -94,7 +94,7 @@ onProgressFromOtherTab((progress) => set({ progress }));
 export const replaceLesson = (state: typeof notStarted): void => set(state);
 
 export const setBusy = (busy: LessonState['busy']): void => set({ busy });
-export const turnToStep = (stepIndex: number): void => set({ stepIndex });
+export const setShownStep = (stepIndex: number): void => set({ stepIndex });
 export const advanceToStep = (index: number): void => set({ stepIndex: index, reached: index });
 export const setReview = (review: LessonState['review']): void => set({ review });
 
@@ -114,13 +114,13 @@ export const beginRebuilding = (reached: number): void => set({ stepIndex: reach
 
 export const loadAttempt = (attempt: number, work: Work): void => set({ attempt, work });
 export const setWork = (work: Work): void => set({ work });
-export const showGoals = (watched: StepState): void => set({ watched });
+export const setGoalState = (watched: StepState): void => set({ watched });
 export const markSolutionShown = (): void => set({ wasSolutionShown: true });
 export const requestBrowserPage = (url: string): void => set({ browserRequest: { url } });
 
-const unvisited: Visit = { start: null, isDone: false, cluesShown: 0, hasRunSolution: false };
-/** A step before the one at which a saved lesson was resumed. */
-const finishedEarlier: Visit = { ...unvisited, isDone: true };
+const unvisited: StepVisit = { start: null, isDone: false, hintsShown: 0, hasRunSolution: false };
+/** The visit of any step before the one at which a saved lesson was resumed. */
+const finishedEarlier: StepVisit = { ...unvisited, isDone: true };
 
 export function stepOf({ lesson, stepIndex }: Pick<LessonState, 'lesson' | 'stepIndex'>): Step | null {
   return lesson?.steps[stepIndex] ?? null;
@@ -132,7 +132,7 @@ export function isGraded({ lesson, assigned }: Pick<LessonState, 'lesson' | 'ass
   return assigned !== null || lesson.pass !== undefined || lesson.attempt !== undefined || isIncident(lesson);
 }
 
-export function visitOf(state: LessonState, index = state.stepIndex): Visit {
+export function visitOf(state: LessonState, index = state.stepIndex): StepVisit {
   return state.visits[index] ?? (index < state.reached ? finishedEarlier : unvisited);
 }
 
@@ -142,10 +142,10 @@ export function workOf(state: LessonState, index = state.stepIndex): StepWork {
   return state.work[index] ?? noWork;
 }
 
-/** A new visit begins with the hints that this attempt has already used. */
-export function updateVisit(index: number, change: Partial<Visit>): void {
+/** Updates a step's visit. A new one begins with the hints that this attempt has already used. */
+export function updateVisit(index: number, change: Partial<StepVisit>): void {
   set((state) => {
-    const visit = state.visits[index] ?? { ...visitOf(state, index), cluesShown: workOf(state, index).hints ?? 0 };
+    const visit = state.visits[index] ?? { ...visitOf(state, index), hintsShown: workOf(state, index).hints ?? 0 };
     return { visits: { ...state.visits, [index]: { ...visit, ...change } } };
   });
 }
@@ -156,19 +156,21 @@ export function awaitsAnswer(state: LessonState): boolean {
 }
 
 /** Returns true once the step's goals are met, and the learner has seen the end of its story. */
-export function isWatched(state: LessonState, index = state.stepIndex): boolean {
-  const { isDone, isUnfolding } = visitOf(state, index);
+export function isStepComplete(state: LessonState, index = state.stepIndex): boolean {
+  const { isDone, isStoryPlaying: isUnfolding } = visitOf(state, index);
   return index < state.reached || (isDone && !isUnfolding);
 }
 
 /** Returns true once the learner has answered the step's question, and has seen what happens. */
-export function isJudged(state: LessonState): boolean {
-  return state.lesson !== null && !awaitsAnswer(state) && isWatched(state, judgingStep(state.lesson, state.stepIndex));
+export function isAnswerRevealed(state: LessonState): boolean {
+  return (
+    state.lesson !== null && !awaitsAnswer(state) && isStepComplete(state, judgingStep(state.lesson, state.stepIndex))
+  );
 }
 
 export function canContinue(state: LessonState): boolean {
   if (state.stepIndex < state.reached) return true;
-  return isWatched(state) && !awaitsAnswer(state) && state.busy === null;
+  return isStepComplete(state) && !awaitsAnswer(state) && state.busy === null;
 }
 
 export function saveProgress(change: Partial<Progress>): void {

@@ -20,13 +20,13 @@ export interface Progress {
   missed?: readonly AskedQuestion[];
 }
 
-const setting = 'swarmscope.lessons';
+const STORAGE_KEY = 'swarmscope.lessons';
 const noProgress: Progress = { done: [], steps: {}, points: 0 };
 
 const integer = v.pipe(v.number(), v.safeInteger());
 
 /** An invalid field or entry is dropped, so that the rest of the progress survives. */
-const storedProgress = v.pipe(
+const progressSchema = v.pipe(
   v.string(),
   v.parseJson(),
   v.object({
@@ -54,15 +54,15 @@ const storedProgress = v.pipe(
 );
 
 /** Reads the stored progress. If there is none, or it is corrupt, the course starts over. */
-export function readProgress(text: string | null = readSetting(setting)): Progress {
-  return v.parse(v.fallback(storedProgress, noProgress), text);
+export function readProgress(text: string | null = readSetting(STORAGE_KEY)): Progress {
+  return v.parse(v.fallback(progressSchema, noProgress), text);
 }
 
 export function writeProgress(progress: Progress): void {
-  writeSetting(setting, JSON.stringify(progress));
+  writeSetting(STORAGE_KEY, JSON.stringify(progress));
 }
 
 /** Reports what another tab saves, so that this tab does not overwrite it with older progress. */
 export function onProgressFromOtherTab(listener: (progress: Progress) => void): void {
-  onSettingFromOtherTab(setting, (value) => listener(readProgress(value)));
+  onSettingFromOtherTab(STORAGE_KEY, (value) => listener(readProgress(value)));
 }

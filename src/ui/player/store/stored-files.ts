@@ -1,10 +1,10 @@
-/** Stores the files that each learner has written in each lesson. */
+/** Persists in local storage the files that each learner has written on the hosts in each lesson. */
 import * as v from 'valibot';
 import type { SavedFile } from '../../../protocol/autosave.ts';
 import { readSetting, writeSetting } from '../../state/settings.ts';
 
-const SETTING = 'swarmscope.lesson-files';
-/** Homework shares the local storage, and must find room there. */
+const STORAGE_KEY = 'swarmscope.lesson-files';
+/** The limit for all stored files, which leaves space in local storage for homework. */
 const MAX_CHARACTERS = 500_000;
 
 const entrySchema = v.object({
@@ -24,7 +24,7 @@ export type FileOwner = Pick<StoredFiles, 'lesson' | 'student'>;
 export const isSameOwner = (a: FileOwner, b: FileOwner): boolean => a.lesson === b.lesson && a.student === b.student;
 
 /** The newest come first. */
-const readAll = (): StoredFiles[] => v.parse(listSchema, readSetting(SETTING));
+const readAll = (): StoredFiles[] => v.parse(listSchema, readSetting(STORAGE_KEY));
 
 export const readFiles = (owner: FileOwner): StoredFiles | undefined =>
   readAll().find((entry) => isSameOwner(entry, owner));
@@ -32,7 +32,7 @@ export const readFiles = (owner: FileOwner): StoredFiles | undefined =>
 /** The owners whose last change the storage has refused. */
 let unstored: FileOwner[] = [];
 
-/** Includes the changes of other tabs. Returns the files that this tab knows if the storage could not take them. */
+/** Returns the stored files, with other tabs' changes. Falls back to `known` if they could not be stored. */
 export function latestFiles(owner: FileOwner, known: SavedFile[]): SavedFile[] {
   const files = readFiles(owner)?.files;
   return files === null || unstored.some((one) => isSameOwner(one, owner)) ? known : (files ?? []);
@@ -40,19 +40,19 @@ export function latestFiles(owner: FileOwner, known: SavedFile[]): SavedFile[] {
 
 export function writeFiles(changed: StoredFiles): void {
   const entries = [changed, ...readAll().filter((entry) => !isSameOwner(entry, changed))];
-  let room = MAX_CHARACTERS;
+  let spaceLeft = MAX_CHARACTERS;
   const fitted = entries
     .filter(({ files }) => files?.length !== 0)
     .map((entry) => {
       const { length } = JSON.stringify(entry);
-      if (length > room) return { ...entry, files: null };
-      room -= length;
+      if (length > spaceLeft) return { ...entry, files: null };
+      spaceLeft -= length;
       return entry;
     });
   unstored = unstored.filter((one) => !isSameOwner(one, changed));
-  if (!writeSetting(SETTING, JSON.stringify(fitted))) unstored.push(changed);
+  if (!writeSetting(STORAGE_KEY, JSON.stringify(fitted))) unstored.push(changed);
 }
 
 export function deleteFilesOf(students: readonly (string | null)[]): void {
-  writeSetting(SETTING, JSON.stringify(readAll().filter(({ student }) => !students.includes(student))));
+  writeSetting(STORAGE_KEY, JSON.stringify(readAll().filter(({ student }) => !students.includes(student))));
 }

@@ -2,7 +2,14 @@ import { describe, expect, it } from 'vitest';
 import { scenarios } from '../../../content/scenarios/scenarios.ts';
 import type { Lesson } from '../../../course/format/lesson.ts';
 import { writeLesson } from '../../../course/format/lesson-file.ts';
-import { draftProblem, markdownDraft, readStoredLessons, storedForm, tidied, unreadable } from './user-lessons.ts';
+import {
+  draftProblem,
+  markdownDraft,
+  normalizeLesson,
+  readStoredLessons,
+  storedForm,
+  unreadableEntries,
+} from './user-lessons.ts';
 
 const lesson: Lesson = {
   id: 'own-a',
@@ -21,7 +28,9 @@ describe('stored lessons', () => {
 
   it('stay in the storage when this version cannot read them', () => {
     const newer = '{"swarmscopeLesson":99}';
-    expect(unreadable(JSON.stringify({ 'own-a': writeLesson(lesson), 'own-b': newer }))).toEqual({ 'own-b': newer });
+    expect(unreadableEntries(JSON.stringify({ 'own-a': writeLesson(lesson), 'own-b': newer }))).toEqual({
+      'own-b': newer,
+    });
   });
 });
 
@@ -30,7 +39,7 @@ describe('a stored Markdown lesson', () => {
   const reread = (text) => readStoredLessons(JSON.stringify({ 'own-a': storedForm(markdownDraft(text, 'own-a')) }))[0];
 
   it('keeps its source and its blocks', () => {
-    expect(tidied(reread(source))).toMatchObject({ source, steps: [{ blocks: [{ kind: 'list' }] }] });
+    expect(normalizeLesson(reread(source))).toMatchObject({ source, steps: [{ blocks: [{ kind: 'list' }] }] });
     expect(draftProblem(reread(source))).toBeNull();
   });
 
@@ -52,7 +61,7 @@ describe('a draft', () => {
 
   it('is read without empty lines and steps', () => {
     const steps = [...lesson.steps, { title: '', text: [''] }, { title: ' ', text: ['x'] }];
-    expect(tidied({ ...lesson, title: ' ', steps })).toMatchObject({
+    expect(normalizeLesson({ ...lesson, title: ' ', steps })).toMatchObject({
       title: 'Untitled lesson',
       steps: [
         { title: 'One', text: ['[node1: docker node ls]'] },

@@ -1,4 +1,4 @@
-/** Persists the lessons that the user made or opened in local storage: the form's drafts in format 1, the others as their Markdown. */
+/** Persists the user's own lessons in local storage: drafts of the form editor in format 1, others as Markdown. */
 
 import { t } from '@lingui/core/macro';
 import * as v from 'valibot';
@@ -18,11 +18,11 @@ interface UserLessonState {
   isLost: boolean;
 }
 
-const setting = 'swarmscope.own-lessons';
+const STORAGE_KEY = 'swarmscope.own-lessons';
 
 const storedMarkdown = v.object({ markdown: v.string() });
 
-/** Reads Markdown that may have a mistake, which then takes the place of the summary. The text is kept either way. */
+/** Parses a draft. If it is invalid, the result has no steps and the error as its summary, but keeps the source. */
 export function markdownDraft(source: string, id: string): Lesson {
   try {
     return readWithSource(source, id);
@@ -33,7 +33,6 @@ export function markdownDraft(source: string, id: string): Lesson {
   }
 }
 
-/** Reads the stored lessons and skips invalid ones. */
 export function readStoredLessons(text: string | null): Lesson[] {
   return storedEntries(text).flatMap(readEntry);
 }
@@ -48,11 +47,8 @@ function readEntry([id, file]: [string, unknown]): Lesson[] {
   }
 }
 
-/**
- * Returns the stored entries that `readStoredLessons` skips. Another version may be able to read them, so they are
- * written back.
- */
-export function unreadable(text: string | null): Record<string, unknown> {
+/** Returns the entries that `readStoredLessons` skips. They are written back, because another version may read them. */
+export function unreadableEntries(text: string | null): Record<string, unknown> {
   return Object.fromEntries(
     storedEntries(text).filter(
       ([id, file]) => isUserLesson({ id }) && !v.is(storedMarkdown, file) && readEntry([id, file]).length === 0,
@@ -68,7 +64,7 @@ function storedEntries(text: string | null): [string, unknown][] {
 }
 
 export const useUserLessons = create<UserLessonState>()(() => ({
-  lessons: readStoredLessons(readSetting(setting)),
+  lessons: readStoredLessons(readSetting(STORAGE_KEY)),
   isLost: false,
 }));
 
@@ -76,7 +72,7 @@ export function isUserLesson({ id }: Pick<Lesson, 'id'>): boolean {
   return /^own-[\w-]{1,40}$/.test(id);
 }
 
-export function newId(): string {
+export function newLessonId(): string {
   return `own-${Math.random().toString(36).slice(2, 12)}`;
 }
 
@@ -89,7 +85,7 @@ export function saveUserLesson(lesson: Lesson): void {
 }
 
 /** Returns the lesson with the same file, whatever its id. */
-export function copyAmong(lessons: readonly Lesson[], lesson: Lesson): Lesson | undefined {
+export function findIdenticalLesson(lessons: readonly Lesson[], lesson: Lesson): Lesson | undefined {
   const fileOf = (one: Lesson): string => one.source ?? writeLesson(one);
   const file = fileOf(lesson);
   return lessons.find((other) => fileOf(other) === file);
@@ -97,9 +93,9 @@ export function copyAmong(lessons: readonly Lesson[], lesson: Lesson): Lesson | 
 
 /** Stores a lesson under a new id, unless it is there already. Returns its id. */
 export function addUserLesson(lesson: Lesson): string {
-  const copy = copyAmong(useUserLessons.getState().lessons, lesson);
+  const copy = findIdenticalLesson(useUserLessons.getState().lessons, lesson);
   if (copy) return copy.id;
-  const id = newId();
+  const id = newLessonId();
   saveUserLesson({ ...lesson, id });
   return id;
 }
@@ -114,12 +110,15 @@ export function storedForm(lesson: Lesson): string | { markdown: string } {
 
 function persist(lessons: readonly Lesson[]): void {
   const stored = Object.fromEntries(lessons.map((lesson) => [lesson.id, storedForm(lesson)]));
-  const isLost = !writeSetting(setting, JSON.stringify({ ...unreadable(readSetting(setting)), ...stored }));
+  const isLost = !writeSetting(
+    STORAGE_KEY,
+    JSON.stringify({ ...unreadableEntries(readSetting(STORAGE_KEY)), ...stored }),
+  );
   useUserLessons.setState({ lessons, isLost });
 }
 
 /** Returns the lesson without empty lines and steps, with default titles, and without buttons in its challenges. */
-export function tidied(lesson: Lesson): Lesson {
+export function normalizeLesson(lesson: Lesson): Lesson {
   if (lesson.source !== undefined) return lesson.title.trim() ? lesson : { ...lesson, title: t`Untitled lesson` };
   const steps = lesson.steps
     .map((step) => ({ ...step, text: step.text.filter((paragraph) => paragraph.trim() !== '') }))
@@ -132,13 +131,13 @@ export function tidied(lesson: Lesson): Lesson {
 
 /** Drops empty hints, and questions with fewer than two answers. */
 function withoutEmptyExtras({ hints = [], predict, ...step }: Step): Step {
-  const said = hints.filter(({ say }) => say.trim() !== '');
+  const filledHints = hints.filter(({ say }) => say.trim() !== '');
   const answers = predict?.answers.filter((answer) => answer.trim() !== '') ?? [];
   const right = predict ? answers.indexOf(predict.answers[correctAnswers(predict)[0]!] ?? '') : -1;
   const isAsked = predict !== undefined && predict.question.trim() !== '' && answers.length > 1 && right >= 0;
   return {
     ...step,
-    ...(said.length > 0 && { hints: said }),
+    ...(filledHints.length > 0 && { hints: filledHints }),
     ...(isAsked && { predict: { ...predict, answers, right } }),
   };
 }
@@ -146,7 +145,7 @@ function withoutEmptyExtras({ hints = [], predict, ...step }: Step): Step {
 /** Returns why the lesson cannot be taken yet, or null if it can. */
 export function draftProblem(lesson: Lesson): string | null {
   if (lesson.source !== undefined) return lesson.steps.length === 0 ? lesson.about : null;
-  if (tidied(lesson).steps.length === 0) return t`The lesson is still empty.`;
+  if (normalizeLesson(lesson).steps.length === 0) return t`The lesson is still empty.`;
   const number = lesson.steps.findIndex(({ kind, goals }) => kind === 'challenge' && !goals?.length) + 1;
   if (number > 0) return t`Step ${number} is an exercise, so it needs a goal.`;
   const button = firstInvalidButton(lesson.steps.flatMap(({ text }) => text));

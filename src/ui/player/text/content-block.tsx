@@ -1,4 +1,4 @@
-/** A block that is only read: a paragraph, list, table, file, image or figure. Steps and slides share them. */
+/** Renders a static block of a lesson's step or a slide: a paragraph, list, table, file, image or figure. */
 import type { ComponentType, JSX } from 'react';
 import type { Block } from '../../../course/format/blocks.ts';
 import { well } from '../../components/surfaces.ts';
@@ -94,9 +94,9 @@ function Excerpt({ text, file, highlighted }: Extract<Block, { kind: 'code' }>):
           {[...text.split('\n').entries()].map(([index, line]) => {
             const isMarked = highlighted.includes(index + 1);
             const Line = isMarked ? 'mark' : 'span';
-            const look = isMarked ? 'border-accent bg-accent-soft text-t1' : 'border-transparent';
+            const lineClass = isMarked ? 'border-accent bg-accent-soft text-t1' : 'border-transparent';
             return (
-              <Line key={index} className={`border-l-[3px] px-[7px] ${look}`}>
+              <Line key={index} className={`border-l-[3px] px-[7px] ${lineClass}`}>
                 {`${line}\n`}
               </Line>
             );

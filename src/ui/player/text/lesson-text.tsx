@@ -1,4 +1,4 @@
-/** The running text of a lesson: code, emphasis, links, glossary terms, and names of objects in the picture. */
+/** Renders a lesson's inline text: code, emphasis, links, glossary terms, and the names of cluster objects. */
 import { Fragment, type JSX, useEffect, useMemo } from 'react';
 import type { Inline, Text } from '../../../course/format/blocks.ts';
 import { readInline } from '../../../course/format/markdown/read-inline.ts';
@@ -10,7 +10,7 @@ import { pointAtName, useSpotlight } from '../../state/spotlight.ts';
 import { Term } from './glossary/term.tsx';
 
 export function LessonText({ text }: { text: Text }): JSX.Element[] {
-  return [...text.entries()].map(([index, inline]) => <Span key={index} inline={inline} />);
+  return [...text.entries()].map(([index, inline]) => <InlineSpan key={index} inline={inline} />);
 }
 
 /** Renders one line of Markdown, such as a goal or a hint. */
@@ -18,7 +18,7 @@ export function InlineText({ text }: { text: string }): JSX.Element {
   return <LessonText text={useMemo(() => readInline(text), [text])} />;
 }
 
-function Span({ inline }: { inline: Inline }): JSX.Element {
+function InlineSpan({ inline }: { inline: Inline }): JSX.Element {
   switch (inline.kind) {
     case 'text':
       return <>{inline.text}</>;
@@ -31,7 +31,7 @@ function Span({ inline }: { inline: Inline }): JSX.Element {
     case 'emphasis':
       return <em>{inline.text}</em>;
     case 'strong':
-      return <Name name={inline.text} />;
+      return <ObjectName name={inline.text} />;
     case 'term':
       return <Term id={inline.term}>{inline.text}</Term>;
     case 'link':
@@ -54,7 +54,7 @@ export function Words({ text }: { text: string }): JSX.Element[] {
 }
 
 /** Bold text. The name of an object has its colour, highlights it on hover and focus, and selects it on a click. */
-function Name({ name }: { name: string }): JSX.Element {
+function ObjectName({ name }: { name: string }): JSX.Element {
   const ref = useCluster(({ snapshot, theme }) => namedObject(snapshot, name, theme)?.ref);
   const color = useCluster(({ snapshot, theme }) => namedObject(snapshot, name, theme)?.colour ?? undefined);
   // An element that is removed gets no event when the pointer leaves it.

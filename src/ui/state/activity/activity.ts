@@ -1,7 +1,6 @@
 /**
- * The page's one activity: free play, a lesson, homework, a lab sheet, a talk or a comparison. The layout, the address
- * and the tab's title follow from it. The code of each kind keeps its position here, and `switching.ts` moves between
- * activities.
+ * Stores the activity, which is what the page is being used for: free play, a lesson, homework, a lab sheet, a talk or
+ * a comparison. The layout, the URL and the tab's title follow from it. `switching.ts` moves between activities.
  */
 import { create } from 'zustand';
 import type { SavedView } from '../../../protocol/autosave.ts';
@@ -24,22 +23,22 @@ export interface ActivityState extends ActivityRecord {
   /** The activity is changing its cluster by itself, as it also does while it is `preparing`. */
   isScripted: boolean;
   resumed: Resumption | null;
-  /** Says what has become of a lesson or sheet since the user's last visit. */
+  /** A message for the user on how the lesson or sheet has changed since their last visit. */
   note: string;
   /** Aborted when the activity ends. */
   signal: AbortSignal;
 }
 
-/** Saved work has been opened in place of what a link or a title names. */
+/** Describes how to begin afresh when saved work was opened instead of the lesson or sheet that the user asked for. */
 export interface Resumption {
-  /** Opens what was named, if the work turns out to be unusable. */
+  /** Opens what the user asked for. It is called if the saved work turns out to be unusable. */
   begin(): Promise<unknown>;
-  /** Absent for homework and tests, whose answers stand. */
+  /** Starts over. It is absent for homework and tests, whose answers are final. */
   startOver?(): Promise<unknown>;
 }
 
 /** The state with which every activity begins, besides its record. */
-export const BEGINNING: Omit<ActivityState, keyof ActivityRecord | 'signal'> = {
+export const INITIAL_ACTIVITY_STATE: Omit<ActivityState, keyof ActivityRecord | 'signal'> = {
   phase: 'requested',
   hidesCluster: false,
   title: '',
@@ -51,7 +50,7 @@ export const BEGINNING: Omit<ActivityState, keyof ActivityRecord | 'signal'> = {
 
 export const useActivity = create<ActivityState>()(() => ({
   ...FREE_PLAY,
-  ...BEGINNING,
+  ...INITIAL_ACTIVITY_STATE,
   signal: new AbortController().signal,
 }));
 
@@ -68,7 +67,7 @@ export const recordOf = ({ activity, cluster, home, replaced, undone }: Activity
 const isLesson = ({ activity }: ActivityState): boolean => ['lesson', 'homework', 'sheet'].includes(activity.kind);
 const isTalk = ({ activity }: ActivityState): boolean => activity.kind === 'talk';
 
-/** Returns true while a lesson leads the page, also as homework, or a lab sheet does. The figure of a lesson's page is drawn as in the lesson. */
+/** Returns true during a lesson, homework or a lab sheet, and in the cluster embedded in a lesson's web page. */
 export const useHasLesson = (): boolean => useActivity(isLesson) || isLessonFigure;
 export const hasLesson = (): boolean => isLesson(useActivity.getState());
 
@@ -77,7 +76,7 @@ export const useHasSheet = (): boolean => useActivity(({ activity }) => activity
 export const useIsPresenting = (): boolean => useActivity(isTalk);
 export const isPresenting = (): boolean => isTalk(useActivity.getState());
 
-export function activityUntil(condition: (state: ActivityState) => boolean): Promise<void> {
+export function waitForActivity(condition: (state: ActivityState) => boolean): Promise<void> {
   return new Promise((resolve) => {
     if (condition(useActivity.getState())) return resolve();
     const stop = useActivity.subscribe((state) => {
@@ -89,32 +88,32 @@ export function activityUntil(condition: (state: ActivityState) => boolean): Pro
 }
 
 /** Resolves once no activity is loading or building its cluster. */
-export const activityReady = (): Promise<void> => activityUntil(({ phase }) => phase === 'ready');
+export const activityReady = (): Promise<void> => waitForActivity(({ phase }) => phase === 'ready');
 
 /** Replaces the whole state. Only `transition` may call it, because that ends the activity that is left. */
 export function replaceActivity(state: ActivityState): void {
   useActivity.setState(state);
 }
 
-export const nameActivity = (title: string): void => useActivity.setState({ title });
+export const setActivityTitle = (title: string): void => useActivity.setState({ title });
 export const showActivityNote = (note: string): void => useActivity.setState({ note });
 export const saveActivityDetails = (details: SavedView): void => useActivity.setState({ details });
 export const setScripted = (isScripted: boolean): void => useActivity.setState({ isScripted });
 export const uncoverCluster = (): void => useActivity.setState({ hidesCluster: false });
-export const noteHome = (home: string | null): void => useActivity.setState({ home });
+export const setHomeCluster = (home: string | null): void => useActivity.setState({ home });
 export const setReplacedClusters = (replaced: ActivityRecord['replaced']): void => useActivity.setState({ replaced });
 
 /** Notes the activity's position, and leaves its phase and its cluster as they are. */
-export function moveActivity(activity: Activity, title = useActivity.getState().title): void {
+export function setActivityPosition(activity: Activity, title = useActivity.getState().title): void {
   useActivity.setState({ activity, title });
 }
 
-/** A talk decides with each of its stops which cluster is its own, and whether it drives that cluster. */
-export function moveTalk(stop: Pick<ActivityState, 'activity' | 'cluster' | 'title' | 'isScripted'>): void {
+/** Updates a talk's position. Each of its stops has its own cluster, which the talk may or may not control. */
+export function setTalkPosition(stop: Pick<ActivityState, 'activity' | 'cluster' | 'title' | 'isScripted'>): void {
   useActivity.setState(stop);
 }
 
-/** The code of a saved activity has taken over, in whichever phase. */
+/** Marks a resumed activity as `preparing`, whatever its phase was. */
 export const prepareResumedActivity = (title: string): void => useActivity.setState({ title, phase: 'preparing' });
 
 /** The activity is about to replace its cluster. Until it is ready again, a reload returns to the old one. */
@@ -122,14 +121,14 @@ export function prepareActivity(): void {
   if (useActivity.getState().phase === 'ready') useActivity.setState({ phase: 'preparing' });
 }
 
-/** Notes the activity's position. The cluster that is shown becomes its own, unless `change` names another. */
-export function settleActivity(
+/** Marks the activity as `ready`. The cluster that is shown becomes its own, unless `change` names another. */
+export function markActivityReady(
   change: Partial<Pick<ActivityState, 'cluster' | 'details'>> & { activity?: Activity } = {},
 ): void {
   useActivity.setState({ phase: 'ready', hidesCluster: false, cluster: useCluster.getState().entry, ...change });
 }
 
-// The engine has taken over from the recorded first snapshot, or the cluster continues in a copy of its entry.
+// Follows a change of the cluster's autosave id, as when the engine has loaded or the entry has been copied.
 useCluster.subscribe(({ entry, sessionNumber }, before) => {
   if (entry === before.entry || sessionNumber !== before.sessionNumber) return;
   const { phase, cluster } = useActivity.getState();

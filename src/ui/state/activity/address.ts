@@ -1,10 +1,10 @@
-/** Names an activity in the page's address, and reads it back. */
+/** Converts between an activity (such as a lesson at a step) and the query parameters of the page's URL. */
 import { lessonInUrl, parameterIn, sessionInUrl, sheetInUrl } from '../requested-session.ts';
 import type { Activity } from './record.ts';
 
-const OF_ACTIVITY = ['step', 'homework', 'sheet', 'talk', 'scene', 'stop', 'compare'];
-/** These describe the cluster that the page opened with. */
-const OF_CLUSTER = ['start', 'visitors', 'simulate', 'view', 'lens', 'paused', 'play', 'filter'];
+const ACTIVITY_PARAMETERS = ['step', 'homework', 'sheet', 'talk', 'scene', 'stop', 'compare'];
+/** These parameters describe the cluster that the page opened with. */
+const CLUSTER_PARAMETERS = ['start', 'visitors', 'simulate', 'view', 'lens', 'paused', 'play', 'filter'];
 
 /** Reads a parameter that counts from 1. */
 function indexIn(search: string, name: string): number | undefined {
@@ -12,22 +12,22 @@ function indexIn(search: string, name: string): number | undefined {
   return Number.isSafeInteger(number) && number > 0 ? number - 1 : undefined;
 }
 
-export function activityInAddress(search: string, hash: string): Activity {
-  const wanted = new URLSearchParams(search);
+export function activityInUrl(search: string, hash: string): Activity {
+  const parameters = new URLSearchParams(search);
   const named = (name: string): string => parameterIn(search, name) ?? '';
   // An embedded page has no room for a lesson or a comparison.
-  const hasRoom = !wanted.has('embed');
+  const isFullPage = !parameters.has('embed');
   // A fragment may have been pasted after the address of another activity.
-  if (hasRoom && hash.startsWith('#a=')) return { kind: 'free' };
-  if (hasRoom && sheetInUrl(hash)) return { kind: 'sheet', address: '' };
+  if (isFullPage && hash.startsWith('#a=')) return { kind: 'free' };
+  if (isFullPage && sheetInUrl(hash)) return { kind: 'sheet', address: '' };
   const lesson = lessonInUrl(search);
-  if (hasRoom && lesson) return { kind: 'lesson', lesson, step: indexIn(search, 'step') };
-  if (hasRoom && wanted.has('homework')) return { kind: 'homework', assignment: named('homework') };
-  if (hasRoom && wanted.has('sheet')) return { kind: 'sheet', address: named('sheet') };
-  if (wanted.has('talk'))
+  if (isFullPage && lesson) return { kind: 'lesson', lesson, step: indexIn(search, 'step') };
+  if (isFullPage && parameters.has('homework')) return { kind: 'homework', assignment: named('homework') };
+  if (isFullPage && parameters.has('sheet')) return { kind: 'sheet', address: named('sheet') };
+  if (parameters.has('talk'))
     return { kind: 'talk', source: named('talk') ? { talk: named('talk') } : null, stop: indexIn(search, 'stop') };
-  if (wanted.has('scene')) return { kind: 'talk', source: named('scene') ? { scene: named('scene') } : null };
-  if (hasRoom && wanted.has('compare')) return { kind: 'comparison', preset: named('compare') };
+  if (parameters.has('scene')) return { kind: 'talk', source: named('scene') ? { scene: named('scene') } : null };
+  if (isFullPage && parameters.has('compare')) return { kind: 'comparison', preset: named('compare') };
   return { kind: 'free' };
 }
 
@@ -51,21 +51,25 @@ function parametersOf(activity: Activity): Record<string, string | number | unde
   }
 }
 
-/** Returns the page's address with this activity. With `isOtherCluster`, it no longer names the cluster that it opened. */
-export function addressOf(activity: Activity, page: string, isOtherCluster: boolean): string {
+/** Returns the URL `page` with this activity. `isOtherCluster` drops the parameters of the initial cluster. */
+export function urlWithActivity(activity: Activity, page: string, isOtherCluster: boolean): string {
   const url = new URL(page);
   // The address of a lesson's file stays until that has been fetched.
   const dropsLesson = activity.kind === 'lesson' || lessonInUrl(url.search) !== null;
-  const dropped = [...OF_ACTIVITY, ...(dropsLesson ? ['lesson'] : []), ...(isOtherCluster ? OF_CLUSTER : [])];
+  const dropped = [
+    ...ACTIVITY_PARAMETERS,
+    ...(dropsLesson ? ['lesson'] : []),
+    ...(isOtherCluster ? CLUSTER_PARAMETERS : []),
+  ];
   // The other parameters keep their spelling: the plus in `start=1+2` is no space.
   const kept = url.search
     .slice(1)
     .split('&')
     .filter((part) => part !== '' && !dropped.includes(part.split('=')[0]!));
-  const own = Object.entries(parametersOf(activity)).flatMap(([name, value]) =>
+  const added = Object.entries(parametersOf(activity)).flatMap(([name, value]) =>
     value === undefined ? [] : value === '' ? name : `${name}=${encodeURIComponent(value)}`,
   );
-  url.search = [...own, ...kept].join('&');
+  url.search = [...added, ...kept].join('&');
   if (isOtherCluster && sessionInUrl(url.hash) !== null) url.hash = '';
   return url.href;
 }

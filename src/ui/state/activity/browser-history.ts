@@ -1,49 +1,51 @@
-/** Keeps the activity's record and address in the browser's history. A framed page adds no entry to its host's. */
+/** Mirrors the current activity in the browser's history and URL. In an iframe, it adds no history entries. */
 import { recordOf, useActivity } from './activity.ts';
-import { addressOf } from './address.ts';
-import { hasHistory, isAutosaved } from './first-record.ts';
+import { urlWithActivity } from './address.ts';
+import { isAutosaved, usesBrowserHistory } from './first-record.ts';
 import type { ActivityRecord } from './record.ts';
 
-/** `push` adds an entry, and `replace` takes the current one. `revisit` does so too, and keeps the address of its cluster. */
-export type HistoryMove = 'push' | 'replace' | 'revisit';
+/**
+ * `push` adds an entry, and `replace` overwrites the current one. `revisit` overwrites it, but keeps the cluster's URL.
+ */
+export type HistoryMode = 'push' | 'replace' | 'revisit';
 
 /** The signal of the activity that the current entry belongs to. */
 let owner: AbortSignal | null = null;
 /** The browser has moved to an entry that no activity has taken yet. */
-let isLeft = false;
-let written = '';
+let isEntryUnclaimed = false;
+let lastWritten = '';
 
-/** Gives the current activity an entry, which follows it from now on. */
-export function enterHistory(move: HistoryMove): void {
+/** Gives the current activity a history entry, which is updated whenever the activity changes. */
+export function enterHistory(move: HistoryMode): void {
   // A pasted link has its entry already.
-  const isPasted = move === 'push' && isLeft;
+  const isPasted = move === 'push' && isEntryUnclaimed;
   owner = useActivity.getState().signal;
-  isLeft = false;
-  written = '';
+  isEntryUnclaimed = false;
+  lastWritten = '';
   write(recordOf(useActivity.getState()), isPasted ? 'replace' : move);
 }
 
 /** The browser has moved to another entry. A link's new entry gets `record` until its cluster has opened. */
 export function leaveHistoryEntry(record?: ActivityRecord): void {
   owner = null;
-  isLeft = true;
-  if (record && hasHistory()) history.replaceState({ record }, '');
+  isEntryUnclaimed = true;
+  if (record && usesBrowserHistory()) history.replaceState({ record }, '');
 }
 
 export const ownsHistoryEntry = (): boolean => owner !== null;
 
-function write(record: ActivityRecord, move: HistoryMove): void {
+function write(record: ActivityRecord, move: HistoryMode): void {
   const text = JSON.stringify(record);
-  if (text === written || !hasHistory()) return;
-  written = text;
+  if (text === lastWritten || !usesBrowserHistory()) return;
+  lastWritten = text;
   // Without autosave, only the address can bring the cluster back.
-  const address = addressOf(record.activity, location.href, move !== 'revisit' && isAutosaved());
+  const address = urlWithActivity(record.activity, location.href, move !== 'revisit' && isAutosaved());
   const isPushed = move === 'push' && isAutosaved() && window.parent === window;
   try {
     history[isPushed ? 'pushState' : 'replaceState']({ record }, '', address);
   } catch (error) {
     // Safari limits how often a page may do this. The next change writes the whole record again.
-    written = '';
+    lastWritten = '';
     console.warn('The browser has refused to update its history:', error);
   }
 }

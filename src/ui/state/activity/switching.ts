@@ -1,19 +1,26 @@
 /**
- * Switches between activities. Every switch is a `transition`, which aborts the signal of the activity that is left. That
- * one keeps its cluster in its own autosave entry, so that Back, Forward and leaving can reopen it. Nothing of one
- * activity is ever saved with the cluster of another.
+ * Switches between activities (free play, a lesson, a talk and so on). Every switch is a `transition`, which aborts the
+ * signal of the old activity. Each activity has its cluster in its own autosave entry, so that Back, Forward and
+ * leaving can reopen it, and no data of one activity is saved with the cluster of another.
  */
 
 import type { AutosaveSummary, SavedView } from '../../../protocol/autosave.ts';
 import { abortable, unlessAborted } from '../abortable.ts';
 import { useCluster } from '../cluster-store.ts';
-import { anyCluster } from '../first-cluster.ts';
-import { storeUntil } from '../first-paint.ts';
+import { ensureCluster } from '../first-cluster.ts';
+import { waitForClusterState } from '../first-paint.ts';
 import { dismissAutosaveNotice } from '../opening.ts';
 import { overridePresentationMode } from '../settings.ts';
 import { call } from '../worker-client.ts';
-import { type ActivityState, BEGINNING, noteHome, replaceActivity, settleActivity, useActivity } from './activity.ts';
-import { enterHistory, type HistoryMove } from './browser-history.ts';
+import {
+  type ActivityState,
+  INITIAL_ACTIVITY_STATE,
+  markActivityReady,
+  replaceActivity,
+  setHomeCluster,
+  useActivity,
+} from './activity.ts';
+import { enterHistory, type HistoryMode } from './browser-history.ts';
 import { isAutosaved } from './first-record.ts';
 import { type Activity, type ActivityRecord, FREE_PLAY, recordIn } from './record.ts';
 
@@ -23,23 +30,23 @@ const get = useActivity.getState;
  * Runs an activity from its record. `view` was saved with the cluster that is shown. If it is null, the activity has to
  * build its cluster.
  */
-export type Runner = (record: ActivityRecord, view: SavedView | null, signal: AbortSignal) => Promise<void>;
+export type ActivityRunner = (record: ActivityRecord, view: SavedView | null, signal: AbortSignal) => Promise<void>;
 
-let run: Runner = async () => {};
+let run: ActivityRunner = async () => {};
 
-/** The code of the activities is in the layers above. */
-export function setRunner(runner: Runner): void {
+/** Injects the function that runs activities, which lives in a layer that this module must not import. */
+export function setRunner(runner: ActivityRunner): void {
   run = runner;
 }
 
-/** The cluster is not replaced before the result has settled. */
-type Ending = (isClusterGone: boolean) => Promise<unknown> | undefined;
+/** Cleans up after an activity. The cluster is not replaced until its promise has settled. */
+type Cleanup = (isClusterGone: boolean) => Promise<unknown> | undefined;
 
-let life = { controller: new AbortController(), endings: [] as Ending[] };
+let lifetime = { controller: new AbortController(), endings: [] as Cleanup[] };
 
-/** Runs once, when the current activity ends and its signal has been aborted. */
-export function atActivityEnd(ending: Ending): void {
-  life.endings.push(ending);
+/** Registers a cleanup, which runs once, after the current activity's signal has been aborted. */
+export function atActivityEnd(cleanup: Cleanup): void {
+  lifetime.endings.push(cleanup);
 }
 
 const PRESENTATION_MODE: Partial<Record<Activity['kind'], boolean>> = {
@@ -49,9 +56,9 @@ const PRESENTATION_MODE: Partial<Record<Activity['kind'], boolean>> = {
   sheet: false,
 };
 
-interface TransitionOptions extends Partial<typeof BEGINNING> {
+interface TransitionOptions extends Partial<typeof INITIAL_ACTIVITY_STATE> {
   /** Without it, the activity gets no entry in the browser's history yet. */
-  move?: HistoryMove;
+  move?: HistoryMode;
   /** Another cluster has already replaced that of the activity that is left. */
   isClusterGone?: boolean;
 }
@@ -67,15 +74,16 @@ export function transition(
   record: ActivityRecord,
   { move, isClusterGone = false, ...state }: TransitionOptions,
 ): Transition {
-  const [left, { controller, endings }] = [get().activity, life];
+  const previous = get().activity;
+  const { controller, endings: cleanups } = lifetime;
   const { kind } = record.activity;
-  life = { controller: new AbortController(), endings: [] };
-  const { signal } = life.controller;
+  lifetime = { controller: new AbortController(), endings: [] };
+  const { signal } = lifetime.controller;
   controller.abort();
-  replaceActivity({ ...record, ...BEGINNING, ...state, signal });
-  if (left.kind === 'free' && useCluster.getState().isRecorded && isAutosaved()) void awaitHome();
-  if (kind !== left.kind) overridePresentationMode(PRESENTATION_MODE[kind] ?? null);
-  const ended = Promise.all(endings.map((ending) => ending(isClusterGone)));
+  replaceActivity({ ...record, ...INITIAL_ACTIVITY_STATE, ...state, signal });
+  if (previous.kind === 'free' && useCluster.getState().isRecorded && isAutosaved()) void setHomeWhenLoaded();
+  if (kind !== previous.kind) overridePresentationMode(PRESENTATION_MODE[kind] ?? null);
+  const ended = Promise.all(cleanups.map((cleanup) => cleanup(isClusterGone)));
   if (move) enterHistory(move);
   return { signal, ended };
 }
@@ -86,16 +94,16 @@ export function duringActivity<Value>(work: (signal: AbortSignal) => Promise<Val
   return abortable(signal, () => work(signal));
 }
 
-/** The recorded first cluster gets its autosave entry only when the engine takes over. */
-async function awaitHome(): Promise<void> {
-  await storeUntil(() => !useCluster.getState().isRecorded);
-  if (get().activity.kind !== 'free') noteHome(get().home ?? useCluster.getState().entry);
+/** Sets the cluster to return to. The prerecorded first cluster has no autosave id until the engine has loaded. */
+async function setHomeWhenLoaded(): Promise<void> {
+  await waitForClusterState(() => !useCluster.getState().isRecorded);
+  if (get().activity.kind !== 'free') setHomeCluster(get().home ?? useCluster.getState().entry);
 }
 
 const homeOf = ({ activity, cluster, home }: ActivityRecord): string | null =>
   activity.kind === 'free' ? cluster : home;
 
-/** Begins an activity that the caller runs. It becomes a new entry of the browser's history, unless it repeats the current one. */
+/** Begins an activity that the caller runs. It gets a new history entry, unless it repeats the current one. */
 export function enterActivity(activity: Activity, title: string, isRepeated = false): Transition {
   const before = get();
   const wasRequested = before.phase === 'requested' && before.activity.kind === activity.kind;
@@ -106,7 +114,7 @@ export function enterActivity(activity: Activity, title: string, isRepeated = fa
 
 /** Begins an activity whose code may not have loaded yet. */
 export function requestActivity(activity: Activity): Promise<void> {
-  return goTo({ ...FREE_PLAY, activity, home: homeOf(get()) }, 'push');
+  return goToActivity({ ...FREE_PLAY, activity, home: homeOf(get()) }, 'push');
 }
 
 /** Continues saved work in place of what was asked for. If it does not open, its activity turns to `resumed.begin`. */
@@ -115,33 +123,37 @@ export function resumeWork({ id, view }: AutosaveSummary, resumed: ActivityState
   const { activity } = recordIn(view);
   const isSame = before.cluster === id || (before.phase !== 'ready' && before.activity.kind === activity.kind);
   const record = { ...FREE_PLAY, activity, cluster: id, home: homeOf(before) };
-  return goTo(record, isSame ? 'replace' : 'push', { resumed, hidesCluster: before.hidesCluster });
+  return goToActivity(record, isSame ? 'replace' : 'push', { resumed, hidesCluster: before.hidesCluster });
 }
 
 /** Returns to free play with the cluster from before the activity, or with the current one if there was none. */
 export async function leaveActivity({ keepsCluster = false, isFailure = false } = {}): Promise<void> {
   const { activity, home } = get();
   if (activity.kind !== 'free')
-    await goTo({ ...FREE_PLAY, cluster: keepsCluster ? null : home }, isFailure ? 'replace' : 'push');
+    await goToActivity({ ...FREE_PLAY, cluster: keepsCluster ? null : home }, isFailure ? 'replace' : 'push');
 }
 
 /** Opens a record's cluster and continues its activity there. */
-export function goTo(record: ActivityRecord, move: HistoryMove, state: Partial<typeof BEGINNING> = {}): Promise<void> {
+export function goToActivity(
+  record: ActivityRecord,
+  move: HistoryMode,
+  state: Partial<typeof INITIAL_ACTIVITY_STATE> = {},
+): Promise<void> {
   const isFree = record.activity.kind === 'free';
   const cluster = isAutosaved() ? record.cluster : null;
   const { ended } = transition(record, { move, hidesCluster: !isFree && move === 'revisit', ...state });
   return duringActivity(async (signal) => {
-    await unlessAborted(signal, Promise.all([ended, cluster ?? anyCluster()]));
+    await unlessAborted(signal, Promise.all([ended, cluster ?? ensureCluster()]));
     // An activity that has failed to start may not have replaced the user's cluster.
-    if (isFree && move === 'replace' && record.cluster === useCluster.getState().entry) return settleActivity();
+    if (isFree && move === 'replace' && record.cluster === useCluster.getState().entry) return markActivityReady();
     const view = cluster === null ? null : await unlessAborted(signal, reopen(cluster));
     if (view || !isFree || move === 'revisit') return run(record, view, signal);
     await unlessAborted(signal, continueInCopy());
-    settleActivity();
+    markActivityReady();
   });
 }
 
-/** Returns null if the entry is gone. Any other reason is shown in a notice. */
+/** Opens an autosave and returns its page state, or null. A notice reports any failure but a missing entry. */
 async function reopen(cluster: string): Promise<SavedView | null> {
   const { kept } = await call({ call: 'open', moment: { copy: cluster } });
   if (kept?.is !== 'here') return null;

@@ -1,4 +1,4 @@
-/** The title of the browser's tab. It names the activity, after what is wrong in the cluster. */
+/** Sets the browser tab's title to the cluster's problem, if any, followed by the activity's title. */
 import { useActivity } from './activity.ts';
 
 const APP_NAME = 'Swarmscope';
@@ -6,18 +6,18 @@ const APP_NAME = 'Swarmscope';
 let plainTitle: string | undefined;
 let status = '';
 
-function show(): void {
+function updateTitle(): void {
   plainTitle ??= document.title;
   const parts = [status, useActivity.getState().title].filter(Boolean);
   document.title = parts.length > 0 ? [...parts, APP_NAME].join(' · ') : plainTitle;
 }
 
-/** `words` lead the title, because a narrow tab shows only its beginning. */
-export function setTabStatus(words: string): void {
-  status = words;
-  show();
+/** The status comes first in the title, because a narrow tab shows only its beginning. */
+export function setTabStatus(text: string): void {
+  status = text;
+  updateTitle();
 }
 
 export function startTabTitle(): void {
-  useActivity.subscribe(({ title }, before) => title !== before.title && show());
+  useActivity.subscribe(({ title }, before) => title !== before.title && updateTitle());
 }

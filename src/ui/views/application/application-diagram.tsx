@@ -8,7 +8,7 @@ import { type Size, useElementSize } from '../canvas/element-size.ts';
 import { useFailingServices } from '../canvas/failing-services.ts';
 import { boxStyle, type Measure, type Polyline } from '../canvas/geometry.ts';
 import { useMarkLayer } from '../canvas/marks/mark-layer.ts';
-import type { Moment } from '../canvas/marks/sprite.ts';
+import type { FrameInput } from '../canvas/marks/sprite.ts';
 import { useMeasure } from '../canvas/measure.ts';
 import { ScrollCue } from '../canvas/scroll-cue.tsx';
 import { useCutStripHeight } from '../canvas/tools/cut-strip.tsx';
@@ -189,7 +189,7 @@ function Traffic({ diagram, layout }: { diagram: Diagram; layout: Layout }): JSX
   const keysOf = ({ ports }: Link): string[] => ports.flatMap(({ connection }) => connection?.key ?? []).sort();
   const keys = JSON.stringify(Object.fromEntries(linksOf(diagram).map((link) => [link.id, keysOf(link)])));
   const lines = useMemo(() => linesByConnection(layout, JSON.parse(keys) as KeysByLink), [layout, keys]);
-  const compose = useCallback((moment: Moment) => trafficFrame(lines, moment), [lines]);
+  const compose = useCallback((moment: FrameInput) => trafficFrame(lines, moment), [lines]);
   useMarkLayer(compose, layer);
   return <div ref={layer} data-marks aria-hidden="true" className="pointer-events-none absolute inset-0" />;
 }

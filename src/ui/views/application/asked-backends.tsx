@@ -6,18 +6,18 @@ import { useShallow } from 'zustand/react/shallow';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useDrawings } from '../../state/drawings.ts';
 import { BackendStrip } from '../canvas/backends/backend-strip.tsx';
-import { findList } from '../canvas/backends/subject.ts';
+import { findBalancer } from '../canvas/backends/subject.ts';
 import { useElementSize } from '../canvas/element-size.ts';
 
 export function AskedBackends(): JSX.Element {
   const [element, { width }] = useElementSize<HTMLDivElement>();
   const subject = useDrawings(({ backends }) => backends);
   const list = useCluster(
-    useShallow(({ snapshot }) => (snapshot && subject !== undefined ? findList(snapshot, subject) : null)),
+    useShallow(({ snapshot }) => (snapshot && subject !== undefined ? findBalancer(snapshot, subject) : null)),
   );
   return (
     <div ref={element} hidden={!list} className="mx-4 flex-none">
-      {list && width > 0 && <BackendStrip id={list} width={width} stem={width / 3} />}
+      {list && width > 0 && <BackendStrip id={list} width={width} connectorX={width / 3} />}
     </div>
   );
 }

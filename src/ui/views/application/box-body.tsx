@@ -2,13 +2,13 @@
 import { Fragment, type JSX } from 'react';
 import { useHeadline } from '../../state/caption-subject.ts';
 import type { Box } from '../../state/geometry.ts';
-import { fitting, rulerOf } from '../canvas/fit-words.ts';
+import { firstThatFits, rulerOf } from '../canvas/fit-text.ts';
 import { boxStyle, type Measure } from '../canvas/geometry.ts';
 import { Tag } from '../canvas/tools/node-tags.tsx';
 import { CardTile, Headings } from '../parts/columns/card-tile.tsx';
 import { diagramHandlers } from '../parts/columns/pointer.ts';
 import { TaskQueue } from '../parts/load-marks.tsx';
-import { LINE, SMALL_TYPE } from '../parts/sizes.ts';
+import { LINE_HEIGHT, SMALL_FONT_SIZE } from '../parts/sizes.ts';
 import { shortImage } from '../parts/tile.ts';
 import { placeTiles } from './box-tiles.ts';
 import type { WorkloadInfo } from './workloads.ts';
@@ -19,7 +19,7 @@ export function BoxBody(props: { workload: WorkloadInfo; room: Box; measure: Mea
   const words = useHeadline((headline) => headline.words);
   const subject = tiles.filter(({ name, label }) => /\.\d+$/.test(name) && words.includes(label)).map(({ ref }) => ref);
   const { tiles: placed, headings } = placeTiles(tiles, room, measure, subject);
-  const hasLine = placed.every(({ box, queue }) => box.y + box.h + (queue?.h ?? 0) + LINE <= room.y + room.h);
+  const hasLine = placed.every(({ box, queue }) => box.y + box.h + (queue?.h ?? 0) + LINE_HEIGHT <= room.y + room.h);
   const wordings = replicas?.note ? [replicas.note] : [image, shortImage(image)];
   return (
     <div {...diagramHandlers} className="workload-body" style={boxStyle(room)}>
@@ -40,7 +40,7 @@ export function BoxBody(props: { workload: WorkloadInfo; room: Box; measure: Mea
       })}
       {placed.some(({ face, counted }) => counted || face.size === 'square') && <TaskQueue tiles={tiles} />}
       <span className="absolute bottom-0 left-0.5 whitespace-nowrap text-t2">
-        {hasLine && fitting(wordings, room.w - 2, rulerOf(measure, SMALL_TYPE, 400))}
+        {hasLine && firstThatFits(wordings, room.w - 2, rulerOf(measure, SMALL_FONT_SIZE, 400))}
       </span>
     </div>
   );

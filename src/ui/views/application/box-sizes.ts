@@ -2,7 +2,7 @@
 import type { Box } from '../../state/geometry.ts';
 import type { Measure } from '../canvas/geometry.ts';
 import { withoutStack } from '../canvas/short-names.ts';
-import { SMALL_TYPE, TILE_SIZES } from '../parts/sizes.ts';
+import { SMALL_FONT_SIZE, TILE_SIZES } from '../parts/sizes.ts';
 import type { WorkloadInfo } from './workloads.ts';
 
 /** In pixels. `head` is the height of the row with the name, and `type` is the name's largest font size. */
@@ -12,14 +12,14 @@ export const ICON_WIDTH = TILE_SIZES.line.icon + BOX.gap;
 export const TEXT_PADDING = 2 * BOX.padding + 4;
 /** The least width for tasks beside the name. It holds one task's square and the count of the others. */
 const MIN_WIDTH_BESIDE_NAME = 80;
-const VOLUME_ICON_WIDTH = SMALL_TYPE + BOX.gap;
+const VOLUME_ICON_WIDTH = SMALL_FONT_SIZE + BOX.gap;
 
-export const monoWidth = (text: string): number => Math.ceil(text.length * 0.6 * SMALL_TYPE);
+export const monoWidth = (text: string): number => Math.ceil(text.length * 0.6 * SMALL_FONT_SIZE);
 
 /** Returns a head's width without its icon. It fits any count with as many digits, so a failure moves nothing. */
 export function headWidth(workload: WorkloadInfo, type: number, measure: Measure): number {
   const { replicas, mounts } = workload;
-  const count = replicas ? measure(`${replicas.desired}/${replicas.desired}`, SMALL_TYPE, 700) + BOX.gap : 0;
+  const count = replicas ? measure(`${replicas.desired}/${replicas.desired}`, SMALL_FONT_SIZE, 700) + BOX.gap : 0;
   const volume = mounts.length > 0 ? VOLUME_ICON_WIDTH : 0;
   return Math.ceil(measure(withoutStack(workload), type, 700) + count + volume + TEXT_PADDING);
 }

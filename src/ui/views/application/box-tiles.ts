@@ -2,9 +2,9 @@
 import { t } from '@lingui/core/macro';
 import type { Box } from '../../state/geometry.ts';
 import type { Measure } from '../canvas/geometry.ts';
-import { type FilledRoom, fillRoom } from '../parts/columns/fill.ts';
+import { type FilledArea, fillArea } from '../parts/columns/fill.ts';
 import { namedLayouts, type PlacedTile } from '../parts/columns/tiles.ts';
-import { SMALL_TYPE, TILE_SIZES } from '../parts/sizes.ts';
+import { SMALL_FONT_SIZE, TILE_SIZES } from '../parts/sizes.ts';
 import type { HostedTile } from './hosted-tiles.ts';
 
 /** Returns a tile's three possible labels, longest first. A task without a node keeps its own name. */
@@ -20,15 +20,15 @@ export function placeTiles(
   box: Box,
   measure: Measure,
   alwaysShown: readonly string[] = [],
-): Pick<FilledRoom, 'tiles' | 'headings'> {
+): Pick<FilledArea, 'tiles' | 'headings'> {
   const room = { box, rails: 0, isSideways: tiles.length > 1 && box.h < 2 * TILE_SIZES.line.height, measure };
   const choices = [0, 1, 2].flatMap((wording) => {
     for (const layOut of namedLayouts(tiles.map((tile) => ({ ...tile, label: labelsOf(tile)[wording]! })))) {
       const placed = layOut(room);
-      if (placed) return [placed.map((one) => ({ ...one, face: { ...one.face, type: SMALL_TYPE } }))];
+      if (placed) return [placed.map((one) => ({ ...one, face: { ...one.face, type: SMALL_FONT_SIZE } }))];
     }
     return [];
   });
   const [best] = choices.sort((a, b) => scoreOf(b) - scoreOf(a));
-  return best ? { tiles: best, headings: [] } : fillRoom(tiles, [room], 0, alwaysShown);
+  return best ? { tiles: best, headings: [] } : fillArea(tiles, [room], 0, alwaysShown);
 }

@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import type { Measure } from '../canvas/geometry.ts';
 import { withoutStack } from '../canvas/short-names.ts';
-import { SMALL_TYPE } from '../parts/sizes.ts';
+import { SMALL_FONT_SIZE } from '../parts/sizes.ts';
 import { BOX, headWidth, monoWidth, TEXT_PADDING } from './box-sizes.ts';
 import { type Box, type Diagram, type Group, type Link, needsNetworkMarks } from './diagram.ts';
 import { MARK_PITCH } from './layout/metrics.ts';
@@ -14,7 +14,7 @@ const LABEL_PADDING = 6;
 
 /** `collapsed`: the ids of the groups that show only their title. Null if groups cannot be collapsed. */
 export function graphOf(diagram: Diagram, collapsed: ReadonlySet<string> | null, measure: Measure): GraphGroup[] {
-  const widthOf = (name: string): number => Math.ceil(measure(name, SMALL_TYPE, 700));
+  const widthOf = (name: string): number => Math.ceil(measure(name, SMALL_FONT_SIZE, 700));
   const hasMarks = needsNetworkMarks(diagram);
   return diagram.groups.map((group) => {
     const title = titleOf(group, diagram);
@@ -53,13 +53,13 @@ function graphBox(box: Box, group: Group, hasMarks: boolean, measure: Measure): 
       id,
       role: 'member',
       networks,
-      width: headWidth(box.workload, SMALL_TYPE, measure),
+      width: headWidth(box.workload, SMALL_FONT_SIZE, measure),
       marksWidth: hasMarks ? networks.length * MARK_PITCH + BOX.gap : 0,
       hasVolume: mounts.length > 0,
       hasSeveralTasks: (replicas?.desired ?? 0) > 1,
     };
   }
-  const width = Math.ceil(measure(textsOf(box, group)[0], SMALL_TYPE, 700)) + TEXT_PADDING;
+  const width = Math.ceil(measure(textsOf(box, group)[0], SMALL_FONT_SIZE, 700)) + TEXT_PADDING;
   if (box.kind === 'vacancy') return { id, role: 'vacancy', networks: [box.network], width };
   const isCaller = box.kind === 'clients' || (box.kind === 'reference' && box.isCaller);
   return { id, role: isCaller ? 'caller' : 'outsider', networks: [], width };

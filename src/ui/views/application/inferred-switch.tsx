@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { switchCommand } from '../../../stacks/report/inferred-calls.ts';
-import { perform } from '../../actions/effects.ts';
+import { runEffect } from '../../actions/effects.ts';
 import { useCanChange } from '../../actions/quick-actions.ts';
 import { Button } from '../../components/button.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
@@ -18,7 +18,7 @@ export function InferredSwitch({ link }: { link: Link }): JSX.Element | null {
     <Button
       size="small"
       tooltip={<span translate="no">{command}</span>}
-      onClick={() => void perform({ type: 'command', host: null, command })}
+      onClick={() => void runEffect({ type: 'command', host: null, command })}
     >
       {call.isOff ? t`Switch on` : t`Switch off`}
     </Button>

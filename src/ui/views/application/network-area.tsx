@@ -6,7 +6,7 @@ import { useCluster } from '../../state/cluster-store.ts';
 import { boxStyle, type Measure } from '../canvas/geometry.ts';
 import { objectProps, useEmphasis } from '../canvas/objects/object-props.ts';
 import { withoutStack } from '../canvas/short-names.ts';
-import { SMALL_TYPE } from '../parts/sizes.ts';
+import { SMALL_FONT_SIZE } from '../parts/sizes.ts';
 import { monoWidth } from './box-sizes.ts';
 import { LABEL_HEIGHT } from './layout/metrics.ts';
 import type { PlacedNetwork } from './layout/types.ts';
@@ -31,7 +31,7 @@ export function NetworkArea({ network, stack, placed: { area, label }, measure, 
   const emphasis = useEmphasis(`network:${id}`);
   const title = t`Network ${name}`;
   const shortName = withoutStack({ name, stack });
-  const hasSubnet = area && measure(shortName, SMALL_TYPE, 700) + monoWidth(` ${subnet}`) <= label.w;
+  const hasSubnet = area && measure(shortName, SMALL_FONT_SIZE, 700) + monoWidth(` ${subnet}`) <= label.w;
   return (
     <>
       {area && (

@@ -3,7 +3,7 @@ import { t } from '@lingui/core/macro';
 import { ChevronDown, ChevronRight } from 'lucide-react';
 import type { JSX } from 'react';
 import type { Measure } from '../canvas/geometry.ts';
-import { SMALL_TYPE } from '../parts/sizes.ts';
+import { SMALL_FONT_SIZE } from '../parts/sizes.ts';
 import { type Group, membersOf } from './diagram.ts';
 import type { Collapsing } from './use-collapsing.ts';
 
@@ -39,7 +39,7 @@ export function StackToggle(props: { group: Group; collapsing: Collapsing; child
 /** Returns the width that the toggle needs besides the title. It does not depend on the state of the services. */
 export function toggleWidth(group: Group, measure: Measure): number {
   const total = membersOf(group).length;
-  return DECORATION_WIDTH + Math.ceil(measure(summaryOf(total, total), SMALL_TYPE, 700));
+  return DECORATION_WIDTH + Math.ceil(measure(summaryOf(total, total), SMALL_FONT_SIZE, 700));
 }
 
 const summaryOf = (complete: number, total: number): string => t`${complete} of ${total} services up`;

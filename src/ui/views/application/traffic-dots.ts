@@ -3,18 +3,18 @@ import { CONNECTION_SAMPLE_MS } from '../../../protocol/connection-view.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import { earlyCallOn } from '../../state/early-calls.ts';
 import type { Polyline } from '../canvas/geometry.ts';
-import { dot } from '../canvas/marks/dot.ts';
+import { dotSprite } from '../canvas/marks/dot.ts';
 import {
   firstInEachInterval,
   LOST_AT,
   type Mark,
   marksAt,
   nextChange,
-  shownFor,
+  screenToVirtualTime,
   showsRoutine,
 } from '../canvas/marks/mark.ts';
-import { retraced } from '../canvas/marks/request-marks.ts';
-import type { MarkFrame, Moment } from '../canvas/marks/sprite.ts';
+import { journeyMarks } from '../canvas/marks/request-marks.ts';
+import type { FrameInput, MarkFrame } from '../canvas/marks/sprite.ts';
 
 /** The line that carries each connection, by its key. Connections to several ports share one. */
 type Lines = ReadonlyMap<string, Polyline>;
@@ -31,10 +31,10 @@ interface Dot extends Mark {
   look: keyof typeof DOT_STYLES;
 }
 
-export function trafficFrame(lines: Lines, moment: Moment): MarkFrame {
+export function trafficFrame(lines: Lines, moment: FrameInput): MarkFrame {
   const { snapshot, now, speed } = moment;
   // No request that ended earlier is drawn, or keeps another from being drawn.
-  const oldest = now - shownFor(DOT_STYLES.answered.travelMs + CONNECTION_SAMPLE_MS, speed);
+  const oldest = now - screenToVirtualTime(DOT_STYLES.answered.travelMs + CONNECTION_SAMPLE_MS, speed);
   const lanes = new Map([...lines].map(([key, line]) => [line, key]));
   const connections = showsRoutine(speed) ? (snapshot.network?.connections ?? []) : [];
   const dots = connections.flatMap(({ key, successTimes, failureTimes, lastFailure }) => {
@@ -50,7 +50,7 @@ export function trafficFrame(lines: Lines, moment: Moment): MarkFrame {
   });
   const sample = firstInEachInterval(
     dots.sort((a, b) => a.since - b.since || (a.key < b.key ? -1 : 1)),
-    shownFor(CONNECTION_SAMPLE_MS, speed),
+    screenToVirtualTime(CONNECTION_SAMPLE_MS, speed),
     ({ line, look, since }) => [`${lanes.get(line)} ${look}`, since],
   );
   return frameOf(sample, moment);
@@ -58,7 +58,7 @@ export function trafficFrame(lines: Lines, moment: Moment): MarkFrame {
 
 function dotsOfRequest(connection: string, since: Micros, line: Polyline, look: Dot['look'], speed: number): Dot[] {
   const { travelMs, end } = DOT_STYLES[look];
-  return retraced(`${connection} ${look} ${since}`, since, speed, 0, travelMs).map((mark) => ({
+  return journeyMarks(`${connection} ${look} ${since}`, since, speed, 0, travelMs).map((mark) => ({
     ...mark,
     end,
     line,
@@ -66,10 +66,10 @@ function dotsOfRequest(connection: string, since: Micros, line: Polyline, look: 
   }));
 }
 
-function frameOf(dots: readonly Dot[], moment: Moment): MarkFrame {
+function frameOf(dots: readonly Dot[], moment: FrameInput): MarkFrame {
   const sprites = marksAt(dots, moment.now).map((mark) => {
     const className = `bg-current ring-2 ring-stage ${DOT_STYLES[mark.look].className}`;
-    return dot(mark, mark.line, moment, { className, data: { flight: 'request', look: mark.look } });
+    return dotSprite(mark, mark.line, moment, { className, data: { flight: 'request', look: mark.look } });
   });
   return { sprites, trails: [], changesAt: nextChange(dots, moment.now) };
 }

@@ -5,7 +5,7 @@ import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { AnswerView } from '../canvas/visitors/answer-view.tsx';
 import { toneOf } from '../canvas/visitors/remark-lines.tsx';
-import { briefRemarkOn, isTrouble } from '../canvas/visitors/remarks.ts';
+import { briefRemarkOn, isProblemRemark } from '../canvas/visitors/remarks.ts';
 import { ShareBar, versionShares } from '../canvas/visitors/share-bar.tsx';
 import { useShownApplication } from '../canvas/visitors/use-visitors.ts';
 import type { Density } from './layout/metrics.ts';
@@ -23,14 +23,14 @@ export function VisitorStatus({ stack, density }: { stack: string; density: Dens
     </p>
   );
   // A small box shows a problem if there is one, and otherwise the share of each version.
-  const summary = isTrouble(remark) ? remarkText : bar;
+  const summary = isProblemRemark(remark) ? remarkText : bar;
   return (
     <div
       data-visitors
       className="flex size-full flex-col justify-center px-1 text-center leading-[1.15] whitespace-normal"
     >
       {density === 'tiny' && (summary ?? title)}
-      {density !== 'tiny' && (density === 'large' || !isTrouble(remark)) && title}
+      {density !== 'tiny' && (density === 'large' || !isProblemRemark(remark)) && title}
       {density === 'compact' && (summary ?? remarkText)}
       {(density === 'full' || density === 'large') && (
         <>

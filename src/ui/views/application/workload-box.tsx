@@ -6,13 +6,13 @@ import { type JSX, useEffect, useRef } from 'react';
 import { Tooltip } from '../../components/tooltip.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
 import type { Box } from '../../state/geometry.ts';
-import { heldText } from '../../state/held-data.ts';
-import { fitting, rulerOf } from '../canvas/fit-words.ts';
+import { heldDataText } from '../../state/held-data.ts';
+import { firstThatFits, rulerOf } from '../canvas/fit-text.ts';
 import { boxStyle, type Measure } from '../canvas/geometry.ts';
 import { objectProps, useEmphasis } from '../canvas/objects/object-props.ts';
 import { withoutStack } from '../canvas/short-names.ts';
 import { TaskQueue } from '../parts/load-marks.tsx';
-import { SMALL_TYPE } from '../parts/sizes.ts';
+import { SMALL_FONT_SIZE } from '../parts/sizes.ts';
 import { ServiceIcon } from '../parts/task-icon.tsx';
 import { useTaskStyle } from '../parts/task-style.ts';
 import { BoxBody } from './box-body.tsx';
@@ -52,10 +52,10 @@ export function WorkloadBox(props: Props): JSX.Element {
   const marks = (hasMarks && networks) || [];
   const fits = (type: number, beside: number): boolean =>
     headWidth(workload, type, measure) + marks.length * MARK_PITCH + beside <= rect.w;
-  const hasIcon = fits(SMALL_TYPE, ICON_WIDTH);
+  const hasIcon = fits(SMALL_FONT_SIZE, ICON_WIDTH);
   const hasInlineVolume = mounts.length > 0 && volumeHeight === 0;
   // A low box has its tasks beside its name.
-  const head = headWidth(workload, SMALL_TYPE, measure) + marks.length * MARK_PITCH + ICON_WIDTH + BOX.gap;
+  const head = headWidth(workload, SMALL_FONT_SIZE, measure) + marks.length * MARK_PITCH + ICON_WIDTH + BOX.gap;
   const body = taskAreaOf(rect.w, boxHeight, head);
   const facts = [...factsOf(workload, networks ?? []), ...(testMark ? [markText(testMark)] : [])];
   const MarkIcon = testMark === 'cause' ? X : ArrowRight;
@@ -93,12 +93,12 @@ export function WorkloadBox(props: Props): JSX.Element {
             {hasIcon && <ServiceIcon {...workload} />}
             <b
               style={{
-                fontSize: density === 'large' && fits(BOX.type, hasIcon ? ICON_WIDTH : 0) ? BOX.type : SMALL_TYPE,
+                fontSize: density === 'large' && fits(BOX.type, hasIcon ? ICON_WIDTH : 0) ? BOX.type : SMALL_FONT_SIZE,
               }}
             >
               {withoutStack(workload)}
             </b>
-            {hasInlineVolume && <Database size={SMALL_TYPE} aria-hidden="true" className="flex-none" />}
+            {hasInlineVolume && <Database size={SMALL_FONT_SIZE} aria-hidden="true" className="flex-none" />}
             {marks.length > 0 && <NetworkMarks networks={marks} owner={ref} />}
             <span className={`font-bold ${replicas?.isFailing ? 'text-danger' : ''}`}>{replicas?.figure}</span>
           </button>
@@ -140,8 +140,8 @@ function Volumes(props: { workload: WorkloadInfo; width: number; measure: Measur
     : [...named, type === 'bind' ? t`Bind mount` : t`Volume`].map((text) => text + more);
   return (
     <span className={`workload-volume ${node ? 'text-danger' : ''}`}>
-      <Icon size={SMALL_TYPE} aria-hidden="true" />
-      {fitting(wordings, props.width - VOLUME_TEXT_MARGIN, rulerOf(props.measure, SMALL_TYPE, 400))}
+      <Icon size={SMALL_FONT_SIZE} aria-hidden="true" />
+      {firstThatFits(wordings, props.width - VOLUME_TEXT_MARGIN, rulerOf(props.measure, SMALL_FONT_SIZE, 400))}
     </span>
   );
 }
@@ -159,7 +159,7 @@ function factsOf({ replicas, image, nodes, mounts, tiles }: WorkloadInfo, networ
     count > 0 ? where : '',
     image && t`Image ${image}`,
     ...stored,
-    ...tiles.flatMap(({ holds }) => (holds ? heldText(holds) : [])),
+    ...tiles.flatMap(({ holds }) => (holds ? heldDataText(holds) : [])),
     ...networks.map(({ name }) => t`Network ${name}`),
   ].filter(Boolean);
 }

@@ -7,7 +7,7 @@ import type { ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
 import { NO_SERVICE } from '../../look/identity.ts';
 import { machineNamed } from '../../state/rows.ts';
 import { hostsRunning } from '../../state/running-count.ts';
-import { type ServiceStatus, statusIn } from '../../state/service-status.ts';
+import { type ServiceStatus, serviceStatusIn } from '../../state/service-status.ts';
 import { type HostedTile, tilesByWorkload } from './hosted-tiles.ts';
 
 /** A service or a standalone container. */
@@ -67,7 +67,9 @@ export function workloadsOf(snapshot: Snapshot, networks: ReadonlyMap<string, Ne
     const { id, name, image, hueIndex, desired, completed, ports, networks: attached = [], mounts = [] } = service;
     const tiles = tilesOf.get(id) ?? [];
     const drawn = tiles.filter(({ look }) => look === 'running' || look === 'stranded').length;
-    const status = hasNoRunningManager(snapshot) ? statusWithoutManager(service, drawn) : statusIn(snapshot, service);
+    const status = hasNoRunningManager(snapshot)
+      ? statusWithoutManager(service, drawn)
+      : serviceStatusIn(snapshot, service);
     return {
       ref: `service:${id}`,
       name,

@@ -2,7 +2,7 @@
 import { useShallow } from 'zustand/react/shallow';
 import type { Finding } from '../../../protocol/finding.ts';
 import { type ClusterState, useCluster } from '../../state/cluster-store.ts';
-import { statusIn } from '../../state/service-status.ts';
+import { serviceStatusIn } from '../../state/service-status.ts';
 
 /** Returns the ids of the services that have lost tasks or have a problem, such as a crash loop. */
 export const useFailingServices = (): string[] => useCluster(useShallow(failingServices));
@@ -11,9 +11,9 @@ function failingServices({ snapshot, withheld }: ClusterState): string[] {
   if (!snapshot) return [];
   // An incident hides its findings.
   const findings = withheld ? [] : (snapshot.findings ?? []);
-  const withProblem = new Set(blaming(findings).map(({ subject }) => subject.id));
+  const withProblem = new Set(findingsAgainstSubject(findings).map(({ subject }) => subject.id));
   return snapshot.services
-    .filter((service) => withProblem.has(service.id) || statusIn(snapshot, service).isFailing)
+    .filter((service) => withProblem.has(service.id) || serviceStatusIn(snapshot, service).isFailing)
     .map(({ id }) => id);
 }
 
@@ -27,7 +27,7 @@ export function blamesSubject({ severity, code, figures, subject }: Finding): bo
 }
 
 /** Keeps the findings that `blamesSubject` accepts, except requests that a node or the network has lost. */
-export function blaming(findings: readonly Finding[]): Finding[] {
+export function findingsAgainstSubject(findings: readonly Finding[]): Finding[] {
   const isLostOnTheWay = ({ code, cause }: Finding): boolean =>
     code === 'requests-failing' &&
     cause !== null &&

@@ -1,20 +1,20 @@
 /** The notes on a node's links that are cut or degraded, apart from those of a partition. */
 import { t } from '@lingui/core/macro';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
-import type { Note } from './node-status.ts';
-import type { OddLink } from './tools/cuts.ts';
+import type { StatusNote } from './node-status.ts';
+import type { FaultyLink } from './tools/cuts.ts';
 
-export function linkNotes(name: string, odd: readonly OddLink[], all: Snapshot['links'] = []): Note[] {
-  const isCutLink = ({ from, to }: OddLink): boolean =>
+export function linkNotes(name: string, faulty: readonly FaultyLink[], all: Snapshot['links'] = []): StatusNote[] {
+  const isCutLink = ({ from, to }: FaultyLink): boolean =>
     all.some((link) => link.cut && link.from === from && link.to === to);
-  const notes: Note[] = [];
+  const notes: StatusNote[] = [];
   for (const isCut of [true, false]) {
-    const links = odd.filter(
-      (link) => isCutLink(link) === isCut && (link.from === name || (link.both && link.to === name)),
+    const links = faulty.filter(
+      (link) => isCutLink(link) === isCut && (link.from === name || (link.isSymmetric && link.to === name)),
     );
     if (links.length === 0) continue;
-    const peerOf = ({ from, to }: OddLink) => (from === name ? to : from);
-    const hint = links.map((link) => `${peerOf(link)}: ${link.words}`).join('; ');
+    const peerOf = ({ from, to }: FaultyLink) => (from === name ? to : from);
+    const hint = links.map((link) => `${peerOf(link)}: ${link.text}`).join('; ');
     const peer = peerOf(links[0]!);
     const count = links.length;
     const one = isCut ? t`No link to ${peer}` : t`Bad link to ${peer}`;

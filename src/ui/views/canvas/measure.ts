@@ -4,7 +4,7 @@ import { fontUi } from '../../look/palette.ts';
 import { hasFonts, loadFonts } from '../../state/fonts.ts';
 import type { Measure } from './geometry.ts';
 
-const WIDTHS_KEPT = 5000;
+const MAX_CACHED_WIDTHS = 5000;
 
 function createMeasure(): Measure {
   const context = document.createElement('canvas').getContext('2d');
@@ -14,7 +14,7 @@ function createMeasure(): Measure {
     const key = `${weight} ${size} ${text}`;
     let width = widths.get(key);
     if (width === undefined) {
-      if (widths.size >= WIDTHS_KEPT) widths.clear();
+      if (widths.size >= MAX_CACHED_WIDTHS) widths.clear();
       context.font = `${weight} ${size}px ${fontUi}`;
       // The page sets tabular figures, which a canvas cannot: every digit is as wide as a zero.
       width = context.measureText(text.replace(/\d/g, '0')).width + 1;

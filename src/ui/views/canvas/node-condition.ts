@@ -12,8 +12,8 @@ export type NodeCondition = 'off' | 'disconnected' | 'cut-off' | 'down' | 'drain
 /** Returns the host's own condition first. Empty for a node in service. */
 export function nodeConditions(snapshot: Snapshot, machine: MachineView): NodeCondition[] {
   const node = nodeOfMachine(snapshot, machine.name);
-  const own = hostCondition(snapshot, machine);
-  const conditions: NodeCondition[] = own ? [own] : [];
+  const ofHost = hostCondition(snapshot, machine);
+  const conditions: NodeCondition[] = ofHost ? [ofHost] : [];
   if (node?.state === 'down') conditions.push('down');
   if (node?.availability === 'drain') conditions.push('drained');
   return conditions;
@@ -35,11 +35,11 @@ export interface ConditionNote {
 }
 
 export function conditionNote(condition: NodeCondition): ConditionNote {
-  const [text, hint] = wordsOf(condition);
+  const [text, hint] = textsOf(condition);
   return { condition, text, hint, tone: condition === 'drained' ? 'accent' : 'danger' };
 }
 
-function wordsOf(condition: NodeCondition): [text: string, hint: string] {
+function textsOf(condition: NodeCondition): [text: string, hint: string] {
   switch (condition) {
     case 'off':
       return [t`Powered off`, t`This node is powered off, so none of its containers runs.`];

@@ -31,7 +31,7 @@ export type NodeTone = 'leader' | 'candidate' | 'member' | 'failed' | 'down' | '
 
 export type Countdown = 'election' | 'down';
 
-export interface Note {
+export interface StatusNote {
   /** For a countdown, the widest text that it can have. */
   text: string;
   tone: 'plain' | 'accent' | 'danger';
@@ -53,7 +53,7 @@ export interface Note {
 export interface Meter {
   label: string;
   /** The amounts, for the tooltip. */
-  fact: string;
+  amounts: string;
   share: number;
   isNearlyFull: boolean;
 }
@@ -63,12 +63,12 @@ export interface NodeStatus {
   tone: NodeTone;
   /** Its Raft election timer is running. */
   hasTimer: boolean;
-  notes: Note[];
+  notes: StatusNote[];
   meters: Meter[];
 }
 
 /** A follower shows its countdown after this fraction of the shortest timeout, when it has missed a heartbeat. */
-const OVERDUE_SHARE = 0.2;
+const OVERDUE_FRACTION = 0.2;
 const LABEL_LINES = 2;
 const WIDEST_COUNTDOWN: Record<Countdown, Micros> = { election: 19_900_000, down: 30_000_000 };
 
@@ -80,8 +80,8 @@ export function nodeStatus(machine: MachineView, node: NodeView | undefined, sna
   const raft = isAlive(machine) && !machine.troubles?.paused ? machine.raft : null;
   const quorum = workingQuorum(snapshot);
   const isStale = quorum?.staleLeader === machine.name;
-  const isSucceeded = isStale && quorum.leader !== null;
-  const role = isSucceeded
+  const hasSuccessor = isStale && quorum.leader !== null;
+  const role = hasSuccessor
     ? { role: t`Old leader`, tone: node?.state === 'down' ? ('down' as const) : ('member' as const) }
     : roleOf(snapshot.stale ? { ...machine, isLeader: false } : machine, node);
   const condition = hostCondition(snapshot, machine);
@@ -90,7 +90,7 @@ export function nodeStatus(machine: MachineView, node: NodeView | undefined, sna
     hasTimer: raft?.role === 'follower' && raft.electionTimeout > 0,
     notes: [
       ...(raft ? raftNotes(raft, machine.name, snapshot.now).map(ofKind('raft')) : []),
-      ...(isStale && !isSucceeded ? [staleLeaderNote()] : []),
+      ...(isStale && !hasSuccessor ? [staleLeaderNote()] : []),
       ...membershipNotes(
         machine,
         node && isCountdownIdle(node, snapshot) ? { ...node, silence: undefined } : node,
@@ -107,12 +107,12 @@ export function nodeStatus(machine: MachineView, node: NodeView | undefined, sna
 }
 
 /** Fills in the notes' countdowns, for a view that does not follow the clock between snapshots. */
-export function timedNotes(
-  notes: readonly Note[],
+export function notesWithCountdowns(
+  notes: readonly StatusNote[],
   machine: MachineView,
   node: NodeView | undefined,
   now: Micros,
-): Note[] {
+): StatusNote[] {
   const timers = { down: downTimer(node, now), election: electionTimer(machine, now) };
   return notes.map((note) =>
     note.countdown ? { ...note, text: countdownText(note.countdown, timers[note.countdown]?.left ?? 0) } : note,
@@ -120,8 +120,8 @@ export function timedNotes(
 }
 
 const ofKind =
-  (kind: Note['kind']) =>
-  (note: Note): Note => ({ ...note, kind });
+  (kind: StatusNote['kind']) =>
+  (note: StatusNote): StatusNote => ({ ...note, kind });
 
 function metersOf(machine: MachineView, { tasks }: Snapshot): Meter[] {
   return reservationsOf(machine, tasks)
@@ -131,7 +131,7 @@ function metersOf(machine: MachineView, { tasks }: Snapshot): Meter[] {
 
 export const meterOf = (reservation: Reservation): Meter => ({
   label: `${reservation.resource === 'cpu' ? 'CPU' : 'RAM'} ${percentText(reservation)}`,
-  fact: `${reservedName(reservation.resource)}: ${shareText(reservation)}`,
+  amounts: `${reservedName(reservation.resource)}: ${shareText(reservation)}`,
   share: Math.min(1, reservation.reserved / reservation.capacity),
   isNearlyFull: isNearlyFull(reservation),
 });
@@ -158,30 +158,30 @@ function roleOf(machine: MachineView, node: NodeView | undefined): Pick<NodeStat
   return { role: role === 'manager' && !isDemoted ? t`Manager` : t`Worker`, tone };
 }
 
-function staleLeaderNote(): Note {
+function staleLeaderNote(): StatusNote {
   const hint = t`It still believes that it leads, but gets no answer from a majority of the managers.`;
   return { text: t`Cannot commit`, tone: 'danger', hint };
 }
 
-function laptopNote(): Note {
+function laptopNote(): StatusNote {
   const command = 'docker-machine create';
   return { text: t`Run ${command} here to make machines for a swarm.`, tone: 'plain', kind: 'plate' };
 }
 
-function votesNote(votes: number, needed: number): Note {
+function votesNote(votes: number, needed: number): StatusNote {
   const text = plural(votes, { one: `# vote, needs ${needed}`, other: `# votes, needs ${needed}` });
   const hint = t`A candidate needs the votes of a majority of all managers, including its own.`;
   return { text, short: plural(votes, { one: '# vote', other: '# votes' }), tone: 'accent', hint };
 }
 
-function raftNotes(raft: RaftView, host: string, now: Micros): Note[] {
+function raftNotes(raft: RaftView, host: string, now: Micros): StatusNote[] {
   if (raft.role === 'candidate') {
     // Its own vote is listed only once it is on the disk.
     const votes = new Set([host, ...raft.votesGranted]).size;
     return [votesNote(votes, majorityOf(raft.members.length))];
   }
   if (raft.role === 'leader') return [];
-  if (now - raft.electionTimerStarted < raft.electionTimeoutBase * OVERDUE_SHARE) {
+  if (now - raft.electionTimerStarted < raft.electionTimeoutBase * OVERDUE_FRACTION) {
     const candidate = raft.leader === null && raft.votedFor !== host && raft.votedFor;
     return candidate ? [{ text: t`Voted for ${candidate}`, short: t`Voted`, tone: 'accent' }] : [];
   }
@@ -190,7 +190,7 @@ function raftNotes(raft: RaftView, host: string, now: Micros): Note[] {
 }
 
 /** Reports what the managers have recorded about the node. */
-function membershipNotes(machine: MachineView, node: NodeView | undefined, snapshot: Snapshot): Note[] {
+function membershipNotes(machine: MachineView, node: NodeView | undefined, snapshot: Snapshot): StatusNote[] {
   if (node && hasLeft(machine, node.id)) return formerNodeNotes(machine, node);
   if (machine.swarm === 'inactive' && machine.power)
     return [{ text: machine.address, tone: 'plain', kind: 'plate', hint: t`Its IP address` }];
@@ -229,9 +229,9 @@ function rejoinedHosts(nodes: readonly NodeView[]): Set<string> {
 }
 
 /** Returns the notes for a node that has left. The managers are not told, so they treat it as failed. */
-function formerNodeNotes(machine: MachineView, node: NodeView): Note[] {
+function formerNodeNotes(machine: MachineView, node: NodeView): StatusNote[] {
   const hint = t`The managers are not told when a node leaves. They mark it Down, and list it until docker node rm removes it.`;
-  const left: Note[] = machine.swarm === 'inactive' ? [] : [{ text: t`Left this swarm`, tone: 'danger', hint }];
+  const left: StatusNote[] = machine.swarm === 'inactive' ? [] : [{ text: t`Left this swarm`, tone: 'danger', hint }];
   if (node.state === 'down') return [...left, { ...downNote(), hint }];
   if (node.silence) return [...left, downCountdown()];
   return node.state === 'ready'
@@ -239,14 +239,14 @@ function formerNodeNotes(machine: MachineView, node: NodeView): Note[] {
     : left;
 }
 
-const downNote = (): Note => ({ ...conditionNote('down'), short: nodeStateText('down'), kind: 'record' });
+const downNote = (): StatusNote => ({ ...conditionNote('down'), short: nodeStateText('down'), kind: 'record' });
 
-function downCountdown(): Note {
+function downCountdown(): StatusNote {
   const hint = t`The leader gets no heartbeat from it, and marks it Down when this time is up.`;
   return { text: countdownText('down', WIDEST_COUNTDOWN.down), tone: 'danger', countdown: 'down', hint };
 }
 
-function reconnectingNote(): Note {
+function reconnectingNote(): StatusNote {
   const hint = t`Every node must register with a new leader. Until then, docker node ls lists it as Unknown.`;
   return { text: t`Unknown: reconnecting`, short: t`Reconnecting`, tone: 'plain', hint };
 }
@@ -258,7 +258,7 @@ export const isReconnecting = (machine: MachineView, node: NodeView, snapshot: S
   !isOutOfContact(machine, snapshot) &&
   !snapshot.findings?.some(({ code, subject }) => code === 'node-silent' && subject.id === node.id);
 
-function livenessNotes(machine: MachineView, node: NodeView, snapshot: Snapshot): Note[] {
+function livenessNotes(machine: MachineView, node: NodeView, snapshot: Snapshot): StatusNote[] {
   if (node.state === 'down') return [downNote()];
   if (machine.isLeader) return [];
   if (isUnreachable(machine, node)) {
@@ -272,7 +272,7 @@ function livenessNotes(machine: MachineView, node: NodeView, snapshot: Snapshot)
   return isMissing ? [{ text: t`Unknown: no contact`, short: nodeStateText('unknown'), tone: 'danger' }] : [];
 }
 
-function faultNotes({ troubles = {}, closedPorts, filteredPorts = [], dropsReplies }: MachineView): Note[] {
+function faultNotes({ troubles = {}, closedPorts, filteredPorts = [], dropsReplies }: MachineView): StatusNote[] {
   const { paused, diskFull, diskSync, clockRate, clockOffset = 0 } = troubles;
   const listed = (all: readonly ClosedPort[]): string =>
     all.map(({ port, protocol }) => `${port}/${protocol}`).join(', ');
@@ -292,14 +292,14 @@ function faultNotes({ troubles = {}, closedPorts, filteredPorts = [], dropsRepli
 }
 
 /** Names the node's labels, because constraints and placement preferences select by them. */
-function labelNotes(node: NodeView | undefined): Note[] {
+function labelNotes(node: NodeView | undefined): StatusNote[] {
   const labels = Object.entries(node?.labels ?? {})
     .map(([key, value]) => (value ? `${key}=${value}` : key))
     .sort();
-  const note = (text: string, hint: string): Note => ({ text, tone: 'plain', icon: 'label', hint });
+  const note = (text: string, hint: string): StatusNote => ({ text, tone: 'plain', icon: 'label', hint });
   const named = labels.length > LABEL_LINES ? labels.slice(0, LABEL_LINES - 1) : labels;
   const others = labels.slice(named.length);
-  const notes: Note[] = named.map((label) => ({
+  const notes: StatusNote[] = named.map((label) => ({
     ...note(label, t`Node label ${label}. Constraints can select nodes by it. Click to frame the nodes by this label.`),
     labelKey: label.split('=')[0],
   }));

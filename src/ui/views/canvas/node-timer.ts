@@ -12,8 +12,8 @@ export interface Timer {
 export function electionTimer(machine: MachineView | undefined, now: Micros): Timer | null {
   const raft = machine?.raft;
   if (!raft) return null;
-  const passed = raft.heldAt ?? Math.max(0, now - raft.electionTimerStarted);
-  return { left: raft.electionTimeout - passed, total: raft.electionTimeout, longest: 2 * raft.electionTimeoutBase };
+  const elapsed = raft.heldAt ?? Math.max(0, now - raft.electionTimerStarted);
+  return { left: raft.electionTimeout - elapsed, total: raft.electionTimeout, longest: 2 * raft.electionTimeoutBase };
 }
 
 export function downTimer(node: NodeView | undefined, now: Micros): Timer | null {

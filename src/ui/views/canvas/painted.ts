@@ -2,7 +2,7 @@
 
 import { flushSync } from 'react-dom';
 import { isPast, useCluster } from '../../state/cluster-store.ts';
-import { nextFrame, storeUntil } from '../../state/first-paint.ts';
+import { nextFrame, waitForClusterState } from '../../state/first-paint.ts';
 import { fontsOrFallback } from '../../state/fonts.ts';
 import { flushThrottled } from '../../state/throttle.ts';
 import { tickNow } from '../../state/ui-tick.ts';
@@ -10,7 +10,7 @@ import { call } from '../../state/worker-client.ts';
 import { finishTransitions } from './objects/view-shapes.ts';
 
 /** Waits until the page's elements and canvases hold everything that the store holds now. */
-export async function rendered(): Promise<void> {
+export async function untilRendered(): Promise<void> {
   // A view's code may still be loading.
   while (document.querySelector('#stage [aria-busy="true"]')) await nextFrame();
   flushSync(() => {
@@ -22,26 +22,26 @@ export async function rendered(): Promise<void> {
 }
 
 /** Resolves after the frame that shows the engine's current state. */
-export async function painted(): Promise<void> {
-  const said = await call<'moment'>({ call: 'moment' });
+export async function untilPainted(): Promise<void> {
+  const engine = await call<'moment'>({ call: 'moment' });
   const { sessionNumber, time } = useCluster.getState();
-  await storeUntil(() => {
+  await waitForClusterState(() => {
     const state = useCluster.getState();
     if (state.sessionNumber !== sessionNumber) return true;
     if (!state.snapshot) return false;
     const { storyMs, playing } = state.time;
-    if (said.storyMs !== undefined || storyMs !== undefined)
+    if (engine.storyMs !== undefined || storyMs !== undefined)
       return (
         state.time !== time ||
-        (playing ? said.storyMs !== undefined && storyMs !== undefined : said.storyMs === storyMs)
+        (playing ? engine.storyMs !== undefined && storyMs !== undefined : engine.storyMs === storyMs)
       );
     if (isPast(state) && !state.time.playing)
-      return state.snapshot.now === said.now && state.snapshot.eventCount === said.eventCount;
-    return state.snapshot.eventCount >= said.eventCount && state.snapshot.now >= said.now;
+      return state.snapshot.now === engine.now && state.snapshot.eventCount === engine.eventCount;
+    return state.snapshot.eventCount >= engine.eventCount && state.snapshot.now >= engine.now;
   });
   await fontsOrFallback();
   await nextFrame();
-  await rendered();
+  await untilRendered();
   // A frame is painted when the next one begins.
   await nextFrame();
 }

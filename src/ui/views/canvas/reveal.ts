@@ -4,7 +4,7 @@
 const MARGIN = 20;
 
 /** Shows the first area, and as many of the others as fit beside it. They are relative to the window. */
-export function reveal(scroller: HTMLElement, areas: readonly DOMRect[]): void {
+export function scrollIntoContainer(scroller: HTMLElement, areas: readonly DOMRect[]): void {
   const { clientWidth: width, clientHeight } = scroller;
   // A bar can cover the lower edge.
   const height = clientHeight - (Number.parseFloat(scroller.style.scrollPaddingBottom) || 0);
@@ -14,15 +14,15 @@ export function reveal(scroller: HTMLElement, areas: readonly DOMRect[]): void {
   });
   const frame = scroller.getBoundingClientRect();
   scroller.scrollBy(
-    shift(shown.left - frame.left, shown.width, width),
-    shift(shown.top - frame.top, shown.height, height),
+    scrollDelta(shown.left - frame.left, shown.width, width),
+    scrollDelta(shown.top - frame.top, shown.height, height),
   );
 }
 
 /** Returns how far to scroll along one axis to show a span. If the span is too long, its start is shown. */
-function shift(start: number, length: number, room: number): number {
-  const margin = Math.max(0, Math.min(MARGIN, (room - length) / 2));
-  return Math.min(start - margin, Math.max(0, start + length + margin - room));
+function scrollDelta(start: number, length: number, viewportLength: number): number {
+  const margin = Math.max(0, Math.min(MARGIN, (viewportLength - length) / 2));
+  return Math.min(start - margin, Math.max(0, start + length + margin - viewportLength));
 }
 
 function unionOf(a: DOMRect, b: DOMRect): DOMRect {

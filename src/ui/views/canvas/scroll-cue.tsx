@@ -3,7 +3,7 @@ import { ChevronsDown } from 'lucide-react';
 import { type JSX, useEffect, useRef, useState } from 'react';
 
 /** An overflow of so few pixels hides only margins. */
-const SLACK = 4;
+const IGNORED_OVERFLOW = 4;
 /** Makes only the container's lower edge count. */
 const FAR = '100000px';
 
@@ -13,11 +13,11 @@ const FAR = '100000px';
  */
 export function ScrollCue({ inset = 0, isAtSide = false }: { inset?: number; isAtSide?: boolean }): JSX.Element {
   const end = useRef<HTMLDivElement>(null);
-  const [isCut, setIsCut] = useState(false);
+  const [overflows, setOverflows] = useState(false);
   useEffect(() => {
-    const observer = new IntersectionObserver((entries) => setIsCut(!entries.at(-1)!.isIntersecting), {
+    const observer = new IntersectionObserver((entries) => setOverflows(!entries.at(-1)!.isIntersecting), {
       root: end.current!.parentElement,
-      rootMargin: `${FAR} ${FAR} ${SLACK - inset}px`,
+      rootMargin: `${FAR} ${FAR} ${IGNORED_OVERFLOW - inset}px`,
     });
     observer.observe(end.current!);
     return () => observer.disconnect();
@@ -25,7 +25,7 @@ export function ScrollCue({ inset = 0, isAtSide = false }: { inset?: number; isA
   return (
     <>
       <div ref={end} />
-      {isCut && (
+      {overflows && (
         <div aria-hidden="true" className="pointer-events-none sticky left-0 z-2" style={{ bottom: inset }}>
           <div
             data-scroll-cue

@@ -28,8 +28,8 @@ export function withoutSharedPrefix(names: readonly string[]): string[] {
  */
 export function shortNames(objects: readonly Named[]): Map<string, string> {
   const short = new Map<string, string>();
-  for (const [own, namesakes] of groupBy(objects, withoutStack)) {
-    const names = namesakes.length === 1 ? [own] : withoutSharedPrefix(namesakes.map(({ name }) => name));
+  for (const [bareName, namesakes] of groupBy(objects, withoutStack)) {
+    const names = namesakes.length === 1 ? [bareName] : withoutSharedPrefix(namesakes.map(({ name }) => name));
     for (const [index, { id }] of namesakes.entries()) short.set(id, names[index]!);
   }
   // A shortened name may equal the name of another object.

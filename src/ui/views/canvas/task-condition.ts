@@ -37,15 +37,15 @@ export interface TaskCondition {
   belief?: string;
 }
 
-const is = (look: TaskLook, ...states: string[]): TaskCondition => ({ look, states });
+const makeCondition = (look: TaskLook, ...states: string[]): TaskCondition => ({ look, states });
 
 export function taskCondition(task: TaskView, snapshot: Snapshot): TaskCondition {
   const machine = machineNamed(snapshot, task.machine);
   const container = machine?.containers.find(({ taskId }) => taskId === task.id);
-  const truth = recordedCondition(task, container, snapshot) ?? hostedCondition(task, machine!, container, snapshot);
-  if (truth.look === 'stranded') return { ...truth, belief: t`The managers have given it up.` };
-  const isOnlyListed = task.state === 'running' && (truth.look === 'paused' || stopCause(task, machine) !== null);
-  return isOnlyListed ? { ...truth, belief: t`The managers still list it as Running.` } : truth;
+  const actual = recordedCondition(task, container, snapshot) ?? conditionFromHost(task, machine!, container, snapshot);
+  if (actual.look === 'stranded') return { ...actual, belief: t`The managers have given it up.` };
+  const isOnlyListed = task.state === 'running' && (actual.look === 'paused' || stopCause(task, machine) !== null);
+  return isOnlyListed ? { ...actual, belief: t`The managers still list it as Running.` } : actual;
 }
 
 /** Like `taskCondition`, by ref and host. The task or container may be gone, or no manager may list it. */
@@ -55,13 +55,13 @@ export function conditionOn(host: string, ref: ObjectRef, snapshot: Snapshot): T
   const container = machine?.containers.find((one) => one.id === id || one.taskId === id);
   const task = taskWithId(snapshot, container?.taskId ?? id);
   if (task?.machine && !container?.isRerun) return taskCondition(task, snapshot);
-  return machine && container ? containerCondition(container, machine) : is('failed', t`Stopped`);
+  return machine && container ? containerCondition(container, machine) : makeCondition('failed', t`Stopped`);
 }
 
 export const hasStopped = ({ look }: TaskCondition): boolean => look === 'failed' || look === 'ended';
 
 /** Returns a short text for a task that is not pending, starting or running normally, and otherwise ''. */
-export const troubleWord = ({ look, states }: TaskCondition): string =>
+export const problemText = ({ look, states }: TaskCondition): string =>
   look === 'running' || look === 'pending' || look === 'starting' ? '' : states.at(look === 'stranded' ? 0 : -1)!;
 
 const dockerState = ({ state }: TaskView): string => state.charAt(0).toUpperCase() + state.slice(1);
@@ -73,19 +73,21 @@ function recordedCondition(
   snapshot: Snapshot,
 ): TaskCondition | null {
   const { preview } = task as Partial<PreviewedTask>;
-  if (preview === 'comes') return is('comes', t`Would be added`, t`New`);
-  if (preview === 'goes') return is('goes', t`Would be stopped`, t`Would stop`);
-  if (task.state === 'failed' || task.state === 'rejected') return is('failed', dockerState(task));
+  if (preview === 'comes') return makeCondition('comes', t`Would be added`, t`New`);
+  if (preview === 'goes') return makeCondition('goes', t`Would be stopped`, t`Would stop`);
+  if (task.state === 'failed' || task.state === 'rejected') return makeCondition('failed', dockerState(task));
   // A program that exits cleanly when it is stopped for its health leaves a task that is Complete.
   if (task.state === 'complete' && container?.health === 'unhealthy' && container.probes?.at(-1) === 'failed')
-    return is('failed', t`Complete, unhealthy`, t`Unhealthy`);
-  if (hasEnded(task.state)) return is('ended', ...replacement(task, snapshot), dockerState(task));
+    return makeCondition('failed', t`Complete, unhealthy`, t`Unhealthy`);
+  if (hasEnded(task.state)) return makeCondition('ended', ...replacementTexts(task, snapshot), dockerState(task));
   if (machineNamed(snapshot, task.machine)) return null;
-  if (task.machine !== null) return is(lostLook(task, snapshot), t`Lost`);
-  return isUnplaceable(task) ? is('pending', t`No suitable node`, dockerState(task)) : is('pending', dockerState(task));
+  if (task.machine !== null) return makeCondition(lookOfLostTask(task, snapshot), t`Lost`);
+  return isUnplaceable(task)
+    ? makeCondition('pending', t`No suitable node`, dockerState(task))
+    : makeCondition('pending', dockerState(task));
 }
 
-function hostedCondition(
+function conditionFromHost(
   task: TaskView,
   machine: MachineView,
   container: ContainerView | undefined,
@@ -95,35 +97,40 @@ function hostedCondition(
   const isDown = node?.state === 'down';
   const cause = stopCause(task, machine);
   if (cause === 'container-ended' && isWantedDown(task) && !isDown)
-    return is('ended', ...replacement(task, snapshot), t`Stopped`);
-  const lost = lostLook(task, snapshot);
-  if (cause && (container || task.state === 'running')) return is(lost, ...replacement(task, snapshot), t`Stopped`);
-  const isUntold = isWantedDown(task) && !container?.stopping && isOutOfContact(machine, snapshot);
-  if ((isDown || isUntold) && container?.state === 'running') return is('stranded', t`Still running`, t`Running`);
-  if (isDown && container?.state === 'paused') return is('paused', t`Paused`);
+    return makeCondition('ended', ...replacementTexts(task, snapshot), t`Stopped`);
+  const lost = lookOfLostTask(task, snapshot);
+  if (cause && (container || task.state === 'running'))
+    return makeCondition(lost, ...replacementTexts(task, snapshot), t`Stopped`);
+  const hasMissedOrder = isWantedDown(task) && !container?.stopping && isOutOfContact(machine, snapshot);
+  if ((isDown || hasMissedOrder) && container?.state === 'running')
+    return makeCondition('stranded', t`Still running`, t`Running`);
+  if (isDown && container?.state === 'paused') return makeCondition('paused', t`Paused`);
   if (isDown && machine.known === 'node')
-    return is('unconfirmed', ...(task.state === 'running' ? [t`May still run`] : []), t`Unconfirmed`);
-  if (isDown || cause) return is(lost, ...replacement(task, snapshot), isDown ? t`Lost` : t`Not started`);
-  if (isUnreachable(machine, node)) return is('unconfirmed', t`Unconfirmed`);
+    return makeCondition('unconfirmed', ...(task.state === 'running' ? [t`May still run`] : []), t`Unconfirmed`);
+  if (isDown || cause)
+    return makeCondition(lost, ...replacementTexts(task, snapshot), isDown ? t`Lost` : t`Not started`);
+  if (isUnreachable(machine, node)) return makeCondition('unconfirmed', t`Unconfirmed`);
   return agentCondition(task, machine, container);
 }
 
 /** The condition on a healthy node. A new desired state counts only once the node's agent has received it. */
 function agentCondition(task: TaskView, machine: MachineView, container: ContainerView | undefined): TaskCondition {
   const desiredState = machine.known === 'node' ? task.desiredState : (machine.desiredStates?.[task.id] ?? 'running');
-  if (isWantedDown(container?.stopping ? task : { ...task, desiredState })) return is('stopping', t`Stopping`);
-  if (task.state === 'ready' && desiredState === 'ready') return is('starting', t`Waiting to start`, t`Waiting`);
+  if (isWantedDown(container?.stopping ? task : { ...task, desiredState }))
+    return makeCondition('stopping', t`Stopping`);
+  if (task.state === 'ready' && desiredState === 'ready')
+    return makeCondition('starting', t`Waiting to start`, t`Waiting`);
   // The agent cannot report while there is no leader, so a container may run before its task does.
   if (container?.state === 'running' || container?.state === 'paused') return liveCondition(container);
   if (task.state === 'running') return liveCondition(undefined);
-  return is(task.state === 'assigned' && !container ? 'pending' : 'starting', dockerState(task));
+  return makeCondition(task.state === 'assigned' && !container ? 'pending' : 'starting', dockerState(task));
 }
 
 /** A lost task stops being a failure once its replacement runs. */
-const lostLook = ({ successor }: TaskView, snapshot: Snapshot): TaskLook =>
+const lookOfLostTask = ({ successor }: TaskView, snapshot: Snapshot): TaskLook =>
   taskWithId(snapshot, successor)?.state === 'running' ? 'ended' : 'failed';
 
-function replacement(task: TaskView, snapshot: Snapshot): string[] {
+function replacementTexts(task: TaskView, snapshot: Snapshot): string[] {
   const successor = taskWithId(snapshot, task.successor);
   const replacedOn = successor?.machine;
   if (!replacedOn || replacedOn === task.machine) return [];
@@ -132,16 +139,16 @@ function replacement(task: TaskView, snapshot: Snapshot): string[] {
 
 /** The condition of a live container. A watched swarm shows none, so its running tasks pass undefined. */
 export function liveCondition(container: ContainerView | undefined): TaskCondition {
-  if (container?.state === 'paused') return is('paused', t`Paused`);
+  if (container?.state === 'paused') return makeCondition('paused', t`Paused`);
   switch (container?.health) {
     case 'unhealthy':
-      return is('unhealthy', t`Unhealthy`);
+      return makeCondition('unhealthy', t`Unhealthy`);
     case 'starting':
-      return is('starting', t`Health: starting`, t`Starting`);
+      return makeCondition('starting', t`Health: starting`, t`Starting`);
     case 'healthy':
-      return is('running', t`Healthy`);
+      return makeCondition('running', t`Healthy`);
     default:
-      return { ...is('running', t`Running`), isPlain: true };
+      return { ...makeCondition('running', t`Running`), isPlain: true };
   }
 }
 
@@ -150,9 +157,9 @@ export function containerCondition(container: ContainerView, { power, daemon }: 
   const { state, exitCode, takenPort } = container;
   if (state === 'exited' || state === 'dead' || state === 'removing')
     // SIGTERM and SIGKILL are how `docker stop` ends a container.
-    return is([0, 137, 143].includes(exitCode) ? 'ended' : 'failed', t`Exited (${exitCode})`, t`Exited`);
-  if (!power || (state === 'restarting' && daemon === 'stopped')) return is('failed', t`Stopped`);
-  if (takenPort) return is('failed', t`Port ${takenPort} taken`, t`Port taken`, t`Created`);
-  if (state === 'created') return is('starting', t`Created`);
-  return state === 'restarting' ? is('starting', t`Restarting`) : liveCondition(container);
+    return makeCondition([0, 137, 143].includes(exitCode) ? 'ended' : 'failed', t`Exited (${exitCode})`, t`Exited`);
+  if (!power || (state === 'restarting' && daemon === 'stopped')) return makeCondition('failed', t`Stopped`);
+  if (takenPort) return makeCondition('failed', t`Port ${takenPort} taken`, t`Port taken`, t`Created`);
+  if (state === 'created') return makeCondition('starting', t`Created`);
+  return state === 'restarting' ? makeCondition('starting', t`Restarting`) : liveCondition(container);
 }

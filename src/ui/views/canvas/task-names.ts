@@ -5,7 +5,7 @@ import { useCluster } from '../../state/cluster-store.ts';
 import { shortNames } from './short-names.ts';
 
 /** A service name up to this length keeps the prefix of its stack. */
-const LONGEST_FULL_NAME = 16;
+const MAX_FULL_NAME_LENGTH = 16;
 
 /** Takes the name of a service or of one of its tasks. Any other name is returned as it is. */
 export type Shorten = (name: string) => string;
@@ -13,13 +13,13 @@ export type Shorten = (name: string) => string;
 /** Drops the stack's prefix from long names, as the Overview does. */
 export function shortener(
   services: readonly Pick<ServiceView, 'name' | 'stack'>[],
-  longestFull = LONGEST_FULL_NAME,
+  maxFullLength = MAX_FULL_NAME_LENGTH,
 ): Shorten {
   const names = shortNames(services.map(({ name, stack }) => ({ id: name, name, stack })));
   return (name) => {
     const service = names.has(name) ? name : name.replace(/\.\d+$/, '');
     const short = names.get(service);
-    if (short === undefined || service.length <= longestFull) return name;
+    if (short === undefined || service.length <= maxFullLength) return name;
     return short + name.slice(service.length);
   };
 }

@@ -4,7 +4,7 @@ import type { TaskStateName, TaskView } from '../../../protocol/snapshot.ts';
 import { isAbandoned } from '../../../protocol/task-slot.ts';
 
 /** How long a dead task stays visible, in virtual time. */
-export const GHOST_MICROS: Micros = 8_000_000;
+export const ENDED_TASK_SHOWN_FOR: Micros = 8_000_000;
 
 /** A task as a previewed command would leave it. */
 export interface PreviewedTask extends TaskView {
@@ -24,7 +24,7 @@ export function isWantedDown(task: TaskView): boolean {
 }
 
 /** Returns true if the task ended by itself and the restart policy allows no replacement. */
-function isLeft({ state, desiredState }: TaskView): boolean {
+function isNotRestarted({ state, desiredState }: TaskView): boolean {
   return desiredState === 'shutdown' && (state === 'complete' || state === 'failed' || state === 'rejected');
 }
 
@@ -32,16 +32,16 @@ function isLeft({ state, desiredState }: TaskView): boolean {
  * Returns when the task disappears, or null if it stays. An ended task that was replaced or shut down stays for eight
  * seconds; one without a successor remains as the current state of its slot.
  */
-export function ghostUntil(task: TaskView): Micros | null {
+export function visibleUntil(task: TaskView): Micros | null {
   if (!hasEnded(task.state)) return null;
-  if (task.successor === null && (!isWantedDown(task) || isLeft(task))) return null;
-  return task.since + GHOST_MICROS;
+  if (task.successor === null && (!isWantedDown(task) || isNotRestarted(task))) return null;
+  return task.since + ENDED_TASK_SHOWN_FOR;
 }
 
 /** Returns true if the task is visible at `now`. */
 export function isVisible(task: TaskView, now: Micros): boolean {
   if (task.nodeId !== null && isAbandoned(task)) return false;
-  const until = ghostUntil(task);
+  const until = visibleUntil(task);
   return until === null || now < until;
 }
 

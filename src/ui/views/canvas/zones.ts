@@ -1,7 +1,7 @@
 /** Groups the nodes by the value of a label, such as their rack or data centre. */
 import { plural, t } from '@lingui/core/macro';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
-import { carryOut } from '../../actions/effects.ts';
+import { runEffects } from '../../actions/effects.ts';
 import { nodeOfMachine } from '../../state/rows.ts';
 import { runningOn } from '../../state/running-count.ts';
 
@@ -20,11 +20,11 @@ export const labelKeys = ({ nodes }: Snapshot): string[] =>
   [...new Set(nodes.flatMap(({ labels }) => Object.keys(labels)))].sort();
 
 /** `selector` is `[LABEL_KEY][ SERVICE]`, by default the first key and all tasks. Unlabelled nodes are in no zone. */
-export function zonesOf(snapshot: Snapshot, asked: string): Zone[] {
-  const [named, service] = asked.split(' ');
-  const key = named || labelKeys(snapshot)[0];
+export function zonesOf(snapshot: Snapshot, selector: string): Zone[] {
+  const [requestedKey, service] = selector.split(' ');
+  const key = requestedKey || labelKeys(snapshot)[0];
   if (key === undefined) return [];
-  const counted = snapshot.services.find(({ name }) => name === service)?.id;
+  const serviceId = snapshot.services.find(({ name }) => name === service)?.id;
 
   const groups = new Map<string, Pick<Zone, 'hosts' | 'powered'> & { up: number; tasks: number }>();
   for (const { name, power, daemon } of snapshot.machines) {
@@ -35,7 +35,7 @@ export function zonesOf(snapshot: Snapshot, asked: string): Zone[] {
     group.hosts.push(name);
     if (power) group.powered.push(name);
     if (power && daemon === 'running' && node.state !== 'down') group.up++;
-    for (const [id, count] of runningOn(snapshot, name) ?? []) if (!service || id === counted) group.tasks += count;
+    for (const [id, count] of runningOn(snapshot, name) ?? []) if (!service || id === serviceId) group.tasks += count;
   }
   return [...groups]
     .sort(([a], [b]) => a.localeCompare(b, 'en', { numeric: true }))
@@ -56,5 +56,5 @@ export function zonesOf(snapshot: Snapshot, asked: string): Zone[] {
 /** Kills the zone's nodes, or starts them if all are off. */
 export function toggleZonePower({ hosts, powered }: Zone): void {
   const [kind, machines] = powered.length > 0 ? (['power-off', powered] as const) : (['power-on', hosts] as const);
-  carryOut(machines.map((machine) => ({ type: 'fault', fault: { kind, machine } })));
+  runEffects(machines.map((machine) => ({ type: 'fault', fault: { kind, machine } })));
 }

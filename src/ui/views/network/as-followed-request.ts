@@ -7,7 +7,7 @@ import type { Exchange, Place } from '../../../protocol/request-story.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { type Followed, followedAt } from '../../state/followed.ts';
 import { machineNamed } from '../../state/rows.ts';
-import { dropIn } from '../canvas/request/step-labels.ts';
+import { droppingHop } from '../canvas/request/step-labels.ts';
 
 /** Returns the request at its last step, the recap, in which its whole path is drawn. */
 export function asFollowedRequest(snapshot: Snapshot, { flow, status, via }: Route): Followed {
@@ -29,7 +29,7 @@ export function asFollowedRequest(snapshot: Snapshot, { flow, status, via }: Rou
   };
   // A request that is on its way has not failed where its hops end.
   const steps = requestSteps([exchange], [snapshot]).filter(
-    (step) => status !== 'pending' || step.kind !== 'drop' || dropIn(step),
+    (step) => status !== 'pending' || step.kind !== 'drop' || droppingHop(step),
   );
   const story = { ref: { flow: flow.id, sentAt: flow.openedAt }, exchanges: [exchange], steps, isCut: false };
   return followedAt(story, steps.length - 1);

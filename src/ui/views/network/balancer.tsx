@@ -7,14 +7,14 @@ import type { BalancerView } from '../../../protocol/network-view.ts';
 import { Tooltip } from '../../components/tooltip.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
 import type { Box } from '../../state/geometry.ts';
-import { fitting, tallyText } from '../canvas/backends/backend-list.tsx';
+import { rowsThatFit, tallyText } from '../canvas/backends/backend-list.tsx';
 import { addressText, useBackends } from '../canvas/backends/backend-strip.tsx';
 import { type Backend, isListed } from '../canvas/backends/backends.ts';
 import { useServiceHue } from '../canvas/backends/service-hue.ts';
-import { fitting as fittingWords, rulerOf } from '../canvas/fit-words.ts';
+import { firstThatFits as fittingWords, rulerOf } from '../canvas/fit-text.ts';
 import { boxStyle, type Measure } from '../canvas/geometry.ts';
 import { shortener } from '../canvas/task-names.ts';
-import { SMALL_TYPE } from '../parts/sizes.ts';
+import { SMALL_FONT_SIZE } from '../parts/sizes.ts';
 import { useTaskStyle } from '../parts/task-style.ts';
 import { BALANCER } from './layout.ts';
 
@@ -39,7 +39,7 @@ export function Balancer({ balancer, box, picked, isBystander, measure }: Props)
     .rows.filter(isListed)
     .map((row) => ({ ...row, isLast: picked === `task:${row.task}` }));
   const hueIndex = useServiceHue(balancer.service);
-  const ruler = rulerOf(measure, SMALL_TYPE, 700);
+  const ruler = rulerOf(measure, SMALL_FONT_SIZE, 700);
   const hasTitle = box.h >= BALANCER.titled;
   const hasIcon = hasTitle || box.w >= 90;
   const availableWidth = box.w - WIDTH.padding - WIDTH.pointer - (hasIcon && !hasTitle ? WIDTH.icon : 0);
@@ -49,7 +49,7 @@ export function Balancer({ balancer, box, picked, isBystander, measure }: Props)
   const nameOf = ({ name }: Backend): string => shorten(name);
   const slotOf = ({ name }: Backend): string => /\d+$/.exec(name)?.[0] ?? name.slice(0, 2);
   const labelOf = fits(nameOf) ? nameOf : slotOf;
-  const part = fits(labelOf) ? rows : fitting(rows, availableWidth - WIDTH.count, (row) => widthOf(labelOf(row)));
+  const part = fits(labelOf) ? rows : rowsThatFit(rows, availableWidth - WIDTH.count, (row) => widthOf(labelOf(row)));
   // One backend of many would say nothing, unless it is the request's.
   const shown = part.length === 1 && rows.length > 1 && !picked ? [] : part;
   const rest = rows.length - shown.length;
@@ -80,7 +80,7 @@ export function Balancer({ balancer, box, picked, isBystander, measure }: Props)
         <p>
           {hasIcon && <Split aria-hidden="true" />}
           {hasTitle
-            ? fittingWords(titles, box.w - WIDTH.padding - WIDTH.icon, rulerOf(measure, SMALL_TYPE, 600))
+            ? fittingWords(titles, box.w - WIDTH.padding - WIDTH.icon, rulerOf(measure, SMALL_FONT_SIZE, 600))
             : serviceLabel}
         </p>
       </Tooltip>

@@ -6,7 +6,7 @@ import { addressOf } from '../../../diagnosis/requests/names.ts';
 import { type Route, routeOf } from '../../../diagnosis/requests/route.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { splitRef } from '../../state/rows.ts';
-import { type Call, callsOf, hasFailed } from '../canvas/backends/calls.ts';
+import { type BalancedRequest, balancedRequestsOf, hasFailed } from '../canvas/backends/balanced-requests.ts';
 
 /** Returns the routes of the direct requests that reached a task, oldest first. */
 const directRoutes = (snapshot: Snapshot): Route[] =>
@@ -15,7 +15,7 @@ const directRoutes = (snapshot: Snapshot): Route[] =>
     .map((flow) => routeOf(snapshot, flow))
     .filter(({ via, task }) => via === 'direct' && task);
 
-const directCalls = (snapshot: Snapshot, service: string): Call[] =>
+const directCalls = (snapshot: Snapshot, service: string): BalancedRequest[] =>
   directRoutes(snapshot)
     .filter((route) => route.service?.name === service)
     .map(({ flow, task }, index) => ({
@@ -30,8 +30,8 @@ const directCalls = (snapshot: Snapshot, service: string): Call[] =>
     }));
 
 /** Returns the user's requests that have reached a task in the way that `route` does. */
-export const callsTo = (snapshot: Snapshot, service: string | undefined, route: Route | null): Call[] =>
-  service && route?.via === 'direct' ? directCalls(snapshot, service) : callsOf(snapshot);
+export const callsTo = (snapshot: Snapshot, service: string | undefined, route: Route | null): BalancedRequest[] =>
+  service && route?.via === 'direct' ? directCalls(snapshot, service) : balancedRequestsOf(snapshot);
 
 const reachedAddress = ({ delivery }: Route): string | undefined => delivery && addressOf(delivery.after.dst);
 

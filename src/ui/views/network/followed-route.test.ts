@@ -7,8 +7,8 @@ import { example, follow, stepSnapshots } from '../../../testing/fixtures/worker
 import type { Viewer } from '../../../testing/fixtures/worker/viewer.ts';
 import { followedAt } from '../../state/followed.ts';
 import type { Box, Point } from '../../state/geometry.ts';
-import { pointAt } from '../canvas/request/story-marks.ts';
-import { boxOf, restShare, stepLine } from '../parts/wiring/step-lines.ts';
+import { pointAt } from '../canvas/request/request-trail.ts';
+import { packetRestFraction, placeBoxOf, stepLine } from '../parts/wiring/step-lines.ts';
 import { followedRoute, machineOf } from './followed-route.ts';
 import { mechanismAt, packetModel } from './packet-model.ts';
 
@@ -33,13 +33,13 @@ async function pictures(viewer: Viewer, command: string, host?: string): Promise
       const line = stepLine(layout, story, step);
       expect(line, what).not.toEqual([]);
       if (step.isLost && width === 1366) {
-        const at = pointAt(line, restShare(layout, story, step));
+        const at = pointAt(line, packetRestFraction(layout, story, step));
         const { box } = layout.cards.get(machineOf(step.way.at(-1)!)!)!;
         expect([touches(box, at), touches({ ...box, x: box.x - 14, w: box.w + 28 }, at)], what).toEqual([false, true]);
       }
       for (const end of step.way.length > 1 ? [0, -1] : []) {
         const place = step.way.at(end)!;
-        const box = boxOf(layout, place) ?? layout.cards.get(machineOf(place)!)!.box;
+        const box = placeBoxOf(layout, place) ?? layout.cards.get(machineOf(place)!)!.box;
         expect(touches(box, line.at(end)!), `${what}, end ${end}`).toBe(true);
       }
     }

@@ -8,12 +8,12 @@ import type { Snapshot } from '../../../protocol/snapshot.ts';
 import type { Box } from '../../state/geometry.ts';
 import type { Measure } from '../canvas/geometry.ts';
 import { cardHeads } from '../parts/card-head.ts';
-import { excerptSize, fittingFrame, withNodes } from '../parts/columns/excerpt.ts';
-import { fillEvenly, fillRoom } from '../parts/columns/fill.ts';
-import { type Frame, frameOf, type Space } from '../parts/columns/frame.ts';
-import type { Shown } from '../parts/columns/node-tiles.ts';
+import { excerptSize, fittingFrame, keepTopNodes } from '../parts/columns/excerpt.ts';
+import { fillArea, fillEvenly } from '../parts/columns/fill.ts';
+import { type ColumnFrame, frameOf, type Space } from '../parts/columns/frame.ts';
+import type { ShownRows } from '../parts/columns/node-tiles.ts';
 import type { PlacedTile } from '../parts/columns/tiles.ts';
-import { LINE, TILE_SIZES } from '../parts/sizes.ts';
+import { LINE_HEIGHT, TILE_SIZES } from '../parts/sizes.ts';
 import type { Tile } from '../parts/tile.ts';
 import { hostsPassed } from '../parts/wiring/parties.ts';
 import { placePorts } from '../parts/wiring/port-boxes.ts';
@@ -35,12 +35,12 @@ export interface Layout extends WiredLayout {
 }
 
 /** A load balancer is one row of backends, under a title if the card has room. */
-export const BALANCER = { row: 26, titled: 26 + LINE, widthOnSide: 132, besideFrom: 190, gap: 5 } as const;
+export const BALANCER = { row: 26, titled: 26 + LINE_HEIGHT, widthOnSide: 132, besideFrom: 190, gap: 5 } as const;
 
 /** Returns null if not even some of the nodes fit. The request's nodes are shown even if the filter hides them. */
 export function layoutNetwork(
   snapshot: Snapshot,
-  filtered: Shown,
+  filtered: ShownRows,
   subject: Subject,
   asked: RequestedDrawings,
   space: Space,
@@ -52,7 +52,7 @@ export function layoutNetwork(
   const fits = fittingFrame(snapshot, shown, asked, space);
   const serving = new Set(snapshot.tasks.flatMap((task) => (task.serviceId === subject.serviceId ? task.machine : [])));
   const priorityOf = (name: string): number => (passed.has(name) ? 0 : serving.has(name) ? 1 : 2);
-  const kept = fits ? shown : withNodes(shown, priorityOf, excerptSize(space));
+  const kept = fits ? shown : keepTopNodes(shown, priorityOf, excerptSize(space));
   const scene = sceneOf(snapshot, kept, subject, asked);
   const frame = fits ?? frameOf(scene, space);
   if (!frame) return null;
@@ -67,7 +67,7 @@ export function layoutNetwork(
   return { ...frame, model: scene, cards: new Map(cards.map((card) => [card.node.name, card])), hidden, isReduced };
 }
 
-function cardsOf(scene: NetworkScene, frame: Frame, measure: Measure): Card[] {
+function cardsOf(scene: NetworkScene, frame: ColumnFrame, measure: Measure): Card[] {
   const { boxes, form, isSideways } = frame;
   const heads = cardHeads(scene.nodes, form, innerSize(frame), measure);
   return fillEvenly(scene.nodes, (index, least) => {
@@ -75,7 +75,7 @@ function cardsOf(scene: NetworkScene, frame: Frame, measure: Measure): Card[] {
     const body = { ...head.body, x: box.x + head.body.x, y: box.y + head.body.y };
     const { rails, railPitch, room } = railsOf(node, body, scene, isSideways);
     const [tasks, balancer] = node.balancer ? splitCardBody(body, room, isSideways) : [body];
-    const filling = fillRoom(node.tiles, [{ box: tasks, rails: room, isSideways, measure }], least, scene.parties);
+    const filling = fillArea(node.tiles, [{ box: tasks, rails: room, isSideways, measure }], least, scene.parties);
     return {
       ...filling,
       node,

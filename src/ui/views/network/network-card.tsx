@@ -4,9 +4,9 @@
  */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
-import { CallMarks, callMarksWidth } from '../canvas/backends/backend-list.tsx';
-import { type Call, latestCalls } from '../canvas/backends/calls.ts';
-import { fitting, rulerOf } from '../canvas/fit-words.ts';
+import { RequestBadges, requestBadgesWidth } from '../canvas/backends/backend-list.tsx';
+import { type BalancedRequest, latestRequests } from '../canvas/backends/balanced-requests.ts';
+import { firstThatFits, rulerOf } from '../canvas/fit-text.ts';
 import { boxStyle } from '../canvas/geometry.ts';
 import { useMeasure } from '../canvas/measure.ts';
 import { BeliefLabel } from '../canvas/node-symbol.tsx';
@@ -14,11 +14,11 @@ import { CardTile, Headings } from '../parts/columns/card-tile.tsx';
 import type { PlacedTile } from '../parts/columns/tiles.ts';
 import { useHighlight } from '../parts/highlight.ts';
 import { NodeCard } from '../parts/node-card.tsx';
-import { SMALL_TYPE, TARGET } from '../parts/sizes.ts';
-import { lineWidth } from '../parts/tile-face.ts';
+import { MIN_TARGET_SIZE, SMALL_FONT_SIZE } from '../parts/sizes.ts';
+import { lineTileWidth } from '../parts/tile-face.ts';
 import type { PlacedPort } from '../parts/wiring/port-boxes.ts';
 import { PortLabel } from '../parts/wiring/ports.tsx';
-import { wellStyle } from '../parts/wiring/wired-layout.ts';
+import { networkStripStyle } from '../parts/wiring/wired-layout.ts';
 import type { Card, Layout } from './layout.ts';
 import { useSendRequest } from './send-request.ts';
 
@@ -29,7 +29,7 @@ const BELIEF_PADDING = 30;
 interface Props {
   card: Card;
   layout: Layout;
-  calls: readonly Call[];
+  calls: readonly BalancedRequest[];
   canKill: boolean;
   isFollowed: boolean;
   hasAddress: boolean;
@@ -40,12 +40,12 @@ export function NetworkCard({ card, layout, calls, canKill, isFollowed, hasAddre
   const subject = isFollowed ? [] : layout.model.parties;
   const measure = useMeasure();
   const beliefs = layout.isSideways ? [] : (node.belief?.wordings ?? []);
-  const belief = fitting(beliefs, box.w - BELIEF_PADDING, rulerOf(measure, SMALL_TYPE, 600));
+  const belief = firstThatFits(beliefs, box.w - BELIEF_PADDING, rulerOf(measure, SMALL_FONT_SIZE, 600));
   // A tile shows as many of its latest requests as fit beside its name.
-  const callsOn = ({ tile, box, face }: PlacedTile): Call[] => {
+  const callsOn = ({ tile, box, face }: PlacedTile): BalancedRequest[] => {
     const own = calls.filter(({ task }) => tile.ref === `task:${task}`);
-    const spare = box.w - TARGET - lineWidth(tile, measure) * (face.type / SMALL_TYPE);
-    return [3, 2, 1].map((most) => latestCalls(own, most)).find((some) => callMarksWidth(some) <= spare) ?? [];
+    const spare = box.w - MIN_TARGET_SIZE - lineTileWidth(tile, measure) * (face.type / SMALL_FONT_SIZE);
+    return [3, 2, 1].map((most) => latestRequests(own, most)).find((some) => requestBadgesWidth(some) <= spare) ?? [];
   };
   return (
     <NodeCard
@@ -54,7 +54,7 @@ export function NetworkCard({ card, layout, calls, canKill, isFollowed, hasAddre
       highlight={useHighlight(`machine:${node.name}`)}
       canKill={canKill}
       data-off={!node.power || undefined}
-      style={{ ...boxStyle(box), ...wellStyle(layout, box) }}
+      style={{ ...boxStyle(box), ...networkStripStyle(layout, box) }}
     >
       {belief ? (
         <BeliefLabel text={belief} hint={node.belief!.hint} className="absolute right-0 bottom-full mb-4" />
@@ -67,7 +67,7 @@ export function NetworkCard({ card, layout, calls, canKill, isFollowed, hasAddre
       {tiles.map((placed) => (
         <CardTile key={placed.tile.ref} placed={placed} origin={box} canKill={canKill} subject={subject}>
           <span className="ml-auto flex gap-0.5 empty:hidden">
-            <CallMarks calls={callsOn(placed)} />
+            <RequestBadges calls={callsOn(placed)} />
           </span>
         </CardTile>
       ))}

@@ -6,7 +6,7 @@ import { networkOf } from '../../../testing/fixtures/ui/network.ts';
 import { layoutOf } from '../../../testing/fixtures/ui/overview.ts';
 import { overlaps } from '../../state/geometry.ts';
 import { lengthOf, pointAlong } from '../canvas/geometry.ts';
-import { boxAround, trailOf } from '../canvas/request/story-marks.ts';
+import { boxAround, trailOf } from '../canvas/request/request-trail.ts';
 import { stepLine } from '../parts/wiring/step-lines.ts';
 import { callsTo } from './direct-calls.ts';
 import { layoutNetwork } from './layout.ts';

@@ -12,7 +12,7 @@ import { PendingTray } from '../parts/columns/pending-tray.tsx';
 import { diagramHandlers } from '../parts/columns/pointer.ts';
 import { placeTray } from '../parts/columns/tray.ts';
 import { ZoneFrames } from '../parts/columns/zone-frames.tsx';
-import { LINE } from '../parts/sizes.ts';
+import { LINE_HEIGHT } from '../parts/sizes.ts';
 import FollowedRequest from '../parts/wiring/followed-request.tsx';
 import { NetworkLine, NetworkNames } from '../parts/wiring/networks.tsx';
 import { hostsPassed } from '../parts/wiring/parties.ts';
@@ -45,7 +45,7 @@ export function NetworkDiagram({ snapshot, layout, subject, zoom, canSend }: Pro
   const cards = [...layout.cards.values()];
   const trayTop = isSideways ? title.y : (layout.boxes[0]?.y ?? 0) - TRAY.above;
   const tray = isSideways || trayTop >= TRAY.from ? placeTray(scene.pending, { ...title, y: trayTop }, measure) : null;
-  const sides = isSideways ? layout : { ...layout, laneTop: Math.min(TRAY.from + 2, trayTop + LINE) };
+  const sides = isSideways ? layout : { ...layout, laneTop: Math.min(TRAY.from + 2, trayTop + LINE_HEIGHT) };
   const isFollowed = source === 'followed';
   const pickedOn = (node: string): ObjectRef | undefined => {
     const { receiver } =

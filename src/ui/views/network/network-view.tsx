@@ -6,7 +6,6 @@ import { type JSX, type ReactNode, useEffect, useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { Button } from '../../components/button.tsx';
-import { useAskedPanels } from '../../state/asked-panels.ts';
 import { useIsPhone } from '../../state/breakpoints.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useComparison } from '../../state/comparison.ts';
@@ -14,6 +13,7 @@ import { filterSnapshot, useFilter } from '../../state/filter.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { isComparisonFrame } from '../../state/is-comparison-frame.ts';
 import { isLessonFigure } from '../../state/is-lesson-figure.ts';
+import { useRequestedPanels } from '../../state/requested-panels.ts';
 import { isCompactView } from '../canvas/compact-view.ts';
 import { ScrollCue } from '../canvas/scroll-cue.tsx';
 import { useCutStripHeight } from '../canvas/tools/cut-strip.tsx';
@@ -135,7 +135,7 @@ function Details(props: DetailsProps): JSX.Element {
 /** A lesson's step chooses the level, and the table of networks, by its panels. */
 function useNetworksTable({ source, drawn }: Subject): [isShown: boolean, setIsShown: (isShown: boolean) => void] {
   const [isShown, setIsShown] = useState(false);
-  const asked = useAskedPanels((state) => state.panels);
+  const asked = useRequestedPanels((state) => state.panels);
   useEffect(() => {
     if (!asked) return;
     const asksForPacketLevel = asked.includes('packet') || asked.includes('networks');

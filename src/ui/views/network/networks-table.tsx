@@ -21,7 +21,7 @@ import { nodeProblems } from '../canvas/node-problems.ts';
 import { objectProps } from '../canvas/objects/object-props.ts';
 import { useNetworkColour } from '../canvas/request/network-colour.ts';
 import { openPorts } from '../canvas/request/published-ports.ts';
-import { conditionOn, troubleWord } from '../canvas/task-condition.ts';
+import { conditionOn, problemText } from '../canvas/task-condition.ts';
 import { useShortNames } from '../canvas/task-names.ts';
 import { useHighlight } from '../parts/highlight.ts';
 import { useTaskStyle } from '../parts/task-style.ts';
@@ -246,7 +246,7 @@ function Member({ snapshot, network, endpoint, rates }: MemberProps): JSX.Elemen
   const condition = conditionOn(endpoint.machine, ref, snapshot);
   const hueIndex = serviceWithId(snapshot, endpoint.service)?.hueIndex ?? NO_SERVICE;
   const shorten = useShortNames();
-  const problem = troubleWord(condition);
+  const problem = problemText(condition);
   const rate = rates.get(endpoint.container);
   return (
     <button

@@ -9,7 +9,7 @@ import type { Route } from '../../../diagnosis/requests/route.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { type Followed, onStoryTime } from '../../state/followed.ts';
 import { machineNamed, splitRef, taskWithId } from '../../state/rows.ts';
-import { BackendList, fitting } from '../canvas/backends/backend-list.tsx';
+import { BackendList, rowsThatFit } from '../canvas/backends/backend-list.tsx';
 import { backendsAt } from '../canvas/backends/backends.ts';
 import { useMeasure } from '../canvas/measure.ts';
 import { useNetworkColour } from '../canvas/request/network-colour.ts';
@@ -17,9 +17,9 @@ import { PacketHeaders, Readability } from '../canvas/request/packet-headers.tsx
 import { useShortNames } from '../canvas/task-names.ts';
 import { CardTile } from '../parts/columns/card-tile.tsx';
 import { diagramHandlers } from '../parts/columns/pointer.ts';
-import { allLooks } from '../parts/columns/service-looks.ts';
+import { allServiceStyles } from '../parts/columns/service-styles.ts';
 import { TILE_SIZES } from '../parts/sizes.ts';
-import { lineWidth, tileFace } from '../parts/tile-face.ts';
+import { lineTileWidth, tileFace } from '../parts/tile-face.ts';
 import { partyTile } from '../parts/wiring/parties.ts';
 import type { Mechanism, MechanismId } from './mechanisms.ts';
 import { mechanismAt, type PacketModel, packetModel } from './packet-model.ts';
@@ -91,7 +91,7 @@ export function PacketPicture({ snapshot, route, followed, isCompact }: Props): 
   const node = client ?? '';
   const isElsewhere = entry === null || client !== entry;
   const backends = balancing && !isCompact ? backendsAt(snapshot, balancing) : [];
-  const rows = fitting(backends, backends.length > MAX_CANDIDATES ? MAX_CANDIDATES - 1 : MAX_CANDIDATES);
+  const rows = rowsThatFit(backends, backends.length > MAX_CANDIDATES ? MAX_CANDIDATES - 1 : MAX_CANDIDATES);
   return (
     <section
       aria-label={t`Steps of the request`}
@@ -237,8 +237,8 @@ function Server({ snapshot, route: { task, service } }: Pick<Props, 'snapshot' |
   const { kind, id } = splitRef(task.ref);
   const container = kind === 'task' ? (taskWithId(snapshot, id)?.containerId ?? null) : id;
   const party = { is: 'container', ...task, machine: task.machine, container, service: service?.id ?? null } as const;
-  const tile = { ...partyTile(party, snapshot, allLooks(snapshot)), ref: task.ref, canBeKilled: false };
-  const w = lineWidth(tile, measure);
+  const tile = { ...partyTile(party, snapshot, allServiceStyles(snapshot)), ref: task.ref, canBeKilled: false };
+  const w = lineTileWidth(tile, measure);
   const face = tileFace(tile, 'line', w, measure);
   const box = { x: 0, y: 0, w, h: TILE_SIZES.line.height };
   return (

@@ -7,9 +7,9 @@ import type { RequestStep } from '../../../protocol/request-story.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { type Followed, followedAt } from '../../state/followed.ts';
 import { serviceWithId } from '../../state/rows.ts';
+import { hasNumber } from '../canvas/request/request-trail.ts';
 import { endNotes } from '../canvas/request/route-text.ts';
 import { chapterLabels, packetLabel, placeName } from '../canvas/request/step-labels.ts';
-import { hasNumber } from '../canvas/request/story-marks.ts';
 import { dnsRecords } from './scene.ts';
 import type { Subject } from './subject.ts';
 

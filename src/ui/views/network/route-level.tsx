@@ -5,7 +5,7 @@ import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { useDrawings } from '../../state/drawings.ts';
 import { useMeasure } from '../canvas/measure.ts';
 import { ScrollCue } from '../canvas/scroll-cue.tsx';
-import type { Shown } from '../parts/columns/node-tiles.ts';
+import type { ShownRows } from '../parts/columns/node-tiles.ts';
 import { sidebarWidth } from '../parts/columns/sidebar-width.ts';
 import type { StageSplit } from '../parts/columns/use-stage.ts';
 import { ExampleBar } from './example-bar.tsx';
@@ -19,7 +19,7 @@ const MIN_HEIGHT = { details: 350, steps: 300 } as const;
 
 interface Props {
   snapshot: Snapshot;
-  shown: Shown;
+  shown: ShownRows;
   subject: Subject;
   stage: StageSplit;
   canSend: boolean;

@@ -7,11 +7,11 @@ import type { ObjectRef } from '../../../protocol/events.ts';
 import type { BalancerView, EndpointView } from '../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { isUnbalanced } from '../canvas/backends/subject.ts';
-import { type Shown, tilesByMachine } from '../parts/columns/node-tiles.ts';
+import { type ShownRows, tilesByMachine } from '../parts/columns/node-tiles.ts';
 import { type ColumnPlan, columnPlan } from '../parts/columns/plan.ts';
-import { allLooks } from '../parts/columns/service-looks.ts';
+import { allServiceStyles } from '../parts/columns/service-styles.ts';
 import type { Tile } from '../parts/tile.ts';
-import { stepsThrough, withParties } from '../parts/wiring/parties.ts';
+import { stepsThrough, withRouteStops } from '../parts/wiring/parties.ts';
 import { type WiredNode, wiredNode } from '../parts/wiring/wired-node.ts';
 import type { Subject } from './subject.ts';
 
@@ -33,7 +33,7 @@ const addressOn = ({ interfaces }: EndpointView, network?: string): string | und
 
 export function sceneOf(
   snapshot: Snapshot,
-  shown: Shown,
+  shown: ShownRows,
   subject: Subject,
   asked: RequestedDrawings = {},
 ): NetworkScene {
@@ -41,7 +41,7 @@ export function sceneOf(
   const { balancers = [], endpoints = [] } = snapshot.network ?? {};
   const steps = drawn?.story.steps ?? [];
   const plan = columnPlan(snapshot, shown.machines, asked);
-  const looks = allLooks(snapshot);
+  const looks = allServiceStyles(snapshot);
   const overlay = plan.networks.find(({ name }) => name === subject.network);
   const endpointOf = new Map(endpoints.map((one) => [one.container, one]));
   const isOfShownService = ({ serviceId: id, container }: Tile): boolean =>
@@ -60,7 +60,10 @@ export function sceneOf(
     const balancer = balancers.find(
       ({ machine, service, network }) => machine === node.name && service === serviceId && network === overlay?.id,
     );
-    return { ...withParties(node, steps, plan.networks, snapshot, looks), balancer: node.power ? balancer : undefined };
+    return {
+      ...withRouteStops(node, steps, plan.networks, snapshot, looks),
+      balancer: node.power ? balancer : undefined,
+    };
   });
   const all = nodes.flatMap((node) => node.tiles);
   const parties = all.filter((tile) => stepsThrough(tile, steps).length > 0).map(({ ref }) => ref);

@@ -3,8 +3,8 @@ import { useEffect, useState } from 'react';
 import type { FlowView } from '../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { hasFailed } from '../canvas/backends/calls.ts';
-import { shownFor } from '../canvas/marks/mark.ts';
+import { hasFailed } from '../canvas/backends/balanced-requests.ts';
+import { screenToVirtualTime } from '../canvas/marks/mark.ts';
 import { useSender } from './send-request.ts';
 import { useNetworkView } from './shown-request.ts';
 
@@ -13,7 +13,8 @@ const READING_MS = 4000;
 export function recentFailure({ now, network }: Snapshot, speed: number, isTraced: boolean): FlowView | null {
   const flows = isTraced ? network?.flows : [network?.failedSample];
   const failure = flows?.findLast((flow) => flow?.within === null && hasFailed(flow));
-  return failure && now < (failure.endedAt ?? failure.hops.at(-1)?.at ?? failure.openedAt) + shownFor(READING_MS, speed)
+  return failure &&
+    now < (failure.endedAt ?? failure.hops.at(-1)?.at ?? failure.openedAt) + screenToVirtualTime(READING_MS, speed)
     ? failure
     : null;
 }

@@ -6,7 +6,7 @@ import type { FlowView } from '../../../protocol/network-view.ts';
 import type { ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { type Followed, followedAt, useFollowed } from '../../state/followed.ts';
-import { useAskedService } from '../canvas/asked-service.ts';
+import { useRequestedService } from '../canvas/requested-service.ts';
 import { useSender } from './send-request.ts';
 import { shownFlow, useNetworkView } from './shown-request.ts';
 import { type Subject, subjectOf } from './subject.ts';
@@ -26,7 +26,7 @@ export function useSubject(snapshot: Snapshot, services: readonly ServiceView[],
     selection,
     picked,
     services,
-    askedId: useAskedService(),
+    askedId: useRequestedService(),
     chosenPort: useSender((state) => state.port),
     sample: hasBackground ? sample : null,
     failure,

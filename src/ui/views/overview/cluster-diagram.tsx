@@ -18,7 +18,7 @@ import { allowFewerSnapshots } from '../../state/snapshot-pace.ts';
 import { boxStyle, type Measure } from '../canvas/geometry.ts';
 import { GoalFlagText } from '../canvas/goals/goal-flag-text.tsx';
 import { useMarkLayer } from '../canvas/marks/mark-layer.ts';
-import type { Moment } from '../canvas/marks/sprite.ts';
+import type { FrameInput } from '../canvas/marks/sprite.ts';
 import { Islands, Walls } from '../parts/columns/islands.tsx';
 import { PendingTray } from '../parts/columns/pending-tray.tsx';
 import { diagramHandlers } from '../parts/columns/pointer.ts';
@@ -27,8 +27,8 @@ import { NetworkLine, NetworkNames } from '../parts/wiring/networks.tsx';
 import { ClientLines } from '../parts/wiring/ports.tsx';
 import { OverviewCard } from './cards/overview-card.tsx';
 import { useTileMotion } from './cards/tile-motion.ts';
-import { labelsOf, type StandingLabels } from './labels/label.ts';
-import { standingLabels } from './labels/standing-labels.ts';
+import { labelsOf, type StaticLabels } from './labels/label.ts';
+import { placeStaticLabels } from './labels/static-labels.ts';
 import { Arcs, RaftBand } from './lane/arcs.tsx';
 import { LaneLabels } from './lane/lane-labels.tsx';
 import { OpenLeader } from './lane/open-leader.tsx';
@@ -59,13 +59,13 @@ export function ClusterDiagram(props: { layout: Layout; measure: Measure; subjec
   const requestsFrom = useGuide((state) => state.requestsFrom);
   const flags = useGoalFlags((state) => state.flags);
   const { refs: subject, isUrgent: hasSubject } = props.subject;
-  const labels = useMemo(() => standingLabels(layout, measure, flags), [layout, measure, flags]);
-  const compose = useCallback(
-    (moment: Moment) =>
-      markFrame({ layout, labels, measure, theme, hasChosenRequest, hasSubject, requestsFrom }, moment),
+  const labels = useMemo(() => placeStaticLabels(layout, measure, flags), [layout, measure, flags]);
+  const markFrameAt = useCallback(
+    (clock: FrameInput) =>
+      markFrame({ layout, labels, measure, theme, hasChosenRequest, hasSubject, requestsFrom }, clock),
     [layout, labels, measure, theme, hasChosenRequest, hasSubject, requestsFrom],
   );
-  useMarkLayer(compose, markers, trails);
+  useMarkLayer(markFrameAt, markers, trails);
   useEffect(allowFewerSnapshots, []);
   useNodeInSight(root, layout);
   useTileMotion(root, layout, reducedMotion);
@@ -132,7 +132,7 @@ export function ClusterDiagram(props: { layout: Layout; measure: Measure; subjec
   );
 }
 
-function NodeFlags({ labels }: { labels: StandingLabels }): JSX.Element | null {
+function NodeFlags({ labels }: { labels: StaticLabels }): JSX.Element | null {
   const flags = labelsOf(labels, 'flag');
   if (flags.length === 0) return null;
   return (

@@ -15,8 +15,8 @@ export function useNodeInSight(root: RefObject<HTMLElement | null>, { cards }: L
     // Only the picture scrolls, never the page or its host.
     const scroller = root.current?.closest<HTMLElement>('.overflow-y-auto');
     if (!scroller || top === undefined || bottom === undefined) return;
-    const inSight = scroller.clientHeight - (Number.parseFloat(scroller.style.scrollPaddingBottom) || 0);
-    if (root.current!.offsetHeight > inSight + 8)
-      scroller.scrollTop = Math.min(top, Math.max(scroller.scrollTop, bottom - inSight));
+    const visibleHeight = scroller.clientHeight - (Number.parseFloat(scroller.style.scrollPaddingBottom) || 0);
+    if (root.current!.offsetHeight > visibleHeight + 8)
+      scroller.scrollTop = Math.min(top, Math.max(scroller.scrollTop, bottom - visibleHeight));
   }, [root, top, bottom]);
 }

@@ -38,11 +38,22 @@ export function Overview(): JSX.Element {
   const hidesFilter = useHiddenParts(({ hidden }) => hidden.includes('filter'));
   const showsFile = useDrawings(({ file }) => file !== undefined);
   const [root, stage] = useStage(model === 'too large' ? Number.POSITIVE_INFINITY : (model?.nodes.length ?? 0));
-  const { width, height, isStacked, hasServiceBar, barHeight, free, keepsService, kept, fileWidth, zoom } = stage;
+  const {
+    width,
+    height,
+    isStacked,
+    hasServiceBar,
+    barHeight,
+    visibleHeight: free,
+    keepsService,
+    stickyHeight: kept,
+    fileWidth,
+    zoom,
+  } = stage;
   const { width: pictureWidth, height: pictureHeight } = stage.picture;
-  const { list: wanted, isAsked } = useWantedList();
+  const { list: wantedList, isAsked } = useWantedList();
   const listWidth = pictureWidth - 2 * LIST_MARGIN;
-  const listHeight = wanted ? stripHeight(listWidth) + 1 : 0;
+  const listHeight = wantedList ? stripHeight(listWidth) + 1 : 0;
   const { layout, hasList } = useMemo(() => {
     if (model === null || model === 'too large' || width === 0) return { layout: null, hasList: isAsked };
     const space = {
@@ -51,12 +62,12 @@ export function Overview(): JSX.Element {
       measure,
       clients: isStacked ? 'below' : 'left',
     } as const;
-    const opened = layoutOverview(model, { ...space, inset: listHeight }, subject.refs);
+    const layoutWithList = layoutOverview(model, { ...space, inset: listHeight }, subject.refs);
     // Only a list that was asked for may make the picture scroll.
-    const hasList = isAsked || listHeight === 0 || (opened !== null && opened.height <= pictureHeight);
-    return { layout: hasList ? opened : layoutOverview(model, space, subject.refs), hasList };
+    const hasList = isAsked || listHeight === 0 || (layoutWithList !== null && layoutWithList.height <= pictureHeight);
+    return { layout: hasList ? layoutWithList : layoutOverview(model, space, subject.refs), hasList };
   }, [model, width, pictureWidth, pictureHeight, isStacked, listHeight, isAsked, measure, subject.refs]);
-  const list = hasList && width > 0 ? wanted : null;
+  const list = hasList && width > 0 ? wantedList : null;
   const listInset = list ? listHeight * zoom : 0;
   const backends = list && (
     <Suspense>

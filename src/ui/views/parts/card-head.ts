@@ -4,12 +4,12 @@
  */
 import { t } from '@lingui/core/macro';
 import type { Box } from '../../state/geometry.ts';
-import { clipped, fitting, rulerOf } from '../canvas/fit-words.ts';
+import { firstThatFits, fitOrTruncate, rulerOf } from '../canvas/fit-text.ts';
 import type { Measure } from '../canvas/geometry.ts';
 import type { StatusLine } from '../canvas/node-line.ts';
 import type { NodeStatus } from '../canvas/node-status.ts';
 import { wrapName } from '../canvas/short-names.ts';
-import { CARD_FORMS, type CardForm, LINE, SMALL_TYPE, TARGET } from './sizes.ts';
+import { CARD_FORMS, type CardForm, LINE_HEIGHT, MIN_TARGET_SIZE, SMALL_FONT_SIZE } from './sizes.ts';
 
 export interface CardNode extends NodeStatus {
   name: string;
@@ -36,98 +36,107 @@ export interface CardHead {
   body: Box;
 }
 
-type Frame = Omit<CardHead, 'lines' | 'statusText'>;
+type HeadBoxes = Omit<CardHead, 'lines' | 'statusText'>;
 type Size = Pick<Box, 'w' | 'h'>;
 
-const SLIM_TEXT = 78;
+const SLIM_TEXT_WIDTH = 78;
 /** Sideways cards are common on phones, so their power button is wider. */
-const FINGER = 40;
+const TOUCH_BUTTON_WIDTH = 40;
 
 /** Returns one head per node. All have the same boxes and font size. `size` excludes the network lines. */
 export function cardHeads(nodes: readonly CardNode[], form: CardForm, size: Size, measure: Measure): CardHead[] {
   const isUpright = form === 'wide' || form === 'narrow';
-  const { padding, type: largest } = CARD_FORMS[form];
-  const room = isUpright ? size.w - 2 * padding + 2 : form === 'slim' ? SLIM_TEXT : size.w * 0.45;
+  const { padding, type: maxFontSize } = CARD_FORMS[form];
+  const maxWidth = isUpright ? size.w - 2 * padding + 2 : form === 'slim' ? SLIM_TEXT_WIDTH : size.w * 0.45;
   const widest = (names: readonly string[], type: number): number =>
     Math.ceil(Math.max(0, ...names.map((name) => measure(name, type, 700))));
-  const [whole, short] = [nodes.map(({ name }) => name), nodes.map(({ shortName }) => shortName)];
-  const { names, type } = [whole, short]
-    .flatMap((names) => [largest, 15, SMALL_TYPE].map((type) => ({ names, type: Math.min(type, largest) })))
-    .find(({ names, type }) => widest(names, type) <= room) ?? { names: short, type: SMALL_TYPE };
+  const [fullNames, shortNames] = [nodes.map(({ name }) => name), nodes.map(({ shortName }) => shortName)];
+  const { names, type } = [fullNames, shortNames]
+    .flatMap((names) =>
+      [maxFontSize, 15, SMALL_FONT_SIZE].map((type) => ({ names, type: Math.min(type, maxFontSize) })),
+    )
+    .find(({ names, type }) => widest(names, type) <= maxWidth) ?? { names: shortNames, type: SMALL_FONT_SIZE };
   const ruler = rulerOf(measure, type, 700);
   const titles = names.map((name) => {
-    const lines = isUpright ? wrapName(name, (line) => ruler(line) <= room) : [];
-    return lines.length === 1 || lines.length === 2 ? lines : [clipped([name], room, ruler, 'end')];
+    const lines = isUpright ? wrapName(name, (line) => ruler(line) <= maxWidth) : [];
+    return lines.length === 1 || lines.length === 2 ? lines : [fitOrTruncate([name], maxWidth, ruler, 'end')];
   });
   const title = { w: widest(titles.flat(), type), h: Math.max(1, ...titles.map(({ length }) => length)) };
   const frame = (isUpright ? uprightHead : sidewaysHead)(form, size, title, measure);
-  const statusRuler = rulerOf(measure, SMALL_TYPE, 600);
+  const statusRuler = rulerOf(measure, SMALL_FONT_SIZE, 600);
   return nodes.map(({ line }, index) => ({
     ...frame,
     type,
     lines: titles[index]!,
     // If no wording fits, a normal status is left to the badge and the tooltip, and any other is clipped.
     statusText:
-      fitting(line.wordings, frame.status.w, statusRuler) ??
-      (line.tone === 'plain' ? '' : clipped(line.wordings, frame.status.w, statusRuler, 'start')),
+      firstThatFits(line.wordings, frame.status.w, statusRuler) ??
+      (line.tone === 'plain' ? '' : fitOrTruncate(line.wordings, frame.status.w, statusRuler, 'start')),
   }));
 }
 
-const powerWidth = (measure: Measure): number =>
-  Math.ceil(Math.max(...[t`Kill`, t`Start`].map((word) => measure(word, SMALL_TYPE, 650)))) + 28;
+const powerButtonWidth = (measure: Measure): number =>
+  Math.ceil(
+    Math.max(...[t`Kill`, t`Start`].map((labelledButtonWidth) => measure(labelledButtonWidth, SMALL_FONT_SIZE, 650))),
+  ) + 28;
 
 /** `title` has the width of the longest name, and its number of lines. */
-function uprightHead(form: CardForm, { w, h }: Size, title: Size, measure: Measure): Omit<Frame, 'type'> {
-  const { padding, badge: usual, head } = CARD_FORMS[form];
-  const badge = Math.min(usual, Math.floor(w / 2));
-  const word = powerWidth(measure);
-  const left = Math.min(padding + 2, Math.floor((w - badge - TARGET) / 3));
-  const isInside = form === 'wide' && padding + 2 + title.w + word + 6 <= w;
-  const hasPowerWord = left + badge + word + 12 <= w;
-  const powerW = hasPowerWord ? word : TARGET;
-  const more = (title.h - 1) * (SMALL_TYPE + 1);
-  const statusTop = head + more - LINE - (form === 'wide' ? 5 : 3);
+function uprightHead(form: CardForm, { w, h }: Size, title: Size, measure: Measure): Omit<HeadBoxes, 'type'> {
+  const { padding, badge: usualBadge, head } = CARD_FORMS[form];
+  const badge = Math.min(usualBadge, Math.floor(w / 2));
+  const labelledButtonWidth = powerButtonWidth(measure);
+  const left = Math.min(padding + 2, Math.floor((w - badge - MIN_TARGET_SIZE) / 3));
+  const isButtonInside = form === 'wide' && padding + 2 + title.w + labelledButtonWidth + 6 <= w;
+  const hasPowerWord = left + badge + labelledButtonWidth + 12 <= w;
+  const powerW = hasPowerWord ? labelledButtonWidth : MIN_TARGET_SIZE;
+  const extraNameHeight = (title.h - 1) * (SMALL_FONT_SIZE + 1);
+  const statusTop = head + extraNameHeight - LINE_HEIGHT - (form === 'wide' ? 5 : 3);
   const x = w < 64 ? 2 : padding + 2;
   return {
     form,
     badge: { x: left, y: -badge / 2, w: badge, h: badge },
     power: {
       x: w - powerW - Math.min(6, left),
-      y: isInside ? 6 : -TARGET / 2,
+      y: isButtonInside ? 6 : -MIN_TARGET_SIZE / 2,
       w: powerW,
-      h: TARGET + 2 * Number(isInside),
+      h: MIN_TARGET_SIZE + 2 * Number(isButtonInside),
     },
     hasPowerWord,
-    name: { x, y: statusTop - TARGET - more + 2, w: Math.max(TARGET, Math.min(w - x, title.w)), h: TARGET + more },
-    status: { x, y: statusTop, w: w - x - 2, h: LINE },
-    body: { x: padding, y: head + more, w: w - 2 * padding, h: h - head - more },
+    name: {
+      x,
+      y: statusTop - MIN_TARGET_SIZE - extraNameHeight + 2,
+      w: Math.max(MIN_TARGET_SIZE, Math.min(w - x, title.w)),
+      h: MIN_TARGET_SIZE + extraNameHeight,
+    },
+    status: { x, y: statusTop, w: w - x - 2, h: LINE_HEIGHT },
+    body: { x: padding, y: head + extraNameHeight, w: w - 2 * padding, h: h - head - extraNameHeight },
   };
 }
 
-function sidewaysHead(form: CardForm, { w, h }: Size, title: Size, measure: Measure): Omit<Frame, 'type'> {
+function sidewaysHead(form: CardForm, { w, h }: Size, title: Size, measure: Measure): Omit<HeadBoxes, 'type'> {
   const { padding, badge, head } = CARD_FORMS[form];
   const x = badge / 2 + 7;
-  const word = powerWidth(measure);
+  const labelledButtonWidth = powerButtonWidth(measure);
   const hasPowerWord = form === 'row' && w >= 250;
-  const powerW = hasPowerWord ? word : form === 'row' ? FINGER : 32;
+  const powerW = hasPowerWord ? labelledButtonWidth : form === 'row' ? TOUCH_BUTTON_WIDTH : 32;
   const right = w - powerW - 4;
   const shared = { form, hasPowerWord, badge: { x: -badge / 2, y: (h - badge) / 2, w: badge, h: badge } };
-  const name = { x, w: Math.max(TARGET, title.w), h: TARGET };
+  const name = { x, w: Math.max(MIN_TARGET_SIZE, title.w), h: MIN_TARGET_SIZE };
   if (form === 'row')
     return {
       ...shared,
-      power: { x: right + 4, y: 3, w: powerW, h: TARGET },
+      power: { x: right + 4, y: 3, w: powerW, h: MIN_TARGET_SIZE },
       name: { ...name, y: 3 },
-      status: { x: x + name.w + 6, y: 7, w: right - x - name.w - 6, h: LINE },
+      status: { x: x + name.w + 6, y: 7, w: right - x - name.w - 6, h: LINE_HEIGHT },
       body: { x, y: head + 1, w: w - x, h: h - head - 4 },
     };
   const line = Math.min(head, h - 2) / 2;
-  const inset = Math.min(padding, Math.floor((h - TARGET) / 2));
+  const inset = Math.min(padding, Math.floor((h - MIN_TARGET_SIZE) / 2));
   return {
     ...shared,
     power: { x: right + 4, y: Math.max(2, (h - 32) / 2), w: powerW, h: Math.min(32, h - 4) },
-    name: { ...name, y: h / 2 - TARGET },
-    status: { x, y: h / 2, w: SLIM_TEXT, h: line },
-    body: { x: x + SLIM_TEXT + 2, y: inset, w: right - x - SLIM_TEXT - 2, h: h - 2 * inset },
+    name: { ...name, y: h / 2 - MIN_TARGET_SIZE },
+    status: { x, y: h / 2, w: SLIM_TEXT_WIDTH, h: line },
+    body: { x: x + SLIM_TEXT_WIDTH + 2, y: inset, w: right - x - SLIM_TEXT_WIDTH - 2, h: h - 2 * inset },
   };
 }

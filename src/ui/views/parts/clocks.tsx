@@ -7,7 +7,7 @@ import { useCluster } from '../../state/cluster-store.ts';
 import { machineNamed, nodeOfMachine } from '../../state/rows.ts';
 import { onTick, tickAfter } from '../../state/ui-tick.ts';
 import { virtualNow } from '../../state/virtual-now.ts';
-import { TIME } from '../canvas/node-line.ts';
+import { TIME_PLACEHOLDER } from '../canvas/node-line.ts';
 import { type Countdown, secondsText } from '../canvas/node-status.ts';
 import { downTimer, electionTimer, type Timer } from '../canvas/node-timer.ts';
 
@@ -15,7 +15,7 @@ import { downTimer, electionTimer, type Timer } from '../canvas/node-timer.ts';
 const RING_STEPS = 48;
 const LARGE_RING_STEPS = 240;
 
-export function timerOf(node: string, countdown: Countdown): Timer | null {
+export function currentTimer(node: string, countdown: Countdown): Timer | null {
   const { snapshot } = useCluster.getState();
   return countdown === 'down'
     ? downTimer(nodeOfMachine(snapshot, node), virtualNow())
@@ -32,9 +32,9 @@ export function ElectionRing({ node, isLarge = false }: { node: string; isLarge?
   useLayoutEffect(() => {
     let shown = -1;
     const draw = (): void => {
-      const timer = timerOf(node, 'election');
-      const share = timer ? timer.left / ((isLarge && timer.longest) || timer.total) : 0;
-      const steps = Math.round(Math.max(0, Math.min(1, share)) * length);
+      const timer = currentTimer(node, 'election');
+      const remainingShare = timer ? timer.left / ((isLarge && timer.longest) || timer.total) : 0;
+      const steps = Math.round(Math.max(0, Math.min(1, remainingShare)) * length);
       if (steps !== shown) arc.current?.setAttribute('stroke-dasharray', `${steps} ${length}`);
       shown = steps;
     };
@@ -64,7 +64,7 @@ export function ElectionRing({ node, isLarge = false }: { node: string; isLarge?
 interface CountdownProps {
   node: string;
   countdown: Countdown;
-  /** The placeholder `TIME` in it is replaced by the remaining seconds. */
+  /** The placeholder `TIME_PLACEHOLDER` in it is replaced by the remaining seconds. */
   text: string;
 }
 
@@ -73,10 +73,11 @@ export function CountdownText({ node, countdown, text }: CountdownProps): JSX.El
   useLayoutEffect(() => {
     let shown = -1;
     const draw = (): void => {
-      const left = timerOf(node, countdown)?.left ?? 0;
-      if (left > 0) tickAfter(left % 1e6);
-      const seconds = Math.ceil(left / 1e6);
-      if (seconds !== shown && element.current) element.current.textContent = text.replace(TIME, secondsText(left));
+      const remaining = currentTimer(node, countdown)?.left ?? 0;
+      if (remaining > 0) tickAfter(remaining % 1e6);
+      const seconds = Math.ceil(remaining / 1e6);
+      if (seconds !== shown && element.current)
+        element.current.textContent = text.replace(TIME_PLACEHOLDER, secondsText(remaining));
       shown = seconds;
     };
     draw();

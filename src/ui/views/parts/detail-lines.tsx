@@ -11,14 +11,14 @@ export function DetailLines({ details }: { details: readonly Detail[] }): JSX.El
     return (
       <div key={`${icon} ${text}`} className={`part-line ${icon === 'ban' ? 'font-bold text-danger' : ''}`}>
         {Icon && <Icon aria-hidden="true" />}
-        <TailFirst text={text} separator={icon ? '/' : '→'} />
+        <PrefixTruncated text={text} separator={icon ? '/' : '→'} />
       </div>
     );
   });
 }
 
 /** Truncates the part before `separator` first, because the part after it is more distinctive. */
-function TailFirst({ text, separator }: { text: string; separator: string }): JSX.Element {
+function PrefixTruncated({ text, separator }: { text: string; separator: string }): JSX.Element {
   const prefix = text.slice(0, Math.max(0, text.indexOf(separator)));
   return (
     <span className="flex min-w-0">

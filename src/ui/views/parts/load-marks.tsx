@@ -5,7 +5,7 @@ import { useShallow } from 'zustand/react/shallow';
 import { useCluster } from '../../state/cluster-store.ts';
 import type { Box } from '../../state/geometry.ts';
 import { machineNamed } from '../../state/rows.ts';
-import { isFull, LONG_QUEUE, loadOf, loadsOn, percentText, queueText, totalOf } from '../../state/task-loads.ts';
+import { isSaturated, LONG_QUEUE, loadOf, loadsOn, percentText, queueText, totalOf } from '../../state/task-loads.ts';
 import { BusyBar } from '../canvas/busy-bar.tsx';
 import { boxStyle } from '../canvas/geometry.ts';
 import { useHueStyle } from '../canvas/hue-style.ts';
@@ -13,11 +13,11 @@ import { LabelledMark } from './labelled-mark.tsx';
 import { QUEUE } from './sizes.ts';
 import type { Tile } from './tile.ts';
 
-const FIGURE = { alone: 22, withWord: 78 } as const;
+const COUNT_WIDTH = { alone: 22, withWord: 78 } as const;
 /** More cores share one box. */
-const MOST_CORES = 8;
+const MAX_CORE_BOXES = 8;
 /** A smaller share of a core has no room for its task's number. */
-const NUMBERED_SHARE = 0.3;
+const MIN_NUMBERED_SHARE = 0.3;
 
 /** A task's CPU bar: with a percentage if `hasFigure`, and else along the lower edge of its tile. */
 export function BusyMeter({ tile, hasFigure }: { tile: Tile; hasFigure?: boolean }): JSX.Element {
@@ -26,7 +26,7 @@ export function BusyMeter({ tile, hasFigure }: { tile: Tile; hasFigure?: boolean
   return (
     <span className="flex grow items-center font-semibold">
       <BusyBar busy={busy} className="h-2 flex-1" />
-      <span className="w-[2.6em] text-right">{isFull(busy) ? t`full` : percentText(busy)}</span>
+      <span className="w-[2.6em] text-right">{isSaturated(busy) ? t`full` : percentText(busy)}</span>
     </span>
   );
 }
@@ -46,8 +46,8 @@ export function TaskQueue({ tiles, room }: { tiles: readonly Tile[]; room?: Box 
       </span>
     );
   const { pitch } = QUEUE;
-  const hasWord = room.w >= FIGURE.withWord + 8 * pitch;
-  const columns = Math.max(1, Math.floor((room.w - (hasWord ? FIGURE.withWord : FIGURE.alone)) / pitch));
+  const hasWord = room.w >= COUNT_WIDTH.withWord + 8 * pitch;
+  const columns = Math.max(1, Math.floor((room.w - (hasWord ? COUNT_WIDTH.withWord : COUNT_WIDTH.alone)) / pitch));
   const rows = Math.floor(room.h / pitch);
   const dots = Array.from(
     { length: Math.min(waiting, columns * rows) },
@@ -73,15 +73,15 @@ export function Cores({ node, tiles, isWide }: { node: string; tiles: readonly T
   const used = useCluster(
     useShallow(({ snapshot }) => tiles.map((one) => loadOf(snapshot, one.container)?.cores ?? 0)),
   );
-  const boxes = total > MOST_CORES ? 1 : Math.ceil(total);
+  const boxes = total > MAX_CORE_BOXES ? 1 : Math.ceil(total);
   // The tasks lie end to end, so one can reach from a box into the next.
-  const edge = (task: number, box: number): number => {
+  const startInBox = (task: number, box: number): number => {
     const before = used.slice(0, task).reduce((sum, cores) => sum + cores, 0);
     return Math.max(0, Math.min(1, (before * boxes) / total - box));
   };
   const cores = plural(total, { one: '# CPU', other: '# CPUs' });
   const percent = percentText(Math.min(1, share));
-  const label = isFull(share)
+  const label = isSaturated(share)
     ? `${t`All CPUs busy`}. ${t`Its tasks use all of its CPUs. Another task here would only share them.`}`
     : t`${cores}, ${percent} busy`;
   return (
@@ -89,17 +89,17 @@ export function Cores({ node, tiles, isWide }: { node: string; tiles: readonly T
       label={label}
       data-layer="tasks"
       data-drawing="cores"
-      data-cores={isFull(share) ? 'full' : share}
+      data-cores={isSaturated(share) ? 'full' : share}
       className="part-line cores"
     >
       {[...Array(boxes).keys()].map((box) => (
         <i key={box}>
           {tiles.map((tile, at) => (
-            <CoreShare key={tile.ref} tile={tile} share={edge(at + 1, box) - edge(at, box)} />
+            <CoreShare key={tile.ref} tile={tile} share={startInBox(at + 1, box) - startInBox(at, box)} />
           ))}
         </i>
       ))}
-      <span data-wide={isWide || undefined}>{isWide && isFull(share) ? t`All CPUs busy` : cores}</span>
+      <span data-wide={isWide || undefined}>{isWide && isSaturated(share) ? t`All CPUs busy` : cores}</span>
     </LabelledMark>
   );
 }
@@ -109,7 +109,7 @@ function CoreShare({ tile, share }: { tile: Tile; share: number }): JSX.Element 
   if (share === 0) return null;
   return (
     <b className="core-share" style={{ ...hue, width: `${100 * share}%` }}>
-      {share >= NUMBERED_SHARE && tile.initial}
+      {share >= MIN_NUMBERED_SHARE && tile.initial}
     </b>
   );
 }

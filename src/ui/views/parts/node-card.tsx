@@ -3,7 +3,7 @@
 import type { ComponentProps, JSX } from 'react';
 import { NodePowerButton } from '../canvas/controls/power-button.tsx';
 import { boxStyle } from '../canvas/geometry.ts';
-import { TIME } from '../canvas/node-line.ts';
+import { TIME_PLACEHOLDER } from '../canvas/node-line.ts';
 import type { CardHead, CardNode } from './card-head.ts';
 import { CountdownText } from './clocks.tsx';
 import type { Highlight } from './highlight.ts';
@@ -57,13 +57,13 @@ export function NodeCard({
       </button>
       <RoleBadge node={node} button={badgeButton} style={boxStyle(head.badge)} />
       <div
-        data-layer={line.isOfRaft ? 'managers' : undefined}
-        data-tone={line.tone === 'plain' && node.isManager && line.isOfRaft ? 'accent' : line.tone}
+        data-layer={line.isRaftOnly ? 'managers' : undefined}
+        data-tone={line.tone === 'plain' && node.isManager && line.isRaftOnly ? 'accent' : line.tone}
         data-hint={line.hint === node.role ? roleHint(node) : line.hint}
         className="node-status"
         style={boxStyle(head.status)}
       >
-        {head.statusText.includes(TIME) ? (
+        {head.statusText.includes(TIME_PLACEHOLDER) ? (
           <CountdownText node={name} countdown="election" text={head.statusText} />
         ) : (
           head.statusText

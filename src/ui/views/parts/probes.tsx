@@ -6,15 +6,15 @@ import type { ProbeResult } from '../../../protocol/snapshot.ts';
 import { useDrawings } from '../../state/drawings.ts';
 
 export function probesText(probes: readonly ProbeResult[]): string {
-  const words = { passed: t`succeeded`, failed: t`failed`, ignored: t`failed in the start period` };
-  const results = probes.map((result) => words[result]).join(', ');
+  const resultTexts = { passed: t`succeeded`, failed: t`failed`, ignored: t`failed in the start period` };
+  const results = probes.map((result) => resultTexts[result]).join(', ');
   return results ? t`Latest health checks: ${results}` : t`No health check has finished yet`;
 }
 
 /** Without room, the marks shrink to a bar along the tile's right edge. */
 export function Probes({ probes, hasRoom }: { probes: readonly ProbeResult[]; hasRoom: boolean }): JSX.Element | null {
-  const isAsked = useDrawings(({ probe }) => probe !== undefined);
-  if (!isAsked && probes.every((result) => result === 'passed')) return null;
+  const isRequested = useDrawings(({ probe }) => probe !== undefined);
+  if (!isRequested && probes.every((result) => result === 'passed')) return null;
   return (
     <span
       role="img"

@@ -1,16 +1,24 @@
 /** Pixel sizes of cards (node boxes) and tiles (task boxes), for layout, DOM and canvas. `type` is a font size. */
 
 /** No text in a diagram is smaller. */
-export const SMALL_TYPE = 13;
-export const LINE = 17;
+export const SMALL_FONT_SIZE = 13;
+export const LINE_HEIGHT = 17;
 /** The side of the smallest click target, such as a task's kill button. */
-export const TARGET = 24;
+export const MIN_TARGET_SIZE = 24;
 
 /** A task has two lines, one line, or only a square. */
 export const TILE_SIZES = {
   large: { height: 42, gap: 4, radius: 10, inset: 6, icon: 24, spacing: 6, type: 15 },
-  line: { height: 26, gap: 3, radius: 8, inset: 3, icon: 20, spacing: 4, type: SMALL_TYPE },
-  square: { height: TARGET, gap: 3, radius: 7, inset: 0, icon: TARGET, spacing: 0, type: SMALL_TYPE },
+  line: { height: 26, gap: 3, radius: 8, inset: 3, icon: 20, spacing: 4, type: SMALL_FONT_SIZE },
+  square: {
+    height: MIN_TARGET_SIZE,
+    gap: 3,
+    radius: 7,
+    inset: 0,
+    icon: MIN_TARGET_SIZE,
+    spacing: 0,
+    type: SMALL_FONT_SIZE,
+  },
 } as const;
 export type TileSize = keyof typeof TILE_SIZES;
 
@@ -27,6 +35,6 @@ export const CARD_FORMS = {
   wide: { radius: 14, padding: 10, badge: 36, type: 18, head: 64 },
   narrow: { radius: 12, padding: 5, badge: 28, type: 15, head: 56 },
   row: { radius: 12, padding: 6, badge: 30, type: 16, head: 28 },
-  slim: { radius: 10, padding: 4, badge: 26, type: SMALL_TYPE, head: 32 },
+  slim: { radius: 10, padding: 4, badge: 26, type: SMALL_FONT_SIZE, head: 32 },
 } as const;
 export type CardForm = keyof typeof CARD_FORMS;

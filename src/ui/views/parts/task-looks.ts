@@ -3,7 +3,7 @@ import { serviceIdentity } from '../../look/identity.ts';
 import { type Palette, palettes, type Theme } from '../../look/palette.ts';
 import type { TaskLook } from '../canvas/task-condition.ts';
 
-interface Style {
+interface LookStyle {
   /** `hue` is the service's colour: a tint of it on a tile, and all of it on a square. */
   surface: 'hue' | keyof Palette;
   /** `faded` is a lighter red. */
@@ -17,7 +17,7 @@ interface Style {
   isAlarming?: true;
 }
 
-export const TASK_LOOKS: Record<TaskLook, Style> = {
+export const TASK_LOOKS: Record<TaskLook, LookStyle> = {
   pending: { surface: 'card', edge: 'hue', width: 1.5, isDashed: true },
   starting: { surface: 'card', edge: 'hue', width: 1.5, isDashed: true },
   running: { surface: 'hue', edge: 'hue', width: 1 },
@@ -52,7 +52,7 @@ export interface TaskPaint {
   stripe: string;
 }
 
-interface Painted {
+interface PaintedTask {
   look: TaskLook;
   hueIndex: number;
   /** A running task of the old version is paler. */
@@ -61,7 +61,7 @@ interface Painted {
 
 /** Returns a tile's colours. `colourOf` resolves a token to a CSS variable (DOM) or to its value (canvas). */
 export function taskPaint(
-  { look, hueIndex, outdated }: Painted,
+  { look, hueIndex, outdated }: PaintedTask,
   isSquare: boolean,
   theme: Theme,
   colourOf: (token: keyof Palette) => string,
@@ -73,13 +73,13 @@ export function taskPaint(
   const isOld = outdated && look === 'running';
   const surface = isOld && !isSquare ? 'card' : style.surface;
   const isSolid = isSquare && surface === 'hue' && !isOld && !style.isDashed;
-  const tinted = isSolid ? hue.fill : mixed(hue.fill, card, hue.isDeep ? tint.deep : tint.bright);
+  const tinted = isSolid ? hue.fill : mixColours(hue.fill, card, hue.isDeep ? tint.deep : tint.bright);
   const ink = isSolid ? hue.ink : colourOf(style.ink ?? 't1');
   return {
     surface: surface === 'hue' ? tinted : colourOf(surface),
     edge:
       style.edge === 'hue' || style.edge === 'faded'
-        ? mixed(style.edge === 'hue' ? hue.edge : danger, card, tint.edge)
+        ? mixColours(style.edge === 'hue' ? hue.edge : danger, card, tint.edge)
         : colourOf(style.edge),
     width: style.width,
     isDashed: style.isDashed === true,
@@ -91,8 +91,10 @@ export function taskPaint(
   };
 }
 
-function mixed(colour: string, ground: string, share: number): string {
+function mixColours(colour: string, background: string, share: number): string {
   const channel = (hex: string, at: number): number => Number.parseInt(hex.slice(at, at + 2), 16);
-  const channels = [1, 3, 5].map((at) => Math.round(channel(colour, at) * share + channel(ground, at) * (1 - share)));
+  const channels = [1, 3, 5].map((at) =>
+    Math.round(channel(colour, at) * share + channel(background, at) * (1 - share)),
+  );
   return `#${channels.map((value) => value.toString(16).padStart(2, '0')).join('')}`;
 }

@@ -1,16 +1,16 @@
 /** Passes a task tile's colours and sizes to `parts.css` as custom properties. */
 import type { CSSProperties } from 'react';
-import { hueMark } from '../../look/identity.ts';
+import { huePattern } from '../../look/identity.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { TILE_SIZES, type TileSize } from './sizes.ts';
 import { taskPaint } from './task-looks.ts';
 
-const propertyOf = (token: string): string =>
+const cssVariableOf = (token: string): string =>
   `var(--${token.replace(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)})`;
 
 export function useTaskStyle(task: Parameters<typeof taskPaint>[0], size: TileSize): CSSProperties {
   const theme = useCluster((state) => state.theme);
-  const paint = taskPaint(task, size === 'square', theme, propertyOf);
+  const paint = taskPaint(task, size === 'square', theme, cssVariableOf);
   const { radius, inset, icon, spacing } = TILE_SIZES[size];
   return {
     '--surface': paint.surface,
@@ -20,7 +20,7 @@ export function useTaskStyle(task: Parameters<typeof taskPaint>[0], size: TileSi
     '--chip': paint.chip,
     '--chip-ink': paint.chipInk,
     '--stripe': paint.stripe,
-    '--mark': hueMark(task.hueIndex),
+    '--mark': huePattern(task.hueIndex),
     '--radius': `${radius}px`,
     '--inset': `${inset}px`,
     '--icon': `${icon}px`,

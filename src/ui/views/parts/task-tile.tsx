@@ -6,7 +6,7 @@ import type { ComponentProps, JSX, ReactNode } from 'react';
 import { killContainer, killTask } from '../../actions/quick-actions.ts';
 import { Tooltip } from '../../components/tooltip.tsx';
 import type { Box } from '../../state/geometry.ts';
-import { heldText } from '../../state/held-data.ts';
+import { heldDataText } from '../../state/held-data.ts';
 import { splitRef } from '../../state/rows.ts';
 import { DetailLines } from './detail-lines.tsx';
 import type { Highlight } from './highlight.ts';
@@ -32,7 +32,11 @@ export function TaskTile({ tile, face, queue, highlight, canKill, style, childre
   const { name, look, details, probes } = tile;
   const { size, lines, state } = face;
   const description = `${name}, ${tile.states[0]}`;
-  const facts = [...(tile.holds ? [heldText(tile.holds)] : []), ...tile.facts, ...(probes ? [probesText(probes)] : [])];
+  const facts = [
+    ...(tile.holds ? [heldDataText(tile.holds)] : []),
+    ...tile.tooltipLines,
+    ...(probes ? [probesText(probes)] : []),
+  ];
   return (
     <div
       {...rest}

@@ -1,10 +1,10 @@
 /** Decides what fits on a tile (a task's box), its "face": first the name, then an unusual state, then the icon. */
 import { t } from '@lingui/core/macro';
-import { heldText } from '../../state/held-data.ts';
-import { fitting, rulerOf } from '../canvas/fit-words.ts';
+import { heldDataText } from '../../state/held-data.ts';
+import { firstThatFits, rulerOf } from '../canvas/fit-text.ts';
 import type { Measure } from '../canvas/geometry.ts';
 import { wordsOf, wrapName } from '../canvas/short-names.ts';
-import { PROBES_WIDTH, SMALL_TYPE, TARGET, TILE_SIZES, type TileSize } from './sizes.ts';
+import { MIN_TARGET_SIZE, PROBES_WIDTH, SMALL_FONT_SIZE, TILE_SIZES, type TileSize } from './sizes.ts';
 import type { Tile } from './tile.ts';
 
 export interface TileFace {
@@ -27,18 +27,18 @@ const METER_WIDTH = 64;
 export const squareFace = ({ initial }: Tile): TileFace => ({
   size: 'square',
   lines: initial ? [initial] : [],
-  type: SMALL_TYPE,
+  type: SMALL_FONT_SIZE,
   icon: initial ? null : 'kind',
   state: '',
 });
 
 export const squareWidth = ({ initial }: Tile, measure: Measure): number =>
-  Math.max(TILE_SIZES.square.height, Math.ceil(measure(initial, SMALL_TYPE, 700)) + 3);
+  Math.max(TILE_SIZES.square.height, Math.ceil(measure(initial, SMALL_FONT_SIZE, 700)) + 3);
 
 /** Returns the width at which a tile of one line shows its icon and its name. */
-export function lineWidth({ label }: Pick<Tile, 'label'>, measure: Measure): number {
+export function lineTileWidth({ label }: Pick<Tile, 'label'>, measure: Measure): number {
   const { inset, icon, spacing } = TILE_SIZES.line;
-  return Math.ceil(inset + icon + spacing + measure(label, SMALL_TYPE, 700) + END_INSET + 1);
+  return Math.ceil(inset + icon + spacing + measure(label, SMALL_FONT_SIZE, 700) + END_INSET + 1);
 }
 
 /** Returns null if the name does not fit. `hasButton` reserves space for a kill button, even if there is none now. */
@@ -50,53 +50,54 @@ export function tileFace(
   hasButton = true,
 ): TileFace | null {
   const { inset, icon, spacing, type } = TILE_SIZES[size];
-  const roomOf = (hasIcon: boolean, hasEnd: boolean): number =>
-    width - (hasIcon ? inset + icon + spacing : END_INSET + 1) - (hasEnd ? TARGET - 2 : END_INSET);
+  const textWidthOf = (hasIcon: boolean, hasEnd: boolean): number =>
+    width - (hasIcon ? inset + icon + spacing : END_INSET + 1) - (hasEnd ? MIN_TARGET_SIZE - 2 : END_INSET);
   const faces = [true, false].flatMap((hasIcon): TileFace | [] => {
-    const name = nameIn(tile.label, roomOf(hasIcon, hasButton), size === 'large' ? type : null, measure);
+    const name = fitName(tile.label, textWidthOf(hasIcon, hasButton), size === 'large' ? type : null, measure);
     if (!name) return [];
-    const beside = size === 'line' ? measure(`${tile.label} · `, SMALL_TYPE, 700) : 0;
-    const room = roomOf(hasIcon, hasButton && tile.canBeKilled) - beside;
-    return { size, ...name, icon: hasIcon ? 'kind' : null, ...secondPart(tile, size, room, measure) };
+    const nameWidth = size === 'line' ? measure(`${tile.label} · `, SMALL_FONT_SIZE, 700) : 0;
+    const maxWidth = textWidthOf(hasIcon, hasButton && tile.canBeKilled) - nameWidth;
+    return { size, ...name, icon: hasIcon ? 'kind' : null, ...fitState(tile, size, maxWidth, measure) };
   });
-  const needsWord = tile.look !== 'running' || tile.version !== undefined;
-  const lossOf = ({ lines, state }: TileFace): number => lines.length + (needsWord && !state ? 2 : 0);
-  const [best] = faces.sort((a, b) => lossOf(a) - lossOf(b));
+  const needsStateText = tile.look !== 'running' || tile.version !== undefined;
+  const penaltyOf = ({ lines, state }: TileFace): number => lines.length + (needsStateText && !state ? 2 : 0);
+  const [best] = faces.sort((a, b) => penaltyOf(a) - penaltyOf(b));
   return best?.icon && tile.look !== 'running' && !best.state ? { ...best, icon: 'state' } : (best ?? null);
 }
 
 /** Fits a name into `maxWidth`, or returns null. Only a large tile has a `maxFontSize` and may use a second line. */
-function nameIn(
+function fitName(
   label: string,
-  room: number,
-  largest: number | null,
+  maxWidth: number,
+  maxFontSize: number | null,
   measure: Measure,
 ): Pick<TileFace, 'lines' | 'type'> | null {
-  const type = [largest ?? SMALL_TYPE, SMALL_TYPE].find((one) => measure(label, one, 700) <= room);
+  const type = [maxFontSize ?? SMALL_FONT_SIZE, SMALL_FONT_SIZE].find((one) => measure(label, one, 700) <= maxWidth);
   if (type) return { lines: [label], type };
-  const fits = (line: string): boolean => measure(line, SMALL_TYPE, 700) <= room;
-  const lines = largest && wordsOf(label).every(fits) ? wrapName(label, fits) : [];
-  return lines.length === 2 ? { lines, type: SMALL_TYPE } : null;
+  const fits = (line: string): boolean => measure(line, SMALL_FONT_SIZE, 700) <= maxWidth;
+  const lines = maxFontSize && wordsOf(label).every(fits) ? wrapName(label, fits) : [];
+  return lines.length === 2 ? { lines, type: SMALL_FONT_SIZE } : null;
 }
 
-function secondPart(
+function fitState(
   tile: Tile,
   size: TileSize,
-  room: number,
+  maxWidth: number,
   measure: Measure,
 ): Pick<TileFace, 'state' | 'hasProbeRoom' | 'hasMeterRoom'> {
   const isSteady = tile.look === 'running' && !tile.version && !tile.holds;
   const hasFailedProbe = tile.probes?.some((result) => result !== 'passed');
-  if (tile.load && size === 'large' && isSteady && !hasFailedProbe && room >= METER_WIDTH)
+  if (tile.load && size === 'large' && isSteady && !hasFailedProbe && maxWidth >= METER_WIDTH)
     return { state: '', hasMeterRoom: true };
-  const stateIn = (width: number): string => fitting(statesOf(tile), width, rulerOf(measure, SMALL_TYPE, 600)) ?? '';
-  const besideProbes = stateIn(room - PROBES_WIDTH);
-  const hasProbeRoom = tile.probes !== undefined && room >= PROBES_WIDTH && (isSteady || besideProbes !== '');
-  return { state: hasProbeRoom ? besideProbes : stateIn(room), hasProbeRoom };
+  const stateTextWithin = (width: number): string =>
+    firstThatFits(stateTextsOf(tile), width, rulerOf(measure, SMALL_FONT_SIZE, 600)) ?? '';
+  const besideProbes = stateTextWithin(maxWidth - PROBES_WIDTH);
+  const hasProbeRoom = tile.probes !== undefined && maxWidth >= PROBES_WIDTH && (isSteady || besideProbes !== '');
+  return { state: hasProbeRoom ? besideProbes : stateTextWithin(maxWidth), hasProbeRoom };
 }
 
 /** Returns the wordings of a tile's state, longest first. */
-function statesOf({ look, states: all, isPlain, version, generation, holds, image }: Tile): string[] {
+function stateTextsOf({ look, states: all, isPlain, version, generation, holds, image }: Tile): string[] {
   // A replacement says that it is new, because a task never moves.
   const states = !isPlain ? all : generation === 'new' ? [t`new`] : [];
   // "Running" alone would not tell it from its replacement.
@@ -106,7 +107,7 @@ function statesOf({ look, states: all, isPlain, version, generation, holds, imag
     const versions = !version ? [] : look === 'failed' ? [image, image.replace(/^.*:/, ':'), version] : [version];
     return [...versions.flatMap((one) => states.map((state) => `${one} · ${state}`)), ...states];
   }
-  const held = holds ? [heldText(holds)] : [];
+  const held = holds ? [heldDataText(holds)] : [];
   const both = held.flatMap((data) => states.map((state) => `${state}, ${data}`));
   // A store's contents say more than that it runs, but less than its version during an update.
   return version ? [...held.map((data) => `${version}, ${data}`), version] : [...both, ...held, ...states];

@@ -36,7 +36,7 @@ export interface Tile extends TaskCondition {
   /** The image without its registry and namespace. */
   image: string;
   /** Image, error and other facts for the tooltip. */
-  facts: string[];
+  tooltipLines: string[];
   /** It runs an image other than the one its service now specifies. */
   outdated: boolean;
   /** The scheduler has found no node for it. */
@@ -58,7 +58,7 @@ export interface Tile extends TaskCondition {
 }
 
 /** The colour and label that all tiles of a service share. */
-export type ServiceLook = Pick<Tile, 'hueIndex' | 'label'>;
+export type ServiceStyle = Pick<Tile, 'hueIndex' | 'label'>;
 
 export interface TaskContext {
   condition: TaskCondition;
@@ -93,7 +93,7 @@ export function taskTile(task: TaskView, context: TaskContext): Tile {
     kind: kindOf(task.image),
     ...(showsImage && condition.look === 'running' ? { look: 'running', states: imageNames(task.image) } : condition),
     image: shortImage(task.image),
-    facts: [task.image, ports && t`Host ports: ${ports}`, task.err, condition.belief ?? ''].filter(Boolean),
+    tooltipLines: [task.image, ports && t`Host ports: ${ports}`, task.err, condition.belief ?? ''].filter(Boolean),
     outdated,
     ...(showsImage && machine && { version: versionOf(task.image, outdated) }),
     unplaceable: isUnplaceable(task),
@@ -133,17 +133,17 @@ function versionOf(image: string, isOutdated: boolean): string {
 
 /**
  * Returns the tile of a container that no known task accounts for: one started by `docker run` or Compose, or a task's
- * container while no manager is left to describe the task. `lookOf` recalls a service by its name.
+ * container while no manager is left to describe the task. `styleOf` recalls a service by its name.
  */
 export function containerTile(
   container: ContainerView,
   machine: MachineView,
   networksOf: TaskContext['networksOf'],
-  lookOf: (service: string) => ServiceLook | undefined,
+  styleOf: (service: string) => ServiceStyle | undefined,
 ): Tile {
   const { id, compose, taskId } = container;
   const [, service, slot = ''] = (taskId !== null && /^(.+)\.([^.]+)\.[^.]+$/.exec(container.name)) || [];
-  const known = service ? lookOf(service) : undefined;
+  const known = service ? styleOf(service) : undefined;
   const initial = /^\d+$/.test(slot) ? slot : '';
   const withSlot = (prefix: string): string => (initial ? `${prefix}.${initial}` : prefix);
   const name = service ? withSlot(service) : compose ? `${compose.service}-${compose.number}` : container.name;
@@ -158,7 +158,10 @@ export function containerTile(
     kind: kindOf(container.image),
     ...containerCondition(container, machine),
     image: shortImage(container.image),
-    facts: [container.image, ...(taskId === null ? [t`A standalone container: the swarm does not manage it.`] : [])],
+    tooltipLines: [
+      container.image,
+      ...(taskId === null ? [t`A standalone container: the swarm does not manage it.`] : []),
+    ],
     outdated: false,
     unplaceable: false,
     container: id,
@@ -170,6 +173,6 @@ export function containerTile(
 }
 
 /** Returns true if the tile is this stop on a request's route. */
-export const isTileOf = (tile: Pick<Tile, 'ref' | 'container'>, place: Place | null): boolean =>
+export const isTileAt = (tile: Pick<Tile, 'ref' | 'container'>, place: Place | null): boolean =>
   place?.is === 'container' &&
   (tile.ref === place.ref || (tile.container !== null && tile.container === place.container));

@@ -7,7 +7,7 @@ import type { JSX } from 'react';
 import { faultLabel } from '../../../course/format/fault-text.ts';
 import type { RaftSwitch } from '../../../protocol/faults.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
-import { makeMove } from '../../actions/raft-moves.ts';
+import { makeRaftMove } from '../../actions/raft-moves.ts';
 import { Menu } from '../../components/menu.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
 
@@ -17,7 +17,7 @@ export function ExperimentMenu(): JSX.Element {
     { kind: 'raft-batching', state: hold?.isBatchingOff ? 'on' : 'off' },
     { kind: 'raft-commit-rule', state: hold?.isCommitRuleOff ? 'on' : 'off' },
   ];
-  const items = moves.map((move) => ({ id: move.kind, label: faultLabel(move), onAction: () => makeMove(move) }));
+  const items = moves.map((move) => ({ id: move.kind, label: faultLabel(move), onAction: () => makeRaftMove(move) }));
   return (
     <Menu
       variant="quiet"

@@ -22,16 +22,16 @@ interface Props {
   height: number;
 }
 
-const TWO_COLUMNS = 660;
-const LEAST_LOG_WIDTH = 300;
+const TWO_COLUMNS_WIDTH = 660;
+const MIN_LOG_WIDTH = 300;
 
 export function HeldView({ managers, hold, now, width, height }: Props): JSX.Element {
   // A scene (a slide of a talk) explains the decisions itself, and asks for the logs if it needs them.
   const isScene = useGuide(({ stage }) => stage === 'scene');
-  const isRehearsed = useHiddenParts(({ hidden }) => hidden.includes('moves')) && isScene;
-  const hasLog = useRaftPanel(({ raftPanel }) => raftPanel === 'log') || !isRehearsed;
-  const isWide = width >= TWO_COLUMNS;
-  const logWidth = isWide ? Math.max(LEAST_LOG_WIDTH, Math.round(0.41 * width)) : width;
+  const isScripted = useHiddenParts(({ hidden }) => hidden.includes('moves')) && isScene;
+  const hasLog = useRaftPanel(({ raftPanel }) => raftPanel === 'log') || !isScripted;
+  const isWide = width >= TWO_COLUMNS_WIDTH;
+  const logWidth = isWide ? Math.max(MIN_LOG_WIDTH, Math.round(0.41 * width)) : width;
   const decisions = managers
     .flatMap((manager) => decisionsOf(manager, hold, now))
     .sort((a, b) => Number(b.isRefusal) - Number(a.isRefusal));
@@ -62,7 +62,7 @@ export function HeldView({ managers, hold, now, width, height }: Props): JSX.Ele
         </div>
         <ScrollRegion
           name={t`Decisions`}
-          className={`min-h-20 overflow-y-auto border-t border-line px-3 py-1.5 in-data-projector:text-large ${isWide ? 'flex-1' : 'flex-none'} ${isRehearsed ? 'hidden' : ''}`}
+          className={`min-h-20 overflow-y-auto border-t border-line px-3 py-1.5 in-data-projector:text-large ${isWide ? 'flex-1' : 'flex-none'} ${isScripted ? 'hidden' : ''}`}
         >
           <div aria-live="polite" className="space-y-1">
             {decisions.map(({ sentence, isRefusal }) => (

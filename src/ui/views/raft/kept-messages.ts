@@ -31,4 +31,4 @@ export function chartedMessages(snapshot: Snapshot | null): ChartedMessages {
   return { messages, cutOff };
 }
 
-export const isOfElection = ({ kind }: MessageView): boolean => kind.includes('vote');
+export const isElectionMessage = ({ kind }: MessageView): boolean => kind.includes('vote');

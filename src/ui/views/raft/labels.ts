@@ -11,7 +11,7 @@ export function timerText(time: Micros, timeout: Micros, digits = 1): string {
 }
 
 /** An election's message without room for a label is a square with a sign, because a dot means a heartbeat. */
-export const BALLOT = 'grid place-content-center rounded-xs border-2 text-small/none font-bold';
+export const BALLOT_CLASSES = 'grid place-content-center rounded-xs border-2 text-small/none font-bold';
 export const BALLOT_SIGNS = { request: '?', granted: '✓', denied: '−' } as const;
 
 /** Requests are filled, and replies are outlined. */

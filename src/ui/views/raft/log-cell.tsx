@@ -9,8 +9,8 @@ import type { LogColumn } from './log-columns.ts';
 import { collapsedText, entryName, rangeText, stateText } from './log-entries.ts';
 import type { EntrySize } from './log-layout.ts';
 
-const BOX = 'flex h-full flex-col justify-center rounded-control text-center';
-const NAME: Record<EntrySize, string> = {
+const CELL_CLASSES = 'flex h-full flex-col justify-center rounded-control text-center';
+const NAME_CLASSES: Record<EntrySize, string> = {
   low: 'truncate',
   normal: 'line-clamp-2',
   large: 'line-clamp-2 text-[1.25em]',
@@ -29,7 +29,7 @@ export function LogCell({ log, column, size, hasTerm }: Props & { column: LogCol
   if (entry) return <Entry log={log} entry={entry} size={size} hasTerm={hasTerm} />;
   const text = collapsedText(log, column);
   return (
-    <div data-hint={`${rangeText(column)}: ${text}`} className={`${BOX} bg-raise text-t2`}>
+    <div data-hint={`${rangeText(column)}: ${text}`} className={`${CELL_CLASSES} bg-raise text-t2`}>
       {column.kind === 'gap' && <span aria-hidden="true">…</span>}
       <span className={column.kind === 'gap' ? 'sr-only' : ''}>{text}</span>
     </div>
@@ -50,11 +50,11 @@ function Entry({ log, entry, size, hasTerm }: Props & { entry: LogEntry }): JSX.
     <div
       data-hint={`${name} (${state})`}
       data-term={term}
-      className={`${BOX} ${isCommitted ? 'border' : 'border-2 border-dashed'}`}
+      className={`${CELL_CLASSES} ${isCommitted ? 'border' : 'border-2 border-dashed'}`}
       style={{ borderColor: edge, ...colors }}
     >
       <b
-        className={`flex-none text-ellipsis font-semibold leading-[1.08] ${NAME[hasTerm && size === 'normal' ? 'low' : size]}`}
+        className={`flex-none text-ellipsis font-semibold leading-[1.08] ${NAME_CLASSES[hasTerm && size === 'normal' ? 'low' : size]}`}
       >
         {name}
       </b>

@@ -18,7 +18,7 @@ export interface ColumnCounts {
 }
 
 /** Matches the note of an entry that adds or removes a manager, or creates or scales a service. */
-const COMMAND = /^[+−] | created$| → /;
+const COMMAND_NOTE = /^[+−] | created$| → /;
 
 export const highestCommit = (logs: readonly RaftLogView[]): number =>
   Math.max(0, ...logs.map(({ commitIndex }) => commitIndex));
@@ -59,14 +59,14 @@ function chooseIndexes(logs: readonly RaftLogView[], { most, preferred }: Column
     known.slice(-1),
     diverging,
   ];
-  const inQuestion = unique([...reasons.flatMap((indexes) => indexes.slice(0, 1)), ...reasons.flat()]);
-  const count = Math.min(most, Math.max(preferred, inQuestion.length));
+  const important = unique([...reasons.flatMap((indexes) => indexes.slice(0, 1)), ...reasons.flat()]);
+  const count = Math.min(most, Math.max(preferred, important.length));
   // Beside an entry that was written by hand, the swarm's earlier entries would only distract.
-  const spare = labelled.length > 0 ? known.filter((index) => index > Math.min(...inQuestion)) : known;
+  const fillers = labelled.length > 0 ? known.filter((index) => index > Math.min(...important)) : known;
   // The entries of tasks and nodes that follow from a command would soon push it out of sight.
   const isCommand = (index: number): boolean =>
-    isListed(index) && versionsAt(logs, index).some(({ note }) => COMMAND.test(note));
-  return unique([...inQuestion, ...spare.filter(isCommand).slice(-1), ...spare.toReversed()]).slice(0, count);
+    isListed(index) && versionsAt(logs, index).some(({ note }) => COMMAND_NOTE.test(note));
+  return unique([...important, ...fillers.filter(isCommand).slice(-1), ...fillers.toReversed()]).slice(0, count);
 }
 
 const unique = (indexes: readonly number[]): number[] => [...new Set(indexes)];

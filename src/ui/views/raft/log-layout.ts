@@ -20,7 +20,7 @@ const ROW_HEIGHT = { min: 2.2, normal: 2.45, large: 4, max: 4.2 };
 const HEADER = 2.4;
 const FOOTER = 2.5;
 /** Figure 8 of the Raft paper needs this many entries side by side. */
-const LEAST_ENTRIES = 3;
+const MIN_ENTRIES = 3;
 
 export function logLayout(logs: readonly RaftLogView[], names: readonly string[], { width, height }: Size): LogLayout {
   const isNarrow = width < NARROW_BELOW;
@@ -28,15 +28,15 @@ export function logLayout(logs: readonly RaftLogView[], names: readonly string[]
   const nameWidth = Math.max(widths.name, ...names.map(({ length }) => Math.min(0.65 * length, width / 4)));
   const rowHeight = (height - HEADER - FOOTER) / names.length;
   const isLow = rowHeight < ROW_HEIGHT.normal;
-  const room = width - nameWidth - widths.prefix;
-  const fitting = (each: number): number => Math.max(LEAST_ENTRIES, Math.floor(room / each));
-  const preferred = fitting(isLow ? ENTRY_WIDTH.large : ENTRY_WIDTH.normal);
+  const entriesWidth = width - nameWidth - widths.prefix;
+  const countThatFits = (each: number): number => Math.max(MIN_ENTRIES, Math.floor(entriesWidth / each));
+  const preferred = countThatFits(isLow ? ENTRY_WIDTH.large : ENTRY_WIDTH.normal);
   const entryWidth = (columns: readonly LogColumn[]): number => {
     const count = (kind: LogColumn['kind']): number => columns.filter((column) => column.kind === kind).length;
-    return (room - count('gap') * widths.gap) / count('entry');
+    return (entriesWidth - count('gap') * widths.gap) / count('entry');
   };
-  let most = fitting(ENTRY_WIDTH.min);
-  while (most > LEAST_ENTRIES && entryWidth(logColumns(logs, { most, preferred })) < ENTRY_WIDTH.min) most--;
+  let most = countThatFits(ENTRY_WIDTH.min);
+  while (most > MIN_ENTRIES && entryWidth(logColumns(logs, { most, preferred })) < ENTRY_WIDTH.min) most--;
   const columns = logColumns(logs, { most, preferred });
   const isLarge = rowHeight >= ROW_HEIGHT.large && entryWidth(columns) >= ENTRY_WIDTH.large;
   const tracks = columns.map(({ kind }) =>

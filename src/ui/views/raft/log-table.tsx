@@ -14,8 +14,8 @@ import { LogCell } from './log-cell.tsx';
 import { highestCommit, type LogColumn } from './log-columns.ts';
 import { conflictText, copiesText, rangeText } from './log-entries.ts';
 import { type LogLayout, logLayout } from './log-layout.ts';
-import { useManagerFace } from './manager-face.ts';
-import { comparableLog, isRunning, type Manager, newestWithRole, SILENCE } from './managers.ts';
+import { useManagerSummary } from './manager-summary.ts';
+import { comparableLog, isRunning, type Manager, newestWithRole, SILENT_AFTER } from './managers.ts';
 
 interface Props {
   managers: readonly Manager[];
@@ -25,8 +25,8 @@ interface Props {
 
 const PADDING = 6;
 const FONT_SIZE = { normal: 13, presentation: 14 };
-const ROW = 'col-span-full grid grid-cols-subgrid grid-rows-1';
-const COMMIT_BAR = 'mr-px border-r-3 border-t1';
+const ROW_CLASSES = 'col-span-full grid grid-cols-subgrid grid-rows-1';
+const COMMIT_BAR_CLASSES = 'mr-px border-r-3 border-t1';
 
 export function LogTable({ managers, now, width }: Props): JSX.Element {
   const [region, { height }] = useElementSize<HTMLElement>();
@@ -34,14 +34,14 @@ export function LogTable({ managers, now, width }: Props): JSX.Element {
   const logs = managers.flatMap((manager) => comparableLog(manager) ?? []);
   const names = managers.map(({ name }) => name);
   const hasBars = logs.some(({ firstIndex }) => firstIndex > 1);
-  const room = height - (hasBars ? logs.length * BAR_HEIGHT : 0);
-  const layout = logLayout(logs, names, { width: (width - 2 * PADDING) / fontSize, height: room / fontSize });
+  const tableHeight = height - (hasBars ? logs.length * BAR_HEIGHT : 0);
+  const layout = logLayout(logs, names, { width: (width - 2 * PADDING) / fontSize, height: tableHeight / fontSize });
   const { columns, isNarrow, style } = layout;
   const commit = highestCommit(logs);
   const leader = newestWithRole(managers, 'leader');
   const isRuleOff = useCluster(({ snapshot }) => snapshot?.raftHold?.isCommitRuleOff);
   // A leader counts copies only for the entries of its own term.
-  const counted = leader?.raft.entries.find(
+  const nextToCommit = leader?.raft.entries.find(
     ({ index, term }) => index > commit && (isRuleOff || term === leader.raft.term),
   );
   const versions = columns.map(({ kind, to }) => (kind === 'entry' ? versionsAt(logs, to) : []));
@@ -51,7 +51,7 @@ export function LogTable({ managers, now, width }: Props): JSX.Element {
       {conflict && <p className="sr-only">{conflictText(conflict)}</p>}
       <table data-log className="grid leading-none" style={{ ...style, fontSize, marginInline: PADDING }}>
         <thead className="contents">
-          <tr className={`${ROW} items-end pb-0.5 whitespace-nowrap text-t2`}>
+          <tr className={`${ROW_CLASSES} items-end pb-0.5 whitespace-nowrap text-t2`}>
             <th scope="col" className="text-left font-normal">
               <span className="sr-only">{t`Manager`}</span>
               {leader && managers.length > 1 && (
@@ -76,13 +76,17 @@ export function LogTable({ managers, now, width }: Props): JSX.Element {
         </thead>
         <tbody className="contents">
           {managers.map((manager) => (
-            <tr key={manager.name} className={ROW}>
+            <tr key={manager.name} className={ROW_CLASSES}>
               <RowHeader manager={manager} leader={leader?.raft ?? null} now={now} isNarrow={isNarrow} />
               <Cells manager={manager} layout={layout} commit={commit} versions={versions} />
             </tr>
           ))}
         </tbody>
-        <Footer columns={columns} commit={commit} copies={leader && copiesText(leader, counted?.index ?? commit + 1)} />
+        <Footer
+          columns={columns}
+          commit={commit}
+          copies={leader && copiesText(leader, nextToCommit?.index ?? commit + 1)}
+        />
       </table>
       {hasBars && <LogBars managers={managers} />}
     </ScrollRegion>
@@ -129,7 +133,7 @@ function Cells(props: { manager: Manager; layout: LogLayout; commit: number; ver
         <td
           key={column.from}
           data-log-index={column.kind === 'entry' ? column.to : undefined}
-          className={`${entrySize === 'large' ? 'p-[3px]' : 'p-px'} ${column.to === commit ? COMMIT_BAR : ''}`}
+          className={`${entrySize === 'large' ? 'p-[3px]' : 'p-px'} ${column.to === commit ? COMMIT_BAR_CLASSES : ''}`}
         >
           <LogCell log={log} column={column} size={entrySize} hasTerm={versions[at]!.length > 1} />
         </td>
@@ -143,8 +147,8 @@ function RowHeader(props: { manager: Manager; leader: RaftView | null; now: Micr
   const { name, raft, isMember } = manager;
   const peer = isMember && raft !== leader ? leader?.peers.findLast(({ machine }) => machine === name) : undefined;
   // While messages are held, time passes without heartbeats.
-  const isSilent = peer && leader?.heldAt === undefined && now - peer.lastHeard > SILENCE;
-  const role = useManagerFace(name)?.role;
+  const isSilent = peer && leader?.heldAt === undefined && now - peer.lastHeard > SILENT_AFTER;
+  const role = useManagerSummary(name)?.role;
   const status = isSilent ? t`No reply` : startsAtSnapshot(manager) ? t`Got a snapshot` : role;
   return (
     <th
@@ -186,7 +190,7 @@ function Footer(props: { columns: readonly LogColumn[]; commit: number; copies: 
           <td
             colSpan={span}
             data-hint={t`Commit index: the entries left of this bar are committed`}
-            className={`pr-1 font-semibold ${COMMIT_BAR}`}
+            className={`pr-1 font-semibold ${COMMIT_BAR_CLASSES}`}
             style={{ gridColumn: `span ${span}` }}
           >
             {t`committed to ${commit}`}

@@ -4,7 +4,7 @@ import { AlarmClock, Pencil } from 'lucide-react';
 import { type JSX, useState } from 'react';
 import { WRITTEN_LABEL } from '../../../protocol/faults.ts';
 import { toggleNodePower } from '../../actions/quick-actions.ts';
-import { makeMove } from '../../actions/raft-moves.ts';
+import { makeRaftMove } from '../../actions/raft-moves.ts';
 import { Button } from '../../components/button.tsx';
 import { AnchoredPopover } from '../../components/popover.tsx';
 import { useHasLesson } from '../../state/activity/activity.ts';
@@ -24,14 +24,14 @@ interface Props {
 
 export function ManagerButtons({ manager, isOn, box, hasLabels }: Props): JSX.Element {
   const { name } = manager;
-  const isByHand = useCluster(
+  const isManual = useCluster(
     ({ snapshot, selection }) => Boolean(snapshot?.raftHold) || selection === `machine:${name}`,
   );
   // A lesson hides the moves unless its step asks for one.
   const hasLesson = useHasLesson();
   const isAllowed = useHiddenParts(({ hidden }) => !hidden.includes('moves'));
   // A square box has space for only the power button.
-  const hasMove = box.w !== box.h && isRunning(manager) && isAllowed && (isByHand || hasLesson);
+  const hasMove = box.w !== box.h && isRunning(manager) && isAllowed && (isManual || hasLesson);
   const layout = box.w > 1.5 * box.h ? '*:h-full! *:w-[calc(50%-2px)]!' : 'flex-col *:h-[calc(50%-2px)]! *:w-full!';
   const action = isOn
     ? t({ message: 'Kill', context: 'node button' })
@@ -81,7 +81,7 @@ function MoveButton({
         onClick={({ currentTarget }) =>
           mustWait
             ? setAnchor(currentTarget)
-            : makeMove({ kind: writes ? 'raft-write' : 'raft-timeout', machine: node })
+            : makeRaftMove({ kind: writes ? 'raft-write' : 'raft-timeout', machine: node })
         }
       >
         {hasLabel ? label : undefined}

@@ -53,4 +53,4 @@ export function newestWithRole(managers: readonly Manager[], role: RaftRole): (M
 }
 
 /** A follower answers every heartbeat, so two missed answers mean that the leader has lost contact. */
-export const SILENCE: Micros = 2_200_000;
+export const SILENT_AFTER: Micros = 2_200_000;

@@ -4,7 +4,7 @@ import { Fragment, type JSX, type MouseEvent, useEffect } from 'react';
 import { create } from 'zustand';
 import { linkFailureText } from '../../../diagnosis/words/reasons.ts';
 import type { MessageView } from '../../../protocol/snapshot.ts';
-import { dropMessage, makeMove, pauseForMove } from '../../actions/raft-moves.ts';
+import { dropMessage, makeRaftMove, pauseForMove } from '../../actions/raft-moves.ts';
 import { Button } from '../../components/button.tsx';
 import { AnchoredPopover } from '../../components/popover.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
@@ -13,17 +13,17 @@ import { decisionText } from './decision-text.ts';
 import { messageFields, messageTitle } from './message-text.ts';
 import { paperDifference } from './paper-differences.ts';
 
-interface Opened {
+interface OpenCard {
   anchor: Element;
   messages: readonly MessageView[];
   resume(): void;
 }
 
-const useOpened = create<{ opened: Opened | null }>()(() => ({ opened: null }));
+const useOpenCard = create<{ opened: OpenCard | null }>()(() => ({ opened: null }));
 
 /** Time is paused while the card is open. */
 export function openMessages(anchor: Element, messages: readonly MessageView[]): void {
-  useOpened.setState(({ opened }) => ({ opened: { anchor, messages, resume: opened?.resume ?? pauseForMove() } }));
+  useOpenCard.setState(({ opened }) => ({ opened: { anchor, messages, resume: opened?.resume ?? pauseForMove() } }));
 }
 
 let isKeyboardMove = false;
@@ -36,12 +36,12 @@ export function takeKeyboardMove(): boolean {
 }
 
 function close(): void {
-  useOpened.getState().opened?.resume();
-  useOpened.setState({ opened: null });
+  useOpenCard.getState().opened?.resume();
+  useOpenCard.setState({ opened: null });
 }
 
 export function MessageCard(): JSX.Element | null {
-  const { opened } = useOpened();
+  const { opened } = useOpenCard();
   useEffect(() => close, []);
   if (!opened) return null;
   return (
@@ -66,7 +66,7 @@ function Message({ message }: { message: MessageView }): JSX.Element {
   const arrival = useCluster(({ snapshot }) => snapshot?.recentMessages?.find((one) => one.id === id)?.arrival);
   const title = messageTitle(message);
   const difference = paperDifference(message, arrival?.decision);
-  const closing =
+  const thenClose =
     (act: () => void) =>
     ({ detail }: MouseEvent): void => {
       isKeyboardMove = isHeld && detail === 0;
@@ -95,11 +95,15 @@ function Message({ message }: { message: MessageView }): JSX.Element {
       {!dropped && hasMoves && (
         <div className="mt-auto flex items-center gap-2 text-small text-t2">
           {isHeld && isPending && !isBehind && (
-            <Button variant="primary" autoFocus onClick={closing(() => makeMove({ kind: 'raft-deliver', from, to }))}>
+            <Button
+              variant="primary"
+              autoFocus
+              onClick={thenClose(() => makeRaftMove({ kind: 'raft-deliver', from, to }))}
+            >
               {t`Deliver`}
             </Button>
           )}
-          <Button data-destructive variant="danger" onClick={closing(() => dropMessage(message))}>{t`Drop`}</Button>
+          <Button data-destructive variant="danger" onClick={thenClose(() => dropMessage(message))}>{t`Drop`}</Button>
           {!isPending && t`Goes back to before it arrived.`}
           {isHeld && isPending && isBehind && t`It waits behind an older message.`}
         </div>

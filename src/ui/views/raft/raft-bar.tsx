@@ -4,7 +4,7 @@ import { Check, Hand, Puzzle } from 'lucide-react';
 import type { JSX } from 'react';
 import { scenarioOfSize } from '../../../content/scenarios/scenarios.ts';
 import type { TimingProfile } from '../../../protocol/start.ts';
-import { refuse } from '../../actions/effects.ts';
+import { reportRefusal } from '../../actions/effects.ts';
 import { holdMessages } from '../../actions/raft-moves.ts';
 import { Button } from '../../components/button.tsx';
 import { Menu } from '../../components/menu.tsx';
@@ -19,7 +19,7 @@ import { ExperimentMenu } from './experiment.tsx';
 
 export function RaftBar({ count }: { count: number }): JSX.Element {
   const isHeld = useCluster(({ snapshot }) => Boolean(snapshot?.raftHold));
-  const isFree = useIsUnguided();
+  const isUnguided = useIsUnguided();
   const isScene = useGuide(({ stage }) => stage === 'scene');
   const hasMoves = useHiddenParts(({ hidden }) => !hidden.includes('moves')) && !isScene;
   const isFiltered = useFilter(({ text }) => text.trim() !== '');
@@ -28,7 +28,7 @@ export function RaftBar({ count }: { count: number }): JSX.Element {
   return (
     <div className={`ml-auto flex flex-wrap items-center justify-end gap-x-1 ${hasTools ? 'desktop:mr-7' : ''}`}>
       {isFiltered && <FilterControl />}
-      {hasMoves && isFree && (
+      {hasMoves && isUnguided && (
         <>
           <ClusterMenu count={count} isHeld={isHeld} />
           {isHeld && <ExperimentMenu />}
@@ -74,7 +74,7 @@ function ClusterMenu({ count, isHeld }: { count: number; isHeld: boolean }): JSX
     items: [3, 5].map((managers) => ({
       id: `${profile} ${managers}`,
       label: managersText(managers),
-      onAction: () => void load(managers, profile).catch((error: Error) => refuse(error.message)),
+      onAction: () => void load(managers, profile).catch((error: Error) => reportRefusal(error.message)),
     })),
   }));
   return (

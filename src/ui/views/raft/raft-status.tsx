@@ -20,19 +20,19 @@ export function RaftStatus({ managers, now }: { managers: readonly Manager[]; no
   const color = isHealthy && !refusal ? 'text-accent' : 'text-danger';
   return (
     <div data-raft-status="" className={`flex min-h-6 items-center gap-2 text-small/3.5 font-semibold ${color}`}>
-      <Pips tally={tally} />
+      <QuorumCircles tally={tally} />
       {refusal ?? text}
     </div>
   );
 }
 
 /** One circle per member, with a bar after the last one that a majority needs. */
-function Pips({ tally: { yes, no, members } }: { tally: Tally }): JSX.Element {
+function QuorumCircles({ tally: { yes, no, members } }: { tally: Tally }): JSX.Element {
   const quorum = majorityOf(members.length);
-  const open = without(members, [...yes, ...no]);
+  const undecided = without(members, [...yes, ...no]);
   return (
     <span aria-hidden="true" className="flex max-w-1/2 flex-none flex-wrap items-center gap-0.5">
-      {[...yes, ...open, ...no].map((name, index) => (
+      {[...yes, ...undecided, ...no].map((name, index) => (
         <span
           // biome-ignore lint/suspicious/noArrayIndexKey: a host can be a member twice.
           key={index}
@@ -45,7 +45,7 @@ function Pips({ tally: { yes, no, members } }: { tally: Tally }): JSX.Element {
         >
           {index < yes.length ? (
             <Check size={16} strokeWidth={3} className="rounded-full bg-accent p-0.5 text-on-inverse" />
-          ) : index >= yes.length + open.length ? (
+          ) : index >= yes.length + undecided.length ? (
             <X size={16} strokeWidth={3} className="rounded-full border border-danger p-0.5 text-danger" />
           ) : (
             <span className="block size-4 rounded-full border border-line2" />

@@ -23,20 +23,20 @@ import { MessageCard } from './message-card.tsx';
 import { RaftBar } from './raft-bar.tsx';
 import { RaftStatus } from './raft-status.tsx';
 import { Ring } from './ring.tsx';
-import { detailsWidthBeside, leastRingHeight } from './ring-room.ts';
+import { detailsWidthBeside, minRingHeight } from './ring-space.ts';
 
 /** In a taller region, the chart and the log are both shown. */
-const BOTH_PANELS = 620;
+const BOTH_PANELS_HEIGHT = 620;
 /** The height of the row of controls. On a phone, the count of managers has a line of its own. */
-const BAR = { desktop: 30, phone: 68 };
+const BAR_HEIGHT = { desktop: 30, phone: 68 };
 /** The row's controls keep this far from the two edges of the details, in sum. */
 const BAR_INSETS = 22;
 /** The ring's best and least height where the chart stands below it. */
-const STACKED = { desktop: { best: 290, least: 188 }, phone: { best: 290, least: 250 } };
+const STACKED_RING_HEIGHT = { desktop: { best: 290, least: 188 }, phone: { best: 290, least: 250 } };
 /** The tabs, the header and three rows of the chart. */
-const LEAST_DETAILS = 140;
+const MIN_DETAILS_HEIGHT = 140;
 /** The space for the scroll cue, which would otherwise cover a timer, and on a phone the tabs. */
-const SCROLL_CUE = { desktop: 14, phone: 46 };
+const SCROLL_CUE_HEIGHT = { desktop: 14, phone: 46 };
 
 export default function RaftView(): JSX.Element {
   return (
@@ -54,7 +54,7 @@ function Panels(): JSX.Element {
   // Followers count as silent after two seconds, so half-second steps are precise enough.
   const now = useCluster((state) => Math.floor((state.snapshot?.now ?? 0) / 500_000) * 500_000);
   const managers = useMemo(() => managersOf({ machines: machines ?? [], quorum }), [machines, quorum]);
-  const isAbandoned = useCluster(({ snapshot }) => snapshot !== null && hasNoRunningManager(snapshot));
+  const hasLostAllManagers = useCluster(({ snapshot }) => snapshot !== null && hasNoRunningManager(snapshot));
   const hasLesson = useHasLesson();
   const hold = useCluster((state) => state.snapshot?.raftHold);
   // Another cluster or branch reuses the ids of messages.
@@ -73,9 +73,11 @@ function Panels(): JSX.Element {
       {managers.length === 0 ? (
         <div className="grid size-full place-content-center gap-2 px-6 text-center">
           <p className="text-large font-semibold">
-            {isAbandoned ? t`The swarm has no manager left.` : t`There are no managers yet.`}
+            {hasLostAllManagers ? t`The swarm has no manager left.` : t`There are no managers yet.`}
           </p>
-          {!hasLesson && !isAbandoned && <p className="text-t2">{t`Run docker swarm init to create the first one.`}</p>}
+          {!hasLesson && !hasLostAllManagers && (
+            <p className="text-t2">{t`Run docker swarm init to create the first one.`}</p>
+          )}
         </div>
       ) : (
         width > 0 && (hold ? <HeldView {...shared} hold={hold} /> : <RunningView {...shared} />)
@@ -93,14 +95,14 @@ interface PanelProps {
 function RunningView({ managers, now, width, height }: PanelProps & Size): JSX.Element {
   const device = useIsPhone() ? 'phone' : 'desktop';
   const count = managers.length;
-  const room = height - BAR[device];
-  const detailsWidth = useMemo(() => detailsWidthBeside(count, width, room), [count, width, room]);
-  const leastHeight = useMemo(() => leastRingHeight(count, width), [count, width]);
+  const freeHeight = height - BAR_HEIGHT[device];
+  const detailsWidth = useMemo(() => detailsWidthBeside(count, width, freeHeight), [count, width, freeHeight]);
+  const leastHeight = useMemo(() => minRingHeight(count, width), [count, width]);
   const tab = useRaftPanel((state) => state.raftPanel);
   const [collapse, setCollapse] = useState(true);
   const isScene = useGuide(({ stage }) => stage === 'scene');
   const isWide = detailsWidth !== null;
-  const showsBoth = isWide && height >= BOTH_PANELS;
+  const showsBoth = isWide && height >= BOTH_PANELS_HEIGHT;
   const controls = (
     <>
       {!showsBoth && <DetailTabs />}
@@ -149,11 +151,11 @@ function RunningView({ managers, now, width, height }: PanelProps & Size): JSX.E
       </>
     );
   // The chart is either in sight with its newest row, or wholly below a ring that fills the region.
-  const { best, least } = STACKED[device];
-  const sharesHeight = room - LEAST_DETAILS >= least;
+  const { best, least } = STACKED_RING_HEIGHT[device];
+  const sharesHeight = freeHeight - MIN_DETAILS_HEIGHT >= least;
   const ringHeight = sharesHeight
-    ? Math.min(best, room - LEAST_DETAILS)
-    : Math.max(leastHeight, room - SCROLL_CUE[device]);
+    ? Math.min(best, freeHeight - MIN_DETAILS_HEIGHT)
+    : Math.max(leastHeight, freeHeight - SCROLL_CUE_HEIGHT[device]);
   return (
     <>
       {bar}

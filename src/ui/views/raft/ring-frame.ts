@@ -8,18 +8,18 @@ import { raftMessageType } from '../../../protocol/raft-messages.ts';
 import type { Box, Point } from '../../state/geometry.ts';
 import type { Measure } from '../canvas/geometry.ts';
 import { placeLabels } from '../canvas/labels/place-labels.ts';
-import { CENTRED, dot } from '../canvas/marks/dot.ts';
+import { CENTRED_CLASSES, dotSprite } from '../canvas/marks/dot.ts';
 import { marksAt, nextChange } from '../canvas/marks/mark.ts';
 import { type MessageMark, messageMarks } from '../canvas/marks/message-marks.ts';
-import { type MarkFrame, type Moment, placed, type Sprite } from '../canvas/marks/sprite.ts';
-import { isOfElection } from './kept-messages.ts';
-import { BALLOT, BALLOT_SIGNS, messageColors } from './labels.ts';
+import { type FrameInput, type MarkFrame, positionOnLine, type Sprite } from '../canvas/marks/sprite.ts';
+import { isElectionMessage } from './kept-messages.ts';
+import { BALLOT_CLASSES, BALLOT_SIGNS, messageColors } from './labels.ts';
 import { messageTitle } from './message-text.ts';
+import { centredOn, ringBounds, ringObstacles, TAG_WIDTH } from './ring-label-boxes.ts';
 import type { RingLayout } from './ring-layout.ts';
 import { pointOnLink } from './ring-layout.ts';
-import { centredOn, ringBounds, ringObstacles, TAG_WIDTH } from './ring-places.ts';
 
-export interface RingSetting {
+export interface RingContext {
   centers: ReadonlyMap<string, Point>;
   layout: RingLayout;
   /** The boxes of the speech bubbles with the managers' decisions. */
@@ -33,12 +33,12 @@ type Lane = readonly [Point, Point];
 const LABEL = { height: 22, padding: 20, size: 13, weight: 600 } as const;
 /** The two directions of a link run this far from its middle. */
 const LANE_OFFSET = 5;
-const CROSS = 24;
+const CROSS_SIZE = 24;
 /** A moving dot needs a larger target. */
-const CLICKABLE = 'pointer-events-auto cursor-pointer before:absolute before:-inset-3.5';
+const CLICKABLE_CLASSES = 'pointer-events-auto cursor-pointer before:absolute before:-inset-3.5';
 
-export function ringFrame(ring: RingSetting, moment: Moment): MarkFrame {
-  const { snapshot, now, speed } = moment;
+export function ringFrame(ring: RingContext, input: FrameInput): MarkFrame {
+  const { snapshot, now, speed } = input;
   const marks = messageMarks(snapshot, speed, 'raft');
   const shown = marksAt(marks, now).flatMap((mark) => {
     const line = laneOf(mark, ring);
@@ -49,7 +49,10 @@ export function ringFrame(ring: RingSetting, moment: Moment): MarkFrame {
   const frame: MarkFrame = { sprites: [], trails: [], changesAt: hasLabels ? now : nextChange(marks, now) };
   const labels = placeLabels(
     // A message that will arrive gets its label before one that is lost does.
-    shown.map(({ mark, line }) => ({ priority: mark.isLost ? 0 : 1, places: placesOf(mark, line, ring, moment) })),
+    shown.map(({ mark, line }) => ({
+      priority: mark.isLost ? 0 : 1,
+      places: labelCandidates(mark, line, ring, input),
+    })),
     [...ringObstacles(ring.layout, TAG_WIDTH.widest), ...ring.bubbles],
     ringBounds(ring.layout),
   );
@@ -61,7 +64,7 @@ export function ringFrame(ring: RingSetting, moment: Moment): MarkFrame {
     }
     const text = labels[index]?.text;
     if (mark.phase === 'rests' && !text) continue;
-    const sprite = spriteOf(mark, line, moment, text);
+    const sprite = spriteOf(mark, line, input, text);
     frame.sprites.push(
       hasLabels && mark.isRoutine ? { ...sprite, className: `${sprite.className} opacity-25` } : sprite,
     );
@@ -70,42 +73,47 @@ export function ringFrame(ring: RingSetting, moment: Moment): MarkFrame {
 }
 
 /** A label, or the cross of a lost message, can only stand where its message is. */
-function placesOf(mark: MessageMark, line: Lane, { measure }: RingSetting, moment: Moment): (Box & { text: string })[] {
-  const { at } = placed(mark, line, moment);
-  if (mark.phase === 'rests') return [{ text: '✕', ...centredOn(at, { w: CROSS, h: CROSS }) }];
+function labelCandidates(
+  mark: MessageMark,
+  line: Lane,
+  { measure }: RingContext,
+  input: FrameInput,
+): (Box & { text: string })[] {
+  const { at } = positionOnLine(mark, line, input);
+  if (mark.phase === 'rests') return [{ text: '✕', ...centredOn(at, { w: CROSS_SIZE, h: CROSS_SIZE }) }];
   if (mark.phase === 'trail' || !mark.label) return [];
-  const text = moment.isStill ? withArrow(mark.label, line) : mark.label;
+  const text = input.isStill ? withArrow(mark.label, line) : mark.label;
   return [{ text, ...centredOn(at, { w: measure(text, LABEL.size, LABEL.weight) + LABEL.padding, h: LABEL.height }) }];
 }
 
-function laneOf({ from, to }: MessageMark, { centers, layout: { radius } }: RingSetting): Lane | null {
+function laneOf({ from, to }: MessageMark, { centers, layout: { radius } }: RingContext): Lane | null {
   const [start, end] = [centers.get(from), centers.get(to)];
   if (!start || !end) return null;
   const at = (share: number): Point => pointOnLink(start, end, radius + 6, share, LANE_OFFSET);
   return [at(0), at(1)];
 }
 
-function spriteOf(mark: MessageMark, line: Lane, moment: Moment, text: string | undefined): Sprite {
+function spriteOf(mark: MessageMark, line: Lane, input: FrameInput, text: string | undefined): Sprite {
   const { key, kind, from, to, message, isRoutine } = mark;
   const hint = messageTitle(message);
   const data = { flight: kind, message: raftMessageType(message.kind), id: String(message.id), from, to, hint };
-  const place = placed(mark, line, moment);
+  const position = positionOnLine(mark, line, input);
   if (mark.phase === 'rests') {
-    const className = `${CENTRED} ${CLICKABLE} text-[26px]/none font-bold text-danger`;
-    return { key, className, data: { ...data, lost: '', hint: t`Lost: ${hint}` }, text, ...place };
+    const className = `${CENTRED_CLASSES} ${CLICKABLE_CLASSES} text-[26px]/none font-bold text-danger`;
+    return { key, className, data: { ...data, lost: '', hint: t`Lost: ${hint}` }, text, ...position };
   }
   if (text) {
-    const className = `${CENTRED} ${CLICKABLE} z-2 rounded-full border-2 px-2 text-small font-semibold whitespace-nowrap ${messageColors(message)}`;
-    return { key, className, data, text, ...place };
+    const className = `${CENTRED_CLASSES} ${CLICKABLE_CLASSES} z-2 rounded-full border-2 px-2 text-small font-semibold whitespace-nowrap ${messageColors(message)}`;
+    return { key, className, data, text, ...position };
   }
-  if (isOfElection(message)) {
+  if (isElectionMessage(message)) {
     const sign = BALLOT_SIGNS[message.kind.endsWith('-reply') ? (message.ok ? 'granted' : 'denied') : 'request'];
-    const className = `${CENTRED} ${CLICKABLE} ${BALLOT} z-1 size-4.5 ${messageColors(message)}`;
-    return { key, className, data, text: sign, ...place };
+    const className = `${CENTRED_CLASSES} ${CLICKABLE_CLASSES} ${BALLOT_CLASSES} z-1 size-4.5 ${messageColors(message)}`;
+    return { key, className, data, text: sign, ...position };
   }
   const colors = `${message.ok === false ? 'text-danger' : 'text-accent'} ${message.kind.endsWith('-reply') ? 'bg-card' : 'bg-current'}`;
-  const className = `${CLICKABLE} border-2 border-current ${colors} ${isRoutine ? 'size-2.5' : 'z-1 size-4'}`;
-  return dot(mark, line, moment, { className, data });
+  const className = `${CLICKABLE_CLASSES} border-2 border-current ${colors} ${isRoutine ? 'size-2.5' : 'z-1 size-4'}`;
+  return dotSprite(mark, line, input, { className, data });
 }
 
 function withArrow(label: string, [start, end]: Lane): string {

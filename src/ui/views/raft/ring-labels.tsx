@@ -10,7 +10,7 @@ import type { Box, Point } from '../../state/geometry.ts';
 import { boxStyle } from '../canvas/geometry.ts';
 import { placeLabels } from '../canvas/labels/place-labels.ts';
 import { useMeasure } from '../canvas/measure.ts';
-import { SMALL_TYPE } from '../parts/sizes.ts';
+import { SMALL_FONT_SIZE } from '../parts/sizes.ts';
 import type { DecisionText } from './decision-text.ts';
 import { decisionsOf } from './decisions.ts';
 import { isHeartbeat } from './kept-messages.ts';
@@ -18,9 +18,9 @@ import { messageColors } from './labels.ts';
 import type { Manager } from './managers.ts';
 import { openMessages, takeKeyboardMove } from './message-card.tsx';
 import { shortLabel } from './message-text.ts';
+import { candidatesBeside, candidatesOnLink, centredOn, ringBounds, ringObstacles } from './ring-label-boxes.ts';
 import { pointOnLink, type RingLayout } from './ring-layout.ts';
 import { RingMessages } from './ring-messages.tsx';
-import { centredOn, placesBeside, placesOnLink, ringBounds, ringObstacles } from './ring-places.ts';
 
 interface Props {
   managers: readonly Manager[];
@@ -32,7 +32,7 @@ interface Props {
 const DOT = { w: 28, h: 28 };
 const HEARTBEAT = { w: 36, h: 24 };
 /** A label needs this width for its icon and its padding. */
-const ICON_ROOM = 32;
+const ICON_SPACE = 32;
 
 /** Returns the waiting messages of each direction of a link or, if there are none, one that the latest move has lost. */
 function queuesOf(messages: readonly MessageView[], { movedAt }: RaftHold): MessageView[][] {
@@ -51,7 +51,7 @@ export function RingLabels({ managers, layout, centers, now }: Props): JSX.Eleme
   const hold = useCluster(({ snapshot }) => snapshot?.raftHold ?? null);
   const messages = useCluster(({ snapshot }) => (snapshot?.raftHold ? snapshot.messages : null));
   const measure = useMeasure();
-  const widthOf = (text: string): number => Math.ceil(measure(text, SMALL_TYPE, 600)) + ICON_ROOM;
+  const widthOf = (text: string): number => Math.ceil(measure(text, SMALL_FONT_SIZE, 600)) + ICON_SPACE;
   const layer = useRef<HTMLDivElement>(null);
   // After a delivery, the keyboard follows the conversation to the newest message.
   useEffect(() => {
@@ -62,7 +62,7 @@ export function RingLabels({ managers, layout, centers, now }: Props): JSX.Eleme
     if (!latest) return [];
     const decision = hold ? latest : { ...latest, short: latest.outcome ?? latest.short };
     const center = centers.get(manager.name)!;
-    const places = placesBeside(layout, center, { w: widthOf(decision.short) - 8, h: 22 });
+    const places = candidatesBeside(layout, center, { w: widthOf(decision.short) - 8, h: 22 });
     return { priority: 1, places, name: manager.name, decision, center };
   });
   const queues = (hold && messages ? queuesOf(messages, hold) : []).flatMap((queue) => {
@@ -72,7 +72,7 @@ export function RingLabels({ managers, layout, centers, now }: Props): JSX.Eleme
     const sizes = isHeartbeat(first) ? [HEARTBEAT] : [{ w: widthOf(shortLabel(first)), h: 26 }, DOT];
     return {
       priority: 0,
-      places: placesOnLink(layout, start, end, sizes),
+      places: candidatesOnLink(layout, start, end, sizes),
       key: `${first.id} ${first.from} ${first.to}`,
       queue,
       start,
@@ -84,13 +84,13 @@ export function RingLabels({ managers, layout, centers, now }: Props): JSX.Eleme
     <>
       {decisions.map(({ name, decision, center }, index) => {
         const box = boxes[index];
-        return box && <Decision key={name} {...{ name, decision, box, center }} radius={layout.radius} />;
+        return box && <DecisionBubble key={name} {...{ name, decision, box, center }} radius={layout.radius} />;
       })}
       <div ref={layer}>
         {queues.map(({ key, queue, start, end }, index) => {
           // A held message is a control, so it stays even on a full ring.
           const box = boxes[decisions.length + index] ?? centredOn(pointOnLink(start, end, layout.radius, 0.25), DOT);
-          return <Queue key={key} {...{ queue, box, start, end }} />;
+          return <HeldMessageQueue key={key} {...{ queue, box, start, end }} />;
         })}
       </div>
       {!hold && <RingMessages {...{ layout, centers }} bubbles={boxes.filter((box) => box !== undefined)} />}
@@ -99,7 +99,7 @@ export function RingLabels({ managers, layout, centers, now }: Props): JSX.Eleme
 }
 
 /** A speech bubble that points at its manager. */
-function Decision(props: {
+function DecisionBubble(props: {
   name: string;
   decision: DecisionText;
   box: Box;
@@ -132,7 +132,17 @@ function Decision(props: {
   );
 }
 
-function Queue({ queue, box, start, end }: { queue: MessageView[]; box: Box; start: Point; end: Point }): JSX.Element {
+function HeldMessageQueue({
+  queue,
+  box,
+  start,
+  end,
+}: {
+  queue: MessageView[];
+  box: Box;
+  start: Point;
+  end: Point;
+}): JSX.Element {
   const first = queue[0]!;
   const { from, to, dropped } = first;
   const more = queue.length - 1;

@@ -20,14 +20,14 @@ export interface RingLayout {
   hasButtonLabels: boolean;
 }
 
-const LARGEST_RADIUS = 84;
+const MAX_RADIUS = 84;
 /** From this radius on, a manager has larger text, and words beside its time left. */
 export const LARGE_RADIUS = 54;
-const ROOMY_RADIUS = 60;
-const SMALLEST_RADIUS = 40;
+const MAX_HELD_RADIUS = 60;
+const MIN_RADIUS = 40;
 const MARGIN = 6;
 /** The timer's label sits on the lower rim and reaches this far beyond it. */
-const TIMER_LABEL = 9;
+const TIMER_OVERHANG = 9;
 const TIMER_WIDTH = { small: 44, large: 120 };
 const LABELLED_BUTTON_WIDTH = 72;
 const BUTTON_GAP = 6;
@@ -35,7 +35,7 @@ const PAIR_GAP = 4;
 const SMALL_BUTTON = 24;
 export const BUTTON_HEIGHT = { desktop: 32, phone: 44 } as const;
 
-interface Shape {
+interface RingShape {
   /** The ellipse is at most this many times as wide as it is high, or the reverse. */
   maxAspect: number;
   /** A flat ring has the smallest managers and shorter links. */
@@ -43,11 +43,11 @@ interface Shape {
   /** Beside a manager, labelled buttons stand above each other. */
   buttons: 'labelled' | 'icon-row' | 'icon-column' | 'power';
   /** The least length of a link, if it must hold labels. */
-  link?: number;
+  minLink?: number;
 }
 
 /** In order of preference. Only if none fits does the ring outgrow its region. */
-const SHAPES: readonly Shape[] = [
+const SHAPES: readonly RingShape[] = [
   { maxAspect: 2.4, isFlat: false, buttons: 'labelled' },
   { maxAspect: 6, isFlat: true, buttons: 'labelled' },
   { maxAspect: 6, isFlat: true, buttons: 'icon-row' },
@@ -55,8 +55,8 @@ const SHAPES: readonly Shape[] = [
 ];
 
 /** More than five managers keep only their power buttons before they scroll. */
-const shapesFor = (count: number): readonly Shape[] =>
-  count > 5 ? [...SHAPES, ...SHAPES.slice(0, 2).map((shape): Shape => ({ ...shape, buttons: 'power' }))] : SHAPES;
+const shapesFor = (count: number): readonly RingShape[] =>
+  count > 5 ? [...SHAPES, ...SHAPES.slice(0, 2).map((shape): RingShape => ({ ...shape, buttons: 'power' }))] : SHAPES;
 
 export function layoutRing(
   count: number,
@@ -73,7 +73,7 @@ export function layoutRing(
 }
 
 /** Like `layoutRing`, but with smaller managers and longer links, on which held messages fit. */
-export function layoutRoomyRing(count: number, width: number, height: number, buttonHeight: number): RingLayout {
+export function layoutHeldRing(count: number, width: number, height: number, buttonHeight: number): RingLayout {
   const shapes = (['labelled', 'icon-row'] as const).flatMap((buttons) =>
     [140, 120, 100, 80, 60].map((link) => ({ ...SHAPES[0]!, buttons, link })),
   );
@@ -92,12 +92,12 @@ export function fitRing(
     const { isFlat } = shape;
     const hasButtonLabels = shape.buttons === 'labelled';
     for (
-      let radius = isFlat ? SMALLEST_RADIUS : shape.link ? ROOMY_RADIUS : LARGEST_RADIUS;
-      radius >= SMALLEST_RADIUS;
+      let radius = isFlat ? MIN_RADIUS : shape.minLink ? MAX_HELD_RADIUS : MAX_RADIUS;
+      radius >= MIN_RADIUS;
       radius -= 2
     ) {
       for (const side of ['beside', 'below'] as const) {
-        const positions = place(count, { width, height }, radius, side, buttonHeight, shape);
+        const positions = positionManagers(count, { width, height }, radius, side, buttonHeight, shape);
         if (positions && isClear(positions, radius, shape))
           return { width, height, radius, positions, hasButtonLabels };
       }
@@ -107,13 +107,13 @@ export function fitRing(
 }
 
 /** Positions managers of this radius, with their buttons on `side`. Returns null if the region is too small. */
-function place(
+function positionManagers(
   count: number,
   { width, height }: { width: number; height: number },
   radius: number,
   side: 'beside' | 'below',
   buttonHeight: number,
-  { maxAspect, isFlat, buttons }: Shape,
+  { maxAspect, isFlat, buttons }: RingShape,
 ): RingPosition[] | null {
   // `w` and `h` are one button's size. `row` and `pair` are the size of both, below and beside a manager.
   const h = buttons === 'icon-column' && buttonHeight < BUTTON_HEIGHT.phone ? SMALL_BUTTON : buttonHeight;
@@ -123,13 +123,13 @@ function place(
   const flatAspect = count > 6 ? 3 : 2;
   const aspect = isFlat && count > 3 ? flatAspect : width > height * 1.5 && count > 5 ? 1.35 : 1;
   // An even number of managers would put two above each other, for which a flat ring has no room.
-  const turn = isFlat && count > 2 && count % 2 === 0 ? -Math.PI / count / 2 : 0;
-  const units = unitPositions(count, aspect, turn);
-  const top = Math.min(0, ...units.map(({ y }) => y));
-  const bottom = Math.max(0, ...units.map(({ y }) => y));
-  const widest = Math.max(0.01, ...units.map(({ x }) => Math.abs(x)));
+  const rotation = isFlat && count > 2 && count % 2 === 0 ? -Math.PI / count / 2 : 0;
+  const unitPoints = unitPositions(count, aspect, rotation);
+  const top = Math.min(0, ...unitPoints.map(({ y }) => y));
+  const bottom = Math.max(0, ...unitPoints.map(({ y }) => y));
+  const widest = Math.max(0.01, ...unitPoints.map(({ x }) => Math.abs(x)));
   const above = radius + MARGIN;
-  const below = above + TIMER_LABEL + (side === 'below' ? BUTTON_GAP + h : 0);
+  const below = above + TIMER_OVERHANG + (side === 'below' ? BUTTON_GAP + h : 0);
   const freeWidth = width / 2 - above - (side === 'beside' ? BUTTON_GAP + pair.w : 0);
   const freeHeight = height - above - below;
   if (freeWidth < 0 || freeHeight < 0) return null;
@@ -139,7 +139,7 @@ function place(
   const radiusY = Math.min(maxY, maxX * maxAspect);
   const centerY = above - top * radiusY + (freeHeight - (bottom - top) * radiusY) / 2;
   // On the unit circle, y is -1 for the top manager and negative for the upper half.
-  return units.map((unit) => {
+  return unitPoints.map((unit) => {
     const center = { x: Math.round(width / 2 + unit.x * radiusX), y: Math.round(centerY + unit.y * radiusY) };
     // Where managers stand close, a button moves up or down, away from its neighbour.
     const outwards = (isFlat ? Math.abs(unit.y) > 0.75 : count > 5 && unit.y < -0.99) ? Math.sign(unit.y) : 0;
@@ -153,7 +153,7 @@ function place(
     const outside =
       unit.y < -0.01
         ? { ...pair, x: x - pair.w / 2, y: y - radius - 2 * BUTTON_GAP - pair.h }
-        : { ...row, x: x - row.w / 2, y: y + radius + TIMER_LABEL + BUTTON_GAP };
+        : { ...row, x: x - row.w / 2, y: y + radius + TIMER_OVERHANG + BUTTON_GAP };
     const box = side === 'beside' || unit.y < -0.99 ? beside : outside;
     return {
       center,
@@ -163,9 +163,9 @@ function place(
 }
 
 /** Spaces points on the unit circle so that they stay apart once it is stretched to at least `aspect`. */
-function unitPositions(count: number, aspect: number, turn: number): Point[] {
+function unitPositions(count: number, aspect: number, rotation: number): Point[] {
   if (count === 1) return [{ x: 0, y: 0 }];
-  const start = turn + (count === 2 ? Math.PI : -Math.PI / 2);
+  const start = rotation + (count === 2 ? Math.PI : -Math.PI / 2);
   return Array.from({ length: count }, (_, index) => {
     const even = start + (index * 2 * Math.PI) / count;
     // This first-order correction moves points away from the tightly curved ends of the ellipse.
@@ -175,8 +175,9 @@ function unitPositions(count: number, aspect: number, turn: number): Point[] {
 }
 
 /** Returns true if nothing overlaps and the links are long enough to watch a message travel. */
-function isClear(positions: readonly RingPosition[], radius: number, { isFlat, link: least }: Shape): boolean {
-  const link = least ?? radius * (positions.length <= 3 ? 2.2 : positions.length <= 5 ? 0.9 : 0.5) * (isFlat ? 0.5 : 1);
+function isClear(positions: readonly RingPosition[], radius: number, { isFlat, minLink }: RingShape): boolean {
+  const link =
+    minLink ?? radius * (positions.length <= 3 ? 2.2 : positions.length <= 5 ? 0.9 : 0.5) * (isFlat ? 0.5 : 1);
   return positions.every((a) =>
     positions.every((b) =>
       a === b
@@ -192,7 +193,7 @@ function isClear(positions: readonly RingPosition[], radius: number, { isFlat, l
 
 export function timerLabelOf({ x, y }: Point, radius: number): Box {
   const w = TIMER_WIDTH[radius >= LARGE_RADIUS ? 'large' : 'small'];
-  return { x: x - w / 2, y: y + radius - TIMER_LABEL, w, h: 2 * TIMER_LABEL };
+  return { x: x - w / 2, y: y + radius - TIMER_OVERHANG, w, h: 2 * TIMER_OVERHANG };
 }
 
 export function distanceToBox(point: Point, { x, y, w, h }: Box): number {

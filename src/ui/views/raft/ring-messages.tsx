@@ -2,24 +2,24 @@
 import { type JSX, type MouseEvent, useCallback, useRef } from 'react';
 import { useCluster } from '../../state/cluster-store.ts';
 import type { Box, Point } from '../../state/geometry.ts';
-import { CENTRED } from '../canvas/marks/dot.ts';
+import { CENTRED_CLASSES } from '../canvas/marks/dot.ts';
 import { useMarkLayer } from '../canvas/marks/mark-layer.ts';
-import type { Moment } from '../canvas/marks/sprite.ts';
+import type { FrameInput } from '../canvas/marks/sprite.ts';
 import { useMeasure } from '../canvas/measure.ts';
 import { raftMessages } from './kept-messages.ts';
 import { openMessages } from './message-card.tsx';
-import { type RingSetting, ringFrame } from './ring-frame.ts';
+import { type RingContext, ringFrame } from './ring-frame.ts';
 
-export function RingMessages({ centers, layout, bubbles }: Omit<RingSetting, 'measure'>): JSX.Element {
+export function RingMessages({ centers, layout, bubbles }: Omit<RingContext, 'measure'>): JSX.Element {
   const sprites = useRef<HTMLDivElement>(null);
   const trails = useRef<SVGSVGElement>(null);
   const anchor = useRef<HTMLDivElement>(null);
   const measure = useMeasure();
   // The bubbles are placed anew for every render; as text they can be compared.
-  const taken = JSON.stringify(bubbles);
+  const bubblesJson = JSON.stringify(bubbles);
   const compose = useCallback(
-    (moment: Moment) => ringFrame({ centers, layout, bubbles: JSON.parse(taken) as Box[], measure }, moment),
-    [centers, layout, taken, measure],
+    (input: FrameInput) => ringFrame({ centers, layout, bubbles: JSON.parse(bubblesJson) as Box[], measure }, input),
+    [centers, layout, bubblesJson, measure],
   );
   useMarkLayer(compose, sprites, trails);
   const open = ({ target }: MouseEvent): void => {
@@ -42,13 +42,13 @@ export function RingMessages({ centers, layout, bubbles }: Omit<RingSetting, 'me
     >
       <svg ref={trails} aria-hidden="true" className="absolute inset-0 size-full" />
       <div ref={sprites} data-marks translate="no" />
-      <div ref={anchor} className={`${CENTRED} size-6`} />
+      <div ref={anchor} className={`${CENTRED_CLASSES} size-6`} />
     </div>
   );
 }
 
 /** A message moves about this far while the user clicks. */
-const NEAR_MISS = 110;
+const NEAR_MISS_DISTANCE = 110;
 
 /** Opens the message that a click has just missed. Heartbeats are always near, and do not count. */
 export function openMessageNear({ x, y }: Point): boolean {
@@ -57,7 +57,7 @@ export function openMessageNear({ x, y }: Point): boolean {
     return Math.hypot(left + width / 2 - x, top + height / 2 - y);
   };
   const [nearest] = [...document.querySelectorAll<HTMLElement>('[data-message]:not([data-message^="heartbeat"])')]
-    .filter((sprite) => distanceOf(sprite) < NEAR_MISS)
+    .filter((sprite) => distanceOf(sprite) < NEAR_MISS_DISTANCE)
     .sort((a, b) => distanceOf(a) - distanceOf(b));
   nearest?.click();
   return nearest !== undefined;

@@ -7,11 +7,11 @@ import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { onTick } from '../../state/ui-tick.ts';
 import { NodeSymbol } from '../canvas/node-symbol.tsx';
 import { objectProps, useEmphasis } from '../canvas/objects/object-props.ts';
-import { ElectionRing, timerOf } from '../parts/clocks.tsx';
+import { currentTimer, ElectionRing } from '../parts/clocks.tsx';
 import { ROLE_ICONS, roleHint, roleOf } from '../parts/role-badge.tsx';
 import { timerText } from './labels.ts';
 import { ManagerButtons } from './manager-buttons.tsx';
-import { type ManagerFace, useManagerFace } from './manager-face.ts';
+import { type ManagerSummary, useManagerSummary } from './manager-summary.ts';
 import type { Manager } from './managers.ts';
 import { LARGE_RADIUS, type RingPosition } from './ring-layout.ts';
 import '../parts/parts.css';
@@ -25,21 +25,24 @@ interface Props {
   isDimmed: boolean;
 }
 
-const RIM_TAG =
+const RIM_TAG_CLASSES =
   'absolute left-1/2 z-2 flex -translate-x-1/2 items-center gap-1 rounded-full border border-line2 bg-card px-1.5 text-small/4 font-semibold whitespace-nowrap text-t1';
 const TONES = { plain: '', accent: 'text-accent', danger: 'text-danger' } as const;
-const INKS: Partial<Record<ManagerFace['tone'], string>> = { candidate: 'text-accent', failed: 'text-danger' };
+const TEXT_COLOURS: Partial<Record<ManagerSummary['tone'], string>> = {
+  candidate: 'text-accent',
+  failed: 'text-danger',
+};
 
 export function RingNode({ manager, position, radius, hasButtonLabel, isDimmed }: Props): JSX.Element | null {
   const { name, raft } = manager;
   const { center, button } = position;
-  const face = useManagerFace(name);
+  const summary = useManagerSummary(name);
   const emphasis = useEmphasis(`machine:${name}`);
   const hasCaption = useHiddenParts(({ hidden }) => !hidden.includes('caption'));
   const isSubject = useHeadline(({ words }) => hasCaption && words.includes(name));
-  if (!face) return null;
-  const { role, tone } = face;
-  const node = { ...face, isManager: true };
+  if (!summary) return null;
+  const { role, tone } = summary;
+  const node = { ...summary, isManager: true };
   const Icon = ROLE_ICONS[roleOf(node)];
   const term = raft?.term;
   const isLarge = radius >= LARGE_RADIUS;
@@ -62,7 +65,7 @@ export function RingNode({ manager, position, radius, hasButtonLabel, isDimmed }
           data-role={tone}
           className={tone === 'leader' ? 'node-role inset-0 z-auto!' : 'grid size-full place-items-center'}
         >
-          <span className={`flex w-full min-w-0 flex-col items-center ${INKS[tone] ?? ''}`}>
+          <span className={`flex w-full min-w-0 flex-col items-center ${TEXT_COLOURS[tone] ?? ''}`}>
             {(isLarge || !hasTimer) && <Icon size={isLarge ? 20 : 13} aria-hidden="true" />}
             <b className={`max-w-[82%] truncate ${isLarge ? 'text-heading/5' : 'text-lens/4'}`}>{name}</b>
             <span className={`px-1 font-semibold ${text}`}>{role}</span>
@@ -75,20 +78,26 @@ export function RingNode({ manager, position, radius, hasButtonLabel, isDimmed }
         </span>
         {hasTimer && <ElectionRing node={name} isLarge />}
         {hasTimer && <TimeLeft name={name} hasWords={isLarge} />}
-        <Remarks manager={manager} face={face} />
+        <StatusTag manager={manager} face={summary} />
       </button>
-      <ManagerButtons manager={manager} isOn={face.power} box={button} hasLabels={hasButtonLabel} />
+      <ManagerButtons manager={manager} isOn={summary.power} box={button} hasLabels={hasButtonLabel} />
     </div>
   );
 }
 
 /** The tag on a manager's upper rim says what is wrong with it, and where it stands in an election. */
-function Remarks({ manager, face: { fault, votes } }: { manager: Manager; face: ManagerFace }): JSX.Element | null {
+function StatusTag({
+  manager,
+  face: { fault, votes },
+}: {
+  manager: Manager;
+  face: ManagerSummary;
+}): JSX.Element | null {
   const { isMember, role, machine } = manager;
-  const className = `${RIM_TAG} -top-1.5`;
+  const className = `${RIM_TAG_CLASSES} -top-1.5`;
   if (!isMember && role) return <span data-round="" className={`${className} text-danger!`}>{t`Not a member`}</span>;
-  const stance = votes && role ? { text: votes.short, hint: votes.hint } : heldStance(manager);
-  if (fault || stance)
+  const voteStatus = votes && role ? { text: votes.short, hint: votes.hint } : heldVoteStatus(manager);
+  if (fault || voteStatus)
     return (
       <span data-round="" className={className}>
         {fault && (
@@ -97,8 +106,8 @@ function Remarks({ manager, face: { fault, votes } }: { manager: Manager; face: 
             {fault.short ?? fault.text}
           </span>
         )}
-        {fault && stance && <span aria-hidden="true">·</span>}
-        {stance && <span data-hint={stance.hint}>{stance.text}</span>}
+        {fault && voteStatus && <span aria-hidden="true">·</span>}
+        {voteStatus && <span data-hint={voteStatus.hint}>{voteStatus.text}</span>}
       </span>
     );
   return machine.hasLockedKeys && isMember ? (
@@ -110,7 +119,7 @@ function Remarks({ manager, face: { fault, votes } }: { manager: Manager; face: 
 }
 
 /** Says what decides a follower's next vote while messages are held. */
-function heldStance({ name, role, raft }: Manager): { text: string; hint: string } | null {
+function heldVoteStatus({ name, role, raft }: Manager): { text: string; hint: string } | null {
   if (role !== 'follower' || raft?.heldAt === undefined) return null;
   const { leaderMachine: leader, votedFor: candidate } = raft;
   if (leader)
@@ -125,7 +134,7 @@ function TimeLeft({ name, hasWords }: { name: string; hasWords: boolean }): JSX.
   const text = useRef<HTMLSpanElement>(null);
   useLayoutEffect(() => {
     const draw = (): void => {
-      const timer = timerOf(name, 'election');
+      const timer = currentTimer(name, 'election');
       const label = timer ? timerText(Math.max(0, timer.left), timer.total) : '';
       if (text.current && text.current.textContent !== label) text.current.textContent = label;
     };
@@ -133,7 +142,11 @@ function TimeLeft({ name, hasWords }: { name: string; hasWords: boolean }): JSX.
     return onTick(draw);
   }, [name]);
   return (
-    <span data-round="" data-hint={t`Time left until it starts an election`} className={`${RIM_TAG} -bottom-2 px-1!`}>
+    <span
+      data-round=""
+      data-hint={t`Time left until it starts an election`}
+      className={`${RIM_TAG_CLASSES} -bottom-2 px-1!`}
+    >
       {hasWords && (
         <span className="font-normal text-t2">{t({ message: 'Timeout in', context: 'before a time' })}</span>
       )}

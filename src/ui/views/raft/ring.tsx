@@ -11,7 +11,7 @@ import type { Point } from '../../state/geometry.ts';
 import { chooseLink } from '../../state/tools.ts';
 import type { Manager } from './managers.ts';
 import { RingLabels } from './ring-labels.tsx';
-import { BUTTON_HEIGHT, layoutRing, layoutRoomyRing, pointOnLink } from './ring-layout.ts';
+import { BUTTON_HEIGHT, layoutHeldRing, layoutRing, pointOnLink } from './ring-layout.ts';
 import { openMessageNear } from './ring-messages.tsx';
 import { RingNode } from './ring-node.tsx';
 
@@ -32,7 +32,7 @@ export function Ring({ managers, now, width, height }: Props): JSX.Element {
   const names = managers.map(({ name }) => name).join(' ');
   const { layout, centers } = useMemo(() => {
     const list = names.split(' ');
-    const layout = (isHeld ? layoutRoomyRing : layoutRing)(
+    const layout = (isHeld ? layoutHeldRing : layoutRing)(
       list.length,
       width,
       height,

@@ -22,7 +22,7 @@ const signature = (row: Row): string =>
   `${row.at} ${row.until} ${[...row.lifelines]} ${'peers' in row ? [...row.peers] : row.note.type}`;
 
 /** Rows are rebuilt on every refresh, but only the last few change. */
-const StableRow = memo(
+const MemoisedRow = memo(
   SequenceRow,
   (a, b) =>
     a.isTabStop === b.isTabStop &&
@@ -48,14 +48,14 @@ function moveFocus(event: KeyboardEvent<HTMLElement>): void {
   (buttons[buttons.indexOf(event.target) + step] as HTMLElement | undefined)?.focus();
 }
 
-const LEAST_TAIL = 8;
+const MIN_TAIL_HEIGHT = 8;
 
 /** Lengthens the lifelines below the last row until the first row in sight is whole. */
 function scrollToEnd(chart: HTMLElement): void {
   const tail = chart.lastElementChild as HTMLElement;
-  const hidden = tail.offsetTop + LEAST_TAIL - chart.clientHeight;
+  const hidden = tail.offsetTop + MIN_TAIL_HEIGHT - chart.clientHeight;
   const first = hidden > 0 ? [...chart.querySelectorAll('li')].find(({ offsetTop }) => offsetTop >= hidden) : undefined;
-  tail.style.minHeight = `${LEAST_TAIL + (first ? first.offsetTop - hidden : 0)}px`;
+  tail.style.minHeight = `${MIN_TAIL_HEIGHT + (first ? first.offsetTop - hidden : 0)}px`;
   chart.scrollTo({ top: chart.scrollHeight });
 }
 
@@ -111,7 +111,7 @@ export const SequenceChart = memo(function SequenceChart(props: { names: string;
           )}
           <ol>
             {rows.map((row, index) => (
-              <StableRow
+              <MemoisedRow
                 key={row.key}
                 row={row}
                 time={times[index] === times[index - 1] ? '' : times[index]!}

@@ -12,9 +12,9 @@ import {
   type Delivery,
   isReply,
   type Lifeline,
+  type LifelineNote,
   type MessageRow,
   messagesOfRow,
-  type Note,
   type NoteRow,
   type Row,
 } from './sequence.ts';
@@ -26,25 +26,25 @@ const lifelineStyles: Record<Lifeline, string> = {
   down: 'border-l border-dashed border-danger/60',
 };
 
-const FAULT = 'border-danger bg-danger-soft font-semibold text-danger';
-const DISK = 'border-inverse bg-inverse font-semibold text-on-inverse';
-const noteColors: Partial<Record<Note['type'], string>> = {
+const FAULT_CLASSES = 'border-danger bg-danger-soft font-semibold text-danger';
+const DISK_CLASSES = 'border-inverse bg-inverse font-semibold text-on-inverse';
+const noteColors: Partial<Record<LifelineNote['type'], string>> = {
   leader: 'border-accent bg-accent font-semibold text-on-inverse',
   candidate: 'border-accent bg-accent-soft font-semibold text-accent',
   silence: 'border-dashed border-accent bg-card font-semibold text-accent',
-  killed: FAULT,
-  stopped: FAULT,
-  paused: FAULT,
-  locked: FAULT,
-  snapshot: DISK,
-  'new-key': DISK,
-  unlocked: DISK,
-  restored: DISK,
-  forced: DISK,
+  killed: FAULT_CLASSES,
+  stopped: FAULT_CLASSES,
+  paused: FAULT_CLASSES,
+  locked: FAULT_CLASSES,
+  snapshot: DISK_CLASSES,
+  'new-key': DISK_CLASSES,
+  unlocked: DISK_CLASSES,
+  restored: DISK_CLASSES,
+  forced: DISK_CLASSES,
 };
 
 /** A row that covers more time than this shows its end, too. */
-const LONG_ROW = 900_000;
+const LONG_ROW_DURATION = 900_000;
 
 interface Props {
   row: Row;
@@ -131,7 +131,7 @@ function NoteBadge({ row: { node, note }, x }: { row: NoteRow; x: number }): JSX
   );
 }
 
-function noteText(note: Note): string {
+function noteText(note: LifelineNote): string {
   switch (note.type) {
     case 'candidate': {
       const { term } = note;
@@ -183,8 +183,8 @@ function noteText(note: Note): string {
 function arrowText({ type, term, ok, detail, at, until }: MessageRow): string {
   if (type === 'vote-request' && term !== undefined) return t`RequestVote, term ${term}`;
   const end = timeText(until, 0);
-  if (type === 'heartbeat' && until - at > LONG_ROW) return t`Heartbeats until ${end}`;
-  if (type === 'append' && until - at > LONG_ROW) return t`AppendEntries until ${end}`;
+  if (type === 'heartbeat' && until - at > LONG_ROW_DURATION) return t`Heartbeats until ${end}`;
+  if (type === 'append' && until - at > LONG_ROW_DURATION) return t`AppendEntries until ${end}`;
   if (type === 'append') return messageLabel(type, ok, Number(detail));
   return detail ? `${messageLabel(type, ok)}. ${detail}` : messageLabel(type, ok);
 }
@@ -209,10 +209,10 @@ const routesText = (row: MessageRow): string =>
 function Arrows(props: { row: MessageRow; xOf: (name: string) => number }): JSX.Element {
   const { row, xOf } = props;
   // The label stands over the longer side. Arrows on one side share the line of the longest.
-  const own = xOf(row.node);
+  const ownX = xOf(row.node);
   const peers = [...row.peers.keys()].map(xOf);
-  const [left, right] = [Math.min(own, ...peers), Math.max(own, ...peers)];
-  const labelX = own - left > right - own ? (left + own) / 2 : (own + right) / 2;
+  const [left, right] = [Math.min(ownX, ...peers), Math.max(ownX, ...peers)];
+  const labelX = ownX - left > right - ownX ? (left + ownX) / 2 : (ownX + right) / 2;
   const isRare = row.type.includes('vote') || row.type === 'snapshot';
   const color = row.ok === false ? 'text-danger' : isRare ? 'text-accent' : 'text-t2';
   return (
@@ -229,7 +229,7 @@ function Arrows(props: { row: MessageRow; xOf: (name: string) => number }): JSX.
           const end = delivery === 'in-flight' ? target - sign * IN_FLIGHT_GAP : target;
           return (
             <g key={`${from} ${to}`} data-delivery={delivery}>
-              {[left, right].includes(start === own ? target : start) && (
+              {[left, right].includes(start === ownX ? target : start) && (
                 <line
                   x1={`${start}%`}
                   x2={`${end}%`}

@@ -7,7 +7,7 @@ import { voteRefusalText } from '../../../diagnosis/words/reasons.ts';
 import type { Micros, TraceEvent } from '../../../protocol/events.ts';
 import { type RaftMessageType, raftMessageType } from '../../../protocol/raft-messages.ts';
 import type { MessageView } from '../../../protocol/snapshot.ts';
-import { SILENCE } from './managers.ts';
+import { SILENT_AFTER } from './managers.ts';
 
 export const isReply = (type: RaftMessageType): boolean => type.endsWith('-reply');
 
@@ -16,7 +16,7 @@ export type Delivery = 'delivered' | 'lost' | 'in-flight';
 /** How a manager's lifeline is drawn. */
 export type Lifeline = 'follower' | 'candidate' | 'leader' | 'down';
 
-export type Note =
+export type LifelineNote =
   | { type: 'candidate' | 'follower'; term: number; isForced?: boolean }
   | { type: 'leader'; term: number; votes: number; members: number }
   | { type: 'killed' | 'stopped' | 'started' | 'paused' | 'resumed' }
@@ -36,7 +36,7 @@ interface RowBase {
 }
 
 export interface NoteRow extends RowBase {
-  note: Note;
+  note: LifelineNote;
 }
 
 export interface MessageRow extends RowBase {
@@ -57,7 +57,7 @@ interface Message extends Pick<MessageView, 'from' | 'to' | 'term' | 'ok' | 'not
   arrives?: Micros;
 }
 
-type Item = Message | { at: Micros; node: string; change: Note };
+type Item = Message | { at: Micros; node: string; change: LifelineNote };
 
 export interface SequenceInput {
   managers: readonly string[];
@@ -70,7 +70,7 @@ export interface SequenceInput {
 }
 
 /** Messages that one manager sends within this time are one broadcast. */
-const BROADCAST: Micros = 50;
+const BROADCAST_WINDOW: Micros = 50;
 
 export function sequenceRows(input: SequenceInput): Row[] {
   const rows: Row[] = [];
@@ -85,7 +85,7 @@ export function sequenceRows(input: SequenceInput): Row[] {
   const counts = new Map<string, number>();
   const starts = input.events.filter(({ kind }) => kind === 'manager.started');
   // The network delivers to a host even if no manager listens there.
-  const isUnheard = ({ to, at, arrives, delivery }: Message): boolean =>
+  const hasNoListener = ({ to, at, arrives, delivery }: Message): boolean =>
     delivery === 'delivered' &&
     arrives !== undefined &&
     lifelines.get(to) === 'down' &&
@@ -113,7 +113,7 @@ export function sequenceRows(input: SequenceInput): Row[] {
       add(key, { key: `${key} ${at}`, at, until: at, node, lifelines, note: change });
       continue;
     }
-    if (isUnheard(item)) item.delivery = 'lost';
+    if (hasNoListener(item)) item.delivery = 'lost';
     const { type, term, ok, delivery } = item;
     if (input.collapse && !input.keepsReplies && type === 'heartbeat-reply') continue;
     const [node, peer] = isReply(type) ? [item.to, item.from] : [item.from, item.to];
@@ -136,7 +136,7 @@ export function sequenceRows(input: SequenceInput): Row[] {
 }
 
 /** The notes that a swarm gets while it is formed. */
-const FORMING: readonly Note['type'][] = ['started', 'candidate', 'leader', 'committed'];
+const FORMATION_NOTES: readonly LifelineNote['type'][] = ['started', 'candidate', 'leader', 'committed'];
 
 /**
  * Returns the rows from the first message or fault on. A single manager sends no messages, so its rows begin with its
@@ -146,7 +146,7 @@ export function recentRows(input: SequenceInput): Row[] {
   const rows = sequenceRows(input);
   if (input.managers.length === 1)
     return rows.filter((row) => !(input.collapse && 'note' in row && row.note.type === 'committed'));
-  const first = rows.findIndex((row) => !('note' in row && FORMING.includes(row.note.type)));
+  const first = rows.findIndex((row) => !('note' in row && FORMATION_NOTES.includes(row.note.type)));
   const recent = first < 0 ? [] : rows.slice(first);
   // While nothing else happens, the heartbeats have room for their replies.
   const isQuiet = recent.length === 1 && !input.keepsReplies;
@@ -177,12 +177,12 @@ function canJoin(row: MessageRow, peer: string, { at, type, delivery }: Message,
   const before = row.peers.get(peer);
   // Each round of pre-votes stands for a timeout, and has no change of role that would begin a new row.
   if (!collapse || type === 'pre-vote-request')
-    return before === undefined && !isReply(type) && at - row.at <= BROADCAST;
+    return before === undefined && !isReply(type) && at - row.at <= BROADCAST_WINDOW;
   // A link that starts or stops losing messages gets a new row.
   return before === undefined || (before === 'lost') === (delivery === 'lost');
 }
 
-function lifelineAfter({ type }: Note, before: Lifeline = 'follower'): Lifeline {
+function lifelineAfter({ type }: LifelineNote, before: Lifeline = 'follower'): Lifeline {
   if (type === 'candidate' || type === 'leader') return type;
   if (type === 'follower' || type === 'started') return 'follower';
   return type === 'killed' || type === 'stopped' ? 'down' : before;
@@ -212,11 +212,11 @@ function itemsOf({ managers, events, messages, now }: SequenceInput): Item[] {
   }
   const keyOf = ({ type, from, to, term }: Message): string => `${type} ${from} ${to} ${term}`;
   const loggedVotes = new Set(logged.filter(({ type }) => type.startsWith('vote')).map(keyOf));
-  const campaigns = new Map<string, number>();
+  const electionTerms = new Map<string, number>();
   const traced: Item[] = [];
   for (const event of events) {
     traced.push(...silenceBefore(event));
-    const item = tracedItem(event, campaigns);
+    const item = tracedItem(event, electionTerms);
     if (item && ('change' in item || !loggedVotes.has(keyOf(item)))) traced.push(item);
   }
   const isShown = (item: Item): boolean =>
@@ -229,19 +229,19 @@ function silenceBefore(event: TraceEvent): Item[] {
   // The silence around a former leader began before its timer did.
   if (event.kind !== 'raft.election.started' || event.data.lastLeader === event.machine) return [];
   const { silentFor, isForced, isHandover } = event.data;
-  const change: Note = { type: 'silence', seconds: Math.round(silentFor) };
-  return silentFor * 1e6 > SILENCE && !isForced && !isHandover
+  const change: LifelineNote = { type: 'silence', seconds: Math.round(silentFor) };
+  return silentFor * 1e6 > SILENT_AFTER && !isForced && !isHandover
     ? [{ at: event.at, node: event.machine ?? '', change }]
     : [];
 }
 
 /** Converts an event. `electionTerms` holds each manager's latest term, which the event of a lost request lacks. */
-function tracedItem(event: TraceEvent, campaigns: Map<string, number>): Item | null {
+function tracedItem(event: TraceEvent, electionTerms: Map<string, number>): Item | null {
   const { at, machine: node = '' } = event;
-  const note = (change: Note): Item => ({ at, node, change });
+  const note = (change: LifelineNote): Item => ({ at, node, change });
   switch (event.kind) {
     case 'raft.election.started':
-      campaigns.set(node, event.data.term);
+      electionTerms.set(node, event.data.term);
       return note({ type: 'candidate', term: event.data.term, isForced: event.data.isForced });
     case 'raft.leader': {
       const { term, votes, members } = event.data;
@@ -293,7 +293,14 @@ function tracedItem(event: TraceEvent, campaigns: Map<string, number>): Item | n
     }
     case 'net.dropped':
       if (event.data.message !== 'raft.vote-request') return null;
-      return { at, type: 'vote-request', from: node, to: event.data.to, term: campaigns.get(node), delivery: 'lost' };
+      return {
+        at,
+        type: 'vote-request',
+        from: node,
+        to: event.data.to,
+        term: electionTerms.get(node),
+        delivery: 'lost',
+      };
     default:
       return null;
   }

@@ -6,7 +6,7 @@ import { isIntroduced } from '../../../diagnosis/words/introduced-terms.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import { exchangeRaft, majorityOf } from '../../../protocol/reachability.ts';
 import type { RaftView, Snapshot } from '../../../protocol/snapshot.ts';
-import { isRunning, type Manager, managersOf, newestWithRole, SILENCE } from './managers.ts';
+import { isRunning, type Manager, managersOf, newestWithRole, SILENT_AFTER } from './managers.ts';
 
 /** A candidate's votes, or the managers that a leader still hears. */
 export interface Tally {
@@ -28,13 +28,14 @@ export const without = (names: readonly string[], others: readonly string[]): re
   others.reduce((rest, name) => (rest.includes(name) ? rest.toSpliced(rest.indexOf(name), 1) : rest), names);
 
 /** Names the running managers with which `origin` can exchange messages now, including itself. */
-function reachedBy(own: Manager, managers: readonly Manager[], links: Snapshot['links'] = []): string[] {
+function reachedBy(origin: Manager, managers: readonly Manager[], links: Snapshot['links'] = []): string[] {
   const isClogged = (name: string): boolean =>
     links.some(
-      ({ from, to, clogged }) => clogged && ((from === own.name && to === name) || (from === name && to === own.name)),
+      ({ from, to, clogged }) =>
+        clogged && ((from === origin.name && to === name) || (from === name && to === origin.name)),
     );
   return managers
-    .filter((peer) => isRunning(peer) && exchangeRaft(own.machine, peer.machine, links) && !isClogged(peer.name))
+    .filter((peer) => isRunning(peer) && exchangeRaft(origin.machine, peer.machine, links) && !isClogged(peer.name))
     .map(({ name }) => name);
 }
 
@@ -46,7 +47,9 @@ function contactTally(leader: Member, managers: readonly Manager[], links: Snaps
   const { peers, members } = leader.raft;
   const reached = reachedBy(leader, managers, links);
   // A host that left and joined again is listed twice, and only its new member answers.
-  const answering = peers.filter(({ machine, lastHeard }) => reached.includes(machine) && now - lastHeard <= SILENCE);
+  const answering = peers.filter(
+    ({ machine, lastHeard }) => reached.includes(machine) && now - lastHeard <= SILENT_AFTER,
+  );
   const yes = [leader.name, ...answering.map(({ machine }) => machine)];
   return { yes, no: without(members, yes), members };
 }
@@ -56,8 +59,8 @@ function voteTally(candidate: Member, managers: readonly Manager[], links: Snaps
   const { votesGranted, votesRejected, members } = candidate.raft;
   // Its own vote is listed only once it is on the disk.
   const yes = [candidate.name, ...without(votesGranted, [candidate.name])];
-  const open = without(reachedBy(candidate, managers, links), votesRejected);
-  return { yes, no: without(without(members, yes), without(open, yes)), members };
+  const mayStillVote = without(reachedBy(candidate, managers, links), votesRejected);
+  return { yes, no: without(without(members, yes), without(mayStillVote, yes)), members };
 }
 
 export function raftStatus(

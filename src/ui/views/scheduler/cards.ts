@@ -3,16 +3,16 @@
  * node, which stands below them, or beside them if the nodes are rows.
  */
 import type { Box } from '../../state/geometry.ts';
-import { type Ruler, rulerOf } from '../canvas/fit-words.ts';
+import { type Ruler, rulerOf } from '../canvas/fit-text.ts';
 import type { Measure } from '../canvas/geometry.ts';
 import { type CardHead, cardHeads } from '../parts/card-head.ts';
-import { type FilledRoom, fillEvenly, fillRoom } from '../parts/columns/fill.ts';
-import type { Frame } from '../parts/columns/frame.ts';
-import { SMALL_TYPE } from '../parts/sizes.ts';
+import { type FilledArea, fillArea, fillEvenly } from '../parts/columns/fill.ts';
+import type { ColumnFrame } from '../parts/columns/frame.ts';
+import { SMALL_FONT_SIZE } from '../parts/sizes.ts';
 import type { SceneNode, SchedulerScene } from './scene.ts';
 
 /** A node's card. `box` is its position in the diagram, and its other boxes are relative to that. */
-export interface Card extends Pick<FilledRoom, 'tiles' | 'headings'> {
+export interface Card extends Pick<FilledArea, 'tiles' | 'headings'> {
   node: SceneNode;
   box: Box;
   head: CardHead;
@@ -29,7 +29,7 @@ const SHARE = { upright: 0.48, sideways: 0.52 } as const;
 
 export function cardsOf(
   { nodes, subject }: SchedulerScene,
-  { boxes, form, isSideways }: Frame,
+  { boxes, form, isSideways }: ColumnFrame,
   measure: Measure,
 ): Card[] {
   if (nodes.length === 0) return [];
@@ -43,7 +43,7 @@ export function cardsOf(
   const verdictSize = isSideways ? Math.round(body.w * SHARE.sideways) : lines * VERDICT_LINE_HEIGHT + 2 * PADDING;
   const box = isSideways ? { ...body, w: body.w - verdictSize - PADDING } : { ...body, h: body.h - verdictSize - 2 };
   const room = { box, rails: 0, isSideways, measure };
-  const fillings = fillEvenly(nodes, (index, least) => fillRoom(nodes[index]!.tiles, [room], least, subject));
+  const fillings = fillEvenly(nodes, (index, least) => fillArea(nodes[index]!.tiles, [room], least, subject));
   return nodes.map((node, index): Card => {
     const { tiles, headings } = fillings[index]!;
     const card = { node, box: boxes[index]!, head: heads[index]!, tiles, headings };
@@ -74,7 +74,8 @@ function fitVerdictTexts(
   const most = Math.floor(height / VERDICT_LINE_HEIGHT);
   let used = 0;
   const take = (wordings: readonly string[], weight: number, lines: number, indent = 0): string => {
-    const linesOf = (text: string): number => lineCount(text, width - indent, rulerOf(measure, SMALL_TYPE, weight));
+    const linesOf = (text: string): number =>
+      lineCount(text, width - indent, rulerOf(measure, SMALL_FONT_SIZE, weight));
     const text = wordings.find((one) => linesOf(one) <= Math.min(lines, most - used));
     used += text ? linesOf(text) : 0;
     return text ?? '';

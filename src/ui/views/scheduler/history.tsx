@@ -3,9 +3,9 @@ import { t } from '@lingui/core/macro';
 import { type JSX, useEffect, useState } from 'react';
 import type { ServiceView } from '../../../protocol/snapshot.ts';
 import { TabList } from '../../components/tabs.tsx';
-import { useAskedPanels } from '../../state/asked-panels.ts';
 import { useCapability } from '../../state/capabilities.ts';
 import { useCluster } from '../../state/cluster-store.ts';
+import { useRequestedPanels } from '../../state/requested-panels.ts';
 import { reservedByNode } from '../../state/reservations.ts';
 import { useElementSize } from '../canvas/element-size.ts';
 import { HeartbeatChart } from './heartbeat-chart.tsx';
@@ -23,7 +23,7 @@ interface HistoryProps {
 export function History({ service, nodes, isFiltered, isWide, isCompact }: HistoryProps): JSX.Element {
   const [panel, { width, height }] = useElementSize<HTMLDivElement>();
   const [tab, setTab] = useState<'tasks' | 'heartbeats' | 'reservations'>('tasks');
-  const asked = useAskedPanels((state) => state.panels);
+  const asked = useRequestedPanels((state) => state.panels);
   useEffect(() => {
     if (asked) setTab(asked.find((panel) => panel === 'heartbeats' || panel === 'reservations') ?? 'tasks');
   }, [asked]);

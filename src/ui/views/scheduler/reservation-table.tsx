@@ -7,8 +7,8 @@ import { NO_SERVICE } from '../../look/identity.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import {
   amountText,
-  HOLDING,
   isNearlyFull,
+  RESERVING_STATES,
   type Reservation,
   reservationsOf,
   reservedName,
@@ -37,7 +37,7 @@ export function ReservationTable({ nodes }: { nodes: ReadonlySet<string> }): JSX
     .filter(({ reservations }) => reservations.length > 0);
   const reserving = tasks.filter(({ reservations }) => reservations);
   const heldBy = (id: string | null): TaskView[] =>
-    reserving.filter(({ nodeId, state }) => nodeId === id && HOLDING.includes(state));
+    reserving.filter(({ nodeId, state }) => nodeId === id && RESERVING_STATES.includes(state));
   const pending = reserving.filter(({ state, desiredState }) => state === 'pending' && desiredState === 'running');
   // On the scale of a larger node, a pending task could seem to fit into a smaller one.
   const smallest = rows[0]?.reservations.map((first, at) =>

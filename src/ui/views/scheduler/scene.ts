@@ -8,13 +8,13 @@ import type { ObjectRef } from '../../../protocol/events.ts';
 import type { Snapshot, TaskView } from '../../../protocol/snapshot.ts';
 import { objectId } from '../../narration/event-subjects.ts';
 import { machineNamed, nodeOfMachine } from '../../state/rows.ts';
-import { TIME } from '../canvas/node-line.ts';
+import { TIME_PLACEHOLDER } from '../canvas/node-line.ts';
 import { nodeProblems } from '../canvas/node-problems.ts';
 import { hasEnded, isWantedDown } from '../canvas/task-states.ts';
-import { withNodes } from '../parts/columns/excerpt.ts';
-import { type Shown, tilesByMachine } from '../parts/columns/node-tiles.ts';
+import { keepTopNodes } from '../parts/columns/excerpt.ts';
+import { type ShownRows, tilesByMachine } from '../parts/columns/node-tiles.ts';
 import { type ColumnNode, type ColumnPlan, columnPlan } from '../parts/columns/plan.ts';
-import { allLooks } from '../parts/columns/service-looks.ts';
+import { allServiceStyles } from '../parts/columns/service-styles.ts';
 import type { Tile } from '../parts/tile.ts';
 import type { Placement } from './placement.ts';
 import { taskOfDecision } from './subject.ts';
@@ -37,12 +37,17 @@ export interface SchedulerScene extends ColumnPlan {
 
 type SceneInput = Pick<DecisionState, 'subject' | 'placement' | 'decisions' | 'isChosen' | 'isPast'>;
 
-export function sceneOf(snapshot: Snapshot, shown: Shown, focus: SceneInput, asked: RequestedDrawings): SchedulerScene {
+export function sceneOf(
+  snapshot: Snapshot,
+  shown: ShownRows,
+  focus: SceneInput,
+  asked: RequestedDrawings,
+): SchedulerScene {
   const { subject, placement, isChosen, isPast } = focus;
   const { picks, isLater } = splitAt(snapshot, focus);
   // The scheduler counts its own picks before they are committed.
   const hostOf = ({ id, machine }: TaskView): string | null => machine ?? picks.get(id) ?? null;
-  const tiles = tilesByMachine(snapshot, shown, allLooks(snapshot), { hostOf });
+  const tiles = tilesByMachine(snapshot, shown, allServiceStyles(snapshot), { hostOf });
   const decided = subject && placement && verdictsOf(placement, subject, snapshot, isPast);
   const verdictOn = (node: ColumnNode): Verdict | null =>
     decided ? decided(node.name) : currentLoadVerdict(node, snapshot);
@@ -85,12 +90,12 @@ function currentLoadVerdict({ name, notes }: ColumnNode, snapshot: Snapshot): Ve
   const tasks = countText(counted.length);
   const reasons = [t`${tasks} assigned`, tasks];
   return notes.some(({ countdown }) => countdown === 'down')
-    ? { standing: 'silent', titles: [t`Down in ${TIME}`], reasons }
+    ? { standing: 'silent', titles: [t`Down in ${TIME_PLACEHOLDER}`], reasons }
     : { standing: 'none', titles: [], reasons };
 }
 
 /** Reduces a large cluster to `count` nodes: the chosen one, one for each filter, and the best of the rest. */
-export function excerptOf(snapshot: Snapshot, shown: Shown, placement: Placement | null, count: number): Shown {
+export function excerptOf(snapshot: Snapshot, shown: ShownRows, placement: Placement | null, count: number): ShownRows {
   const { chosen, rejectingFilters: funnel = [], rejected = [], ranked = [] } = placement ?? {};
   const examples = funnel.map(({ filter }) => rejected.find((one) => one.filter === filter)?.node);
   const focus = placement
@@ -100,5 +105,5 @@ export function excerptOf(snapshot: Snapshot, shown: Shown, placement: Placement
     focus.includes(name)
       ? focus.indexOf(name)
       : focus.length + Number(nodeProblems(snapshot, machineNamed(snapshot, name)!).length === 0);
-  return withNodes(shown, priorityOf, count);
+  return keepTopNodes(shown, priorityOf, count);
 }

@@ -6,22 +6,22 @@ import { useCanFault } from '../../actions/quick-actions.ts';
 import { timeText } from '../../narration/time-text.ts';
 import { useDrawings } from '../../state/drawings.ts';
 import type { Box } from '../../state/geometry.ts';
-import { clipped, rulerOf } from '../canvas/fit-words.ts';
+import { fitOrTruncate, rulerOf } from '../canvas/fit-text.ts';
 import { boxStyle } from '../canvas/geometry.ts';
-import { within } from '../canvas/labels/place-labels.ts';
+import { clampedInto } from '../canvas/labels/place-labels.ts';
 import { useMeasure } from '../canvas/measure.ts';
-import { type Columns, shoresOf } from '../parts/columns/areas.ts';
+import { type ColumnLayout, partitionSidesOf } from '../parts/columns/areas.ts';
 import { excerptSize, fittingFrame } from '../parts/columns/excerpt.ts';
-import { type Frame, frameOf, turned } from '../parts/columns/frame.ts';
+import { type ColumnFrame, frameOf, swapIfSideways } from '../parts/columns/frame.ts';
 import { Walls } from '../parts/columns/islands.tsx';
-import type { Shown } from '../parts/columns/node-tiles.ts';
+import type { ShownRows } from '../parts/columns/node-tiles.ts';
 import { Partition } from '../parts/columns/partition.tsx';
 import { PendingTray } from '../parts/columns/pending-tray.tsx';
 import { diagramHandlers } from '../parts/columns/pointer.ts';
 import { placeTray } from '../parts/columns/tray.ts';
 import type { StageSplit } from '../parts/columns/use-stage.ts';
 import { ZoneFrames } from '../parts/columns/zone-frames.tsx';
-import { LINE, SMALL_TYPE } from '../parts/sizes.ts';
+import { LINE_HEIGHT, SMALL_FONT_SIZE } from '../parts/sizes.ts';
 import { type Card, cardsOf } from './cards.ts';
 import { excerptOf, sceneOf } from './scene.ts';
 import { SchedulerCard } from './scheduler-card.tsx';
@@ -32,7 +32,7 @@ const ARROW_INSET = 12;
 
 interface Props {
   snapshot: Snapshot;
-  shown: Shown;
+  shown: ShownRows;
   state: DecisionState;
   stage: StageSplit;
   /** The width that the controls take of the picture's first line. */
@@ -49,7 +49,7 @@ export function SchedulerDiagram({ snapshot, shown, state, stage, controlsWidth:
   const drawn = fits ? shown : excerptOf(snapshot, shown, placement, excerptSize(space));
   const hidden = shown.machines.length - drawn.machines.length;
   const scene = sceneOf(snapshot, drawn, state, asked);
-  const frame = fits || frameOf(scene, { ...space, inset: space.width < 520 ? LINE : 0 });
+  const frame = fits || frameOf(scene, { ...space, inset: space.width < 520 ? LINE_HEIGHT : 0 });
   if (!frame) return null;
 
   const cards = cardsOf(scene, frame, measure);
@@ -57,8 +57,8 @@ export function SchedulerDiagram({ snapshot, shown, state, stage, controlsWidth:
   const line = { ...frame.title, w: frame.width - corner / stage.zoom - frame.title.x - LABEL_PADDING };
   const task = placement?.task ?? '';
   const time = timeText(subject?.decision.at ?? 0, 0);
-  const ruler = rulerOf(measure, SMALL_TYPE, 700);
-  const text = clipped(
+  const ruler = rulerOf(measure, SMALL_FONT_SIZE, 700);
+  const text = fitOrTruncate(
     isOver ? [t`${task} was assigned at ${time}`, t`${task} at ${time}`, task] : [t`Assign ${task}`, task],
     line.w / (scene.pending.length > 0 ? 2 : 1) - 2 * LABEL_PADDING,
     ruler,
@@ -102,22 +102,22 @@ export function SchedulerDiagram({ snapshot, shown, state, stage, controlsWidth:
  * Places the label of the assignment above its target, because an arrow from above another node would seem to come from
  * that one. Without space for a second line, it stays at the start of the first, and has no arrow across a partition.
  */
-function placeLabel(layout: Columns, usual: Box, target: Card | undefined): { label: Box; hasArrow: boolean } {
+function placeLabel(layout: ColumnLayout, usual: Box, target: Card | undefined): { label: Box; hasArrow: boolean } {
   if (!target) return { label: usual, hasArrow: false };
-  const sides = shoresOf(layout);
+  const sides = partitionSidesOf(layout);
   const side = sides.find(({ island }) => island === target.node.island);
   const bounds = side?.box ?? { x: usual.x, y: 0, w: layout.width - usual.x - LABEL_PADDING, h: layout.height };
-  const label = within({ ...usual, x: target.box.x + target.head.badge.x - ARROW_INSET, y: usual.h + 2 }, bounds);
+  const label = clampedInto({ ...usual, x: target.box.x + target.head.badge.x - ARROW_INSET, y: usual.h + 2 }, bounds);
   const fits = !layout.isSideways && label.w < bounds.w && target.box.y >= 3 * usual.h;
   return { label: fits ? label : usual, hasArrow: fits || side === sides[0] };
 }
 
 /** The arrow ends at the node's badge, where messages arrive. */
-function arrowPath(frame: Frame, label: Box, { box, head: { badge } }: Card): string {
-  const top = turned(frame, { ...badge, x: box.x + badge.x, y: box.y + badge.y });
+function arrowPath(frame: ColumnFrame, label: Box, { box, head: { badge } }: Card): string {
+  const top = swapIfSideways(frame, { ...badge, x: box.x + badge.x, y: box.y + badge.y });
   const [x, y] = [top.x + top.w / 2, top.y - 3];
   const at = (x: number, y: number): string => {
-    const point = turned(frame, { x, y });
+    const point = swapIfSideways(frame, { x, y });
     return `${point.x} ${point.y}`;
   };
   const start = label.y + label.h;

@@ -4,11 +4,11 @@ import { t } from '@lingui/core/macro';
 import { type JSX, useEffect, useMemo, useState } from 'react';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { Button } from '../../components/button.tsx';
-import { useAskedPanels } from '../../state/asked-panels.ts';
 import { useIsPhone } from '../../state/breakpoints.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useDrawings } from '../../state/drawings.ts';
 import { filterSnapshot, useFilter } from '../../state/filter.ts';
+import { useRequestedPanels } from '../../state/requested-panels.ts';
 import { isCompactView } from '../canvas/compact-view.ts';
 import { FilterControl } from '../canvas/controls/filter-control.tsx';
 import { useElementSize } from '../canvas/element-size.ts';
@@ -171,7 +171,7 @@ function DecisionDetails({ placement, nodes }: { placement: Placement; nodes: Re
 
 /** A lesson's step opens the details by asking for one of their tabs. */
 function useDetails(): [isOpen: boolean, setIsOpen: (isOpen: boolean) => void, isHistoryAlone: boolean] {
-  const panels = useAskedPanels((state) => state.panels);
+  const panels = useRequestedPanels((state) => state.panels);
   const { slot, ranking } = useDrawings();
   const isAsked = slot !== undefined || Boolean(panels?.some((one) => one === 'heartbeats' || one === 'reservations'));
   const [isOpen, setIsOpen] = useState(isAsked);

@@ -5,7 +5,7 @@ import type { JSX } from 'react';
 import type { ServiceView } from '../../../protocol/snapshot.ts';
 import { Menu } from '../../components/menu.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
-import { statusIn } from '../../state/service-status.ts';
+import { serviceStatusIn } from '../../state/service-status.ts';
 import { useShortNames } from '../canvas/task-names.ts';
 import { ServiceIcon } from '../parts/task-icon.tsx';
 
@@ -38,7 +38,7 @@ export function ServicePicker({ services, shown, onChoose }: Props): JSX.Element
 
 function ServiceLabel({ service }: { service: ServiceView }): JSX.Element {
   const shorten = useShortNames();
-  const figure = useCluster(({ snapshot }) => snapshot && statusIn(snapshot, service).figure);
+  const figure = useCluster(({ snapshot }) => snapshot && serviceStatusIn(snapshot, service).figure);
   return (
     <>
       <ServiceIcon hueIndex={service.hueIndex} image={service.image} />

@@ -24,8 +24,8 @@ const life = (task: string, slot: number, at: number) => [
 ];
 const lanesOf = (events: TraceEvent[], tasks: Partial<TaskView>[] = [], service = web, from = 0) =>
   slotLanes({ tasks: tasks as TaskView[] }, service, events, from);
-const phases = (bar: { stretches: { phase: string; from: number; to: number | null }[] } | undefined) =>
-  bar?.stretches.map(({ phase, from, to }) => `${phase} ${from}-${to ?? ''}`);
+const phases = (bar: { segments: { phase: string; from: number; to: number | null }[] } | undefined) =>
+  bar?.segments.map(({ phase, from, to }) => `${phase} ${from}-${to ?? ''}`);
 
 describe('a slot as a lane', () => {
   it('shows a task that was there before the trace began in the state that it had', () => {

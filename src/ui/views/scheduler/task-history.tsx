@@ -3,7 +3,7 @@
 import { plural, t } from '@lingui/core/macro';
 import { type JSX, useMemo } from 'react';
 import type { ServiceView } from '../../../protocol/snapshot.ts';
-import { namesOf } from '../../narration/event-subjects.ts';
+import { nameLookupOf } from '../../narration/event-subjects.ts';
 import { timeText } from '../../narration/time-text.ts';
 import { eventsShown, historyKey, useCluster } from '../../state/cluster-store.ts';
 import { useDrawings } from '../../state/drawings.ts';
@@ -51,7 +51,7 @@ export function TaskHistory({ service, nodes, width, height, isCompact }: Props)
   // biome-ignore lint/correctness/useExhaustiveDependencies: the event log is edited in place, and `version` stands for it.
   const { lanes, marks } = useMemo(() => {
     const state = useCluster.getState();
-    const { isUncommitted } = namesOf(state.snapshot, state.events.list);
+    const { isUncommitted } = nameLookupOf(state.snapshot, state.events.list);
     return slotLanes({ tasks: tasks ?? [] }, service, eventsShown(state), from, first?.slots, isUncommitted);
   }, [tasks, service, from, version, first]);
   const failed = pinnedTasks.find(({ err, since }) => err && since >= from);

@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import type { JSX, ReactNode } from 'react';
 import { timeText } from '../../narration/time-text.ts';
-import { around, placeLabels, within } from '../canvas/labels/place-labels.ts';
+import { clampedInto, placeLabels, shiftedCopies } from '../canvas/labels/place-labels.ts';
 import type { AxisMark } from './slot-lanes.ts';
 import { axisStep } from './time-axis.ts';
 import type { TimeWindow } from './time-window.ts';
@@ -89,10 +89,10 @@ const OVERHANG = 40;
 function markLabels(marks: readonly AxisMark[], { x }: TimeWindow): (AxisMark & { left: number })[] {
   const row = { x: -OVERHANG, y: 0, w: OVERHANG + (x.range()[1] ?? 0) + LABEL_GAP, h: 1 };
   const labels = marks.map(({ at, text }, priority) => {
-    const best = within({ ...row, x: x(at), w: textWidth(text) + LABEL_GAP }, row);
+    const best = clampedInto({ ...row, x: x(at), w: textWidth(text) + LABEL_GAP }, row);
     return {
       priority,
-      places: [...around(best, best.w)].filter((place) => place.x <= x(at) && x(at) <= place.x + place.w),
+      places: [...shiftedCopies(best, best.w)].filter((place) => place.x <= x(at) && x(at) <= place.x + place.w),
     };
   });
   return placeLabels(labels, [], row).flatMap((place, index) => (place ? { ...marks[index]!, left: place.x } : []));

@@ -12,7 +12,7 @@ import { useCapability } from '../../state/capabilities.ts';
 import { historyKey, useCluster } from '../../state/cluster-store.ts';
 import { eventsUpTo } from '../../state/event-log.ts';
 import { serviceWithId, splitRef, taskWithId } from '../../state/rows.ts';
-import { useAskedService } from '../canvas/asked-service.ts';
+import { useRequestedService } from '../canvas/requested-service.ts';
 import { withoutStack } from '../canvas/short-names.ts';
 import { type Placement, placementOf, replacedHost } from './placement.ts';
 import {
@@ -60,7 +60,7 @@ export function useSubject(snapshot: Snapshot): DecisionState {
   const version = useCluster((state) => state.eventsVersion);
   const selection = useCluster((state) => state.selection);
   const hasInternals = useCapability('internals');
-  const asked = useAskedService();
+  const asked = useRequestedService();
   const { eventCount, story, followed } = snapshot;
   // biome-ignore lint/correctness/useExhaustiveDependencies: the log is changed in place.
   const [events, all, traced] = useMemo(() => {

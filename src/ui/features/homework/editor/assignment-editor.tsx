@@ -10,7 +10,14 @@ import { TextField } from '../../../player/controls/editor-fields.tsx';
 import { saveAssignment, useOwnAssignments } from '../../../player/homework/own-assignments.ts';
 import { levelNames } from '../../../player/store/incident-levels.ts';
 import { useUserLessons } from '../../../player/store/user-lessons.ts';
-import { editWarnings, factsOf, type ItemFacts, newAssignment, pointsFor, updateOf } from './assignment-edits.ts';
+import {
+  editWarnings,
+  newAssignment,
+  type ParsedItem,
+  parsedItemOf,
+  pointsFor,
+  updatedItem,
+} from './assignment-edits.ts';
 import { ItemPicker } from './item-picker.tsx';
 
 type Items = readonly AssignmentItem[];
@@ -26,12 +33,12 @@ export function AssignmentEditor({ assignment, onCopied }: Props): JSX.Element {
   const { id, items } = assignment;
   const isShared = useOwnAssignments((state) => state.shared.includes(id));
   const [title, setTitle] = useState(assignment.title);
-  const [earlier, setEarlier] = useState<readonly Items[]>([]);
+  const [undoStack, setUndoStack] = useState<readonly Items[]>([]);
   const [pending, setPending] = useState<Items | null>(null);
   const points = items.map((item) => pointsFor(item, assignment));
   const total = points.reduce((sum, worth) => sum + worth, 0);
   const apply = (changed: Items): void => {
-    setEarlier([...earlier, items]);
+    setUndoStack([...undoStack, items]);
     setPending(null);
     saveAssignment({ ...assignment, items: changed });
   };
@@ -42,14 +49,14 @@ export function AssignmentEditor({ assignment, onCopied }: Props): JSX.Element {
     if (typed.trim()) saveAssignment({ ...assignment, title: typed.trim() });
   };
   const undo = (): void => {
-    saveAssignment({ ...assignment, items: earlier.at(-1)! });
-    setEarlier(earlier.slice(0, -1));
+    saveAssignment({ ...assignment, items: undoStack.at(-1)! });
+    setUndoStack(undoStack.slice(0, -1));
   };
   const copy = (changed: Items): void => {
     const name = assignment.title;
-    const made = newAssignment(t`${name} (copy)`.slice(0, MAX_TITLE), changed);
-    saveAssignment(made);
-    onCopied(made);
+    const duplicate = newAssignment(t`${name} (copy)`.slice(0, MAX_TITLE), changed);
+    saveAssignment(duplicate);
+    onCopied(duplicate);
   };
   return (
     <div className="space-y-3">
@@ -77,7 +84,7 @@ export function AssignmentEditor({ assignment, onCopied }: Props): JSX.Element {
         <Button
           variant="quiet"
           icon={Undo2}
-          disabled={earlier.length === 0}
+          disabled={undoStack.length === 0}
           onClick={undo}
         >{t`Undo the last edit`}</Button>
       </div>
@@ -105,16 +112,16 @@ export function AssignmentEditor({ assignment, onCopied }: Props): JSX.Element {
 function ItemRow(props: { items: Items; index: number; points: number; onEdit: (items: Items) => void }) {
   const { items, index, points, onEdit } = props;
   const item = items[index]!;
-  const facts = factsOf(item);
+  const facts = parsedItemOf(item);
   const { title } = facts;
-  const own = useUserLessons((state) => state.lessons);
-  const update = updateOf(item, own);
+  const userLessons = useUserLessons((state) => state.lessons);
+  const update = updatedItem(item, userLessons);
   const moveTo = (other: number): void => onEdit(items.with(index, items[other]!).with(other, item));
   return (
     <li className="flex items-center gap-1 border-b border-line py-1.5">
       <div className="min-w-0 flex-1 wrap-anywhere">
         <p className="font-semibold">{title}</p>
-        <p className="text-small text-t2">{describe(facts, points)}</p>
+        <p className="text-small text-t2">{itemSummary(facts, points)}</p>
         {update && (
           <p className="text-small">
             {t`This copy differs from the lesson as it is now.`}{' '}
@@ -147,7 +154,7 @@ function ItemRow(props: { items: Items; index: number; points: number; onEdit: (
   );
 }
 
-function describe(facts: ItemFacts, points: number): string {
+function itemSummary(facts: ParsedItem, points: number): string {
   if (!facts.lesson) return facts.failure;
   const { lesson } = facts;
   if (points === 0) return t`No points: it has no scored question and no exercise.`;

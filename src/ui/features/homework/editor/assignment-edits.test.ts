@@ -5,11 +5,11 @@ import { markdownDraft } from '../../../player/store/user-lessons.ts';
 import {
   currentItem,
   editWarnings,
-  factsOf,
   incidentItem,
   newAssignment,
+  parsedItemOf,
   pointsFor,
-  updateOf,
+  updatedItem,
 } from './assignment-edits.ts';
 
 const text = '---\ntitle: Mine\n---\n## Read\n\nSome text.\n';
@@ -26,9 +26,9 @@ test('an own lesson is outdated only once it has changed, whatever its line ends
   const lesson = markdownDraft(text.trimEnd().replaceAll('\n', '\r\n'), 'own-a');
   const file = writeAssignment(newAssignment('A', [currentItem('own-a', [lesson])!]));
   const [item] = readAssignment(file, () => undefined).items;
-  expect(updateOf(item!, [lesson])).toBeUndefined();
-  expect(updateOf(item!, [])).toBeUndefined();
-  expect(updateOf(item!, [markdownDraft(challenge, 'own-a')])).toEqual(own(challenge));
+  expect(updatedItem(item!, [lesson])).toBeUndefined();
+  expect(updatedItem(item!, [])).toBeUndefined();
+  expect(updatedItem(item!, [markdownDraft(challenge, 'own-a')])).toEqual(own(challenge));
 });
 
 test('an incident is found by its id, number or link, and its item does not name the fault', () => {
@@ -42,7 +42,7 @@ test('only questions and challenges earn points, and an unknown lesson is report
   expect(pointsFor(own(text), {})).toBe(0);
   expect(pointsFor(own(challenge), {})).toBeGreaterThan(0);
   expect(pointsFor({ id: 'gone' }, {})).toBe(0);
-  expect(factsOf({ id: 'gone' })).toMatchObject({ failure: expect.stringContaining('no lesson “gone”') });
+  expect(parsedItemOf({ id: 'gone' })).toMatchObject({ failure: expect.stringContaining('no lesson “gone”') });
 });
 
 test('an edit is warned of if it affects earlier work', () => {

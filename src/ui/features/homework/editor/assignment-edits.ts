@@ -10,7 +10,7 @@ import { claimedGrade } from '../../../../course/grading/grade.ts';
 import { isSameLayout, layoutOf, withoutRightAnswers } from '../../../../course/grading/work.ts';
 import { incidentWithId } from '../../../../course/incidents/incident.ts';
 import { lessonSources } from '../../../player/store/course.ts';
-import { draftProblem, tidied } from '../../../player/store/user-lessons.ts';
+import { draftProblem, normalizeLesson } from '../../../player/store/user-lessons.ts';
 
 const RANDOM_LETTERS = 6;
 
@@ -21,18 +21,18 @@ export function newAssignment(title: string, items: readonly AssignmentItem[] = 
 }
 
 /** Returns an item with the current source of a built-in or user lesson, or undefined if it has errors. */
-export function currentItem(id: string, ownLessons: readonly Lesson[]): AssignmentItem | undefined {
-  const own = ownLessons.find((lesson) => lesson.id === id && draftProblem(lesson) === null);
+export function currentItem(id: string, userLessons: readonly Lesson[]): AssignmentItem | undefined {
+  const userLesson = userLessons.find((lesson) => lesson.id === id && draftProblem(lesson) === null);
   // An assignment's file changes line ends in this way, and its items must compare equal afterwards.
-  const source = own
-    ? lessonFileOf(tidied(own)).text.replace(/\r\n?/g, '\n').replace(/\n?$/, '\n')
+  const source = userLesson
+    ? lessonFileOf(normalizeLesson(userLesson)).text.replace(/\r\n?/g, '\n').replace(/\n?$/, '\n')
     : lessonSources.get(id);
   return source === undefined ? undefined : { id, source };
 }
 
 /** Returns the item with its lesson's current source, or undefined if it is up to date. */
-export function updateOf(item: AssignmentItem, ownLessons: readonly Lesson[]): AssignmentItem | undefined {
-  const current = currentItem(item.id, ownLessons);
+export function updatedItem(item: AssignmentItem, userLessons: readonly Lesson[]): AssignmentItem | undefined {
+  const current = currentItem(item.id, userLessons);
   return current?.source === item.source ? undefined : current;
 }
 
@@ -48,24 +48,24 @@ export function withSources(assignment: Assignment): Assignment {
   return { ...assignment, items };
 }
 
-export type ItemFacts = { title: string } & ({ lesson: Lesson } | { lesson?: never; failure: string });
+export type ParsedItem = { title: string } & ({ lesson: Lesson } | { lesson?: never; failure: string });
 
 /** Caches each item's parsed lesson by id, because the editor asks for every item on each keystroke. */
-const known = new Map<string, { source: string | undefined; facts: ItemFacts }>();
+const parseCache = new Map<string, { source: string | undefined; facts: ParsedItem }>();
 
-export function factsOf(item: AssignmentItem): ItemFacts {
-  const last = known.get(item.id);
-  const facts = last && last.source === item.source ? last.facts : readFacts(item);
-  known.set(item.id, { source: item.source, facts });
+export function parsedItemOf(item: AssignmentItem): ParsedItem {
+  const last = parseCache.get(item.id);
+  const facts = last && last.source === item.source ? last.facts : parseItem(item);
+  parseCache.set(item.id, { source: item.source, facts });
   return facts;
 }
 
 export function pointsFor(item: AssignmentItem, { predictions }: Pick<Assignment, 'predictions'>): number {
-  const { lesson } = factsOf(item);
+  const { lesson } = parsedItemOf(item);
   return lesson ? claimedGrade([{ id: item.id, lesson, predictions }], { items: {} }).total : 0;
 }
 
-function readFacts(item: AssignmentItem): ItemFacts {
+function parseItem(item: AssignmentItem): ParsedItem {
   try {
     const lesson = lessonOfItem(item, (id) => lessonSources.get(id));
     return { title: lesson.title, lesson };
@@ -77,7 +77,7 @@ function readFacts(item: AssignmentItem): ItemFacts {
 
 /** Says what the edit does to students who have the earlier items. Their order does not matter. */
 export function editWarnings(before: readonly AssignmentItem[], after: readonly AssignmentItem[]): string[] {
-  const removed = before.filter(({ id }) => !after.some((item) => item.id === id)).map(factsOf);
+  const removed = before.filter(({ id }) => !after.some((item) => item.id === id)).map(parsedItemOf);
   const changeWarnings = after.flatMap((item) => {
     const previous = before.find(({ id }) => id === item.id);
     return itemWarning(previous, item) ?? [];
@@ -87,12 +87,12 @@ export function editWarnings(before: readonly AssignmentItem[], after: readonly 
 
 function itemWarning(before: AssignmentItem | undefined, after: AssignmentItem): string | null {
   if (before && before.source === after.source) return null;
-  const { title, lesson } = factsOf(after);
+  const { title, lesson } = parsedItemOf(after);
   if (!before) return t`Students with the earlier link or file do not get “${title}”, and earn no points for it.`;
-  const earlier = factsOf(before).lesson;
-  if (!lesson || !earlier || !isSameLayout(layoutOf(lesson), withoutRightAnswers(layoutOf(earlier))))
+  const earlierLesson = parsedItemOf(before).lesson;
+  if (!lesson || !earlierLesson || !isSameLayout(layoutOf(lesson), withoutRightAnswers(layoutOf(earlierLesson))))
     return t`“${title}” now has other steps or answers, so work on the earlier version will not count.`;
-  if (!isSameLayout(layoutOf(lesson), layoutOf(earlier)))
+  if (!isSameLayout(layoutOf(lesson), layoutOf(earlierLesson)))
     return t`“${title}” now has other right answers. Results are graded by the new ones, and students who open the new version begin it anew.`;
   return gradedSteps(lesson).length > 0
     ? t`Exercises are replayed against the new version of “${title}”. If its cluster or goals changed, earlier work may fail.`

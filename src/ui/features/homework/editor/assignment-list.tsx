@@ -7,7 +7,7 @@ import { Button } from '../../../components/button.tsx';
 import { lineField } from '../../../components/control-classes.ts';
 import {
   deleteAssignment,
-  deleteForGood,
+  deletePermanently,
   saveAssignment,
   useOwnAssignments,
 } from '../../../player/homework/own-assignments.ts';
@@ -63,13 +63,17 @@ export function AssignmentList({
           // The harmless button is the one that a double click on Delete hits.
           return (
             <Row key={`deleted ${id}`} title={t`Deleted: ${title}`} isDeleted>
-              <Button data-destructive variant="quiet" onClick={() => deleteForGood(id)}>{t`Delete for good`}</Button>
+              <Button
+                data-destructive
+                variant="quiet"
+                onClick={() => deletePermanently(id)}
+              >{t`Delete for good`}</Button>
               <Button onClick={() => saveAssignment(assignment)}>{t`Restore it`}</Button>
             </Row>
           );
         })}
       </ul>
-      <NewForm onMade={onEdit} />
+      <NewAssignmentForm onMade={onEdit} />
     </section>
   );
 }
@@ -83,13 +87,13 @@ function Row({ title, isDeleted, children }: { title: string; isDeleted?: boolea
   );
 }
 
-function NewForm({ onMade }: { onMade: Action }) {
+function NewAssignmentForm({ onMade }: { onMade: Action }) {
   const [title, setTitle] = useState('');
   const submit = (event: FormEvent): void => {
     event.preventDefault();
-    const made = newAssignment(title.trim());
-    saveAssignment(made);
-    onMade(made);
+    const created = newAssignment(title.trim());
+    saveAssignment(created);
+    onMade(created);
   };
   return (
     <form onSubmit={submit} className="mb-2 flex flex-wrap gap-2">

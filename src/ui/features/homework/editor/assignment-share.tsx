@@ -5,15 +5,15 @@ import { type JSX, type ReactNode, useEffect, useMemo, useState } from 'react';
 import type { Assignment } from '../../../../course/grading/assignment.ts';
 import { MAX_ASSIGNMENT, writeAssignment } from '../../../../course/grading/assignment-file.ts';
 import { isLoopback } from '../../../actions/file-address.ts';
-import { longestLink } from '../../../actions/share-link.ts';
+import { MAX_LINK_LENGTH } from '../../../actions/share-link.ts';
 import { Button } from '../../../components/button.tsx';
 import { LinkLine } from '../../../components/link-line.tsx';
 import { QrFigure } from '../../../components/qr-figure.tsx';
 import { accentNote } from '../../../components/surfaces.ts';
-import { Failure } from '../../../player/controls/file-controls.tsx';
-import { downloadAssignment, linkTo } from '../../../player/homework/assignment-transfer.ts';
+import { Failure } from '../../../player/controls/failure.tsx';
+import { assignmentLink, downloadAssignment } from '../../../player/homework/assignment-transfer.ts';
 import { useUserLessons } from '../../../player/store/user-lessons.ts';
-import { factsOf, pointsFor, updateOf } from './assignment-edits.ts';
+import { parsedItemOf, pointsFor, updatedItem } from './assignment-edits.ts';
 import { PlaytestGate } from './playtest-gate.tsx';
 
 /** `children` are further ways to hand it out. */
@@ -25,13 +25,13 @@ export function AssignmentShare({
   children?: ReactNode;
 }): JSX.Element | null {
   const [address, setAddress] = useState<string | null>(null);
-  const own = useUserLessons((state) => state.lessons);
-  const notes = useMemo(
+  const userLessons = useUserLessons((state) => state.lessons);
+  const warnings = useMemo(
     () =>
       assignment.items.flatMap((item) => {
-        const { title } = factsOf(item);
+        const { title } = parsedItemOf(item);
         return [
-          ...(updateOf(item, own)
+          ...(updatedItem(item, userLessons)
             ? [
                 t`The assignment's copy of “${title}” differs from the lesson as it is now. Edit the assignment to update it.`,
               ]
@@ -41,19 +41,19 @@ export function AssignmentShare({
             : []),
         ];
       }),
-    [assignment, own],
+    [assignment, userLessons],
   );
   useEffect(() => {
-    void linkTo(assignment, location.href).then(setAddress);
+    void assignmentLink(assignment, location.href).then(setAddress);
   }, [assignment]);
   if (new Blob([writeAssignment(assignment)]).size > MAX_ASSIGNMENT)
     return <Failure message={t`This assignment is too large to be opened. Remove a lesson.`} />;
   if (address === null) return null;
-  const isLong = address.length > longestLink;
+  const isLinkTooLong = address.length > MAX_LINK_LENGTH;
   const isLocal = location.protocol === 'file:' || isLoopback(location.hostname);
   return (
     <div className="space-y-3">
-      {notes.map((note) => (
+      {warnings.map((note) => (
         <p key={note} className={accentNote}>
           {note}
         </p>
@@ -62,7 +62,7 @@ export function AssignmentShare({
         <div className="grid gap-x-8 gap-y-4 md:grid-cols-2">
           <div className="min-w-0 space-y-3">
             <h3 className="font-[650]">{t`For your students`}</h3>
-            {isLong ? (
+            {isLinkTooLong ? (
               <p>{t`The link would be too long for chat, email or a QR code. Hand out the file instead.`}</p>
             ) : (
               <LinkLine address={address} label={t`Link to this assignment`}>
@@ -80,7 +80,7 @@ export function AssignmentShare({
             <Button icon={Download} onClick={() => downloadAssignment(assignment)}>{t`Download as a file`}</Button>
             {children}
           </div>
-          {!isLong && <QrFigure address={address} />}
+          {!isLinkTooLong && <QrFigure address={address} />}
         </div>
       </PlaytestGate>
     </div>

@@ -3,17 +3,17 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { MAX_ASSIGNMENT } from '../../../../course/grading/assignment-file.ts';
 import { compress } from '../../../../sandbox/saved/link-packing.ts';
-import { linkTo, readLinked } from '../../../player/homework/assignment-transfer.ts';
+import { assignmentLink, readLinkedAssignment } from '../../../player/homework/assignment-transfer.ts';
 import { assignmentInUrl, lessonInUrl, urlWithoutAssignment } from '../../../state/requested-session.ts';
 import { currentItem, newAssignment, pointsFor, withSources } from './assignment-edits.ts';
 
 const page = 'https://example.org/swarm/';
 const open = async (link: string) =>
-  (await readLinked(assignmentInUrl(new URL(link))!, page, new AbortController().signal)).assignment;
+  (await readLinkedAssignment(assignmentInUrl(new URL(link))!, page, new AbortController().signal)).assignment;
 const homework = newAssignment('Homework', [currentItem('test-consensus', [])!, { id: 'incident-18-easy' }]);
 
 test('a link leaves out the lessons of the course, and opens with punctuation after it', async () => {
-  const link = await linkTo(homework, `${page}?start=blank#s=2.a`);
+  const link = await assignmentLink(homework, `${page}?start=blank#s=2.a`);
   expect(link).toMatch(/^https:\/\/example.org\/swarm\/#a=[\w-]{50,200}$/);
   for (const end of ['', '.', ').', ']', '%29', '>']) expect(withSources(await open(link + end))).toEqual(homework);
 });
@@ -21,11 +21,11 @@ test('a link leaves out the lessons of the course, and opens with punctuation af
 test('a link holds a lesson of the course if the teacher has another version of it', async () => {
   const { id, source } = homework.items[0]!;
   const older = { ...homework, items: [{ id, source: source!.replace('\n## ', '\n## Old ') }] };
-  expect(await open(await linkTo(older, page))).toEqual(older);
+  expect(await open(await assignmentLink(older, page))).toEqual(older);
 });
 
 test('a link that is cut, empty or too large says so', async () => {
-  const link = await linkTo(homework, page);
+  const link = await assignmentLink(homework, page);
   for (const cut of [link.slice(0, -10), `${page}#a=`]) await expect(open(cut)).rejects.toThrow('incomplete');
   await expect(open(`${page}#a=${await compress(' '.repeat(MAX_ASSIGNMENT + 1))}`)).rejects.toThrow(
     'link is too large',

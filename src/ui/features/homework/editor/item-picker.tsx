@@ -6,10 +6,10 @@ import { MAX_ITEMS } from '../../../../course/grading/assignment-file.ts';
 import { INCIDENT_COUNT, incident } from '../../../../course/incidents/incident.ts';
 import { Button } from '../../../components/button.tsx';
 import { lineField } from '../../../components/control-classes.ts';
-import { Failure } from '../../../player/controls/file-controls.tsx';
+import { Failure } from '../../../player/controls/failure.tsx';
 import { courseChapters } from '../../../player/store/course.ts';
 import { levelNames } from '../../../player/store/incident-levels.ts';
-import { draftProblem, tidied, useUserLessons } from '../../../player/store/user-lessons.ts';
+import { draftProblem, normalizeLesson, useUserLessons } from '../../../player/store/user-lessons.ts';
 import { currentItem, incidentItem } from './assignment-edits.ts';
 
 interface Props {
@@ -18,9 +18,9 @@ interface Props {
 }
 
 export function ItemPicker({ items, onAdd }: Props): JSX.Element {
-  const own = useUserLessons((state) => state.lessons);
-  const [chosen, setChosen] = useState('');
-  const [typed, setTyped] = useState('');
+  const userLessons = useUserLessons((state) => state.lessons);
+  const [lessonId, setLessonId] = useState('');
+  const [incidentInput, setIncidentInput] = useState('');
   const [failure, setFailure] = useState('');
   if (items.length >= MAX_ITEMS) return <p className="text-t2">{t`An assignment has at most ${MAX_ITEMS} items.`}</p>;
   const isAdded = (id: string): boolean => items.some((item) => item.id === id);
@@ -29,26 +29,30 @@ export function ItemPicker({ items, onAdd }: Props): JSX.Element {
     else if (isAdded(item.id)) setFailure(t`The assignment has this already.`);
     else {
       setFailure('');
-      setChosen('');
-      setTyped('');
+      setLessonId('');
+      setIncidentInput('');
       onAdd(item);
     }
   };
-  const adding = (find: () => AssignmentItem | undefined) => (event: FormEvent) => {
+  const submitHandler = (find: () => AssignmentItem | undefined) => (event: FormEvent) => {
     event.preventDefault();
     add(find());
   };
   const groups = [
-    { id: 'own', title: t`Your lessons`, lessons: own.filter((lesson) => draftProblem(lesson) === null).map(tidied) },
+    {
+      id: 'own',
+      title: t`Your lessons`,
+      lessons: userLessons.filter((lesson) => draftProblem(lesson) === null).map(normalizeLesson),
+    },
     ...courseChapters,
   ].filter(({ lessons }) => lessons.length > 0);
   return (
     <div className="space-y-2">
-      <form onSubmit={adding(() => currentItem(chosen, own))} className="flex gap-2">
+      <form onSubmit={submitHandler(() => currentItem(lessonId, userLessons))} className="flex gap-2">
         <select
           aria-label={t`Lesson or test to add`}
-          value={chosen}
-          onChange={({ target }) => setChosen(target.value)}
+          value={lessonId}
+          onChange={({ target }) => setLessonId(target.value)}
           className={`${lineField} flex-1`}
         >
           <option value="">{t`Choose a lesson or test`}</option>
@@ -62,7 +66,7 @@ export function ItemPicker({ items, onAdd }: Props): JSX.Element {
             </optgroup>
           ))}
         </select>
-        <Button type="submit" disabled={chosen === ''}>{t`Add`}</Button>
+        <Button type="submit" disabled={lessonId === ''}>{t`Add`}</Button>
       </form>
       <div className="flex flex-wrap items-center gap-2">
         <span className="text-t2">{t`Add a random one:`}</span>
@@ -75,15 +79,15 @@ export function ItemPicker({ items, onAdd }: Props): JSX.Element {
           </Button>
         ))}
       </div>
-      <form onSubmit={adding(() => incidentItem(typed))} className="flex gap-2">
+      <form onSubmit={submitHandler(() => incidentItem(incidentInput))} className="flex gap-2">
         <input
           aria-label={t`Id of an exercise`}
           placeholder={t`Id of an exercise, such as incident-18-easy`}
-          value={typed}
-          onChange={({ target }) => setTyped(target.value)}
+          value={incidentInput}
+          onChange={({ target }) => setIncidentInput(target.value)}
           className={`${lineField} flex-1`}
         />
-        <Button type="submit" disabled={typed.trim() === ''}>{t`Add the exercise`}</Button>
+        <Button type="submit" disabled={incidentInput.trim() === ''}>{t`Add the exercise`}</Button>
       </form>
       <Failure message={failure} />
     </div>

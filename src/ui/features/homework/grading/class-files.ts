@@ -16,10 +16,10 @@ import type { ChosenFile } from '../../../components/chosen-files.ts';
 import { useOwnAssignments } from '../../../player/homework/own-assignments.ts';
 import { lessonSources } from '../../../player/store/course.ts';
 import {
+  type AssignmentCopy,
   addClassFiles,
   adoptCopy,
   type ClassResults,
-  type Copy,
   clearClass,
   type ResultFile,
   rejectCopy,
@@ -32,7 +32,7 @@ const get = useClassResults.getState;
 
 const courseSource: CourseSource = (id) => lessonSources.get(MERGED_LESSONS.get(id) ?? id);
 
-type SortedFile = ResultFile | Copy | RejectedFile;
+type ClassifiedFile = ResultFile | AssignmentCopy | RejectedFile;
 
 /** With `mayBeAnotherClass`, the files replace the present class if none of them belongs to its assignment. */
 export async function addFiles(
@@ -40,11 +40,11 @@ export async function addFiles(
   { mayBeAnotherClass = false } = {},
 ): Promise<void> {
   await whileReading(async () => {
-    const files = await readAll(await chosen);
+    const files = await classifyFiles(await chosen);
     if (files.length === 0) return reportClassFailure(t`There are no files in what you added.`);
     const results = files.filter((one) => 'text' in one);
-    const copies = files.filter((one): one is Copy => 'assignment' in one && !('text' in one));
-    const id = get().copy?.assignment.id ?? namedAssignment(get().results)?.id;
+    const copies = files.filter((one): one is AssignmentCopy => 'assignment' in one && !('text' in one));
+    const id = get().copy?.assignment.id ?? mostCommonAssignment(get().results)?.id;
     if (mayBeAnotherClass && !results.some(({ assignment }) => assignment.id === id)) clearClass();
     const unusable = files.filter((one) => 'reason' in one);
     addClassFiles(results, copies, unusable);
@@ -56,7 +56,7 @@ export async function addFiles(
 /** Uses a file that the teacher has chosen as their copy. */
 export async function chooseCopyFile(chosen: readonly ChosenFile[]): Promise<void> {
   await whileReading(async () => {
-    const [one] = await readAll(chosen);
+    const [one] = await classifyFiles(chosen);
     if (one && 'reason' in one) reportClassFailure(`${one.file}: ${one.reason}`);
     else if (!one || 'text' in one) reportClassFailure(t`This is not the file of an assignment or a lesson.`);
     else gradeAgainst(one);
@@ -64,9 +64,9 @@ export async function chooseCopyFile(chosen: readonly ChosenFile[]): Promise<voi
 }
 
 /** Grades all results against this copy, unless it has the same content as the one in use. */
-export function gradeAgainst(copy: Copy): void {
-  const present = get().copy;
-  if (present && isSameCopy(present, copy)) return;
+export function gradeAgainst(copy: AssignmentCopy): void {
+  const current = get().copy;
+  if (current && isSameCopy(current, copy)) return;
   try {
     adoptCopy(copy, markingSchemeOf(copy.assignment, courseSource));
   } catch (error) {
@@ -76,11 +76,11 @@ export function gradeAgainst(copy: Copy): void {
 }
 
 /** Returns the assignment that most results name. */
-export function namedAssignment(results: readonly ResultFile[]): ResultFile['assignment'] | undefined {
+export function mostCommonAssignment(results: readonly ResultFile[]): ResultFile['assignment'] | undefined {
   const counts = new Map<string, number>();
   for (const { assignment } of results) counts.set(assignment.id, (counts.get(assignment.id) ?? 0) + 1);
-  const most = Math.max(...counts.values());
-  return results.find(({ assignment }) => counts.get(assignment.id) === most)?.assignment;
+  const maxCount = Math.max(...counts.values());
+  return results.find(({ assignment }) => counts.get(assignment.id) === maxCount)?.assignment;
 }
 
 /** Returns the added assignment files that differ from the copy in use, with that as their reason. */
@@ -94,24 +94,26 @@ export function unusedCopies({ copy, foundCopies }: Pick<ClassResults, 'copy' | 
 }
 
 /** Returns a copy that needs no confirmation: one stored in this browser, or a single file outside any folder. */
-function trustedCopy(added: readonly Copy[]): Copy | undefined {
-  const id = namedAssignment(get().results)?.id;
-  const own = useOwnAssignments.getState().assignments.find((assignment) => assignment.id === id);
-  if (own) return { assignment: own, file: null };
+function trustedCopy(added: readonly AssignmentCopy[]): AssignmentCopy | undefined {
+  const id = mostCommonAssignment(get().results)?.id;
+  const storedAssignment = useOwnAssignments.getState().assignments.find((assignment) => assignment.id === id);
+  if (storedAssignment) return { assignment: storedAssignment, file: null };
   const [only, ...others] = added.filter(({ assignment }) => id === undefined || assignment.id === id);
   return others.length === 0 && !only?.file?.includes('/') ? only : undefined;
 }
 
-const isSameCopy = (a: Copy, b: Copy): boolean => writeAssignment(a.assignment) === writeAssignment(b.assignment);
+const isSameCopy = (a: AssignmentCopy, b: AssignmentCopy): boolean =>
+  writeAssignment(a.assignment) === writeAssignment(b.assignment);
 
-async function readAll(chosen: readonly ChosenFile[]): Promise<SortedFile[]> {
-  const files: SortedFile[] = [];
+async function classifyFiles(chosen: readonly ChosenFile[]): Promise<ClassifiedFile[]> {
+  const files: ClassifiedFile[] = [];
   const ordered = chosen.toSorted((a, b) => a.path.localeCompare(b.path));
-  for await (const one of unpackFiles(ordered)) files.push('blob' in one ? await readOne(one.file, one.blob) : one);
+  for await (const one of unpackFiles(ordered))
+    files.push('blob' in one ? await classifyFile(one.file, one.blob) : one);
   return files;
 }
 
-async function readOne(file: string, blob: Blob): Promise<SortedFile> {
+async function classifyFile(file: string, blob: Blob): Promise<ClassifiedFile> {
   const bytes = await bytesOf(blob);
   if (!bytes) return { file, reason: t`This file cannot be read.` };
   const text = decodeTextOrNull(bytes) ?? '';

@@ -11,11 +11,13 @@ import { lineField } from '../../../components/control-classes.ts';
 import { downloadText } from '../../../components/download.ts';
 import { readSetting, writeSetting } from '../../../state/settings.ts';
 
-const setting = 'swarmscope.csv-delimiter';
+const DELIMITER_SETTING = 'swarmscope.csv-delimiter';
 
 export function CsvDownload(props: { scheme: MarkingScheme; roster: Roster; isGrading: boolean }): JSX.Element {
   const { scheme, roster, isGrading } = props;
-  const [delimiter, setDelimiter] = useState(() => readSetting(setting) ?? (i18n.locale === 'de' ? ';' : ','));
+  const [delimiter, setDelimiter] = useState(
+    () => readSetting(DELIMITER_SETTING) ?? (i18n.locale === 'de' ? ';' : ','),
+  );
   const download = (): void =>
     downloadText(`${slugOf(scheme.title)}.csv`, rosterCsv(scheme, roster, delimiter === ';' ? ';' : ','), 'text/csv');
   return (
@@ -25,7 +27,7 @@ export function CsvDownload(props: { scheme: MarkingScheme; roster: Roster; isGr
         value={delimiter}
         onChange={({ target }) => {
           setDelimiter(target.value);
-          writeSetting(setting, target.value);
+          writeSetting(DELIMITER_SETTING, target.value);
         }}
         className={lineField}
       >

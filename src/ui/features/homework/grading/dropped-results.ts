@@ -16,7 +16,7 @@ export async function openResults(files: readonly ChosenFile[]): Promise<void> {
   openDialog('class-results');
 }
 
-export async function holdsResult(files: readonly ChosenFile[]): Promise<boolean> {
+export async function containsResultFile(files: readonly ChosenFile[]): Promise<boolean> {
   for await (const one of unpackFiles(files)) {
     const head = 'blob' in one && (await bytesOf(one.blob.slice(0, HEAD_BYTES)));
     if (head && recognise(new TextDecoder().decode(head))[0] === 'results') return true;

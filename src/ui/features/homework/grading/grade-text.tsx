@@ -31,7 +31,7 @@ export function pointsText({ points, total }: { points: number; total: number })
 }
 
 /** Renders a line of a lesson with its code. Links and names stay text, because the lesson's cluster is not shown. */
-export function Phrase({ text }: { text: string | Text }): JSX.Element[] {
+export function StaticText({ text }: { text: string | Text }): JSX.Element[] {
   return [...(typeof text === 'string' ? readInline(text) : text).entries()].map(([index, inline]) =>
     inline.kind === 'code' ? (
       <code translate="no" key={index} className={inlineCode}>
@@ -46,15 +46,15 @@ export function Phrase({ text }: { text: string | Text }): JSX.Element[] {
 /** Renders a step's question with the paragraph before it, without which "What happens next?" would be unclear. */
 export function QuestionText({ step }: { step: Step }): JSX.Element {
   const blocks = blocksOf(step);
-  const situation = blocks[blocks.findIndex(({ kind }) => kind === 'question') - 1];
+  const precedingBlock = blocks[blocks.findIndex(({ kind }) => kind === 'question') - 1];
   return (
     <>
-      {situation?.kind === 'paragraph' && (
+      {precedingBlock?.kind === 'paragraph' && (
         <span className="font-normal">
-          <Phrase text={situation.text} />{' '}
+          <StaticText text={precedingBlock.text} />{' '}
         </span>
       )}
-      <Phrase text={step.predict?.question ?? step.title} />
+      <StaticText text={step.predict?.question ?? step.title} />
     </>
   );
 }

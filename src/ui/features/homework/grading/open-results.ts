@@ -13,7 +13,7 @@ export function openClassResults(assignment?: Assignment): void {
   // The teacher may have edited the copy that is in use.
   const isInUse = ({ id }: Assignment): boolean =>
     results.length > 0 && copy?.file === null && copy.assignment.id === id;
-  const own = assignment ?? useOwnAssignments.getState().assignments.find(isInUse);
-  if (own) gradeAgainst({ assignment: own, file: null });
+  const teacherCopy = assignment ?? useOwnAssignments.getState().assignments.find(isInUse);
+  if (teacherCopy) gradeAgainst({ assignment: teacherCopy, file: null });
   openDialog('class-results');
 }

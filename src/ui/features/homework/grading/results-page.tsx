@@ -5,15 +5,15 @@ import { type DragEvent, type JSX, useEffect, useId, useMemo, useRef, useState }
 import { type RejectedFile, type Roster, rosterOf } from '../../../../course/grading/roster.ts';
 import { Alert } from '../../../components/alert.tsx';
 import { Button } from '../../../components/button.tsx';
-import { type ChosenFile, droppedIn } from '../../../components/chosen-files.ts';
+import { type ChosenFile, listDroppedFiles } from '../../../components/chosen-files.ts';
 import { useModal } from '../../../components/dialog.tsx';
 import { FileButton } from '../../../components/file-button.tsx';
 import { Logo } from '../../../components/logo.tsx';
 import { ProgressBar } from '../../../components/progress-bar.tsx';
 import { card } from '../../../components/surfaces.ts';
 import { closeDialog } from '../../../state/dialog.ts';
+import { AssignmentCopyPicker } from './assignment-copy-picker.tsx';
 import { addFiles, unusedCopies } from './class-files.ts';
-import { CopyQuestion } from './copy-question.tsx';
 import { CsvDownload } from './csv-download.tsx';
 import { ExplainAgain } from './explain-again.tsx';
 import { clearClass, forgetCopy, toggleGrading, useClassResults } from './results-store.ts';
@@ -36,11 +36,11 @@ export default function ResultsPage(): JSX.Element {
   useEffect(() => {
     if (useWatchedRun.getState().watched) scroller.current?.scrollTo(0, scrollTop);
   }, []);
-  const takeDrag = (event: DragEvent): void => {
+  const handleDrag = (event: DragEvent): void => {
     if (!event.dataTransfer.types.includes('Files')) return;
     event.preventDefault();
     setDragging(event.type === 'dragover');
-    if (event.type === 'drop') void addFiles(droppedIn(event.dataTransfer));
+    if (event.type === 'drop') void addFiles(listDroppedFiles(event.dataTransfer));
   };
   return (
     <dialog
@@ -53,8 +53,8 @@ export default function ResultsPage(): JSX.Element {
         event.preventDefault();
         closeDialog();
       }}
-      onDragOver={takeDrag}
-      onDrop={takeDrag}
+      onDragOver={handleDrag}
+      onDrop={handleDrag}
       onDragLeave={() => setDragging(false)}
       className="size-full max-h-none max-w-none flex-col bg-stage text-t1 open:flex"
     >
@@ -81,8 +81,8 @@ export default function ResultsPage(): JSX.Element {
 function Content(): JSX.Element {
   const { copy, foundCopies, results, unusable, graded, reading, isStopped } = useClassResults();
   const roster = useMemo(() => (copy ? rosterOf(copy.scheme, graded) : { rows: [], rejected: [] }), [copy, graded]);
-  const unused = useMemo(() => unusedCopies({ copy, foundCopies }), [copy, foundCopies]);
-  const rejected = [...unusable, ...unused, ...roster.rejected];
+  const unusedFiles = useMemo(() => unusedCopies({ copy, foundCopies }), [copy, foundCopies]);
+  const rejected = [...unusable, ...unusedFiles, ...roster.rejected];
   const isGrading = reading > 0 || (graded.length < results.length && !isStopped);
   const hasRows = copy !== null && roster.rows.length > 0;
   return (
@@ -90,7 +90,7 @@ function Content(): JSX.Element {
       <div className="flex flex-wrap items-start justify-between gap-x-6 gap-y-2">
         <div className="min-w-0 flex-1 basis-80 wrap-anywhere">
           {copy && <h3 className="mb-1 text-[22px] leading-7 font-bold">{copy.scheme.title}</h3>}
-          <Status roster={roster} rejected={rejected.length} />
+          <GradingStatus roster={roster} rejected={rejected.length} />
         </div>
         {results.length > 0 && (
           <div className="flex flex-wrap gap-2">
@@ -102,13 +102,13 @@ function Content(): JSX.Element {
       </div>
       <div className="grid grid-cols-1 items-start gap-x-8 gap-y-5 xl:grid-cols-[minmax(0,1fr)_clamp(320px,28%,440px)]">
         <div className="grid grid-cols-1 gap-5">
-          {results.length === 0 ? <DropZone /> : !copy && <CopyQuestion />}
+          {results.length === 0 ? <DropZone /> : !copy && <AssignmentCopyPicker />}
           {hasRows && <RosterView scheme={copy.scheme} rows={roster.rows} />}
           {rejected.length > 0 && <RejectedFiles files={rejected} />}
         </div>
         <div className="grid grid-cols-1 gap-4 wrap-anywhere">
           {hasRows && <ExplainAgain scheme={copy.scheme} rows={roster.rows} />}
-          <Limits />
+          <ReplayLimits />
         </div>
       </div>
     </div>
@@ -117,7 +117,7 @@ function Content(): JSX.Element {
 
 const REJECTED_ID = 'rejected-files';
 
-function Status({ roster, rejected }: { roster: Roster; rejected: number }): JSX.Element {
+function GradingStatus({ roster, rejected }: { roster: Roster; rejected: number }): JSX.Element {
   const { copy, results, graded, reading, isStopped } = useClassResults();
   const done = graded.length;
   const total = results.length;
@@ -197,7 +197,7 @@ function RejectedFiles({ files }: { files: readonly RejectedFile[] }): JSX.Eleme
   );
 }
 
-function Limits(): JSX.Element {
+function ReplayLimits(): JSX.Element {
   const copy = useClassResults((state) => state.copy);
   const hasResults = useClassResults(({ results }) => results.length > 0);
   const title = t`What a replay proves`;
@@ -222,11 +222,11 @@ function Limits(): JSX.Element {
 function Alerts(): JSX.Element {
   const failure = useClassResults((state) => state.failure);
   const name = useWatchedRun(({ opening }) => opening?.result.name);
-  const look = 'flex-none border-t border-line px-8 py-2 text-lens wrap-anywhere phone:px-4';
+  const classes = 'flex-none border-t border-line px-8 py-2 text-lens wrap-anywhere phone:px-4';
   return (
     <>
-      {name && <p role="status" className={`${look} bg-accent-soft`}>{t`Opening the run of ${name} …`}</p>}
-      <Alert message={failure} className={`${look} bg-danger-soft text-danger`} />
+      {name && <p role="status" className={`${classes} bg-accent-soft`}>{t`Opening the run of ${name} …`}</p>}
+      <Alert message={failure} className={`${classes} bg-danger-soft text-danger`} />
     </>
   );
 }

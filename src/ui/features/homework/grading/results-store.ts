@@ -13,16 +13,16 @@ export interface ResultFile {
 }
 
 /** An assignment that the results could be graded against. */
-export interface Copy {
+export interface AssignmentCopy {
   assignment: Assignment;
   /** The file name, or null if the teacher's assignment is stored in this browser. */
   file: string | null;
 }
 
 export interface ClassResults {
-  copy: (Copy & { scheme: MarkingScheme }) | null;
+  copy: (AssignmentCopy & { scheme: MarkingScheme }) | null;
   /** The assignment files among the added ones. */
-  foundCopies: readonly Copy[];
+  foundCopies: readonly AssignmentCopy[];
   results: readonly ResultFile[];
   /** The files that are neither results nor assignments. */
   unusable: readonly RejectedFile[];
@@ -38,7 +38,7 @@ export interface ClassResults {
   expanded: readonly GradedResult['result'][];
 }
 
-const noClass: ClassResults = {
+const initialState: ClassResults = {
   copy: null,
   foundCopies: [],
   results: [],
@@ -51,10 +51,10 @@ const noClass: ClassResults = {
   expanded: [],
 };
 
-export const useClassResults = create<ClassResults>()(() => noClass);
+export const useClassResults = create<ClassResults>()(() => initialState);
 const { getState: get, setState: set } = useClassResults;
 
-export const clearClass = (): void => set({ ...noClass, reading: get().reading });
+export const clearClass = (): void => set({ ...initialState, reading: get().reading });
 export const reportClassFailure = (failure: string): void => set({ failure });
 
 export async function whileReading(read: () => Promise<void>): Promise<void> {
@@ -70,7 +70,7 @@ export async function whileReading(read: () => Promise<void>): Promise<void> {
 
 export function addClassFiles(
   results: readonly ResultFile[],
-  copies: readonly Copy[],
+  copies: readonly AssignmentCopy[],
   unusable: readonly RejectedFile[],
 ): void {
   const isStillUnusable = ({ file }: RejectedFile): boolean =>
@@ -86,19 +86,22 @@ export function addClassFiles(
 /** Detects duplicates, so that adding a folder again adds only its new files. */
 const isSameFile = (a: ResultFile, b: ResultFile): boolean => a.file === b.file && a.text === b.text;
 
-function replacingByName<One extends { file: string | null }>(old: readonly One[], added: readonly One[]): One[] {
+function replacingByName<Entry extends { file: string | null }>(
+  old: readonly Entry[],
+  added: readonly Entry[],
+): Entry[] {
   return [...old.filter(({ file }) => !added.some((one) => one.file === file)), ...added];
 }
 
 /** Starts the grading over, against this copy. */
-export function adoptCopy(copy: Copy, scheme: MarkingScheme): void {
+export function adoptCopy(copy: AssignmentCopy, scheme: MarkingScheme): void {
   set({ copy: { ...copy, scheme }, graded: [], expanded: [], isStopped: false, failure: '' });
 }
 
 export const rejectCopy = (failure: string): void => set({ copy: null, graded: [], failure });
 export const forgetCopy = (): void => rejectCopy('');
 
-export const noteGraded = (outcome: GradedResult | RejectedFile): void => set({ graded: [...get().graded, outcome] });
+export const addGraded = (outcome: GradedResult | RejectedFile): void => set({ graded: [...get().graded, outcome] });
 export const failGrading = (failure: string): void => set({ isStopped: true, failure });
 export const toggleGrading = (): void => set({ isStopped: !get().isStopped, failure: '' });
 export const sortRoster = (sorting: Sorting): void => set({ sorting });

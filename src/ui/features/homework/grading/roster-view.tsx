@@ -8,9 +8,9 @@ import { Button } from '../../../components/button.tsx';
 import { Menu } from '../../../components/menu.tsx';
 import { helpText, stateText } from './grade-text.tsx';
 import { setStudentExpanded, sortRoster, useClassResults } from './results-store.ts';
-import { type Column, type Row, sortedRows, sortingAfterClick } from './roster-order.ts';
+import { type Column, type RosterRow, sortedRows, sortingAfterClick } from './roster-order.ts';
 import { StudentDetails } from './student-details.tsx';
-import { type Run, runsOf, useWatchedRun, watchRun } from './watch-run.ts';
+import { runsOf, type StudentRun, useWatchedRun, watchRun } from './watch-run.ts';
 
 const headings: Record<Column, string> = {
   name: t`Name`,
@@ -21,16 +21,16 @@ const headings: Record<Column, string> = {
   check: checkHeading(),
 };
 
-const cellLook = 'px-3 py-1.5 phone:p-0';
-const wrapping = 'phone:flex phone:flex-wrap phone:items-baseline';
+const cellClasses = 'px-3 py-1.5 phone:p-0';
+const phoneRowClasses = 'phone:flex phone:flex-wrap phone:items-baseline';
 
-export function RosterView({ scheme, rows }: { scheme: MarkingScheme; rows: readonly Row[] }): JSX.Element {
+export function RosterView({ scheme, rows }: { scheme: MarkingScheme; rows: readonly RosterRow[] }): JSX.Element {
   const sorting = useClassResults((state) => state.sorting);
   const Arrow = sorting.isDescending ? ArrowDown : ArrowUp;
   return (
     <table aria-label={t`Students`} className="w-full text-left text-lens phone:block">
       <thead className="top-0 z-10 bg-stage shadow-[inset_0_-1px_var(--line)] phone:block desktop:sticky">
-        <tr className={`${wrapping} phone:justify-between phone:text-small`}>
+        <tr className={`${phoneRowClasses} phone:justify-between phone:text-small`}>
           {(Object.keys(headings) as Column[]).map((column) => (
             <th
               key={column}
@@ -66,7 +66,7 @@ export function RosterView({ scheme, rows }: { scheme: MarkingScheme; rows: read
   );
 }
 
-function StudentRow({ scheme, row }: { scheme: MarkingScheme; row: Row }): JSX.Element {
+function StudentRow({ scheme, row }: { scheme: MarkingScheme; row: RosterRow }): JSX.Element {
   const { result, grade, remarks } = row;
   const isExpanded = useClassResults(({ expanded }) => expanded.includes(result));
   const wasWatched = useWatchedRun(({ watched }) => watched?.result === result);
@@ -78,7 +78,7 @@ function StudentRow({ scheme, row }: { scheme: MarkingScheme; row: Row }): JSX.E
   return (
     <>
       <tr
-        className={`border-line align-top ${wrapping} phone:relative phone:gap-x-4 phone:pb-2.5 ${isExpanded ? '' : 'border-b'}`}
+        className={`border-line align-top ${phoneRowClasses} phone:relative phone:gap-x-4 phone:pb-2.5 ${isExpanded ? '' : 'border-b'}`}
       >
         <th scope="row" className="phone:basis-full phone:pr-24">
           <button
@@ -102,7 +102,7 @@ function StudentRow({ scheme, row }: { scheme: MarkingScheme; row: Row }): JSX.E
           <span className="inline-block w-max max-w-32 align-top phone:max-w-none">{helpText(counts) || '0'}</span>
         </Cell>
         <Cell column="score">{`${grade.percent}\u00a0%`}</Cell>
-        <td className={`${cellLook} wrap-anywhere desktop:min-w-36`}>
+        <td className={`${cellClasses} wrap-anywhere desktop:min-w-36`}>
           {remarks.length === 0 && <span className="text-t2">{checkedText(grade)}</span>}
           {remarks.map(({ level, text }) => (
             <p key={text} className={level === 'warning' ? 'text-danger' : 'text-t2'}>
@@ -127,23 +127,27 @@ function StudentRow({ scheme, row }: { scheme: MarkingScheme; row: Row }): JSX.E
 
 function Cell({ column, children }: { column: Column; children: ReactNode }): JSX.Element {
   return (
-    <td className={cellLook}>
+    <td className={cellClasses}>
       <span className="text-t2 desktop:hidden">{headings[column]} </span>
       {children}
     </td>
   );
 }
 
-function WatchButton({ runs, describedBy }: { runs: readonly Run[]; describedBy: string }): JSX.Element | null {
+function WatchButton({ runs, describedBy }: { runs: readonly StudentRun[]; describedBy: string }): JSX.Element | null {
   const [first] = runs;
   if (!first) return null;
-  const look = { variant: 'quiet', className: 'font-semibold text-accent!', 'aria-describedby': describedBy } as const;
-  if (runs.length === 1) return <Button {...look} onClick={() => void watchRun(first)}>{t`Watch`}</Button>;
+  const buttonProps = {
+    variant: 'quiet',
+    className: 'font-semibold text-accent!',
+    'aria-describedby': describedBy,
+  } as const;
+  if (runs.length === 1) return <Button {...buttonProps} onClick={() => void watchRun(first)}>{t`Watch`}</Button>;
   const items = runs.map((run) => ({
     id: `${run.item} ${run.grade.step}`,
     label: run.lesson.title,
     description: `${run.lesson.steps[run.grade.step]!.title} · ${stateText(run.grade.state)}`,
     onAction: () => void watchRun(run),
   }));
-  return <Menu {...look} placement="bottom end" sections={[{ items }]}>{t`Watch`}</Menu>;
+  return <Menu {...buttonProps} placement="bottom end" sections={[{ items }]}>{t`Watch`}</Menu>;
 }

@@ -13,8 +13,8 @@ import { isIncident } from '../../../../course/incidents/incident.ts';
 import { Button } from '../../../components/button.tsx';
 import { ScrollRegion } from '../../../components/scroll-region.tsx';
 import { well } from '../../../components/surfaces.ts';
-import { helpText, Phrase, pointsText, QuestionText, stateText } from './grade-text.tsx';
-import { type Run, runsOf, watchRun } from './watch-run.ts';
+import { helpText, pointsText, QuestionText, StaticText, stateText } from './grade-text.tsx';
+import { runsOf, type StudentRun, watchRun } from './watch-run.ts';
 
 export function StudentDetails({ scheme, row }: { scheme: MarkingScheme; row: GradedResult }): JSX.Element {
   const { file, result, grade } = row;
@@ -54,7 +54,7 @@ export function StudentDetails({ scheme, row }: { scheme: MarkingScheme; row: Gr
   );
 }
 
-function Marked(props: { isGood: boolean; label: string; children: ReactNode }): JSX.Element {
+function MarkedLine(props: { isGood: boolean; label: string; children: ReactNode }): JSX.Element {
   const Icon = props.isGood ? Check : X;
   const colour = props.isGood ? 'text-accent' : 'text-danger';
   return (
@@ -71,29 +71,29 @@ function Answer({ lesson, question }: { lesson: Lesson; question: QuestionGrade 
   // A file can name an answer that does not exist.
   const textOf = (choice: number | string): string =>
     (typeof choice === 'number' ? predict?.answers[choice] : causes[choice as CauseId]?.label) ?? '?';
-  const given = [answer ?? []].flat().map(textOf).join('; ');
+  const givenAnswer = [answer ?? []].flat().map(textOf).join('; ');
   const right = (isIncident(lesson) ? lesson.causes : correctAnswers(predict!)).map(textOf).join('; ');
   return (
-    <Marked isGood={isRight} label={isRight ? t`Right answer` : t`No point`}>
+    <MarkedLine isGood={isRight} label={isRight ? t`Right answer` : t`No point`}>
       <QuestionText step={lesson.steps[step]!} />
       <p className="text-t2">
-        <Phrase text={given ? t`Answered: ${given}` : t`Not answered`} />
+        <StaticText text={givenAnswer ? t`Answered: ${givenAnswer}` : t`Not answered`} />
       </p>
       {!isScored && <p className="text-t2">{t`This prediction earns no points.`}</p>}
       {!isRight && (
         <p className="text-t2">
-          <Phrase text={t`Right: ${right}`} />
+          <StaticText text={t`Right: ${right}`} />
         </p>
       )}
-    </Marked>
+    </MarkedLine>
   );
 }
 
-function ChallengeDetails({ run }: { run: Run }): JSX.Element {
+function ChallengeDetails({ run }: { run: StudentRun }): JSX.Element {
   const { step, state, points, replay } = run.grade;
   const outcome = [stateText(state), helpText(run.grade), pointsText({ points, total: POINTS.challenge })];
   return (
-    <Marked isGood={state === 'passed'} label={state === 'passed' ? t`Exercise passed` : t`No point`}>
+    <MarkedLine isGood={state === 'passed'} label={state === 'passed' ? t`Exercise passed` : t`No point`}>
       <div className="mb-1 flex flex-wrap items-center gap-x-3">
         <p>
           <b>{run.lesson.steps[step]!.title}</b> · {outcome.filter(Boolean).join(' · ')}
@@ -101,21 +101,21 @@ function ChallengeDetails({ run }: { run: Run }): JSX.Element {
         {replay && <Button size="small" icon={Play} onClick={() => void watchRun(run)}>{t`Watch`}</Button>}
       </div>
       <RunOutcome run={run} />
-    </Marked>
+    </MarkedLine>
   );
 }
 
 /** The goals as the replay found them, and the student's command lines. */
-export function RunOutcome({ run: { lesson, grade } }: { run: Run }): JSX.Element {
+export function RunOutcome({ run: { lesson, grade } }: { run: StudentRun }): JSX.Element {
   const { replay, failure, step } = grade;
   if (!replay) return <p className={failure ? 'text-danger' : 'text-t2'}>{failure ?? t`There is no recording.`}</p>;
   return (
     <div className="grid grid-cols-1 gap-1">
       {[...replay.goals.entries()].map(([index, { isMet, saw }]) => (
-        <Marked key={index} isGood={isMet} label={isMet ? t`Goal met` : t`Goal not met`}>
-          <Phrase text={lesson.steps[step]!.goals![index]!.say} />
+        <MarkedLine key={index} isGood={isMet} label={isMet ? t`Goal met` : t`Goal not met`}>
+          <StaticText text={lesson.steps[step]!.goals![index]!.say} />
           {!isMet && saw && <p className="text-t2">{saw}</p>}
-        </Marked>
+        </MarkedLine>
       ))}
       {replay.commands.length === 0 ? (
         <p className="text-t2">{t`The student typed no command.`}</p>

@@ -4,9 +4,9 @@ import { useEffect } from 'react';
 import type { ReplayChallenge } from '../../../../course/grading/grade.ts';
 import { gradeFile } from '../../../../course/grading/roster.ts';
 import { setPlaying } from '../../../actions/time-control.ts';
-import { useCluster, wantedTime } from '../../../state/cluster-store.ts';
+import { requestedPlayback, useCluster } from '../../../state/cluster-store.ts';
 import { call } from '../../../state/worker-client.ts';
-import { failGrading, noteGraded, useClassResults } from './results-store.ts';
+import { addGraded, failGrading, useClassResults } from './results-store.ts';
 
 export function useGrading(): void {
   useEffect(pauseCluster, []);
@@ -14,26 +14,26 @@ export function useGrading(): void {
   const next = useClassResults(({ results, graded, isStopped }) => (isStopped ? undefined : results[graded.length]));
   useEffect(() => {
     if (!scheme || !next) return;
-    const cancelled = new AbortController();
-    const { signal } = cancelled;
+    const controller = new AbortController();
+    const { signal } = controller;
     const replay: ReplayChallenge = async (challenge, recording) => {
       signal.throwIfAborted();
       return (await call({ call: 'replay-challenge', challenge, recording })).replay;
     };
     // The store changes before React cleans up, so the outcome is checked against the store.
-    const isWanted = (): boolean => {
+    const isStillCurrent = (): boolean => {
       const { copy, results, graded } = useClassResults.getState();
       return !signal.aborted && copy?.scheme === scheme && results[graded.length] === next;
     };
     gradeFile(scheme, next.file, next.text, replay).then(
       (outcome) => {
-        if (isWanted()) noteGraded(outcome);
+        if (isStillCurrent()) addGraded(outcome);
       },
       (error: Error) => {
-        if (isWanted()) failGrading(t`Grading stopped at ${next.file}: ${error.message}`);
+        if (isStillCurrent()) failGrading(t`Grading stopped at ${next.file}: ${error.message}`);
       },
     );
-    return () => cancelled.abort();
+    return () => controller.abort();
   }, [scheme, next]);
 }
 
@@ -42,6 +42,7 @@ function pauseCluster(): () => void {
   const before = useCluster.getState();
   setPlaying(false);
   return () => {
-    if (wantedTime(before).playing && useCluster.getState().sessionNumber === before.sessionNumber) setPlaying(true);
+    if (requestedPlayback(before).playing && useCluster.getState().sessionNumber === before.sessionNumber)
+      setPlaying(true);
   };
 }

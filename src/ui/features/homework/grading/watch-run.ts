@@ -7,7 +7,7 @@ import type { Result } from '../../../../course/grading/result.ts';
 import type { GradedResult, MarkingScheme } from '../../../../course/grading/roster.ts';
 import type { Micros } from '../../../../protocol/events.ts';
 import { openSession } from '../../../actions/share-link.ts';
-import { lookAt, setPlaying } from '../../../actions/time-control.ts';
+import { seekTo, setPlaying } from '../../../actions/time-control.ts';
 import { onNewSession, useCluster } from '../../../state/cluster-store.ts';
 import { closeDialog, useDialog } from '../../../state/dialog.ts';
 import { setWatchingRun } from '../../../state/guide.ts';
@@ -15,7 +15,7 @@ import { call } from '../../../state/worker-client.ts';
 import { reportClassFailure } from './results-store.ts';
 
 /** One student's attempt at a challenge, with its grade. */
-export interface Run {
+export interface StudentRun {
   result: Result;
   /** The id of the item. */
   item: string;
@@ -31,22 +31,22 @@ export interface TypedCommand {
   command: string;
 }
 
-interface WatchedRun {
-  opening: Run | null;
-  watched: Run | null;
+interface WatchedRunState {
+  opening: StudentRun | null;
+  watched: StudentRun | null;
   /** The student's commands in the watched run, oldest first. A terminal shows nothing of a replay. */
   commands: readonly TypedCommand[];
 }
 
-export const useWatchedRun = create<WatchedRun>()(() => ({ opening: null, watched: null, commands: [] }));
+export const useWatchedRun = create<WatchedRunState>()(() => ({ opening: null, watched: null, commands: [] }));
 
-export function runsOf({ items }: MarkingScheme, { result, grade }: GradedResult): Run[] {
+export function runsOf({ items }: MarkingScheme, { result, grade }: GradedResult): StudentRun[] {
   return items.flatMap(({ id, lesson }, index) =>
     grade.items[index]!.challenges.map((challenge) => ({ result, item: id, lesson, grade: challenge })),
   );
 }
 
-export async function watchRun(run: Run): Promise<void> {
+export async function watchRun(run: StudentRun): Promise<void> {
   if (useWatchedRun.getState().opening) return;
   useWatchedRun.setState({ opening: run });
   try {
@@ -58,7 +58,7 @@ export async function watchRun(run: Run): Promise<void> {
   }
 }
 
-async function openRun(run: Run): Promise<void> {
+async function openRun(run: StudentRun): Promise<void> {
   const { result, item, lesson, grade } = run;
   const { replay } = await call({
     call: 'replay-challenge',
@@ -69,7 +69,7 @@ async function openRun(run: Run): Promise<void> {
   if (typeof replay === 'string') throw new Error(replay);
   // A teacher who has closed the page meanwhile keeps their cluster. A session that fails to open reports that itself.
   if (useDialog.getState().dialog !== 'class-results' || !(await openSession({ file: replay.session! }))) return;
-  await lookAt({ at: replay.began });
+  await seekTo({ at: replay.began });
   useCluster.getState().setView(lesson.steps[grade.step]!.lens ?? lesson.lens ?? 'cluster');
   const { inputs } = JSON.parse(replay.session!) as { inputs: { kind: string; at: Micros }[] };
   const commands = inputs.filter((input): input is TypedCommand => input.kind === 'typed' && input.at >= replay.began);

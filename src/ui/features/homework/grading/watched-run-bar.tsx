@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { ArrowLeft, SkipForward } from 'lucide-react';
 import type { JSX } from 'react';
-import { lookAt, setPlaying } from '../../../actions/time-control.ts';
+import { seekTo, setPlaying } from '../../../actions/time-control.ts';
 import { Button } from '../../../components/button.tsx';
 import { Popover } from '../../../components/popover.tsx';
 import { useCluster } from '../../../state/cluster-store.ts';
@@ -16,10 +16,10 @@ const FIRST_BRANCH = 1;
 export default function WatchedRunBar(): JSX.Element | null {
   const run = useWatchedRun((state) => state.watched);
   const commands = useWatchedRun((state) => state.commands);
-  const typed = useCluster(({ snapshot }) => commands.findLastIndex(({ at }) => at <= (snapshot?.now ?? 0)) + 1);
-  const isStudents = useCluster(({ branch, actions }) => branch === FIRST_BRANCH && actions.jumps === 0);
+  const typedCount = useCluster(({ snapshot }) => commands.findLastIndex(({ at }) => at <= (snapshot?.now ?? 0)) + 1);
+  const isUnmodified = useCluster(({ branch, actions }) => branch === FIRST_BRANCH && actions.jumps === 0);
   if (!run) return null;
-  const [last, next] = [commands[typed - 1], commands[typed]];
+  const [last, next] = [commands[typedCount - 1], commands[typedCount]];
   const { name } = run.result;
   return (
     <aside
@@ -32,7 +32,7 @@ export default function WatchedRunBar(): JSX.Element | null {
           <b>{t`Run of ${name}`}</b> · {run.lesson.title} · {stateText(run.grade.state)}
         </p>
         <p className="truncate text-small">
-          {!isStudents ? (
+          {!isUnmodified ? (
             t`You have acted here, so this is no longer the student’s run.`
           ) : last ? (
             <code translate="no">{`${last.host} $ ${last.command}`}</code>
@@ -44,8 +44,8 @@ export default function WatchedRunBar(): JSX.Element | null {
       <Button
         icon={SkipForward}
         aria-label={t`Skip to the next command`}
-        disabled={!next || !isStudents}
-        onClick={() => next && void lookAt({ at: next.at }).then(() => setPlaying(true))}
+        disabled={!next || !isUnmodified}
+        onClick={() => next && void seekTo({ at: next.at }).then(() => setPlaying(true))}
       />
       <Popover
         title={t`Goals and commands`}

@@ -15,10 +15,10 @@ import { fetchPageFiles, whyNoPageFiles } from './page-files.ts';
 import { buildPackage } from './scorm-package.ts';
 
 export default function ExportDialog({ assignment, onClose }: { assignment: Assignment; onClose: () => void }) {
-  const obstacle = whyNoPageFiles();
+  const unavailableReason = whyNoPageFiles();
   return (
     <Dialog title={t`SCORM package`} onClose={onClose} width="w-[560px]">
-      {obstacle === null ? <ExportForm assignment={assignment} /> : <p role="alert">{obstacle}</p>}
+      {unavailableReason === null ? <ExportForm assignment={assignment} /> : <p role="alert">{unavailableReason}</p>}
     </Dialog>
   );
 }
@@ -26,14 +26,14 @@ export default function ExportDialog({ assignment, onClose }: { assignment: Assi
 type Progress = { is: 'idle' | 'packing' } | { is: 'done'; file: string } | { is: 'failed'; why: string };
 
 function ExportForm({ assignment }: { assignment: Assignment }) {
-  const [mastery, setMastery] = useState('');
+  const [passMark, setPassMark] = useState('');
   const [progress, setProgress] = useState<Progress>({ is: 'idle' });
   const noteId = useId();
   const { title } = assignment;
   const download = async (): Promise<void> => {
     setProgress({ is: 'packing' });
     try {
-      const masteryScore = mastery === '' ? null : Number(mastery);
+      const masteryScore = passMark === '' ? null : Number(passMark);
       const zip = buildPackage(assignment, (id) => lessonSources.get(id), await fetchPageFiles(), masteryScore);
       const file = `${slugOf(title)}-scorm.zip`;
       downloadBlob(file, new Blob([zip], { type: 'application/zip' }));
@@ -63,14 +63,14 @@ function ExportForm({ assignment }: { assignment: Assignment }) {
             type="number"
             min={1}
             max={100}
-            value={mastery}
-            onChange={(event) => setMastery(event.target.value)}
+            value={passMark}
+            onChange={(event) => setPassMark(event.target.value)}
             aria-describedby={noteId}
             className={`${lineField} w-20`}
           />
         </label>
         <p id={noteId} className="mt-1 text-small text-t2">
-          {mastery === ''
+          {passMark === ''
             ? t`Without a pass mark, the platform gets the score so far after each answer.`
             : t`With a pass mark, the platform gets the score, and passed or failed, only when a student has finished.`}
         </p>

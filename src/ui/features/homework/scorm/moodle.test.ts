@@ -3,13 +3,13 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { MoodleRuntime } from '../../../../testing/classroom/moodle-runtime.ts';
 import { Platform, PlatformError } from './platform-api.ts';
-import { PlatformSession, type Report } from './platform-session.ts';
+import { PlatformSession, type ProgressReport } from './platform-session.ts';
 
 const [WORK, SCORE, STATUS] = ['cmi.suspend_data', 'cmi.core.score.raw', 'cmi.core.lesson_status'];
 const mastery = { 'cmi.student_data.mastery_score': '60' };
-const begun: Report = { suspendData: 'begun', percent: 0, isFinished: false };
-const half: Report = { suspendData: 'half', percent: 40, isFinished: false };
-const all: Report = { suspendData: 'all', percent: 60, isFinished: true };
+const begun: ProgressReport = { suspendData: 'begun', percent: 0, isFinished: false };
+const half: ProgressReport = { suspendData: 'half', percent: 40, isFinished: false };
+const all: ProgressReport = { suspendData: 'all', percent: 60, isFinished: true };
 
 function visit(before: Record<string, string> = {}) {
   const server = { 'cmi.core.exit': '', ...before };
@@ -17,7 +17,7 @@ function visit(before: Record<string, string> = {}) {
   return { server, moodle, session: new PlatformSession(new Platform(moodle), () => 1000) };
 }
 
-function isSaved(session: PlatformSession, report: Report): boolean {
+function isSaved(session: PlatformSession, report: ProgressReport): boolean {
   try {
     session.report(report);
     return true;

@@ -24,8 +24,8 @@ export async function fetchPageFiles(): Promise<PageFiles> {
   const [page, list] = await Promise.all([fetchFile('./'), fetchFile('./files.json')]);
   const decoder = new TextDecoder();
   const names = v.parse(v.fallback(fileList, []), decoder.decode(list));
-  const needed = decoder.decode(page).match(/\.\/assets\/[\w.-]+/g) ?? [];
-  if (needed.length === 0 || !needed.every((name) => names.includes(name)))
+  const referencedAssets = decoder.decode(page).match(/\.\/assets\/[\w.-]+/g) ?? [];
+  if (referencedAssets.length === 0 || !referencedAssets.every((name) => names.includes(name)))
     throw new Error(t`The site's files belong to different releases. Reload the page and try again.`);
   const files = names.map(async (name) => [name.slice('./'.length), await fetchFile(name)] as const);
   return { [LAUNCH_FILE]: page, ...Object.fromEntries(await Promise.all(files)) };

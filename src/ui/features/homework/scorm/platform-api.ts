@@ -18,15 +18,15 @@ export interface ApiWindow {
 }
 
 /** Looks in the parent frames, the nearest first, and then in the windows that opened them and their parents. */
-export function findApi(own: ApiWindow): PlatformApi | null {
-  const starts = new Set([own]);
-  for (const start of starts) {
+export function findApi(ownWindow: ApiWindow): PlatformApi | null {
+  const searchRoots = new Set([ownWindow]);
+  for (const start of searchRoots) {
     const frames = new Set([start]);
     for (const frame of frames) {
       const api = apiOf(frame);
       if (api) return api;
       if (frame.parent) frames.add(frame.parent);
-      if (frame.opener) starts.add(frame.opener);
+      if (frame.opener) searchRoots.add(frame.opener);
     }
   }
   return null;
@@ -82,27 +82,27 @@ export class Platform {
 
   #read(element: string, tolerated: readonly string[]): string {
     const name = `LMSGetValue(${element})`;
-    const value = attempt(name, () => this.#api.LMSGetValue(element));
-    const code = attempt(name, () => this.#api.LMSGetLastError());
+    const value = callApi(name, () => this.#api.LMSGetValue(element));
+    const code = callApi(name, () => this.#api.LMSGetLastError());
     if (Number(code) === 0) return value;
     if (tolerated.includes(code)) return '';
     throw this.#failure(name, code);
   }
 
   #command(name: string, call: () => unknown): void {
-    if (attempt(name, call) === 'true') return;
-    const code = attempt(name, () => this.#api.LMSGetLastError());
+    if (callApi(name, call) === 'true') return;
+    const code = callApi(name, () => this.#api.LMSGetLastError());
     throw this.#failure(name, code);
   }
 
   #failure(name: string, code: string): PlatformError {
     // A platform that has lost its server may fail without setting a code.
     if (!Number(code)) return new PlatformError(`${name}: false`);
-    return new PlatformError(`${name}: ${code} ${attempt(name, () => this.#api.LMSGetErrorString(code))}`);
+    return new PlatformError(`${name}: ${code} ${callApi(name, () => this.#api.LMSGetErrorString(code))}`);
   }
 }
 
-function attempt(name: string, call: () => unknown): string {
+function callApi(name: string, call: () => unknown): string {
   try {
     return String(call() ?? '');
   } catch (cause) {

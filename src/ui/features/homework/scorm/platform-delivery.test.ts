@@ -3,10 +3,10 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { MoodleRuntime } from '../../../../testing/classroom/moodle-runtime.ts';
 import { Platform, PlatformError } from './platform-api.ts';
 import { type DeliveryState, PlatformDelivery } from './platform-delivery.ts';
-import { PlatformSession, type Report } from './platform-session.ts';
+import { PlatformSession, type ProgressReport } from './platform-session.ts';
 
-const part: Report = { suspendData: 'part', percent: 36, isFinished: false };
-const all: Report = { suspendData: 'all', percent: 63, isFinished: true };
+const part: ProgressReport = { suspendData: 'part', percent: 36, isFinished: false };
+const all: ProgressReport = { suspendData: 'all', percent: 63, isFinished: true };
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers().unstubAllGlobals());

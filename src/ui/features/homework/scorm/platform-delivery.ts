@@ -4,7 +4,7 @@
  */
 import { ASSIGNMENT_FILE } from './packaged-assignment.ts';
 import { PlatformError } from './platform-api.ts';
-import type { PlatformSession, Report } from './platform-session.ts';
+import type { PlatformSession, ProgressReport } from './platform-session.ts';
 
 const ANSWER_TIMEOUT_MS = 10_000;
 const RETRY_MS = 3000;
@@ -23,7 +23,7 @@ function isServerReachable(): Promise<boolean> {
 export class PlatformDelivery {
   readonly #session: PlatformSession;
   readonly #onState: (state: DeliveryState) => void;
-  #latest: Report | null = null;
+  #latest: ProgressReport | null = null;
   /** Counts commits and failures. An answer proves nothing if one of them has happened since its request. */
   #generation = 0;
   #retryTimer: ReturnType<typeof setTimeout> | undefined;
@@ -33,7 +33,7 @@ export class PlatformDelivery {
     this.#onState = onState;
   }
 
-  send(report: Report): void {
+  send(report: ProgressReport): void {
     this.#latest = report;
     try {
       if (this.#session.report(report)) void this.#verify();

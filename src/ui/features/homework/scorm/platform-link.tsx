@@ -4,12 +4,12 @@ import { useEffect } from 'react';
 import { Button } from '../../../components/button.tsx';
 import { Dialog } from '../../../components/dialog.tsx';
 import { noticeCard } from '../../../components/notice-card.ts';
-import { beginVisit, dismissObstacle, type Obstacle, useVisit } from './platform-visit.ts';
+import { type BlockingNotice, beginVisit, dismissBlockingNotice, useVisit } from './platform-visit.ts';
 
 export default function PlatformLink() {
   const { obstacle, unsaved } = useVisit();
   useEffect(beginVisit, []);
-  if (obstacle) return <ObstacleDialog key={obstacle.is} obstacle={obstacle} />;
+  if (obstacle) return <BlockingDialog key={obstacle.is} obstacle={obstacle} />;
   if (!unsaved) return null;
   return (
     <aside
@@ -34,7 +34,7 @@ function ignoreEscape(): () => void {
   return () => removeEventListener('keydown', ignore, true);
 }
 
-function ObstacleDialog({ obstacle }: { obstacle: Obstacle }) {
+function BlockingDialog({ obstacle }: { obstacle: BlockingNotice }) {
   const { title, advice, action } = textsOf(obstacle);
   useEffect(ignoreEscape, []);
   return (
@@ -56,7 +56,7 @@ function ObstacleDialog({ obstacle }: { obstacle: Obstacle }) {
           {'proceed' in obstacle && (
             <Button
               onClick={() => {
-                dismissObstacle();
+                dismissBlockingNotice();
                 obstacle.proceed();
               }}
             >
@@ -69,7 +69,7 @@ function ObstacleDialog({ obstacle }: { obstacle: Obstacle }) {
   );
 }
 
-function textsOf(obstacle: Obstacle): { title: string; advice: string; action?: string } {
+function textsOf(obstacle: BlockingNotice): { title: string; advice: string; action?: string } {
   switch (obstacle.is) {
     case 'no assignment':
       return {

@@ -3,7 +3,7 @@
 import type { Platform } from './platform-api.ts';
 import { EXIT, PlatformWriter, SCORE, STATUS, SUSPEND_DATA, type Values } from './platform-writer.ts';
 
-export interface Report {
+export interface ProgressReport {
   suspendData: string;
   percent: number;
   isFinished: boolean;
@@ -15,8 +15,13 @@ const MAX_TIMESPAN = 10_000 * 360_000 - 1;
 
 /** Formats a duration as `HH:MM:SS.SS`, with two to four digits for the hours. */
 export function timespan(ms: number): string {
-  const all = Math.min(MAX_TIMESPAN, Math.max(0, Math.round(ms / 10)));
-  const parts = [all / 360_000, (all / 6000) % 60, (all / 100) % 60, all % 100];
+  const totalHundredths = Math.min(MAX_TIMESPAN, Math.max(0, Math.round(ms / 10)));
+  const parts = [
+    totalHundredths / 360_000,
+    (totalHundredths / 6000) % 60,
+    (totalHundredths / 100) % 60,
+    totalHundredths % 100,
+  ];
   const [hours, minutes, seconds, hundredths] = parts.map((part) => String(Math.floor(part)).padStart(2, '0'));
   return `${hours}:${minutes}:${seconds}.${hundredths}`;
 }
@@ -38,9 +43,9 @@ export class PlatformSession {
   readonly #writer: PlatformWriter;
   readonly #elapsedMs: () => number;
   /** The last report that the platform has confirmed. */
-  #committed: Report | null = null;
+  #committed: ProgressReport | null = null;
   /** The last report, confirmed or not. */
-  #latest: Report | null = null;
+  #latest: ProgressReport | null = null;
   #hasEnded = false;
   #keepsScore = false;
 
@@ -62,10 +67,10 @@ export class PlatformSession {
   }
 
   /** Commits the report unless the platform has it already. Returns true if it has made a commit. */
-  report(report: Report): boolean {
+  report(report: ProgressReport): boolean {
     if (!this.isRecorded || this.#hasEnded) return false;
-    const isKnown = this.#latest === this.#committed && JSON.stringify(report) === JSON.stringify(this.#committed);
-    if (isKnown && !this.mayHaveLostCommits) return false;
+    const isCommitted = this.#latest === this.#committed && JSON.stringify(report) === JSON.stringify(this.#committed);
+    if (isCommitted && !this.mayHaveLostCommits) return false;
     // A final grade never changes, so no later commit would make up for one that was lost unnoticed.
     if (this.mayHaveLostCommits || this.#committed?.isFinished) this.#writer.assumeLost();
     this.#latest = report;
@@ -87,7 +92,7 @@ export class PlatformSession {
     const isFinished = this.#latest?.isFinished ?? this.wasFinished;
     try {
       this.#setTime();
-      this.#writer.stage(this.#latest ? this.#valuesOf(this.#latest) : exitOf(isFinished));
+      this.#writer.stage(this.#latest ? this.#valuesOf(this.#latest) : exitValues(isFinished));
     } finally {
       // At LMSFinish, a platform compares any score with the pass mark, and would fail a student who only pauses.
       if (!isFinished && this.#masteryScore !== null && this.#hasScore()) this.#platform.commit();
@@ -95,15 +100,15 @@ export class PlatformSession {
     }
   }
 
-  #valuesOf({ suspendData, percent, isFinished }: Report): Values {
+  #valuesOf({ suspendData, percent, isFinished }: ProgressReport): Values {
     const mastery = this.#masteryScore;
-    const final = mastery === null ? 'completed' : percent >= mastery ? 'passed' : 'failed';
+    const finalStatus = mastery === null ? 'completed' : percent >= mastery ? 'passed' : 'failed';
     const isWithheld = !isFinished && mastery !== null && this.#clearScore();
     return {
       [SUSPEND_DATA]: suspendData,
       ...(!isWithheld && { 'cmi.core.score.min': '0', 'cmi.core.score.max': '100', [SCORE]: String(percent) }),
-      [STATUS]: isFinished ? final : 'incomplete',
-      ...exitOf(isFinished),
+      [STATUS]: isFinished ? finalStatus : 'incomplete',
+      ...exitValues(isFinished),
     };
   }
 
@@ -125,4 +130,4 @@ export class PlatformSession {
   }
 }
 
-const exitOf = (isFinished: boolean): Values => ({ [EXIT]: isFinished ? '' : 'suspend' });
+const exitValues = (isFinished: boolean): Values => ({ [EXIT]: isFinished ? '' : 'suspend' });

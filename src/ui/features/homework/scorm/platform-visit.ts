@@ -3,24 +3,24 @@ import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
 import type { Assignment } from '../../../../course/grading/assignment.ts';
 import type { MarkingScheme } from '../../../../course/grading/roster.ts';
-import { readableItems, standingOf } from '../../../player/homework/homework-items.ts';
+import { homeworkProgress, readableItems } from '../../../player/homework/homework-items.ts';
 import { changeStudent, homeworkOf, restoreHomework, useHomework } from '../../../player/homework/homework-store.ts';
 import { openAssignment, showHomework } from '../../../player/homework/open-assignment.ts';
-import { packagedAssignment } from './packaged-assignment.ts';
+import { fetchPackagedAssignment } from './packaged-assignment.ts';
 import { findApi, Platform, PlatformError } from './platform-api.ts';
 import { PlatformDelivery } from './platform-delivery.ts';
 import { PlatformSession } from './platform-session.ts';
 import { BadSuspendData, packWork, type SuspendedWork, unpackWork } from './suspend-data.ts';
 
 /** A notice that the student must read before the assignment opens. `proceed` opens it. */
-export type Obstacle =
+export type BlockingNotice =
   | { is: 'no assignment'; why: string }
   | { is: 'no platform' | 'bad work'; why: string; proceed(): void }
   | { is: 'preview'; title: string; items: MarkingScheme['items'] }
   | { is: 'not recorded'; proceed(): void };
 
 interface VisitState {
-  obstacle: Obstacle | null;
+  obstacle: BlockingNotice | null;
   /** False if the platform has opened the activity for review, in which case nothing is saved. */
   isRecorded: boolean;
   /** The platform has refused the latest work, or cannot be reached. */
@@ -31,9 +31,9 @@ export const useVisit = create<VisitState>()(() => ({ obstacle: null, isRecorded
 
 const noWork: SuspendedWork = { items: {}, reached: {} };
 
-const stopAt = (obstacle: Obstacle): void => useVisit.setState({ obstacle });
+const showBlockingNotice = (obstacle: BlockingNotice): void => useVisit.setState({ obstacle });
 
-export const dismissObstacle = (): void => useVisit.setState({ obstacle: null });
+export const dismissBlockingNotice = (): void => useVisit.setState({ obstacle: null });
 
 function failureText({ message: detail }: PlatformError): string {
   return t`The platform reported an error: ${detail}`;
@@ -45,10 +45,10 @@ let hasBegun = false;
 export function beginVisit(): void {
   if (hasBegun) return;
   hasBegun = true;
-  packagedAssignment()
+  fetchPackagedAssignment()
     .then(connect)
     .catch((error: unknown) =>
-      stopAt({ is: 'no assignment', why: error instanceof Error ? error.message : `${error}` }),
+      showBlockingNotice({ is: 'no assignment', why: error instanceof Error ? error.message : `${error}` }),
     );
 }
 
@@ -57,7 +57,7 @@ function connect(assignment: Assignment): void {
   const api = findApi(window);
   if (!api) {
     const why = t`This page was not opened by a learning platform, or the platform does not let it connect.`;
-    return stopAt({ is: 'no platform', why, proceed });
+    return showBlockingNotice({ is: 'no platform', why, proceed });
   }
   try {
     const session = new PlatformSession(new Platform(api), () => performance.now());
@@ -67,7 +67,7 @@ function connect(assignment: Assignment): void {
     resume(assignment, session);
   } catch (error) {
     if (!(error instanceof PlatformError)) throw error;
-    stopAt({ is: 'no platform', why: failureText(error), proceed });
+    showBlockingNotice({ is: 'no platform', why: failureText(error), proceed });
   }
 }
 
@@ -75,18 +75,18 @@ function connect(assignment: Assignment): void {
 function resume(assignment: Assignment, session: PlatformSession): void {
   const scheme = { ...assignment, items: readableItems(assignment) };
   // Feedback, points, hints and the cluster itself would all give answers away before the attempt that counts.
-  if (session.isPreview) return stopAt({ is: 'preview', title: assignment.title, items: scheme.items });
+  if (session.isPreview) return showBlockingNotice({ is: 'preview', title: assignment.title, items: scheme.items });
   useVisit.setState({ isRecorded: session.isRecorded });
   const open = (work: SuspendedWork): void => {
     const proceed = (): void => startWork(assignment, scheme, session, work);
     if (session.isRecorded) proceed();
-    else stopAt({ is: 'not recorded', proceed });
+    else showBlockingNotice({ is: 'not recorded', proceed });
   };
   try {
     open(savedWork(scheme, session));
   } catch (error) {
     if (!(error instanceof BadSuspendData)) throw error;
-    stopAt({ is: 'bad work', why: error.message, proceed: () => open(noWork) });
+    showBlockingNotice({ is: 'bad work', why: error.message, proceed: () => open(noWork) });
   }
 }
 
@@ -114,7 +114,7 @@ function startWork(
   const save = (): void => {
     const homework = current();
     if (!homework) return;
-    const { grade, isComplete } = standingOf(homework);
+    const { grade, isComplete } = homeworkProgress(homework);
     delivery.send({ suspendData: packWork(scheme, homework), percent: grade.percent, isFinished: isComplete });
   };
   save();

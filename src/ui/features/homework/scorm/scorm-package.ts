@@ -25,9 +25,9 @@ export function buildPackage(
   const items = assignment.items.map(({ id, source = courseSource(id) }) => ({ id, ...(source && { source }) }));
   const text = writeAssignment({ ...assignment, items });
   readAssignment(text, () => undefined);
-  const { [WEB_MANIFEST]: _, ...needed } = page;
+  const { [WEB_MANIFEST]: _, ...appFiles } = page;
   const files = {
-    ...needed,
+    ...appFiles,
     [LAUNCH_FILE]: strToU8(launchPage(strFromU8(page[LAUNCH_FILE]!))),
     [STORAGE_SCRIPT]: strToU8(privateStorage),
     [ASSIGNMENT_FILE]: strToU8(text),
@@ -38,6 +38,6 @@ export function buildPackage(
 
 function launchPage(html: string): string {
   if (!html.includes('<script')) throw new Error(t`The site did not send the page of Swarmscope.`);
-  const first = `<meta name="${PACKAGE_MARK}" content="scorm-1.2" />\n    <script src="./${STORAGE_SCRIPT}"></script>`;
-  return html.replace(/ *<link rel="manifest"[^>]*>\n/, '').replace('<script', `${first}\n    <script`);
+  const headTags = `<meta name="${PACKAGE_MARK}" content="scorm-1.2" />\n    <script src="./${STORAGE_SCRIPT}"></script>`;
+  return html.replace(/ *<link rel="manifest"[^>]*>\n/, '').replace('<script', `${headTags}\n    <script`);
 }

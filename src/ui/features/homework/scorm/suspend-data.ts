@@ -33,9 +33,9 @@ type Form = typeof FULL | typeof BRIEF;
 
 /** No platform escapes these characters. */
 const ALPHABET = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_';
-const PARTS = /^([FB])([0-9a-f]{6})([0-9a-f]{6})([\w-]*)$/;
+const PACKED_PATTERN = /^([FB])([0-9a-f]{6})([0-9a-f]{6})([\w-]*)$/;
 const CAUSES = Object.keys(causes);
-const MAX_HINTS = 40;
+const MAX_HINTS_PER_STEP = 40;
 /** Further hints cost nothing. */
 const COSTLY_HINTS = 4;
 
@@ -54,33 +54,35 @@ interface HelpCode {
   read(digit: number): Help;
 }
 
-const allHelp: HelpCode = {
-  radix: 4 * (MAX_HINTS + 1),
-  write: ({ hints = 0, solved, shown }) => 4 * Math.min(hints, MAX_HINTS) + (shown ? 2 : 0) + (solved ? 1 : 0),
+const fullHelpCode: HelpCode = {
+  radix: 4 * (MAX_HINTS_PER_STEP + 1),
+  write: ({ hints = 0, solved, shown }) => 4 * Math.min(hints, MAX_HINTS_PER_STEP) + (shown ? 2 : 0) + (solved ? 1 : 0),
   read: (digit) => helpOf(digit >> 2, (digit & 1) > 0, (digit & 2) > 0),
 };
 
-const SHOWN = 2 * (COSTLY_HINTS + 1);
+const SOLUTION_SHOWN_DIGIT = 2 * (COSTLY_HINTS + 1);
 
-const costlyHelp: HelpCode = {
-  radix: SHOWN + 1,
-  write: ({ hints = 0, solved, shown }) => (shown ? SHOWN : 2 * Math.min(hints, COSTLY_HINTS) + (solved ? 1 : 0)),
-  read: (digit) => (digit === SHOWN ? helpOf(0, true, true) : helpOf(digit >> 1, (digit & 1) > 0, false)),
+const scoredHelpCode: HelpCode = {
+  radix: SOLUTION_SHOWN_DIGIT + 1,
+  write: ({ hints = 0, solved, shown }) =>
+    shown ? SOLUTION_SHOWN_DIGIT : 2 * Math.min(hints, COSTLY_HINTS) + (solved ? 1 : 0),
+  read: (digit) =>
+    digit === SOLUTION_SHOWN_DIGIT ? helpOf(0, true, true) : helpOf(digit >> 1, (digit & 1) > 0, false),
 };
 
-const noHelp: HelpCode = { radix: 1, write: () => 0, read: () => ({}) };
+const emptyHelpCode: HelpCode = { radix: 1, write: () => 0, read: () => ({}) };
 
 /** Returns the radix of the answer and the code of the help for each step. An answer is a bit mask of the choices. */
 function codesOf(lesson: Lesson, form: Form): { choices: number; help: HelpCode }[] {
   const graded = gradedSteps(lesson);
   return lesson.steps.map(({ predict }, step) => ({
     choices: 2 ** (predict?.answers.length ?? 0),
-    help: form === FULL || isIncident(lesson) ? allHelp : graded.includes(step) ? costlyHelp : noHelp,
+    help: form === FULL || isIncident(lesson) ? fullHelpCode : graded.includes(step) ? scoredHelpCode : emptyHelpCode,
   }));
 }
 
 /** A stream of digits, each with its own radix, the least significant first. */
-class Digits {
+class MixedRadixNumber {
   value = 0n;
   #weight = 1n;
 
@@ -116,7 +118,7 @@ export function packWork(scheme: MarkingScheme, work: SuspendedWork): string {
 }
 
 function pack(scheme: MarkingScheme, { items, reached }: SuspendedWork, form: Form): string {
-  const digits = new Digits();
+  const digits = new MixedRadixNumber();
   for (const { id, lesson } of scheme.items) {
     const item = Object.hasOwn(items, id) ? items[id] : undefined;
     const steps = lesson.steps.length;
@@ -130,22 +132,22 @@ function pack(scheme: MarkingScheme, { items, reached }: SuspendedWork, form: Fo
   return head + shortHash(head + number) + number;
 }
 
-function writeItem(digits: Digits, lesson: Lesson, { work, guesses = [] }: ItemResult, form: Form): void {
+function writeItem(digits: MixedRadixNumber, lesson: Lesson, { work, guesses = [] }: ItemResult, form: Form): void {
   for (const [step, { choices, help }] of codesOf(lesson, form).entries()) {
-    const { answer = [], ...used } = work[step] ?? {};
+    const { answer = [], ...usedHelp } = work[step] ?? {};
     const mask = answer.reduce((bits, choice) => bits | (1 << choice), 0);
     digits.push(mask, choices);
-    digits.push(help.write(used), help.radix);
+    digits.push(help.write(usedHelp), help.radix);
   }
   if (!isIncident(lesson)) return;
-  const named = new Set(guesses);
-  digits.push(named.size, CAUSES.length + 1);
-  for (const cause of named) digits.push(CAUSES.indexOf(cause), CAUSES.length);
+  const guessedCauses = new Set(guesses);
+  digits.push(guessedCauses.size, CAUSES.length + 1);
+  for (const cause of guessedCauses) digits.push(CAUSES.indexOf(cause), CAUSES.length);
 }
 
 /** Throws `BadSuspendData` with a message for the student. */
 export function unpackWork(scheme: MarkingScheme, text: string): SuspendedWork {
-  const [, form, fingerprint = '', checksum, number = ''] = PARTS.exec(text.trim()) ?? [];
+  const [, form, fingerprint = '', checksum, number = ''] = PACKED_PATTERN.exec(text.trim()) ?? [];
   if ((form !== FULL && form !== BRIEF) || checksum !== shortHash(form + fingerprint + number))
     throw new BadSuspendData(
       t`The work that the platform has saved for you is damaged, or comes from another activity.`,
@@ -154,7 +156,7 @@ export function unpackWork(scheme: MarkingScheme, text: string): SuspendedWork {
     throw new BadSuspendData(
       t`The work that the platform has saved for you belongs to another assignment, or to a version of this one with other steps or answers.`,
     );
-  const digits = new Digits();
+  const digits = new MixedRadixNumber();
   for (const character of number) digits.push(ALPHABET.indexOf(character), ALPHABET.length);
   const items: Record<string, ItemResult> = {};
   const reached: Record<string, number> = {};
@@ -166,13 +168,13 @@ export function unpackWork(scheme: MarkingScheme, text: string): SuspendedWork {
   return { items, reached };
 }
 
-function readItem(digits: Digits, lesson: Lesson, form: Form): ItemResult {
+function readItem(digits: MixedRadixNumber, lesson: Lesson, form: Form): ItemResult {
   const work: Record<string, StepWork> = {};
   for (const [step, { choices, help }] of codesOf(lesson, form).entries()) {
     const mask = digits.shift(choices);
     const answer = [...(lesson.steps[step]!.predict?.answers.keys() ?? [])].filter((choice) => mask & (1 << choice));
-    const done = { ...(answer.length > 0 && { answer }), ...help.read(digits.shift(help.radix)) };
-    if (Object.keys(done).length > 0) work[step] = done;
+    const stepWork = { ...(answer.length > 0 && { answer }), ...help.read(digits.shift(help.radix)) };
+    if (Object.keys(stepWork).length > 0) work[step] = stepWork;
   }
   const length = isIncident(lesson) ? digits.shift(CAUSES.length + 1) : 0;
   const guesses = Array.from({ length }, () => CAUSES[digits.shift(CAUSES.length)]!);

@@ -9,12 +9,12 @@ import { isChapterTest } from '../../../../course/outline.ts';
 import { listRow } from '../../../components/control-classes.ts';
 import { PictureCard } from '../../../components/picture-card.tsx';
 import { useTooltip } from '../../../components/tooltip.tsx';
-import { beginIncident } from '../../../player/play/lesson-state.ts';
+import { beginIncident } from '../../../player/play/lesson-controller.ts';
 import { continueLesson, returnToLesson, useRunningLesson } from '../../../player/play/open-lesson.ts';
 import type { CourseChapter } from '../../../player/store/course.ts';
+import { type LessonStatus, lessonStatusOf, pathProgress } from '../../../player/store/course-progress.ts';
 import { levelNames } from '../../../player/store/incident-levels.ts';
 import type { Progress } from '../../../player/store/progress.ts';
-import { type LessonStatus, standingIn, statusOf } from '../../../player/store/standing.ts';
 import { PHONE } from '../../../state/breakpoints.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { useMedia } from '../../../state/hooks.ts';
@@ -23,7 +23,7 @@ import { durationText } from './duration-text.ts';
 const ROW = `${listRow} flex w-full flex-wrap items-start gap-x-1.5 px-1.5 py-[3px] aria-[current]:bg-accent-soft phone:py-1.5`;
 
 export function ChapterList({ chapter, progress }: { chapter: CourseChapter; progress: Progress }): JSX.Element {
-  const { done, total } = standingIn(chapter.lessons, progress);
+  const { done, total } = pathProgress(chapter.lessons, progress);
   return (
     <List title={chapter.title} note={`${done}/${total}`}>
       {chapter.lessons.map((lesson) => (
@@ -74,7 +74,7 @@ export function LessonRow(props: { lesson: LessonSummary; progress: Progress; is
   const { lesson, progress, isCard } = props;
   const { id, title, about, minutes } = lesson;
   const theme = useCluster((state) => state.theme);
-  const status = statusOf(id, progress);
+  const status = lessonStatusOf(id, progress);
   const best = progress.results?.[id]?.best;
   const isRunning = useRunningLesson() === id;
   // Without a pointer that hovers, the description is part of the row.

@@ -4,19 +4,20 @@ import { Play } from 'lucide-react';
 import { useId } from 'react';
 import { Button } from '../../../components/button.tsx';
 import { continueLesson, returnToLesson, useRunningLesson } from '../../../player/play/open-lesson.ts';
-import { essentials, pathOf, summaries } from '../../../player/store/course.ts';
+import { coursePathOf, essentials, summaries } from '../../../player/store/course.ts';
+import { lessonStatusOf, lessonToContinue } from '../../../player/store/course-progress.ts';
 import type { Progress } from '../../../player/store/progress.ts';
-import { lessonToContinue, statusOf } from '../../../player/store/standing.ts';
 import { completionText, PathProgress } from './path-progress.tsx';
 
 export function ContinueCard({ progress }: { progress: Progress }) {
   const titleId = useId();
   const runningId = useRunningLesson();
   const running = summaries.find(({ id }) => id === runningId);
-  const latest = pathOf(running?.id ?? progress.last);
-  const path = latest && (running || lessonToContinue(latest.lessons, progress)) ? latest : essentials;
+  const latestPath = coursePathOf(running?.id ?? progress.last);
+  const path = latestPath && (running || lessonToContinue(latestPath.lessons, progress)) ? latestPath : essentials;
   const next = running ?? lessonToContinue(path.lessons, progress);
-  const isNew = next === essentials.lessons[0] && path.lessons.every(({ id }) => statusOf(id, progress) === 'new');
+  const isNew =
+    next === essentials.lessons[0] && path.lessons.every(({ id }) => lessonStatusOf(id, progress) === 'new');
   return (
     <div className="flex flex-wrap items-center gap-x-4 gap-y-2 rounded-card bg-accent-soft px-4 py-2.5">
       {next ? (

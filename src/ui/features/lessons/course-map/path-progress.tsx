@@ -4,8 +4,8 @@ import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { ProgressBar } from '../../../components/progress-bar.tsx';
 import { type CoursePath, essentials, requiredLessons } from '../../../player/store/course.ts';
+import { lessonToContinue, pathProgress } from '../../../player/store/course-progress.ts';
 import type { Progress } from '../../../player/store/progress.ts';
-import { lessonToContinue, standingIn } from '../../../player/store/standing.ts';
 import { durationText } from './duration-text.ts';
 
 export function PathProgress({
@@ -15,7 +15,7 @@ export function PathProgress({
   path: CoursePath;
   progress: Progress;
 }): JSX.Element {
-  const standing = standingIn(lessons, progress);
+  const standing = pathProgress(lessons, progress);
   const { done, total } = standing;
   const [time, left] = [durationText(standing.minutes), durationText(standing.minutesLeft)];
   return (

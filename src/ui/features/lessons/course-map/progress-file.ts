@@ -11,13 +11,13 @@ export const MAX_PROGRESS_FILE = 1_000_000;
 
 export class BadProgressFile extends Error {}
 
-const FORMAT = 1;
-const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
-const marked = v.pipe(v.string(), v.parseJson(), v.looseObject({ swarmscopeProgress: v.number() }));
-const fields = v.object({
+const FORMAT_VERSION = 1;
+const countSchema = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
+const headerSchema = v.pipe(v.string(), v.parseJson(), v.looseObject({ swarmscopeProgress: v.number() }));
+const progressSchema = v.object({
   done: v.array(v.string()),
-  steps: v.record(v.string(), count),
-  points: count,
+  steps: v.record(v.string(), countSchema),
+  points: countSchema,
   last: v.exactOptional(v.string()),
   results: v.exactOptional(v.record(v.string(), resultSchema)),
   missed: v.exactOptional(v.array(missedSchema)),
@@ -25,39 +25,41 @@ const fields = v.object({
 
 export function writeProgressFile(progress: Progress): string {
   const results = progress.results && redactForFile(progress.results);
-  return `${JSON.stringify({ swarmscopeProgress: FORMAT, ...progress, results }, null, 2)}\n`;
+  return `${JSON.stringify({ swarmscopeProgress: FORMAT_VERSION, ...progress, results }, null, 2)}\n`;
 }
 
 /** Throws `BadProgressFile`. Unlike stored progress, a file is accepted whole or not at all. */
 export function readProgressFile(bytes: Uint8Array): Progress {
-  const file = v.safeParse(marked, decodeTextOrNull(bytes));
+  const file = v.safeParse(headerSchema, decodeTextOrNull(bytes));
   if (!file.success)
     throw new BadProgressFile(
       t`This is not a progress file, or it is incomplete. Choose a file made with “Export progress”.`,
     );
-  if (file.output.swarmscopeProgress !== FORMAT)
+  if (file.output.swarmscopeProgress !== FORMAT_VERSION)
     throw new BadProgressFile(t`This progress file was made with a different version of Swarmscope.`);
-  const progress = v.safeParse(fields, file.output);
+  const progress = v.safeParse(progressSchema, file.output);
   if (progress.success) return progress.output;
   const field = v.getDotPath(progress.issues[0]) ?? '';
   throw new BadProgressFile(t`This progress file is damaged: “${field}” is missing or invalid.`);
 }
 
 /** Returns the union of two progress records. Merging the same progress again changes nothing. */
-export function mergeProgress(own: Progress, other: Progress): Progress {
-  const steps = new Map(Object.entries(own.steps));
-  for (const [id, step] of Object.entries(other.steps)) steps.set(id, Math.max(step, steps.get(id) ?? 0));
-  const missed = [...(own.missed ?? []), ...(other.missed ?? [])].filter(
+export function mergeProgress(local: Progress, imported: Progress): Progress {
+  const steps = new Map(Object.entries(local.steps));
+  for (const [id, step] of Object.entries(imported.steps)) steps.set(id, Math.max(step, steps.get(id) ?? 0));
+  const missed = [...(local.missed ?? []), ...(imported.missed ?? [])].filter(
     (question, index, all) => all.findIndex((first) => isSameQuestion(first, question)) === index,
   );
   return {
-    ...other,
-    ...own,
-    done: [...new Set([...own.done, ...other.done])],
+    ...imported,
+    ...local,
+    done: [...new Set([...local.done, ...imported.done])],
     steps: Object.fromEntries(steps),
-    points: fixedDifferentIncidents(own, other) ? own.points + other.points : Math.max(own.points, other.points),
-    ...(other.results && { results: mergeResults(own.results ?? {}, other.results) }),
-    ...(other.missed && { missed }),
+    points: fixedDifferentIncidents(local, imported)
+      ? local.points + imported.points
+      : Math.max(local.points, imported.points),
+    ...(imported.results && { results: mergeResults(local.results ?? {}, imported.results) }),
+    ...(imported.missed && { missed }),
   };
 }
 

@@ -4,7 +4,7 @@ import type { Lesson, Prediction, Step } from '../../../../course/format/lesson.
 import type { AskedQuestion } from '../../../../course/steps/answer-order.ts';
 import { lessonWithId } from '../../../player/store/lesson-lookup.ts';
 
-export const REVIEW_LENGTH = 5;
+export const MAX_REVIEW_QUESTIONS = 5;
 
 export interface MissedQuestion {
   asked: AskedQuestion;
@@ -21,7 +21,7 @@ export function questionsToReview(missed: readonly AskedQuestion[] = [], openLes
     const lesson = lessonWithId(asked.lesson, asked.attempt);
     const step = lesson?.steps.find(({ position }, index) => (position ?? index) === asked.step);
     if (lesson && step?.predict) found.push({ asked, lesson, step, predict: step.predict });
-    if (found.length === REVIEW_LENGTH) break;
+    if (found.length === MAX_REVIEW_QUESTIONS) break;
   }
   return found;
 }

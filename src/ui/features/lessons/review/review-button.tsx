@@ -14,7 +14,7 @@ function useReview(): MissedQuestion[] {
 }
 
 /** Explains on a lesson's closing screen why the review has more questions than were missed in that lesson. */
-export function ReviewScope({ lessonId }: { lessonId: string }): JSX.Element | null {
+export function OtherLessonsNote({ lessonId }: { lessonId: string }): JSX.Element | null {
   const others = useReview().filter(({ asked }) => asked.lesson !== lessonId).length;
   if (others === 0) return null;
   return (

@@ -6,8 +6,8 @@ import { isRight } from '../../../../course/grading/score.ts';
 import { Button } from '../../../components/button.tsx';
 import { Dialog } from '../../../components/dialog.tsx';
 import { accentNote } from '../../../components/surfaces.ts';
-import { noteAnswer } from '../../../player/play/lesson-record.ts';
-import { shownOrder } from '../../../player/store/lesson-lookup.ts';
+import { updateMissedQuestions } from '../../../player/play/lesson-record.ts';
+import { shownAnswerOrder } from '../../../player/store/lesson-lookup.ts';
 import { useLesson } from '../../../player/store/lesson-store.ts';
 import { closeDialog } from '../../../state/dialog.ts';
 import { AnswerFeedback, QuestionCard } from '../question-card.tsx';
@@ -32,7 +32,7 @@ export default function ReviewDialog(): JSX.Element {
   return (
     <Dialog title={t`Missed questions`} onClose={closeDialog} width="w-[520px]">
       {question ? (
-        <Asked
+        <ReviewQuestion
           key={number}
           question={question}
           label={t`Question ${number} of ${total}`}
@@ -54,32 +54,36 @@ export default function ReviewDialog(): JSX.Element {
   );
 }
 
-interface AskedProps {
+interface ReviewQuestionProps {
   question: MissedQuestion;
   label: string;
   onNext: (wasRight: boolean) => void;
 }
 
-function Asked({ question: { asked, lesson, step, predict }, label, onNext }: AskedProps): JSX.Element {
+function ReviewQuestion({
+  question: { asked, lesson, step, predict },
+  label,
+  onNext,
+}: ReviewQuestionProps): JSX.Element {
   const [answer, setAnswer] = useState<readonly number[]>();
   // A question can return many times, and its order must not be what the learner remembers.
-  const [order] = useState(() => shownOrder(lesson, predict, { ...asked, attempt: Date.now() }));
+  const [order] = useState(() => shownAnswerOrder(lesson, predict, { ...asked, attempt: Date.now() }));
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => heading.current?.focus(), []);
   const { title } = lesson;
   const blocks = blocksOf(step);
   const questionAt = blocks.findIndex(({ kind }) => kind === 'question');
-  const scenario = blocks.slice(0, questionAt).filter(({ kind }) => kind !== 'buttons');
+  const introBlocks = blocks.slice(0, questionAt).filter(({ kind }) => kind !== 'buttons');
   const choose = (chosen: readonly number[]): void => {
     setAnswer(chosen);
-    noteAnswer(asked, isRight(predict, chosen));
+    updateMissedQuestions(asked, isRight(predict, chosen));
   };
   return (
     <div className="space-y-2.5 text-large wrap-anywhere">
       <h3 ref={heading} tabIndex={-1} data-begin-here="" className="font-bold outline-none">
         <span className="block text-small font-normal text-t2">{t`From the lesson “${title}”`}</span> {step.title}
       </h3>
-      {[...scenario.entries()].map(([index, block]) => (
+      {[...introBlocks.entries()].map(([index, block]) => (
         <StepBlock key={index} block={block} step={step} />
       ))}
       <QuestionCard {...{ label, predict, order, answer }} phase={answer ? 'judged' : 'open'} onAnswer={choose} />

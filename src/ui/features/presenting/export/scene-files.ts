@@ -8,14 +8,14 @@ import { stillPng } from '../../../views/canvas/export/still.ts';
 import { usePresenter } from '../presenter-state.ts';
 import { walkScene } from './walk-scene.ts';
 
-const PICTURE_PIXELS = 1920;
+const PICTURE_SIZE_PX = 1920;
 
 export async function scenePictures(job: ExportJob): Promise<File> {
   const { title, steps } = currentScene();
   const files: [string, Uint8Array][] = [];
   await walkScene(job, {
     async rest({ step, phase }) {
-      const png = await stillPng(PICTURE_PIXELS);
+      const png = await stillPng(PICTURE_SIZE_PX);
       const number = String(files.length + 1).padStart(2, '0');
       const kind = steps[step]!.predict ? { before: t`Question`, after: t`Answer` }[phase] : '';
       const name = fileName(`${number} ${kind} ${steps[step]!.title}`);

@@ -4,19 +4,19 @@ import { t } from '@lingui/core/macro';
 import type { TalkPosition } from '../../../../course/talks/talk.ts';
 import type { Micros } from '../../../../protocol/events.ts';
 import { lengthMs } from '../../../../protocol/request-story.ts';
-import { click } from '../../../actions/clicker.ts';
+import { dispatchClick } from '../../../actions/clicker.ts';
 import { seekStory } from '../../../actions/follow-request.ts';
 import { setStepByStep } from '../../../actions/step-by-step.ts';
 import type { ExportJob } from '../../../components/export-job.tsx';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { nextFrame } from '../../../state/first-paint.ts';
 import { useStories } from '../../../state/stories.ts';
-import { painted } from '../../../views/canvas/painted.ts';
+import { untilPainted } from '../../../views/canvas/painted.ts';
 import { beginTalk, isBusy, usePresenter } from '../presenter-state.ts';
-import { passTimeWith } from '../scene-player.ts';
+import { setTimeDriver } from '../scene-player.ts';
 import { showStoryStep } from '../scene-story.ts';
 
-interface Visitor {
+interface SceneVisitor {
   /** Is called at each position where the scene waits for a click, once the page has been painted. */
   rest(position: TalkPosition): Promise<void>;
   /** Lets the time of a step's wait, or of a followed request's story, pass. Without it, the steps are skipped. */
@@ -29,21 +29,21 @@ const SETTLE_MS = 600;
 const get = usePresenter.getState;
 
 /** Visits each position of the scene, and returns to the one that was shown, also after an error. */
-export async function walkScene({ signal, onProgress }: ExportJob, { rest, play }: Visitor): Promise<void> {
-  const { talk, positions, at: home } = get();
+export async function walkScene({ signal, onProgress }: ExportJob, { rest, play }: SceneVisitor): Promise<void> {
+  const { talk, positions, at: originalIndex } = get();
   const { view, setView, time } = useCluster.getState();
   const { stepByStep } = useStories.getState();
-  const { stop } = positions[home]!;
-  const visited = positions.filter((position) => position.stop === stop);
-  const first = positions.indexOf(visited[0]!);
-  let expected = home;
+  const { stop } = positions[originalIndex]!;
+  const scenePositions = positions.filter((position) => position.stop === stop);
+  const first = positions.indexOf(scenePositions[0]!);
+  let expected = originalIndex;
   // The window with the speaker notes can still jump elsewhere.
-  const isOnCourse = (): boolean => get().talk === talk && get().at === expected && get().status !== 'improvising';
+  const isUndisturbed = (): boolean => get().talk === talk && get().at === expected && get().status !== 'improvising';
   const moveTo = async (at: number, isPlayed = false): Promise<void> => {
     if (at === first) beginTalk(talk!, stop);
-    else click('next');
+    else dispatchClick('next');
     expected = at;
-    if (!isPlayed && get().status === 'playing') click('next');
+    if (!isPlayed && get().status === 'playing') dispatchClick('next');
     while (isBusy(get())) await nextFrame();
     const story = useCluster.getState().snapshot?.followed;
     if (!story) return;
@@ -55,27 +55,27 @@ export async function walkScene({ signal, onProgress }: ExportJob, { rest, play 
   };
   const check = (): void => {
     signal.throwIfAborted();
-    const failure = isOnCourse() ? get().failure : t`The presenter has left the scene.`;
+    const failure = isUndisturbed() ? get().failure : t`The presenter has left the scene.`;
     if (failure) throw new Error(failure);
   };
   setStepByStep(false);
   // The player records an error here as the scene's failure, which `check` then throws.
-  passTimeWith(play && ((until) => play(until, check)));
+  setTimeDriver(play && ((until) => play(until, check)));
   try {
-    for (const [index, position] of visited.entries()) {
+    for (const [index, position] of scenePositions.entries()) {
       await moveTo(first + index, play !== undefined);
       check();
       await new Promise((resolve) => setTimeout(resolve, SETTLE_MS));
-      await painted();
+      await untilPainted();
       await rest(position);
       check();
-      onProgress({ share: (index + 1) / visited.length });
+      onProgress({ share: (index + 1) / scenePositions.length });
     }
   } finally {
-    passTimeWith(undefined);
-    for (let at = first; at <= home && isOnCourse(); at++) await moveTo(at);
-    if (isOnCourse() && time.storyMs !== undefined) await seekStory(time.storyMs);
-    if (isOnCourse()) setView(view);
+    setTimeDriver(undefined);
+    for (let at = first; at <= originalIndex && isUndisturbed(); at++) await moveTo(at);
+    if (isUndisturbed() && time.storyMs !== undefined) await seekStory(time.storyMs);
+    if (isUndisturbed()) setView(view);
     setStepByStep(stepByStep);
   }
 }

@@ -10,7 +10,7 @@ import { fieldClass } from '../../../components/control-classes.ts';
 import { Dialog } from '../../../components/dialog.tsx';
 import { well } from '../../../components/surfaces.ts';
 import { fontMono } from '../../../look/palette.ts';
-import { themeOf } from '../../../look/terminal-theme.ts';
+import { terminalThemeOf } from '../../../look/terminal-theme.ts';
 import { timeText } from '../../../narration/time-text.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { closeDialog, openDialog } from '../../../state/dialog.ts';
@@ -24,7 +24,7 @@ export function playCast(cast: Cast): void {
 }
 
 /** The ratio of a character's width to its height. */
-const NARROW = 0.6;
+const CHARACTER_ASPECT = 0.6;
 /** The horizontal padding plus the scrollbar. */
 const PADDING = 34;
 
@@ -41,37 +41,37 @@ export default function CastPlayer() {
 function Player({ cast }: { cast: Cast }) {
   const { written } = cast;
   const end = written.at(-1)?.at ?? 0;
-  const place = useRef<HTMLDivElement>(null);
+  const container = useRef<HTMLDivElement>(null);
   const terminal = useRef<Terminal | null>(null);
   /** The number of entries written to the terminal so far. */
-  const shown = useRef(0);
+  const writtenCount = useRef(0);
   const [at, setAt] = useState(0);
   const [isPlaying, setPlaying] = useState(true);
   const [speed, setSpeed] = useState(1);
   useEffect(() => {
-    const parent = place.current!;
-    const made = new Terminal({
+    const parent = container.current!;
+    const xterm = new Terminal({
       cols: cast.columns,
       rows: cast.rows,
       fontFamily: fontMono,
-      theme: themeOf(useCluster.getState().theme),
+      theme: terminalThemeOf(useCluster.getState().theme),
       disableStdin: true,
       cursorInactiveStyle: 'outline',
       minimumContrastRatio: 4.5,
       screenReaderMode: true,
     });
-    made.open(parent);
+    xterm.open(parent);
     // The dialog's width is known only once it is open.
     const fit = new ResizeObserver(() => {
-      const wanted = (parent.clientWidth - PADDING) / cast.columns / NARROW;
-      made.options.fontSize = Math.max(7, Math.min(15, Math.floor(wanted * 2) / 2));
+      const fontSize = (parent.clientWidth - PADDING) / cast.columns / CHARACTER_ASPECT;
+      xterm.options.fontSize = Math.max(7, Math.min(15, Math.floor(fontSize * 2) / 2));
     });
     fit.observe(parent);
-    terminal.current = made;
-    shown.current = 0;
+    terminal.current = xterm;
+    writtenCount.current = 0;
     return () => {
       fit.disconnect();
-      made.dispose();
+      xterm.dispose();
     };
   }, [cast]);
   useEffect(() => {
@@ -79,9 +79,9 @@ function Player({ cast }: { cast: Cast }) {
     let last = performance.now();
     const timer = setInterval(() => {
       const now = performance.now();
-      const passed = ((now - last) / 1000) * speed;
+      const elapsed = ((now - last) / 1000) * speed;
       last = now;
-      setAt((before) => Math.min(end, before + passed));
+      setAt((before) => Math.min(end, before + elapsed));
     }, 50);
     return () => clearInterval(timer);
   }, [isPlaying, speed, end]);
@@ -89,12 +89,12 @@ function Player({ cast }: { cast: Cast }) {
     if (at >= end) setPlaying(false);
     const count = written.findLastIndex((one) => one.at <= at) + 1;
     // Seeking backwards replays the recording from its start.
-    if (count < shown.current) {
+    if (count < writtenCount.current) {
       terminal.current?.reset();
-      shown.current = 0;
+      writtenCount.current = 0;
     }
-    for (const { text } of written.slice(shown.current, count)) terminal.current?.write(text);
-    shown.current = count;
+    for (const { text } of written.slice(writtenCount.current, count)) terminal.current?.write(text);
+    writtenCount.current = count;
   }, [at, end, written]);
   const toggle = () => {
     if (!isPlaying && at >= end) setAt(0);
@@ -102,7 +102,7 @@ function Player({ cast }: { cast: Cast }) {
   };
   return (
     <>
-      <div ref={place} translate="no" className={`${well} overflow-x-auto p-2`} />
+      <div ref={container} translate="no" className={`${well} overflow-x-auto p-2`} />
       <div className="mt-3 flex items-center gap-3">
         <Button
           variant="quiet"

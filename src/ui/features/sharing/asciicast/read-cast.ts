@@ -10,36 +10,36 @@ export interface Cast {
 }
 
 /** Longer files are rejected. */
-const MOST_CHARACTERS = 20_000_000;
+const MAX_CHARACTERS = 20_000_000;
 /** The idle limit in seconds for a cast that sets none. */
-const LONGEST_WAIT = 2;
+const DEFAULT_IDLE_LIMIT = 2;
 
-const size = (value: unknown, most: number, usual: number): number =>
-  Number.isInteger(value) && (value as number) > 0 ? Math.min(value as number, most) : usual;
+const dimension = (value: unknown, max: number, fallback: number): number =>
+  Number.isInteger(value) && (value as number) > 0 ? Math.min(value as number, max) : fallback;
 
 /** Returns null if the text is not an asciicast. */
 export function readCast(text: string): Cast | null {
-  if (text.length > MOST_CHARACTERS) return null;
+  if (text.length > MAX_CHARACTERS) return null;
   const lines = text.split('\n').filter((line) => line.trim() !== '');
   const header = parseJson(lines[0] ?? '') as Record<string, unknown> | null;
   if (typeof header !== 'object' || header?.version !== 2) return null;
-  const limit = typeof header.idle_time_limit === 'number' ? Math.max(0.1, header.idle_time_limit) : LONGEST_WAIT;
+  const limit = typeof header.idle_time_limit === 'number' ? Math.max(0.1, header.idle_time_limit) : DEFAULT_IDLE_LIMIT;
   const written: { at: number; text: string }[] = [];
   let last = 0;
   let at = 0;
   for (const line of lines.slice(1)) {
     const entry = parseJson(line);
     if (!Array.isArray(entry) || typeof entry[0] !== 'number' || typeof entry[2] !== 'string') return null;
-    const [seconds, kind, said] = entry as [number, unknown, string];
+    const [seconds, kind, output] = entry as [number, unknown, string];
     if (kind !== 'o') continue;
     at += Math.min(limit, Math.max(0, seconds - last));
     last = seconds;
-    written.push({ at, text: said });
+    written.push({ at, text: output });
   }
   return {
     title: typeof header.title === 'string' ? header.title.slice(0, 100) : '',
-    columns: size(header.width, 400, 80),
-    rows: size(header.height, 100, 24),
+    columns: dimension(header.width, 400, 80),
+    rows: dimension(header.height, 100, 24),
     written,
   };
 }

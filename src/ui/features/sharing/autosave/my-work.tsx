@@ -10,7 +10,7 @@ import { well } from '../../../components/surfaces.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { closeDialog } from '../../../state/dialog.ts';
 import { useOpening } from '../../../state/opening.ts';
-import { storedWork } from '../../../state/stored-work.ts';
+import { listAutosaves } from '../../../state/stored-work.ts';
 import { call } from '../../../state/worker-client.ts';
 import { withLessonTitles } from './lesson-titles.ts';
 import { WorkRow } from './work-row.tsx';
@@ -18,31 +18,31 @@ import { WorkRow } from './work-row.tsx';
 const SHOWN_AT_FIRST = 8;
 
 export function WorkList(): JSX.Element {
-  const [all, setAll] = useState<AutosaveSummary[] | null>(null);
+  const [entries, setEntries] = useState<AutosaveSummary[] | null>(null);
   const [failure, setFailure] = useState('');
   const [showsAll, setShowsAll] = useState(false);
-  const current = useCluster((state) => state.entry);
-  const report = ({ message }: Error): void => setFailure(message);
+  const openId = useCluster((state) => state.entry);
+  const showError = ({ message }: Error): void => setFailure(message);
   const refresh = (): Promise<void> =>
-    storedWork()
+    listAutosaves()
       .then(async (stored) => {
         const work = stored.filter(hasWork);
         // The work can still be opened if the course does not load.
-        setAll((await withLessonTitles(work).catch(report)) ?? work);
+        setEntries((await withLessonTitles(work).catch(showError)) ?? work);
       })
-      .catch(report);
+      .catch(showError);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the list is read again when another cluster is shown.
-  useEffect(() => void refresh(), [current]);
+  useEffect(() => void refresh(), [openId]);
   const alert = <Alert message={failure} className="mb-2 font-semibold text-danger" />;
-  if (failure && !all?.length) return alert;
-  if (!all) return <p className="text-t2">{t`Loading`}</p>;
-  if (all.length === 0)
+  if (failure && !entries?.length) return alert;
+  if (!entries) return <p className="text-t2">{t`Loading`}</p>;
+  if (entries.length === 0)
     return (
       <p className="text-t2">{t`Nothing yet. The clusters, lessons, lab sheets and assignments that you work on are saved here.`}</p>
     );
-  const shown = showsAll ? all : all.slice(0, SHOWN_AT_FIRST);
+  const shown = showsAll ? entries : entries.slice(0, SHOWN_AT_FIRST);
   const open = async (id: string): Promise<void> => {
-    const isOpen = id === current || (await openSession({ copy: id }));
+    const isOpen = id === openId || (await openSession({ copy: id }));
     // Any other failure is explained behind this dialog.
     if (isOpen || useOpening.getState().autosaveNotice?.is !== 'none') return closeDialog();
     setFailure(t`That cluster is no longer saved in this browser.`);
@@ -56,13 +56,13 @@ export function WorkList(): JSX.Element {
           <WorkRow
             key={work.id}
             work={work}
-            isOpen={work.id === current}
-            onOpen={() => void open(work.id).catch(report)}
-            onDelete={() => void call({ call: 'kept', ask: { drop: work.id } }).then(refresh, report)}
+            isOpen={work.id === openId}
+            onOpen={() => void open(work.id).catch(showError)}
+            onDelete={() => void call({ call: 'kept', ask: { drop: work.id } }).then(refresh, showError)}
           />
         ))}
       </ul>
-      {shown.length < all.length && (
+      {shown.length < entries.length && (
         <Button className="mt-2" onClick={() => setShowsAll(true)}>{t`Show older work`}</Button>
       )}
       <p className="mt-1 text-small text-t2">{t`A download holds the cluster and its files, with all private values, but not your place in a lesson or sheet. To pass a cluster on, open it and use Share.`}</p>

@@ -7,7 +7,7 @@ import { openDialog } from '../../../state/dialog.ts';
 import type { SaveFailure } from '../../../state/opening.ts';
 
 export default function NotSavedNotice({ why: reason, isFull }: SaveFailure): JSX.Element {
-  const [isFolded, setFolded] = useState(false);
+  const [isCollapsed, setCollapsed] = useState(false);
   return (
     <aside
       aria-label={t`Not saved`}
@@ -15,14 +15,14 @@ export default function NotSavedNotice({ why: reason, isFull }: SaveFailure): JS
     >
       <button
         type="button"
-        aria-expanded={!isFolded}
-        onClick={() => setFolded(!isFolded)}
+        aria-expanded={!isCollapsed}
+        onClick={() => setCollapsed(!isCollapsed)}
         className="flex min-h-6 flex-none items-center gap-1.5 font-semibold text-danger phone:flex-1"
       >
         <TriangleAlert size={14} aria-hidden="true" />
         {t`Not saved`}
       </button>
-      {!isFolded && (
+      {!isCollapsed && (
         <>
           <p role="status" className="min-w-0 flex-1 py-1 phone:order-last phone:basis-full">
             {isFull
@@ -31,7 +31,7 @@ export default function NotSavedNotice({ why: reason, isFull }: SaveFailure): JS
             {t`This tab keeps your work until you close or reload it. You can download it from My work.`}
           </p>
           <Button size="small" onClick={() => openDialog('open')}>{t`My work`}</Button>
-          <CloseButton aria-label={t`Dismiss`} onClick={() => setFolded(true)} />
+          <CloseButton aria-label={t`Dismiss`} onClick={() => setCollapsed(true)} />
         </>
       )}
     </aside>

@@ -20,7 +20,7 @@ import {
 } from '../../../state/opening.ts';
 import { useSidePanel } from '../../../state/side-panel.ts';
 import { loadScenario } from '../../../state/worker-client.ts';
-import { takeNewVersion } from '../offline/offline.ts';
+import { activateNewVersion } from '../offline/offline.ts';
 import { CancelledNotice, ReplayNotice } from '../replay-notices.tsx';
 import { RescuedFiles } from '../rescued-files.tsx';
 import { downloadWork } from './download-work.ts';
@@ -42,12 +42,12 @@ export default function RestoreNotice(): JSX.Element {
       <ReplayNotice />
       <CancelledNotice />
       <AutosaveCard />
-      <UnattendedCard />
+      <IdlePauseCard />
     </>
   );
 }
 
-function UnattendedCard(): JSX.Element | null {
+function IdlePauseCard(): JSX.Element | null {
   if (!useOpening((state) => state.wasUnattended)) return null;
   return (
     <aside aria-label={t`Paused`} className={`${noticeCard} flex-wrap items-center`}>
@@ -61,7 +61,7 @@ function UnattendedCard(): JSX.Element | null {
 function AutosaveCard(): JSX.Element | null {
   const notice = useOpening((state) => state.autosaveNotice);
   const sessionNumber = useCluster((state) => state.sessionNumber);
-  const isInDoubt = useOpening((state) => state.replay !== null);
+  const hasReplayNotice = useOpening((state) => state.replay !== null);
   const isGuided = useActivity(({ activity }) => activity.kind !== 'free');
   const keptCluster = useOpening((state) => state.keptCluster);
   const isRestored = notice?.is === 'here';
@@ -80,14 +80,14 @@ function AutosaveCard(): JSX.Element | null {
   }, [isRestored, sessionNumber]);
   const text = notice && noticeText(notice, sessionNumber > 1 || keptCluster !== null);
   // A resumed lesson or talk needs no notice, and the notice's buttons would end it.
-  if (!notice || !text || (isRestored && (isGuided || isInDoubt || coversHistory))) return null;
+  if (!notice || !text || (isRestored && (isGuided || hasReplayNotice || coversHistory))) return null;
   return (
     <aside aria-label={t`Saved work`} className={`${noticeCard} flex-wrap items-center`}>
       <p role="status" className="max-w-[64ch]">
         {text}
       </p>
       {notice.is === 'aside' && <RescuedFiles />}
-      <Buttons notice={notice} />
+      <NoticeButtons notice={notice} />
       <CloseButton aria-label={t`Dismiss`} onClick={dismissAutosaveNotice} className="ml-auto" />
     </aside>
   );
@@ -124,12 +124,12 @@ function noticeText(notice: AutosaveNotice, isChosen: boolean): string | null {
   }
 }
 
-function Buttons({ notice }: { notice: AutosaveNotice }) {
-  const start = useCluster((state) => state.start);
+function NoticeButtons({ notice }: { notice: AutosaveNotice }) {
+  const scenario = useCluster((state) => state.start);
   if (notice.is === 'here')
     return (
       <>
-        {start && start.name !== defaultScenario && (
+        {scenario && scenario.name !== defaultScenario && (
           <Button onClick={() => void loadScenario(defaultScenario, { clients: true })}>{t`Default cluster`}</Button>
         )}
         <Button data-destructive onClick={() => void startOver()}>{t`Start over`}</Button>
@@ -147,6 +147,6 @@ function Buttons({ notice }: { notice: AutosaveNotice }) {
       >{t`Start over with my files`}</Button>
     );
   if (notice.is === 'aside') return <Button onClick={() => void downloadWork(notice.id)}>{t`Download it`}</Button>;
-  if (notice.is === 'new version') return <Button onClick={() => void takeNewVersion()}>{t`Reload`}</Button>;
+  if (notice.is === 'new version') return <Button onClick={() => void activateNewVersion()}>{t`Reload`}</Button>;
   return null;
 }

@@ -30,7 +30,7 @@ interface Props {
 
 export function WorkRow({ work, isOpen, onOpen, onDelete }: Props): JSX.Element {
   const { activity } = recordIn(work.view);
-  const [isAsking, setAsking] = useState(false);
+  const [isConfirming, setConfirming] = useState(false);
   const Icon = ICONS[activity.kind];
   const title = String(work.view.title || work.title);
   // In a lesson, the last action may be the fault that the student has to find.
@@ -47,7 +47,9 @@ export function WorkRow({ work, isOpen, onOpen, onDelete }: Props): JSX.Element 
         <Icon size={18} aria-hidden="true" className={`flex-none ${isOpen ? 'text-accent' : 'text-t2'}`} />
         <span className="flex min-w-0 flex-1 flex-col text-small text-t2">
           <span className="text-body font-semibold text-t1 wrap-anywhere">{title}</span>
-          <span>{[kindText(activity, work), whenText(work.actedAt || work.savedAt), ranText(work)].join(' · ')}</span>
+          <span>
+            {[kindText(activity, work), lastUsedText(work.actedAt || work.savedAt), durationText(work)].join(' · ')}
+          </span>
           {action && (
             <span translate="no" className="truncate font-mono text-small">
               {actionName(action)}
@@ -69,14 +71,14 @@ export function WorkRow({ work, isOpen, onOpen, onDelete }: Props): JSX.Element 
         icon={Trash2}
         aria-label={t`Delete ${title}`}
         disabled={isOpen || work.elsewhere}
-        aria-expanded={isAsking}
-        onClick={() => setAsking(true)}
+        aria-expanded={isConfirming}
+        onClick={() => setConfirming(true)}
       />
-      {isAsking && (
+      {isConfirming && (
         <div className="flex basis-full items-center justify-end gap-2 pb-2 text-small">
           <p role="alert">{t`A deleted cluster cannot be brought back.`}</p>
           <Button data-destructive size="small" className="text-danger!" onClick={onDelete}>{t`Delete`}</Button>
-          <Button size="small" onClick={() => setAsking(false)}>{t`Cancel`}</Button>
+          <Button size="small" onClick={() => setConfirming(false)}>{t`Cancel`}</Button>
         </div>
       )}
     </li>
@@ -90,7 +92,7 @@ function kindText({ kind }: Activity, { view }: AutosaveSummary): string {
   return kind === 'sheet' ? t`Lab sheet` : kind === 'comparison' ? t`Comparison` : t`Cluster`;
 }
 
-function ranText({ at }: AutosaveSummary): string {
+function durationText({ at }: AutosaveSummary): string {
   const time = timeText(at, 0);
   return t`ran for ${time}`;
 }
@@ -102,7 +104,7 @@ function remarkOn({ aside, elsewhere }: AutosaveSummary, isOpen: boolean): strin
 }
 
 /** Older work gets its date and time, because "7 days ago" would fit everything from one class. */
-function whenText(at: number): string {
+function lastUsedText(at: number): string {
   const minutes = Math.round((Date.now() - at) / 60_000);
   if (minutes < 1) return t`just now`;
   if (minutes < 60) return new Intl.RelativeTimeFormat(i18n.locale).format(-minutes, 'minute');

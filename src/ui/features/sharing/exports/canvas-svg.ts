@@ -9,24 +9,29 @@ const LINE_HEIGHT = 22;
 const MARGIN = 12;
 
 export function canvasSvg({ width, height }: DOMRect, palette: Palette, title: string, caption: string): string {
-  const [head, lower, upper, ruler] = [new SvgContext(), new SvgContext(), new SvgContext(), new SvgContext()];
+  const [captionLayer, lowerLayer, upperLayer, measurer] = [
+    new SvgContext(),
+    new SvgContext(),
+    new SvgContext(),
+    new SvgContext(),
+  ];
   const measure = (text: string, size: number, weight: number): number => {
-    ruler.font = `${weight} ${size}px ${fontUi}`;
-    return ruler.measureText(text).width;
+    measurer.font = `${weight} ${size}px ${fontUi}`;
+    return measurer.measureText(text).width;
   };
-  const painter = new MapPainter(canvasFor(lower), canvasFor(upper), measure, () => {});
+  const painter = new MapPainter(canvasFor(lowerLayer), canvasFor(upperLayer), measure, () => {});
   painter.resize(width, height, 1);
   painter.dispose();
-  Object.assign(head, { font: `450 17px ${fontUi}`, fillStyle: palette.t1 });
-  const lines = wrap(caption, (line) => head.measureText(line).width <= width - 2 * MARGIN);
-  for (const [index, line] of lines.entries()) head.fillText(line, MARGIN, (index + 1) * LINE_HEIGHT);
+  Object.assign(captionLayer, { font: `450 17px ${fontUi}`, fillStyle: palette.t1 });
+  const lines = wrap(caption, (line) => captionLayer.measureText(line).width <= width - 2 * MARGIN);
+  for (const [index, line] of lines.entries()) captionLayer.fillText(line, MARGIN, (index + 1) * LINE_HEIGHT);
   const top = lines.length * LINE_HEIGHT + MARGIN;
   const size = `width="${width}" height="${top + height}"`;
   return `<svg xmlns="http://www.w3.org/2000/svg" ${size} viewBox="0 0 ${width} ${top + height}">
 <title>${escapeHtml(title)}</title>
 <rect ${size} fill="${palette.stage}"/>
-${head.markup()}
-<svg y="${top}" width="${width}" height="${height}">${lower.markup()}${upper.markup()}</svg>
+${captionLayer.markup()}
+<svg y="${top}" width="${width}" height="${height}">${lowerLayer.markup()}${upperLayer.markup()}</svg>
 </svg>`;
 }
 

@@ -4,8 +4,8 @@ import { t } from '@lingui/core/macro';
 import { Download, Image } from 'lucide-react';
 import { type JSX, useState } from 'react';
 import { bookmarksOf, useBookmarks } from '../../../actions/bookmarks.ts';
-import { masked } from '../../../actions/masked.ts';
-import { longestLink, type Shared } from '../../../actions/share-link.ts';
+import { maskPrivateValues } from '../../../actions/mask-private-values.ts';
+import { MAX_LINK_LENGTH, type Shared } from '../../../actions/share-link.ts';
 import { Button } from '../../../components/button.tsx';
 import { lineField } from '../../../components/control-classes.ts';
 import { downloadBlob } from '../../../components/download.ts';
@@ -13,11 +13,11 @@ import { useCluster } from '../../../state/cluster-store.ts';
 import { terminalSize } from '../../../state/terminal-sessions.ts';
 import { fetchEvents } from '../../../state/worker-client.ts';
 import { stillPng } from '../../../views/canvas/export/still.ts';
-import { painted } from '../../../views/canvas/painted.ts';
+import { untilPainted } from '../../../views/canvas/painted.ts';
 import { readCast } from '../asciicast/read-cast.ts';
 import { castHosts, castOf } from '../asciicast/record-cast.ts';
 import { EmbedCode } from './embed-code.tsx';
-import { handout } from './handout.ts';
+import { buildHandout } from './handout.ts';
 import { realSwarmScript } from './real-swarm-script.ts';
 import { VideoButton } from './video-button.tsx';
 import { viewAsSvg } from './view-svg.ts';
@@ -31,13 +31,13 @@ const unmasked: Mask = async (value) => value;
 
 /** `shared` is null if the cluster itself cannot be shared. */
 export function Exports({ shared, hasPlaceholders }: { shared: Shared | null; hasPlaceholders: boolean }): JSX.Element {
-  const mask: Mask = hasPlaceholders ? (value, as = 'export') => masked(value, as) : unmasked;
+  const mask: Mask = hasPlaceholders ? (value, as = 'export') => maskPrivateValues(value, as) : unmasked;
   const [status, setStatus] = useState({ text: '', isBusy: false });
   const [host, setHost] = useState(() => castHosts()[0] ?? '');
   const sessionNumber = useCluster((state) => state.sessionNumber);
   const hasBookmarks = useBookmarks((state) => bookmarksOf(state, sessionNumber).length > 0);
-  const link = shared && shared.address.length <= longestLink ? shared.address : null;
-  const stem = fileName();
+  const link = shared && shared.address.length <= MAX_LINK_LENGTH ? shared.address : null;
+  const baseName = baseFileName();
   /** Runs one export at a time. `work` returns the status message. */
   const run = async (work: () => Promise<string>): Promise<void> => {
     if (status.isBusy) return;
@@ -49,12 +49,14 @@ export function Exports({ shared, hasPlaceholders }: { shared: Shared | null; ha
       setStatus({ text: t`The export failed. ${reason}`, isBusy: false });
     }
   };
-  const saving = (name: string, type: string, make: () => Promise<Blob | string> | string) => () =>
+  const downloadHandler = (name: string, type: string, make: () => Promise<Blob | string> | string) => () =>
     run(async () => {
       downloadBlob(name, new Blob([await make()], { type }));
       return t`Saved as ${name}.`;
     });
-  const saveCast = saving(`${stem}-${host}.cast`, 'application/x-asciicast', () => terminalCast(host, mask));
+  const saveCast = downloadHandler(`${baseName}-${host}.cast`, 'application/x-asciicast', () =>
+    terminalCast(host, mask),
+  );
   return (
     <>
       <div className="flex flex-wrap gap-2 border-t border-line pt-4">
@@ -62,32 +64,39 @@ export function Exports({ shared, hasPlaceholders }: { shared: Shared | null; ha
           <Button
             variant={link ? 'default' : 'primary'}
             icon={Download}
-            onClick={saving(`swarmscope-${Math.round(shared.at / 1e6)}s.json`, 'application/json', () => shared.file)}
+            onClick={downloadHandler(
+              `swarmscope-${Math.round(shared.at / 1e6)}s.json`,
+              'application/json',
+              () => shared.file,
+            )}
           >
             {t`Download as a file`}
           </Button>
         )}
-        <Button icon={Image} onClick={saving(`${stem}.png`, 'image/png', () => painted().then(() => stillPng()))}>
+        <Button
+          icon={Image}
+          onClick={downloadHandler(`${baseName}.png`, 'image/png', () => untilPainted().then(() => stillPng()))}
+        >
           {t`Save a picture`}
         </Button>
-        <VideoButton name={stem} />
+        <VideoButton name={baseName} />
       </div>
       <details className="mt-3">
         <summary className="cursor-pointer py-0.5 text-t2">{t`Other formats: handout, SVG, script, embed…`}</summary>
         <div className="mt-2 flex items-center gap-2 text-small text-t2">
           <Button
             disabled={!hasBookmarks}
-            onClick={saving('swarmscope-handout.html', 'text/html', handout)}
+            onClick={downloadHandler('swarmscope-handout.html', 'text/html', buildHandout)}
           >{t`Handout`}</Button>
           {t`A printable page with a picture for each bookmark that you add in History.`}
         </div>
         <div className="mt-2 flex flex-wrap gap-2">
-          <Button onClick={saving(`${stem}.svg`, 'image/svg+xml', viewAsSvg)}>{t`SVG image`}</Button>
+          <Button onClick={downloadHandler(`${baseName}.svg`, 'image/svg+xml', viewAsSvg)}>{t`SVG image`}</Button>
           <Button
-            onClick={saving(`${stem}-events.json`, 'application/json', () => eventLog(mask))}
+            onClick={downloadHandler(`${baseName}-events.json`, 'application/json', () => eventLog(mask))}
           >{t`Events as JSON`}</Button>
           <Button
-            onClick={saving(`${stem}.sh`, 'text/plain', () => realSwarmScript(mask))}
+            onClick={downloadHandler(`${baseName}.sh`, 'text/plain', () => realSwarmScript(mask))}
           >{t`Script for real Docker hosts`}</Button>
         </div>
         {host !== '' && (
@@ -126,15 +135,15 @@ async function playTerminal(host: string): Promise<void> {
   if (cast) playCast(cast);
 }
 
-function fileName(): string {
-  const { start, snapshot } = useCluster.getState();
-  return `swarmscope-${start?.name.replace(/[^\w-]+/g, '-') ?? 'cluster'}-${Math.round((snapshot?.now ?? 0) / 1e6)}s`;
+function baseFileName(): string {
+  const { start: scenario, snapshot } = useCluster.getState();
+  return `swarmscope-${scenario?.name.replace(/[^\w-]+/g, '-') ?? 'cluster'}-${Math.round((snapshot?.now ?? 0) / 1e6)}s`;
 }
 
 /** Returns, as JSON, the events that the worker still has, up to the time shown. */
 async function eventLog(mask: Mask): Promise<string> {
-  const { start, snapshot } = useCluster.getState();
+  const { start: scenario, snapshot } = useCluster.getState();
   const events = await mask(await fetchEvents({ limit: MAX_EVENTS }));
   const lines = events.map((event) => JSON.stringify(event)).join(',\n');
-  return `{"world": ${JSON.stringify(start?.title)}, "seed": ${snapshot?.seed}, "times": "microseconds of virtual time", "events": [\n${lines}\n]}\n`;
+  return `{"world": ${JSON.stringify(scenario?.title)}, "seed": ${snapshot?.seed}, "times": "microseconds of virtual time", "events": [\n${lines}\n]}\n`;
 }

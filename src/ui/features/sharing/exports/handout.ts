@@ -3,16 +3,16 @@ import { t } from '@lingui/core/macro';
 import { i18n } from '#i18n';
 import { escapeHtml } from '../../../../lib/escape-html.ts';
 import { bookmarksOf, defaultName, goToBookmark, useBookmarks } from '../../../actions/bookmarks.ts';
-import { shareMoment } from '../../../actions/share-link.ts';
-import { lookAt, setPlaying, showBranch } from '../../../actions/time-control.ts';
+import { shareCurrentState } from '../../../actions/share-link.ts';
+import { seekTo, setPlaying, showBranch } from '../../../actions/time-control.ts';
 import { qrCode, qrSvg } from '../../../components/qr-code.ts';
 import { timeText } from '../../../narration/time-text.ts';
 import { isPast, useCluster } from '../../../state/cluster-store.ts';
 import { captionText, stage } from '../../../views/canvas/export/frame.ts';
 import { stillCanvas } from '../../../views/canvas/export/still.ts';
-import { painted } from '../../../views/canvas/painted.ts';
+import { untilPainted } from '../../../views/canvas/painted.ts';
 
-const PICTURE_PIXELS = 1920;
+const PICTURE_LONG_SIDE = 1920;
 
 export interface Figure {
   at: number;
@@ -22,24 +22,24 @@ export interface Figure {
 }
 
 /** Visits each bookmark to take its picture, then returns to the time shown. The resulting page has no scripts. */
-export async function handout(): Promise<string> {
+export async function buildHandout(): Promise<string> {
   const before = useCluster.getState();
-  const { address } = await shareMoment();
+  const { address } = await shareCurrentState();
   const figures: Figure[] = [];
   for (const bookmark of bookmarksOf(useBookmarks.getState(), before.sessionNumber)) {
     await goToBookmark(bookmark);
     before.setView(bookmark.view ?? before.view);
-    await painted();
+    await untilPainted();
     // A bookmark without a name of its own gets the page's caption. It is printed as text, so the picture has none.
     const caption = bookmark.name === defaultName(bookmark.at) ? captionText() : bookmark.name;
     figures.push({
       at: bookmark.at,
       caption,
-      picture: (await stillCanvas(stage(), PICTURE_PIXELS)).toDataURL('image/png'),
+      picture: (await stillCanvas(stage(), PICTURE_LONG_SIDE)).toDataURL('image/png'),
     });
   }
   if (useCluster.getState().branch !== before.branch) await showBranch(before.branch);
-  await lookAt(isPast(before) ? { at: before.snapshot?.now ?? 0 } : 'now');
+  await seekTo(isPast(before) ? { at: before.snapshot?.now ?? 0 } : 'now');
   before.setView(before.view);
   setPlaying(before.time.playing);
   const code = qrCode(address);

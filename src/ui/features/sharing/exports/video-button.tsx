@@ -15,14 +15,14 @@ export function VideoButton({ name }: { name: string }): JSX.Element {
   const isOpen = useIsOpen();
   const button = useRef<HTMLButtonElement>(null);
   useEffect(() => close, []);
-  const leave = (): void => {
+  const closeAndRefocus = (): void => {
     flushSync(close);
     button.current?.focus();
   };
   return (
     <>
       <Button ref={button} icon={Video} onClick={() => useIsOpen.setState(true)}>{t`Save a video`}</Button>
-      <Suspense fallback={null}>{isOpen && <VideoDialog name={name} onClose={leave} />}</Suspense>
+      <Suspense fallback={null}>{isOpen && <VideoDialog name={name} onClose={closeAndRefocus} />}</Suspense>
     </>
   );
 }

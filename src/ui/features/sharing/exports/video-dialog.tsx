@@ -10,19 +10,19 @@ import { isFollowing } from '../../../state/followed.ts';
 import { exportRequestVideo, exportVideo } from './video.ts';
 
 export default function VideoDialog({ name, onClose }: { name: string; onClose: () => void }): JSX.Element {
-  const exporting = useExportJob();
-  const { start, cancel } = exporting;
+  const exportJob = useExportJob();
+  const { start, cancel } = exportJob;
   const hasStory = useCluster((state) => beatsShown(state).some(({ at, story }) => story && at <= state.snapshot!.now));
-  const follows = useCluster(isFollowing);
+  const isFollowingRequest = useCluster(isFollowing);
   return (
     <Dialog title={t`Save a video`} width="w-[460px]" onClose={cancel ?? onClose}>
       <p className="mb-3 text-t2">
         {t`The video replays what has already happened, in the current view. Afterwards you are back at this time.`}
       </p>
-      {!cancel && follows && (
+      {!cancel && isFollowingRequest && (
         <Button autoFocus onClick={() => start((job) => exportRequestVideo(name, job))}>{t`This request`}</Button>
       )}
-      {!cancel && !follows && (
+      {!cancel && !isFollowingRequest && (
         <p className="flex flex-wrap gap-2">
           {hasStory && (
             <Button onClick={() => start((job) => exportVideo('story', name, job))}>{t`Latest action`}</Button>
@@ -32,7 +32,7 @@ export default function VideoDialog({ name, onClose }: { name: string; onClose: 
           </Button>
         </p>
       )}
-      <ExportProgress {...exporting} />
+      <ExportProgress {...exportJob} />
     </Dialog>
   );
 }

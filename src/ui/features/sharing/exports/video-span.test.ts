@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { Beat } from '../../../../protocol/beat.ts';
-import { shareDone, storySpan } from './video-span.ts';
+import { storySpan, videoProgress } from './video-span.ts';
 
 const beat = (seconds: number, trigger?: number): Beat =>
   ({ at: seconds * 1e6, story: trigger ? { trigger } : null }) as Beat;
@@ -17,6 +17,6 @@ test.each([
 });
 
 test('progress counts beats, and time within a beat', () => {
-  const shares = [9, 10, 11, 20, 21].map((seconds) => shareDone(beats, { from: 9e6, until: 21e6 }, seconds * 1e6));
+  const shares = [9, 10, 11, 20, 21].map((seconds) => videoProgress(beats, { from: 9e6, until: 21e6 }, seconds * 1e6));
   expect(shares).toEqual([0, 0.25, 0.375, 0.75, 1]);
 });

@@ -6,36 +6,36 @@ import type { Beat } from '../../../../protocol/beat.ts';
 import type { Micros } from '../../../../protocol/events.ts';
 import { jointsOf, storyIdOf } from '../../../../protocol/joint-beats.ts';
 
-export interface Span {
+export interface TimeSpan {
   from: Micros;
   until: Micros;
 }
 
 /** A story's video includes this much time before and after it. */
 const MARGIN: Micros = 1_000_000;
-const RECENT: Micros = 30_000_000;
+const RECENT_DURATION: Micros = 30_000_000;
 
-export const recentSpan = (now: Micros): Span => ({ from: Math.max(0, now - RECENT), until: now });
+export const recentSpan = (now: Micros): TimeSpan => ({ from: Math.max(0, now - RECENT_DURATION), until: now });
 
 /** Returns the span of the latest story that has begun by `now`. `end` is the end of the recording. */
-export function storySpan(beats: readonly Beat[], now: Micros, end: Micros): Span | null {
+export function storySpan(beats: readonly Beat[], now: Micros, end: Micros): TimeSpan | null {
   const trigger = beats.findLast(({ at, story }) => story && at <= now)?.story?.trigger;
   if (trigger === undefined) return null;
   const joints = jointsOf(beats);
-  const isOwn = ({ story }: Beat): boolean =>
+  const isInStory = ({ story }: Beat): boolean =>
     story !== null && storyIdOf(story.trigger, joints) === storyIdOf(trigger, joints);
-  const [first, last] = [beats.findIndex(isOwn), beats.findLastIndex(isOwn)];
+  const [first, last] = [beats.findIndex(isInStory), beats.findLastIndex(isInStory)];
   // The margins must not reach into another story.
-  const calmSince = beats.slice(0, first).findLastIndex(({ story }) => story) + 1;
+  const firstIdleIndex = beats.slice(0, first).findLastIndex(({ story }) => story) + 1;
   const next = beats.slice(last + 1).find(({ story }) => story);
   return {
-    from: Math.max(beats[first]!.at - MARGIN, calmSince > 0 ? beats[calmSince]!.at : 0),
+    from: Math.max(beats[first]!.at - MARGIN, firstIdleIndex > 0 ? beats[firstIdleIndex]!.at : 0),
     until: Math.min((beats[last + 1]?.at ?? end) + MARGIN, next ? next.at - 1 : end),
   };
 }
 
 /** Estimates the fraction of a video that is done at `at`. All beats play for about equally long. */
-export function shareDone(beats: readonly Beat[], { from, until }: Span, at: Micros): number {
+export function videoProgress(beats: readonly Beat[], { from, until }: TimeSpan, at: Micros): number {
   if (at >= until) return 1;
   const starts = [from, ...beats.map((beat) => beat.at).filter((start) => start > from && start < until)];
   const index = starts.findLastIndex((start) => start <= at);

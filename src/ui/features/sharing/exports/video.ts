@@ -4,31 +4,32 @@ import { t } from '@lingui/core/macro';
 import { lengthMs } from '../../../../protocol/request-story.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { seekStory } from '../../../actions/follow-request.ts';
-import { lookAt, setPlaying, setSpeed } from '../../../actions/time-control.ts';
+import { seekTo, setPlaying, setSpeed } from '../../../actions/time-control.ts';
 import type { ExportJob } from '../../../components/export-job.tsx';
-import { beatsShown, isPast, useCluster, wantedTime } from '../../../state/cluster-store.ts';
+import { beatsShown, isPast, requestedPlayback, useCluster } from '../../../state/cluster-store.ts';
 import { nextFrame } from '../../../state/first-paint.ts';
 import { call } from '../../../state/worker-client.ts';
 import { exportClip } from '../../../views/canvas/export/export-clip.ts';
-import { painted } from '../../../views/canvas/painted.ts';
-import { recentSpan, type Span, shareDone, storySpan } from './video-span.ts';
+import { untilPainted } from '../../../views/canvas/painted.ts';
+import { recentSpan, storySpan, type TimeSpan, videoProgress } from './video-span.ts';
 
-const get = useCluster.getState;
+const clusterState = useCluster.getState;
 
 export async function exportVideo(part: 'story' | 'recent', name: string, job: ExportJob): Promise<File> {
-  const { playing, speed } = wantedTime(get());
+  const { playing, speed } = requestedPlayback(clusterState());
   setPlaying(false);
   setSpeed(1);
-  await painted();
-  const home = get();
-  const { now } = home.snapshot!;
-  const story = part === 'story' ? storySpan(beatsShown(home), now, home.time.newest ?? now) : null;
+  await untilPainted();
+  const original = clusterState();
+  const { now } = original.snapshot!;
+  const story = part === 'story' ? storySpan(beatsShown(original), now, original.time.newest ?? now) : null;
   try {
-    return await videoOf(story ?? recentSpan(now), name, job);
+    return await recordSpan(story ?? recentSpan(now), name, job);
   } finally {
     setSpeed(speed);
-    if (get().sessionNumber === home.sessionNumber) {
-      if (get().branch === home.branch) await (isPast(home) ? returnTo(home.snapshot!) : lookAt('now'));
+    if (clusterState().sessionNumber === original.sessionNumber) {
+      if (clusterState().branch === original.branch)
+        await (isPast(original) ? seekToSnapshot(original.snapshot!) : seekTo('now'));
       setPlaying(playing);
     }
   }
@@ -36,13 +37,13 @@ export async function exportVideo(part: 'story' | 'recent', name: string, job: E
 
 export async function exportRequestVideo(name: string, job: ExportJob): Promise<File> {
   setPlaying(false);
-  await painted();
-  const { snapshot, time } = get();
+  await untilPainted();
+  const { snapshot, time } = clusterState();
   if (!snapshot?.followed) throw new Error(t`Something else has taken over the cluster.`);
   const length = lengthMs(snapshot.followed);
   await seekStory(0);
   try {
-    return await exportClip(name, job, async ({ play, rest }) => {
+    return await exportClip(name, job, async ({ play, holdStill: rest }) => {
       await play(length, (ms) => job.onProgress({ share: ms / length }));
       await rest();
     });
@@ -51,26 +52,26 @@ export async function exportRequestVideo(name: string, job: ExportJob): Promise<
   }
 }
 
-async function videoOf({ from: wanted, until }: Span, name: string, job: ExportJob): Promise<File> {
+async function recordSpan({ from: wanted, until }: TimeSpan, name: string, job: ExportJob): Promise<File> {
   // The recording may begin later.
-  const from = await lookAt({ at: wanted });
+  const from = await seekTo({ at: wanted });
   if (from >= until) throw new Error(t`No time has passed yet.`);
-  while (!isPast(get()) && !job.signal.aborted) await nextFrame();
-  await painted();
-  const beats = beatsShown(get());
-  return exportClip(name, job, async ({ play, rest }) => {
-    await play(until, (at) => job.onProgress({ share: shareDone(beats, { from, until }, at) }));
-    await lookAt({ at: until });
+  while (!isPast(clusterState()) && !job.signal.aborted) await nextFrame();
+  await untilPainted();
+  const beats = beatsShown(clusterState());
+  return exportClip(name, job, async ({ play, holdStill: rest }) => {
+    await play(until, (at) => job.onProgress({ share: videoProgress(beats, { from, until }, at) }));
+    await seekTo({ at: until });
     await rest();
   });
 }
 
 /** Seeks back to exactly this snapshot, which may lie between two events of the same microsecond. */
-async function returnTo({ now, eventCount }: Snapshot): Promise<void> {
+async function seekToSnapshot({ now, eventCount }: Snapshot): Promise<void> {
   for (const target of [{ at: now }, { event: eventCount }, { before: eventCount + 1 }]) {
-    await lookAt(target);
+    await seekTo(target);
     const shown = await call({ call: 'moment' });
     if (shown.now === now && shown.eventCount === eventCount) return;
   }
-  await lookAt({ at: now });
+  await seekTo({ at: now });
 }

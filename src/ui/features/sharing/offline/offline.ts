@@ -2,7 +2,7 @@
 import { showAutosaveNotice } from '../../../state/opening.ts';
 
 /** Call it once, after the page has loaded. */
-export async function startOffline(): Promise<void> {
+export async function registerServiceWorker(): Promise<void> {
   if (!import.meta.env.PROD || !('serviceWorker' in navigator) || !location.protocol.startsWith('http')) return;
   const registration = await navigator.serviceWorker.register('./sw.js');
   const announce = (): void => {
@@ -18,7 +18,7 @@ export async function startOffline(): Promise<void> {
 }
 
 /** Activates the new version and reloads; the autosaved cluster continues in it. */
-export async function takeNewVersion(): Promise<void> {
+export async function activateNewVersion(): Promise<void> {
   const registration = await navigator.serviceWorker.getRegistration();
   if (!registration?.waiting) return location.reload();
   navigator.serviceWorker.addEventListener('controllerchange', () => location.reload(), { once: true });

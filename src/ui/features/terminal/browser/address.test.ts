@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { headerOf } from '../../../../lib/header-of.ts';
-import { cookieFrom, follow, formatUrl, parseUrl } from './address.ts';
+import { formatUrl, parseCookie, parseUrl, resolveLink } from './address.ts';
 
 describe('an address', () => {
   test.each([
@@ -26,18 +26,18 @@ describe('a link on http://node1:5000/shop/', () => {
     ['cart?x=1', 'http://node1:5000/shop/cart?x=1'],
     ['http://node2/', 'http://node2:80/'],
   ])('%j leads to %s', (link, address) => {
-    const url = follow(from, link);
+    const url = resolveLink(from, link);
     expect(url && formatUrl(url)).toBe(address);
   });
 
   test.each(['javascript:alert(1)', 'data:text/html,x', 'https://example.org/', 'mailto:a@b'])(
     '%j leads nowhere',
-    (link) => expect(follow(from, link)).toBeNull(),
+    (link) => expect(resolveLink(from, link)).toBeNull(),
   );
 });
 
 test('cookies and headers', () => {
-  expect(cookieFrom('voter_id=ab12; Path=/')).toEqual(['voter_id', 'ab12']);
-  expect(cookieFrom('nothing')).toBeNull();
+  expect(parseCookie('voter_id=ab12; Path=/')).toEqual(['voter_id', 'ab12']);
+  expect(parseCookie('nothing')).toBeNull();
   expect(headerOf({ 'content-TYPE': 'text/html' }, 'content-type')).toBe('text/html');
 });

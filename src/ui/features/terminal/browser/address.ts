@@ -22,7 +22,7 @@ export function formatUrl({ host, port, path }: HttpUrl): string {
 }
 
 /** Resolves a link against `from`. Returns null for another scheme, which would leave the simulated network. */
-export function follow(from: HttpUrl, link: string): HttpUrl | null {
+export function resolveLink(from: HttpUrl, link: string): HttpUrl | null {
   const url = parse(link, formatUrl(from));
   return url?.protocol === 'http:' ? parseUrl(url.href) : null;
 }
@@ -32,8 +32,8 @@ function parse(text: string, base?: string): URL | null {
 }
 
 /** Returns the name and value of a Set-Cookie header. */
-export function cookieFrom(header: string): [string, string] | null {
+export function parseCookie(header: string): [string, string] | null {
   const [pair = ''] = header.split(';');
-  const mark = pair.indexOf('=');
-  return mark > 0 ? [pair.slice(0, mark).trim(), pair.slice(mark + 1).trim()] : null;
+  const equalsAt = pair.indexOf('=');
+  return equalsAt > 0 ? [pair.slice(0, equalsAt).trim(), pair.slice(equalsAt + 1).trim()] : null;
 }

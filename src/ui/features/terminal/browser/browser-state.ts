@@ -6,15 +6,15 @@ import { headerOf } from '../../../../lib/header-of.ts';
 import { parseJson } from '../../../../lib/parse-json.ts';
 import type { Micros } from '../../../../protocol/events.ts';
 import type { CallResult, ConnectCall } from '../../../../protocol/network-call.ts';
-import { forgetAskedPage, useAskedPage } from '../../../state/asked-page.ts';
 import { type OpenRequest, openRequest } from '../../../state/client-requests.ts';
 import { onNewSession, useCluster } from '../../../state/cluster-store.ts';
 import { isFollowing } from '../../../state/followed.ts';
-import { cookieFrom, follow, formatUrl, type HttpUrl, parseUrl } from './address.ts';
-import { closeKept, forgetKept, type PageRequest, sendKept } from './kept-connections.ts';
+import { clearRequestedPage, useRequestedPage } from '../../../state/requested-page.ts';
+import { formatUrl, type HttpUrl, parseCookie, parseUrl, resolveLink } from './address.ts';
+import { closeConnection, forgetConnections, type PageRequest, sendWithKeepAlive } from './keep-alive.ts';
 
 /** The submission of a form, or null for a plain GET. */
-type Sent = { method: 'POST'; body: string } | null;
+type FormPost = { method: 'POST'; body: string } | null;
 
 /** The result of the last request. `number` distinguishes one load of a page from the next. */
 export interface ShownPage {
@@ -26,7 +26,7 @@ export interface ShownPage {
 }
 
 /** The values pushed over the page's open connection, by field. */
-export interface Live {
+export interface LiveUpdates {
   fields: Readonly<Record<string, string>>;
   state: 'connecting' | 'connected' | 'lost';
 }
@@ -41,7 +41,7 @@ interface BrowserData {
   /** The history before and after the current page. */
   back: readonly HttpUrl[];
   forward: readonly HttpUrl[];
-  live: Live | null;
+  live: LiveUpdates | null;
 }
 
 /** Roughly a real browser's timeout, in virtual time. */
@@ -53,12 +53,12 @@ const RECONNECT_MS = 1000;
 const QUICK_RECONNECTS = 120;
 const SLOW_RECONNECT_MS = 30_000;
 
-let pages = 0;
-let open: PageRequest | null = null;
+let pageCount = 0;
+let activeRequest: PageRequest | null = null;
 /** Cookies are stored by host and shared between its ports, as in real browsers. */
 const cookies = new Map<string, Map<string, string>>();
 
-const nothing = { page: null, loading: null, problem: '', back: [], forward: [], live: null };
+const EMPTY_STATE = { page: null, loading: null, problem: '', back: [], forward: [], live: null };
 
 const actions = {
   setAddress: (address: string): void => set({ address }),
@@ -68,17 +68,17 @@ const actions = {
     if (url) get().visit(url);
     else set({ address, problem: t`That is not a valid address. Enter a node and a port, such as http://node1:80/.` });
   },
-  visit(url: HttpUrl, sent: Sent = null): void {
+  visit(url: HttpUrl, post: FormPost = null): void {
     const { page, back, forward } = get();
     // Visiting another address clears the forward history; reloading does not.
-    const moves = page !== null && formatUrl(page.url) !== formatUrl(url);
-    void load(url, sent, moves ? { back: [...back, page.url], forward: [] } : { back, forward });
+    const isNewAddress = page !== null && formatUrl(page.url) !== formatUrl(url);
+    void load(url, post, isNewAddress ? { back: [...back, page.url], forward: [] } : { back, forward });
   },
   /** Follows a link or submits a form of the current page. */
-  followLink(link: string, sent: Sent = null): void {
+  followLink(link: string, post: FormPost = null): void {
     const { page, visit } = get();
-    const url = page && follow(page.url, link);
-    if (url) visit(url, sent);
+    const url = page && resolveLink(page.url, link);
+    if (url) visit(url, post);
     else set({ problem: t`${link} is outside the simulated network.` });
   },
   goBack(): void {
@@ -99,78 +99,80 @@ const actions = {
   /** Reloads the page on a new connection, for which the load balancer picks a task again. */
   reconnect(): void {
     const { page, reload } = get();
-    if (page) closeKept(page.url);
+    if (page) closeConnection(page.url);
     reload();
   },
   stop(): void {
-    open?.close();
-    open = null;
+    activeRequest?.close();
+    activeRequest = null;
     set({ loading: null });
   },
   /** Keeps a connection open for the current page. Returns a function that closes it. */
   holdLive(url: HttpUrl): () => void {
-    return holdLive(url, (change) => set(({ live }) => ({ live: { ...(live ?? noLive), ...change } })));
+    return connectLiveUpdates(url, (change) =>
+      set(({ live }) => ({ live: { ...(live ?? NO_LIVE_UPDATES), ...change } })),
+    );
   },
 };
 
 type BrowserState = BrowserData & typeof actions;
 
-export const useBrowser = create<BrowserState>()(() => ({ address: '', ...nothing, ...actions }));
+export const useBrowser = create<BrowserState>()(() => ({ address: '', ...EMPTY_STATE, ...actions }));
 const { getState: get, setState: set } = useBrowser;
 
-const noLive: Live = { fields: {}, state: 'connecting' };
+const NO_LIVE_UPDATES: LiveUpdates = { fields: {}, state: 'connecting' };
 
 // A new cluster resets the browser.
 onNewSession(() => {
   get().stop();
   cookies.clear();
-  forgetKept();
-  set({ address: '', ...nothing });
+  forgetConnections();
+  set({ address: '', ...EMPTY_STATE });
 });
 
 /** Opens the URL that another part of the page has asked for, such as a link in the terminal. */
-function takeAskedPage(): void {
-  const { url } = useAskedPage.getState();
+function openRequestedPage(): void {
+  const { url } = useRequestedPage.getState();
   if (url === null) return;
-  forgetAskedPage();
+  clearRequestedPage();
   get().go(url);
 }
 
-useAskedPage.subscribe(takeAskedPage);
-takeAskedPage();
+useRequestedPage.subscribe(openRequestedPage);
+openRequestedPage();
 
-async function load(url: HttpUrl, sent: Sent, history: Pick<BrowserState, 'back' | 'forward'>): Promise<void> {
+async function load(url: HttpUrl, post: FormPost, history: Pick<BrowserState, 'back' | 'forward'>): Promise<void> {
   get().stop();
   set({ loading: url, address: formatUrl(url), problem: '', ...history });
   const sentAt = useCluster.getState().snapshot?.now ?? 0;
-  let at = url;
-  let saying = sent;
+  let currentUrl = url;
+  let currentPost = post;
   for (let count = 0; ; count++) {
-    const request = sendKept(callTo(at, saying));
-    open = request;
+    const request = sendWithKeepAlive(buildCall(currentUrl, currentPost));
+    activeRequest = request;
     const result = await request.result.catch((error: Error) => error);
     // Another request has replaced this one, or it was stopped.
-    if (open !== request) return;
+    if (activeRequest !== request) return;
     if (result instanceof Error || result === null) {
-      open = null;
+      activeRequest = null;
       set({ loading: null, problem: result?.message ?? '' });
       return;
     }
-    keepCookie(at, result);
-    const next = count < MAX_REDIRECTS ? redirectOf(at, result) : null;
-    if (!next) return show(at, result, sentAt);
-    at = next;
-    saying = null;
+    storeCookies(currentUrl, result);
+    const next = count < MAX_REDIRECTS ? redirectOf(currentUrl, result) : null;
+    if (!next) return showPage(currentUrl, result, sentAt);
+    currentUrl = next;
+    currentPost = null;
   }
 }
 
-function show(url: HttpUrl, result: CallResult, sentAt: Micros): void {
-  open = null;
-  pages += 1;
+function showPage(url: HttpUrl, result: CallResult, sentAt: Micros): void {
+  activeRequest = null;
+  pageCount += 1;
   set({
     loading: null,
     address: formatUrl(url),
-    page: { number: pages, url, result, sentAt },
+    page: { number: pageCount, url, result, sentAt },
     live: null,
   });
 }
@@ -178,60 +180,60 @@ function show(url: HttpUrl, result: CallResult, sentAt: Micros): void {
 function redirectOf(from: HttpUrl, result: CallResult): HttpUrl | null {
   if (!result.ok || result.response.status < 301 || result.response.status > 308) return null;
   const location = headerOf(result.response.headers, 'location');
-  return location === undefined ? null : follow(from, location);
+  return location === undefined ? null : resolveLink(from, location);
 }
 
-function keepCookie({ host }: HttpUrl, result: CallResult): void {
-  const given = result.ok ? headerOf(result.response.headers, 'set-cookie') : undefined;
+function storeCookies({ host }: HttpUrl, result: CallResult): void {
+  const value = result.ok ? headerOf(result.response.headers, 'set-cookie') : undefined;
   // A proxy's sticky cookie comes as a second line.
-  for (const cookie of (given?.split('\n') ?? []).map((line) => cookieFrom(line)))
+  for (const cookie of (value?.split('\n') ?? []).map((line) => parseCookie(line)))
     if (cookie) cookies.set(host, (cookies.get(host) ?? new Map<string, string>()).set(...cookie));
 }
 
-function callTo({ host, port, path }: HttpUrl, sent: Sent): ConnectCall {
+function buildCall({ host, port, path }: HttpUrl, post: FormPost): ConnectCall {
   const jar = [...(cookies.get(host) ?? [])].map(([name, value]) => `${name}=${value}`).join('; ');
   return {
     kind: 'connect',
     target: { host, port, protocol: 'tcp' },
     request: {
       protocol: 'http',
-      method: sent?.method ?? 'GET',
+      method: post?.method ?? 'GET',
       path,
       host: port === 80 ? host : `${host}:${port}`,
       headers: {
         'User-Agent': 'Mozilla/5.0 (Swarmscope)',
         Accept: 'text/html,application/json;q=0.9,*/*;q=0.8',
         ...(jar !== '' && { Cookie: jar }),
-        ...(sent && { 'Content-Type': 'application/x-www-form-urlencoded' }),
+        ...(post && { 'Content-Type': 'application/x-www-form-urlencoded' }),
       },
-      body: sent?.body ?? '',
+      body: post?.body ?? '',
     },
     timeoutMs: TIMEOUT_MS,
   };
 }
 
-function holdLive(url: HttpUrl, change: (live: Partial<Live>) => void): () => void {
+function connectLiveUpdates(url: HttpUrl, change: (live: Partial<LiveUpdates>) => void): () => void {
   let ended = false;
   let request: OpenRequest | null = null;
   let timer: ReturnType<typeof setTimeout> | undefined;
   let failures = 0;
-  const take = (body: string) => {
+  const onPush = (body: string) => {
     failures = 0;
     change({ fields: fieldsOf(body), state: 'connected' });
   };
-  const lost = () => {
+  const onLost = () => {
     if (ended) return;
     change({ state: 'lost' });
     timer = setTimeout(connect, ++failures > QUICK_RECONNECTS ? SLOW_RECONNECT_MS : RECONNECT_MS);
   };
   const connect = (): void => {
     // A new connection would interrupt the request that the user is following.
-    if (isFollowing(useCluster.getState())) return lost();
-    request = openRequest(callTo(url, null), { pushed: take, closed: lost });
+    if (isFollowing(useCluster.getState())) return onLost();
+    request = openRequest(buildCall(url, null), { pushed: onPush, closed: onLost });
     request.result.then(
       (result) => {
         // A failed connection is also reported as closed, which reconnects.
-        if (!ended && result?.ok) take(result.response.body);
+        if (!ended && result?.ok) onPush(result.response.body);
       },
       // The call rejects only when its cluster has been replaced.
       () => {},
@@ -247,7 +249,7 @@ function holdLive(url: HttpUrl, change: (live: Partial<Live>) => void): () => vo
 
 /** Returns the fields of a JSON object as strings, or none if the body is not an object. */
 function fieldsOf(body: string): Record<string, string> {
-  const given = parseJson(body);
-  if (typeof given !== 'object' || given === null) return {};
-  return Object.fromEntries(Object.entries(given).map(([name, value]) => [name, String(value)]));
+  const value = parseJson(body);
+  if (typeof value !== 'object' || value === null) return {};
+  return Object.fromEntries(Object.entries(value).map(([name, value]) => [name, String(value)]));
 }

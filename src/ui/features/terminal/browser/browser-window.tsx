@@ -93,22 +93,22 @@ function Content() {
 
 function pageContent(page: ShownPage | null): JSX.Element {
   if (!page) return <PublishedLinks />;
-  return page.result.ok ? <PageView page={page} /> : <Failure page={page} result={page.result} />;
+  return page.result.ok ? <PageView page={page} /> : <ErrorPage page={page} result={page.result} />;
 }
 
 /** The start page lists the published ports. */
 function PublishedLinks() {
-  const offers = useCluster((state) =>
+  const links = useCluster((state) =>
     state.snapshot
       ? publishedUrls(state.snapshot)
           .map(({ service, address }) => `${service} ${address}`)
           .join('\n')
       : '',
   );
-  const isUnlisted = useCluster(({ snapshot }) => snapshot !== null && hasNoRunningManager(snapshot));
-  if (offers === '' && isUnlisted)
+  const hasNoManager = useCluster(({ snapshot }) => snapshot !== null && hasNoRunningManager(snapshot));
+  if (links === '' && hasNoManager)
     return <p className="text-t2">{t`No manager is running, so the services cannot be listed.`}</p>;
-  if (offers === '')
+  if (links === '')
     return (
       <p className="text-t2">
         <Trans>
@@ -121,10 +121,10 @@ function PublishedLinks() {
     <>
       <p className="mb-1 text-t2">{t`Open a published port:`}</p>
       <ul className="flex flex-wrap gap-2">
-        {offers.split('\n').map((offer) => {
-          const [service = '', address = ''] = offer.split(' ');
+        {links.split('\n').map((link) => {
+          const [service = '', address = ''] = link.split(' ');
           return (
-            <li key={offer}>
+            <li key={link}>
               <Button onClick={() => useBrowser.getState().go(address)}>
                 <b translate="no">{service}</b>{' '}
                 <span translate="no" className="font-mono text-small">
@@ -139,13 +139,13 @@ function PublishedLinks() {
   );
 }
 
-type Failed = Extract<CallResult, { ok: false }>;
+type FailedResult = Extract<CallResult, { ok: false }>;
 
 /** Shows a browser's error page, followed by where the packet was really dropped. */
-function Failure({ page, result }: { page: ShownPage; result: Failed }) {
-  const reason = useCluster((state) => realReason(state.snapshot, result.flow));
+function ErrorPage({ page, result }: { page: ShownPage; result: FailedResult }) {
+  const reason = useCluster((state) => dropExplanation(state.snapshot, result.flow));
   const { host, port } = page.url;
-  const [headline, code] = failureWords(result, host);
+  const [headline, code] = browserError(result, host);
   return (
     <div role="alert">
       <h1 className="mb-2 text-heading font-[650]">{headline}</h1>
@@ -164,7 +164,7 @@ function Failure({ page, result }: { page: ShownPage; result: Failed }) {
 }
 
 /** The code is Chromium's, which is what people search for. */
-function failureWords({ reason, connected }: Failed, host: string): [headline: string, code: string] {
+function browserError({ reason, connected }: FailedResult, host: string): [headline: string, code: string] {
   switch (reason) {
     case 'name not found':
       return [t`${host} can’t be found`, 'ERR_NAME_NOT_RESOLVED'];
@@ -188,7 +188,7 @@ function failureDetail(failure: CallFailure, address: string, port: number): str
 }
 
 /** Explains where the request's packet was dropped. Empty if none was. */
-function realReason(snapshot: Snapshot | null, id: number): string {
+function dropExplanation(snapshot: Snapshot | null, id: number): string {
   const flow = snapshot?.network?.flows.find((one) => one.id === id);
   if (!snapshot || !flow) return '';
   const route = routeOf(snapshot, flow);
@@ -202,7 +202,7 @@ function StatusLine() {
   const isPaused = useCluster((state) => !state.time.playing);
   const status = useCluster((state) => (page ? statusText(state.snapshot, page.result) : ''));
   const flow = page?.result.flow ?? 0;
-  const isKept = useCluster(
+  const isConnectionOpen = useCluster(
     ({ snapshot }) => snapshot?.network?.flows.some(({ id, state }) => id === flow && state === 'held') ?? false,
   );
   const address = loading ? `${loading.host}:${loading.port}` : '';
@@ -214,13 +214,13 @@ function StatusLine() {
       aria-label={t`Response`}
       className="flex min-h-7 flex-none flex-wrap items-center gap-x-3 border-t border-line px-5 py-0.5 text-small text-t2 phone:px-[14px]"
     >
-      {loading ? waitingText : <span>{isKept ? `${status} · ${t`connection open`}` : status}</span>}
+      {loading ? waitingText : <span>{isConnectionOpen ? `${status} · ${t`connection open`}` : status}</span>}
       {!loading && page && flow > 0 && canFollow && (
         <Button size="small" onClick={() => void followRequest(requestOf(page))}>
           {t`Follow the request`}
         </Button>
       )}
-      {!loading && isKept && (
+      {!loading && isConnectionOpen && (
         <Button size="small" onClick={useBrowser.getState().reconnect}>
           {t`New connection`}
         </Button>

@@ -22,10 +22,10 @@ const MAX_PER_SECOND = 1000;
 /** More containers than this are counted, not listed. */
 const MAX_ROWS = 60;
 /** The counts refresh at this interval, so that they can be read. */
-const COUNTS_MS = 200;
+const REFRESH_MS = 200;
 
 export function LoadGenerator() {
-  const shown = useThrottled(useCluster.subscribe, shownLoad, COUNTS_MS);
+  const shown = useThrottled(useCluster.subscribe, shownLoad, REFRESH_MS);
   return (
     <section aria-label={t`Load generator`} className="flex min-h-0 flex-col gap-1.5 text-small">
       <h2 className="flex-none font-semibold">{t`Load generator`}</h2>
@@ -42,22 +42,28 @@ function shownLoad(): LoadView | undefined {
 }
 
 function Controls({ running }: { running: LoadView | null }) {
-  const current = useBrowser((state) => state.page?.url ?? null);
-  const first = useCluster((state) => (state.snapshot ? publishedUrls(state.snapshot)[0]?.address : undefined));
+  const pageUrl = useBrowser((state) => state.page?.url ?? null);
+  const firstPublished = useCluster((state) =>
+    state.snapshot ? publishedUrls(state.snapshot)[0]?.address : undefined,
+  );
   const [typed, setTyped] = useState<string | null>(null);
   const [perSecond, setPerSecond] = useState('50');
   const [isEveryNode, setEveryNode] = useState(false);
   const [problem, setProblem] = useState('');
-  const usual = current ? `http://${current.host}:${current.port}/` : first?.replace(/\/\/[^:]+/, '//node1');
-  const goal = running?.targets[0];
+  const defaultTarget = pageUrl
+    ? `http://${pageUrl.host}:${pageUrl.port}/`
+    : firstPublished?.replace(/\/\/[^:]+/, '//node1');
+  const runningTarget = running?.targets[0];
   // A running load shows its own target, whatever page the browser has moved on to.
-  const target = goal ? `http://${goal.host}:${goal.port}/` : (typed ?? usual ?? 'http://node1:80/');
-  const press = (event: FormEvent) => {
+  const target = runningTarget
+    ? `http://${runningTarget.host}:${runningTarget.port}/`
+    : (typed ?? defaultTarget ?? 'http://node1:80/');
+  const toggleLoad = (event: FormEvent) => {
     event.preventDefault();
     setProblem('');
-    const failed = (error: Error) => setProblem(error.message);
+    const showError = (error: Error) => setProblem(error.message);
     if (running) {
-      stopLoad(running.id).catch(failed);
+      stopLoad(running.id).catch(showError);
       return;
     }
     const url = parseUrl(target);
@@ -68,12 +74,12 @@ function Controls({ running }: { running: LoadView | null }) {
     else {
       const names = useCluster.getState().snapshot?.machines.map(({ name }) => name) ?? [];
       const targets = (isEveryNode ? names : [url.host]).map((host) => ({ host, port: url.port }));
-      startLoad({ targets, path: url.path, perSecond: rate, timeoutMs: CLIENT_TIMEOUT_MS }).catch(failed);
+      startLoad({ targets, path: url.path, perSecond: rate, timeoutMs: CLIENT_TIMEOUT_MS }).catch(showError);
     }
   };
   const field = 'h-8 phone:h-11 min-w-0 rounded-control border border-line2 bg-stage px-2 font-mono disabled:text-t2';
   return (
-    <form onSubmit={press} className="flex flex-none flex-wrap items-center gap-x-2 gap-y-1">
+    <form onSubmit={toggleLoad} className="flex flex-none flex-wrap items-center gap-x-2 gap-y-1">
       <input
         aria-label={t`Load target`}
         value={target}
@@ -121,9 +127,9 @@ function Counts({ load }: { load: LoadView }) {
   const all = Object.entries(load.byContainer);
   const rows = all
     .slice(0, MAX_ROWS)
-    .map(([id, count]) => ({ id, count, ...whose(snapshot, byContainer.get(id), id, theme) }));
-  const failures = gatheredFailures(load);
-  const most = Math.max(1, ...rows.map(({ count }) => count), ...failures.map(({ count }) => count));
+    .map(([id, count]) => ({ id, count, ...describeContainer(snapshot, byContainer.get(id), id, theme) }));
+  const failures = groupFailures(load);
+  const maxCount = Math.max(1, ...rows.map(({ count }) => count), ...failures.map(({ count }) => count));
   const { inFlight } = load;
   const [total, recent] = [countsText(load), countsText(load.lastSecond)];
   const [median, p95, max] = [ms(load.latency.median), ms(load.latency.p95), ms(load.latency.most)];
@@ -139,13 +145,13 @@ function Counts({ load }: { load: LoadView }) {
           .sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }))
           .map(({ id, name, title, identity, count }) => (
             <li key={id} title={title}>
-              <CountLine name={name} count={count} share={count / most} identity={identity} />
+              <CountLine name={name} count={count} share={count / maxCount} identity={identity} />
             </li>
           ))}
         {hidden > 0 && <li className="text-t2">{t`+${hidden} more`}</li>}
         {failures.map(({ words, count }) => (
           <li key={words} className="pt-0.5">
-            <CountLine name={t`✕ failed`} count={count} share={count / most} identity={null} />
+            <CountLine name={t`✕ failed`} count={count} share={count / maxCount} identity={null} />
             <p className="pl-3 text-small text-t2">{words}</p>
           </li>
         ))}
@@ -154,12 +160,12 @@ function Counts({ load }: { load: LoadView }) {
   );
 }
 
-function countsText({ sent, answered, failed }: LoadView['lastSecond']): string {
-  return t`${sent} sent, ${answered} answered, ${failed} failed`;
+function countsText({ sent, answered, failed: showError }: LoadView['lastSecond']): string {
+  return t`${sent} sent, ${answered} answered, ${showError} failed`;
 }
 
 /** Groups the failures by cause, the most frequent first. */
-function gatheredFailures({ failures }: LoadView): { words: string; count: number }[] {
+function groupFailures({ failures }: LoadView): { words: string; count: number }[] {
   const found = new Map<string, number>();
   for (const { reason, detailCode, count } of failures) {
     const words = detailCode ? dropDetailText(detailCode) : dropReasonText(reason);
@@ -194,7 +200,7 @@ function CountLine({ name, count, share, identity }: LineProps) {
 }
 
 /** Names a container by its task, as long as the task is known. */
-function whose(
+function describeContainer(
   snapshot: Snapshot,
   task: TaskView | undefined,
   id: string,

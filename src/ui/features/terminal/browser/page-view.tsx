@@ -9,10 +9,10 @@ import { headerOf } from '../../../../lib/header-of.ts';
 import { serviceIdentity } from '../../../look/identity.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { serviceWithId, taskName } from '../../../state/rows.ts';
-import { follow } from './address.ts';
+import { resolveLink } from './address.ts';
 import { type ShownPage, useBrowser } from './browser-state.ts';
 
-type Fields = Readonly<Record<string, string>>;
+type LiveFields = Readonly<Record<string, string>>;
 
 /** The allowed tags, with their classes. */
 const tagClasses: Readonly<Record<string, string>> = {
@@ -47,9 +47,9 @@ const tagClasses: Readonly<Record<string, string>> = {
 };
 
 /** Inside these tags, white space between children is dropped. */
-const spaceless = new Set(['TABLE', 'THEAD', 'TBODY', 'TR', 'UL', 'OL', 'SELECT']);
+const TAGS_WITHOUT_TEXT = new Set(['TABLE', 'THEAD', 'TBODY', 'TR', 'UL', 'OL', 'SELECT']);
 const inputTypes = new Set(['text', 'number', 'password', 'radio', 'checkbox', 'hidden', 'email', 'search']);
-const control = 'h-8 rounded-control border border-line2 bg-stage px-2 text-body';
+const CONTROL_CLASS = 'h-8 rounded-control border border-line2 bg-stage px-2 text-body';
 
 export function PageView({ page }: { page: ShownPage }) {
   const { result } = page;
@@ -70,7 +70,7 @@ function HtmlPage({ page, html }: { page: ShownPage; html: string }) {
   const live = useBrowser((state) => state.live);
   const livePath = parsed.querySelector('[data-live]')?.getAttribute('data-live') ?? null;
   useEffect(() => {
-    const url = livePath === null ? null : follow(page.url, livePath);
+    const url = livePath === null ? null : resolveLink(page.url, livePath);
     return url ? useBrowser.getState().holdLive(url) : undefined;
   }, [livePath, page.url]);
   return (
@@ -83,15 +83,15 @@ function HtmlPage({ page, html }: { page: ShownPage; html: string }) {
   );
 }
 
-function childrenOf(parent: Element, fields: Fields): ReactNode[] {
+function childrenOf(parent: Element, fields: LiveFields): ReactNode[] {
   return [...parent.childNodes].map((node, index) => {
     if (node.nodeType === Node.TEXT_NODE)
-      return spaceless.has(parent.tagName) && !node.textContent?.trim() ? null : node.textContent;
+      return TAGS_WITHOUT_TEXT.has(parent.tagName) && !node.textContent?.trim() ? null : node.textContent;
     return node.nodeType === Node.ELEMENT_NODE ? elementOf(node as Element, fields, index) : null;
   });
 }
 
-function elementOf(element: Element, fields: Fields, key: number): ReactNode {
+function elementOf(element: Element, fields: LiveFields, key: number): ReactNode {
   const tag = element.tagName.toLowerCase();
   const children = () => childrenOf(element, fields);
   switch (tag) {
@@ -138,7 +138,7 @@ function elementOf(element: Element, fields: Fields, key: number): ReactNode {
           key={key}
           name={element.getAttribute('name') ?? undefined}
           defaultValue={element.querySelector('option[selected]')?.getAttribute('value') ?? undefined}
-          className={control}
+          className={CONTROL_CLASS}
         >
           {[...element.querySelectorAll('option')].map((option) => (
             <option key={option.value} value={option.value}>
@@ -151,9 +151,9 @@ function elementOf(element: Element, fields: Fields, key: number): ReactNode {
     case 'hr':
       return createElement(tag, { key });
   }
-  const look = tagClasses[tag];
+  const className = tagClasses[tag];
   // An unlisted tag (script, style, img, iframe, svg) is dropped with its contents.
-  if (look === undefined) return null;
+  if (className === undefined) return null;
   if (element.hasAttribute('data-swarm')) return <SwarmDrawing key={key} />;
   const width = element.getAttribute('data-width');
   if (width !== null) return <Bar key={key} width={fields[width] ?? widthIn(element.getAttribute('style'))} />;
@@ -161,25 +161,25 @@ function elementOf(element: Element, fields: Fields, key: number): ReactNode {
   const isError = element.classList.contains('error');
   return createElement(
     tag,
-    { key, className: `${look} ${isError ? 'border-l-2 border-t1 pl-2 font-[650]' : ''}` },
+    { key, className: `${className} ${isError ? 'border-l-2 border-t1 pl-2 font-[650]' : ''}` },
     ...(field !== null && fields[field] !== undefined ? [fields[field]] : children()),
   );
 }
 
 function inputOf(element: Element, key: number): ReactNode {
-  const given = element.getAttribute('type') ?? 'text';
-  if (!inputTypes.has(given)) return null;
-  const isTick = given === 'radio' || given === 'checkbox';
+  const type = element.getAttribute('type') ?? 'text';
+  if (!inputTypes.has(type)) return null;
+  const isCheckable = type === 'radio' || type === 'checkbox';
   const value = element.getAttribute('value') ?? undefined;
   return (
     <input
       key={key}
-      type={given}
+      type={type}
       name={element.getAttribute('name') ?? undefined}
       autoComplete="off"
       size={Math.min(60, Number(element.getAttribute('size'))) || undefined}
-      {...(isTick ? { value, defaultChecked: element.hasAttribute('checked') } : { defaultValue: value })}
-      className={isTick ? '' : `${control} ${element.hasAttribute('size') ? '' : 'w-40'}`}
+      {...(isCheckable ? { value, defaultChecked: element.hasAttribute('checked') } : { defaultValue: value })}
+      className={isCheckable ? '' : `${CONTROL_CLASS} ${element.hasAttribute('size') ? '' : 'w-40'}`}
     />
   );
 }

@@ -43,9 +43,9 @@ export interface EditorActions {
   /** `force` discards unsaved changes. */
   close(how?: { force?: boolean; exit?: number }): void;
   isModified(): boolean;
-  say(message: string): void;
-  changed(text: EditedText): void;
-  problems(problems: readonly EditorProblem[]): void;
+  showMessage(message: string): void;
+  onChange(text: EditedText): void;
+  onProblems(problems: readonly EditorProblem[]): void;
 }
 
 export interface CodeEditor {
@@ -71,9 +71,9 @@ export async function createCodeEditor(
   panes.set(document.id, actions);
   const pane = actionsOfPane(document.id);
   const keys = isVi(document) ? (await import('./vi-keys.ts')).viKeys(pane) : Prec.highest(keymap.of(nanoKeys(pane)));
-  const state = savedState(document.id) ?? firstState(document, pane, keys);
+  const state = savedState(document.id) ?? initialState(document, pane, keys);
   const view = new EditorView({ state: state as EditorState, parent });
-  const stopFollowing = keepCursorInSight(view);
+  const stopFollowing = keepCursorVisible(view);
   return {
     text: () => view.state.doc.toString(),
     focus: () => view.focus(),
@@ -96,7 +96,7 @@ export async function createCodeEditor(
 }
 
 /** Keeps the cursor visible when the problem list or a prompt shrinks the editor. Returns a function that stops it. */
-function keepCursorInSight(view: EditorView): () => void {
+function keepCursorVisible(view: EditorView): () => void {
   const observer = new ResizeObserver(() =>
     view.dispatch({ effects: EditorView.scrollIntoView(view.state.selection.main.head) }),
   );
@@ -114,15 +114,15 @@ function actionsOfPane(id: number): EditorActions {
     writeOut: () => pane().writeOut(),
     close: (how) => pane().close(how),
     isModified: () => pane().isModified(),
-    say: (message) => pane().say(message),
-    changed: (text) => pane().changed(text),
-    problems: (problems) => pane().problems(problems),
+    showMessage: (message) => pane().showMessage(message),
+    onChange: (text) => pane().onChange(text),
+    onProblems: (problems) => pane().onProblems(problems),
   };
 }
 
 const isVi = ({ program }: EditorDocument): boolean => program === 'vi' || program === 'vim';
 
-function firstState(document: EditorDocument, actions: EditorActions, keys: Extension): EditorState {
+function initialState(document: EditorDocument, actions: EditorActions, keys: Extension): EditorState {
   const isYaml = /\.ya?ml$/i.test(document.name);
   const state = EditorState.create({
     doc: document.text,
@@ -144,7 +144,7 @@ function firstState(document: EditorDocument, actions: EditorActions, keys: Exte
       EditorState.readOnly.of(document.readOnly),
       EditorView.contentAttributes.of({ 'aria-label': labelOf(document), spellcheck: 'false' }),
       EditorView.updateListener.of((update) => {
-        if (update.docChanged) actions.changed(update.state.doc);
+        if (update.docChanged) actions.onChange(update.state.doc);
       }),
       syntaxHighlighting(editorHighlighting),
       isYaml ? [yaml(), diagnostics(document, actions), suggestions(document)] : [],
@@ -152,7 +152,7 @@ function firstState(document: EditorDocument, actions: EditorActions, keys: Exte
         { key: 'Tab', run: acceptCompletion },
         ...completionKeymap,
         ...(isYaml ? [{ key: 'Enter', run: newlineInYaml }] : []),
-        ...NAMED_KEYS,
+        ...ADVERTISED_KEYS,
         ...searchKeymap,
         ...historyKeymap,
         { key: 'Mod-Shift-z', run: redo },
@@ -193,17 +193,17 @@ const markedLine = StateField.define({
 
 // --- keys ---
 
-const does = (act: () => void) => () => {
+const asCommand = (act: () => void) => () => {
   act();
   return true;
 };
 
 function saveKeys(actions: EditorActions): KeyBinding[] {
-  return ['Ctrl-s', 'Mod-s'].map((key) => ({ key, run: does(() => void actions.save()), preventDefault: true }));
+  return ['Ctrl-s', 'Mod-s'].map((key) => ({ key, run: asCommand(() => void actions.save()), preventDefault: true }));
 }
 
 /** The editor's buttons and label name these keys on every platform, but on a Mac CodeMirror binds others. */
-const NAMED_KEYS: readonly KeyBinding[] = [
+const ADVERTISED_KEYS: readonly KeyBinding[] = [
   { key: 'Ctrl-f', run: openSearchPanel, scope: 'editor search-panel', preventDefault: true },
   { key: 'Ctrl-z', run: undo, preventDefault: true },
   { key: 'Ctrl-Shift-z', run: redo, preventDefault: true },
@@ -212,25 +212,25 @@ const NAMED_KEYS: readonly KeyBinding[] = [
 
 /** Search is on Ctrl-F, because nano's Ctrl-W would close the browser tab. */
 function nanoKeys(actions: EditorActions): KeyBinding[] {
-  let cut = '';
+  let cutBuffer = '';
   let followsCut = false;
   const cutLine = (view: EditorView): boolean => {
     const line = view.state.doc.lineAt(view.state.selection.main.head);
     const to = Math.min(line.to + 1, view.state.doc.length);
     const text = view.state.sliceDoc(line.from, to);
-    cut = followsCut ? cut + text : text;
+    cutBuffer = followsCut ? cutBuffer + text : text;
     view.dispatch({ changes: { from: line.from, to }, userEvent: 'delete.cut' });
     followsCut = true;
     return true;
   };
   return [
-    { key: 'Ctrl-x', run: does(() => actions.close()), preventDefault: true },
-    { key: 'Ctrl-o', run: does(() => actions.writeOut()), preventDefault: true },
+    { key: 'Ctrl-x', run: asCommand(() => actions.close()), preventDefault: true },
+    { key: 'Ctrl-o', run: asCommand(() => actions.writeOut()), preventDefault: true },
     { key: 'Ctrl-k', run: cutLine, preventDefault: true },
     {
       key: 'Ctrl-u',
       run: (view) => {
-        view.dispatch(view.state.replaceSelection(cut));
+        view.dispatch(view.state.replaceSelection(cutBuffer));
         followsCut = false;
         return true;
       },
@@ -252,7 +252,7 @@ function diagnostics(document: EditorDocument, actions: EditorActions): Extensio
     const text = view.state.doc.toString();
     const answer = await askEditor<'check'>(document.id, { ask: 'check', text, name: document.name });
     const problems = answer?.problems ?? [];
-    if (view.state.doc.toString() === text) actions.problems(problems);
+    if (view.state.doc.toString() === text) actions.onProblems(problems);
     return problems.map((problem) => {
       const line = view.state.doc.line(Math.min(problem.line, view.state.doc.lines));
       const from = line.from + (/^\s*/.exec(line.text)?.[0].length ?? 0);
@@ -277,9 +277,9 @@ function suggestions(document: EditorDocument): Extension {
     if (!answer?.completion || context.aborted) return null;
     const { from, options } = answer.completion;
     const word = text.slice(from, context.pos);
-    const fitting = options.filter(({ label }) => label.startsWith(word));
+    const matching = options.filter(({ label }) => label.startsWith(word));
     // Enter after a complete word inserts a newline instead of completing.
-    if (fitting.length === 1 && fitting[0]?.label === word && !context.explicit) return null;
+    if (matching.length === 1 && matching[0]?.label === word && !context.explicit) return null;
     const shown = options.map(({ label, detail, insert }, index) => ({
       label,
       detail,

@@ -15,34 +15,34 @@ import { askEditor, closeEditor, renameDocument, setUnsaved, useEditors } from '
 import { onLineRequest } from './show-line.ts';
 
 /** The prompt at the bottom of the pane. */
-type Question = { kind: 'unsaved' } | { kind: 'name'; thenClose: boolean } | null;
+type Prompt = { kind: 'unsaved' } | { kind: 'name'; thenClose: boolean } | null;
 
 export default function EditorPane({ document: opened }: { document: EditorDocument }) {
   const parent = useRef<HTMLDivElement>(null);
   const editor = useRef<CodeEditor | null>(null);
   const { name } = opened;
-  const writing = useRef<Promise<unknown> | null>(null);
+  const pendingWrite = useRef<Promise<unknown> | null>(null);
   const [problems, setProblems] = useState<readonly EditorProblem[]>([]);
   const [message, setMessage] = useState(opened.isNew && opened.name ? 'New File' : '');
-  const [question, setQuestion] = useState<Question>(null);
+  const [prompt, setPrompt] = useState<Prompt>(null);
   const isModified = useEditors(({ modified }) => modified.has(opened.id));
   const isVi = opened.program.startsWith('vi');
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: one editor per document, whatever else changes.
   useEffect(() => {
     if (!parent.current) return;
-    let current = true;
+    let isMounted = true;
     let stopListening: (() => void) | undefined;
-    const hadFocus = wantsFocus();
-    void createCodeEditor(parent.current, opened, actions.current).then((made) => {
-      if (!current) return made.destroy();
-      editor.current = made;
+    const hadFocus = shouldTakeFocus();
+    void createCodeEditor(parent.current, opened, actions.current).then((created) => {
+      if (!isMounted) return created.destroy();
+      editor.current = created;
       // Marking a line moves the cursor, so it does not wait for a render: a key could come first.
-      stopListening = onLineRequest(opened.id, made.markLine, setMessage);
-      if (hadFocus) made.focus();
+      stopListening = onLineRequest(opened.id, created.markLine, setMessage);
+      if (hadFocus) created.focus();
     });
     return () => {
-      current = false;
+      isMounted = false;
       stopListening?.();
       editor.current?.destroy();
       editor.current = null;
@@ -51,10 +51,10 @@ export default function EditorPane({ document: opened }: { document: EditorDocum
 
   const write = async (to: string): Promise<boolean> => {
     const text = editor.current?.text() ?? '';
-    const asked = askEditor<'save'>(opened.id, { ask: 'save', text, name: to });
-    writing.current = asked;
-    const answer = await asked;
-    if (writing.current === asked) writing.current = null;
+    const request = askEditor<'save'>(opened.id, { ask: 'save', text, name: to });
+    pendingWrite.current = request;
+    const answer = await request;
+    if (pendingWrite.current === request) pendingWrite.current = null;
     if (!answer) return false;
     if (answer.failure !== null) {
       setMessage(answer.failure);
@@ -76,11 +76,11 @@ export default function EditorPane({ document: opened }: { document: EditorDocum
     }
     if (target !== '') return write(target);
     if (isVi) setMessage('E32: No file name');
-    else setQuestion({ kind: 'name', thenClose: false });
+    else setPrompt({ kind: 'name', thenClose: false });
     return false;
   };
 
-  const leave = (exit = 0): void => {
+  const closeNow = (exit = 0): void => {
     const hadFocus = parent.current?.closest('[data-editor]')?.contains(document.activeElement) ?? false;
     closeEditor(opened.id, exit);
     if (hadFocus) requestTerminalFocus();
@@ -88,40 +88,40 @@ export default function EditorPane({ document: opened }: { document: EditorDocum
 
   const close: EditorActions['close'] = ({ force = false, exit = 0 } = {}) => {
     // Ctrl+X right after saving must not ask about the text that is being written.
-    if (writing.current && !force) void writing.current.then(() => close({ exit }));
-    else if (force || !useEditors.getState().modified.has(opened.id)) leave(exit);
-    else setQuestion({ kind: 'unsaved' });
+    if (pendingWrite.current && !force) void pendingWrite.current.then(() => close({ exit }));
+    else if (force || !useEditors.getState().modified.has(opened.id)) closeNow(exit);
+    else setPrompt({ kind: 'unsaved' });
   };
 
   /** The editor's keys call the current handlers through this ref. */
   const actions = useRef<EditorActions>({} as EditorActions);
   Object.assign(actions.current, {
     save,
-    writeOut: () => (opened.readOnly ? void save() : setQuestion({ kind: 'name', thenClose: false })),
+    writeOut: () => (opened.readOnly ? void save() : setPrompt({ kind: 'name', thenClose: false })),
     close,
     isModified: () => useEditors.getState().modified.has(opened.id),
-    say: setMessage,
-    changed: (text) => {
+    showMessage: setMessage,
+    onChange: (text) => {
       setUnsaved(opened.id, text);
       setMessage('');
     },
-    problems: setProblems,
+    onProblems: setProblems,
   } satisfies EditorActions);
 
   const answerUnsaved = (answer: 'yes' | 'no' | 'cancel'): void => {
-    setQuestion(null);
-    if (answer === 'no') return leave();
+    setPrompt(null);
+    if (answer === 'no') return closeNow();
     if (answer === 'cancel') return editor.current?.focus();
-    if (name === '') return setQuestion({ kind: 'name', thenClose: true });
-    void write(name).then((written) => (written ? leave() : editor.current?.focus()));
+    if (name === '') return setPrompt({ kind: 'name', thenClose: true });
+    void write(name).then((written) => (written ? closeNow() : editor.current?.focus()));
   };
 
   const answerName = (to: string, thenClose: boolean): void => {
-    setQuestion(null);
+    setPrompt(null);
     editor.current?.focus();
     if (to !== '')
       void write(to).then((written) => {
-        if (written && thenClose) leave();
+        if (written && thenClose) closeNow();
       });
   };
 
@@ -165,8 +165,8 @@ export default function EditorPane({ document: opened }: { document: EditorDocum
         <LessonSnippets file={name} />
       </div>
       <Problems problems={problems} onChoose={(line) => editor.current?.toLine(line)} />
-      {question?.kind === 'unsaved' && <UnsavedQuestion onAnswer={answerUnsaved} />}
-      {question?.kind === 'name' && <NameQuestion name={name} onAnswer={(to) => answerName(to, question.thenClose)} />}
+      {prompt?.kind === 'unsaved' && <UnsavedPrompt onAnswer={answerUnsaved} />}
+      {prompt?.kind === 'name' && <FileNamePrompt name={name} onAnswer={(to) => answerName(to, prompt.thenClose)} />}
       <p role="status" className={`flex-none truncate px-3 font-mono text-small text-t2 ${message ? 'py-1' : ''}`}>
         {message}
       </p>
@@ -175,7 +175,7 @@ export default function EditorPane({ document: opened }: { document: EditorDocum
 }
 
 /** A newly opened editor takes the focus from its terminal, or from the button of a lab sheet. */
-function wantsFocus(): boolean {
+function shouldTakeFocus(): boolean {
   const { activeElement } = document;
   return (
     activeElement === document.body ||
@@ -248,7 +248,7 @@ const answerClass =
   'h-10 rounded-control border border-line2 bg-stage px-4 text-small desktop:h-7 focus-visible:outline-2';
 
 /** Asks whether to save, with nano's keys. */
-function UnsavedQuestion({ onAnswer }: { onAnswer(answer: 'yes' | 'no' | 'cancel'): void }) {
+function UnsavedPrompt({ onAnswer }: { onAnswer(answer: 'yes' | 'no' | 'cancel'): void }) {
   return (
     <div
       role="alertdialog"
@@ -278,7 +278,7 @@ function UnsavedQuestion({ onAnswer }: { onAnswer(answer: 'yes' | 'no' | 'cancel
 }
 
 /** Starts with the document's name, so that Enter alone saves it. An empty answer cancels. */
-function NameQuestion({ name, onAnswer }: { name: string; onAnswer(name: string): void }) {
+function FileNamePrompt({ name, onAnswer }: { name: string; onAnswer(name: string): void }) {
   return (
     <form
       className="flex flex-none items-center gap-2 border-t border-line2 bg-raise px-3 py-2"

@@ -34,14 +34,14 @@ interface OpenEditors {
 
 export const useEditors = create<OpenEditors>()(() => ({ documents: [], modified: new Map(), rescued: [] }));
 
-let lastRescued = 0;
+let lastRescuedKey = 0;
 
 /** The editor state of each document, by id. */
 const savedStates = new Map<number, unknown>();
 
 /** Subscribes to the worker's editor messages. Call it once. */
 export function startEditors(): void {
-  onMessage('editor-gone', ({ editor }) => rescueAndForget(editor));
+  onMessage('editor-gone', ({ editor: editorId }) => rescueAndForget(editorId));
   onMessage('editor-open', (message) => {
     const { documents } = useEditors.getState();
     const { student } = useClusterOwner.getState();
@@ -60,16 +60,16 @@ export function forgetEditors(): void {
   leaveEditorTab();
 }
 
-function rescueAndForget(editor: number): void {
+function rescueAndForget(editorId: number): void {
   const { documents, modified, rescued } = useEditors.getState();
-  const document = documents.find(({ id }) => id === editor);
-  const text = modified.get(editor)?.toString();
+  const document = documents.find(({ id }) => id === editorId);
+  const text = modified.get(editorId)?.toString();
   if (document && text) {
     const { program, host, name, student } = document;
-    useEditors.setState({ rescued: [...rescued, { key: ++lastRescued, program, host, name, text, student }] });
+    useEditors.setState({ rescued: [...rescued, { key: ++lastRescuedKey, program, host, name, text, student }] });
   }
   const hadFocus = document !== undefined && window.document.activeElement?.closest('[data-editor]');
-  forget(editor);
+  forget(editorId);
   if (hadFocus) requestTerminalFocus();
 }
 
@@ -81,12 +81,12 @@ function leaveEditorTab(): void {
   if (useDock.getState().tab === 'editor') closeTab();
 }
 
-function forget(editor: number): void {
+function forget(editorId: number): void {
   const { documents } = useEditors.getState();
-  savedStates.delete(editor);
-  setUnsaved(editor, null);
-  useEditors.setState({ documents: documents.filter(({ id }) => id !== editor) });
-  if (documents.some(({ id }) => id === editor)) leaveEditorTab();
+  savedStates.delete(editorId);
+  setUnsaved(editorId, null);
+  useEditors.setState({ documents: documents.filter(({ id }) => id !== editorId) });
+  if (documents.some(({ id }) => id === editorId)) leaveEditorTab();
 }
 
 /** Returns the newest document that is open in a host's terminal, or else in any terminal. */
@@ -98,37 +98,37 @@ export function useEditorOf(host: string | null): EditorDocument | null {
 
 /** Sends a request to the editor's program. Resolves to null if the document is no longer open. */
 export async function askEditor<Ask extends EditorQuestion['ask']>(
-  editor: number,
+  editorId: number,
   question: Extract<EditorQuestion, { ask: Ask }>,
 ): Promise<Extract<EditorAnswer, { ask: Ask }> | null> {
-  const { answer } = await call({ call: 'editor', editor, question });
+  const { answer } = await call({ call: 'editor', editor: editorId, question });
   return answer as Extract<EditorAnswer, { ask: Ask }> | null;
 }
 
 /** Closes the document; its program exits with this status. */
-export function closeEditor(editor: number, exit: number): void {
-  forget(editor);
-  send({ type: 'editor-close', editor, exit });
+export function closeEditor(editorId: number, exit: number): void {
+  forget(editorId);
+  send({ type: 'editor-close', editor: editorId, exit });
 }
 
 /** Records a document's unsaved text, or clears it if `text` is null. */
-export function setUnsaved(editor: number, text: EditedText | null): void {
+export function setUnsaved(editorId: number, text: EditedText | null): void {
   const modified = new Map(useEditors.getState().modified);
-  if (text) modified.set(editor, text);
-  else modified.delete(editor);
+  if (text) modified.set(editorId, text);
+  else modified.delete(editorId);
   useEditors.setState({ modified });
 }
 
-export function renameDocument(editor: number, name: string): void {
+export function renameDocument(editorId: number, name: string): void {
   useEditors.setState(({ documents }) => ({
-    documents: documents.map((document) => (document.id === editor ? { ...document, name } : document)),
+    documents: documents.map((document) => (document.id === editorId ? { ...document, name } : document)),
   }));
 }
 
-export function saveState(editor: number, state: unknown): void {
-  if (useEditors.getState().documents.some(({ id }) => id === editor)) savedStates.set(editor, state);
+export function saveState(editorId: number, state: unknown): void {
+  if (useEditors.getState().documents.some(({ id }) => id === editorId)) savedStates.set(editorId, state);
 }
 
-export function savedState(editor: number): unknown {
-  return savedStates.get(editor);
+export function savedState(editorId: number): unknown {
+  return savedStates.get(editorId);
 }

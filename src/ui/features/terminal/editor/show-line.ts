@@ -20,40 +20,44 @@ const useLineRequest = create<{ wanted: FilePlace | null; notice: string }>()(()
 const showsFile = ({ name }: EditorDocument, file: string): boolean => `/${name}`.endsWith(`/${file}`);
 
 /** Serves the waiting request and later ones for a document's pane. Returns a function that stops it. */
-export function onLineRequest(id: number, mark: (line: number) => void, say: (notice: string) => void): () => void {
-  const serve = (): void => {
+export function onLineRequest(
+  id: number,
+  mark: (line: number) => void,
+  showNotice: (notice: string) => void,
+): () => void {
+  const handleRequest = (): void => {
     const { wanted, notice } = useLineRequest.getState();
     const shown = useEditors.getState().documents.find((document) => document.id === id);
     if (!shown || (!wanted && !notice)) return;
     useLineRequest.setState({ wanted: null, notice: '' });
     if (wanted && showsFile(shown, wanted.file)) mark(wanted.line);
-    if (notice) say(notice);
+    if (notice) showNotice(notice);
   };
-  serve();
-  return useLineRequest.subscribe(serve);
+  handleRequest();
+  return useLineRequest.subscribe(handleRequest);
 }
 
 /** Every host has the scenario's files in its home, but the stack was deployed from the first. */
-export function showLine(place: FilePlace): void {
+export function showLine(location: FilePlace): void {
   const machines = useCluster.getState().snapshot?.machines ?? [];
   const host = (machines.find(({ power }) => power) ?? machines[0])?.name;
   if (!host) return;
   const { documents, modified } = useEditors.getState();
-  const open = documents.findLast((document) => document.host === host);
-  const { file, line } = place;
-  const isOpen = open !== undefined && showsFile(open, file);
-  if (open && (isOpen || modified.has(open.id))) {
+  const openDocument = documents.findLast((document) => document.host === host);
+  const { file, line } = location;
+  const isOpen = openDocument !== undefined && showsFile(openDocument, file);
+  if (openDocument && (isOpen || modified.has(openDocument.id))) {
     // The request goes to the pane that is on screen.
     flushSync(() => {
       setTerminalHost(host);
       showTab('editor');
     });
     return useLineRequest.setState(
-      isOpen ? { wanted: place } : { notice: t`Save or close this file to open ${file}.` },
+      isOpen ? { wanted: location } : { notice: t`Save or close this file to open ${file}.` },
     );
   }
-  if (open) closeEditor(open.id, 0);
-  useLineRequest.setState({ wanted: place });
+  if (openDocument) closeEditor(openDocument.id, 0);
+  useLineRequest.setState({ wanted: location });
   // A command that is still running delays the editor, and the terminal shows why.
   showTerminal(host);
   requestTerminalFocus();

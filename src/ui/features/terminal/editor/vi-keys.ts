@@ -10,29 +10,29 @@ const panes = new WeakMap<EditorView, EditorActions>();
 
 export function viKeys(actions: EditorActions): Extension {
   defineCommands();
-  const noted = ViewPlugin.define((view) => {
+  const registerPane = ViewPlugin.define((view) => {
     panes.set(view, actions);
     return {};
   });
-  return [vim({ status: true }), noted];
+  return [vim({ status: true }), registerPane];
 }
 
 type Command = (actions: EditorActions, argument: string) => void;
 
-const write: Command = (actions, argument) => void actions.save(nameIn(argument));
+const write: Command = (actions, argument) => void actions.save(fileNameIn(argument));
 
 const quit: Command = (actions, argument) => {
   const force = argument.startsWith('!');
-  if (!force && actions.isModified()) actions.say('E37: No write since last change (add ! to override)');
+  if (!force && actions.isModified()) actions.showMessage('E37: No write since last change (add ! to override)');
   else actions.close({ force: true });
 };
 
 const writeAndQuit: Command = async (actions, argument) => {
-  if (await actions.save(nameIn(argument))) actions.close({ force: true });
+  if (await actions.save(fileNameIn(argument))) actions.close({ force: true });
 };
 
 const exit: Command = async (actions, argument) => {
-  if (!actions.isModified() || (await actions.save(nameIn(argument)))) actions.close({ force: true });
+  if (!actions.isModified() || (await actions.save(fileNameIn(argument)))) actions.close({ force: true });
 };
 
 const commands: readonly (readonly [name: string, short: string, run: Command])[] = [
@@ -45,7 +45,7 @@ const commands: readonly (readonly [name: string, short: string, run: Command])[
   ['cquit', 'cq', (actions) => actions.close({ force: true, exit: 1 })],
 ];
 
-function nameIn(argument: string): string | undefined {
+function fileNameIn(argument: string): string | undefined {
   return argument.replace(/^!/, '').trim() || undefined;
 }
 

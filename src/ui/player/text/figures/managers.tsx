@@ -29,8 +29,8 @@ export function ManagersFigure({ managers }: { managers: readonly DrawnManager[]
           >
             {manager.role === 'leader' && <Crown size={12} fill="currentColor" />}
             <b>{manager.name}</b>
-            {factsOf(manager).map((fact) => (
-              <span key={fact}>{fact}</span>
+            {labelsOf(manager).map((label) => (
+              <span key={label}>{label}</span>
             ))}
           </div>
           {hasLogs && (
@@ -67,9 +67,11 @@ function Entry({ entry }: { entry: DrawnEntry }): JSX.Element {
   );
 }
 
-function factsOf({ role, term, votedFor }: DrawnManager): string[] {
+function labelsOf({ role, term, votedFor }: DrawnManager): string[] {
   const roles = { leader: t`Leader`, candidate: t`Candidate`, follower: t`Follower`, off: t`Off` };
-  return [role && roles[role], term && t`Term ${term}`, votedFor && t`Vote: ${votedFor}`].flatMap((fact) => fact || []);
+  return [role && roles[role], term && t`Term ${term}`, votedFor && t`Vote: ${votedFor}`].flatMap(
+    (label) => label || [],
+  );
 }
 
 function description(manager: DrawnManager): string {
@@ -77,5 +79,5 @@ function description(manager: DrawnManager): string {
     const entry = note ? entryText(note) : t`an entry`;
     return committed ? t`${entry} of term ${term} (committed)` : t`${entry} of term ${term}`;
   });
-  return `${[manager.name, ...factsOf(manager), ...entries].join(', ')}.`;
+  return `${[manager.name, ...labelsOf(manager), ...entries].join(', ')}.`;
 }

@@ -91,13 +91,13 @@ export function Arrow({ through, twoWay = false, dashed = false, accent = false 
   return (
     <g fill="none" strokeWidth={1.5} strokeLinejoin="round" className={accent ? 'stroke-accent' : 'stroke-t2'}>
       <polyline points={through.join(' ')} strokeDasharray={dashed ? '3 3' : undefined} />
-      <Head from={through.slice(-4, -2)} to={through.slice(-2)} />
-      {twoWay && <Head from={through.slice(2, 4)} to={through.slice(0, 2)} />}
+      <ArrowHead from={through.slice(-4, -2)} to={through.slice(-2)} />
+      {twoWay && <ArrowHead from={through.slice(2, 4)} to={through.slice(0, 2)} />}
     </g>
   );
 }
 
-function Head({ from: [fromX = 0, fromY = 0], to: [x = 0, y = 0] }: Record<'from' | 'to', readonly number[]>) {
+function ArrowHead({ from: [fromX = 0, fromY = 0], to: [x = 0, y = 0] }: Record<'from' | 'to', readonly number[]>) {
   const degrees = (Math.atan2(y - fromY, x - fromX) * 180) / Math.PI;
   return <path d="M-5 -3.5 0 0 -5 3.5" strokeLinecap="round" transform={`translate(${x} ${y}) rotate(${degrees})`} />;
 }

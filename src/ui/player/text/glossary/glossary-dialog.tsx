@@ -6,10 +6,10 @@ import { Button } from '../../../components/button.tsx';
 import { Dialog } from '../../../components/dialog.tsx';
 import { ScrollRegion } from '../../../components/scroll-region.tsx';
 import { closeDialog, openDialog } from '../../../state/dialog.ts';
-import { useRemedies } from '../../../state/findings.ts';
+import { useHelpLimits } from '../../../state/findings.ts';
 
 export default function GlossaryDialog() {
-  const isGraded = useRemedies((state) => state.isGraded);
+  const isGraded = useHelpLimits((state) => state.isGraded);
   if (isGraded)
     return (
       <Dialog title={t`Glossary`} onClose={() => closeDialog()}>

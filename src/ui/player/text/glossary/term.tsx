@@ -5,11 +5,11 @@ import { type KeyboardEvent, type ReactNode, useState } from 'react';
 import { glossary, isTermId } from '../../../../course/glossary/glossary.ts';
 import { AnchoredPopover } from '../../../components/popover.tsx';
 import { openDialog } from '../../../state/dialog.ts';
-import { useRemedies } from '../../../state/findings.ts';
+import { useHelpLimits } from '../../../state/findings.ts';
 
 export function Term({ id, children }: { id: string; children?: ReactNode }) {
   const [anchor, setAnchor] = useState<HTMLElement | null>(null);
-  const isGraded = useRemedies((state) => state.isGraded);
+  const isGraded = useHelpLimits((state) => state.isGraded);
   if (!isTermId(id)) return children;
   const { name, definition } = glossary[id];
   const onKeyDown = (event: KeyboardEvent<HTMLElement>): void => {

@@ -4,7 +4,7 @@
  */
 import { type Box, overlaps } from '../../../state/geometry.ts';
 import { lengthOf, type Polyline, pointAlong } from '../../canvas/geometry.ts';
-import { around, contains, placeLabels } from '../../canvas/labels/place-labels.ts';
+import { contains, placeLabels, shiftedCopies } from '../../canvas/labels/place-labels.ts';
 import { ARROWHEAD_CLEARANCE, LABEL_HEIGHT } from './metrics.ts';
 import type { GraphArrow, PlacedArrow, PlacedGroup } from './types.ts';
 
@@ -36,7 +36,7 @@ function* spotsAlong(line: Polyline, w: number, costOf: (spot: Box) => number): 
     return { x: Math.round(x + side * dx - w / 2), y: Math.round(y + side * dy - h / 2), w, h };
   };
   const beside = [1, -1].flatMap((side) => [
-    ...around(at(nearest, side), isHorizontal ? SLIDE_STEP : 0, isHorizontal ? 0 : SLIDE_STEP),
+    ...shiftedCopies(at(nearest, side), isHorizontal ? SLIDE_STEP : 0, isHorizontal ? 0 : SLIDE_STEP),
   ]);
   const costs = new Map(beside.map((spot) => [spot, costOf(spot)]));
   yield* beside.sort((a, b) => costs.get(a)! - costs.get(b)!);

@@ -2,7 +2,7 @@
 import { type RefObject, useLayoutEffect, useRef } from 'react';
 import { onStoryTime } from '../../../state/followed.ts';
 import type { Box } from '../../../state/geometry.ts';
-import { reveal } from '../../canvas/reveal.ts';
+import { scrollIntoContainer } from '../../canvas/reveal.ts';
 
 type Ref = RefObject<HTMLElement | null>;
 
@@ -21,9 +21,9 @@ export function useKeepVisible(scroller: Ref, layer: Ref, step: number, ends: re
       revealed.current = state;
       for (const { x, y, w, h } of ends) {
         const { left, top } = inner.getBoundingClientRect();
-        reveal(outer, [new DOMRect(left + x, top + y, w, h)]);
+        scrollIntoContainer(outer, [new DOMRect(left + x, top + y, w, h)]);
       }
-      if (packet) reveal(outer, [packet.getBoundingClientRect()]);
+      if (packet) scrollIntoContainer(outer, [packet.getBoundingClientRect()]);
     });
   });
 }

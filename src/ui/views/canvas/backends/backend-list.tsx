@@ -6,20 +6,24 @@ import { serviceIdentity } from '../../../look/identity.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { useShortNames } from '../task-names.ts';
 import { type Backend, isListed } from './backends.ts';
-import type { Call } from './calls.ts';
+import type { BalancedRequest } from './balanced-requests.ts';
 import { useServiceHue } from './service-hue.ts';
 import './backends.css';
 
 /** Up to this many connections are drawn as dots; more are shown as a number. */
-const MOST_DOTS = 4;
+const MAX_DOTS = 4;
 
 /** Returns the rows that fit, in order. Removed backends are dropped first, and the latest and next pick last. */
-export function fitting(rows: readonly Backend[], room: number, sizeOf: (row: Backend) => number = () => 1): Backend[] {
+export function rowsThatFit(
+  rows: readonly Backend[],
+  space: number,
+  sizeOf: (row: Backend) => number = () => 1,
+): Backend[] {
   const rank = ({ state, isLast, isNext, gossip, calls }: Backend): number =>
     state === 'removed'
       ? Number.MAX_SAFE_INTEGER
       : [isLast, isNext, state !== 'serving', calls, gossip, true].findIndex(Boolean);
-  let left = room;
+  let left = space;
   const kept = new Set(
     rows
       .toSorted((a, b) => rank(a) - rank(b))
@@ -50,7 +54,7 @@ export function BackendList({ rows, service, form, more: count = 0 }: Props): JS
     hueIndex,
     useCluster((state) => state.theme),
   );
-  const asDots = rows.every(({ sent = 0 }) => sent <= MOST_DOTS);
+  const asDots = rows.every(({ sent = 0 }) => sent <= MAX_DOTS);
   const { setHover } = useCluster.getState();
   return (
     <ol
@@ -72,13 +76,13 @@ export function BackendList({ rows, service, form, more: count = 0 }: Props): JS
         >
           <span>
             <b>{shorten(row.name)}</b>
-            <CallMarks calls={row.calls ?? []} />
+            <RequestBadges calls={row.calls ?? []} />
             {row.isNext && <span className="sr-only">{t`gets the next connection`}</span>}
           </span>
           <span>
-            <Tally {...row} asDots={asDots} />
+            <ConnectionTally {...row} asDots={asDots} />
             {row.sent !== undefined && row.state === 'dead' && <span aria-hidden="true">·</span>}
-            <Note {...row} />
+            <BackendNote {...row} />
           </span>
           {form === 'column' && <span className="ml-auto font-mono">{row.address}</span>}
         </li>
@@ -88,7 +92,7 @@ export function BackendList({ rows, service, form, more: count = 0 }: Props): JS
   );
 }
 
-function Note({ state, note, gossip }: Backend): JSX.Element {
+function BackendNote({ state, note, gossip }: Backend): JSX.Element {
   if (!gossip || state === 'dead')
     return (
       <>
@@ -108,7 +112,7 @@ function Note({ state, note, gossip }: Backend): JSX.Element {
 export const tallyText = (sent: number, failed: number): string =>
   plural(sent, { one: `# connection, ${failed} failed`, other: `# connections, ${failed} failed` });
 
-function Tally({ sent, failed = 0, asDots }: Backend & { asDots: boolean }): JSX.Element | null {
+function ConnectionTally({ sent, failed = 0, asDots }: Backend & { asDots: boolean }): JSX.Element | null {
   if (sent === undefined) return null;
   const others = sent - failed;
   return (
@@ -127,11 +131,11 @@ function Tally({ sent, failed = 0, asDots }: Backend & { asDots: boolean }): JSX
   );
 }
 
-export const callMarksWidth = (calls: readonly Call[]): number =>
+export const requestBadgesWidth = (calls: readonly BalancedRequest[]): number =>
   calls.reduce((sum, { number, hasFailed }) => sum + (number > 9 ? 33 : 25) + (hasFailed ? 11 : 0), 0);
 
 /** Shows a numbered badge for each request of the user that went to one task. */
-export function CallMarks({ calls }: { calls: readonly Call[] }): JSX.Element[] {
+export function RequestBadges({ calls }: { calls: readonly BalancedRequest[] }): JSX.Element[] {
   return calls.map(({ flow, number, hasFailed }) => {
     const label = hasFailed ? t`Your request ${number} failed` : t`Your request ${number}`;
     return (

@@ -9,16 +9,16 @@ import { useCluster } from '../../../state/cluster-store.ts';
 import { useThrottled } from '../../../state/hooks.ts';
 import { serviceWithId } from '../../../state/rows.ts';
 import { useElementSize } from '../element-size.ts';
-import { clipped } from '../fit-words.ts';
+import { fitOrTruncate } from '../fit-text.ts';
 import { useShortNames } from '../task-names.ts';
-import { BackendList, callMarksWidth, fitting } from './backend-list.tsx';
+import { BackendList, requestBadgesWidth, rowsThatFit } from './backend-list.tsx';
 import { type Backend, backendsOf, balancerOf, isListed } from './backends.ts';
 import { isNarrowStrip, stripHeight } from './strip-size.ts';
-import type { ListId } from './subject.ts';
+import type { BalancerId } from './subject.ts';
 
 const REFRESH_MS = 150;
 /** The pixels taken by the frame's border and padding, and by the counts of the rows that do not fit. */
-const FRAME = 64;
+const FRAME_WIDTH = 64;
 
 export const addressText = ({ ports, virtualIp }: BalancerView): string => {
   const [first, second] = ports;
@@ -28,30 +28,30 @@ export const addressText = ({ ports, virtualIp }: BalancerView): string => {
 };
 
 interface Props {
-  id: ListId;
+  id: BalancerId;
   width: number;
   /** The x at which the line from the node arrives. */
-  stem: number;
+  connectorX: number;
   /** Buttons beside the title. */
   children?: ReactNode;
 }
 
-export function BackendStrip({ id, width, stem, children }: Props): JSX.Element {
+export function BackendStrip({ id, width, connectorX, children }: Props): JSX.Element {
   const { rows, address } = useBackends(id);
   const shorten = useShortNames();
   const [title, titleSize] = useElementSize<HTMLDivElement>();
   const { name: service, machine: node } = id;
   const isNarrow = isNarrowStrip(width);
   // The title stays under its node, and the list grows towards the side that has room.
-  const growsLeft = !isNarrow && stem > width * 0.55;
-  const indent = isNarrow ? 0 : Math.max(0, (growsLeft ? width - stem : stem) - titleSize.width * 0.7);
-  const room = width - FRAME - (isNarrow ? 0 : titleSize.width);
+  const growsLeft = !isNarrow && connectorX > width * 0.55;
+  const indent = isNarrow ? 0 : Math.max(0, (growsLeft ? width - connectorX : connectorX) - titleSize.width * 0.7);
+  const space = width - FRAME_WIDTH - (isNarrow ? 0 : titleSize.width);
   const named = rows.map((row) => ({
     ...row,
-    name: clipped([shorten(row.name)], isNarrow ? 12 : 26, ({ length }) => length, 'end'),
+    name: fitOrTruncate([shorten(row.name)], isNarrow ? 12 : 26, ({ length }) => length, 'end'),
   }));
-  const shown = fitting(named, room, widthOf);
-  const outside = shown.filter((row) => !isListed(row));
+  const shown = rowsThatFit(named, space, widthOf);
+  const unlisted = shown.filter((row) => !isListed(row));
   const total = rows.filter(isListed).length;
   const listed = shown.filter(isListed);
   return (
@@ -87,7 +87,7 @@ export function BackendStrip({ id, width, stem, children }: Props): JSX.Element 
         )}
       </div>
       {rows.length > total && (
-        <BackendList rows={outside} service={id.service} form="strip" more={rows.length - total - outside.length} />
+        <BackendList rows={unlisted} service={id.service} form="strip" more={rows.length - total - unlisted.length} />
       )}
     </section>
   );
@@ -97,7 +97,7 @@ export function BackendStrip({ id, width, stem, children }: Props): JSX.Element 
 function widthOf({ name, calls = [], gossip, note, sent = 0, failed }: Backend): number {
   const text = gossip?.text ?? note;
   const second = (sent > 0 ? 38 : 10) + (failed ? 38 : 0) + (text ? text.length * 6 + 20 : 0);
-  return 24 + Math.max(38, name.length * 7.4 + callMarksWidth(calls), second);
+  return 24 + Math.max(38, name.length * 7.4 + requestBadgesWidth(calls), second);
 }
 
 /** Formats a service's first two published ports, for when it has no backends and so no load balancer. */
@@ -108,19 +108,19 @@ const portsOf = (snapshot: Snapshot, id: string): string =>
     .join(' ');
 
 /** Returns a load balancer's rows and address, and renders again only when they have changed. */
-export function useBackends({ name, service, machine, network }: ListId): { rows: Backend[]; address: string } {
+export function useBackends({ name, service, machine, network }: BalancerId): { rows: Backend[]; address: string } {
   const read = useMemo(() => {
     const id = { name, service, machine, network };
-    let known = { rows: [] as Backend[], address: '' };
+    let previous = { rows: [] as Backend[], address: '' };
     return () => {
       const { snapshot, events } = useCluster.getState();
-      if (!snapshot) return known;
+      if (!snapshot) return previous;
       const balancer = balancerOf(snapshot, id);
-      known = keep(known, {
+      previous = keep(previous, {
         rows: backendsOf(snapshot, events.list, id),
         address: balancer ? addressText(balancer) : portsOf(snapshot, service),
       });
-      return known;
+      return previous;
     };
   }, [name, service, machine, network]);
   return useThrottled(useCluster.subscribe, read, REFRESH_MS);

@@ -9,10 +9,10 @@ import { withoutIds } from '../../../../protocol/task-slot.ts';
 import { eventWithId, firstEventAt } from '../../../state/event-log.ts';
 import { machineNamed, taskWithId } from '../../../state/rows.ts';
 import { cutPeers } from '../cut-off.ts';
-import { conditionOn, troubleWord } from '../task-condition.ts';
-import { type Call, callsOf, latestCalls } from './calls.ts';
+import { conditionOn, problemText } from '../task-condition.ts';
+import { type BalancedRequest, balancedRequestsOf, latestRequests } from './balanced-requests.ts';
 import { gapsOf } from './gossip-gap.ts';
-import type { ListId } from './subject.ts';
+import type { BalancerId } from './subject.ts';
 
 export interface Backend {
   task: string;
@@ -29,46 +29,46 @@ export interface Backend {
   /** The number of connections that it was sent, including the failed ones. */
   sent?: number;
   failed?: number;
-  calls?: Call[];
+  calls?: BalancedRequest[];
 }
 
 export const isListed = ({ state }: Backend): boolean => state !== 'waiting' && state !== 'removed';
 
-const NEWS_FOR: Micros = 5_000_000;
+const GOSSIP_SHOWN_FOR: Micros = 5_000_000;
 
-export const balancerOf = ({ network }: Snapshot, id: ListId): BalancerView | undefined =>
+export const balancerOf = ({ network }: Snapshot, id: BalancerId): BalancerView | undefined =>
   network?.balancers.find(
     (one) => one.machine === id.machine && one.service === id.service && one.network === id.network,
   );
 
-export function backendsOf(snapshot: Snapshot, events: readonly TraceEvent[], id: ListId): Backend[] {
+export function backendsOf(snapshot: Snapshot, events: readonly TraceEvent[], id: BalancerId): Backend[] {
   const balancer = balancerOf(snapshot, id);
   const { key = '', destinations = [] } = balancer ?? {};
   const pointer = snapshot.network?.pointers.find((one) => one.balancer === key);
   const next = nextInTurn(destinations, pointer?.last ?? null);
   const rows = new Map<string, Backend>();
-  for (const [at, row] of listedIn(snapshot, key, destinations, pointer?.last).entries()) {
+  for (const [at, row] of listedBackends(snapshot, key, destinations, pointer?.last).entries()) {
     const sent = pointer?.connections === 0 ? 0 : pointer?.sent?.[at];
     rows.set(row.task, { ...row, isNext: destinations[at] === next, sent, failed: pointer?.failed?.[at] });
   }
-  for (const event of newsOf(snapshot, events, id)) {
-    const named = identify(snapshot, event.data.name);
+  for (const event of recentGossip(snapshot, events, id)) {
+    const named = taskOfContainer(snapshot, event.data.name);
     const row = rows.get(named.task) ?? { ...named, state: 'removed', note: t`removed` };
-    rows.set(row.task, { ...row, gossip: gossipOf(event, events, row.state === 'serving') });
+    rows.set(row.task, { ...row, gossip: gossipNote(event, events, row.state === 'serving') });
   }
-  for (const row of unlisted(snapshot, id, rows)) rows.set(row.task, row);
-  for (const call of callsOf(snapshot)) {
+  for (const row of unlistedTasks(snapshot, id, rows)) rows.set(row.task, row);
+  for (const call of balancedRequestsOf(snapshot)) {
     const row = rows.get(call.task);
-    if (row && call.balancer === key) row.calls = latestCalls([...(row.calls ?? []), call]);
+    if (row && call.balancer === key) row.calls = latestRequests([...(row.calls ?? []), call]);
   }
   return [...rows.values()];
 }
 
 /** Returns the list as it was when a packet passed it. */
 export const backendsAt = (snapshot: Snapshot, { machine, mark, candidates = [], choice }: Hop): Backend[] =>
-  listedIn(snapshot, `${machine}/${mark}`, candidates, choice);
+  listedBackends(snapshot, `${machine}/${mark}`, candidates, choice);
 
-function listedIn(
+function listedBackends(
   snapshot: Snapshot,
   key: string,
   listed: NonNullable<Hop['candidates']>,
@@ -76,42 +76,42 @@ function listedIn(
 ): Backend[] {
   const stale = gapsOf(snapshot).get(key)?.stale;
   return listed.map(({ endpoint, name, address, weight }) => {
-    const row = { ...identify(snapshot, name), address, isLast: endpoint === last };
+    const row = { ...taskOfContainer(snapshot, name), address, isLast: endpoint === last };
     if (stale?.has(endpoint)) return { ...row, state: 'dead', note: t`dead, still listed` };
     return weight > 0 ? { ...row, state: 'serving' } : { ...row, state: 'stopping', note: t`stopping` };
   });
 }
 
 /** Returns the task's id and name. A task of a global service has no slot, so it is named after its node. */
-function identify(snapshot: Snapshot, container: string): Pick<Backend, 'task' | 'name'> {
+function taskOfContainer(snapshot: Snapshot, container: string): Pick<Backend, 'task' | 'name'> {
   const task = container.slice(container.lastIndexOf('.') + 1);
   const name = withoutIds(container);
   return { task, name: name.includes('.') ? name : (taskWithId(snapshot, task)?.machine ?? name) };
 }
 
-function unlisted(snapshot: Snapshot, id: ListId, known: ReadonlyMap<string, Backend>): Backend[] {
+function unlistedTasks(snapshot: Snapshot, id: BalancerId, known: ReadonlyMap<string, Backend>): Backend[] {
   return (snapshot.network?.endpoints ?? []).flatMap(({ service, task, name, machine, binding, interfaces }) => {
     if (service !== id.service || task === null || known.has(task) || binding === 'disabled') return [];
     const host = machineNamed(snapshot, machine);
     if (!host?.power || !interfaces.some(({ network }) => network === id.network)) return [];
     const condition = conditionOn(machine, `task:${task}`, snapshot);
     const isProbed = host.containers.some(({ taskId, health }) => taskId === task && health);
-    const unready = troubleWord(condition) || (isProbed ? t`not healthy yet` : t`starting`);
+    const unready = problemText(condition) || (isProbed ? t`not healthy yet` : t`starting`);
     const node = id.machine;
     const unknown = cutPeers(snapshot.links, node).has(machine)
       ? t`out of reach on ${machine}`
       : t`runs, ${node} not told yet`;
-    return { ...identify(snapshot, name), state: 'waiting', note: binding === 'enabled' ? unknown : unready };
+    return { ...taskOfContainer(snapshot, name), state: 'waiting', note: binding === 'enabled' ? unknown : unready };
   });
 }
 
-function newsOf(
+function recentGossip(
   { now, eventCount }: Snapshot,
   events: readonly TraceEvent[],
-  id: ListId,
+  id: BalancerId,
 ): EventOf<'gossip.endpoint'>[] {
   return events
-    .slice(firstEventAt(events, now - NEWS_FOR), firstEventAt(events, now + 1))
+    .slice(firstEventAt(events, now - GOSSIP_SHOWN_FOR), firstEventAt(events, now + 1))
     .filter((event) => event.kind === 'gossip.endpoint')
     .filter((event) => event.id <= eventCount && event.machine === id.machine && event.data.service === id.name)
     .filter(({ data, objects }) => data.what !== 'changed' && objects.includes(`network:${id.network}`));
@@ -121,7 +121,7 @@ function newsOf(
  * Says how the node learned of a change. A task's own node announces it, even if others relay it. The backends of a
  * node that has failed or left are removed without an announcement.
  */
-function gossipOf(
+function gossipNote(
   { data, cause }: EventOf<'gossip.endpoint'>,
   events: readonly TraceEvent[],
   isServing: boolean,

@@ -6,7 +6,7 @@ import { cached } from '../../../../lib/cached.ts';
 import type { BalancerView } from '../../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 
-export interface Gap {
+export interface GossipGap {
   balancer: BalancerView;
   /** Endpoints that still get connections although their container is gone. */
   stale: ReadonlySet<string>;
@@ -15,23 +15,23 @@ export interface Gap {
 }
 
 /** Caches the last result: every load balancer on screen asks for it, and most snapshots change none of its inputs. */
-let known: { from: readonly unknown[]; gaps: Map<string, Gap> } | null = null;
+let known: { from: readonly unknown[]; gaps: Map<string, GossipGap> } | null = null;
 
 /** Gaps by `BalancerView.key`; load balancers that are up to date are not listed. */
-export function gapsOf(snapshot: Snapshot): ReadonlyMap<string, Gap> {
+export function gapsOf(snapshot: Snapshot): ReadonlyMap<string, GossipGap> {
   const { machines, network } = snapshot;
   const from = [machines, network?.balancers, network?.endpoints];
   if (!known || from.some((part, index) => part !== known!.from[index])) known = { from, gaps: findGaps(snapshot) };
   return known.gaps;
 }
 
-function findGaps(snapshot: Snapshot): Map<string, Gap> {
+function findGaps(snapshot: Snapshot): Map<string, GossipGap> {
   const { network } = snapshot;
-  const gaps = new Map<string, Gap>();
+  const gaps = new Map<string, GossipGap>();
   if (!network) return gaps;
   const powered = new Set(snapshot.machines.filter(({ power }) => power).map(({ name }) => name));
   const present = new Set<string>();
-  const takers = new Map<string, string[]>();
+  const readyTasks = new Map<string, string[]>();
   for (const { task, service, machine, binding, interfaces } of network.endpoints) {
     if (task === null || service === null || !powered.has(machine)) continue;
     present.add(task);
@@ -39,17 +39,19 @@ function findGaps(snapshot: Snapshot): Map<string, Gap> {
     for (const { kind, network: on } of interfaces) {
       if (kind !== 'overlay') continue;
       const key = `${on} ${service}`;
-      if (!takers.get(key)?.push(task)) takers.set(key, [task]);
+      if (!readyTasks.get(key)?.push(task)) readyTasks.set(key, [task]);
     }
   }
   // Nodes that know the same backends of a service share one list.
-  const byList = new WeakMap<BalancerView['destinations'], Omit<Gap, 'balancer'>>();
+  const byList = new WeakMap<BalancerView['destinations'], Omit<GossipGap, 'balancer'>>();
   for (const balancer of network.balancers) {
     if (!powered.has(balancer.machine)) continue;
     const gap = cached(byList, balancer.destinations, (destinations) => {
       const stale = destinations.filter(({ task, weight }) => weight > 0 && task !== null && !present.has(task));
       const known = new Set(destinations.map(({ task }) => task));
-      const missing = (takers.get(`${balancer.network} ${balancer.service}`) ?? []).filter((task) => !known.has(task));
+      const missing = (readyTasks.get(`${balancer.network} ${balancer.service}`) ?? []).filter(
+        (task) => !known.has(task),
+      );
       return { stale: new Set(stale.map(({ endpoint }) => endpoint)), missing };
     });
     if (gap.stale.size + gap.missing.length > 0) gaps.set(balancer.key, { balancer, ...gap });

@@ -4,14 +4,15 @@ import { NO_SERVICE } from '../../../look/identity.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { serviceWithId } from '../../../state/rows.ts';
 
-let lastListing: Snapshot | null = useCluster.getState().snapshot;
+let lastSnapshotWithServices: Snapshot | null = useCluster.getState().snapshot;
 
 useCluster.subscribe(({ snapshot }) => {
-  if (snapshot?.services.length) lastListing = snapshot;
+  if (snapshot?.services.length) lastSnapshotWithServices = snapshot;
 });
 
 export function useServiceHue(id: string | null = null): number {
   return useCluster(
-    ({ snapshot }) => (serviceWithId(snapshot, id) ?? serviceWithId(lastListing, id))?.hueIndex ?? NO_SERVICE,
+    ({ snapshot }) =>
+      (serviceWithId(snapshot, id) ?? serviceWithId(lastSnapshotWithServices, id))?.hueIndex ?? NO_SERVICE,
   );
 }

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { NetworkWorld, outside } from '../../../../testing/fixtures/network-world.ts';
-import { findList } from './subject.ts';
+import { findBalancer } from './subject.ts';
 
 const world = new NetworkWorld();
 world.service('web', { publish: ['80:80'] });
@@ -17,6 +17,6 @@ it.each([
   ['nothing', null],
   ['web nowhere', null],
 ])('the subject "%s" means %s', (subject, expected) => {
-  const list = findList(world.cluster.snapshot(), subject);
+  const list = findBalancer(world.cluster.snapshot(), subject);
   expect(list && `${list.name} ${list.machine}`).toBe(expected);
 });

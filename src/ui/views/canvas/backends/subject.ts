@@ -1,12 +1,12 @@
 /** Converts between a load balancer and its "subject", the text `[SERVICE [NODE [NETWORK_ID]]]` that lessons use. */
 import type { BalancerView } from '../../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
-import { callsOf } from './calls.ts';
+import { balancedRequestsOf } from './balanced-requests.ts';
 
 /** Identifies a load balancer, even while it has no backends and the node therefore has no IPVS service for it. */
-export type ListId = Pick<BalancerView, 'name' | 'service' | 'machine' | 'network'>;
+export type BalancerId = Pick<BalancerView, 'name' | 'service' | 'machine' | 'network'>;
 
-export const subjectOf = ({ name, machine, network }: Omit<ListId, 'service'>): string =>
+export const subjectOf = ({ name, machine, network }: Omit<BalancerId, 'service'>): string =>
   `${name} ${machine} ${network}`;
 
 /** Returns true if the service uses DNS round robin: its tasks are registered, but no node balances them. */
@@ -15,14 +15,14 @@ export const isUnbalanced = ({ network }: Snapshot, service: string): boolean =>
   !network.balancers.some((one) => one.service === service);
 
 /** Returns the subject's load balancer, or null. The user's latest request decides what the subject omits. */
-export function findList(snapshot: Snapshot, subject: string): ListId | null {
+export function findBalancer(snapshot: Snapshot, subject: string): BalancerId | null {
   if (!snapshot.network) return null;
   const { balancers, overlays } = snapshot.network;
   const [name, machine, network] = subject.trim().split(/\s+/);
-  const isThere = (row: Pick<ListId, 'machine' | 'network'>): boolean =>
+  const matchesLocation = (row: Pick<BalancerId, 'machine' | 'network'>): boolean =>
     (!machine || row.machine === machine) && (!network || row.network === network);
-  const matches = balancers.filter((one) => (!name || one.name === name) && isThere(one));
-  const call = callsOf(snapshot).findLast((one) => (name ? one.service === name : !one.isNested));
+  const matches = balancers.filter((one) => (!name || one.name === name) && matchesLocation(one));
+  const call = balancedRequestsOf(snapshot).findLast((one) => (name ? one.service === name : !one.isNested));
   const found =
     matches.find(({ key }) => key === call?.balancer) ?? matches.find(({ ports }) => ports.length > 0) ?? matches[0];
   if (found) return { name: found.name, service: found.service, machine: found.machine, network: found.network };
@@ -31,7 +31,8 @@ export function findList(snapshot: Snapshot, subject: string): ListId | null {
   if (!service || isUnbalanced(snapshot, service.id)) return null;
   const isPublished = service.ports.some(({ mode }) => mode === 'ingress');
   const overlay = overlays.find(
-    (one) => isThere(one) && (one.ingress ? isPublished : service.networks?.some(({ id }) => id === one.network)),
+    (one) =>
+      matchesLocation(one) && (one.ingress ? isPublished : service.networks?.some(({ id }) => id === one.network)),
   );
   return overlay
     ? { name: service.name, service: service.id, machine: overlay.machine, network: overlay.network }

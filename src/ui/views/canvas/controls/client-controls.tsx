@@ -30,7 +30,7 @@ export function useClientTimeout(): string {
 export const visitorsHint = (): string => t`They use the application, and notice what breaks.`;
 
 /** While the slider is in use, its value covers the rate in the card's top corner, which follows only on release. */
-const MOVING_RATE =
+const DRAGGED_RATE_CLASSES =
   'pointer-events-none invisible absolute top-1.5 right-2.5 w-20 bg-card text-right leading-6 font-semibold [:is(:active,:focus-visible)+&]:visible';
 
 /** The slider and the rush hour button at the bottom of the Clients card. */
@@ -39,7 +39,7 @@ export function ClientControls(): JSX.Element {
     <div data-control="clients" className="text-small">
       <AssumedCost />
       <div className="mt-0.5 flex items-center gap-1">
-        <RateSlider textClassName={MOVING_RATE} />
+        <RateSlider textClassName={DRAGGED_RATE_CLASSES} />
         <RushHourButton className="min-w-25" />
       </div>
     </div>
@@ -60,7 +60,7 @@ export function ClientRateButton(): JSX.Element | null {
       title={t`Request rate`}
       placement="top end"
       className="gap-0.5! px-1.5!"
-      content={(close) => <OpenedControls close={close} />}
+      content={(close) => <ClientPopoverContent close={close} />}
     >
       {current}
       <ChevronDown size={14} aria-hidden="true" className="-mr-0.5 flex-none" />
@@ -68,7 +68,7 @@ export function ClientRateButton(): JSX.Element | null {
   );
 }
 
-function OpenedControls({ close }: { close: () => void }): JSX.Element {
+function ClientPopoverContent({ close }: { close: () => void }): JSX.Element {
   const timeout = useClientTimeout();
   const canSwitch = useVisitorSwitch() !== null;
   return (

@@ -13,21 +13,21 @@ export function CommandButton({ command }: { command: string }): JSX.Element {
       type="button"
       data-destructive
       {...singlePress}
-      onClick={() => typeOn(command)}
-      className={`${stepLook} font-semibold`}
+      onClick={() => typeInTerminal(command)}
+      className={`${buttonClasses} font-semibold`}
     >
       {command}
     </button>
   );
 }
 
-const stepLook =
+const buttonClasses =
   'min-h-9 max-w-full rounded-control border border-line2 bg-stage px-3 py-1 text-left font-mono text-small break-words hover:bg-raise phone:min-h-11';
 
-function typeOn(command: string): void {
+function typeInTerminal(command: string): void {
   const { snapshot } = useCluster.getState();
-  const on = snapshot && typingHost(snapshot, useDock.getState().terminalHost, command);
-  if (!on) return;
-  showTerminal(on);
-  typeCommand(on, command);
+  const host = snapshot && typingHost(snapshot, useDock.getState().terminalHost, command);
+  if (!host) return;
+  showTerminal(host);
+  typeCommand(host, command);
 }

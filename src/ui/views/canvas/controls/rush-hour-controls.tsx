@@ -76,7 +76,9 @@ export function RushHourChoices({ onDone }: { onDone: () => void }): JSX.Element
           <RushHourButton onDone={onDone} />
         </>
       ) : targets.length > 0 ? (
-        targets.map((target) => <Choice key={target.service.id} snapshot={snapshot} target={target} onDone={onDone} />)
+        targets.map((target) => (
+          <ServiceChoice key={target.service.id} snapshot={snapshot} target={target} onDone={onDone} />
+        ))
       ) : (
         <p className="text-t2">
           {hasNoRunningManager(snapshot)
@@ -103,7 +105,7 @@ function useProxiedRoutes(): readonly ProxiedRoute[] | null {
   return routes;
 }
 
-function Choice({
+function ServiceChoice({
   snapshot,
   target,
   onDone,
@@ -141,7 +143,7 @@ function planText(plan: RushPlan | RushObstacle): string {
   if (plan === 'no-task') return t`The service has no running task.`;
   if (plan === 'no-leader') return t`Rush hour updates the service, which needs a quorum and a leader.`;
   if (plan === 'too-fast') return t`The service can answer more than the clients can send.`;
-  const { arriving: perSecond, costMs } = plan;
+  const { serviceRate: perSecond, costMs } = plan;
   return t`${perSecond} req/s, assuming ${costMs} ms of CPU each`;
 }
 

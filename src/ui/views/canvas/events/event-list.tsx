@@ -5,7 +5,7 @@ import { type JSX, type KeyboardEvent, memo, type ReactNode, useCallback, useRef
 import { captionLines } from '../../../../diagnosis/words/wording.ts';
 import { Button } from '../../../components/button.tsx';
 import { ScrollRegion } from '../../../components/scroll-region.tsx';
-import { namesOf } from '../../../narration/event-subjects.ts';
+import { nameLookupOf } from '../../../narration/event-subjects.ts';
 import { endpointNewsText } from '../../../narration/sentences/network.ts';
 import { sentenceOf, sentenceText } from '../../../narration/sentences.ts';
 import { timeText } from '../../../narration/time-text.ts';
@@ -62,27 +62,27 @@ export function EventRows({ text = '', lane = 'all', objects, range }: Filter): 
   const list = useRef<HTMLOListElement>(null);
   const shown = useRef<{ rows: EventRow[]; by: unknown } | null>(null);
   const showsRoutine = useSidePanel((state) => state.showsRoutine);
-  const [most, setMost] = useState(FIRST_ROWS);
+  const [limit, setLimit] = useState(FIRST_ROWS);
   // biome-ignore lint/correctness/useExhaustiveDependencies: `key` identifies `objects` and `range`, which are new on every render.
   const read = useCallback((): EventRow[] => {
     // A list that grows at its top stands still while it is scrolled.
     const isScrolled = !range && (list.current?.parentElement?.scrollTop ?? 0) > 4;
     if (isScrolled && shown.current?.by === read) return shown.current.rows;
     const state = useCluster.getState();
-    const names = namesOf(state.snapshot, state.events.list);
+    const names = nameLookupOf(state.snapshot, state.events.list);
     const rows = filterEvents(
       range || text ? state.events.list : eventsShown(state),
       { text, lane, objects, range, showsRoutine },
       (event) => sentenceText(event, names),
-      most,
+      limit,
     );
     shown.current = { rows, by: read };
     return rows;
-  }, [text, lane, key, most, showsRoutine]);
+  }, [text, lane, key, limit, showsRoutine]);
   const rows = useThrottled(subscribeToEvents, read, REFRESH_MS);
   const { snapshot, events, time } = useCluster.getState();
   const oldest = events.list[0];
-  const isCut = oldest !== undefined && oldest.id > (range?.after ?? 0) + 1 && oldest.at >= (range?.from ?? 0);
+  const isTruncated = oldest !== undefined && oldest.id > (range?.after ?? 0) + 1 && oldest.at >= (range?.from ?? 0);
   const since = timeText(oldest?.at ?? 0, 0);
   return (
     <>
@@ -99,9 +99,9 @@ export function EventRows({ text = '', lane = 'all', objects, range }: Filter): 
         ))}
       </ol>
       <p className="px-4 py-1 text-small text-t2 empty:hidden">
-        {rows.length >= most ? (
-          <Button size="small" onClick={() => setMost(most * 3)}>{t`Show more events`}</Button>
-        ) : isCut ? (
+        {rows.length >= limit ? (
+          <Button size="small" onClick={() => setLimit(limit * 3)}>{t`Show more events`}</Button>
+        ) : isTruncated ? (
           t`Events before ${since} are no longer listed.`
         ) : (
           rows.length === 0 && (range ? t`No events to show.` : t`No matching events.`)
@@ -130,7 +130,7 @@ const Row = memo(function Row({
   const news = event.kind === 'gossip.endpoint' && !event.data.own ? event.data : null;
   const { lead, rest } = news
     ? captionLines(endpointNewsText(news, event.machine ?? '', times))
-    : sentenceOf(event, namesOf(snapshot, events.list));
+    : sentenceOf(event, nameLookupOf(snapshot, events.list));
   const isInput = event.kind.startsWith('input.');
   // Several nodes can report the same, so this is no count of repetitions.
   const similar = times - 1;

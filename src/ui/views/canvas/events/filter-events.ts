@@ -37,14 +37,14 @@ export function filterEvents(
   list: readonly TraceEvent[],
   filter: EventFilter,
   textOf: (event: TraceEvent) => string,
-  most: number,
+  limit: number,
 ): EventRow[] {
   const { lane, objects, range } = filter;
   const words = filter.text.toLowerCase().split(/\s+/).filter(Boolean);
   const showsRoutine = filter.showsRoutine || words.length > 0;
   const rows: EventRow[] = [];
   const rowIndex = new Map<string, number>();
-  for (let index = 0; index < list.length && rows.length < most; index++) {
+  for (let index = 0; index < list.length && rows.length < limit; index++) {
     const event = list[range ? index : list.length - 1 - index] as TraceEvent;
     if (range && !isWithin(event, range)) continue;
     if (lane !== 'all' && laneOf(event.kind) !== lane) continue;

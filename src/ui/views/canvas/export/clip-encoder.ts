@@ -11,7 +11,7 @@ import {
 } from 'mediabunny';
 import type { Size } from '../element-size.ts';
 
-export interface Clip {
+export interface ClipEncoder {
   extension: string;
   type: string;
   size: Size;
@@ -32,13 +32,13 @@ const GIF_COLOURS = { exact: 23, mixed: 40 } as const;
 const BITRATE = 2_000_000;
 
 /** `sizeOf` returns the size of a frame with that many pixels on its longer side. */
-export async function openClip(sizeOf: (pixels: number) => Size): Promise<Clip> {
+export async function openClipEncoder(sizeOf: (pixels: number) => Size): Promise<ClipEncoder> {
   const size = sizeOf(MP4_PIXELS);
   const codec = await getFirstEncodableVideoCodec(CODECS, { ...size, bitrate: BITRATE });
   return codec ? openMp4(size, codec) : openGif(sizeOf(GIF_PIXELS));
 }
 
-async function openMp4(size: Size, codec: VideoCodec): Promise<Clip> {
+async function openMp4(size: Size, codec: VideoCodec): Promise<ClipEncoder> {
   const output = new Output({ format: new Mp4OutputFormat({ fastStart: 'in-memory' }), target: new BufferTarget() });
   const source = new VideoSampleSource({ codec, bitrate: BITRATE });
   output.addVideoTrack(source, { frameRate: 1000 / FRAME_MS });
@@ -60,7 +60,7 @@ async function openMp4(size: Size, codec: VideoCodec): Promise<Clip> {
   };
 }
 
-function openGif(size: Size): Clip {
+function openGif(size: Size): ClipEncoder {
   const { width, height } = size;
   const gif = GIFEncoder();
   let previous = new Uint32Array(width * height);

@@ -8,9 +8,9 @@ import type { ExportJob } from '../../../components/export-job.tsx';
 import { historyKey, useCluster } from '../../../state/cluster-store.ts';
 import { nextFrame } from '../../../state/first-paint.ts';
 import { call } from '../../../state/worker-client.ts';
-import { painted, rendered } from '../painted.ts';
-import { Camera, frameSize } from './camera.ts';
-import { FRAME_MS, openClip } from './clip-encoder.ts';
+import { untilPainted, untilRendered } from '../painted.ts';
+import { FRAME_MS, openClipEncoder } from './clip-encoder.ts';
+import { FrameCapturer, frameSize } from './frame-capturer.ts';
 
 export interface ClipWriter {
   /**
@@ -19,10 +19,10 @@ export interface ClipWriter {
    */
   play(until: Micros, onFrame?: (at: Micros) => void): Promise<void>;
   /** Holds the current frame for long enough to read it. */
-  rest(): Promise<void>;
+  holdStill(): Promise<void>;
 }
 
-const REST_MS = 4000;
+const STILL_MS = 4000;
 const MAX_PLAY_MS = 120_000;
 
 /** `write` says what the clip shows. The file gets `name` with the extension of its format. */
@@ -31,8 +31,8 @@ export async function exportClip(
   { signal, onProgress }: ExportJob,
   write: (writer: ClipWriter) => Promise<void>,
 ): Promise<File> {
-  const clip = await openClip(frameSize);
-  const camera = new Camera(clip.size);
+  const clip = await openClipEncoder(frameSize);
+  const camera = new FrameCapturer(clip.size);
   let frames = 0;
   const add = async (count: number, { isPlaying }: { isPlaying: boolean }): Promise<void> => {
     signal.throwIfAborted();
@@ -53,9 +53,9 @@ export async function exportClip(
           useCluster.getState().setStepped(false);
         }
       },
-      async rest() {
-        await painted();
-        await add(REST_MS / FRAME_MS, { isPlaying: false });
+      async holdStill() {
+        await untilPainted();
+        await add(STILL_MS / FRAME_MS, { isPlaying: false });
       },
     });
   } catch (error) {
@@ -67,7 +67,7 @@ export async function exportClip(
 
 /** Yields the time of each frame once the page shows it. */
 async function* stepPlayhead(until: Micros, signal: AbortSignal): AsyncGenerator<Micros> {
-  await painted();
+  await untilPainted();
   const history = historyKey(useCluster.getState());
   // A script, or another user of a served cluster, is not kept out by a dialog.
   const check = (hasJumped = false): void => {
@@ -76,19 +76,19 @@ async function* stepPlayhead(until: Micros, signal: AbortSignal): AsyncGenerator
     if (hasJumped || state.time.playing || historyKey(state) !== history)
       throw new Error(t`Something else has taken over the cluster.`);
   };
-  for (let ms = 0, at = shownAt(); ms < MAX_PLAY_MS && at < until; ms += FRAME_MS) {
-    check(shownAt() !== at);
+  for (let ms = 0, at = shownTime(); ms < MAX_PLAY_MS && at < until; ms += FRAME_MS) {
+    check(shownTime() !== at);
     ({ at } = await call({ call: 'play-frame', ms: FRAME_MS, until }));
-    while (shownAt() < at) {
+    while (shownTime() < at) {
       check();
       await nextFrame();
     }
-    await rendered();
+    await untilRendered();
     yield at;
   }
 }
 
-function shownAt(): number {
+function shownTime(): number {
   const { time, snapshot } = useCluster.getState();
   return time.storyMs ?? snapshot?.now ?? 0;
 }

@@ -27,7 +27,7 @@ const WINDOW_QUERY = /(?<!\\)@media([^{]*(?:width|height|pointer)[^{]*)/g;
 const WINDOW_LENGTH = /(?<=[\s:(,])([\d.]+)[dsl]?v([wh])\b(?=[^{}]*})/g;
 
 /** Resolves what depends on the window, so that the image keeps its layout at any size and on any device. */
-const asInThisWindow = (css: string): string =>
+const resolveForThisWindow = (css: string): string =>
   css
     .replace(WINDOW_QUERY, (_, query: string) => (matchMedia(query).matches ? '@media all' : '@media not all'))
     .replace(
@@ -45,7 +45,7 @@ export interface Renderer {
 
 export async function openRenderer(extraCss: string): Promise<Renderer> {
   const css = (await Promise.all(pageSheets().map(sourceOf))).join('\n').replace(/@font-face\s*{[^}]*}/g, '');
-  const style = `<style><![CDATA[${asInThisWindow(css)}${await embeddedFontCss()}${NO_SCROLLBARS}${extraCss}]]></style>`;
+  const style = `<style><![CDATA[${resolveForThisWindow(css)}${await embeddedFontCss()}${NO_SCROLLBARS}${extraCss}]]></style>`;
   const encodedStyle = encodeURIComponent(style);
   return {
     svg: (markup, size, title) =>
@@ -67,16 +67,16 @@ const body = (markup: string): string => `<foreignObject width="100%" height="10
 const NOT_XML = /[^\t\n\r\u0020-\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/gu;
 
 /** Returns an element's markup, styled with `position` and without the descendants that match `omitted`. */
-export function markupOf(element: HTMLElement, place: Partial<CSSStyleDeclaration>, omitted?: string): string {
+export function markupOf(element: HTMLElement, position: Partial<CSSStyleDeclaration>, omitted?: string): string {
   let copy = copyOf(element);
   if (omitted) for (const one of copy.querySelectorAll(omitted)) one.remove();
-  Object.assign(copy.style, { position: 'fixed', margin: '0', ...place });
+  Object.assign(copy.style, { position: 'fixed', margin: '0', ...position });
   // The ancestors have no boxes. They are there for selectors and inherited styles.
   for (let parent = element.parentElement; parent; parent = parent.parentElement) {
-    const shell = parent.cloneNode() as HTMLElement;
-    shell.style.display = 'contents';
-    shell.append(copy);
-    copy = shell;
+    const ancestor = parent.cloneNode() as HTMLElement;
+    ancestor.style.display = 'contents';
+    ancestor.append(copy);
+    copy = ancestor;
   }
   return new XMLSerializer().serializeToString(copy).replace(NOT_XML, '');
 }

@@ -9,7 +9,7 @@ import { useSpotlight } from '../../../state/spotlight.ts';
 import { measureIn, objectElements, useObjectBoxes } from '../objects/object-boxes.ts';
 
 /** `container` stops the page itself from scrolling away from the lesson's text, where browsers support it. */
-const WITHIN_PICTURE = { block: 'nearest', inline: 'nearest', container: 'nearest' } as const;
+const SCROLL_WITHIN_VIEW = { block: 'nearest', inline: 'nearest', container: 'nearest' } as const;
 
 export default function Spotlight(): JSX.Element | null {
   const names = useSpotlight((state) => state.names);
@@ -20,27 +20,27 @@ export default function Spotlight(): JSX.Element | null {
   const mask = useId();
   // In the other views, it is enough that the boxes change whenever objects come or go.
   const { snapshot, theme } = useCluster.getState();
-  const lit = new Map<ObjectRef, Box>();
+  const highlighted = new Map<ObjectRef, Box>();
   for (const name of pointed === null ? names : [pointed]) {
     const object = namedObject(snapshot, name, theme);
     if (!object) continue;
     const drawn = [object.ref, ...object.parts].filter((ref) => boxes.has(ref));
     for (const ref of drawn.length === 0 && object.owner ? [object.owner] : drawn) {
       const box = boxes.get(ref);
-      if (box) lit.set(ref, box);
+      if (box) highlighted.set(ref, box);
     }
   }
   // In a picture that scrolls, the first of the objects comes into view.
-  const [first] = lit.keys();
+  const [first] = highlighted.keys();
   useEffect(() => {
-    if (first) objectElements().get(first)?.element.scrollIntoView(WITHIN_PICTURE);
+    if (first) objectElements().get(first)?.element.scrollIntoView(SCROLL_WITHIN_VIEW);
   }, [first]);
-  if (lit.size === 0) return null;
-  const outlines = [...lit].map(([ref, box]) => <Outline key={ref} object={ref} box={box} />);
+  if (highlighted.size === 0) return null;
+  const outlines = [...highlighted].map(([ref, box]) => <Outline key={ref} object={ref} box={box} />);
   return (
     <svg
       aria-hidden="true"
-      data-spotlight={[...lit.keys()].join(' ')}
+      data-spotlight={[...highlighted.keys()].join(' ')}
       className="pointer-events-none absolute inset-0 size-full"
     >
       <mask id={mask}>
@@ -62,14 +62,14 @@ function Outline({ object, box }: { object: ObjectRef; box: Box }): JSX.Element 
   const stage = document.getElementById('stage');
   const boxesOf = (selector: string): Box[] =>
     stage ? [...stage.querySelectorAll(selector)].map(measureIn(stage)) : [];
-  const own = `[data-round][data-ref="${CSS.escape(object)}"]`;
-  const round = boxesOf(`${own}, ${own} [data-round]`);
+  const ownSelector = `[data-round][data-ref="${CSS.escape(object)}"]`;
+  const roundBoxes = boxesOf(`${ownSelector}, ${ownSelector} [data-round]`);
   const hasPorts = useHiddenParts(({ hidden }) => !hidden.includes('network'));
   const ports = !hasPorts ? [] : boxesOf(`[data-ports="${CSS.escape(object.replace(/^machine:/, ''))}"]`);
   return (
     <>
-      {round.length > 0
-        ? round.map(({ x, y, w, h }) => (
+      {roundBoxes.length > 0
+        ? roundBoxes.map(({ x, y, w, h }) => (
             <rect key={`${x} ${y}`} x={x - 2} y={y - 2} width={w + 4} height={h + 4} rx={h / 2 + 2} />
           ))
         : [box, ...ports].map(({ x, y, w, h }) => <rect key={`${x} ${y}`} x={x} y={y} width={w} height={h} rx={8} />)}

@@ -6,11 +6,11 @@ export interface Obstacle extends Box {
   of?: string;
 }
 
-export interface Label<Place extends Box = Box> {
+export interface Label<Candidate extends Box = Box> {
   /** Higher ones choose first, and equal ones in their order. */
   priority: number;
   /** The candidate boxes, best first. Each may carry more data, such as a shorter text. */
-  places: Iterable<Place>;
+  places: Iterable<Candidate>;
   about?: readonly string[];
 }
 
@@ -18,19 +18,19 @@ export const contains = (outer: Box, { x, y, w, h }: Box): boolean =>
   x >= outer.x && y >= outer.y && x + w <= outer.x + outer.w && y + h <= outer.y + outer.h;
 
 /** Returns the place of each label, in the order of `labels`; undefined if it found none within `bounds`. */
-export function placeLabels<Place extends Box>(
-  labels: readonly Label<Place>[],
+export function placeLabels<Candidate extends Box>(
+  labels: readonly Label<Candidate>[],
   obstacles: readonly Obstacle[],
   bounds: Box,
-): (Place | undefined)[] {
-  const chosen: (Place | undefined)[] = labels.map(() => undefined);
+): (Candidate | undefined)[] {
+  const chosen: (Candidate | undefined)[] = labels.map(() => undefined);
   const taken: Box[] = [];
   for (const [index, { places, about }] of [...labels.entries()].sort(([, a], [, b]) => b.priority - a.priority)) {
     const avoided = [...taken, ...obstacles.filter(({ of }) => of === undefined || !about?.includes(of))];
-    for (const place of places) {
-      if (!contains(bounds, place) || avoided.some((other) => overlaps(other, place))) continue;
-      chosen[index] = place;
-      taken.push(place);
+    for (const candidate of places) {
+      if (!contains(bounds, candidate) || avoided.some((other) => overlaps(other, candidate))) continue;
+      chosen[index] = candidate;
+      taken.push(candidate);
       break;
     }
   }
@@ -40,10 +40,14 @@ export function placeLabels<Place extends Box>(
 const STEP = 4;
 
 /** Yields the box, and then its copies up to `reachX` and `reachY` pixels away, nearest first. */
-export function* around<Place extends Box>(place: Place, reachX: number, reachY = 0): Generator<Place> {
-  yield place;
+export function* shiftedCopies<Candidate extends Box>(
+  candidate: Candidate,
+  reachX: number,
+  reachY = 0,
+): Generator<Candidate> {
+  yield candidate;
   for (const { x, y } of shiftsUpTo(Math.floor(reachX / STEP), Math.floor(reachY / STEP)))
-    yield { ...place, x: place.x + x, y: place.y + y };
+    yield { ...candidate, x: candidate.x + x, y: candidate.y + y };
 }
 
 /** A cache, because a moving label asks for the same shifts on every tick. */
@@ -60,8 +64,8 @@ function shiftsUpTo(stepsX: number, stepsY: number): Point[] {
 }
 
 /** Moves a box by as little as it takes to lie within `bounds`. */
-export const within = <Place extends Box>(place: Place, bounds: Box): Place => ({
-  ...place,
-  x: Math.max(bounds.x, Math.min(place.x, bounds.x + bounds.w - place.w)),
-  y: Math.max(bounds.y, Math.min(place.y, bounds.y + bounds.h - place.h)),
+export const clampedInto = <Candidate extends Box>(candidate: Candidate, bounds: Box): Candidate => ({
+  ...candidate,
+  x: Math.max(bounds.x, Math.min(candidate.x, bounds.x + bounds.w - candidate.w)),
+  y: Math.max(bounds.y, Math.min(candidate.y, bounds.y + bounds.h - candidate.h)),
 });

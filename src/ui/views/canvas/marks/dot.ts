@@ -1,9 +1,9 @@
 /** The sprite of an unlabelled message or request: a dot or, with reduced motion, a static arrow along its route. */
 import { lengthOf, type Polyline, pointAlong } from '../geometry.ts';
 import type { Mark } from './mark.ts';
-import { type Moment, placed, type Shape, type Sprite } from './sprite.ts';
+import { type FrameInput, positionOnLine, type Shape, type Sprite } from './sprite.ts';
 
-export const CENTRED = 'absolute top-0 left-0 -translate-1/2';
+export const CENTRED_CLASSES = 'absolute top-0 left-0 -translate-1/2';
 
 /** The [x, y] corners of an arrow that points right, in percent from its centre. */
 const ARROW = [
@@ -14,12 +14,17 @@ const ARROW = [
 ] as const;
 
 /** `className` gives the dot its size and colours. The arrow has the colour of the text. */
-export function dot(mark: Mark, line: Polyline, moment: Moment, { className, data }: Omit<Shape, 'key'>): Sprite {
+export function dotSprite(
+  mark: Mark,
+  line: Polyline,
+  moment: FrameInput,
+  { className, data }: Omit<Shape, 'key'>,
+): Sprite {
   const sprite = {
     key: mark.key,
-    className: `${CENTRED} rounded-full ${className}`,
+    className: `${CENTRED_CLASSES} rounded-full ${className}`,
     data,
-    ...placed(mark, line, moment),
+    ...positionOnLine(mark, line, moment),
   };
   if (!moment.isStill || mark.phase !== 'travels') return sprite;
   const style = `width: 22px; height: 22px; border: 0; background: currentColor; clip-path: ${arrowAlong(line)};`;

@@ -12,13 +12,13 @@ import { VirtualAnimation } from '../../../state/virtual-animation.ts';
 import { virtualNow } from '../../../state/virtual-now.ts';
 import { lengthOf, pathOf, pointAlong } from '../geometry.ts';
 import { elapsedShare } from './mark.ts';
-import type { MarkFrame, Moment, Shape, Sprite, Trail } from './sprite.ts';
+import type { FrameInput, MarkFrame, Shape, Sprite, Trail } from './sprite.ts';
 
-type Compose = (moment: Moment) => MarkFrame;
+type FrameBuilder = (moment: FrameInput) => MarkFrame;
 
 /** Draws the frames of `compose` into two containers. Pass a pure function, memoised while the routes stay the same. */
 export function useMarkLayer(
-  compose: Compose,
+  compose: FrameBuilder,
   sprites: RefObject<HTMLElement | null>,
   trails?: RefObject<SVGElement | null>,
 ): void {
@@ -31,14 +31,14 @@ export function useMarkLayer(
   useLayoutEffect(() => layer.current?.show(compose, isStill), [compose, isStill]);
 }
 
-interface Drawing {
+interface DrawnElement {
   element: HTMLElement | SVGElement;
   /** Summarises all that has been written to the element, so that unchanged writes are skipped. */
-  look: string;
+  signature: string;
   animation: VirtualAnimation | null;
 }
 
-const OUT_OF_SIGHT: Point = { x: 0, y: -10_000 };
+const OFF_SCREEN: Point = { x: 0, y: -10_000 };
 const FADING = [
   { offset: 0, opacity: 1 },
   { offset: 1, opacity: 0 },
@@ -48,8 +48,8 @@ class MarkLayer {
   readonly #sprites: HTMLElement;
   readonly #trails: SVGElement | null;
   readonly #unsubscribers: (() => void)[];
-  #drawings = new Map<string, Drawing>();
-  #compose: Compose | null = null;
+  #drawings = new Map<string, DrawnElement>();
+  #compose: FrameBuilder | null = null;
   #isStill = false;
 
   constructor(sprites: HTMLElement, trails: SVGElement | null) {
@@ -65,9 +65,9 @@ class MarkLayer {
     ];
   }
 
-  show(compose: Compose, isStill: boolean): void {
+  show(compose: FrameBuilder, isStill: boolean): void {
     [this.#compose, this.#isStill] = [compose, isStill];
-    for (const drawing of this.#drawings.values()) drawing.look = '';
+    for (const drawing of this.#drawings.values()) drawing.signature = '';
     this.#draw();
   }
 
@@ -85,8 +85,8 @@ class MarkLayer {
     const { sprites, trails, changesAt } = this.#compose({ snapshot, now, speed: time.speed, isStill, isPlaying });
     const unused = this.#drawings;
     this.#drawings = new Map();
-    const drawingOf = (key: string, create: () => Drawing['element']): Drawing => {
-      const drawing = unused.get(key) ?? { element: create(), look: '', animation: null };
+    const drawingOf = (key: string, create: () => DrawnElement['element']): DrawnElement => {
+      const drawing = unused.get(key) ?? { element: create(), signature: '', animation: null };
       unused.delete(key);
       this.#drawings.set(key, drawing);
       return drawing;
@@ -103,7 +103,7 @@ class MarkLayer {
   };
 }
 
-function drawSprite(drawing: Drawing, sprite: Sprite, isPlaying: boolean): void {
+function drawSprite(drawing: DrawnElement, sprite: Sprite, isPlaying: boolean): void {
   const { element } = drawing;
   const { text = '', at } = sprite;
   const glide = isPlaying ? sprite.glide : undefined;
@@ -115,7 +115,7 @@ function drawSprite(drawing: Drawing, sprite: Sprite, isPlaying: boolean): void 
   if (!glide) element.style.transform = translation(at);
 }
 
-function drawTrail(drawing: Drawing, trail: Trail, now: Micros, isPlaying: boolean): void {
+function drawTrail(drawing: DrawnElement, trail: Trail, now: Micros, isPlaying: boolean): void {
   const { element } = drawing;
   const { line, fades } = trail;
   if (restyle(drawing, trail, `${isPlaying} ${fades?.until}`)) {
@@ -126,13 +126,13 @@ function drawTrail(drawing: Drawing, trail: Trail, now: Micros, isPlaying: boole
 }
 
 /** Applies a shape's class, style and data to its element. Returns false if nothing had changed. */
-function restyle(drawing: Drawing, { className, data = {}, style = '' }: Shape, content: string): boolean {
-  const look = `${className} ${Object.values(data)} ${style} ${content}`;
-  if (look === drawing.look) return false;
+function restyle(drawing: DrawnElement, { className, data = {}, style = '' }: Shape, content: string): boolean {
+  const signature = `${className} ${Object.values(data)} ${style} ${content}`;
+  if (signature === drawing.signature) return false;
   const { element } = drawing;
   drawing.animation?.cancel();
   drawing.animation = null;
-  drawing.look = look;
+  drawing.signature = signature;
   element.setAttribute('class', className);
   element.style.cssText = style;
   for (const name in element.dataset) delete element.dataset[name];
@@ -140,7 +140,7 @@ function restyle(drawing: Drawing, { className, data = {}, style = '' }: Shape, 
   return true;
 }
 
-function remove({ element, animation }: Drawing): void {
+function remove({ element, animation }: DrawnElement): void {
   animation?.cancel();
   element.remove();
 }
@@ -153,8 +153,10 @@ function keyframesOf({ mark, line, adjust }: NonNullable<Sprite['glide']>): { of
     travelled += lengthOf([line[index]!, point]);
     return travelled > from && travelled < to ? keyframe((travelled - from) / (to - from), point) : [];
   });
-  const way = [keyframe(0, pointAlong(line, from)), ...corners, keyframe(1, pointAlong(line, to))];
-  return mark.isPending || mark.willRest ? way : [...way, { offset: 1, transform: translation(OUT_OF_SIGHT) }];
+  const keyframes = [keyframe(0, pointAlong(line, from)), ...corners, keyframe(1, pointAlong(line, to))];
+  return mark.isPending || mark.willRest
+    ? keyframes
+    : [...keyframes, { offset: 1, transform: translation(OFF_SCREEN) }];
 }
 
 const translation = ({ x, y }: Point): string => `translate(${Math.round(x)}px, ${Math.round(y)}px)`;

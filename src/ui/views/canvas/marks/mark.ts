@@ -28,7 +28,7 @@ export const LOST_AT = 0.5;
 export const showsRoutine = (speed: number): boolean => speed <= 50;
 
 /** Converts `ms` on screen to the virtual time for which routine traffic is shown at this speed. */
-export const shownFor = (ms: number, speed: number): Micros => ms * 1000 * trafficScale(speed);
+export const screenToVirtualTime = (ms: number, speed: number): Micros => ms * 1000 * trafficScale(speed);
 
 export const marksAt = <One extends Mark>(marks: readonly One[], now: Micros): One[] =>
   marks.filter(({ since, until, isPending }) => since <= now && (now < until || isPending));
@@ -37,7 +37,7 @@ export const marksAt = <One extends Mark>(marks: readonly One[], now: Micros): O
 export const elapsedShare = ({ since, until }: Pick<Mark, 'since' | 'until'>, now: Micros): number =>
   now >= until ? 1 : Math.max(0, (now - since) / (until - since));
 
-export const shareAt = (mark: Mark, now: Micros): number =>
+export const routeShareAt = (mark: Mark, now: Micros): number =>
   mark.start + (mark.end - mark.start) * elapsedShare(mark, now);
 
 /** Returns when a mark next appears or ends. The end of a journey does not count, because its animation hides it. */
@@ -50,12 +50,12 @@ export function nextChange(marks: readonly Mark[], now: Micros): Micros {
 export function firstInEachInterval<Item>(
   items: readonly Item[],
   interval: Micros,
-  placeOf: (item: Item) => [lane: string, at: Micros],
+  laneAndTimeOf: (item: Item) => [lane: string, at: Micros],
 ): Item[] {
   const taken = new Set<string>();
   return items.filter((item) => {
-    const [lane, at] = placeOf(item);
-    const place = `${lane} ${Math.floor(at / interval)}`;
-    return !taken.has(place) && taken.add(place);
+    const [lane, at] = laneAndTimeOf(item);
+    const slot = `${lane} ${Math.floor(at / interval)}`;
+    return !taken.has(slot) && taken.add(slot);
   });
 }

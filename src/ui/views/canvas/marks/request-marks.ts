@@ -6,7 +6,7 @@ import type { Micros } from '../../../../protocol/events.ts';
 import type { RequestView } from '../../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { earlyCallFor } from '../../../state/early-calls.ts';
-import { firstInEachInterval, type Mark, shownFor, showsRoutine } from './mark.ts';
+import { firstInEachInterval, type Mark, screenToVirtualTime, showsRoutine } from './mark.ts';
 
 export interface RequestMark extends Mark {
   request: RequestView;
@@ -23,11 +23,14 @@ const DOT_GAP_MS = 300;
 const LABEL_GAP_MS = 2900;
 
 /** Returns a mark that travels a whole route from `since` on and, if `restMs` is set, one that stays at its end. */
-export function retraced(key: string, since: Micros, speed: number, restMs = 0, travelMs = TRAVEL_MS): Mark[] {
-  const until = since + shownFor(travelMs, speed);
+export function journeyMarks(key: string, since: Micros, speed: number, restMs = 0, travelMs = TRAVEL_MS): Mark[] {
+  const until = since + screenToVirtualTime(travelMs, speed);
   const journey: Mark = { key, phase: 'travels', since, until, start: 0, end: 1, willRest: restMs > 0 };
   if (restMs === 0) return [journey];
-  return [journey, { key, phase: 'rests', since: until, until: until + shownFor(restMs, speed), start: 1, end: 1 }];
+  return [
+    journey,
+    { key, phase: 'rests', since: until, until: until + screenToVirtualTime(restMs, speed), start: 1, end: 1 },
+  ];
 }
 
 const hasFailed = ({ failure, status, isBadAnswer }: RequestView): boolean =>
@@ -40,9 +43,9 @@ function outcomeOf(request: RequestView, snapshot: Snapshot): Pick<RequestMark, 
 }
 
 /** `hidesClientLabels` is set while something else needs the user's attention. */
-export function requestMarks(snapshot: Snapshot, speed: number, isCalmed: boolean): RequestMark[] {
+export function requestMarks(snapshot: Snapshot, speed: number, hidesClientLabels: boolean): RequestMark[] {
   const { now, recentRequests = [], taskLoads = [] } = snapshot;
-  const travel = shownFor(TRAVEL_MS, speed);
+  const travel = screenToVirtualTime(TRAVEL_MS, speed);
   // A nested call ends before its cause does. Only the first call of a chain is drawn, and those for the user's own
   // request are left to its step-by-step replay.
   const isInnerCall = ({ origin, endedAt, id }: RequestView): boolean =>
@@ -58,24 +61,27 @@ export function requestMarks(snapshot: Snapshot, speed: number, isCalmed: boolea
     one.kind === 'typed' ? !one.isCaused : showsRoutine(speed) && !isInnerCall(one);
   const requests = firstInEachInterval(
     recentRequests.filter(isDrawn).sort((a, b) => a.id - b.id),
-    shownFor(DOT_GAP_MS, speed),
+    screenToVirtualTime(DOT_GAP_MS, speed),
     (one) => [one.kind === 'typed' ? String(one.id) : `${one.kind} ${hasFailed(one)} ${!one.slowAfter}`, one.endedAt],
   );
-  const ofClients = isCalmed ? [] : requests.filter(({ kind }) => kind === 'load');
-  const named = firstInEachInterval(ofClients, shownFor(LABEL_GAP_MS, speed), ({ endedAt }) => ['', endedAt]);
+  const clientRequests = hidesClientLabels ? [] : requests.filter(({ kind }) => kind === 'load');
+  const labelled = firstInEachInterval(clientRequests, screenToVirtualTime(LABEL_GAP_MS, speed), ({ endedAt }) => [
+    '',
+    endedAt,
+  ]);
   // Where requests queue, slow answers are too many for a label each.
-  const namesSlow = !isCalmed && taskLoads.length === 0;
+  const labelsSlow = !hidesClientLabels && taskLoads.length === 0;
   // The user's own requests get their labels first, and of those the latest.
   requests.sort((a, b) => (b.kind === 'typed' ? b.id : 0) - (a.kind === 'typed' ? a.id : 0));
   return requests.flatMap((request) => {
     const { id, kind, slowAfter, endedAt } = request;
     const isLabelled =
-      kind === 'typed' || (namesSlow && kind === 'load' && slowAfter !== undefined) || named.includes(request);
+      kind === 'typed' || (labelsSlow && kind === 'load' && slowAfter !== undefined) || labelled.includes(request);
     const outcome = outcomeOf(request, snapshot);
     const rest = kind === 'typed' ? 'typed' : outcome.hasFailed ? 'failed' : isLabelled ? 'answered' : null;
     // A container's call waits until the request that may have caused it has arrived.
     const since = kind === 'internal' ? endedAt + travel : endedAt;
-    return retraced(`request ${id}`, since, speed, rest ? REST_MS[rest] : 0)
+    return journeyMarks(`request ${id}`, since, speed, rest ? REST_MS[rest] : 0)
       .filter(({ until }) => until > now)
       .map((mark) => ({ ...mark, request, isLabelled, ...outcome }));
   });

@@ -3,9 +3,9 @@ import type { Micros } from '../../../../protocol/events.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import type { Point } from '../../../state/geometry.ts';
 import { lengthOf, type Polyline, pointAlong } from '../geometry.ts';
-import { type Mark, shareAt } from './mark.ts';
+import { type Mark, routeShareAt } from './mark.ts';
 
-export interface Moment {
+export interface FrameInput {
   snapshot: Snapshot;
   /** The virtual time to draw. While time plays, it runs ahead of the snapshot's. */
   now: Micros;
@@ -42,12 +42,12 @@ export interface MarkFrame {
 }
 
 /** Returns where a mark is on its line. With reduced motion, it stands in the middle for as long as it would travel. */
-export function placed(
+export function positionOnLine(
   mark: Mark,
   line: Polyline,
-  { now, isStill }: Pick<Moment, 'now' | 'isStill'>,
+  { now, isStill }: Pick<FrameInput, 'now' | 'isStill'>,
 ): Pick<Sprite, 'glide'> & { at: ReturnType<typeof pointAlong> } {
   const travels = mark.phase === 'travels';
-  const at = pointAlong(line, lengthOf(line) * (travels && isStill ? 0.5 : shareAt(mark, now)));
+  const at = pointAlong(line, lengthOf(line) * (travels && isStill ? 0.5 : routeShareAt(mark, now)));
   return travels && !isStill ? { at, glide: { mark, line } } : { at };
 }

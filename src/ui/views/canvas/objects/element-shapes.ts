@@ -5,7 +5,7 @@ import { refName } from '../../../state/rows.ts';
 import { objectElements } from './object-boxes.ts';
 import type { ObjectShape } from './view-shapes.ts';
 
-const isPaint = (colour: string): boolean => /^rgb\(/.test(colour);
+const isOpaqueColour = (colour: string): boolean => /^rgb\(/.test(colour);
 const LABEL_SIZE = 14;
 /** A narrower shape is animated without its name. */
 const MIN_LABELLED_WIDTH = 56;
@@ -24,10 +24,10 @@ export function elementShapes(): ObjectShape[] {
       ref,
       box,
       radius: isTask ? 6 : 10,
-      fill: isPaint(fill) ? fill : palette.card,
-      edge: isPaint(edge) ? edge : palette.nodeEdge,
+      fill: isOpaqueColour(fill) ? fill : palette.card,
+      edge: isOpaqueColour(edge) ? edge : palette.nodeEdge,
       label: box.w >= MIN_LABELLED_WIDTH && box.h > LABEL_SIZE ? refName(snapshot, ref) : '',
-      ink: isPaint(style.color) ? style.color : palette.t1,
+      ink: isOpaqueColour(style.color) ? style.color : palette.t1,
       size: LABEL_SIZE,
       at: { x: 8, y: 22 },
     };

@@ -1,9 +1,9 @@
 /** Finds the tooltip at the pointer: from `data-flight` for a moving message or request, and else from `data-hint`. */
 import { t } from '@lingui/core/macro';
 import type { HintFinder } from '../../../components/pointer-tooltip.tsx';
-import type { MessageKind } from '../marks/message-looks.ts';
+import type { MessageKind } from '../marks/message-styles.ts';
 
-const FLIGHTS: Record<string, string> = {
+const FLIGHT_HINTS: Record<string, string> = {
   heartbeat: t`A Raft heartbeat between the leader and a follower`,
   entries: t`Raft replication: the leader copies changes to the other managers`,
   vote: t`A message of a leader election`,
@@ -18,17 +18,17 @@ const FLIGHTS: Record<string, string> = {
 } satisfies Record<MessageKind, string> & Record<string, string>;
 
 /** The pointer hits an element from this many pixels away. */
-const REACH = 6;
+const HIT_DISTANCE = 6;
 
 export const markHint: HintFinder = (target, at) => {
-  const own = target.closest('[data-hint]');
+  const hinted = target.closest('[data-hint]');
   const stage = target.closest('#stage');
-  if (!at || !stage || target.closest('button, [data-tool-panel]')) return hintOf(own);
+  if (!at || !stage || target.closest('button, [data-tool-panel]')) return hintOf(hinted);
   const near = (selector: string): Element[] =>
     [...stage.querySelectorAll(selector)].filter((mark) => isNear(mark, at) && isVisible(mark));
   const flight = near('[data-flight]').at(-1)?.getAttribute('data-flight');
-  if (flight) return FLIGHTS[flight];
-  return hintOf(own ?? near('path[data-hint]').findLast((line) => passesBy(line as SVGPathElement, at)));
+  if (flight) return FLIGHT_HINTS[flight];
+  return hintOf(hinted ?? near('path[data-hint]').findLast((line) => passesBy(line as SVGPathElement, at)));
 };
 
 const hintOf = (mark: Element | null | undefined): string | undefined => mark?.getAttribute('data-hint') ?? undefined;
@@ -37,14 +37,14 @@ const isVisible = (mark: Element): boolean => getComputedStyle(mark).visibility 
 
 function isNear(mark: Element, { x, y }: DOMPoint): boolean {
   const { left, right, top, bottom } = mark.getBoundingClientRect();
-  return x > left - REACH && x < right + REACH && y > top - REACH && y < bottom + REACH;
+  return x > left - HIT_DISTANCE && x < right + HIT_DISTANCE && y > top - HIT_DISTANCE && y < bottom + HIT_DISTANCE;
 }
 
 function passesBy(line: SVGPathElement, at: DOMPoint): boolean {
   const { x, y } = at.matrixTransform(line.getScreenCTM()?.inverse());
-  for (let along = 0, length = line.getTotalLength(); along <= length; along += REACH) {
+  for (let along = 0, length = line.getTotalLength(); along <= length; along += HIT_DISTANCE) {
     const point = line.getPointAtLength(along);
-    if (Math.hypot(point.x - x, point.y - y) <= REACH) return true;
+    if (Math.hypot(point.x - x, point.y - y) <= HIT_DISTANCE) return true;
   }
   return false;
 }

@@ -56,8 +56,8 @@ const MEASURE_INTERVAL_MS = 150;
 export function watchObjectBoxes(listener: (boxes: ObjectBoxes) => void): () => void {
   // Measuring waits for the frame, in which React has drawn the change.
   const report = new FrameTask(() => listener(objectBoxes()));
-  const later = throttled(report.request, MEASURE_INTERVAL_MS);
-  const measure = (): void => later(undefined);
+  const reportThrottled = throttled(report.request, MEASURE_INTERVAL_MS);
+  const measure = (): void => reportThrottled(undefined);
   const stage = document.getElementById('stage');
   const resizes = new ResizeObserver(measure);
   const mutations = new MutationObserver(measure);
@@ -75,7 +75,7 @@ export function watchObjectBoxes(listener: (boxes: ObjectBoxes) => void): () => 
     stage?.removeEventListener('scroll', measure, true);
     stage?.removeEventListener('transitionend', measure);
     for (const unsubscribe of subscriptions) unsubscribe();
-    later.cancel();
+    reportThrottled.cancel();
     report.cancel();
   };
 }

@@ -48,7 +48,7 @@ export function unknownNameText(snapshot: Snapshot, flow: FlowView): string {
   const owner = serviceNamed(snapshot, flow);
   if (!owner && snapshot.services.some(({ name }) => name === host.replace(/\.\d+$/, '')))
     return t`The name ${host} was not found. By default, a task's short name is no DNS name; use that of its service.`;
-  if (!owner && host.includes('.') && sender && isShutIn(sender))
+  if (!owner && host.includes('.') && sender && isInternalOnly(sender))
     return t`The name ${host} was not found. The client is only on internal networks, and has no route to the outside.`;
   if (!owner && snapshot.quorum)
     return t`The name ${host} was not found, and no service has that name now. The name of a container or an alias resolves only on a shared user-defined network, and while the container runs.`;
@@ -61,21 +61,22 @@ export function unknownNameText(snapshot: Snapshot, flow: FlowView): string {
   ];
   const servers = endpoints.filter((one) => one.service === owner.id);
   if (servers.length === 0) return t`No container of ${service} is running, and without one it has no DNS name.`;
-  const [own, theirs] = [overlaysOf(snapshot, [sender]), overlaysOf(snapshot, servers)];
-  const network = own.find((name) => theirs.includes(name));
+  const [clientOverlays, serviceOverlays] = [overlaysOf(snapshot, [sender]), overlaysOf(snapshot, servers)];
+  const network = clientOverlays.find((name) => serviceOverlays.includes(name));
   if (network && !servers.some(({ binding }) => binding === 'enabled'))
     return t`The tasks of ${service} are still starting or being stopped, so it has no DNS name.`;
   if (network)
     return t`The name ${host} was not found at that time. It resolves only while ${client} shares a network with ${service}, and ${node} knows a running task through gossip.`;
-  const [clientNetworks, serviceNetworks] = [own.join(', '), theirs.join(', ')];
-  if (theirs.length === 0) return t`The tasks of ${service} are on no network on which ${client} could look them up.`;
-  return own.length === 0
+  const [clientNetworks, serviceNetworks] = [clientOverlays.join(', '), serviceOverlays.join(', ')];
+  if (serviceOverlays.length === 0)
+    return t`The tasks of ${service} are on no network on which ${client} could look them up.`;
+  return clientOverlays.length === 0
     ? t`${service} is on ${serviceNetworks}, but ${client} is on no overlay network with DNS names. Names resolve only within a shared network.`
     : t`${service} is on ${serviceNetworks}, but ${client} is on ${clientNetworks}. Names resolve only within a shared network.`;
 }
 
 /** Returns true if all its networks are internal. Any other overlay adds an interface on the gateway bridge. */
-const isShutIn = ({ interfaces }: EndpointView): boolean =>
+const isInternalOnly = ({ interfaces }: EndpointView): boolean =>
   interfaces.length > 0 && interfaces.every(({ kind }) => kind === 'overlay');
 
 /** Leaves out the ingress network, which has no DNS names. */

@@ -17,9 +17,7 @@ import { useServiceHue } from '../backends/service-hue.ts';
 import type { Size } from '../element-size.ts';
 import { lengthOf, type Polyline, pathOf, withArrowhead } from '../geometry.ts';
 import { useHueStyle } from '../hue-style.ts';
-import { labelCourse } from './label-course.ts';
-import { StepAddresses } from './step-addresses.tsx';
-import { packetLabel, placeName } from './step-labels.ts';
+import { labelPlacement } from './label-placement.ts';
 import {
   boxAround,
   hasNumber,
@@ -27,12 +25,14 @@ import {
   NUMBER_SIZE,
   packetShare,
   pointAt,
-  type TrailSetting,
+  type TrailOptions,
   trailOf,
-} from './story-marks.ts';
+} from './request-trail.ts';
+import { StepAddresses } from './step-addresses.tsx';
+import { packetLabel, placeName } from './step-labels.ts';
 import './request-layer.css';
 
-interface Props extends TrailSetting {
+interface Props extends TrailOptions {
   followed: Followed;
   lineOf: LineOf;
   /** The size of the positioned element that the lines refer to. The label stays within it. */
@@ -51,12 +51,13 @@ export default function RequestLayer(props: Props): JSX.Element {
   const trail = trailOf(story, index, lineOf, props);
   const line = step.kind === 'recap' ? [] : lineOf(step);
   // The way by which the packet has come stands out from the earlier calls and attempts.
-  const firstOwn =
+  const attemptStart =
     story.steps.findLastIndex(
       ({ kind, exchange }, at) => at < index && exchange === step.exchange && (kind === 'send' || kind === 'drop'),
     ) + 1;
   const isEarlier = (number: number): true | undefined =>
-    (step.kind !== 'recap' && (number <= firstOwn || story.steps[number - 1]!.exchange !== step.exchange)) || undefined;
+    (step.kind !== 'recap' && (number <= attemptStart || story.steps[number - 1]!.exchange !== step.exchange)) ||
+    undefined;
   const numbers = trail.map(({ numberAt }) => boxAround(numberAt, NUMBER_SIZE));
   const dropText = (number: number): string =>
     story.steps.slice(number).some((one) => hasNumber(one) && one.exchange === story.steps[number - 1]!.exchange)
@@ -104,36 +105,36 @@ function Packet({
   const packet = useRef<HTMLButtonElement>(null);
   const covered = useRef<SVGPathElement>(null);
   const dot = useRef<SVGGElement>(null);
-  const stem = useRef<SVGPathElement>(null);
+  const leaderLine = useRef<SVGPathElement>(null);
   const isDrop = step.kind === 'drop';
   useLayoutEffect(() => {
     const { offsetWidth: width, offsetHeight: height, style } = packet.current!;
     const end = restAt?.(step);
     const rest = packetShare(step, stopOf(step), end);
     const cross = isDrop ? [boxAround(pointAt(line, rest), 2 * PACKET_RADIUS)] : [];
-    const labelAt = labelCourse(line, rest, { width, height }, { size, ends: [...ends, ...cross], obstacles });
+    const labelAt = labelPlacement(line, rest, { width, height }, { size, ends: [...ends, ...cross], obstacles });
     return onStoryTime((ms) => {
       const share = isStill ? rest : packetShare(step, ms, end);
       const { x, y } = pointAt(line, share);
       const { box, anchor } = labelAt(share);
       style.translate = `${Math.round(box.x)}px ${Math.round(box.y)}px`;
       covered.current?.setAttribute('stroke-dasharray', `${share} 1`);
-      stem.current?.setAttribute('d', pathOf([anchor, { x: box.x + width / 2, y: box.y + height / 2 }]));
+      leaderLine.current?.setAttribute('d', pathOf([anchor, { x: box.x + width / 2, y: box.y + height / 2 }]));
       dot.current?.setAttribute('transform', `translate(${x} ${y})`);
       dot.current?.toggleAttribute('data-dropped', isDrop && share === rest);
     });
   });
-  const whole = [...line, ...onward];
+  const fullLine = [...line, ...onward];
   const last = step.way.at(-1)!;
-  const means = label.tunnel || (last.is === 'balancer' && placeName(last, snapshot));
+  const via = label.tunnel || (last.is === 'balancer' && placeName(last, snapshot));
   return (
     <>
       <svg aria-hidden="true" {...size}>
         <path data-way="ahead" d={pathOf(line)} />
         <path data-way="onward" d={pathOf(onward)} />
         <path ref={covered} data-way="covered" d={pathOf(line)} pathLength={1} />
-        {!isDrop && lengthOf(whole) > 0 && <path data-way="arrow" d={pathOf(withArrowhead(whole).slice(-4))} />}
-        <path ref={stem} strokeWidth={1} />
+        {!isDrop && lengthOf(fullLine) > 0 && <path data-way="arrow" d={pathOf(withArrowhead(fullLine).slice(-4))} />}
+        <path ref={leaderLine} strokeWidth={1} />
       </svg>
       <svg aria-hidden="true" data-packet-dot style={colours} {...size}>
         <g ref={dot}>
@@ -155,7 +156,7 @@ function Packet({
         }}
       >
         <span data-step-number={step.kind}>{index + 1}</span> <span>{`${label.sender} → ${label.receiver}`}</span>{' '}
-        <b>{label.content}</b> <small>{[label.network, means].filter(Boolean).join(', ')}</small>
+        <b>{label.content}</b> <small>{[label.network, via].filter(Boolean).join(', ')}</small>
       </button>
       {anchor && (
         <AnchoredPopover anchor={anchor} title={t`The packet's addresses`} onClose={() => setAnchor(null)}>

@@ -16,33 +16,33 @@ export const endName = ({ ref, name, machine }: RouteTask): string =>
   ref.startsWith('task:') && machine ? taskName(name, machine) : name;
 
 /** Formats an address with its owner or, if it has none now, its former one. `from` is the caller's node. */
-export function ownedAddress(snapshot: Snapshot, address: string, from: string | null): string {
+export function addressWithOwner(snapshot: Snapshot, address: string, from: string | null): string {
   const owners = ownersOf(snapshot, address, from);
   return addressName(address, owners?.now ? { ...owners, before: null } : owners);
 }
 
 /** Returns the dialled name as it is, and an address with its owner. */
 export const hostName = (snapshot: Snapshot, { origin, target }: Pick<FlowView, 'origin' | 'target'>): string =>
-  ownedAddress(snapshot, target.host, origin.kind === 'outside' ? null : origin.machine);
+  addressWithOwner(snapshot, target.host, origin.kind === 'outside' ? null : origin.machine);
 
 /** Names a container together with its node, even if it has a number. */
-export const placedName = ({ container, machine }: HopEnd, { services }: Snapshot): string =>
+export const nameWithNode = ({ container, machine }: HopEnd, { services }: Snapshot): string =>
   onNode(shortener(services, 0)(withoutIds(container)), machine);
 
 /** Lists proxies by name, and several tasks of one service by their number. */
 export function proxyList(proxies: readonly HopEnd[], { services }: Snapshot): string {
   const shorten = shortener(services, 0);
   return shortList(
-    [...groupBy(proxies, ({ workload }) => workload.id).values()].map((own) => {
-      const [count, service] = [own.length, shorten(own[0]!.workload.name)];
-      return count > 1 ? t`${count} tasks of ${service}` : containerTitle(own[0]!, shorten);
+    [...groupBy(proxies, ({ workload }) => workload.id).values()].map((ofWorkload) => {
+      const [count, service] = [ofWorkload.length, shorten(ofWorkload[0]!.workload.name)];
+      return count > 1 ? t`${count} tasks of ${service}` : containerTitle(ofWorkload[0]!, shorten);
     }),
   );
 }
 
 /** Says which proxies a request went through. `relay` ends with the container that answered. */
 export function relayText(relay: readonly HopEnd[], snapshot: Snapshot): string {
-  const proxies = shortList(relay.slice(0, -1).map((one) => placedName(one, snapshot)));
+  const proxies = shortList(relay.slice(0, -1).map((one) => nameWithNode(one, snapshot)));
   return plural(relay.length - 1, {
     one: `The request went through the proxy ${proxies}.`,
     other: `The request went through the proxies ${proxies}.`,

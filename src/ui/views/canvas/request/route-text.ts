@@ -17,10 +17,10 @@ import { hopRuleText } from '../../../narration/hop-rule.ts';
 import { machineNamed } from '../../../state/rows.ts';
 import type { Shorten } from '../task-names.ts';
 import { closedPortText, unknownNameText } from './absent-target.ts';
-import { endName, hostName, ownedAddress } from './request-names.ts';
+import { addressWithOwner, endName, hostName } from './request-names.ts';
 
 /** The hops of a long conversation are not all recorded, so a higher count could be too low. */
-const MOST_MESSAGES = 4;
+const MAX_COUNTED_MESSAGES = 4;
 
 export interface RouteText {
   /** The outcome in a few words. */
@@ -44,7 +44,7 @@ export function routeText(snapshot: Snapshot, route: Route, caller: string | nul
   const server = serverName(snapshot, route);
   const container = route.delivery?.container;
   const isGone = container && !snapshot.network?.endpoints.some((one) => one.container === container);
-  if (isGone && messagesOf(flow) > 1 && hasEnded(flow) && !flow.serverError)
+  if (isGone && messageCount(flow) > 1 && hasEnded(flow) && !flow.serverError)
     return {
       lead: t`The connection to ${server} has ended.`,
       explanation: retryText(route) ?? pathText(snapshot, route, caller),
@@ -67,15 +67,15 @@ export const keptConnectionText = (): string =>
 
 export const badAnswerText = (server: string): string => t`${server} answered, but not with the expected page.`;
 
-const messagesOf = ({ hops, target }: FlowView): number =>
+const messageCount = ({ hops, target }: FlowView): number =>
   target.protocol === 'tcp'
     ? hops.filter(({ way, room, result }) => way === 'out' && room === 'app' && result !== 'dropped').length
     : 0;
 
 /** Labels both ends of a path: with its message count, or the source address on each side of a published port. */
 export function endNotes({ flow, via, attempt, delivery }: Route): { client: string; task: string } | null {
-  const messages = messagesOf(flow);
-  const count = messages > MOST_MESSAGES ? `${MOST_MESSAGES}+` : messages;
+  const messages = messageCount(flow);
+  const count = messages > MAX_COUNTED_MESSAGES ? `${MAX_COUNTED_MESSAGES}+` : messages;
   if (messages > 1)
     return {
       client: hasEnded(flow) ? t`connection closed` : t`connection open`,
@@ -150,7 +150,7 @@ function silentFailureText(snapshot: Snapshot, route: Route): string {
 /** Explains why a packet was dropped at this hop. */
 export function dropText(snapshot: Snapshot, { flow, entry, task }: Route, hop: Hop): string {
   const port = portOf(hop.before.dst) || String(flow.target.port);
-  const address = ownedAddress(snapshot, addressOf(hop.before.dst), hop.machine);
+  const address = addressWithOwner(snapshot, addressOf(hop.before.dst), hop.machine);
   const node = nodeName(hop);
   const cause = hop.detailCode ? causeText(snapshot, hop.detailCode) : '';
   const { code } = hop.ruleCode;
@@ -175,7 +175,7 @@ export function dropText(snapshot: Snapshot, { flow, entry, task }: Route, hop: 
       return cause || t`A firewall on ${node} rejected the connection.`;
     case 'not on this network':
       if (code === 'icc-disabled' || (code === 'unroutable' && !cause)) return hopRuleText(hop.ruleCode);
-      return apartText(hostName(snapshot, flow));
+      return noSharedNetworkText(hostName(snapshot, flow));
     case 'no such address':
       if (code === 'address-gone' || code === 'container-gone')
         return t`It reached ${node}, but no container there had the address ${address} any more.`;
@@ -202,7 +202,7 @@ export function dropText(snapshot: Snapshot, { flow, entry, task }: Route, hop: 
   }
 }
 
-const apartText = (host: string): string => t`The client shared no network with ${host}.`;
+const noSharedNetworkText = (host: string): string => t`The client shared no network with ${host}.`;
 
 /** Explains a drop, prefixed with "At that time" unless the fault is known to persist. */
 export function causeText(snapshot: Snapshot, detail: DropDetail): string {

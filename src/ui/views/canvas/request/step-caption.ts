@@ -25,12 +25,12 @@ import type { Exchange, Handshake, Place, RequestStep } from '../../../../protoc
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { type Followed, followedAt } from '../../../state/followed.ts';
 import { shortener } from '../task-names.ts';
-import { endName, hostName, ownedAddress, placedName, proxyList, relayText } from './request-names.ts';
+import { addressWithOwner, endName, hostName, nameWithNode, proxyList, relayText } from './request-names.ts';
 import { badAnswerText, dropText, keptConnectionText, routeText } from './route-text.ts';
-import { answerText, dropIn, isInferred, lookupOf, placeName } from './step-labels.ts';
+import { answerText, droppingHop, isInferred, lookupOf, placeName } from './step-labels.ts';
 
 /** The owners of more addresses would not fit a caption. */
-const MOST_OWNERS = 3;
+const MAX_NAMED_OWNERS = 3;
 
 export function stepCaption(followed: Followed, snapshot: Snapshot): CaptionText {
   const { step } = followed;
@@ -59,7 +59,7 @@ export function stepCaption(followed: Followed, snapshot: Snapshot): CaptionText
         t`It keeps repeating its query, and now gets a new answer.`,
       );
     case 'drop':
-      return { ...captionLines(dropLead(followed, snapshot), reasonText(followed, snapshot)), isAlarming: true };
+      return { ...captionLines(dropHeadline(followed, snapshot), reasonText(followed, snapshot)), isAlarming: true };
     case 'recap':
       return recapText(followed, snapshot);
   }
@@ -69,14 +69,14 @@ const hasWaited = ({ story, exchange: { cause, began } }: Followed): boolean =>
   began.at > (story.exchanges[cause ?? 0]!.delivered?.at ?? began.at);
 
 /** Names a sender or receiver for a caption, which has more space than the packet's label. */
-function nameOfPlace(place: Place, snapshot: Snapshot): string {
+function captionName(place: Place, snapshot: Snapshot): string {
   const name = placeName(place, snapshot);
   return place.is === 'container' ? endName({ ...place, name }) : name;
 }
 
 const endsOf = ({ step: { sender, receiver }, exchange }: Followed, snapshot: Snapshot): [string, string] => [
-  nameOfPlace(sender, snapshot),
-  receiver ? nameOfPlace(receiver, snapshot) : hostName(snapshot, exchange.flow),
+  captionName(sender, snapshot),
+  receiver ? captionName(receiver, snapshot) : hostName(snapshot, exchange.flow),
 ];
 
 const spanText = (span: Micros): string =>
@@ -109,9 +109,9 @@ export function lookupText(caller: string, hop: Hop, snapshot: Snapshot): Captio
   const { name, isVip, ...found } = lookupOf(hop, snapshot);
   const { answer = [], machine } = hop;
   const addresses =
-    isVip || answer.length > MOST_OWNERS
+    isVip || answer.length > MAX_NAMED_OWNERS
       ? found.addresses
-      : answer.map((address) => ownedAddress(snapshot, address, machine)).join(', ');
+      : answer.map((address) => addressWithOwner(snapshot, address, machine)).join(', ');
   const lead = t`${caller} looks up the name ${name}.`;
   if (isVip && hop.answer!.length > 1)
     return captionLines(lead, t`Several services share that name, so Docker's DNS answers with ${addresses}.`);
@@ -144,7 +144,7 @@ function sendText(followed: Followed, snapshot: Snapshot): CaptionText {
       t`The ping ends at the load balancer.`,
       t`It answers for the virtual IP, so this says nothing about the tasks.`,
     );
-  const way = retryText(followed) || cpuText(exchange) || wayText(followed);
+  const way = retryText(followed) || cpuText(exchange) || transportText(followed);
   if (step.exchange === 0)
     return captionLines(t`The request reaches ${receiver}.`, skipsBalancer(exchange) ? keptConnectionText() : '', way);
   if (exchange.rule) return captionLines(t`${sender} calls ${receiver}.`, ruleText(exchange.rule), way);
@@ -164,8 +164,8 @@ function sendText(followed: Followed, snapshot: Snapshot): CaptionText {
   const isRepeated =
     before?.kind === 'send' &&
     before.receiver &&
-    nameOfPlace(before.sender, snapshot) === sender &&
-    nameOfPlace(before.receiver, snapshot) === receiver;
+    captionName(before.sender, snapshot) === sender &&
+    captionName(before.receiver, snapshot) === receiver;
   return captionLines(isRepeated ? t`${sender} calls ${receiver} again.` : t`${sender} calls ${receiver}.`, way);
 }
 
@@ -175,8 +175,8 @@ const skipsBalancer = ({ reused, flow }: Exchange): boolean =>
 /** Traefik quotes with backticks, which would end the caption's code span. */
 const asCode = (rule: string): string => rule.replaceAll('`', '"');
 
-function ruleText(written: string): string {
-  const rule = asCode(written);
+function ruleText(ruleSource: string): string {
+  const rule = asCode(ruleSource);
   return t`The proxy's rule \`${rule}\` has matched.`;
 }
 
@@ -207,17 +207,17 @@ function delayText(exchanges: readonly Exchange[], index: number, snapshot: Snap
   if (!cpu || !server) return '';
   const took = (ended?.at ?? flow.endedAt ?? Infinity) - began.at;
   if (cpu.isDone && own.reduce((total, one) => total + spent(one), 0) < took / 2) return '';
-  const [name, waited, computed] = [nameOfPlace(server, snapshot), spanText(cpu.waited), spanText(cpu.computed)];
+  const [name, waited, computed] = [captionName(server, snapshot), spanText(cpu.waited), spanText(cpu.computed)];
   if (cpu.waited === 0) return t`${name} computed for ${computed}.`;
   return cpu.computed > 0
     ? t`It waited ${waited} in the queue of ${name}, which then computed for ${computed}.`
     : t`${name} is overloaded: after ${waited}, the request was still in its queue.`;
 }
 
-function wayText({ step }: Followed): string {
+function transportText({ step }: Followed): string {
   const { tunnel, network, receiver, explainsTunnel } = step;
-  if (dropIn(step)?.reason === 'overloaded') return t`The queue was full at first, so TCP tried again.`;
-  if (dropIn(step)) return t`A packet was lost on the way, and TCP sent it again.`;
+  if (droppingHop(step)?.reason === 'overloaded') return t`The queue was full at first, so TCP tried again.`;
+  if (droppingHop(step)) return t`A packet was lost on the way, and TCP sent it again.`;
   if (network === null) return t`It uses no overlay network.`;
   if (!tunnel) {
     const node = receiver && 'machine' in receiver ? receiver.machine : '';
@@ -267,9 +267,9 @@ function replyText({ step, exchange }: Followed, sender: string, receiver: strin
   return captionLines(exchange.ended?.status ? t`${sender} answers with ${answer}.` : t`${sender} answers.`, back);
 }
 
-function dropLead(followed: Followed, snapshot: Snapshot): string {
+function dropHeadline(followed: Followed, snapshot: Snapshot): string {
   const [sender, receiver] = endsOf(followed, snapshot);
-  const drop = dropIn(followed.step);
+  const drop = droppingHop(followed.step);
   if (!drop) return t`No answer comes from ${receiver}.`;
   if (drop.reason === 'overloaded') return t`The queue of ${receiver} is full.`;
   if (drop.room === 'resolver') return t`${sender} gets no address for ${receiver}.`;
@@ -278,7 +278,7 @@ function dropLead(followed: Followed, snapshot: Snapshot): string {
 }
 
 function reasonText({ story, step, exchange: { flow, server } }: Followed, snapshot: Snapshot): string {
-  const drop = dropIn(step);
+  const drop = droppingHop(step);
   const hops = drop ? flow.hops.filter((hop) => hop.step <= drop.step) : flow.hops;
   const route = routeOf(snapshot, { ...flow, hops });
   const known = { ...route, task: route.task ?? server };
@@ -303,7 +303,7 @@ function recapText({ story }: Followed, snapshot: Snapshot): CaptionText {
     };
   if (request.kind === 'lookup') return stepCaption(followedAt(story, 0), snapshot);
   const { relay } = request;
-  const first = server ? nameOfPlace(server, snapshot) : hostName(snapshot, flow);
+  const first = server ? captionName(server, snapshot) : hostName(snapshot, flow);
   const relayed = (relay ?? []).map((one) => containerTitle(one, shortener(snapshot.services, 0)));
   const name = relayed.at(-1) ?? first;
   if (failsHandshake(request) || request.isNotHttp || isProbe(request))
@@ -326,7 +326,7 @@ function recapText({ story }: Followed, snapshot: Snapshot): CaptionText {
   }
   const reached = steps.flatMap(({ kind, receiver, exchange }) =>
     exchange > 0 && kind !== 'reply' && kind !== 'drop' && kind !== 'balance' && receiver
-      ? nameOfPlace(receiver, snapshot)
+      ? captionName(receiver, snapshot)
       : [],
   );
   const others = shortList([...new Set(reached)].filter((one) => !relayed.includes(one)));
@@ -341,11 +341,16 @@ function recapText({ story }: Followed, snapshot: Snapshot): CaptionText {
   };
 }
 
-function othersText(others: string, relay: Exchange['relay'], written: string | undefined, snapshot: Snapshot): string {
+function othersText(
+  others: string,
+  relay: Exchange['relay'],
+  ruleSource: string | undefined,
+  snapshot: Snapshot,
+): string {
   if (!relay) return others && t`The request also involved ${others}.`;
   const proxies = proxyList(relay.slice(0, -1), snapshot);
-  if (written && relay.length === 2 && !others) {
-    const [proxy, rule] = [placedName(relay[0]!, snapshot), asCode(written)];
+  if (ruleSource && relay.length === 2 && !others) {
+    const [proxy, rule] = [nameWithNode(relay[0]!, snapshot), asCode(ruleSource)];
     return t`The request went through the proxy ${proxy}, whose rule \`${rule}\` has matched.`;
   }
   return others ? t`The request went through ${proxies}, and also involved ${others}.` : relayText(relay, snapshot);

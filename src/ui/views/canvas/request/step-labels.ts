@@ -10,7 +10,7 @@ import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import type { Followed } from '../../../state/followed.ts';
 import { shortener } from '../task-names.ts';
 
-const LONGEST_CONTENT = 26;
+const MAX_CONTENT_LENGTH = 26;
 
 export function placeName(place: Place, { services }: Snapshot): string {
   if (place.is === 'container') return shortener(services, 0)(place.name);
@@ -22,7 +22,8 @@ export function placeName(place: Place, { services }: Snapshot): string {
   return place.is === 'client' ? t`Client` : t`Internet`;
 }
 
-export const dropIn = ({ hops }: RequestStep): Hop | undefined => hops.findLast(({ result }) => result === 'dropped');
+export const droppingHop = ({ hops }: RequestStep): Hop | undefined =>
+  hops.findLast(({ result }) => result === 'dropped');
 
 /** The name that a resolver's hop was asked for, and what it answered. */
 export function lookupOf(
@@ -36,8 +37,8 @@ export function lookupOf(
   };
 }
 
-const cut = (text: string): string =>
-  text.length > LONGEST_CONTENT ? `${text.slice(0, LONGEST_CONTENT - 1).trimEnd()}…` : text;
+const truncated = (text: string): string =>
+  text.length > MAX_CONTENT_LENGTH ? `${text.slice(0, MAX_CONTENT_LENGTH - 1).trimEnd()}…` : text;
 
 export const isInferred = ({ cause, caller, flow: { target } }: Exchange, { inferredCalls = [] }: Snapshot): boolean =>
   cause !== null &&
@@ -45,7 +46,7 @@ export const isInferred = ({ cause, caller, flow: { target } }: Exchange, { infe
   inferredCalls.some(({ from, host, port }) => from === caller.service && host === target.host && port === target.port);
 
 /** Summarises a call, such as `SELECT … FROM votes`. Values are left out, because they can be long or private. */
-export function questionText(exchange: Exchange): string {
+export function querySummary(exchange: Exchange): string {
   const { protocol, port } = exchange.flow.target;
   if (protocol === 'icmp') return 'ping';
   // The statements before the last only prepare it.
@@ -55,7 +56,7 @@ export function questionText(exchange: Exchange): string {
   const table = /^SELECT .*?\b(FROM \w+)/is.exec(command)?.[1];
   const start = /^(?:AUTH\b|(?:INSERT INTO|DELETE FROM|[A-Z]{3,}\b)(?: [\w/.:-]+)?)/.exec(command)?.[0];
   const select = /^SELECT COUNT\(/i.test(command) ? 'SELECT COUNT' : 'SELECT';
-  return cut(table ? `${select} … ${table}` : (start ?? `${protocol.toUpperCase()} ${port}`));
+  return truncated(table ? `${select} … ${table}` : (start ?? `${protocol.toUpperCase()} ${port}`));
 }
 
 export function answerText(exchange: Exchange): string {
@@ -118,19 +119,19 @@ function networkText(step: RequestStep): string {
 function contentOf(step: RequestStep, exchange: Exchange, snapshot: Snapshot): string {
   if (step.kind === 'lookup') {
     const { name, addresses, isVip } = lookupOf(step.hops[0]!, snapshot);
-    return `${cut(name)} = ${isVip ? 'VIP ' : ''}${addresses}`;
+    return `${truncated(name)} = ${isVip ? 'VIP ' : ''}${addresses}`;
   }
   if (step.kind === 'drop') {
-    const { reason, detailCode: detail } = dropIn(step) ?? {};
+    const { reason, detailCode: detail } = droppingHop(step) ?? {};
     if (reason && detail?.code === 'port-closed')
       return `✕ ${dropReasonText(reason)}: ${detail.port}/${detail.protocol}`;
-    const name = reason === 'name not found' ? `${cut(exchange.flow.target.host)}: ` : '';
+    const name = reason === 'name not found' ? `${truncated(exchange.flow.target.host)}: ` : '';
     return `✕ ${name}${reason ? dropReasonText(reason) : t`no reply`}`;
   }
   if (step.kind === 'handover') return t`queued item`;
   if (step.kind === 'poll') return t`new result`;
   if (step.kind === 'reply') return answerText(exchange);
-  return isInferred(exchange, snapshot) ? t`inferred call` : questionText(exchange);
+  return isInferred(exchange, snapshot) ? t`inferred call` : querySummary(exchange);
 }
 
 /** Returns a step's label for the timeline, and a shorter alternative. */

@@ -11,14 +11,14 @@ import type { HopEnd } from '../../../../protocol/connection-view.ts';
 import { LOOKUP_FLOW, LOOP_FROM, type RequestRef, type TypedRequest } from '../../../../protocol/request-story.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { shortener } from '../task-names.ts';
-import { endName, hostName, placedName, proxyList, relayText } from './request-names.ts';
+import { endName, hostName, nameWithNode, proxyList, relayText } from './request-names.ts';
 import { answeredText, keptConnectionText, routeText } from './route-text.ts';
 import { handshakeText, lookupText, notHttpText } from './step-caption.ts';
 
-const MOST_NAMED = 6;
+const MAX_NAMED = 6;
 
 /** Returns the request itself or, for a loop with failures, the last one that failed. */
-export const mostTelling = ({ ref, run }: TypedRequest): RequestRef =>
+export const requestToExplain = ({ ref, run }: TypedRequest): RequestRef =>
   (run.count >= LOOP_FROM && run.lastFailed) || ref;
 
 export function typedCaption(
@@ -33,7 +33,7 @@ export function typedCaption(
     return lookupText(sender ? containerTitle(sender) : hop.machine, hop, snapshot);
   if (handshake && failsHandshake({ handshake })) return handshakeText(handshake, hostName(snapshot, flow));
   if (run.count >= LOOP_FROM && run.answers.length > 0 && !isNotHttp && flow.target.protocol !== 'icmp')
-    return spreadText(run, snapshot);
+    return distributionText(run, snapshot);
   if (relay) return relayedText(relay, status, snapshot);
   const route = routeOf(snapshot, { ...flow, serverError: status >= 400 ? status : undefined });
   const task = route.task && { ...route.task, name: shorten(route.task.name) };
@@ -66,12 +66,12 @@ function otherSitesText({ delivery }: Route, { machines }: Snapshot): string {
 }
 
 function relayedText(relay: readonly HopEnd[], status: number, snapshot: Snapshot): CaptionText {
-  const [server, error] = [placedName(relay.at(-1)!, snapshot), String(status)];
+  const [server, error] = [nameWithNode(relay.at(-1)!, snapshot), String(status)];
   const lead = status >= 400 ? t`${server} answered with the error ${error}.` : answeredText(server);
   return { ...captionLines(lead, relayText(relay, snapshot)), isAlarming: status >= 400 };
 }
 
-function spreadText(run: TypedRequest['run'], snapshot: Snapshot): CaptionText {
+function distributionText(run: TypedRequest['run'], snapshot: Snapshot): CaptionText {
   const { answers, failed } = run;
   const shorten = shortener(snapshot.services, 0);
   const shares = answers
@@ -82,9 +82,9 @@ function spreadText(run: TypedRequest['run'], snapshot: Snapshot): CaptionText {
       return `${name}\u00a0×${times}`;
     })
     .sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
-  const spread = shares.length > MOST_NAMED ? shortList(shares) : shares.join(', ');
+  const spread = shares.length > MAX_NAMED ? shortList(shares) : shares.join(', ');
   return {
-    ...captionLines(spreadLead(run, snapshot), t`Answers: ${spread}.`, sharingText(run)),
+    ...captionLines(distributionHeadline(run, snapshot), t`Answers: ${spread}.`, sharingText(run)),
     isAlarming: failed > 0,
   };
 }
@@ -98,7 +98,7 @@ function sharingText({ count, reused, relayed }: TypedRequest['run']): string {
   });
 }
 
-function spreadLead({ count, failed, answers, relayed }: TypedRequest['run'], snapshot: Snapshot): string {
+function distributionHeadline({ count, failed, answers, relayed }: TypedRequest['run'], snapshot: Snapshot): string {
   const [proxies, passed] = [proxyList(relayed?.proxies ?? [], snapshot), relayed?.count ?? 0];
   if (failed > 0)
     return relayed

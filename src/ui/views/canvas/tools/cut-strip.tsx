@@ -3,7 +3,7 @@
 import { t } from '@lingui/core/macro';
 import { type JSX, useLayoutEffect } from 'react';
 import { create } from 'zustand';
-import { carryOut } from '../../../actions/effects.ts';
+import { runEffects } from '../../../actions/effects.ts';
 import { restoreEffects } from '../../../actions/link-effects.ts';
 import { Button } from '../../../components/button.tsx';
 import { useIsPhone } from '../../../state/breakpoints.ts';
@@ -19,33 +19,33 @@ export const MAX_ENTRIES = 4;
 
 export function restoreLinks(): void {
   const { snapshot } = useCluster.getState();
-  if (snapshot) carryOut(restoreEffects(snapshot));
+  if (snapshot) runEffects(restoreEffects(snapshot));
 }
 
 /** Returns true while the view draws a partition's borders itself, which then needs no strip. */
-export const useHasWalls = create<boolean>(() => false);
+export const useDrawsPartition = create<boolean>(() => false);
 
-export const noteWalls = (hasWalls: boolean): void => useHasWalls.setState(hasWalls, true);
+export const setDrawsPartition = (drawsPartition: boolean): void => useDrawsPartition.setState(drawsPartition, true);
 
 export function useHasUndrawnCuts(): boolean {
-  const hasWalls = useHasWalls();
-  return useCluster(({ snapshot }) => (snapshot?.links?.length ?? 0) > 0) && !hasWalls;
+  const drawsPartition = useDrawsPartition();
+  return useCluster(({ snapshot }) => (snapshot?.links?.length ?? 0) > 0) && !drawsPartition;
 }
 
 /** Returns the height that the strip covers at the bottom of the view, or 0 while it is not shown. */
 export const useCutStripHeight = create<number>(() => 0);
 
 /** The strip's distance from the lower edge. */
-const BELOW = 4;
+const BOTTOM_GAP = 4;
 
 export default function CutStrip(): JSX.Element {
   const isPhone = useIsPhone();
   const [strip, { height }] = useElementSize<HTMLElement>('border');
   useLayoutEffect(() => {
-    useCutStripHeight.setState(height + BELOW, true);
+    useCutStripHeight.setState(height + BOTTOM_GAP, true);
     return () => useCutStripHeight.setState(0, true);
   }, [height]);
-  const { partitions, odd } = useCluster(({ snapshot }) => cutsOf(snapshot));
+  const { partitions, faultyLinks: odd } = useCluster(({ snapshot }) => cutsOf(snapshot));
   const entries =
     partitions.length > 1
       ? partitions.map(({ letter, machines, verdict, briefly, hasQuorum }) => ({
@@ -54,7 +54,7 @@ export default function CutStrip(): JSX.Element {
           text: (isPhone && briefly[0]) || verdict,
           isGrave: !hasQuorum,
         }))
-      : odd.map(({ number, from, to, both, words }) => ({
+      : odd.map(({ number, from, to, isSymmetric: both, text: words }) => ({
           tag: String(number),
           names: `${from} ${both ? '↔' : '→'} ${to}`,
           text: words,

@@ -16,8 +16,8 @@ const told = (links: LinkView[]) => {
     quorum: null,
     links,
   } as unknown as Snapshot);
-  const odd = cuts.odd.map(
-    ({ number, from, to, both: isBoth, words }) => `${number} ${from}${isBoth ? '↔' : '→'}${to} ${words}`,
+  const odd = cuts.faultyLinks.map(
+    ({ number, from, to, isSymmetric: isBoth, text: words }) => `${number} ${from}${isBoth ? '↔' : '→'}${to} ${words}`,
   );
   return [...cuts.partitions.map(({ letter, machines }) => `${letter} ${machines.join('+')}`), ...odd];
 };

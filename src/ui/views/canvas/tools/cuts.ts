@@ -9,23 +9,23 @@ export interface Cuts {
   /** The letter of each node's partition, by host name. Empty unless there are several. */
   letters: ReadonlyMap<string, string>;
   /** The affected links that the partitions do not account for. */
-  odd: readonly OddLink[];
+  faultyLinks: readonly FaultyLink[];
 }
 
-export interface OddLink {
+export interface FaultyLink {
   /** Also shown on the link's two nodes. */
   number: number;
   from: string;
   to: string;
   /** The other direction is in the same state. */
-  both: boolean;
-  words: string;
+  isSymmetric: boolean;
+  text: string;
 }
 
 /** The map has room for this many partitions side by side. The nodes of more are tagged instead. */
-export const MOST_SIDES = 4;
+export const MAX_SIDES = 4;
 
-const none: Cuts = { partitions: [], letters: new Map(), odd: [] };
+const none: Cuts = { partitions: [], letters: new Map(), faultyLinks: [] };
 const cache = new WeakMap<readonly LinkView[], { key: string; cuts: Cuts }>();
 
 /** Returns the same object until a link, a node's power, a manager or the quorum changes. */
@@ -50,18 +50,18 @@ export function cutsOf(snapshot: Snapshot | null): Cuts {
   const letters = new Map(
     partitions.flatMap(({ letter, machines: names }) => names.map((name) => [name, letter] as const)),
   );
-  const isBetweenIslands = ({ from, to, cut }: LinkView) => cut && letters.get(from) !== letters.get(to);
+  const isBetweenPartitions = ({ from, to, cut }: LinkView) => cut && letters.get(from) !== letters.get(to);
   const cuts: Cuts = {
     partitions,
     letters: partitions.length > 1 ? letters : new Map(),
-    odd: oddLinks(links.filter((link) => !isBetweenIslands(link))),
+    faultyLinks: mergeDirections(links.filter((link) => !isBetweenPartitions(link))),
   };
   cache.set(links, { key, cuts });
   return cuts;
 }
 
 /** Merges the two directions of a link if they are in the same state. */
-function oddLinks(links: readonly LinkView[]): OddLink[] {
+function mergeDirections(links: readonly LinkView[]): FaultyLink[] {
   const texts = new Map(links.map((link) => [`${link.from} ${link.to}`, linkText(link)]));
   const isSymmetric = ({ from, to }: LinkView): boolean => texts.get(`${from} ${to}`) === texts.get(`${to} ${from}`);
   return links
@@ -71,6 +71,6 @@ function oddLinks(links: readonly LinkView[]): OddLink[] {
       from: link.from,
       to: link.to,
       both: isSymmetric(link),
-      words: linkText(link) || t`degraded`,
+      text: linkText(link) || t`degraded`,
     }));
 }

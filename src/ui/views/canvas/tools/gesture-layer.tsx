@@ -4,13 +4,13 @@ import { plural, t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import type { ObjectRef } from '../../../../protocol/events.ts';
 import { Button } from '../../../components/button.tsx';
-import { putToolAway, type Tool } from '../../../state/tools.ts';
+import { deactivateTool, type Tool } from '../../../state/tools.ts';
 import { pathOf } from '../geometry.ts';
 import type { Gesture } from './gesture.ts';
 import { NodeTags, TaggedLine } from './node-tags.tsx';
 import { floatingBar } from './panel-classes.ts';
 import { namesText } from './partitions.ts';
-import { wholeStroke } from './stroke.ts';
+import { completedStroke } from './stroke.ts';
 
 export function GestureLayer({ tool, gesture }: { tool: Tool; gesture: Gesture | null }): JSX.Element {
   return (
@@ -24,7 +24,7 @@ export function GestureLayer({ tool, gesture }: { tool: Tool; gesture: Gesture |
       >
         {gesture?.tool === 'scissors' && (
           <g className="stroke-danger">
-            <path d={pathOf(wholeStroke(gesture.path))} strokeWidth={1.5} strokeDasharray="8 7" />
+            <path d={pathOf(completedStroke(gesture.path))} strokeWidth={1.5} strokeDasharray="8 7" />
             <path d={pathOf(gesture.path)} strokeWidth={3.5} />
           </g>
         )}
@@ -54,7 +54,7 @@ export function GestureLayer({ tool, gesture }: { tool: Tool; gesture: Gesture |
             shortcut="Escape"
             data-tool-panel=""
             className="pointer-events-auto"
-            onClick={putToolAway}
+            onClick={deactivateTool}
           >
             {t`Cancel`}
           </Button>

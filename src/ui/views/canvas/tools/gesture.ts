@@ -5,7 +5,7 @@
 
 import type { ObjectRef } from '../../../../protocol/events.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
-import { carryOut } from '../../../actions/effects.ts';
+import { runEffects } from '../../../actions/effects.ts';
 import { partitionEffects } from '../../../actions/link-effects.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { openForm } from '../../../state/dialog.ts';
@@ -14,7 +14,7 @@ import type { Tool } from '../../../state/tools.ts';
 import { centreOf, distanceTo } from '../geometry.ts';
 import type { ObjectBoxes } from '../objects/object-boxes.ts';
 import { type Partition, partitionsAfter } from './partitions.ts';
-import { isInside, sideOf, wholeStroke } from './stroke.ts';
+import { completedStroke, isInside, sideOf } from './stroke.ts';
 
 export type Gesture = { path: readonly Point[]; boxes: ObjectBoxes } & (
   | {
@@ -57,7 +57,7 @@ export function gestureOf(tool: Tool, path: readonly Point[], boxes: ObjectBoxes
 
 /** Returns the hosts on the stroke's smaller side. Those that the view does not show stay with the larger one. */
 function smallerSide(path: readonly Point[], boxes: ObjectBoxes, { machines }: Snapshot): string[] {
-  const stroke = wholeStroke(path);
+  const stroke = completedStroke(path);
   const sides: [string[], string[]] = [[], []];
   for (const { name } of machines) {
     const box = boxes.get(`machine:${name}`);
@@ -77,5 +77,5 @@ export function finishGesture(gesture: Gesture | TaskDrag): void {
   const { snapshot, pick } = useCluster.getState();
   if (gesture.tool === null) openForm({ kind: 'move', object: gesture.object, to: gesture.to });
   else if (gesture.tool === 'lasso') pick(gesture.refs);
-  else if (snapshot) carryOut(partitionEffects(snapshot, gesture.side));
+  else if (snapshot) runEffects(partitionEffects(snapshot, gesture.side));
 }

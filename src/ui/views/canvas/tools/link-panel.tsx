@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { defaultLink } from '../../../../protocol/snapshot.ts';
-import { carryOut } from '../../../actions/effects.ts';
+import { runEffects } from '../../../actions/effects.ts';
 import {
   type DirectionFault,
   directionEffects,
@@ -19,7 +19,7 @@ import { useCluster } from '../../../state/cluster-store.ts';
 import { chooseLink, type LinkChoice } from '../../../state/tools.ts';
 import { floatingPanel } from './panel-classes.ts';
 
-interface Scale {
+interface SliderSpec {
   field: QualityField;
   name: string;
   /** The slider's values; the first is the default. */
@@ -29,7 +29,7 @@ interface Scale {
 
 const milliseconds = (value: number): string => (value >= 1000 ? `${value / 1000} s` : `${value} ms`);
 const durations = [1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000];
-const scales: readonly Scale[] = [
+const sliders: readonly SliderSpec[] = [
   { field: 'delayMs', name: t`Delay`, stops: [defaultLink.delayMs, ...durations, 5000], text: milliseconds },
   {
     field: 'jitterMs',
@@ -87,11 +87,11 @@ export default function LinkPanel({ link: { from, to } }: { link: LinkChoice }):
           {names.map((name) => name !== from && <option key={name}>{name}</option>)}
         </select>
       </div>
-      {scales.map((scale) => (
-        <QualitySlider key={`${scale.field} ${from} ${to}`} scale={scale} from={from} to={to} />
+      {sliders.map((spec) => (
+        <QualitySlider key={`${spec.field} ${from} ${to}`} scale={spec} from={from} to={to} />
       ))}
-      {to !== null && <Direction from={from} to={to} />}
-      {to !== null && <Direction from={to} to={from} />}
+      {to !== null && <DirectionControls from={from} to={to} />}
+      {to !== null && <DirectionControls from={to} to={from} />}
       <Button onClick={() => reset(from, to)} className="mt-1">{t`Reset`}</Button>
     </section>
   );
@@ -107,7 +107,7 @@ function reset(from: string, to: string | null): void {
     (link) => link.clogged && (isChosen(link.from, link.to) || isChosen(link.to, link.from)),
   );
   const { delayMs, jitterMs, loss } = defaultLink;
-  carryOut([
+  runEffects([
     ...others.flatMap((other) => linkEffects(links, [from, other], false)),
     ...clogged.flatMap((link) => directionEffects('link-unclog', link.from, link.to)),
     ...qualityEffects(snapshot, from, to, { delayMs, jitterMs, loss }),
@@ -116,11 +116,11 @@ function reset(from: string, to: string | null): void {
 
 function apply(field: QualityField, from: string, to: string | null, value: number): void {
   const { snapshot } = useCluster.getState();
-  if (snapshot) carryOut(qualityEffects(snapshot, from, to, { [field]: value }));
+  if (snapshot) runEffects(qualityEffects(snapshot, from, to, { [field]: value }));
 }
 
-function QualitySlider({ scale, from, to }: { scale: Scale } & LinkChoice): JSX.Element {
-  const { field, name, stops, text } = scale;
+function QualitySlider({ scale: spec, from, to }: { scale: SliderSpec } & LinkChoice): JSX.Element {
+  const { field, name, stops, text } = spec;
   const value = useCluster(({ snapshot }) => (snapshot ? qualityOf(snapshot, from, to)[field] : stops[0]!));
   return (
     <div className="flex items-center gap-2">
@@ -137,10 +137,10 @@ function QualitySlider({ scale, from, to }: { scale: Scale } & LinkChoice): JSX.
   );
 }
 
-function Direction({ from, to }: { from: string; to: string }): JSX.Element {
+function DirectionControls({ from, to }: { from: string; to: string }): JSX.Element {
   const link = useCluster(({ snapshot }) => linkBetween(snapshot?.links ?? [], from, to));
   const button = (label: string, kind: DirectionFault, tooltip?: string): JSX.Element => (
-    <Button size="small" tooltip={tooltip} onClick={() => carryOut(directionEffects(kind, from, to))}>
+    <Button size="small" tooltip={tooltip} onClick={() => runEffects(directionEffects(kind, from, to))}>
       {label}
     </Button>
   );

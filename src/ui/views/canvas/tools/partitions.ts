@@ -34,15 +34,15 @@ export function partitionsOf(snapshot: Topology, alsoCut: AlsoCut = () => false)
   );
   const areLinked = (a: string, b: string): boolean =>
     a === b || !(blocked.has(`${a} ${b}`) || blocked.has(`${b} ${a}`) || alsoCut(a, b));
-  const left = new Set(snapshot.machines.filter(({ power }) => power).map(({ name }) => name));
+  const unassigned = new Set(snapshot.machines.filter(({ power }) => power).map(({ name }) => name));
   const partitions: Set<string>[] = [];
-  for (const first of left) {
-    left.delete(first);
+  for (const first of unassigned) {
+    unassigned.delete(first);
     const partition = new Set([first]);
     for (const member of partition) {
-      for (const other of left) {
+      for (const other of unassigned) {
         if (apart(member, other)) continue;
-        left.delete(other);
+        unassigned.delete(other);
         partition.add(other);
       }
     }
@@ -85,30 +85,30 @@ function verdictOf(
     ({ name, raft, troubles }) => partition.has(name) && raft !== null && !troubles?.paused,
   );
   const isListed = (name: string): boolean => quorum.members.some(({ machine }) => machine === name);
-  const own =
+  const representative =
     running.filter(({ isLeader }) => isLeader).sort((a, b) => (b.raft?.term ?? 0) - (a.raft?.term ?? 0))[0] ??
     running.find(({ name }) => isListed(name)) ??
     running[0];
-  const members = own?.raft?.members ?? quorum.members.map(({ machine }) => machine);
-  const leader = own?.isLeader ? own.name : quorum.leader;
+  const members = representative?.raft?.members ?? quorum.members.map(({ machine }) => machine);
+  const leader = representative?.isLeader ? representative.name : quorum.leader;
   const total = members.length;
   const needed = majorityOf(total);
   const present = running.filter(({ name }) => members.includes(name));
   if (present.length === 0) return noManager;
   // Raft is not relayed, so a manager counts only those that it reaches itself.
-  const reachOf = (manager: MachineView): number =>
+  const reachableFrom = (manager: MachineView): number =>
     present.filter(
       (peer) => peer === manager || (areLinked(manager.name, peer.name) && !raftBlockOf(manager, peer, links)),
     ).length;
   const leading = present.find(({ name }) => name === leader);
-  const isLed = leading !== undefined && reachOf(leading) >= needed;
-  const here = isLed ? reachOf(leading) : Math.max(...present.map(reachOf));
+  const keepsLeader = leading !== undefined && reachableFrom(leading) >= needed;
+  const here = keepsLeader ? reachableFrom(leading) : Math.max(...present.map(reachableFrom));
   const briefly = [
     here < needed ? t`${here} of ${total}: no quorum` : t`${here} of ${total}: quorum`,
     `${here}/${total}`,
   ];
   if (here < needed) return { verdict: t`${here} of ${total} managers: no quorum`, briefly, hasQuorum: false };
-  if (!isLed) return { verdict: t`${here} of ${total} managers: elects a new leader`, briefly, hasQuorum: true };
+  if (!keepsLeader) return { verdict: t`${here} of ${total} managers: elects a new leader`, briefly, hasQuorum: true };
   const verdict = plural(total, {
     one: `the only manager: led by ${leader}`,
     other: `${here} of # managers: led by ${leader}`,
@@ -117,10 +117,10 @@ function verdictOf(
 }
 
 /** Lists up to `limit` names; a longer list is cut off with a count of the rest. */
-export function namesText(names: readonly string[], most = 4): string {
-  if (names.length <= most) return names.join(', ');
-  const name = names.slice(0, most - 1).join(', ');
-  const others = names.length - most + 1;
+export function namesText(names: readonly string[], limit = 4): string {
+  if (names.length <= limit) return names.join(', ');
+  const name = names.slice(0, limit - 1).join(', ');
+  const others = names.length - limit + 1;
   return t`${name} and ${others} more`;
 }
 

@@ -3,7 +3,7 @@ import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import type { ObjectRef } from '../../../../protocol/events.ts';
 import { ActionButtons } from '../../../actions/action-buttons.tsx';
-import { carryOut } from '../../../actions/effects.ts';
+import { runEffects } from '../../../actions/effects.ts';
 import { partitionEffects } from '../../../actions/link-effects.ts';
 import { useCanFault } from '../../../actions/quick-actions.ts';
 import { Button, CloseButton } from '../../../components/button.tsx';
@@ -21,7 +21,7 @@ export function SelectionBar({ picked }: { picked: readonly ObjectRef[] }): JSX.
   const [from, to] = nodes;
   const partition = (): void => {
     const { snapshot } = useCluster.getState();
-    if (snapshot) carryOut(partitionEffects(snapshot, nodes));
+    if (snapshot) runEffects(partitionEffects(snapshot, nodes));
   };
   return (
     <fieldset aria-label={t`Selection`} data-tool-panel="" className={`${floatingBar} flex-wrap`}>

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Point } from '../../../state/geometry.ts';
-import { isInside, sideOf, wholeStroke } from './stroke.ts';
+import { completedStroke, isInside, sideOf } from './stroke.ts';
 
 const at = (x: number, y: number): Point => ({ x, y });
 const circle = Array.from({ length: 24 }, (_, step) =>
@@ -9,7 +9,7 @@ const circle = Array.from({ length: 24 }, (_, step) =>
 
 describe('a stroke', () => {
   it('divides the whole view, however short it is', () => {
-    const stroke = wholeStroke([at(100, 100), at(100, 140)]);
+    const stroke = completedStroke([at(100, 100), at(100, 140)]);
     const left = [at(0, 0), at(90, 500), at(99, 120)].map((point) => sideOf(stroke, point));
     const right = [at(101, 120), at(700, 3), at(150, 900)].map((point) => sideOf(stroke, point));
     expect(new Set(left).size).toBe(1);
@@ -18,14 +18,14 @@ describe('a stroke', () => {
   });
 
   it('follows its bends', () => {
-    const stroke = wholeStroke([at(0, 100), at(100, 100), at(100, 200), at(200, 200)]);
+    const stroke = completedStroke([at(0, 100), at(100, 100), at(100, 200), at(200, 200)]);
     expect(sideOf(stroke, at(50, 150))).toBe(sideOf(stroke, at(50, 400)));
     expect(sideOf(stroke, at(150, 150))).toBe(sideOf(stroke, at(150, 20)));
     expect(sideOf(stroke, at(50, 150))).not.toBe(sideOf(stroke, at(150, 150)));
   });
 
   it('that is closed has an inside', () => {
-    const stroke = wholeStroke(circle);
+    const stroke = completedStroke(circle);
     expect(sideOf(stroke, at(100, 100))).not.toBe(sideOf(stroke, at(300, 100)));
     expect(sideOf(stroke, at(20, 20))).toBe(sideOf(stroke, at(300, 300)));
   });

@@ -11,16 +11,16 @@ const FAR = 20_000;
 const END_LENGTH = 36;
 
 /** Closes a loop, or extends an open stroke at both ends so that it divides the whole view. */
-export function wholeStroke(path: readonly Point[]): Point[] {
+export function completedStroke(path: readonly Point[]): Point[] {
   const [first, last] = [path[0], path.at(-1)];
   if (!first || !last || path.length < 2) return [...path];
-  const hasLeft = path.some(({ x, y }) => Math.hypot(x - first.x, y - first.y) > 2 * CLOSING_DISTANCE);
-  if (hasLeft && Math.hypot(last.x - first.x, last.y - first.y) < CLOSING_DISTANCE) return [...path, first];
-  return [extended(path), ...path, extended(path.toReversed())];
+  const hasLeftStart = path.some(({ x, y }) => Math.hypot(x - first.x, y - first.y) > 2 * CLOSING_DISTANCE);
+  if (hasLeftStart && Math.hypot(last.x - first.x, last.y - first.y) < CLOSING_DISTANCE) return [...path, first];
+  return [extensionPoint(path), ...path, extensionPoint(path.toReversed())];
 }
 
 /** Returns a far point in the direction in which the path's first end points. */
-function extended(path: readonly Point[]): Point {
+function extensionPoint(path: readonly Point[]): Point {
   const end = path[0]!;
   const inner = path.find(({ x, y }) => Math.hypot(x - end.x, y - end.y) >= END_LENGTH) ?? path.at(-1)!;
   const length = Math.hypot(end.x - inner.x, end.y - inner.y) || 1;
@@ -39,8 +39,8 @@ export function sideOf(stroke: readonly Point[], point: Point): boolean {
 
 /** Returns true if the segment from `a` to `b` crosses the one from `c` to `d`. */
 function crosses(a: Point, b: Point, c: Point, d: Point): boolean {
-  const turn = (p: Point, q: Point, r: Point) => (q.x - p.x) * (r.y - p.y) - (q.y - p.y) * (r.x - p.x);
-  return turn(a, b, c) > 0 !== turn(a, b, d) > 0 && turn(c, d, a) > 0 !== turn(c, d, b) > 0;
+  const orientation = (p: Point, q: Point, r: Point) => (q.x - p.x) * (r.y - p.y) - (q.y - p.y) * (r.x - p.x);
+  return orientation(a, b, c) > 0 !== orientation(a, b, d) > 0 && orientation(c, d, a) > 0 !== orientation(c, d, b) > 0;
 }
 
 /** Returns true if the centre of the box lies inside the path, which is treated as closed. */

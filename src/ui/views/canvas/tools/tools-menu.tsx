@@ -89,10 +89,10 @@ function toolSections(): MenuSection[] {
 function drawingSection(): MenuSection {
   const { snapshot, view } = useCluster.getState();
   if (!snapshot || view !== 'cluster') return { items: [] };
-  const asked = useDrawings.getState();
+  const requested = useDrawings.getState();
   const item = (label: string, name: Drawing, subject = ''): MenuItem => ({
     label,
-    checked: asked[name] === subject,
+    checked: requested[name] === subject,
     onAction: () => toggleDrawing(name, subject),
   });
   const zones = labelKeys(snapshot).map((key) => item(t`Frame the nodes by ${key}`, 'zone', key));

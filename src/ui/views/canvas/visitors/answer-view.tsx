@@ -6,7 +6,7 @@ import { itemCount } from '../../../../diagnosis/words/visits.ts';
 import type { SeenAnswer, VisitedApplication } from '../../../../protocol/visitors.ts';
 import { setPlaying } from '../../../actions/time-control.ts';
 import { well } from '../../../components/surfaces.ts';
-import { openPage } from '../../../state/asked-page.ts';
+import { openPage } from '../../../state/requested-page.ts';
 import { useSettings } from '../../../state/settings.ts';
 import { ShareBar, versionShares } from './share-bar.tsx';
 
@@ -47,15 +47,15 @@ function Content({ answer, versions }: { answer: SeenAnswer; versions: SeenAnswe
   const parts = versions ?? (bar?.length ? (count?.value === 0 ? [] : bar) : null);
   const items = count && itemCount(count.value, count.items);
   // The database's count beside it can be newer.
-  const foot = [items && (bar?.length ? t`${items} last seen` : items), !versions && version]
+  const footer = [items && (bar?.length ? t`${items} last seen` : items), !versions && version]
     .filter(Boolean)
     .join(' · ');
   const text = answerText(answer);
-  if (!parts && (!foot || foot === text)) return <span className="line-clamp-2 wrap-anywhere">{text}</span>;
+  if (!parts && (!footer || footer === text)) return <span className="line-clamp-2 wrap-anywhere">{text}</span>;
   return (
     <>
       {parts ? <ShareBar parts={parts} /> : <span className="truncate">{text}</span>}{' '}
-      <span className="truncate font-semibold">{foot || text}</span>
+      <span className="truncate font-semibold">{footer || text}</span>
     </>
   );
 }

@@ -2,17 +2,17 @@
 
 import type { JSX, ReactNode } from 'react';
 import type { VisitedApplication } from '../../../../protocol/visitors.ts';
-import { briefRemarkOn, isTrouble, type Remark, remarksOn } from './remarks.ts';
+import { briefRemarkOn, isProblemRemark, type Remark, remarksOn } from './remarks.ts';
 import { ShareBar, versionShares } from './share-bar.tsx';
 import { type Status, StatusLine, TONE_COLOURS } from './status-line.tsx';
-import { useApplicationName, useCircumstances } from './use-visitors.ts';
+import { useApplicationName, useClusterContext } from './use-visitors.ts';
 
 /** About how many characters fit on one line of the Clients card. */
 const LINE_CHARACTERS = 25;
 
 function statusOf(remark: Remark, name: string | null = null): Status {
   const { kind, text } = remark;
-  const tone = kind === 'works' ? 'good' : kind === 'slow' ? 'waiting' : isTrouble(remark) ? 'bad' : 'plain';
+  const tone = kind === 'works' ? 'good' : kind === 'slow' ? 'waiting' : isProblemRemark(remark) ? 'bad' : 'plain';
   return { tone, text: name ? `${name}: ${text}` : text };
 }
 
@@ -28,7 +28,7 @@ interface LinesProps {
 /** Shows all remarks. In a box of fixed height, one that does not fit wraps into a hidden column. */
 export function RemarkLines({ application, className = '', filler }: LinesProps): JSX.Element {
   const name = useApplicationName(application);
-  const lines = remarksOn(application, useCircumstances(application)).map((remark, index) =>
+  const lines = remarksOn(application, useClusterContext(application)).map((remark, index) =>
     statusOf(remark, index === 0 ? name : null),
   );
   return (
@@ -45,9 +45,9 @@ export function RemarkLines({ application, className = '', filler }: LinesProps)
 /** One remark. The versions' shares take its place while nothing is wrong, and otherwise underline it. */
 export function BriefRemark(props: { application: VisitedApplication; hasShares: boolean }): JSX.Element {
   const name = useApplicationName(props.application);
-  const remark = briefRemarkOn(props.application, useCircumstances(props.application));
+  const remark = briefRemarkOn(props.application, useClusterContext(props.application));
   const shares = props.hasShares && versionShares(props.application);
-  if (shares && !isTrouble(remark)) return <ShareBar parts={shares} />;
+  if (shares && !isProblemRemark(remark)) return <ShareBar parts={shares} />;
   return (
     <div className="relative">
       <StatusLine {...statusOf(remark, name)} />

@@ -5,21 +5,21 @@ import type { VisitedApplication, VisitState } from '../../../../protocol/visito
 
 const SHORTFALLS = ['missing', 'uncounted', 'lost'] as const;
 type Shortfall = (typeof SHORTFALLS)[number];
-type Kind = VisitState | Shortfall;
+type RemarkKind = VisitState | Shortfall;
 
 export interface Remark {
-  kind: Kind;
+  kind: RemarkKind;
   text: string;
 }
 
 /** These rank above `lost`: a loss is permanent, and must not hide what goes wrong later. */
-const ACUTE: readonly Kind[] = ['fails', 'missing', 'uncounted', 'unreliable', 'slow'];
-const WORST_FIRST: readonly Kind[] = [...ACUTE, 'lost', 'setup', 'works'];
+const ONGOING_PROBLEMS: readonly RemarkKind[] = ['fails', 'missing', 'uncounted', 'unreliable', 'slow'];
+const WORST_FIRST: readonly RemarkKind[] = [...ONGOING_PROBLEMS, 'lost', 'setup', 'works'];
 
-export const isTrouble = ({ kind }: Remark): boolean => kind === 'lost' || ACUTE.includes(kind);
+export const isProblemRemark = ({ kind }: Remark): boolean => kind === 'lost' || ONGOING_PROBLEMS.includes(kind);
 
 /** These facts come from the cluster's state, which the visitors cannot see. */
-export interface Circumstances {
+export interface ClusterContext {
   /** Says how long the queues are, which tells more than "is slow". */
   wait?: string | null;
   /** The names of the services of which no task runs. */
@@ -27,7 +27,7 @@ export interface Circumstances {
 }
 
 /** Returns at least one remark, worst first. */
-export function remarksOn({ visits, tallies }: VisitedApplication, { wait, stopped }: Circumstances = {}): Remark[] {
+export function remarksOn({ visits, tallies }: VisitedApplication, { wait, stopped }: ClusterContext = {}): Remark[] {
   const remarks: Remark[] = [
     ...(wait ? [{ kind: 'slow', text: wait } as const] : []),
     ...visits.flatMap(({ name, service, state }) =>
@@ -44,8 +44,8 @@ export function remarksOn({ visits, tallies }: VisitedApplication, { wait, stopp
 }
 
 /** The remark for a single line. After a loss, it also says that the application works again. */
-export function briefRemarkOn(application: VisitedApplication, circumstances?: Circumstances): Remark {
-  const [worst, next] = remarksOn(application, circumstances);
+export function briefRemarkOn(application: VisitedApplication, context?: ClusterContext): Remark {
+  const [worst, next] = remarksOn(application, context);
   const tally = application.tallies.find(({ lost }) => lost > 0);
   if (!tally || worst!.kind !== 'lost' || next?.kind !== 'works') return worst!;
   const items = itemCount(tally.lost, tally.items);
@@ -59,7 +59,7 @@ export function applicationToShow(
 ): VisitedApplication | undefined {
   const ranks = applications.map((application) => {
     const worst = remarksOn(application)[0]!;
-    if (!isTrouble(worst)) return 0;
+    if (!isProblemRemark(worst)) return 0;
     return (worst.kind === 'lost' || worst.kind === 'slow' ? 2 : 6) + preference(application, shownId);
   });
   return applications[ranks.indexOf(Math.max(...ranks))];

@@ -4,9 +4,9 @@ import { useShallow } from 'zustand/react/shallow';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import type { VisitedApplication } from '../../../../protocol/visitors.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
-import { useRemedies } from '../../../state/findings.ts';
+import { useHelpLimits } from '../../../state/findings.ts';
 import { taskCounts } from '../../../state/running-count.ts';
-import { applicationToShow, type Circumstances } from './remarks.ts';
+import { applicationToShow, type ClusterContext } from './remarks.ts';
 import { waitText } from './wait-text.ts';
 
 const NONE: readonly VisitedApplication[] = [];
@@ -16,11 +16,11 @@ export const useApplications = (): readonly VisitedApplication[] =>
 
 /** Both hooks consider only the applications of `stack`, if it is given. */
 export const useIsVisited = (stack?: string): boolean =>
-  useCluster(({ snapshot }) => snapshot?.visitors?.applications.some(isIn(stack)) ?? false);
+  useCluster(({ snapshot }) => snapshot?.visitors?.applications.some(isInStack(stack)) ?? false);
 
 export function useShownApplication(stack?: string): VisitedApplication | undefined {
   const [shownId, setShownId] = useState<string>();
-  const shown = applicationToShow(useApplications().filter(isIn(stack)), shownId);
+  const shown = applicationToShow(useApplications().filter(isInStack(stack)), shownId);
   if (shown?.id !== shownId) setShownId(shown?.id);
   return shown;
 }
@@ -28,11 +28,13 @@ export function useShownApplication(stack?: string): VisitedApplication | undefi
 /** Returns the stack or service by which to tell an application from others, or null if its remarks do that. */
 export function useApplicationName({ id, stack, visits }: VisitedApplication): string | null {
   const { name, service } = visits[0]!;
-  const hasTwin = useApplications().some((other) => other.id !== id && other.visits.some((one) => one.name === name));
-  return hasTwin ? stack || service : null;
+  const hasNamesake = useApplications().some(
+    (other) => other.id !== id && other.visits.some((one) => one.name === name),
+  );
+  return hasNamesake ? stack || service : null;
 }
 
-export function useCircumstances(application: VisitedApplication): Circumstances {
+export function useClusterContext(application: VisitedApplication): ClusterContext {
   const wait = useCluster(({ snapshot }) => snapshot && waitText(snapshot, application));
   const stopped = useCluster(useShallow(({ snapshot }) => (snapshot ? stoppedServices(snapshot, application) : [])));
   return { wait, stopped };
@@ -45,7 +47,7 @@ const stoppedServices = (snapshot: Snapshot, { visits }: VisitedApplication): st
     return running + old === 0 ? service.name : [];
   });
 
-const isIn =
+const isInStack =
   (stack?: string) =>
   (application: VisitedApplication): boolean =>
     stack === undefined || application.stack === stack;
@@ -53,7 +55,7 @@ const isIn =
 /** Returns whether visitors are on, or null if the user cannot switch them, as in graded work. */
 export function useVisitorSwitch(): 'on' | 'off' | null {
   const mode = useCluster(({ snapshot }) => snapshot?.visitors?.mode);
-  const isFixed = useRemedies(({ areHidden, isGraded }) => areHidden || isGraded);
+  const isFixed = useHelpLimits(({ areHidden, isGraded }) => areHidden || isGraded);
   if (!mode || isFixed) return null;
   return mode === 'available' ? 'off' : 'on';
 }

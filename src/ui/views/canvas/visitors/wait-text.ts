@@ -7,14 +7,14 @@ import type { VisitedApplication } from '../../../../protocol/visitors.ts';
 export function waitText({ taskLoads, services, network }: Snapshot, application?: VisitedApplication): string | null {
   if (!taskLoads?.some(({ waiting }) => waiting > 0)) return null;
   const timeouts = network?.loads.flatMap(({ inFlight, timeout }) => (inFlight > 0 ? timeout / 1e6 : [])) ?? [];
-  const patience = Math.max(0, ...timeouts);
+  const longestTimeout = Math.max(0, ...timeouts);
   const [worst] = services
     .filter((service) => !application || mayDelay(service, application))
     .map((service) => {
       // Round robin gives each task the same share of the requests.
       const waits = taskLoads
         .filter((load) => load.service === service.id && !load.isWorker)
-        .map(({ waiting, capacity }) => Math.floor(Math.min(patience, waiting / capacity)))
+        .map(({ waiting, capacity }) => Math.floor(Math.min(longestTimeout, waiting / capacity)))
         .sort((a, b) => a - b);
       return { median: waits[Math.floor(waits.length / 2)] ?? 0, longest: waits.at(-1) ?? 0 };
     })

@@ -7,13 +7,13 @@ import type { CapacityPlan, PlacedBlock } from '../layout/capacity-layout.ts';
 
 export function CapacityBar({ plan: { capacity, text, width, blocks } }: { plan: CapacityPlan }): JSX.Element {
   const task = capacity.unfit?.label;
-  const facts = [
-    ...capacity.meters.map(({ fact }) => `${fact}.`),
+  const sentences = [
+    ...capacity.meters.map(({ amounts: fact }) => `${fact}.`),
     ...(task ? [t`${task} does not fit.`] : []),
     t`The scheduler counts reservations, not what the tasks really use.`,
   ];
   return (
-    <LabelledMark label={facts.join(' ')} data-layer="tasks" className="overview-capacity">
+    <LabelledMark label={sentences.join(' ')} data-layer="tasks" className="overview-capacity">
       <p>{text}</p>
       <div style={{ width }}>
         {blocks.map((block) => (

@@ -7,28 +7,28 @@ import { CountdownText } from '../../parts/clocks.tsx';
 import { DetailLines } from '../../parts/detail-lines.tsx';
 import { LabelledMark } from '../../parts/labelled-mark.tsx';
 import { Cores } from '../../parts/load-marks.tsx';
-import { FIXTURE_GAP, type Fixture } from '../layout/fixtures.ts';
+import { FOOTER_ITEM_GAP, type FooterItem } from '../layout/footer-items.ts';
 import type { Card } from '../layout/layout.ts';
 import { certificateTexts, filesTexts } from '../model/holdings.ts';
 import { CapacityBar } from './capacity-bar.tsx';
 import { Volume } from './volume.tsx';
 
-type Of<Kind extends Fixture['is']> = Omit<Extract<Fixture, { is: Kind }>, 'key'>;
+type ItemProps<Kind extends FooterItem['is']> = Omit<Extract<FooterItem, { is: Kind }>, 'key'>;
 
 export function CardFoot({ card, style }: { card: Card; style: CSSProperties }): JSX.Element | null {
   if (card.fixtures.length === 0) return null;
   return (
-    <div className="absolute z-2 flex flex-wrap" style={{ ...style, columnGap: FIXTURE_GAP }}>
+    <div className="absolute z-2 flex flex-wrap" style={{ ...style, columnGap: FOOTER_ITEM_GAP }}>
       {card.fixtures.map((fixture) => (
         <div key={fixture.key} style={{ width: fixture.w, order: Number(fixture.is === 'missed') }}>
-          {drawn(fixture, card.node)}
+          {renderItem(fixture, card.node)}
         </div>
       ))}
     </div>
   );
 }
 
-function drawn({ key: _, ...fixture }: Fixture, node: Card['node']): JSX.Element {
+function renderItem({ key: _, ...fixture }: FooterItem, node: Card['node']): JSX.Element {
   switch (fixture.is) {
     case 'missed':
       return <MissedHeartbeats {...fixture} node={node.name} />;
@@ -59,11 +59,18 @@ function drawn({ key: _, ...fixture }: Fixture, node: Card['node']): JSX.Element
     case 'files':
       return <Files {...fixture} />;
     case 'plate':
-      return <Plate {...fixture} />;
+      return <NoteLine {...fixture} />;
   }
 }
 
-function MissedHeartbeats({ node, count, limit, hearts, text, h }: Of<'missed'> & { node: string }): JSX.Element {
+function MissedHeartbeats({
+  node,
+  count,
+  limit,
+  hearts,
+  text,
+  h,
+}: ItemProps<'missed'> & { node: string }): JSX.Element {
   return (
     <LabelledMark
       label={t`${node} has missed ${count} of ${limit} heartbeats`}
@@ -84,7 +91,7 @@ function MissedHeartbeats({ node, count, limit, hearts, text, h }: Of<'missed'> 
   );
 }
 
-function Files({ files, text }: Of<'files'>): JSX.Element {
+function Files({ files, text }: ItemProps<'files'>): JSX.Element {
   const { kind, names, isGone } = files;
   const Icon = kind === 'secret' ? KeyRound : FileCog;
   const [count, list] = [filesTexts(files).at(-1)!, names.join(', ')];
@@ -101,7 +108,7 @@ function Files({ files, text }: Of<'files'>): JSX.Element {
   );
 }
 
-function Certificate({ state, lines, h }: Of<'certificate'>): JSX.Element {
+function Certificate({ state, lines, h }: ItemProps<'certificate'>): JSX.Element {
   const text = certificateTexts(state).at(-1)!.at(-1)!;
   return (
     <LabelledMark label={t`Certificate: ${text}`} data-drawing="certificate" data-state={state} className="flex">
@@ -113,7 +120,7 @@ function Certificate({ state, lines, h }: Of<'certificate'>): JSX.Element {
   );
 }
 
-function Plate({ note: { icon, hint, labelKey }, text, h }: Of<'plate'>): JSX.Element {
+function NoteLine({ note: { icon, hint, labelKey }, text, h }: ItemProps<'plate'>): JSX.Element {
   return (
     <div
       data-hint={hint}

@@ -9,22 +9,22 @@ import { CardTile, Headings } from '../../parts/columns/card-tile.tsx';
 import { useHighlight } from '../../parts/highlight.ts';
 import { TaskQueue } from '../../parts/load-marks.tsx';
 import { NodeCard } from '../../parts/node-card.tsx';
-import { wellStyle } from '../../parts/wiring/wired-layout.ts';
+import { networkStripStyle } from '../../parts/wiring/wired-layout.ts';
 import type { Card, Layout } from '../layout/layout.ts';
 import { CardFoot } from './card-foot.tsx';
 import './cards.css';
 
-interface Shared {
+interface CommonProps {
   canKill: boolean;
   /** The objects that are highlighted as the caption's subject. */
   subject: readonly ObjectRef[];
 }
 
-export function OverviewCard({ card, layout, ...shared }: Shared & { card: Card; layout: Layout }): JSX.Element {
+export function OverviewCard({ card, layout, ...shared }: CommonProps & { card: Card; layout: Layout }): JSX.Element {
   const { node, box, head, foot, queue } = card;
   const ref: ObjectRef = `machine:${node.name}`;
   const isOpen = useDrawings(({ leader }) => leader !== undefined);
-  const opening = {
+  const leaderToggle = {
     'aria-label': t`Look inside the leader`,
     'aria-expanded': isOpen,
     onClick: () => toggleDrawing('leader'),
@@ -36,8 +36,8 @@ export function OverviewCard({ card, layout, ...shared }: Shared & { card: Card;
       highlight={useHighlight(ref) ?? (shared.subject.includes(ref) ? 'subject' : undefined)}
       canKill={shared.canKill}
       data-off={!node.power || undefined}
-      badgeButton={node.tone === 'leader' && !layout.model.following ? opening : undefined}
-      style={{ ...boxStyle(box), ...wellStyle(layout, box) }}
+      badgeButton={node.tone === 'leader' && !layout.model.following ? leaderToggle : undefined}
+      style={{ ...boxStyle(box), ...networkStripStyle(layout, box) }}
     >
       <Headings headings={card.headings} origin={box} />
       {card.tiles.map((placed) => (

@@ -6,15 +6,15 @@ import { appear, shiftFrom } from '../../../state/layout-motion.ts';
 import type { Layout } from '../layout/layout.ts';
 
 /** A position relative to the tile's card, or to the tray of pending tasks if `node` is null. */
-interface Place extends Point {
+interface TilePosition extends Point {
   node: string | null;
 }
 
-function placesOf({ cards, tray }: Layout): Map<string, Place> {
-  const holders = [...cards.values(), ...(tray ? [{ ...tray, node: null }] : [])];
+function tilePositions({ cards, tray }: Layout): Map<string, TilePosition> {
+  const parents = [...cards.values(), ...(tray ? [{ ...tray, node: null }] : [])];
   return new Map(
-    holders.flatMap(({ tiles, node, box: { x, y } }) =>
-      tiles.map(({ tile, box }): [string, Place] => [
+    parents.flatMap(({ tiles, node, box: { x, y } }) =>
+      tiles.map(({ tile, box }): [string, TilePosition] => [
         tile.ref,
         { node: node?.name ?? null, x: box.x - x, y: box.y - y },
       ]),
@@ -23,11 +23,11 @@ function placesOf({ cards, tray }: Layout): Map<string, Place> {
 }
 
 export function useTileMotion(root: RefObject<HTMLElement | null>, layout: Layout, reducedMotion: boolean): void {
-  const last = useRef<{ places: Map<string, Place>; width: number; cluster: number } | null>(null);
+  const last = useRef<{ places: Map<string, TilePosition>; width: number; cluster: number } | null>(null);
   useLayoutEffect(() => {
     const { time, sessionNumber } = useCluster.getState();
     const before = last.current;
-    const places = placesOf(layout);
+    const places = tilePositions(layout);
     last.current = { places, width: layout.width, cluster: sessionNumber };
     if (reducedMotion || !time.playing || before?.cluster !== sessionNumber || before.width !== layout.width) return;
     for (const [ref, { node, x, y }] of places) {

@@ -16,15 +16,15 @@ interface Props {
 }
 
 export function Volume({ volume, isLarge, name: shown, state }: Props): JSX.Element {
-  const { name, fill, isShared, isParted, hueIndex, states } = volume;
-  const theme = useCluster((world) => world.theme);
+  const { name, fill, isShared, isSeparated: isParted, hueIndex, states } = volume;
+  const theme = useCluster((clusterState) => clusterState.theme);
   const colours = serviceIdentity(hueIndex, theme);
-  const where = isShared
+  const explanation = isShared
     ? t`Volume ${name}. Its files are on storage that all nodes share.`
     : t`Volume ${name}. Its data stays on this node.`;
   return (
     <LabelledMark
-      label={`${where} (${states[0]})`}
+      label={`${explanation} (${states[0]})`}
       data-drawing="volume"
       data-layer="tasks"
       data-fill={fill}

@@ -9,25 +9,25 @@ import type { Label, Obstacle } from '../../canvas/labels/place-labels.ts';
 export const LABEL_KINDS = ['restore', 'island', 'rank', 'belief', 'flag', 'raft', 'cross', 'mark'] as const;
 
 /** A candidate box, with the text that fits it. */
-export interface Wording extends Box {
+export interface TextBox extends Box {
   text: string;
 }
 
-interface Subject {
+interface LabelId {
   kind: (typeof LABEL_KINDS)[number];
   /** What it labels: a host, the index of a partition side, a link or a kind of message. */
   of: string;
 }
 
-export type Wish = Subject & Omit<Label<Wording>, 'priority'>;
-export type PlacedLabel = Subject & Wording;
+export type LabelRequest = LabelId & Omit<Label<TextBox>, 'priority'>;
+export type PlacedLabel = LabelId & TextBox;
 
-export interface StandingLabels {
+export interface StaticLabels {
   all: PlacedLabel[];
   /** The boxes that a moving label must not cover. */
   occupied: Obstacle[];
   bounds: Box;
 }
 
-export const labelsOf = ({ all }: StandingLabels, kind: Subject['kind']): PlacedLabel[] =>
+export const labelsOf = ({ all }: StaticLabels, kind: LabelId['kind']): PlacedLabel[] =>
   all.filter((label) => label.kind === kind);

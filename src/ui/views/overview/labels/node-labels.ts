@@ -3,47 +3,51 @@
 import { t } from '@lingui/core/macro';
 import type { GoalFlag } from '../../../../course/goals/goal-flags.ts';
 import type { Measure } from '../../canvas/geometry.ts';
-import { SMALL_TYPE } from '../../parts/sizes.ts';
+import { SMALL_FONT_SIZE } from '../../parts/sizes.ts';
 import type { Card, Layout } from '../layout/layout.ts';
 import { gainTexts, type Rank } from '../model/ranking.ts';
-import type { Wish, Wording } from './label.ts';
+import type { LabelRequest, TextBox } from './label.ts';
 
 const HEIGHT = 19;
 /** The widths of a label's padding, and of an icon with its space. */
 const [PADDING, ICON] = [12, 17];
 
-export function nodeLabels(layout: Layout, measure: Measure, flags: readonly GoalFlag[]): Wish[] {
+export function nodeLabels(layout: Layout, measure: Measure, flags: readonly GoalFlag[]): LabelRequest[] {
   if (layout.model.following) return [];
   return [...layout.cards.values()].flatMap((card) => {
     const { name: of, rank, belief } = card.node;
-    const wish = (kind: Wish['kind'], texts: readonly string[], frameOf: (text: string) => number): Wish => {
+    const request = (
+      kind: LabelRequest['kind'],
+      texts: readonly string[],
+      iconWidthOf: (text: string) => number,
+    ): LabelRequest => {
       const sized = texts.map((text) => ({
         text,
-        w: measure(text, SMALL_TYPE, 600) + PADDING + frameOf(text),
+        w: measure(text, SMALL_FONT_SIZE, 600) + PADDING + iconWidthOf(text),
         h: HEIGHT,
       }));
-      return { kind, of, places: placesAt(layout, card, sized) };
+      return { kind, of, places: candidateBoxes(layout, card, sized) };
     };
     const flag = flags.find(({ on }) => on === `machine:${of}`)?.text;
-    const wishes: Wish[] = [];
+    const requests: LabelRequest[] = [];
     // That the leader is wrong about a node says more than why it was not chosen.
     const hasRank = rank && !(belief && rank.verdict === 'rejected');
     // Where it has no room for words, only the chosen node is marked.
     const hasRoom = rank?.verdict === 'chosen' || (layout.form !== 'slim' && card.box.w >= 80);
     if (hasRank && hasRoom)
-      wishes.push(wish('rank', rankWordings(rank), () => (rank.verdict === 'rejected' ? ICON : 0)));
-    if (belief && !hasRank && !layout.model.isSending) wishes.push(wish('belief', belief.wordings, () => ICON));
-    if (flag) wishes.push({ ...wish('flag', [flag, t`Goal`], () => ICON), about: [of] });
-    return wishes;
+      requests.push(request('rank', verdictTexts(rank), () => (rank.verdict === 'rejected' ? ICON : 0)));
+    if (belief && !hasRank && !layout.model.isSending) requests.push(request('belief', belief.wordings, () => ICON));
+    if (flag) requests.push({ ...request('flag', [flag, t`Goal`], () => ICON), about: [of] });
+    return requests;
   });
 }
 
 /** Yields a label's candidates: above an upright card, lowest first, or in the free space of a sideways one. */
-function* placesAt(
+function* candidateBoxes(
   { isSideways, tasksEnd }: Layout,
   { box }: Card,
-  sized: Omit<Wording, 'x' | 'y'>[],
-): Generator<Wording> {
+  sized: Omit<TextBox, 'x' | 'y'>[],
+): Generator<TextBox> {
   const right = isSideways ? tasksEnd + 20 : box.x + box.w;
   const tops = isSideways
     ? [box.y + box.h - HEIGHT - 2, box.y + (box.h - HEIGHT) / 2, box.y + 4, box.y + box.h - HEIGHT + 4]
@@ -53,7 +57,7 @@ function* placesAt(
       for (let x = right - label.w; x >= box.x - 2; x -= 12) yield { ...label, x, y };
 }
 
-function rankWordings({ verdict, texts, task, given }: Rank): string[] {
+function verdictTexts({ verdict, texts, task, given }: Rank): string[] {
   if (verdict === 'eligible') return texts;
   if (verdict === 'rejected') return [...texts, ''];
   const gains = gainTexts(given, task);

@@ -2,9 +2,9 @@
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { boxStyle, pathOf } from '../../canvas/geometry.ts';
-import { namedMark } from '../../parts/named-mark.ts';
+import { hintAttributes } from '../../parts/hint-attributes.ts';
 import { arcOf } from '../layout/arcs.ts';
-import { bandOf } from '../layout/groups.ts';
+import { raftBandOf } from '../layout/groups.ts';
 import type { Layout } from '../layout/layout.ts';
 import { chosenNode, type Link, linksOf } from '../model/links.ts';
 import './lane.css';
@@ -16,7 +16,7 @@ export const SESSION_HINTS: Record<Link['state'], string> = {
 };
 
 export function RaftBand({ layout }: { layout: Layout }): JSX.Element | null {
-  const band = bandOf(layout);
+  const band = raftBandOf(layout);
   const hasQuorum = layout.model.raft?.hasQuorum;
   return (
     band && (
@@ -50,7 +50,7 @@ export function Arcs({ layout }: { layout: Layout }): JSX.Element {
             data-seeking={state === 'seeking' || undefined}
           >
             <path
-              {...namedMark(hintOf(link), isFirst)}
+              {...hintAttributes(hintOf(link), isFirst)}
               {...(session && { 'data-drawing': 'session', 'data-state': session, 'data-from': to, 'data-to': from })}
               d={pathOf(line)}
             />

@@ -8,14 +8,14 @@ import { useHueStyle } from '../../canvas/hue-style.ts';
 import { NodeSymbol } from '../../canvas/node-symbol.tsx';
 import { LabelledMark } from '../../parts/labelled-mark.tsx';
 import { Term } from '../../parts/term.tsx';
-import type { PlacedLabel, StandingLabels } from '../labels/label.ts';
+import type { PlacedLabel, StaticLabels } from '../labels/label.ts';
 import type { Layout } from '../layout/layout.ts';
 import { chosenNode } from '../model/links.ts';
 import type { OverviewModel } from '../model/model.ts';
 import type { Rank } from '../model/ranking.ts';
 import { SESSION_HINTS } from './arcs.tsx';
 
-export function LaneLabels({ layout, labels }: { layout: Layout; labels: StandingLabels }): JSX.Element {
+export function LaneLabels({ layout, labels }: { layout: Layout; labels: StaticLabels }): JSX.Element {
   return (
     <div data-layer="managers">
       <p className="sr-only">{sessionsText(layout.model)}</p>
@@ -31,11 +31,14 @@ function sessionsText({ nodes, leader }: OverviewModel): string {
   return leader && names ? t`These nodes have a session with the leader, ${leader}: ${names}.` : '';
 }
 
-interface Placed {
+interface LabelProps {
   place: PlacedLabel;
 }
 
-function Label({ place, layout: { cards, model, arcTop, title } }: Placed & { layout: Layout }): JSX.Element | null {
+function Label({
+  place,
+  layout: { cards, model, arcTop, title },
+}: LabelProps & { layout: Layout }): JSX.Element | null {
   const { kind, of, text } = place;
   const node = cards.get(of)?.node;
   const style = boxStyle(place);
@@ -84,7 +87,7 @@ function RankLabel({
   place,
   rank: { verdict, condition, description, hueIndex = 0 },
   isCallout,
-}: Placed & { rank: Rank; isCallout: boolean }): JSX.Element {
+}: LabelProps & { rank: Rank; isCallout: boolean }): JSX.Element {
   const node = place.of;
   const label = {
     chosen: t`The scheduler chose ${node}: ${description}`,

@@ -4,10 +4,10 @@ import { Ban, Check, ChevronRight, Hourglass } from 'lucide-react';
 import type { JSX } from 'react';
 import { Tooltip } from '../../../components/tooltip.tsx';
 import { boxStyle, type Measure } from '../../canvas/geometry.ts';
-import { SMALL_TYPE } from '../../parts/sizes.ts';
-import { footOf } from '../layout/arcs.ts';
+import { SMALL_FONT_SIZE } from '../../parts/sizes.ts';
+import { arcAnchorOf } from '../layout/arcs.ts';
 import type { Layout } from '../layout/layout.ts';
-import { COMPONENTS } from '../model/passage.ts';
+import { LEADER_COMPONENT_COUNT } from '../model/task-progress.ts';
 
 export function OpenLeader({ layout, measure }: { layout: Layout; measure: Measure }): JSX.Element | null {
   const { model, cards, openLeader: box } = layout;
@@ -21,10 +21,10 @@ export function OpenLeader({ layout, measure }: { layout: Layout; measure: Measu
     [t`Scheduler`, t`Chooses a node for the task.`],
     [t`Dispatcher`, t`Sends the task to its node, and receives the nodes' heartbeats.`],
   ];
-  const fits = (text: string): boolean => measure(text, SMALL_TYPE, 400) + 29 <= box.w / COMPONENTS;
-  const foot = footOf(layout, card);
+  const fits = (text: string): boolean => measure(text, SMALL_FONT_SIZE, 400) + 29 <= box.w / LEADER_COMPONENT_COUNT;
+  const badgePoint = arcAnchorOf(layout, card);
   // A triangle points from the panel to the leader's badge, starting as near to it as possible.
-  const neck = Math.min(foot.x, box.x + box.w - 16);
+  const pointerX = Math.min(badgePoint.x, box.x + box.w - 16);
   return (
     <div data-layer="managers">
       <ol
@@ -33,7 +33,7 @@ export function OpenLeader({ layout, measure }: { layout: Layout; measure: Measu
         className="overview-leader"
         style={boxStyle(box)}
       >
-        {components.map(([name, job], at) => {
+        {components.map(([name, purpose], at) => {
           const result = passage?.results[at];
           const hasTask = passage?.results.length === at;
           const state = result ? 'done' : !hasTask ? 'idle' : passage.obstacle ? 'stuck' : 'busy';
@@ -42,7 +42,7 @@ export function OpenLeader({ layout, measure }: { layout: Layout; measure: Measu
             (loop ? [loop[at]!.text] : result) ?? (hasTask ? [passage.obstacle || passage.label, passage.label] : []);
           const text = texts.find(fits) ?? texts.at(-1);
           return (
-            <Tooltip key={name} content={text ? `${job} (${texts[0]})` : job}>
+            <Tooltip key={name} content={text ? `${purpose} (${texts[0]})` : purpose}>
               <li data-state={loop?.[at]?.state ?? state}>
                 {at > 0 && <ChevronRight aria-hidden="true" strokeWidth={3} />}
                 <b className="truncate">{name}</b>
@@ -56,8 +56,12 @@ export function OpenLeader({ layout, measure }: { layout: Layout; measure: Measu
         })}
       </ol>
       {!layout.isSideways && (
-        <svg aria-hidden="true" width={layout.width} height={foot.y} className="overview-lines">
-          <path d={`M${neck - 14} ${box.y + box.h}h28L${foot.x} ${foot.y}z`} fill="var(--accent)" opacity={0.35} />
+        <svg aria-hidden="true" width={layout.width} height={badgePoint.y} className="overview-lines">
+          <path
+            d={`M${pointerX - 14} ${box.y + box.h}h28L${badgePoint.x} ${badgePoint.y}z`}
+            fill="var(--accent)"
+            opacity={0.35}
+          />
         </svg>
       )}
     </div>

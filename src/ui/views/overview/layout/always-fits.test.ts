@@ -8,8 +8,8 @@ import { taskOf, withMachine, withNode } from '../../../../testing/fixtures/ui/s
 import { importSource } from '../../../../tooling/import-source.mjs';
 import { translation } from '../../../../tooling/site/translation.mjs';
 import { overlaps } from '../../../state/geometry.ts';
-import { wireOf } from '../../parts/wiring/ways.ts';
-import { partsOf } from '../labels/standing-labels.ts';
+import { pathToNetwork } from '../../parts/wiring/paths.ts';
+import { cardObstacles } from '../labels/static-labels.ts';
 
 /** The picture's size in each supported window, after any magnification. */
 const WINDOWS = {
@@ -94,7 +94,7 @@ function faultsOf({ layout, labels }, { width, height }, snapshot) {
   const cards = [...layout.cards.values()];
   const stage = { x: 0, y: 0, w: width, h: height };
   check(layout.height === height && cards.length === snapshot.machines.length, 'a node is out of sight');
-  const parts = cards.flatMap((card) => partsOf(card, measure).filter(({ w }) => w > 1));
+  const parts = cards.flatMap((card) => cardObstacles(card, measure).filter(({ w }) => w > 1));
   const written = [...parts, ...layout.names, ...labels.all, ...(layout.tray ? [layout.tray.box] : [])];
   for (const boxes of [layout.boxes, written])
     for (const [index, box] of boxes.entries()) {
@@ -118,7 +118,7 @@ function faultsOf({ layout, labels }, { width, height }, snapshot) {
         `${face.lines} is too long`,
       );
       for (const network of tile.networks.filter((id) => card.rails.includes(id))) {
-        const [, socket, end] = wireOf(layout, card, placed, network);
+        const [, socket, end] = pathToNetwork(layout, card, placed, network);
         const rail = { ...socket, w: Math.max(0.1, end.x - socket.x), h: Math.max(0.1, end.y - socket.y) };
         check(
           contains(box, rail) && !tiles.some((one) => overlaps(one.box, rail)),

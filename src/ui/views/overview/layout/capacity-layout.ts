@@ -1,7 +1,7 @@
 /** Lays out a node's capacity bar, with one block per reservation. `x` and `w` are pixels along the bar. */
 import { t } from '@lingui/core/macro';
 import type { Measure } from '../../canvas/geometry.ts';
-import { SMALL_TYPE } from '../../parts/sizes.ts';
+import { SMALL_FONT_SIZE } from '../../parts/sizes.ts';
 import type { Block, Capacity } from '../model/capacity.ts';
 
 export interface PlacedBlock extends Block {
@@ -19,18 +19,20 @@ export interface CapacityPlan {
 }
 
 /** The bar's share of the card's width when a task sticks out of it. A larger task is cut off at the card's edge. */
-const VESSEL = { least: 0.6, most: 0.9 } as const;
+const BAR_SHARE = { least: 0.6, most: 0.9 } as const;
 
-export function planCapacity(capacity: Capacity, inner: number, measure: Measure): CapacityPlan {
+export function planCapacity(capacity: Capacity, availableWidth: number, measure: Measure): CapacityPlan {
   const { meters, unfit } = capacity;
   const all = [...capacity.blocks, ...(unfit ? [unfit] : [])];
   const total = all.reduce((sum, { share }) => sum + share, 0);
-  const width = Math.floor(inner * (unfit ? Math.max(VESSEL.least, Math.min(VESSEL.most, 1 / total)) : 1));
+  const width = Math.floor(
+    availableWidth * (unfit ? Math.max(BAR_SHARE.least, Math.min(BAR_SHARE.most, 1 / total)) : 1),
+  );
   let end = 0;
   const blocks = all.map((block): PlacedBlock => {
     const x = end;
-    end = Math.min(inner, x + block.share * width);
-    const label = block !== unfit && measure(block.label, SMALL_TYPE, 600) + 2 <= end - x ? block.label : '';
+    end = Math.min(availableWidth, x + block.share * width);
+    const label = block !== unfit && measure(block.label, SMALL_FONT_SIZE, 600) + 2 <= end - x ? block.label : '';
     return { ...block, x, w: end - x, label, isUnfit: block === unfit };
   });
   const [amount = '', other] = meters.map(({ label }) => label);
@@ -42,5 +44,10 @@ export function planCapacity(capacity: Capacity, inner: number, measure: Measure
     reserved,
     amount,
   ];
-  return { capacity, text: texts.find((text) => measure(text, SMALL_TYPE, 400) <= inner) ?? '', width, blocks };
+  return {
+    capacity,
+    text: texts.find((text) => measure(text, SMALL_FONT_SIZE, 400) <= availableWidth) ?? '',
+    width,
+    blocks,
+  };
 }

@@ -2,22 +2,22 @@
 import type { Box } from '../../../state/geometry.ts';
 import { lengthOf, type Polyline, pointAlong } from '../../canvas/geometry.ts';
 import { LOST_AT } from '../../canvas/marks/mark.ts';
-import { enclosing, wallsOf, withLane } from '../../parts/columns/areas.ts';
-import { turned } from '../../parts/columns/frame.ts';
+import { boundingBox, extendOverArcs, wallsOf } from '../../parts/columns/areas.ts';
+import { swapIfSideways } from '../../parts/columns/frame.ts';
 import type { Layout } from './layout.ts';
 
 /** Returns the band's box, or null if none is drawn. Zones put workers between the managers, so they have no band. */
-export function bandOf(layout: Layout): Box | null {
+export function raftBandOf(layout: Layout): Box | null {
   const { islands, zones, raft } = layout.model;
   const managers = [...layout.cards.values()].filter(({ node }) => node.isManager);
   const hasBand = raft?.isLone === false && islands.length + zones.length === 0 && managers.length > 0;
   if (!hasBand || layout.openLeader) return null;
-  const box = turned(layout, withLane(layout, enclosing(managers)));
-  return turned(layout, { ...box, h: turned(layout, managers[0]!.box).y + 40 });
+  const box = swapIfSideways(layout, extendOverArcs(layout, boundingBox(managers)));
+  return swapIfSideways(layout, { ...box, h: swapIfSideways(layout, managers[0]!.box).y + 40 });
 }
 
 /** Returns the share of a line at which it first meets a wall, or else its middle. */
-export function breakOn(layout: Layout, line: Polyline): number {
+export function breakFraction(layout: Layout, line: Polyline): number {
   const walls = wallsOf(layout);
   const length = walls.length > 0 ? lengthOf(line) : 0;
   for (let travelled = 0; travelled < length; travelled += 4) {

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
 import { layoutOf, modelOf, testCluster, web } from '../../../../testing/fixtures/ui/overview.ts';
 import { taskOf, withMachine, withNode } from '../../../../testing/fixtures/ui/snapshots.ts';
-import { fillRoom } from '../../parts/columns/fill.ts';
-import { serviceLooks } from '../../parts/columns/service-looks.ts';
-import { LINE } from '../../parts/sizes.ts';
+import { fillArea } from '../../parts/columns/fill.ts';
+import { serviceStylesOf } from '../../parts/columns/service-styles.ts';
+import { LINE_HEIGHT } from '../../parts/sizes.ts';
 import { overviewModel } from '../model/model.ts';
-import { fixturesOf } from './fixtures.ts';
+import { footerItemsOf } from './footer-items.ts';
 import { layoutOverview } from './layout.ts';
 
 const LAPTOP = { width: 1138, height: 402 };
@@ -175,7 +175,7 @@ test('a named task among many gives up its icon before its Kill button', () => {
   const single = ['db', 'result'].map((name) => ({ name, replicas: 1, networks: [] }));
   const { tiles } = modelOf(testCluster(1, 0, [...web(200), ...single])).nodes[0];
   const room = { box: { x: 0, y: 0, w: 150, h: 51 }, rails: 0, isSideways: false, measure: (text) => text.length * 7 };
-  const named = fillRoom(tiles, [room], 0, []).tiles.filter(({ counted }) => !counted);
+  const named = fillArea(tiles, [room], 0, []).tiles.filter(({ counted }) => !counted);
   expect(named.map(({ face }) => [face.size, ...face.lines])).toEqual([
     ['line', 'db.1'],
     ['line', 'result.1'],
@@ -213,8 +213,8 @@ test.each([
     { name: 'agent', replicas: null },
   ];
   const snapshot = withMachine(testCluster(1, 1, web(2)), 'node1', { storedServices });
-  const { nodes } = overviewModel(snapshot, snapshot, serviceLooks(snapshot), [], { desired: '' });
-  const room = { w: 140, h: lines * LINE, isSideways: false };
-  const shown = nodes.map((node) => fixturesOf(node, room, false, () => 0).fixtures);
+  const { nodes } = overviewModel(snapshot, snapshot, serviceStylesOf(snapshot), [], { desired: '' });
+  const room = { w: 140, h: lines * LINE_HEIGHT, isSideways: false };
+  const shown = nodes.map((node) => footerItemsOf(node, room, false, () => 0).fixtures);
   expect(shown).toMatchObject([[{ is: 'desired', lines: texts.map((text) => ({ text })) }], []]);
 });

@@ -5,21 +5,21 @@
 
 import type { Box } from '../../../state/geometry.ts';
 import { cardHeads } from '../../parts/card-head.ts';
-import { fillEvenly, fillRoom } from '../../parts/columns/fill.ts';
+import { fillArea, fillEvenly } from '../../parts/columns/fill.ts';
 import { frameOf, type Space } from '../../parts/columns/frame.ts';
-import { sharedQueue, type TileRoom } from '../../parts/columns/tiles.ts';
+import { sharedQueue, type TileArea } from '../../parts/columns/tiles.ts';
 import { placeTray, type Tray } from '../../parts/columns/tray.ts';
-import { TARGET, TILE_SIZES } from '../../parts/sizes.ts';
+import { MIN_TARGET_SIZE, TILE_SIZES } from '../../parts/sizes.ts';
 import { placePorts } from '../../parts/wiring/port-boxes.ts';
 import { innerSize, railsOf, type WiredCard, type WiredLayout } from '../../parts/wiring/wired-layout.ts';
 import type { NodeModel, OverviewModel } from '../model/model.ts';
-import { type Fixture, fixturesOf } from './fixtures.ts';
+import { type FooterItem, footerItemsOf } from './footer-items.ts';
 
 export interface Card extends WiredCard {
   node: NodeModel;
   /** The box of one request queue for all its tasks, if they are too small to have their own. */
   queue: Box | null;
-  fixtures: Fixture[];
+  fixtures: FooterItem[];
   /** The box around the footer's items. */
   foot: Box;
 }
@@ -39,58 +39,64 @@ export function layoutOverview(model: OverviewModel, space: Space, subject: read
   const { boxes, form, isSideways, tasksEnd, title, openLeader } = frame;
   const heads = cardHeads(model.nodes, form, innerSize(frame), space.measure);
   const kept = model.following?.passed ?? subject;
-  const filled = (node: NodeModel, index: number, least: number): Filling => {
+  const fillAt = (node: NodeModel, index: number, minStep: number): CardContents => {
     const [box, { body }] = [boxes[index]!, heads[index]!];
     // The networks pass behind a node that is off, so its missed heartbeats can have their room.
-    const more = node.session?.missed && !node.power && !isSideways ? box.y + box.h - TARGET / 2 - tasksEnd - 2 : 0;
-    return fill(node, { ...body, x: box.x + body.x, y: box.y + body.y, h: body.h + more }, least, {
+    const extraHeight =
+      node.session?.missed && !node.power && !isSideways ? box.y + box.h - MIN_TARGET_SIZE / 2 - tasksEnd - 2 : 0;
+    return fillCard(node, { ...body, x: box.x + body.x, y: box.y + body.y, h: body.h + extraHeight }, minStep, {
       ...frame,
       model,
       kept,
       measure: space.measure,
     });
   };
-  const fillings = fillEvenly(
+  const allContents = fillEvenly(
     model.nodes.map(({ tiles, session, holdings }) => ({
       tiles,
       isSqueezed: Boolean(session?.missed) || holdings.volumes.length > 0,
     })),
-    (index, least) => filled(model.nodes[index]!, index, least),
+    (index, minStep) => fillAt(model.nodes[index]!, index, minStep),
   );
   const cards = model.nodes.map((node, index): [string, Card] => {
-    const { step: _, ...filling } = fillings[index]!;
+    const { step: _, ...contents } = allContents[index]!;
     const box = boxes[index]!;
-    return [node.name, { node, box, head: heads[index]!, ports: placePorts(node, box, isSideways), ...filling }];
+    return [node.name, { node, box, head: heads[index]!, ports: placePorts(node, box, isSideways), ...contents }];
   });
   const tray = openLeader ? null : placeTray(model.pending, title, space.measure);
   return { ...frame, model, cards: new Map(cards), tray, inset: space.inset ?? 0 };
 }
 
-type Filling = Omit<Card, 'node' | 'box' | 'head' | 'ports'> & { step: number };
+type CardContents = Omit<Card, 'node' | 'box' | 'head' | 'ports'> & { step: number };
 
-interface Setting extends Pick<Layout, 'model' | 'isSideways'>, Pick<Space, 'measure'> {
+interface FillContext extends Pick<Layout, 'model' | 'isSideways'>, Pick<Space, 'measure'> {
   kept: readonly string[];
 }
 
 /** Divides a card between tiles (one row or more) and footer. A volume is large unless that shrinks the tiles. */
-function fill(node: NodeModel, body: Box, leastStep: number, { model, isSideways, kept, measure }: Setting): Filling {
-  const { rails, railPitch, room: railRoom } = railsOf(node, body, model, isSideways);
-  const leastForTasks = node.tiles.length > 0 ? TILE_SIZES.line.height + (isSideways ? 0 : 2) : 0;
+function fillCard(
+  node: NodeModel,
+  body: Box,
+  leastStep: number,
+  { model, isSideways, kept, measure }: FillContext,
+): CardContents {
+  const { rails, railPitch, room: railThickness } = railsOf(node, body, model, isSideways);
+  const minTaskHeight = node.tiles.length > 0 ? TILE_SIZES.line.height + (isSideways ? 0 : 2) : 0;
   const plans = [true, false].map((isRoomy) => {
-    const w = body.w - (isSideways ? 0 : railRoom);
-    const { fixtures, h } = fixturesOf(node, { w, h: body.h - leastForTasks, isSideways }, isRoomy, measure);
+    const w = body.w - (isSideways ? 0 : railThickness);
+    const { fixtures, h } = footerItemsOf(node, { w, h: body.h - minTaskHeight, isSideways }, isRoomy, measure);
     const box = { ...body, h: body.h - h - (h > 0 && !isSideways ? 2 : 0) };
-    const room: TileRoom = { box, rails: railRoom, isSideways, measure };
+    const room: TileArea = { box, rails: railThickness, isSideways, measure };
     return { room, fixtures, foot: { x: body.x, y: body.y + body.h - h, w, h } };
   });
   const [roomy, compact] = plans as [(typeof plans)[number], (typeof plans)[number]];
   // A volume that was left behind, or is new and empty, matters more than the size of the tasks.
-  const isParted =
-    node.holdings.volumes.some((volume) => volume.isParted) && roomy.fixtures.length >= compact.fixtures.length;
-  const choices = isParted ? [roomy] : roomy.fixtures.length < compact.fixtures.length ? [compact] : plans;
-  const rooms = choices.map(({ room }) => room);
-  const { tiles, headings, step, room, isCrowded } = fillRoom(node.tiles, rooms, leastStep, kept);
-  const { fixtures, foot } = choices[rooms.indexOf(room)]!;
+  const hasStrandedVolume =
+    node.holdings.volumes.some((volume) => volume.isSeparated) && roomy.fixtures.length >= compact.fixtures.length;
+  const choices = hasStrandedVolume ? [roomy] : roomy.fixtures.length < compact.fixtures.length ? [compact] : plans;
+  const areas = choices.map(({ room }) => room);
+  const { tiles, headings, step, room, isCrowded } = fillArea(node.tiles, areas, leastStep, kept);
+  const { fixtures, foot } = choices[areas.indexOf(room)]!;
   const queue = isCrowded ? sharedQueue(tiles, room.box) : null;
   return { tiles, headings, queue, rails: isCrowded ? [] : rails, railPitch, fixtures, foot, step };
 }

@@ -7,7 +7,15 @@ import type { RequestView } from '../../../../protocol/network-view.ts';
 import { lengthOf, type Polyline } from '../../canvas/geometry.ts';
 import type { PlacedTile } from '../../parts/columns/tiles.ts';
 import type { Tile } from '../../parts/tile.ts';
-import { clientRoute, level, onFarEdge, placedWith, portPoint, wayFrom, wireOf } from '../../parts/wiring/ways.ts';
+import {
+  clientRoute,
+  findPlacedTile,
+  pathFromTile,
+  pathToNetwork,
+  pointOnPortEdge,
+  portPoint,
+  projectOnto,
+} from '../../parts/wiring/paths.ts';
 import type { Card, Layout } from './layout.ts';
 
 export interface RequestRoute {
@@ -18,7 +26,7 @@ export interface RequestRoute {
   target: Tile | null;
 }
 
-interface Party {
+interface Endpoint {
   card: Card;
   placed: PlacedTile;
   tile: Tile;
@@ -32,82 +40,89 @@ interface Party {
 export function requestRoute(layout: Layout, request: RequestView, isTraced = true): RequestRoute | null {
   const { origin, failure } = request;
   const server = request.overloaded ?? request.server;
-  const sender = origin.kind === 'container' ? partyOf(layout, origin, isTraced) : null;
-  const receiver = server && partyOf(layout, server, isTraced);
+  const sender = origin.kind === 'container' ? endpointOf(layout, origin, isTraced) : null;
+  const receiver = server && endpointOf(layout, server, isTraced);
   const entry = layout.cards.get(request.entry ?? '');
   const isAnswererGone = server !== null && !failure && !receiver?.tile.canBeKilled;
   if ((origin.kind === 'container' && !sender) || isAnswererGone) return null;
 
   if (!entry) {
     const wire = sender?.wireTo(request.network);
-    if (sender && wire) return overNetwork(layout, request, wire, sender.card, request.network, receiver);
+    if (sender && wire) return continueOverNetwork(layout, request, wire, sender.card, request.network, receiver);
     const isShown = sender && failure && (isTraced || sender.card.rails.length > 0);
-    return isShown ? finished(wayFrom(layout, sender.card, sender.placed, 0).slice(0, 2)) : null;
+    return isShown ? routeWithoutTarget(pathFromTile(layout, sender.card, sender.placed, 0).slice(0, 2)) : null;
   }
   const port = portPoint(layout, entry, request.target.port);
   const source = origin.kind === 'outside' ? undefined : layout.cards.get(origin.machine);
-  const door = source && onFarEdge(layout, source, 0.06);
-  const approach = door
-    ? [door, ...[door, port].map((point) => level(layout, point, layout.clientLine))]
+  const exit = source && pointOnPortEdge(layout, source, 0.06);
+  const approach = exit
+    ? [exit, ...[exit, port].map((point) => projectOnto(layout, point, layout.clientLine))]
     : clientRoute(layout, port);
-  if (!request.entered) return finished(approach);
+  if (!request.entered) return routeWithoutTarget(approach);
   const line = [...approach, port];
   const ingress = layout.model.networks.find(({ position }) => position === 'ingress')?.id ?? null;
-  const isMeshed = receiver?.wireTo(ingress);
-  if (!receiver || (isMeshed && !entry.node.hostPorts.includes(request.target.port)))
-    return overNetwork(layout, request, line, entry, ingress, receiver);
+  const ingressPath = receiver?.wireTo(ingress);
+  if (!receiver || (ingressPath && !entry.node.hostPorts.includes(request.target.port)))
+    return continueOverNetwork(layout, request, line, entry, ingress, receiver);
   // A port published in host mode leads straight to its container.
-  if (receiver.card !== entry) return failure ? finished(line) : null;
-  const way = [...wayFrom(layout, entry, receiver.placed, layout.tasksEnd), level(layout, port, layout.tasksEnd)];
+  if (receiver.card !== entry) return failure ? routeWithoutTarget(line) : null;
+  const way = [
+    ...pathFromTile(layout, entry, receiver.placed, layout.tasksEnd),
+    projectOnto(layout, port, layout.tasksEnd),
+  ];
   return { line: [...line, ...way.reverse()], labelledFor: lengthOf(line), target: receiver.tile };
 }
 
 /** Continues a line that ends in the card `from` along a network's lane. */
-function overNetwork(
+function continueOverNetwork(
   layout: Layout,
   { failure, lostTowards }: RequestView,
   start: Polyline,
   from: Card,
   network: string | null,
-  receiver: Party | null,
+  receiver: Endpoint | null,
 ): RequestRoute | null {
   const destination = receiver?.card ?? layout.cards.get(lostTowards ?? '');
   const lane = layout.lanes.get(network ?? '');
-  if (!destination || lane === undefined) return finished(start);
-  const line = [...start, level(layout, start.at(-1)!, lane)];
+  if (!destination || lane === undefined) return routeWithoutTarget(start);
+  const line = [...start, projectOnto(layout, start.at(-1)!, lane)];
   const endingAt = (card: Card, share: number): RequestRoute =>
-    finished([...line, level(layout, onFarEdge(layout, card, share), lane)]);
+    routeWithoutTarget([...line, projectOnto(layout, pointOnPortEdge(layout, card, share), lane)]);
   const cards = [...layout.cards.values()];
-  const isOnward = cards.indexOf(from) < cards.indexOf(destination);
+  const isForward = cards.indexOf(from) < cards.indexOf(destination);
   if (failure && from.node.island !== destination.node.island) {
     const side = cards.filter(({ node }) => node.island === from.node.island);
-    return isOnward ? endingAt(side.at(-1)!, 1) : endingAt(side[0]!, 0);
+    return isForward ? endingAt(side.at(-1)!, 1) : endingAt(side[0]!, 0);
   }
   // Nothing gets into a node that is off, so the request ends beside the last one before it that runs.
   if (!destination.node.power && from.node.power) {
-    const between = isOnward
+    const between = isForward
       ? cards.slice(0, cards.indexOf(destination))
       : cards.slice(cards.indexOf(destination)).reverse();
-    return endingAt(between.findLast(({ node }) => node.power)!, isOnward ? 1 : 0);
+    return endingAt(between.findLast(({ node }) => node.power)!, isForward ? 1 : 0);
   }
   if (!receiver) return endingAt(destination, 0.5);
   const wire = receiver.wireTo(network);
-  if (!wire) return failure ? finished(start) : null;
+  if (!wire) return failure ? routeWithoutTarget(start) : null;
   const labelledFor = lengthOf([...line, wire.at(-1)!]);
   return { line: [...line, ...wire.toReversed()], labelledFor, target: receiver.tile };
 }
 
-const finished = (line: Polyline): RequestRoute => ({ line, labelledFor: Number.POSITIVE_INFINITY, target: null });
+const routeWithoutTarget = (line: Polyline): RequestRoute => ({
+  line,
+  labelledFor: Number.POSITIVE_INFINITY,
+  target: null,
+});
 
-function partyOf(
+function endpointOf(
   layout: Layout,
   { machine, container }: { machine: string; container: string },
   isTraced: boolean,
-): Party | null {
+): Endpoint | null {
   const card = layout.cards.get(machine);
   const tile = card?.node.tiles.find((one) => one.container === container);
-  const placed = card && placedWith(card, (one) => one.container === container);
+  const placed = card && findPlacedTile(card, (one) => one.container === container);
   if (!card || !tile || !placed) return null;
   const from = isTraced || card.rails.length > 0 ? 0 : -1;
-  return { card, placed, tile, wireTo: (network) => wireOf(layout, card, placed, network)?.slice(from) ?? null };
+  return { card, placed, tile, wireTo: (network) => pathToNetwork(layout, card, placed, network)?.slice(from) ?? null };
 }

@@ -3,14 +3,14 @@
  * its footer, the text on its tiles (task boxes), its status and finally its name.
  */
 
-import type { Box, View } from '../../../state/geometry.ts';
+import type { Box, ViewTransform } from '../../../state/geometry.ts';
 import type { Measure } from '../../canvas/geometry.ts';
-import { CARD_FORMS, LINE, SMALL_TYPE, TILE_SIZES, type TileSize } from '../../parts/sizes.ts';
-import { lineWidth, squareWidth } from '../../parts/tile-face.ts';
+import { CARD_FORMS, LINE_HEIGHT, SMALL_FONT_SIZE, TILE_SIZES, type TileSize } from '../../parts/sizes.ts';
+import { lineTileWidth, squareWidth } from '../../parts/tile-face.ts';
 import type { MapNode } from './map-model.ts';
 import { gridOf } from './node-positions.ts';
 import { cardBox, type Scene } from './scene.ts';
-import { wholeTile } from './steady-tile.ts';
+import { fullTile } from './steady-tile.ts';
 
 /** A part is absent if there is no room for it. */
 interface Head {
@@ -32,70 +32,76 @@ export interface CardPlan extends Head {
 }
 
 /** The least size of a card whose name and status stand in two lines beside its badge. */
-const ROOMY = { w: 100, h: 70 } as const;
+const LARGE_CARD = { w: 100, h: 70 } as const;
 /** The room for a state beside a task's name. */
 const STATE_WIDTH = 80;
 
-export function planCard(scene: Scene, node: MapNode, view: View): CardPlan {
+export function planCard(scene: Scene, node: MapNode, view: ViewTransform): CardPlan {
   const box = cardBox(scene, node.name, view);
   const { badge, name, status, body } = planHead(node, box, scene.measure);
-  const lines = body.w >= ROOMY.w ? Math.floor(Math.min(body.h - TILE_SIZES.large.height, body.h / 2) / LINE) : 0;
-  const plates = lines > 0 ? node.notes.flatMap(({ kind, text }) => (kind === 'plate' ? text : [])) : [];
-  const foot = lines > 0 ? [...node.meters.map(({ label }) => label), ...plates].slice(0, lines) : [];
-  const room = { ...body, h: Math.max(1, body.h - foot.length * LINE) };
-  const { first, size, gap, columns } = planTiles(node.tiles, room, scene.measure);
+  const lines =
+    body.w >= LARGE_CARD.w ? Math.floor(Math.min(body.h - TILE_SIZES.large.height, body.h / 2) / LINE_HEIGHT) : 0;
+  const noteTexts = lines > 0 ? node.notes.flatMap(({ kind, text }) => (kind === 'plate' ? text : [])) : [];
+  const foot = lines > 0 ? [...node.meters.map(({ label }) => label), ...noteTexts].slice(0, lines) : [];
+  const tileArea = { ...body, h: Math.max(1, body.h - foot.length * LINE_HEIGHT) };
+  const { first, size, gap, columns } = planTiles(node.tiles, tileArea, scene.measure);
   return { badge, name, status, body, box, foot, first, size, gap, columns };
 }
 
 function planHead({ name, isManager, tone, conditions, line }: MapNode, box: Box, measure: Measure): Head {
-  const isUsual = !isManager && tone === 'member' && conditions.length === 0;
-  const isRoomy = box.w >= ROOMY.w && box.h >= ROOMY.h;
+  const isPlainWorker = !isManager && tone === 'member' && conditions.length === 0;
+  const isLarge = box.w >= LARGE_CARD.w && box.h >= LARGE_CARD.h;
   const hasName = box.w >= 54 && box.h >= (isManager ? 25 : 30);
-  const pad = isRoomy ? 6 : hasName ? 4 : Math.min(2, box.h / 5, box.w / 5);
+  const pad = isLarge ? 6 : hasName ? 4 : Math.min(2, box.h / 5, box.w / 5);
   const { x, y, w, h } = { x: box.x + pad, y: box.y + pad, w: box.w - 2 * pad, h: box.h - 2 * pad };
   const below = (used: number): Box => ({ x, y: y + used, w, h: h - used });
   if (!hasName) {
     const side = Math.min(20, box.w - 2, box.h - 2);
     const badge = { x: x + (w - side) / 2, y: y + (h - side) / 2, w: side, h: side };
-    return { badge: isUsual || side < 12 ? undefined : badge, body: below(0) };
+    return { badge: isPlainWorker || side < 12 ? undefined : badge, body: below(0) };
   }
   const isWide = w >= 170;
-  const side = isRoomy ? CARD_FORMS.narrow.badge : isWide && h >= 48 ? 20 : LINE;
-  const badge = isRoomy || !isUsual || w >= 72 ? { x, y: y + Number(isRoomy), w: side, h: side } : undefined;
-  const left = badge ? side + (side > LINE ? 6 : 3) : 0;
-  const type = isRoomy || isWide ? CARD_FORMS.narrow.type : SMALL_TYPE;
-  const first = { x: x + left, y: y - Number(isRoomy), w: w - left, h: isRoomy ? LINE : side };
+  const side = isLarge ? CARD_FORMS.narrow.badge : isWide && h >= 48 ? 20 : LINE_HEIGHT;
+  const badge = isLarge || !isPlainWorker || w >= 72 ? { x, y: y + Number(isLarge), w: side, h: side } : undefined;
+  const left = badge ? side + (side > LINE_HEIGHT ? 6 : 3) : 0;
+  const type = isLarge || isWide ? CARD_FORMS.narrow.type : SMALL_FONT_SIZE;
+  const first = { x: x + left, y: y - Number(isLarge), w: w - left, h: isLarge ? LINE_HEIGHT : side };
   const head = { badge, name: { ...first, type } };
-  if (isRoomy) return { ...head, status: { ...first, y: y + LINE - 2 }, body: below(CARD_FORMS.slim.head + 2) };
-  const taken = isWide ? measure(name, type, 700) + 8 : w;
-  if (first.w - taken >= 70)
-    return { ...head, status: { ...first, x: first.x + taken, w: first.w - taken }, body: below(side + 2) };
+  if (isLarge) return { ...head, status: { ...first, y: y + LINE_HEIGHT - 2 }, body: below(CARD_FORMS.slim.head + 2) };
+  const nameWidth = isWide ? measure(name, type, 700) + 8 : w;
+  if (first.w - nameWidth >= 70)
+    return { ...head, status: { ...first, x: first.x + nameWidth, w: first.w - nameWidth }, body: below(side + 2) };
   // The badge already tells a role.
-  const hasStatus = h >= 2 * LINE + 10 && line.tone !== 'plain' && tone !== 'leader';
+  const hasStatus = h >= 2 * LINE_HEIGHT + 10 && line.tone !== 'plain' && tone !== 'leader';
   return hasStatus
-    ? { ...head, status: { ...below(side), h: LINE - 2 }, body: below(side + LINE - 1) }
+    ? { ...head, status: { ...below(side), h: LINE_HEIGHT - 2 }, body: below(side + LINE_HEIGHT - 1) }
     : { ...head, body: below(side + 2) };
 }
 
 function planTiles(
   tiles: MapNode['tiles'],
-  room: Box,
+  tileArea: Box,
   measure: Measure,
 ): Pick<CardPlan, 'first' | 'size' | 'gap' | 'columns'> {
-  const { x, y, w, h } = room;
+  const { x, y, w, h } = tileArea;
   for (const size of ['large', 'line', 'square'] as const) {
     const { height, gap, inset, icon, spacing } = TILE_SIZES[size];
     const rows = Math.floor((h + gap) / (height + gap));
-    const needed = Math.max(1, Math.ceil(tiles.length / rows));
-    const most = Math.floor((w + gap) / needed - gap);
+    const columnsNeeded = Math.max(1, Math.ceil(tiles.length / rows));
+    const maxWidth = Math.floor((w + gap) / columnsNeeded - gap);
     // Only tiles that may fit are worded and measured.
-    if (rows < 1 || most < height) continue;
-    const widthOf = size === 'square' ? squareWidth : lineWidth;
-    const widest = Math.max(height, ...tiles.map((tile) => widthOf(wholeTile(tile), measure)));
-    const least = widest + (size === 'large' ? inset + icon + spacing : 0) / 2;
-    const wide = size === 'square' ? least : Math.min(most, least + STATE_WIDTH);
-    if (least <= most)
-      return { first: { x, y, w: wide, h: height }, size, gap, columns: Math.floor((w + gap) / (wide + gap)) };
+    if (rows < 1 || maxWidth < height) continue;
+    const widthOf = size === 'square' ? squareWidth : lineTileWidth;
+    const widest = Math.max(height, ...tiles.map((tile) => widthOf(fullTile(tile), measure)));
+    const minWidth = widest + (size === 'large' ? inset + icon + spacing : 0) / 2;
+    const tileWidth = size === 'square' ? minWidth : Math.min(maxWidth, minWidth + STATE_WIDTH);
+    if (minWidth <= maxWidth)
+      return {
+        first: { x, y, w: tileWidth, h: height },
+        size,
+        gap,
+        columns: Math.floor((w + gap) / (tileWidth + gap)),
+      };
   }
   const size = Math.min(TILE_SIZES.square.height, gridOf(Math.max(1, tiles.length), w, h, 1).size);
   const pitch = size >= 4 ? Math.floor(size) : size;

@@ -23,7 +23,7 @@ import { useMedia } from '../../../state/hooks.ts';
 import { throttled } from '../../../state/throttle.ts';
 import { detachMap } from '../../../state/tools.ts';
 import { useMeasure } from '../../canvas/measure.ts';
-import { paintedObjects } from '../../canvas/objects/object-at.ts';
+import { canvasHitTests } from '../../canvas/objects/object-at.ts';
 import { measureIn } from '../../canvas/objects/object-boxes.ts';
 import { type ObjectShape, registerShapes } from '../../canvas/objects/view-shapes.ts';
 import { diagramHandlers } from '../../parts/columns/pointer.ts';
@@ -39,58 +39,61 @@ const MiniMap = lazyWithRetry(() => import('./mini-map.tsx'));
 const MapRequest = lazyWithRetry(() => import('./map-request.tsx'));
 
 /** A click hits an object from this many pixels away. */
-const SLACK = { pointer: 2, finger: 8 } as const;
+const HIT_TOLERANCE = { pointer: 2, finger: 8 } as const;
 
 export default function ClusterMap(): JSX.Element {
-  const place = useRef<HTMLDivElement>(null);
+  const container = useRef<HTMLDivElement>(null);
   const lower = useRef<HTMLCanvasElement>(null);
   const upper = useRef<HTMLCanvasElement>(null);
   const painter = useRef<MapPainter | null>(null);
   const [scene, setScene] = useState<Scene | null>(null);
   const [focus, setFocus] = useState<ObjectRef | null>(null);
   const measure = useMeasure();
-  const density = window.devicePixelRatio || 1;
+  const pixelRatio = window.devicePixelRatio || 1;
   // The density changes on another screen, and with the browser's zoom.
-  useMedia(`(resolution: ${density}dppx)`);
-  const afterPicture = useAfterFirstPaint();
+  useMedia(`(resolution: ${pixelRatio}dppx)`);
+  const isAfterFirstPaint = useAfterFirstPaint();
   const summary = useMemo(() => (scene ? summaryOf(scene) : t`Cluster map`), [scene]);
 
   // biome-ignore lint/correctness/useExhaustiveDependencies: a later measure goes to the running painter, below.
   useEffect(() => {
-    const own = new MapPainter(lower.current!, upper.current!, measure, throttled(setScene, 250));
-    painter.current = own;
-    const unregister = registerShapes('cluster', () => inStage(own.shapes(), place.current));
-    paintedObjects.set(lower.current!, (event) => {
+    const mapPainter = new MapPainter(lower.current!, upper.current!, measure, throttled(setScene, 250));
+    painter.current = mapPainter;
+    const unregister = registerShapes('cluster', () => toViewCoordinates(mapPainter.shapes(), container.current));
+    canvasHitTests.set(lower.current!, (event) => {
       const isTouch = event instanceof PointerEvent && event.pointerType === 'touch';
-      return own.at(unzoomedPoint(lower.current!, event), isTouch ? SLACK.finger : SLACK.pointer);
+      return mapPainter.at(
+        unzoomedPoint(lower.current!, event),
+        isTouch ? HIT_TOLERANCE.finger : HIT_TOLERANCE.pointer,
+      );
     });
     let unbindZoom: (() => void) | undefined;
-    let gone = false;
+    let isUnmounted = false;
     void firstPaint.then(async () => {
       const { bindZoom } = await retrying(() => import('./zoom.ts'));
-      if (!gone && place.current) unbindZoom = bindZoom(place.current, own);
+      if (!isUnmounted && container.current) unbindZoom = bindZoom(container.current, mapPainter);
     });
     return () => {
-      gone = true;
+      isUnmounted = true;
       detachMap();
       unbindZoom?.();
       unregister();
-      own.dispose();
+      mapPainter.dispose();
     };
   }, []);
 
   useEffect(() => {
     const resize = () => {
       // The observer may fire once more after unmounting.
-      if (!place.current) return;
-      const { width, height, scale } = unzoomedSize(place.current);
-      painter.current?.resize(Math.floor(width), Math.floor(height), density * scale);
+      if (!container.current) return;
+      const { width, height, scale } = unzoomedSize(container.current);
+      painter.current?.resize(Math.floor(width), Math.floor(height), pixelRatio * scale);
     };
     const observer = new ResizeObserver(resize);
-    observer.observe(place.current!);
+    observer.observe(container.current!);
     resize();
     return () => observer.disconnect();
-  }, [density]);
+  }, [pixelRatio]);
 
   useEffect(() => painter.current?.setMeasure(measure), [measure]);
   useEffect(() => painter.current?.setFocus(focus), [focus]);
@@ -100,7 +103,7 @@ export default function ClusterMap(): JSX.Element {
       data-stage
       aria-label={t`Cluster map`}
       className="relative h-full min-h-40 w-full touch-none overflow-clip bg-stage"
-      ref={place}
+      ref={container}
     >
       <canvas
         aria-label={summary}
@@ -118,7 +121,7 @@ export default function ClusterMap(): JSX.Element {
           <MapRequest scene={scene} />
         </Suspense>
       )}
-      {afterPicture && <Suspense fallback={null}>{scene && <MiniMap scene={scene} />}</Suspense>}
+      {isAfterFirstPaint && <Suspense fallback={null}>{scene && <MiniMap scene={scene} />}</Suspense>}
       <Outline onFocusRef={setFocus} scene={scene} />
       {/* Tab leads from a line of the outline to its button. */}
       {scene && !scene.shown.followed && <KillButtons scene={scene} />}
@@ -134,7 +137,7 @@ function hover(event: ReactPointerEvent<HTMLElement>): void {
 }
 
 /** Moves boxes from the map's coordinates to those of the whole view, in which the sidebar comes first. */
-function inStage(shapes: ObjectShape[] | null, map: HTMLElement | null): ObjectShape[] | null {
+function toViewCoordinates(shapes: ObjectShape[] | null, map: HTMLElement | null): ObjectShape[] | null {
   const stage = map?.closest<HTMLElement>('#stage');
   if (!shapes || !map || !stage) return null;
   const { x, y } = measureIn(stage)(map);

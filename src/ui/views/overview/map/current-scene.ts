@@ -7,16 +7,21 @@ import type { Size } from '../../canvas/element-size.ts';
 import type { Measure } from '../../canvas/geometry.ts';
 import { withPreview } from '../../canvas/with-preview.ts';
 import { zonesOf } from '../../canvas/zones.ts';
-import type { MapModeller } from './map-model.ts';
+import type { MapModelBuilder } from './map-model.ts';
 import { layoutScene, type Scene } from './scene.ts';
 
-export function currentScene(modeller: MapModeller, size: Size, measure: Measure, before: Scene | null): Scene | null {
+export function currentScene(
+  modeller: MapModelBuilder,
+  size: Size,
+  measure: Measure,
+  previous: Scene | null,
+): Scene | null {
   const { snapshot } = useCluster.getState();
   if (!snapshot || size.width === 0) return null;
-  const whole = withPreview(snapshot, usePreview.getState().preview);
+  const unfiltered = withPreview(snapshot, usePreview.getState().preview);
   // A followed request can pass any node.
-  const shown = snapshot.followed ? whole : filterSnapshot(whole, useFilter.getState().text);
+  const shown = snapshot.followed ? unfiltered : filterSnapshot(unfiltered, useFilter.getState().text);
   const { zone } = useDrawings.getState();
   const zones = zone === undefined ? [] : zonesOf(snapshot, zone);
-  return layoutScene({ ...modeller.describe(whole, shown), ...size, shown, zones, measure }, before);
+  return layoutScene({ ...modeller.describe(unfiltered, shown), ...size, shown, zones, measure }, previous);
 }

@@ -5,13 +5,13 @@ import type { Box } from '../../../state/geometry.ts';
 import { LONG_QUEUE, loadOf, queueText } from '../../../state/task-loads.ts';
 import { busyColour } from '../../canvas/busy-bar.tsx';
 import { planCard, tileBox } from './card-plan.ts';
-import { drawBox, drawText, type Frame } from './frame.ts';
+import { drawBox, drawText, type PaintContext } from './paint-context.ts';
 import { cardBox, isInSight } from './scene.ts';
 
 /** A lower tile is marked only while it has a long queue. */
-const BAR_FROM = 10;
+const MIN_HEIGHT_FOR_BAR = 10;
 
-export function drawLoads(frame: Frame): void {
+export function drawLoads(frame: PaintContext): void {
   const { scene, view } = frame;
   if (!scene.shown.taskLoads?.length) return;
   for (const node of scene.nodes) {
@@ -24,15 +24,19 @@ export function drawLoads(frame: Frame): void {
   }
 }
 
-function drawLoad(frame: Frame, { busy, waiting }: TaskLoad, { x, y, w, h }: Box): void {
+function drawLoad(frame: PaintContext, { busy, waiting }: TaskLoad, { x, y, w, h }: Box): void {
   const { ctx, palette } = frame;
   const isQueued = waiting >= LONG_QUEUE;
-  if (h < BAR_FROM && !isQueued) return;
-  const bar = Math.min(4, h / 2);
+  if (h < MIN_HEIGHT_FOR_BAR && !isQueued) return;
+  const barHeight = Math.min(4, h / 2);
   ctx.fillStyle = busyColour(busy);
-  ctx.fillRect(x, y + h - bar, w * busy, bar);
+  ctx.fillRect(x, y + h - barHeight, w * busy, barHeight);
   if (!isQueued || h < 36) return;
-  const foot = { x, y: y + h - 15, w, h: 15 };
-  drawBox(frame, foot, 0, palette.danger);
-  drawText(frame, [queueText(waiting), String(waiting)], foot, { color: palette.onInverse, weight: 700, align: 0.5 });
+  const countBox = { x, y: y + h - 15, w, h: 15 };
+  drawBox(frame, countBox, 0, palette.danger);
+  drawText(frame, [queueText(waiting), String(waiting)], countBox, {
+    color: palette.onInverse,
+    weight: 700,
+    align: 0.5,
+  });
 }

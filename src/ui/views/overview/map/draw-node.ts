@@ -1,17 +1,21 @@
 /** Paints a node's card and its tiles (tasks) on the map. It stays inside its box, so it can be repainted alone. */
 import type { Palette } from '../../../look/palette.ts';
-import { clipped, rulerOf } from '../../canvas/fit-words.ts';
+import { fitOrTruncate, rulerOf } from '../../canvas/fit-text.ts';
 import { conditionNote } from '../../canvas/node-condition.ts';
 import { roleOf } from '../../parts/role-badge.tsx';
-import { CARD_FORMS, LINE, SMALL_TYPE } from '../../parts/sizes.ts';
+import { CARD_FORMS, LINE_HEIGHT, SMALL_FONT_SIZE } from '../../parts/sizes.ts';
 import { type CardPlan, tileBox } from './card-plan.ts';
 import { drawTile, tileStyle } from './draw-tile.ts';
-import { drawBox, drawText, type Edge, type Frame } from './frame.ts';
 import { drawIcon } from './icons.tsx';
 import type { MapNode } from './map-model.ts';
+import { drawBox, drawText, type PaintContext, type StrokeStyle } from './paint-context.ts';
 
 /** Returns a card's fill and border. The border shows a fault or the leader if the status or badge does not fit. */
-export function cardStyle({ tone, line }: MapNode, palette: Palette, plan?: CardPlan): { fill: string; edge: Edge } {
+export function cardStyle(
+  { tone, line }: MapNode,
+  palette: Palette,
+  plan?: CardPlan,
+): { fill: string; edge: StrokeStyle } {
   const fill = tone === 'failed' ? palette.dangerSoft : palette.card;
   const isDashed = tone === 'failed' || tone === 'unreachable';
   if (isDashed || (line.tone === 'danger' ? !plan?.status : tone === 'down'))
@@ -21,7 +25,7 @@ export function cardStyle({ tone, line }: MapNode, palette: Palette, plan?: Card
   return { fill, edge: { color, width: plan?.status ? 1.25 : 1, isDashed: tone === 'outside' } };
 }
 
-export function drawNode(frame: Frame, node: MapNode, plan: CardPlan): void {
+export function drawNode(frame: PaintContext, node: MapNode, plan: CardPlan): void {
   const { ctx, palette } = frame;
   const { box } = plan;
   const { fill, edge } = cardStyle(node, palette, plan);
@@ -29,7 +33,7 @@ export function drawNode(frame: Frame, node: MapNode, plan: CardPlan): void {
   drawBox(frame, box, radius, fill, edge);
   drawTiles(frame, node, plan);
   drawBadge(frame, node, plan);
-  drawWords(frame, node, plan);
+  drawTexts(frame, node, plan);
   if (node.meters.some(({ isNearlyFull }) => isNearlyFull)) {
     ctx.fillStyle = palette.inverse;
     ctx.fillRect(box.x + radius, box.y + box.h - 3, box.w - 2 * radius, 3);
@@ -37,7 +41,7 @@ export function drawNode(frame: Frame, node: MapNode, plan: CardPlan): void {
 }
 
 /** A worker's condition takes the place of its role, unless the status says it. */
-function drawBadge(frame: Frame, node: MapNode, { badge, status }: CardPlan): void {
+function drawBadge(frame: PaintContext, node: MapNode, { badge, status }: CardPlan): void {
   if (!badge) return;
   const { accent, card, danger, nodeEdge, onInverse, t2 } = frame.palette;
   const role = roleOf(node);
@@ -46,42 +50,49 @@ function drawBadge(frame: Frame, node: MapNode, { badge, status }: CardPlan): vo
   const color = condition ? frame.palette[conditionNote(condition).tone] : usual;
   const edge = { color: color === t2 ? nodeEdge : color, width: role === 'candidate' ? 3 : 1 };
   drawBox(frame, badge, badge.h / 2, role === 'leader' ? accent : card, edge);
-  const share = badge.h > LINE ? 0.54 : 0.62;
+  const iconScale = badge.h > LINE_HEIGHT ? 0.54 : 0.62;
   drawIcon(
     frame,
     condition ? `node ${condition}` : `role ${role}`,
     badge,
-    share,
+    iconScale,
     role === 'leader' ? onInverse : color,
   );
 }
 
-function drawWords(frame: Frame, { name, line, belief }: MapNode, { name: title, status, body, foot }: CardPlan): void {
+function drawTexts(
+  frame: PaintContext,
+  { name, line, belief }: MapNode,
+  { name: title, status, body, foot }: CardPlan,
+): void {
   if (!title) return;
   const { palette, scene } = frame;
-  const small = rulerOf(scene.measure, SMALL_TYPE, 600);
-  const size = scene.measure(name, title.type, 700) <= title.w ? title.type : SMALL_TYPE;
-  const text = clipped([name], title.w, rulerOf(scene.measure, size, 700), 'end');
-  const taken = drawText(frame, [text], title, { color: palette.t1, weight: 700, size });
+  const smallRuler = rulerOf(scene.measure, SMALL_FONT_SIZE, 600);
+  const size = scene.measure(name, title.type, 700) <= title.w ? title.type : SMALL_FONT_SIZE;
+  const text = fitOrTruncate([name], title.w, rulerOf(scene.measure, size, 700), 'end');
+  const nameWidth = drawText(frame, [text], title, { color: palette.t1, weight: 700, size });
   if (!status) return;
   const color = palette[line.tone === 'plain' ? 't3' : line.tone];
-  const said = drawText(frame, [clipped(line.wordings, status.w, small, 'start')], status, { color, weight: 600 });
-  for (const [index, fact] of foot.entries()) {
-    const row = { ...body, y: body.y + body.h - (foot.length - index) * LINE, h: LINE };
-    drawText(frame, [clipped([fact], row.w, small, 'start')], row, { color: palette.t2 });
+  const statusWidth = drawText(frame, [fitOrTruncate(line.wordings, status.w, smallRuler, 'start')], status, {
+    color,
+    weight: 600,
+  });
+  for (const [index, footerLine] of foot.entries()) {
+    const row = { ...body, y: body.y + body.h - (foot.length - index) * LINE_HEIGHT, h: LINE_HEIGHT };
+    drawText(frame, [fitOrTruncate([footerLine], row.w, smallRuler, 'start')], row, { color: palette.t2 });
   }
-  const free = title.x + title.w - (status.y === title.y ? status.x + said : title.x + taken) - 6;
-  const believed = belief?.wordings.find((one) => small(one) + LINE + 6 <= free);
-  if (!believed) return;
-  const w = small(believed) + LINE + 6;
+  const freeWidth = title.x + title.w - (status.y === title.y ? status.x + statusWidth : title.x + nameWidth) - 6;
+  const beliefText = belief?.wordings.find((one) => smallRuler(one) + LINE_HEIGHT + 6 <= freeWidth);
+  if (!beliefText) return;
+  const w = smallRuler(beliefText) + LINE_HEIGHT + 6;
   const tag = { ...title, x: title.x + title.w - w, w };
   drawBox(frame, tag, 5, palette.accentSoft);
-  drawIcon(frame, 'role leader', { ...tag, w: LINE + 2 }, 12 / tag.h, palette.accent);
-  drawText(frame, [believed], { ...tag, x: tag.x + LINE + 2 }, { color: palette.accent, weight: 600 });
+  drawIcon(frame, 'role leader', { ...tag, w: LINE_HEIGHT + 2 }, 12 / tag.h, palette.accent);
+  drawText(frame, [beliefText], { ...tag, x: tag.x + LINE_HEIGHT + 2 }, { color: palette.accent, weight: 600 });
 }
 
 /** Paints a card's tiles. For speed, equal neighbours share a style and, without gaps, one rectangle per row. */
-function drawTiles(frame: Frame, { tiles }: MapNode, plan: CardPlan): void {
+function drawTiles(frame: PaintContext, { tiles }: MapNode, plan: CardPlan): void {
   const { ctx, service } = frame;
   for (let index = 0; index < tiles.length; ) {
     const { look, hueIndex, outdated, serviceId } = tiles[index]!;

@@ -2,13 +2,13 @@
 import { cached } from '../../../../lib/cached.ts';
 import { serviceIdentity } from '../../../look/identity.ts';
 import type { Box } from '../../../state/geometry.ts';
-import { SMALL_TYPE, TILE_SIZES, type TileSize } from '../../parts/sizes.ts';
+import { SMALL_FONT_SIZE, TILE_SIZES, type TileSize } from '../../parts/sizes.ts';
 import { TASK_LOOKS, type TaskPaint, taskPaint } from '../../parts/task-looks.ts';
 import type { Tile } from '../../parts/tile.ts';
 import { squareFace, type TileFace, tileFace } from '../../parts/tile-face.ts';
-import { drawBox, drawText, type Edge, type Frame, stroke } from './frame.ts';
 import { drawIcon } from './icons.tsx';
-import { type MapTile, wholeTile } from './steady-tile.ts';
+import { drawBox, drawText, type PaintContext, type StrokeStyle, stroke } from './paint-context.ts';
+import { fullTile, type MapTile } from './steady-tile.ts';
 
 export interface TileStyle extends TaskPaint {
   size: TileSize;
@@ -19,12 +19,12 @@ export interface TileStyle extends TaskPaint {
 }
 
 /** A lower square has no room for its number. */
-const NUMBERED_FROM = 20;
+const MIN_HEIGHT_FOR_TEXT = 20;
 
 /** Caches the styles per paint, because mixing colours for a thousand cards is slow. */
-const stylesByFrame = new WeakMap<Frame, Map<string, TileStyle>>();
+const stylesByFrame = new WeakMap<PaintContext, Map<string, TileStyle>>();
 
-export function tileStyle(tile: MapTile, frame: Frame, size: TileSize): TileStyle {
+export function tileStyle(tile: MapTile, frame: PaintContext, size: TileSize): TileStyle {
   const { theme, palette } = frame;
   const styles = cached(stylesByFrame, frame, () => new Map());
   const key = `${tile.look} ${tile.hueIndex} ${tile.outdated} ${size}`;
@@ -38,7 +38,7 @@ export function tileStyle(tile: MapTile, frame: Frame, size: TileSize): TileStyl
 }
 
 /** `face` is the text and icon to show. By default, it is whatever fits the box. */
-export function drawTile(frame: Frame, tile: MapTile, box: Box, style: TileStyle, face?: TileFace): void {
+export function drawTile(frame: PaintContext, tile: MapTile, box: Box, style: TileStyle, face?: TileFace): void {
   const { ctx } = frame;
   const { x, y, w, h } = box;
   const { size, surface, edge: color } = style;
@@ -54,16 +54,16 @@ export function drawTile(frame: Frame, tile: MapTile, box: Box, style: TileStyle
   const edge = h < 14 && style.isDashed ? { color, width: 1 } : { color, width: style.width, isDashed: style.isDashed };
   drawBox(frame, box, Math.min(TILE_SIZES[size].radius, h * 0.3), surface, edge);
   if (style.isMarked) drawStripes(frame, { ...box, w: 7 }, 4, { color: style.ink, width: 1 });
-  if (h < NUMBERED_FROM) return;
-  const whole = wholeTile(tile);
+  if (h < MIN_HEIGHT_FOR_TEXT) return;
+  const full = fullTile(tile);
   const { measure } = frame.scene;
   // A number that is too long gives way to the icon.
-  const square = measure(whole.initial, SMALL_TYPE, 700) <= w ? whole : { ...whole, initial: '' };
-  const fitted = face ?? (size === 'square' ? squareFace(square) : tileFace(whole, size, w, measure, false));
-  if (fitted) drawFace(frame, whole, box, style, fitted);
+  const square = measure(full.initial, SMALL_FONT_SIZE, 700) <= w ? full : { ...full, initial: '' };
+  const fitted = face ?? (size === 'square' ? squareFace(square) : tileFace(full, size, w, measure, false));
+  if (fitted) drawFace(frame, full, box, style, fitted);
 }
 
-function drawFace(frame: Frame, { kind, look }: Tile, box: Box, style: TileStyle, face: TileFace): void {
+function drawFace(frame: PaintContext, { kind, look }: Tile, box: Box, style: TileStyle, face: TileFace): void {
   const { size, lines, type, icon, state } = face;
   const { inset, icon: side, spacing } = TILE_SIZES[size];
   const chip = size === 'square' ? box : { x: box.x + inset, y: box.y + (box.h - side) / 2, w: side, h: side };
@@ -74,12 +74,12 @@ function drawFace(frame: Frame, { kind, look }: Tile, box: Box, style: TileStyle
   const h = Math.min(15, box.h / (lines.length + Number(hasStateBelow)));
   const row = { ...box, x: box.x + left, y: box.y + (box.h - h * (lines.length + Number(hasStateBelow))) / 2, h };
   const name = { color: style.ink, weight: 700, size: type, align: size === 'square' ? 0.5 : 0 } as const;
-  const [taken = 0] = lines.map((line, index) => drawText(frame, [line], { ...row, y: row.y + index * h }, name));
-  const rest = hasStateBelow ? { ...row, y: row.y + lines.length * h } : { ...row, x: row.x + taken };
-  if (state) drawText(frame, [hasStateBelow ? state : ` · ${state}`], rest, { color: style.stateInk, weight: 500 });
+  const [nameWidth = 0] = lines.map((line, index) => drawText(frame, [line], { ...row, y: row.y + index * h }, name));
+  const stateBox = hasStateBelow ? { ...row, y: row.y + lines.length * h } : { ...row, x: row.x + nameWidth };
+  if (state) drawText(frame, [hasStateBelow ? state : ` · ${state}`], stateBox, { color: style.stateInk, weight: 500 });
 }
 
-function drawStripes(frame: Frame, box: Box, pitch: number, edge: Edge): void {
+function drawStripes(frame: PaintContext, box: Box, pitch: number, edge: StrokeStyle): void {
   const { ctx } = frame;
   const [x, y, w, h] = [box.x + 2, box.y + 2, box.w - 4, box.h - 4];
   ctx.beginPath();

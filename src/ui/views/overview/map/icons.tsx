@@ -8,7 +8,7 @@ import { CONDITION_ICONS } from '../../canvas/node-symbol.tsx';
 import type { TaskLook } from '../../canvas/task-condition.ts';
 import { ROLE_ICONS, type Role } from '../../parts/role-badge.tsx';
 import { KIND_ICONS, STATE_ICONS } from '../../parts/task-icon.tsx';
-import type { Frame } from './frame.ts';
+import type { PaintContext } from './paint-context.ts';
 
 type IconName = `role ${Role}` | `node ${NodeCondition}` | `kind ${ImageKind}` | `state ${TaskLook}`;
 
@@ -23,43 +23,49 @@ export const ICON_SHEET: JSX.Element = (
   </div>
 );
 
-const SIDE = 24;
+const VIEWBOX_SIZE = 24;
 
 /** A path that keeps its SVG data, which the SVG export needs. */
 export type IconPath = Path2D & { d: string };
 
 const paths = new Map<IconName, IconPath>();
 
-function outlineOf(shape: Element): string {
-  const of = (attribute: string): number => Number(shape.getAttribute(attribute) ?? shape.getAttribute('r'));
-  const [rx, ry] = [of('rx'), of('ry')];
-  if (shape.tagName === 'line') return `M${of('x1')} ${of('y1')}L${of('x2')} ${of('y2')}`;
+function pathDataOf(shape: Element): string {
+  const numberOf = (attribute: string): number => Number(shape.getAttribute(attribute) ?? shape.getAttribute('r'));
+  const [rx, ry] = [numberOf('rx'), numberOf('ry')];
+  if (shape.tagName === 'line') return `M${numberOf('x1')} ${numberOf('y1')}L${numberOf('x2')} ${numberOf('y2')}`;
   if (shape.hasAttribute('cx'))
-    return `M${of('cx') - rx} ${of('cy')}a${rx} ${ry} 0 0 0 ${2 * rx} 0a${rx} ${ry} 0 0 0 ${-2 * rx} 0`;
+    return `M${numberOf('cx') - rx} ${numberOf('cy')}a${rx} ${ry} 0 0 0 ${2 * rx} 0a${rx} ${ry} 0 0 0 ${-2 * rx} 0`;
   // A path may begin with a relative move.
   if (shape.tagName !== 'rect') return `M0 0${shape.getAttribute('d') ?? ''}`;
-  const [w, h] = [of('width') - 2 * rx, of('height') - 2 * rx];
-  const turn = (x: number, y: number): string => `a${rx} ${rx} 0 0 1 ${x} ${y}`;
-  return `M${of('x') + rx} ${of('y')}h${w}${turn(rx, rx)}v${h}${turn(-rx, rx)}h${-w}${turn(-rx, -rx)}v${-h}${turn(rx, -rx)}`;
+  const [w, h] = [numberOf('width') - 2 * rx, numberOf('height') - 2 * rx];
+  const corner = (x: number, y: number): string => `a${rx} ${rx} 0 0 1 ${x} ${y}`;
+  return `M${numberOf('x') + rx} ${numberOf('y')}h${w}${corner(rx, rx)}v${h}${corner(-rx, rx)}h${-w}${corner(-rx, -rx)}v${-h}${corner(rx, -rx)}`;
 }
 
-function trace(name: IconName): IconPath {
+function buildPath(name: IconName): IconPath {
   const shapes = [...document.querySelectorAll(`[data-map-icon="${name}"] > *`)];
-  const d = shapes.map(outlineOf).join('');
+  const d = shapes.map(pathDataOf).join('');
   const path = Object.assign(new Path2D(d), { d });
   paths.set(name, path);
   return path;
 }
 
 /** Draws the icon in the middle of a box, at a share of its height. */
-export function drawIcon({ ctx }: Frame, name: IconName, { x, y, w, h }: Box, share: number, color: string): void {
+export function drawIcon(
+  { ctx }: PaintContext,
+  name: IconName,
+  { x, y, w, h }: Box,
+  share: number,
+  color: string,
+): void {
   const side = h * share;
   ctx.save();
   ctx.translate(x + (w - side) / 2, y + (h - side) / 2);
-  ctx.scale(side / SIDE, side / SIDE);
+  ctx.scale(side / VIEWBOX_SIZE, side / VIEWBOX_SIZE);
   ctx.strokeStyle = color;
   ctx.lineWidth = 2.1;
   ctx.lineCap = ctx.lineJoin = 'round';
-  ctx.stroke(paths.get(name) ?? trace(name));
+  ctx.stroke(paths.get(name) ?? buildPath(name));
   ctx.restore();
 }

@@ -12,14 +12,14 @@ import type { Box } from '../../../state/geometry.ts';
 import { machineNamed, splitRef } from '../../../state/rows.ts';
 import { useTools } from '../../../state/tools.ts';
 import { NodePowerButton } from '../../canvas/controls/power-button.tsx';
-import { boxOf } from './hit-test.ts';
+import { objectBoxOf } from './hit-test.ts';
 import type { Scene } from './scene.ts';
 import { isInSight } from './scene.ts';
-import { wholeTile } from './steady-tile.ts';
+import { fullTile } from './steady-tile.ts';
 
 const HEIGHT = 24;
 /** The least widths of a card that holds its button beside its name, as an icon or with its word. */
-const HOLDS = { icon: 80, word: 115 } as const;
+const MIN_CARD_WIDTH = { icon: 80, word: 115 } as const;
 
 export function KillButtons({ scene }: { scene: Scene }): JSX.Element[] {
   const refs = useCluster(useShallow(({ selection, hover, picked }) => (picked.length > 1 ? [] : [selection, hover])));
@@ -28,7 +28,7 @@ export function KillButtons({ scene }: { scene: Scene }): JSX.Element[] {
   if (!useCanFault() || hasTool) return [];
   const { setHover } = useCluster.getState();
   return [...new Set(refs)].flatMap((ref) => {
-    const box = ref && boxOf(scene, view, ref);
+    const box = ref && objectBoxOf(scene, view, ref);
     if (!box || !isInSight(scene, box)) return [];
     const Kill = ref.startsWith('machine:') ? NodeButton : TaskButton;
     return (
@@ -45,22 +45,29 @@ interface Props {
   box: Box;
 }
 
-const SHAPE: CSSProperties = { position: 'absolute', height: HEIGHT, minHeight: 0, minWidth: 0, fontSize: 13, gap: 4 };
+const BUTTON_STYLE: CSSProperties = {
+  position: 'absolute',
+  height: HEIGHT,
+  minHeight: 0,
+  minWidth: 0,
+  fontSize: 13,
+  gap: 4,
+};
 
 /** Positions a button against its object's edge, so the pointer reaches it directly but is never already on it. */
-function attachedTo({ x, y, w, h }: Box, { width, height }: Scene, wanted: 'above' | 'below'): CSSProperties {
+function attachedTo({ x, y, w, h }: Box, { width, height }: Scene, preferredSide: 'above' | 'below'): CSSProperties {
   const side = x < width / 2 ? { left: Math.max(0, x) } : { right: Math.max(0, width - x - w) };
-  const isBelow = y + h + HEIGHT <= height && (wanted === 'below' || y < HEIGHT);
-  return { ...SHAPE, ...side, top: isBelow ? y + h : Math.max(0, y - HEIGHT), paddingInline: 6 };
+  const isBelow = y + h + HEIGHT <= height && (preferredSide === 'below' || y < HEIGHT);
+  return { ...BUTTON_STYLE, ...side, top: isBelow ? y + h : Math.max(0, y - HEIGHT), paddingInline: 6 };
 }
 
 function NodeButton({ scene, target, box }: Props): JSX.Element | null {
   const { id: name } = splitRef(target);
   const power = useCluster(({ snapshot }) => machineNamed(snapshot, name)?.power);
   if (power === undefined || scene.nodes.find((node) => node.name === name)?.tone === 'laptop') return null;
-  const words = box.w < HOLDS.icon || box.h < HEIGHT ? 'all' : box.w < HOLDS.word ? 'none' : 'verb';
+  const words = box.w < MIN_CARD_WIDTH.icon || box.h < HEIGHT ? 'all' : box.w < MIN_CARD_WIDTH.word ? 'none' : 'verb';
   const corner = { top: Math.max(0, box.y - 4), right: Math.max(0, scene.width - box.x - box.w) };
-  const inside = { ...SHAPE, ...corner, ...(words === 'verb' ? { paddingInline: 6 } : { width: HEIGHT }) };
+  const inside = { ...BUTTON_STYLE, ...corner, ...(words === 'verb' ? { paddingInline: 6 } : { width: HEIGHT }) };
   const style = words === 'all' ? attachedTo(box, scene, 'above') : inside;
   return <NodePowerButton node={name} isOn={power} words={words} style={style} />;
 }
@@ -68,7 +75,7 @@ function NodeButton({ scene, target, box }: Props): JSX.Element | null {
 function TaskButton({ scene, target, box }: Props): JSX.Element | null {
   const [tile] = scene.nodes.flatMap(({ tiles }) => tiles.find(({ ref }) => ref === target) ?? []);
   if (!tile) return null;
-  const { name, container, canBeKilled } = wholeTile(tile);
+  const { name, container, canBeKilled } = fullTile(tile);
   if (!canBeKilled || !container) return null;
   const kill = (button: HTMLElement): void => {
     // The button goes with the container, so a keyboard user's focus returns to the outline.

@@ -11,18 +11,18 @@ import type { MachineView, NodeView, ServiceView, Snapshot, TaskView } from '../
 import { reservedByNode } from '../../../state/reservations.ts';
 import { nodeOfMachine, nodeWithId, taskWithId } from '../../../state/rows.ts';
 import { hostCondition, type NodeCondition, nodeConditions } from '../../canvas/node-condition.ts';
-import { type StatusLine, TIME } from '../../canvas/node-line.ts';
+import { type StatusLine, TIME_PLACEHOLDER } from '../../canvas/node-line.ts';
 import { missedHeartbeats } from '../../canvas/node-problems.ts';
-import { type NodeStatus, type Note, secondsText } from '../../canvas/node-status.ts';
+import { type NodeStatus, type StatusNote, secondsText } from '../../canvas/node-status.ts';
 import { electionTimer } from '../../canvas/node-timer.ts';
-import { GHOST_MICROS, hasEnded, isWantedDown } from '../../canvas/task-states.ts';
+import { ENDED_TASK_SHOWN_FOR, hasEnded, isWantedDown } from '../../canvas/task-states.ts';
 import { cutsOf } from '../../canvas/tools/cuts.ts';
 import { cardNode } from '../../parts/columns/plan.ts';
-import { knownLooks, serviceLooks } from '../../parts/columns/service-looks.ts';
+import { rememberedServiceStyles, serviceStylesOf } from '../../parts/columns/service-styles.ts';
 import { type NodeModel, type OverviewModel, overviewModel } from '../model/model.ts';
 import { sessionOf } from '../model/sessions.ts';
 import { type GroupedTasks, groupTasks } from './grouped-tasks.ts';
-import { isSteady, type MapTile, steadyTile, wholeTile } from './steady-tile.ts';
+import { fullTile, isSteady, type MapTile, steadyTile } from './steady-tile.ts';
 
 export type MapNode = NodeStatus &
   Pick<NodeModel, 'name' | 'isManager' | 'power' | 'session' | 'line' | 'belief'> & {
@@ -35,78 +35,78 @@ export interface MapModel extends Pick<OverviewModel, 'pending' | 'raft' | 'lead
 }
 
 /** A cached value, and the inputs from which it was computed. */
-interface Derived<Value> {
+interface Memo<Value> {
   inputs: readonly unknown[];
   value: Value;
 }
 
-const isCurrent = (known: Derived<unknown> | undefined, inputs: readonly unknown[]): boolean =>
+const isCurrent = (known: Memo<unknown> | undefined, inputs: readonly unknown[]): boolean =>
   known?.inputs.length === inputs.length && inputs.every((input, index) => input === known.inputs[index]);
 
 const NO_TASKS: readonly TaskView[] = [];
 const hostKeys = new WeakMap<MachineView, string>();
 const retiredTasks = new WeakMap<readonly TaskView[], TaskView[]>();
 
-export class MapModeller {
+export class MapModelBuilder {
   #grouped: GroupedTasks | undefined;
   /** By host name. Tasks without a node are under null. */
-  readonly #tiles = new Map<string | null, Derived<MapTile[]>>();
-  readonly #nodes = new Map<string, Derived<MapNode> & { text: string }>();
-  readonly #looks = new Map(knownLooks);
+  readonly #tiles = new Map<string | null, Memo<MapTile[]>>();
+  readonly #nodes = new Map<string, Memo<MapNode> & { text: string }>();
+  readonly #looks = new Map(rememberedServiceStyles);
 
   /** `shown` has the rows of `snapshot` that pass the filter. */
   describe(snapshot: Snapshot, shown = snapshot): MapModel {
     this.#grouped = groupTasks(snapshot.tasks, this.#grouped);
     const { raft, leader, islands } = this.#updateTiles(snapshot, shown);
     const members = snapshot.quorum?.members.map(({ machine }) => machine);
-    const { odd } = cutsOf(snapshot);
-    const common = JSON.stringify([leader, raft?.links, odd, members, snapshot.nodes.length, !snapshot.stale]);
+    const { faultyLinks: odd } = cutsOf(snapshot);
+    const sharedKey = JSON.stringify([leader, raft?.links, odd, members, snapshot.nodes.length, !snapshot.stale]);
     const nodes = shown.machines.map((machine): MapNode => {
       const { name } = machine;
       const node = nodeOfMachine(snapshot, name);
       const tiles = this.#tiles.get(name)!.value;
-      const inputs = statusInputs(common, machine, node, snapshot);
+      const inputs = statusInputs(sharedKey, machine, node, snapshot);
       const known = this.#nodes.get(name);
       if (known && isCurrent(known, inputs)) {
         if (known.value.tiles !== tiles) known.value = { ...known.value, tiles };
         return known.value;
       }
       const card = cardNode(machine, snapshot);
-      const facts = {
+      const info = {
         ...card,
         notes: [...card.notes, ...holdingNotes(machine)],
-        line: timedLine(card.line, machine, snapshot),
+        line: withElectionTime(card.line, machine, snapshot),
         conditions: nodeConditions(snapshot, machine),
         session: sessionOf(machine, card, leader, snapshot),
       };
-      const text = JSON.stringify(facts);
-      const value = known?.text === text && known.value.tiles === tiles ? known.value : { ...facts, tiles };
+      const text = JSON.stringify(info);
+      const value = known?.text === text && known.value.tiles === tiles ? known.value : { ...info, tiles };
       this.#nodes.set(name, { inputs, value, text });
       return value;
     });
-    return { nodes, pending: this.#tiles.get(null)!.value.map(wholeTile), raft, leader, islands };
+    return { nodes, pending: this.#tiles.get(null)!.value.map(fullTile), raft, leader, islands };
   }
 
   /** Rebuilds the tiles of changed hosts. Only unsteady tasks and their successors go through the full model. */
   #updateTiles(snapshot: Snapshot, shown: Snapshot): OverviewModel {
-    for (const [name, look] of serviceLooks(snapshot)) this.#looks.set(name, look);
+    for (const [name, look] of serviceStylesOf(snapshot)) this.#looks.set(name, look);
     const isFiltered = shown.tasks !== snapshot.tasks;
     const services = new Map<string | null, ServiceView>(shown.services.map((service) => [service.id, service]));
-    const common = `${isFiltered} ${shown.services.map(({ id, image, left }) => [id, image, !left])}`;
+    const sharedKey = `${isFiltered} ${shown.services.map(({ id, image, left }) => [id, image, !left])}`;
     const machines: MachineView[] = [];
     const needed = new Set<TaskView>();
-    const drafts: { name: string | null; inputs: unknown[]; slots: Slot[] }[] = [];
+    const drafts: { name: string | null; inputs: unknown[]; slots: TileOrRef[] }[] = [];
     for (const machine of [undefined, ...shown.machines]) {
       const name = machine?.name ?? null;
-      const own = this.#grouped?.on.get(name) ?? NO_TASKS;
-      const inputs = tileInputs(common, machine, own, snapshot);
+      const hostTasks = this.#grouped?.on.get(name) ?? NO_TASKS;
+      const inputs = tileInputs(sharedKey, machine, hostTasks, snapshot);
       if (isCurrent(this.#tiles.get(name), inputs)) continue;
       const node = nodeWithId(snapshot, machine?.nodeId ?? null);
       const isUp = machine?.power && node?.state !== 'down' && !isUnreachable(machine, node);
       const containers = new Map(machine?.containers.map((one) => [one.taskId ?? one.id, one]));
-      const slots = own
+      const slots = hostTasks
         .toSorted((a, b) => a.createdAt - b.createdAt || a.slot - b.slot)
-        .map((task): Slot => {
+        .map((task): TileOrRef => {
           const service = services.get(task.serviceId);
           if (isUp && service && isSteady(task, containers.get(task.id), machine)) {
             containers.delete(task.id);
@@ -119,20 +119,22 @@ export class MapModeller {
       if (machine && (containers.size > 0 || slots.some((slot) => typeof slot === 'string')))
         machines.push({ ...machine, containers: [...containers.values()] });
     }
-    const part = { ...snapshot, tasks: [...needed], network: undefined };
-    const tasks = isFiltered ? part.tasks.filter(({ serviceId }) => services.has(serviceId)) : part.tasks;
-    const model = overviewModel(part, { machines, tasks }, this.#looks);
+    const partialSnapshot = { ...snapshot, tasks: [...needed], network: undefined };
+    const tasks = isFiltered
+      ? partialSnapshot.tasks.filter(({ serviceId }) => services.has(serviceId))
+      : partialSnapshot.tasks;
+    const model = overviewModel(partialSnapshot, { machines, tasks }, this.#looks);
     const modelled = new Map(model.nodes.map(({ name, tiles }) => [name, tiles]));
     for (const { name, inputs, slots } of drafts)
-      this.#tiles.set(name, { inputs, value: filled(slots, name === null ? model.pending : modelled.get(name)) });
+      this.#tiles.set(name, { inputs, value: resolveTiles(slots, name === null ? model.pending : modelled.get(name)) });
     return model;
   }
 }
 
 /** A steady tile, or the ref of a task for which the full model may supply a tile. */
-type Slot = MapTile | ObjectRef;
+type TileOrRef = MapTile | ObjectRef;
 
-function filled(slots: readonly Slot[], modelled: readonly MapTile[] = []): MapTile[] {
+function resolveTiles(slots: readonly TileOrRef[], modelled: readonly MapTile[] = []): MapTile[] {
   const byRef = new Map(modelled.map((tile) => [tile.ref, tile]));
   const tasks = slots
     .map((slot) => (typeof slot === 'string' ? byRef.get(slot) : slot))
@@ -144,17 +146,17 @@ function filled(slots: readonly Slot[], modelled: readonly MapTile[] = []): MapT
 
 /** Returns the values on which a host's tiles depend. `statusInputs` does the same for its status. */
 function tileInputs(
-  common: string,
+  sharedKey: string,
   machine: MachineView | undefined,
   tasks: readonly TaskView[],
   snapshot: Snapshot,
 ): unknown[] {
-  const inputs: unknown[] = [common, tasks];
+  const inputs: unknown[] = [sharedKey, tasks];
   const retired = cached(retiredTasks, tasks, () => tasks.filter((task) => hasEnded(task.state) || isWantedDown(task)));
   for (const { successor, since, nodeId } of retired)
     inputs.push(
       taskWithId(snapshot, successor),
-      snapshot.now < since + GHOST_MICROS,
+      snapshot.now < since + ENDED_TASK_SHOWN_FOR,
       nodeWithId(snapshot, nodeId)?.state,
     );
   if (!machine) return inputs;
@@ -165,13 +167,18 @@ function tileInputs(
   return inputs;
 }
 
-function statusInputs(common: string, machine: MachineView, node: NodeView | undefined, snapshot: Snapshot): unknown[] {
+function statusInputs(
+  sharedKey: string,
+  machine: MachineView,
+  node: NodeView | undefined,
+  snapshot: Snapshot,
+): unknown[] {
   if (machine.raft) return [snapshot];
   const { now, findings } = snapshot;
   const reserved = reservedByNode(snapshot.tasks).get(machine.nodeId ?? '');
   const host = cached(hostKeys, machine, () => JSON.stringify({ ...machine, containers: null }));
   const inputs: unknown[] = [
-    common,
+    sharedKey,
     host,
     hostCondition(snapshot, machine),
     node,
@@ -183,14 +190,14 @@ function statusInputs(common: string, machine: MachineView, node: NodeView | und
   return inputs;
 }
 
-/** Replaces the `TIME` placeholder with the seconds left on the election timer. */
-function timedLine(line: StatusLine, machine: MachineView, { now }: Snapshot): StatusLine {
+/** Replaces the `TIME_PLACEHOLDER` placeholder with the seconds left on the election timer. */
+function withElectionTime(line: StatusLine, machine: MachineView, { now }: Snapshot): StatusLine {
   const left = secondsText(electionTimer(machine, now)?.left ?? 0);
-  return { ...line, wordings: line.wordings.map((text) => text.replace(TIME, left)) };
+  return { ...line, wordings: line.wordings.map((text) => text.replace(TIME_PLACEHOLDER, left)) };
 }
 
 /** Lists a node's volumes, secrets and configs by name only. Comparing volumes between nodes would be too slow here. */
-function holdingNotes({ volumes = [], secrets = [], configs = [] }: MachineView): Note[] {
+function holdingNotes({ volumes = [], secrets = [], configs = [] }: MachineView): StatusNote[] {
   return [
     ...volumes.flatMap(({ name, anonymous }) => (anonymous ? [] : t`Volume ${name}`)),
     ...secrets.map((name) => t`Secret ${name}`),

@@ -5,29 +5,29 @@
  */
 
 import type { ObjectRef } from '../../../../protocol/events.ts';
-import { InputRest } from '../../../components/input-rest.ts';
+import { InputDebouncer } from '../../../components/input-debouncer.ts';
 import { currentPalette } from '../../../look/palette.ts';
 import { type ClusterState, useCluster } from '../../../state/cluster-store.ts';
 import { useDrawings } from '../../../state/drawings.ts';
 import { useFilter } from '../../../state/filter.ts';
 import { FrameTask } from '../../../state/frame-task.ts';
-import type { Point, View } from '../../../state/geometry.ts';
+import type { Point, ViewTransform } from '../../../state/geometry.ts';
 import { PaintMeter } from '../../../state/paint-meter.ts';
 import { usePreview } from '../../../state/preview-state.ts';
 import { useSettings } from '../../../state/settings.ts';
 import { throttled } from '../../../state/throttle.ts';
-import { wholeView } from '../../../state/tools.ts';
+import { NO_ZOOM } from '../../../state/tools.ts';
 import { virtualNow } from '../../../state/virtual-now.ts';
 import type { Measure } from '../../canvas/geometry.ts';
-import { grown } from '../../canvas/geometry.ts';
+import { inflated } from '../../canvas/geometry.ts';
 import { marksAt } from '../../canvas/marks/mark.ts';
 import { type MessageMark, messageMarks } from '../../canvas/marks/message-marks.ts';
 import type { ObjectShape } from '../../canvas/objects/view-shapes.ts';
 import { currentScene } from './current-scene.ts';
-import { drawBox, type Edge, type Frame } from './frame.ts';
-import { boxOf, objectAt } from './hit-test.ts';
-import { MapModeller } from './map-model.ts';
+import { objectAt, objectBoxOf } from './hit-test.ts';
+import { MapModelBuilder } from './map-model.ts';
 import { mapShapes } from './map-shapes.ts';
+import { drawBox, type PaintContext, type StrokeStyle } from './paint-context.ts';
 import { paintMap } from './paint-map.ts';
 import { paintOverlay } from './paint-overlay.ts';
 import type { Scene } from './scene.ts';
@@ -36,7 +36,7 @@ import { Stills } from './stills.ts';
 /** While the user zooms a map with more tasks than this, a still image is scaled instead of repainting. */
 const MAX_LIVE_TASKS = 3000;
 /** While time plays, the scene follows the snapshots at this interval. */
-const SCENE_MS = 200;
+const SCENE_INTERVAL_MS = 200;
 
 const marksOf = ({ snapshot, time }: ClusterState): MessageMark[] =>
   snapshot && !snapshot.followed ? messageMarks(snapshot, time.speed, 'sessions') : [];
@@ -49,20 +49,20 @@ export class MapPainter {
   readonly #upper: CanvasRenderingContext2D;
   readonly #canvases: HTMLCanvasElement[];
   readonly #onScene: (scene: Scene | null) => void;
-  readonly #modeller = new MapModeller();
+  readonly #modeller = new MapModelBuilder();
   readonly #stills = new Stills();
   readonly #reducedMotion = matchMedia('(prefers-reduced-motion: reduce)');
   readonly #stops: (() => void)[];
   #measure: Measure;
   #marks = marksOf(useCluster.getState());
-  #view = wholeView;
+  #view = NO_ZOOM;
   /** The object that has the keyboard focus in the outline. */
   #focus: ObjectRef | null = null;
   #scene: Scene | null = null;
   #isSceneOutdated = true;
   /** The frame on the lower canvas; null forces a full repaint. */
-  #painted: Frame | null = null;
-  readonly #zoom = new InputRest('zoom');
+  #painted: PaintContext | null = null;
+  readonly #zoom = new InputDebouncer('zoom');
   readonly #painting = new FrameTask(() => this.#paint());
 
   constructor(
@@ -91,14 +91,14 @@ export class MapPainter {
     this.#painting.cancel();
   }
 
-  resize(width: number, height: number, density: number): void {
-    if (width === this.width && height === this.height && density === this.#density) return;
-    [this.width, this.height, this.#density] = [width, height, density];
+  resize(width: number, height: number, pixelRatio: number): void {
+    if (width === this.width && height === this.height && pixelRatio === this.#density) return;
+    [this.width, this.height, this.#density] = [width, height, pixelRatio];
     for (const canvas of this.#canvases) {
-      canvas.width = Math.round(width * density);
-      canvas.height = Math.round(height * density);
+      canvas.width = Math.round(width * pixelRatio);
+      canvas.height = Math.round(height * pixelRatio);
     }
-    for (const ctx of [this.#lower, this.#upper]) ctx.setTransform(density, 0, 0, density, 0, 0);
+    for (const ctx of [this.#lower, this.#upper]) ctx.setTransform(pixelRatio, 0, 0, pixelRatio, 0, 0);
     this.#stills.forget();
     this.#painted = null;
     this.#isSceneOutdated = true;
@@ -119,10 +119,10 @@ export class MapPainter {
     this.#painting.request();
   }
 
-  setView(view: View): void {
+  setView(view: ViewTransform): void {
     const isLarge = (this.#scene?.shown.tasks.length ?? 0) > MAX_LIVE_TASKS;
-    if (isLarge && !this.#zoom.isMoving && this.#painted !== null) this.#stills.take(this.#canvases[0]!, this.#view);
-    if (isLarge) this.#zoom.moved(this.#painting.request);
+    if (isLarge && !this.#zoom.isPending && this.#painted !== null) this.#stills.take(this.#canvases[0]!, this.#view);
+    if (isLarge) this.#zoom.noteEvent(this.#painting.request);
     else this.#zoom.cancel();
     this.#view = view;
     this.#painted = null;
@@ -130,8 +130,8 @@ export class MapPainter {
   }
 
   /** Returns the object at a point of the map. */
-  at(point: Point, slack: number): ObjectRef | null {
-    return this.#scene && objectAt(this.#scene, this.#view, point, slack);
+  at(point: Point, tolerance: number): ObjectRef | null {
+    return this.#scene && objectAt(this.#scene, this.#view, point, tolerance);
   }
 
   /** Returns the shapes for the transition between views, or null before the first layout. */
@@ -144,7 +144,7 @@ export class MapPainter {
     this.#painting.request();
   };
 
-  readonly #refreshSoon = throttled(this.#refresh, SCENE_MS);
+  readonly #refreshSoon = throttled(this.#refresh, SCENE_INTERVAL_MS);
 
   #follow(state: ClusterState, before: ClusterState): void {
     const { snapshot, time } = state;
@@ -154,11 +154,11 @@ export class MapPainter {
       if (time.playing) this.#refreshSoon(undefined);
       else this.#refresh();
     }
-    const looksDiffer = (['theme', 'selection', 'picked', 'hover'] as const).some((key) => state[key] !== before[key]);
-    if (looksDiffer || hadMarks || this.#marks.length > 0) this.#painting.request();
+    const isRestyled = (['theme', 'selection', 'picked', 'hover'] as const).some((key) => state[key] !== before[key]);
+    if (isRestyled || hadMarks || this.#marks.length > 0) this.#painting.request();
   }
 
-  #frameOf(ctx: CanvasRenderingContext2D, scene: Scene): Frame {
+  #frameOf(ctx: CanvasRenderingContext2D, scene: Scene): PaintContext {
     const { theme, selection } = useCluster.getState();
     const service = scene.shown.services.find(({ id }) => selection === `service:${id}`)?.id ?? null;
     return { ctx, scene, view: this.#view, theme, palette: currentPalette(theme), service };
@@ -190,32 +190,32 @@ export class MapPainter {
     else if (moving.length > 0) this.#painting.requestAtHalfRate();
   }
 
-  #paintLower(frame: Frame): number {
+  #paintLower(frame: PaintContext): number {
     const { ctx, scene, view, palette, service } = frame;
-    if (this.#zoom.isMoving && this.#stills.paint(ctx, view, this.width, this.height, palette.stage)) return 0;
+    if (this.#zoom.isPending && this.#stills.paint(ctx, view, this.width, this.height, palette.stage)) return 0;
     this.#zoom.cancel();
     this.#stills.forgetNear();
     const before = this.#painted;
     if (before && before.palette !== palette) this.#stills.forget();
-    const kept = before?.palette === palette && before.service === service ? before.scene : null;
+    const reusableScene = before?.palette === palette && before.service === service ? before.scene : null;
     this.#painted = frame;
-    return kept === scene ? 0 : paintMap(frame, kept);
+    return reusableScene === scene ? 0 : paintMap(frame, reusableScene);
   }
 
-  #paintUpper(frame: Frame): void {
+  #paintUpper(frame: PaintContext): void {
     const { selection, picked, hover } = useCluster.getState();
     const now = virtualNow();
     paintOverlay(frame, marksAt(this.#marks, now), now, this.#reducedMotion.matches);
-    const ring = (ref: ObjectRef | null, away: number, edge: Omit<Edge, 'color'>): void => {
-      const box = ref && boxOf(frame.scene, frame.view, ref);
+    const drawRing = (ref: ObjectRef | null, offset: number, edge: Omit<StrokeStyle, 'color'>): void => {
+      const box = ref && objectBoxOf(frame.scene, frame.view, ref);
       if (box)
-        drawBox(frame, grown(box, away), Math.min(10, box.h / 6) + away / 2, null, {
+        drawBox(frame, inflated(box, offset), Math.min(10, box.h / 6) + offset / 2, null, {
           ...edge,
           color: frame.palette.t1,
         });
     };
-    ring(hover, 3, { width: 1.5 });
-    for (const ref of new Set([selection, ...picked])) ring(ref, 4, { width: 3 });
-    ring(this.#focus, 8, { width: 2, isDashed: true });
+    drawRing(hover, 3, { width: 1.5 });
+    for (const ref of new Set([selection, ...picked])) drawRing(ref, 4, { width: 3 });
+    drawRing(this.#focus, 8, { width: 2, isDashed: true });
   }
 }

@@ -7,7 +7,7 @@ import type { Box } from '../../../state/geometry.ts';
 import { useTools } from '../../../state/tools.ts';
 import { boxStyle } from '../../canvas/geometry.ts';
 import RequestLayer from '../../canvas/request/request-layer.tsx';
-import { placeBox, restShare, stepLine } from './request-lines.ts';
+import { packetRestFraction, placeBox, stepLine } from './request-lines.ts';
 import type { Scene } from './scene.ts';
 
 export default function MapRequest({ scene }: { scene: Scene }): JSX.Element | null {
@@ -25,7 +25,7 @@ export default function MapRequest({ scene }: { scene: Scene }): JSX.Element | n
   const current = step.kind === 'recap' ? passed : [step.sender, ...step.way, step.receiver ?? step.sender];
   const ends = boxesOf(current.map(hostOf));
   const rings = boxesOf(current.flatMap((place) => ('machine' in place ? [place, hostOf(place)] : [])));
-  const picked = step.kind === 'balance' && step.receiver;
+  const chosenBackend = step.kind === 'balance' && step.receiver;
   return (
     <div className="pointer-events-none absolute inset-0 isolate">
       {[...new Map(rings.map((box) => [`${box.x} ${box.y}`, box]))].map(([key, box]) => (
@@ -48,8 +48,8 @@ export default function MapRequest({ scene }: { scene: Scene }): JSX.Element | n
         size={{ width: scene.width, height: scene.height }}
         ends={ends}
         obstacles={boxesOf(passed.map(hostOf))}
-        restAt={(one) => restShare(scene, view, one)}
-        onward={picked ? stepLine(scene, view, { way: [step.way.at(-1)!, picked] }) : undefined}
+        restAt={(one) => packetRestFraction(scene, view, one)}
+        onward={chosenBackend ? stepLine(scene, view, { way: [step.way.at(-1)!, chosenBackend] }) : undefined}
       />
     </div>
   );

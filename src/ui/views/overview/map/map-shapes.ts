@@ -3,15 +3,15 @@ import type { ObjectShape } from '../../canvas/objects/view-shapes.ts';
 import { planCard, tileBox } from './card-plan.ts';
 import { cardStyle } from './draw-node.ts';
 import { tileStyle } from './draw-tile.ts';
-import type { Frame } from './frame.ts';
-import { SMALLEST_TARGET } from './hit-test.ts';
+import { MIN_CLICKABLE_TILE } from './hit-test.ts';
+import type { PaintContext } from './paint-context.ts';
 
-export function mapShapes(frame: Frame): ObjectShape[] {
+export function mapShapes(frame: PaintContext): ObjectShape[] {
   const { scene, view, palette } = frame;
   const common = { radius: 6, size: 12, at: { x: 6, y: 15 }, ink: palette.t1 };
   return scene.nodes.flatMap((node): ObjectShape[] => {
     const plan = planCard(scene, node, view);
-    const tiles = (plan.first.h >= SMALLEST_TARGET ? node.tiles : []).map((tile, index) => {
+    const tiles = (plan.first.h >= MIN_CLICKABLE_TILE ? node.tiles : []).map((tile, index) => {
       const { surface: fill, edge } = tileStyle(tile, frame, plan.size);
       return { ...common, ref: tile.ref, box: tileBox(plan, index), fill, edge, label: '' };
     });

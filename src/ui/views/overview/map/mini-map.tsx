@@ -11,26 +11,26 @@ import type { Scene } from './scene.ts';
 
 const WIDTH = 176;
 /** An arrow key pans by this share of the visible part. */
-const STEP = 0.25;
+const PAN_STEP = 0.25;
 
 export default function MiniMap({ scene }: { scene: Scene }): JSX.Element | null {
   const view = useTools((state) => state.view);
-  return view.k > 1.001 ? <Shown scene={scene} /> : null;
+  return view.k > 1.001 ? <Thumbnail scene={scene} /> : null;
 }
 
-function Shown({ scene }: { scene: Scene }): JSX.Element {
+function Thumbnail({ scene }: { scene: Scene }): JSX.Element {
   const canvas = useRef<HTMLCanvasElement>(null);
   const theme = useCluster((state) => state.theme);
   const { k, x, y } = useTools((state) => state.view);
   const { width, height } = scene;
   const scale = WIDTH / width;
-  const high = Math.round(height * scale);
-  const seen = { x: -x / k, y: -y / k, w: width / k, h: height / k };
+  const thumbnailHeight = Math.round(height * scale);
+  const viewport = { x: -x / k, y: -y / k, w: width / k, h: height / k };
   useEffect(() => {
     const element = canvas.current!;
     const density = window.devicePixelRatio || 1;
     element.width = Math.round(WIDTH * density);
-    element.height = Math.round(high * density);
+    element.height = Math.round(thumbnailHeight * density);
     const ctx = element.getContext('2d')!;
     ctx.scale(density, density);
     const palette = currentPalette(theme);
@@ -44,9 +44,9 @@ function Shown({ scene }: { scene: Scene }): JSX.Element {
       if (!isDashed) ctx.fillRect(box.x * scale, box.y * scale, w, h);
       else ctx.strokeRect(box.x * scale + 0.5, box.y * scale + 0.5, w - 1, h - 1);
     }
-  }, [scene, theme, scale, high]);
+  }, [scene, theme, scale, thumbnailHeight]);
   const move = (toX: number, toY: number) => useTools.getState().move?.moveTo(toX, toY);
-  const follow = (event: PointerEvent<HTMLElement>) => {
+  const panToPointer = (event: PointerEvent<HTMLElement>) => {
     if (event.buttons === 0) return;
     event.currentTarget.setPointerCapture(event.pointerId);
     const at = unzoomedPoint(event.currentTarget, event);
@@ -54,35 +54,40 @@ function Shown({ scene }: { scene: Scene }): JSX.Element {
   };
   const onKeyDown = (event: KeyboardEvent) => {
     const steps: Record<string, readonly [number, number]> = {
-      ArrowLeft: [-STEP, 0],
-      ArrowRight: [STEP, 0],
-      ArrowUp: [0, -STEP],
-      ArrowDown: [0, STEP],
+      ArrowLeft: [-PAN_STEP, 0],
+      ArrowRight: [PAN_STEP, 0],
+      ArrowUp: [0, -PAN_STEP],
+      ArrowDown: [0, PAN_STEP],
     };
     const step = steps[event.key];
     if (!step) return;
     event.preventDefault();
     event.stopPropagation();
-    move(seen.x + seen.w * (0.5 + step[0]), seen.y + seen.h * (0.5 + step[1]));
+    move(viewport.x + viewport.w * (0.5 + step[0]), viewport.y + viewport.h * (0.5 + step[1]));
   };
-  const visible = [...scene.positions.places.values()].filter((box) => overlaps(box, seen)).length;
+  const visible = [...scene.positions.places.values()].filter((box) => overlaps(box, viewport)).length;
   const total = scene.nodes.length;
   return (
     <button
       type="button"
       data-own-arrows
       aria-label={t`Mini-map: ${visible} of ${total} nodes in view. Use the arrow keys to pan.`}
-      onPointerDown={follow}
-      onPointerMove={follow}
+      onPointerDown={panToPointer}
+      onPointerMove={panToPointer}
       onKeyDown={onKeyDown}
       className="absolute right-3 bottom-3 cursor-move touch-none overflow-hidden border border-line2 bg-stage"
-      style={{ width: WIDTH + 2, height: high + 2 }}
+      style={{ width: WIDTH + 2, height: thumbnailHeight + 2 }}
     >
-      <canvas ref={canvas} className="block" style={{ width: WIDTH, height: high }} />
+      <canvas ref={canvas} className="block" style={{ width: WIDTH, height: thumbnailHeight }} />
       <span
         aria-hidden="true"
         className="absolute border-2 border-t1"
-        style={{ left: seen.x * scale, top: seen.y * scale, width: seen.w * scale, height: seen.h * scale }}
+        style={{
+          left: viewport.x * scale,
+          top: viewport.y * scale,
+          width: viewport.w * scale,
+          height: viewport.h * scale,
+        }}
       />
     </button>
   );

@@ -12,7 +12,7 @@ export interface Group {
   others: string[];
 }
 
-export interface Place extends Box {
+export interface NodeBox extends Box {
   isManager: boolean;
   /** The x of the vertical line that connects it to the session line. */
   drop: number;
@@ -20,7 +20,7 @@ export interface Place extends Box {
 
 /** In map pixels, which are screen pixels at zoom 1. */
 export interface NodePositions {
-  places: Map<string, Place>;
+  places: Map<string, NodeBox>;
   band: Box;
   /** The greatest height of an arc between managers. */
   rise: number;
@@ -29,17 +29,17 @@ export interface NodePositions {
   frames: (Box & { foot: number })[];
 }
 
-const WIDEST = 640;
-const NARROWEST = { zone: 170, manager: 84 } as const;
+const MAX_CARD_WIDTH = 640;
+const MIN_WIDTH = { zone: 170, manager: 84 } as const;
 const MARGIN = 8;
-const BAND_TITLE = 18;
-const ZONE_TITLE = 30;
+const BAND_TITLE_HEIGHT = 18;
+const ZONE_TITLE_HEIGHT = 30;
 /** Width over height, of a card that suits its name and tiles. */
-const CARD_SHAPE = 1.7;
+const CARD_ASPECT = 1.7;
 /** Narrow, so that the managers stay in one row, where their arcs and sessions cross no card. */
-const MANAGER_SHAPE = 0.5;
+const MANAGER_ASPECT = 0.5;
 
-const RIFT = 12;
+const PARTITION_GAP = 12;
 
 export function positionNodes(
   groups: readonly Group[],
@@ -52,62 +52,77 @@ export function positionNodes(
   const total = managers.length + others;
   const rise = managers.length > 1 ? Math.min(36, height * 0.06) : 2;
   const corridor = Math.min(32, height * 0.075);
-  const [x, y, w] = [MARGIN, BAND_TITLE + rise, width - 2 * MARGIN];
-  const free = Math.max(8, height - y - corridor - 4);
-  const fairHeight = free / gridOf(total, w, free, CARD_SHAPE).rows;
+  const [x, y, w] = [MARGIN, BAND_TITLE_HEIGHT + rise, width - 2 * MARGIN];
+  const freeHeight = Math.max(8, height - y - corridor - 4);
+  const fairHeight = freeHeight / gridOf(total, w, freeHeight, CARD_ASPECT).rows;
   // Managers stay readable among hundreds of workers.
-  const readable = Math.min(free * 0.3, 60);
-  const wanted = Math.max(readable, Math.min(fairHeight, free / 2), (free * managers.length) / total);
-  const top = { x, y, w, h: managers.length > 0 ? Math.min(wanted, free * (others > 0 ? 0.75 : 0.9)) : 0 };
-  const rest = { x, y: y + top.h + corridor, w, h: free - top.h };
+  const readable = Math.min(freeHeight * 0.3, 60);
+  const managerHeight = Math.max(
+    readable,
+    Math.min(fairHeight, freeHeight / 2),
+    (freeHeight * managers.length) / total,
+  );
+  const managerArea = {
+    x,
+    y,
+    w,
+    h: managers.length > 0 ? Math.min(managerHeight, freeHeight * (others > 0 ? 0.75 : 0.9)) : 0,
+  };
+  const workerArea = { x, y: y + managerArea.h + corridor, w, h: freeHeight - managerArea.h };
 
-  const places = new Map<string, Place>();
-  const place = (names: readonly string[], area: Box, isManager: boolean, slots = names.length): void => {
-    const cells = cellsOf(slots, area, isManager ? MANAGER_SHAPE : CARD_SHAPE);
+  const places = new Map<string, NodeBox>();
+  const placeInGrid = (names: readonly string[], area: Box, isManager: boolean, slots = names.length): void => {
+    const cells = cellsOf(slots, area, isManager ? MANAGER_ASPECT : CARD_ASPECT);
     for (const [index, name] of names.entries()) {
       const cell = cells[index]!;
       const gap = Math.min(10, cell.w * 0.14, cell.h * 0.25);
-      const [w, h] = [Math.min(WIDEST, cell.w - gap), cell.h - gap * 0.6];
+      const [w, h] = [Math.min(MAX_CARD_WIDTH, cell.w - gap), cell.h - gap * 0.6];
       const x = cell.x + (cell.w - w) / 2;
       places.set(name, { x, y: cell.y, w, h, isManager, drop: isManager ? x + w / 2 : x - gap / 2 });
     }
   };
 
-  const columns = isFramed ? columnsOf(groups, others, rest, framed === 'sides') : null;
-  if (!columns) place(managers, top, true);
+  const columns = isFramed ? groupColumns(groups, others, workerArea, framed === 'sides') : null;
+  if (!columns) placeInGrid(managers, managerArea, true);
   // Zones that wrap share one grid, so that the sessions of lower zones pass between the nodes of upper ones.
   const slots = columns ? undefined : Math.max(...groups.map((group) => group.others.length));
-  const frames = (columns ?? cellsOf(groups.length, rest, CARD_SHAPE)).map((area, index) => {
+  const frames = (columns ?? cellsOf(groups.length, workerArea, CARD_ASPECT)).map((area, index) => {
     const pad = isFramed ? Math.min(4, area.h / 12) : 0;
-    const foot = isFramed ? Math.min(ZONE_TITLE, area.h * 0.4) : 0;
+    const foot = isFramed ? Math.min(ZONE_TITLE_HEIGHT, area.h * 0.4) : 0;
     const inner = { x: area.x + 2 * pad, y: area.y + pad, w: area.w - 4 * pad, h: area.h - foot - 2 * pad };
-    place(groups[index]!.others, inner, false, slots);
-    if (columns) place(groups[index]!.managers, { ...inner, y, h: top.h }, true);
+    placeInGrid(groups[index]!.others, inner, false, slots);
+    if (columns) placeInGrid(groups[index]!.managers, { ...inner, y, h: managerArea.h }, true);
     const from = columns ? y - pad : area.y;
     return { x: area.x + pad, y: from, w: area.w - 2 * pad, h: area.y + area.h - pad - from, foot };
   });
-  return { places, band: { x, y: 0, w, h: y + top.h }, rise, sessionLine: rest.y - corridor * 0.4, frames };
+  return {
+    places,
+    band: { x, y: 0, w, h: y + managerArea.h },
+    rise,
+    sessionLine: workerArea.y - corridor * 0.4,
+    frames,
+  };
 }
 
 /** Returns a column per group, managers included. Null if zones do not fit; a partition's sides shrink instead. */
-function columnsOf(groups: readonly Group[], others: number, area: Box, areSides: boolean): Box[] | null {
-  const least = groups.map(({ managers }) => Math.max(NARROWEST.zone, managers.length * NARROWEST.manager));
-  const gap = areSides ? RIFT : 0;
-  const room = area.w - gap * (groups.length - 1);
-  const needed = least.reduce((sum, w) => sum + w, 0);
-  if (needed > room && !areSides) return null;
-  const scale = Math.min(1, room / needed);
-  const spare = room - needed * scale;
+function groupColumns(groups: readonly Group[], others: number, area: Box, areSides: boolean): Box[] | null {
+  const minWidths = groups.map(({ managers }) => Math.max(MIN_WIDTH.zone, managers.length * MIN_WIDTH.manager));
+  const gap = areSides ? PARTITION_GAP : 0;
+  const available = area.w - gap * (groups.length - 1);
+  const needed = minWidths.reduce((sum, w) => sum + w, 0);
+  if (needed > available && !areSides) return null;
+  const scale = Math.min(1, available / needed);
+  const spare = available - needed * scale;
   let end = area.x - gap;
   return groups.map((group, index) => {
-    const w = least[index]! * scale + (spare * (group.others.length + 1)) / (others + groups.length);
+    const w = minWidths[index]! * scale + (spare * (group.others.length + 1)) / (others + groups.length);
     end += gap + w;
     return { ...area, x: end - w, w };
   });
 }
 
-function cellsOf(count: number, area: Box, shape: number): Box[] {
-  const { columns, rows } = gridOf(count, area.w, area.h, shape);
+function cellsOf(count: number, area: Box, aspect: number): Box[] {
+  const { columns, rows } = gridOf(count, area.w, area.h, aspect);
   const [w, h] = [area.w / columns, area.h / rows];
   return Array.from({ length: count }, (_, index) => ({
     x: area.x + (index % columns) * w,
@@ -122,12 +137,12 @@ export function gridOf(
   count: number,
   w: number,
   h: number,
-  shape: number,
+  aspect: number,
 ): { columns: number; rows: number; size: number } {
   let best = { columns: 1, rows: 1, size: 0 };
   for (let rows = 1; rows <= count && h / rows > best.size; rows++) {
     const columns = Math.ceil(count / rows);
-    const size = Math.min(h / rows, w / columns / shape);
+    const size = Math.min(h / rows, w / columns / aspect);
     if (size > best.size) best = { columns, rows, size };
   }
   return best;

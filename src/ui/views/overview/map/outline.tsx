@@ -9,10 +9,10 @@ import { cached } from '../../../../lib/cached.ts';
 import type { ObjectRef } from '../../../../protocol/events.ts';
 import { Checkbox } from '../../../components/fields.tsx';
 import { useCluster } from '../../../state/cluster-store.ts';
-import { statusIn } from '../../../state/service-status.ts';
+import { serviceStatusIn } from '../../../state/service-status.ts';
 import type { MapNode } from './map-model.ts';
 import type { Scene } from './scene.ts';
-import { type MapTile, wholeTile } from './steady-tile.ts';
+import { fullTile, type MapTile } from './steady-tile.ts';
 
 interface OutlineProps {
   scene: Scene | null;
@@ -28,7 +28,7 @@ interface Line {
   /** Null if the line has no children. */
   expanded: boolean | null;
   position: number;
-  of: number;
+  siblingCount: number;
 }
 
 interface LineProps extends Omit<Line, 'ref' | 'parent'> {
@@ -51,10 +51,10 @@ const ALL_OPEN: ReadonlySet<ObjectRef> = new Set([MACHINES, WAITING, SERVICES]);
 const NODES_CLOSED: ReadonlySet<ObjectRef> = new Set([WAITING, SERVICES]);
 
 export function Outline({ scene, onFocusRef }: OutlineProps): JSX.Element | null {
-  const [chosen, setOpen] = useState<ReadonlySet<ObjectRef> | null>(null);
-  const open = chosen ?? ((scene?.nodes.length ?? 0) > MAX_NODES_LISTED ? NODES_CLOSED : ALL_OPEN);
+  const [userOpened, setOpen] = useState<ReadonlySet<ObjectRef> | null>(null);
+  const open = userOpened ?? ((scene?.nodes.length ?? 0) > MAX_NODES_LISTED ? NODES_CLOSED : ALL_OPEN);
   const [current, setCurrent] = useState<ObjectRef | null>(null);
-  const [stays, setStays] = useState(false);
+  const [isPinned, setIsPinned] = useState(false);
   const tree = useRef<HTMLDivElement>(null);
   const lines = useMemo(
     () => (scene ? linesOf(scene, open, useCluster.getState().snapshot ?? scene.shown) : []),
@@ -62,7 +62,7 @@ export function Outline({ scene, onFocusRef }: OutlineProps): JSX.Element | null
   );
   const active = lines.some((line) => line.ref === current) ? current : (lines[0]?.ref ?? null);
 
-  const go = (ref: ObjectRef | undefined) => {
+  const focusLine = (ref: ObjectRef | undefined) => {
     if (ref === undefined) return;
     setCurrent(ref);
     tree.current?.querySelector<HTMLElement>(`[data-ref="${CSS.escape(ref)}"]`)?.focus();
@@ -77,20 +77,20 @@ export function Outline({ scene, onFocusRef }: OutlineProps): JSX.Element | null
     const index = lines.findIndex((line) => line.ref === active);
     const line = lines[index];
     if (!line || event.ctrlKey || event.metaKey || event.altKey) return;
-    const act = keyAction(event, line, lines, index);
-    if (act === null) return;
+    const command = keyAction(event, line, lines, index);
+    if (command === null) return;
     event.preventDefault();
     event.stopPropagation();
-    if (act.kind === 'go') go(act.ref);
-    else if (act.kind === 'toggle') toggle(line.ref, act.open);
+    if (command.kind === 'go') focusLine(command.ref);
+    else if (command.kind === 'toggle') toggle(line.ref, command.open);
     else openMenuAt(line.ref, tree.current?.querySelector(`[data-ref="${CSS.escape(line.ref)}"]`) ?? null);
   };
   const onFocus = useCallback(
     (ref: ObjectRef) => {
       setCurrent(ref);
-      const isThing = !ref.startsWith('outline:');
-      onFocusRef(isThing ? ref : null);
-      if (isThing) useCluster.getState().select(ref);
+      const isObject = !ref.startsWith('outline:');
+      onFocusRef(isObject ? ref : null);
+      if (isObject) useCluster.getState().select(ref);
     },
     [onFocusRef],
   );
@@ -110,7 +110,7 @@ export function Outline({ scene, onFocusRef }: OutlineProps): JSX.Element | null
     <nav
       aria-label={t`Outline of the map`}
       className={
-        stays
+        isPinned
           ? 'absolute top-2 bottom-2 left-2 w-80 max-w-[90%] overflow-auto border border-line2 bg-stage p-2'
           : 'sr-only focus-within:not-sr-only focus-within:absolute! focus-within:top-2 focus-within:left-2 focus-within:max-h-[calc(100%-16px)] focus-within:w-80 focus-within:max-w-[90%] focus-within:overflow-auto focus-within:border focus-within:border-line2 focus-within:bg-stage focus-within:p-2!'
       }
@@ -119,8 +119,8 @@ export function Outline({ scene, onFocusRef }: OutlineProps): JSX.Element | null
       }}
     >
       <Checkbox
-        checked={stays}
-        onChange={setStays}
+        checked={isPinned}
+        onChange={setIsPinned}
         className="min-h-6 gap-2 pb-1 text-small"
       >{t`Keep the outline open`}</Checkbox>
       <div aria-label={t`Nodes, tasks and services`} onKeyDown={onKeyDown} ref={tree} role="tree">
@@ -141,7 +141,7 @@ export function Outline({ scene, onFocusRef }: OutlineProps): JSX.Element | null
 
 /** Renders again only when its text or position changes. */
 const OutlineLine = memo(function OutlineLine(props: LineProps): JSX.Element {
-  const { itemRef, label, level, expanded, active, selected, position, of, onFocus } = props;
+  const { itemRef, label, level, expanded, active, selected, position, siblingCount: of, onFocus } = props;
   return (
     <div
       aria-expanded={expanded ?? undefined}
@@ -174,7 +174,7 @@ export function linesOf(scene: Scene, open: ReadonlySet<ObjectRef>, unfiltered =
   const branches = 2 + (waiting ? 1 : 0);
   const branch = (ref: ObjectRef, label: string) => {
     const position = lines.filter((line) => line.level === 1).length + 1;
-    lines.push({ ref, parent: null, level: 1, label, expanded: open.has(ref), position, of: branches });
+    lines.push({ ref, parent: null, level: 1, label, expanded: open.has(ref), position, siblingCount: branches });
     return open.has(ref);
   };
   if (branch(MACHINES, `${t`Nodes`}, ${scene.nodes.length}`)) {
@@ -188,7 +188,7 @@ export function linesOf(scene: Scene, open: ReadonlySet<ObjectRef>, unfiltered =
         label: cached(labels, node, nodeLabel),
         expanded,
         position: index + 1,
-        of: scene.nodes.length,
+        siblingCount: scene.nodes.length,
       });
       if (expanded) addTasks(lines, node.tiles, ref, 3);
     });
@@ -201,10 +201,10 @@ export function linesOf(scene: Scene, open: ReadonlySet<ObjectRef>, unfiltered =
         ref: `service:${service.id}`,
         parent: SERVICES,
         level: 2,
-        label: `${service.name}: ${statusIn(unfiltered, service).summary}, ${service.mode}, ${service.image}`,
+        label: `${service.name}: ${serviceStatusIn(unfiltered, service).summary}, ${service.mode}, ${service.image}`,
         expanded: null,
         position: index + 1,
-        of: scene.shown.services.length,
+        siblingCount: scene.shown.services.length,
       });
     });
   }
@@ -215,7 +215,7 @@ const labels = new WeakMap<MapNode, string>();
 
 function nodeLabel({ name, role, notes, meters, tiles, session }: MapNode): string {
   const count = tiles.filter(({ ref }) => ref.startsWith('task:')).length;
-  const lone = tiles.length - count;
+  const containerCount = tiles.length - count;
   return [
     name,
     role,
@@ -224,7 +224,7 @@ function nodeLabel({ name, role, notes, meters, tiles, session }: MapNode): stri
     ...(session?.missed ? [missedText(session.missed)] : []),
     ...meters.map(({ label }) => label),
     plural(count, { one: '# task', other: '# tasks' }),
-    ...(lone > 0 ? [plural(lone, { one: '# container', other: '# containers' })] : []),
+    ...(containerCount > 0 ? [plural(containerCount, { one: '# container', other: '# containers' })] : []),
   ].join(', ');
 }
 
@@ -232,13 +232,13 @@ const missedText = ({ count, limit }: { count: number; limit: number }): string 
   t`${count} of ${limit} heartbeats missed`;
 
 function addTasks(lines: Line[], tiles: MapTile[], parent: ObjectRef, level: 2 | 3): void {
-  for (const [index, { ref, name, states, facts }] of tiles.map(wholeTile).entries()) {
+  for (const [index, { ref, name, states, tooltipLines: facts }] of tiles.map(fullTile).entries()) {
     const label = [...new Set([name, states[0], ...facts])].join(', ');
-    lines.push({ ref, parent, level, label, expanded: null, position: index + 1, of: tiles.length });
+    lines.push({ ref, parent, level, label, expanded: null, position: index + 1, siblingCount: tiles.length });
   }
 }
 
-type Act = { kind: 'go'; ref: ObjectRef | undefined } | { kind: 'toggle'; open: boolean } | { kind: 'menu' };
+type KeyCommand = { kind: 'go'; ref: ObjectRef | undefined } | { kind: 'toggle'; open: boolean } | { kind: 'menu' };
 
 /** Maps a key to its command, following the WAI-ARIA tree pattern. Enter and the menu key open the menu. */
 export function keyAction(
@@ -246,7 +246,7 @@ export function keyAction(
   line: Line,
   lines: readonly Line[],
   index: number,
-): Act | null {
+): KeyCommand | null {
   switch (key) {
     case 'ArrowDown':
       return { kind: 'go', ref: lines[index + 1]?.ref };

@@ -7,19 +7,19 @@ import { lengthOf, pointAlong } from '../../canvas/geometry.ts';
 import { jagged } from '../../canvas/jagged.ts';
 import { planCard } from './card-plan.ts';
 import { drawNode } from './draw-node.ts';
-import { drawBox, drawCross, drawLine, drawText, type Frame } from './frame.ts';
-import type { Place } from './node-positions.ts';
-import { raftArc, riftLines, sessionDrop } from './routes.ts';
-import { beyondLeader, cardBox, isInSight, onScreen, type Scene, zoneFoot } from './scene.ts';
+import type { NodeBox } from './node-positions.ts';
+import { drawBox, drawCross, drawLine, drawText, type PaintContext } from './paint-context.ts';
+import { partitionBorders, raftArc, sessionDrop } from './routes.ts';
+import { cardBox, hostsCutOffFromLeader, isInSight, onScreen, type Scene, zoneFooterOf } from './scene.ts';
 
 const backdropKey = ({ raft, leader, nodes, islands, shown }: Scene): string =>
   JSON.stringify([raft, leader, islands, !shown.followed, nodes.filter(({ session }) => session).length]);
 
 /** Paints the scene and returns the number of cards painted. Given the previous scene, it skips unchanged cards. */
-export function paintMap(frame: Frame, before: Scene | null): number {
+export function paintMap(frame: PaintContext, before: Scene | null): number {
   const { ctx, scene, view, palette } = frame;
 
-  const kept = before?.positions === scene.positions && backdropKey(before) === backdropKey(scene) ? before : null;
+  const reusable = before?.positions === scene.positions && backdropKey(before) === backdropKey(scene) ? before : null;
   const { raft, islands, positions, shown } = scene;
   // Each side of a partition has its own colour, which one band across them would blur.
   const hasBand = raft && islands.length === 0 && !shown.followed;
@@ -29,7 +29,7 @@ export function paintMap(frame: Frame, before: Scene | null): number {
     ...onScreen(box, view),
     fill: islands[index]?.hasQuorum ? palette.accentSoft : palette.raise,
   }));
-  if (!kept) {
+  if (!reusable) {
     ctx.clearRect(0, 0, scene.width, scene.height);
     if (!shown.followed) drawRaftBand(frame, bandColor);
     for (const area of areas)
@@ -39,10 +39,10 @@ export function paintMap(frame: Frame, before: Scene | null): number {
   }
   let painted = 0;
   for (const [index, node] of scene.nodes.entries()) {
-    if (node === kept?.nodes[index]) continue;
+    if (node === reusable?.nodes[index]) continue;
     const box = cardBox(scene, node.name, view);
     if (!isInSight(scene, box)) continue;
-    if (kept) {
+    if (reusable) {
       ctx.fillStyle = areas.find((area) => overlaps(area, box))?.fill ?? (node.isManager ? bandColor : palette.stage);
       ctx.fillRect(box.x, box.y, box.w, box.h);
     }
@@ -52,19 +52,19 @@ export function paintMap(frame: Frame, before: Scene | null): number {
   return painted;
 }
 
-function drawPartition(frame: Frame): void {
+function drawPartition(frame: PaintContext): void {
   const { scene, view, palette } = frame;
-  for (const line of riftLines(scene.positions, view))
+  for (const line of partitionBorders(scene.positions, view))
     drawLine(frame, jagged(line), { color: palette.danger, width: 2.5 });
   for (const [index, { titles, hasQuorum }] of scene.islands.entries())
-    drawText(frame, titles, zoneFoot(scene, index, view).title, {
+    drawText(frame, titles, zoneFooterOf(scene, index, view).title, {
       color: hasQuorum ? palette.accent : palette.danger,
       weight: 600,
       size: scene.width < 600 ? 13 : 14,
     });
 }
 
-function drawRaftBand(frame: Frame, fill: string): void {
+function drawRaftBand(frame: PaintContext, fill: string): void {
   const { ctx, scene, view, palette } = frame;
   const { raft, positions } = scene;
   if (!raft) return;
@@ -86,20 +86,20 @@ function drawRaftBand(frame: Frame, fill: string): void {
 }
 
 /** Draws the session line, and one vertical line ("drop") from it to the lowest node of each column. */
-function drawSessions(frame: Frame): void {
+function drawSessions(frame: PaintContext): void {
   const { scene, view, palette } = frame;
   const { positions, leader, nodes } = scene;
   const edge = { color: palette.line2, width: 1, isDashed: leader === null };
-  const lowest = new Map<string, Place>();
-  const cutOff = beyondLeader(scene);
+  const lowest = new Map<string, NodeBox>();
+  const cutOff = hostsCutOffFromLeader(scene);
   for (const { name, session } of nodes) {
     if ((!session && name !== leader) || cutOff.has(name)) continue;
     const place = positions.places.get(name)!;
     const column = `${place.isManager} ${place.drop}`;
     // Between tiny cards a drop would fill the gap, so it ends at the first row.
-    const isRoomy = place.isManager || (place.x - place.drop) * view.k >= 2.5;
-    if (!lowest.has(column) || place.y > lowest.get(column)!.y === isRoomy) lowest.set(column, place);
-    if (isRoomy)
+    const hasGap = place.isManager || (place.x - place.drop) * view.k >= 2.5;
+    if (!lowest.has(column) || place.y > lowest.get(column)!.y === hasGap) lowest.set(column, place);
+    if (hasGap)
       drawLine(frame, sessionDrop(positions, view, place).slice(0, 2), name === leader ? { ...edge, width: 3 } : edge);
   }
   const drops = [...lowest.values()].map((place) => sessionDrop(positions, view, place));

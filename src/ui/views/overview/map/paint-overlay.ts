@@ -9,27 +9,32 @@ import type { RequestStory } from '../../../../protocol/request-story.ts';
 import { serviceIdentity } from '../../../look/identity.ts';
 import { type Box, overlaps, type Point } from '../../../state/geometry.ts';
 import { machineNamed } from '../../../state/rows.ts';
-import { grown } from '../../canvas/geometry.ts';
+import { inflated } from '../../canvas/geometry.ts';
 import { elapsedShare } from '../../canvas/marks/mark.ts';
-import { isOnSession } from '../../canvas/marks/message-looks.ts';
 import type { MessageMark } from '../../canvas/marks/message-marks.ts';
-import { placed } from '../../canvas/marks/sprite.ts';
+import { isSessionMessage } from '../../canvas/marks/message-styles.ts';
+import { positionOnLine } from '../../canvas/marks/sprite.ts';
 import { electionTimer } from '../../canvas/node-timer.ts';
-import { boxAround } from '../../canvas/request/story-marks.ts';
-import { SMALL_TYPE } from '../../parts/sizes.ts';
+import { boxAround } from '../../canvas/request/request-trail.ts';
+import { SMALL_FONT_SIZE } from '../../parts/sizes.ts';
 import { planCard } from './card-plan.ts';
 import { drawLoads } from './draw-loads.ts';
 import { drawTile, tileStyle } from './draw-tile.ts';
-import { drawBox, drawCross, drawLine, drawText, type Frame, stroke } from './frame.ts';
+import { drawBox, drawCross, drawLine, drawText, type PaintContext, stroke } from './paint-context.ts';
 import { partyTile } from './request-lines.ts';
 import { raftArc, sessionDrop, sessionPath } from './routes.ts';
-import { beyondLeader, cardBox, isInSight, zoneFoot } from './scene.ts';
+import { cardBox, hostsCutOffFromLeader, isInSight, zoneFooterOf } from './scene.ts';
 
 /** More of these would hide the nodes, whose own edges tell the same. */
-const MOST = { brokenSessions: 6, labels: 4 } as const;
-const BEAT_PITCH = 14;
+const MAX_SHOWN = { brokenSessions: 6, labels: 4 } as const;
+const HEARTBEAT_PITCH = 14;
 
-export function paintOverlay(frame: Frame, flights: readonly MessageMark[], now: Micros, reducedMotion: boolean): void {
+export function paintOverlay(
+  frame: PaintContext,
+  flights: readonly MessageMark[],
+  now: Micros,
+  reducedMotion: boolean,
+): void {
   const { ctx, scene, view, palette } = frame;
   ctx.clearRect(0, 0, scene.width, scene.height);
   drawLoads(frame);
@@ -39,9 +44,9 @@ export function paintOverlay(frame: Frame, flights: readonly MessageMark[], now:
     if (badge) drawTimer(frame, badge, timer.left / timer.total);
   }
   const { followed } = scene.shown;
-  if (followed) drawParties(frame, followed);
+  if (followed) drawRequestTiles(frame, followed);
   for (const [index, { name, value, totals, powered }] of scene.zones.entries()) {
-    const { title } = zoneFoot(scene, index, view);
+    const { title } = zoneFooterOf(scene, index, view);
     const wordings = [...totals.flatMap((total) => [`${name}: ${total}`, `${value}: ${total}`]), name, value];
     drawBox(frame, { ...title, h: title.h - 2 }, 0, palette.raise);
     drawText(frame, wordings, title, { color: powered.length > 0 ? palette.t1 : palette.danger, weight: 600 });
@@ -52,11 +57,12 @@ export function paintOverlay(frame: Frame, flights: readonly MessageMark[], now:
   const { box, title, tiles } = scene.tray;
   drawBox(frame, box, 8, palette.raise);
   drawText(frame, [title], { ...box, x: box.x + 8 }, { color: palette.t2, weight: 600 });
-  for (const { tile, box: own, face } of tiles) drawTile(frame, tile, own, tileStyle(tile, frame, face.size), face);
+  for (const { tile, box: tileBounds, face } of tiles)
+    drawTile(frame, tile, tileBounds, tileStyle(tile, frame, face.size), face);
 }
 
 /** Draws the ring of an election timer, of which the share `left` remains, on the edge of a badge. */
-function drawTimer(frame: Frame, { x, y, w }: Box, left: number): void {
+function drawTimer(frame: PaintContext, { x, y, w }: Box, left: number): void {
   const arc = (share: number, color: string): void => {
     frame.ctx.beginPath();
     frame.ctx.arc(x + w / 2, y + w / 2, w / 2 - 0.5, -Math.PI / 2, (2 * share - 0.5) * Math.PI);
@@ -66,7 +72,7 @@ function drawTimer(frame: Frame, { x, y, w }: Box, left: number): void {
   arc(Math.max(0, Math.min(1, left)), frame.palette.accent);
 }
 
-function drawParties(frame: Frame, { steps }: RequestStory): void {
+function drawRequestTiles(frame: PaintContext, { steps }: RequestStory): void {
   for (const place of steps.flatMap(({ sender, receiver }) => [sender, receiver])) {
     const found = place?.is === 'container' && partyTile(frame.scene, frame.view, place);
     if (found) drawTile(frame, found.tile, found.box, tileStyle(found.tile, frame, found.size));
@@ -74,7 +80,7 @@ function drawParties(frame: Frame, { steps }: RequestStory): void {
 }
 
 /** Adds a box around a point, within the map's width, to `taken`. Returns it, or null if it overlaps another. */
-function claim({ scene, view }: Frame, taken: Box[], at: Point, w: number, h: number): Box | null {
+function reserveBox({ scene, view }: PaintContext, taken: Box[], at: Point, w: number, h: number): Box | null {
   const box = boxAround(at, w, h);
   box.x = Math.max(view.x, Math.min(view.x + scene.width * view.k - w, box.x));
   if (taken.some((other) => overlaps(other, box))) return null;
@@ -82,15 +88,15 @@ function claim({ scene, view }: Frame, taken: Box[], at: Point, w: number, h: nu
   return box;
 }
 
-function drawBrokenSessions(frame: Frame): void {
+function drawBrokenSessions(frame: PaintContext): void {
   const { scene, view, palette } = frame;
   const { positions } = scene;
   const edge = { color: palette.danger, width: 2 };
   const broken = scene.nodes
     .filter(({ name, session }) => session?.state === 'broken' && isInSight(scene, cardBox(scene, name, view)))
     .sort((a, b) => Number(!a.session?.missed) - Number(!b.session?.missed))
-    .slice(0, MOST.brokenSessions);
-  const cutOff = beyondLeader(scene);
+    .slice(0, MAX_SHOWN.brokenSessions);
+  const cutOff = hostsCutOffFromLeader(scene);
   for (const { name } of broken)
     if (!cutOff.has(name))
       drawLine(frame, sessionDrop(positions, view, positions.places.get(name)!), { ...edge, isDashed: true });
@@ -100,30 +106,30 @@ function drawBrokenSessions(frame: Frame): void {
     const { count, limit } = session.missed;
     const card = cardBox(scene, name, view);
     const text = t`${count} missed`;
-    const beats = limit * BEAT_PITCH + 8;
-    const box = claim(
+    const heartbeatsWidth = limit * HEARTBEAT_PITCH + 8;
+    const box = reserveBox(
       frame,
       badges,
       { x: card.x + card.w / 2, y: card.y - 8 },
-      beats + scene.measure(text, SMALL_TYPE, 600) + 7,
+      heartbeatsWidth + scene.measure(text, SMALL_FONT_SIZE, 600) + 7,
       18,
     );
     if (!box) continue;
     drawBox(frame, box, 9, palette.stage, { ...edge, width: 1 });
     for (let beat = 0; beat < limit; beat++) {
-      const at = { x: box.x + 13 + beat * BEAT_PITCH, y: box.y + 9 };
+      const at = { x: box.x + 13 + beat * HEARTBEAT_PITCH, y: box.y + 9 };
       if (beat < count) drawCross(frame, at, palette.danger);
       else drawBox(frame, boxAround(at, 9), 4.5, null, { color: palette.t3, width: 1 });
     }
-    drawText(frame, [text], { ...box, x: box.x + beats }, { color: palette.danger, weight: 600 });
+    drawText(frame, [text], { ...box, x: box.x + heartbeatsWidth }, { color: palette.danger, weight: 600 });
   }
 }
 
-function drawFlights(frame: Frame, flights: readonly MessageMark[], now: Micros, reducedMotion: boolean): void {
+function drawFlights(frame: PaintContext, flights: readonly MessageMark[], now: Micros, reducedMotion: boolean): void {
   const { ctx, scene, view, palette } = frame;
   const routed = flights.flatMap((flight) => {
     const { from, to } = flight;
-    const line = (isOnSession(flight.kind) ? sessionPath : raftArc)(scene.positions, view, from, to);
+    const line = (isSessionMessage(flight.kind) ? sessionPath : raftArc)(scene.positions, view, from, to);
     return line ? [{ flight, line }] : [];
   });
   // An assignment passes other nodes, so its whole way from the leader is marked.
@@ -132,7 +138,7 @@ function drawFlights(frame: Frame, flights: readonly MessageMark[], now: Micros,
     const card = cardBox(scene, flight.to, view);
     ctx.globalAlpha = flight.phase === 'trail' ? 1 - elapsedShare(flight, now) : 1;
     drawLine(frame, line, { color: palette.t1, width: 3 });
-    drawBox(frame, grown(card, 1), Math.min(10, card.h / 6), null, { color: palette.t1, width: 2 });
+    drawBox(frame, inflated(card, 1), Math.min(10, card.h / 6), null, { color: palette.t1, width: 2 });
   }
   const labels: Box[] = [];
   for (const { flight, line } of routed) {
@@ -140,19 +146,24 @@ function drawFlights(frame: Frame, flights: readonly MessageMark[], now: Micros,
     ctx.globalAlpha = flight.isRoutine && flights.some(({ label }) => label) ? 0.3 : 1;
     // Heartbeats that stand still would blink all over the map.
     if (!reducedMotion || flight.kind !== 'node-heartbeat')
-      drawMessage(frame, flight, placed(flight, line, { now, isStill: reducedMotion }).at, labels);
+      drawMessage(frame, flight, positionOnLine(flight, line, { now, isStill: reducedMotion }).at, labels);
   }
   ctx.globalAlpha = 1;
 }
 
-function drawMessage(frame: Frame, flight: MessageMark, at: Point & { leftwards: boolean }, labels: Box[]): void {
+function drawMessage(
+  frame: PaintContext,
+  flight: MessageMark,
+  at: Point & { leftwards: boolean },
+  labels: Box[],
+): void {
   const { scene, palette, theme } = frame;
   const { kind, hueIndex, phase } = flight;
   const label = flight.label && (at.leftwards ? `← ${flight.label}` : `${flight.label} →`);
   const isLost = phase === 'rests';
   const box =
-    label && !isLost && labels.length < MOST.labels
-      ? claim(frame, labels, at, scene.measure(label, SMALL_TYPE, 700) + 16, 22)
+    label && !isLost && labels.length < MAX_SHOWN.labels
+      ? reserveBox(frame, labels, at, scene.measure(label, SMALL_FONT_SIZE, 700) + 16, 22)
       : null;
   const mark = box ?? boxAround(at, label ? 14 : 10);
   if (!box && labels.some((other) => overlaps(other, mark))) return;
@@ -160,7 +171,7 @@ function drawMessage(frame: Frame, flight: MessageMark, at: Point & { leftwards:
     drawBox(frame, boxAround(at, 16), 8, palette.danger);
     drawCross(frame, at, palette.onInverse);
   } else if (kind === 'node-heartbeat') drawBox(frame, boxAround(at, 9), 4.5, palette.t3);
-  else if (isOnSession(kind)) {
+  else if (isSessionMessage(kind)) {
     const { fill, ink } =
       hueIndex === undefined ? { fill: palette.stage, ink: palette.t1 } : serviceIdentity(hueIndex, theme);
     drawBox(frame, mark, box ? 5 : mark.h / 2, fill, { color: palette.t1, width: 2 });

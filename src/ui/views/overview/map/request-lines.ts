@@ -4,42 +4,46 @@
  */
 
 import type { Party, Place, RequestStep } from '../../../../protocol/request-story.ts';
-import type { Box, Point, View } from '../../../state/geometry.ts';
+import type { Box, Point, ViewTransform } from '../../../state/geometry.ts';
 import { lengthOf, type Polyline } from '../../canvas/geometry.ts';
-import { boxAround, usualRest } from '../../canvas/request/story-marks.ts';
+import { boxAround, defaultRestShare } from '../../canvas/request/request-trail.ts';
 import type { TileSize } from '../../parts/sizes.ts';
-import { isTileOf } from '../../parts/tile.ts';
+import { isTileAt } from '../../parts/tile.ts';
 import { planCard, tileBox } from './card-plan.ts';
-import { riftLines, sessionDrop } from './routes.ts';
+import { partitionBorders, sessionDrop } from './routes.ts';
 import { cardBox, onScreen, type Scene } from './scene.ts';
 import type { MapTile } from './steady-tile.ts';
 
-const OUTSIDE = { w: 68, h: 20 } as const;
+const EXTERNAL_BOX = { w: 68, h: 20 } as const;
 /** From a card's lower edge to the line that passes below it. */
 const GUTTER = 3;
 
-export function partyTile(scene: Scene, view: View, party: Party): { tile: MapTile; box: Box; size: TileSize } | null {
+export function partyTile(
+  scene: Scene,
+  view: ViewTransform,
+  party: Party,
+): { tile: MapTile; box: Box; size: TileSize } | null {
   const node = scene.nodes.find(({ name }) => name === party.machine);
-  const index = node?.tiles.findIndex((tile) => isTileOf(tile, party)) ?? -1;
+  const index = node?.tiles.findIndex((tile) => isTileAt(tile, party)) ?? -1;
   if (!node || index < 0) return null;
   const plan = planCard(scene, node, view);
   return { tile: node.tiles[index]!, box: tileBox(plan, index), size: plan.size };
 }
 
 /** Returns a stop's box; null on a deleted host. Ports, balancers and removed containers use their node's card. */
-export function placeBox(scene: Scene, view: View, place: Place): Box | null {
+export function placeBox(scene: Scene, view: ViewTransform, place: Place): Box | null {
   const { places, sessionLine } = scene.positions;
   if (!('machine' in place)) {
     const corridor = onScreen({ x: 0, y: sessionLine, w: scene.width, h: 0 }, view);
-    const x = corridor.x + (place.is === 'client' ? OUTSIDE.w / 2 + 2 : corridor.w - OUTSIDE.w / 2 - 2);
-    return boxAround({ x, y: corridor.y - 3 }, OUTSIDE.w, OUTSIDE.h);
+    const x = corridor.x + (place.is === 'client' ? EXTERNAL_BOX.w / 2 + 2 : corridor.w - EXTERNAL_BOX.w / 2 - 2);
+    return boxAround({ x, y: corridor.y - 3 }, EXTERNAL_BOX.w, EXTERNAL_BOX.h);
   }
   if (!places.has(place.machine)) return null;
   return (place.is === 'container' && partyTile(scene, view, place)?.box) || cardBox(scene, place.machine, view);
 }
 
 /** Returns the way from a place to the corridor below the managers. */
-function wayOut(scene: Scene, view: View, place: Place): Point[] {
+function pathToCorridor(scene: Scene, view: ViewTransform, place: Place): Point[] {
   const { positions } = scene;
   const box = placeBox(scene, view, place)!;
   const corridor = Math.round(positions.sessionLine * view.k + view.y);
@@ -52,14 +56,14 @@ function wayOut(scene: Scene, view: View, place: Place): Point[] {
   return [start, { x: start.x, y }, { x, y }, { x, y: corridor }];
 }
 
-export function stepLine(scene: Scene, view: View, { way }: Pick<RequestStep, 'way'>): Polyline {
-  const ways = way.filter((place) => placeBox(scene, view, place)).map((place) => wayOut(scene, view, place));
-  const points = ways.flatMap((to, index) => {
-    const from = ways[index - 1];
+export function stepLine(scene: Scene, view: ViewTransform, { way }: Pick<RequestStep, 'way'>): Polyline {
+  const paths = way.filter((place) => placeBox(scene, view, place)).map((place) => pathToCorridor(scene, view, place));
+  const points = paths.flatMap((to, index) => {
+    const from = paths[index - 1];
     if (!from || isSame(from[0]!, to[0])) return to.slice(0, 1);
     // Places in one row or one column need not go by the corridor.
-    const reach = from[1]?.y === to[1]?.y ? 2 : from[2]?.x === to[2]?.x ? 3 : 4;
-    return [...from.slice(0, reach), ...to.slice(0, reach).reverse()];
+    const pointCount = from[1]?.y === to[1]?.y ? 2 : from[2]?.x === to[2]?.x ? 3 : 4;
+    return [...from.slice(0, pointCount), ...to.slice(0, pointCount).reverse()];
   });
   return points.filter((point, index) => !isSame(point, points[index - 1]));
 }
@@ -67,15 +71,15 @@ export function stepLine(scene: Scene, view: View, { way }: Pick<RequestStep, 'w
 const isSame = (a: Point, b: Point | undefined): boolean => a.x === b?.x && a.y === b.y;
 
 /** Returns the fraction of its line at which a packet stops. One that is lost to a partition stops at the border. */
-export function restShare(scene: Scene, view: View, step: RequestStep): number {
+export function packetRestFraction(scene: Scene, view: ViewTransform, step: RequestStep): number {
   if (!step.isLost || scene.islands.length === 0 || !step.way.every((place) => 'machine' in place))
-    return usualRest(step);
+    return defaultRestShare(step);
   const line = stepLine(scene, view, step);
-  const rifts = riftLines(scene.positions, view).map(([top]) => top!.x);
+  const borderXs = partitionBorders(scene.positions, view).map(([top]) => top!.x);
   for (const [index, to] of line.slice(1).entries()) {
     const from = line[index]!;
-    const distances = rifts.filter((x) => (x - from.x) * (x - to.x) < 0).map((x) => Math.abs(x - from.x));
+    const distances = borderXs.filter((x) => (x - from.x) * (x - to.x) < 0).map((x) => Math.abs(x - from.x));
     if (distances.length > 0) return (lengthOf(line.slice(0, index + 1)) + Math.min(...distances)) / lengthOf(line);
   }
-  return usualRest(step);
+  return defaultRestShare(step);
 }

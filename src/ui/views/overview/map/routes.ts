@@ -2,16 +2,21 @@
  * Computes the map's lines in screen pixels: Raft links as arcs above the managers, and sessions as a vertical "drop"
  * from each node's card to the horizontal session line that they all share.
  */
-import type { Point, View } from '../../../state/geometry.ts';
+import type { Point, ViewTransform } from '../../../state/geometry.ts';
 import type { Polyline } from '../../canvas/geometry.ts';
-import type { NodePositions, Place } from './node-positions.ts';
+import type { NodeBox, NodePositions } from './node-positions.ts';
 
 const ARC_SEGMENTS = 24;
 
-const projected = (line: Polyline, { k, x, y }: View): Point[] =>
+const toScreen = (line: Polyline, { k, x, y }: ViewTransform): Point[] =>
   line.map((point) => ({ x: point.x * k + x, y: point.y * k + y }));
 
-export function raftArc({ places, band, rise }: NodePositions, view: View, from: string, to: string): Polyline | null {
+export function raftArc(
+  { places, band, rise }: NodePositions,
+  view: ViewTransform,
+  from: string,
+  to: string,
+): Polyline | null {
   const [a, b] = [places.get(from), places.get(to)];
   if (!a?.isManager || !b?.isManager) return null;
   const height = rise * Math.min(1, 0.25 + Math.abs(b.drop - a.drop) / band.w);
@@ -19,27 +24,31 @@ export function raftArc({ places, band, rise }: NodePositions, view: View, from:
     const share = index / ARC_SEGMENTS;
     return { x: a.drop + (b.drop - a.drop) * share, y: a.y + (b.y - a.y) * share - 4 * height * share * (1 - share) };
   });
-  return projected(arc, view);
+  return toScreen(arc, view);
 }
 
 /** Returns the way from a card to the session line. */
-export function sessionDrop({ sessionLine }: NodePositions, view: View, { x, y, h, drop, isManager }: Place): Polyline {
-  const level = isManager ? y + h : y + Math.min(12, h / 2);
-  const line = [...(isManager ? [] : [{ x, y: level }]), { x: drop, y: level }, { x: drop, y: sessionLine }];
-  return projected(line, view).map((point) => ({ x: Math.floor(point.x) + 0.5, y: Math.floor(point.y) + 0.5 }));
+export function sessionDrop(
+  { sessionLine }: NodePositions,
+  view: ViewTransform,
+  { x, y, h, drop, isManager }: NodeBox,
+): Polyline {
+  const exitY = isManager ? y + h : y + Math.min(12, h / 2);
+  const line = [...(isManager ? [] : [{ x, y: exitY }]), { x: drop, y: exitY }, { x: drop, y: sessionLine }];
+  return toScreen(line, view).map((point) => ({ x: Math.floor(point.x) + 0.5, y: Math.floor(point.y) + 0.5 }));
 }
 
-export function sessionPath(positions: NodePositions, view: View, from: string, to: string): Polyline | null {
+export function sessionPath(positions: NodePositions, view: ViewTransform, from: string, to: string): Polyline | null {
   const [a, b] = [positions.places.get(from), positions.places.get(to)];
   return a && b ? [...sessionDrop(positions, view, a), ...sessionDrop(positions, view, b).toReversed()] : null;
 }
 
 /** Returns the upright line between each side of a partition and the next. */
-export function riftLines({ frames }: NodePositions, view: View): Polyline[] {
+export function partitionBorders({ frames }: NodePositions, view: ViewTransform): Polyline[] {
   return frames.slice(1).map(({ x, y, h }, index) => {
     const before = frames[index]!;
     const middle = (before.x + before.w + x) / 2;
-    return projected(
+    return toScreen(
       [
         { x: middle, y },
         { x: middle, y: y + h },

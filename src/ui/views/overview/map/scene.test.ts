@@ -9,13 +9,13 @@ import {
   withNode,
 } from '../../../../testing/fixtures/ui/snapshots.ts';
 import { type Box, overlaps } from '../../../state/geometry.ts';
-import { pointAt } from '../../canvas/request/story-marks.ts';
+import { pointAt } from '../../canvas/request/request-trail.ts';
 import { planCard, tileBox } from './card-plan.ts';
-import { boxOf, objectAt } from './hit-test.ts';
-import { MapModeller } from './map-model.ts';
+import { objectAt, objectBoxOf } from './hit-test.ts';
+import { MapModelBuilder } from './map-model.ts';
 import { positionNodes } from './node-positions.ts';
-import { restShare, stepLine } from './request-lines.ts';
-import { riftLines, sessionPath } from './routes.ts';
+import { packetRestFraction, stepLine } from './request-lines.ts';
+import { partitionBorders, sessionPath } from './routes.ts';
 import { cardBox } from './scene.ts';
 
 const whole = { k: 1, x: 0, y: 0 };
@@ -80,7 +80,7 @@ it('finds tasks, pending tasks and standalone containers where they are drawn', 
   const refs = [...scene.pending, ...scene.nodes.flatMap(({ tiles }) => tiles)].map(({ ref }) => ref);
   expect(refs).toContain('container:c0');
   for (const view of [whole, { k: 4, x: -90, y: -10 }]) {
-    const boxes = refs.map((ref) => boxOf(scene, view, ref)!);
+    const boxes = refs.map((ref) => objectBoxOf(scene, view, ref)!);
     expect(boxes.map(({ x, y }) => objectAt(scene, view, { x: x + 1, y: y + 1 }, 8))).toEqual(refs);
   }
 });
@@ -90,15 +90,15 @@ it('finds a counted task in its count, and selects their service there', () => {
   const tasks = steady.tasks.map((task) => ({ ...task, state: 'pending' as const, machine: null, nodeId: null }));
   const scene = mapScene({ ...steady, tasks });
   const { box } = scene.tray!.tiles[0]!;
-  expect.soft(boxOf(scene, whole, `task:${tasks.at(-1)!.id}`)).toEqual(box);
+  expect.soft(objectBoxOf(scene, whole, `task:${tasks.at(-1)!.id}`)).toEqual(box);
   expect.soft(objectAt(scene, whole, box, 0)).toBe(`service:${steady.services[0]!.id}`);
 });
 
 it('selects the node where tiles are too small to aim at, and names them once zoomed in', () => {
   const scene = mapScene(steadySwarm({ managers: 3, workers: 197, services: [{ name: 'web', replicas: 4000 }] }));
   const node = scene.nodes[50]!;
-  expect(objectAt(scene, whole, boxOf(scene, whole, node.tiles[0]!.ref)!, 2)).toBe(`machine:${node.name}`);
-  expect(boxOf(scene, { ...whole, k: 12 }, node.tiles[0]!.ref)!.w).toBeGreaterThan(60);
+  expect(objectAt(scene, whole, objectBoxOf(scene, whole, node.tiles[0]!.ref)!, 2)).toBe(`machine:${node.name}`);
+  expect(objectBoxOf(scene, { ...whole, k: 12 }, node.tiles[0]!.ref)!.w).toBeGreaterThan(60);
 });
 
 it('leads no session through another node', () => {
@@ -114,7 +114,7 @@ it('leads no session through another node', () => {
 
 it('keeps the nodes in which nothing visible has changed', () => {
   const snapshot = situations.steady!();
-  const modeller = new MapModeller();
+  const modeller = new MapModelBuilder();
   const before = modeller.describe(snapshot).nodes;
   const beat = withMachine(snapshot, 'node1', { raft: { ...snapshot.machines[0]!.raft!, commitIndex: 44 } });
   const tasks = beat.tasks.map((task) => (task.machine === 'node5' ? { ...task, state: 'failed' as const } : task));
@@ -131,12 +131,12 @@ it.each(sizes)('puts the sides of a partition apart, and loses a packet between 
     ...size,
     islands: [few, many].map((hosts) => ({ hosts, titles: [], hasQuorum: hosts === many })),
   });
-  const rift = riftLines(scene.positions, whole)[0]![0]!.x;
+  const rift = partitionBorders(scene.positions, whole)[0]![0]!.x;
   expect([...scene.positions.places].flatMap(([name, { x }]) => (x < rift ? name : [])).sort()).toEqual(few);
   const way: RequestStep['way'] = [
     { is: 'node', machine: 'node48' },
     { is: 'node', machine: 'node33' },
   ];
   const step = { kind: 'drop', isLost: true, way } as RequestStep;
-  expect(pointAt(stepLine(scene, whole, step), restShare(scene, whole, step)).x).toBeCloseTo(rift);
+  expect(pointAt(stepLine(scene, whole, step), packetRestFraction(scene, whole, step)).x).toBeCloseTo(rift);
 });

@@ -4,11 +4,11 @@
  */
 
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
-import type { Box, View } from '../../../state/geometry.ts';
+import type { Box, ViewTransform } from '../../../state/geometry.ts';
 import { overlaps } from '../../../state/geometry.ts';
 import type { Size } from '../../canvas/element-size.ts';
 import type { Measure } from '../../canvas/geometry.ts';
-import { MOST_SIDES } from '../../canvas/tools/cuts.ts';
+import { MAX_SIDES } from '../../canvas/tools/cuts.ts';
 import type { Zone } from '../../canvas/zones.ts';
 import { placeTray, type Tray } from '../../parts/columns/tray.ts';
 import type { MapModel } from './map-model.ts';
@@ -24,25 +24,25 @@ export interface SceneInput extends MapModel, Size {
 export interface Scene extends SceneInput {
   positions: NodePositions;
   /** Changes when the positions do. */
-  arrangement: string;
+  positionsKey: string;
   /** The row of pending tasks. It is in screen pixels, so it stays visible at every zoom. */
   tray: Tray | null;
 }
 
 export const TRAY = { w: 380, h: 28 } as const;
 /** The view's own button lies over the band's corner. */
-const CORNER = 36;
+const CORNER_BUTTON_WIDTH = 36;
 /** A followed request can pass below the lowest cards. */
-const PACKET_ROOM = 10;
+const PACKET_MARGIN = 10;
 
 export function layoutScene(input: SceneInput, before: Scene | null = null): Scene {
   const { nodes, width, pending, measure } = input;
-  const height = input.height - (input.shown.followed ? PACKET_ROOM : 0);
+  const height = input.height - (input.shown.followed ? PACKET_MARGIN : 0);
   const names = new Set(input.zones.length + input.islands.length > 0 ? nodes.map(({ name }) => name) : []);
   const isShown = ({ hosts }: { hosts: readonly string[] }): boolean => hosts.some((host) => names.has(host));
   // A side without a running host has no title, and counts as no partition.
   const islands =
-    input.islands.filter(({ titles }) => titles.length > 0).length > MOST_SIDES ? [] : input.islands.filter(isShown);
+    input.islands.filter(({ titles }) => titles.length > 0).length > MAX_SIDES ? [] : input.islands.filter(isShown);
   // A zone can lie on both sides of a partition, so its frame gives way.
   const zones = islands.length > 0 ? [] : input.zones.filter(isShown);
   const framed = islands.length > 0 ? 'sides' : zones.length > 0 ? 'zones' : null;
@@ -54,36 +54,55 @@ export function layoutScene(input: SceneInput, before: Scene | null = null): Sce
   }
   const arrangement = JSON.stringify([width, height, framed, zones.length, groups]);
   const positions =
-    before?.arrangement === arrangement ? before.positions : positionNodes(groups, framed, { width, height });
+    before?.positionsKey === arrangement ? before.positions : positionNodes(groups, framed, { width, height });
   const { band } = positions;
   const w = Math.min(TRAY.w, band.w);
   // A narrow band has room only for its title.
   const isBelow = band.w < 2 * w;
-  const room = { x: band.x + band.w - w - (isBelow ? 0 : CORNER), y: isBelow ? band.h : 0, w, h: TRAY.h };
-  return { ...input, zones, islands, positions, arrangement, tray: placeTray(pending, room, measure) };
+  const trayArea = {
+    x: band.x + band.w - w - (isBelow ? 0 : CORNER_BUTTON_WIDTH),
+    y: isBelow ? band.h : 0,
+    w,
+    h: TRAY.h,
+  };
+  return {
+    ...input,
+    zones,
+    islands,
+    positions,
+    positionsKey: arrangement,
+    tray: placeTray(pending, trayArea, measure),
+  };
 }
 
 /** Converts a box of the map to whole screen pixels. */
-export function onScreen({ x, y, w, h }: Box, view: View): Box {
+export function onScreen({ x, y, w, h }: Box, view: ViewTransform): Box {
   const { k } = view;
   return { x: Math.round(x * k + view.x), y: Math.round(y * k + view.y), w: Math.round(w * k), h: Math.round(h * k) };
 }
 
-export const cardBox = ({ positions }: Scene, name: string, view: View): Box =>
+export const cardBox = ({ positions }: Scene, name: string, view: ViewTransform): Box =>
   onScreen(positions.places.get(name)!, view);
 
 export const isInSight = ({ width: w, height: h }: Scene, box: Box): boolean => overlaps(box, { x: 0, y: 0, w, h });
 
 /** Returns the screen boxes of a zone's title and of its power button, which needs room for a pointer. */
-export function zoneFoot({ positions }: Scene, index: number, view: View): { title: Box; button: Box | null } {
+export function zoneFooterOf(
+  { positions }: Scene,
+  index: number,
+  view: ViewTransform,
+): { title: Box; button: Box | null } {
   const frame = positions.frames[index]!;
   const { x, y, w, h } = onScreen(frame, view);
-  const high = Math.min(30, frame.foot * view.k);
-  const title = { x: x + 8, y: y + h - high, w: w - 16, h: high };
-  if (high < 24 || w < 70) return { title, button: null };
-  return { title: { ...title, w: title.w - 24 }, button: { x: x + w - 28, y: title.y + high / 2 - 12, w: 24, h: 24 } };
+  const footerHeight = Math.min(30, frame.foot * view.k);
+  const title = { x: x + 8, y: y + h - footerHeight, w: w - 16, h: footerHeight };
+  if (footerHeight < 24 || w < 70) return { title, button: null };
+  return {
+    title: { ...title, w: title.w - 24 },
+    button: { x: x + w - 28, y: title.y + footerHeight / 2 - 12, w: 24, h: 24 },
+  };
 }
 
 /** Returns the hosts on the sides of a partition without the leader. No session is drawn for them. */
-export const beyondLeader = ({ islands, leader }: Scene): Set<string> =>
+export const hostsCutOffFromLeader = ({ islands, leader }: Scene): Set<string> =>
   new Set(islands.flatMap(({ hosts }) => (hosts.includes(leader ?? '') ? [] : hosts)));

@@ -26,9 +26,9 @@ export interface SteadyTile extends Pick<Tile, 'ref' | 'look' | 'serviceId' | 'h
   whole(): Tile;
 }
 
-export const wholeTile = (tile: MapTile): Tile => ('whole' in tile ? tile.whole() : tile);
+export const fullTile = (tile: MapTile): Tile => ('whole' in tile ? tile.whole() : tile);
 
-const UNWIRED = { nodeIsDown: false, ingress: undefined, networksOf: (): string[] => [] };
+const NO_NETWORK_CONTEXT = { nodeIsDown: false, ingress: undefined, networksOf: (): string[] => [] };
 
 export function steadyTile(
   task: TaskView,
@@ -47,7 +47,7 @@ export function steadyTile(
     container: task.containerId,
     whole() {
       return (tile ??= taskTile(task, {
-        ...UNWIRED,
+        ...NO_NETWORK_CONTEXT,
         condition: liveCondition(machine.containers.find(({ taskId }) => taskId === task.id)),
         machine,
         service,

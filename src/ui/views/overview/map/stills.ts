@@ -2,11 +2,11 @@
  * Still images of the map, which are moved and scaled while the user zooms a large cluster. Laying out and painting
  * tens of thousands of squares for every wheel event would take longer than a frame.
  */
-import type { View } from '../../../state/geometry.ts';
+import type { ViewTransform } from '../../../state/geometry.ts';
 
 interface Still {
   canvas: HTMLCanvasElement;
-  view: View;
+  view: ViewTransform;
 }
 
 export class Stills {
@@ -20,14 +20,20 @@ export class Stills {
   }
 
   /** Keeps what is on the canvas, painted for this view. */
-  take(from: HTMLCanvasElement, view: View): void {
+  take(from: HTMLCanvasElement, view: ViewTransform): void {
     const still = { canvas: copyOf(from, (view.k === 1 ? this.#whole : this.#near)?.canvas ?? null), view };
     if (view.k === 1) this.#whole = still;
     else this.#near = still;
   }
 
   /** Paints the stills as this view would show them. Returns false if there are none. */
-  paint(ctx: CanvasRenderingContext2D, view: View, width: number, height: number, background: string): boolean {
+  paint(
+    ctx: CanvasRenderingContext2D,
+    view: ViewTransform,
+    width: number,
+    height: number,
+    background: string,
+  ): boolean {
     const stills = [this.#whole, this.#near].filter((still) => still !== null);
     if (stills.length === 0) return false;
     ctx.save();

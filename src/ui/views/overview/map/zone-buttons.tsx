@@ -5,14 +5,14 @@ import { useCanFault } from '../../../actions/quick-actions.ts';
 import { useTools } from '../../../state/tools.ts';
 import { PowerButton } from '../../canvas/controls/power-button.tsx';
 import { toggleZonePower } from '../../canvas/zones.ts';
-import { type Scene, zoneFoot } from './scene.ts';
+import { type Scene, zoneFooterOf } from './scene.ts';
 
 export function ZoneButtons({ scene }: { scene: Scene }): JSX.Element[] {
   const view = useTools((state) => state.view);
   const canKill = useCanFault();
   return scene.zones.map((zone, index) => {
     const { name, totals, powered } = zone;
-    const { button } = zoneFoot(scene, index, view);
+    const { button } = zoneFooterOf(scene, index, view);
     const isOn = powered.length > 0;
     const label = isOn ? t`Kill all nodes with ${name}` : t`Start all nodes with ${name}`;
     return (

@@ -3,9 +3,9 @@ import type { RequestView } from '../../../../protocol/network-view.ts';
 import type { MessageView } from '../../../../protocol/snapshot.ts';
 import { layoutOf, testCluster, web } from '../../../../testing/fixtures/ui/overview.ts';
 import { messageOf, withMachine } from '../../../../testing/fixtures/ui/snapshots.ts';
-import { portPoint } from '../../parts/wiring/ways.ts';
-import { standingLabels } from '../labels/standing-labels.ts';
-import { footOf } from '../layout/arcs.ts';
+import { portPoint } from '../../parts/wiring/paths.ts';
+import { placeStaticLabels } from '../labels/static-labels.ts';
+import { arcAnchorOf } from '../layout/arcs.ts';
 import { requestRoute } from '../layout/routes.ts';
 import { markFrame } from './mark-frame.ts';
 
@@ -45,11 +45,18 @@ function frameOf(
   const highlights = messages.map(({ id }) => ({ id, topic: 'assignment' }));
   const snapshot = { ...cluster, now: at, messages, recentMessages, highlights, recentRequests: requests };
   const measure = (text) => text.length * 7;
-  const setting = { layout, labels: standingLabels(layout, measure), measure, theme: 'light', hasChosenRequest: false };
+  const setting = {
+    layout,
+    labels: placeStaticLabels(layout, measure),
+    measure,
+    theme: 'light',
+    hasChosenRequest: false,
+  };
   return markFrame({ ...setting, requestsFrom }, { snapshot, now: at, speed: 1, isStill });
 }
 
-const midway = (footOf(layout, layout.cards.get('node1')).x + footOf(layout, layout.cards.get('node2')).x) / 2;
+const midway =
+  (arcAnchorOf(layout, layout.cards.get('node1')).x + arcAnchorOf(layout, layout.cards.get('node2')).x) / 2;
 
 it('leads a request that found a queue full to its task, and marks nothing on the network', () => {
   const overloaded = { machine: 'node4', container: 'c-web.4' };
@@ -105,7 +112,7 @@ describe('requests in the Overview', () => {
     expect(sprites).toMatchObject([{ text: '' }, { text: '200 OK from web.4' }]);
     const { box } = layout.cards.get('node4').tiles[0];
     expect(trails[0].line.at(-1)).toEqual({ x: box.x + box.w, y: box.y + box.h / 2 });
-    expect(trails[0].line[0]).toEqual(layout.clientWay[0]);
+    expect(trails[0].line[0]).toEqual(layout.clientPath[0]);
     expect(trails[0].line).toContainEqual(portPoint(layout, layout.cards.get('node2'), 80));
   });
 

@@ -10,23 +10,29 @@ import type { Theme } from '../../../look/palette.ts';
 import { lengthOf, type Measure, pointAlong, withArrowhead } from '../../canvas/geometry.ts';
 import { arrowAlong } from '../../canvas/marks/dot.ts';
 import { marksAt, nextChange } from '../../canvas/marks/mark.ts';
-import { isOnSession } from '../../canvas/marks/message-looks.ts';
 import { type MessageMark, messageMarks } from '../../canvas/marks/message-marks.ts';
+import { isSessionMessage } from '../../canvas/marks/message-styles.ts';
 import { endingRequestMarks, type RequestMark, requestMarks } from '../../canvas/marks/request-marks.ts';
-import { type MarkFrame, type Moment, placed, type Sprite, type Trail } from '../../canvas/marks/sprite.ts';
-import type { StandingLabels } from '../labels/label.ts';
-import { type Note, placeNote, placeTravelling, shrunk, type TravellingLabel } from '../labels/travelling-labels.ts';
+import { type FrameInput, type MarkFrame, positionOnLine, type Sprite, type Trail } from '../../canvas/marks/sprite.ts';
+import type { StaticLabels } from '../labels/label.ts';
+import {
+  type MovingLabel,
+  placeMovingLabels,
+  placeNote,
+  type TrafficNote,
+  withoutLabel,
+} from '../labels/moving-labels.ts';
 import { arcOf } from '../layout/arcs.ts';
-import { breakOn } from '../layout/groups.ts';
+import { breakFraction } from '../layout/groups.ts';
 import type { Layout } from '../layout/layout.ts';
 import { requestRoute } from '../layout/routes.ts';
-import { COMPONENTS } from '../model/passage.ts';
+import { LEADER_COMPONENT_COUNT } from '../model/task-progress.ts';
 import { outcomeText, requestText } from './request-text.ts';
-import { spacedOut } from './spacing.ts';
+import { withoutCrowding } from './spacing.ts';
 
-export interface Setting {
+export interface MarkContext {
   layout: Layout;
-  labels: StandingLabels;
+  labels: StaticLabels;
   measure: Measure;
   theme: Theme;
   /** The user has selected a request. At the moment of its end, it is shown alone. */
@@ -37,29 +43,29 @@ export interface Setting {
   requestsFrom?: number;
 }
 
-interface Parts {
-  sprite?: TravellingLabel;
+interface MarkParts {
+  sprite?: MovingLabel;
   trail?: Trail | false;
   /** Static text below the clients' line. */
-  note?: Sprite & Note;
+  note?: Sprite & TrafficNote;
 }
 
-const MOST_WITH_LABELS = 5;
+const MAX_TILES_FOR_LABELS = 5;
 /** With reduced motion, a request's label stands this far before the task's wire. */
-const STILL_LEAD = 48;
+const REDUCED_MOTION_OFFSET = 48;
 
-export function markFrame(setting: Setting, moment: Moment): MarkFrame {
-  const { layout, labels, measure, hasChosenRequest, requestsFrom = 0 } = setting;
-  const { snapshot, now, speed } = moment;
+export function markFrame(context: MarkContext, clock: FrameInput): MarkFrame {
+  const { layout, labels, measure, hasChosenRequest, requestsFrom = 0 } = context;
+  const { snapshot, now, speed } = clock;
   if (snapshot.followed) return { sprites: [], trails: [], changesAt: Number.POSITIVE_INFINITY };
   const messages = messageMarks(snapshot, speed, 'sessions');
-  const isFocused = messages.some(({ label }) => label) || isInstant(snapshot);
+  const isFocused = messages.some(({ label }) => label) || isBriefPhase(snapshot);
   const chosen = hasChosenRequest ? endingRequestMarks(snapshot) : [];
   // In a crowded picture, a label and its trail would run over the tasks.
   const isCrowded =
-    layout.isSideways || [...layout.cards.values()].some(({ tiles }) => tiles.length > MOST_WITH_LABELS);
+    layout.isSideways || [...layout.cards.values()].some(({ tiles }) => tiles.length > MAX_TILES_FOR_LABELS);
   const isBusy =
-    setting.hasSubject || layout.model.islands.length > 0 || (isCrowded && !layout.model.drawings.includes('requests'));
+    context.hasSubject || layout.model.islands.length > 0 || (isCrowded && !layout.model.drawings.includes('requests'));
   const isCalmed = layout.model.isCalmed || isBusy || isFocused || (snapshot.story?.phase.is ?? 'recap') !== 'recap';
   const isCurrent = ({ request }: RequestMark): boolean => request.kind !== 'typed' || request.endedAt >= requestsFrom;
   const requests = chosen.length > 0 ? chosen : requestMarks(snapshot, speed, isCalmed).filter(isCurrent);
@@ -71,30 +77,30 @@ export function markFrame(setting: Setting, moment: Moment): MarkFrame {
     .filter((mark) => !isInTheWay(mark))
     .sort((a, b) => isLost(a) - isLost(b));
   const parts = [
-    ...shownMessages.map((mark) => faded(messageParts(mark, setting, moment), isFocused && mark.isRoutine)),
-    passageParts(setting, moment, shownMessages),
+    ...shownMessages.map((mark) => faded(messageParts(mark, context, clock), isFocused && mark.isRoutine)),
+    leaderTaskParts(context, clock, shownMessages),
     ...withOneLabel(marksAt(requests, now), layout).map((mark) =>
-      faded(requestParts(mark, setting, moment), isFocused && !mark.isLabelled),
+      faded(requestParts(mark, context, clock), isFocused && !mark.isLabelled),
     ),
   ];
   const all = parts.flatMap(({ sprite }) => sprite ?? []);
   // There is one callout at a time. Only the outcome of the user's own request is written beside it.
-  const mayTalk = ({ isOptional, className }: TravellingLabel): boolean =>
+  const mayBeCallout = ({ isOptional, className }: MovingLabel): boolean =>
     !(isOptional && isBusy && className.includes('failed'));
-  const speaking = all.find((sprite) => (sprite.text?.length ?? 0) > 1 && mayTalk(sprite));
-  const waits = ({ text = '', way, isOptional }: TravellingLabel): boolean =>
-    text.length > 1 && (way !== undefined || isOptional === true || text === speaking?.text);
-  const sprites = all.map((sprite) => (sprite !== speaking && waits(sprite) ? shrunk(sprite) : sprite));
+  const callout = all.find((sprite) => (sprite.text?.length ?? 0) > 1 && mayBeCallout(sprite));
+  const yieldsToCallout = ({ text = '', way, isOptional }: MovingLabel): boolean =>
+    text.length > 1 && (way !== undefined || isOptional === true || text === callout?.text);
+  const sprites = all.map((sprite) => (sprite !== callout && yieldsToCallout(sprite) ? withoutLabel(sprite) : sprite));
   const labelled = sprites.filter(({ text = '' }) => text.length > 1);
   // Two labels may run into each other at any time.
   const mayCollide = labelled.length > 1 && labelled.some(({ glide }) => glide);
-  const notes = isBusy || speaking ? [] : parts.flatMap(({ note }) => note ?? []).slice(0, 1);
+  const notes = isBusy || callout ? [] : parts.flatMap(({ note }) => note ?? []).slice(0, 1);
   const occupied = [...labels.occupied, ...notes.map(({ box }) => box)];
   // In a sideways diagram, the arcs have no space for labels, so those go in the title line.
   const lane = { ...labels.bounds, h: layout.isSideways ? layout.title.h : (layout.boxes[0]?.y ?? 0) };
   return {
     sprites: [
-      ...spacedOut(placeTravelling(sprites, { labels: { ...labels, occupied }, measure, lane }), moment),
+      ...withoutCrowding(placeMovingLabels(sprites, { labels: { ...labels, occupied }, measure, lane }), clock),
       ...notes,
     ],
     trails: parts.flatMap(({ trail }) => trail || []),
@@ -110,7 +116,7 @@ function withOneLabel(marks: readonly RequestMark[], layout: Layout): RequestMar
 }
 
 /** These phases take milliseconds. Routine traffic stands still during their slow motion, and must not draw the eye. */
-const INSTANTS: readonly unknown[] = [
+const BRIEF_PHASES: readonly unknown[] = [
   'election',
   'majority',
   'down',
@@ -121,11 +127,11 @@ const INSTANTS: readonly unknown[] = [
   'task-failed',
   'update-started',
 ];
-const isInstant = ({ story }: Moment['snapshot']): boolean => INSTANTS.includes(story?.phase.is);
+const isBriefPhase = ({ story }: FrameInput['snapshot']): boolean => BRIEF_PHASES.includes(story?.phase.is);
 
-function faded(parts: Parts, isFaded: boolean): Parts {
+function faded(parts: MarkParts, isFaded: boolean): MarkParts {
   const { sprite } = parts;
-  return sprite && isFaded ? { sprite: { ...shrunk(sprite), style: 'opacity: 0.25;' } } : parts;
+  return sprite && isFaded ? { sprite: { ...withoutLabel(sprite), style: 'opacity: 0.25;' } } : parts;
 }
 
 function coloursOf(hueIndex: number | undefined, theme: Theme): string {
@@ -134,27 +140,27 @@ function coloursOf(hueIndex: number | undefined, theme: Theme): string {
   return `--fill: ${fill}; --ink: ${ink}; --edge: ${edge};`;
 }
 
-function messageParts(mark: MessageMark, { layout, theme }: Setting, moment: Moment): Parts {
+function messageParts(mark: MessageMark, { layout, theme }: MarkContext, clock: FrameInput): MarkParts {
   const { key, kind, phase, label, from, to, message } = mark;
   const line = arcOf(layout, from, to);
   if (!line) return {};
   const style = coloursOf(mark.hueIndex, theme);
-  const about = { layer: 'managers', from, to, drawing: isOnSession(kind) ? kind : undefined };
-  const trail = { key, line, style, className: 'overview-way', data: { ...about, way: kind } };
+  const commonData = { layer: 'managers', from, to, drawing: isSessionMessage(kind) ? kind : undefined };
+  const trail = { key, line, style, className: 'overview-way', data: { ...commonData, way: kind } };
   if (phase === 'trail') return { trail: { ...trail, className: 'overview-way passed', fades: mark } };
-  const end = mark.isLost ? breakOn(layout, line) : mark.end;
-  const place = placed({ ...mark, start: phase === 'rests' ? end : mark.start, end }, line, moment);
+  const end = mark.isLost ? breakFraction(layout, line) : mark.end;
+  const place = positionOnLine({ ...mark, start: phase === 'rests' ? end : mark.start, end }, line, clock);
   const { leftwards } = place.at;
 
   const data = {
     flight: kind,
-    ...about,
+    ...commonData,
     secret: message.secrets && label ? '' : undefined,
-    arrow: moment.isStill ? '' : undefined,
+    arrow: clock.isStill ? '' : undefined,
   };
-  const pointing = moment.isStill ? `--arrow: ${arrowAlong(line)};` : '';
-  const sprite = { key, className: 'overview-flight', data, style: style + pointing, ...place };
-  if (phase === 'rests') return { sprite: shrunk({ ...sprite, text: '✕' }) };
+  const arrowStyle = clock.isStill ? `--arrow: ${arrowAlong(line)};` : '';
+  const sprite = { key, className: 'overview-flight', data, style: style + arrowStyle, ...place };
+  if (phase === 'rests') return { sprite: withoutLabel({ ...sprite, text: '✕' }) };
   const text = label && messageText(mark, layout, leftwards);
   const arrow = { ...trail, line: withArrowhead(line) };
   return {
@@ -174,18 +180,22 @@ function messageText(
   if (manager && message.kind === 'dispatcher.session') return t`${node} reconnects: it was linked via ${manager}`;
   const isToAll = kind === 'vote' && message.kind.endsWith('-request');
   if (isSideways) return `${node}: ${label}${isToAll ? '' : ` → ${receiver}`}`;
-  if (isOnSession(kind) && to === leader) return `${node}: ${label}`;
-  const end = isOnSession(kind) ? receiver : '';
+  if (isSessionMessage(kind) && to === leader) return `${node}: ${label}`;
+  const end = isSessionMessage(kind) ? receiver : '';
   return (leftwards ? `${end} ← ${label}` : `${label} → ${end}`).trim();
 }
 
 /** Draws the task below the leader's component that handles it, until its assignment is sent. */
-function passageParts({ layout, theme }: Setting, { snapshot }: Moment, marks: readonly MessageMark[]): Parts {
+function leaderTaskParts(
+  { layout, theme }: MarkContext,
+  { snapshot }: FrameInput,
+  marks: readonly MessageMark[],
+): MarkParts {
   const { passage, leader, loop } = layout.model;
-  if (!passage || !leader || loop || passage.results.length >= COMPONENTS) return {};
+  if (!passage || !leader || loop || passage.results.length >= LEADER_COMPONENT_COUNT) return {};
   const { task, label, results, hueIndex } = passage;
   const box = layout.openLeader;
-  const at = box && { x: box.x + (box.w * (results.length + 0.5)) / COMPONENTS, y: box.y + box.h + 14 };
+  const at = box && { x: box.x + (box.w * (results.length + 0.5)) / LEADER_COMPONENT_COUNT, y: box.y + box.h + 14 };
   const sent = [...marks.map(({ message }) => message), ...(snapshot.recentMessages ?? [])];
   if (!at || sent.some(({ newTasks }) => newTasks?.includes(task))) return {};
   const data = { flight: 'passage', layer: 'managers', from: leader, to: leader };
@@ -202,7 +212,11 @@ function passageParts({ layout, theme }: Setting, { snapshot }: Moment, marks: r
   };
 }
 
-function requestParts(mark: RequestMark, { layout, measure, hasChosenRequest }: Setting, moment: Moment): Parts {
+function requestParts(
+  mark: RequestMark,
+  { layout, measure, hasChosenRequest }: MarkContext,
+  clock: FrameInput,
+): MarkParts {
   const { key, request, isLabelled, waitsFor } = mark;
   // A bare cross or a red way would blame the network, which has delivered this request.
   const hasFailed = mark.hasFailed && !request.overloaded;
@@ -212,42 +226,42 @@ function requestParts(mark: RequestMark, { layout, measure, hasChosenRequest }: 
   const route = requestRoute(layout, request, isCallout);
   if (!route) return {};
   const { line, target } = route;
-  const { isStill } = moment;
-  const isThere = mark.phase === 'rests' || isStill;
+  const { isStill } = clock;
+  const hasArrived = mark.phase === 'rests' || isStill;
   // A label ends at the foot of the task's wire, where it does not cover the task.
   const reach = Math.min(lengthOf(line), isCallout || hasFailed ? route.labelledFor : Number.POSITIVE_INFINITY);
   const end = reach / (lengthOf(line) || 1);
   const place = isStill
-    ? { at: pointAlong(line, hasFailed ? reach : Math.min(reach, route.labelledFor) - STILL_LEAD) }
-    : placed({ ...mark, start: mark.start * end, end }, line, moment);
+    ? { at: pointAlong(line, hasFailed ? reach : Math.min(reach, route.labelledFor) - REDUCED_MOTION_OFFSET) }
+    : positionOnLine({ ...mark, start: mark.start * end, end }, line, clock);
   const task = target?.label;
   const outcome = waitsFor === undefined ? outcomeText(request, task) : t`waiting for ${waitsFor}`;
   const label = isLabelled
-    ? (isThere && (!isStill || mark.hasFailed || waitsFor) && outcome) || requestText(request, task)
+    ? (hasArrived && (!isStill || mark.hasFailed || waitsFor) && outcome) || requestText(request, task)
     : '';
   const { kind, origin, entry, server } = request;
   const flight = origin.kind === 'container' && kind !== 'typed' ? 'internal' : 'request';
   // Of several ports, only one may fail.
   const port =
     request.failure && (layout.cards.get(entry ?? '')?.node.ports.length ?? 0) > 1 ? `:${request.target.port} ` : '';
-  const sprite: TravellingLabel = {
+  const sprite: MovingLabel = {
     key,
-    isOptional: !isThere || !isLabelled || (kind !== 'typed' && request.endedAt !== moment.now),
-    className: `overview-flight${isThere && mark.hasFailed ? ' failed' : kind === 'typed' ? '' : ' routine'}`,
+    isOptional: !hasArrived || !isLabelled || (kind !== 'typed' && request.endedAt !== clock.now),
+    className: `overview-flight${hasArrived && mark.hasFailed ? ' failed' : kind === 'typed' ? '' : ' routine'}`,
     data: { flight, layer: 'network', from: entry ?? '', to: server?.container ?? '' },
-    text: isThere && hasFailed ? `✕ ${port}${outcome}`.trim() : label,
+    text: hasArrived && hasFailed ? `✕ ${port}${outcome}`.trim() : label,
     ...place,
   };
   const className = `overview-trail${hasFailed ? ' failed' : ''}${kind === 'typed' ? ' typed' : ''}`;
   const trail = isLabelled && { key, line, className, data: { layer: 'network' } };
   const { text = '', data } = sprite;
-  if (text.length <= 1) return { sprite: shrunk(sprite), trail };
+  if (text.length <= 1) return { sprite: withoutLabel(sprite), trail };
   if (!footnote) return { sprite, trail };
-  const door = line.findLast(({ y }) => y === layout.clientLine) ?? line[0]!;
+  const anchor = line.findLast(({ y }) => y === layout.clientLine) ?? line[0]!;
   const shape = {
     key: `words ${key}`,
-    className: `overview-traffic${isThere && mark.hasFailed ? ' failed' : ''}`,
+    className: `overview-traffic${hasArrived && mark.hasFailed ? ' failed' : ''}`,
     data,
   };
-  return { sprite: shrunk(sprite), trail, note: { ...shape, ...placeNote(text, door, footnote, measure) } };
+  return { sprite: withoutLabel(sprite), trail, note: { ...shape, ...placeNote(text, anchor, footnote, measure) } };
 }

@@ -6,8 +6,8 @@ import type { CallFailure } from '../../../../protocol/network-call.ts';
 import type { RequestView } from '../../../../protocol/network-view.ts';
 
 export function requestText({ origin, title, target }: RequestView, task: string | undefined): string {
-  const asked = origin.kind === 'container' || !title ? addressOf(target) : shortened(title);
-  return task === undefined ? asked : `${asked} → ${task}`;
+  const requested = origin.kind === 'container' || !title ? addressOf(target) : shortened(title);
+  return task === undefined ? requested : `${requested} → ${task}`;
 }
 
 export function outcomeText(

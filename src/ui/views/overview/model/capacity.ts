@@ -2,9 +2,9 @@
 
 import type { MachineView, Snapshot, TaskView } from '../../../../protocol/snapshot.ts';
 import { NO_SERVICE } from '../../../look/identity.ts';
-import { HOLDING, type Reservation, reservationsOf } from '../../../state/reservations.ts';
+import { RESERVING_STATES, type Reservation, reservationsOf } from '../../../state/reservations.ts';
 import { nodeWithId, serviceWithId } from '../../../state/rows.ts';
-import { taskLabel } from '../../canvas/marks/message-looks.ts';
+import { taskLabel } from '../../canvas/marks/message-styles.ts';
 import { type Meter, meterOf } from '../../canvas/node-status.ts';
 import { isUnplaceable, isWantedDown } from '../../canvas/task-states.ts';
 
@@ -23,7 +23,7 @@ export interface Capacity {
   unfit: Block | null;
 }
 
-export const waitingForRoom = ({ tasks }: Snapshot): TaskView[] =>
+export const tasksAwaitingResources = ({ tasks }: Snapshot): TaskView[] =>
   tasks.filter((task) => isUnplaceable(task) && !isWantedDown(task) && task.err.includes('insufficient resources'));
 
 const amountOf = ({ reservations }: TaskView, { resource }: Reservation): number =>
@@ -33,25 +33,26 @@ export function capacityOf(machine: MachineView, snapshot: Snapshot, waiting: re
   const node = nodeWithId(snapshot, machine.nodeId);
   if (!node || node.state === 'down') return null;
   // A global service's task waits for one node only.
-  const wanting = node.availability === 'active' ? waiting.filter(({ nodeId }) => (nodeId ?? node.id) === node.id) : [];
+  const candidates =
+    node.availability === 'active' ? waiting.filter(({ nodeId }) => (nodeId ?? node.id) === node.id) : [];
   const resources = reservationsOf(machine, snapshot.tasks)
-    .map((one) => ({ ...one, unfit: wanting.find((task) => one.reserved + amountOf(task, one) > one.capacity) }))
+    .map((one) => ({ ...one, unfit: candidates.find((task) => one.reserved + amountOf(task, one) > one.capacity) }))
     .filter(({ reserved, unfit }) => reserved > 0 || unfit)
     .sort((a, b) => Number(!a.unfit) - Number(!b.unfit) || b.reserved / b.capacity - a.reserved / a.capacity);
-  const [drawn] = resources;
-  if (!drawn) return null;
+  const [shownResource] = resources;
+  if (!shownResource) return null;
   const blockOf = (task: TaskView): Block => ({
     task: task.id,
     label: taskLabel(task, snapshot),
-    share: amountOf(task, drawn) / drawn.capacity,
+    share: amountOf(task, shownResource) / shownResource.capacity,
     hueIndex: serviceWithId(snapshot, task.serviceId)?.hueIndex ?? NO_SERVICE,
   });
   const holding = snapshot.tasks.filter(
-    (task) => task.nodeId === node.id && HOLDING.includes(task.state) && amountOf(task, drawn) > 0,
+    (task) => task.nodeId === node.id && RESERVING_STATES.includes(task.state) && amountOf(task, shownResource) > 0,
   );
   return {
     meters: resources.map(meterOf),
     blocks: holding.sort((a, b) => a.createdAt - b.createdAt || a.slot - b.slot).map(blockOf),
-    unfit: drawn.unfit ? blockOf(drawn.unfit) : null,
+    unfit: shownResource.unfit ? blockOf(shownResource.unfit) : null,
   };
 }

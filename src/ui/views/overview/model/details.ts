@@ -8,24 +8,24 @@ import { nodeWithId } from '../../../state/rows.ts';
 import { type Detail, shortImage, type Tile } from '../../parts/tile.ts';
 import { imageText, withShortDigest } from './registry.ts';
 
-const linesIf = (asked: string | undefined, icon: Detail['icon'], texts: readonly string[] = []): Detail[] =>
-  asked === undefined ? [] : [...new Set(texts)].map((text) => ({ icon, text }));
+const linesIf = (requested: string | undefined, icon: Detail['icon'], texts: readonly string[] = []): Detail[] =>
+  requested === undefined ? [] : [...new Set(texts)].map((text) => ({ icon, text }));
 
-export function tileDetails(asked: RequestedDrawings, host: MachineView, tile: Tile, task?: TaskView): Detail[] {
+export function tileDetails(requested: RequestedDrawings, host: MachineView, tile: Tile, task?: TaskView): Detail[] {
   const container = host.containers.find(({ id }) => id === tile.container);
   if (!container) return [];
-  const limit = asked.limit === undefined ? [] : limitDetails(container, host);
+  const limit = requested.limit === undefined ? [] : limitDetails(container, host);
   if (!tile.canBeKilled) return limit;
   const mounted = host.volumes?.flatMap((one) =>
     !one.anonymous && one.containers.includes(container.id) ? one.name : [],
   );
   const templates = task?.templates?.map(({ text, value }) => `${text} → ${value}`);
   return [
-    ...linesIf(asked.image, 'image', [withShortDigest(shortImage(container.image))]),
-    ...linesIf(asked.id, undefined, [container.id.slice(0, 12)]),
-    ...linesIf(asked.template, undefined, templates),
-    ...linesIf(asked.mount, 'volume', mounted),
-    ...linesIf(asked.grant, 'key', task?.secrets),
+    ...linesIf(requested.image, 'image', [withShortDigest(shortImage(container.image))]),
+    ...linesIf(requested.id, undefined, [container.id.slice(0, 12)]),
+    ...linesIf(requested.template, undefined, templates),
+    ...linesIf(requested.mount, 'volume', mounted),
+    ...linesIf(requested.grant, 'key', task?.secrets),
     ...limit,
   ];
 }
@@ -59,24 +59,24 @@ export function desiredDetails({ storedServices }: MachineView): Detail[] {
   return [{ icon: 'volume', text: t`Desired state` }, ...services];
 }
 
-export function cardDetails(asked: RequestedDrawings, machine: MachineView, snapshot: Snapshot): Detail[] {
+export function cardDetails(requested: RequestedDrawings, machine: MachineView, snapshot: Snapshot): Detail[] {
   const node = nodeWithId(snapshot, machine.nodeId);
-  const images = linesIf(asked.registry, 'image', machine.builtImages?.map(imageText));
+  const images = linesIf(requested.registry, 'image', machine.builtImages?.map(imageText));
   if (!snapshot.cluster || !machine.role) return images;
-  if (!node) return [...images, ...linesIf(asked.trust, 'ban', [t`refused`])];
+  if (!node) return [...images, ...linesIf(requested.trust, 'ban', [t`refused`])];
   const { rootRotation, rootDigest, secrets } = snapshot.cluster;
   const ca = rootDigest.slice(-4);
   // A manager that is cut off may lack the latest entries.
   const stored = node.manager?.reachability === 'reachable' ? secrets?.map((name) => t`Raft log: ${name}`) : [];
   return [
     ...images,
-    ...linesIf(asked.store, 'lock', stored),
+    ...linesIf(requested.store, 'lock', stored),
     ...linesIf(
-      asked.trust,
+      requested.trust,
       'signature',
       !rootRotation || rootRotation.waiting?.includes(node.id) ? [t`by CA ${ca}`] : [],
     ),
-    ...linesIf(asked.trust, 'lock', machine.sessionWith ? [t`mutual TLS`] : []),
-    ...linesIf(asked.trust, 'key', node.manager ? [t`CA key`] : []),
+    ...linesIf(requested.trust, 'lock', machine.sessionWith ? [t`mutual TLS`] : []),
+    ...linesIf(requested.trust, 'key', node.manager ? [t`CA key`] : []),
   ];
 }

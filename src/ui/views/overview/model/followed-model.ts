@@ -6,10 +6,10 @@
 import type { RequestedDrawings } from '../../../../course/format/page-parts.ts';
 import type { RequestStory } from '../../../../protocol/request-story.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
-import { MOST_NODES } from '../../parts/columns/plan.ts';
-import type { ServiceLook } from '../../parts/tile.ts';
-import { hostsPassed, networksUsed, stepsThrough, withParties } from '../../parts/wiring/parties.ts';
-import { MOST_TASKS, type OverviewModel, overviewModel } from './model.ts';
+import { MAX_COLUMN_NODES } from '../../parts/columns/plan.ts';
+import type { ServiceStyle } from '../../parts/tile.ts';
+import { hostsPassed, networksUsed, stepsThrough, withRouteStops } from '../../parts/wiring/parties.ts';
+import { MAX_COLUMN_TASKS, type OverviewModel, overviewModel } from './model.ts';
 
 /** Returns true if the request is shown on the map. In a larger cluster, the map has no space for the nodes' names. */
 export const followsOnMap = ({ machines }: Snapshot): boolean => machines.length >= 20 && machines.length <= 100;
@@ -17,27 +17,29 @@ export const followsOnMap = ({ machines }: Snapshot): boolean => machines.length
 export function followedModel(
   snapshot: Snapshot,
   { steps }: RequestStory,
-  looks: ReadonlyMap<string, ServiceLook>,
-  asked: RequestedDrawings = {},
+  serviceStyles: ReadonlyMap<string, ServiceStyle>,
+  requested: RequestedDrawings = {},
 ): OverviewModel {
   const hosts = hostsPassed(steps);
   const machines = snapshot.machines.filter(({ name }) => hosts.has(name));
-  const isLarge = snapshot.machines.length > MOST_NODES || snapshot.tasks.length > MOST_TASKS;
+  const isLarge = snapshot.machines.length > MAX_COLUMN_NODES || snapshot.tasks.length > MAX_COLUMN_TASKS;
   const shown = isLarge
     ? { machines, tasks: snapshot.tasks.filter(({ machine }) => hosts.has(machine ?? '')) }
     : snapshot;
-  const model = overviewModel(snapshot, shown, looks, [], asked);
-  const nodes = model.nodes.map((node) => withParties({ ...node, rank: null }, steps, model.networks, snapshot, looks));
-  const parties = nodes.flatMap(({ tiles }) => tiles.filter((tile) => stepsThrough(tile, steps).length > 0));
+  const model = overviewModel(snapshot, shown, serviceStyles, [], requested);
+  const nodes = model.nodes.map((node) =>
+    withRouteStops({ ...node, rank: null }, steps, model.networks, snapshot, serviceStyles),
+  );
+  const routeTiles = nodes.flatMap(({ tiles }) => tiles.filter((tile) => stepsThrough(tile, steps).length > 0));
   const used = networksUsed(steps, model.networks);
-  const passed = [...hosts, ...used, ...parties.flatMap(({ ref, networks }) => [ref, ...networks])];
-  const whole: OverviewModel = {
+  const passed = [...hosts, ...used, ...routeTiles.flatMap(({ ref, networks }) => [ref, ...networks])];
+  const fullModel: OverviewModel = {
     ...model,
     nodes,
     pending: [],
     following: { passed, isExcerpt: false },
   };
-  return isLarge ? excerptOf(whole) : whole;
+  return isLarge ? excerptOf(fullModel) : fullModel;
 }
 
 /** Leaves out all that the request does not pass. */

@@ -4,7 +4,7 @@ import { plural, t } from '@lingui/core/macro';
 import type { TraceEvent } from '../../../../protocol/events.ts';
 import type { MachineView, Snapshot, VolumeContents, VolumeView } from '../../../../protocol/snapshot.ts';
 import { NO_SERVICE } from '../../../look/identity.ts';
-import { heldText } from '../../../state/held-data.ts';
+import { heldDataText } from '../../../state/held-data.ts';
 import { nodeWithId } from '../../../state/rows.ts';
 
 export interface HeldVolume {
@@ -15,7 +15,7 @@ export interface HeldVolume {
   /** Wordings of its state, longest first. */
   states: string[];
   /** Its task moved to another node: this is either the volume left behind or the new one without the data. */
-  isParted: boolean;
+  isSeparated: boolean;
   hueIndex: number;
 }
 
@@ -65,11 +65,11 @@ export function holdingsOf(
 
 function heldVolume(volume: VolumeView, host: string, { findings = [], services, machines }: Snapshot): HeldVolume {
   const { name, contents, shared } = volume;
-  const partings = findings.flatMap((one) =>
+  const separations = findings.flatMap((one) =>
     one.code === 'volume-left-behind' && one.figures.volume === name ? one.figures : [],
   );
-  const isNew = partings.some(({ to, hadOwn }) => to === host && !hadOwn);
-  const isLeft = partings.some(({ from, also }) => from === host || also?.includes(host));
+  const isNew = separations.some(({ to, hadOwn }) => to === host && !hadOwn);
+  const isLeftBehind = separations.some(({ from, also }) => from === host || also?.includes(host));
   const hasData = (one: VolumeView): boolean => one.name === name && (one.contents?.count ?? 0) > 0;
   const isEmpty = !contents || (!hasData(volume) && (isNew || machines.some(({ volumes }) => volumes?.some(hasData))));
   const hasRows = (one: VolumeView): boolean => one.name === name && one.contents?.unit === 'row';
@@ -79,7 +79,7 @@ function heldVolume(volume: VolumeView, host: string, { findings = [], services,
     volumes?.some((one) => one.name === name && (one.contents?.count ?? 0) > (contents?.count ?? 0)),
   );
   const amount = isEmpty ? t`empty` : contentsText(lacksRows ? { unit: 'row', count: 0 } : contents);
-  const remark = shared ? t`shared` : isLeft ? t`left behind` : isNew ? t`new` : '';
+  const remark = shared ? t`shared` : isLeftBehind ? t`left behind` : isNew ? t`new` : '';
   const owner = services.find(({ mounts }) => mounts?.some(({ source }) => source === name));
   return {
     name,
@@ -88,16 +88,16 @@ function heldVolume(volume: VolumeView, host: string, { findings = [], services,
     states: remark
       ? [`${remark}, ${amount}`, isEmpty || lacksRows || (hasRows(volume) && !shared) ? amount : remark, amount]
       : [amount],
-    isParted: isLeft || isNew,
+    isSeparated: isLeftBehind || isNew,
     hueIndex: owner?.hueIndex ?? NO_SERVICE,
   };
 }
 
 function contentsText({ unit, count }: VolumeContents): string {
-  if (unit === 'row') return heldText({ unit, count });
+  if (unit === 'row') return heldDataText({ unit, count });
   if (count === 0) return t`initialised`;
   if (unit === 'table') return plural(count, { one: '# table', other: '# tables' });
-  if (unit === 'key') return heldText({ unit, count });
+  if (unit === 'key') return heldDataText({ unit, count });
   return plural(count, { one: '# file', other: '# files' });
 }
 
@@ -117,13 +117,13 @@ function certificateOf(
   { nodeId, role, known }: MachineView,
   snapshot: Snapshot,
   recent: readonly TraceEvent[],
-  isAsked: boolean,
+  isRequested: boolean,
 ): Holdings['certificate'] {
   const node = nodeWithId(snapshot, nodeId);
   // A removed node keeps its certificate, which the managers then refuse.
-  if (!node?.certificate) return isAsked && !known ? role : null;
+  if (!node?.certificate) return isRequested && !known ? role : null;
   const waiting = snapshot.cluster?.rootRotation?.waiting;
   if (waiting) return waiting.includes(node.id) ? 'old' : 'new';
   if (recent.some(({ kind }) => kind === 'ca.rotation.completed')) return 'new';
-  return isAsked ? (role ?? node.role) : null;
+  return isRequested ? (role ?? node.role) : null;
 }

@@ -3,10 +3,14 @@ import { t } from '@lingui/core/macro';
 import type { TraceEvent } from '../../../../protocol/events.ts';
 import type { ServiceView, Snapshot } from '../../../../protocol/snapshot.ts';
 
-export type Loop = { name: string; text: string; state?: 'busy' }[];
+export type ReconcileLoop = { name: string; text: string; state?: 'busy' }[];
 
 /** Without a name, it follows the newest service. A job is left out, because its tasks are meant to end. */
-export function loopOf({ services }: Snapshot, events: readonly TraceEvent[], name: string): Loop | null {
+export function reconcileLoopOf(
+  { services }: Snapshot,
+  events: readonly TraceEvent[],
+  name: string,
+): ReconcileLoop | null {
   const service = services.findLast((one) => !one.mode.endsWith('job') && (!name || one.name === name));
   if (!service) return null;
   const gap = Math.abs(service.desired - service.running);

@@ -11,20 +11,20 @@ import { eventsUpTo, firstEventAt } from '../../../state/event-log.ts';
 import { machineNamed } from '../../../state/rows.ts';
 import { loadsOn } from '../../../state/task-loads.ts';
 import { dispatcherOf } from '../../canvas/dispatcher-of.ts';
-import { type Shown, tilesByMachine } from '../../parts/columns/node-tiles.ts';
+import { type ShownRows, tilesByMachine } from '../../parts/columns/node-tiles.ts';
 import { type ColumnPlan, columnPlan } from '../../parts/columns/plan.ts';
-import type { Detail, ServiceLook, Tile } from '../../parts/tile.ts';
+import type { Detail, ServiceStyle, Tile } from '../../parts/tile.ts';
 import { type WiredNode, wiredNode } from '../../parts/wiring/wired-node.ts';
-import { type Capacity, capacityOf, waitingForRoom } from './capacity.ts';
+import { type Capacity, capacityOf, tasksAwaitingResources } from './capacity.ts';
 import { cardDetails, desiredDetails, tileDetails, tokenDetails } from './details.ts';
 import { type Holdings, holdingsOf } from './holdings.ts';
-import { type Loop, loopOf } from './loop.ts';
-import { type NamedMark, namedMarks } from './named-marks.ts';
-import { type Passage, passageOf } from './passage.ts';
+import { type LegendEntry, legendEntries } from './legend.ts';
+import { type ReconcileLoop, reconcileLoopOf } from './loop.ts';
 import { type RaftModel, raftOf } from './raft-model.ts';
 import { type Rank, ranksOf } from './ranking.ts';
 import { imageText, transferOf } from './registry.ts';
-import { fatalSilence, isDueLater, lostRelay, type Session, sessionOf } from './sessions.ts';
+import { fatalMissedHeartbeats, isDueLater, lostRelay, type Session, sessionOf } from './sessions.ts';
+import { type TaskProgress, taskProgressOf } from './task-progress.ts';
 
 export interface NodeModel extends WiredNode {
   session: Session | null;
@@ -55,11 +55,11 @@ export interface OverviewModel extends ColumnPlan {
   /** The host to which the sessions lead. */
   leader: string | null;
   /** The task that is shown in the leader's components. */
-  passage: Passage | null;
+  passage: TaskProgress | null;
   /** A service's reconciliation loop, shown instead of the leader's components. */
-  loop: Loop | null;
+  loop: ReconcileLoop | null;
   registry: string[] | null;
-  named: NamedMark[];
+  legend: LegendEntry[];
   /** A labelled message is in flight, so other labels above the cards are hidden. */
   isSending: boolean;
   /** A mechanism is prominent, so routine traffic fades. */
@@ -69,11 +69,11 @@ export interface OverviewModel extends ColumnPlan {
 }
 
 /** A cluster with more tasks is drawn on the map. Of a request through it, an excerpt is shown. */
-export const MOST_TASKS = 900;
+export const MAX_COLUMN_TASKS = 900;
 
 /** An event affects the diagram for this long. It covers the default restart delay. */
-const RECENT: Micros = 8_000_000;
-const CALMING: readonly Drawing[] = [
+const RECENT_WINDOW: Micros = 8_000_000;
+const TRAFFIC_FADING_DRAWINGS: readonly Drawing[] = [
   'session',
   'node-heartbeat',
   'assignment',
@@ -90,61 +90,65 @@ const CALMING: readonly Drawing[] = [
 /** `serviceStyles` may include earlier services, for containers that outlive the last manager. */
 export function overviewModel(
   snapshot: Snapshot,
-  shown: Shown,
-  looks: ReadonlyMap<string, ServiceLook>,
+  shown: ShownRows,
+  serviceStyles: ReadonlyMap<string, ServiceStyle>,
   events: readonly TraceEvent[] = [],
-  asked: RequestedDrawings = {},
+  requested: RequestedDrawings = {},
 ): OverviewModel {
   const { now, eventCount } = snapshot;
   const recent = eventsUpTo(
-    events.slice(firstEventAt(events, now - RECENT), firstEventAt(events, now + 1)),
+    events.slice(firstEventAt(events, now - RECENT_WINDOW), firstEventAt(events, now + 1)),
     eventCount,
   );
-  let earlier: readonly TraceEvent[] | undefined;
-  const past = (): readonly TraceEvent[] => (earlier ??= eventsUpTo(events, eventCount));
-  const plan = columnPlan(snapshot, shown.machines, asked);
+  let cachedPast: readonly TraceEvent[] | undefined;
+  const pastEvents = (): readonly TraceEvent[] => (cachedPast ??= eventsUpTo(events, eventCount));
+  const plan = columnPlan(snapshot, shown.machines, requested);
   const leader = dispatcherOf(snapshot);
   const topics = snapshot.highlights?.map(({ topic }) => topic) ?? [];
   const isSending =
     topics.includes('vote') || (leader !== null && topics.some(isOfSession) && !topics.includes('decision'));
   // Verdicts would distract from a message or the loop, and suggest that the scheduler considers limits.
-  const passing = asked.loop === undefined && asked.limit === undefined && !isSending ? recent : [];
+  const rankEvents = requested.loop === undefined && requested.limit === undefined && !isSending ? recent : [];
   const ranks =
-    asked.ranking === undefined ? ranksOf(snapshot, passing, looks, false) : ranksOf(snapshot, past(), looks, true);
-  if (asked.ranking === undefined && !isAboutPlacing(snapshot, ranks)) ranks.clear();
-  const tiles = tilesByMachine(snapshot, shown, looks, {
-    keepsReplaced: asked.replaced !== undefined,
-    detailsOf: (host, tile, task) => tileDetails(asked, host, tile, task),
+    requested.ranking === undefined
+      ? ranksOf(snapshot, rankEvents, serviceStyles, false)
+      : ranksOf(snapshot, pastEvents(), serviceStyles, true);
+  if (requested.ranking === undefined && !isAboutScheduling(snapshot, ranks)) ranks.clear();
+  const tiles = tilesByMachine(snapshot, shown, serviceStyles, {
+    keepsReplaced: requested.replaced !== undefined,
+    detailsOf: (host, tile, task) => tileDetails(requested, host, tile, task),
   });
-  const waiting = waitingForRoom(snapshot);
+  const waiting = tasksAwaitingResources(snapshot);
   const nodes = plan.nodes.map((column): NodeModel => {
     const machine = machineNamed(snapshot, column.name)!;
     const { name } = machine;
-    const transfer = asked.registry === undefined ? '' : transferOf(machine, snapshot, past());
+    const transfer = requested.registry === undefined ? '' : transferOf(machine, snapshot, pastEvents());
     const session = sessionOf(machine, column, leader, snapshot);
-    if (session && asked['node-heartbeat'] !== undefined) session.missed ??= fatalSilence(name, snapshot, past());
+    if (session && requested['node-heartbeat'] !== undefined)
+      session.missed ??= fatalMissedHeartbeats(name, snapshot, pastEvents());
 
     if (session && isSending) session.lostRelay = lostRelay(name, snapshot, recent);
     return {
       ...wiredNode(column, tiles.get(name) ?? [], plan, snapshot),
       session,
-      isDueLater: asked['node-heartbeat'] === undefined && isDueLater(name, snapshot),
+      isDueLater: requested['node-heartbeat'] === undefined && isDueLater(name, snapshot),
       rank: ranks.get(name) ?? null,
-      holdings: holdingsOf(machine, snapshot, recent, asked.certificate !== undefined),
+      holdings: holdingsOf(machine, snapshot, recent, requested.certificate !== undefined),
       details: [
-        ...cardDetails(asked, machine, snapshot),
-        ...(asked.token === undefined ? [] : tokenDetails(machine, past())),
+        ...cardDetails(requested, machine, snapshot),
+        ...(requested.token === undefined ? [] : tokenDetails(machine, pastEvents())),
         ...(transfer ? [{ text: transfer }] : []),
       ],
-      desired: asked.desired === undefined ? [] : desiredDetails(machine),
+      desired: requested.desired === undefined ? [] : desiredDetails(machine),
       capacity: capacityOf(machine, snapshot, waiting),
       showsCores:
         loadsOn(snapshot, machine).length >= Math.max(1, machine.cpus) ||
-        (asked.cores !== undefined && machine.power && machine.role !== null),
+        (requested.cores !== undefined && machine.power && machine.role !== null),
     };
   });
-  const showsComponents = asked.leader !== undefined;
-  const loop = asked.loop === undefined || showsComponents ? null : loopOf(snapshot, past(), asked.loop);
+  const showsComponents = requested.leader !== undefined;
+  const loop =
+    requested.loop === undefined || showsComponents ? null : reconcileLoopOf(snapshot, pastEvents(), requested.loop);
   return {
     ...plan,
     nodes,
@@ -154,17 +158,17 @@ export function overviewModel(
     isLeaderOpen: showsComponents || loop !== null,
     loop,
     registry: plan.hasRegistry ? (snapshot.pushedImages ?? []).map(imageText) : null,
-    passage: showsComponents && leader ? passageOf(snapshot, events) : null,
-    named: namedMarks(snapshot, events, asked),
+    passage: showsComponents && leader ? taskProgressOf(snapshot, events) : null,
+    legend: legendEntries(snapshot, events, requested),
     isSending,
     isCalmed:
       nodes.some(({ rank, holdings }) => rank || holdings.certificate) ||
-      CALMING.some((name) => asked[name] !== undefined),
+      TRAFFIC_FADING_DRAWINGS.some((name) => requested[name] !== undefined),
   };
 }
 
 /** Verdicts are shown while the caption is about scheduling, and afterwards only if all nodes were rejected. */
-function isAboutPlacing({ story, highlights = [] }: Snapshot, ranks: ReadonlyMap<string, Rank>): boolean {
+function isAboutScheduling({ story, highlights = [] }: Snapshot, ranks: ReadonlyMap<string, Rank>): boolean {
   const phase = story?.phase.is ?? 'recap';
   if (phase === 'recap') return [...ranks.values()].every(({ verdict }) => verdict === 'rejected');
   return (

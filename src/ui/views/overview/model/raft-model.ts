@@ -62,8 +62,8 @@ export function raftOf(snapshot: Snapshot): RaftModel | null {
 /** Returns simpler titles for a student who has not yet learned the term quorum, and perhaps not Raft either. */
 function plainTitles(up: number, total: number, hasQuorum: boolean, hasLeader: boolean): string[] {
   const count = plural(total, { one: `${up} of # manager`, other: `${up} of # managers` });
-  const trouble = hasQuorum ? t`no leader` : t`no majority`;
-  const titles = hasQuorum && hasLeader ? [count] : [`${count}, ${trouble}`, trouble];
+  const problem = hasQuorum ? t`no leader` : t`no majority`;
+  const titles = hasQuorum && hasLeader ? [count] : [`${count}, ${problem}`, problem];
   return isIntroduced('raft') ? titles.map((title) => `Raft: ${title}`) : titles;
 }
 

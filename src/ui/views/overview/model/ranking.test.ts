@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { RankedNode } from '../../../../protocol/event-payloads.ts';
-import { merits, rankTexts } from './ranking.ts';
+import { choiceReasons, rankTexts } from './ranking.ts';
 
 const node = (name: string, own: number, total: number): RankedNode => [name, 0, own, total];
 
@@ -19,5 +19,5 @@ it.each([
   [undefined, []],
 ])('gives "%s" as the reason for a choice', (text, others) => {
   const chosen = node('a', 0, 3);
-  expect(merits(chosen, [chosen, ...others], 'db')[0]).toBe(text);
+  expect(choiceReasons(chosen, [chosen, ...others], 'db')[0]).toBe(text);
 });

@@ -12,10 +12,10 @@ import { MAX_FAILURES } from '../../../../protocol/scheduler-limits.ts';
 import type { Snapshot, TaskView } from '../../../../protocol/snapshot.ts';
 import { splitRef, taskWithId } from '../../../state/rows.ts';
 import { briefRejection } from '../../canvas/brief-rejection.ts';
-import { taskLabel } from '../../canvas/marks/message-looks.ts';
+import { taskLabel } from '../../canvas/marks/message-styles.ts';
 import type { NodeCondition } from '../../canvas/node-condition.ts';
 import { hasEnded, isWantedDown } from '../../canvas/task-states.ts';
-import type { ServiceLook } from '../../parts/tile.ts';
+import type { ServiceStyle } from '../../parts/tile.ts';
 
 export interface Rank {
   verdict: 'chosen' | 'eligible' | 'rejected';
@@ -32,12 +32,14 @@ export interface Rank {
   task?: string;
 }
 
-const MOST_CHOSEN = 2;
+const MAX_CHOSEN = 2;
 
-const isComing = (task: TaskView): boolean => task.state !== 'running' && !hasEnded(task.state) && !isWantedDown(task);
+const isStartingUp = (task: TaskView): boolean =>
+  task.state !== 'running' && !hasEnded(task.state) && !isWantedDown(task);
 
 /** A task that takes longer to start waits for its health check, which then is the thing to watch. */
-const isProbed = ({ state, since }: TaskView, { now }: Snapshot): boolean => state === 'starting' && now - since > 2e6;
+const awaitsHealthCheck = ({ state, since }: TaskView, { now }: Snapshot): boolean =>
+  state === 'starting' && now - since > 2e6;
 
 /**
  * Returns the verdicts by host. The first few decisions are highlighted one by one. After that, a service's tasks that
@@ -46,30 +48,35 @@ const isProbed = ({ state, since }: TaskView, { now }: Snapshot): boolean => sta
 export function ranksOf(
   snapshot: Snapshot,
   events: readonly TraceEvent[],
-  looks: ReadonlyMap<string, ServiceLook>,
-  isKept: boolean,
+  serviceStyles: ReadonlyMap<string, ServiceStyle>,
+  staysVisible: boolean,
 ): Map<string, Rank> {
   const ranks = new Map<string, Rank>();
-  const recent = isKept || snapshot.tasks.some(isComing) ? decisionsIn(snapshot, events) : [];
-  const turn = recent.find(({ event }) =>
+  const recent = staysVisible || snapshot.tasks.some(isStartingUp) ? decisionsIn(snapshot, events) : [];
+  const highlighted = recent.find(({ event }) =>
     snapshot.highlights?.some(({ topic, id }) => topic === 'decision' && id === event.id),
   );
-  const latest = turn ?? recent.findLast(({ task }) => isKept || (isComing(task) && !isProbed(task, snapshot)));
+  const latest =
+    highlighted ??
+    recent.findLast(({ task }) => staysVisible || (isStartingUp(task) && !awaitsHealthCheck(task, snapshot)));
   if (!latest) return ranks;
   const { serviceId, serviceName } = latest.task;
-  const service = looks.get(serviceName)?.label || serviceName;
-  const together = turn
-    ? [turn]
+  const service = serviceStyles.get(serviceName)?.label || serviceName;
+  const simultaneous = highlighted
+    ? [highlighted]
     : recent.filter(({ task, event }) => task.serviceId === serviceId && event.at === latest.event.at);
   // Once the others run, the picture is about the task that found no node.
-  const isSettled = !isKept && !turn && together.every(({ task }) => task.nodeId === null || !isComing(task));
-  const batch = isSettled && latest.event.kind === 'scheduler.unfit' ? [latest] : together;
-  const subject = { hueIndex: looks.get(serviceName)?.hueIndex };
+  const isSettled =
+    !staysVisible && !highlighted && simultaneous.every(({ task }) => task.nodeId === null || !isStartingUp(task));
+  const batch = isSettled && latest.event.kind === 'scheduler.unfit' ? [latest] : simultaneous;
+  const serviceColour = { hueIndex: serviceStyles.get(serviceName)?.hueIndex };
   const placements = batch.flatMap(({ event }) => (event.kind === 'scheduler.decision' ? [event.data] : []));
   // The verdicts on many tasks at once would only repeat what their tiles show.
-  if (!isKept && new Set(placements.map(({ node }) => node)).size > MOST_CHOSEN) return ranks;
-  const isTieLost = ([, ...figures]: RankedNode, ranking: readonly RankedNode[]): boolean =>
-    ranking.some(([host, ...own]) => own.join() === figures.join() && !placements.some(({ node }) => node === host));
+  if (!staysVisible && new Set(placements.map(({ node }) => node)).size > MAX_CHOSEN) return ranks;
+  const isTieLost = ([, ...counts]: RankedNode, ranking: readonly RankedNode[]): boolean =>
+    ranking.some(
+      ([host, ...otherCounts]) => otherCounts.join() === counts.join() && !placements.some(({ node }) => node === host),
+    );
   for (const placement of placements)
     for (const ranked of placement.ranking ?? []) {
       const [host] = ranked;
@@ -78,25 +85,29 @@ export function ranksOf(
       const rule = decidingRule(placement);
       const texts = rankTexts(ranked, placement.ranking!, rule, service);
       // The count includes the picks of earlier turns, which are not on the card yet.
-      const pick =
-        turn &&
+      const earlierPick =
+        highlighted &&
         given === 0 &&
         recent.findLast(
           ({ event, task }) =>
-            event.id < turn.event.id &&
+            event.id < highlighted.event.id &&
             event.kind === 'scheduler.decision' &&
             event.data.node === host &&
             task.nodeId === null &&
-            isComing(task),
+            isStartingUp(task),
         );
-      if (pick) {
-        const gain = taskLabel(pick.task, snapshot);
+      if (earlierPick) {
+        const gain = taskLabel(earlierPick.task, snapshot);
         texts.splice(0, texts.length, ...gainTexts(1, gain));
       }
       const winsTie = given === 1 && rule === 'tie' && isTieLost(ranked, placement.ranking!);
-      const figure = texts[0]!;
+      const metricText = texts[0]!;
       if (given > 0)
-        texts.splice(0, texts.length, ...(winsTie ? [t`wins the tie`] : merits(ranked, placement.ranking!, service)));
+        texts.splice(
+          0,
+          texts.length,
+          ...(winsTie ? [t`wins the tie`] : choiceReasons(ranked, placement.ranking!, service)),
+        );
       // The card still shows a task that is to be stopped, but the scheduler has not counted it.
       if (
         given > 0 &&
@@ -107,9 +118,9 @@ export function ranksOf(
       ranks.set(host, {
         verdict: given > 0 ? 'chosen' : 'eligible',
         texts,
-        description: winsTie ? t`${figure}, wins the tie` : figure,
+        description: winsTie ? t`${metricText}, wins the tie` : metricText,
         given,
-        ...(given > 0 && subject),
+        ...(given > 0 && serviceColour),
         ...(given === 1 && {
           task: taskLabel(
             batch.find(({ event }) => event.kind === 'scheduler.decision' && event.data.node === host)!.task,
@@ -153,7 +164,11 @@ export function rankTexts(
 }
 
 /** Returns texts for why a node was chosen. They use the past tense, because the card already shows the new task. */
-export function merits([host, , count, total]: RankedNode, ranking: readonly RankedNode[], service: string): string[] {
+export function choiceReasons(
+  [host, , count, total]: RankedNode,
+  ranking: readonly RankedNode[],
+  service: string,
+): string[] {
   const others = ranking.filter(([name]) => name !== host);
   if (others.length === 0) return [];
   if (others.some((node) => node[2] === count && node[3] > total))

@@ -28,7 +28,11 @@ export function lostRelay(host: string, snapshot: Snapshot, events: readonly Tra
 }
 
 /** Returns the missed heartbeats for which a node is now Down. */
-export function fatalSilence(host: string, snapshot: Snapshot, events: readonly TraceEvent[]): Session['missed'] {
+export function fatalMissedHeartbeats(
+  host: string,
+  snapshot: Snapshot,
+  events: readonly TraceEvent[],
+): Session['missed'] {
   const node = nodeOfMachine(snapshot, host);
   if (node?.state !== 'down' || !node.message.startsWith('heartbeat failure')) return undefined;
   const event = events.findLast(({ kind, objects }) => kind === 'node.silent' && objects.includes(`node:${node.id}`));
@@ -37,8 +41,8 @@ export function fatalSilence(host: string, snapshot: Snapshot, events: readonly 
 
 /** Tells whether the leader will mark another node Down first. */
 export function isDueLater(host: string, snapshot: Snapshot): boolean {
-  const own = nodeOfMachine(snapshot, host)?.silence?.downAt ?? 0;
-  return snapshot.nodes.some(({ silence, state }) => silence && state !== 'down' && silence.downAt < own);
+  const ownDownAt = nodeOfMachine(snapshot, host)?.silence?.downAt ?? 0;
+  return snapshot.nodes.some(({ silence, state }) => silence && state !== 'down' && silence.downAt < ownDownAt);
 }
 
 /** Returns null for a host outside this swarm, and where the managers do not tell. */

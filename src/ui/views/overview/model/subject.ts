@@ -4,7 +4,7 @@ import type { Tile } from '../../parts/tile.ts';
 import type { OverviewModel } from './model.ts';
 
 /** Highlighting more would single nothing out. */
-const MOST = 4;
+const MAX_HIGHLIGHTED = 4;
 
 /** Returns the tasks that `words` name, or else the nodes. A replaced task counts until its replacement runs. */
 export function subjectOf({ nodes, pending, following }: OverviewModel, words: readonly string[]): ObjectRef[] {
@@ -21,5 +21,5 @@ export function subjectOf({ nodes, pending, following }: OverviewModel, words: r
     tasks.length > 0
       ? tasks.map(({ ref }) => ref)
       : nodes.flatMap(({ name }): ObjectRef | [] => (words.includes(name) ? `machine:${name}` : []));
-  return refs.length > MOST ? [] : refs;
+  return refs.length > MAX_HIGHLIGHTED ? [] : refs;
 }

@@ -8,13 +8,13 @@ import { usePendingTerms } from '../../../state/pending-terms.ts';
 import { usePreview } from '../../../state/preview-state.ts';
 import { throttled } from '../../../state/throttle.ts';
 import { withPreview } from '../../canvas/with-preview.ts';
-import { MOST_NODES } from '../../parts/columns/plan.ts';
-import { allLooks } from '../../parts/columns/service-looks.ts';
+import { MAX_COLUMN_NODES } from '../../parts/columns/plan.ts';
+import { allServiceStyles } from '../../parts/columns/service-styles.ts';
 import { followedModel, followsOnMap } from './followed-model.ts';
-import { MOST_TASKS, type OverviewModel, overviewModel } from './model.ts';
+import { MAX_COLUMN_TASKS, type OverviewModel, overviewModel } from './model.ts';
 
 /** With more tasks than this, the model is built a few times a second instead of for every snapshot. */
-const BUSY = { tasks: 120, intervalMs: 250 } as const;
+const THROTTLE = { tasks: 120, intervalMs: 250 } as const;
 
 /** `too large`: only the map can show the cluster. Null: there is no snapshot yet. */
 export type ModelState = OverviewModel | 'too large' | null;
@@ -22,21 +22,21 @@ export type ModelState = OverviewModel | 'too large' | null;
 export function useOverviewModel(): ModelState {
   const [model, setModel] = useState(currentModel);
   useEffect(() => {
-    let shown = '';
+    let shownJson = '';
     const update = (): void => {
       const next = currentModel();
       const text = JSON.stringify(next);
-      if (text !== shown) setModel(next);
-      shown = text;
+      if (text !== shownJson) setModel(next);
+      shownJson = text;
     };
     update();
-    const updateSoon = throttled(update, BUSY.intervalMs);
-    const stops = [
+    const updateSoon = throttled(update, THROTTLE.intervalMs);
+    const unsubscribes = [
       updateSoon.cancel,
       useCluster.subscribe(({ snapshot, sessionNumber }, before) => {
         if (snapshot === before.snapshot) return;
         const isSameRun = sessionNumber === before.sessionNumber && !snapshot?.followed && !before.snapshot?.followed;
-        if (isSameRun && (snapshot?.tasks.length ?? 0) > BUSY.tasks) updateSoon(undefined);
+        if (isSameRun && (snapshot?.tasks.length ?? 0) > THROTTLE.tasks) updateSoon(undefined);
         else update();
       }),
       usePreview.subscribe(update),
@@ -45,7 +45,7 @@ export function useOverviewModel(): ModelState {
       usePendingTerms.subscribe(update),
     ];
     return () => {
-      for (const stop of stops) stop();
+      for (const stop of unsubscribes) stop();
     };
   }, []);
   return model;
@@ -53,18 +53,18 @@ export function useOverviewModel(): ModelState {
 
 function currentModel(): ModelState {
   const { snapshot } = useCluster.getState();
-  if (!snapshot?.followed) return restingModel();
+  if (!snapshot?.followed) return unfollowedModel();
   if (followsOnMap(snapshot)) return 'too large';
-  const looks = allLooks(snapshot);
-  return followedModel(snapshot, snapshot.followed, looks, useDrawings.getState());
+  const serviceStyles = allServiceStyles(snapshot);
+  return followedModel(snapshot, snapshot.followed, serviceStyles, useDrawings.getState());
 }
 
-function restingModel(): ModelState {
+function unfollowedModel(): ModelState {
   const { snapshot, events } = useCluster.getState();
   if (!snapshot) return null;
-  const whole = withPreview(snapshot, usePreview.getState().preview);
-  const shown = filterSnapshot(whole, useFilter.getState().text);
-  if (shown.machines.length > MOST_NODES || shown.tasks.length > MOST_TASKS) return 'too large';
-  const looks = allLooks(whole);
-  return overviewModel(whole, shown, looks, events.list, useDrawings.getState());
+  const unfiltered = withPreview(snapshot, usePreview.getState().preview);
+  const shownJson = filterSnapshot(unfiltered, useFilter.getState().text);
+  if (shownJson.machines.length > MAX_COLUMN_NODES || shownJson.tasks.length > MAX_COLUMN_TASKS) return 'too large';
+  const serviceStyles = allServiceStyles(unfiltered);
+  return overviewModel(unfiltered, shownJson, serviceStyles, events.list, useDrawings.getState());
 }

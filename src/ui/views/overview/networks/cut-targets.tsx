@@ -4,7 +4,7 @@
  */
 import { t } from '@lingui/core/macro';
 import { type JSX, type MouseEvent, memo, useState } from 'react';
-import { carryOut } from '../../../actions/effects.ts';
+import { runEffects } from '../../../actions/effects.ts';
 import { partitionEffects } from '../../../actions/link-effects.ts';
 import { FixedAnchor } from '../../../components/fixed-anchor.tsx';
 import { AnchoredMenu, type MenuItem } from '../../../components/menu.tsx';
@@ -14,13 +14,13 @@ import { useHiddenParts } from '../../../state/hidden-parts.ts';
 import { boxStyle } from '../../canvas/geometry.ts';
 import { restoreLinks } from '../../canvas/tools/cut-strip.tsx';
 import { namesText, partitionsAfter } from '../../canvas/tools/partitions.ts';
-import { cablesOf, type Gap, gapsOf } from '../layout/cut-places.ts';
+import { cablesOf, type Gap, gapsOf } from '../layout/cut-boxes.ts';
 import type { Layout } from '../layout/layout.ts';
 
 export const CutTargets = memo(function CutTargets({ layout }: { layout: Layout }): JSX.Element {
   const [menu, setMenu] = useState<{ at: Point; items: MenuItem[] } | null>(null);
   const isHidden = useHiddenParts(({ hidden }) => hidden.includes('faults'));
-  const opening = (open: (at: Point) => void) => {
+  const menuHandlers = (open: (at: Point) => void) => {
     const onClick = (event: MouseEvent): void => {
       event.preventDefault();
       open({ x: event.clientX, y: event.clientY });
@@ -38,7 +38,7 @@ export const CutTargets = memo(function CutTargets({ layout }: { layout: Layout 
             data-hint={t`The network cable of ${node}. Click to disconnect or reconnect it.`}
             className="overview-cut"
             style={boxStyle(box)}
-            {...opening(({ x, y }) => useCluster.getState().openCableMenu(node, x, y))}
+            {...menuHandlers(({ x, y }) => useCluster.getState().openCableMenu(node, x, y))}
           />
         )),
       )}
@@ -52,7 +52,7 @@ export const CutTargets = memo(function CutTargets({ layout }: { layout: Layout 
           }
           className="overview-cut"
           style={boxStyle(gap.box)}
-          {...opening((at) => setMenu({ at, items: itemsOf(gap) }))}
+          {...menuHandlers((at) => setMenu({ at, items: itemsOf(gap) }))}
         />
       ))}
       {menu && (
@@ -75,6 +75,6 @@ function itemsOf({ side, isCut }: Gap): MenuItem[] {
     </span>
   ));
   return [
-    { label: t`Partition the network here`, description, onAction: () => carryOut(partitionEffects(snapshot, side)) },
+    { label: t`Partition the network here`, description, onAction: () => runEffects(partitionEffects(snapshot, side)) },
   ];
 }

@@ -10,15 +10,15 @@ import { useCluster } from '../../../state/cluster-store.ts';
 import { openDrawing } from '../../../state/drawings.ts';
 import { addressText, BackendStrip } from '../../canvas/backends/backend-strip.tsx';
 import { stripHeight } from '../../canvas/backends/strip-size.ts';
-import { type ListId, subjectOf } from '../../canvas/backends/subject.ts';
-import { level, onFarEdge } from '../../parts/wiring/ways.ts';
+import { type BalancerId, subjectOf } from '../../canvas/backends/subject.ts';
+import { pointOnPortEdge, projectOnto } from '../../parts/wiring/paths.ts';
 import type { Layout } from '../layout/layout.ts';
 import { closeList, useListPort } from './open-backends.ts';
 
-const MOST_NODES = 48;
+const MAX_MENU_NODES = 48;
 /** The width of the "VIP" tag on a network's line, where the stem starts unless the network is ingress. */
 const VIP_WIDTH = 32;
-const SMALL = {
+const SMALL_BUTTON = {
   variant: 'quiet',
   size: 'small',
   className: 'size-6! min-h-0! min-w-0!',
@@ -26,7 +26,7 @@ const SMALL = {
 } as const;
 
 interface Props {
-  list: ListId;
+  list: BalancerId;
   /** Null if the map is shown instead of columns. */
   layout: Layout | null;
   left: number;
@@ -42,7 +42,8 @@ export default function NodeBackends({ list, layout, left, width, inset }: Props
   const port = useListPort(list, card);
   const lane = layout?.lanes.get(list.network);
   const { x, y } =
-    port ?? (layout && card && lane ? level(layout, onFarEdge(layout, card, 0.82), lane) : { x: left, y: 0 });
+    port ??
+    (layout && card && lane ? projectOnto(layout, pointOnPortEdge(layout, card, 0.82), lane) : { x: left, y: 0 });
   // On its side, the line passes the other nodes' ports on their right.
   const stem = layout?.isSideways ? Math.min(layout.clientLine, left + width - 4) : x;
   const close = (): void => {
@@ -83,15 +84,15 @@ export default function NodeBackends({ list, layout, left, width, inset }: Props
         className="sticky z-2 phone:bg-stage"
         style={{ bottom: inset, height, marginLeft: left, marginTop: layout ? -height : 0 }}
       >
-        <BackendStrip id={list} width={width} stem={stem - left}>
+        <BackendStrip id={list} width={width} connectorX={stem - left}>
           <Menu
-            {...SMALL}
+            {...SMALL_BUTTON}
             icon={ChevronsUpDown}
             chevron={false}
             aria-label={t`Show another load balancer`}
             sections={() => otherLists(list)}
           />
-          <Button {...SMALL} icon={X} aria-label={t`Close the list of backends`} onClick={close} />
+          <Button {...SMALL_BUTTON} icon={X} aria-label={t`Close the list of backends`} onClick={close} />
         </BackendStrip>
       </div>
     </>
@@ -99,7 +100,7 @@ export default function NodeBackends({ list, layout, left, width, inset }: Props
 }
 
 /** Offers the node's other ports and VIPs, and the same one on other nodes. */
-function otherLists(list: ListId): MenuSection[] {
+function otherLists(list: BalancerId): MenuSection[] {
   const balancers = useCluster.getState().snapshot?.network?.balancers ?? [];
   const section = (rows: BalancerView[], labelOf: (row: BalancerView) => string): MenuSection => ({
     selection: 'single',
@@ -115,6 +116,6 @@ function otherLists(list: ListId): MenuSection[] {
       balancers.filter(({ machine }) => machine === list.machine),
       (row) => `${row.name} ${addressText(row)}`,
     ),
-    section(elsewhere.slice(0, MOST_NODES), ({ machine }) => machine),
+    section(elsewhere.slice(0, MAX_MENU_NODES), ({ machine }) => machine),
   ];
 }

@@ -9,8 +9,8 @@ import { useCluster } from '../../../state/cluster-store.ts';
 import { isDockRaised, useDock } from '../../../state/dock.ts';
 import { closeDrawing, openDrawing, useDrawings } from '../../../state/drawings.ts';
 import { useGuide } from '../../../state/guide.ts';
-import { callsOf } from '../../canvas/backends/calls.ts';
-import { findList, type ListId, subjectOf } from '../../canvas/backends/subject.ts';
+import { balancedRequestsOf } from '../../canvas/backends/balanced-requests.ts';
+import { type BalancerId, findBalancer, subjectOf } from '../../canvas/backends/subject.ts';
 import { type PlacedPort, portOf } from '../../parts/wiring/port-boxes.ts';
 import type { Card } from '../layout/layout.ts';
 
@@ -21,12 +21,12 @@ import type { Card } from '../layout/layout.ts';
 const REPEATED_WITHIN: Micros = 60_000_000;
 
 /** The list that is on screen. */
-export const ShownList = createContext<ListId | null>(null);
+export const ShownList = createContext<BalancerId | null>(null);
 
 /** The user closed the list after this flow, so only later ones open it again. */
 const useDismissal = create(() => ({ sessionNumber: -1, flow: 0 }));
 
-export function useWantedList(): { list: ListId | null; isAsked: boolean } {
+export function useWantedList(): { list: BalancerId | null; isAsked: boolean } {
   const subject = useDrawings(({ backends, gossip }) => backends || (gossip ?? backends));
   const isTyping = useDock(
     (state) => state.outputRows !== null || state.step?.holdsRows === true || isDockRaised(state),
@@ -36,17 +36,19 @@ export function useWantedList(): { list: ListId | null; isAsked: boolean } {
   const list = useCluster(
     useShallow(({ snapshot, sessionNumber }) => {
       if (!snapshot) return null;
-      if (subject !== undefined) return findList(snapshot, subject);
+      if (subject !== undefined) return findBalancer(snapshot, subject);
       const after = sessionNumber === dismissal.sessionNumber ? dismissal.flow : 0;
-      const service = isTyping && !snapshot.followed && repeatedlyCalled(snapshot, after, stepBeganAt);
-      return service ? findList(snapshot, service) : null;
+      const service = isTyping && !snapshot.followed && repeatedlyCalledService(snapshot, after, stepBeganAt);
+      return service ? findBalancer(snapshot, service) : null;
     }),
   );
   return { list, isAsked: subject !== undefined };
 }
 
-function repeatedlyCalled(snapshot: Snapshot, after: number, since: Micros): string | undefined {
-  const calls = callsOf(snapshot).filter(({ flow, at, isNested }) => flow > after && at >= since && !isNested);
+function repeatedlyCalledService(snapshot: Snapshot, after: number, since: Micros): string | undefined {
+  const calls = balancedRequestsOf(snapshot).filter(
+    ({ flow, at, isNested }) => flow > after && at >= since && !isNested,
+  );
   return calls.findLast(({ balancer, task, at }, index) => {
     const before = calls[index - 1];
     return balancer === before?.balancer && task !== before.task && at - before.at < REPEATED_WITHIN;
@@ -54,7 +56,7 @@ function repeatedlyCalled(snapshot: Snapshot, after: number, since: Micros): str
 }
 
 /** Returns the box from which a list on the ingress network hangs. */
-export function useListPort(list: ListId | null, card: Card | undefined): PlacedPort | undefined {
+export function useListPort(list: BalancerId | null, card: Card | undefined): PlacedPort | undefined {
   return useCluster(({ snapshot }) => {
     if (!snapshot || !list || list.machine !== card?.node.name) return undefined;
     const { services, network } = snapshot;
@@ -66,11 +68,13 @@ export function useListPort(list: ListId | null, card: Card | undefined): Placed
   });
 }
 
-export function togglePort(machine: string, port: number, shown: ListId | null): void {
+export function togglePort(machine: string, port: number, shown: BalancerId | null): void {
   const { services = [], network } = useCluster.getState().snapshot ?? {};
   const ingress = network?.overlays.find((one) => one.ingress);
-  const own = network?.balancers.filter((one) => one.machine === machine) ?? [];
-  const service = [...services, ...own].findLast(({ ports }) => ports.some(({ published }) => published === port));
+  const nodeBalancers = network?.balancers.filter((one) => one.machine === machine) ?? [];
+  const service = [...services, ...nodeBalancers].findLast(({ ports }) =>
+    ports.some(({ published }) => published === port),
+  );
   if (!service || !ingress) return;
   const subject = subjectOf({ name: service.name, machine, network: ingress.network });
   if (shown && subjectOf(shown) === subject) closeList();
@@ -79,7 +83,7 @@ export function togglePort(machine: string, port: number, shown: ListId | null):
 
 export function closeList(): void {
   const { snapshot, sessionNumber } = useCluster.getState();
-  useDismissal.setState({ sessionNumber, flow: (snapshot && callsOf(snapshot).at(-1)?.flow) ?? 0 });
+  useDismissal.setState({ sessionNumber, flow: (snapshot && balancedRequestsOf(snapshot).at(-1)?.flow) ?? 0 });
   closeDrawing('backends');
   closeDrawing('gossip');
 }

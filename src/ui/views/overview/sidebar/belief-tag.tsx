@@ -5,7 +5,7 @@ import type { JSX } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { type ClusterState, useCluster } from '../../../state/cluster-store.ts';
 import { useHiddenParts } from '../../../state/hidden-parts.ts';
-import { dockerRemark, statusIn } from '../../../state/service-status.ts';
+import { replicasMismatchText, serviceStatusIn } from '../../../state/service-status.ts';
 import { BeliefLabel } from '../../canvas/node-symbol.tsx';
 
 export function BeliefTag(): JSX.Element | null {
@@ -19,10 +19,13 @@ function beliefOf({ snapshot, withheld }: ClusterState): [text?: string, hint?: 
   // A troubleshooting exercise hides why tasks are missing.
   if (!snapshot || withheld) return [];
   const overcounted = snapshot.services.filter((service) => {
-    const { count, isFailing } = statusIn(snapshot, service);
+    const { count, isFailing } = serviceStatusIn(snapshot, service);
     return isFailing && service.completed === undefined && count < service.running;
   });
   if (overcounted.length === 0) return [];
   const countsAll = overcounted.every(({ running, desired }) => running >= desired);
-  return [countsAll ? t`Swarm still counts all` : t`Swarm still counts more`, dockerRemark(snapshot, overcounted[0]!)];
+  return [
+    countsAll ? t`Swarm still counts all` : t`Swarm still counts more`,
+    replicasMismatchText(snapshot, overcounted[0]!),
+  ];
 }

@@ -28,7 +28,7 @@ export function clientStatus(snapshot: Snapshot, history: RequestHistory): Statu
   const wait = waitText(snapshot);
   if (wait) return { tone: 'waiting', text: wait };
   if (loads.some((load) => isOverdue(load, now))) return { tone: 'waiting', text: t`Some requests hang` };
-  const reported = reportedText(snapshot);
+  const reported = diagnosedFailureText(snapshot);
   if (reported) return { tone: 'bad', text: reported };
   if (answered + failed === 0) return { tone: 'plain', text: t`No answer yet` };
   // The totals stand below this verdict, and must not seem to deny it.
@@ -36,7 +36,7 @@ export function clientStatus(snapshot: Snapshot, history: RequestHistory): Statu
 }
 
 /** Reports failures that the caption mentions: it looks further back, and also at requests between services. */
-function reportedText({ findings = [], story }: Snapshot): string | null {
+function diagnosedFailureText({ findings = [], story }: Snapshot): string | null {
   const callers = findings.flatMap((one) =>
     one.code === 'requests-failing' && one.severity === 'problem' ? [one.figures.from] : [],
   );
@@ -67,8 +67,10 @@ function failureText(history: RequestHistory, loads: readonly LoadView[], now: M
 export function shareText(share: number): string {
   if (share === 1) return t`Every request fails`;
   if (share > 0.85) return t`Most requests fail`;
-  const error = (of: number): number => Math.abs(Math.round(share * of) / of - share);
-  const of = share < 0.2 ? Math.round(1 / share) : [2, 3, 4, 5].sort((a, b) => error(a) - error(b))[0]!;
-  const count = Math.round(share * of);
-  return plural(count, { one: `# in ${of} requests fails`, other: `# in ${of} requests fail` });
+  const roundingError = (denominator: number): number =>
+    Math.abs(Math.round(share * denominator) / denominator - share);
+  const denominator =
+    share < 0.2 ? Math.round(1 / share) : [2, 3, 4, 5].sort((a, b) => roundingError(a) - roundingError(b))[0]!;
+  const count = Math.round(share * denominator);
+  return plural(count, { one: `# in ${denominator} requests fails`, other: `# in ${denominator} requests fail` });
 }

@@ -27,7 +27,7 @@ import { WaitCurve } from './wait-curve.tsx';
 export function ClientsCard({ details, hasCurve }: { details: ClientsDetails; hasCurve: boolean }): JSX.Element {
   const { hasVisitors, hasControls } = details;
   const application = useShownApplication();
-  const isOffered = useIsOffered();
+  const canSendVisitors = useCanSendVisitors();
   return (
     <section
       data-layer="network"
@@ -37,9 +37,9 @@ export function ClientsCard({ details, hasCurve }: { details: ClientsDetails; ha
     >
       <div className="-mx-1.5 flex items-center">
         <h2 className="mr-auto flex">
-          <TotalsButton hasIcon={!isOffered || hasVisitors} />
+          <TotalsButton hasIcon={!canSendVisitors || hasVisitors} />
         </h2>
-        {isOffered && !hasVisitors && <Offer hasLabel={false} />}
+        {canSendVisitors && !hasVisitors && <SendVisitorsButton hasLabel={false} />}
         <ClientRateButton />
       </div>
       {!application ? (
@@ -59,7 +59,7 @@ export function ClientsCard({ details, hasCurve }: { details: ClientsDetails; ha
         <BriefRemark application={application} hasShares />
       )}
       {hasCurve && <WaitCurve className="my-0.5 h-6" />}
-      {isOffered && hasVisitors && <Offer hasLabel className="mt-1" />}
+      {canSendVisitors && hasVisitors && <SendVisitorsButton hasLabel className="mt-1" />}
       {hasControls && <ClientControls />}
     </section>
   );
@@ -76,7 +76,7 @@ export const ClientsBar = memo(function ClientsBar(): JSX.Element | null {
 function Bar(): JSX.Element {
   const [box, { width }] = useElementSize<HTMLElement>('border');
   const application = useShownApplication();
-  const isOffered = useIsOffered();
+  const canSendVisitors = useCanSendVisitors();
   const hasRate = !useHiddenParts(({ hidden }) => hidden.includes('clients'));
   const isWide = width >= WIDE_BAR[hasRate ? 'withRate' : 'withoutRate'];
   return (
@@ -106,13 +106,13 @@ function Bar(): JSX.Element {
         </div>
       )}
       {isWide && !application && <WaitCurve className="mr-2 h-7 max-w-1/4" />}
-      {isOffered && isWide && <Offer hasLabel={false} />}
+      {canSendVisitors && isWide && <SendVisitorsButton hasLabel={false} />}
       {hasRate && <ClientRateButton />}
     </section>
   );
 }
 
-function useIsOffered(): boolean {
+function useCanSendVisitors(): boolean {
   const isHidden = useHiddenParts(({ hidden }) => hidden.includes('clients'));
   return useVisitorSwitch() === 'off' && !isHidden;
 }
@@ -124,7 +124,7 @@ function CurrentStatus(): JSX.Element | null {
   return status && <StatusLine {...status} className="py-px" />;
 }
 
-function Offer({ hasLabel, className }: { hasLabel: boolean; className?: string }): JSX.Element {
+function SendVisitorsButton({ hasLabel, className }: { hasLabel: boolean; className?: string }): JSX.Element {
   const label = t`Send visitors`;
   return (
     <Button

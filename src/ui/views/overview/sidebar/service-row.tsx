@@ -5,7 +5,7 @@ import { ArrowUpCircle, Minus, Plus, Undo2 } from 'lucide-react';
 import { Fragment, type JSX, memo } from 'react';
 import type { ObjectRef } from '../../../../protocol/events.ts';
 import type { ServiceView } from '../../../../protocol/snapshot.ts';
-import { perform } from '../../../actions/effects.ts';
+import { runEffect } from '../../../actions/effects.ts';
 import { useCanChange, useCanFault } from '../../../actions/quick-actions.ts';
 import { Button } from '../../../components/button.tsx';
 import { Tooltip } from '../../../components/tooltip.tsx';
@@ -28,7 +28,7 @@ interface Props extends RowDetails {
 }
 
 /** About how many characters fit on a line of the name, and on the line that the image shares with a note. */
-const CHARACTERS = { name: 12, image: 25 } as const;
+const MAX_CHARACTERS = { name: 12, image: 25 } as const;
 
 export const ServiceRow = memo(function ServiceRow(props: Props): JSX.Element {
   const { service, label, isFailing, slots, hasImage, isTight, isOverfull } = props;
@@ -43,12 +43,12 @@ export const ServiceRow = memo(function ServiceRow(props: Props): JSX.Element {
   // A troubleshooting exercise hides why tasks are missing.
   const note = useCluster((state) => state.withheld !== null) ? '' : status.note || failures;
   const noteColour = isFailing || note === failures ? 'text-danger' : 'text-t3';
-  const { 'data-ref': _, onClick, ...pointing } = objectProps(ref);
-  const stepper = { 'data-control': 'scale', size: 'small', variant: isTight ? 'quiet' : 'default' } as const;
+  const { 'data-ref': _, onClick, ...hoverProps } = objectProps(ref);
+  const scaleButtonProps = { 'data-control': 'scale', size: 'small', variant: isTight ? 'quiet' : 'default' } as const;
   return (
     <li
       aria-label={summary}
-      {...pointing}
+      {...hoverProps}
       className={`rounded-control px-1.5 phone:py-0.5 ${hasImage ? 'not-last:mb-1.5' : ''} ${isSelected ? 'bg-accent-soft' : ''}`}
     >
       <div className="flex items-center">
@@ -65,7 +65,7 @@ export const ServiceRow = memo(function ServiceRow(props: Props): JSX.Element {
               <b className={`wrap-anywhere ${hasImage ? 'text-body leading-3.5' : ''}`}>
                 <BreakableName name={label} />
               </b>{' '}
-              {note && !hasImage && !isOverfull && label.length <= CHARACTERS.name && (
+              {note && !hasImage && !isOverfull && label.length <= MAX_CHARACTERS.name && (
                 <span className={`tracking-tight min-w-0 ${noteColour}`}>{note}</span>
               )}
             </span>
@@ -73,12 +73,12 @@ export const ServiceRow = memo(function ServiceRow(props: Props): JSX.Element {
         </Tooltip>
         {isScalable && (
           <Button
-            {...stepper}
+            {...scaleButtonProps}
             data-destructive
             icon={Minus}
             aria-label={t`Scale down ${name}`}
             disabled={desired === 0}
-            onClick={() => void perform({ type: 'scale', service: id, by: -1 })}
+            onClick={() => void runEffect({ type: 'scale', service: id, by: -1 })}
           />
         )}
         <b
@@ -88,17 +88,17 @@ export const ServiceRow = memo(function ServiceRow(props: Props): JSX.Element {
         </b>
         {isScalable && (
           <Button
-            {...stepper}
+            {...scaleButtonProps}
             icon={Plus}
             aria-label={t`Scale up ${name}`}
-            onClick={() => void perform({ type: 'scale', service: id, by: 1 })}
+            onClick={() => void runEffect({ type: 'scale', service: id, by: 1 })}
           />
         )}
       </div>
       {slots !== 'none' && <SlotStrip service={service} isNumbered={slots === 'numbered'} />}
       {hasImage && (
         <div className="flex min-h-6 flex-wrap items-center justify-between gap-x-2 text-small text-t3">
-          <Version service={service} room={CHARACTERS.image - note.length} />{' '}
+          <VersionButton service={service} room={MAX_CHARACTERS.image - note.length} />{' '}
           {note && <span className={noteColour}>{note}</span>}
         </div>
       )}
@@ -107,33 +107,35 @@ export const ServiceRow = memo(function ServiceRow(props: Props): JSX.Element {
 });
 
 /** Shortens an image by its registry and then its tag. If it still does not fit, it is left to the tooltip. */
-function imageLabel(image: string, room: number): string {
+function imageLabel(image: string, maxLength: number): string {
   const short = shortImage(image).replace(/:latest$/, '');
-  return [short, short.split(':')[0]!].find((label) => label.length <= room) ?? '';
+  return [short, short.split(':')[0]!].find((label) => label.length <= maxLength) ?? '';
 }
 
 /** The image, which is also the button for a new version. A lesson hides that together with Add. */
-function Version({ service, room }: { service: ServiceView; room: number }): JSX.Element {
+function VersionButton({ service, room: maxLength }: { service: ServiceView; room: number }): JSX.Element {
   const { id, name, image, updateStatus } = service;
   const isHidden = useHiddenParts(({ hidden }) => hidden.includes('add'));
   if (!useCanFault()) return <ImageAndPorts service={service} />;
-  if (isHidden) return <span>{imageLabel(image, room)}</span>;
-  const isStuck = updateStatus?.state === 'paused';
-  const action = isStuck ? t`Roll back ${name}, or roll out another version` : t`Roll out a new version of ${name}`;
+  if (isHidden) return <span>{imageLabel(image, maxLength)}</span>;
+  const isUpdatePaused = updateStatus?.state === 'paused';
+  const action = isUpdatePaused
+    ? t`Roll back ${name}, or roll out another version`
+    : t`Roll out a new version of ${name}`;
   const back = t`Roll back`;
-  const saysBack = isStuck && back.length <= room;
+  const showsRollBack = isUpdatePaused && back.length <= maxLength;
   return (
     <Button
       size="small"
-      variant={isStuck ? 'inviting' : 'quiet'}
-      icon={isStuck ? Undo2 : ArrowUpCircle}
+      variant={isUpdatePaused ? 'inviting' : 'quiet'}
+      icon={isUpdatePaused ? Undo2 : ArrowUpCircle}
       aria-label={`${action} (${shortImage(image)})`}
       tooltip={action}
-      data-fact={saysBack ? undefined : true}
+      data-fact={showsRollBack ? undefined : true}
       className="-ml-0.5 px-1!"
       onClick={() => openForm({ kind: 'rollout', service: id })}
     >
-      {saysBack ? back : imageLabel(image, room)}
+      {showsRollBack ? back : imageLabel(image, maxLength)}
     </Button>
   );
 }

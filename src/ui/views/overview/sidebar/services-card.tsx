@@ -4,8 +4,8 @@ import { t } from '@lingui/core/macro';
 import { Plus } from 'lucide-react';
 import { type ComponentProps, type JSX, memo } from 'react';
 import type { ServiceView } from '../../../../protocol/snapshot.ts';
-import { additions } from '../../../actions/additions.ts';
-import { perform } from '../../../actions/effects.ts';
+import { addMenuItems } from '../../../actions/add-menu-items.ts';
+import { runEffect } from '../../../actions/effects.ts';
 import { useCanChange, useCanFault } from '../../../actions/quick-actions.ts';
 import { Menu, type MenuSection } from '../../../components/menu.tsx';
 import { card } from '../../../components/surfaces.ts';
@@ -23,7 +23,7 @@ import { VipMenu } from './vip-menu.tsx';
 const noServices: readonly ServiceView[] = [];
 
 /** A longer label of Add, as in German, needs the room of its icon. */
-const SHORT_LABEL = 6;
+const MAX_LENGTH_WITH_ICON = 6;
 
 interface Props {
   details: RowDetails;
@@ -59,11 +59,11 @@ export function ServicesCard({ details, hasAddMenu, hasBelief, hasHeader = true 
 export const ServicesBelow = memo(function ServicesBelow({ hasHeader }: { hasHeader: boolean }): JSX.Element {
   const hasLesson = useHasLesson();
   const isFew = useCluster(({ snapshot }) => (snapshot?.services.length ?? 0) <= FEW_SERVICES) && !hasLesson;
-  const isWatched = !useCanFault();
+  const isRealSwarm = !useCanFault();
   const asksForSlots = useDrawings(({ slot }) => slot !== undefined);
   const details: RowDetails = {
-    slots: isFew || isWatched || asksForSlots ? 'thin' : 'none',
-    hasImage: isFew || isWatched,
+    slots: isFew || isRealSwarm || asksForSlots ? 'thin' : 'none',
+    hasImage: isFew || isRealSwarm,
     isTight: false,
   };
   return <ServicesCard details={details} hasAddMenu={false} hasBelief={!hasLesson} hasHeader={hasHeader} />;
@@ -90,7 +90,7 @@ type AddMenuProps = Pick<ComponentProps<typeof Menu>, 'variant' | 'placement' | 
 
 export function AddMenu(button: AddMenuProps): JSX.Element | null {
   const sections = (): MenuSection[] => [
-    { items: additions().map(({ effect, ...item }) => ({ ...item, onAction: () => void perform(effect) })) },
+    { items: addMenuItems().map(({ effect, ...item }) => ({ ...item, onAction: () => void runEffect(effect) })) },
   ];
   const label = t`Add`;
   const hidesAdd = useHiddenParts(({ hidden }) => hidden.includes('add'));
@@ -99,7 +99,7 @@ export function AddMenu(button: AddMenuProps): JSX.Element | null {
     <Menu
       {...button}
       size="small"
-      icon={label.length <= SHORT_LABEL ? Plus : undefined}
+      icon={label.length <= MAX_LENGTH_WITH_ICON ? Plus : undefined}
       chevron={false}
       data-control="add"
       sections={sections}

@@ -55,10 +55,10 @@ export const FEW_SERVICES = 2;
 /** Grants each part its height in the order of importance, as long as there is some left. */
 export function planSidebar(height: number, content: SidebarContent): SidebarPlan {
   const { services, headings, clients, canControl, asksForSlots, isPresented } = content;
-  let room = height - HEIGHT.frame - headings * HEIGHT.heading - services * HEIGHT.row;
+  let remaining = height - HEIGHT.frame - headings * HEIGHT.heading - services * HEIGHT.row;
   const take = (needed: number, isForced = false): boolean => {
-    if (needed > room && !isForced) return false;
-    room -= needed;
+    if (needed > remaining && !isForced) return false;
+    remaining -= needed;
     return true;
   };
   if (clients) take(HEIGHT.clients[clients], true);
@@ -76,8 +76,8 @@ export function planSidebar(height: number, content: SidebarContent): SidebarPla
   // The numbers tell which replica is missing.
   const hasNumbers = isNumbered || (isFew && hasImage && take(services * (HEIGHT.numbered - HEIGHT.thin)));
   const slots = hasNumbers ? 'numbered' : hasAskedSlots || hasImage ? 'thin' : 'none';
-  const isTight = room < 0 && !hasImage;
+  const isTight = remaining < 0 && !hasImage;
   const isOverfull =
-    isTight && services > FEW_SERVICES && room + services * (HEIGHT.row - HEIGHT.tightRow) < -HEIGHT.heading;
+    isTight && services > FEW_SERVICES && remaining + services * (HEIGHT.row - HEIGHT.tightRow) < -HEIGHT.heading;
   return { slots, hasImage, isTight, isOverfull, hasVisitors, hasControls, hasSpare };
 }

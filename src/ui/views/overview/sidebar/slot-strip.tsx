@@ -10,7 +10,7 @@ import { useTaskStyle } from '../../parts/task-style.ts';
 import { type SlotState, slotsOf } from './slots.ts';
 import './slots.css';
 
-const MOST_NUMBERED = 10;
+const MAX_NUMBERED = 10;
 
 const SLOT_HINTS: Record<SlotState, string> = {
   running: t`A slot: the place of one replica. Its task is running.`,
@@ -23,7 +23,7 @@ const SLOT_HINTS: Record<SlotState, string> = {
 
 export function SlotStrip({ service, isNumbered }: { service: ServiceView; isNumbered: boolean }): JSX.Element {
   const slots = useCluster(useShallow(({ snapshot }) => snapshot && slotsOf(snapshot, service)));
-  if (!slots?.size) return <SlotShare service={service} isNumbered={isNumbered} />;
+  if (!slots?.size) return <SlotBar service={service} isNumbered={isNumbered} />;
   const total = slots.size;
   const filled = [...slots.values()].filter((state) => state === 'running').length;
   return (
@@ -42,7 +42,7 @@ export function SlotStrip({ service, isNumbered }: { service: ServiceView; isNum
           slot={slot}
           state={state}
           hueIndex={service.hueIndex}
-          hasNumber={isNumbered && total <= MOST_NUMBERED}
+          hasNumber={isNumbered && total <= MAX_NUMBERED}
         />
       ))}
     </div>
@@ -69,7 +69,7 @@ function Slot({
 }
 
 /** Too many slots become one bar. Without any, the strip keeps its room, so that scaling moves no button. */
-function SlotShare({ service, isNumbered }: { service: ServiceView; isNumbered: boolean }): JSX.Element {
+function SlotBar({ service, isNumbered }: { service: ServiceView; isNumbered: boolean }): JSX.Element {
   const running = useCluster(({ snapshot }) => (snapshot ? taskCounts(snapshot, service).running : 0));
   const style = useTaskStyle({ look: 'running', hueIndex: service.hueIndex }, 'square');
   const hasBar = service.completed === undefined && running > 0;

@@ -11,13 +11,13 @@ const STATES = ['running', 'unconfirmed', 'unhealthy', 'paused', 'starting', 'em
 export type SlotState = (typeof STATES)[number];
 
 /** More would be too narrow to see, or too slow to find for every snapshot. */
-const MOST = { slots: 20, tasks: 900 } as const;
+const LIMITS = { slots: 20, tasks: 900 } as const;
 
 /** Returns the states by slot number, without finished slots. A slot that has no task gets a negative key. */
 export function slotsOf(snapshot: Snapshot, service: ServiceView): Map<number, SlotState> {
   const { id, mode, desired } = service;
   const slots = new Map<number, SlotState>();
-  if (mode !== 'replicated' || desired > MOST.slots || snapshot.tasks.length > MOST.tasks) return slots;
+  if (mode !== 'replicated' || desired > LIMITS.slots || snapshot.tasks.length > LIMITS.tasks) return slots;
   const wanted = snapshot.tasks.filter((task) => task.serviceId === id && !isWantedDown(task));
   for (const task of wanted.sort((a, b) => a.slot - b.slot)) {
     const found = [slots.get(task.slot), stateOf(task, snapshot)];

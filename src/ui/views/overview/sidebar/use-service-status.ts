@@ -4,12 +4,12 @@ import { useShallow } from 'zustand/react/shallow';
 import type { ServiceView } from '../../../../protocol/snapshot.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { useDrawings } from '../../../state/drawings.ts';
-import { type ServiceStatus, statusIn } from '../../../state/service-status.ts';
+import { type ServiceStatus, serviceStatusIn } from '../../../state/service-status.ts';
 
 const none: ServiceStatus = { count: 0, figure: '', note: '', summary: '', isFailing: false };
 
 export const useServiceStatus = (service: ServiceView): ServiceStatus =>
-  useCluster(useShallow(({ snapshot }) => (snapshot ? statusIn(snapshot, service) : none)));
+  useCluster(useShallow(({ snapshot }) => (snapshot ? serviceStatusIn(snapshot, service) : none)));
 
 /** Returns "2 failed earlier" while a lesson shows slots, since a replacement looks like the task that failed. */
 export function useFailuresNote({ id }: ServiceView): string {

@@ -5,7 +5,7 @@ import type { JSX } from 'react';
 import { Menu, type MenuSection } from '../../../components/menu.tsx';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { openDrawing } from '../../../state/drawings.ts';
-import { callsOf } from '../../canvas/backends/calls.ts';
+import { balancedRequestsOf } from '../../canvas/backends/balanced-requests.ts';
 import { subjectOf } from '../../canvas/backends/subject.ts';
 
 export function VipMenu(): JSX.Element | null {
@@ -29,7 +29,7 @@ function sections(): MenuSection[] {
   const snapshot = useCluster.getState().snapshot!;
   const { balancers = [], overlays = [] } = snapshot.network ?? {};
   const names = new Map(overlays.filter(({ ingress }) => !ingress).map(({ network, name }) => [network, name]));
-  const calls = callsOf(snapshot);
+  const calls = balancedRequestsOf(snapshot);
   // Many nodes balance each VIP. The one that the user's requests have passed is of most interest.
   const byVip = new Map<string, (typeof balancers)[number]>();
   for (const one of balancers)

@@ -9,7 +9,7 @@ import { recentWaits } from './recent-waits.ts';
 
 const SECOND: Micros = 1_000_000;
 /** The curve's height stands for at least this, so that quick answers stay low. */
-const LEAST_SCALE: Micros = 2 * SECOND;
+const MIN_SCALE: Micros = 2 * SECOND;
 
 export function WaitCurve({ className }: { className: string }): JSX.Element | null {
   // The curve moves once a second, so that a request costs no render.
@@ -23,7 +23,7 @@ export function WaitCurve({ className }: { className: string }): JSX.Element | n
   );
   if (waits.length === 0) return null;
   const longest = Math.max(...waits);
-  const scale = Math.max(LEAST_SCALE, longest);
+  const scale = Math.max(MIN_SCALE, longest);
   const line = waits.map((wait, index) => `${index},${(1 - wait / scale).toFixed(3)}`).join(' ');
   const end = waits.length - 1;
   const seconds = Math.round(longest / (SECOND / 10)) / 10;

@@ -5,14 +5,14 @@
 import { t } from '@lingui/core/macro';
 import { type Box, overlaps } from '../../../state/geometry.ts';
 import type { Measure, Polyline } from '../../canvas/geometry.ts';
-import { around } from '../../canvas/labels/place-labels.ts';
+import { shiftedCopies } from '../../canvas/labels/place-labels.ts';
 import type { Zone } from '../../canvas/zones.ts';
-import { SMALL_TYPE, TARGET } from '../sizes.ts';
-import { ADDED, type Frame, turned } from './frame.ts';
+import { MIN_TARGET_SIZE, SMALL_FONT_SIZE } from '../sizes.ts';
+import { type ColumnFrame, EXTRA_HEIGHT, swapIfSideways } from './frame.ts';
 import type { ColumnNode, ColumnPlan } from './plan.ts';
 
 /** The diagram's geometry, with the plan from which it was computed. */
-export interface Columns extends Frame {
+export interface ColumnLayout extends ColumnFrame {
   model: ColumnPlan;
   /** The y at which the strip above the cards begins, if a row of controls takes the first line. */
   laneTop?: number;
@@ -25,10 +25,10 @@ interface Card {
 
 const MARGIN = 4;
 /** In a sideways diagram, the wall and the title of a side are this far above its first card. */
-const ABOVE_SIDE = { wall: 31, title: 23 } as const;
+const SIDEWAYS_OFFSET = { wall: 31, title: 23 } as const;
 
 /** Splits the cards into runs of neighbours with the same key. */
-function runsOf({ model, boxes }: Columns, keyOf: (card: Card) => unknown): Card[][] {
+function groupNeighbours({ model, boxes }: ColumnLayout, keyOf: (card: Card) => unknown): Card[][] {
   const runs: Card[][] = [];
   for (const card of model.nodes.map((node, index) => ({ node, box: boxes[index]! })))
     if (runs.length > 0 && keyOf(runs.at(-1)![0]!) === keyOf(card)) runs.at(-1)!.push(card);
@@ -36,67 +36,73 @@ function runsOf({ model, boxes }: Columns, keyOf: (card: Card) => unknown): Card
   return runs;
 }
 
-export function enclosing(run: readonly Card[], margin = MARGIN): Box {
+export function boundingBox(run: readonly Card[], margin = MARGIN): Box {
   const [first, last] = [run[0]!.box, run.at(-1)!.box];
   const [x, y] = [first.x - margin, first.y - margin];
   return { x, y, w: last.x + last.w + margin - x, h: last.y + last.h + margin - y };
 }
 
 /** Extends a box over the strip above the cards, which holds the arcs between the nodes. */
-export function withLane(layout: Columns, box: Box): Box {
-  const { x, y, w, h } = turned(layout, box);
+export function extendOverArcs(layout: ColumnLayout, box: Box): Box {
+  const { x, y, w, h } = swapIfSideways(layout, box);
   const top = layout.laneTop ?? 1;
-  return turned(layout, { x, y: top, w, h: y + h - top });
+  return swapIfSideways(layout, { x, y: top, w, h: y + h - top });
 }
 
-const zoneOf = ({ model }: Columns, { node }: Card): Zone | undefined =>
+const zoneOf = ({ model }: ColumnLayout, { node }: Card): Zone | undefined =>
   model.zones.find(({ hosts }) => hosts.includes(node.name));
 
 /** Returns the zones' frames; a partitioned zone has one on each side. `bar` holds its name and its button. */
-export function zoneFramesOf(layout: Columns): { zone: Zone; box: Box; bar: Box }[] {
-  return runsOf(layout, (card) => `${card.node.island} ${zoneOf(layout, card)?.name}`).flatMap((run) => {
+export function zoneFramesOf(layout: ColumnLayout): { zone: Zone; box: Box; bar: Box }[] {
+  return groupNeighbours(layout, (card) => `${card.node.island} ${zoneOf(layout, card)?.name}`).flatMap((run) => {
     const zone = zoneOf(layout, run[0]!);
     if (!zone) return [];
-    const cards = enclosing(run, 3);
-    const y = layout.isSideways ? cards.y - ADDED.zone + 2 : layout.clientLine + 3;
-    const bar = { x: cards.x, y, w: cards.w, h: ADDED.zone - 2 };
+    const cards = boundingBox(run, 3);
+    const y = layout.isSideways ? cards.y - EXTRA_HEIGHT.zone + 2 : layout.clientLine + 3;
+    const bar = { x: cards.x, y, w: cards.w, h: EXTRA_HEIGHT.zone - 2 };
     const top = Math.min(y, cards.y);
     return { zone, bar, box: { ...cards, y: top, h: Math.max(y + bar.h, cards.y + cards.h) - top } };
   });
 }
 
 /** Returns the background box and the title box of each side of a partition. Empty if there is no partition. */
-export function shoresOf(layout: Columns): { island: number; box: Box; title: Box }[] {
+export function partitionSidesOf(layout: ColumnLayout): { island: number; box: Box; title: Box }[] {
   if (layout.model.islands.length === 0) return [];
-  return runsOf(layout, ({ node }) => node.island).map((run, index) => {
+  return groupNeighbours(layout, ({ node }) => node.island).map((run, index) => {
     const { island } = run[0]!.node;
-    const ground = withLane(layout, enclosing(run));
-    if (!layout.isSideways) return { island, box: ground, title: { ...ground, h: ADDED.title } };
-    const y = run[0]!.box.y - (zoneOf(layout, run[0]!) ? ADDED.zone + 2 : 0) - ABOVE_SIDE.title;
-    if (index === 0) return { island, box: ground, title: layout.title };
+    const background = extendOverArcs(layout, boundingBox(run));
+    if (!layout.isSideways) return { island, box: background, title: { ...background, h: EXTRA_HEIGHT.title } };
+    const y = run[0]!.box.y - (zoneOf(layout, run[0]!) ? EXTRA_HEIGHT.zone + 2 : 0) - SIDEWAYS_OFFSET.title;
+    if (index === 0) return { island, box: background, title: layout.title };
     const { x, w } = run[0]!.box;
-    return { island, box: { ...ground, y, h: ground.y + ground.h - y }, title: { x, y, w, h: ABOVE_SIDE.title } };
+    return {
+      island,
+      box: { ...background, y, h: background.y + background.h - y },
+      title: { x, y, w, h: SIDEWAYS_OFFSET.title },
+    };
   });
 }
 
 /** Returns the straight lines between the sides. The clients reach both, so a wall ends before their line. */
-export function wallsOf(layout: Columns): Polyline[] {
-  const shores = shoresOf(layout).map(({ box }) => turned(layout, box));
-  return shores.slice(1).map((shore, index) => {
-    const before = shores[index]!;
-    const x = layout.isSideways ? shore.x + ABOVE_SIDE.title - ABOVE_SIDE.wall : (before.x + before.w + shore.x) / 2;
-    return [shore.y + 1, shore.y + shore.h + 6].map((y) => turned(layout, { x, y }));
+export function wallsOf(layout: ColumnLayout): Polyline[] {
+  const sideBoxes = partitionSidesOf(layout).map(({ box }) => swapIfSideways(layout, box));
+  return sideBoxes.slice(1).map((sideBox, index) => {
+    const before = sideBoxes[index]!;
+    const x = layout.isSideways
+      ? sideBox.x + SIDEWAYS_OFFSET.title - SIDEWAYS_OFFSET.wall
+      : (before.x + before.w + sideBox.x) / 2;
+    return [sideBox.y + 1, sideBox.y + sideBox.h + 6].map((y) => swapIfSideways(layout, { x, y }));
   });
 }
 
 /** Yields candidate boxes for the button that ends a partition, starting at the end of the first wall. */
-export function* restorePlaces(layout: Columns, measure: Measure): Generator<Box & { text: string }> {
+export function* restoreButtonCandidates(layout: ColumnLayout, measure: Measure): Generator<Box & { text: string }> {
   const end = wallsOf(layout)[0]?.at(-1);
   if (!end) return;
   const text = t`Restore all links`;
-  const [w, h] = [measure(text, SMALL_TYPE, 500) + 18, TARGET];
+  const [w, h] = [measure(text, SMALL_FONT_SIZE, 500) + 18, MIN_TARGET_SIZE];
   const below = { x: end.x - w / 2, y: layout.footnote?.y ?? end.y };
-  const place = layout.isSideways ? { x: end.x - w - 8, y: end.y + 6 } : below;
-  for (const one of around({ ...place, text, w, h }, 200, 400))
+  const preferred = layout.isSideways ? { x: end.x - w - 8, y: end.y + 6 } : below;
+  for (const one of shiftedCopies({ ...preferred, text, w, h }, 200, 400))
     if (layout.boxes.every((box) => !overlaps(box, one))) yield one;
 }

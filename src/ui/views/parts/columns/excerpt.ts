@@ -1,9 +1,9 @@
 /** Reduces a cluster that is too large for one column per node to an excerpt: a few of its nodes. */
 import type { RequestedDrawings } from '../../../../course/format/page-parts.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
-import { type Frame, frameOf, type Space } from './frame.ts';
-import type { Shown } from './node-tiles.ts';
-import { columnPlan, MOST_NODES } from './plan.ts';
+import { type ColumnFrame, frameOf, type Space } from './frame.ts';
+import type { ShownRows } from './node-tiles.ts';
+import { columnPlan, MAX_COLUMN_NODES } from './plan.ts';
 
 /** The space that a node needs to be readable, as a column or as a row, and the minimum number of nodes. */
 const EXCERPT = { column: 170, row: 80, least: 3 } as const;
@@ -11,18 +11,23 @@ const EXCERPT = { column: 170, row: 80, least: 3 } as const;
 /** Returns the geometry that the Overview would have, or null if the nodes do not fit into columns. */
 export const fittingFrame = (
   snapshot: Snapshot,
-  { machines }: Shown,
-  asked: RequestedDrawings,
+  { machines }: ShownRows,
+  requested: RequestedDrawings,
   space: Space,
-): Frame | null => (machines.length <= MOST_NODES ? frameOf(columnPlan(snapshot, machines, asked), space) : null);
+): ColumnFrame | null =>
+  machines.length <= MAX_COLUMN_NODES ? frameOf(columnPlan(snapshot, machines, requested), space) : null;
 
 export function excerptSize({ width, height }: Space): number {
-  const room = Math.floor(Math.max(width / EXCERPT.column, width < 520 ? height / EXCERPT.row - 1 : 0));
-  return Math.min(MOST_NODES, Math.max(EXCERPT.least, room));
+  const fittingCount = Math.floor(Math.max(width / EXCERPT.column, width < 520 ? height / EXCERPT.row - 1 : 0));
+  return Math.min(MAX_COLUMN_NODES, Math.max(EXCERPT.least, fittingCount));
 }
 
 /** Keeps the `count` nodes with the lowest `priorityOf` value, and their tasks. */
-export function withNodes({ machines, tasks }: Shown, priorityOf: (name: string) => number, count: number): Shown {
+export function keepTopNodes(
+  { machines, tasks }: ShownRows,
+  priorityOf: (name: string) => number,
+  count: number,
+): ShownRows {
   const ordered = machines
     .map(({ name }) => ({ name, priority: priorityOf(name) }))
     .sort((a, b) => a.priority - b.priority);

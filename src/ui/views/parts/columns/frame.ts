@@ -9,10 +9,10 @@
 import { t } from '@lingui/core/macro';
 import type { Drawing } from '../../../../course/format/page-parts.ts';
 import type { Box, Point } from '../../../state/geometry.ts';
-import { clipped, rulerOf } from '../../canvas/fit-words.ts';
+import { fitOrTruncate, rulerOf } from '../../canvas/fit-text.ts';
 import type { Measure, Polyline } from '../../canvas/geometry.ts';
-import { CARD_FORMS, type CardForm, LINE, SMALL_TYPE, TARGET } from '../sizes.ts';
-import { type ColumnPlan, MOST_NODES } from './plan.ts';
+import { CARD_FORMS, type CardForm, LINE_HEIGHT, MIN_TARGET_SIZE, SMALL_FONT_SIZE } from '../sizes.ts';
+import { type ColumnPlan, MAX_COLUMN_NODES } from './plan.ts';
 
 export interface Space {
   width: number;
@@ -24,7 +24,7 @@ export interface Space {
   measure: Measure;
 }
 
-export interface Frame {
+export interface ColumnFrame {
   isSideways: boolean;
   width: number;
   /** Exceeds the available height only if that is less than a card needs. */
@@ -50,18 +50,18 @@ export interface Frame {
   /** The space below the clients' line, for the text of their requests or the button that ends a partition. */
   footnote: Box | null;
   /** The path from the Clients box to the clients' line. */
-  clientWay: Polyline;
+  clientPath: Polyline;
 }
 
 /** The widths of a card. Below `least`, a badge and a button do not fit, and the map replaces the columns. */
 const COLUMN = { least: 48, wideFrom: 128, most: 340 } as const;
 const ROW = { least: 28, rowFrom: 64, most: 168 } as const;
 /** The heights of the title line, the leader's panel, a zone's bar and the registry. */
-export const ADDED = { title: 24, leader: 50, zone: 30, registry: 32 } as const;
+export const EXTRA_HEIGHT = { title: 24, leader: 50, zone: 30, registry: 32 } as const;
 /** The clients' line turns this far from the picture's edge. */
 const EDGE = 8;
 /** The clients' line runs this far below the cards. */
-const CLIENT_DROP = 18;
+const CLIENT_LINE_OFFSET = 18;
 
 /** The width of the strip for the ports beside sideways cards. The clients' line runs through its middle. */
 export const PORT_STRIP = 56;
@@ -86,22 +86,25 @@ const DRAWING_LINES: Partial<Record<Drawing, [number, number]>> = {
 };
 
 /** Returns the height that every card reserves for the requested drawings and for node labels. */
-function askedHeight({ drawings, nodes }: ColumnPlan, isSideways: boolean): number {
+function reservedHeight({ drawings, nodes }: ColumnPlan, isSideways: boolean): number {
   const labels = Math.max(0, ...nodes.map(({ notes }) => notes.filter(({ icon }) => icon === 'label').length));
   const lines = drawings.map((name) => DRAWING_LINES[name]?.[isSideways ? 1 : 0] ?? 0);
-  return LINE * (sum(lines) + (isSideways ? Math.min(1, labels) : labels));
+  return LINE_HEIGHT * (sum(lines) + (isSideways ? Math.min(1, labels) : labels));
 }
 
 const clamp = (value: number, least: number, most: number): number => Math.max(least, Math.min(most, value));
 
 /** Returns the diagram's geometry, or null if the cluster is too large for columns. */
-export function frameOf(plan: ColumnPlan, space: Space): Frame | null {
-  if (plan.nodes.length > MOST_NODES) return null;
+export function frameOf(plan: ColumnPlan, space: Space): ColumnFrame | null {
+  if (plan.nodes.length > MAX_COLUMN_NODES) return null;
   return space.width < 520 || space.height > space.width ? sidewaysFrame(plan, space) : uprightFrame(plan, space);
 }
 
 /** Swaps x with y and w with h if the diagram is sideways, so upright code serves both. It is its own inverse. */
-export function turned<Shape extends Point>({ isSideways }: Pick<Frame, 'isSideways'>, shape: Shape): Shape {
+export function swapIfSideways<Shape extends Point>(
+  { isSideways }: Pick<ColumnFrame, 'isSideways'>,
+  shape: Shape,
+): Shape {
   if (!isSideways) return shape;
   return { ...shape, x: shape.y, y: shape.x, ...('w' in shape && 'h' in shape && { w: shape.h, h: shape.w }) };
 }
@@ -117,52 +120,60 @@ function bordersOf({ nodes, zones }: ColumnPlan): { isWall: boolean; opensZone: 
 }
 
 /** Returns the positions of boxes of one `size` in a row from `start` on, each after its gap. */
-const startsOf = (gaps: readonly number[], start: number, size: number): number[] =>
+const startOffsets = (gaps: readonly number[], start: number, size: number): number[] =>
   gaps.map((_, index) => start + index * size + sum(gaps.slice(0, index + 1)));
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
-const lanesOf = ({ networks }: ColumnPlan, last: number, pitch: number): Map<string, number> =>
-  new Map(networks.map(({ id }, index) => [id, Math.round(last - (networks.length - 1 - index) * pitch)]));
+const lanesOf = ({ networks }: ColumnPlan, lastLane: number, pitch: number): Map<string, number> =>
+  new Map(networks.map(({ id }, index) => [id, Math.round(lastLane - (networks.length - 1 - index) * pitch)]));
 
-function uprightFrame(plan: ColumnPlan, { width, height: given, clients, inset = 0, measure }: Space): Frame | null {
+function uprightFrame(
+  plan: ColumnPlan,
+  { width, height: availableHeight, clients, inset = 0, measure }: Space,
+): ColumnFrame | null {
   const { nodes, networks } = plan;
   const count = Math.max(1, nodes.length);
-  const ruler = rulerOf(measure, SMALL_TYPE, 700);
-  const share = width / count;
-  const gap = share >= 160 ? 12 : share >= 90 ? 8 : 4;
+  const ruler = rulerOf(measure, SMALL_FONT_SIZE, 700);
+  const widthPerNode = width / count;
+  const gap = widthPerNode >= 160 ? 12 : widthPerNode >= 90 ? 8 : 4;
   const gaps = bordersOf(plan).map(({ isWall, isZoneEdge }, index) => {
-    const wall = isWall ? clamp(Math.round(share / 5), 8, 36) : 0;
+    const wall = isWall ? clamp(Math.round(widthPerNode / 5), 8, 36) : 0;
     return index === 0 ? 0 : gap + Math.max(wall, isZoneEdge ? 8 : 0);
   });
-  const right = width - (share >= 90 ? 18 : 8);
+  const right = width - (widthPerNode >= 90 ? 18 : 8);
   // The names of the networks get what the columns can spare.
-  const longest = Math.max(ruler('frontend'), ...networks.map(({ label }) => ruler(label)));
+  const longestNameWidth = Math.max(ruler('frontend'), ...networks.map(({ label }) => ruler(label)));
   const spare = right - sum(gaps) - count * COLUMN.least;
-  const left = Math.floor(Math.max(EDGE + 4, Math.min(longest + 26, width / 6, spare)));
+  const left = Math.floor(Math.max(EDGE + 4, Math.min(longestNameWidth + 26, width / 6, spare)));
   const w = Math.floor(Math.min(COLUMN.most, (right - left - sum(gaps)) / count));
   if (w < COLUMN.least) return null;
 
-  const isLow = given < 300;
-  const footer = (plan.zones.length > 0 ? ADDED.zone : 0) + (plan.hasRegistry ? ADDED.registry : 0) + inset;
+  const isLow = availableHeight < 300;
+  const footer =
+    (plan.zones.length > 0 ? EXTRA_HEIGHT.zone : 0) + (plan.hasRegistry ? EXTRA_HEIGHT.registry : 0) + inset;
   const isSplit = nodes.some(({ island }) => island >= 0);
-  const footnote = isLow ? 0 : isSplit ? TARGET : footer > 0 ? 0 : LINE + 2;
-  const foot = footer + (footnote > 0 ? CLIENT_DROP + 3 + footnote : 26);
-  const leastCard = CARD_FORMS.narrow.head + 50 + networks.length * 4 + askedHeight(plan, false);
-  const leastLane = plan.isLeaderOpen ? ADDED.leader + 44 : 42;
-  const height = Math.max(given, leastLane + leastCard + foot);
-  const usualLane = clamp(given * 0.23, plan.isLeaderOpen ? leastLane + 24 : given < 260 ? 0 : 78, 150);
-  const top = Math.round(Math.max(leastLane, Math.min(usualLane, height - foot - leastCard)));
-  const bottom = height - foot;
-  const form = w >= COLUMN.wideFrom && bottom - top >= leastCard + 60 ? 'wide' : 'narrow';
-  const inside = bottom - top - CARD_FORMS[form].head - askedHeight(plan, false);
-  const pitch = clamp((inside * 0.4 - 20) / Math.max(1, networks.length - 1), 4, 18);
-  const last = bottom - (inside < 90 ? 15 : 22);
-  const lanes = lanesOf(plan, last, pitch);
-  const clientLine = bottom + CLIENT_DROP;
+  const footnote = isLow ? 0 : isSplit ? MIN_TARGET_SIZE : footer > 0 ? 0 : LINE_HEIGHT + 2;
+  const bottomMargin = footer + (footnote > 0 ? CLIENT_LINE_OFFSET + 3 + footnote : 26);
+  const minCardHeight = CARD_FORMS.narrow.head + 50 + networks.length * 4 + reservedHeight(plan, false);
+  const minArcHeight = plan.isLeaderOpen ? EXTRA_HEIGHT.leader + 44 : 42;
+  const height = Math.max(availableHeight, minArcHeight + minCardHeight + bottomMargin);
+  const usualArcHeight = clamp(
+    availableHeight * 0.23,
+    plan.isLeaderOpen ? minArcHeight + 24 : availableHeight < 260 ? 0 : 78,
+    150,
+  );
+  const top = Math.round(Math.max(minArcHeight, Math.min(usualArcHeight, height - bottomMargin - minCardHeight)));
+  const bottom = height - bottomMargin;
+  const form = w >= COLUMN.wideFrom && bottom - top >= minCardHeight + 60 ? 'wide' : 'narrow';
+  const bodyHeight = bottom - top - CARD_FORMS[form].head - reservedHeight(plan, false);
+  const pitch = clamp((bodyHeight * 0.4 - 20) / Math.max(1, networks.length - 1), 4, 18);
+  const lastLane = bottom - (bodyHeight < 90 ? 15 : 22);
+  const lanes = lanesOf(plan, lastLane, pitch);
+  const clientLine = bottom + CLIENT_LINE_OFFSET;
   const entry = clients === 'left' ? { x: 0, y: Math.max(clientLine, height - 60) } : { x: EDGE, y: height };
-  const boxes = startsOf(gaps, left, w).map((x) => ({ x, y: top, w, h: bottom - top }));
-  const title = { x: left, y: 0, w: width - 44 - left, h: ADDED.title };
+  const boxes = startOffsets(gaps, left, w).map((x) => ({ x, y: top, w, h: bottom - top }));
+  const title = { x: left, y: 0, w: width - 44 - left, h: EXTRA_HEIGHT.title };
   return {
     isSideways: false,
     width,
@@ -170,30 +181,33 @@ function uprightFrame(plan: ColumnPlan, { width, height: given, clients, inset =
     form,
     boxes,
     title,
-    openLeader: plan.isLeaderOpen ? { ...title, y: 1, w: Math.min(title.w, 660), h: ADDED.leader - 4 } : null,
+    openLeader: plan.isLeaderOpen ? { ...title, y: 1, w: Math.min(title.w, 660), h: EXTRA_HEIGHT.leader - 4 } : null,
     registry: plan.hasRegistry
-      ? { x: left, y: height - inset - ADDED.registry, w: right - left, h: ADDED.registry - 4 }
+      ? { x: left, y: height - inset - EXTRA_HEIGHT.registry, w: right - left, h: EXTRA_HEIGHT.registry - 4 }
       : null,
     names: networks
       .map(({ id, label }, index) => {
-        const text = clipped([label], left - 20, ruler, 'end');
-        const y = last - (networks.length - 1 - index) * Math.max(pitch, SMALL_TYPE + 1) - 7;
+        const text = fitOrTruncate([label], left - 20, ruler, 'end');
+        const y = lastLane - (networks.length - 1 - index) * Math.max(pitch, SMALL_FONT_SIZE + 1) - 7;
         return { id, text, x: left - 15 - ruler(text), y, w: ruler(text), h: 14 };
       })
       .filter(({ y, text }) => y >= top && text.length > 0),
-    arcTop: plan.isLeaderOpen ? ADDED.leader + 4 : top >= 64 ? ADDED.title + 1 : 4,
-    tasksEnd: Math.min(last + pitch, ...lanes.values()) - (inside < 90 ? 5 : 10),
+    arcTop: plan.isLeaderOpen ? EXTRA_HEIGHT.leader + 4 : top >= 64 ? EXTRA_HEIGHT.title + 1 : 4,
+    tasksEnd: Math.min(lastLane + pitch, ...lanes.values()) - (bodyHeight < 90 ? 5 : 10),
     lanes,
     clientLine,
     footnote:
       footnote > 0
-        ? { x: left, y: clientLine + 3 + (plan.zones.length > 0 ? ADDED.zone : 0), w: right - left, h: footnote }
+        ? { x: left, y: clientLine + 3 + (plan.zones.length > 0 ? EXTRA_HEIGHT.zone : 0), w: right - left, h: footnote }
         : null,
-    clientWay: [entry, { x: EDGE, y: entry.y }, { x: EDGE, y: clientLine }],
+    clientPath: [entry, { x: EDGE, y: entry.y }, { x: EDGE, y: clientLine }],
   };
 }
 
-function sidewaysFrame(plan: ColumnPlan, { width, height: given, clients, inset = 0, measure }: Space): Frame {
+function sidewaysFrame(
+  plan: ColumnPlan,
+  { width, height: availableHeight, clients, inset = 0, measure }: Space,
+): ColumnFrame {
   const { nodes, networks } = plan;
   const count = Math.max(1, nodes.length);
   const names = namesAbove(plan, width, measure);
@@ -201,54 +215,58 @@ function sidewaysFrame(plan: ColumnPlan, { width, height: given, clients, inset 
     x: EDGE,
     y: 0,
     w: Math.min(width, ...names.flatMap(({ x, y }) => (y < 14 ? x : []))) - 2 * EDGE,
-    h: ADDED.title,
+    h: EXTRA_HEIGHT.title,
   };
   const below = Math.max(title.h, ...names.map(({ y, h }) => y + h + 2));
-  const top = below + (plan.isLeaderOpen ? ADDED.leader : 0) + 2;
-  const foot = inset + (plan.hasRegistry ? ADDED.registry : 0) + (clients === 'left' ? 18 : 6);
-  const gap = (given - top - foot) / count >= ROW.rowFrom + 8 ? 8 : 3;
+  const top = below + (plan.isLeaderOpen ? EXTRA_HEIGHT.leader : 0) + 2;
+  const bottomMargin = inset + (plan.hasRegistry ? EXTRA_HEIGHT.registry : 0) + (clients === 'left' ? 18 : 6);
+  const gap = (availableHeight - top - bottomMargin) / count >= ROW.rowFrom + 8 ? 8 : 3;
   const gaps = bordersOf(plan).map(({ isWall, opensZone, isZoneEdge }, index) => {
-    const zone = opensZone ? ADDED.zone + 2 : isZoneEdge ? 4 : 0;
+    const zone = opensZone ? EXTRA_HEIGHT.zone + 2 : isZoneEdge ? 4 : 0;
     return (index === 0 ? 0 : gap) + zone + (isWall ? 34 : 0);
   });
-  const asked = askedHeight(plan, true);
-  const least = asked > 0 ? ROW.rowFrom + asked : ROW.least;
-  const h = clamp(Math.floor((given - top - foot - sum(gaps)) / count), least, Math.max(least, ROW.most));
-  const height = Math.max(given, top + sum(gaps) + count * h + foot);
+  const reserved = reservedHeight(plan, true);
+  const least = reserved > 0 ? ROW.rowFrom + reserved : ROW.least;
+  const h = clamp(
+    Math.floor((availableHeight - top - bottomMargin - sum(gaps)) / count),
+    least,
+    Math.max(least, ROW.most),
+  );
+  const height = Math.max(availableHeight, top + sum(gaps) + count * h + bottomMargin);
   const [left, right] = [Math.round(clamp(width / 9, 36, 80)), width - PORT_STRIP];
   const pitch = clamp(24 / Math.max(1, networks.length - 1), 3, 8);
-  const last = right - 10;
-  const lanes = lanesOf(plan, last, pitch);
+  const lastLane = right - 10;
+  const lanes = lanesOf(plan, lastLane, pitch);
   const clientLine = right + PORT_STRIP / 2;
   const entry = clients === 'left' ? { x: 0, y: height - 12 } : { x: clientLine, y: height };
-  const across = { x: EDGE, w: width - 2 * EDGE - 4 };
+  const fullWidth = { x: EDGE, w: width - 2 * EDGE - 4 };
   return {
     isSideways: true,
     width,
     height,
     form: h >= ROW.rowFrom ? 'row' : 'slim',
-    boxes: startsOf(gaps, top, h).map((y) => ({ x: left, y, w: right - left, h })),
+    boxes: startOffsets(gaps, top, h).map((y) => ({ x: left, y, w: right - left, h })),
     title,
-    openLeader: plan.isLeaderOpen ? { ...across, y: below, h: ADDED.leader - 4 } : null,
-    registry: plan.hasRegistry ? { ...across, y: height - foot + 6, h: ADDED.registry - 4 } : null,
+    openLeader: plan.isLeaderOpen ? { ...fullWidth, y: below, h: EXTRA_HEIGHT.leader - 4 } : null,
+    registry: plan.hasRegistry ? { ...fullWidth, y: height - bottomMargin + 6, h: EXTRA_HEIGHT.registry - 4 } : null,
     names,
     arcTop: 3,
-    tasksEnd: Math.min(last + pitch, ...lanes.values()) - 7,
+    tasksEnd: Math.min(lastLane + pitch, ...lanes.values()) - 7,
     lanes,
     clientLine,
     footnote: null,
-    clientWay: [entry, { x: clientLine, y: entry.y }],
+    clientPath: [entry, { x: clientLine, y: entry.y }],
   };
 }
 
 /** Places the network labels of a sideways diagram in lane order: beside the title if they are short, else below it. */
-function namesAbove({ networks }: ColumnPlan, width: number, measure: Measure): Frame['names'] {
-  const ruler = rulerOf(measure, SMALL_TYPE, 700);
+function namesAbove({ networks }: ColumnPlan, width: number, measure: Measure): ColumnFrame['names'] {
+  const ruler = rulerOf(measure, SMALL_FONT_SIZE, 700);
   // Except on a phone, the Tools button has the corner.
   const [right, spacing] = [width - (width < 520 ? 12 : 46), 8];
   const texts = networks.map(({ id, label, isEncrypted }) => {
     const lock = isEncrypted ? ruler(t`encrypted`) + 20 : 0;
-    const text = clipped([label], right - EDGE - lock, ruler, 'end');
+    const text = fitOrTruncate([label], right - EDGE - lock, ruler, 'end');
     return { id, text, w: ruler(text) + lock, h: 14 };
   });
   const lines: (typeof texts)[] = [];
@@ -256,7 +274,7 @@ function namesAbove({ networks }: ColumnPlan, width: number, measure: Measure): 
   for (const text of texts)
     if (lines.length > 0 && widthOf([...lines.at(-1)!, text]) <= right - EDGE) lines.at(-1)!.push(text);
     else lines.push([text]);
-  const first = widthOf(texts) <= width * 0.48 ? 5 : ADDED.title;
+  const first = widthOf(texts) <= width * 0.48 ? 5 : EXTRA_HEIGHT.title;
   return lines.flatMap((line, row) =>
     line.map((text, index) => ({ ...text, x: right - widthOf(line.slice(index)), y: first + row * 15 })),
   );

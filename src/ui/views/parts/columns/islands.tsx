@@ -5,11 +5,11 @@ import { Button } from '../../../components/button.tsx';
 import type { Box } from '../../../state/geometry.ts';
 import { boxStyle, pathOf } from '../../canvas/geometry.ts';
 import { jagged } from '../../canvas/jagged.ts';
-import { noteWalls, restoreLinks } from '../../canvas/tools/cut-strip.tsx';
-import { type Columns, shoresOf, wallsOf } from './areas.ts';
+import { restoreLinks, setDrawsPartition } from '../../canvas/tools/cut-strip.tsx';
+import { type ColumnLayout, partitionSidesOf, wallsOf } from './areas.ts';
 
 interface Props {
-  layout: Columns;
+  layout: ColumnLayout;
   /** The titles that fit. `of` is the index of their side. */
   titles: readonly (Box & { of: string; text: string })[];
   restore: (Box & { text: string }) | undefined;
@@ -20,7 +20,7 @@ export function Islands({ layout, titles, restore }: Props): JSX.Element | null 
   if (islands.length === 0) return null;
   return (
     <section aria-label={t`Network faults`} className="pointer-events-none absolute inset-0">
-      {shoresOf(layout).map(({ island, box }) => (
+      {partitionSidesOf(layout).map(({ island, box }) => (
         <div
           key={island}
           data-island={islands[island]!.hosts.join(' ')}
@@ -58,12 +58,12 @@ export function Islands({ layout, titles, restore }: Props): JSX.Element | null 
   );
 }
 
-export function Walls({ layout }: { layout: Columns }): JSX.Element {
+export function Walls({ layout }: { layout: ColumnLayout }): JSX.Element {
   const walls = wallsOf(layout);
   const hasWalls = walls.length > 0;
   useLayoutEffect(() => {
-    noteWalls(hasWalls);
-    return () => noteWalls(false);
+    setDrawsPartition(hasWalls);
+    return () => setDrawsPartition(false);
   }, [hasWalls]);
   return (
     <path

@@ -18,7 +18,7 @@ export function networksOf({ networks = [], network, machines }: Snapshot): Netw
     known.set(id, { name, ingress, isOverlay: driver === 'overlay' });
   for (const { network: id, name, ingress } of network?.overlays ?? [])
     known.set(id, { name, ingress, isOverlay: true });
-  const all = [...known].map(([id, facts]) => ({ id, ...facts }));
+  const all = [...known].map(([id, info]) => ({ id, ...info }));
   const stacks = new Map(networks.map(({ id, stack }) => [id, stack]));
   const drawn = all.filter(({ ingress, isOverlay }) => ingress || isOverlay);
   // Without a manager, only the containers' names tell a network's stack. A longer label would move the nodes.
@@ -33,7 +33,7 @@ export function networksOf({ networks = [], network, machines }: Snapshot): Netw
   const isEncrypted = (id: string): boolean =>
     networks.some((one) => one.id === id && one.encrypted) ||
     (network?.overlays ?? []).some((one) => one.network === id && one.encrypted);
-  const named = (id: string, name: string): Omit<NetworkModel, 'position'> => ({
+  const describe = (id: string, name: string): Omit<NetworkModel, 'position'> => ({
     id,
     name,
     label: labels.get(id) ?? name,
@@ -42,9 +42,9 @@ export function networksOf({ networks = [], network, machines }: Snapshot): Netw
   return [
     ...all
       .filter(({ ingress }) => !ingress)
-      .flatMap(({ id, name, isOverlay }, position) => (isOverlay ? [{ ...named(id, name), position }] : [])),
+      .flatMap(({ id, name, isOverlay }, position) => (isOverlay ? [{ ...describe(id, name), position }] : [])),
     ...all
       .filter(({ ingress }) => ingress)
-      .map(({ id, name }) => ({ ...named(id, name), position: 'ingress' as const })),
+      .map(({ id, name }) => ({ ...describe(id, name), position: 'ingress' as const })),
   ];
 }

@@ -7,14 +7,14 @@ import { hasSlot } from '../../../../protocol/task-slot.ts';
 import { machineNamed, nodeWithId, serviceWithId, taskWithId } from '../../../state/rows.ts';
 import { loadOf } from '../../../state/task-loads.ts';
 import { taskCondition } from '../../canvas/task-condition.ts';
-import { GHOST_MICROS, hasEnded, isVisible, isWantedDown } from '../../canvas/task-states.ts';
-import { containerTile, type Detail, type ServiceLook, type Tile, taskTile } from '../tile.ts';
+import { ENDED_TASK_SHOWN_FOR, hasEnded, isVisible, isWantedDown } from '../../canvas/task-states.ts';
+import { containerTile, type Detail, type ServiceStyle, type Tile, taskTile } from '../tile.ts';
 
 /** A replacement task is labelled "new" for this long. */
-const NEW_FOR: Micros = 20_000_000;
+const NEW_LABEL_DURATION: Micros = 20_000_000;
 
 /** The hosts and tasks that pass the user's filter. */
-export type Shown = Pick<Snapshot, 'machines' | 'tasks'>;
+export type ShownRows = Pick<Snapshot, 'machines' | 'tasks'>;
 
 interface Options {
   /** A task that has been replaced stays for as long as its container does. */
@@ -27,8 +27,8 @@ interface Options {
 /** Returns the tiles by host name. Tasks that wait for a node are under null. */
 export function tilesByMachine(
   snapshot: Snapshot,
-  shown: Shown,
-  looks: ReadonlyMap<string, ServiceLook>,
+  shown: ShownRows,
+  serviceStyles: ReadonlyMap<string, ServiceStyle>,
   { keepsReplaced = false, detailsOf, hostOf }: Options,
 ): Map<string | null, Tile[]> {
   const endpoints = new Map(snapshot.network?.endpoints.map((endpoint) => [endpoint.container, endpoint]));
@@ -47,9 +47,9 @@ export function tilesByMachine(
   const isKept = ({ successor, containerId }: TaskView): boolean =>
     keepsReplaced && successor !== null && containerId !== null;
   const current = currentTasks(shown.tasks, snapshot.now, isKept);
-  const untold = untoldLosses(current, snapshot);
-  const tasks = current.filter((task) => isKept(task) || !(isScaledAway(task, snapshot) || untold.has(task)));
-  const updating = new Set(
+  const hidden = hiddenLostTasks(current, snapshot);
+  const tasks = current.filter((task) => isKept(task) || !(isScaledAway(task, snapshot) || hidden.has(task)));
+  const updatingServices = new Set(
     tasks
       .filter(
         (task) =>
@@ -58,9 +58,9 @@ export function tilesByMachine(
       .filter((task) => task.image !== (serviceWithId(snapshot, task.serviceId) ?? task).image)
       .map(({ serviceId }) => serviceId),
   );
-  const updated = justUpdated(snapshot);
+  const updatedService = justUpdatedService(snapshot);
   const isNew = ({ state, since }: TaskView): boolean =>
-    keepsReplaced || state !== 'running' || snapshot.now < since + NEW_FOR;
+    keepsReplaced || state !== 'running' || snapshot.now < since + NEW_LABEL_DURATION;
   const successors = new Set(tasks.map(({ successor }) => successor));
   for (const task of tasks) {
     const machine = machineNamed(snapshot, task.machine);
@@ -69,10 +69,10 @@ export function tilesByMachine(
     const tile = taskTile(task, {
       condition: taskCondition(task, snapshot),
       service: serviceWithId(snapshot, task.serviceId),
-      serviceLabel: looks.get(task.serviceName)?.label ?? task.serviceName,
+      serviceLabel: serviceStyles.get(task.serviceName)?.label ?? task.serviceName,
       machine,
       nodeIsDown: nodeWithId(snapshot, task.nodeId)?.state === 'down',
-      showsImage: updating.has(task.serviceId) || task.serviceName === updated,
+      showsImage: updatingServices.has(task.serviceId) || task.serviceName === updatedService,
       ingress: snapshot.networks?.find(({ ingress }) => ingress)?.id,
       networksOf,
     });
@@ -81,21 +81,25 @@ export function tilesByMachine(
     if (hostOf) add(hostOf(task), tile, task);
     else if (!machine || !isUndelivered(task, machine)) add(task.machine, tile, task);
     // The task is shown as pending until its assignment message leaves the leader.
-    else if (!isWantedDown(task) && !isTravelling(task, snapshot))
+    else if (!isWantedDown(task) && !isAssignmentInFlight(task, snapshot))
       add(null, { ...tile, label: `${tile.label} → ${machine.name}` });
   }
 
   if (shown.tasks !== snapshot.tasks) return tiles;
   for (const machine of shown.machines) {
     for (const container of machine.containers) {
-      if (!isUnaccounted(container, snapshot)) continue;
+      if (!needsOwnTile(container, snapshot)) continue;
       // A container that has outlived its task no longer belongs to the service.
       const isStray = Boolean(taskWithId(snapshot, container.taskId)?.machine);
-      const tile = containerTile(container, machine, networksOf, (name) => (isStray ? undefined : looks.get(name)));
+      const tile = containerTile(container, machine, networksOf, (name) =>
+        isStray ? undefined : serviceStyles.get(name),
+      );
       const note = t`Its task has ended. It was started again, and the swarm does not manage it.`;
       add(
         machine.name,
-        isStray ? { ...tile, states: [t`Unmanaged`], isPlain: false, facts: [...tile.facts, note] } : tile,
+        isStray
+          ? { ...tile, states: [t`Unmanaged`], isPlain: false, tooltipLines: [...tile.tooltipLines, note] }
+          : tile,
       );
     }
   }
@@ -108,13 +112,13 @@ function isUndelivered(task: TaskView, machine: MachineView): boolean {
   return !machine.desiredStates?.[task.id] && !machine.containers.some(({ taskId }) => taskId === task.id);
 }
 
-const slotOf = (task: TaskView): string => `${task.serviceId}.${hasSlot(task) ? task.slot : task.nodeId}`;
+const slotKey = (task: TaskView): string => `${task.serviceId}.${hasSlot(task) ? task.slot : task.nodeId}`;
 
-const isTravelling = ({ id }: TaskView, { messages }: Snapshot): boolean =>
+const isAssignmentInFlight = ({ id }: TaskView, { messages }: Snapshot): boolean =>
   messages.some(({ newTasks, dropped }) => !dropped && newTasks?.includes(id));
 
 /** Returns the service whose image update the caption still describes. Its tiles keep showing their versions. */
-function justUpdated({ story, lastAction }: Snapshot): string | null {
+function justUpdatedService({ story, lastAction }: Snapshot): string | null {
   const phase = story?.phase;
   if (phase?.is === 'monitoring') return lastAction?.rollouts.every(({ image }) => !image) ? null : phase.service;
   const update = phase?.is === 'recap' ? phase.outcome : phase;
@@ -122,7 +126,7 @@ function justUpdated({ story, lastAction }: Snapshot): string | null {
 }
 
 /** Returns true if a container is standalone, its node was removed, or it was restarted after its task ended. */
-function isUnaccounted({ taskId, state, isRerun }: ContainerView, snapshot: Snapshot): boolean {
+function needsOwnTile({ taskId, state, isRerun }: ContainerView, snapshot: Snapshot): boolean {
   if (taskId === null || state !== 'running') return taskId === null;
   const task = taskWithId(snapshot, taskId);
   return isRerun || !task?.machine || task.state === 'complete' || task.state === 'failed';
@@ -133,27 +137,27 @@ function currentTasks(tasks: readonly TaskView[], now: Micros, isKept: (task: Ta
   const visible = tasks
     .filter((task) => isVisible(task, now) || isKept(task))
     .sort((a, b) => a.createdAt - b.createdAt || a.slot - b.slot);
-  const lastEnded = new Map(visible.filter(({ state }) => hasEnded(state)).map((task) => [slotOf(task), task]));
-  return visible.filter((task) => !hasEnded(task.state) || lastEnded.get(slotOf(task)) === task);
+  const lastEnded = new Map(visible.filter(({ state }) => hasEnded(state)).map((task) => [slotKey(task), task]));
+  return visible.filter((task) => !hasEnded(task.state) || lastEnded.get(slotKey(task)) === task);
 }
 
 /**
  * Returns the tasks to hide on nodes that are off, where they would look like extra replicas: earlier tasks of the same
  * slot, and those given up before they arrived.
  */
-function untoldLosses(tasks: readonly TaskView[], snapshot: Snapshot): Set<TaskView> {
+function hiddenLostTasks(tasks: readonly TaskView[], snapshot: Snapshot): Set<TaskView> {
   const lost = tasks.filter(({ machine }) => machineNamed(snapshot, machine)?.power === false);
-  const placeOf = (task: TaskView): string => `${task.machine} ${slotOf(task)}`;
+  const hostSlotKey = (task: TaskView): string => `${task.machine} ${slotKey(task)}`;
   const isGivenUp = (task: TaskView): boolean =>
     isWantedDown(task) || nodeWithId(snapshot, task.nodeId)?.state === 'down';
   const arrived = lost.filter((task) => task.state !== 'assigned' || task.containerId !== null || !isGivenUp(task));
-  const told = new Set(new Map(arrived.map((task) => [placeOf(task), task])).values());
-  return new Set(lost.filter((task) => !told.has(task)));
+  const newestPerSlot = new Set(new Map(arrived.map((task) => [hostSlotKey(task), task])).values());
+  return new Set(lost.filter((task) => !newestPerSlot.has(task)));
 }
 
 /** Returns true for an old, ended task of a service that lacks no replica. Scaling down leaves these in the history. */
 function isScaledAway(task: TaskView, snapshot: Snapshot): boolean {
-  if (!hasEnded(task.state) || !isWantedDown(task) || snapshot.now < task.since + GHOST_MICROS) return false;
+  if (!hasEnded(task.state) || !isWantedDown(task) || snapshot.now < task.since + ENDED_TASK_SHOWN_FOR) return false;
   const service = serviceWithId(snapshot, task.serviceId);
   return service?.mode === 'replicated' && !service.left;
 }

@@ -6,15 +6,15 @@ import type { JSX } from 'react';
 import type { Box } from '../../../state/geometry.ts';
 import type { Measure } from '../../canvas/geometry.ts';
 import { placeLabels } from '../../canvas/labels/place-labels.ts';
-import { LINE, SMALL_TYPE } from '../sizes.ts';
-import { type Columns, restorePlaces, shoresOf, zoneFramesOf } from './areas.ts';
+import { LINE_HEIGHT, SMALL_FONT_SIZE } from '../sizes.ts';
+import { type ColumnLayout, partitionSidesOf, restoreButtonCandidates, zoneFramesOf } from './areas.ts';
 import { Islands } from './islands.tsx';
 
 /** Horizontal alignments to try: centre, right, left. */
 const ALIGNMENTS = [0.5, 1, 0];
 
 interface Props {
-  layout: Columns;
+  layout: ColumnLayout;
   /** The boxes in the diagram's first line that the titles must avoid. */
   taken: readonly Box[];
   measure: Measure;
@@ -22,18 +22,23 @@ interface Props {
 
 export function Partition({ layout, taken, measure }: Props): JSX.Element {
   const { isSideways, model, footnote, width, height } = layout;
-  const titles = shoresOf(layout).map(({ island, box, title }) => {
+  const titles = partitionSidesOf(layout).map(({ island, box, title }) => {
     const y = model.zones.length > 0 && footnote ? footnote.y + 3 : box.y + box.h + 1;
     const line = isSideways || layout.laneTop ? { ...title, y: title.y + 3 } : { ...box, y };
-    const places = model.islands[island]!.titles.map((text) => ({ text, w: measure(text, SMALL_TYPE, 600) }))
+    const places = model.islands[island]!.titles.map((text) => ({ text, w: measure(text, SMALL_FONT_SIZE, 600) }))
       .filter(({ w }) => w <= line.w)
-      .flatMap((words) =>
-        ALIGNMENTS.map((share) => ({ ...words, x: line.x + share * (line.w - words.w), y: line.y, h: LINE })),
+      .flatMap((sized) =>
+        ALIGNMENTS.map((alignment) => ({
+          ...sized,
+          x: line.x + alignment * (line.w - sized.w),
+          y: line.y,
+          h: LINE_HEIGHT,
+        })),
       );
     return { of: String(island), priority: 1, places };
   });
   const [restore, ...placed] = placeLabels(
-    [{ priority: 2, places: restorePlaces(layout, measure) }, ...titles],
+    [{ priority: 2, places: restoreButtonCandidates(layout, measure) }, ...titles],
     [...taken, ...zoneFramesOf(layout).map(({ bar }) => bar)],
     { x: 0, y: 0, w: width, h: height },
   );

@@ -2,10 +2,10 @@
 import { DRAWINGS, type Drawing, type RequestedDrawings } from '../../../../course/format/page-parts.ts';
 import type { MachineView, Snapshot } from '../../../../protocol/snapshot.ts';
 import { nodeOfMachine } from '../../../state/rows.ts';
-import { type Island, islandsOf } from '../../canvas/islands.ts';
 import { linkNotes } from '../../canvas/link-notes.ts';
-import { type Belief, beliefOf, statusLine } from '../../canvas/node-line.ts';
+import { type LeaderBelief, leaderBeliefOf, statusLine } from '../../canvas/node-line.ts';
 import { nodeStatus } from '../../canvas/node-status.ts';
+import { type PartitionSide, partitionSidesOf } from '../../canvas/partition-sides.ts';
 import { withoutSharedPrefix } from '../../canvas/short-names.ts';
 import { cutsOf } from '../../canvas/tools/cuts.ts';
 import { type Zone, zonesOf } from '../../canvas/zones.ts';
@@ -13,11 +13,11 @@ import type { CardNode } from '../card-head.ts';
 import { type NetworkModel, networksOf } from './networks.ts';
 
 /** A larger cluster does not fit into columns. A view then shows a map or an excerpt. */
-export const MOST_NODES = 12;
+export const MAX_COLUMN_NODES = 12;
 
 export interface ColumnNode extends CardNode {
   /** What the leader believes about the node, if that differs from the truth. */
-  belief: Belief | null;
+  belief: LeaderBelief | null;
   /** The index of its side of a partition; -1 if there is none. */
   island: number;
 }
@@ -29,7 +29,7 @@ export interface ColumnPlan {
   /** Top to bottom; ingress is last, next to the ports. */
   networks: NetworkModel[];
   zones: Zone[];
-  islands: Island[];
+  islands: PartitionSide[];
   /** Space is reserved above the cards for the panel of the leader's components. */
   isLeaderOpen: boolean;
   hasRegistry: boolean;
@@ -42,16 +42,20 @@ export function cardNode(machine: MachineView, snapshot: Snapshot): Omit<ColumnN
   const { name, power, role } = machine;
   const node = nodeOfMachine(snapshot, name);
   const status = nodeStatus(machine, node, snapshot);
-  status.notes.push(...linkNotes(name, cutsOf(snapshot).odd, snapshot.links));
-  const belief = beliefOf(machine, node, snapshot);
+  status.notes.push(...linkNotes(name, cutsOf(snapshot).faultyLinks, snapshot.links));
+  const belief = leaderBeliefOf(machine, node, snapshot);
   const isManager = snapshot.quorum?.members.some((member) => member.machine === name) ?? role === 'manager';
   return { ...status, line: statusLine(status, belief !== null), belief, name, isManager, power };
 }
 
-export function columnPlan(snapshot: Snapshot, machines: readonly MachineView[], asked: RequestedDrawings): ColumnPlan {
-  const zones = asked.zone === undefined ? [] : zonesOf(snapshot, asked.zone);
+export function columnPlan(
+  snapshot: Snapshot,
+  machines: readonly MachineView[],
+  requested: RequestedDrawings,
+): ColumnPlan {
+  const zones = requested.zone === undefined ? [] : zonesOf(snapshot, requested.zone);
   const shortNames = withoutSharedPrefix(machines.map(({ name }) => name));
-  const islands = islandsOf(snapshot);
+  const islands = partitionSidesOf(snapshot);
   const nodes = machines.map(
     (machine, index): ColumnNode => ({
       ...cardNode(machine, snapshot),
@@ -59,19 +63,19 @@ export function columnPlan(snapshot: Snapshot, machines: readonly MachineView[],
       island: islands.findIndex(({ hosts }) => hosts.includes(machine.name)),
     }),
   );
-  const zoneOf = ({ name, isManager }: ColumnNode): number => {
+  const zoneOrder = ({ name, isManager }: ColumnNode): number => {
     const at = zones.findIndex(({ hosts }) => hosts.includes(name));
     return at < 0 && !isManager ? zones.length : at;
   };
   return {
     nodes: nodes.sort(
-      (a, b) => a.island - b.island || zoneOf(a) - zoneOf(b) || Number(b.isManager) - Number(a.isManager),
+      (a, b) => a.island - b.island || zoneOrder(a) - zoneOrder(b) || Number(b.isManager) - Number(a.isManager),
     ),
     networks: networksOf(snapshot),
     zones,
     islands,
-    isLeaderOpen: asked.leader !== undefined || asked.loop !== undefined,
-    hasRegistry: asked.registry !== undefined,
-    drawings: DRAWINGS.filter((name) => asked[name] !== undefined),
+    isLeaderOpen: requested.leader !== undefined || requested.loop !== undefined,
+    hasRegistry: requested.registry !== undefined,
+    drawings: DRAWINGS.filter((name) => requested[name] !== undefined),
   };
 }

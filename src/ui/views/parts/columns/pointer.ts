@@ -14,7 +14,7 @@ function targetOf({ target, currentTarget }: MouseEvent): Element | null {
 
 const refAt = (event: MouseEvent): ObjectRef | null => targetOf(event) && objectUnder(event.nativeEvent);
 
-const isAction = (event: MouseEvent): boolean => targetOf(event)?.closest('[data-action]') !== null;
+const isOnControl = (event: MouseEvent): boolean => targetOf(event)?.closest('[data-action]') !== null;
 
 function nodeAt(event: MouseEvent): string | undefined {
   const ref = refAt(event);
@@ -29,14 +29,14 @@ export const diagramHandlers: DOMAttributes<HTMLElement> = {
   // A double click on a card opens its terminal, whatever the second click falls on.
   onClickCapture(event) {
     if (event.detail < 2) {
-      clickedNode = isAction(event) ? undefined : nodeAt(event);
+      clickedNode = isOnControl(event) ? undefined : nodeAt(event);
     } else if (clickedNode !== undefined) {
       event.stopPropagation();
       showTerminal(clickedNode);
     }
   },
   onClick(event) {
-    if (isAction(event)) return;
+    if (isOnControl(event)) return;
     const ref = refAt(event);
     const { select, togglePick } = useCluster.getState();
     if (!event.shiftKey) select(ref);

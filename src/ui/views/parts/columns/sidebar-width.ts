@@ -6,7 +6,7 @@ export interface SidebarWidth {
   margin: number;
 }
 
-export function sidebarWidth(pictureWidth: number): SidebarWidth {
-  if (pictureWidth >= 1700) return { width: 264, margin: 20 };
-  return pictureWidth >= 1200 ? { width: 228, margin: 20 } : { width: 208, margin: 8 };
+export function sidebarWidth(viewWidth: number): SidebarWidth {
+  if (viewWidth >= 1700) return { width: 264, margin: 20 };
+  return viewWidth >= 1200 ? { width: 228, margin: 20 } : { width: 208, margin: 8 };
 }

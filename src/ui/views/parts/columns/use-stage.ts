@@ -18,13 +18,13 @@ export interface StageSplit extends Size {
   sidebar: number;
   fileWidth: number;
   /** The height that the picture has on the screen. */
-  free: number;
+  visibleHeight: number;
   /** The picture is laid out at this size, and then magnified by `zoom`. */
   picture: Size;
   zoom: number;
   /** The height of the Clients bar under a stacked picture. The next field adds all else that stays visible there. */
   barHeight: number;
-  kept: number;
+  stickyHeight: number;
   hasServiceBar: boolean;
   keepsService: boolean;
 }
@@ -32,11 +32,11 @@ export interface StageSplit extends Size {
 /** Below this width the sidebar moves under the picture. */
 const STACKED_BELOW = 720;
 /** A small cluster keeps its sidebar down to these widths: outside lessons, and in a lesson with a low window. */
-const SMALL = { nodes: 5, stackedBelow: 700, lowStackedBelow: 590 } as const;
+const SMALL_CLUSTER = { nodes: 5, stackedBelow: 700, lowStackedBelow: 590 } as const;
 /** Below this height, the Clients bar gives its space to the picture. */
 const LOW_BELOW = 300;
 /** A picture that is larger in both directions is magnified, in steps of a quarter. */
-const USUAL = { width: 1200, height: 420 } as const;
+const UNZOOMED_SIZE = { width: 1200, height: 420 } as const;
 /** Kept free under a stacked picture, so that the Clients box is in sight if possible. */
 export const CLIENTS_HEIGHT = 50;
 /** A lesson also keeps the first service in sight under a stacked picture. */
@@ -54,13 +54,13 @@ export function useStage(nodeCount: number): [RefObject<HTMLDivElement | null>, 
   const hidesScale = useHiddenParts(({ hidden }) => hidden.includes('scale'));
   const showsFile = useDrawings(({ file }) => file !== undefined);
   const isLow = height < LOW_BELOW;
-  const isStaged = useGuide((state) => state.stage !== null);
-  const isSmall = nodeCount <= SMALL.nodes;
-  const usualBelow = isSmall && !isPhone && !hasLesson && !isStaged ? SMALL.stackedBelow : STACKED_BELOW;
+  const isTalk = useGuide((state) => state.stage !== null);
+  const isSmall = nodeCount <= SMALL_CLUSTER.nodes;
+  const usualBreakpoint = isSmall && !isPhone && !hasLesson && !isTalk ? SMALL_CLUSTER.stackedBelow : STACKED_BELOW;
   const isStacked =
-    width < (isLow && isSmall && hasLesson && !isPhone && !showsFile ? SMALL.lowStackedBelow : usualBelow);
+    width < (isLow && isSmall && hasLesson && !isPhone && !showsFile ? SMALL_CLUSTER.lowStackedBelow : usualBreakpoint);
   // Nobody scrolls during a talk, so the services join the bar.
-  const hasServiceBar = isStaged && isStacked && !isPhone;
+  const hasServiceBar = isTalk && isStacked && !isPhone;
   // In a low picture the bar would hide a quarter of it. A lesson's text points at the bar.
   const barHeight = isStacked && (hasLesson || hasServiceBar || !isLow) ? CLIENTS_HEIGHT : 0;
   const serviceHeight = hasLesson ? SERVICE_HEIGHT[isPhone ? 'phone' : 'desktop'] : 0;
@@ -70,10 +70,26 @@ export function useStage(nodeCount: number): [RefObject<HTMLDivElement | null>, 
   const kept = barHeight + (keepsService ? serviceHeight : 0);
   const fileWidth = showsFile ? FILE_WIDTH : 0;
   const sidebar = isStacked ? 0 : fileWidth + sidebarWidth(width).width;
-  const zoom = Math.max(1, Math.floor(4 * Math.min((width - sidebar) / USUAL.width, free / USUAL.height)) / 4);
+  const zoom = Math.max(
+    1,
+    Math.floor(4 * Math.min((width - sidebar) / UNZOOMED_SIZE.width, free / UNZOOMED_SIZE.height)) / 4,
+  );
   const picture = { width: Math.floor((width - sidebar) / zoom), height: Math.floor(free / zoom) };
   return [
     root,
-    { width, height, isStacked, sidebar, fileWidth, free, picture, zoom, barHeight, kept, hasServiceBar, keepsService },
+    {
+      width,
+      height,
+      isStacked,
+      sidebar,
+      fileWidth,
+      visibleHeight: free,
+      picture,
+      zoom,
+      barHeight,
+      stickyHeight: kept,
+      hasServiceBar,
+      keepsService,
+    },
   ];
 }

@@ -6,8 +6,8 @@ import { useHiddenParts } from '../../../state/hidden-parts.ts';
 import { PowerButton } from '../../canvas/controls/power-button.tsx';
 import { boxStyle, type Measure } from '../../canvas/geometry.ts';
 import { toggleZonePower } from '../../canvas/zones.ts';
-import { SMALL_TYPE, TARGET } from '../sizes.ts';
-import { type Columns, zoneFramesOf } from './areas.ts';
+import { MIN_TARGET_SIZE, SMALL_FONT_SIZE } from '../sizes.ts';
+import { type ColumnLayout, zoneFramesOf } from './areas.ts';
 import './columns.css';
 
 interface Props {
@@ -15,9 +15,9 @@ interface Props {
   canKill: boolean;
 }
 
-export function ZoneFrames({ layout, ...props }: Props & { layout: Columns }): JSX.Element[] {
+export function ZoneFrames({ layout, ...props }: Props & { layout: ColumnLayout }): JSX.Element[] {
   return zoneFramesOf(layout).map((frame, index, all) => (
-    <Frame
+    <ZoneFrame
       key={`${frame.box.x} ${frame.box.y}`}
       {...props}
       {...frame}
@@ -26,21 +26,21 @@ export function ZoneFrames({ layout, ...props }: Props & { layout: Columns }): J
   ));
 }
 
-type FrameProps = Props & ReturnType<typeof zoneFramesOf>[number] & { isContinued: boolean };
+type ZoneFrameProps = Props & ReturnType<typeof zoneFramesOf>[number] & { isContinued: boolean };
 
-function Frame({ zone, box, bar, isContinued, measure, canKill }: FrameProps): JSX.Element {
+function ZoneFrame({ zone, box, bar, isContinued, measure, canKill }: ZoneFrameProps): JSX.Element {
   const hidesKill = useHiddenParts(({ hidden }) => hidden.includes('faults'));
   const { name, value, totals } = zone;
   const isOn = zone.powered.length > 0;
-  const word = isOn ? t`Kill all` : t`Start all`;
+  const buttonText = isOn ? t`Kill all` : t`Start all`;
   const action = isOn ? t`Kill all nodes with ${name}` : t`Start all nodes with ${name}`;
   const description = `${name}: ${totals[0]}`;
-  const buttonWidth = canKill && !(isOn && hidesKill) ? TARGET : 0;
+  const buttonWidth = canKill && !(isOn && hidesKill) ? MIN_TARGET_SIZE : 0;
   const wordings = isContinued
     ? [[name, t`continued`]]
-    : [...totals.map((total) => [name, total, word]), [name, totals.at(-1)], [value, totals.at(-1)]];
+    : [...totals.map((total) => [name, total, buttonText]), [name, totals.at(-1)], [value, totals.at(-1)]];
   const [title, total, button] = wordings.find(
-    (parts) => measure(parts.join(''), SMALL_TYPE, 700) + buttonWidth + 9 * parts.length + 6 <= bar.w,
+    (parts) => measure(parts.join(''), SMALL_FONT_SIZE, 700) + buttonWidth + 9 * parts.length + 6 <= bar.w,
   ) ?? [value];
   return (
     // biome-ignore lint/a11y/useSemanticElements: a frame is not a form, so it is no fieldset.

@@ -9,7 +9,7 @@ import type { Box, Point } from '../../../state/geometry.ts';
 import { boxStyle, type Polyline } from '../../canvas/geometry.ts';
 import RequestLayer from '../../canvas/request/request-layer.tsx';
 import { placesOf } from './parties.ts';
-import { boxOf, doorOf, restShare, stepLine } from './step-lines.ts';
+import { hostIconBox, packetRestFraction, placeBoxOf, stepLine } from './step-lines.ts';
 import type { WiredLayout } from './wired-layout.ts';
 import './followed-request.css';
 
@@ -31,14 +31,16 @@ export default function FollowedRequest({ layout, obstacles, inset = 0, atRest }
   const lineOf = (one: RequestStep): Polyline => stepLine(layout, story, one);
   const internet = story.steps.flatMap(({ way }) => way).find(({ is }) => is === 'internet');
   const network = model.networks.find(({ name }) => name === step.network)?.id;
-  const onward = step.kind === 'balance' && step.receiver;
+  const chosenBackend = step.kind === 'balance' && step.receiver;
   return (
     <>
-      {internet && <span className="overview-internet" style={boxStyle(boxOf(layout, internet)!)}>{t`Internet`}</span>}
+      {internet && (
+        <span className="overview-internet" style={boxStyle(placeBoxOf(layout, internet)!)}>{t`Internet`}</span>
+      )}
       {[step.sender, step.receiver].map((place, index) => {
         if (place?.is !== 'node' && place?.is !== 'client') return null;
         const Icon = place.is === 'node' && (deepEqual(place, exchange.caller) ? SquareTerminal : Server);
-        const box = Icon ? doorOf(layout, place) : boxOf(layout, place);
+        const box = Icon ? hostIconBox(layout, place) : placeBoxOf(layout, place);
         return (
           box && (
             <div key={index ? 'receiver' : 'sender'} data-request-end={place.is} style={boxStyle(box)}>
@@ -51,20 +53,20 @@ export default function FollowedRequest({ layout, obstacles, inset = 0, atRest }
         followed={followed}
         lineOf={lineOf}
         size={{ width, height: height - inset }}
-        ends={[...endsOf(layout, step), ...names.filter(({ id }) => id === network)]}
+        ends={[...endpointBoxes(layout, step), ...names.filter(({ id }) => id === network)]}
         obstacles={obstacles}
-        numberAt={(one) => numberAt(layout, one)}
-        restAt={(one) => restShare(layout, story, one)}
-        onward={onward ? lineOf({ ...step, way: [step.way.at(-1)!, onward] }) : undefined}
+        numberAt={(one) => stepNumberPosition(layout, one)}
+        restAt={(one) => packetRestFraction(layout, story, one)}
+        onward={chosenBackend ? lineOf({ ...step, way: [step.way.at(-1)!, chosenBackend] }) : undefined}
       />
     </>
   );
 }
 
 /** Returns the boxes that a step passes, which labels must not cover. Of a node, only its name counts. */
-function endsOf(layout: WiredLayout, step: RequestStep): Box[] {
+function endpointBoxes(layout: WiredLayout, step: RequestStep): Box[] {
   return placesOf(step).flatMap((place) => {
-    const box = boxOf(layout, place);
+    const box = placeBoxOf(layout, place);
     const card = 'machine' in place && layout.cards.get(place.machine);
     const name = card
       ? [{ ...card.head.name, x: card.box.x + card.head.name.x, y: card.box.y + card.head.name.y }]
@@ -74,7 +76,7 @@ function endsOf(layout: WiredLayout, step: RequestStep): Box[] {
 }
 
 /** Returns the position of a load-balancing step's number, on the balancer's corner. Undefined for other steps. */
-function numberAt(layout: WiredLayout, { kind, way, network }: RequestStep): Point | undefined {
+function stepNumberPosition(layout: WiredLayout, { kind, way, network }: RequestStep): Point | undefined {
   const end = way.at(-1)!;
   const balancer = kind === 'balance' && end.is === 'balancer' ? layout.cards.get(end.machine)?.balancer : undefined;
   if (balancer?.network !== network) return undefined;

@@ -10,16 +10,16 @@ import { Tooltip } from '../../../components/tooltip.tsx';
 import { networkColour } from '../../../look/network-colour.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { type Polyline, pathOf } from '../../canvas/geometry.ts';
-import { turned } from '../columns/frame.ts';
+import { swapIfSideways } from '../columns/frame.ts';
 import type { NetworkModel } from '../columns/networks.ts';
 import { useFollowedNetworks, useHighlight } from '../highlight.ts';
 import { Term } from '../term.tsx';
-import { level, wireOf } from './ways.ts';
+import { pathToNetwork, projectOnto } from './paths.ts';
 import type { WiredCard, WiredLayout } from './wired-layout.ts';
 import './networks.css';
 
 /** An upright lane begins this far before the first card. */
-const LEAD = 10;
+const LANE_OVERHANG = 10;
 
 function networkHint({ name, position }: NetworkModel): string {
   return position === 'ingress'
@@ -28,14 +28,14 @@ function networkHint({ name, position }: NetworkModel): string {
 }
 
 /** Returns a lane's part through a card. It reaches halfway to a neighbour on the same side of a partition. */
-function stretchOf(layout: WiredLayout, cards: readonly WiredCard[], index: number, lane: number): Polyline {
-  const [before, own, after] = [-1, 0, 1].map((step) => {
+function laneSegment(layout: WiredLayout, cards: readonly WiredCard[], index: number, lane: number): Polyline {
+  const [before, current, after] = [-1, 0, 1].map((step) => {
     const card = cards[index + step];
-    return card?.node.island === cards[index]!.node.island ? turned(layout, card.box) : undefined;
+    return card?.node.island === cards[index]!.node.island ? swapIfSideways(layout, card.box) : undefined;
   });
-  const { x, w } = own!;
+  const { x, w } = current!;
   const ends = [before ? (before.x + before.w + x) / 2 : x - 4, after ? (x + w + after.x) / 2 : x + w + 4];
-  return ends.map((end) => turned(layout, { x: end, y: lane }));
+  return ends.map((end) => swapIfSideways(layout, { x: end, y: lane }));
 }
 
 export function NetworkLine({ layout, network }: { layout: WiredLayout; network: NetworkModel }): JSX.Element {
@@ -45,33 +45,35 @@ export function NetworkLine({ layout, network }: { layout: WiredLayout; network:
   const followed = useFollowedNetworks();
   const cards = [...layout.cards.values()];
   const lane = layout.lanes.get(id)!;
-  const isOn = ({ node }: WiredCard): boolean => node.networks.includes(id);
-  const [joined, broken] = [true, false].map((works) =>
-    cards.filter((card) => isOn(card) && card.node.isConnected === works),
+  const isAttached = ({ node }: WiredCard): boolean => node.networks.includes(id);
+  const [connected, broken] = [true, false].map((works) =>
+    cards.filter((card) => isAttached(card) && card.node.isConnected === works),
   ) as [WiredCard[], WiredCard[]];
-  const stretches = (some: readonly WiredCard[]): string =>
-    some.map((card) => pathOf(stretchOf(layout, cards, cards.indexOf(card), lane))).join('');
+  const segmentsPath = (some: readonly WiredCard[]): string =>
+    some.map((card) => pathOf(laneSegment(layout, cards, cards.indexOf(card), lane))).join('');
   const wiresOf = (card: WiredCard): Polyline[] =>
     card.rails.includes(id)
-      ? card.tiles.map((placed) => wireOf(layout, card, placed, id)).filter((wire) => wire !== null)
+      ? card.tiles.map((placed) => pathToNetwork(layout, card, placed, id)).filter((wire) => wire !== null)
       : [];
   const stubsOf = ({ ports }: WiredCard): Polyline[] =>
     position === 'ingress'
-      ? ports.flatMap((port) => (port.mode === 'ingress' ? [[port, level(layout, port, lane)]] : []))
+      ? ports.flatMap((port) => (port.mode === 'ingress' ? [[port, projectOnto(layout, port, lane)]] : []))
       : [];
-  const inside = (some: readonly WiredCard[]): string =>
+  const innerPath = (some: readonly WiredCard[]): string =>
     some
       .flatMap((card) => [...wiresOf(card), ...stubsOf(card)])
       .map(pathOf)
       .join('');
-  const sockets = joined.flatMap((card) => {
+  const sockets = connected.flatMap((card) => {
     const side = Math.min(6, card.railPitch);
     return wiresOf(card).map(([, at]) => `M${at!.x - side / 2} ${at!.y - side / 2}h${side}v${side}h-${side}z`);
   });
   const label = !layout.isSideways && layout.names.find((one) => one.id === id);
-  const lead =
-    label && cards[0] ? `M${label.x + label.w + 4} ${label.y + label.h / 2}L${cards[0].box.x - LEAD / 2} ${lane}` : '';
-  const passed = cards.slice(0, Math.max(0, cards.findLastIndex(isOn))).filter((card) => !isOn(card));
+  const labelLeader =
+    label && cards[0]
+      ? `M${label.x + label.w + 4} ${label.y + label.h / 2}L${cards[0].box.x - LANE_OVERHANG / 2} ${lane}`
+      : '';
+  const skipped = cards.slice(0, Math.max(0, cards.findLastIndex(isAttached))).filter((card) => !isAttached(card));
   return (
     <g
       data-layer="network"
@@ -81,17 +83,17 @@ export function NetworkLine({ layout, network }: { layout: WiredLayout; network:
       style={{ color: networkColour(position, theme) }}
     >
       <path
-        data-skips={passed.map(({ node }) => node.name).join(' ')}
-        d={lead + stretches(cards.some(isOn) ? passed : cards)}
+        data-skips={skipped.map(({ node }) => node.name).join(' ')}
+        d={labelLeader + segmentsPath(cards.some(isAttached) ? skipped : cards)}
       />
-      <path data-lane data-shows={`overlay:${name}`} data-hint={networkHint(network)} d={stretches(joined)} />
-      <path data-wires data-hint={t`A connection to the network ${name}`} d={inside(joined)} />
+      <path data-lane data-shows={`overlay:${name}`} data-hint={networkHint(network)} d={segmentsPath(connected)} />
+      <path data-wires data-hint={t`A connection to the network ${name}`} d={innerPath(connected)} />
       <path data-wires="sockets" d={sockets.join('')} />
       {broken.length > 0 && (
         <path
           data-broken
           data-hint={t`This node is cut off from the network ${name}.`}
-          d={stretches(broken) + inside(broken)}
+          d={segmentsPath(broken) + innerPath(broken)}
         />
       )}
     </g>

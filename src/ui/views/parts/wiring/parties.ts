@@ -9,7 +9,7 @@ import { NO_SERVICE } from '../../../look/identity.ts';
 import { machineNamed, serviceWithId } from '../../../state/rows.ts';
 import { shortener } from '../../canvas/task-names.ts';
 import type { NetworkModel } from '../columns/networks.ts';
-import { containerTile, isTileOf, type ServiceLook, type Tile } from '../tile.ts';
+import { containerTile, isTileAt, type ServiceStyle, type Tile } from '../tile.ts';
 import type { WiredNode } from './wired-node.ts';
 
 export const placesOf = ({ sender, receiver, way }: RequestStep): Place[] => [sender, ...way, receiver ?? sender];
@@ -18,41 +18,41 @@ export const hostsPassed = (steps: readonly RequestStep[]): Set<string> =>
   new Set(steps.flatMap(placesOf).flatMap((place) => ('machine' in place ? place.machine : [])));
 
 export const stepsThrough = (tile: Tile, steps: readonly RequestStep[]): RequestStep[] =>
-  steps.filter((step) => placesOf(step).some((place) => isTileOf(tile, place)));
+  steps.filter((step) => placesOf(step).some((place) => isTileAt(tile, place)));
 
 export const networksUsed = (steps: readonly RequestStep[], networks: readonly NetworkModel[]): string[] =>
   networks.flatMap(({ id, name }) => (steps.some(({ network }) => network === name) ? id : []));
 
 /** Adds the containers and ports that the steps name and the node lacks. */
-export function withParties<Node extends WiredNode>(
+export function withRouteStops<Node extends WiredNode>(
   node: Node,
   steps: readonly RequestStep[],
   networks: readonly NetworkModel[],
   snapshot: Snapshot,
-  looks: ReadonlyMap<string, ServiceLook>,
+  serviceStyles: ReadonlyMap<string, ServiceStyle>,
 ): Node {
-  const here = steps.flatMap(placesOf).filter((place) => 'machine' in place && place.machine === node.name);
+  const stopsOnNode = steps.flatMap(placesOf).filter((place) => 'machine' in place && place.machine === node.name);
   const tiles = [...node.tiles];
-  for (const place of here)
-    if (place.is === 'container' && !tiles.some((tile) => isTileOf(tile, place)))
-      tiles.push(partyTile(place, snapshot, looks));
+  for (const place of stopsOnNode)
+    if (place.is === 'container' && !tiles.some((tile) => isTileAt(tile, place)))
+      tiles.push(partyTile(place, snapshot, serviceStyles));
   return {
     ...node,
     // A container that has ended keeps the wires that the request takes.
     tiles: tiles.map((tile) =>
       tile.canBeKilled ? tile : { ...tile, networks: networksUsed(stepsThrough(tile, steps), networks) },
     ),
-    dialledPorts: here.flatMap((place) => (place.is === 'port' ? place.port : [])),
+    dialledPorts: stopsOnNode.flatMap((place) => (place.is === 'port' ? place.port : [])),
   };
 }
 
 /** Returns a tile for a container on the route, or a "Not running" placeholder if it is gone. */
-export function partyTile(party: Party, snapshot: Snapshot, looks: ReadonlyMap<string, ServiceLook>): Tile {
+export function partyTile(party: Party, snapshot: Snapshot, serviceStyles: ReadonlyMap<string, ServiceStyle>): Tile {
   const host = machineNamed(snapshot, party.machine);
   const container = host?.containers.find(({ id }) => id === party.container);
   const networksOf = (id: string): string[] =>
     snapshot.network?.endpoints.find((one) => one.container === id)?.interfaces.map(({ network }) => network) ?? [];
-  if (host && container) return containerTile(container, host, networksOf, (name) => looks.get(name));
+  if (host && container) return containerTile(container, host, networksOf, (name) => serviceStyles.get(name));
   const label = shortener(snapshot.services, 0)(party.name);
   return {
     ref: party.ref,
@@ -65,7 +65,7 @@ export function partyTile(party: Party, snapshot: Snapshot, looks: ReadonlyMap<s
     look: 'ended',
     states: [t`Not running`],
     image: '',
-    facts: [],
+    tooltipLines: [],
     outdated: false,
     unplaceable: false,
     container: party.container,

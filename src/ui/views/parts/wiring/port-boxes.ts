@@ -5,7 +5,7 @@
 
 import type { Box, Point } from '../../../state/geometry.ts';
 import { PORT_STRIP } from '../columns/frame.ts';
-import { SMALL_TYPE, TARGET } from '../sizes.ts';
+import { MIN_TARGET_SIZE, SMALL_FONT_SIZE } from '../sizes.ts';
 import type { WiredNode } from './wired-node.ts';
 
 /** `x` and `y` are the centre of the label. */
@@ -19,14 +19,14 @@ export interface PlacedPort extends Point {
 }
 
 /** The label's font is monospaced. */
-const CHARACTER = SMALL_TYPE * 0.6;
+const CHARACTER_WIDTH = SMALL_FONT_SIZE * 0.6;
 const GAP = 5;
 
 export const portBox = ({ x, y, width }: PlacedPort): Box => ({
   x: x - width / 2,
-  y: y - TARGET / 2,
+  y: y - MIN_TARGET_SIZE / 2,
   w: width,
-  h: TARGET,
+  h: MIN_TARGET_SIZE,
 });
 
 export const portOf = (ports: readonly PlacedPort[], port: number | undefined): PlacedPort | undefined =>
@@ -42,37 +42,37 @@ export function placePorts(
   const all = [...new Set([...dialledPorts, ...ports, ...lackingPorts])];
   const modeOf = (port: number): PlacedPort['mode'] =>
     hostPorts.includes(port) ? 'host' : ports.includes(port) ? 'ingress' : 'unpublished';
-  const widest = isSideways ? PORT_STRIP - 4 : card.w;
+  const maxWidth = isSideways ? PORT_STRIP - 4 : card.w;
   const boxOf = (numbers: number[], isShort: boolean): Unplaced => {
     const [first, more] = [numbers[0]!, numbers.length > 1 ? ` +${numbers.length - 1}` : ''];
     const host = modeOf(first) === 'host' && !isShort ? [`host :${first}${more}`] : [];
     const labels = [...host, `:${first}${more}`, `${first}${more}`, `×${numbers.length}`];
-    const label = labels.find((one) => one.length * CHARACTER + 6 <= widest) ?? labels.at(-1)!;
+    const label = labels.find((one) => one.length * CHARACTER_WIDTH + 6 <= maxWidth) ?? labels.at(-1)!;
     return {
       label,
       numbers,
-      width: Math.min(widest, Math.ceil(label.length * CHARACTER + 14)),
+      width: Math.min(maxWidth, Math.ceil(label.length * CHARACTER_WIDTH + 14)),
       mode: numbers.some((port) => modeOf(port) === 'ingress') ? 'ingress' : modeOf(first),
     };
   };
-  const sizeOf = ({ width }: Unplaced): number => (isSideways ? TARGET : width + GAP);
+  const sizeOf = ({ width }: Unplaced): number => (isSideways ? MIN_TARGET_SIZE : width + GAP);
   const lengthOf = (boxes: Unplaced[]): number => boxes.reduce((total, box) => total + sizeOf(box), 0);
   // The last box counts the rest.
-  const listed = (count: number, isShort: boolean): Unplaced[] =>
+  const boxesFor = (count: number, isShort: boolean): Unplaced[] =>
     Array.from({ length: count }, (_, at) => boxOf(all.slice(at, at < count - 1 ? at + 1 : undefined), isShort)).sort(
       (a, b) => a.numbers.length - b.numbers.length || a.numbers[0]! - b.numbers[0]!,
     );
-  const edge = isSideways ? card.h : card.w;
-  const room = edge - (isSideways ? 0 : 14);
-  let count = Math.min(all.length, Math.ceil(edge / TARGET));
-  let boxes = listed(count, false);
-  if (lengthOf(boxes) > room) boxes = listed(count, true);
-  while (count > 1 && lengthOf(boxes) > room) boxes = listed(--count, true);
-  const start = Math.min(isSideways ? edge : 22, (edge - lengthOf(boxes)) / 2);
+  const edgeLength = isSideways ? card.h : card.w;
+  const available = edgeLength - (isSideways ? 0 : 14);
+  let count = Math.min(all.length, Math.ceil(edgeLength / MIN_TARGET_SIZE));
+  let boxes = boxesFor(count, false);
+  if (lengthOf(boxes) > available) boxes = boxesFor(count, true);
+  while (count > 1 && lengthOf(boxes) > available) boxes = boxesFor(--count, true);
+  const start = Math.min(isSideways ? edgeLength : 22, (edgeLength - lengthOf(boxes)) / 2);
   return boxes.map((box, index) => {
-    const along = Math.round(start + lengthOf(boxes.slice(0, index)) + sizeOf(box) / 2);
+    const offset = Math.round(start + lengthOf(boxes.slice(0, index)) + sizeOf(box) / 2);
     return isSideways
-      ? { ...box, x: card.x + card.w + PORT_STRIP / 2, y: card.y + along }
-      : { ...box, x: card.x + along, y: card.y + card.h };
+      ? { ...box, x: card.x + card.w + PORT_STRIP / 2, y: card.y + offset }
+      : { ...box, x: card.x + offset, y: card.y + card.h };
   });
 }

@@ -3,10 +3,10 @@ import { t } from '@lingui/core/macro';
 import type { ComponentProps, JSX } from 'react';
 import { Tooltip } from '../../../components/tooltip.tsx';
 import { boxStyle, pathOf, roundedPathOf } from '../../canvas/geometry.ts';
-import { useIsDialled } from '../highlight.ts';
-import { namedMark } from '../named-mark.ts';
+import { useIsPortInStep } from '../highlight.ts';
+import { hintAttributes } from '../hint-attributes.ts';
+import { clientRoute } from './paths.ts';
 import { type PlacedPort, portBox } from './port-boxes.ts';
-import { clientRoute } from './ways.ts';
 import type { WiredCard, WiredLayout } from './wired-layout.ts';
 
 export function ClientLines({ layout }: { layout: WiredLayout }): JSX.Element {
@@ -20,7 +20,7 @@ export function ClientLines({ layout }: { layout: WiredLayout }): JSX.Element {
   return (
     <g data-layer="network" data-client-lines strokeWidth={1.25}>
       <path
-        {...namedMark(t`The clients' way to the published ports of the nodes`, open.length + closed.length > 0)}
+        {...hintAttributes(t`The clients' way to the published ports of the nodes`, open.length + closed.length > 0)}
         d={[...open, ...closed.map((line) => line.slice(0, -1))].map((line) => roundedPathOf(line)).join('')}
         stroke="var(--line2)"
       />
@@ -59,7 +59,7 @@ export function PortLabel({ card, port, action, isPassed }: Props): JSX.Element 
     'data-mode': mode,
     'data-closed':
       !isReachable || mode === 'unpublished' || numbers.every((one) => blockedPorts.includes(one)) || undefined,
-    'data-involved': useIsDialled(name, numbers) || isPassed || undefined,
+    'data-involved': useIsPortInStep(name, numbers) || isPassed || undefined,
     children: <span>{label}</span>,
   };
   return (

@@ -5,9 +5,9 @@
 import type { CSSProperties } from 'react';
 import type { Box } from '../../../state/geometry.ts';
 import type { CardHead } from '../card-head.ts';
-import type { Columns } from '../columns/areas.ts';
+import type { ColumnLayout } from '../columns/areas.ts';
 import type { Heading } from '../columns/crowded-tiles.ts';
-import type { Frame } from '../columns/frame.ts';
+import type { ColumnFrame } from '../columns/frame.ts';
 import type { ColumnPlan } from '../columns/plan.ts';
 import type { PlacedTile } from '../columns/tiles.ts';
 import type { PlacedPort } from './port-boxes.ts';
@@ -27,7 +27,7 @@ export interface WiredCard {
   balancer?: { box: Box; network: string } | undefined;
 }
 
-export interface WiredLayout extends Columns {
+export interface WiredLayout extends ColumnLayout {
   cards: ReadonlyMap<string, WiredCard>;
 }
 
@@ -42,20 +42,20 @@ export function railsOf(
   isSideways: boolean,
 ): Pick<WiredCard, 'rails' | 'railPitch'> & { room: number } {
   const ids = networks.map(({ id }) => id);
-  const isOwn = (id: string): boolean => tiles.some((tile) => tile.networks.includes(id));
-  const rails = ids.length <= FEW_NETWORKS && body.w >= 100 && body.h >= 50 ? ids : ids.filter(isOwn);
+  const isUsedHere = (id: string): boolean => tiles.some((tile) => tile.networks.includes(id));
+  const rails = ids.length <= FEW_NETWORKS && body.w >= 100 && body.h >= 50 ? ids : ids.filter(isUsedHere);
   const railPitch = !isSideways && body.w >= 150 && rails.length <= FEW_NETWORKS ? 8 : 5;
   return { rails, railPitch, room: rails.length > 0 ? rails.length * railPitch + (isSideways ? 0 : -1) : 0 };
 }
 
 /** Returns the size of a card without the strip through which the networks run. */
-export function innerSize({ boxes: [first], isSideways, tasksEnd }: Frame): Pick<Box, 'w' | 'h'> {
+export function innerSize({ boxes: [first], isSideways, tasksEnd }: ColumnFrame): Pick<Box, 'w' | 'h'> {
   const { x = 0, y = 0, w = 0, h = 0 } = first ?? {};
   return isSideways ? { w: tasksEnd - x, h } : { w, h: tasksEnd - y };
 }
 
 /** Returns the CSS variables that shade the strip of a card through which the networks run. */
-export function wellStyle({ lanes, tasksEnd, isSideways }: Frame, card: Box): CSSProperties {
+export function networkStripStyle({ lanes, tasksEnd, isSideways }: ColumnFrame, card: Box): CSSProperties {
   const split = `${tasksEnd + 3 - (isSideways ? card.x : card.y)}px`;
   return lanes.size > 0
     ? ({ '--split': split, '--split-towards': isSideways ? 'to right' : undefined } as CSSProperties)

@@ -47,13 +47,18 @@ export function wiredNode(column: ColumnNode, tiles: Tile[], plan: ColumnPlan, s
     isConnected: !isOffOverlay(plan.islands.length > 0 ? { ...snapshot, links: [] } : snapshot, machine),
     blockedPorts: machine.closedPorts.flatMap(({ port, protocol }) => (protocol === 'tcp' ? port : [])),
     tiles,
-    networks: plan.networks.flatMap((one) => (isInSwarm && isOn(one, machine, tiles, snapshot) ? one.id : [])),
+    networks: plan.networks.flatMap((one) => (isInSwarm && isOnNetwork(one, machine, tiles, snapshot) ? one.id : [])),
     ...portsOf(machine, snapshot),
   };
 }
 
 /** Every node is on the ingress network. It joins another only while it has a container there. */
-function isOn({ id, position }: NetworkModel, host: MachineView, tiles: readonly Tile[], snapshot: Snapshot): boolean {
+function isOnNetwork(
+  { id, position }: NetworkModel,
+  host: MachineView,
+  tiles: readonly Tile[],
+  snapshot: Snapshot,
+): boolean {
   if (!host.power) return false;
   if (position === 'ingress' || tiles.some(({ networks }) => networks.includes(id))) return true;
   return snapshot.network?.overlays.some(({ machine, network }) => machine === host.name && network === id) ?? false;
@@ -61,27 +66,27 @@ function isOn({ id, position }: NetworkModel, host: MachineView, tiles: readonly
 
 function portsOf(machine: MachineView, snapshot: Snapshot): Ports {
   const { services, network, tasks } = snapshot;
-  const isReported = machine.known === 'node';
+  const isRealNode = machine.known === 'node';
   // Whether a real node that is Down still listens is unknown.
-  if (isReported && nodeWithId(snapshot, machine.nodeId)?.state === 'down')
+  if (isRealNode && nodeWithId(snapshot, machine.nodeId)?.state === 'down')
     return { ports: [], hostPorts: [], lackingPorts: [] };
   const isMember =
     machine.swarm !== 'locked' && machine.role !== null && nodeWithId(snapshot, machine.nodeId) !== undefined;
   // A node that cannot reach a leader keeps only the ports in its own load balancer.
   const isBehind = machine.power && isOutOfContact(machine, snapshot);
   const isHere = (row: { machine: string }): boolean => row.machine === machine.name;
-  const listed = isMember ? services.flatMap(({ ports }) => ports.filter(({ mode }) => mode === 'ingress')) : [];
-  const mesh = [
-    ...(isBehind ? [] : listed),
+  const swarmPorts = isMember ? services.flatMap(({ ports }) => ports.filter(({ mode }) => mode === 'ingress')) : [];
+  const meshPorts = [
+    ...(isBehind ? [] : swarmPorts),
     // The routing mesh keeps working when no manager is left to list the services.
     ...(network?.balancers.filter(isHere).flatMap(({ ports }) => ports) ?? []),
   ];
-  const own = isReported
+  const hostModePorts = isRealNode
     ? tasks.flatMap((task) => (task.machine === machine.name ? openHostPorts(task, machine) : []))
     : (network?.endpoints.filter(isHere) ?? []).flatMap(({ ports }) => ports.filter(({ mode }) => mode === 'host'));
-  const ports = new Set([...mesh, ...own].map(({ published }) => published).filter((port) => port > 0));
+  const ports = new Set([...meshPorts, ...hostModePorts].map(({ published }) => published).filter((port) => port > 0));
   const sorted = [...ports].sort((a, b) => a - b);
-  const hostPorts = sorted.filter((port) => !mesh.some(({ published }) => published === port));
-  const lacking = listed.map(({ published }) => published).filter((port) => port > 0 && !ports.has(port));
+  const hostPorts = sorted.filter((port) => !meshPorts.some(({ published }) => published === port));
+  const lacking = swarmPorts.map(({ published }) => published).filter((port) => port > 0 && !ports.has(port));
   return { ports: sorted, hostPorts, lackingPorts: [...new Set(lacking)] };
 }

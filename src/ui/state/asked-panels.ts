@@ -1,7 +1,0 @@
-/** The panels that a lesson's step asks for, or null outside a lesson. A view opens its tab with each new list, and the user can then choose another. */
-import { create } from 'zustand';
-import type { LessonPanel } from '../../course/format/lesson.ts';
-
-export const useAskedPanels = create<{ panels: readonly LessonPanel[] | null }>()(() => ({ panels: null }));
-
-export const askForPanels = (panels: readonly LessonPanel[] | null): void => useAskedPanels.setState({ panels });

@@ -1,0 +1,105 @@
+/**
+ * Draws the frames of an exported video clip. Mostly just sprites (messages, requests) and timers move, so the backdrop
+ * is rendered only when its markup has changed, and each distinct sprite only once.
+ */
+import type { Size } from '../element-size.ts';
+import { CLOCK_SHARE, drawClockLine } from './clock-line.ts';
+import { frameMarkup, openFrameRenderer, viewArea } from './frame.ts';
+import { markupOf, pageSheets, type Renderer } from './markup-image.ts';
+import { drawTimerArc, TIMER_ARCS } from './timer-arc.ts';
+
+const SPRITES = '[data-marks] > div';
+/** The pixels around a sprite's box for its outline and shadow. */
+const SPRITE_MARGIN = 16;
+const CENTRED = { left: '50%', top: '50%', translate: '-50% -50%', transform: 'none' };
+
+/** Scales the view and the clock to `pixels` on their longer side. H.264 needs even sides. */
+export function frameSize(pixels: number): Size {
+  const { offsetWidth, offsetHeight } = viewArea();
+  const clock = CLOCK_SHARE * pixels;
+  const scale = Math.min(pixels / offsetWidth, (pixels - clock) / offsetHeight);
+  const even = (side: number): number => 2 * Math.round(side / 2);
+  return { width: even(offsetWidth * scale), height: even(offsetHeight * scale + clock) };
+}
+
+const createContext = (size: Size): CanvasRenderingContext2D =>
+  Object.assign(document.createElement('canvas'), size).getContext('2d', { willReadFrequently: true })!;
+
+export class FrameCapturer {
+  readonly #frame: CanvasRenderingContext2D;
+  readonly #backdrop: CanvasRenderingContext2D;
+  readonly #sprites = new Map<string, HTMLCanvasElement>();
+  #backdropMarkup = '';
+  #renderer: (Renderer & { key: string }) | null = null;
+
+  constructor(size: Size) {
+    this.#frame = createContext(size);
+    this.#backdrop = createContext(size);
+  }
+
+  /** Each capture draws on the same canvas. A view that has changed its size is fitted into it. */
+  async capture(isPlaying: boolean): Promise<HTMLCanvasElement> {
+    const ctx = this.#frame;
+    const area = viewArea();
+    const { x, y, width, height } = area.getBoundingClientRect();
+    const clockTop = Math.round(ctx.canvas.height - CLOCK_SHARE * Math.max(ctx.canvas.width, ctx.canvas.height));
+    const scale = Math.min(ctx.canvas.width / width, clockTop / height);
+    const inFrame = (element: Element): DOMRect => {
+      const box = element.getBoundingClientRect();
+      return new DOMRect((box.x - x) * scale, (box.y - y) * scale, box.width * scale, box.height * scale);
+    };
+    const stage = inFrame(area.querySelector('#stage')!.parentElement!);
+    const sprites = [...area.querySelectorAll<HTMLElement>(SPRITES)]
+      .map((one) => ({
+        markup: markupOf(one, CENTRED),
+        box: inFrame(one),
+        z: Number(getComputedStyle(one).zIndex) || 0,
+      }))
+      .sort((a, b) => a.z - b.z);
+    await this.#drawBackdrop(area, scale);
+    ctx.drawImage(this.#backdrop.canvas, 0, 0);
+    ctx.save();
+    ctx.clip(new Path2D(`M${stage.left} ${stage.top}H${stage.right}V${stage.bottom}H${stage.left}Z`));
+    for (const arc of area.querySelectorAll<SVGCircleElement>(TIMER_ARCS))
+      drawTimerArc(ctx, arc, inFrame(arc.ownerSVGElement!));
+    for (const { markup, box } of sprites) {
+      const bitmap = await this.#sprite(markup, box, scale);
+      const [left, top] = [box.x + (box.width - bitmap.width) / 2, box.y + (box.height - bitmap.height) / 2];
+      ctx.drawImage(bitmap, Math.round(left), Math.round(top));
+    }
+    ctx.restore();
+    drawClockLine(ctx, clockTop, isPlaying);
+    return ctx.canvas;
+  }
+
+  async #drawBackdrop(area: HTMLElement, scale: number): Promise<void> {
+    const markup = frameMarkup(area, { omitted: `${SPRITES}, ${TIMER_ARCS}` });
+    if (markup === this.#backdropMarkup) return;
+    const image = await this.#render(markup);
+    const ctx = this.#backdrop;
+    ctx.fillStyle = getComputedStyle(area).backgroundColor;
+    ctx.fillRect(0, 0, ctx.canvas.width, ctx.canvas.height);
+    ctx.drawImage(image, 0, 0, image.width * scale, image.height * scale);
+    this.#backdropMarkup = markup;
+  }
+
+  async #sprite(markup: string, box: Size, scale: number): Promise<HTMLCanvasElement> {
+    const key = `${scale} ${markup}`;
+    const known = this.#sprites.get(key);
+    if (known) return known;
+    const image = await this.#render(markup);
+    const padded = (side: number): number => Math.ceil(side + 2 * SPRITE_MARGIN * scale);
+    const ctx = createContext({ width: padded(box.width), height: padded(box.height) });
+    ctx.setTransform(scale, 0, 0, scale, ctx.canvas.width / 2, ctx.canvas.height / 2);
+    ctx.drawImage(image, -image.width / 2, -image.height / 2);
+    this.#sprites.set(key, ctx.canvas);
+    return ctx.canvas;
+  }
+
+  async #render(markup: string): Promise<HTMLImageElement> {
+    // A view that loads during the export brings its own style sheet, and the styles hold for one size of the window.
+    const key = `${pageSheets().length} ${innerWidth} ${innerHeight}`;
+    if (this.#renderer?.key !== key) this.#renderer = { key, ...(await openFrameRenderer()) };
+    return this.#renderer.image(markup, { width: innerWidth, height: innerHeight });
+  }
+}

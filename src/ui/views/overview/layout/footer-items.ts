@@ -1,0 +1,157 @@
+/**
+ * Chooses the items in the footer of a node's card, below its tasks, and the texts that fit: missed heartbeats,
+ * volumes, secrets, cores, labels (`plate`) and the lines of optional overlays. Sizes are in pixels.
+ */
+import { t } from '@lingui/core/macro';
+import { firstThatFits, type Ruler, rulerOf } from '../../canvas/fit-text.ts';
+import type { Measure } from '../../canvas/geometry.ts';
+import { TIME_PLACEHOLDER } from '../../canvas/node-line.ts';
+import { countdownWith, type StatusNote } from '../../canvas/node-status.ts';
+import { LINE_HEIGHT, SMALL_FONT_SIZE } from '../../parts/sizes.ts';
+import type { Detail } from '../../parts/tile.ts';
+import { certificateTexts, filesTexts, type HeldFiles, type HeldVolume, type Holdings } from '../model/holdings.ts';
+import type { NodeModel } from '../model/model.ts';
+import { type CapacityPlan, planCapacity } from './capacity-layout.ts';
+
+type UnsizedItem = {
+  key: string;
+  h: number;
+} & (
+  | { is: 'missed'; count: number; limit: number; hearts: number; text: string }
+  | { is: 'certificate'; state: NonNullable<Holdings['certificate']>; lines: string[] }
+  | { is: 'detail'; detail: Detail }
+  | { is: 'desired'; lines: Detail[] }
+  | { is: 'capacity'; plan: CapacityPlan }
+  | { is: 'cores'; isWide: boolean }
+  /** A large volume has two lines. Of many, only the icons are shown. */
+  | { is: 'volume'; volume: HeldVolume; isLarge: boolean; name: string; state: string }
+  | { is: 'volumes'; volumes: HeldVolume[] }
+  | { is: 'files'; files: HeldFiles; text: string }
+  | { is: 'plate'; note: StatusNote; text: string }
+);
+
+export type FooterItem = UnsizedItem & { w: number };
+
+/** The gap between two items on one line. */
+export const FOOTER_ITEM_GAP = 8;
+/** The width of an icon before a line, and of a large volume. */
+const ICON = { line: 18, large: 38 } as const;
+const HEART_WIDTH = 15;
+const MAX_NAMED_VOLUMES = 2;
+
+/** Returns the items that fit, most important first, and their height. In a sideways card they share lines. */
+export function footerItemsOf(
+  node: NodeModel,
+  space: { w: number; h: number; isSideways: boolean },
+  allowsLargeVolume: boolean,
+  measure: Measure,
+): { fixtures: FooterItem[]; h: number } {
+  const { w } = space;
+  const { certificate, files } = node.holdings;
+  const [plain, bold] = [rulerOf(measure, SMALL_FONT_SIZE, 400), rulerOf(measure, SMALL_FONT_SIZE, 600)];
+  const all: UnsizedItem[] = [];
+  if (node.session?.missed) all.push(missedHeartbeatsItem(node, w, space.h >= 2 * LINE_HEIGHT, bold));
+  if (certificate) {
+    const wordings = certificateTexts(certificate);
+    const lines = wordings.find((some) => some.every((line) => bold(line) <= w - ICON.line - 8)) ?? [];
+    all.push({
+      is: 'certificate',
+      key: 'certificate',
+      state: certificate,
+      lines,
+      h: Math.max(1, lines.length) * LINE_HEIGHT,
+    });
+  }
+  for (const detail of node.details)
+    all.push({ is: 'detail', key: `${detail.icon} ${detail.text}`, detail, h: LINE_HEIGHT });
+  if (node.desired.length > 0) all.push(desiredStateItem(node.desired, space.h));
+  if (node.capacity)
+    all.push({ is: 'capacity', key: 'capacity', plan: planCapacity(node.capacity, w, measure), h: 2 * LINE_HEIGHT });
+  if (node.showsCores) all.push({ is: 'cores', key: 'cores', isWide: w >= 150, h: LINE_HEIGHT });
+  all.push(...volumeItems(node.holdings.volumes, w, allowsLargeVolume, measure));
+  for (const held of files) {
+    const text = firstThatFits(filesTexts(held), w - ICON.line, plain) ?? '';
+    all.push({ is: 'files', key: `${held.kind} ${held.isGone}`, files: held, text, h: LINE_HEIGHT });
+  }
+  for (const note of node.notes.filter(({ kind }) => kind === 'plate')) {
+    // A sentence wraps. A label may lose its key.
+    const lines = note.icon || !note.text.includes(' ') ? 1 : Math.ceil((1.25 * plain(note.text)) / w);
+    const wordings = [note.text, note.text.replace(/^[^=]*=/, '')];
+    const text = lines > 1 ? note.text : firstThatFits(wordings, w - (note.icon ? ICON.line : 0), plain);
+    if (text) all.push({ is: 'plate', key: note.text, note, text, h: lines * LINE_HEIGHT });
+  }
+  const fixtures: FooterItem[] = [];
+  let [x, top, h] = [w, 0, 0];
+  for (const one of all) {
+    const words = space.isSideways ? inlineTextOf(one) : null;
+    const itemWidth = words === null ? w : Math.min(w, Math.ceil(bold(words)) + ICON.line + 8);
+    const [left, y] = x + itemWidth > w ? [0, h] : [x, top];
+    if (y + one.h > space.h) continue;
+    fixtures.push({ ...one, w: itemWidth });
+    x = left + itemWidth + FOOTER_ITEM_GAP;
+    top = y;
+    h = Math.max(h, y + one.h);
+  }
+  return { fixtures, h };
+}
+
+/** The text goes beside the hearts if it fits, and else below them. */
+function missedHeartbeatsItem(
+  { session, notes, isDueLater }: NodeModel,
+  w: number,
+  mayWrap: boolean,
+  ruler: Ruler,
+): UnsizedItem {
+  const { count, limit } = session!.missed!;
+  const isCounting = !isDueLater && notes.some(({ countdown }) => countdown === 'down');
+  const counted = isDueLater ? [] : [t`${count} missed`];
+  const texts = isCounting ? [countdownWith('down', TIME_PLACEHOLDER), t`Down in ${TIME_PLACEHOLDER}`] : counted;
+  const hearts = Math.min(limit, Math.floor(w / HEART_WIDTH));
+  const beside = firstThatFits(texts, w - hearts * HEART_WIDTH - 5, ruler);
+  const text =
+    beside ??
+    (mayWrap ? firstThatFits([...texts, ...(isCounting ? [TIME_PLACEHOLDER] : [])], w, ruler) : undefined) ??
+    '';
+  return { is: 'missed', key: 'missed', count, limit, hearts, text, h: LINE_HEIGHT * (text && !beside ? 2 : 1) };
+}
+
+/** The last line counts the services that have no room. */
+function desiredStateItem(all: Detail[], height: number): UnsizedItem {
+  const most = Math.max(2, Math.floor(height / LINE_HEIGHT));
+  const count = all.length - most + 1;
+  const lines = all.length > most ? [...all.slice(0, most - 1), { text: t`and ${count} more` }] : all;
+  return { is: 'desired', key: 'desired', lines, h: lines.length * LINE_HEIGHT };
+}
+
+/** Returns the text that sets an item's width on a shared line, or null if it needs the whole line. */
+function inlineTextOf(item: UnsizedItem): string | null {
+  if (item.h > LINE_HEIGHT || item.is === 'missed') return null;
+  if (item.is === 'volume') return `${item.name} ${item.state}`;
+  if (item.is === 'certificate') return item.lines.join('');
+  return item.is === 'detail' ? item.detail.text : 'text' in item ? item.text : null;
+}
+
+/** A volume loses its stack's prefix first, then its remark, and then its name. */
+function volumeItems(volumes: HeldVolume[], w: number, allowsLargeVolume: boolean, measure: Measure): UnsizedItem[] {
+  if (volumes.length > MAX_NAMED_VOLUMES) return [{ is: 'volumes', key: 'volumes', volumes, h: LINE_HEIGHT }];
+  const [plain, bold] = [rulerOf(measure, SMALL_FONT_SIZE, 400), rulerOf(measure, SMALL_FONT_SIZE, 600)];
+  const isLarge = allowsLargeVolume && volumes.length === 1 && w >= 100;
+  const space = w - ICON[isLarge ? 'large' : 'line'];
+  return volumes.map((volume) => {
+    const names = [volume.name, volume.name.replace(/^[^_]+_(?=.)/, '')];
+    const beside = (text: string): number => (isLarge || !text ? space : space - bold(text) - 4);
+    const state =
+      firstThatFits(volume.states, beside(names[1]!), plain) ??
+      (volume.isSeparated ? firstThatFits(volume.states, space, bold) : '');
+    const name = firstThatFits(names, beside(state ?? ''), bold) ?? '';
+    return {
+      is: 'volume',
+      key: `volume ${volume.name}`,
+      volume,
+      isLarge,
+      name,
+      state: state ?? '',
+      h: LINE_HEIGHT * (isLarge ? 2 : 1),
+    };
+  });
+}
