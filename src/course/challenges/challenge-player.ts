@@ -39,15 +39,15 @@ export const needsFrequentChecks = (step: Step): boolean => goalsUse(step, 'ever
 
 /** Plays the whole run. Returns the goals when they were first all met, or else at the end. */
 export async function playChallenge(step: Step, run: ChallengeRun, checksFrequently: boolean): Promise<StepState> {
-  const { sandbox, checkTimes: moments } = run;
+  const { sandbox, checkTimes } = run;
   const { world, platform } = sandbox;
   world.takeEvents();
   const watch = new StepWatch({ ...step, hints: [] }, world.snapshot());
   const typed = run.inputs.filter((input) => input.kind === 'typed');
   const outputs = goalsUse(step, 'printed') ? new OutputReplayer(sandbox) : null;
-  const end = moments.at(-1)!;
+  const end = checkTimes.at(-1)!;
   // The goals are also evaluated just before each fault, which can end a state that the student's page has seen.
-  const sampleTimes = [...moments, ...run.inputs.flatMap(({ kind, at }) => (kind === 'fault' ? [at - 1] : []))];
+  const sampleTimes = [...checkTimes, ...run.inputs.flatMap(({ kind, at }) => (kind === 'fault' ? [at - 1] : []))];
   const slices = new Slices(platform, run.onProgress, end - world.now, run.inputs);
   const playTo = (until: Micros): boolean => {
     run.playTo(until);
@@ -71,7 +71,7 @@ export async function playChallenge(step: Step, run: ChallengeRun, checksFrequen
       const snapshot = world.snapshot();
       const events = world.takeEvents().map((event) => adapter.event(event, snapshot));
       watch.observe(snapshot, events);
-      if (checksFrequently || moments.includes(now))
+      if (checksFrequently || checkTimes.includes(now))
         await watch.runTrials((check) => runTrial(adapter.check(check), sandbox));
       if (watch.state.done) solvedState = watch.state;
     }

@@ -148,12 +148,12 @@ export class Challenges {
         else replayer.playToPosition({ at: end, executed: saved.executed, inputs: inputs.length });
       };
       const claimed = metAt === undefined ? [] : [Math.min(end, metAt + delay)];
-      const moments = [...claimed, end, ...(replayer || metAt === undefined ? [] : [end + GRACE_MICROS])];
+      const checkTimes = [...claimed, end, ...(replayer || metAt === undefined ? [] : [end + GRACE_MICROS])];
       const sandbox = sandboxOf(world, prepared.start, readSavedFiles(saved.files), platform);
       sandbox.runner.clientStart.isInstant = engine < CLIENT_START_VERSION;
       const state = await playChallenge(
         step,
-        { sandbox, inputs, checkTimes: moments, engine, playTo, onProgress },
+        { sandbox, inputs, checkTimes, engine, playTo, onProgress },
         checksFrequently,
       );
       return {

@@ -75,8 +75,8 @@ export function incident(number: number, level?: number): Incident {
   const rng = new Rng(number);
   const kind = rng.pick(kindsOf(level));
   const exercise = kind.generate(rng);
-  const { falseLeads: suitableLeads, falseLeadHost: oddHost, host = 'node1' } = exercise;
-  const lead = suitableLeads ? falseLeads[rng.pick(suitableLeads)](oddHost ?? host) : null;
+  const { falseLeads: suitableLeads, falseLeadHost, host = 'node1' } = exercise;
+  const lead = suitableLeads ? falseLeads[rng.pick(suitableLeads)](falseLeadHost ?? host) : null;
   const id = level === undefined ? `incident-${number}` : `incident-${number}-${LEVELS[level - 1]}`;
   const generated = lessonOf(id, number, kind, lead ? withDistractions(exercise, lead) : exercise, lead);
   return { ...generated, start: { ...generated.start, standIns: [] } };

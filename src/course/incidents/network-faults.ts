@@ -43,7 +43,7 @@ export const networkFaults: readonly IncidentKind[] = [
           ['node2: docker swarm init --advertise-addr 192.168.99.102'],
           ['node2: docker swarm join --token {{worker-token}} 192.168.99.101:2377'],
         ],
-        assess({ values, hasChange: did }) {
+        assess({ values, hasChange }) {
           const isMoved = values('swarm', 'advertise-addr').every((one) => !one.startsWith(`${address}:`));
           return {
             remains: !isMoved && t`node1 still advertises ${address}, so every new node needs a route to it.`,
@@ -54,7 +54,7 @@ export const networkFaults: readonly IncidentKind[] = [
               {
                 on: '(service|network) \\S+ recreated|network ingress \\S+',
                 is: 'step',
-                when: () => did('host node[12] init'),
+                when: () => hasChange('host node[12] init'),
               },
             ],
           };

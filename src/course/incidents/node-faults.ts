@@ -229,7 +229,7 @@ export const nodeFaults: readonly IncidentKind[] = [
           ['node1: docker swarm init', `node1: docker service create -d --name ${name} --replicas 2 nginx:1.26`],
           ['node1: sudo systemctl stop docker', 'node1: tar -xf nightly.tar', 'node1: sudo systemctl start docker'],
         ],
-        assess: ({ isOriginal, hasChange: did }) => ({
+        assess: ({ isOriginal, hasChange }) => ({
           remains:
             !isOriginal('swarm') &&
             t`The data of the old swarm is still lost. Only what was created again by hand exists.`,
@@ -237,7 +237,7 @@ export const nodeFaults: readonly IncidentKind[] = [
             { on: 'host node1 restored', is: 'fix' },
             { on: 'host \\S+ init', is: 'workaround' },
             { on: 'host node1 restarted', is: 'step' },
-            { on: 'host node1 left', is: 'step', when: () => did('host node1 init') },
+            { on: 'host node1 left', is: 'step', when: () => hasChange('host node1 init') },
           ],
         }),
         falseLeads: ['telnet-rule', 'second-address'],

@@ -151,15 +151,15 @@ export const schedulingFaults: readonly IncidentKind[] = [
           [`node1: docker service update -d --constraint-add node.hostname==${node} web`],
           ['node1: docker node update --availability drain node2'],
         ],
-        assess: ({ hasChange: did }) => ({
+        assess: ({ hasChange }) => ({
           remains: false,
           rules: [
             { on: 'service web forced', is: 'fix', why: t`Swarm itself will not rebalance next time either.` },
-            { on: 'service web updated', is: 'fix', when: () => !did('service web forced') },
+            { on: 'service web updated', is: 'fix', when: () => !hasChange('service web forced') },
             {
               on: 'service web (killed|recreated)|node \\S+ drained',
               is: 'workaround',
-              when: () => !did('service web (forced|updated)'),
+              when: () => !hasChange('service web (forced|updated)'),
               why: t`That replaces tasks too, but without the pace and the checks of a rolling update.`,
             },
           ],
@@ -199,10 +199,10 @@ export const schedulingFaults: readonly IncidentKind[] = [
           [`node1: docker service update -d ${corrected.replace('reserve', 'limit')} ${name}`],
           [`node1: docker service rm ${name}`, `node1: docker service create -d --name ${name} --replicas 2 redis:7`],
         ],
-        assess({ hasChange: did }) {
+        assess({ hasChange }) {
           const reservation = `service ${name} ${flag.slice(2).split(' ')[0]}`;
           return {
-            remains: !did(reservation) && t`The reservation is still more than any of the five nodes has.`,
+            remains: !hasChange(reservation) && t`The reservation is still more than any of the five nodes has.`,
             rules: [
               {
                 on: reservation,

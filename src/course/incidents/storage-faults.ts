@@ -127,7 +127,7 @@ export const storageFaults: readonly IncidentKind[] = [
             ),
           ],
         ],
-        assess: ({ values, hasChange: did }) => ({
+        assess: ({ values, hasChange }) => ({
           remains: false,
           rules: [
             {
@@ -138,7 +138,7 @@ export const storageFaults: readonly IncidentKind[] = [
             },
             { on: `service ${service} config`, is: 'fix', when: isSwitchedOn },
             { on: 'config \\S+ (created|removed)', is: 'step' },
-            { on: '(service|network) \\S+ recreated', is: 'step', when: () => did('config page-v1 recreated') },
+            { on: '(service|network) \\S+ recreated', is: 'step', when: () => hasChange('config page-v1 recreated') },
           ],
         }),
         falseLeads: ['old-rollback', 'idle-service'],

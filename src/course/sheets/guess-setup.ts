@@ -62,7 +62,7 @@ export function guessSetup(listings: readonly Listing[], terminals: number, hasF
   const [shown, another] = distinctHostNames([...promptHosts, ...listedHosts]);
   if (terminals === 0 && !another && (!shown || shown.match(COMMON_HOST_NAME))) {
     const urls = segments.flatMap(({ text }) => text.match(/http:\/\/[\w-]+/g) ?? []);
-    const mentioned = [...listings.map(({ precedingText: lead }) => lead), ...urls].flatMap(
+    const mentioned = [...listings.map(({ precedingText }) => precedingText), ...urls].flatMap(
       (text) => text.toLowerCase().match(COMMON_HOST_NAME) ?? [],
     );
     const upToLast = mentioned.flatMap((name) => numberedHosts(Number(/^node(\d)$/.exec(name)?.[1] ?? 0)));

@@ -12,8 +12,15 @@ export interface MarkedCommand {
 
 const GRAMMAR = new Map(
   DOCKER_GRAMMAR.split('\n').map((row) => {
-    const [path = '', least, most, switches = ''] = row.split('|');
-    return [path, { least: Number(least), most: most ? Number(most) : Infinity, switches: switches.split(' ') }];
+    const [path = '', minOperands, maxOperands, switches = ''] = row.split('|');
+    return [
+      path,
+      {
+        minOperands: Number(minOperands),
+        maxOperands: maxOperands ? Number(maxOperands) : Infinity,
+        switches: switches.split(' '),
+      },
+    ];
   }),
 );
 
@@ -59,15 +66,15 @@ export function commandInProse(line: string): MarkedCommand | null {
   if (!found || found.host) return found;
   const isLabelled = /\p{L}/u.test(found.marker);
   if (!call) return isLabelled && found.command.endsWith('.') ? null : found;
-  const { minOperands: least, maxOperands: most, operands, hasFlags } = call;
-  if (operands.length < least && !hasFlags) return null;
+  const { minOperands, maxOperands, operands, hasFlags } = call;
+  if (operands.length < minOperands && !hasFlags) return null;
   const hasProse = isLabelled || operands.some(({ 0: word }) => IN_SENTENCE.test(word));
-  const isSentence = hasProse && !hasFlags && operands.length > least + 1;
-  if (most === Infinity) return isSentence ? null : found;
+  const isSentence = hasProse && !hasFlags && operands.length > minOperands + 1;
+  if (maxOperands === Infinity) return isSentence ? null : found;
   // A single surplus word is the author's mistake.
-  if (operands.length <= most + 1) return found;
-  if (found.marker === '' || operands.slice(least).some(({ 0: word }) => word.startsWith('-'))) return null;
-  const end = operands[least]!.index;
+  if (operands.length <= maxOperands + 1) return found;
+  if (found.marker === '' || operands.slice(minOperands).some(({ 0: word }) => word.startsWith('-'))) return null;
+  const end = operands[minOperands]!.index;
   return {
     ...found,
     command: found.command.slice(0, end).trim(),
@@ -104,8 +111,8 @@ export function parseDockerCall(line: string): DockerCall | null {
       .join(' ');
   const length = [1, 2].find((count) => GRAMMAR.has(pathOf(count)));
   if (!length) return null;
-  const { least, most, switches } = GRAMMAR.get(pathOf(length))!;
-  const call: DockerCall = { minOperands: least, maxOperands: most, operands: [], hasFlags: false };
+  const { minOperands, maxOperands, switches } = GRAMMAR.get(pathOf(length))!;
+  const call: DockerCall = { minOperands, maxOperands, operands: [], hasFlags: false };
   let isValue = false;
   for (const word of words.slice(length)) {
     const [text] = word;
@@ -113,7 +120,7 @@ export function parseDockerCall(line: string): DockerCall | null {
     const isFlag: boolean = !isValue && /^--?\w/.test(text);
     if (!isFlag && !isValue) call.operands.push(word);
     call.hasFlags ||= isFlag;
-    isValue = isFlag && most !== Infinity && /^(--[\w-]+|-\w)$/.test(text) && !switches.includes(text);
+    isValue = isFlag && maxOperands !== Infinity && /^(--[\w-]+|-\w)$/.test(text) && !switches.includes(text);
   }
   return call;
 }

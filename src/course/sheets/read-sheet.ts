@@ -37,20 +37,19 @@ export function readSheet(document: SheetDocument): Sheet {
   const tokens = tokenRoles(segments);
   if (!document.hasFormat1Parts) correctHostTypos(segments);
   const guess = guessSetup(steps, Math.max(...pages.map(({ terminals }) => terminals)), document.hasFormat1Parts);
-  const {
-    hosts,
-    defaultHost: home,
-    roles,
-    managers,
-    daemons,
-  } = new HostAssignment(steps, guess, tokens, document.hasFormat1Parts);
+  const { hosts, defaultHost, roles, managers, daemons } = new HostAssignment(
+    steps,
+    guess,
+    tokens,
+    document.hasFormat1Parts,
+  );
 
   const setup =
     document.setup ?? (document.begun ? continuedSetup(document.begun, hosts) : { start: guess.start, hosts });
   const terminals = setup.start === 'laptop' ? [LAPTOP.name, ...setup.hosts] : setup.hosts;
   const currentNameOf = (host: string): string => setup.hosts[hosts.indexOf(host)] ?? terminals[0]!;
   for (const [index, listing] of listings.entries()) {
-    for (const part of partsOf(listing, index, home)) {
+    for (const part of partsOf(listing, index, defaultHost)) {
       const { host = part.host, ...correction } = document.corrections[part.id] ?? {};
       // The user may have created further hosts. A choice lapses only if they have replaced the hosts.
       const isChosen =
@@ -130,9 +129,9 @@ function readPages(document: SheetDocument): ReadPage[] {
 }
 
 /** Groups a listing's segments into parts. Consecutive commands on one host share a part, and so a button. */
-function partsOf({ segments, page }: Listing, index: number, home: string): SheetPart[] {
+function partsOf({ segments, page }: Listing, index: number, defaultHost: string): SheetPart[] {
   const parts: SheetPart[] = [];
-  for (const { kind, text: own, comments, host = home, path = '' } of segments) {
+  for (const { kind, text: own, comments, host = defaultHost, path = '' } of segments) {
     const text = comments ? `${comments}\n${own}` : own;
     const last = parts.at(-1);
     if (last?.kind === kind && kind !== 'file' && last.host === host) last.text += `\n${text}`;

@@ -69,12 +69,12 @@ export function fadedCommand(command: string): FadedCommand | null {
       const synonyms = GAP.exec(parts[index]!)?.[1]?.split('|');
       return synonyms ? { gap: [...new Set([text, ...synonyms])] } : { text };
     });
-    const task = describe(...match.slice(1));
-    if (detachAt < 0) return { pattern, instruction: task, words };
+    const instruction = describe(...match.slice(1));
+    if (detachAt < 0) return { pattern, instruction, words };
     const detached = t`Use \`-d\`, so that the command does not wait.`;
     return {
       pattern,
-      instruction: `${task} ${detached}`,
+      instruction: `${instruction} ${detached}`,
       words: words.toSpliced(detachAt, 0, { text: written[detachAt]! }),
     };
   }

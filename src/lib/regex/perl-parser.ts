@@ -125,11 +125,11 @@ class PerlReader {
     this.#at += found[0].length;
     const [, sign, low = '', comma, high = '', mode] = found;
     const upper = comma && high === '' ? Number.POSITIVE_INFINITY : Number(high || low);
-    const { min, max: most } = sign ? boundsOf(sign) : { min: Number(low), max: upper };
-    if (min > MAX_REPEAT || (most !== Number.POSITIVE_INFINITY && most > MAX_REPEAT))
+    const { min, max } = sign ? boundsOf(sign) : { min: Number(low), max: upper };
+    if (min > MAX_REPEAT || (max !== Number.POSITIVE_INFINITY && max > MAX_REPEAT))
       throw new RegexSyntaxError('number too big in {} quantifier');
-    if (most < min) throw new RegexSyntaxError('numbers out of order in {} quantifier');
-    const node: RegexNode = { type: 'repeat', node: atom, min, max: most, lazy: mode === '?' };
+    if (max < min) throw new RegexSyntaxError('numbers out of order in {} quantifier');
+    const node: RegexNode = { type: 'repeat', node: atom, min, max, lazy: mode === '?' };
     return mode === '+' ? { type: 'atomic', node } : node;
   }
 

@@ -21,7 +21,7 @@ export function usedFiles(
   loaded: LoadedStack,
   hosts: readonly StartHost[],
 ): { files: Files; leftOut: LeftOut } {
-  const { keptFiles: settled = new Map<string, string>() } = project;
+  const { keptFiles = new Map<string, string>() } = project;
   const mounts = [...usesBySource(loaded.specs, { hosts })]
     // A monitoring agent mounts `/` for the host's files, and not for the project's.
     .filter(([source]) => source !== '/' && !HOME.startsWith(`${source}/`));
@@ -45,9 +45,10 @@ export function usedFiles(
     const variables = loaded.variables.files.get(key);
     if (whole.has(key)) files.set(key, text);
     // A comment often holds the previous password.
-    else if (envFiles.has(key)) files.set(key, settled.has(key) ? text : text.replace(/^[ \t\ufeff]*#.*\r?\n?/gm, ''));
+    else if (envFiles.has(key))
+      files.set(key, keptFiles.has(key) ? text : text.replace(/^[ \t\ufeff]*#.*\r?\n?/gm, ''));
     else if (variables) {
-      const own = settled.get(key) ?? '';
+      const own = keptFiles.get(key) ?? '';
       const written = new Set(own.match(/(?<=^[ \t]*(export +)?)[\w.-]+(?= *[=:])/gm));
       const rest = [...variables].filter(([name]) => !written.has(name));
       const unused = rest.filter(([name]) => !loaded.variables.used.has(name));
@@ -58,7 +59,7 @@ export function usedFiles(
     } else {
       const reason =
         readers.length === 0 ? 'unused' : isCredentialFile(key, text) ? 'credentials' : isIgnored(key) && 'ignored';
-      if (!reason || settled.has(key)) files.set(key, text);
+      if (!reason || keptFiles.has(key)) files.set(key, text);
       else {
         names[reason].push(key);
         spare.set(key, text);

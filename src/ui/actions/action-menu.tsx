@@ -45,7 +45,7 @@ function ContextMenu({ menu, subject }: { menu: OpenMenu; subject: Subject }): J
 
   const others = picked.includes(menu.ref) ? picked.length - 1 : 0;
   const offered = actionsFor(subject).filter(
-    ({ isInCableMenu: isOfCable, isDebug }) => (isOfCable || !menu.isOfCable) && !(isDebug && others > 0),
+    ({ isInCableMenu, isDebug }) => (isInCableMenu || !menu.isOfCable) && !(isDebug && others > 0),
   );
   const reasons = offered.map((action) => action.disabledReason(subject));
   const item = (action: Action): MenuItem => {

@@ -53,7 +53,7 @@ test.each([
     { perSecond: 350, command: null },
   ],
   ['counts the cores of full nodes', 'scale web=20', { costMs: 100, perSecond: 120 }],
-  ['sends nothing to another service', 'create --name a -p 81:80 nginx', { perSecond: 35, arriving: 35 }],
+  ['sends nothing to another service', 'create --name a -p 81:80 nginx', { perSecond: 35, serviceRate: 35 }],
   ['ignores a port that has never had a task', 'create --name a --replicas 0 -p 81:80 nginx', { perSecond: 35 }],
 ])('the plan %s', async (_, command, expected) => {
   expect(planFor(await clusterOf('first-swarm', false, command), 'web')).toMatchObject(expected);

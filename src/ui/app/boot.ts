@@ -36,13 +36,13 @@ interface Booted {
 }
 
 function boot(): Booted {
-  const early: WorkerMessage[] = [];
+  const earlyMessages: WorkerMessage[] = [];
   let startError: string | null = null;
   let notifyBroken = (message: string): void => {
     startError = message;
   };
   const bufferMessages = (link: WorkerConnection): WorkerConnection => {
-    link.onmessage = (event) => early.push(event.data);
+    link.onmessage = (event) => earlyMessages.push(event.data);
     return link;
   };
   const comparisonHost = isComparisonFrame() ? window.parent.swarmscopeBeside : undefined;
@@ -52,7 +52,7 @@ function boot(): Booted {
       link,
       cluster: 'requested',
       loadCluster: () => {},
-      earlyMessages: early,
+      earlyMessages,
       onWorkerError: () => {},
       scenarioFailure: '',
       firstActivity: { record: FREE_PLAY, from: null, followsAutosave: false },
@@ -60,8 +60,8 @@ function boot(): Booted {
   }
   const served = servedSession();
   const { start, failure } = served === null ? requestedScenario(location.search) : { start: null, failure: '' };
-  const first = initialOpening();
-  const { from } = first;
+  const firstActivity = initialOpening();
+  const { from } = firstActivity;
   // The worker would otherwise play for as long as the page takes to load.
   const paused = new URLSearchParams(location.search).has('paused');
   const clients = requestedClients(location.search);
@@ -77,19 +77,20 @@ function boot(): Booted {
   };
   const isNew = start !== null && from === null;
   const isDefault = isNew && clients !== 'visitors' && isSame(start, scenarioNamed(defaultScenario));
-  const cluster = isNew && loadsOwnCluster(first.record.activity) ? 'linked' : isDefault ? 'recorded' : 'requested';
+  const cluster =
+    isNew && loadsOwnCluster(firstActivity.record.activity) ? 'linked' : isDefault ? 'recorded' : 'requested';
   if (cluster === 'requested') loadCluster();
   return {
     link,
     cluster,
     loadCluster,
-    earlyMessages: early,
+    earlyMessages,
     onWorkerError(listener) {
       notifyBroken = listener;
       if (startError !== null) listener(startError);
     },
     scenarioFailure: failure,
-    firstActivity: first,
+    firstActivity,
   };
 }
 

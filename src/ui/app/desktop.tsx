@@ -30,11 +30,11 @@ const heights = { '--page': `${SCROLLING_PAGE_HEIGHT}px`, '--least-picture': `${
 export function Desktop() {
   const windowHeight = useWindowHeight();
   const pageHeight = useMedia(SCROLLING) ? SCROLLING_PAGE_HEIGHT : windowHeight;
-  const chosen = useDock((state) => state.height);
+  const chosenHeight = useDock((state) => state.height);
   const outputRows = useDock((state) => (state.tab === 'terminal' ? state.outputRows : null));
   const stepRows = useDock((state) => state.step?.rows ?? null);
   const textSize = useTerminalTextSize((state) => state.docked);
-  const dock = dockHeights({ pageHeight, chosenHeight: chosen, stepRows, outputRows, textSize });
+  const dock = dockHeights({ pageHeight, chosenHeight, stepRows, outputRows, textSize });
   const covered = useDock(isDockRaised) ? dock.raised - dock.resting : 0;
   const hasLesson = useHasLesson();
   const isTesting = useFailureTest((state) => state.isOpen);

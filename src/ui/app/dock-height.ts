@@ -38,21 +38,15 @@ export interface DockHeights {
 }
 
 /** The heights are those of the tabs with their content, in pixels. */
-export function dockHeights({
-  pageHeight,
-  chosenHeight: chosen,
-  stepRows,
-  outputRows,
-  textSize,
-}: DockInputs): DockHeights {
+export function dockHeights({ pageHeight, chosenHeight, stepRows, outputRows, textSize }: DockInputs): DockHeights {
   const available = pageHeight - barsHeight(pageHeight);
-  const most = available - MIN_VIEW_HEIGHT;
+  const max = available - MIN_VIEW_HEIGHT;
   // The dock has 3 rows, and one more for every 65 px by which the page is taller than 620 px, up to 8.
   const defaultRows = Math.max(3, Math.min(8, Math.floor((pageHeight - 425) / 65)));
-  const resting = Math.min(most, chosen ?? heightForRows(Math.max(defaultRows, stepRows ?? 0), textSize));
+  const resting = Math.min(max, chosenHeight ?? heightForRows(Math.max(defaultRows, stepRows ?? 0), textSize));
   const listing = Math.max(heightForRows(LISTING_ROWS, textSize), Math.round(pageHeight * 0.42));
   const needed = heightForRows(outputRows ?? Number.POSITIVE_INFINITY, textSize);
-  return { resting, raised: Math.max(resting, Math.min(needed, listing, available - MIN_UNCOVERED_HEIGHT)), max: most };
+  return { resting, raised: Math.max(resting, Math.min(needed, listing, available - MIN_UNCOVERED_HEIGHT)), max };
 }
 
 /** Returns the maximum height of a phone's terminal, which has taller tabs and, outside a lesson, suggestions. */

@@ -19,7 +19,7 @@ import {
 } from '../state/dock.ts';
 import { type DockHeights, TABS_HEIGHT } from './dock-height.ts';
 
-export function Dock({ resting, raised, max: most }: DockHeights): JSX.Element {
+export function Dock({ resting, raised, max }: DockHeights): JSX.Element {
   const isRaised = useDock(isDockRaised);
   const isFolded = useDock(isDockFolded);
   const height = isFolded ? TABS_HEIGHT : isRaised ? raised : resting;
@@ -44,7 +44,7 @@ export function Dock({ resting, raised, max: most }: DockHeights): JSX.Element {
                 orientation="horizontal"
                 value={height}
                 min={TABS_HEIGHT}
-                max={most}
+                max={max}
                 onChange={setDockHeight}
                 className="top-0"
               />

@@ -34,7 +34,7 @@ declare global {
 }
 
 export function startPage(): void {
-  const { link, cluster, loadCluster, earlyMessages: early, onWorkerError: onBroken, scenarioFailure } = booted;
+  const { link, cluster, loadCluster, earlyMessages, onWorkerError, scenarioFailure } = booted;
   if (cluster === 'linked') deferFirstCluster(loadCluster);
   startTheme();
   startPresentationMode();
@@ -67,9 +67,9 @@ export function startPage(): void {
   const first = cluster === 'recorded' && readFirstSnapshot();
   if (first) showFirstSnapshot(first);
   if (cluster === 'recorded') loadCluster();
-  connectWorker(link, early);
+  connectWorker(link, earlyMessages);
   // The worker may have failed already, and a cluster that is shown clears the report.
-  onBroken((message) => useCluster.getState().crashed(message, ''));
+  onWorkerError((message) => useCluster.getState().crashed(message, ''));
   if (!isComparisonFrame()) restoreAutoSpeed();
   pauseWhenUnattended();
   window.swarmscope = createSwarmscope();

@@ -10,8 +10,13 @@ interface WithCodeProps {
 }
 
 /** Sets the pieces between backticks as code. */
-export function WithCode({ text, wrongPiece: misfit, prose }: WithCodeProps): JSX.Element[] {
-  return renderMatches(text, /`([^`]+)`/, (piece) => (piece === misfit ? asWrongCode(piece) : asCode(piece)), prose);
+export function WithCode({ text, wrongPiece, prose }: WithCodeProps): JSX.Element[] {
+  return renderMatches(
+    text,
+    /`([^`]+)`/,
+    (piece) => (piece === wrongPiece ? asWrongCode(piece) : asCode(piece)),
+    prose,
+  );
 }
 
 const asWrongCode = (piece: string): JSX.Element => (

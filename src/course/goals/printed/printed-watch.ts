@@ -117,7 +117,7 @@ export class PrintedWatch {
   }
 
   /** Returns the reason if this command can print text that the cluster has not given. */
-  #forgery({ words, isPiped, hasHereDocument: hasOwnInput }: SimpleCommand): string | null {
+  #forgery({ words, isPiped, hasHereDocument }: SimpleCommand): string | null {
     const [program] = words;
     if (!program || this.#stepParts.some((own) => own.words.join() === words.join())) return null;
     const isUnknownFilter = isPiped && !SELECTING_FILTERS.includes(program) && !this.#isExpected(program);
@@ -126,7 +126,7 @@ export class PrintedWatch {
     // The files and input of a program that asks the cluster are part of the question.
     const queriesCluster = QUERYING_PROGRAMS.includes(program);
     const isTyped =
-      (hasOwnInput && !queriesCluster) ||
+      (hasHereDocument && !queriesCluster) ||
       (queriesCluster ? [program] : words).some((word) => this.#forged.has(baseName(word))) ||
       words.some((word) => templateSupplies(word, this.#check.printed));
     return isTyped ? typedTextReason() : null;

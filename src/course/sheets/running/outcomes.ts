@@ -180,10 +180,10 @@ function listsNothing(command: string, lines: readonly string[], text: string): 
 }
 
 /** Returns the name of a service that a list shows without tasks, and that has some in the sheet's list. */
-function laggingService(lines: readonly string[], { text, isLastCommand: isOwn }: ExpectedOutput): string | undefined {
+function laggingService(lines: readonly string[], { text, isLastCommand }: ExpectedOutput): string | undefined {
   const running = (rows: string): Map<string, string> =>
     new Map([...rows.matchAll(SERVICE_ROW)].map(([, name, count]) => [name!, count!]));
-  const shown = running(isOwn ? text : '');
+  const shown = running(isLastCommand ? text : '');
   return [...running(lines.join('\n'))].find(([name, count]) => count === '0' && Number(shown.get(name)) > 0)?.[0];
 }
 

@@ -24,17 +24,17 @@ const idle: Omit<OpenDialogState, 'text'> = { question: null, progressText: '', 
 export const useOpenDialog = create<OpenDialogState>()(() => ({ ...idle, text: '' }));
 
 export const enterOpenText = (text: string): void => useOpenDialog.setState({ text });
-export const showOpenProgress = (activity: string): void => useOpenDialog.setState({ progressText: activity });
+export const showOpenProgress = (progressText: string): void => useOpenDialog.setState({ progressText });
 export const showOpenOutcome = (outcome: string): void => useOpenDialog.setState({ outcome });
 
 let controller = new AbortController();
 
 /** Runs one step, and cancels the one before it. */
-export async function runOpenStep(activity: string, step: OpenStep): Promise<void> {
+export async function runOpenStep(progressText: string, step: OpenStep): Promise<void> {
   cancelOpenStep();
   controller = new AbortController();
   const { signal } = controller;
-  showOpenProgress(activity);
+  showOpenProgress(progressText);
   clearDialogFailure();
   try {
     if ((await step(signal)) !== false) enterOpenText('');

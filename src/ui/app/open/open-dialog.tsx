@@ -48,7 +48,7 @@ export default function OpenDialog(): JSX.Element {
 }
 
 function Inputs({ failure }: { failure: string }): JSX.Element {
-  const { text, progressText: activity, outcome } = useOpenDialog();
+  const { text, progressText, outcome } = useOpenDialog();
   const field = useRef<HTMLTextAreaElement>(null);
   // A phone's keyboard would cover My work.
   useEffect(() => void (isPhoneNow() || field.current?.focus()), []);
@@ -67,7 +67,7 @@ function Inputs({ failure }: { failure: string }): JSX.Element {
           id="open-text"
           data-begin-here={isPhoneNow() ? undefined : ''}
           value={text}
-          readOnly={activity !== ''}
+          readOnly={progressText !== ''}
           onChange={({ target }) => enterOpenText(target.value)}
           onKeyDown={(event) => {
             if (event.key !== 'Enter' || event.shiftKey || !/^[^\s/]*\/\S+$/.test(text.trim())) return;
@@ -82,13 +82,13 @@ function Inputs({ failure }: { failure: string }): JSX.Element {
         <Button
           variant="primary"
           disabled={text.trim() === ''}
-          aria-busy={activity !== ''}
-          onClick={() => activity || openTyped()}
+          aria-busy={progressText !== ''}
+          onClick={() => progressText || openTyped()}
         >{t`Open`}</Button>
       </div>
       <Failure message={failure} />
       <p role="status" className="mt-2 font-semibold">
-        {activity || outcome}
+        {progressText || outcome}
       </p>
       {isAutosaved() && (
         <section aria-labelledby="my-work" className="mt-4">

@@ -255,7 +255,7 @@ function actionEntries(snapshot: Snapshot, { machines, tasks }: Shortlist): Entr
   return refs.flatMap(({ ref, name }) => {
     const subject = subjectOf(snapshot, ref);
     if (!subject) return [];
-    const harmless = goToEntry(name, ref);
+    const harmlessAlternative = goToEntry(name, ref);
     return actionsFor(subject)
       .filter((action) => action.disabledReason(subject) === null)
       .map(
@@ -264,7 +264,7 @@ function actionEntries(snapshot: Snapshot, { machines, tasks }: Shortlist): Entr
           text: `${action.label(subject).replace(/ ?…$/, '')}: ${name}`,
           keywords: ACTION_KEYWORDS[action.id],
           changesCluster: !opensForm(action, subject),
-          harmlessAlternative: harmless,
+          harmlessAlternative,
           run: () => performAction(action, ref),
         }),
       );
@@ -319,22 +319,22 @@ export function typeCommandEntry(command: string): Entry {
 }
 
 function runCommandEntry(command: string): Entry {
-  const harmless = typeCommandEntry(command);
+  const harmlessAlternative = typeCommandEntry(command);
   return {
-    ...harmless,
+    ...harmlessAlternative,
     group: t`Run`,
     changesCluster: !isReadOnly(command),
-    harmlessAlternative: harmless,
+    harmlessAlternative,
     run: () => onManager(typeCommand, command),
   };
 }
 
 function comparisonEntries(): Entry[] {
   const { branches, branch } = useCluster.getState();
-  const entry = (text: string, run: () => void, changes = false): Entry => ({
+  const entry = (text: string, run: () => void, changesCluster = false): Entry => ({
     group: t`Compare`,
     text,
-    changesCluster: changes,
+    changesCluster,
     run,
   });
   if (useComparison.getState().active) return [entry(t`End the comparison`, () => void leaveActivity(), true)];

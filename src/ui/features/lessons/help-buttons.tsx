@@ -25,13 +25,13 @@ function hasPointsAtStake(state: LessonState): boolean {
 }
 
 export function HelpButtons({ isBusy, solution }: HelpButtonsProps): JSX.Element {
-  const { hintsShown: cluesShown, hasRunSolution } = useLesson(visitOf);
+  const { hintsShown, hasRunSolution } = useLesson(visitOf);
   const hintCount = useLesson((state) => stepOf(state)?.clues?.length ?? 0);
   const hint = useLesson(hintLabel);
   const costsPoints = useLesson(hasPointsAtStake);
   const [isConfirming, setConfirming] = useState(false);
   const showMeButton = useRef<HTMLButtonElement>(null);
-  const hasMoreHints = cluesShown < hintCount;
+  const hasMoreHints = hintsShown < hintCount;
   const close = (): void => {
     flushSync(() => setConfirming(false));
     showMeButton.current?.focus();

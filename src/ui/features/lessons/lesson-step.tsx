@@ -125,7 +125,7 @@ function OpenBrowserButton(): JSX.Element | null {
 
 /** Shows hints while the step is open, and the feedback on a prediction once the learner has seen the result. */
 function HintsAndFeedback({ step }: { step: Step }): JSX.Element {
-  const { isDone, hintsShown: cluesShown } = useLesson(visitOf);
+  const { isDone, hintsShown } = useLesson(visitOf);
   const { answer } = useLesson(workOf);
   const hasVerdict = useLesson(isAnswerRevealed);
   const earlierQuestion = useLesson((state) =>
@@ -141,7 +141,7 @@ function HintsAndFeedback({ step }: { step: Step }): JSX.Element {
   const hints =
     isDone || isAwaitingAnswer
       ? []
-      : [...(step.clues ?? []).slice(0, cluesShown), ...(mistakeHint ? [mistakeHint] : [])];
+      : [...(step.clues ?? []).slice(0, hintsShown), ...(mistakeHint ? [mistakeHint] : [])];
   return (
     <div role="status" className="space-y-1.5 text-lens">
       {hints.map((hint) => (

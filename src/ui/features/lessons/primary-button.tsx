@@ -9,8 +9,8 @@ import { requestedPlayback, useCluster } from '../../state/cluster-store.ts';
 
 /** Returns true if the button resumes playback: in a step that pauses at decisions, or once the goals are met. */
 function resumesPlayback(state: LessonState, isPlaying: boolean): boolean {
-  const { isStoryPlaying: isUnfolding, isDone } = visitOf(state);
-  if (!isUnfolding || state.busy !== null || state.stepIndex < state.reached) return false;
+  const { isStoryPlaying, isDone } = visitOf(state);
+  if (!isStoryPlaying || state.busy !== null || state.stepIndex < state.reached) return false;
   return stepOf(state)?.time === 'decisions' || (isDone && !isPlaying);
 }
 

@@ -152,8 +152,8 @@ interface PagedListProps<Item> {
   children(item: Item): ReactNode;
 }
 
-function PagedList<Item>({ name, items, initialCount: first, className, children }: PagedListProps<Item>): JSX.Element {
-  const [{ from, to }, setPage] = useState({ from: 0, to: first });
+function PagedList<Item>({ name, items, initialCount, className, children }: PagedListProps<Item>): JSX.Element {
+  const [{ from, to }, setPage] = useState({ from: 0, to: initialCount });
   const list = useRef<HTMLUListElement>(null);
   useEffect(() => {
     // The button has moved below the new items, or is gone, so the keyboard continues at the first of them.

@@ -45,7 +45,7 @@ interface Props {
   showsCount: boolean;
 }
 
-export default function RequestStrip({ ref, width, chapters, showsCount: saysCount }: Props): JSX.Element {
+export default function RequestStrip({ ref, width, chapters, showsCount }: Props): JSX.Element {
   const canvas = useRef<HTMLCanvasElement>(null);
   const bars = useRef<readonly RequestBar[]>([]);
   const bandService = useDrawings(({ requests }) => requests);
@@ -130,7 +130,7 @@ export default function RequestStrip({ ref, width, chapters, showsCount: saysCou
       />
       {isBand && (
         <p className="track-legend">
-          {saysCount ? label : t`Requests`}
+          {showsCount ? label : t`Requests`}
           {bandService && ` · ${t`Full colour: current version of ${bandService}`}`}
         </p>
       )}

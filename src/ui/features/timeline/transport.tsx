@@ -73,13 +73,9 @@ interface ClockProps {
 }
 
 /** The virtual clock. It updates outside React, and shows fractions only while paused or in slow motion. */
-export function Clock({
-  className = '',
-  maxDecimals: mostDecimals = 3,
-  showsLoading: saysLoading = false,
-}: ClockProps) {
+export function Clock({ className = '', maxDecimals = 3, showsLoading = false }: ClockProps) {
   const hasVirtualTime = useCapability('virtualTime');
-  const isLoading = useCluster(({ isRecorded }) => isRecorded && saysLoading);
+  const isLoading = useCluster(({ isRecorded }) => isRecorded && showsLoading);
   const ref = useRef<HTMLTimeElement>(null);
   useLayoutEffect(() => {
     let shown = '';
@@ -87,7 +83,7 @@ export function Clock({
       const { playing, rate } = useCluster.getState().time;
       const now = virtualNow();
       tickAfter(1e6 - (now % 1e6));
-      const decimals = playing && rate >= 1 ? 0 : Math.min(mostDecimals, decimalsFor(rate));
+      const decimals = playing && rate >= 1 ? 0 : Math.min(maxDecimals, decimalsFor(rate));
       const text = isLoading ? t`Loading` : timeText(now, decimals);
       if (text === shown || !ref.current) return;
       ref.current.textContent = text;
@@ -96,7 +92,7 @@ export function Clock({
     };
     tick();
     return onTick(tick);
-  }, [mostDecimals, isLoading]);
+  }, [maxDecimals, isLoading]);
   return (
     <time
       translate="no"

@@ -46,9 +46,9 @@ export function updateMissedQuestions(question: AskedQuestion, wasRight: boolean
 }
 
 export function showNextHint(): void {
-  const cluesShown = visitOf(get()).hintsShown + 1;
-  updateVisit(get().stepIndex, { hintsShown: cluesShown });
-  recordStepWork(get().stepIndex, { hints: cluesShown });
+  const hintsShown = visitOf(get()).hintsShown + 1;
+  updateVisit(get().stepIndex, { hintsShown });
+  recordStepWork(get().stepIndex, { hints: hintsShown });
 }
 
 export function noteSolutionShown(): void {

@@ -157,8 +157,8 @@ export function awaitsAnswer(state: LessonState): boolean {
 
 /** Returns true once the step's goals are met, and the learner has seen the end of its story. */
 export function isStepComplete(state: LessonState, index = state.stepIndex): boolean {
-  const { isDone, isStoryPlaying: isUnfolding } = visitOf(state, index);
-  return index < state.reached || (isDone && !isUnfolding);
+  const { isDone, isStoryPlaying } = visitOf(state, index);
+  return index < state.reached || (isDone && !isStoryPlaying);
 }
 
 /** Returns true once the learner has answered the step's question, and has seen what happens. */

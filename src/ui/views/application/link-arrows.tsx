@@ -51,10 +51,10 @@ const hasDied = (end: WorkloadInfo | null): boolean =>
 
 export function LinkArrows(props: { group: Group; placed: PlacedGroup; emphasis: Emphasis }): JSX.Element {
   const { group, placed, emphasis } = props;
-  const { active, testMarks, numberedHops: trail } = emphasis;
+  const { active, testMarks, numberedHops } = emphasis;
   const arrows = placed.arrows.map((arrow) => {
     const link = group.links.get(arrow.id)!;
-    const step = trail.findLastIndex(({ connection }) => carriesConnection(link, connection));
+    const step = numberedHops.findLastIndex(({ connection }) => carriesConnection(link, connection));
     return { arrow, link, step, status: worstPort(link).status };
   });
   return (
@@ -70,7 +70,7 @@ export function LinkArrows(props: { group: Group; placed: PlacedGroup; emphasis:
             const isChosen = link === active || step >= 0;
             const isMarked = status !== 'off' && [link.from, link.to].every((end) => end && testMarks.has(end.name));
             const stroke = { colour: isMarked ? 'var(--danger)' : usual.colour, width: isChosen ? 3.5 : usual.width };
-            const isFaint = status === 'off' || (trail.length > 0 && !isChosen && !isProblem(status));
+            const isFaint = status === 'off' || (numberedHops.length > 0 && !isChosen && !isProblem(status));
             // The dots take no pointer events, or they would catch the clicks on their arrow.
             const { headline } = explainLink(link);
             const hint = status === 'ok' || isProblem(status) ? t`${headline} Each dot is a request.` : headline;

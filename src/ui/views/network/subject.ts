@@ -100,7 +100,7 @@ function defaultTarget(snapshot: Snapshot, serviceId: string | undefined): Targe
 
 /** The user's own requests go before the background traffic, and an unread failure before a success. */
 function requestOf(snapshot: Snapshot, choices: SubjectInputs): Pick<Subject, 'route' | 'source'> {
-  const { followed, selection = null, picked = null, askedId, sample, failure, isDetailOpen: isStudied } = choices;
+  const { followed, selection = null, picked = null, askedId, sample, failure, isDetailOpen } = choices;
   if (followed) return { route: followedRoute(snapshot, followed), source: 'followed' };
   const typed = snapshot.typedRequest;
   if (typed?.ref.copyOf !== undefined && typed.ref.flow !== LOOKUP_FLOW)
@@ -111,8 +111,8 @@ function requestOf(snapshot: Snapshot, choices: SubjectInputs): Pick<Subject, 'r
     picked,
     (one) => routeOf(snapshot, one).service?.id === askedId,
   );
-  const flow = (isStudied || selection?.startsWith('flow:') ? null : failure) ?? traced ?? sample;
-  const isMuted = !traced && !picked && !isStudied && isCaptionBusy(snapshot);
+  const flow = (isDetailOpen || selection?.startsWith('flow:') ? null : failure) ?? traced ?? sample;
+  const isMuted = !traced && !picked && !isDetailOpen && isCaptionBusy(snapshot);
   if (!flow || isMuted) return { route: null, source: 'none' };
   return { route: routeOf(snapshot, flow), source: traced ? 'traced' : 'background' };
 }
@@ -127,10 +127,10 @@ export function isCaptionBusy({ story }: Snapshot): boolean {
 function isChosen(
   { flow }: Route,
   source: Subject['source'],
-  { selection, picked, isDetailOpen: isStudied }: SubjectInputs,
+  { selection, picked, isDetailOpen }: SubjectInputs,
 ): boolean {
   const isAsked = selection?.startsWith('flow:') || picked?.id === flow.id;
-  return source === 'followed' || source === 'copy' || Boolean(isStudied || isAsked);
+  return source === 'followed' || source === 'copy' || Boolean(isDetailOpen || isAsked);
 }
 
 const outdatedReasonOf = (snapshot: Snapshot, route: Route): Subject['lapse'] =>

@@ -44,9 +44,9 @@ export function Overview(): JSX.Element {
     isStacked,
     hasServiceBar,
     barHeight,
-    visibleHeight: free,
+    visibleHeight,
     keepsService,
-    stickyHeight: kept,
+    stickyHeight,
     fileWidth,
     zoom,
   } = stage;
@@ -71,7 +71,7 @@ export function Overview(): JSX.Element {
   const listInset = list ? listHeight * zoom : 0;
   const backends = list && (
     <Suspense>
-      <NodeBackends list={list} layout={layout} left={LIST_MARGIN} width={listWidth} inset={kept} />
+      <NodeBackends list={list} layout={layout} left={LIST_MARGIN} width={listWidth} inset={stickyHeight} />
     </Suspense>
   );
 
@@ -86,7 +86,7 @@ export function Overview(): JSX.Element {
     model !== null &&
     width > 0 && (
       <>
-        <div style={{ height: free - listInset }}>
+        <div style={{ height: visibleHeight - listInset }}>
           <Suspense fallback={<div aria-busy="true" />}>
             <ClusterMap />
           </Suspense>
@@ -99,7 +99,7 @@ export function Overview(): JSX.Element {
     <div
       ref={root}
       data-overview
-      style={isStacked ? { scrollPaddingBottom: Math.max(kept, CLIENTS_HEIGHT) + 6 } : undefined}
+      style={isStacked ? { scrollPaddingBottom: Math.max(stickyHeight, CLIENTS_HEIGHT) + 6 } : undefined}
       className={`relative h-full overflow-x-hidden bg-stage [scrollbar-width:none] ${isStacked ? 'overflow-y-auto' : 'flex overflow-y-hidden'} ${keepsService ? 'flex flex-col' : ''}`}
     >
       {!isStacked && showsFile && (
@@ -114,15 +114,15 @@ export function Overview(): JSX.Element {
             ? 'relative isolate shrink-0 grow'
             : 'relative min-w-0 flex-1 overflow-x-hidden overflow-y-auto [scrollbar-width:none]'
         }
-        style={keepsService ? { minHeight: free } : undefined}
+        style={keepsService ? { minHeight: visibleHeight } : undefined}
       >
         {picture}
         {!isStacked && <ScrollCue />}
       </div>
       {isStacked && width > 0 && (
         <>
-          <ScrollCue inset={kept + (layout && layout.height > pictureHeight ? listInset : 0)} />
-          <BelowPicture kept={keepsService ? kept : null}>
+          <ScrollCue inset={stickyHeight + (layout && layout.height > pictureHeight ? listInset : 0)} />
+          <BelowPicture kept={keepsService ? stickyHeight : null}>
             <div
               className={`flex gap-1.5 bg-stage px-2 py-0.5 ${layout?.isSideways ? 'flex-row-reverse' : ''} ${barHeight > 0 && !keepsService ? 'sticky bottom-0 z-1' : ''}`}
             >
@@ -148,13 +148,13 @@ export function Overview(): JSX.Element {
 }
 
 /** Keeps the first `kept` pixels of its content in sight, however tall the picture above it grows. */
-function BelowPicture({ kept, children }: { kept: number | null; children: ReactNode }): JSX.Element {
+function BelowPicture({ kept: stickyHeight, children }: { kept: number | null; children: ReactNode }): JSX.Element {
   const [element, { height }] = useElementSize<HTMLDivElement>();
   return (
     <div
       ref={element}
-      className={kept === null ? 'contents' : 'sticky z-1 flex-none bg-stage'}
-      style={{ bottom: Math.min(0, (kept ?? 0) - height) }}
+      className={stickyHeight === null ? 'contents' : 'sticky z-1 flex-none bg-stage'}
+      style={{ bottom: Math.min(0, (stickyHeight ?? 0) - height) }}
     >
       {children}
     </div>

@@ -75,7 +75,7 @@ export function layoutRing(
 /** Like `layoutRing`, but with smaller managers and longer links, on which held messages fit. */
 export function layoutHeldRing(count: number, width: number, height: number, buttonHeight: number): RingLayout {
   const shapes = (['labelled', 'icon-row'] as const).flatMap((buttons) =>
-    [140, 120, 100, 80, 60].map((link) => ({ ...SHAPES[0]!, buttons, link })),
+    [140, 120, 100, 80, 60].map((minLink) => ({ ...SHAPES[0]!, buttons, minLink })),
   );
   return layoutRing(count, width, height, buttonHeight, [...shapes, ...SHAPES]);
 }

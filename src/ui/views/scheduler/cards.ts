@@ -49,11 +49,16 @@ export function cardsOf(
     const card = { node, box: boxes[index]!, head: heads[index]!, tiles, headings };
     if (isSideways) {
       const y = form === 'slim' ? 0 : body.y;
-      const foot = { x: body.x + body.w - verdictSize, y, w: verdictSize, h: h - y - (form === 'slim' ? 0 : PADDING) };
+      const verdictBox = {
+        x: body.x + body.w - verdictSize,
+        y,
+        w: verdictSize,
+        h: h - y - (form === 'slim' ? 0 : PADDING),
+      };
       return {
         ...card,
-        verdictBox: foot,
-        words: fitVerdictTexts(node, verdictSize - 2 * PADDING, foot.h, measure).words,
+        verdictBox,
+        words: fitVerdictTexts(node, verdictSize - 2 * PADDING, verdictBox.h, measure).words,
       };
     }
     // A long reason may take the room that the tasks have left.

@@ -19,7 +19,7 @@ interface Props {
 }
 
 export function DecisionTable({ placement, nodes, nodeLink }: Props): JSX.Element {
-  const { ranked, rejected, rejectingFilters: funnel, eligible, filled, chosen, task, service, decidedBy } = placement;
+  const { ranked, rejected, rejectingFilters, eligible, filled, chosen, task, service, decidedBy } = placement;
   const titles = { failures: t`Failures`, serviceTasks: t`${service} tasks`, allTasks: t`All tasks` };
   const criteria: Criterion[] = ['serviceTasks', 'allTasks'];
   if (ranked.some(({ failures }) => failures > 0)) criteria.unshift('failures');
@@ -27,7 +27,7 @@ export function DecisionTable({ placement, nodes, nodeLink }: Props): JSX.Elemen
   const unlisted = eligible - ranked.length;
   const filters = placement.filters.join(', ');
   // A large batch records only how many nodes each filter rejected.
-  const counts = rejected.length > 0 ? '' : funnel.map((one) => `${one.filter} (${one.rejected})`).join(', ');
+  const counts = rejected.length > 0 ? '' : rejectingFilters.map((one) => `${one.filter} (${one.rejected})`).join(', ');
   const isListed = (node: string): boolean => nodes?.has(node) ?? true;
   const note = sentences(
     unlisted > 0 && plural(unlisted, { one: '# more node is eligible.', other: '# more nodes are eligible.' }),

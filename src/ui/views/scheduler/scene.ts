@@ -96,8 +96,8 @@ function currentLoadVerdict({ name, notes }: ColumnNode, snapshot: Snapshot): Ve
 
 /** Reduces a large cluster to `count` nodes: the chosen one, one for each filter, and the best of the rest. */
 export function excerptOf(snapshot: Snapshot, shown: ShownRows, placement: Placement | null, count: number): ShownRows {
-  const { chosen, rejectingFilters: funnel = [], rejected = [], ranked = [] } = placement ?? {};
-  const examples = funnel.map(({ filter }) => rejected.find((one) => one.filter === filter)?.node);
+  const { chosen, rejectingFilters = [], rejected = [], ranked = [] } = placement ?? {};
+  const examples = rejectingFilters.map(({ filter }) => rejected.find((one) => one.filter === filter)?.node);
   const focus = placement
     ? [chosen, ...examples, ...[...ranked, ...rejected].map(({ node }) => node)]
     : (snapshot.story?.nodes ?? []);

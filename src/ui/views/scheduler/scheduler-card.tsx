@@ -20,7 +20,7 @@ export function SchedulerCard({
   scene: SchedulerScene;
   canKill: boolean;
 }): JSX.Element {
-  const { node, box, head, tiles, headings, verdictBox: foot, words } = card;
+  const { node, box, head, tiles, headings, verdictBox, words } = card;
   const { name, verdict, belief } = node;
   const isSilent = verdict?.standing === 'silent';
   const hint = isSilent
@@ -49,7 +49,7 @@ export function SchedulerCard({
         <div
           data-hint={hint}
           className="sched-verdict"
-          style={{ ...boxStyle(foot), lineHeight: `${VERDICT_LINE_HEIGHT}px` }}
+          style={{ ...boxStyle(verdictBox), lineHeight: `${VERDICT_LINE_HEIGHT}px` }}
         >
           <b>{isSilent ? <CountdownText node={name} countdown="down" text={words.title} /> : words.title}</b>{' '}
           {words.belief && (

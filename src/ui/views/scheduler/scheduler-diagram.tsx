@@ -39,7 +39,7 @@ interface Props {
   controlsWidth: number;
 }
 
-export function SchedulerDiagram({ snapshot, shown, state, stage, controlsWidth: corner }: Props): JSX.Element | null {
+export function SchedulerDiagram({ snapshot, shown, state, stage, controlsWidth }: Props): JSX.Element | null {
   const { placement, subject, isOver } = state;
   const canKill = useCanFault();
   const measure = useMeasure();
@@ -54,7 +54,7 @@ export function SchedulerDiagram({ snapshot, shown, state, stage, controlsWidth:
 
   const cards = cardsOf(scene, frame, measure);
   const target = subject?.stage === 'assign' ? cards.find(({ node }) => node.name === placement?.chosen) : undefined;
-  const line = { ...frame.title, w: frame.width - corner / stage.zoom - frame.title.x - LABEL_PADDING };
+  const line = { ...frame.title, w: frame.width - controlsWidth / stage.zoom - frame.title.x - LABEL_PADDING };
   const task = placement?.task ?? '';
   const time = timeText(subject?.decision.at ?? 0, 0);
   const ruler = rulerOf(measure, SMALL_FONT_SIZE, 700);

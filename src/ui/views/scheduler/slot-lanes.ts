@@ -224,7 +224,7 @@ function endOf({ changes, goneAt }: History): Bar['end'] {
 }
 
 function barOf(history: History, end: Bar['end'], isNew: boolean, before: readonly Bar[]): Bar {
-  const { task, machine, why, createdAt, wantedDownAt } = history;
+  const { task, machine, why: creationReason, createdAt, wantedDownAt } = history;
   const segments: Segment[] = [];
   const add = (state: TaskStateName, from: Micros, to: Micros | null): void => {
     const phase = phaseOf(state);
@@ -246,7 +246,7 @@ function barOf(history: History, end: Bar['end'], isNew: boolean, before: readon
       ...before.filter((bar) => bar.overlapsPrevious === isLower).map((bar) => bar.end?.at ?? Infinity),
     );
   const overlapsPrevious = freeAt(true) < freeAt(false);
-  return { task, machine, isNew, segments, end, creationReason: why, overlapsPrevious };
+  return { task, machine, isNew, segments, end, creationReason, overlapsPrevious };
 }
 
 function phaseOf(state: TaskStateName): Phase {

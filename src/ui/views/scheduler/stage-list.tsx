@@ -24,9 +24,9 @@ export function StageList({
   subject,
   isBrief,
 }: Props): JSX.Element {
-  const { rejectingFilters: funnel, event, isPreassigned } = placement;
-  const { stage, filtersApplied = funnel.length } = subject;
-  const isFiltering = stage === 'filter' && filtersApplied < funnel.length;
+  const { rejectingFilters, event, isPreassigned } = placement;
+  const { stage, filtersApplied = rejectingFilters.length } = subject;
+  const isFiltering = stage === 'filter' && filtersApplied < rejectingFilters.length;
   const texts: Record<Stage, [title: string, text: string]> = {
     pending: [t`Pending`, pendingText(placement, replacedOn, isOver && !isPending)],
     filter: [
@@ -55,7 +55,7 @@ export function StageList({
           </button>
           {one === 'filter' &&
             hasText(one) &&
-            funnel.map(({ filter, rejected }, at) => (
+            rejectingFilters.map(({ filter, rejected }, at) => (
               <button
                 key={filter}
                 type="button"

@@ -28,9 +28,9 @@ export function verdictsOf(
   snapshot: Snapshot,
   isPast: boolean,
 ): (host: string) => Verdict | null {
-  const { ranked, rejected, rejectingFilters: funnel, chosen, eligible, filled, isPreassigned } = placement;
-  const { stage, filtersApplied = funnel.length } = subject;
-  const applied = funnel.slice(0, filtersApplied).map(({ filter }) => filter);
+  const { ranked, rejected, rejectingFilters, chosen, eligible, filled, isPreassigned } = placement;
+  const { stage, filtersApplied = rejectingFilters.length } = subject;
+  const applied = rejectingFilters.slice(0, filtersApplied).map(({ filter }) => filter);
   const traced = new Set([...ranked, ...rejected].map(({ node }) => node));
   // The trace lists only the best nodes of one group. The others were eligible, unless a node has joined or left since.
   const isRestKnown =
@@ -51,7 +51,7 @@ export function verdictsOf(
       };
     }
     if (stage === 'filter') {
-      const titles = applied.length < funnel.length ? [t`Still eligible`] : [];
+      const titles = applied.length < rejectingFilters.length ? [t`Still eligible`] : [];
       return { standing: 'contender', titles: isPast ? [t`Was eligible`] : [...titles, t`Eligible`], reasons: [] };
     }
     if (isPreassigned) return { standing: 'chosen', titles: [t`Its own node`, t`Chosen`], reasons: [] };

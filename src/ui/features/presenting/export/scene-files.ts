@@ -14,7 +14,7 @@ export async function scenePictures(job: ExportJob): Promise<File> {
   const { title, steps } = currentScene();
   const files: [string, Uint8Array][] = [];
   await walkScene(job, {
-    async rest({ step, phase }) {
+    async holdStill({ step, phase }) {
       const png = await stillPng(PICTURE_SIZE_PX);
       const number = String(files.length + 1).padStart(2, '0');
       const kind = steps[step]!.predict ? { before: t`Question`, after: t`Answer` }[phase] : '';

@@ -18,7 +18,7 @@ import { showStoryStep } from '../scene-story.ts';
 
 interface SceneVisitor {
   /** Is called at each position where the scene waits for a click, once the page has been painted. */
-  rest(position: TalkPosition): Promise<void>;
+  holdStill(position: TalkPosition): Promise<void>;
   /** Lets the time of a step's wait, or of a followed request's story, pass. Without it, the steps are skipped. */
   play?(until: Micros, onFrame: () => void): Promise<void>;
 }
@@ -29,7 +29,10 @@ const SETTLE_MS = 600;
 const get = usePresenter.getState;
 
 /** Visits each position of the scene, and returns to the one that was shown, also after an error. */
-export async function walkScene({ signal, onProgress }: ExportJob, { rest, play }: SceneVisitor): Promise<void> {
+export async function walkScene(
+  { signal, onProgress }: ExportJob,
+  { holdStill: rest, play }: SceneVisitor,
+): Promise<void> {
   const { talk, positions, at: originalIndex } = get();
   const { view, setView, time } = useCluster.getState();
   const { stepByStep } = useStories.getState();

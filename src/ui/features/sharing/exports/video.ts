@@ -43,9 +43,9 @@ export async function exportRequestVideo(name: string, job: ExportJob): Promise<
   const length = lengthMs(snapshot.followed);
   await seekStory(0);
   try {
-    return await exportClip(name, job, async ({ play, holdStill: rest }) => {
+    return await exportClip(name, job, async ({ play, holdStill }) => {
       await play(length, (ms) => job.onProgress({ share: ms / length }));
-      await rest();
+      await holdStill();
     });
   } finally {
     await seekStory(time.storyMs ?? 0);
@@ -59,10 +59,10 @@ async function recordSpan({ from: wanted, until }: TimeSpan, name: string, job: 
   while (!isPast(clusterState()) && !job.signal.aborted) await nextFrame();
   await untilPainted();
   const beats = beatsShown(clusterState());
-  return exportClip(name, job, async ({ play, holdStill: rest }) => {
+  return exportClip(name, job, async ({ play, holdStill }) => {
     await play(until, (at) => job.onProgress({ share: videoProgress(beats, { from, until }, at) }));
     await seekTo({ at: until });
-    await rest();
+    await holdStill();
   });
 }
 

@@ -24,22 +24,22 @@ export function drawGrid(
   corner: Point,
 ): Pick<PlacedGroup, 'boxes' | 'networks'> & { lines: Polyline[] } {
   const { grid, columns, rows, channels, areas } = measured;
-  const { isVertical: isDown, metrics } = style;
-  const pointAt = ([u, v]: GridPoint): Point => translated(isDown ? { x: v, y: u } : { x: u, y: v }, corner);
+  const { isVertical, metrics } = style;
+  const pointAt = ([u, v]: GridPoint): Point => translated(isVertical ? { x: v, y: u } : { x: u, y: v }, corner);
   const rectAt = (u: Span, v: Span): Box => {
     const [start, end] = [pointAt([u[0], v[0]]), pointAt([u[1], v[1]])];
     return { ...start, w: end.x - start.x, h: end.y - start.y };
   };
   const attachmentOf = (row: number): number => {
     const [start, end] = rows[row]!;
-    return !isDown ? start + metrics.boxHeight / 2 : areas.length > 0 ? end - INDENT : (start + end) / 2;
+    return !isVertical ? start + metrics.boxHeight / 2 : areas.length > 0 ? end - INDENT : (start + end) / 2;
   };
   const spansOf = (id: string): [Span, Span] => {
     const { column, row } = grid.cells.get(id)!;
     const [u, v] = [columns[column]!, rows[row]!];
     const box = grid.columns[column]!.find((one) => one.id === id)!;
     const height = heightOf(box, style);
-    return isDown ? [[u[0], u[0] + height], v] : [u, [v[0], v[0] + height]];
+    return isVertical ? [[u[0], u[0] + height], v] : [u, [v[0], v[0] + height]];
   };
 
   const lineOf = ({ arrow, from, to, lane }: Route): GridPoint[] => {
@@ -54,7 +54,8 @@ export function drawGrid(
       const tip: GridPoint = [target[near], attachmentOf(to.row) + shift];
       if (from.row === to.row) return [start, tip];
       const neck =
-        columns[to.column]![near] - sign * (ARROWHEAD_CLEARANCE + (isDown ? LABEL_HEIGHT - 8 : arrow.labelWidth - 4));
+        columns[to.column]![near] -
+        sign * (ARROWHEAD_CLEARANCE + (isVertical ? LABEL_HEIGHT - 8 : arrow.labelWidth - 4));
       return [start, ...curve(exit, [neck, tip[1]]), tip];
     }
     const level = channels[lane.channel]! + lane.index * LANE_PITCH;
@@ -72,7 +73,7 @@ export function drawGrid(
   const networks = areas.map(({ network, u, v, named }) => {
     const area = rectAt(u, v);
     const { x, w } = rectAt(columns[named]!, rows[0]!);
-    const free = Math.max(group.networkWidths[network]!, isDown ? w - INDENT - 12 : w - 4);
+    const free = Math.max(group.networkWidths[network]!, isVertical ? w - INDENT - 12 : w - 4);
     return { network, area, label: { x: x + 4, y: area.y, w: free, h: LABEL_HEIGHT } };
   });
   return {

@@ -47,7 +47,7 @@ export function layOut(groups: readonly GraphGroup[], size: Size, isLarge: boole
   const needsLarge = groups.some(({ boxes }) => boxes.some(({ hasSeveralTasks }) => hasSeveralTasks));
   const styles = SIZES.slice(needsLarge ? 0 : 1).flatMap((metrics) =>
     (isLarge ? [false] : [true, false]).flatMap((hasAreas) =>
-      [false, true].map((isDown): LayoutStyle => ({ metrics, hasAreas, isVertical: isDown })),
+      [false, true].map((isVertical): LayoutStyle => ({ metrics, hasAreas, isVertical })),
     ),
   );
   const options = styles.flatMap((style) =>
@@ -116,10 +116,10 @@ function optionsOf(group: GraphGroup, style: LayoutStyle, space: Size, isLarge: 
 function alignedHeader(
   { rects, width }: Size & { rects: Box[] },
   measured: MeasuredGrid,
-  { isVertical: isDown }: LayoutStyle,
+  { isVertical }: LayoutStyle,
 ): Box[] {
   const spare = Math.max(0, measured.width - width);
-  if (isDown) return rects.length === 1 ? [{ ...rects[0]!, w: width + spare }] : rects;
+  if (isVertical) return rects.length === 1 ? [{ ...rects[0]!, w: width + spare }] : rects;
   const firstMember = measured.grid.columns.findIndex(([box]) => box!.role !== 'caller');
   const x = Math.min(spare, measured.columns[firstMember]?.[0] ?? 0);
   return rects.map((rect) => translated(rect, { x, y: 0 }));

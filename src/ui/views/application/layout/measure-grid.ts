@@ -37,28 +37,28 @@ const PLAIN_HEIGHT = 92;
 
 export const heightOf = (
   { role, hasVolume }: GraphBox,
-  { metrics: { boxHeight, volumeHeight }, isVertical: isDown }: LayoutStyle,
+  { metrics: { boxHeight, volumeHeight }, isVertical }: LayoutStyle,
 ): number =>
-  isDown && role !== 'member' ? Math.min(boxHeight, PLAIN_HEIGHT) : boxHeight + (hasVolume ? volumeHeight : 0);
+  isVertical && role !== 'member' ? Math.min(boxHeight, PLAIN_HEIGHT) : boxHeight + (hasVolume ? volumeHeight : 0);
 
 export function measureGrid(group: GraphGroup, grid: Grid, style: LayoutStyle, space: Size): MeasuredGrid {
-  const { metrics, hasAreas, isVertical: isDown } = style;
+  const { metrics, hasAreas, isVertical } = style;
   const { padding } = metrics;
   const runs = hasAreas ? networkRuns(grid.columns) : [];
   const deepest = Math.max(0, ...runs.map(({ level }) => level));
   const exclusiveColumn = ({ first, last }: Run): number =>
     grid.columns.findIndex(([box], column) => first <= column && column <= last && box!.networks.length === 1);
-  const named = (run: Run): number => (isDown ? run.first : Math.max(run.first, exclusiveColumn(run)));
+  const named = (run: Run): number => (isVertical ? run.first : Math.max(run.first, exclusiveColumn(run)));
   // Names share one line if each area has a column to itself. Otherwise every level gets a line.
-  const step = isDown || runs.every((run) => exclusiveColumn(run) >= 0) ? INSET : LABEL_HEIGHT;
+  const step = isVertical || runs.every((run) => exclusiveColumn(run) >= 0) ? INSET : LABEL_HEIGHT;
   const margin = (run: Run, side: 'first' | 'last'): number => {
     const inner = runs.filter((other) => other[side] === run[side] && other.level > run.level).length;
-    return isDown && side === 'first' ? LABEL_HEIGHT * (inner + 1) : padding + INSET * inner;
+    return isVertical && side === 'first' ? LABEL_HEIGHT * (inner + 1) : padding + INSET * inner;
   };
   const edges = (side: 'first' | 'last', column: number): number =>
     Math.max(0, ...runs.filter((run) => run[side] === column).map((run) => margin(run, side)));
 
-  const widest = isDown || metrics.density === 'large' ? MAX_WIDTH.wide : MAX_WIDTH.member;
+  const widest = isVertical || metrics.density === 'large' ? MAX_WIDTH.wide : MAX_WIDTH.member;
   const widths = (boxes: readonly GraphBox[], names: readonly Run[]): Range => {
     const forBoxes = boxes.map(({ width, marksWidth = 0 }) => width + (hasAreas ? 0 : marksWidth));
     const forNames = names.map(({ network }) => group.networkWidths[network]! + 4);
@@ -74,41 +74,41 @@ export function measureGrid(group: GraphGroup, grid: Grid, style: LayoutStyle, s
     );
     const forAreas = edges('last', before) + edges('first', before + 1);
     const forArrows = crossing.map(({ arrow, from, to }) => {
-      const straight = isDown ? LABEL_HEIGHT + 4 : arrow.labelWidth + Math.max(ARROWHEAD_CLEARANCE, forAreas + 2);
+      const straight = isVertical ? LABEL_HEIGHT + 4 : arrow.labelWidth + Math.max(ARROWHEAD_CLEARANCE, forAreas + 2);
       return straight + (from.row === to.row ? 0 : BEND);
     });
     const isOpen = grid.routes.length > 0 && (hasAreas || crossing.length > 0);
-    const least = Math.max(forAreas + 8, isOpen && !isDown ? DEFAULT_GUTTER : 0, ...forArrows);
-    return rangeOf(least, !isOpen ? 0 : isDown ? DEFAULT_GUTTER : MAX_WIDTH.gutter);
+    const least = Math.max(forAreas + 8, isOpen && !isVertical ? DEFAULT_GUTTER : 0, ...forArrows);
+    return rangeOf(least, !isOpen ? 0 : isVertical ? DEFAULT_GUTTER : MAX_WIDTH.gutter);
   };
   const [lastColumn, lastRow] = [grid.columns.length - 1, grid.rows - 1];
   const namedAt = (column: number): Run[] => runs.filter((run) => named(run) === column);
   const columnRanges = grid.columns.flatMap((boxes, column) => [
-    isDown ? heights(boxes) : widths(boxes, namedAt(column)),
+    isVertical ? heights(boxes) : widths(boxes, namedAt(column)),
     column < lastColumn ? gutter(column) : rangeOf(edges('last', column)),
   ]);
-  const columns = distribute(edges('first', 0), columnRanges, isDown ? space.height : space.width);
+  const columns = distribute(edges('first', 0), columnRanges, isVertical ? space.height : space.width);
 
   // A label stands beside the piece of an arrow that leads from its lane to its target.
-  const toLane = ARROWHEAD_CLEARANCE + (isDown ? 2 * LABEL_HEIGHT : LABEL_HEIGHT - 6);
+  const toLane = ARROWHEAD_CLEARANCE + (isVertical ? 2 * LABEL_HEIGHT : LABEL_HEIGHT - 6);
   const forLanes = (channel: number): number => grid.lanes[channel]! && toLane + grid.lanes[channel]! * LANE_PITCH;
   const forAreas = runs.length > 0 ? padding + deepest * INSET : 0;
   const rowRanges = Array.from({ length: grid.rows }, (_, row) => {
     const boxes = grid.columns.flat().filter(({ id }) => grid.cells.get(id)!.row === row);
     const gap = row < lastRow ? rangeOf(forLanes(row) || padding, MAX_WIDTH.rowGap) : rangeOf(forLanes(row) + forAreas);
-    return [isDown ? widths(boxes, row === 0 ? runs : []) : heights(boxes), gap];
+    return [isVertical ? widths(boxes, row === 0 ? runs : []) : heights(boxes), gap];
   });
-  const top = isDown || runs.length === 0 ? forAreas : LABEL_HEIGHT + Math.max(0, padding - 6) + deepest * step;
+  const top = isVertical || runs.length === 0 ? forAreas : LABEL_HEIGHT + Math.max(0, padding - 6) + deepest * step;
   const outer = Math.max(
     forLanes(grid.rows) - forAreas,
     grid.lanes[grid.rows]! && (grid.lanes[grid.rows]! + 1) * LANE_PITCH,
   );
-  const rows = distribute(top, rowRanges.flat(), (isDown ? space.width : space.height) - outer);
+  const rows = distribute(top, rowRanges.flat(), (isVertical ? space.width : space.height) - outer);
   const outerLanes = rows.end + outer - grid.lanes[grid.rows]! * LANE_PITCH;
   return {
     grid,
-    width: isDown ? rows.end + outer : columns.end,
-    height: isDown ? columns.end : rows.end + outer,
+    width: isVertical ? rows.end + outer : columns.end,
+    height: isVertical ? columns.end : rows.end + outer,
     columns: columns.spans,
     rows: rows.spans,
     channels: [...rows.spans.map(([, end]) => end + toLane), outerLanes],

@@ -45,7 +45,7 @@ export default function CutStrip(): JSX.Element {
     useCutStripHeight.setState(height + BOTTOM_GAP, true);
     return () => useCutStripHeight.setState(0, true);
   }, [height]);
-  const { partitions, faultyLinks: odd } = useCluster(({ snapshot }) => cutsOf(snapshot));
+  const { partitions, faultyLinks } = useCluster(({ snapshot }) => cutsOf(snapshot));
   const entries =
     partitions.length > 1
       ? partitions.map(({ letter, machines, verdict, briefly, hasQuorum }) => ({
@@ -54,10 +54,10 @@ export default function CutStrip(): JSX.Element {
           text: (isPhone && briefly[0]) || verdict,
           isGrave: !hasQuorum,
         }))
-      : odd.map(({ number, from, to, isSymmetric: both, text: words }) => ({
+      : faultyLinks.map(({ number, from, to, isSymmetric, text }) => ({
           tag: String(number),
-          names: `${from} ${both ? '↔' : '→'} ${to}`,
-          text: words,
+          names: `${from} ${isSymmetric ? '↔' : '→'} ${to}`,
+          text,
         }));
   const more = entries.length - MAX_ENTRIES;
   return (

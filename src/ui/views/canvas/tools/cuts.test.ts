@@ -17,7 +17,7 @@ const told = (links: LinkView[]) => {
     links,
   } as unknown as Snapshot);
   const odd = cuts.faultyLinks.map(
-    ({ number, from, to, isSymmetric: isBoth, text: words }) => `${number} ${from}${isBoth ? '↔' : '→'}${to} ${words}`,
+    ({ number, from, to, isSymmetric: isBoth, text }) => `${number} ${from}${isBoth ? '↔' : '→'}${to} ${text}`,
   );
   return [...cuts.partitions.map(({ letter, machines }) => `${letter} ${machines.join('+')}`), ...odd];
 };

@@ -70,7 +70,7 @@ function mergeDirections(links: readonly LinkView[]): FaultyLink[] {
       number: index + 1,
       from: link.from,
       to: link.to,
-      both: isSymmetric(link),
+      isSymmetric: isSymmetric(link),
       text: linkText(link) || t`degraded`,
     }));
 }

@@ -46,8 +46,8 @@ export default function ViewOverlays(): JSX.Element {
 }
 
 function CutTags(): JSX.Element {
-  const { partitions, letters, faultyLinks: odd } = useCluster(({ snapshot }) => cutsOf(snapshot));
-  const numbers = odd
+  const { partitions, letters, faultyLinks } = useCluster(({ snapshot }) => cutsOf(snapshot));
+  const numbers = faultyLinks
     .slice(0, MAX_ENTRIES)
     .flatMap(({ number, from, to }) => [from, to].map((end) => [end, String(number)] as const));
   const sides = partitions.length > MAX_SIDES ? [...letters] : [];

@@ -8,7 +8,7 @@ import type { CapacityPlan, PlacedBlock } from '../layout/capacity-layout.ts';
 export function CapacityBar({ plan: { capacity, text, width, blocks } }: { plan: CapacityPlan }): JSX.Element {
   const task = capacity.unfit?.label;
   const sentences = [
-    ...capacity.meters.map(({ amounts: fact }) => `${fact}.`),
+    ...capacity.meters.map(({ amounts }) => `${amounts}.`),
     ...(task ? [t`${task} does not fit.`] : []),
     t`The scheduler counts reservations, not what the tasks really use.`,
   ];

@@ -16,7 +16,7 @@ interface Props {
 }
 
 export function Volume({ volume, isLarge, name: shown, state }: Props): JSX.Element {
-  const { name, fill, isShared, isSeparated: isParted, hueIndex, states } = volume;
+  const { name, fill, isShared, isSeparated, hueIndex, states } = volume;
   const theme = useCluster((clusterState) => clusterState.theme);
   const colours = serviceIdentity(hueIndex, theme);
   const explanation = isShared
@@ -39,7 +39,7 @@ export function Volume({ volume, isLarge, name: shown, state }: Props): JSX.Elem
       {(shown || state) && (
         <div>
           {shown && <b className="font-semibold">{shown}</b>}
-          <span className={isParted ? 'font-semibold text-danger' : 'text-t2'}>{state}</span>
+          <span className={isSeparated ? 'font-semibold text-danger' : 'text-t2'}>{state}</span>
         </div>
       )}
     </LabelledMark>

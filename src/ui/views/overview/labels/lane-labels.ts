@@ -76,7 +76,7 @@ function restoreButton(layout: Layout, measure: Measure): LabelRequest[] {
 
 /** Names the kinds of messages on the arcs. A low strip or a sideways diagram has no space for that. */
 function messageNames(layout: Layout, measure: Measure): LabelRequest[] {
-  const { legend: named, leader, nodes, isSending } = layout.model;
+  const { legend, leader, nodes, isSending } = layout.model;
   if (
     !leader ||
     isSending ||
@@ -86,7 +86,7 @@ function messageNames(layout: Layout, measure: Measure): LabelRequest[] {
     nodes.some(({ rank }) => rank)
   )
     return [];
-  return named.flatMap(({ mark, text }): LabelRequest | [] => {
+  return legend.flatMap(({ mark, text }): LabelRequest | [] => {
     const isOfRaft = mark !== 'node-heartbeat';
     const open = nodes.filter(({ session }) => session?.state === 'open');
     const peer = open.findLast(({ isManager }) => isManager === isOfRaft) ?? (isOfRaft ? undefined : open.at(-1));

@@ -59,8 +59,15 @@ export class MapModelBuilder {
     this.#grouped = groupTasks(snapshot.tasks, this.#grouped);
     const { raft, leader, islands } = this.#updateTiles(snapshot, shown);
     const members = snapshot.quorum?.members.map(({ machine }) => machine);
-    const { faultyLinks: odd } = cutsOf(snapshot);
-    const sharedKey = JSON.stringify([leader, raft?.links, odd, members, snapshot.nodes.length, !snapshot.stale]);
+    const { faultyLinks } = cutsOf(snapshot);
+    const sharedKey = JSON.stringify([
+      leader,
+      raft?.links,
+      faultyLinks,
+      members,
+      snapshot.nodes.length,
+      !snapshot.stale,
+    ]);
     const nodes = shown.machines.map((machine): MapNode => {
       const { name } = machine;
       const node = nodeOfMachine(snapshot, name);

@@ -141,14 +141,14 @@ export function Outline({ scene, onFocusRef }: OutlineProps): JSX.Element | null
 
 /** Renders again only when its text or position changes. */
 const OutlineLine = memo(function OutlineLine(props: LineProps): JSX.Element {
-  const { itemRef, label, level, expanded, active, selected, position, siblingCount: of, onFocus } = props;
+  const { itemRef, label, level, expanded, active, selected, position, siblingCount, onFocus } = props;
   return (
     <div
       aria-expanded={expanded ?? undefined}
       aria-level={level}
       aria-posinset={position}
       aria-selected={selected}
-      aria-setsize={of}
+      aria-setsize={siblingCount}
       className="cursor-default py-0.5 text-small aria-selected:font-[650]"
       data-ref={itemRef}
       onClick={(event) => event.currentTarget.focus()}
@@ -232,8 +232,8 @@ const missedText = ({ count, limit }: { count: number; limit: number }): string 
   t`${count} of ${limit} heartbeats missed`;
 
 function addTasks(lines: Line[], tiles: MapTile[], parent: ObjectRef, level: 2 | 3): void {
-  for (const [index, { ref, name, states, tooltipLines: facts }] of tiles.map(fullTile).entries()) {
-    const label = [...new Set([name, states[0], ...facts])].join(', ');
+  for (const [index, { ref, name, states, tooltipLines }] of tiles.map(fullTile).entries()) {
+    const label = [...new Set([name, states[0], ...tooltipLines])].join(', ');
     lines.push({ ref, parent, level, label, expanded: null, position: index + 1, siblingCount: tiles.length });
   }
 }

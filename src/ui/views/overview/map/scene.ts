@@ -52,9 +52,9 @@ export function layoutScene(input: SceneInput, before: Scene | null = null): Sce
     const group = (groups[groupOf.get(name) ?? zones.length] ??= { managers: [], others: [] });
     group[isManager ? 'managers' : 'others'].push(name);
   }
-  const arrangement = JSON.stringify([width, height, framed, zones.length, groups]);
+  const positionsKey = JSON.stringify([width, height, framed, zones.length, groups]);
   const positions =
-    before?.positionsKey === arrangement ? before.positions : positionNodes(groups, framed, { width, height });
+    before?.positionsKey === positionsKey ? before.positions : positionNodes(groups, framed, { width, height });
   const { band } = positions;
   const w = Math.min(TRAY.w, band.w);
   // A narrow band has room only for its title.
@@ -70,7 +70,7 @@ export function layoutScene(input: SceneInput, before: Scene | null = null): Sce
     zones,
     islands,
     positions,
-    positionsKey: arrangement,
+    positionsKey,
     tray: placeTray(pending, trayArea, measure),
   };
 }

@@ -64,17 +64,17 @@ export function useStage(nodeCount: number): [RefObject<HTMLDivElement | null>, 
   // In a low picture the bar would hide a quarter of it. A lesson's text points at the bar.
   const barHeight = isStacked && (hasLesson || hasServiceBar || !isLow) ? CLIENTS_HEIGHT : 0;
   const serviceHeight = hasLesson ? SERVICE_HEIGHT[isPhone ? 'phone' : 'desktop'] : 0;
-  const free = isStacked ? height - barHeight - serviceHeight : height;
+  const visibleHeight = isStacked ? height - barHeight - serviceHeight : height;
   // In a step that scales a service, a picture that grows must not push the buttons away.
   const keepsService = isStacked && hasLesson && !hidesScale;
-  const kept = barHeight + (keepsService ? serviceHeight : 0);
+  const stickyHeight = barHeight + (keepsService ? serviceHeight : 0);
   const fileWidth = showsFile ? FILE_WIDTH : 0;
   const sidebar = isStacked ? 0 : fileWidth + sidebarWidth(width).width;
   const zoom = Math.max(
     1,
-    Math.floor(4 * Math.min((width - sidebar) / UNZOOMED_SIZE.width, free / UNZOOMED_SIZE.height)) / 4,
+    Math.floor(4 * Math.min((width - sidebar) / UNZOOMED_SIZE.width, visibleHeight / UNZOOMED_SIZE.height)) / 4,
   );
-  const picture = { width: Math.floor((width - sidebar) / zoom), height: Math.floor(free / zoom) };
+  const picture = { width: Math.floor((width - sidebar) / zoom), height: Math.floor(visibleHeight / zoom) };
   return [
     root,
     {
@@ -83,11 +83,11 @@ export function useStage(nodeCount: number): [RefObject<HTMLDivElement | null>, 
       isStacked,
       sidebar,
       fileWidth,
-      visibleHeight: free,
+      visibleHeight,
       picture,
       zoom,
       barHeight,
-      stickyHeight: kept,
+      stickyHeight,
       hasServiceBar,
       keepsService,
     },

@@ -32,8 +32,8 @@ const tileOf = (card: WiredCard, place: Place): PlacedTile | undefined =>
 
 /** Returns the box that stands for a place. A load balancer that is not drawn is only a point on its network's lane. */
 export function placeBoxOf(layout: WiredLayout, place: Place): Box | undefined {
-  const { clientPath: clientWay, clientLine, width, isSideways } = layout;
-  if (place.is === 'client') return boxAround(clientWay[0]!, INSET);
+  const { clientPath, clientLine, width, isSideways } = layout;
+  if (place.is === 'client') return boxAround(clientPath[0]!, INSET);
   if (place.is === 'internet')
     return { x: width - INTERNET_SIZE.w - 2, y: isSideways ? 0 : clientLine - INTERNET_SIZE.h / 2, ...INTERNET_SIZE };
   const card = cardOf(layout, place);
