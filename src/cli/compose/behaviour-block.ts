@@ -81,6 +81,7 @@ export function validateBlocks(file: Mapping, warn: (message: string) => void, t
       if (problem !== null) return `${path}.${key} ${problem}`;
     }
   }
+  // A visit can add to a tally, such as votes, that another visit counts. One that none counts is probably a typo.
   const counted = services.flatMap(({ block }) => visitsIn(block) ?? []).flatMap(({ counts }) => counts ?? []);
   for (const { name, block } of counted.length > 0 ? services : [])
     for (const [index, { adds }] of (visitsIn(block) ?? []).entries())
@@ -141,6 +142,7 @@ function jsonOf(value: Value): unknown {
   return typeof value === 'bigint' ? Number(value) : value;
 }
 
+/** Returns a value as the text of a label: a mapping as JSON, and a list joined by commas. */
 function textOf(value: Value): string {
   if (isMapping(value))
     return JSON.stringify(

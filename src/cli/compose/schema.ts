@@ -42,6 +42,10 @@ function extensions(minor: number, first: number): Partial<Rule> {
   return minor >= first ? { patterns: [{ pattern: /^x-/, rule: anything }] } : {};
 }
 
+/**
+ * `minor` is the 8 of version 3.8. A `closed` mapping allows only the listed keys, and an `open` one others too. In a
+ * `keyed` one, the user chooses the keys.
+ */
 function file(minor: number): Rule {
   return closed(
     {

@@ -31,12 +31,12 @@ export class CommandReports {
   readonly #command: string;
   readonly #waits = new Set<() => void>();
   #daemonErrors: string[] = [];
-  #written = '';
+  #stderr = '';
   #failure: string | null = null;
-  #variables: readonly string[] = [];
+  #missingVariables: readonly string[] = [];
   #misfit: Misfit | null = null;
   #hasChanged = false;
-  #hasForgiven = false;
+  #hasNonFatalError = false;
   #ifUnchanged: string | null = null;
 
   constructor(api: ApiClient, command: string) {
@@ -78,7 +78,7 @@ export class CommandReports {
 
   /** Records what the command itself writes to standard error. */
   recordStderr(text: string): void {
-    this.#written = (this.#written + text).slice(-KEPT_OUTPUT);
+    this.#stderr = (this.#stderr + text).slice(-KEPT_OUTPUT);
   }
 
   /** Records the error that the command ends with. */
@@ -89,7 +89,7 @@ export class CommandReports {
 
   /** Records that the command has printed an error that does not change its exit status. */
   recordNonFatalError(): void {
-    this.#hasForgiven = true;
+    this.#hasNonFatalError = true;
   }
 
   /** Records the line to report if the command ends without having changed anything. */
@@ -99,7 +99,7 @@ export class CommandReports {
 
   /** Records that the coming failure is due to these variables, which only `.env` sets. */
   recordMissingVariables(variables: readonly string[]): void {
-    this.#variables = variables;
+    this.#missingVariables = variables;
   }
 
   /** Records the invalid word of a file that causes the coming failure. */
@@ -111,13 +111,14 @@ export class CommandReports {
     this.#reporter?.report({ is: 'deployed', services, ...(file && { file }) });
   }
 
+  /** Reports the end of the command. `misfitOf` finds the mistyped word that an error message is about. */
   ended(words: readonly string[], hasFailed: boolean, misfitOf: (message: string) => Misfit | null): void {
     for (const end of this.#waits) end();
     this.#waits.clear();
     this.#reporter?.ended(
       this.#command,
       words.join(' '),
-      hasFailed || this.#hasForgiven ? this.#error(misfitOf) : this.#lackOfEffect(),
+      hasFailed || this.#hasNonFatalError ? this.#error(misfitOf) : this.#lackOfEffect(),
     );
   }
 
@@ -126,14 +127,15 @@ export class CommandReports {
     return message === null ? null : { message: message.slice(0, MESSAGE_LENGTH), hadNoEffect: true };
   }
 
+  /** Prefers the latest daemon error that the command has printed to the command's own failure message. */
   #error(misfitOf: (message: string) => Misfit | null): CommandError | null {
-    const message = this.#daemonErrors.findLast((one) => this.#written.includes(one)) ?? this.#failure;
+    const message = this.#daemonErrors.findLast((one) => this.#stderr.includes(one)) ?? this.#failure;
     if (!message) return null;
     const misfit = this.#misfit ?? misfitOf(message);
     return {
       message: message.slice(0, MESSAGE_LENGTH),
       ...(misfit && { misfit }),
-      ...(this.#variables.length > 0 && { variables: this.#variables }),
+      ...(this.#missingVariables.length > 0 && { variables: this.#missingVariables }),
       ...(this.#hasChanged && MULTI_OBJECT_COMMAND.test(this.#command) && { isPartial: true }),
     };
   }

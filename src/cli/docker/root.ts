@@ -38,12 +38,12 @@ export async function runGroup(
   if (group.isPlugin && /^(-v|--version)$/.test(words[0] ?? '') && findCommand(group.commands, 'version'))
     return runGroup(process, reached, ['version']);
   const line = parseCommandLine(group.flags ?? [], words, { interspersed: false });
-  const refuse = (message: string): void => {
+  const reportToPage = (message: string): void => {
     const misfit = misfitIn(reached, words, message);
     process.host.api.reporter?.ended(reached.path, words.join(' '), { message, ...(misfit && { misfit }) });
   };
   if (!line.ok) {
-    refuse(line.message);
+    reportToPage(line.message);
     return reportFlagError(process, reached, line.message, group.isPlugin);
   }
   const [name, ...rest] = line.args;
@@ -52,7 +52,7 @@ export async function runGroup(
   // `--help` before a command's name asks for that command's help.
   if (line.help && !command) return print(process, notice(line.notice) + (await help()));
   if (name === undefined) return group.isPlugin ? print(process, await help()) : reportError(process, await help(), 0);
-  if (!command) refuse(unknownCommandText(reached, name));
+  if (!command) reportToPage(unknownCommandText(reached, name));
   if (!command && group.isPlugin) {
     print(process, await help());
     return reportError(process, `unknown docker command: "${group.name} ${name}"\n`, 1);
@@ -119,9 +119,9 @@ async function runCommand(
 ): Promise<number> {
   const { command } = reached;
   const isHelp = words.includes('--help');
-  const read =
-    command.disableFlagParsing && !isHelp ? ['--', ...words] : command.disableFlagParsing ? ['--help'] : words;
-  const line = parseCommandLine(command.flags, read, { interspersed: command.interspersed });
+  const withoutFlagParsing = isHelp ? ['--help'] : ['--', ...words];
+  const toParse = command.disableFlagParsing ? withoutFlagParsing : words;
+  const line = parseCommandLine(command.flags, toParse, { interspersed: command.interspersed });
   if (command.notice !== undefined && !(line.ok && line.help)) process.stderr.write(command.notice);
   if (!line.ok) {
     reports.recordFailure(line.message);
@@ -133,12 +133,13 @@ async function runCommand(
     reports.recordFailure(wrong.diagnostic);
     return reportError(process, argsErrorText(reached, wrong.diagnostic, wrong.hint), 1);
   }
+  // The simulator can delay a command by the time that the real client takes to start.
   const starting = process.host.startClient?.(reached.path, process.signal);
   if (starting) {
     await starting;
     if (process.signal.aborted) return interruptedStatus;
   }
-  return runInWords(createContext(process, reached, line, reports), command);
+  return runCatchingErrors(createContext(process, reached, line, reports), command);
 }
 
 /** Plugins print only the error, without usage. */
@@ -154,7 +155,7 @@ function reportFlagError(
 }
 
 /** Runs a command, and turns API errors, connection errors and Ctrl-C into a message and an exit status. */
-async function runInWords(context: CommandContext, command: Command): Promise<number> {
+async function runCatchingErrors(context: CommandContext, command: Command): Promise<number> {
   try {
     return await command.run(context);
   } catch (error) {

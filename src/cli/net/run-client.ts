@@ -77,6 +77,7 @@ class ClientRun {
     this.#finish(code);
   }
 
+  /** Passes a connection's result to the client, which knows it by `token`. A held one stays open after its answer. */
   #listen(token: string, connection: ClientConnection, isHeld: boolean): void {
     this.#connections.set(token, connection);
     void connection.result.then((result) => {

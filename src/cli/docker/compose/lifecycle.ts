@@ -60,14 +60,14 @@ export async function down(context: CommandContext): Promise<number> {
 /** Removes the networks and whatever the flags select. Returns false if there was nothing to remove. */
 async function removeSharedResources(operation: Operation, rmi: string, volumes: boolean): Promise<boolean> {
   const { api, project } = operation;
-  const own = <T extends { external: { external: boolean } }>(objects: ReadonlyMap<string, T>): [string, T][] =>
+  const notExternal = <T extends { external: { external: boolean } }>(objects: ReadonlyMap<string, T>): [string, T][] =>
     [...objects].filter(([, { external }]) => !external.external);
-  const networks = own(project.networks).map(([key, { name }]) => removeNetwork(operation, key, name));
+  const networks = notExternal(project.networks).map(([key, { name }]) => removeNetwork(operation, key, name));
   const images = [...project.services]
     .filter(([, { image }]) => rmi === 'all' || (rmi === 'local' && image === ''))
     .map(([name]) => imageOf(project, name));
   const existing = volumes ? ((await api.get<{ Volumes: { Name: string }[] | null }>('/volumes')).Volumes ?? []) : [];
-  const removed = own(project.volumes).filter(([, { name }]) => existing.some(({ Name }) => Name === name));
+  const removed = notExternal(project.volumes).filter(([, { name }]) => existing.some(({ Name }) => Name === name));
   const found = await allOf([
     ...networks,
     ...[...new Set(images)].map((image) =>

@@ -29,12 +29,12 @@ async function runRemove(context: CommandContext): Promise<number> {
   const errors: string[] = [];
   const outcomes = await Promise.all(context.args.map((name) => removeOne(context, name)));
   for (const [index, name] of context.args.entries()) {
-    const { line, isForgiven } = outcomes[index]!;
+    const { line, isNonFatal } = outcomes[index]!;
     if (line === null) context.out(`${name}\n`);
-    else if (isForgiven) context.err(`${line}\n`);
+    else if (isNonFatal) context.err(`${line}\n`);
     else errors.push(line);
   }
-  if (outcomes.some(({ isForgiven }) => isForgiven)) context.reports.recordNonFatalError();
+  if (outcomes.some(({ isNonFatal }) => isNonFatal)) context.reports.recordNonFatalError();
   return errors.length === 0 ? 0 : context.fail(errors.join('\n'));
 }
 
@@ -42,9 +42,9 @@ async function runRemove(context: CommandContext): Promise<number> {
 async function removeOne(
   { api, flags }: CommandContext,
   reference: string,
-): Promise<{ line: string | null; isForgiven: boolean }> {
+): Promise<{ line: string | null; isNonFatal: boolean }> {
   const name = reference.replace(/^\/+|\/+$/g, '');
-  if (name === '') return { line: 'container name cannot be empty', isForgiven: false };
+  if (name === '') return { line: 'container name cannot be empty', isNonFatal: false };
   const on = (isOn: boolean): string | undefined => (isOn ? '1' : undefined);
   try {
     await api.delete(`/containers/${name}`, {
@@ -52,10 +52,10 @@ async function removeOne(
       link: on(flags.get(link)),
       v: on(flags.get(volumes)),
     });
-    return { line: null, isForgiven: false };
+    return { line: null, isNonFatal: false };
   } catch (error) {
     const line = describeError(error);
     if (line === null) throw error;
-    return { line, isForgiven: flags.get(force) && isNotFound(error) };
+    return { line, isNonFatal: flags.get(force) && isNotFound(error) };
   }
 }

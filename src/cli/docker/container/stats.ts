@@ -18,6 +18,9 @@ const all = boolFlag({ name: 'all', shorthand: 'a', description: 'Show those tha
 const noStream = boolFlag({ name: 'no-stream', description: 'Show it once' });
 
 const PERIOD_MS = 500;
+const CURSOR_HOME = '\x1b[H';
+const ERASE_REST_OF_LINE = '\x1b[K';
+const ERASE_BELOW = '\x1b[J';
 const SIMULATION_NOTE =
   'swarmscope: these figures are simulated. CPU follows the label swarmscope.cpu, and memory is an estimate.';
 
@@ -134,10 +137,10 @@ async function redraw({ process, out }: CommandContext, collector: StatsCollecto
   while (!process.signal.aborted) {
     await process.host.clock.sleep(PERIOD_MS, process.signal);
     if (!process.signal.aborted && !(await collector.update())) return 0;
-    if (process.stdout.terminal) out('\x1b[H');
-    const status = collector.print('\x1b[K');
+    if (process.stdout.terminal) out(CURSOR_HOME);
+    const status = collector.print(ERASE_REST_OF_LINE);
     if (status !== 0) return status;
-    if (process.stdout.terminal) out('\x1b[J');
+    if (process.stdout.terminal) out(ERASE_BELOW);
   }
   return interruptedStatus;
 }

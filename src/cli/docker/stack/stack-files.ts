@@ -76,6 +76,7 @@ export async function loadForDeployment(context: CommandContext): Promise<ParseR
   });
 }
 
+/** Tells the page why the files did not load: variables that only `.env` sets, a wrong key or an unset variable. */
 function reportCause({ reports }: CommandContext, source: StackSource, message: string): void {
   reports.recordMissingVariables(neededFromDotEnv(source));
   const configs = source.files.map(({ config }) => config);
