@@ -13,8 +13,8 @@ import { adapterForEngine } from './release-adapter.ts';
 
 type TypedInput = Extract<RecordedInput, { kind: 'typed' }>;
 
-/** The microseconds between two evaluations of the goals. `close` is as frequent as in `npm run lesson`. */
-const INTERVAL = { close: 200_000, distant: 5_000_000 } as const;
+/** The microseconds between two evaluations of the goals. `frequent` is the same as in `npm run lesson`. */
+const INTERVAL = { frequent: 200_000, rare: 5_000_000 } as const;
 /** Virtual seconds after which a command that is run again for its output gets Ctrl-C. */
 const COMMAND_SECONDS = 30;
 const COLUMNS = 120;
@@ -34,7 +34,7 @@ export interface ChallengeRun {
 const goalsUse = ({ goals = [] }: Step, ...fields: string[]): boolean =>
   goals.some(({ check }) => usesAny(check, fields));
 
-/** Returns true if the goals depend on brief states, which the `distant` interval could miss. */
+/** Returns true if the goals depend on brief states, which the `rare` interval could miss. */
 export const needsFrequentChecks = (step: Step): boolean => goalsUse(step, 'ever', 'held');
 
 /** Plays the whole run. Returns the goals when they were first all met, or else at the end. */
@@ -63,8 +63,9 @@ export async function playChallenge(step: Step, run: ChallengeRun, checksFrequen
       watch.noteCommand(input.host, input.command);
       if (outputs && !solvedState) watch.noteOutput(input.host, await outputs.of(input));
     }
+    // Each turn advances by one interval, but stops early for the next command or sample time.
     const stops = [typed[0] ? typed[0].at - 1 : end, ...sampleTimes.filter((at) => at > now)];
-    now = Math.min(end, now + INTERVAL[checksFrequently ? 'close' : 'distant'], ...stops);
+    now = Math.min(end, now + INTERVAL[checksFrequently ? 'frequent' : 'rare'], ...stops);
     await slices.advance(world, now, playTo);
     run.playTo(now);
     if (!solvedState) {

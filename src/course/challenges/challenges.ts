@@ -85,6 +85,8 @@ export class Challenges {
     if (takeover?.kind !== 'reseed') throw new InvalidSessionError(t`This is not the recording of an exercise.`);
     const prepared = await this.#prepare(challenge, onProgress, saved.outcome?.engine);
     const { now, executed } = restoreWorld(prepared.checkpoint);
+    // The student took over at `reseed`. If today's cluster is at the same position there, the inputs are replayed
+    // event for event. If not, or if the hash then differs, they are applied by time, with the recorded decisions.
     const isSameStart = takeover.at === now && takeover.after === executed;
     const mustBeExact = isSameStart && isSameEngine(saved);
     const play = (from: PreparedChallenge, timing: 'exactly' | 'by time'): Promise<PlayedRun> =>
@@ -99,12 +101,12 @@ export class Challenges {
       if (withoutDecisions.state.done) played = withoutDecisions;
     }
     const { goals, seen = [], done } = played.state;
-    const hints = Array.from({ length: MAX_HINTS }, (_, count) => count);
+    const possibleHintCounts = Array.from({ length: MAX_HINTS }, (_, count) => count);
     return {
       isSolved: done,
       goals: goals.map((isMet, index) => ({ isMet, saw: seen[index] ?? '' })),
       match: isExact ? 'exact' : mustBeExact ? 'altered' : 'adapted',
-      hints: hints.find((count) => sealOf(saved.hash, count) === recording.seal) ?? null,
+      hints: possibleHintCounts.find((count) => sealOf(saved.hash, count) === recording.seal) ?? null,
       seed: takeover.seed,
       hash: saved.hash,
       commands: saved.inputs
@@ -135,6 +137,7 @@ export class Challenges {
     const playOnce = async (checksFrequently: boolean): Promise<PlayedRun> => {
       const world = restoreWorld(prepared.checkpoint);
       const began = world.now;
+      // The preparation may end at another time than it did for the student, so all recorded times are shifted.
       const delay = began - saved.inputs[takeoverIndex]!.at;
       const inputs = saved.inputs.slice(takeoverIndex).map((input) => ({ ...input, at: input.at + delay }));
       const recording = new SessionRecording(prepared.start, prepared.inputs);
@@ -147,6 +150,8 @@ export class Challenges {
         else if (until < end) replayer.playTo(until);
         else replayer.playToPosition({ at: end, executed: saved.executed, inputs: inputs.length });
       };
+      // The goals are checked when the student's page saw them met, at the end, and, if replayed by time, once more
+      // later.
       const claimed = metAt === undefined ? [] : [Math.min(end, metAt + delay)];
       const checkTimes = [...claimed, end, ...(replayer || metAt === undefined ? [] : [end + GRACE_MICROS])];
       const sandbox = sandboxOf(world, prepared.start, readSavedFiles(saved.files), platform);

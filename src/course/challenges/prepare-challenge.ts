@@ -49,6 +49,7 @@ export async function prepareChallenge(
 ): Promise<PreparedChallenge> {
   // The timeout decides which step a failed request counts against, so a result keeps the one that it was earned with.
   const timeoutMs = engine < CLIENT_TIMEOUT_VERSION ? 1000 : CLIENT_TIMEOUT_MS;
+  // A result that an older `engine` recorded is replayed with the behaviour of that version.
   const legacyFlags = {
     ...(engine < STRICT_JOINS_VERSION && { lenientJoins: true }),
     ...(engine < OWN_PAGES_VERSION && { noOwnPages: true }),
