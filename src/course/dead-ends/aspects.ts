@@ -48,6 +48,7 @@ export function parseAspectKey(key: AspectKey): { kind: AspectKind; names: strin
   return { kind: kind as AspectKind, names };
 }
 
+/** The aspects that are read from the managers' Raft store, and those that are read from the hosts. */
 const IN_STORE: readonly AspectKind[] = ['node', 'service', 'network', 'failing', 'tasks'];
 const ON_HOSTS: readonly AspectKind[] = ['host', 'link', 'container'];
 
@@ -89,6 +90,7 @@ export function aspectsOf(snapshot: Snapshot): Aspects {
     ...tasks
       .filter(({ state, desiredState }) => state === 'running' && desiredState === 'running')
       .map(({ serviceName, machine }): Entry => [`tasks ${serviceName} ${machine}`, YES]),
+    // The `ambient` load is that of the background clients.
     ['clients', yesOrNo(network?.loads.some(({ ambient, running }) => ambient && running) ?? false)],
   ];
   if (quorum?.leader) entries.push(['leader', quorum.leader]);

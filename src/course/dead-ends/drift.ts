@@ -74,7 +74,8 @@ export class DriftWatch {
   readonly #learnerChanges: readonly RequestedChange[];
   /** The changes whose effects may still be pending. Null until an earlier step has changed something. */
   readonly #recent: readonly RequestedChange[] | null;
-  readonly #words: ReadonlySet<string>;
+  /** The words of the step's goals and actions, among which are the names of the objects that it is about. */
+  readonly #mentionedWords: ReadonlySet<string>;
   readonly #deliversMessages: boolean;
   #drift: Drift;
 
@@ -90,7 +91,7 @@ export class DriftWatch {
     this.#requested = changesOf(step);
     this.#learnerChanges = changesOf({ ...step, run: [] });
     this.#recent = previous ? [...changesOf(previous), ...this.#requested] : null;
-    this.#words = new Set(
+    this.#mentionedWords = new Set(
       wordsIn(
         JSON.stringify([
           step.goals?.map(({ check }) => check),
@@ -117,9 +118,13 @@ export class DriftWatch {
       if (this.#requested.some((change) => covers(change, kind, names) && change.leadsTo?.(value)))
         expected[[kind, ...names].join(' ') as AspectKey] = value;
     const changes = changesSince(before.actual, snapshot);
-    const applyChanges = (effects: boolean, isExpected: (key: AspectKey, value: string) => boolean): void => {
+    // Every change updates `actual`. One that is expected, or is the first value of its aspect, updates `expected` too.
+    const applyChanges = (
+      group: 'settings' | 'effects',
+      isExpected: (key: AspectKey, value: string) => boolean,
+    ): void => {
       for (const [key, value] of changes) {
-        if (isEffect(parseAspectKey(key).kind) !== effects) continue;
+        if (isEffect(parseAspectKey(key).kind) !== (group === 'effects')) continue;
         actual[key] = value;
         if (valueIn(expected, key) === undefined || isExpected(key, value)) expected[key] = value;
       }
@@ -129,13 +134,14 @@ export class DriftWatch {
       before.actual.leader === undefined &&
       snapshot.machines.some(({ name }) => before.actual[`member ${name}`] !== NO);
     applyChanges(
-      false,
+      'settings',
       (key, value) => (isUnknown && isInStore(parseAspectKey(key).kind)) || this.#isRequested(key, value, isDone),
     );
+    // An effect, such as a new leader, is accepted only if no unrequested setting has differed recently.
     const isDisturbed = differencesOf({ expected, actual }).some(isDisturbance);
     const disturbedAt = isDisturbed ? snapshot.now : before.disturbedAt;
     const isUndisturbed = disturbedAt === null || snapshot.now - disturbedAt > EFFECT_WINDOW;
-    applyChanges(true, (key, value) => isUndisturbed && this.#isExpectedEffect(key, value));
+    applyChanges('effects', (key, value) => isUndisturbed && this.#isExpectedEffect(key, value));
     this.#drift = { expected, actual, disturbedAt };
   }
 
@@ -144,7 +150,8 @@ export class DriftWatch {
     // Every move of a puzzle leaves the path of its solution. Its own rules say when a position is lost.
     if (this.#step.puzzle) return [];
     const isNamed = ({ kind, names }: AspectDifference): boolean =>
-      names.some((name) => this.#words.has(name)) || this.#requested.some((change) => covers(change, kind, names));
+      names.some((name) => this.#mentionedWords.has(name)) ||
+      this.#requested.some((change) => covers(change, kind, names));
     const tier = (difference: AspectDifference): number => {
       if (isEffect(difference.kind)) return 2;
       return isNamed(difference) ? 0 : 1;
@@ -157,7 +164,10 @@ export class DriftWatch {
     return mayHaveLostMessages ? [{ kind: 'messages', names: [], expected: YES, actual: NO }] : found;
   }
 
-  /** Returns true if the step asks for this change. Until it is done, so do mistakes and other ways to solve it. */
+  /**
+   * Returns true if the step asks for this change. Until the step is done, mistakes and other solutions count too: any
+   * value for an aspect that the learner is to change, and some changes to the objects that it names.
+   */
   #isRequested(key: AspectKey, value: string, isDone: boolean): boolean {
     const { kind, names } = parseAspectKey(key);
     const acceptsAnyValue = !isDone || !this.#step.goals;
@@ -168,7 +178,7 @@ export class DriftWatch {
     const isAboutFaults =
       this.#step.kind === 'challenge' && this.#learnerChanges.some((change) => OUTAGES.includes(change.kind));
     if (isAboutFaults && OUTAGES.includes(kind)) return true;
-    if (!names.some((name) => this.#words.has(name))) return false;
+    if (!names.some((name) => this.#mentionedWords.has(name))) return false;
     // A step without a solution may ask for any change to the objects that its goals name.
     if (solutionOf(this.#step).length === 0 && !this.#step.run) return true;
     const isAlternativeSolution = ['replicas', 'image', 'spec'].includes(kind) || isAddition({ kind, actual: value });

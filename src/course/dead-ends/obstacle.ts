@@ -36,6 +36,7 @@ export function obstacleOf(
     requiredChecks.some((required) => contradicts(difference, required));
   const isAbsentManager = ({ names }: Difference): boolean =>
     names.some((name) => missingManagersIn(quorumLoss).includes(name));
+  // The managers that the quorum lacks come first, then whatever blocks a goal, then the rest.
   const ranked = [...differences.filter(isAbsentManager), ...differences.filter(isBlocking), ...differences];
   // One sentence about an object is enough, because the rest usually follows from it.
   const shown = ranked.filter((one, index) => ranked.findIndex(({ names }) => names[0] === one.names[0]) === index);
@@ -62,6 +63,7 @@ function requiredChecksOf(check: Check): Check[] {
 
 const needsLeader = (required: Check): boolean => 'leader' in required && required.leader !== 'nobody';
 
+/** Returns true if the check needs something that is gone or off, such as running tasks of a removed service. */
 function contradicts({ kind, names: [name], actual }: Difference, required: Check): boolean {
   if (actual !== NO) return false;
   if (kind === 'service' && 'service' in required) return required.service === name && required.desired !== 0;
