@@ -59,6 +59,7 @@ const cpuTime = v.pipe(
 );
 const actions = v.pipe(list(v.pipe(v.string(), v.check(isMove)), MAX_OPERANDS), v.readonly());
 
+/** Returns the schema of one kind of check: an object with these required and optional fields, and no others. */
 const form = <Required extends v.ObjectEntries, Optional extends v.ObjectEntries = Record<never, never>>(
   required: Required,
   optional = {} as Optional,

@@ -28,6 +28,7 @@ export const forbidsRaftMoves = (step: Step): boolean =>
 export const isRaftMoveEvent = ({ kind, data }: TraceEvent): boolean =>
   kind === 'input.fault' && isManualRaftMove(data);
 
+/** Returns the rule that an event breaks during a puzzle, or null if it is allowed. */
 export function violationOf({ kind, data }: TraceEvent): RuleViolation | null {
   if (kind === 'input.request' || kind === 'input.firewall') return 'other-move';
   if (kind !== 'input.fault' || isPuzzleMove(data)) return null;

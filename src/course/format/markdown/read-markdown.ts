@@ -54,6 +54,7 @@ function readAttempt(
   const settings = readYaml(frontMatterSchema, yaml, lineCount(opening) + 1);
   const { title, about, minutes, view, moment, images, pass, ask, vary, hide } = settings;
   const start = scenarioOf(settings);
+  // Host names cannot be checked if the lesson starts from a saved session (`moment`) or creates hosts.
   const hosts: KnownHosts =
     moment !== undefined || source.includes('machine create') || source.includes('!machine-create')
       ? null
