@@ -14,6 +14,7 @@ export function logVerdict(check: LogCheck, snapshot: Snapshot): Verdict {
   if (check.log !== 'all' && check.log !== 'any') return hostVerdict(check, check.log, snapshot);
   const hosts = snapshot.quorum?.members.map(({ machine }) => machine ?? '') ?? [];
   const verdicts = hosts.map((host) => hostVerdict(check, host, snapshot));
+  // One match decides `any`, and one mismatch decides `all`.
   const deciding = verdicts.find(({ holds }) => holds === (check.log === 'any'));
   if (deciding) return deciding;
   // The host that has the entry explains more than one that never saw it.
@@ -25,6 +26,7 @@ function hostVerdict(check: LogCheck, host: string, snapshot: Snapshot): Verdict
   const member = memberOf(host, snapshot);
   if (!member) return { holds: false, saw: t`${host} has no Raft log.` };
   const leader = memberOf(snapshot.quorum?.leader, snapshot);
+  // A check that accepts zero copies does not need the entry to be in this log.
   const mayBeLost = check.is === undefined && check.copies !== undefined && matchesCount(check.copies, 0);
   const verdicts = [
     check.entry !== undefined && !mayBeLost && entryVerdict(check, member, leader, snapshot),
@@ -54,6 +56,10 @@ function logEndText({ machine: { name }, log }: Member): string {
   return t`The log of ${name} ends at index ${index}, term ${term}.`;
 }
 
+/**
+ * Finds out whether the entry is committed, conflicting or uncommitted, and compares that with `check.is`. Without
+ * `is`, any state passes. A conflicting entry also counts as uncommitted.
+ */
 function entryVerdict(check: LogCheck, { machine, log }: Member, leader: Member | null, snapshot: Snapshot): Verdict {
   const { name } = machine;
   const entry = findEntry(check, log);

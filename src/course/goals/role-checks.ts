@@ -15,6 +15,7 @@ export function roleVerdict(check: RoleCheck, { machines, raftHold }: Snapshot):
   if (managers.length === 0)
     return { holds, saw: isGroup ? t`No manager is running.` : t`There is no host named ${name}.` };
   if (check.decided !== undefined) return { holds, saw: '' };
+  // The feedback describes the first manager that fails the check, else those that match, else all.
   const firstMismatch = name === 'any' ? undefined : managers.find((one) => !matching.includes(one));
   const shown = firstMismatch ? [firstMismatch] : matching.length > 0 ? matching : managers;
   return { holds, saw: shown.map((one) => stateText(check, one.name, one.raft)).join(' ') };

@@ -25,6 +25,7 @@ export function hasSettled(
   if (story && story.phase.is !== 'recap') return now - (lastAction?.at ?? story.startedAt) >= STORY_TIMEOUT;
   if (runningSince === null) return true;
   const recap = story?.phase.is === 'recap' && story.phase.endedAt >= runningSince ? story.phase : null;
+  // The command still runs. It is awaited unless a problem has blocked the story, or the timeout has passed.
   return Boolean(recap?.blockedBy) || now - (recap?.endedAt ?? runningSince) >= COMMAND_TIMEOUT;
 }
 

@@ -6,6 +6,7 @@ import type { Snapshot } from '../../protocol/snapshot.ts';
 /** The timeout of old releases' clients. Their failures count when they happen, so that saved results keep scores. */
 const LEGACY_TIMEOUT: Micros = 1_000_000;
 
+/** The `ambient` load is that of the background clients. */
 const clientsOf = ({ network }: Snapshot): LoadView | undefined => network?.loads.find(({ ambient }) => ambient);
 
 export class StepRequests {
@@ -35,7 +36,8 @@ export class StepRequests {
     }
     const { failed, failedSentAt, waiting } = clients.overall;
     this.waiting = waiting.filter(({ sentAt }) => sentAt >= this.began).length;
-    // A failure that has left the list is taken to be as old as the oldest in it.
+    // `failedSentAt` has the send times of the latest failures, so the new ones are at its end. A failure that has left
+    // the list is taken to be as old as the oldest in it.
     for (let age = failed - (before?.overall?.failed ?? 0); age > 0; age--)
       if ((failedSentAt.at(-age) ?? failedSentAt[0]!) >= this.began) this.failed++;
   }

@@ -46,6 +46,7 @@ export interface StepState {
   hasActed?: boolean;
   /** The number of moves so far, in a puzzle. */
   moves?: number;
+  /** The broken rule that keeps all goals from counting, such as releasing the held messages in a puzzle. */
   foul?: RuleViolation | null;
   done: boolean;
   hint: string | null;
@@ -101,7 +102,7 @@ export class StepWatch {
     this.requests.observe(snapshot);
     for (const check of this.#checks()) this.#initCheckState(check, earlier?.start ?? snapshot);
     this.#movesBefore = (earlier?.start ?? snapshot).raftHold?.moves ?? 0;
-    for (const event of earlier?.events ?? []) this.#count(event);
+    for (const event of earlier?.events ?? []) this.#applyEvent(event);
     for (const [index, tracked] of this.#unrecoverableStates.entries()) if (earlier?.sighted?.[index]) markMet(tracked);
     for (const [check, tracked] of this.#checkStates) this.#updateCheckState(check, tracked);
     this.#state = this.#computeState();
@@ -127,7 +128,7 @@ export class StepWatch {
   observe(snapshot: Snapshot, events: readonly TraceEvent[]): StepState {
     this.#snapshot = snapshot;
     this.requests.observe(snapshot);
-    for (const event of events) if (event.id > this.since) this.#note(event);
+    for (const event of events) if (event.id > this.since) this.#noteLiveEvent(event);
     for (const [check, tracked] of this.#checkStates) this.#updateCheckState(check, tracked);
     this.#state = this.#computeState();
     return this.#state;
@@ -139,8 +140,8 @@ export class StepWatch {
     for (const [check, tracked] of this.#checkStates) {
       if (tracked.kind === 'printed') tracked.watch.noteCommand(host, command);
       if (tracked.kind !== 'events' || !('typed' in check)) continue;
-      const isIt = new RegExp(check.typed.replaceAll(' ', '\\s+')).test(command);
-      if (isIt && (check.on === undefined || check.on === host)) tracked.count++;
+      const isMatch = new RegExp(check.typed.replaceAll(' ', '\\s+')).test(command);
+      if (isMatch && (check.on === undefined || check.on === host)) tracked.count++;
     }
     this.#state = this.#computeState();
   }
@@ -179,6 +180,7 @@ export class StepWatch {
       .find((one) => !tried.has(one) && this.#trials.isDue(one, this.#snapshot.now, freshness));
   }
 
+  /** Returns the trials that can affect a check now. In an `all`, those after the first unmet part cannot. */
   #neededTrials(check: Check): TrialCheck[] {
     if (isTrial(check)) return [check];
     if ('ever' in check && this.#holds(check)) return [];
@@ -240,16 +242,17 @@ export class StepWatch {
     else if ('ever' in check) this.#checkStates.set(check, { kind: 'ever', was: false });
   }
 
-  #note(event: TraceEvent): void {
+  #noteLiveEvent(event: TraceEvent): void {
     this.#trials.noteEvent(event);
-    this.#count(event);
+    this.#applyEvent(event);
     if (event.kind !== 'task.state') return;
     // Without clients, nobody would notice the requests that this change makes fail.
     for (const tracked of this.#checkStates.values())
       if (tracked.kind === 'failures') tracked.missedChange ||= !areClientsRunning(this.#snapshot);
   }
 
-  #count(event: TraceEvent): void {
+  /** Updates the broken rule and the checks' counts. Events from before a reload pass through here too. */
+  #applyEvent(event: TraceEvent): void {
     if (this.#step.puzzle) {
       if (this.#foul !== 'released') this.#foul = violationOf(event) ?? this.#foul;
     } else if (isRaftMoveEvent(event) && forbidsRaftMoves(this.#step)) this.#foul = 'by-hand';
@@ -329,6 +332,7 @@ export class StepWatch {
     }
   }
 
+  /** Returns true if the check can never hold again, for example because too many requests have failed. */
   #isBroken(check: Check): boolean {
     if ('all' in check) return check.all.some((part) => this.#isBroken(part));
     if ('not' in check) return staysTrueOnceMet(check.not) && this.#holds(check.not);

@@ -65,6 +65,7 @@ export class TrialSchedule {
     return isCurrent ? result.verdict : { holds: result.verdict.holds, saw: '', isOutdated: true };
   }
 
+  /** A result lasts as long as the cluster had been quiet when it was taken (`quietTime`), so the intervals double. */
   isDue(check: TrialCheck, now: Micros, freshness: Freshness): boolean {
     const result = this.#results.get(check);
     if (result?.actions !== this.#actions) return true;

@@ -92,7 +92,7 @@ export class PrintedWatch {
     const echoReason =
       !isStepCommand && ECHOES_TEXT.test(line) ? t`The output of a line with echo or printf does not count.` : null;
     const typedReason = containsText(command, this.#check.printed) ? typedTextReason() : echoReason;
-    const forgery = this.#followText(commands, typedReason !== null);
+    const forgery = this.#trackOwnText(commands, typedReason !== null);
     const reason = typedReason ?? forgery;
     if (reason) for (const [, name, other] of line.matchAll(DEFINITION)) this.#forged.add(name ?? other!);
     if (reason || isStepCommand) return reason;
@@ -101,11 +101,13 @@ export class PrintedWatch {
   }
 
   /** Notes the files that get the student's own text. Returns the reason if such text can reach the terminal. */
-  #followText(commands: readonly SimpleCommand[], writesText: boolean): string | null {
+  #trackOwnText(commands: readonly SimpleCommand[], writesText: boolean): string | null {
     let firstReason: string | null = null;
+    // Set while the data in the current pipeline may be forged. A pipe into `docker` clears it.
     let pipedReason: string | null = null;
     for (const [index, command] of commands.entries()) {
-      pipedReason = this.#forgery(command) ?? (command.isPiped && command.words[0] !== 'docker' ? pipedReason : null);
+      pipedReason =
+        this.#forgeryReason(command) ?? (command.isPiped && command.words[0] !== 'docker' ? pipedReason : null);
       for (const file of [...command.writes, ...filesWrittenBy(command.words)]) {
         if (pipedReason || writesText) this.#forged.add(file);
         else this.#forged.delete(file);
@@ -117,7 +119,7 @@ export class PrintedWatch {
   }
 
   /** Returns the reason if this command can print text that the cluster has not given. */
-  #forgery({ words, isPiped, hasHereDocument }: SimpleCommand): string | null {
+  #forgeryReason({ words, isPiped, hasHereDocument }: SimpleCommand): string | null {
     const [program] = words;
     if (!program || this.#stepParts.some((own) => own.words.join() === words.join())) return null;
     const isUnknownFilter = isPiped && !SELECTING_FILTERS.includes(program) && !this.#isExpected(program);

@@ -34,6 +34,7 @@ const operands = (args: readonly string[]): string[] => args.filter((arg) => !/^
 /** Matches a substitution that puts back only blanks and what it has matched, or else an address. */
 const SED_SELECTION = /s([^\w\s\\])(?:\\.|(?!\1)[^\\])*\1(?:\s|&|\\[\dnt])*\1[gipI\d]*|\/(?:\\.|[^\\/])*\/I?/g;
 
+/** Returns false for a script that only prints or deletes, such as `-n 2p`, and true for `s/Down/Ready/`. */
 function sedRewrites(args: readonly string[]): boolean {
   if (args.some((arg) => /^(-[Enr]*f|--file|--expression=|-[Enr]*e.)/.test(arg))) return true;
   const named = args.filter((_, index) => /^(-[Enr]*e|--expression)$/.test(args[index - 1] ?? ''));
@@ -49,6 +50,7 @@ const NOT_LITERAL = /\\\([^)]*\)|\\[nt]|%[-\d.]*[sdf]/g;
 const CONVERTING_FUNCTION =
   /\b(g?sub|gensub|to(upper|lower)|ascii_\w+case|implode|system|getline|ENVIRON|ENV|env)\b|@base64d/;
 
+/** Returns true if an awk or jq script has text or numbers of its own: `{print "Ready"}`, but not `{print $2}`. */
 function scriptRewrites(args: readonly string[]): boolean {
   if (args.some((arg) => /^(-v|-f|--arg|--from-file|\w+=[^=])/.test(arg))) return true;
   const [script = ''] = operands(args.filter((_, index) => args[index - 1] !== '-F'));

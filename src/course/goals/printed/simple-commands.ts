@@ -37,6 +37,7 @@ export function simpleCommands(line: string): SimpleCommand[] {
   for (const [token] of line.replaceAll('\\\n', '').replace(HERE_DOCUMENT, '$1').matchAll(TOKEN)) {
     const command = commands.at(-1)!;
     const word = token.replace(QUOTED, '$1$2$3');
+    // Comments, `2>&1` and `<` are skipped. A pipe or a separator begins the next command.
     if (/^(#|\d*[<>]&|<$)/.test(token)) continue;
     if (token.startsWith('<<')) command.hasHereDocument = true;
     else if (/^[\d&]?>/.test(token)) isRedirectTarget = true;
