@@ -82,6 +82,7 @@ async function entriesIn(zip: Blob, maxFiles: number): Promise<Entry[] | string>
       return null;
     }
   };
+  // The first pass only lists the entries: its filter accepts none, so nothing is unpacked.
   const listed: UnzipFileInfo[] = [];
   // A platform adds an entry for each student's folder, and macOS one for each file's attributes.
   const maxEntries = 4 * maxFiles;

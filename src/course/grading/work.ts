@@ -52,6 +52,7 @@ export function isSameLayout(a: string, b: string): boolean {
   return ours.length === theirs.length && ours.every((step, index) => isSameStep(step, theirs[index]!));
 }
 
+/** A step's shape is its kind or `RIGHT/COUNT`. An answer has moved if its hash is at another index in `b`. */
 function isSameStep(a: string, b: string): boolean {
   const isFromFile = a.startsWith('?') || b.startsWith('?');
   const partsOf = (step: string): string[] => (isFromFile ? withoutRightAnswers(step) : step).split(':');
