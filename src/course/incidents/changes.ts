@@ -86,6 +86,10 @@ function rootCauseOf(event: TraceEvent, byId: ReadonlyMap<number, TraceEvent>): 
   return first;
 }
 
+/**
+ * Returns the action that an event shows, or null. `input` is its root cause, which tells a `docker kill` or `docker
+ * pull` by the learner from what Swarm does by itself.
+ */
 function actionOf(event: TraceEvent, input: TraceEvent, after: Inventory): Change | null {
   const host = { kind: 'host', name: event.machine ?? '' } as const;
   const path = input.kind === 'input.request' ? input.data.path : '';

@@ -85,8 +85,11 @@ const harmfulRules: readonly ReviewRule[] = [
 
 export function reviewFix(assess: (outcome: RepairedCluster) => Assessment, record: FixRecord): Review {
   const { remains, rules } = assess(repairedClusterOf(record));
-  const applies = ({ is, when }: ReviewRule, change: Change): boolean =>
-    when?.(change) ?? (is === 'fix' ? !remains : is !== 'workaround' || remains !== false);
+  const applies = ({ is, when }: ReviewRule, change: Change): boolean => {
+    if (when) return when(change);
+    if (is === 'fix') return !remains;
+    return is !== 'workaround' || remains !== false;
+  };
   const judged = record.changes
     .map((change) => ({
       change,
