@@ -62,6 +62,7 @@ export function recognise(given: string, name = ''): ContentKind[] {
   const trimmed = text.trim();
   if (trimmed === '') return [];
   const isJson = /^(\{(?![%{:])|\[\s*[{"])/.test(trimmed);
+  // The tests go from certain to vague: our own formats, links, Docker's data, and last a tutorial (`sheet`).
   const nativeFormat = isJson ? JSON_MARKERS.find(([, mark]) => mark.test(trimmed))?.[0] : markdownFormat(text);
   if (nativeFormat) return [nativeFormat];
   if (isJson && readScenarioIndex(text)) return ['sheet'];
@@ -87,6 +88,7 @@ export function bareJson(text: string): string {
   return inner.startsWith('{') && !FENCE.test(inner) ? inner : text;
 }
 
+/** Returns which of our own Markdown formats the text has, or undefined for any other text. */
 function markdownFormat(text: string): ContentKind | undefined {
   if (isSheet(text)) return undefined;
   const { front } = splitFrontMatter(text);
@@ -112,7 +114,8 @@ function dataOrSheet(data: ContentKind, text: string, around: string, name: stri
   const hasHeading = /^#+ (?!docker )\S/m.test(around);
   if (instructions === 0 && !hasHeading && !(isMarkdownName(name) && around.trim() && FENCE.test(around)))
     return [data];
-  if (isMarkdownName(name) || instructions > (hasHeading && FENCE.test(around) ? 0 : 4)) return ['sheet'];
+  const maxInstructionsInData = hasHeading && FENCE.test(around) ? 0 : 4;
+  if (isMarkdownName(name) || instructions > maxInstructionsInData) return ['sheet'];
   return isYamlName(name) && !FENCE.test(around) ? [data] : ['sheet', data];
 }
 
