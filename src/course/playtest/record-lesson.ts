@@ -42,6 +42,7 @@ class Recorder extends StepPlayer {
   /** When the goals were last evaluated during the current action. Null between actions. */
   #observedAt: Micros | null = null;
 
+  /** Plays one step. `opening` has the moves that run by themselves, and `solution` the learner's. */
   async record(step: Step, next: Step | undefined): Promise<RecordedStep> {
     const [start, began] = [this.world.snapshot(), this.#moment];
     this.#moves = [];
