@@ -33,6 +33,7 @@ const topic = new Set(stemsOf(TOPIC_WORDS));
 /** `programs` are the names that begin with "docker", such as docker-machine, each as its stems between spaces. */
 export function conceptsOf(query: string, spelling: Spelling, programs: ReadonlySet<string>): Concept[] {
   const queryWords = wordsOf(query).slice(0, MAX_WORDS);
+  // The last word may be unfinished, so it is completed if it is unknown. Other words are spell-checked.
   const last = queryWords.at(-1) ?? '';
   const completions = last.length > 1 && !spelling.knows(last) ? spelling.completions(last) : [];
   const all = queryWords
@@ -46,6 +47,7 @@ export function conceptsOf(query: string, spelling: Spelling, programs: Readonly
   });
   const concepts = stems.map(conceptOf);
   for (const word of completions) concepts.at(-1)?.wordings.push({ stems: [stemOf(word)], weight: COMPLETION_WEIGHT });
+  // Where the query has a phrase of a synonym group, each of its words also matches the other phrases.
   for (const group of synonyms)
     for (const phrase of group) {
       const at = stems.findIndex((_, start) => phrase.every((stem, offset) => stems[start + offset] === stem));

@@ -143,6 +143,7 @@ export class Search {
     return new Map(enough.map(([id, { score, covered }]) => [id, { score: (score * covered) / total, covered }]));
   }
 
+  /** Returns each matching passage's score for its best wording, by id. The first wording is the one that was typed. */
   private matches({ wordings }: Concept): Map<number, number> {
     const best = new Map<number, number>();
     let typedScore: number | undefined;

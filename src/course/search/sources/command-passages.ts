@@ -12,7 +12,10 @@ import { PURPOSES } from './purposes.ts';
 const NON_SWARM_WEIGHT = 0.55;
 const FLAG_WEIGHT = 0.9;
 
-/** `lessons` are the passages in which to look for examples. */
+/**
+ * `lessons` are the passages in which to look for examples. A `purpose` says in everyday words what a command or flag
+ * is for. Commands that share a flag share its passage, whose `source` lists them.
+ */
 export function commandPassages(lessons: readonly Passage[]): Passage[] {
   const examples = examplesIn(lessons);
   const passages = new Map<string, Passage>();
