@@ -11,6 +11,7 @@ export const TOKEN = /SWMTKN-(?:[\w.…*-]|<[\w -]{1,40}>)*/g;
 /** Ids are abbreviated, so they are compared by this many characters. */
 export const ID_PREFIX = 3;
 
+/** Returns the role of each join token, as far as Docker's output in the sheet shows it. */
 export function tokenRoles(segments: readonly Segment[]): Map<string, Role> {
   const roles = new Map<string, Role>();
   const text = segments.map((segment) => segment.text).join('\n');
@@ -29,6 +30,10 @@ export function tokenRoles(segments: readonly Segment[]): Map<string, Role> {
   return roles;
 }
 
+/**
+ * Maps addresses to hosts. The first clue for an address wins: `--advertise-addr` or `--listen-addr` in an init or
+ * join, then `ADDRESS:2377` (the leader), then a line of text with one address and one host.
+ */
 export function hostAddresses(
   body: string,
   segments: readonly Segment[],

@@ -15,6 +15,7 @@ export function commandsWithoutButton(
   const linesOf = (isReplaced: boolean): Set<string> =>
     new Set(segments.flatMap((segment) => (segment.isReplaced === isReplaced ? segment.text.split('\n') : [])));
   const [replaced, typed] = [linesOf(true), linesOf(false)];
+  // A command that the reader must type is reported, and one that another button replaces is not.
   const inPart = ({ kind, text }: SheetPart): string[] =>
     kind === 'output'
       ? text.split('\n').flatMap((line) => (typed.has(line) ? line : replaced.has(line) ? [] : commandIn(line, false)))

@@ -7,6 +7,7 @@ import { taskAddresses } from './task-addresses.ts';
 
 type NameKind = (typeof NAME_KINDS)[number];
 
+/** Returns the key under which the replacement for a missing name (a `Lack`) is saved, such as `service web`. */
 export const choiceKey = ({ kind, name }: Lack): string => `${kind} ${name}`;
 
 /** Returns null unless the user has chosen a value for this word, and it stands where such a name does. */
@@ -42,6 +43,10 @@ function expectsKind(kind: NameKind, { written, before, command }: WordInContext
   return expected === kind || expected === 'any';
 }
 
+/**
+ * Lists the values to offer: objects of the expected kind, or else targets to connect to. These are the hosts'
+ * addresses, or services and tasks if the command runs in a container.
+ */
 function choicesFor(kind: NameKind, word: WordInContext): NonNullable<Replacement['choices']> {
   const { snapshot, before, written } = word;
   const machines = snapshot.machines.filter((machine) => !isLaptop(machine));

@@ -22,6 +22,7 @@ export const JOIN_PLACEHOLDER = /^<(?=[^<>]*join)[^<>]{1,80}>$/i;
 export function looksLikeCommand(written: string): boolean {
   const line = written.trim().slice(0, MAX_EXAMINED_LENGTH);
   if (SHELL_SYNTAX.test(line) || JOIN_PLACEHOLDER.test(line)) return true;
+  // Output can begin with a program's name too, as in a table row or in "docker version 27".
   const isPrinted = /^\S+( {3,}\S.* {3,}| +[:={]| (is|scaled to|version \d\S*) )/.test(line);
   const program = line.split(/\s/, 1)[0]!;
   const isMisspelled =
@@ -29,8 +30,10 @@ export function looksLikeCommand(written: string): boolean {
   return (PROGRAMS.has(program) || isMisspelled) && !isPrinted;
 }
 
+/** Matches the beginning of a real docker command, but not prose such as "docker swarm is". */
 const DOCKER =
   /^(?:sudo )?docker(?:-(?:compose|machine) (?:-+\w|(?:up|down|build|push|ps|logs|create|ls|env|ip|ssh|scp|start|stop|kill|rm|active)\b)| (?:ps|info|images|version)$| (?:run|exec|ps|build|pull|push|tag|kill|stop|rm|logs|inspect) \S| (?:swarm|node|service|stack|network|volume|secret|config|container|image|compose|system) (?:-\w|(?:init|join|leave|unlock|ca|ls|list|ps|create|update|inspect|rm|remove|scale|logs|rollback|promote|demote|deploy|services|run|exec|stop|kill|build|push|up|down|prune)\b))/;
+/** Matches a command that is only named, such as `docker service create`. */
 const LACKS_ARGUMENTS =
   /^(?:sudo )?docker[ -](?!node ps|compose)\w+ (?:join|join-token|ps|create|update|inspect|rm|scale|logs|rollback|promote|demote|deploy|services|run|exec|ssh|env|ip|stop|kill)$/;
 

@@ -13,9 +13,14 @@ export interface Fence {
 /** Precedes the index of a block, on the line that stands for it. `splitFrontMatter` leaves no such character. */
 export const FENCE_MARK = '\uE000';
 
+/**
+ * Matches the start of a fence, a Jekyll `highlight`, `<pre>`, `<script>`, `<style>` or an HTML comment. The first
+ * group is the indentation, with any quote or list marker.
+ */
 const OPENING =
   /^([ \t>]{0,40}(?:(?:[-*+]|\d{1,3}[.)]) {1,4})?)(?:(`{3,9}|~{3,9})([^`]*)$|\{%-? ?highlight ([^%]*)%\}|<(pre|script|style)\b([^>]*)>|(<!--))/;
 
+/** Returns the lines with a `FENCE_MARK` in place of each code block. Scripts, styles and comments are dropped. */
 export function extractFences(body: string): { lines: string[]; fences: Fence[] } {
   const source = dedent(body.split('\n'));
   const lines: string[] = [];
@@ -29,6 +34,7 @@ export function extractFences(body: string): { lines: string[]; fences: Fence[] 
     const [whole, prefix = '', fence, infoString, language, tag, attributes, comment] = opening;
     const closer = fence ?? (tag ? `</${tag}>` : comment ? '-->' : '{% endhighlight %}');
     const hasCommandOnFenceLine = /^ ?(\$|sudo|docker(-\w+)?) [a-z-]+( |$)/.test(infoString ?? '');
+    // The loop collects the lines up to the closer, and `rest` gets what follows the closer on its line.
     const inner: string[] = [];
     let rest = '';
     for (

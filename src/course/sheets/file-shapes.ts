@@ -16,6 +16,7 @@ export const COMPOSE_NAMES = ['compose.yaml', 'docker-compose.yml', 'compose.yml
 
 const YAML = /\.ya?ml$/;
 
+/** Guesses a block's file type from its beginning and its fence's language. Null means that it looks like no file. */
 export function fileTypeOf(whole: string, language: string): FileType | null {
   const text = whole
     .slice(0, 4000)

@@ -31,6 +31,7 @@ const BRACKETS =
 /** A join command that leaves out the address, or all of its arguments. */
 const SHORT_JOIN = /docker swarm join(?: --token [\w<>.…-]{1,120})?(?: ?(?:\.{3,9}|…))?(?= ?$)/;
 const LABSPACE_VARIABLE = /\$\$\w+\$\$/;
+/** Matches each word that might need replacing. `replacementFor` decides whether it does. */
 const CANDIDATE = new RegExp(
   [
     SHORT_JOIN.source,
@@ -58,6 +59,10 @@ const BEFORE_URL_HOST = /^(curl|wget) (-\S+ )*(http:\/\/)?$/;
 const DESCRIBES_HOST =
   /^(?=.*[_-])(?=(.*[_-])?(address|addr|ip|node|host|server|machine|vm|manager|worker)([_-]|$))[a-z_-]+$/i;
 
+/**
+ * Splits a text into literal pieces and replacements, as for `<manager-ip>`. A value that the user has chosen wins,
+ * unless it is the id of a container that is gone.
+ */
 export function fillIn(text: string, context: FillContext): FilledPiece[] {
   const pieces: FilledPiece[] = [];
   const lines = text.split(/(?<!\\)\n/);
@@ -97,24 +102,31 @@ export function fillIn(text: string, context: FillContext): FilledPiece[] {
   return [...pieces, text.slice(consumed)].filter((piece) => piece !== '');
 }
 
+const placeholderAddress = (word: WordInContext): Replacement | null => addressValue(word, /* isPlaceholder */ true);
+
 /** Joins the pieces of a text. Returns null while a value is missing. */
 export function filledText(pieces: readonly FilledPiece[]): string | null {
   const texts = pieces.map((piece) => (typeof piece === 'string' ? piece : piece.value));
   return texts.includes(null) ? null : texts.join('');
 }
 
-/** Returns the replacement for a word, or null if it stays as it is. The first rule that matches decides. */
+/**
+ * Returns the replacement for a word, or null if it stays as it is. `{ value: null }` is a placeholder that the user
+ * must fill in. The first rule that matches decides. `before` and `after` are the text around the word.
+ */
 function replacementFor(word: WordInContext): Replacement | null {
   const { written, before, after, command, sheet } = word;
   if (LABSPACE_VARIABLE.test(written)) return { value: null };
+  // Shell variables that the sheet sets itself stay, except that an init always gets an address of this swarm.
   const isVariable = written.startsWith('$');
   if (isVariable && sheet.author.computed.has(written.replace(/\W/g, ''))) return null;
   if (isInit(command) && /-addr[ =]"?$/.test(before) && !/^(eth0|lo|(0|127)\..*)$/.test(written))
-    return addressValue(word, true);
+    return placeholderAddress(word);
   if (isVariable && (!command || sheet.author.variables.has(written.replace(/\W/g, '')))) return null;
   if (SHORT_JOIN.test(written) || (written === command && JOIN_PLACEHOLDER.test(written))) return joinValue(word);
   if (written.startsWith('SWMTKN-') || (isJoin(command) && /--token[ =]$/.test(before))) return tokenValue(word);
-  if (written.match(ADDRESS)?.[0] === written) return addressValue(word, false);
+  if (written.match(ADDRESS)?.[0] === written) return addressValue(word, /* isPlaceholder */ false);
+  // The author's host names, also with a domain or in another case.
   const isQualified =
     /^[\w-]+(\.[a-z][\w-]*){2,}$/.test(written) && /(docker node .*|hostname\W+|:\/\/|curl )$/.test(before);
   const host = sheet.author.hosts.find(
@@ -129,6 +141,7 @@ function replacementFor(word: WordInContext): Replacement | null {
     const meansHost = !isRoleOrOtherName && (command !== '' || before.includes('hostname'));
     return meansHost ? { value: simulatedHostName(host, word) } : null;
   }
+  // Placeholders, in brackets (`<ip>`) or bare (`MANAGER_IP`). Those for an address, port or token come first.
   const isQuoted = before.split(/['"]/).length % 2 === 0;
   const isBracketed = written.startsWith('<') || (command !== '' && !isQuoted && /^[[{(]/.test(written));
   const isBare =
@@ -138,24 +151,25 @@ function replacementFor(word: WordInContext): Replacement | null {
     (!after.startsWith('=') || before.includes('service scale ')) &&
     (BARE_PLACEHOLDER.test(written) || CAPITAL_PLACEHOLDER.test(written));
   // Katacoda's host had this name.
-  if (written === 'docker' && BEFORE_URL_HOST.test(before)) return addressValue(word, true);
+  if (written === 'docker' && BEFORE_URL_HOST.test(before)) return placeholderAddress(word);
   const isTarget = BEFORE_TARGET.test(before) && !IN_CONTAINER.test(before);
   if (isTarget && BEFORE_URL_HOST.test(before) && DESCRIBES_HOST.test(written) && !sheet.author.names.has(written))
-    return addressValue(word, true);
+    return placeholderAddress(word);
   if (OTHER_INTERFACE.test(written) && BEFORE_INTERFACE.test(before)) return { value: 'eth0' };
   if ((isJoin(command) || isInit(command)) && before.endsWith(':') && /port/i.test(written)) return { value: '2377' };
   const isAdvertised = /-addr[ =]$/.test(before);
-  if (isAdvertised && OTHER_INTERFACE.test(written)) return addressValue(word, true);
+  if (isAdvertised && OTHER_INTERFACE.test(written)) return placeholderAddress(word);
   const isAddress = isAdvertised || after.startsWith(':2377') || before.endsWith('://');
-  if (isJoin(command) && before.endsWith(' ') && after.startsWith(':2377')) return addressValue(word, true);
-  if (isVariable) return (isAddress || isTarget) && NAMES_ADDRESS.test(written) ? addressValue(word, true) : null;
+  if (isJoin(command) && before.endsWith(' ') && after.startsWith(':2377')) return placeholderAddress(word);
+  if (isVariable) return (isAddress || isTarget) && NAMES_ADDRESS.test(written) ? placeholderAddress(word) : null;
   if (isBracketed && /token/i.test(written) && isJoin(command)) return tokenValue(word);
-  if (isBracketed && (isAddress || isJoin(command) || NAMES_ADDRESS.test(written))) return addressValue(word, true);
+  if (isBracketed && (isAddress || isJoin(command) || NAMES_ADDRESS.test(written))) return placeholderAddress(word);
   if (
     isBare &&
     (isAddress || isJoin(command) || (/^(curl|ping|nc|wget) [^|]*$/.test(before) && NAMES_ADDRESS.test(written)))
   )
-    return addressValue(word, true);
+    return placeholderAddress(word);
+  // Ids from the author's swarm, and placeholders where the command expects a container, node or service.
   const row = sheet.author.rows.get(written.slice(0, ID_PREFIX));
   const isPrinted = row?.[0]?.startsWith(written.slice(0, 12)) === true;
   const isAbbreviated =

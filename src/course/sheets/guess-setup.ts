@@ -23,10 +23,14 @@ const NODE_ROW = /^ {0,8}[\w.…]{3,30}[ *\t]{1,40}([\w.-]{1,63})[ \t]{1,60}(?:A
 const NAMED_NODE =
   /(?:^docker node (?:update|promote|demote|inspect|rm|ps)(?: --(?:pretty|force)| --[\w-]+[ =]\S+)* |node\.hostname ?== ?|docker-machine (?:ssh|env|ip) )([a-z][a-z\d.-]*)(?=$|[ '")])/;
 
-/** `terminals` is the number that the front matter asks for. The first host forms or leads the swarm. */
+/**
+ * `terminals` is the number that the front matter asks for. The first host forms or leads the swarm. `hasFormat1Parts`
+ * keeps the simpler guesses that a sheet saved by an old release relies on.
+ */
 export function guessSetup(listings: readonly Listing[], terminals: number, hasFormat1Parts = false): SheetSetup {
   const segments = listings.flatMap((listing) => listing.segments);
   const commands = segments.filter(({ kind }) => kind === 'command');
+  // A sheet that runs `docker-machine create` names its hosts itself, perhaps in a loop up to a variable.
   const numbers = new Map(
     commands
       .map(({ command }) => /^(?:export )?(\w+)=(\d)$/.exec(command) ?? [])
@@ -37,6 +41,7 @@ export function guessSetup(listings: readonly Listing[], terminals: number, hasF
   const created = distinctHostNames(commands.flatMap(({ command }) => createdMachines(withNumbers(command))));
   if (created.length > 0) return { start: 'laptop', hosts: created };
 
+  // Otherwise the names come from the output of `docker node ls`, from prompts, and from arguments.
   const rows = segments.flatMap(({ text }) => [...text.matchAll(NODE_ROW)]);
   const listedHosts = rows.map((row) => row[1]);
   const init = commands.find(({ command }) => isInit(command));
@@ -71,6 +76,7 @@ export function guessSetup(listings: readonly Listing[], terminals: number, hasF
   // A host that joins the swarm has not created it.
   const joining = commands.flatMap(({ command, host }) => (isJoin(command) && (sshHostOf(command) ?? host)) || []);
   const mayLead = (name: string): boolean => hasFormat1Parts || !joining.includes(name);
+  // The clues to the leader, the most reliable first.
   const leader = [
     sshHostOf(init?.command ?? ''),
     (init ?? commands.find(({ command }) => needsManager(command)))?.host,
@@ -86,6 +92,7 @@ export function guessSetup(listings: readonly Listing[], terminals: number, hasF
   // A token is printed for other hosts, unless the sheet shows that it has none.
   const printsToken = !hasFormat1Parts && !shown && commands.some(({ command }) => command.includes('join-token'));
   const joins = printsToken || commands.some(({ command }) => isJoin(command));
+  // If the number of hosts is still unknown, they are filled up to the default.
   const isKnown =
     terminals > 0 || (hosts.length > 1 && promptHosts.length + listedHosts.length > 0) || (init && !joins);
   if (!isKnown)
@@ -136,6 +143,10 @@ function distinctHostNames(written: readonly (string | undefined)[]): string[] {
     .slice(0, maxMachines);
 }
 
+/**
+ * Returns the machines that a command creates, with a loop expanded: `for i in 1 2; do docker-machine create node$i;
+ * done` gives node1 and node2.
+ */
 export function createdMachines(command: string): string[] {
   const [, variable, list = ''] = /\bfor (\w+) in (.*?);? do /.exec(command) ?? [];
   const [, from = 1, to] = /(?:\{|seq )(?:(\d)(?:\.\.| ))?(\d)\b/.exec(list) ?? [];

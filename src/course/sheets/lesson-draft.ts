@@ -59,6 +59,7 @@ class SizeBudget {
   }
 }
 
+/** Fills in placeholders against a made-up snapshot of the lesson's hosts, whose tokens are a lesson's placeholders. */
 function adapter(original: Sheet, { values }: SheetDocument, nameOf: (host: string) => string): Adapt {
   const names = original.setup.hosts.map(nameOf);
   const sheet = { ...original, setup: { ...original.setup, hosts: names } };
@@ -136,6 +137,7 @@ function writeText(text: SheetText): string[] {
   return written.length < MAX_PROSE - 2 ? [written] : asTextBlock(text.map((inline) => inline.text).join(''));
 }
 
+/** A command becomes a button, and a file its text plus a button that writes it. The rest is only shown. */
 function writePart(part: SheetPart, adapt: Adapt): string[] {
   const button = (host: string, command: string | null): string[] | null => {
     const move = `${host}: ${command}`;

@@ -43,6 +43,7 @@ const SHELL_OPERATOR = /^(?:[|;&#]|\d?>|<+$|<<)|;$/;
 /** `known` are markers that stand in front of a `docker` command nearby. Any program may follow those. */
 export function markedCommand(written: string, known: ReadonlySet<string> = new Set()): MarkedCommand | null {
   const line = written.trim();
+  // Each word near the beginning is tried as the start of the command. The text before it must be a marker.
   for (const { index } of line.slice(0, MAX_MARKER).matchAll(/(?<![\w./=@-])\w/g)) {
     const marker = line.slice(0, index).trim();
     if (marker !== '' && (!MARKER.test(marker) || LABELS_OTHER_TEXT.test(marker))) continue;
@@ -66,6 +67,7 @@ export function commandInProse(line: string): MarkedCommand | null {
   if (!found || found.host) return found;
   const isLabelled = /\p{L}/u.test(found.marker);
   if (!call) return isLabelled && found.command.endsWith('.') ? null : found;
+  // The number of operands tells a command from a sentence: with too few, the line only names the command.
   const { minOperands, maxOperands, operands, hasFlags } = call;
   if (operands.length < minOperands && !hasFlags) return null;
   const hasProse = isLabelled || operands.some(({ 0: word }) => IN_SENTENCE.test(word));
@@ -74,6 +76,7 @@ export function commandInProse(line: string): MarkedCommand | null {
   // A single surplus word is the author's mistake.
   if (operands.length <= maxOperands + 1) return found;
   if (found.marker === '' || operands.slice(minOperands).some(({ 0: word }) => word.startsWith('-'))) return null;
+  // After a marker, the surplus words are a remark, as in `↳ docker node ls lists all nodes`.
   const end = operands[minOperands]!.index;
   return {
     ...found,

@@ -9,7 +9,11 @@ export function removeRunButton(segment: Segment): void {
   segment.isReplaced = true;
 }
 
+/**
+ * Sets the `path` of files in place. It is undefined while unknown, and empty for an excerpt that must not be saved.
+ */
 export function nameFiles(segments: readonly Segment[]): void {
+  // The block after `vim FILE` or `cat FILE` is that file, unless `cat` only shows what was written earlier.
   const written = new Set<string>();
   for (const [index, segment] of segments.entries()) {
     for (const [, path] of segment.command.matchAll(/(?:> ?|tee |-o )([\w~./-]+)/g)) written.add(path!);
@@ -25,6 +29,7 @@ export function nameFiles(segments: readonly Segment[]): void {
     Object.assign(next, { kind: 'file', path, host: segment.host });
     removeRunButton(segment);
   }
+  // An unnamed stack file gets the name that the next deploy uses. Other files get their usual name.
   let deployed: string | undefined;
   for (const segment of segments.toReversed()) {
     deployed = /(?:deploy.* (?:-c|--compose-file)|compose -f)[ =]([\w~./-]+\w)/.exec(segment.command)?.[1] ?? deployed;

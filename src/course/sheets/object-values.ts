@@ -33,6 +33,7 @@ export function objectKindAfter(before: string, written: string): ObjectKind | n
 /** Returns the replacement for an object's id or placeholder. `row` is what the sheet prints beside the author's id. */
 export function objectValue(occurrence: WordInContext, kind: ObjectKind, row: readonly string[]): Replacement {
   const candidates = candidatesOf(kind, occurrence);
+  // A candidate matches if the row or the word has its name: the task (`web.1`), else the service, else the image.
   const clues = [...row, occurrence.written].flatMap((word) => [
     simulatedHostName(word, occurrence),
     ...taskNames(word),
@@ -41,6 +42,7 @@ export function objectValue(occurrence: WordInContext, kind: ObjectKind, row: re
   const bestMatch = [0, 1, 2].map((rank) => candidates.find(({ names }) => clues.includes(names[rank]!))).find(Boolean);
   const namesService = /^[\w-]+\.\w+\.[a-z\d]{25}$/.test(occurrence.written);
   const onlyCandidate = candidates.length === 1 && row.length === 0 && !namesService ? candidates[0] : undefined;
+  // If the container does not run on this host, the user is told where tasks do run.
   const otherHosts = [
     ...new Set(
       occurrence.snapshot.tasks

@@ -54,10 +54,12 @@ export class HostAssignment {
   #leader: string;
   /** The terminal in which the swarm was created. */
   #formedFrom: string | undefined;
+  /** The host to which the reader has logged in, and the one at which `DOCKER_HOST` points. */
   #login: string | undefined;
   #dockerHost: string | undefined;
   /** Where the reader has last seen a container's id. */
   #containerHost: string | undefined;
+  /** The role of the latest `join-token`, which a join without a recognisable token gets. */
   #askedRole: Role = 'Worker';
 
   constructor(
@@ -73,11 +75,12 @@ export class HostAssignment {
     this.#hasMachines = !this.#isLaptop;
     this.#prompted = new Set(
       listings.flatMap(({ segments }) =>
-        segments.flatMap(({ command, host }) => (isJoin(command) && this.#known(host)) || []),
+        segments.flatMap(({ command, host }) => (isJoin(command) && this.#hostNamed(host)) || []),
       ),
     );
     this.#leader = this.hosts[0]!;
     if (!this.#isLaptop) this.#members.set(this.#leader, 'Manager');
+    // Each command gets its host. A listing is one code block, and `named` has the hosts that the text above it names.
     for (const [index, listing] of listings.entries()) {
       const showsNotManagerError = [listing, listings[index + 1]].some((one) =>
         one?.segments.some(({ text }) => text.includes('not a swarm manager')),
@@ -88,6 +91,7 @@ export class HostAssignment {
         const inComments = this.#namedIn(segment.comments ?? '');
         if (inComments.hosts.length > 0) named = inComments;
         if (segment.kind !== 'command') return [segment];
+        // "On each worker, run `docker swarm leave`" becomes one command per host.
         const isRepeated = named.isEach && named.hosts.length > 1 && !named.hosts.includes(this.#leader);
         if (
           isRepeated &&
@@ -102,9 +106,10 @@ export class HostAssignment {
       for (const echoSegment of echoes) echoSegment.host = firstRealCommand?.host ?? echoSegment.host;
     }
     if (setup.start !== 'swarm') this.#joinTheRest(listings);
+    // Files and output go to the host of the next command that is not a join.
     let next = this.defaultHost;
     for (const segment of listings.flatMap(({ segments }) => segments).reverse()) {
-      if (segment.kind !== 'command') segment.host = this.#known(segment.host) ?? next;
+      if (segment.kind !== 'command') segment.host = this.#hostNamed(segment.host) ?? next;
       else if (!isJoin(segment.command)) next = segment.host!;
     }
   }
@@ -114,7 +119,7 @@ export class HostAssignment {
     return this.#isLaptop ? LAPTOP.name : this.hosts[0]!;
   }
 
-  #known(name: string | undefined): string | undefined {
+  #hostNamed(name: string | undefined): string | undefined {
     return this.hosts.find((host) => host.toLowerCase() === name?.toLowerCase());
   }
 
@@ -125,27 +130,31 @@ export class HostAssignment {
     return hostsInProse(text, this.hosts, workers);
   }
 
+  /**
+   * Sets a command's host, and returns it with any command that must be added before it. `showsNotManagerError` means
+   * that the sheet runs it on a worker on purpose.
+   */
   #assignHost(segment: Segment, named: readonly string[], showsNotManagerError: boolean): Segment[] {
     const { command } = segment;
     const login = loginHostOf(command);
     if (segment.dockerHost !== undefined) {
-      this.#login = this.#known(segment.dockerHost) ?? this.#hostAt(segment.dockerHost);
+      this.#login = this.#hostNamed(segment.dockerHost) ?? this.#hostAt(segment.dockerHost);
       removeRunButton(segment);
       return [segment];
     }
     if (login || /^(exit|logout)$/.test(command)) {
       // Each host has a terminal of its own here, so logging in only says where the next commands run.
-      this.#login = this.#known(login) ?? this.#namedIn(withoutCloudId(login ?? '')).hosts[0];
+      this.#login = this.#hostNamed(login) ?? this.#namedIn(withoutCloudId(login ?? '')).hosts[0];
       removeRunButton(segment);
       return [segment];
     }
     const environment = /^eval .*docker-machine env ([^\s)`]+)/.exec(command);
     if (command.startsWith('docker-machine') || environment) this.#login = undefined;
-    if (environment) this.#dockerHost = this.#known(environment[1]);
+    if (environment) this.#dockerHost = this.#hostNamed(environment[1]);
     if (command.includes('join-token')) this.#askedRole = /join-token.* manager/.test(command) ? 'Manager' : 'Worker';
     if (needsManager(command) && !showsNotManagerError && this.#members.get(this.#login ?? '') !== 'Manager')
       this.#login = undefined;
-    const given = this.#known(segment.host);
+    const given = this.#hostNamed(segment.host);
     if (
       !given &&
       isJoin(command) &&
@@ -162,8 +171,9 @@ export class HostAssignment {
     segment.host =
       given ??
       (staysOnDefaultHost ? (this.#login ?? this.defaultHost) : this.#guess(command, named, showsNotManagerError));
+    // Through `docker-machine ssh` or `DOCKER_HOST`, the command can act on another host than the one it is typed on.
     const daemon =
-      this.#known(sshHostOf(command)) ??
+      this.#hostNamed(sshHostOf(command)) ??
       (segment.host === this.defaultHost ? this.#dockerHost : undefined) ??
       segment.host;
     if (
@@ -173,7 +183,7 @@ export class HostAssignment {
       !showsNotManagerError
     )
       return this.#redirected(segment, this.#leader, t`Added, because the next command needs a manager.`);
-    const advertised = this.#known(ADVERTISED_MACHINE.exec(command)?.[1]);
+    const advertised = this.#hostNamed(ADVERTISED_MACHINE.exec(command)?.[1]);
     if (advertised && isInit(command) && daemon === LAPTOP.name && !this.#hasFormat1Parts) {
       this.daemons.set(command, advertised);
       this.#trackMembership(command, advertised);
@@ -188,6 +198,7 @@ export class HostAssignment {
     return [segment];
   }
 
+  /** Puts a command in front of the segment that points `DOCKER_HOST` at the machine. */
   #redirected(segment: Segment, machine: string, reason: string): Segment[] {
     this.#dockerHost = machine;
     const added = commandSegment(`eval $(docker-machine env ${machine})`);
@@ -200,6 +211,9 @@ export class HostAssignment {
     return this.hosts[this.#addresses.indexOf(address)];
   }
 
+  /**
+   * Chooses a host for a command whose prompt names none, from its kind, the login and the hosts that the text names.
+   */
   #guess(command: string, named: readonly string[], showsNotManagerError: boolean): string {
     const candidates = this.#login ? [this.#login, ...named] : named;
     const worker = this.hosts.find((host) => this.#members.get(host) === 'Worker');
@@ -222,12 +236,13 @@ export class HostAssignment {
     return this.#tokens.get(token) ?? roleNamed(token);
   }
 
+  /** Returns a host outside the swarm whose name suits the role or suggests none. Adds a host if necessary. */
   #nextToJoin(role: Role): string {
     const free = this.hosts.filter((host) => !this.#members.has(host) && !this.#prompted.has(host));
     const fitting = free.find((host) => roleNamed(host) === role) ?? free.find((host) => !roleNamed(host));
     if (fitting || this.#isLaptop || this.hosts.length >= maxMachines) return fitting ?? free[0] ?? this.hosts.at(-1)!;
     let number = this.hosts.length + 1;
-    while (this.#known(`node${number}`)) number++;
+    while (this.#hostNamed(`node${number}`)) number++;
     this.hosts.push(`node${number}`);
     return `node${number}`;
   }
@@ -252,20 +267,19 @@ export class HostAssignment {
 
   /** Adds a join command for each remaining host, where a sheet only says "repeat this on the other hosts". */
   #joinTheRest(listings: readonly Listing[]): void {
-    const all = listings.flatMap((listing) => listing.segments.map((segment) => ({ listing, stretch: segment })));
+    const all = listings.flatMap((listing) => listing.segments.map((segment) => ({ listing, segment })));
     const joins = all.filter(
-      ({ stretch: segment }) =>
-        /swarm join\s/.test(segment.kind === 'command' ? segment.text : '') || isJoin(segment.command),
+      ({ segment }) => /swarm join\s/.test(segment.kind === 'command' ? segment.text : '') || isJoin(segment.command),
     );
-    const after = joins[0] ?? all.find(({ stretch: segment }) => isInit(segment.command));
+    const after = joins[0] ?? all.find(({ segment }) => isInit(segment.command));
     if (
       !after ||
       after.listing.inline ||
-      joins.some(({ stretch: segment }) => /^(for|while|ssh|docker -)/.test(segment.command))
+      joins.some(({ segment }) => /^(for|while|ssh|docker -)/.test(segment.command))
     )
       return;
     const createdLater = new Set(
-      all.slice(all.indexOf(after)).flatMap(({ stretch: segment }) => createdMachines(segment.command)),
+      all.slice(all.indexOf(after)).flatMap(({ segment }) => createdMachines(segment.command)),
     );
     const rest = this.hosts.filter(
       (host) => !createdLater.has(host) && !this.#founders.has(host) && !this.roles.has(host),
@@ -273,7 +287,7 @@ export class HostAssignment {
     const comments = `# ${t`Added, because the sheet has no command that joins this host.`}`;
     for (const host of rest) if (this.managers.has(host)) this.roles.set(host, 'Manager');
     const { segments } = after.listing;
-    const at = segments.indexOf(after.stretch) + 1;
+    const at = segments.indexOf(after.segment) + 1;
     segments.splice(
       segments[at]?.kind === 'output' ? at + 1 : at,
       0,

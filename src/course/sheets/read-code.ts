@@ -46,6 +46,7 @@ const PROMPTS = [
 /** These are prompts only in front of a known command. */
 const WEAK_PROMPTS = [/^[[(]?([A-Za-z][\w.-]*)[\])]?(?::[~/][^\s$#]*| ~|:)?(?: ?\$|[#>]) +/, /^(?:\$>|[$>%]) */];
 
+/** Splits a line at its shell prompt, or returns null. With `isHashPrompt`, `#` is a root prompt and not a comment. */
 export function promptOf(
   written: string,
   isHashPrompt = false,
@@ -85,7 +86,11 @@ function markersAsPrompts(lines: readonly string[]): string[] {
   });
 }
 
-/** Returns the segments of a code block. `lead` is the prose in front of it. */
+/**
+ * Returns the segments of a code block. `lead` is the prose in front of it. The fence's attributes decide first, then
+ * whether the text looks like a file; all else is a transcript. `readsMarkers` is false for sheets saved by old
+ * releases, which did not recognise a command behind a marker such as `↳`.
+ */
 export function readCode({ info, text }: Fence, lead: string, readsMarkers: boolean): Segment[] {
   const file = (path?: string): Segment[] => [{ kind: 'file', text, command: '', path }];
   const [, attribute, path] = FILE_ATTRIBUTE.exec(info) ?? [];
@@ -130,6 +135,7 @@ function readTranscript(
   const isWhole = (line: string): boolean =>
     isWholeCommand(line.slice(0, MAX_EXAMINED_LENGTH)) || (readsMarkers && remoteCommand(line) !== undefined);
   const segments: Segment[] = [];
+  // The lines since the last command. Trailing comments go to the next command, and the rest becomes output.
   let pending: string[] = [];
   let isInOutput = false;
   let hasPrompts = false;
@@ -149,14 +155,15 @@ function readTranscript(
     host = prompt?.host ?? host;
     hasPrompts ||= prompt !== null;
     const previous = segments.at(-1)?.command ?? '';
+    // `swarm init` and `join-token` print a join command, which is output.
     const isAnswer = hasPrompts && (isInit(previous) || previous.includes('join-token'));
-    const isQuoted =
+    const isPrintedJoin =
       /swarm join\s/.test(typed) &&
       !(readsMarkers && remoteCommand(typed)) &&
       (isAnswer || pending.slice(-3).some((above) => /To add a|following command/.test(above)));
-    const isBare = isInOutput || hasPrompts ? isWhole(line) : isMarked || looksLikeCommand(line);
+    const isUnpromptedCommand = isInOutput || hasPrompts ? isWhole(line) : isMarked || looksLikeCommand(line);
     if (typed === '' || isComment(typed)) pending.push(prompt ? typed : line);
-    else if (isUsage(typed) || !(prompt || (isBare && !isQuoted))) {
+    else if (isUsage(typed) || !(prompt || (isUnpromptedCommand && !isPrintedJoin))) {
       pending.push(line);
       isInOutput = true;
     } else {

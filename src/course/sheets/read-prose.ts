@@ -51,7 +51,9 @@ export class ProseReader {
   readonly #imageData: ReadonlyMap<number, string>;
   readonly #definitions = new Lexer().tokens.links;
   readonly #anchorCounts = new Map<string, number>();
+  /** The end of the prose since the last code block or heading. */
   #lead = '';
+  /** The images found within the current text. They become blocks after it. */
   #images: SheetBlock[] = [];
 
   constructor(body: string, context: PageContext) {
@@ -60,6 +62,7 @@ export class ProseReader {
     const { text, imageData } = withoutImageData(lines.join('\n'), 0);
     this.#fences = fences;
     this.#imageData = imageData;
+    // The data of large images is kept from the lexer. `@LINE@` stands in for it until `#inline` puts it back.
     const marked = text
       .split('\n')
       .map((line, at) => (imageData.has(at) ? line.replace(';base64,', `$&@${at}@`) : line));
@@ -251,6 +254,7 @@ function commandIn(
   return { before, fence: { info: '', text: `${host ? `user@${host}:~` : ''}$ ${command}` }, after: remark };
 }
 
+/** Returns the line as a code block if all of it is one command, whether plain, bold or in backquotes. */
 function commandLine(line: string): Fence | undefined {
   const [, , code, info = ''] = /^(?:\*\*)?(`{1,3}|\*\*)([^`]+)\1(?:\*\*)?(\{\{[^{}]*\}\})?$/.exec(line) ?? [];
   const text = (code ?? line).trim();

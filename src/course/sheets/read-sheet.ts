@@ -44,6 +44,7 @@ export function readSheet(document: SheetDocument): Sheet {
     document.hasFormat1Parts,
   );
 
+  // The user's choice of hosts wins, then the cluster that already runs, then the guess. Hosts correspond by position.
   const setup =
     document.setup ?? (document.begun ? continuedSetup(document.begun, hosts) : { start: guess.start, hosts });
   const terminals = setup.start === 'laptop' ? [LAPTOP.name, ...setup.hosts] : setup.hosts;
@@ -120,6 +121,7 @@ function readPages(document: SheetDocument): ReadPage[] {
     const title = (given || frontMatterTitle || heading?.text || '').slice(0, 200);
     const read = { body, title, reader, terminals: Number(/^terms: *(\d+)/m.exec(front)?.[1] ?? 0) };
     if (page === 0) return { ...read, blocks: reader.blocks, anchors: reader.anchors };
+    // A further page begins with its title, which replaces an equal first heading and so may shift its anchors.
     const own = reader.blocks.slice(heading === reader.blocks[0] && heading?.text === title ? 1 : 0);
     const number = page + 1;
     const blocks: SheetBlock[] = [{ kind: 'heading', depth: 0, text: title || t`Page ${number}` }, ...own];

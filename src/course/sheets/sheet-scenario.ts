@@ -23,6 +23,7 @@ export function setupProblem({ start, hosts }: SheetSetup): string | null {
   return null;
 }
 
+/** `setup.start` decides what exists at first: only a `laptop`, blank `hosts`, or a formed `swarm`. */
 export function scenarioOfSheet(sheet: Sheet, document: SheetDocument): Start {
   const { setup, author } = sheet;
   const start = lessonScenario(sheet.title || t`Lab sheet`, {
@@ -71,11 +72,13 @@ function filesOf({ parts }: Sheet, { folder, source }: SheetDocument): Start['fi
         path.length < 20 &&
         Object.hasOwn(folder.files, path.slice(path.indexOf(folder.name) + 1).join('/')),
     );
+  // `directory` is the path by which the commands first reach the folder: `labs/app` for `cd labs/app/web`.
   const isFolder = (name: string): boolean => isFolderNamed(folder.name, name);
   const firstPath = [...entered, ...mentioned].find((path) => path.some(isFolder)) ?? [];
   const directory = firstPath.slice(0, firstPath.findIndex(isFolder) + 1).join('/');
   const sheetPath = files.find(([, text]) => text === source)?.[0] ?? '';
   const sheetDirectory = sheetPath.slice(0, sheetPath.lastIndexOf('/') + 1);
+  // In the home directory, the files beside the sheet also appear at the top level.
   const inHome = [
     ...files,
     ...files
@@ -93,6 +96,7 @@ function filesOf({ parts }: Sheet, { folder, source }: SheetDocument): Start['fi
     const isThere = (path: string): boolean => Object.hasOwn(folder.files, path);
     return used.length === 0 ? !Object.hasOwn(knownRepositories, name) : used.some(isThere);
   };
+  // The sheet clones repositories. If the folder is one of them, it goes where the simulated `git clone` finds it.
   const repository =
     cloned.find(isFolder) ?? (cloned.includes(firstPath[0]!) ? directory : cloned.find(mayBeRepository));
   if (repository === undefined) return Object.fromEntries(inHome);

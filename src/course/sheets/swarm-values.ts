@@ -43,6 +43,7 @@ export function tokenValue({
 }: WordInContext): Replacement {
   const isPlaceholder = !/^SWMTKN-1-[a-z\d]{20}/.test(written) && !/from|du |del /i.test(written);
   const remote = /^ssh (?:-\w \S+ )*(?:\S+@)?(\S+) /.exec(command)?.[1];
+  // The clues, the most reliable first: the sheet's output, the placeholder's name, and the host that joins.
   const role =
     author.tokens.get(written) ??
     (isPlaceholder ? roleNamed(written) : undefined) ??
@@ -95,7 +96,10 @@ export const IN_CONTAINER = /\bdocker (container )?(exec|run) /;
 
 const NOT_A_NODE = /container|task|service|vip|virtual|nfs|registry|domain|proxy/i;
 
-/** Returns null for an address that does not seem to be a host's. */
+/**
+ * Returns the address of the simulated host that a word means, or null if it seems to mean no host. `isPlaceholder` is
+ * true for `<manager-ip>`, and false for a literal address of the author.
+ */
 export function addressValue(word: WordInContext, isPlaceholder: boolean): Replacement | null {
   const { written, before, after, command, daemon, snapshot, sheet } = word;
   const machines = snapshot.machines.filter((machine) => !isLaptop(machine) || machine.role !== null);
@@ -121,6 +125,7 @@ export function addressValue(word: WordInContext, isPlaceholder: boolean): Repla
   if (written.startsWith('10.') && IN_CONTAINER.test(before) && BEFORE_TARGET.test(before))
     return taskAddressValue(word, (host) => simulatedHostName(host, word));
   // The routing mesh answers on every node, so any of them can stand in for one that the sheet does not identify.
+  // Docker's bridges, link-local and overlay addresses, and public resolvers such as 8.8.8.8 are no nodes.
   const isRequested =
     /^(curl |wget |https?:)/.test(command) && !/^(172\.1[78]\.0|169\.254|10\.0\.\d|(\d)\.\2)\./.test(written);
   return isRequested && !machines.some(({ address }) => address === written) ? addressOfHost(manager) : null;

@@ -46,6 +46,7 @@ export function taskAddressValue(occurrence: WordInContext, toSimulatedName: (ho
   const { host = '', command = '', before = '' } = sheet.author.printedAddresses.get(written) ?? {};
   const words = `${command} ${before}`.match(/[\w.-]+/g) ?? [];
   const refersTo = (word: string, name: string): boolean => `.${word}.`.replace(/^\.tasks/, '').startsWith(`.${name}.`);
+  // `nearest` is the last word before the printed address that names a service or container.
   const nearest = words.findLast((word) => all.some(({ owner }) => refersTo(word, owner))) ?? '';
   const isVirtual = NAMES_VIRTUAL_IP.test(`${command}\n${before}`);
   const clues: ((candidate: TaskAddress) => boolean)[] = [
@@ -55,6 +56,7 @@ export function taskAddressValue(occurrence: WordInContext, toSimulatedName: (ho
     ({ name, owner }) => name !== owner && refersTo(nearest, name),
     ({ value }) => value === written,
   ];
+  // Each clue narrows the candidates in turn, unless it would leave none.
   const remaining = clues.reduce(
     (candidates, fits) => (candidates.some(fits) ? candidates.filter(fits) : candidates),
     all,

@@ -41,6 +41,10 @@ export function causeOf(command: string, lack: Lack | undefined, earlier: readon
 const baseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
 const wordsOf = (command: string): string[] => command.split(/[^\w./-]+/);
 
+/**
+ * Returns a test for the commands that would have provided the missing dependency (`lack`). If the error names none,
+ * the failed command decides: a join needs an init, and a listing needs a deployment.
+ */
 function providerTest(failed: string, lack: Lack | undefined): (command: string) => boolean {
   const name = lack?.name ?? '';
   const creates = (wanted: string, command: string): boolean =>

@@ -24,6 +24,7 @@ const MIN_SHARED_WORDS = 0.8;
 const wordsOf = (text: string): string[] =>
   (text.toLowerCase().match(/[\w-]+/g) ?? []).filter((word) => !/^\d+$|^\w{25}$|^[\da-f]{12,}$/.test(word));
 
+/** A well-known error matches any equivalent wording, a "not found" needs the same names, and any other most words. */
 export function isErrorShown(error: string, printed: string): boolean {
   // A table's column ERROR describes tasks, not this command.
   const text = printed

@@ -19,6 +19,7 @@ export interface FileOffer {
 
 const MAX_OFFERS = 3;
 
+/** Moves the files below `prefix` to `target`, and drops the others. */
 const rebase = (files: Files, prefix: string, target: string): Files =>
   Object.fromEntries(
     Object.entries(files).flatMap(([path, text]) =>
@@ -53,6 +54,7 @@ export function unambiguousFiles(
     pageDirectory.startsWith(scenario(prefix)) &&
     Object.hasOwn(folder.files, `${scenario(prefix)}index.json`) &&
     prefix !== scenario(prefix);
+  // Of several matches, the one in the terminal's directory wins, then the assets, the page's directory and the root.
   return [isEntered, isAssets, (prefix: string) => prefix === pageDirectory, (prefix: string) => prefix === '']
     .map((isMeant) => found.find(({ prefix }) => isMeant(prefix)))
     .find(Boolean)?.files;

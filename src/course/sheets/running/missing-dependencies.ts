@@ -7,7 +7,11 @@ import { COMPOSE_NAMES } from '../file-shapes.ts';
 
 const HOME = '/home/docker';
 
-/** The error message for each kind of dependency. The group that matches captures its name. */
+/**
+ * The error message for each kind of dependency. The group that matches captures its name. Some kinds are a missing
+ * state: `vacancy` is a free service name or port, `demotion` and `departure` must precede `node rm`, and an `outsider`
+ * is a host in no swarm.
+ */
 const MESSAGES: readonly (readonly [Lack['kind'], RegExp])[] = [
   ['repository', /unable to access '([^']+)'/],
   ['manager', /not a swarm manager/],

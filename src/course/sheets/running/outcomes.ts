@@ -15,6 +15,7 @@ export interface CommandOutcome extends Omit<PartVerdict, 'part' | 'cause'> {
 export const WORKS: CommandOutcome = { outcome: 'works', reason: '' };
 const WORST_FIRST = ['fails', 'needs-user', 'ran'] as const;
 
+/** The outcome `ran` means that it is not known whether the command has worked. */
 const inconclusive = (reason: string): CommandOutcome => ({ outcome: 'ran', reason });
 
 export const asInlineCode = (text: string, length = 360): string =>
@@ -156,6 +157,7 @@ function errorOf(lines: readonly string[]): string | undefined {
   return error.endsWith(':') ? `${error} ${lines[lines.indexOf(error) + 1]?.trim() ?? ''}` : error;
 }
 
+/** Returns the error in the output of a command that has succeeded, such as a ping without answers. */
 function hiddenError(command: string, lines: readonly string[]): string | undefined {
   const isUnanswered =
     /\bping /.test(command) &&
@@ -167,6 +169,7 @@ function hiddenError(command: string, lines: readonly string[]): string | undefi
   return lines.find((one) => HIDDEN_ERROR.test(one) || (isRequest && HTTP_ERROR.test(one)));
 }
 
+/** Returns true if a listing has printed no rows (`lines`), although the sheet's output (`text`) has some. */
 function listsNothing(command: string, lines: readonly string[], text: string): boolean {
   if (!LISTS.test(command)) return false;
   const shown = text.split('\n').filter((one) => /\w/.test(one));

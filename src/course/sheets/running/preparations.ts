@@ -33,6 +33,7 @@ const ID = /^[a-z\d]{12,}$/;
 const commandsOn = (host: string, ...commands: string[]): Preparation['steps'] =>
   commands.map((command) => ({ host, command }));
 
+/** Returns undefined if no safe step is known. `missing-dependencies.ts` has the error behind each kind. */
 export function preparationFor({ kind, name }: Lack, context: FailureContext): Preparation | undefined {
   const { machines, nodes, services, networks, cluster } = context.snapshot;
   const daemon = daemonOf(context);

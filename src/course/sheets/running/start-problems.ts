@@ -98,6 +98,7 @@ function adviceAfterExit({ name, left }: ServiceView): string {
 const hasJustStarted = ({ state, since }: TaskView, { now }: ClusterState): boolean =>
   state === 'running' && now - since < MONITOR_PERIOD;
 
+/** Returns the service's latest task with an error, unless it was stopped on purpose or had run for a while. */
 function failedStart(tasks: readonly TaskView[], service: string): TaskView | undefined {
   const failed = tasks.filter(
     ({ serviceId, err, exitCode }) => serviceId === service && err !== '' && exitCode !== LOST_EXIT_CODE,
