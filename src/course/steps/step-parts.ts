@@ -39,6 +39,7 @@ export function hiddenParts(lesson: Lesson, index: number, networks: readonly st
   const view = stepsSoFar.findLast(({ lens }) => lens)?.lens ?? lesson.lens;
   const isAboutRequests = step.follow === true || (view === 'network' && step.goals !== undefined);
   const earlier = stepsSoFar.flatMap((one) => neededParts(one, networks));
+  // These parts are shown unless the lesson hides them. Those that the step needs are shown in any case.
   const offered: PagePart[] = [
     'cluster',
     // After a fault, Swarm waits for a long time, and the caption says what for.
