@@ -102,6 +102,7 @@ const sum = (numbers: readonly number[]): number => numbers.reduce((total, one) 
 
 const clientsOf = ({ network }: Snapshot): LoadView => network!.loads.find(({ ambient }) => ambient)!;
 
+/** Returns by how much the application's counts, such as votes, fall short of what the visitors have added. */
 const shortfallOf = ({ visitors }: Snapshot, kind: 'uncounted' | 'missing' | 'lost'): number =>
   sum(visitors?.applications.flatMap(({ tallies }) => tallies.map((tally) => tally[kind])) ?? []);
 
@@ -117,6 +118,7 @@ function failuresIn(snapshots: readonly Snapshot[]): string | null {
   );
 }
 
+/** Returns the feedback if answers are slow or the counts fall behind, and null if all is well. */
 function delaysIn(snapshots: readonly Snapshot[]): string | null {
   const last = snapshots.at(-1)!;
   const sent = growthIn(snapshots, (one) => clientsOf(one).sent);

@@ -112,6 +112,9 @@ async function tryActions({ after, then }: Extract<TrialCheck, { then: unknown }
   return { holds: done, saw: done ? '' : triedOnCopyText(actions, seen?.[0] || otherwise) };
 }
 
+/**
+ * Writes a marker file into a task, plays the actions (by default a crash), and looks for it in the slot's next task.
+ */
 async function tryDataSurvival(check: Extract<TrialCheck, { keepsData: string }>, sandbox: Sandbox): Promise<Verdict> {
   const { keepsData: name, path } = check;
   const [first] = requireTasks(name, sandbox.world.snapshot());
