@@ -1,6 +1,8 @@
 /**
  * Proposes topics for the caption, the two lines of text that explain the cluster. Each source (page state, the user's
- * request, findings, the current story) offers candidates with a tier, and `caption-choice.ts` picks one.
+ * request, findings, the current story) offers candidates with a tier, and `caption-choice.ts` picks one. A tier is a
+ * priority. A finding is a diagnosed problem or a harmless note. A story narrates one change and ends with a recap,
+ * and a surprise is an unexpected side effect of it.
  */
 import type { Micros } from '../../protocol/events.ts';
 import type { Finding } from '../../protocol/finding.ts';
@@ -44,6 +46,7 @@ function pageCandidates({ now, raftHold, isFollowing, reportAt = NEVER }: Captio
  */
 function requestCandidates({ now, typedRequest: request, story }: CaptionInput): Candidate[] {
   if (!request) return [];
+  // `run` is the series of repeated requests to which the latest one belongs.
   const since =
     now - request.endedAt > LOOP_GAP && request.run.answers.length > 0 ? request.endedAt : request.run.since;
   const isAnswer = request.run.failed === 0 && now - request.run.since < ANSWER_FOR;
@@ -78,6 +81,7 @@ function findingCandidates(input: CaptionInput): Candidate[] {
   });
 }
 
+/** Returns a finding's tier, and perhaps a later time by which to rank it. False keeps it out of the caption. */
 type Placer = (finding: Finding, input: CaptionInput) => { tier: Tier; since?: Micros } | false;
 
 /** Places a problem. A story's recap exists only while it outranks other problems, so only its own displace it. */
@@ -110,6 +114,7 @@ export const aroseDuringStory = ({ isNew, since }: Finding, story: StoryView | n
 
 /** A note that is older than the story waits until that is over. */
 const placeNote: Placer = ({ isNew }, { story }) => isNew && !story && { tier: 'news' };
+/** A note that arose during the story is dated no earlier than the story's end, so that it can replace the recap. */
 const inPlaceOfRecap: Placer = (note, input) =>
   aroseDuringStory(note, input.story)
     ? { tier: 'news', since: Math.max(note.since, endOf(input.story)) }

@@ -71,6 +71,7 @@ function mayFollow(surprise: Surprise, topic: CaptionTopic, { now, story, lastAc
     const aroseInStory =
       surprise.since >= Math.min(beginningOf(topic.story), topic.story.beganByItself ? actedAt : now);
     const isRecap = !isInProgress(story);
+    // Each kind of surprise says what it may follow: any story or only the one in which it arose, or only the recap.
     return { 'any-story': true, 'own-story': aroseInStory, 'any-recap': isRecap, 'own-recap': aroseInStory && isRecap }[
       kind.follows
     ];
@@ -100,6 +101,7 @@ function noteForStory(story: StoryView, { findings = [] }: CaptionInput): Findin
   return faults.find(overlaps) ?? note;
 }
 
+/** Returns true for a problem that does harm and is not the effect of another finding. */
 const isFault = (finding: Finding, findings: readonly Finding[]): boolean =>
   finding.severity === 'problem' && TRAITS[finding.code].harm !== 'worked-around' && !causeOf(finding, findings);
 

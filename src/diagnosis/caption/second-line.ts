@@ -23,6 +23,10 @@ export function withSecondLine(
   return story?.phase.is === 'recap' ? withRemark(text, visitorImpactText(story.phase.noticed)) : text;
 }
 
+/**
+ * A surprise (an unexpected side effect) replaces the second line, `rest`. If that line is a reason that must stay
+ * (`keepsReason`), the surprise is appended where it fits.
+ */
 function withSurprise(text: CaptionText, surprise: Surprise, finding: Finding | undefined): CaptionText {
   const isResult = finding && (surprise.finding === finding.id || surprise.services.includes(finding.subject.name));
   const sentence = isResult ? surpriseResultText(surprise) : surpriseText(surprise);

@@ -18,6 +18,7 @@ export const hasLeft = ({ swarm, nodeId }: MachineView, id: string): boolean =>
  * a moment after its election.
  */
 export function isUnreachable(machine: MachineView | undefined, node: NodeView | undefined): boolean {
+  // `known: 'node'` marks a watched host, of which only the managers' record is known.
   if (machine?.known !== 'node' || !node || node.state === 'down' || node.manager?.leader) return false;
   return node.state !== 'ready' || node.manager?.reachability === 'unreachable';
 }

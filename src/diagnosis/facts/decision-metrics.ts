@@ -28,6 +28,10 @@ export function nodeCounts({ kind, data }: Decision): { eligible: number; filled
   return { eligible, filled: data.candidates - eligible, rejected: Math.max(listed, counted) };
 }
 
+/**
+ * Returns why the chosen node won. The scheduler ranks by recent failures, then by the service's tasks, then by all
+ * tasks. `only` means that there was no second node, and `batch` that the chosen one was not ranked first.
+ */
 export function decidingRule(data: Assignment): DecidingRule {
   const { ranking = [], node: chosen, candidates } = data;
   // A ranking that holds every candidate shows that the preference has not split them into groups.
@@ -36,6 +40,7 @@ export function decidingRule(data: Assignment): DecidingRule {
   if (!first || !second) return 'only';
   const [name, chosenFailures, chosenTasks, chosenTotal] = first;
   if (name !== chosen) return 'batch';
+  // Failures decided if they put back the runner-up, or a node that has fewer tasks than the chosen one.
   const isPassedOver = ([, failures, tasks, total]: RankedNode, index: number): boolean =>
     failures >= MAX_FAILURES &&
     failures > chosenFailures &&

@@ -14,6 +14,7 @@ export class ActionHistory {
   }
 
   note(event: TraceEvent): void {
+    // A case that ends with `break` is an action, and is recorded below.
     switch (event.kind) {
       case 'manager.leader.started':
         this.#last &&= { ...this.#last, hasElected: true };

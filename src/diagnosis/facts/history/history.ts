@@ -24,6 +24,7 @@ const RECENT_INPUTS = 32;
 /** Most events are of these kinds, and none of them matters here. */
 const IGNORED_KINDS = /^(gossip|packet|net|store|endpoint)\./;
 
+/** Returns true for an input that may make a task reachable again, such as opening a port or restoring a link. */
 function isRepair({ kind, data }: TraceEvent): boolean {
   if (kind === 'input.request') return /\/containers\/[^/]+\/unpause/.test(data.path);
   if (kind !== 'input.fault') return kind === 'input.firewall';

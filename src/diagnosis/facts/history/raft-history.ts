@@ -96,7 +96,7 @@ export class RaftHistory {
         const { term, votes, members } = event.data;
         const won = { ...refOf(event), leader: machine, term, votes: votes.length, members };
         const forced = this.#forced?.machine === machine ? refOf(this.#forced) : null;
-        if (forced && members === 1) this.#dropAllBut(this.#forced?.nodeId);
+        if (forced && members === 1) this.#markAllFormerExcept(this.#forced?.nodeId);
         this.#forced = null;
         return appendBounded(
           this.leaderships,
@@ -112,7 +112,7 @@ export class RaftHistory {
       case 'swarm.init':
         this.founder = this.leaderships.length > 0 ? machine : null;
         this.founded = refOf(event);
-        return this.#dropAllBut(undefined);
+        return this.#markAllFormerExcept(undefined);
       case 'raft.member.add': {
         const { nodeId, raftId } = event.data;
         // Every member applies the entry, and the first of them tells when it was committed.
@@ -166,7 +166,7 @@ export class RaftHistory {
     return this.leaderships.find(({ id }) => id > ref.id);
   }
 
-  #dropAllBut(kept: string | undefined): void {
+  #markAllFormerExcept(kept: string | undefined): void {
     for (const [nodeId, { raftId }] of this.admitted) if (nodeId !== kept) this.#former.add(raftId);
   }
 
@@ -179,6 +179,7 @@ export class RaftHistory {
     leadership.stepDown = this.#stepDownOf(event, leadership.leader);
   }
 
+  /** Returns why a running leader gave up, or null if it was stopped or the reason is unknown. */
   #stepDownOf(event: TraceEvent, leader: string): StepDown | null {
     if (event.kind === 'manager.failed') return { is: 'disk-full', leader };
     if (event.kind !== 'raft.stepped-down') return null;
