@@ -33,11 +33,14 @@ export function causeMatchesOf(data: Assignment): CauseMatch[] {
   return matches;
 }
 
-/** Returns the causes that account for every rejected node, if all of those were unavailable. */
+/**
+ * Returns the causes that account for every rejected node, if all of those were unavailable. `filters` has a key for
+ * each scheduler filter that rejected a node, and `ready` rejects those that are not Ready or not Active.
+ */
 export function unavailabilityCauses(data: Assignment): PlacementCause[] {
   const { filters = {}, refused = [] } = data;
   if (Object.keys(filters).join() !== 'ready') return [];
-  // The list of rejected nodes may be only a sample.
+  // The list of rejected nodes may be only a sample. The state '' then rules out every specific cause.
   const states = new Set(
     refused.length < TRACED_REJECTIONS ? refused.map((node) => stateOf(firstRejectionOf(node))) : [''],
   );
@@ -69,6 +72,7 @@ function exclusionCauses(data: Assignment): PlacementCause[] {
   return [...unavailabilityCauses(data), ...unmetRequirement(data), { is: 'filters' }];
 }
 
+/** Returns the one requirement (resources, or a single constraint) that all other available nodes failed, if any. */
 function unmetRequirement({ filters = {}, refused = [], requirements = [] }: Assignment): PlacementCause[] {
   const failed = Object.keys(filters).filter((filter) => filter !== 'ready');
   if (failed.join() === 'resources') return [{ is: 'resources' }];

@@ -18,8 +18,8 @@ let cached: (Topology & { result: WorkingQuorum }) | undefined;
 export function workingQuorum({ machines, quorum, links, nodes }: Topology): WorkingQuorum | null {
   if (!quorum) return null;
   // The nodes' states matter only without a leader.
-  const isStale = cached?.result.leader === null && cached.nodes !== nodes;
-  if (cached?.machines !== machines || cached.quorum !== quorum || cached.links !== links || isStale) {
+  const areNodesOutdated = cached?.result.leader === null && cached.nodes !== nodes;
+  if (cached?.machines !== machines || cached.quorum !== quorum || cached.links !== links || areNodesOutdated) {
     const topology = { machines, quorum, links, nodes };
     cached = { ...topology, result: corrected(topology, quorum) };
   }
@@ -27,6 +27,7 @@ export function workingQuorum({ machines, quorum, links, nodes }: Topology): Wor
 }
 
 function corrected(topology: Topology, quorum: QuorumView): WorkingQuorum {
+  // The hosts of a real swarm cannot be examined, so its manager's opinion stands.
   if (topology.machines[0]?.known === 'node') return { ...quorum, staleLeader: null };
   const { group, leader, hasQuorum } = reachabilityOf(topology);
   const members = quorum.members.map((member) => ({

@@ -1,6 +1,7 @@
 /**
  * Remembers the latest changes of each service, and the last six tasks of each slot (a replica number, or a node for a
- * global service). The rules and story detectors read these records.
+ * global service). The rules and story detectors read these records. A "watched" swarm is a real one, which
+ * reports fewer events than the simulator.
  */
 import type { SpecChanges, UpdateStateName } from '../../../protocol/event-payloads.ts';
 import type { EventId, EventOf, Micros, TraceEvent } from '../../../protocol/events.ts';
@@ -236,6 +237,7 @@ export class ServiceHistory {
     }
   }
 
+  /** Records a task's new state. An end counts as a failure unless the swarm asked for it or the node was lost. */
   #noteState(service: ServiceRecord, task: TaskRecord, event: EventOf<'task.state'>): void {
     const { state, err: error, exitCode, hostname } = event.data;
     const ref = refOf(event);
@@ -279,6 +281,7 @@ export class ServiceHistory {
     if (service && !unfit) service.unfit = ref;
   }
 
+  /** Records a container's exit, which its host sees before the leader does. An unwanted one is a failure. */
   #noteExit(event: EventOf<'container.exited'>, isRequested: boolean): void {
     const { name, serviceId, exitCode, log = [], failedCheck } = event.data;
     const id = objectId(event, 'task');
@@ -296,6 +299,7 @@ export class ServiceHistory {
     this.#fail(service, task, refOf(event), { kind, exitCode, error: '', log, checkOutput: failedCheck ?? '' });
   }
 
+  /** Returns why an update's task was stopped, if its node was drained or marked Down after its creation. */
   #displacementOf({ nodeId, created, stopped, isOfUpdate }: TaskRecord): Displacement | undefined {
     const { drainAsked, givenUp, down } = this.#nodes.nodes.get(nodeId ?? '') ?? {};
     const hasStopped = (change: EventRef | null | undefined): boolean =>
@@ -350,6 +354,7 @@ export class ServiceHistory {
       exitReason: null,
       left: null,
     };
+    // A full slot forgets its oldest task. The facts about it that rules still need are kept elsewhere.
     const oldest = slot.length >= TASKS_PER_SLOT ? slot[0] : undefined;
     if (oldest) this.#drop(oldest);
     const earlier = service.earlier.get(slot) ?? [];
@@ -513,23 +518,23 @@ function beginUpdate(service: ServiceRecord, ref: EventRef): void {
   const { update, changed, specChanged } = service;
   if (update?.state === 'updating' && !isAfter(specChanged, update)) return;
   const change = changed && isAfter(changed, update) ? changed : { ...ref, changes: null };
+  const continuesUnfinished =
+    update &&
+    !update.state.endsWith('completed') &&
+    !isAfter(specChanged, update) &&
+    !isAfter(service.published, update);
   service.update = {
     ...refOf(change),
     changes: change.changes ?? {},
     isManualRollback: false,
-    resumes:
-      update &&
-      !update.state.endsWith('completed') &&
-      !isAfter(specChanged, update) &&
-      !isAfter(service.published, update)
-        ? (update.resumes ?? refOf(update))
-        : undefined,
+    resumes: continuesUnfinished ? (update.resumes ?? refOf(update)) : undefined,
     state: 'updating',
     stateSet: ref,
     failure: null,
   };
 }
 
+/** Merges two scale-ups, such as 2 to 4 and 4 to 6, into one if the tasks of the first are still starting. */
 function mergeScaling(
   { scaled, slots }: ServiceRecord,
   change: NonNullable<ServiceRecord['scaled']>,

@@ -14,16 +14,16 @@ const MAX_CHANGES = 16;
 export class Swarms {
   /** By host: the swarms that it has managed, oldest first. */
   readonly #changes = new Map<string, { since: EventId; swarm: SwarmId }[]>();
-  /** By node id. */
+  /** The host name of each node id. */
   readonly #hosts = new Map<string, string>();
   readonly #raftIds = new Set<string>();
+  /** The hosts that lead a swarm now. */
   readonly #inOffice = new Set<string>();
   /** The latest commit of each swarm. */
   readonly #lastCommit = new Map<SwarmId, EventId>();
   /** The swarms replaced by `--force-new-cluster` while they had no other leader, until they commit again. */
   readonly #superseded = new Set<SwarmId>();
 
-  /** Takes every event. */
   note(event: TraceEvent): void {
     const { id, machine = '' } = event;
     switch (event.kind) {
@@ -68,6 +68,7 @@ export class Swarms {
     return id > swarm && machine !== undefined && SWARM_EVENT.test(kind) && this.of(machine, id) !== swarm;
   }
 
+  /** Records that a host manages `swarm` from the event `since` on. A founding event is also the new swarm's id. */
   #enter(host: string, since: EventId, swarm: SwarmId): void {
     this.#changes.set(host, [...(this.#changes.get(host) ?? []), { since, swarm }].slice(-MAX_CHANGES));
   }

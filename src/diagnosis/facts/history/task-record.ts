@@ -95,11 +95,13 @@ export function failureOf(
 ): Failure {
   const lifetime = ref.at - (task.running ?? task.created ?? ref).at;
 
+  // Find the slot's previous failure. There is none if a task stayed up, or the slot was scaled away, in between.
   const earlier = task.slot.slice(0, task.slot.indexOf(task));
   const before = earlier.findLast((one) => one.failure || one.stopped?.isRemoved || hasStayedUp(one));
   const hasStartedSince = earlier.some(({ running }) => isAfter(running, before?.failure));
   const previous = before && !before.stopped?.isRemoved && hasCurrentSpec(before, specChanged) ? before.failure : null;
   const isRejected = details.kind === 'rejected';
+  // A task that lived much longer than the previous one has ended the streak too.
   const continues =
     previous &&
     ((isRejected && !hasStartedSince) || !previous.isNeverStarted) &&

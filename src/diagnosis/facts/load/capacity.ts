@@ -18,24 +18,30 @@ export interface WorkProfile {
   cost: Micros;
   /** The cores that one task may use. */
   most: number;
-  /** For a worker: the seconds for which it waits for other services after each item. Otherwise null. */
+  /** For a queue's worker: the seconds for which it waits for other services after each item. Otherwise null. */
   pause: number | null;
 }
 
+/** The cores that a task can use: its CPU limit (0 means none), and never more than one. */
 export const maxCores = ({ limit }: TaskLoad): number => Math.min(1, limit || 1);
 
 export function nodeCapacityOf(name: string, cores: number, tasks: number, others: readonly TaskLoad[]): NodeCapacity {
+  // A container whose backlog has not ended wants all that it may use, and any other what its requests cost.
   const wanted = (load: TaskLoad): number =>
     Math.min(maxCores(load), load.behind?.until === null ? 1 : (load.arriving * load.cost) / SECOND);
   const otherDemands = others.filter(({ machine }) => machine === name).map(wanted);
   return { name, cores, tasks, otherDemands: otherDemands.sort((a, b) => a - b) };
 }
 
-/** Returns the cores per task. Unlike `TaskLoad.capacity`, it assumes that all of the service's tasks are busy. */
+/**
+ * Returns the cores per task. Unlike `TaskLoad.capacity`, it assumes that all of the service's tasks are busy. Each
+ * other container takes what it wants, up to an equal share, and the service's tasks divide the rest.
+ */
 export const coresPerTask = ({ cores, tasks, otherDemands }: NodeCapacity): number =>
   otherDemands.reduce((left, wanted, at) => left - Math.min(wanted, left / (otherDemands.length - at + tasks)), cores) /
   tasks;
 
+/** The requests a second that one task on this node can answer. */
 export const ratePerTask = (node: NodeCapacity, { cost, most, pause }: WorkProfile): number =>
   1 / (cost / SECOND / Math.min(most, coresPerTask(node)) + (pause ?? 0));
 

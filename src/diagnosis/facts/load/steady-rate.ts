@@ -12,6 +12,7 @@ const sumOfSquaredDeviations = (values: readonly number[]): number =>
 
 /** Returns the mean since the latest change. `counts` has one for each second, newest first. */
 export function steadyRate(counts: readonly number[]): number {
+  // Try every split of the series, and keep the one whose two means differ most, as in a t-test.
   let change = { at: 0, score: SIGNIFICANT_SCORE };
   for (let at = 2; at < counts.length; at++) {
     const [after, before] = [counts.slice(0, at), counts.slice(at)];

@@ -67,12 +67,14 @@ export function lostMembers({ quorum, machines }: Snapshot, { raft, nodes }: His
   });
 }
 
+/** Returns true if the managers do not hear from the node. `known === 'node'` marks a real, unsimulated host. */
 function isMissedByManagers(node: NodeView | undefined, machine: MachineView | undefined): boolean {
   if (!node) return false;
   if (node.state === 'down' || node.silence) return true;
   return machine?.known === 'node' && (node.state !== 'ready' || node.manager?.reachability === 'unreachable');
 }
 
+/** Returns the fault of a node's host and when it began. Null if the host works, or is real and cannot be examined. */
 function outageSince(
   name: string,
   id: string,
@@ -96,6 +98,7 @@ function outageSince(
   const joined = (nodeId: string): EventRef | null | undefined => history.nodes.nodes.get(nodeId)?.joined;
   const isSuperseded = (): boolean =>
     nodes.some((other) => other.machine === name && isAfter(joined(other.id), joined(id)));
+  // The cases, in order: the host was removed, is no longer this node, has a stopped swarm mode, or has a fault.
   if (!machine && !isSuperseded()) return { outage: 'machine-removed', since: failed };
   if (isGone || (!isSame && (!isStopped || isSuperseded()))) {
     // A host can leave several times, and each time leaves a node behind.

@@ -20,6 +20,7 @@ export function deadTasks(situation: Situation, selections: FilterCaches): DeadT
     const machine = machineNamed(name);
     return withoutContainer(tasks.runningOn(id), machine?.power ? machine.containers : NO_CONTAINERS);
   };
+  // `select` is a cached filter. It tests the nodes again only if the tasks or any list of containers has changed.
   const lists = snapshot.machines.map(({ power, containers }) => (power ? containers : null));
   selections.containerLists = keepList(selections.containerLists, lists);
   const hasDead = (node: NodeView): boolean => node.state !== 'down' && deadOn(node).length > 0;

@@ -3,8 +3,13 @@ import { reachabilityOf } from '../../../protocol/reachability.ts';
 import type { MachineView, Snapshot } from '../../../protocol/snapshot.ts';
 import type { History } from '../history/history.ts';
 
-/** If no current manager runs, the snapshot would count the former ones, or show the outdated store of one. */
+/**
+ * If no current manager runs, the snapshot would count the former ones, or show the outdated store of one. Then the
+ * former managers become workers (or nothing, if their node was removed), and the store is left empty. Otherwise the
+ * snapshot is returned as it is.
+ */
 export function withoutFormerManagers(snapshot: Snapshot, { raft, nodes }: History): Snapshot {
+  // A manager that this swarm's Raft group has never admitted.
   const isOutsider = ({ nodeId }: MachineView): boolean =>
     !snapshot.quorum &&
     raft.founded !== null &&

@@ -84,6 +84,7 @@ function longQueues(situation: Situation): Queue[] {
   return queues;
 }
 
+/** Returns null if the service has no recent backlog, only a harmless burst, or no backlog but too little capacity. */
 function overloadOf(service: ServiceView, queues: readonly Queue[], situation: Situation): Overload | null {
   const { snapshot, now } = situation;
   const all = snapshot.taskLoads ?? [];
@@ -119,6 +120,7 @@ function overloadOf(service: ServiceView, queues: readonly Queue[], situation: S
   const lacksCapacity = arriving >= full;
   const favoured = lacksCapacity ? undefined : findHotTask(loads, service, situation);
   const changedAt = situation.historyOf(service)?.lastEvent.at ?? 0;
+  // A backlog counts unless it is a mere burst at a service that has enough capacity and has not changed since.
   const significant = backlogs.filter(
     (backlog) =>
       lacksCapacity ||
@@ -139,7 +141,11 @@ function overloadOf(service: ServiceView, queues: readonly Queue[], situation: S
     : { ...overload, stage: 'caught-up', since: Math.max(...significant.map(({ until }) => until ?? 0)) };
 }
 
-/** Returns true if a task's backlog is only a burst: each node balances by itself, so many can pick the same task. */
+/**
+ * Returns true if a task's backlog is only a burst: each node balances by itself, so many can pick the same task. It is
+ * one if the service's total rate never reached saturation since, or, where the counts do not go back that far, if it
+ * was short.
+ */
 function isBurst({ since, until }: Behind, loads: readonly TaskLoad[], full: number, now: Micros): boolean {
   const [age, span] = [Math.floor(now / SECOND) - Math.floor(since / SECOND), BEHIND_AFTER / SECOND];
   if (age + span > ARRIVAL_SECONDS) return (until ?? now) - since < (ARRIVAL_SECONDS - span - 1) * SECOND;
@@ -169,6 +175,7 @@ function queueHeldUp(
     .flatMap((caller) => queueOf(caller, heldUp, situation) ?? [])[0];
 }
 
+/** Returns the seconds for which a worker waits for the services that it calls, per item. */
 function pauseOf({ id }: ServiceView, { snapshot }: Situation): number {
   const costOf = (called: string): Micros => snapshot.taskLoads?.find(({ service }) => service === called)?.cost ?? 0;
   return sum(callNeighbours(id, 'called', snapshot).map(costOf)) / SECOND;
@@ -191,8 +198,10 @@ function arrivalRate(service: ServiceView, situation: Situation): number {
   return rate * (1 + failed.length / serviceLoads.length);
 }
 
+/** Returns a task that is behind because it gets far more than its share, while another gets no requests at all. */
 function findHotTask(loads: readonly TaskLoad[], service: ServiceView, situation: Situation): TaskLoad | undefined {
   const start = latest(taskRecordsOf(service, situation).map(({ running }) => running));
+  // The rates mean little just after a task has started.
   if (start && situation.now - start.at < (RATE_SECONDS + 2) * SECOND) return undefined;
   const share = sum(loads.map(({ arriving }) => arriving)) / loads.length;
   const isPassedOver = loads.some(({ arrivals = [] }) => sum(arrivals) === 0);

@@ -29,6 +29,7 @@ export function returnedMachines(situation: Situation): ReturnedMachine[] {
   if (situation.snapshot.machines[0]?.known === 'node') return watchedReturns(situation);
   // No node can rejoin while the only manager is disconnected.
   if (disconnectedManager(situation.reach)) return [];
+  // First collect each host's latest repair: a restored link, or the end of a fault of its own.
   const repairs = new Map<string, Pick<ReturnedMachine, 'repaired' | 'isHealed'>>();
   const isRelevant = (ref: EventRef): boolean => now - ref.at < REJOINS_WITHIN || !isAfter(history.lastInput, ref);
   const leaderless = situation.reach.hasQuorum ? null : history.raft.leaderships.at(-1)?.ended;
@@ -48,6 +49,7 @@ export function returnedMachines(situation: Situation): ReturnedMachine[] {
     if (!hasLed) add(name, repaired, false);
     else for (const other of situation.snapshot.machines) if (other.name !== name) add(other.name, repaired, true);
   }
+  // Then leave out the hosts that have failed, left, joined anew or been shut out since.
   const out = new Set(situation.absent.filter(({ outage }) => outage).map(({ id }) => id));
   return [...repairs].flatMap(([name, repair]) => {
     const machine = situation.machineNamed(name);
@@ -156,6 +158,10 @@ function regainsLeader({ name, nodeId, role }: MachineView, restored: EventRef, 
   return wasDown && (!ended || isAfter(ended, restored)) && isCutAt(restored.id) && !isCutAt(restored.id + 1);
 }
 
+/**
+ * Returns when a repaired node was back at work, or null if it is not yet. Its agent needs a session with a manager,
+ * and a manager also has to follow the leader again.
+ */
 function rejoinedAt(
   machine: MachineView,
   node: NodeView | undefined,

@@ -40,6 +40,8 @@ export function slotFailures(
     const record = mostRelevantFailure(slot);
     const failure = record?.failure;
     if (!record || !failure || (isJob(service) && failure.exitCode === 0)) continue;
+    // `later` is the failed task and its successors. The failure no longer matters if the slot is unwanted, has a new
+    // spec, or has got past it.
     const later = slot.slice(slot.indexOf(record));
     const current = later.map(({ id }) => tasks.get(id)).findLast((task) => task && isWanted(task));
     const isNewSpec =
@@ -55,6 +57,7 @@ export function slotFailures(
     const isRepeating =
       failure.streak >= (failure.lifetime <= QUICK_FAILURE_WITHIN || failure.kind === 'unhealthy' ? 2 : 3);
     const needed = timeToRecover(failure, isRepeating);
+    // The slot has recovered if a successor has run for long enough, or has ended without a failure of its own.
     // Once a replacement has been evicted, a single failure is no longer what keeps the slot empty.
     const hasRecovered = later
       .slice(1)
@@ -114,7 +117,7 @@ export function exitDetails({ id, node, exited, exitReason }: TaskRecord, failur
   // The leader's report follows the exit and only repeats its code, so it would change the explanation with every
   // restart.
   const error = exited && log.length === 0 && failure.error.includes('non-zero exit') ? '' : failure.error;
-  // A script can outlive a command that the kernel has killed.
+  // A script can outlive a command that the kernel has killed. 137 is the exit code after SIGKILL.
   const known =
     exitCode !== 0 && (exitReason?.is !== 'out-of-memory' || exitCode === 137 || exitCode === 1) ? exitReason : null;
   const reason =
