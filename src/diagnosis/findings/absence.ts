@@ -52,6 +52,10 @@ export function otherFaultsField(
   return also.length > 0 ? { also } : {};
 }
 
+/**
+ * Returns the possible causes of a node's absence, the likeliest first. `run-rules.ts` skips the empty entries, and
+ * takes the first that began in time.
+ */
 export function absenceCauses(
   { id, name, outage, since, wasCutOff }: AbsentNode,
   found: FindingSet,
@@ -62,11 +66,13 @@ export function absenceCauses(
   if (outage === 'error') return [found.get(id, 'manager-stopped', 'disk-full'), since];
   if (outage) return [since];
   if (history.nodes.machines.get(name)?.refused) {
+    // The managers refuse its certificate, so look for a clock that shows a wrong time at the normal speed (rate 1).
     const hosts = [history.raft.leaderships.at(-1)?.leader, name];
     return hosts.map((host) =>
       found.withCode('clock-wrong').find(({ subject, figures }) => subject.name === host && figures.rate === 1),
     );
   }
+  // The host works, so the cause is a partition, a stopped manager, a slow clock, a firewall or a bad link.
   const isCutFromManager = reach.group.some((manager) => history.links.cutSince(name, manager.name));
   const links = found.get(CLUSTER_SUBJECT.id, 'link-degraded');
   const machine = situation.machineNamed(name);
@@ -84,6 +90,7 @@ export function absenceCauses(
     )
     .sort((a, b) => weight(b) - weight(a));
   // Rules that leave a node no manager to turn to are certain to silence it, and a bad link is not.
+  // `blockTowards` gets no links here, so that only firewalls count.
   const isLockedOut =
     machine && (machine.raft !== null || reach.group.every((manager) => blockTowards(machine, manager, undefined)));
   return [

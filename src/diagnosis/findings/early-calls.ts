@@ -20,6 +20,7 @@ const NEXT_WRITE_WITHIN = 6 * SECOND;
 export function earlyCallOf(connection: ConnectionView, situation: Situation): EarlyCall | null {
   const { key, lastFailure, lastSuccessAt, failures = [] } = connection;
   if (!lastFailure) return null;
+  // A run is a series of failures of one kind.
   const runs = failures.filter(({ at }) => at === lastFailure.at || situation.now - at < FAILURE_COUNTS_FOR);
   if (!runs.every((run) => isTargetUnknown(run) || isBooting(run))) return null;
   const service = targetServiceOf(connection, situation);
@@ -86,5 +87,6 @@ function mayBeDeployedYet({ from, target, succeeded }: ConnectionView, situation
   if (members.some((service) => isNamed(service, target.host.replace(/^tasks\./, '')))) return false;
   const created = latest(members.map((service) => situation.historyOf(service)?.created));
   if (!created || situation.now - created.at >= NEXT_WRITE_WITHIN) return false;
+  // Any report from a command since the newest service's creation means that the deployment has ended.
   return [commands?.file, commands?.failed].every((report) => (report?.after ?? 0) < created.id);
 }

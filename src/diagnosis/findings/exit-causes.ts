@@ -13,7 +13,7 @@ import type { FindingEntry, FindingSet } from './rule.ts';
 /** A few attempts of a crash loop fit into this time. */
 const USED_WITHIN = 45 * SECOND;
 
-/** Returns the service's calls that failed just before a time, each with its host name and its last success. */
+/** Returns the service's runs of failed calls between shortly before `from` and `at`, with each host's last success. */
 function failedCalls(
   service: ServiceView,
   at: Micros,
@@ -107,6 +107,7 @@ const hasJustEnded = (serviceId: string, at: Micros, { history }: Situation): bo
 const isOwnName = (host: string, service: ServiceView): boolean =>
   isNamed(service, host) || host === 'localhost' || host === '127.0.0.1';
 
+/** Returns the network findings (an idle timeout, overlapping subnets) behind the calls that failed before an exit. */
 export function exitCauses(
   service: ServiceView,
   failure: Failure,

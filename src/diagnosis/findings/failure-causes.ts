@@ -32,6 +32,7 @@ interface FailedCall {
   target: ServiceView | undefined;
 }
 
+/** Tries in order: an overload, a direct cause, a fault behind the target, and a caller with outdated knowledge. */
 export function explainRun(call: FailedCall, situation: Situation, found: FindingSet): ExplainedRun {
   const { run, caller, target } = call;
   if (run.reason === 'name not found' && !shareNetwork(caller, target)) return { run, cause: null, isPassedOn: false };
@@ -107,6 +108,11 @@ const lockedEntry = (via: FailureRun['via'], found: FindingSet): FindingEntry | 
     ({ subject, figures }) => figures.outage === 'locked' && (via === null || via === subject.name),
   );
 
+/**
+ * Returns the direct cause of a run. Null means unknown, so the search may go on. Undefined means that the kind of
+ * cause is known, and no finding reports it (any more). `drop` and `detail` say why the network dropped the packet,
+ * `refusal` why a container refused it, and `via` is the node at which the requests were sent or entered.
+ */
 function causeOf(
   { run, port, target: service }: FailedCall,
   situation: Situation,
@@ -132,6 +138,7 @@ function causeOf(
     return rejecting;
   if (isRefusedByProgram(run)) return null;
   const idOf = (node: string): string | undefined => situation.machineNamed(node)?.nodeId ?? undefined;
+  // The network has named the fault, so look up its finding.
   switch (detail?.code) {
     case 'powered-off':
     case 'disconnected':
@@ -175,6 +182,7 @@ function causeOf(
   }
   const booted = drop === 'network not here' && situation.returned.find((one) => isWithoutNetworks(one, situation));
   if (booted) return found.get(booted.machine.nodeId, 'node-rejoining');
+  // What remains is the state of the target's tasks.
   const isEmpty = service !== undefined && situation.runningCount(service) <= 0;
   const empty = isEmpty
     ? found.get(
@@ -250,7 +258,10 @@ export const isRefusedByProgram = ({ refusal }: FailureRun): boolean =>
 
 export const isServerSilent = ({ detail }: FailureRun): boolean => detail?.code === 'server-silent';
 
-/** Returns the known cause of a service's own failed requests, or of those of the services that it waits for. */
+/**
+ * Returns the known cause of a service's own failed requests, or of those of the services that it waits for. With
+ * `isFar`, the service itself still answers, so only its timeouts count.
+ */
 function causeBehind(
   service: ServiceView,
   situation: Situation,

@@ -50,6 +50,7 @@ const captionNow = (
   findings: readonly Finding[],
 ): CaptionLines => (recovered && findings.every(allowsRecovery) ? { ...lines, rest: recovered } : lines);
 
+/** Returns the steps that resolve a finding, adapted to a lost quorum if there is one. */
 export function remedyOf(finding: Finding, findings: readonly Finding[]): RemedyStep[] {
   const steps = stepsOf(unadaptedText(finding, findings).remedy).map((step) =>
     isCommand(step) && step.node ? { ...step, node: nodeArgumentOf(step.node, findings) } : step,
@@ -64,6 +65,7 @@ export const preventionOf = (finding: Finding, isUpdate: boolean): Prevention | 
 const unadaptedText = (finding: Finding, findings: readonly Finding[]): FindingText =>
   (TEXT_BUILDERS[finding.code] as FindingTextBuilder<FindingCode>)(finding, causeOf(finding, findings), findings);
 
+/** Adapts a remedy to a lost quorum. Steps that need the managers are preceded or replaced by restoring it. */
 function withoutQuorum(steps: RemedyStep[], { code }: Finding, { figures }: FindingOf<'quorum-lost'>): RemedyStep[] {
   const commands = steps.filter(isCommand);
   const demoted = commands.find(({ command }) => command === DEMOTE)?.node;

@@ -27,6 +27,7 @@ export function requestEndOf(request: FailedRequest, situation: Situation): Requ
   );
 }
 
+/** Explains a failed DNS lookup. Returns null if the name should have resolved. */
 function unresolved({ target, caller }: FailedRequest, situation: Situation): RequestEnd | null {
   const { services, machines, networks = [], network } = situation.snapshot;
   const name = target.host.replace(/^tasks\./, '');
@@ -50,6 +51,7 @@ function unresolved({ target, caller }: FailedRequest, situation: Situation): Re
   return sharesNetwork ? null : { is: 'name-apart', service: name };
 }
 
+/** Explains a request to a port that is not published. Returns null for other failures, or if it should be open. */
 function closedPort({ target: { port, protocol }, drop }: FailedRequest, situation: Situation): RequestEnd | null {
   const { services, network } = situation.snapshot;
   // Without a manager, the services are unknown.
@@ -66,6 +68,7 @@ function closedPort({ target: { port, protocol }, drop }: FailedRequest, situati
     ports.some(({ published, mode }) => published === port && mode === 'host');
   const holders = network?.endpoints.filter(holds) ?? [];
   if (holders.some(({ machine }) => machine === drop.machine)) return null;
+  // The user may have dialled a service's target port in place of its published one.
   const inner = mesh.find(({ target }) => target === port);
   return {
     is: 'unpublished',

@@ -31,6 +31,7 @@ export function unrestartedSlots(service: ServiceView, situation: Situation): Un
     const row = record && situation.tasks.get(record.id);
     if (!record || !row || record.stopped?.isRemoved) return [];
     if (hasSlot(row) ? filled.has(row.slot) : slot.some(({ id }) => isWantedRow(situation.tasks.get(id)))) return [];
+    // `left` records the policy's refusal. A real swarm does not report that, so there a failure is enough.
     if (!record.left && !(situation.isWatched && record.failure)) return [];
     const isFinished =
       row.state === 'complete' && record.left?.condition !== 'any' && (record.failure?.kind ?? 'exited') === 'exited';

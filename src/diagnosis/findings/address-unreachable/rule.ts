@@ -1,6 +1,6 @@
 /**
- * A manager advertises an address that others cannot reach. This rule detects that, and words.ts has the text for the
- * user. It is not its own, or a further one to which no other host has a route.
+ * A manager advertises an address that others cannot reach. The address is not the host's own, or is a second one to
+ * which no other host has a route.
  */
 import { subnetsOverlap, withoutPrefix } from '../../../lib/subnets.ts';
 import type { MachineView } from '../../../protocol/snapshot.ts';

@@ -24,6 +24,7 @@ export const clockWrong: Rule<'clock-wrong'> = {
       if ((rate === 1 && Math.abs(aheadSeconds) < 1) || !machine.nodeId || !machine.power) return [];
       const faults = situation.history.nodes.machines.get(machine.name)?.faults;
       const since = latest([faults?.get('clock-rate'), rate === 1 ? faults?.get('clock-jump') : null]);
+      // A fast leader or a slow node makes heartbeats seem late, so that a working node can be marked Down.
       const silences =
         rate > 1 && machine === leaderOf(situation)
           ? situation.snapshot.machines.some((other) => isTooSlow(other, situation))

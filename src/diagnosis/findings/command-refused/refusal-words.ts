@@ -17,6 +17,7 @@ import { shortList } from '../../words/wording.ts';
 import { explainInput } from './input-words.ts';
 import { counterpartOf } from './misplaced-options.ts';
 
+/** `command` lets the user check the cause, on `host`. If omitted it is a default listing, and '' offers none. */
 const explain = (cause: string, remedy: Remedy, command?: string, host?: string): Explanation => ({
   cause,
   remedy,
@@ -61,6 +62,10 @@ function pruneText(command: string, node: string): string {
     : t`It looks only at ${node}, and found nothing to remove there.`;
 }
 
+/**
+ * `node` is the host that ran the command. `names` are the objects in Docker's error, and `user` is what holds on to
+ * them, such as the service that uses a port.
+ */
 export function explainRefusal(
   {
     command,

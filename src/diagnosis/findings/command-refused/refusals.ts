@@ -3,7 +3,10 @@ import { type CommandError, type Misfit, onlyReads } from '../../../protocol/com
 import type { Refusal } from '../../../protocol/finding.ts';
 import { counterpartOf } from './misplaced-options.ts';
 
-/** The first match wins. `name` is what the error is about, and `user` is what holds on to it. */
+/**
+ * The first match wins. `name` is what the error is about, and `user` is what holds on to it. A third entry limits a
+ * pattern to certain commands.
+ */
 const PATTERNS: readonly (readonly [Refusal, RegExp, command?: RegExp])[] = [
   ['worker', /Worker nodes can't be used to view or modify cluster state/],
   // `docker stack deploy` says this in lower case, and on a worker too.

@@ -46,6 +46,7 @@ export const commandRefused: Rule<'command-refused'> = {
       reason === 'service-name' && !isOtherSwarm
         ? snapshot.services.find((one) => one.name.toLowerCase() === name.toLowerCase())?.name
         : undefined;
+    // Docker's error may give an ID, or a name in the wrong case. Show the name that the user knows.
     const names = refusal.names.map(
       (name) => spelled(name) ?? hostOf(name) ?? snapshot.networks?.find(({ id }) => id === name)?.name ?? name,
     );
@@ -103,6 +104,7 @@ function currentReason(
   { reach, hasLeader, nodeWithId }: Situation,
 ): Refusal | null {
   const { swarm, role, raft } = machine;
+  // Why the host is no working manager, or false if it is one.
   const membership = swarm === 'locked' ? 'locked' : swarm === 'inactive' ? 'no-swarm' : role === 'worker' && 'worker';
   const isOutsideMajority = hasLeader && !reach.group.includes(machine);
   switch (reason) {
@@ -127,8 +129,8 @@ function currentReason(
     case 'manager-leaves': {
       if (hasLeader && !nodeWithId(machine.nodeId ?? '') && !machine.isLeader) return 'removed-manager-leaves';
       if (isOutsideMajority) return 'cut-off-manager-leaves';
-      const isNeeded = reach.group.length - 1 <= (reach.total - 1) / 2;
-      return isNeeded ? 'needed-manager-leaves' : reason;
+      const costsQuorum = reach.group.length - 1 <= (reach.total - 1) / 2;
+      return costsQuorum ? 'needed-manager-leaves' : reason;
     }
     default:
       return reason;

@@ -31,6 +31,7 @@ export const commandWaiting: Rule<'command-waiting'> = {
     }),
 };
 
+/** Returns what blocks a command that waits for the leader's answer, for logs or for tasks. Null if nothing does. */
 function blockedBy(wait: CommandWait, machine: MachineView, situation: Situation, found: FindingSet): Blocked {
   const { hasLeader, reach, snapshot } = situation;
   const isInMajority = reach.group.includes(machine);

@@ -1,6 +1,6 @@
 /**
- * A service's tasks keep exiting and being replaced. This rule detects that, and words.ts has the text for the user. A
- * slot's loop is one finding, from its first exit until a task stays up.
+ * A service's tasks keep exiting and being replaced. A slot's (a replica's) loop is one finding, from its first exit
+ * until a task stays up.
  */
 import { nameOf } from '../../../protocol/task-slot.ts';
 import { exitDetails, isJob } from '../../facts/situation/slot-failures.ts';
@@ -20,7 +20,9 @@ export const crashLoop = serviceRule<'crash-loop'>('api', (service, situation, f
   const [loop] = loops;
   if (!loop) return null;
   const { record, failure, current } = loop;
+  // The finding describes the first loop. `slots` counts those with the same exit code, and `others` the rest.
   const slots = loops.filter((one) => one.failure.exitCode === failure.exitCode).length;
+  // These slots have exited twice, too far apart to count as a loop yet.
   const almostLooping = [...(situation.historyOf(service)?.failedSlots ?? [])].filter((slot) => {
     const last = slot.findLast((task) => task.failure)?.failure;
     const isLooping = loops.some((one) => one.record.slot === slot);

@@ -24,6 +24,8 @@ export const words: FindingTextBuilder<'crash-loop'> = ({ subject: { name: servi
 /** Adds advice about a dependency. A failed request need not be the reason for the exit, so the log stays too. */
 function dependencyAdvice(figures: FindingFigures['crash-loop']): Partial<Explanation> {
   const { unreached, isReached, regained = [], lacks, stillFailing } = figures;
+  // Name the likeliest dependency: one that failed just before the exit and is still not reached, one without a running
+  // task, one that fails now, and last those that answer again.
   const target = (!isReached && unreached) || lacks || stillFailing || shortList(regained) || unreached;
   if (!target) return {};
   return {

@@ -1,6 +1,6 @@
 /**
- * An image was rebuilt, but tasks still run the old one. This rule detects that, and words.ts has the text for the
- * user. A new task template ends the note, even if it has not brought the image.
+ * An image was rebuilt, but tasks still run the old one. A new task template ends the note, even if it has not brought
+ * the image.
  */
 import { isRunning } from '../../facts/situation/task-index.ts';
 import { type Rule, serviceSubject } from '../rule.ts';

@@ -1,6 +1,6 @@
 /**
- * A job has tasks left to complete. This rule detects that, and words.ts has the text for the user. It is stuck once
- * all that are under way are on nodes that are Down or removed, because nothing replaces them.
+ * A job has tasks left to complete. The job is stuck once all its unfinished tasks are on nodes that are Down or
+ * removed, because nothing replaces them.
  */
 
 import type { ServiceView, TaskView } from '../../../protocol/snapshot.ts';
@@ -24,6 +24,7 @@ export const jobRunning = serviceRule<'job-running'>('api', (service, situation,
   if (completed >= total) return null;
   const since = situation.historyOf(service)?.changed;
   const open = unfinishedTasks(service, situation);
+  // `left` counts the slots that the restart policy has given up, which `not-restarted` reports.
   if (left > 0 && open.length === 0) return null;
   const isUp = ({ nodeId }: TaskView): boolean => (situation.nodeWithId(nodeId ?? '')?.state ?? 'down') !== 'down';
   const running = open.filter((task) => situation.runs(task) && (isUp(task) || situation.hasContainer(task))).length;

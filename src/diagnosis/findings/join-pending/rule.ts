@@ -1,6 +1,6 @@
 /**
- * A `docker swarm join` has timed out, and its node keeps trying. This rule detects that, and words.ts has the text for
- * the user. The finding ends when the daemon restarts, and does not cover a promotion.
+ * A `docker swarm join` has timed out, and its node keeps trying. The finding ends when the daemon restarts, and does
+ * not cover a promotion.
  */
 
 import type { MachineView } from '../../../protocol/snapshot.ts';
@@ -43,6 +43,10 @@ export const joinPending: Rule<'join-pending'> = {
 
 const hostOf = (remote: string): string => remote.replace(/:\d+$/, '');
 
+/**
+ * Returns the firewall or wrong address that holds the join up. A host without a role has not yet reached the managers
+ * at `remotes`. One with a role has, and the leader cannot connect back to it.
+ */
 function obstacleTo(
   { name, role }: MachineView,
   remotes: readonly string[],

@@ -1,6 +1,6 @@
 /**
- * No node is eligible for a global service. This rule detects that, and words.ts has the text for the user. Its
- * orchestrator creates tasks only for eligible nodes, so none is even Pending.
+ * No node is eligible for a global service. Its orchestrator creates tasks only for eligible nodes, so none is even
+ * Pending.
  */
 import { isAfter, SECOND } from '../../facts/history/event-ref.ts';
 import { meetsConstraints } from '../../facts/situation/meets-constraints.ts';
@@ -18,13 +18,14 @@ export const noEligibleNode = serviceRule<'no-eligible-node'>('api', (service, s
   const changed = Math.max(since?.at ?? 0, situation.history.nodes.markedUnknown?.at ?? 0);
   if (situation.now - changed < RECONCILED_WITHIN || situation.tasks.waiting(service.id).length > 0) return null;
   // It has its desired state, 0/0. If something needs it, the failing requests are the problem.
-  const nodes = [...(situation.historyOf(service)?.slots.values() ?? [])]
+  const stoppedTasks = [...(situation.historyOf(service)?.slots.values() ?? [])]
     .map((slot) => slot.at(-1))
     .filter(
       (task) =>
         task && !situation.isGone(task.nodeId ?? '') && isAfter(task.stopped, situation.historyOf(service)?.changed),
     );
-  const causes = nodes.map((task) => {
+  // The cause is the loss or drain of a suitable node that ran a task since the service's last change.
+  const causes = stoppedTasks.map((task) => {
     const loss = found.get(task?.nodeId, 'node-down', 'node-drained');
     const node = situation.nodeWithId(task?.nodeId ?? '');
     if (!node || !meetsConstraints(service.constraints, node, situation)) return undefined;

@@ -20,6 +20,7 @@ export const noLeader: Rule<'no-leader'> = {
     const returns = situation.returned
       .filter(({ machine }) => machine.role === 'manager')
       .map(({ repaired }) => repaired);
+    // The finding begins when the last leader was lost, or at a later repair that made an election possible.
     const lost = latest([
       last,
       history.raft.released,
@@ -30,6 +31,7 @@ export const noLeader: Rule<'no-leader'> = {
       ...returns,
       ...[...members].map((name) => history.nodes.machines.get(name)?.portOpened),
     ]);
+    // These faults between managers can make elections fail.
     const obstacles = found.all.filter(
       (entry) =>
         (entry.code === 'port-blocked' &&

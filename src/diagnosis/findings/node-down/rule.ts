@@ -13,6 +13,7 @@ export const nodeDown: Rule<'node-down'> = {
     failedNodes(situation, found).flatMap((absent) => {
       const { id, name, role, node, machine, outage } = absent;
       if (node?.state !== 'down') return [];
+      // The node's tasks that `docker service ls` still counts as running.
       const listed = situation.hasLeader
         ? situation.tasks.on(id).filter((task) => isListed(task, situation)).length
         : 0;
@@ -29,6 +30,7 @@ export const nodeDown: Rule<'node-down'> = {
           ? (situation.history.raft.after(givenUp) ?? givenUp)
           : down;
       const causes = [otherLeader ? several : null, ...absenceCauses(absent, found, situation)];
+      // A recent repair has left no known fault, so the node is probably on its way back.
       const repair = latest([situation.history.lastRepair, situation.history.nodes.machines.get(name)?.repaired]);
       const isRecent = repair !== null && isAfter(repair, since) && situation.now - repair.at < 2 * REJOINS_WITHIN;
       const agent = agentField(absent, situation);

@@ -1,6 +1,6 @@
 /**
- * A node stays empty, because Swarm does not rebalance running tasks. This rule reports that as a finding. It is
- * available, while a service without constraints that was placed before it arrived has two tasks on another node.
+ * A node stays empty, because Swarm does not rebalance running tasks. The node is available, while a service without
+ * constraints that was placed before it arrived has two tasks on another node.
  */
 import type { NodeView } from '../../../protocol/snapshot.ts';
 import { isAfter, latest } from '../../facts/history/event-ref.ts';

@@ -1,6 +1,6 @@
 /**
- * A host has left the swarm or lost its identity, and its node is still listed. This rule detects that, and words.ts
- * has the text for the user. A manager's node still counts for the quorum.
+ * A host has left the swarm or lost its identity, and its node is still listed. A manager's node still counts for the
+ * quorum.
  */
 import { hasDeparted, hasRejoinedAsNewNode, isFromRefusedJoin } from '../../facts/situation/absent-nodes.ts';
 import { nodeSubject, type Rule } from '../rule.ts';
@@ -13,8 +13,12 @@ export const nodeLeft: Rule<'node-left'> = {
       if (!hasDeparted(outage)) return [];
       const isDown = node?.state === 'down';
       const hasRejoined = hasRejoinedAsNewNode(lost, nodeWithId);
+      // Another entry with the same host name.
       const twin = snapshot.nodes.find((other) => other.machine === name && other.id !== id);
       const isUnwanted = role === 'manager' || (outage === 'state-lost' && !hasRejoined);
+      const hasManager = snapshot.machines.some(
+        (one) => (one !== machine || hasRejoined) && (one.role === 'manager' || one.swarm === 'locked'),
+      );
       return {
         severity: isUnwanted ? 'problem' : isDown ? 'note' : 'progress',
         subject: nodeSubject(id, name),
@@ -27,11 +31,7 @@ export const nodeLeft: Rule<'node-left'> = {
           hasRejoined,
           ...(isFromRefusedJoin(lost, history) && { isRefused: true }),
           ...(role === 'manager' && (node?.becomes ?? node?.role) === 'worker' && { isBeingDemoted: true }),
-          ...(!snapshot.machines.some(
-            (one) => (one !== machine || hasRejoined) && (one.role === 'manager' || one.swarm === 'locked'),
-          ) && {
-            hasNoManager: true,
-          }),
+          ...(!hasManager && { hasNoManager: true }),
           ...(twin && { twin: (hasRejoined && machine?.nodeId) || twin.id }),
           ...(machine?.power === false && { isOff: true }),
         },

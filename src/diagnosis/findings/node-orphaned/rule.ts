@@ -1,6 +1,6 @@
 /**
- * A worker still belongs to an earlier swarm. This rule detects that, and words.ts has the text for the user. Its
- * managers are gone, and the swarm that was created since does not know it.
+ * A worker still belongs to an earlier swarm. That swarm's managers are gone, and the one that was created since does
+ * not know the worker.
  */
 import { type EventRef, isAfter, latest } from '../../facts/history/event-ref.ts';
 import type { History } from '../../facts/history/history.ts';
@@ -20,6 +20,7 @@ export const nodeOrphaned: Rule<'node-orphaned'> = {
   },
 };
 
+/** Returns when a worker's own swarm ended, or null if nothing shows that it has. */
 function orphanedSince(nodeId: string, { raft, nodes, otherSwarmNodes }: History): EventRef | null {
   const departureOf = (host: string): EventRef | undefined => nodes.machines.get(host)?.departures.at(-1);
   const stranger = otherSwarmNodes.get(nodeId);
@@ -32,6 +33,7 @@ function orphanedSince(nodeId: string, { raft, nodes, otherSwarmNodes }: History
   const known = ready ?? changed;
   // The other swarm may have been created while its own still existed.
   const left = latest(raft.leaderships.map(({ leader }) => departureOf(leader)));
+  // `raft.founder` is set only if the present swarm is not the first.
   const isOrphaned = isAfter(raft.founded, known) || (raft.founder && isAfter(left, known));
   return known && !removed && isOrphaned ? latest([raft.founded, left]) : null;
 }

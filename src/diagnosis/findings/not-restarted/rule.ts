@@ -11,6 +11,7 @@ export const notRestarted = serviceRule<'not-restarted'>('api', (service, situat
   if (!first) return null;
   const { record, task } = first;
   const { left, failure } = record;
+  // One cause is named only if all slots ended alike: by the same kind of failure, or with the same lost node.
   const isAlike = slots.every((one) =>
     failure ? one.record.failure : !one.record.failure && one.record.nodeId === record.nodeId,
   );

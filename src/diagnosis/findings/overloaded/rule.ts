@@ -61,6 +61,10 @@ function rounded(arriving: number, capacity: number): Pick<OverloadFigures, 'arr
 
 type Rates = Pick<OverloadFigures, 'arriving' | 'capacity' | 'node' | 'isLocal'>;
 
+/**
+ * Returns the demand and capacity of the whole service, or of one task (`isLocal`) if only some are overloaded. `sites`
+ * are the service's nodes, the slowest first, and `favoured` is a task that gets more than its share.
+ */
 function ratesOf({ arriving, sites, job: work, loads, favoured }: Overload): Rates {
   const site = sites.find(({ name }) => name === favoured?.machine) ?? sites[0]!;
   const capacity = sum(sites.map((one) => one.tasks * ratePerTask(one, work)));
@@ -70,6 +74,7 @@ function ratesOf({ arriving, sites, job: work, loads, favoured }: Overload): Rat
   return { node: site.name, ...rounded(share, ratePerTask(site, work)), isLocal: true };
 }
 
+/** Returns what limits a task: uneven balancing, a crowded node, its CPU limit, or the one core that it can use. */
 function bottleneckOf({ sites, job: work, favoured }: Overload): OverloadFigures['bound'] {
   if (favoured) return 'uneven';
   // A neighbour that takes a little is not what holds it back.
@@ -77,6 +82,7 @@ function bottleneckOf({ sites, job: work, favoured }: Overload): OverloadFigures
   return work.most < 1 ? 'limit' : 'core';
 }
 
+/** Returns why more replicas are no remedy: the service stores data, or is global. Undefined if it can be scaled. */
 function scalingObstacleOf({ service, loads }: Overload, { machineNamed }: Situation): OverloadFigures['fixed'] {
   const keepsData =
     DATABASE.test(service.image) ||

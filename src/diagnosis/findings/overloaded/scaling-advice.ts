@@ -21,6 +21,8 @@ import type { Situation } from '../../facts/situation/situation.ts';
 const [ENOUGH_FACTOR, AMPLE_FACTOR] = [1.1, 2];
 /** New nodes have to join and pull the image, by which time the queues are longer. */
 const NEW_NODES_FACTOR = 1.6;
+/** A plan with this share of the best rate is as good as the best. */
+const NEARLY_BEST = 0.95;
 const DRAIN_SECONDS = 10;
 const MAX_NEW_TASKS = 60;
 const MAX_NEW_NODES = 8;
@@ -34,6 +36,10 @@ interface CandidateNode extends NodeCapacity {
   others: number;
 }
 
+/**
+ * Tries in order: a higher CPU limit, spreading the tasks anew, more replicas, and more nodes. Returns null if none
+ * helps or is needed. `fixed` says why the service cannot be scaled, and `work.most` is the cores that a task may use.
+ */
 export function scalingAdviceOf(
   overload: Overload,
   fixed: OverloadFigures['fixed'],
@@ -54,7 +60,11 @@ export function scalingAdviceOf(
       return { is: 'spread' };
     // Tasks on crowded nodes stay slow, so that it would take many more to make their share small enough.
     const afresh = planScaling(planSpread(nodes) ?? nodes, work, ample);
-    if (afresh.rate >= Math.max(enough, 0.95 * rate) && afresh.replicas > service.desired && afresh.replicas < replicas)
+    if (
+      afresh.rate >= Math.max(enough, NEARLY_BEST * rate) &&
+      afresh.replicas > service.desired &&
+      afresh.replicas < replicas
+    )
       return { is: 'spread', replicas: afresh.replicas };
     // The missing tasks are on their way, or have a finding of their own.
     if (rate >= enough && replicas <= service.desired) return null;
@@ -73,6 +83,7 @@ export function scalingAdviceOf(
   return null;
 }
 
+/** More replicas, together with lifting the CPU limit if there is one. */
 const scaling = ({ most }: WorkProfile, replicas: number): ServiceRelief =>
   most < 1 ? { is: 'limit', limit: 1, replicas } : { is: 'scale', replicas };
 
@@ -142,6 +153,7 @@ function placeTask(nodes: readonly CandidateNode[]): boolean {
   const after = (candidate: NodeCapacity): number => coresPerTask({ ...candidate, tasks: candidate.tasks + 1 });
   const open = nodes.filter(({ tasks, room }) => tasks < room);
   if (open.length === 0) return false;
+  // Prefer the fewest tasks of this service, then the fewest of others, then the least CPU left per task.
   open.reduce((a, b) => ((a.tasks - b.tasks || a.others - b.others || after(a) - after(b)) <= 0 ? a : b)).tasks++;
   return true;
 }
@@ -167,7 +179,7 @@ function planScaling(
   while (plans.length <= MAX_NEW_TASKS && plans.at(-1)!.rate < target && mayGain() && placeTask(nodes))
     plans.push(plan());
   const best = Math.max(...plans.map(({ rate }) => rate));
-  return plans.find(({ rate }) => rate >= 0.95 * best)!;
+  return plans.find(({ rate }) => rate >= NEARLY_BEST * best)!;
 }
 
 /** Places the same number of tasks anew. Returns null if the tasks are spread already. */

@@ -10,6 +10,7 @@ import { type QuickFix, shortList } from '../../words/wording.ts';
 const PAUSE = ' && sleep 1 && ';
 
 export const words: FindingTextBuilder<'overloaded'> = ({ subject: { name: service }, figures }, loss) => {
+  // `bound` is the bottleneck, and `fixed` says why the service cannot be scaled. `loss` is a lost node's finding.
   const { bound, fixed, isScaled, relief: advice, tasks } = figures;
   const node = loss?.subject.name;
   const isPlain = bound === 'core' && !fixed;

@@ -1,6 +1,6 @@
 /**
- * The network is partitioned. This rule detects that, and words.ts has the text for the user. Links between hosts are
- * cut, or the only manager is disconnected from all other nodes and the clients.
+ * The network is partitioned. Links between hosts are cut, or the only manager is disconnected from all other nodes and
+ * the clients.
  */
 import { earliest } from '../../facts/history/event-ref.ts';
 import { disconnectedManager } from '../../facts/situation/absent-nodes.ts';
@@ -18,10 +18,8 @@ export const partition: Rule<'partition'> = {
 
 function disconnection({ snapshot, reach, history }: Situation): RuleReport<'partition'>[] {
   const manager = disconnectedManager(reach);
-  const cutOff = manager
-    ? snapshot.nodes.map(({ machine }) => machine).filter((name) => name && name !== manager.name)
-    : [];
   if (!manager) return [];
+  const cutOff = snapshot.nodes.map(({ machine }) => machine).filter((name) => name && name !== manager.name);
   const [first = manager.name] = cutOff;
   const since = history.nodes.machines.get(manager.name)?.conditions.cable;
   const link: [string, string] = [manager.name, first];
@@ -47,6 +45,7 @@ function cutLinks(
   const isOneWay = !snapshot.links?.some((back) => back.cut && back.from === to && back.to === from);
   const isCutFromLeader = (host: string): boolean =>
     cut.some(({ from, to }) => (from === host && to === reach.leader) || (to === host && from === reach.leader));
+  // Managers that have lost their link to the leader, but are not cut off from the swarm.
   const unreachable = snapshot.nodes
     .filter(({ machine, manager }) => manager?.reachability === 'unreachable' && !names.has(machine))
     .map(({ machine }) => machine)

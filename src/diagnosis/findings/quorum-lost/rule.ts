@@ -1,6 +1,7 @@
 /**
- * No majority of the managers can reach each other. This rule reports it. They may have failed, been cut off or left.
- * If all running managers have missed a promotion or a demotion, the counts are theirs, and there is no story.
+ * No majority of the managers can reach each other. They may have failed, been cut off or left. `reach.group` is the
+ * largest set of managers in contact, and the others are "missing". If all running managers have missed a promotion or
+ * a demotion, the counts are theirs, and there is no story.
  */
 
 import type { MissingManager, NodeOutage } from '../../../protocol/finding.ts';
@@ -24,6 +25,7 @@ export const quorumLost: Rule<'quorum-lost'> = {
   needs: 'nothing',
   find(situation) {
     const { snapshot, reach, isWatched } = situation;
+    // A real swarm that cannot be read has only its last error to go by.
     if (snapshot.stale)
       return snapshot.stale.cause === 'lost-quorum' ? [reportedLoss(situation, snapshot.stale.since)] : [];
     if (reach.total === 0) return withoutMembers(situation);
@@ -90,6 +92,8 @@ const UNKNOWN: EventRef = { id: 0, at: -1 };
 
 /** Returns when the quorum was lost: when the last manager that reached a majority lost one contact too many. */
 function lostSince(missing: readonly DatedMissingManager[], { reach, history }: Situation): EventRef | null {
+  // For each member, sort the ends of its contacts, the latest first. It had a majority until the `needed`th one. `out`
+  // is when the member itself failed.
   const lossWith = (members: readonly { node: string; out: EventRef }[]): EventRef | null => {
     const ends = members.map((one) =>
       members
@@ -139,6 +143,10 @@ function reportedLoss({ snapshot }: Situation, at: number): RuleReport<'quorum-l
   };
 }
 
+/**
+ * Returns each Raft member that is out of contact, with the first reason that applies: its host's outage, a lost log, a
+ * failed manager, a cut link, a firewall or a dead link. Without any, it may just be starting.
+ */
 function missingManagers(situation: Situation): DatedMissingManager[] {
   const { snapshot, reach, history, absent } = situation;
   const members =

@@ -75,6 +75,7 @@ function repairOf({ node, outage, obstacle, block }: MissingManager): Remedy {
   return obstacle === 'disk-full' && outage === 'error' ? { is: 'free-disk', node } : outageRemedy(node, outage);
 }
 
+/** Advises to repair enough managers for a majority, or, if too few can return, to force a new cluster or restore. */
 function recovery(figures: FindingFigures['quorum-lost']): Remedy {
   const { quorum, missing, disconnected, firewalled, outdated, hasAutolock } = figures;
   if (!quorum) return [t`Bring back enough managers for a majority.`, forceNewClusterAdvice()];

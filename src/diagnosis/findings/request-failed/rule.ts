@@ -14,6 +14,7 @@ export const requestFailed: Rule<'request-failed'> = {
     const { request } = lastFailure(situation);
     if (!request || found.withCode('port-not-published').length > 0) return [];
     const { result, server, call, event, at } = request;
+    // `call` is a failed request that the server made for this one, and then it is the one to explain.
     const last = call ?? request;
     const [caller, node] = [last.caller?.name ?? '', last.origin.kind === 'outside' ? null : last.origin.machine];
     const owners = ownersOf(situation.snapshot, last.target.host, node);

@@ -1,4 +1,7 @@
-/** Requests are failing. Some have failed just now, and whatever made them fail is still there. */
+/**
+ * Requests are failing. Some have failed just now, and whatever made them fail is still there. A connection is one
+ * caller (null for outside clients) and one target, and a "run" is a series of its failures of one kind.
+ */
 
 import type { ConnectionView, FailureRun } from '../../../protocol/connection-view.ts';
 import type { Micros } from '../../../protocol/events.ts';
@@ -41,6 +44,7 @@ export const requestsFailing: Rule<'requests-failing'> = {
       const service = targetServiceOf(connection, situation);
       const subject = service ?? caller;
       if (!subject || (from?.kind === 'service' && !caller)) return [];
+      // Keep the runs whose cause still holds, and the lasting ones of unknown cause (null). Undefined is a past cause.
       const current = failures.filter(isRecent).flatMap((run) => {
         const failing = explainRun({ run, port: target.port, caller, target: service }, situation, found);
         const { cause } = failing;
@@ -53,6 +57,7 @@ export const requestsFailing: Rule<'requests-failing'> = {
       });
       const removedAt = restart || !service ? removalOf(connection, caller, situation) : 0;
       const loopSince = restart?.loopSince && Math.max(restart.loopSince, removedAt);
+      // The name should resolve, so the caller's node has not yet learned of the tasks by gossip.
       const isUnlearned = (run: FailureRun): boolean | undefined =>
         run.reason === 'name not found' &&
         caller &&
@@ -111,6 +116,7 @@ function ownersField(host: string, { via }: FailureRun, { snapshot }: Situation)
   return owners && { owners };
 }
 
+/** Returns a working host from which the user can try a port that a firewall closes. */
 function otherHost({ detail }: FailureRun, { snapshot }: Situation): { tryFrom: string } | undefined {
   if (detail?.code !== 'port-closed') return undefined;
   const host = snapshot.machines.find(({ name, power, cable }) => name !== detail.node && power && cable);
@@ -181,6 +187,10 @@ function restartAfter(
   return { from, loopSince: slot.isRepeating ? slot.failure.streakSince.at : undefined };
 }
 
+/**
+ * Returns true if a run without a known cause is worth reporting: it is long enough, is not over, and is no aftermath
+ * of a change or a repair.
+ */
 function isUnexplained(
   run: FailureRun,
   { from, lastSuccessAt, failed }: ConnectionView,

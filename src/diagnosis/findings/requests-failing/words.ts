@@ -12,6 +12,7 @@ import { shortList } from '../../words/wording.ts';
 export const words: FindingTextBuilder<'requests-failing'> = ({ subject: { name: service }, figures }, cause) => {
   const { from, target, detail } = figures;
   const port = String(figures.port);
+  // The node for the suggested `curl`: where the packet was dropped or entered, or else this host.
   const entry =
     detail && 'node' in detail
       ? detail.node
@@ -81,6 +82,7 @@ function failureRemedy(
     : t`The Network view shows where a request ends.`;
 }
 
+/** Returns the sentence on why requests fail: from `cause`, the finding behind them, or else from the drop itself. */
 function failureCause(figures: FindingFigures['requests-failing'], cause: Finding | undefined): string {
   const { reason, detail, refusal, isUnlearned, isRemoved, hasOnlyOldTasks } = figures;
   if (isRemoved && !cause) return t`A service of that name has been removed.`;

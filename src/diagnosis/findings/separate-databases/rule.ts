@@ -1,6 +1,6 @@
 /**
- * A database runs several tasks, which have separate data or write to the same files. This rule detects that, and
- * words.ts has the text for the user. Clusters and followers are left out.
+ * A database runs several tasks, which have separate data or write to the same files. Databases that replicate their
+ * data are left out.
  */
 import { latest } from '../../facts/history/event-ref.ts';
 import { serviceRule } from '../rule.ts';
@@ -12,9 +12,11 @@ export const separateDatabases = serviceRule<'separate-databases'>('simulator', 
   const records = [...history.slots.values()].flat();
   const tasks = records.flatMap(({ id }) => situation.tasks.get(id) ?? []).filter(situation.runs);
   if (tasks.length < 2) return null;
+  // The innermost mount that contains the data folder.
   const [mount] = mounts
     .filter(({ target }) => `${folder}/`.startsWith(target.replace(/\/*$/, '/')))
     .sort((a, b) => b.target.length - a.target.length);
+  // Where each task's data is: in its own container, in a volume of its node, or in shared storage (null).
   const places = tasks.map(({ id, machine }) => {
     if (!mount?.source) return id;
     const volume = situation.machineNamed(machine ?? '')?.volumes?.find(({ name }) => name === mount.source);

@@ -1,6 +1,7 @@
 /**
- * The hosts form separate swarms. This rule detects that, and words.ts has the text for the user. This follows `docker
- * swarm init` on two hosts, or a new cluster that was forced beside the old one. A snapshot shows only one of them.
+ * The hosts form separate swarms. This follows `docker swarm init` on two hosts, or a new cluster that was forced
+ * beside the old one. A snapshot shows only one of them. The rule picks a manager to stand for each swarm, usually its
+ * leader, and reports those whose lists of Raft members leave each other out.
  */
 import type { MachineView } from '../../../protocol/snapshot.ts';
 import { type EventRef, isAfter, latest } from '../../facts/history/event-ref.ts';
@@ -44,7 +45,7 @@ export const severalSwarms: Rule<'several-swarms'> = {
       !one.raft &&
       !nodeWithId(one.nodeId ?? '') &&
       (isAfter(leadershipOf(one)?.ended, history.raft.founded) || hasStrayWorker());
-    // A swarm is still there between two leaders, and while the one that led beside the new swarm is out.
+    // The older swarm may have no leader just now, so one of its managers stands for it.
     const waiting = managers.find(
       (one) =>
         leading.length > 0 &&

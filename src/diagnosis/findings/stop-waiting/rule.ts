@@ -1,6 +1,6 @@
 /**
- * A container runs on after its stop signal, so Docker waits. This rule detects that, and words.ts has the text for the
- * user. There is one note for each service or host, during the grace period.
+ * A container runs on after its stop signal, so Docker waits. There is one note for each service or host, during the
+ * grace period. It describes the container that has waited longest, and counts the others.
  */
 
 import type { MachineView } from '../../../protocol/snapshot.ts';

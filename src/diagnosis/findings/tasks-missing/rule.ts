@@ -12,6 +12,7 @@ const STARTS_WITHIN = 180 * SECOND;
 /** A few of many waiting tasks tell when the shortage began, and why. */
 const SAMPLE = 32;
 
+/** One missing task: since when its slot has been empty, and the finding of the node that took it away. */
 interface Gap {
   since: EventRef | null | undefined;
   cause: FindingEntry | undefined;
@@ -27,6 +28,7 @@ export const tasksMissing = serviceRule<'tasks-missing'>('api', (service, situat
   const dead = situation.deadTasks.filter(({ task }) => task.serviceId === id);
   const running = counted - dead.length;
   if (isJob(service) || running >= desired) return null;
+  // Dead tasks are counted by the managers, but do not run. Those without a failure went with their node.
   const lost = dead.filter(({ task }) => !situation.taskRecordOf(task)?.failure);
   const isUpdating = situation.reach.hasQuorum && found.get(id, 'update-running')?.severity === 'progress';
   const accounted = countExplainedElsewhere(service, situation, found);
@@ -43,6 +45,7 @@ export const tasksMissing = serviceRule<'tasks-missing'>('api', (service, situat
   ].sort();
   const lastEvent = situation.historyOf(service)?.lastEvent;
   const since = earliest(gaps.map((gap) => gap.since)) ?? lastEvent;
+  // Work out what the missing tasks wait for: a leader, a node, a health check or their start.
   const needsNode = lost.length > 0 || waiting.some(({ nodeId }) => found.absenceOf(nodeId));
   const awaited = [...lost.map(({ task }) => task), ...waiting].find(
     ({ nodeId }) => found.absenceOf(nodeId) && situation.nodeWithId(nodeId ?? '')?.state !== 'down',
@@ -51,6 +54,7 @@ export const tasksMissing = serviceRule<'tasks-missing'>('api', (service, situat
   const step = waiting.every(situation.awaitsHealthCheck) ? 'health' : 'start';
   const waitsFor = !situation.hasLeader ? 'leader' : needsNode ? 'node' : isStarting ? step : null;
   const isStopping = waiting.some((task) => waitsForPredecessor(task, situation, found));
+  // These run, but have no leader to report to.
   const unreported = situation.hasLeader ? 0 : waiting.filter((task) => situation.hasContainer(task)).length;
   const paused = situation.pausedTasks.filter(
     ({ task }) => task.serviceId === id && situation.nodeWithId(task.nodeId ?? '')?.state !== 'down',
@@ -95,6 +99,7 @@ function isOutdated(service: ServiceView, situation: Situation): boolean {
 
 const EXPLAINING_CODES = ['unschedulable', 'unallocated', 'not-restarted', 'service-finished'] as const;
 
+/** Counts the missing tasks that other findings report. */
 function countExplainedElsewhere(service: ServiceView, situation: Situation, found: FindingSet): number {
   const stuck = EXPLAINING_CODES.reduce((sum, code) => sum + (found.get(service.id, code)?.figures.count ?? 0), 0);
   const unhealthy = situation.failingChecks.filter(

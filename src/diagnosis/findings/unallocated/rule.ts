@@ -1,4 +1,4 @@
-/** Swarm cannot allocate an address or a port. This rule reports it. It may be for a task, its service or its node. */
+/** Swarm cannot allocate an address or a port. It may be needed by a task, its service or its node. */
 import type { ServiceView, TaskView } from '../../../protocol/snapshot.ts';
 import { nameOf } from '../../../protocol/task-slot.ts';
 import { earliest, SECOND } from '../../facts/history/event-ref.ts';
@@ -19,6 +19,7 @@ export const unallocated = serviceRule<'unallocated'>('api', (service, situation
   const record = situation.taskRecordOf(task);
   const taskReason = record?.unallocated?.reason;
   const ofService = situation.historyOf(service)?.unallocated;
+  // A task that only waits for its service's allocation takes the service's reason.
   const reason = (taskReason?.code === 'service-pending' ? (ofService ?? taskReason) : taskReason) ?? ofService ?? null;
   // Without the allocator's word, the task may only be waiting for a leader.
   if (!reason && !situation.isWatched) return null;

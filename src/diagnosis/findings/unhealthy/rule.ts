@@ -1,6 +1,6 @@
 /**
- * A task fails its health check. This rule detects that, and words.ts has the text for the user. Once Swarm has stopped
- * it for that, the finding lasts until a later one has proved healthy.
+ * A task fails its health check. Once Swarm has stopped it for that, the finding lasts until a later one has proved
+ * healthy.
  */
 
 import { isBehind } from '../../../protocol/finding.ts';
@@ -60,6 +60,7 @@ export const unhealthy = serviceRule<'unhealthy'>('api', (service, situation, fo
   };
 });
 
+/** Returns true if a task's check waited behind requests: it timed out in a queue, or failed during a backlog. */
 function hadLongQueue(id: string, node: string | null, { snapshot, machineNamed }: Situation): boolean {
   const container = machineNamed(node ?? '')?.containers.find(({ taskId }) => taskId === id);
   const load = snapshot.taskLoads?.find(({ task }) => task === id);

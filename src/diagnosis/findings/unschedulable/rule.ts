@@ -1,4 +1,7 @@
-/** The scheduler finds no node for a task. This rule detects that, and words.ts has the text for the user. */
+/**
+ * The scheduler finds no node for a task. The scheduler's filters each refuse nodes for one reason. A task record's
+ * `unfit` holds its latest refusals, as `[node, first filter, text, further filters]`.
+ */
 
 import type { FindingFigures } from '../../../protocol/finding.ts';
 import type { SchedulerFilter } from '../../../protocol/reasons.ts';
@@ -35,6 +38,7 @@ export const unschedulable = serviceRule<'unschedulable'>('api', (service, situa
   const mayGetCapacity = waiting.some(({ err }) => lacksCapacity(err)) && isFreeingCapacity(service, situation);
   const stuck = waiting.filter((task) => isStuck(task, mayGetCapacity, situation));
   const specChanged = situation.historyOf(service)?.specChanged ?? null;
+  // Describe one stuck task, preferably one of the service's current spec.
   const isCurrent = (one: TaskView): boolean =>
     !isAfter(specChanged, situation.taskRecordOf(one)?.created ?? specChanged);
   const task = stuck.find(isCurrent) ?? stuck[0];
@@ -45,6 +49,8 @@ export const unschedulable = serviceRule<'unschedulable'>('api', (service, situa
   const recent = waiting.filter(({ state, err }) => state === 'pending' && err).length - stuck.length;
   const unfit = situation.taskRecordOf(task)?.unfit;
   if (awaitsUnknownNode(unfit?.detail, situation)) return null;
+  // Find the drained, paused or Down nodes that would suit the task. Failing that, `crowded` has those that were also
+  // full, and have had room freed since.
   const unavailableIgnoring = (ignored: readonly SchedulerFilter[]): Unavailable[] =>
     unavailableNodes(unfit, ignored, situation).filter(({ id }) => !losesPortOn(id, service, situation));
   const unavailable = unavailableIgnoring([]);
@@ -144,6 +150,7 @@ function isBlockedByPredecessor(
 const lacksCapacity = (error: string): boolean =>
   CAPACITY_FILTERS.some((filter) => error.includes(FILTER_MESSAGES[filter]));
 
+/** Returns true if a task has been Pending for too long. It gets more time if its predecessor will free its room. */
 function isStuck(task: TaskView, mayGetCapacity: boolean, situation: Situation): boolean {
   if (task.state !== 'pending' || !task.err) return false;
   const record = situation.taskRecordOf(task);
@@ -184,7 +191,10 @@ function awaitsUnknownNode(
   );
 }
 
-/** Looks at the nodes that lack resources, because Docker's message names each node's first obstacle only. */
+/**
+ * Returns true if every node that lacks resources is also at its limit of replicas. Docker's message names each node's
+ * first obstacle only.
+ */
 function isAtLimitEverywhere(unfit: TaskRecord['unfit'] | undefined): boolean {
   const short = (unfit?.detail?.refused ?? []).filter(([, filter]) => filter === 'resources');
   return short.length > 0 && short.every(([, , , also]) => also.some(([other]) => other === 'max-replicas'));
@@ -198,6 +208,7 @@ const meetsNoConstraint = (unfit: TaskRecord['unfit'] | undefined, situation: Si
 
 type Unavailable = FindingFigures['unschedulable']['unavailable'][number] & { id: string };
 
+/** Returns the nodes that were refused only for being drained, paused or Down, apart from the `ignored` filters. */
 function unavailableNodes(
   unfit: TaskRecord['unfit'] | undefined,
   ignored: readonly SchedulerFilter[],

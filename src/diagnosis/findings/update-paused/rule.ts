@@ -8,6 +8,7 @@ export const updatePaused = serviceRule<'update-paused'>('api', (service, situat
   const status = service.updateStatus;
   if (!status?.state.endsWith('paused')) return null;
   const update = situation.historyOf(service)?.update;
+  // A rollback also pauses if a task is stopped because its node has changed. Then no task has failed.
   const end = status.state === 'rollback_paused' ? update?.rollbackDisplaced : undefined;
   const failure = end ? null : (update?.rollbackFailure ?? update?.failure);
   const error = failure?.error ?? '';

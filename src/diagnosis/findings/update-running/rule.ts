@@ -19,6 +19,7 @@ export const updateRunning = serviceRule<'update-running'>('api', (service, situ
   if (state !== 'updating' && state !== 'rollback_started') return null;
   // A new leader and any change of the spec start the updater again, which forgets the task that it waited for.
   const started = latest([since, situation.history.raft.leaderships.at(-1), isUnreported ? null : changed]);
+  // A task of this update that has never run and is on an absent node. The updater waits for it.
   const awaited = situation.absent
     .filter(({ id }) => found.absenceOf(id))
     .flatMap(({ id, name, node }) =>
@@ -62,7 +63,10 @@ function hasNothingToReplace(service: ServiceView, situation: Situation): boolea
   return service.desired > 0 && lastTasks.every((task) => !task || (task.stopped && !isAfter(task.stopped, update)));
 }
 
-/** A command that repeats the spec of a running update clears its status for good, while the updater goes on. */
+/**
+ * Returns true if an update is unfinished although Docker shows no status for it. A command that repeats the spec of a
+ * running update clears its status for good, while the updater goes on.
+ */
 function hasLostStatus(service: ServiceView, situation: Situation): boolean {
   const { update, changed, specChanged = null, slots, lastEvent } = situation.historyOf(service) ?? {};
   const isOpen = update?.state === 'updating' || update?.state === 'rollback_started';

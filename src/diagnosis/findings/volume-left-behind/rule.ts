@@ -1,6 +1,6 @@
 /**
- * A task has moved to another node without its volume's data. This rule reports it. It got a new volume of the same
- * name there. A name that is a template is not covered, nor is a second replica that gets a volume of its own.
+ * A task has moved to another node without its volume's data. It got a new volume of the same name there. A name that
+ * is a template is not covered, nor is a second replica that gets a volume of its own.
  */
 
 import type { ServiceView, VolumeView } from '../../../protocol/snapshot.ts';
@@ -34,6 +34,7 @@ export const volumeLeftBehind = serviceRule<'volume-left-behind'>('api', (servic
     const createdAt = situation.history.volumes.get(`${node} ${name}`)?.at ?? volumeOn(node, name)?.createdAt;
     return createdAt !== undefined && createdAt <= (running?.at ?? 0);
   };
+  // In each slot, compare the running task (`record`) with an earlier one on another node (`before`).
   for (const recent of history?.slots.values() ?? []) {
     const slot = [...(history?.earlier.get(recent) ?? []), ...recent];
     const record = slot.at(-1);
@@ -48,6 +49,7 @@ export const volumeLeftBehind = serviceRule<'volume-left-behind'>('api', (servic
     const startedAt = firstStart?.at ?? 0;
     const faults = situation.history.nodes.machines.get(before.node)?.faults;
     const isWiped = !situation.machineNamed(before.node) || isAfter(faults?.get('disk-lost'), before.running);
+    // Find a local volume that is newer here than the data there, which still exists or was lost with its disk.
     const volume = names.find((name) => {
       const [old, own] = [volumeOn(before.node, name), volumeOn(record.node, name)];
       return (
@@ -59,6 +61,7 @@ export const volumeLeftBehind = serviceRule<'volume-left-behind'>('api', (servic
       );
     });
     if (!volume) continue;
+    // `from` is the node with the newest volume that was left behind, and `also` has those with older ones.
     const earlier = ran.flatMap(({ node }) => (node && node !== before.node ? node : []));
     const createdOn = (node: string): number => volumeOn(node, volume)?.createdAt ?? Number.MAX_VALUE;
     const also = [...new Set(earlier), before.node]

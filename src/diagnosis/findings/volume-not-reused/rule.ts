@@ -1,6 +1,6 @@
 /**
- * A task got a new volume, while another node has the older one. This rule detects that, and words.ts has the text for
- * the user. This covers a service's only task, as after a second deployment.
+ * A task got a new volume, while another node has the older one. The rule covers a service's only task, as after a
+ * second deployment.
  */
 import { nameOf } from '../../../protocol/task-slot.ts';
 import { serviceRule } from '../rule.ts';
