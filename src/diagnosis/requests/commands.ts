@@ -23,6 +23,7 @@ export function isRejected(exchange: Exchange): boolean {
   const { ended } = exchange;
   if (failsHandshake(exchange) || exchange.isNotHttp || exchange.flow.isBadAnswer) return true;
   if (!ended || isProbe(exchange)) return false;
+  // Without an HTTP status, an error begins with `-` (Redis) or `{"ok":false` (a database).
   return ended.status >= 400 || (ended.status === 0 && /^(-|\{"ok":false)/.test(ended.answer));
 }
 

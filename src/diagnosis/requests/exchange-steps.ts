@@ -85,6 +85,10 @@ function finalDrop(hops: readonly TimedHop[]): TimedHop | undefined {
   );
 }
 
+/**
+ * Cuts one attempt's hops into steps: DNS lookup, entry at a published port and load balancing, each if it happened,
+ * and then the delivery or the drop.
+ */
 function attemptSteps(exchange: Exchange, hops: readonly TimedHop[], snapshot: Snapshot): DraftStep[] {
   const { caller, flow, began } = exchange;
   const route = routeOf(snapshot, { ...flow, state: 'out', hops });
@@ -94,6 +98,7 @@ function attemptSteps(exchange: Exchange, hops: readonly TimedHop[], snapshot: S
   const network = ingress ?? hops.find((hop) => hop.room !== 'resolver' && hop.network)?.network ?? null;
   const steps: DraftStep[] = [];
   let [position, nextHop] = [caller, 0];
+  // Turns the unused hops up to `index` into a step that moves the packet to `to`, or leaves it in place (null).
   const addStepUpTo = (index: number, kind: StepKind, to: Place | null, overrides: Partial<DraftStep>): void => {
     const stepHops = hops.slice(nextHop, index + 1);
     steps.push(
@@ -146,6 +151,7 @@ function placeOfDrop({ room, machine, ruleCode }: Hop, destination: Place | null
   return room === 'task' || room === 'app' || destination?.is === 'port' ? destination : null;
 }
 
+/** Returns where the packet was going: a container, the internet, a load balancer or a node. Null if unknown. */
 function receiverOf({ task, via, entry, attempt, delivery }: Route, { tasks }: Snapshot): Place | null {
   if (task?.machine) {
     const [kind, id = ''] = task.ref.split(':');
@@ -164,6 +170,7 @@ function receiverOf({ task, via, entry, attempt, delivery }: Route, { tasks }: S
   return via === 'port' && entry !== null ? { is: 'node', machine: entry } : null;
 }
 
+/** Returns the only step of a request on a reused connection, which needs no lookup and no load balancing. */
 function onOpenConnection(exchange: Exchange, hops: readonly TimedHop[]): DraftStep[] {
   const { kind, caller, server, reused, delivered, began, flow } = exchange;
   const entry = hops.find(({ room }) => room === 'nat');

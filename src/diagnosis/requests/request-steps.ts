@@ -25,6 +25,7 @@ export function requestSteps(exchanges: readonly Exchange[], snapshots: readonly
   const shown = relevant.flatMap(({ exchange, index, drafts }): ShownStep[] => {
     const hasFailure = drafts.some(({ kind }) => kind === 'drop');
     const isWorthShowing = ({ kind }: DraftStep): boolean => {
+      // The first exchange is the user's own request, which is shown in full.
       if (index === 0) return true;
       if (kind === 'reply') return isRejected(exchange);
       return !isMechanism(kind) || !explained.has(kind) || (kind === 'balance' && hasFailure);
@@ -57,9 +58,9 @@ function belongsToRequest(exchange: Exchange, all: readonly Exchange[]): boolean
 function mergeHiddenSteps(drafts: readonly DraftStep[], isShown: (step: DraftStep) => boolean): DraftStep[] {
   const kept: DraftStep[] = [];
   let hidden: DraftStep | null = null;
-  for (const relevant of drafts) {
-    const step: DraftStep = hidden ? mergeSteps(hidden, relevant) : relevant;
-    hidden = isShown(relevant) ? null : step;
+  for (const draft of drafts) {
+    const step: DraftStep = hidden ? mergeSteps(hidden, draft) : draft;
+    hidden = isShown(draft) ? null : step;
     if (!hidden) kept.push(step);
   }
   return kept;
@@ -90,6 +91,7 @@ const recapAfter = ({ at, order }: ShownStep, { caller, server }: Exchange): Sho
   hops: [],
 });
 
+/** Gives each step its time on screen. Plain calls share what the steps of fixed length leave over. */
 function withTimings(steps: readonly ShownStep[]): RequestStep[] {
   const firstTunnel = steps.find(({ kind, tunnel }) => kind === 'send' && tunnel);
   const fixed = steps.map((step): number | null => {

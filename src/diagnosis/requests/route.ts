@@ -143,6 +143,7 @@ function entryOf(snapshot: Snapshot, { origin }: FlowView, attempt: readonly Hop
   return machineAt(snapshot, addressOf(attempt[0]?.after.dst ?? '')) ?? originMachine;
 }
 
+/** Returns the container that the packet reached, else the load balancer's choice, else the one it was tunnelled to. */
 function taskOf(snapshot: Snapshot, attempt: readonly Hop[], balancing?: Hop, tunnel?: Hop): RouteTask | null {
   const chosen = balancing?.candidates?.find(({ endpoint }) => endpoint === balancing.choice);
   const reached = attempt.find(({ room, container }) => container !== undefined && (room === 'task' || room === 'app'));
