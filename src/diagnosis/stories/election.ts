@@ -19,6 +19,9 @@ const TAKEOVER_TIME = 0.005 * SECOND;
 /** Agents find a new leader within about this time, and the heartbeat of one that has not is overdue. */
 export const REGISTRATION_TIME = 6 * SECOND;
 
+/** The real time, in milliseconds, for reading each caption. */
+const READ_MS = { timers: 3300, voting: 6000, majority: 2300, takeover: 4000 };
+
 /** Returns true until the winner of an election is out of office. The election after that belongs to another story. */
 export function isLatestElection(won: Leadership | undefined, { history }: Situation): boolean {
   return !won || (won === history.raft.leaderships.at(-1) && !won.ended);
@@ -30,12 +33,13 @@ export function votingStep(since: EventRef, situation: Situation): InProgress | 
   const won = history.raft.leaderships.at(-1);
   const winner =
     won && won.id > since.id && !won.ended ? reach.group.find(({ name }) => name === won.leader) : undefined;
+  // A candidate has its majority, and has not taken over yet.
   if (won && winner && (now < won.at + TAKEOVER_TIME || (reach.leader === null && winner.raft?.role === 'leader')))
     return {
       step: 'election',
       cause: won.id,
       phase: { is: 'majority', leader: won.leader, term: won.term, votes: won.votes, total: won.members },
-      pacing: { ...timedPacing(`majority ${won.id}`, won.at, won.at + TAKEOVER_TIME, 2300), isVote: true },
+      pacing: { ...timedPacing(`majority ${won.id}`, won.at, won.at + TAKEOVER_TIME, READ_MS.majority), isVote: true },
     };
   // After this time the waits between rounds are no longer shown, so the rounds alone would only flash up.
   const round = now - since.at > STALLED_AFTER ? null : roundOf(since, situation);
@@ -55,7 +59,13 @@ export function votingStep(since: EventRef, situation: Situation): InProgress | 
       isHandover: campaign.isHandover,
     },
     // The pacer slows further for each message. This span only covers the disk syncs between them.
-    pacing: { key: `election ${campaign.term}`, readMs: 6000, span: 0.018 * SECOND, isVote: true, change: 'elections' },
+    pacing: {
+      key: `election ${campaign.term}`,
+      readMs: READ_MS.voting,
+      span: 0.018 * SECOND,
+      isVote: true,
+      change: 'elections',
+    },
   };
 }
 
@@ -75,10 +85,11 @@ export function timerStep(since: EventRef, from: Micros, situation: Situation): 
   const began = Math.min(now, Math.max(from, round?.campaign.lastVoteAt ?? 0));
   const seconds = toSeconds(timeout.at - began);
   const cause = (round?.campaign ?? since).id;
-  const pacing = { ...timedPacing(`timers ${cause}`, began, timeout.at, 3300), isWait: true };
+  const pacing = { ...timedPacing(`timers ${cause}`, began, timeout.at, READ_MS.timers), isWait: true };
   const missLeader = reach.group.every(({ raft }) => raft?.leader);
   if (!round)
     return { step: 'timers', cause, phase: { is: 'timers', first: timeout.node, seconds, missLeader }, pacing };
+  // A round has ended without a winner: the vote was split, answers are missing, or the candidate's log is behind.
   const { term } = round.campaign;
   const awaited = awaitedVoters(round.candidates, situation);
   const [only, rival] = round.candidates;
@@ -119,7 +130,7 @@ export function takeoverStep(
       ...(won.forced && reach.total === 1 && { isForced: true }),
       ...(isOver && { isOver }),
     },
-    pacing: { ...timedPacing(`unknown ${won.id}`, won.at, won.at + REGISTRATION_TIME, 4000), isWait: true },
+    pacing: { ...timedPacing(`unknown ${won.id}`, won.at, won.at + REGISTRATION_TIME, READ_MS.takeover), isWait: true },
   };
 }
 

@@ -6,6 +6,9 @@ import type { Situation } from '../facts/situation/situation.ts';
 import { type InProgress, schedulingPacing } from './detected-story.ts';
 import { reachedAt, sortTasks, taskNameFields } from './slot-progress.ts';
 
+const READ_MS = 3500;
+const EXPECTED_SECONDS = 3.5;
+
 /** Returns null unless the health check is all that these tasks wait for. */
 export function healthCheckStep(
   starting: TaskView[],
@@ -24,6 +27,6 @@ export function healthCheckStep(
     cause: first.lastEvent,
     since: reachedAt('assigned', starting, situation),
     phase: { is: 'checking', ...tasks, ...(hasPassed && { hasPassed }) },
-    pacing: schedulingPacing(`checking ${key}`, 3500, 3.5, true),
+    pacing: schedulingPacing(`checking ${key}`, READ_MS, EXPECTED_SECONDS, true),
   };
 }

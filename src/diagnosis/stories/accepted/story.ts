@@ -19,6 +19,7 @@ export const acceptedStories: StoryDetector = (situation, found) => {
   const [trigger, action] = [all[0], all.at(-1)];
   if (!trigger || !action || !hasLeader || isAfter(history.lastInput, action) || history.proposals.has(action.id))
     return [];
+  // If the change may replace tasks, wait a moment to see whether an update begins.
   const recapAt = action.at + (all.some(mayReplaceTasks) ? (isWatched ? SEEN_WITHIN : UPDATES_WITHIN) : 0);
   if (now < recapAt || all.some((one) => hasOwnStory(one, situation, found))) return [];
   const base = {
@@ -31,6 +32,7 @@ export const acceptedStories: StoryDetector = (situation, found) => {
     toldAt: recapAt,
   };
   const effective = all.filter(hasEffect);
+  // A single change of a service gets a more detailed recap.
   const [only] = all.length === 1 ? all : effective.length === 1 ? effective : [];
   if (only?.change.is === 'updated' && only.change.object === 'service')
     return [{ ...base, outcome: serviceOutcome(only, only.change.name, only.change.changes, recapAt, situation) }];
@@ -50,6 +52,7 @@ function mayReplaceTasks({ change }: AcceptedChange): boolean {
   return newTemplate || settings.some(({ setting }) => setting === 'ports' || setting === 'endpoint-mode');
 }
 
+/** Returns true if another detector covers the change, as for a drain, a promotion, scaling or an update. */
 function hasOwnStory(one: AcceptedChange, situation: Situation, found: FindingSet): boolean {
   const { change, serviceId = '' } = one;
   if (change.is === 'updated' && change.object === 'node')
@@ -62,6 +65,7 @@ function hasOwnStory(one: AcceptedChange, situation: Situation, found: FindingSe
   return !isAfter(one, update?.stateSet) || update?.state === 'updating' || update?.state === 'rollback_started';
 }
 
+/** Sums up a service's change that replaced no task. A global service may still have gained or lost some by `until`. */
 function serviceOutcome(
   one: AcceptedChange,
   service: string,

@@ -18,6 +18,11 @@ import {
 import { type Replacement, replacedAt, replacementOf, reschedulingStep } from '../replacement.ts';
 import { placementsOf, problemOf } from '../slot-progress.ts';
 
+/** The real time for reading the caption, and the simulated time that its two phases usually take. */
+const READ_MS = 3500;
+const PLACING_SECONDS = 0.06;
+const STOPPING_SECONDS = 3;
+
 export const drainStories: StoryDetector = (situation, found) =>
   found.withCode('node-drained').flatMap((drain): DetectedStory | [] => {
     const { since: trigger, subject } = drain;
@@ -41,6 +46,9 @@ export const drainStories: StoryDetector = (situation, found) =>
     };
   });
 
+/**
+ * Returns the drain's current step, or its end. Null means that it has no caption, as it is neither moving nor done.
+ */
 function statusOf(
   drain: FindingEntry<'node-drained'>,
   replacement: Replacement,
@@ -78,7 +86,12 @@ function statusOf(
           tasks: stopping.filter((task) => !delayed.includes(task)).map(nameOf),
           ...(delayed.length > 0 && { delayed: delayed.map(nameOf) }),
         },
-        pacing: schedulingPacing(`draining ${trigger.id}`, 3500, isPlacing ? 0.06 : 3, !isPlacing),
+        pacing: schedulingPacing(
+          `draining ${trigger.id}`,
+          READ_MS,
+          isPlacing ? PLACING_SECONDS : STOPPING_SECONDS,
+          !isPlacing,
+        ),
       };
   }
   const { obstacle } = replacement;

@@ -35,6 +35,11 @@ const STEPS: StoryStep[] = ['task-fails', 'restart-delay', 'new-task'];
 const UNREPLACED_STEPS: StoryStep[] = ['task-fails', 'new-task'];
 const LOOP_STEPS: StoryStep[] = ['task-fails', 'restart-delay', 'crash-loop'];
 
+/** The real time, in milliseconds, for reading each caption, and the simulated seconds that its phase takes. */
+const FAILED = { readMs: 3500, seconds: 0.08 };
+const DELAY = { readMs: 3600, seconds: 5.4 };
+const VERIFYING = { readMs: 2400, seconds: 3 };
+
 interface Exit {
   record: TaskRecord;
   failure: Failure;
@@ -84,6 +89,7 @@ function baseOf({ record, failure }: Exit, situation: Situation): StoryBase {
   };
 }
 
+/** Returns a story without a caption of its own, which only takes part in a joint story of overlapping changes. */
 function dormantStory(exit: Exit, situation: Situation): DetectedStory {
   const { record, failure } = exit;
   return { ...baseOf(exit, situation), lastsUntil: filledAt([record], new Set([record]), failure) };
@@ -135,6 +141,10 @@ function exitsToReport(service: ServiceView, situation: Situation): Exit[] {
   return [...new Map(exits.map((exit) => [exit.record, exit])).values()];
 }
 
+/**
+ * Returns the story's end or its current step, testing the latest stage first: stuck, recovered, new task running, new
+ * task starting, and not yet replaced. Null means that there is nothing to show.
+ */
 function statusOf(
   { record, failure }: Exit,
   service: ServiceView,
@@ -169,7 +179,7 @@ function statusOf(
       cause: started.lastEvent,
       since: lastStart?.at,
       phase: { is: 'verifying', ...taskNameFields([started]) },
-      pacing: schedulingPacing(`verifying ${failure.id}`, 2400, 3),
+      pacing: schedulingPacing(`verifying ${failure.id}`, VERIFYING.readMs, VERIFYING.seconds),
     };
   if (starting)
     return (
@@ -178,7 +188,7 @@ function statusOf(
         cause: starting.lastEvent,
         since: reachedAt('assigned', [starting], situation),
         phase: { is: 'restart-delay', placement: placementOf(starting), isDelayed: isDelayed([starting]) },
-        pacing: schedulingPacing(`restart-delay ${failure.id}`, 3600, 5.4, true),
+        pacing: schedulingPacing(`restart-delay ${failure.id}`, DELAY.readMs, DELAY.seconds, true),
       }
     );
   if (unfilled + pending.length === 0 || found.absenceOf(record.nodeId)) return null;
@@ -186,6 +196,6 @@ function statusOf(
     step: 'task-fails',
     cause: failure.id,
     phase: { is: 'task-failed', task, node: record.node ?? '', exitCode },
-    pacing: schedulingPacing(`task-failed ${failure.id}`, 3500, 0.08),
+    pacing: schedulingPacing(`task-failed ${failure.id}`, FAILED.readMs, FAILED.seconds),
   };
 }

@@ -22,6 +22,8 @@ export const jobStories: StoryDetector = (situation, found) =>
     const isResumed = isAfter(record.unfit, trigger);
     const actions: StoryAction[] = [{ kind: 'job', name: service }];
     const base = { trigger, action: trigger, actions, isResumed, steps: STEPS, findings: [runningFinding] };
+    // An unfinished job that cannot advance is dormant: it has no caption, but stays part of a joint story. A job that
+    // has no such finding gives no story (`[]`).
     const dormant = runningFinding ? { ...base, lastsUntil: lastEvent.at + STALLED_AFTER } : null;
     if (!situation.hasLeader) return dormant ?? [];
     const obstacle = found.obstacleOf(row.id);

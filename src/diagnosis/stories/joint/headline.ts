@@ -62,9 +62,13 @@ export function headlineOf(parts: readonly StoryPart[], isRecap: boolean): strin
   return sentenceOf(brief ?? [summaryOf(actions), ...consequence], subjectsOf(actions));
 }
 
+/** Picks the clause for an action by its story's state: "is being scaled" while open, and "was scaled" once done. */
 function clauseOf(kind: ActionKind, { state, progress }: StoryPart, isRecap: boolean): ClauseKind {
   const ofService = SERVICE_CLAUSES[kind];
-  if (state === 'open') return !ofService || progress ? kind : kind === 'update' ? 'update-waits' : 'waits';
+  if (state === 'open') {
+    if (!ofService || progress) return kind;
+    return kind === 'update' ? 'update-waits' : 'waits';
+  }
   if (ofService) return state === 'stuck' ? 'held-up' : ofService[state];
   return (state === 'done' && (MEMBER_CLAUSES[kind] ?? (isRecap && RECAP_CLAUSES[kind]))) || kind;
 }

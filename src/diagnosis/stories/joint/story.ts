@@ -47,6 +47,7 @@ export function currentStoryIn(group: readonly DetectedStory[], now: Micros): (S
     .at(-1);
 }
 
+/** Converts each story to its part of the joint story. Outcomes are given only once no story is in progress. */
 export function partsOf(group: readonly DetectedStory[], now: Micros): StoryPart[] {
   const current = currentStoryIn(group, now);
   return group.map((story) => {
