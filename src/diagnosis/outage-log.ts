@@ -16,6 +16,7 @@ interface Span extends Omit<OutageSpan, 'names' | 'more'> {
 
 export class OutageLog {
   #spans: Span[] = [];
+  /** Caches `spans`. It is null after a change. */
   #view: readonly OutageSpan[] | null = NO_OUTAGES;
   #notedAt: Micros;
   #findings: readonly Finding[] | null = null;
@@ -67,6 +68,7 @@ export class OutageLog {
     return log;
   }
 
+  /** Keeps one open span for each kind of current outage, and closes the others at `endedAt`. */
   #follow(now: Micros, findings: readonly Finding[], endedAt: Micros): void {
     this.#electingSince = findings.some(isSelfElection) ? (this.#electingSince ?? now) : null;
     const isFounding = this.#ids.size === 0 && now - (this.#electingSince ?? now) < SELF_ELECTION;

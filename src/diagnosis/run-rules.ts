@@ -26,6 +26,7 @@ function toEntry(code: FindingCode, report: RuleReport, firstSeen: (id: string) 
   const id = [code, subject.id, key].filter(Boolean).join(':');
   const since = refOf(report.since ?? firstSeen(id));
   const originOf = (cause: FindingEntry | EventRef): EventRef => (isFindingEntry(cause) ? cause.origin : refOf(cause));
+  // The first candidate that is a finding or a real event (an id of 0 is only a time), and began no later.
   const cause =
     causes.find((one) => one && (isFindingEntry(one) || one.id > 0) && originOf(one).at <= since.at) ?? null;
   const origin = cause ? originOf(cause) : since;
@@ -51,6 +52,7 @@ const LASTING_FROM = 20 * SECOND;
 
 /** Returns the worst harm that these findings do now, as an index into `HARMS`. */
 export function worstHarm(entries: readonly FindingEntry[], now: Micros): number {
+  // A root cause always counts, and an effect only if it is a problem that does not merely flicker.
   const counts = ({ traits, cause, since, severity }: FindingEntry): boolean =>
     !isFindingEntry(cause) ||
     (severity === 'problem' &&
@@ -89,6 +91,7 @@ export function rootCauseOf(entry: FindingEntry): FindingEntry {
 /** A watched (real) swarm knows no commands, so there a finding is new for this long. */
 const NEW_FOR = 15 * SECOND;
 
+/** Returns true if no command or fault has followed the finding's start. */
 function isNew({ since }: FindingEntry, { history, isWatched, now }: Situation): boolean {
   if (isWatched) return since.id > history.quietUpTo && now - since.at < NEW_FOR;
   return !isAfter(history.lastInput, { id: since.id || Number.POSITIVE_INFINITY, at: since.at });

@@ -110,6 +110,10 @@ function byUrgency(a: StoryBase, b: StoryBase): number {
   return rank(b) - rank(a) || (rank(a) > 0 ? 0 : a.trigger.id - b.trigger.id);
 }
 
+/**
+ * Returns true if an ended story's recap may stay in the caption. A later command ends it, and so does a problem that
+ * is no part of the story, although an older one waits until the recap could be read.
+ */
 function isRecapStillTrue(
   story: StoryBase & Ended,
   group: readonly DetectedStory[],
