@@ -16,6 +16,10 @@ const IN_FLIGHT_FOR = SECOND / 10;
 const currentProblem = (visitors: VisitorsView): Noticed | null =>
   acuteProblem(visitors, null) ?? shortfall(visitors, 'lost', 'still-lost');
 
+/**
+ * Returns the first verdict that applies, in the order of the checks below, or null if no application has visitors.
+ * `troubles` are the periods in which something was wrong for them.
+ */
 export function visitorImpactOf(
   visitors: VisitorsView,
   startedAt: Micros,
@@ -50,6 +54,10 @@ export function visitorImpactOf(
 
 const isFailing = ({ state }: { state: VisitState }): boolean => state === 'fails' || state === 'unreliable';
 
+/**
+ * Returns the worst current problem, or null. From the worst: visits that always fail, missing data, `newLoss`,
+ * uncounted writes, visits that sometimes fail, and slow ones.
+ */
 function acuteProblem(visitors: VisitorsView, newLoss: Noticed | null): Noticed | null {
   const visits = visitors.applications.flatMap(({ visits, isPlain }) => visits.map((one) => ({ ...one, isPlain })));
   const has = (state: VisitState): boolean => visits.some((one) => one.state === state);
@@ -72,6 +80,11 @@ function acuteProblem(visitors: VisitorsView, newLoss: Noticed | null): Noticed 
   );
 }
 
+/**
+ * Reports the first tally with such a gap, or null. A tally compares accepted writes, such as votes, with the count
+ * that visitors read back: `uncounted` ones may still arrive, `missing` ones have gone from the count, and `lost` ones
+ * stay out although newer ones arrive.
+ */
 function shortfall(
   { applications }: VisitorsView,
   field: 'uncounted' | 'missing' | 'lost',
@@ -81,7 +94,10 @@ function shortfall(
   return tally ? { is, items: tally.items, count: tally[field] } : null;
 }
 
-/** If the application was in trouble already, the story may only have revealed the loss, or added to it. */
+/**
+ * Returns the data loss that has grown since the story began, or null. It is `lost-in-all` if the application was in
+ * trouble already, because the story may then only have revealed the loss, or added to it.
+ */
 function lossSince(
   startedAt: Micros,
   { applications, troubles: problems }: VisitorsView,

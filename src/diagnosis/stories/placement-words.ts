@@ -8,6 +8,10 @@ import { type Phase, startText } from './shared-words.ts';
 
 const MAX_NAMED = 3;
 
+/**
+ * The headline names the tasks if they fit, and else counts them. `placements` are the tasks that are still starting,
+ * and `placed` also has those that run already.
+ */
 export function placementText(phase: Omit<Phase<'rescheduling'>, 'is'>): CaptionText {
   const { placements, placed = placements, isPartial, awaitsStop, isDelayed } = phase;
   const named = namingText(placed);

@@ -21,7 +21,10 @@ export function recentServices({ history, now }: Situation): ServiceRecord[] {
 export const isStalled = ({ lastEvent }: ServiceRecord, { now }: Situation): boolean =>
   now - lastEvent.at >= STALLED_AFTER;
 
-/** Returns true if the service lacks tasks or keeps losing them. It is then not called deployed, scaled or updated. */
+/**
+ * Returns true if the service lacks tasks or keeps losing them. It is then not called deployed, scaled or updated.
+ * Every finding about it counts, except failing requests and most mere notes.
+ */
 export function hasTaskProblem(serviceId: string, found: FindingSet): boolean {
   return found
     .about(serviceId)

@@ -33,7 +33,10 @@ export interface Replacement extends SlotProgress {
 /** A watched (real) swarm may report the end of a task before the change of its node. */
 const REPORTED_WITHIN: Micros = 5 * SECOND;
 
-/** Looks at the tasks that the nodes had at `since`, or were given before `until`. */
+/**
+ * Reports how far the replacement has come for the tasks that the nodes had at `since`, or were given before `until`
+ * (null: at any time).
+ */
 export function replacementOf(
   nodeIds: readonly string[],
   since: EventRef,
@@ -48,6 +51,7 @@ export function replacementOf(
       const service = situation.serviceWithId(serviceId);
       // A task whose failure the leader never heard of is replaced because of its node.
       const isReported = failure && ended && ended.at <= (stopped ?? ended).at;
+      // Left out: tasks of removed services, reported failures, scaled-away slots, and tasks that were over before.
       if (!service || isReported || stopped?.isRemoved || (stopped ?? ended ?? since).at < from) return false;
       return !(until && created && created.id > until.id) && !(isJob(service) && ended);
     })
@@ -55,6 +59,7 @@ export function replacementOf(
   const isReplicated = ({ serviceId }: TaskRecord): boolean =>
     situation.serviceWithId(serviceId)?.mode === 'replicated';
   const hasSlot = ({ slot }: TaskRecord): boolean => !slot.at(-1)?.stopped?.isRemoved;
+  // The map keeps one task per slot.
   const replaced = [
     ...new Map(
       affected
@@ -74,7 +79,7 @@ export function replacementOf(
   };
 }
 
-/** An update may have placed the slot's next task already, and then the loss replaces nothing. */
+/** Returns true if an update had placed the slot's next task already, so that the loss replaces nothing. */
 function isBeingUpdated(record: TaskRecord, since: EventRef): boolean {
   const next = record.slot[record.slot.indexOf(record) + 1];
   return Boolean(next?.isOfUpdate && next.nodeId && !next.failure && !next.unfit && isAfter(since, next.created));
@@ -103,6 +108,7 @@ export function reschedulingStep(
   if (checking) return obstacle ? null : checking;
   const awaitsDelay = starting.some(situation.awaitsRestartDelay);
   const wait = { isDelayed: awaitsDelay, ...(isDelayed(starting) && !awaitsDelay && { awaitsStop: true as const }) };
+  // A host that has joined again has a new node id, and can get the replacement of its own old task.
   const rejoined = starting.find(({ machine, nodeId }) =>
     tasks.replaced.some((old) => old.node === machine && old.nodeId !== nodeId),
   )?.machine;

@@ -34,7 +34,10 @@ export interface SlotProgress {
   wasStuck: boolean;
 }
 
-/** Sorts slots by state. `records` has the story's first task in each slot, and `replaced` the tasks that must go. */
+/**
+ * Sorts slots by the state of their newest task. `records` has the story's first task in each slot, and `replaced` the
+ * tasks that must go. A record's `slot` lists the recent tasks of its slot, oldest first.
+ */
 export function slotProgress(
   records: readonly TaskRecord[],
   replaced: ReadonlySet<TaskRecord>,
@@ -59,6 +62,8 @@ export function slotProgress(
     const successors = slot.slice(slot.indexOf(first)).filter((one) => !replaced.has(one));
     const obstacle = wasFilledMeanwhile(successors) ? undefined : obstacleTo(record, task, situation, found);
     progress.wasStuck ||= successors.some((one) => one.unfit || hasAwaitedItsNode(one, situation));
+    // Each slot gets the first state that fits: blocked, taken over by another story, without a new task, with a new
+    // task that is lost, running, or on its way.
     if (obstacle) progress.obstacle ??= obstacle;
     else if (
       isHandedOver(successors, task) ||
@@ -82,7 +87,7 @@ export function slotProgress(
   return progress;
 }
 
-/** With `start-first`, the old task keeps its slot if the new one is lost before it has run. */
+/** Returns true for a task that never ran and needs no replacement: with `start-first`, the old task keeps its slot. */
 function isSpare({ serviceId, running }: TaskRecord, situation: Situation): boolean {
   const service = situation.serviceWithId(serviceId);
   return !running && service !== undefined && (service.live ?? service.running) >= service.desired;
@@ -120,6 +125,10 @@ function isHandedOver(tasks: readonly TaskRecord[], current: TaskView | undefine
   return tasks.some((one) => (one.failure ? current?.state !== 'running' : one.running && one !== last));
 }
 
+/**
+ * Returns the finding (detected problem) that keeps the slot empty, if any: its task is not restarted, finds no node,
+ * gets no address, or keeps failing.
+ */
 function obstacleTo(
   record: TaskRecord,
   task: TaskView | undefined,
@@ -128,7 +137,8 @@ function obstacleTo(
 ): FindingEntry | undefined {
   const { serviceId, slot, left, failure } = record;
   if (found.about(serviceId).length === 0) return undefined;
-  // The history is ahead of the store until the decision is committed.
+  // `left` means that the restart policy left the slot empty. The history is ahead of the store until that decision is
+  // committed, so a task that is still listed must be unwanted too.
   if (task ? (left || failure) && !isWanted(task) : left)
     return found.get(serviceId, 'not-restarted', 'service-finished') ?? failing();
   if (task?.state === 'pending' && task.err) return found.get(serviceId, 'unschedulable') ?? failing();

@@ -6,8 +6,10 @@ import { isKind, type TraceEvent } from '../../protocol/events.ts';
 import type { StoryStep, StoryView } from '../../protocol/story.ts';
 
 type Bounds = [from: TraceEvent | undefined, to: TraceEvent | undefined];
+/** `events` begins with the story's trigger. False means that the step cannot be measured in this story. */
 type BoundsFinder = (story: StoryView, events: readonly TraceEvent[]) => Bounds | false;
 
+/** Returns a test for the events that concern the same task or service as `other`. */
 const isAbout =
   (kind: 'task' | 'service', other: TraceEvent | undefined) =>
   ({ objects }: TraceEvent): boolean =>
@@ -15,12 +17,13 @@ const isAbout =
 
 const isLoss = ({ steps }: StoryView): boolean => steps.includes('down');
 
-/** A manager that is cut off campaigns in vain. */
+/** Finds the start of the first election. A lost manager's own do not count, because it campaigns in vain. */
 const firstCampaign = (story: StoryView, events: readonly TraceEvent[]) =>
   events
     .filter(isKind('raft.election.started'))
     .find(({ machine = '' }) => !(isLoss(story) && story.nodes.includes(machine)));
 
+/** Finds the event that marked the last of the story's nodes Down, once they all are. */
 function lastDown({ nodes }: StoryView, events: readonly TraceEvent[]): TraceEvent | undefined {
   const downs = events
     .filter(isKind('node.state'))

@@ -12,7 +12,10 @@ import { type Outcome, type Phase, taskList } from '../shared-words.ts';
 import { updateRecap } from '../update/words.ts';
 import { isLoss } from './headline.ts';
 
-/** Returns the headline of the phase, unless that would only repeat the action. `text` is what the phase says alone. */
+/**
+ * Picks the second sentence from the phase's own caption (`text`): its headline (`lead`), or its second line (`rest`)
+ * where the headline would only repeat the action.
+ */
 export function stepText(phase: StoryPhase, text: CaptionText): string {
   switch (phase.is) {
     case 'failed':
@@ -86,7 +89,10 @@ function shortfallText(parts: readonly StoryPart[]): string {
   return (job ? jobRecap(job, '') : update && updateRecap(update, ''))?.rest ?? '';
 }
 
-/** The losses are summed up as one, but only when all of them are over. */
+/**
+ * Merges the outcomes of several node losses into one recap, and returns its second line. Returns '' while any of them
+ * has no outcome yet.
+ */
 function lossText(parts: readonly StoryPart[]): string {
   const losses = parts.filter(isLoss);
   const all = outcomesOf('nodes', losses);
@@ -97,6 +103,7 @@ function lossText(parts: readonly StoryPart[]): string {
   const isSettled = losses.every(({ state }) => state === 'done') || all.every(({ hasRecovered }) => hasRecovered);
   const waited = all.filter(({ hasRecovered, hasWaitingRequests }) => hasRecovered && hasWaitingRequests);
   const merged: Outcome<'nodes'> = {
+    // Later outcomes override earlier ones, and the first with waiting requests overrides all.
     ...Object.assign({}, ...all, waited[0]),
     election: all.findLast(({ election }) => election)?.election ?? null,
     moved: isSettled ? all.flatMap(({ moved }) => moved) : [],

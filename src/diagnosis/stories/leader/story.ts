@@ -15,36 +15,44 @@ import { electionOf, steppedDownPhase, takeoverStep, timerStep, votingStep } fro
 
 export const leaderStories: StoryDetector = (situation, found) => {
   const { history, reach, absent, returned } = situation;
-  const [before, last] = [history.raft.leaderships.at(-2), history.raft.leaderships.at(-1)];
-  const [old, won] = last?.ended ? [last, undefined] : [before, last];
-  const trigger = won?.forced ?? old?.ended;
+  // A leadership is one manager's time as leader. `won` is the one after `previous`, and undefined until the election.
+  const newest = history.raft.leaderships.at(-1);
+  const previous = newest?.ended ? newest : history.raft.leaderships.at(-2);
+  const won = newest?.ended ? undefined : newest;
+  // `forced` is the event of a `docker swarm init --force-new-cluster`.
+  const trigger = won?.forced ?? previous?.ended;
   if (!canStartStory(trigger, situation) || !reach.hasQuorum || (won && !isAfter(won, trigger))) return [];
   // A new swarm does not continue the old one.
   if (isAfter(history.raft.founded, trigger)) return [];
   // The stories of node failures and returns include their own elections.
-  const belongsToOtherStory =
-    (old?.steppedDownTo === null && !old.hasFailed) ||
-    absent.some(({ name, outage }) => name === old?.leader && outage) ||
-    returned.some(
-      ({ machine, repaired, rejoined }) =>
-        machine.role === 'manager' && (!rejoined || rejoined.at >= trigger.at || repaired.at >= trigger.at),
-    );
-  if (!won?.forced && belongsToOtherStory) return [];
-
-  const first: StoryStep = won?.forced ? 'new-cluster' : old?.hasFailed ? 'leader-fails' : 'leader-steps-down';
-  const leader = old?.leader ?? '';
-  const wait = won ? null : timerStep(trigger, trigger.at, situation);
-  const forced = history.raft.campaigns.findLast(
-    ({ isForced, term }) => isForced && term > (old?.term ?? 0) && term === old?.steppedDownTo,
+  const hasLeaderGone =
+    (previous?.steppedDownTo === null && !previous.hasFailed) ||
+    absent.some(({ name, outage }) => name === previous?.leader && outage);
+  const isManagerReturning = returned.some(
+    ({ machine, repaired, rejoined }) =>
+      machine.role === 'manager' && (!rejoined || rejoined.at >= trigger.at || repaired.at >= trigger.at),
   );
-  const stepDown: InProgress | null =
-    wait?.phase.is === 'timers' && !history.raft.campaigns.some((campaign) => isAfter(campaign, trigger))
+  if (!won?.forced && (hasLeaderGone || isManagerReturning)) return [];
+
+  // `hasFailed` means that a full disk stopped its manager.
+  const firstStep: StoryStep = won?.forced ? 'new-cluster' : previous?.hasFailed ? 'leader-fails' : 'leader-steps-down';
+  const leader = previous?.leader ?? '';
+  const timerWait = won ? null : timerStep(trigger, trigger.at, situation);
+  // The user may have timed out a follower, whose higher term then unseated the leader.
+  const forcedCampaign = history.raft.campaigns.findLast(
+    ({ isForced, term }) => isForced && term > (previous?.term ?? 0) && term === previous?.steppedDownTo,
+  );
+  // Until a manager campaigns, the caption says why the leader went. After that, a wait is part of the election.
+  const leaderless: InProgress | null =
+    timerWait?.phase.is === 'timers' && !history.raft.campaigns.some((campaign) => isAfter(campaign, trigger))
       ? {
-          ...wait,
-          step: first,
-          phase: old?.hasFailed ? { is: 'leader-stopped', leader } : steppedDownPhase(leader, forced, old?.stepDown),
+          ...timerWait,
+          step: firstStep,
+          phase: previous?.hasFailed
+            ? { is: 'leader-stopped', leader }
+            : steppedDownPhase(leader, forcedCampaign, previous?.stepDown),
         }
-      : wait && { ...wait, step: 'election' };
+      : timerWait && { ...timerWait, step: 'election' };
   const recap: Ended | null =
     won && won.leader === reach.leader && (!won.forced || reach.total === 1)
       ? {
@@ -55,23 +63,26 @@ export const leaderStories: StoryDetector = (situation, found) => {
                 ...EMPTY_NODES_OUTCOME,
                 election: {
                   ...electionOf(won, trigger, situation),
-                  ...(first === 'leader-steps-down' && { followsStepDown: true }),
-                  ...(old?.stepDown && { stepDown: old.stepDown }),
+                  ...(firstStep === 'leader-steps-down' && { followsStepDown: true }),
+                  ...(previous?.stepDown && { stepDown: previous.stepDown }),
                 },
               },
         }
       : null;
   // A leader that hands over steps down only when its successor asks for its vote.
-  const handover = history.raft.campaigns.findLast(({ isHandover, term }) => isHandover && term === old?.steppedDownTo);
-  const status = votingStep(handover ?? trigger, situation) ?? stepDown ?? takeoverStep(won, situation) ?? recap;
+  const handover = history.raft.campaigns.findLast(
+    ({ isHandover, term }) => isHandover && term === previous?.steppedDownTo,
+  );
+  // The first that applies wins: votes under way, the wait for a timeout, the new leader's first seconds, the recap.
+  const status = votingStep(handover ?? trigger, situation) ?? leaderless ?? takeoverStep(won, situation) ?? recap;
   return status
     ? [
         {
           trigger,
           action: trigger,
           actions: [won?.forced ? { kind: 'new-cluster', name: won.leader } : { kind: 'step-down', name: leader }],
-          steps: [first, 'election'],
-          nodes: first === 'leader-fails' ? [leader] : [],
+          steps: [firstStep, 'election'],
+          nodes: firstStep === 'leader-fails' ? [leader] : [],
           findings: [found.leaderOutage],
           ...status,
         },

@@ -62,11 +62,13 @@ interface LostNode extends AbsentNode {
   down: EventRef | null;
 }
 
+/** The nodes that share one story. `trigger` is the first of their failures. */
 interface Loss {
   nodes: [LostNode, ...LostNode[]];
   trigger: EventRef;
   /** The lost leader's failure, if one of the nodes was the leader. */
   leaderLost: EventRef | null;
+  /** The next leader's time in office, once one has been elected after `leaderLost`. */
   won: Leadership | undefined;
 }
 
@@ -83,6 +85,7 @@ export const lossStories: StoryDetector = (situation, found) => {
       ? { ...node, began, down }
       : [];
   });
+  // Nodes with a known fault (`outage`) are grouped apart from those that the leader has merely marked Down.
   const bursts = (hasOutage: boolean, gap: Micros): Loss['nodes'][] =>
     groupIntoBursts(
       lost.filter(({ outage }) => (outage !== null) === hasOutage),
@@ -125,6 +128,9 @@ function lossStory(loss: Loss, awaited: readonly LostNode[], situation: Situatio
   if (tasks.replaced.length > 0) steps.push('rescheduled');
 
   const election = hasElection && isLatestElection(won, situation) ? leaderLost : null;
+  // The first step that applies wins: votes under way, the failure itself, the wait for an election timeout, a new
+  // leader's first seconds, the wait for heartbeats, and the replacement of the tasks. With none, the story is dormant:
+  // it has no caption, only `lastsUntil`.
   const status =
     (election && votingStep(election, situation)) ??
     failureStep(loss, action, situation, found) ??
@@ -154,11 +160,11 @@ function actionsOf({ nodes }: Loss, { reach }: Situation): StoryAction[] {
   return manager ? [{ kind: 'cable', name: manager.name }, ...nodeActions] : nodeActions;
 }
 
-/** The leader was already missing its heartbeats for another reason, so its failure starts no clock. */
+/** Returns true if the node's heartbeat was overdue before it failed, so that its failure starts no new wait. */
 function wasSilentBefore({ id, node, began, down }: LostNode, { history }: Situation): boolean {
   const { silence } = node ?? {};
-  const expected = silence && silence.heardAt + (silence.downAt - silence.heardAt) / silence.periods + SECOND;
-  const overdueAt = down ? history.nodes.nodes.get(id)?.overdueAt : expected;
+  const nextHeartbeatDue = silence && silence.heardAt + (silence.downAt - silence.heardAt) / silence.periods + SECOND;
+  const overdueAt = down ? history.nodes.nodes.get(id)?.overdueAt : nextHeartbeatDue;
   return began.at > (overdueAt ?? Number.POSITIVE_INFINITY);
 }
 
@@ -168,12 +174,16 @@ function firstStep({ nodes, leaderLost }: Loss): StoryStep {
   return leaderLost ? 'leader-fails' : 'node-fails';
 }
 
-/** Returns when the first phase ends. It leaves most of a short election timeout to the phase that explains it. */
+/**
+ * Returns when the opening step (`failureStep`) ends. It takes at most a third of the time until the next election
+ * timeout, and leaves the rest to the step that explains the timers.
+ */
 function introEnd(action: EventRef, { reach }: Situation): Micros {
   const timeout = reach.leader === null && reach.hasQuorum ? nextTimeout(reach) : undefined;
   return action.at + Math.min(INTRO_SPAN, Math.round(((timeout?.at ?? Number.POSITIVE_INFINITY) - action.at) / 3));
 }
 
+/** Returns the opening step, such as "node2 is powered off", or null once its time is up or the swarm has reacted. */
 function failureStep(loss: Loss, action: EventRef, situation: Situation, found: FindingSet): InProgress | null {
   const { nodes, trigger, leaderLost, won } = loss;
   const { now, history, reach } = situation;
@@ -209,6 +219,10 @@ function failureStep(loss: Loss, action: EventRef, situation: Situation, found: 
   };
 }
 
+/**
+ * Returns the step in which the leader waits for missing heartbeats, or null once this story's nodes are all Down.
+ * `all` are the nodes that it waits for in any story.
+ */
 function heartbeatStep(
   { nodes }: Loss,
   action: EventRef,
@@ -233,6 +247,7 @@ function heartbeatStep(
   const jobTasks = snapshot.services
     .flatMap(({ id }) => situation.tasks.completing(id))
     .filter(({ nodeId }) => situation.nodeWithId(nodeId ?? '')?.state !== 'down');
+  // The managers still count the tasks of a silent node as running, although they may be dead.
   const counted = snapshot.services.reduce((sum, { running }) => sum + running, jobTasks.length);
   // The managers' count leaves out the tasks of removed services.
   const dead = situation.deadTasks.filter(({ task }) => situation.serviceWithId(task.serviceId ?? ''));
@@ -280,11 +295,16 @@ const areVisitorsAffected = (trigger: EventRef, { snapshot, now }: Situation): b
     ({ worsenedAt, endedAt }) => worsenedAt >= trigger.at && now - (endedAt ?? now) < CALM_FOR,
   );
 
+/** Returns true while the background (`ambient`) clients wait for a request sent to a node before it was Down. */
 function areClientsWaiting({ nodes }: Loss, { snapshot }: Situation): boolean {
   const waiting = snapshot.network?.loads.find(({ ambient }) => ambient)?.overall?.waiting ?? [];
   return nodes.some(({ name, down }) => down && waiting.some(({ host, sentAt }) => host === name && sentAt <= down.at));
 }
 
+/**
+ * Returns the status after the nodes were marked Down: first replacement tasks are placed, then they start, and then
+ * the story ends. It ends as `stuck` if a problem (`obstacle`) keeps a slot empty.
+ */
 function replacementStatus(
   loss: Loss,
   down: EventRef,
@@ -296,6 +316,7 @@ function replacementStatus(
   const { now } = situation;
   const isRecent = now - down.at < STALLED_AFTER;
   const isPlacing = tasks.unfilled > 0 || (tasks.pending.length > 0 && !staysStuck(tasks.pending, tasks, situation));
+  // A task's `left` is set if its restart policy allows no replacement.
   if (isRecent && isPlacing && tasks.replaced.some(({ left }) => !left)) {
     const replaced = tasks.replaced.filter(({ left }) => !left);
     const hosts = nodes.filter(({ id }) => replaced.some(({ nodeId }) => nodeId === id));

@@ -47,6 +47,7 @@ export const memberStories: StoryDetector = (situation, found) => {
     const outcome = { is: 'dissolved', node: action.host } as const;
     return [{ ...base, actions: [], trigger: action, steps: ['node-leaves'], ended: action, outcome }];
   }
+  // One story covers several changes of one kind, as in `docker node promote node2 node3`.
   const group = all.filter((transition) => canStartStory(transition, situation) && isInForce(transition, situation));
   const [trigger] = group;
   if (!trigger || !group.includes(action)) return [];
@@ -72,7 +73,7 @@ function isInForce({ id, change, host, nodeId = '' }: MemberTransition, situatio
   );
 }
 
-/** Returns the steps, each with whether it is done. */
+/** Returns the steps in order, each with a value that is truthy once the step is done. */
 function progressOf(
   { change, host, nodeId = '', reached }: MemberTransition,
   situation: Situation,
@@ -107,7 +108,10 @@ function progressOf(
 const stepOf = (transition: MemberTransition, situation: Situation, found: FindingSet): MemberStep | undefined =>
   progressOf(transition, situation, found).find(([, isDone]) => !isDone)?.[0];
 
-/** Returns a host's current step. Of several hosts, only the first is shown in slow motion. */
+/**
+ * Returns a host's current step, or null if it is done or held up. Of several hosts, only the first is shown in slow
+ * motion.
+ */
 function currentStep(
   transition: MemberTransition,
   isFirst: boolean,

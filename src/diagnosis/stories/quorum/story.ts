@@ -28,6 +28,7 @@ export const quorumStories: StoryDetector = (situation, found) => {
   // The counts of an outdated manager are not what it takes to recover.
   if (!quorum?.total || containers === null || loss.figures.outdated) return [];
   const isolated = disconnected ?? firewalled;
+  // `figures` is the finding's data. The caption names the managers without which the quorum is lost.
   const status =
     lossStep(
       trigger,
@@ -43,6 +44,10 @@ export const quorumStories: StoryDetector = (situation, found) => {
   return [{ trigger, action: trigger, actions, steps, findings: [loss, ...managers], ...status }];
 };
 
+/**
+ * Returns one of the two opening steps, or null after them: the quorum is lost, and then the old leader (`staleLeader`)
+ * has yet to notice that and step down.
+ */
 function lossStep(trigger: EventRef, nodes: string[], { now, reach, quorum, history }: Situation): InProgress | null {
   const { id: cause, at } = trigger;
   if (now < at + EXPLANATION_SPAN)
@@ -62,6 +67,10 @@ function lossStep(trigger: EventRef, nodes: string[], { now, reach, quorum, hist
   };
 }
 
+/**
+ * Shows three consequences in turn, each for `EXPLANATION_SPAN`, and then the recap. `containers` counts those that
+ * still run, and `isFinal` means that too few managers can ever return.
+ */
 function consequenceStatus(
   trigger: EventRef,
   quorum: QuorumFigures,

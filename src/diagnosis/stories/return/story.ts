@@ -41,12 +41,14 @@ import { isDelayed, problemOf, repeatedFailureOf, sortTasks, taskNameFields } fr
 
 interface NodeReturn {
   nodes: [ReturnedMachine, ...ReturnedMachine[]];
+  /** The first of the nodes' repairs. `action` is the last. */
   trigger: EventRef;
   action: EventRef;
   /** The leadership that ended because a returning manager had a higher term. */
   unseated: Leadership | undefined;
   /** Set if the return is followed by an election: the event that it is timed from. */
   election: EventRef | null;
+  /** The time in office of that election's winner, once there is one. */
   won: Leadership | undefined;
 }
 
@@ -120,6 +122,8 @@ function returnStory(story: NodeReturn, situation: Situation, found: FindingSet)
     now - action.at < REJOINS_WITHIN
       ? { ...returningStep(story, situation), step: isElecting ? 'rejoins' : (steps[0] ?? 'returns') }
       : null;
+  // The first step that applies wins: the hosts boot, the managers elect a leader, and then, under a leader, the nodes
+  // are on their way (`arriving`) or have rejoined. With none, the story has no caption, only `lastsUntil`.
   const status =
     (isBooting && !unseated ? { ...returningStep(story, situation), step: steps[0] ?? 'returns' } : null) ??
     elected() ??
@@ -138,18 +142,22 @@ function returnStory(story: NodeReturn, situation: Situation, found: FindingSet)
   return { trigger, action, actions, steps, findings, ...(status ?? { lastsUntil }) };
 }
 
+/**
+ * Returns the step in which the nodes are back but have not rejoined: `healed` for restored links, else `returning`.
+ */
 function returningStep(
   { nodes, action }: NodeReturn,
   { reach, history, snapshot }: Situation,
 ): Omit<InProgress, 'step'> {
   const names = nodes.map(({ machine }) => machine.name);
   const leaderTerm = reach.group.find(({ name }) => name === reach.leader)?.raft?.term;
-  // The term of a manager that is no longer a member unseats nobody.
+  // `ahead` is a returning manager with a higher term than the leader's. One that is no longer a member unseats nobody.
   const [ahead = null] = nodes.flatMap(({ machine: { name, raft }, node }) =>
     raft && node?.manager && leaderTerm !== undefined && raft.term > leaderTerm
       ? { node: name, term: raft.term, leaderTerm }
       : [],
   );
+  // They return as managers only if all are still members and have kept their Raft log.
   const isManager = nodes.every(({ machine: { role, name }, node, repaired }) => {
     const { logLost, logRenewed } = history.nodes.machines.get(name) ?? {};
     return role === 'manager' && node?.manager !== null && !logLost && !isAfter(logRenewed, repaired);
@@ -197,6 +205,10 @@ function leaderlessStep(
   };
 }
 
+/**
+ * Shows that the nodes have rejoined, then any tasks that start because of that, and then the recap. Returns null while
+ * there is nothing to show.
+ */
 function statusAfterRejoin(
   story: NodeReturn,
   rejoined: EventRef,
@@ -286,6 +298,7 @@ function returnedNode(
   { machine: { name, role, raft, known, troubles }, node }: ReturnedMachine,
   { reach, tasks, runs }: Situation,
 ): ReturnedNode {
+  // `known` is set on a watched (real) swarm, which does not show its Raft state.
   const isFollower = known ? role === 'manager' : raft !== null && Boolean(node?.manager);
   return {
     name,

@@ -48,6 +48,7 @@ const ALLOCATED_WITHIN = SECOND / 2;
 
 interface Scaling {
   record: ServiceRecord;
+  /** The replica counts. `from` is null for a new service, and `to` for a global one. */
   change: NonNullable<ServiceRecord['scaled']>;
   /** Undefined until its creation is committed. */
   row: ServiceView | undefined;
@@ -117,10 +118,14 @@ function scaleStory(group: [Scaling, ...Scaling[]], situation: Situation, found:
   };
 }
 
+/**
+ * Returns the first that applies: tasks start, tasks stop, or neither. Null means that the story has no caption now:
+ * there is no leader, it has stalled, or another story has taken over.
+ */
 function statusOf(rollout: Rollout, situation: Situation, found: FindingSet): InProgress | Ended | null {
   if (!situation.hasLeader) return null;
   const status =
-    starting(rollout, situation, found) ??
+    startingStep(rollout, situation, found) ??
     stoppingStep(rollout, situation, found) ??
     idleStatus(rollout, situation, found);
   const isMoving = status && 'phase' in status;
@@ -166,7 +171,7 @@ function rolloutOf(group: [Scaling, ...Scaling[]], situation: Situation, found: 
   };
 }
 
-/** A service without tasks to start, such as a global one that no node suits, is done once it is stored. */
+/** Lists the story's steps. A service without tasks to start, such as a global one that no node suits, has only one. */
 function stepsOf(status: InProgress | Ended | Dormant, shrinks: boolean): StoryStep[] {
   if (shrinks) return ['stored', 'stopped'];
   const outcome = 'ended' in status && !status.stuck ? status.outcome : null;
@@ -175,7 +180,8 @@ function stepsOf(status: InProgress | Ended | Dormant, shrinks: boolean): StoryS
     : ['stored', 'created', 'scheduled', 'started'];
 }
 
-function starting(rollout: Rollout, situation: Situation, found: FindingSet): InProgress | null {
+/** Returns the step in which new tasks wait for a node or start on one, or null if there is none to show. */
+function startingStep(rollout: Rollout, situation: Situation, found: FindingSet): InProgress | null {
   const { group, trigger, pending, starting, started, isHandedOver } = rollout;
   if (isHandedOver) return null;
   const [unplaced] = sortTasks(pending);
@@ -239,6 +245,10 @@ function idleStatus(rollout: Rollout, situation: Situation, found: FindingSet): 
   return { step: 'stored', cause: trigger.id, phase: { is: 'stored', services }, pacing };
 }
 
+/**
+ * Returns the recap, or before it the step that checks that a new service stays up. Returns null if the recap would not
+ * be true, because tasks are missing or failing.
+ */
 function finalStatus(rollout: Rollout, situation: Situation, found: FindingSet): InProgress | Ended | null {
   const { group, services, trigger, action, removed, pending, starting, started, lastStart, obstacle } = rollout;
   const outcome = {

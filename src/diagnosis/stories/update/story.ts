@@ -39,6 +39,8 @@ import {
 const BLOCKED_AFTER = 20 * SECOND;
 /** A longer pause between two slots is the update delay. */
 const DELAY_FROM = 2 * SECOND;
+/** Each of an update's first slots gets time to be read. The later ones run on like any other wait. */
+const PACED_SLOTS = 6;
 
 export const updateStories: StoryDetector = (situation, found) =>
   recentServices(situation).flatMap((record) => {
@@ -113,6 +115,11 @@ function wasHeldUp({ slots }: ServiceRecord, update: ServiceUpdate, situation: S
   );
 }
 
+/**
+ * Returns the update's current step or its end, or null if it has nothing true to show. It counts the new tasks, and
+ * then takes the first case that applies: paused, completed, blocked, rolling back, monitoring, just begun, or
+ * replacing slots.
+ */
 function statusOf(
   row: ServiceView,
   record: ServiceRecord,
@@ -124,6 +131,7 @@ function statusOf(
   const total = row.mode === 'global' ? countTargetNodes(row, situation) : row.desired;
   const { state, stateSet, changes, isManualRollback } = update;
   const isRollback = state.startsWith('rollback');
+  // An automatic rollback is part of the update that failed, so its tasks count from the restored spec.
   const from = latest([update, isRollback ? record.specChanged : null]) ?? update;
   const newTasks = [...record.slots.values()].flatMap((slot) =>
     slot.slice(-1).filter(({ created }) => isAfter(created, from)),
@@ -136,6 +144,7 @@ function statusOf(
     (slot) => slot.at(-1)?.stopped?.isRemoved && isAfter(slot.at(-1)?.stopped, update),
   );
   const hasGrown = row.mode === 'global' || !isAfter(update, record.scaled?.extended ?? null);
+  // `added` counts the running tasks of slots that were added meanwhile, which have replaced nothing.
   const added = hasShrunk || !hasGrown ? 0 : Math.min(done, started.filter(isAdded).length);
   const skipped = row.mode === 'global' ? skippedNodes(record, from, row, situation) : [];
   // A slot that another story has taken over meanwhile has its new task all the same.
@@ -175,6 +184,7 @@ function statusOf(
     const paused = found.get(row.id, 'update-paused');
     return paused ? finish('paused', { at: 'paused', finding: paused }, paused.figures.error) : null;
   }
+  // A completed update gets no recap if the service does not simply run the new spec now.
   if (state.endsWith('completed'))
     return hasTaskProblem(row.id, found) ||
       update.isKept ||
@@ -193,6 +203,7 @@ function statusOf(
   const unallocated = found.get(row.id, 'unallocated');
   if (unallocated && newTasks.some(({ id }) => situation.tasks.get(id)?.state === 'new'))
     return finish('blocked', { at: 'slots', finding: unallocated });
+  // The finding `update-running` says whether the update waits for a node (`awaits`), or has no updater (`isIdle`).
   const running = found.get(row.id, 'update-running');
   if (running?.figures.isIdle) return null;
   // A node that is rejoining answers soon, so the story keeps the caption meanwhile.
@@ -223,6 +234,7 @@ function statusOf(
       pacing: schedulingPacing(`rolling-back ${update.id}`, 5000, 5, true),
     };
   const underWay = sortTasks(pending, starting);
+  // The number of slots that are done, including those from before a pause.
   const reached = Math.min(total, Math.max(done, upToDate()) + doneBefore(record, update, situation));
   // A global service also wants an old task until that has been told to stop.
   if (reached >= Math.max(total, row.desired) && !newTasks.some((task) => isReplacing(task, found)))
@@ -270,7 +282,6 @@ function statusOf(
     situation.tasks.waiting(row.id).length === 0;
   const unplaced =
     newTasks.some(({ unfit, running }) => unfit && !running) && found.get(row.id, 'unschedulable')?.figures.error;
-  // A small update shows every slot. A large one shows the first few and then runs on like any other wait.
   const isFirst = done === 0;
   return {
     step: 'slots',
@@ -291,7 +302,7 @@ function statusOf(
       ...end,
     },
     pacing: schedulingPacing(
-      `slot ${Math.min(done, 6)} ${update.id}`,
+      `slot ${Math.min(done, PACED_SLOTS)} ${update.id}`,
       isFirst ? 3000 : 2000,
       isFirst ? 0.9 : 3.5,
       true,
@@ -328,7 +339,10 @@ const runsOtherImage = ({ id, image }: ServiceView, skipped: readonly string[], 
       !skipped.includes(task.machine ?? ''),
   );
 
-/** No node reports the end of a task that never had one, so its successor waits until the updater's timeout. */
+/**
+ * Returns true if the task waits for a predecessor that never got a node. No node reports the end of such a task, so
+ * the wait lasts until the updater's timeout.
+ */
 function awaitsUnplaced(task: TaskView, situation: Situation): boolean {
   const record = situation.taskRecordOf(task);
   const old = situation.tasks.get((record && predecessorOf(record))?.id ?? '');
@@ -345,7 +359,10 @@ function doneBefore({ slots }: ServiceRecord, update: ServiceUpdate, { tasks, ru
   }).length;
 }
 
-/** A global service wants both tasks of a node while one starts before the other is stopped. */
+/**
+ * Counts the nodes that a global service's update covers. Its desired count would be too high, because it has both
+ * tasks of a node while one starts before the other is stopped.
+ */
 function countTargetNodes({ id, constraints }: ServiceView, situation: Situation): number {
   const { snapshot, nodeWithId } = situation;
   // The update also fills the nodes whose task was not restarted.
@@ -360,7 +377,7 @@ function countTargetNodes({ id, constraints }: ServiceView, situation: Situation
     .size;
 }
 
-/** With `start-first`, the old task still runs beside the new one. */
+/** Returns true if the old task still runs beside this new one, as it does with `start-first`. */
 function isReplacing(record: TaskRecord | undefined, found: FindingSet): boolean {
   // A task that was given up earlier may be reported as running again when its node returns.
   const wasGivenUp = ({ stopped }: TaskRecord): boolean => stopped !== null && isAfter(record?.running, stopped);
