@@ -22,6 +22,10 @@ import type { Situation } from '../../facts/situation/situation.ts';
 const MIN_TASKS = 3;
 const NEARLY_ALL = 0.8;
 
+/**
+ * `count` tasks went to `nodes`, and `support` is their common cause. A batch has the scheduler's decisions for one
+ * action: all of them in `whole`, and by node in `nodes`.
+ */
 type Crowding = Pick<PlacementSurprise, 'nodes' | 'count'> & { support: CauseCount };
 
 export function comparePlacement(situation: Situation): PlacementSurprise[] {
@@ -58,6 +62,10 @@ function surpriseOf(batch: PlacementBatch, situation: Situation): PlacementSurpr
   };
 }
 
+/**
+ * Finds a node that got nearly all tasks while another one could take some. A node that is not Active is no alternative
+ * if the tasks were only moved, and it is one of their `origins`.
+ */
 function onOneNode(
   { nodes: shares, whole, origins, hasNewSlots }: PlacementBatch,
   nodes: readonly NodeView[],
@@ -72,6 +80,7 @@ function onOneNode(
   return null;
 }
 
+/** Finds that the tasks doubled up on all the eligible nodes, because others were not Ready then but are now. */
 function onReadyNodes(batch: PlacementBatch, nodes: readonly NodeView[]): Crowding | null {
   const { nodes: shares, whole, ranked, mostCandidates, unready } = batch;
   if (unready.size === 0 || whole.count <= shares.size || mostCandidates > shares.size) return null;
@@ -97,6 +106,7 @@ const SPECIFIC_FIRST: readonly PlacementSurprise['cause']['is'][] = [
   'fewest',
 ];
 
+/** Returns the most specific cause that fits `minCount` decisions. An `event` of 0 means that it decided none. */
 function commonCause({ causes }: DecisionTally, minCount: number): CauseCount | undefined {
   return [...causes.values()]
     .filter(({ count, event }) => count >= minCount && event !== 0)

@@ -14,6 +14,7 @@ export function affectedVisits(
   { snapshot }: Situation,
 ): NoticedVisit[] {
   const reaches = (name: string): boolean => {
+    // A connection without `from` comes from the clients.
     const entry = snapshot.network?.connections.find(({ from, to }) => !from && to?.name === name)?.to;
     return (entry ? callChainFrom(entry.id, snapshot) : []).some((id) => serviceIds.includes(id));
   };

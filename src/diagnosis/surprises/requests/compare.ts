@@ -38,19 +38,21 @@ function unansweredServices(situation: Situation): UnansweredService[] {
     ({ to, succeeded }) => to?.kind === 'service' && succeeded > 0,
   );
   const isCalled = ({ id }: Workload): boolean => connections.some(({ to, from }) => to?.id === id && from?.id !== id);
-  const pending = new Set([
+  // The search starts at the clients' connections (no `from`) and at those of callers that nobody calls, such as a
+  // queue's worker. The set grows while the loop runs, so this is a breadth-first search.
+  const toVisit = new Set([
     ...connections.filter(({ from }) => !from),
     ...connections.filter(
       ({ from }) => from && !isCalled(from) && serviceOutageOf(from.id, situation)?.is !== 'removed',
     ),
   ]);
   const unanswered = new Map<string, UnansweredService>();
-  for (const connection of pending) {
+  for (const connection of toVisit) {
     const service = connection.to!;
     const outage = serviceOutageOf(service.id, situation);
     const calls = connections.filter(({ from }) => from?.id === service.id);
     const blockingCalls = outage ? calls.filter((call) => waitsForDependency(outage, call, situation)) : calls;
-    for (const next of blockingCalls) pending.add(next);
+    for (const next of blockingCalls) toVisit.add(next);
     if (outage && blockingCalls.length === 0 && isMissed(connection, outage, situation))
       unanswered.set(service.id, { ...outage, service });
   }

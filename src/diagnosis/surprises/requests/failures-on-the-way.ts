@@ -7,6 +7,10 @@ import { affectedVisits } from './affected-visits.ts';
 
 type Failing = FindingEntry<'requests-failing'>;
 
+/**
+ * Returns a surprise for each fault (a firewall, a link) that `requests-failing` findings name as their `cause`. All
+ * absent nodes share one.
+ */
 export function failuresOnTheWay(situation: Situation, found: FindingSet): RequestsSurprise[] {
   const all = found.withCode('requests-failing').filter(({ severity }) => severity === 'problem');
   // A service whose requests also fail for a reason of its own would not be answered without the fault either.
@@ -18,6 +22,7 @@ export function failuresOnTheWay(situation: Situation, found: FindingSet): Reque
     .filter(isFindingEntry)
     .sort((a, b) => a.origin.id - b.origin.id);
   const absences = faults.filter(({ traits }) => traits.category === 'absence');
+  // True if no request fails for another reason than an absent node.
   const isOnly = all.every(({ cause }) => isFindingEntry(cause) && absences.includes(cause));
   // Requests hit the silent nodes in turn, so all are named to keep the sentence stable.
   const silent = found.withCode('node-silent').filter(({ figures }) => figures.outage !== null);

@@ -10,6 +10,7 @@ import type { Situation } from '../../facts/situation/situation.ts';
 
 /** The tasks that served last, and what has become of them. */
 export interface ServiceOutage {
+  /** `lost`: their host has failed. `cut-off`: it runs, but cannot be reached. `no-task`: they ended otherwise. */
   is: 'lost' | 'cut-off' | 'paused' | 'no-task' | 'removed';
   tasks: TaskRecord[];
   /** The event that took the last of them away. */
@@ -55,6 +56,7 @@ export function serviceOutageOf(serviceId: string, situation: Situation): Servic
   if (!last) return null;
   // A slot that was scaled away long ago says nothing about the present.
   const current = ends.filter(({ is, tasks }) => is !== 'no-task' || !tasks[0]!.stopped?.isRemoved);
+  // Mixed ends count as `no-task`, but as no outage while some of the tasks are merely cut off or paused.
   const is = current.every((end) => end.is === last.is) ? last.is : 'no-task';
   const isAnswering = is === 'no-task' && current.some((end) => end.is === 'cut-off' || end.is === 'paused');
   return isAnswering ? null : { is, since: last.since, tasks: current.flatMap(({ tasks }) => tasks) };
@@ -84,6 +86,7 @@ export function canAnswer(task: TaskRecord, situation: Situation): boolean {
   return Boolean(container && isUp(container, situation.tasks.get(task.id)) && !lostNodeOf(task, situation));
 }
 
+/** Returns why and since when one task no longer answers. */
 function endOf(task: TaskRecord, situation: Situation): ServiceOutage {
   const tasks = [task];
   const node = lostNodeOf(task, situation);

@@ -42,8 +42,10 @@ function hungWorker({ from, to, lastSuccessAt, lastFailure }: ConnectionView, si
   const lastHeard = Math.max(lastSuccessAt ?? 0, lastFailure?.at ?? 0);
   const callers = tasksOf(from?.id).filter((task) => canAnswer(task, situation));
   for (const task of tasksOf(to?.id)) {
+    // The called task must have run at the last contact, and have lost its node only after that.
     const node = lostNodeOf(task, situation);
     if (!node || (task.running?.at ?? Number.POSITIVE_INFINITY) > lastHeard || node.since.at < lastHeard) continue;
+    // A worker task that started after the loss has a fresh connection.
     if (callers.length === 0 || callers.some(({ running }) => !running || running.at > node.since.at)) continue;
     const target = task.slotNumber > 0 ? `${to!.name}.${task.slotNumber}` : to!.name;
     return { cause: { is: 'hung', target, node: node.name }, since: node.since };

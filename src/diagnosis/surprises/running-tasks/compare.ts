@@ -24,6 +24,7 @@ export const compareRunningTasks = (situation: Situation, found: FindingSet): Ru
   ...tooFew(situation, found),
 ];
 
+/** Returns one surprise for all these differences, named after the first, or none if there are none. */
 function surpriseOf(
   difference: DifferentTasksSurprise['difference'],
   all: readonly Difference[],
@@ -69,6 +70,7 @@ function runningTwice(situation: Situation): Difference[] {
   return copies.sort((a, b) => b.weight - a.weight || a.task.localeCompare(b.task, 'en', { numeric: true }));
 }
 
+/** Ranks a container by its data: a named volume counts more than a running database or queue (`holds`). */
 function weightOf({ id, holds }: ContainerView, { volumes = [] }: MachineView): number {
   const hasVolume = volumes.some(({ anonymous, containers }) => !anonymous && containers.includes(id));
   return 2 * Number(hasVolume) + Number(holds !== undefined);
