@@ -10,13 +10,16 @@ type Cause = TraceEvent | undefined;
 /** Searches the events before an effect, newest first. */
 export interface EarlierEvents {
   find(test: (event: TraceEvent) => boolean): Cause;
+  /** Finds the newest event of these kinds on a host. */
   on(host: string | null | undefined, ...kinds: EventKind[]): Cause;
+  /** Finds the newest event of these kinds about a task. */
   of(task: ObjectRef | undefined, ...kinds: EventKind[]): Cause;
 }
 
 export const taskOf = ({ objects }: TraceEvent): ObjectRef | undefined =>
   objects.find((object) => object.startsWith('task:'));
 
+/** A missing event counts as older than any other. */
 const isAfter = (event: Cause, other: Cause): event is TraceEvent => (event?.id ?? 0) > (other?.id ?? 0);
 
 export function eventsBefore(effect: TraceEvent, log: readonly TraceEvent[]): EarlierEvents {
@@ -34,7 +37,10 @@ export const eventIn = (log: readonly TraceEvent[], id: EventId | undefined): Ca
 /** Returns the id of the command or fault that the engine recorded as the event's obstacle. */
 export const faultOf = ({ data }: TraceEvent): EventId | undefined => ('fault' in data ? data.fault : undefined);
 
-/** Returns the event that caused `effect`, or undefined if none did alone. `conditionsOf` then finds the fault. */
+/**
+ * Returns the event that caused `effect`: `recorded` if the trace is right, else a better one, or undefined if none did
+ * alone. `conditionsOf` then finds the fault. Each case corrects one way in which the trace misleads.
+ */
 export function actualCause(effect: TraceEvent, recorded: TraceEvent, log: readonly TraceEvent[]): Cause {
   const past = eventsBefore(effect, log);
   const { machine } = effect;
@@ -88,7 +94,8 @@ export function actualCause(effect: TraceEvent, recorded: TraceEvent, log: reado
       return isAfter(change, past.on(machine, 'node.role.changed', 'swarm.join', 'swarm.init')) ? change : recorded;
     }
     case 'scheduler.decision': {
-      // The scheduler tries again after the last of several changes, which may concern another node.
+      // The scheduler tries again after the last of several changes, which may concern another node. This test gives
+      // null for an event that is no change of a node.
       const isOfNode = (event: TraceEvent): boolean | null =>
         event.kind === 'node.availability' || event.kind === 'node.updated' || event.kind === 'node.state'
           ? event.data.hostname === effect.data.node
@@ -151,6 +158,7 @@ function causeOnNode(effect: TraceEvent, recorded: TraceEvent, past: EarlierEven
     ? owner === task && !recorded.kind.startsWith('gossip.')
     : recorded.machine === machine &&
       (/^(input|container|image)\./.test(recorded.kind) || HOST_STOPS.includes(recorded.kind));
+  // An exit follows from a later stop of its host, else from the last order for its task, or from a recent start.
   if (effect.kind === 'container.exited') {
     const cause = isRelated
       ? recorded
@@ -173,6 +181,7 @@ function causeOnNode(effect: TraceEvent, recorded: TraceEvent, past: EarlierEven
   );
 }
 
+/** 15 s, in microseconds. */
 const EXITS_AT_ONCE = 15_000_000;
 
 /** Returns true if a container's start explains its exit: it exited soon, and was not merely moved off a node. */
@@ -205,8 +214,9 @@ function causeOfReturn(
 }
 
 /**
- * Finds why an orchestrator created or stopped a task. It looks at a slot when it starts on a new leader, when a delay
- * ends or when another task changes, and may then find an older reason to act.
+ * Finds why an orchestrator created or stopped a task, or returns undefined if the recorded cause is right. It looks at
+ * a slot when it starts on a new leader, when a delay ends or when another task changes, and may then find an older
+ * reason to act.
  */
 function causeOfTaskChange(
   effect: EventOf<'task.created' | 'task.desired'>,

@@ -30,6 +30,7 @@ export function conditionsOf(event: TraceEvent, events: Events): TraceEvent[] {
 /** A replacement runs this many steps after the missed heartbeat, at most. */
 const MAX_STEPS_TO_SILENCE = 24;
 
+/** Follows the chain of causes back to a missed heartbeat (`node.silent`). Returns undefined if there is none. */
 function silenceBehind(effect: TraceEvent, events: Events, steps = MAX_STEPS_TO_SILENCE): Condition {
   const recorded = steps > 0 ? eventIn(events, effect.cause) : undefined;
   const cause = recorded && actualCause(effect, recorded, events);

@@ -37,6 +37,7 @@ export function electionOf(event: ElectionEvent, all: readonly TraceEvent[], { q
   const { members } = first.data;
   const candidates = [...new Set(starts.map(({ machine = '' }) => machine))];
   const next = events.find(({ kind, data }) => kind === 'raft.election.started' && data.term > term);
+  // The vote messages that were lost between about this election's start and that of the next.
   const lost = events
     .filter(isKind('net.dropped'))
     .filter(

@@ -41,7 +41,7 @@ export const code = (text: string): string => `\`${text}\``;
 export const joinNames = (names: readonly string[]): string =>
   new Intl.ListFormat(i18n.locale === 'en' ? 'en-GB' : i18n.locale).format(names);
 
-/** Lists up to four items, and counts the others. `sizes` says how many things each item stands for. */
+/** Lists up to four items. More become "a, b, c and 2 more". `sizes` says how many things each item stands for. */
 export function shortList(items: readonly string[], sizes: readonly number[] = []): string {
   const others = items.slice(3).reduce((sum, _, index) => sum + (sizes[index + 3] ?? 1), 0);
   const shown = items.length > 4 ? [...items.slice(0, 3), plural(others, { one: '# more', other: '# more' })] : items;

@@ -1,4 +1,7 @@
-/** Builds the inspector's Why tab's questions about findings (detected problems), and traces each to its root cause. */
+/**
+ * Builds the inspector's Why tab's questions about findings (detected problems), and traces each to its root cause. A
+ * finding's `figures` are its data, and the context's `own` are the events about the selected object.
+ */
 
 import { plural, t } from '@lingui/core/macro';
 import type { EventId, ObjectRef, TraceEvent } from '../../../protocol/events.ts';
@@ -46,11 +49,8 @@ export function rootCausesOf(findings: readonly Finding[], context: QuestionCont
 function relevantCut({ code, subject, figures }: Finding, context: QuestionContext): TraceEvent | undefined {
   const link = code === 'requests-failing' && figures.detail?.code === 'link-cut' ? figures.detail : null;
   const leader = workingQuorum(context.snapshot)?.leader;
-  const [from = '', to = ''] = link
-    ? [link.from, link.to]
-    : subject.kind === 'node' && leader
-      ? [subject.name, leader]
-      : [];
+  const linkToLeader = subject.kind === 'node' && leader ? [subject.name, leader] : [];
+  const [from = '', to = ''] = link ? [link.from, link.to] : linkToLeader;
   return lastCut(from, [to], context.events);
 }
 

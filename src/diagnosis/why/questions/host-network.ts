@@ -47,6 +47,7 @@ function failedJoin(machine: MachineView, context: QuestionContext): Question[] 
   const owner = context.snapshot.machines.find(
     (host) => host.role === 'manager' && host.address !== dialled && has(host),
   );
+  // The address works if it is on one of this host's networks, and this host does not have it too.
   if (!owner || (!has(machine) && subnetsOf(machine).some((subnet) => subnetsOverlap(subnet, dialled)))) return [];
   const node = machine.name;
   const { name: manager, address } = owner;

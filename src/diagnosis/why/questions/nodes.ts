@@ -26,6 +26,10 @@ import { laggingLogQuestions, leaderQuestions, noLeaderQuestions, refusedVoteQue
 /** The categories of events that count for a node. Tasks and networks have questions of their own. */
 const nodeLanes: readonly EventLane[] = ['you', 'raft', 'nodes'];
 
+/**
+ * `machine` is the host, and `nodeView` its entry in `docker node ls`. Each builder returns no question unless an event
+ * answers it.
+ */
 export function nodeQuestions(
   machine: MachineView,
   nodeView: NodeView | undefined,
@@ -50,6 +54,7 @@ export function nodeQuestions(
   const backup = backupPitfall(machine, context);
   return mergeQuestions([
     ...backup.filter(({ isProblem }) => isProblem),
+    // A missing leader comes early, unless the node has findings (detected problems) of its own.
     ...(found.length === 0 ? leaderless : []),
     ...addressQuestions(machine, context),
     ...abnormal,

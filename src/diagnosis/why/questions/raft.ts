@@ -9,7 +9,7 @@ import { conditionsOf, lastCut } from '../conditions.ts';
 import { causesOfAbsence, findingsOf, rootCausesOf } from './findings.ts';
 import { askQuestion, type Question, type QuestionContext } from './question.ts';
 
-/** A lost message explains a follower's lag for this long. */
+/** A lost message explains a follower's lag for 30 s. */
 const RECENT = 30_000_000;
 
 /** Explains what happened to the last leader, and why the others have not elected one. The finding gives the counts. */
@@ -35,6 +35,7 @@ export function noLeaderQuestions(context: QuestionContext): Question[] {
   const findings = (snapshot.findings ?? []).filter(
     ({ code }) => code === 'quorum-lost' || code === 'no-leader' || code === 'raft-held',
   );
+  // Each of these events ends one chain of causes. The newest is the main answer.
   const ends = [
     ...new Set([...rootCausesOf(findings, context), ...faults, steppedDown, election, ...refusals.slice(-3)]),
   ]
@@ -61,7 +62,10 @@ function obstaclesOf(node: string, context: QuestionContext): TraceEvent[] {
   return rootCausesOf(own.length > 0 ? own : (links ?? []), context);
 }
 
-/** A voter that adopts a higher term restarts its timer, even if it refuses the vote. */
+/**
+ * Explains how a candidate with an outdated log delays the election: a voter that adopts a higher term restarts its
+ * timer, even if it refuses the vote.
+ */
 function timerFacts(refusal: EventOf<'raft.vote'> | undefined): string[] {
   if (refusal?.data.reasonCode?.code !== 'log-behind') return [];
   const { candidate, voter } = refusal.data;

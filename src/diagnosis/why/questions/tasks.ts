@@ -21,6 +21,7 @@ import {
   withChains,
 } from './question.ts';
 
+/** `task` is the display name of the task `row`. `context.own` has the events about it. */
 export function taskQuestions(row: TaskView, task: string, context: QuestionContext): Question[] {
   const created = context.own.find(isKind('task.created'));
   const isReplacement = created?.data.reasonCode?.code === 'replaces';
@@ -39,6 +40,7 @@ export function taskQuestions(row: TaskView, task: string, context: QuestionCont
   ];
 }
 
+/** Asks about the first state that fits: it should no longer run, it is New, it waits for a node, or it has one. */
 function stateQuestions(row: TaskView, task: string, context: QuestionContext): Question[] {
   const { serviceId, machine: node, state } = row;
   const latest = newestKeyEvent(context, ({ kind }) => laneOf(kind) !== 'network') ?? context.own.at(-1);
@@ -113,6 +115,7 @@ function unnoticedQuestion(row: TaskView, task: string, context: QuestionContext
   const hasExited = cause === 'container-ended' || cause === 'container-rerun';
   const [event, ...also] = [...causesOfAbsence(node, context), ...(hasExited && exit ? [exit] : [])];
   const service = snapshot.services.find(({ id }) => id === row.serviceId);
+  // `restarts` is set only if the restart policy is limited.
   const isReplaced = service?.mode === 'replicated' && service.restarts === undefined;
   const fact = !workingQuorum(snapshot)?.leader
     ? t`Only a leader with a quorum can record that it has stopped, and there is none.`

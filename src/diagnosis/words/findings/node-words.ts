@@ -8,7 +8,7 @@ import { firewallText } from './network-words.ts';
 import { outageRemedy } from './outage-text.ts';
 import { DEMOTE, REMOVE_NODE, type Remedy, runCommand } from './remedy.ts';
 
-/** Names a node in a command. Docker refuses a host name that two entries have. */
+/** Names a node in a command. Docker refuses a host name that two entries have, so then it is the id (`twin`). */
 export function nodeArgumentOf(node: string, findings: readonly Finding[]): string {
   const old = findings.find(({ code, subject }) => code === 'node-left' && subject.name === node);
   return old?.code === 'node-left' && old.figures.twin ? shortId(old.figures.twin) : node;
@@ -27,6 +27,10 @@ export const removalRemedy = (node: string, role: NodeFigures['role'], isDown: b
   runCommand(REMOVE_NODE, { node, when: isDown ? undefined : 'node-down' }),
 ];
 
+/**
+ * Returns the steps that bring a node back, or '' if the finding that it follows from (`cause`) has them. `outage` is
+ * the host's fault, `also` are further ones, and `agent` says why the agent of a working host gets no session.
+ */
 export function absenceRemedy(
   node: string,
   { role, outage, also = [], agent }: NodeFigures,
@@ -44,6 +48,7 @@ export function absenceRemedy(
   return [outage, ...also].map((fault) => outageRemedy(node, fault));
 }
 
+/** Says why the managers do not hear from a working node, or returns '' if that is unknown. */
 export function silenceCauseText(cause: Finding | undefined, agent?: NodeFigures['agent']): string {
   if (agent?.dropsReplies) return t`Its firewall drops the managers’ replies.`;
   const { error, cutFrom: leader } = agent ?? {};
