@@ -36,7 +36,7 @@ const LOOK_UP = 'connection.look-up';
 /** Time for a host to resolve a name, from its own files or a nearby server. */
 const LOOK_UP_TIME = milliseconds(1);
 
-/** Flows by connection. Plain data. */
+/** Maps each connection's id to that of its flow, which is the packet engine's (`Fabric`) record of it. */
 export interface ConnectionsState {
   flows: Map<number, number>;
 }
@@ -80,6 +80,7 @@ export class Connections {
     if (!isUp) return this.refuse(id, call);
     if (call.kind === 'look-up') {
       this.kernel.cause = 0;
+      // `cause` is the event that new ones are traced to, and 0 is none. `'world'` owns timers that belong to no host.
       this.kernel.schedule(LOOK_UP_TIME, LOOK_UP, machine ?? 'world', { id, machine: machine ?? '', name: call.name });
       return;
     }
@@ -171,7 +172,7 @@ function flowOrigin(origin: CallOrigin): FlowOrigin {
   return container === undefined ? { kind: 'host', machine } : { kind: 'container', machine, container };
 }
 
-/** Returns a host's view of its own network. */
+/** Returns a host's view of its own network: its cards and bridges, with made-up MAC addresses, and its ports. */
 export function hostNetworkInfo(machine: Machine): HostNetworkInfo {
   const { address, extraAddresses = [], mtu = ETHERNET_MTU, firewall } = machine.hardwareState;
   const router = address.replace(/\.\d+$/, '.1');

@@ -1,7 +1,7 @@
 /**
- * The addresses that the ambient clients send their requests to: every published TCP port, or every web port, on every node.
- * Simplified: the clients act like an external load balancer that is fed from the managers' node list. It uses a failed node until
- * that node is marked Down, and it takes up a port once the service behind it has a running task.
+ * The addresses that the simulated background clients call: every published TCP port, or every web port, on every node.
+ * Simplified: the clients act like an external load balancer that is fed from the managers' node list. It uses a failed
+ * node until that node is marked Down, and it takes up a port once the service behind it has a running task.
  */
 import { isWebPort } from '../docker/web-port.ts';
 import type { FlowGoal } from '../protocol/network-view.ts';
@@ -19,7 +19,10 @@ interface Answer {
 /** The latest answers for each store. Clients ask several times a second, and the store rarely changes. */
 const answers = new WeakMap<Store, Map<number | undefined, Answer>>();
 
-/** `current` holds the targets in use; their ports stay in use when the service loses its tasks. `only` selects one port. For `web`, see `LoadOrder`. */
+/**
+ * `current` holds the targets in use; their ports stay in use when the service loses its tasks. `only` selects one
+ * port. With `web`, only web ports and the ports of those routes count.
+ */
 export function clientTargets(
   store: Store,
   current: readonly FlowGoal[],
@@ -44,6 +47,7 @@ function findTargets(store: Store, current: readonly FlowGoal[], only?: number, 
     for (const { publishedPort: port, targetPort, protocol, publishMode } of service.endpoint?.ports ?? []) {
       if (protocol !== 'tcp' || port === 0 || port !== (only ?? port)) continue;
       if (web && !isWebPort(targetPort) && !web.some((route) => route.port === port)) continue;
+      // The routing mesh answers on every node, and a host-mode port only where a task runs.
       const isMesh = publishMode === 'ingress';
       const needsTasks = !isMesh || !inUse.has(port);
       const tasks = needsTasks ? store.tasksOfService(service.id) : [];

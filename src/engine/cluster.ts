@@ -4,6 +4,9 @@
  *
  * `checkpoint` copies all state, and `restore` builds a simulation around such a copy. The objects are reassembled and
  * no event is lost, because pending events are data.
+ *
+ * The kernel has the clock and runs queue events (timers and messages). Some of them emit trace events, which are the
+ * log that the user sees. `kernel.cause` is the trace event that new ones follow from, or 0 for none.
  */
 
 import type { ApiRequest, Peeked } from '../protocol/api.ts';
@@ -351,10 +354,8 @@ export class Cluster {
   // ---- time
 
   /**
-   * Runs every event up to and including `until`, and advances the clock to it. Returns how many events ran.
-   * It stops early, at the time of the last event run: with `stopOnReply` after an event that produced a reply, with
-   * `stopWhen` after one that has made it true, with `untilEvent` once the trace has that event, with `limit`
-   * after that many events, and with `stopOn` after a trace event for which it returns true.
+   * Runs every queue event up to and including `until`, and advances the clock to it. Returns how many ran. If one of
+   * the `options` stops it early, the clock stays at the last event run.
    */
   advance(until: Micros, options: AdvanceOptions = {}): number {
     const { trace } = this.state.kernel;
@@ -375,6 +376,7 @@ export class Cluster {
     return ran;
   }
 
+  /** Runs one queue event, after any look of the observer that is due before it. Returns false if none is left. */
   private runNext(until: Micros): boolean {
     const { kernel, observer } = this;
     while (observer && observer.dueAt < until && kernel.now < until) {
@@ -595,6 +597,7 @@ export class Cluster {
     return this.kernel.decisions.all();
   }
 
+  /** True while it repeats the random decisions of a saved run. */
   get isSteered(): boolean {
     return this.kernel.decisions.isSteered;
   }
@@ -604,7 +607,7 @@ export class Cluster {
     this.kernel.steer(decisions);
   }
 
-  /** Lets chance take the course of this seed from now on. */
+  /** Draws the random numbers from this seed from now on. */
   reseed(seed: number): void {
     this.kernel.reseed(seed);
   }
@@ -670,6 +673,7 @@ export class Cluster {
 
   // ---- assembly
 
+  /** Starts to record the messages between machines, for the page to draw. */
   private observeMessages(): void {
     const { hardware, machines, state } = this;
     const findLeader = (): string | null => {

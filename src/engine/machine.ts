@@ -66,20 +66,17 @@ export interface MachineState {
   attachments: AttachmentsState;
 }
 
-/** Receives the daemon's responses. */
+/** The rest of the cluster as a machine sees it: shared services, settings, and the receiver of its responses. */
 export interface MachineOutlet {
   readonly library: ImageLibrary;
   readonly inference: Inference;
   readonly dataLedger: DataLedger;
   readonly epochMs: number;
   readonly preVote: boolean;
-  /** The value of `Start.lenientJoins`. */
+  /** This and the next three restore the behaviour of earlier versions, for saved work. `Start` describes each. */
   readonly lenientJoins: boolean;
-  /** The value of `Start.endlessJoins`. */
   readonly endlessJoins: boolean;
-  /** The value of `Start.noOwnPages`. */
   readonly noOwnPages?: boolean | undefined;
-  /** The value of `Start.briefConnections`. */
   readonly briefConnections?: boolean | undefined;
   /** In a prebuilt scenario, the number of endpoints that its nodes share. */
   readonly sharedEndpoints?: number | undefined;
@@ -540,7 +537,7 @@ export class Machine {
       get extraAddresses() {
         return hardware.machine(state.name).extraAddresses ?? [];
       },
-      // Earlier work joined `localhost` at the host's own address, which refused it.
+      // Work saved with `endlessJoins` joined `localhost` at the host's own address, which refused it.
       lookUp: (name) =>
         name === 'localhost' && !outlet.endlessJoins ? '127.0.0.1' : addressOfHost(hardware, state.name, name),
       get cpus(): number {

@@ -1,6 +1,9 @@
 /**
  * The Docker daemon of one host. It serves the Engine API and holds each request until the result it waits for arrives.
  * `route-table.ts` maps requests to the handlers in `routes/`.
+ *
+ * A request in progress is a `Call`. To wait for something, its route takes a `token` for a named stage. When the
+ * result arrives with that token, `resume` runs the route's handler for that stage.
  */
 
 import { API_VERSION, DOCKER_VERSION } from '../../docker/docker-version.ts';
@@ -108,6 +111,7 @@ export class Dockerd implements Daemon {
         this.host.runtime.containerInput(attached.container, text);
       return;
     }
+    // Only an exec waits for the stage `ended`.
     for (const [token, waiting] of this.state.waiting)
       if (waiting.call === id && waiting.stage === 'ended') this.host.runtime.execInput(token, text);
   }
@@ -257,6 +261,7 @@ export class Dockerd implements Daemon {
     this.afterDeath(id);
   }
 
+  /** Applies `--rm` or the restart policy to a container that has exited, unless it belongs to a task. */
   private afterDeath(id: string): void {
     const container = this.host.runtime.state.containers.get(id);
     if (!container || container.taskId !== null) return;
@@ -391,6 +396,7 @@ export class Dockerd implements Daemon {
     for (const [token, waiting] of [...state.waiting]) {
       if (waiting.call !== id) continue;
       state.waiting.delete(token);
+      // A service log waits for `lines`, and an exec for `ended`.
       if (waiting.stage === 'lines') this.host.logs.unsubscribe(token);
       if (waiting.stage === 'ended') this.host.runtime.endExec(token);
     }

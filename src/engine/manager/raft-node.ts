@@ -8,6 +8,10 @@
  * A member whose disk is full can make no promises, so it stops, as in SwarmKit (`failed to save entries to storage`).
  * Simplified: SwarmKit's log continues for a while in a preallocated 64 MB file, and in rare cases is unreadable
  * afterwards.
+ *
+ * As in etcd, `Raft` is the pure algorithm, and a `Ready` is its next batch of work: state to write, messages to send
+ * and entries to apply. `drive` carries that out after every input. Names such as `raft-tick` are the faults with which
+ * the user steps through Raft by hand.
  */
 
 import type { EventId, Micros } from '../../protocol/events.ts';
@@ -168,13 +172,13 @@ export class RaftNode {
     this.updateBatching();
   }
 
-  /** Follows `raft-batching`. One entry per message is etcd's `MaxSizePerMsg: 0`. */
+  /** Applies the `raft-batching` switch. One entry per message is etcd's `MaxSizePerMsg: 0`. */
   updateBatching(): void {
     const isOff = this.hardware.state.raftHold?.isBatchingOff;
     this.raft.config.maxEntriesPerAppend = isOff ? 1 : SWARMKIT_RAFT_DEFAULTS.maxEntriesPerAppend;
   }
 
-  /** Commits what only the commit rule has held back, if that is off now. */
+  /** Commits the entries that Raft's commit rule alone has held back, if the user has switched that rule off. */
   recount(): void {
     this.raft.recount();
     this.drive();
@@ -331,8 +335,9 @@ export class RaftNode {
   }
 
   /**
-   * A steered replay loses the votes that would elect another manager than the saved run did. Raft tolerates lost messages. Requests
-   * are lost only just before the expected win, which leaves the votes of that term to the expected winner.
+   * Returns true for a vote message that a replay must lose, because it would elect another manager than the saved run
+   * did. Raft tolerates lost messages. Requests are lost only just before the expected win, which leaves the votes of
+   * that term to the expected winner.
    */
   private isSteeredAway({ type }: Message, from: string): boolean {
     // The recorded moves say which votes arrive.
@@ -412,6 +417,7 @@ export class RaftNode {
     this.sendHealth(HEALTH.ask, to, { check });
   }
 
+  /** Handles the reply to a health check: the vote request or the join that waited for it in `unchecked` goes on. */
   private checked(check: number, envelope: Envelope): void {
     const waiting = this.state.unchecked[check];
     // Before a restart the same number may have stood for another machine.
@@ -422,6 +428,7 @@ export class RaftNode {
     if (waiting.join) this.owner.joinerChecked(waiting.join, true);
   }
 
+  /** Gives up the health checks that have timed out. */
   private forgetUnchecked(): void {
     const { unchecked } = this.state;
     for (const check in unchecked) if (this.kernel.now >= unchecked[check]!.until) this.forget(Number(check));
@@ -766,6 +773,7 @@ export class RaftNode {
     return faultBetween(this.hardware, host ?? '', this.machine, 'raft', this.kernel.now - this.silence() * 1e6);
   }
 
+  /** Returns the fault that cost it the majority: with five members, the third that parted it from one of them. */
   private faultBehindMinority(): EventId | undefined {
     const hosts = [...this.raft.state.configuration.members.keys()].map((id) => this.machineOf(id));
     const faults = hosts.flatMap((host) => this.faultTo(host) ?? []).sort((a, b) => a - b);

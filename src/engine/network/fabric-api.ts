@@ -63,10 +63,10 @@ export interface LoadRequest {
   readonly payload: AppRequest;
   readonly perSecond: number;
   readonly rushHour?: RushHour;
-  /** See `LoadOrder.web`. */
+  /** Limits the targets to web ports and to these routes. */
   readonly web?: readonly WebRoute[];
   readonly timeout: Micros;
-  /** The targets follow the cluster (`FabricHost.clientTargets`). */
+  /** Marks the cluster's background clients, whose targets follow the nodes and published ports. */
   readonly ambient?: true;
   /** The targets follow the nodes that are on and serve this port. */
   readonly follows?: number;

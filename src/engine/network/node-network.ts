@@ -6,6 +6,9 @@
  * Ingress is present as soon as the node has an address on it, and so on every node. Any other overlay is present while
  * a local task needs it. Records and balancers come only from the node's own gossip tables, so it cannot reach an
  * endpoint that it has not learned.
+ *
+ * A sandbox is a container's network namespace, and its guests are the containers that have joined it with `--network
+ * container:`. An overlay is `offered` once the manager has given this node an address on it.
  */
 
 import { cached } from '../../lib/cached.ts';
@@ -47,7 +50,7 @@ import {
 import { type ServiceRecords, serviceRecords } from './service-records.ts';
 
 export interface NodeNetworkHost {
-  /** The value of `Start.lenientJoins`. */
+  /** For work saved by an earlier version: a task joins an overlay despite a bridge of the same name. */
   readonly lenientJoins: boolean;
   /** Bridges of this host. */
   localNetworks(): readonly LocalNetworkInfo[];
@@ -266,6 +269,7 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
 
   // ---- tasks
 
+  /** Creates the overlays that a task needs. Returns false if one is not offered yet, or its name is taken. */
   prepare(task: Task): boolean {
     const wanted = task.networks.filter(({ addresses }) => addresses.length > 0).map(({ networkId }) => networkId);
     this.state.needs.set(task.id, wanted);
@@ -302,6 +306,7 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
     }
   }
 
+  /** Announces a task to the service's DNS records and load balancers. */
   enable(taskId: string): void {
     const sandbox = this.ofTask(taskId);
     if (!sandbox || sandbox.binding === 'enabled') return;
@@ -311,6 +316,7 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
     this.kernel.because(this.emitEndpointEvent('endpoint.enabled', sandbox), () => this.register(sandbox, false));
   }
 
+  /** Takes a task out of rotation. Returns true if there was anything to announce. */
   disable(taskId: string): boolean {
     const sandbox = this.ofTask(taskId);
     if (sandbox?.binding !== 'enabled') return false;
@@ -497,6 +503,7 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
     return null;
   }
 
+  /** Matches a running container's interfaces to its networks. Returns Docker's error, or null. */
   rewire(container: Container): string | null {
     const sandbox = this.state.sandboxes.get(container.id);
     if (!sandbox) return null;

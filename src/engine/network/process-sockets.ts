@@ -109,6 +109,7 @@ function isTyped(container: Container, token: string): boolean {
   if (container.taskId !== null && container.processes.every((process) => process.token === null)) return false;
   const asker = askerOf(container, token);
   if (!asker) return false;
+  // The main process has no token. Any other is an exec, or a health check (`probe/`).
   return asker.token === null ? container.taskId === null : !asker.token.startsWith('probe/');
 }
 

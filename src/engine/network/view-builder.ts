@@ -1,6 +1,8 @@
 /**
  * Builds the network part of a snapshot. Nodes count their changes (`NodeNetwork.revisions`), so unchanged lists are
  * neither rebuilt nor compared and keep their identity.
+ *
+ * A balancer is one service's virtual IP on one node, and its pointer is the position of its round robin.
  */
 import { cached } from '../../lib/cached.ts';
 import { deepEqual } from '../../lib/deep-equal.ts';
@@ -45,10 +47,12 @@ export class NetworkViewBuilder {
     connections: [],
     traces: [],
   };
+  /** The change counters as of the last build. */
   private flowsAt = -1;
   private connectionsAt = -1;
   private tracesAt = -1;
 
+  /** Returns the previous object if nothing has changed. */
   build(nodes: readonly NodeNetwork[], fabric: Fabric): NetworkView {
     const changed = new Set<keyof CachedRows & keyof NetworkView>();
     for (const node of nodes) this.refresh(node, changed);

@@ -47,6 +47,8 @@ function lostRecords(old: Predecessor, next: Successor): Loss | null {
     const isInFile = apart !== null && written > 0;
     // The init scripts run only in an empty data directory.
     const fresh = text === null ? (seeded[unit] ?? 0) : 0;
+    // If the file is out of reach (`apart`), its records are lost, less those that init scripts create again. Otherwise
+    // only those are lost that the old server held in memory and had not saved.
     const count = isInFile ? written - fresh : held - Math.max(written, apart ? 0 : (found[unit] ?? 0));
     if (count <= 0) continue;
     const shown: DataUnit = unit === 'item' && records.isQueue ? 'queued' : unit;
@@ -70,7 +72,10 @@ function lostFiles(old: Predecessor, next: Successor): Loss | null {
   return { unit: 'file', count, ...(count < files.length && { isPart: true }), ...(count === 1 && { path }), reason };
 }
 
-/** Returns null if the new container has the same storage at the file's path. */
+/**
+ * Returns why the new container cannot see the old file, or null if it has the same storage at that path. A place is
+ * `named` if it is a named volume or a bind mount; any other ends with its container, and is itself the reason.
+ */
 function whyApart(file: HeldFile, old: Predecessor, next: Successor, hasOther: boolean): MissingReason | null {
   const { place } = file;
   if (place.is !== 'named') return place;

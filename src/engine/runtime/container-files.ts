@@ -336,6 +336,7 @@ export class ContainerFiles {
     return tree[path];
   }
 
+  /** Returns the task's secrets and configs. */
   private given(): readonly MountedFile[] {
     return this.container.config.files ?? [];
   }
@@ -361,6 +362,7 @@ export class ContainerFiles {
     return { tree: root.tree, path: `/${parts.filter(Boolean).join('/')}`, readOnly: found.readOnly || root.readOnly };
   }
 
+  /** Returns where a write to this path goes, or null if it is read-only. */
   private writable(full: string): TreePath | null {
     const location = this.locate(full);
     const isGivenFolder = full === '/run/secrets' && this.given().length > 0;

@@ -1,4 +1,4 @@
-/** `/info`. `moby: daemon/info.go`, `api/types/system/info.go` */
+/** Builds the answer to `GET /info` (`docker info`). `moby: daemon/info.go`, `api/types/system/info.go` */
 
 import { DOCKER_VERSION, KERNEL_VERSION, OPERATING_SYSTEM } from '../../../docker/docker-version.ts';
 import type * as api from '../../../docker/engine-api.ts';
@@ -18,7 +18,7 @@ const TWO_MANAGERS = `WARNING: Running Swarm in a two-manager configuration. Thi
          Refer to https://docs.docker.com/engine/swarm/admin_guide/ to configure the
          Swarm for fault-tolerance.`;
 
-/** `asked` is null on workers, and when the control API failed. In that case `error` gives the reason. */
+/** `asked` is the control API's answer. It is null on workers, and after a failure, which `error` then explains. */
 export function swarmInfoJson(host: DockerdHost, asked: ControlInfo | null, error: string): api.SwarmInfo {
   const { swarm } = host;
   const remotes = swarm.remoteManagers.map(({ nodeId, address }) => ({ NodeID: nodeId, Addr: address }));

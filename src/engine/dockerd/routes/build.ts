@@ -2,7 +2,7 @@
  * `POST /build`: builds an image from a Dockerfile and reports each step. `moby: builder/dockerfile` (the classic
  * builder).
  * Simplified: a build records the image's metadata (commands, ports, variables, working directory, labels, volumes,
- * user, stop signal, health check) and the copied files. `RUN` only changes files. The build cache is never evicted.
+ * user, stop signal, health check) and the copied files. `RUN` only changes files.
  */
 
 import { validateBehaviourLabels } from '../../../docker/behaviour/labels.ts';
@@ -51,6 +51,7 @@ interface Build {
 const STEP_TIME = milliseconds(120);
 const RUN_TIME = milliseconds(900);
 const CACHED_TIME = milliseconds(5);
+/** The number of steps that the build cache remembers. */
 const MOST_STEPS = 500;
 
 export const buildImage: Route = {
@@ -128,6 +129,7 @@ function writeOutput(daemon: Daemon, call: Call, text: string): void {
   if (!(call.partial as Build).isQuiet) daemon.host.chunk(call.id, { json: { stream: text } });
 }
 
+/** Runs one instruction and prints its output. `proceed` schedules the next, and `call.partial` keeps the state. */
 function nextStep(daemon: Daemon, call: Call): void {
   const build = call.partial as Build;
   const instruction = build.instructions[build.next];
@@ -190,6 +192,7 @@ function currentBase(build: Build): string {
   return expand(words[0] ?? '', build.variables);
 }
 
+/** Runs `FROM`. The base is an earlier stage, `scratch` or a local image, or else it is pulled first. */
 function from(daemon: Daemon, call: Call, build: Build): void {
   closeStage(build);
   const words = (build.instructions[build.next]?.words ?? []).filter((word) => !word.startsWith('--'));
@@ -246,7 +249,7 @@ function closeStage(build: Build): void {
 
 // ---- instructions
 
-/** Finds a source of `COPY_PREFIX` or `ADD` that is missing from the build context. */
+/** Finds a source of `COPY` or `ADD` that is missing from the build context. */
 function missingSource(build: Build, { name, words, list, documents }: Instruction): string | null {
   if (name !== 'COPY' && name !== 'ADD') return null;
   if (words.some((word) => word.startsWith('--from='))) return null;
@@ -268,7 +271,10 @@ function setArgument(build: Build, { words }: Instruction): void {
   }
 }
 
-/** Returns the image after an instruction. Its ID is derived from its inputs and from where a command ran. */
+/**
+ * Returns the image after an instruction. Its ID is a hash of its inputs, so an unchanged step hits the cache. For
+ * `RUN` they include `place`: the daemon's id, or a random one with `--no-cache`.
+ */
 function changed(daemon: Daemon, build: Build, instruction: Instruction, place: string): Image {
   const image = build.image!;
   const { now } = daemon.host;
@@ -333,6 +339,7 @@ function createdBy({ name, rest, list }: Instruction): string {
   return `/bin/sh -c #(nop)  ${name} ${list ? `[${list.map((word) => JSON.stringify(word)).join(' ')}]` : rest}`;
 }
 
+/** Returns the metadata that an instruction changes. `list` is its JSON form, and `rest` the text after its name. */
 function effectOf(build: Build, { name, words, rest, list, health }: Instruction): Partial<Image> {
   const image = build.image!;
   const command = list ?? [...(image.shell ?? ['/bin/sh', '-c']), rest];
@@ -399,6 +406,7 @@ function pairsOf(words: readonly string[], rest: string): [string, string][] {
   return words.map((word) => [word.slice(0, word.indexOf('=')), word.slice(word.indexOf('=') + 1)]);
 }
 
+/** Replaces `$NAME`, `${NAME}` and `${NAME:-fallback}`. `\$` is a plain dollar sign. */
 function expand(text: string, variables: Readonly<Record<string, string>>): string {
   return text.replace(
     /\\\$|\$(?:\{(\w+)(?::-([^}]*))?\}|(\w+))/g,

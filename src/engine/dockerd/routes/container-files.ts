@@ -48,6 +48,7 @@ export const getArchive: Route = {
     if (!found) return;
     const { files, path, container } = found;
     const stored = files.stat(path);
+    // A path that is no stored file may be a network file, such as /etc/hosts, whose `text` is generated.
     const text =
       typeof stored?.text === 'string' ? null : daemon.host.runtime.networkFileOf(container, files.resolve(path));
     const node = text === null ? stored : { text, mode: 0o644, writtenAt: container.createdAt };
@@ -83,6 +84,7 @@ function nameOf(path: string): string {
   return path === '/' ? '/' : path.slice(path.lastIndexOf('/') + 1);
 }
 
+/** Lists `path` and everything below it, under `name` in the archive. A `text` of null marks a directory. */
 function entriesOf(files: ContainerFiles, path: string, name: string): ArchiveEntry[] {
   const node = files.stat(path);
   if (!node) return [];

@@ -1,5 +1,5 @@
 /**
- * Computes the files that `COPY_PREFIX` and `ADD` put into an image. `moby: builder/dockerfile/copy.go`. Simplified: `ADD`
+ * Computes the files that `COPY` and `ADD` put into an image. `moby: builder/dockerfile/copy.go`. Simplified: `ADD`
  * neither downloads nor extracts.
  */
 
@@ -28,6 +28,7 @@ export function withCopied(
   );
   const found = sources.flatMap((source) => matching(entries, trimmed(source)));
   const place = files.resolve(target);
+  // The target is a directory if it ends in `/` or `.`, gets several files, or is one already.
   const isFolder =
     /(^|\/)\.?$/.test(target) || found.filter(({ inside }) => !inside).length > 1 || files.isFolder(place);
   for (const { entry, name, inside } of found) {
@@ -54,6 +55,7 @@ interface Found {
   inside: boolean;
 }
 
+/** Finds the files that `source` matches as a glob, and the entries below it if it is a directory. */
 function matching(entries: readonly ArchiveEntry[], source: string): Found[] {
   const pattern = new RegExp(
     `^${source

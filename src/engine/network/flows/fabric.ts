@@ -9,6 +9,9 @@
  * Simplified: TCP uses one packet for the request and one for the response. A lost packet is retransmitted after one
  * second (200 ms later in the connection), doubling each time. A client that gets no response gives up at its own
  * timeout.
+ *
+ * A flow is one connection, datagram or ping, and a transit is one of its packets in flight. The first packet has a
+ * `path` and records the route as `legs`, which later ones follow. A `room` is a stage within a machine, such as IPVS.
  */
 
 import { memoized } from '../../../lib/memoized.ts';
@@ -87,7 +90,7 @@ export interface FabricHost {
   hostProcess(machine: string, port: number, protocol: Transport): string | null;
   /** Returns the desired replicas of a service while it is updated or rolled back, and otherwise 0. */
   updatingReplicas(service: string): number;
-  /** Returns the targets of the ambient load, given those it has now. */
+  /** Returns the targets of the background clients, given those they have now. */
   clientTargets: ClientTargets;
 }
 
@@ -444,6 +447,7 @@ export class Fabric implements FabricApi, RoutingContext {
     else if (go === 'on') this.kernel.schedule(HOP_TIME, 'flow.step', 'world', id, transit.cause);
   }
 
+  /** Sends a lost packet again. A first packet starts over at the client if its backend has left the rotation. */
   private retransmit(id: number): void {
     const transit = this.state.transits.get(id);
     const flow = transit && this.state.flows.get(transit.flow);
@@ -512,6 +516,9 @@ export class Fabric implements FabricApi, RoutingContext {
 
   // ---- delivery and completion
 
+  /**
+   * Handles a first packet's arrival. A container (`sandbox`) gets the request; a ping or a host is answered at once.
+   */
   deliver(flow: Flow, transit: Transit, path: Path, sandbox: Sandbox | null): StepResult {
     const isPing = flow.target.protocol === 'icmp';
     if (flow.recorded)
@@ -559,6 +566,7 @@ export class Fabric implements FabricApi, RoutingContext {
     return 'end';
   }
 
+  /** Handles a later packet that has reached the server's end of an open connection. */
   private arrivedAgain(flow: Flow, transit: Transit): StepResult {
     if (transit.content.kind === 'question') {
       if (flow.server) this.ask(flow, transit);
@@ -568,6 +576,7 @@ export class Fabric implements FabricApi, RoutingContext {
     return 'end';
   }
 
+  /** Hands the request to the server's program. */
   private ask(flow: Flow, transit: Transit): void {
     if (transit.content.kind !== 'question' || !flow.server) return;
     const { port, peer } = flow.server;
@@ -675,6 +684,7 @@ export class Fabric implements FabricApi, RoutingContext {
     this.finish(flow, flow.choice?.tried.length ? extended(result, { tried: flow.choice.tried }) : result);
   }
 
+  /** Counts a failure against the task that the load balancer chose, once per connection. */
   private blameBackend(flow: Flow): void {
     if (!flow.backend || !this.machineNamed(flow.backend.machine)) return;
     const { state, revisions } = this.node(flow.backend.machine);
@@ -768,6 +778,7 @@ export class Fabric implements FabricApi, RoutingContext {
     else noteDrop(flow, originMachine(flow) ?? '', 'client', 'timed out', { code: 'not-sent' });
   }
 
+  /** Ends a flow. If its hops were recorded, it is kept for display, as a recent flow or a load generator's sample. */
   private forget(flow: Flow, outcome: string): void {
     this.kernel.cancel(flow.timer);
     if (!this.state.flows.delete(flow.id) || !flow.recorded) return;

@@ -18,7 +18,10 @@ interface Hosts {
   node(machine: string): NodeNetwork;
 }
 
-/** Takes a traced flow that has just got its result. `failed` has the user's latest request, and a program's latest failure. */
+/**
+ * Takes a traced flow that has just got its result. A failure is kept as `failedRequest` if the user sent it, and as
+ * `failedCall` if a program did. The user's next success clears the former.
+ */
 export function noteOutcome(
   failed: { failedRequest?: FailedRequest | undefined; failedCall?: FailedRequest | undefined },
   flow: Flow,
@@ -35,6 +38,7 @@ export function noteOutcome(
   const container = server && hosts.container(server.machine, server.container);
   const log = (container?.logs ?? []).slice(-LOG_LINES).flatMap((line) => (line.at >= askedAt ? line.text : []));
   const { failedCall: call } = failed;
+  // If the server's own call failed during this request, that is the deeper cause.
   const isServersCall =
     call?.origin.kind === 'container' && call.origin.container === server?.container && call.at >= askedAt;
   const relay = result.ok ? relayOf(flow, result.response.status) : undefined;
@@ -70,6 +74,7 @@ function isUsers({ origin, reply, openedAt }: Flow, hosts: Hosts): boolean {
   const container = hosts.container(origin.machine, origin.container);
   const asker = container && reply && askerOf(container, reply.token);
   if (!asker) return false;
+  // The main process has no token. Any other is an exec, or a health check (`probe/`).
   if (asker.token !== null) return !asker.token.startsWith('probe/');
   const { taskId, listening, config, startedAt } = container;
   if (taskId !== null || listening.length > 0 || 'com.docker.compose.service' in config.labels) return false;

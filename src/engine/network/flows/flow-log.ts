@@ -17,7 +17,7 @@ export interface MachineDirectory {
   machineNamed(nameOrAddress: string): { name: string } | null;
 }
 
-/** Later messages on an open connection count only if they are HTTP requests. */
+/** Returns true for a request that the user sent. Later messages on an open connection count only if they are HTTP. */
 const isTyped = (flow: Flow): boolean => flow.isOwn && (flow.askedAt === flow.openedAt || isReused(flow));
 
 export class FlowLog {
@@ -33,7 +33,10 @@ export class FlowLog {
     this.machines = machines;
   }
 
-  /** Returns null for flows that are not logged: a container calling itself, or a node calling the internet. */
+  /**
+   * Returns a flow's two ends for the connection log. Returns null for flows that are not logged: a container calling
+   * itself, or a node calling the internet.
+   */
   endsOf({ origin, target }: FlowRequest): FlowEnds | null {
     const isLoopback = target.host === 'localhost' || target.host.startsWith('127.');
     if (origin.kind !== 'container')

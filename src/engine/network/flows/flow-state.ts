@@ -120,16 +120,19 @@ export interface Transit {
   message: number | null;
 }
 
+/** One TCP connection, datagram or ping, with its current request. */
 export interface Flow {
   readonly id: number;
   readonly origin: FlowOrigin;
   readonly target: FlowTarget;
   /** Method and path of its current request; empty if it is not HTTP. */
   title: string;
+  /** The client's side of the TLS handshake, if it uses TLS. */
   readonly hello: AppRequest['tls'];
   readonly hold: boolean;
-  /** It has the meaning of `FlowRequest.idleLimit`. */
+  /** A connection that is kept open (`hold`) ends after this much idle time. */
   readonly idleLimit: Micros | undefined;
+  /** It emits an event for each hop. */
   readonly traced: boolean;
   /** The user has sent it, and not a server on their behalf. */
   readonly isOwn: boolean;
@@ -206,7 +209,7 @@ export interface Flow {
 /** A load generator and its counts. */
 export interface Load {
   readonly id: number;
-  /** An ambient load gets a new request whenever its targets change. */
+  /** It is replaced whenever the targets of the background (`ambient`) clients change. */
   request: LoadRequest;
   running: boolean;
   cause: EventId;
@@ -223,6 +226,7 @@ export interface Load {
   failedBetween?: { from: Micros; to: Micros };
   /** By drop location and reason. */
   failures: Map<string, LoadFailure>;
+  /** The counts of the current second. `last` has those of the one before. */
   second: { at: number; sent: number; answered: number; failed: number };
   last: { sent: number; answered: number; failed: number };
   /** Ring buffer of the latest response times. */

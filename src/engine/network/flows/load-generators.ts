@@ -1,8 +1,10 @@
 /**
- * Load generators send requests at a fixed rate and count them by responder and by failure. A status of 500 or more is a failure,
- * and so is any answer that a visitor rejects. Their flows emit no events
- * but are routed like any other. Every few seconds the hops of one request are recorded as a sample. The loop is open:
- * a slow response does not delay the next request.
+ * Load generators send requests at a fixed rate and count them by responder and by failure. A status of 500 or more is
+ * a failure, and so is any answer that a visitor rejects. Their flows emit no events but are routed like any other.
+ * Every few seconds the hops of one request are recorded as a sample. A slow response does not delay the next request.
+ *
+ * The *ambient* load is the cluster's background clients. There is at most one, and its targets follow the nodes and
+ * published ports. Visitors make it use an application, for example by voting, in place of a plain `GET`.
  */
 
 import type { Micros } from '../../../protocol/events.ts';
@@ -103,6 +105,7 @@ export class LoadGenerators {
     return { ...successor, targets: this.targetsOf(successor) };
   }
 
+  /** During a rush hour with a route, all requests go to that route's port, if it is published. */
   private targetsOf({ targets, follows, web, rushHour }: LoadRequest): LoadRequest['targets'] {
     const route = rushHour?.route;
     const rushed = route ? this.clientTargets(targets).filter(({ port }) => port === route.port) : [];
@@ -241,6 +244,7 @@ export class LoadGenerators {
     return !load || load.request.ambient === true;
   }
 
+  /** Reports the unanswered requests that were dropped, or are much slower than the `median` response time. */
   private waitingOf(
     { id, request, inFlight }: Load,
     median: Micros,

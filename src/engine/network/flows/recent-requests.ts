@@ -34,6 +34,7 @@ export function noteRequest(
   way: Pick<RequestView, 'entry' | 'network' | 'endedAt'>,
 ): void {
   const { origin, target, server, title } = flow;
+  // `typed`: the user's request or one that it caused. `internal`: a program's own.
   const kind = flow.traced ? 'typed' : flow.load !== null ? 'load' : 'internal';
   const dropped = result.ok ? null : flow.dropped;
   const wire = dropped?.room === 'wire' ? flow.legs.findLast((leg) => leg.wire)?.wire : null;
@@ -64,6 +65,7 @@ export function noteRequest(
   sample(recent, recent.list.at(-1)!);
 }
 
+/** Adds the request to its list of samples, unless it follows the last one too closely. */
 function sample({ samples }: RecentRequests, request: RequestView): void {
   const { kind, failure, status, isBadAnswer, slowAfter, entry, endedAt } = request;
   const list = samples[kind !== 'typed' && (failure || status >= 500 || isBadAnswer || slowAfter) ? 'troubled' : kind];

@@ -1,6 +1,9 @@
 /**
  * Records every hop of one request's trace, which `RequestTraces` delimits. It changes no event, but it does change what
  * the cluster remembers of other requests, so it is only for a replay that is thrown away.
+ *
+ * An exchange is one request with its answer, such as web's call to redis. The packet engine calls `began`, `hopped`,
+ * `delivered` and `ended` as each proceeds.
  */
 
 import type { RequestHop } from '../../../protocol/connection-view.ts';
@@ -28,6 +31,7 @@ const MAX_ANSWER_LENGTH = 240;
 export class RequestTap {
   /** They have the indices of the trace's hops. */
   readonly exchanges: Exchange[] = [];
+  /** The trace was full, so later exchanges are missing. */
   isCut = false;
   private order = 0;
   /** The index of each flow's unanswered exchange. */
@@ -168,7 +172,7 @@ export class RequestTap {
     return party ?? { is: 'node', machine: origin.machine };
   }
 
-  /** An open connection still leads to a server that has died. */
+  /** Returns the flow's server, if it has one. An open connection still leads to a server that has died. */
   private serverOf({ server, ends }: Flow): Party | null {
     const running = server && this.partyOf(server);
     if (running || !ends?.to) return running;
@@ -187,6 +191,7 @@ export class RequestTap {
     return { is: 'container', ref, name: withoutIds(name), machine, container, service: service?.id ?? null };
   }
 
+  /** Returns the addresses of a connection that is open already, as each end sees them, or null for a new one. */
   private connectionOf({ origin, target: { protocol }, local, remote, server, legs }: Flow): Exchange['reused'] {
     if (!local || !remote) return null;
     const interfacesOf = (one: { machine: string; container: string } | null) =>

@@ -42,6 +42,7 @@ export class RequestTraces {
   revision = 0;
   /** The hop whose message a program is handling right now. */
   current: FlowTracing['hop'] = null;
+  /** Set in a replay that records one request in full. */
   tap: RequestTap | null = null;
   private readonly traces: RequestTrace[];
 
@@ -93,7 +94,11 @@ export class RequestTraces {
     this.update(flow, { to: flow.ends?.to ?? null });
   }
 
-  /** The server is sending its answer. */
+  /**
+   * Called as a server answers. A long-lived connection joins a trace as a `handover` if the answer hands it the
+   * request's item, as when a worker pops a vote. It joins as a `poll` if its repeated query gets a new answer from a
+   * server that the trace has passed.
+   */
   answering(flow: Flow, { body }: AppResponse, now: Micros): void {
     const { tracing } = flow;
     const { question, lastAnswer } = tracing;
@@ -132,6 +137,7 @@ export class RequestTraces {
     });
   }
 
+  /** Returns the trace whose message a program is handling now, unless its time is up. */
   private handled(now: Micros): RequestTrace | undefined {
     const id = this.current?.trace;
     return id === undefined ? undefined : this.traces.find(({ view, endsAt }) => view.flow === id && now <= endsAt);

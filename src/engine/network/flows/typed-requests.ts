@@ -20,7 +20,10 @@ export interface TypedRequests {
   lookup: FlowView | null;
 }
 
-/** `outcome` is the answer, or else why there was none. */
+/**
+ * Notes a request that the user typed. `outcome` is the answer, or else why there was none. Requests in quick
+ * succession, as from a shell loop, add up to one `run`, whose `answers` are `[container, count, machine]`.
+ */
 export function noteTyped(typed: TypedRequests, flow: Flow, outcome: AppResponse | string, now: Micros): void {
   const { latest } = typed;
   const [isAnswered, status] = typeof outcome === 'string' ? [false, 0] : [true, outcome.status];
@@ -73,7 +76,10 @@ function withProxies(relayed: Run['relayed'], passed: readonly HopEnd[]): NonNul
   return { count: count + 1, proxies: [...proxies, ...added].slice(0, MAX_SERVERS) };
 }
 
-/** A loop may go round the nodes, but stays with one port, or in a container with one name. */
+/**
+ * Returns true if the flow continues the loop of the latest request. A loop may go round the nodes, but stays with one
+ * port, or in a container with one name.
+ */
 function continues({ ref, endedAt, flow: last }: TypedRequest, { origin, target, askedAt }: Flow): boolean {
   if (ref.flow === LOOKUP_FLOW || askedAt - endedAt > LOOP_GAP || !deepEqual(origin, last.origin)) return false;
   const isSameHost = target.host === last.target.host || (origin.kind !== 'container' && target.protocol !== 'icmp');
