@@ -25,6 +25,7 @@ interface Holder {
   held: Holdings | null;
   /** The records that init scripts created in an earlier container, whose data this one has taken over. */
   seeded?: RecordCounts | undefined;
+  /** Its machine has lost its disk since. */
   isWiped?: true;
 }
 
@@ -44,7 +45,7 @@ export class DataLedger {
     this.runtimeOf = runtimeOf;
   }
 
-  /** Takes a container whose processes are about to start, and returns the data that it lacks. */
+  /** Returns the data that a starting container lacks, compared with the previous one of its slot. Null if none. */
   starting(machine: string, container: Container): MissingData | null {
     const old = this.slots.get(slotOf(container))?.at(-1);
     if (!old) return null;
@@ -55,11 +56,12 @@ export class DataLedger {
       { holdings, runtime: this.runtimeOf(old.machine), isWiped: old.isWiped === true },
       { runtime: this.runtimeOf(machine), container },
     );
+    // No records were lost, so this container takes over those of the init scripts too.
     if (!loss || loss.unit === 'file') holder.seeded = holdings.records?.seeded;
     return loss && { container: old.container, from: old.machine, ...loss };
   }
 
-  /** Enters a running container that may come to hold data. A successor can then find it while it still runs. */
+  /** Enters a running container that may come to hold data, so that a successor finds it. Null if it has no slot. */
   watch(machine: string, container: Container): Holder | null {
     const slot = slotOf(container);
     if (slot === '') return null;
@@ -79,7 +81,7 @@ export class DataLedger {
     return holder;
   }
 
-  /** Takes a container whose main process still has its state. Only the first call for a container counts. */
+  /** Records an exiting container's data while its main process still has its state. Only the first call counts. */
   ending(container: Container, now: Micros): void {
     const slot = slotOf(container);
     const holder = this.slots.get(slot)?.find((one) => one.container === container.id);
@@ -88,6 +90,7 @@ export class DataLedger {
     const holders = this.slots.get(slot)!;
     const hasData = holder.held !== null && !isEmpty(holder.held);
     const hasServed = now - holder.startedAt >= SHORTEST_TENURE && container.health.status !== 'starting';
+    // A container that had data or really served replaces its predecessors. It stays in the list only if it has data.
     const superseding = hasData || hasServed ? holders.slice(holders.indexOf(holder)) : holders;
     const kept = superseding.filter((one) => one !== holder || hasData);
     if (kept.length > 0) this.slots.set(slot, kept);

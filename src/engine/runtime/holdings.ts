@@ -52,7 +52,7 @@ function recordsOf(runtime: Runtime, container: Container): Holdings['records'] 
   return { ...records, text, place, saved: runtime.library.recordsIn(text) };
 }
 
-/** A file that came with a locally built image is older than the container. */
+/** Lists the files that the user has written, and those in mounts. Files of a built image predate the container. */
 function filesOf(runtime: Runtime, container: Container): [path: string, file: FileNode][] {
   const own = Object.entries(container.files).filter(
     ([, { byUser, writtenAt }]) => byUser && writtenAt >= container.createdAt,
@@ -61,6 +61,7 @@ function filesOf(runtime: Runtime, container: Container): [path: string, file: F
   return [...own, ...mounted].filter(([, { text, gone, link }]) => text !== null && !gone && link === undefined);
 }
 
+/** Lists a writable mount's files by their paths in the container, except those that a deeper mount hides. */
 function mountedFiles(runtime: Runtime, container: Container, mount: ContainerMount): [string, FileNode][] {
   if (mount.type === 'tmpfs' || mount.readOnly || !exists(runtime, mount)) return [];
   const { tree, path } = runtime.mounts.rootOf(mount, false);

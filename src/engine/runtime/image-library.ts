@@ -1,6 +1,7 @@
 /**
  * Everything that the engine needs to know about images: which ones are published, and which programs play them.
  * `src/images` implements it. Its answers depend only on their arguments, so it is no part of a simulation's state.
+ * A stand-in is the generic program that plays a server which is not simulated.
  */
 
 import type { Visit } from '../../docker/behaviour/visits.ts';
@@ -87,7 +88,7 @@ export interface ImageLibrary {
   recordsIn(text: string): RecordCounts;
   /** Returns false for a server's own files, and for logs and pid files that the user has not written. */
   isDataFile(path: string, isByUser: boolean): boolean;
-  /** Returns the visits of a service with these labels, or null if they depend on an image that is unknown. */
+  /** Returns the requests that simulated visitors send to the service, or null if they depend on an unknown image. */
   visitsOf(image: Image | null, labels: ContainerConfig['labels']): readonly Visit[] | null;
   /** Infers the ports and calls of stand-ins. `before` is the last result. */
   inferWiring(services: readonly ServiceFacts[], before: Wiring): Wiring;

@@ -31,10 +31,11 @@ export interface ProcessesHost {
   /** Returns the images pushed to the registry, as `name:tag`. */
   pushed(): readonly string[];
   swarmStore(): ProgramContext['swarmStore'];
+  /** Infers the ports and calls of stand-ins, the generic servers that play images which are not simulated. */
   readonly inference: WiringSource | undefined;
-  /** The value of `Start.noOwnPages`. */
+  /** For old saved work: a user's own web page is not served (`Start.noOwnPages`). */
   readonly noOwnPages?: boolean | undefined;
-  /** The value of `Start.briefConnections`. */
+  /** For old saved work: every stop signal cuts a server's requests (`Start.briefConnections`). */
   readonly briefConnections?: boolean | undefined;
   /** Returns true if the container's server finishes its requests before it acts on this signal. */
   finishesOn(container: Container, signal: string): boolean;
@@ -178,6 +179,7 @@ export class ProcessContext implements ProgramContext {
     return this.services.host.inference?.state.wiring ?? {};
   }
 
+  /** Only the main process, whose `token` is null, counts as the container's server. */
   standsIn(): void {
     if (this.process.token === null) this.services.host.inference?.serves(this.container, null);
   }
@@ -243,11 +245,12 @@ function socketsOf(container: Container, process: ProcessState, { wires: network
   };
 }
 
+/** Marks the requests of a health check, whose process has a token that starts with `probe/`. */
 function markCheck({ token }: ProcessState, request: AppRequest): AppRequest {
   return token?.startsWith('probe/') ? { ...request, isCheck: true } : request;
 }
 
-/** Returns the process that a token of its sockets belongs to, unless it has ended. */
+/** Returns the process that a socket token (`RUN.PROCESS/TOKEN`) belongs to, unless it has ended. */
 export function askerOf({ run, processes }: Container, token: string): ProcessState | undefined {
   const dot = token.indexOf('.');
   if (Number(token.slice(0, dot)) !== run) return undefined;

@@ -106,6 +106,7 @@ export class Processes {
         incoming.request.connectOnly !== true && this.host.cpu.take(container, { incoming }, incoming.connection);
       return isQueued ? undefined : this.request(container, incoming);
     }
+    // Another service has been found to call a new port of this one, which a stand-in server then opens.
     if (message.kind === 'addressed')
       return this.run(container, container.processes[0], (program, context, state) =>
         program.addressed?.(context, state),
@@ -127,7 +128,10 @@ export class Processes {
     });
   }
 
-  /** Carries out work that has had its CPU time. Only then does the program learn that the client has left. */
+  /**
+   * Carries out a timer or request that has had its simulated CPU time. Only then does the program learn that the
+   * client has left.
+   */
   computed(container: Container, work: Work): void {
     const { connection } = work;
     const act = (): void =>

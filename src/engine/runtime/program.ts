@@ -1,7 +1,7 @@
 /**
  * A program is what runs in a container: a state machine whose state is plain data. It sees its container, virtual
  * time, its timers and its sockets. It writes output and exits with a code. The main process, each exec and each health
- * check runs one.
+ * check runs one. A stand-in is the generic program that plays a server which is not simulated.
  */
 
 import type { CommandFact } from '../../protocol/command-report.ts';
@@ -86,9 +86,9 @@ export interface ProgramContext {
   standsIn?(): void;
   /** Reports that the user's own page is served where the spec suggests a stand-in. */
   servesOwnPage?(): void;
-  /** The value of `Start.noOwnPages`. */
+  /** For old saved work: a user's own web page is not served (`Start.noOwnPages`). */
   readonly noOwnPages?: boolean | undefined;
-  /** The value of `Start.briefConnections`. */
+  /** For old saved work: every stop signal cuts a server's requests (`Start.briefConnections`). */
   readonly briefConnections?: boolean | undefined;
   /**
    * The container's files, including mounts. Relative paths start at `config.workingDir`. Access to an NFS mount whose

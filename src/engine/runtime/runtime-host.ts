@@ -46,9 +46,9 @@ export interface RuntimeHost {
   readonly inference?: WiringSource;
   /** Absent where there is no swarm. */
   readonly dataLedger?: DataLedger;
-  /** The value of `Start.noOwnPages`. */
+  /** For old saved work: a user's own web page is not served (`Start.noOwnPages`). */
   readonly noOwnPages?: boolean | undefined;
-  /** The value of `Start.briefConnections`. */
+  /** For old saved work: every stop signal cuts a server's requests (`Start.briefConnections`). */
   readonly briefConnections?: boolean | undefined;
   readonly outside: OutsideStorage;
   /** Returns the store of this machine's manager, if it has one. */

@@ -2,6 +2,8 @@
  * One machine's container runtime. It creates, starts, stops and removes containers. Each operation takes virtual time
  * and ends with `RuntimeHost.operationDone(token, ...)`. Images and volumes have their own stores, and the
  * `ImageLibrary` has the programs that run inside containers.
+ * A start has three steps with timers between them: `start`, `wire` (the network) and `started` (the process). Each
+ * timer carries `Container.run`, which grows at every start and exit, so that a timer of an earlier run has no effect.
  * Source: `moby: daemon/` (create, start, kill, stop, rm).
  *
  * Simplified: containers and images are written to disk instantly. A power loss only ends running containers, with exit
@@ -334,6 +336,7 @@ export class Runtime {
     this.launch(container, image, main);
   }
 
+  /** Starts the main process, its companion if the library has one, and the health checks. */
   private launch(container: Container, image: Image, { program, argv }: Pick<MainProcess, 'program' | 'argv'>): void {
     const { id, run } = container;
     if (program.records || container.config.mounts.some(({ readOnly }) => !readOnly)) this.watchData(container);
@@ -757,6 +760,7 @@ export class Runtime {
     else this.schedule(left, 'runtime.exited', { id: container.id, run: container.run, code });
   }
 
+  /** Marks the container as exited, releases its processes and network, and answers those who wait for its stop. */
   private ended(container: Container, code: number): void {
     this.noteData(container);
     container.state = 'exited';
@@ -784,7 +788,10 @@ export class Runtime {
     for (const { token } of waiting) this.host.operationDone(token, done());
   }
 
-  /** Handles a process's exit. It is not called for the main process of a container that is ended from outside. */
+  /**
+   * Handles a process's exit. Its token tells its kind, and is null for the main process. It is not called for the main
+   * process of a container that is ended from outside.
+   */
   private processEnded(container: Container, process: ProcessState, code: number): void {
     const { token } = process;
     // The container has already dropped the process, whose state is the server's memory.
@@ -795,6 +802,7 @@ export class Runtime {
     else this.host.operationDone(token, { ok: true, value: code });
   }
 
+  /** Routes output: an exec's to its client, a health check's to its result, and the main process's to the log. */
   private written(
     container: Container,
     process: ProcessState,

@@ -18,7 +18,7 @@ import type { Runtime } from '../runtime/runtime.ts';
 import { volumeKind } from '../runtime/volume-options.ts';
 import { ANONYMOUS_VOLUME } from '../runtime/volumes.ts';
 
-/** Returns `known` itself while no row has changed. */
+/** `known` are the rows of the previous snapshot. Unchanged rows are reused, and so is the list if all are. */
 export function containerViews(
   library: ImageLibrary,
   containers: Iterable<Container>,
@@ -135,6 +135,7 @@ function probesOf({ health: { log = [], failingStreak }, config, startedAt }: Co
   return shown.map(({ exitCode, endedAt }, at) => {
     if (exitCode === 0) return 'passed';
     const isEarly = endedAt - start < (config.health?.startPeriod ?? 0);
+    // A failure within the start period is ignored, unless it is part of the current failing streak.
     return isEarly && at < shown.length - failingStreak ? 'ignored' : 'failed';
   });
 }

@@ -108,6 +108,7 @@ export class MachineRows {
 
   /** Returns the faults in effect on a machine, if it has any. */
   private activeFaults({ name, hardwareState: { disk, clock } }: Machine): Pick<MachineView, 'troubles'> {
+    // A rate of 1 is a clock at the right speed. Only then is its offset constant, and worth showing.
     const ahead = clock.rate === 1 ? Math.round(wallTime(clock, this.kernel.now) - this.kernel.now) : 0;
     const troubles: NonNullable<MachineView['troubles']> = {
       ...(this.kernel.isFrozen(name) && { paused: true }),
@@ -120,6 +121,7 @@ export class MachineRows {
   }
 }
 
+/** Returns the desired states that the agent knows, except for tasks that run and should. */
 function desiredStatesOn({ swarm }: Machine): Pick<MachineView, 'desiredStates'> {
   let desiredStates: Record<string, TaskStateName> | undefined;
   for (const { task, status } of swarm.state.agent?.tasks.values() ?? [])

@@ -1,4 +1,4 @@
-/** The rows of the services. */
+/** Builds the snapshot's row for each service in a manager's store. Unchanged rows keep their identity. */
 
 import { soleArgumentIn, strayOptionIn } from '../../docker/stray-option.ts';
 import { decodeBase64Text } from '../../lib/base64.ts';
@@ -16,7 +16,7 @@ export class ServiceRows {
   private readonly dataFolders = new WeakMap<Service['spec'], string | null>();
   private views: ServiceView[] = [];
 
-  /** `tasks` must have followed the store. */
+  /** `tasks` must already be up to date with the store, because the task counts come from it. */
   build(store: Store, tasks: TaskRows, library: ImageLibrary): ServiceView[] {
     const downNodes: string[] = [];
     for (const { id, status } of store.all('node')) if (status.state === 'down') downNodes.push(id);
@@ -62,6 +62,7 @@ export class ServiceRows {
     };
   }
 
+  /** Returns the data folder of a database that has no replication set up, or null. It is cached by spec. */
   private unreplicatedData({ spec }: Service, store: Store, library: ImageLibrary): string | null {
     const configText = (id: string): string | null => {
       const config = store.get('config', id);

@@ -198,6 +198,7 @@ export class Store implements StoreReader {
     if (task.nodeId) into(this.indexed().byNode, task.nodeId, task);
   }
 
+  /** Appends the task to its node's list in `state.assigned`, and rebuilds that list if it lacks other tasks. */
   private noteAssignment({ id, nodeId }: Task): void {
     const assigned = (this.state.assigned ??= new Map<string, Set<string>>());
     const onNode = this.indexed().byNode.get(nodeId)!;

@@ -1,3 +1,7 @@
+/**
+ * Gets a node that has a manager's certificate, after a join or a promotion, into the Raft group. It asks a known
+ * manager until one admits it, and then starts its own manager with an empty store.
+ */
 import type { Micros } from '../../protocol/events.ts';
 import type { TimingProfile } from '../../protocol/start.ts';
 import { MANAGER_PORT } from '../../protocol/swarm-ports.ts';
@@ -23,7 +27,7 @@ const UNREACHABLE_TEXT = `manager stopped: can't initialize raft node: rpc error
 /** The swarm node, as its Raft joiner sees it. */
 export interface RaftJoinerOwner {
   readonly profile: TimingProfile;
-  /** The value of `Start.endlessJoins`. */
+  /** For old saved work: a join that the leader cannot reach retries for ever (`Start.endlessJoins`). */
   readonly endlessJoins: boolean;
   manager(): Manager | null;
   startManager(state: ManagerState): void;
@@ -80,12 +84,14 @@ export class RaftJoiner {
     return this.node.manager()?.raftNode.raft.state.configuration.members.has(raftId) === false;
   }
 
+  /** Starts the manager if the node was admitted. After a refusal it asks again, or fails the join. */
   handleReply(reply: RaftJoinReply): void {
     const { identity } = this.state;
     if (!identity || (this.node.manager() && !this.isForgotten()) || identity.role !== 'manager') return;
     // A long-delayed reply could make the node a member that has since been removed. In SwarmKit the reply ends with
     // its call.
     if (reply.incarnation !== this.state.joinIncarnation) return;
+    // This disarms the timeout of the request.
     this.state.attempt++;
     // Only `docker swarm join` gives up. The daemon keeps restarting the manager of a promoted node.
     if (!reply.ok && reply.message === UNREACHABLE && this.state.pending?.kind === 'join' && !this.node.endlessJoins)

@@ -49,6 +49,7 @@ export interface SwarmNodeState {
   renewalFailures: number;
   /** The state of the manager's control API. */
   control: 'absent' | 'starting' | 'ready';
+  /** Numbers the Raft join requests, so that the timeout of an earlier one is ignored. */
   attempt: number;
   /** Like `attempt`, for certificate requests. */
   certificateAttempt: number;

@@ -66,11 +66,11 @@ export interface SwarmNodeHost {
   removeTaskContainers(): void;
   readonly executor: Executor;
   readonly profile: TimingProfile;
-  /** The value of `Start.preVote`. */
+  /** Managers ask before an election whether it can be won (`Start.preVote`). */
   readonly preVote: boolean;
-  /** The value of `Start.lenientJoins`. */
+  /** For old saved work: a join without a quorum retries for ever (`Start.lenientJoins`). */
   readonly lenientJoins: boolean;
-  /** The value of `Start.endlessJoins`. */
+  /** For old saved work: so does one at a loopback address, or of an unreachable manager (`Start.endlessJoins`). */
   readonly endlessJoins: boolean;
   /** In a prebuilt scenario, the number of endpoints that its nodes share. */
   readonly sharedEndpoints?: number | undefined;
@@ -439,6 +439,7 @@ export class SwarmNode {
 
   // ---- messages and events
 
+  /** Hands a message to the part that it is for. A message for a manager is refused if none runs here. */
   receive(envelope: Envelope): void {
     const { kind } = envelope;
     if (kind === 'ca.reply') this.certificates.handleReply(envelope.payload as CertificateReply);
@@ -526,6 +527,7 @@ export class SwarmNode {
 
   // ---- parts
 
+  /** Takes the next step of a manager's start that has become possible: control API, agent, end of the init or join. */
   private progressed(): void {
     this.persistUnlockKey();
     const { pending, identity } = this.state;
@@ -568,6 +570,7 @@ export class SwarmNode {
     forgetRaft(this.hardware, this.machine);
   }
 
+  /** Stops the manager, and keeps its Raft data on disk. */
   private endManager(): void {
     this.manager?.calls.close();
     this.manager = null;
