@@ -1,10 +1,12 @@
 /**
  * Lets the shell start what it does not implement itself: the image's server, or a command that is not simulated.
- * A server runs inside the shell's process, and its timers and connections carry a prefix.
+ * A server runs inside the shell's process, and its timers and connections carry a prefix. So
+ * `sh -c 'migrate && nginx'` skips `migrate` with a note, and then runs the simulated nginx.
  *
  * Simplified: a shell starts one server at a time. The server gets the shell's signals, as after `exec`, and its output
  * ignores redirections. A command that is not simulated succeeds with a note; if the main script ends with one, it is
- * taken to be the server, and the stand-in plays it. So it does if the script fails for a file of an unknown image.
+ * taken to be the server, and the stand-in (a generic server) plays it. The stand-in also takes over if the script
+ * fails for a file of an unknown image.
  */
 
 import type { Container, Image, ProcessState } from '../engine/runtime/container.ts';
@@ -78,6 +80,7 @@ interface LauncherState {
 export function launching(shell: Program, catalogue: Catalogue, isMain: boolean): Program<LauncherState> {
   const prefixOf = ({ started }: Launches): string => `server-${started}/`;
 
+  /** The server's context. Its exit ends the process, resumes the shell or does neither, depending on its mode. */
   const serverContext = (context: ProgramContext, launcher: Launches, server: Server): ProgramContext => {
     const prefix = prefixOf(launcher);
     const { sockets } = context;
@@ -126,6 +129,7 @@ export function launching(shell: Program, catalogue: Catalogue, isMain: boolean)
     if (launcher.server === null) Object.assign(launcher, before);
   };
 
+  /** Runs the first that applies: a modelled server, the user's own page, a stand-in in the background, or nothing. */
   const start = (context: ProgramContext, launcher: Launches, launch: Launch): LaunchResult => {
     const { image } = context;
     if (!image) return 'not found';
@@ -156,6 +160,7 @@ export function launching(shell: Program, catalogue: Catalogue, isMain: boolean)
     return 'skipped';
   };
 
+  /** Returns true if a skipped command may really be a long-running server. */
   const mayServe = (context: ProgramContext, image: Image, words: readonly string[]): boolean => {
     const command = baseName(words[0] ?? '');
     const name = command.startsWith('python') && words[1] === '-m' ? (words[2] ?? '') : command;
@@ -163,6 +168,7 @@ export function launching(shell: Program, catalogue: Catalogue, isMain: boolean)
     return !isOneShot(name) && (catalogue.isServer(image, words) || isAdded || isScriptFile(context, words[0]!));
   };
 
+  /** The shell's context. It notes how the last command fared, so that a stand-in can take over at the exit. */
   const shellContext = (context: ProgramContext, launcher: Launches): ProgramContext =>
     derived(context, {
       launcher: {
@@ -198,6 +204,7 @@ export function launching(shell: Program, catalogue: Catalogue, isMain: boolean)
       },
     });
 
+  // A `Step` calls one handler of a program (`p`) with its context (`c`) and state (`s`).
   const inShell = (context: ProgramContext, state: LauncherState, step: Step): void =>
     step(shell, shellContext(context, state.launcher), state.shell);
 
@@ -210,6 +217,7 @@ export function launching(shell: Program, catalogue: Catalogue, isMain: boolean)
   const route = (context: ProgramContext, state: LauncherState, token: string, step: (token: string) => Step): void => {
     const prefix = prefixOf(state.launcher);
     if (token.startsWith(prefix)) inServer(context, state, step(token.slice(prefix.length)));
+    // Any other server's prefix is that of one which has ended.
     else if (!/^server-\d/.test(token)) inShell(context, state, step(token));
   };
 
@@ -233,12 +241,12 @@ export function launching(shell: Program, catalogue: Catalogue, isMain: boolean)
     hungUp: (context, state, connection) =>
       (state.launcher.server ? inServer : inShell)(context, state, (p, c, s) => p.hungUp?.(c, s, connection)),
     input(context, state, text) {
-      if (!isInFront(state)) inShell(context, state, (p, c, s) => p.input?.(c, s, text));
+      if (!hasForegroundServer(state)) inShell(context, state, (p, c, s) => p.input?.(c, s, text));
       else if (context.tty && text?.includes(CTRL_C)) inServer(context, state, (p, c, s) => void p.signal(c, s, 'INT'));
     },
     signal(context, state, signal) {
       let isTaken = false;
-      (isInFront(state) ? inServer : inShell)(context, state, (p, c, s) => {
+      (hasForegroundServer(state) ? inServer : inShell)(context, state, (p, c, s) => {
         isTaken = p.signal(c, s, signal);
       });
       return isTaken;
@@ -250,7 +258,7 @@ function isScriptFile({ files }: ProgramContext, path: string): boolean {
   return path.includes('/') && files.read(path) !== null;
 }
 
-function isInFront({ launcher: { server } }: LauncherState): boolean {
+function hasForegroundServer({ launcher: { server } }: LauncherState): boolean {
   return server !== null && server.mode !== 'background';
 }
 

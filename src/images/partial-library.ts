@@ -1,4 +1,4 @@
-/** The catalogue of images, and the programs that have been loaded (see `program-registry.ts`). */
+/** The engine's `ImageLibrary`. It is partial: it has only the programs loaded so far (`program-registry.ts`). */
 
 import type { ImageLibrary } from '../engine/runtime/image-library.ts';
 import type { Program } from '../engine/runtime/program.ts';

@@ -1,4 +1,7 @@
-/** Chooses the simulated program for an image or a command line. */
+/**
+ * Chooses the simulated program for an image or a command line: one that is written for that server, the stand-in (a
+ * generic server for software that is not simulated), or else the shell. Only locally built images have a `history`.
+ */
 
 import type { ContainerMount, Image } from '../engine/runtime/container.ts';
 import { copiedCommand } from '../engine/runtime/copied-command.ts';
@@ -34,40 +37,48 @@ const DAEMONS = /^(crond?|php-fpm|apache2-foreground|apachectl|socat|tcpdump|ipe
 /** Commands that the script program implements. */
 const TOOLS = /^(sh|bash|ash|dash|sleep|tail|ping|echo|true|false|cat|curl|wget)$/;
 
-/** The program for a container of `image` with this entry point and command (empty: the image's own). */
+/**
+ * Returns the program for a container of `image` with this entry point and command (empty: the image's own). The first
+ * rule that applies wins. `missing` is the runtime's error if the image lacks the executable.
+ */
 export function programFor(
   image: Image,
   entrypoint: readonly string[],
   command: readonly string[],
   mounts: readonly Pick<ContainerMount, 'target'>[] = [],
 ): { program: Program; argv: string[]; missing: string | null } {
-  const own = entrypoint.length === 0;
-  const argv = [...(own ? image.entrypoint : entrypoint), ...(command.length > 0 || !own ? command : image.command)];
+  const keepsEntrypoint = entrypoint.length === 0;
+  const argv = [
+    ...(keepsEntrypoint ? image.entrypoint : entrypoint),
+    ...(command.length > 0 || !keepsEntrypoint ? command : image.command),
+  ];
   const replacesWrapper = mounts.some(({ target }) => WRAPPERS.test(target) && `/${target}`.endsWith(`/${argv[0]}`));
   if (replacesWrapper || isBusyboxHttpd(image, argv)) return { program: mainShell(), argv, missing: null };
   unwrap(argv, image);
-  if (own && argv[0]?.startsWith('-') && image.command[0] === 'nginx')
+  if (keepsEntrypoint && argv[0]?.startsWith('-') && image.command[0] === 'nginx')
     return { program: mainShell(), argv: ['sh', '-c', EXEC_FAILS, image.entrypoint[0] ?? '', argv[0]], missing: null };
   // A flag is for an entry point that is not known, even if it ends like the path of a tool.
   if (argv[0]?.startsWith('-') && !image.history && mayContain(image, argv[0]))
     return { program: standIn as Program, argv, missing: null };
   const name = baseName(argv[0] ?? '');
-  const isDefault = own && command.length === 0;
+  const isDefault = keepsEntrypoint && command.length === 0;
   if (!isDefault && argv.length > 0 && imageLacks(image, name))
     return { program: mainShell(), argv, missing: missingText(argv[0]!) };
   const proxy = proxyFor(image, argv);
   if (proxy) return { program: programNamed(proxy.name), argv: proxy.argv, missing: null };
-  if (own && command.length > 0 && hasDispatcher(image))
+  // The entry point would only run the command, so that decides. The registry's takes `serve` or a config file itself.
+  if (keepsEntrypoint && command.length > 0 && hasDispatcher(image))
     return metadataOfImage(image)?.program === 'registry' && /^serve$|\.ya?ml$/.test(command[0]!)
       ? { program: programNamed('registry'), argv, missing: null }
       : programFor(image, command, [], mounts);
   if (isFileServer(argv)) return { program: fileServer as Program, argv, missing: null };
   const app = isDefault || startsOwnServer(image, argv) ? appOf(image) : undefined;
   const isInterpreter = INTERPRETERS.test(name) && mayInterpret(image);
+  // An interpreter without a script, such as a bare `python3`, serves nothing.
   if (isInterpreter && !image.history && argv.slice(1).every((word) => word.startsWith('-')))
     return { program: mainShell(), argv: inPlaceOfInterpreter(argv), missing: null };
   // A locally built image is taken to be the user's own server.
-  const isOwnServer = own && command.length === 0 && image.history && !TOOLS.test(name);
+  const isOwnServer = keepsEntrypoint && command.length === 0 && image.history && !TOOLS.test(name);
   if (isBlog(image, argv)) return { program: programNamed('blog'), argv, missing: null };
   if (isHitCounter(image, argv)) return { program: programNamed('hit-counter'), argv, missing: null };
   if (isWaitForIt(argv[0] ?? '') && hasFile(image, argv[0]!))
@@ -75,9 +86,11 @@ export function programFor(
   const copied = app ? null : copiedCommand(image, argv[0] ?? '');
   if (copied?.isShellScript)
     return { program: mainShell(), argv: ['sh', copied.path, ...argv.slice(1)], missing: null };
+  // In order: the image's modelled app, a catalogue server, a modelled executable in any image, and whatever else may
+  // be a server. Without any, the shell runs the command.
   const server =
     app ??
-    (own && isServing(image, command) ? standIn : undefined) ??
+    (keepsEntrypoint && isServing(image, command) ? standIn : undefined) ??
     ownProgram(programOfExecutable(argv[0] ?? '')) ??
     (isOwnServer || isInterpreter || copied || DAEMONS.test(name) || isUnknownServer(image, argv)
       ? standIn
@@ -86,7 +99,7 @@ export function programFor(
   // An image's default executable always exists, even if it is not simulated.
   const isThere =
     server !== undefined || isDefault || argv.length === 0 || isExecutable(argv[0]!) || imageLists(image, name);
-  if (!isThere && own && image.command[0] === 'nginx')
+  if (!isThere && keepsEntrypoint && image.command[0] === 'nginx')
     return { program, argv: ['sh', '-c', EXEC_FAILS, image.entrypoint[0] ?? '', argv[0]!], missing: null };
   return { program, argv, missing: isThere ? null : missingText(argv[0]!) };
 }
@@ -106,7 +119,7 @@ function unwrap(argv: string[], image: Image): void {
   }
 }
 
-/** Returns true for a model whose entry point runs its arguments, unless they are for the server. */
+/** Returns true for a modelled image whose entry point runs its arguments, unless they are for the server. */
 function hasDispatcher(image: Image): boolean {
   return image.entrypoint[0] === '/entrypoint.sh' && !image.history && Boolean(metadataOfImage(image)?.program);
 }
@@ -119,6 +132,7 @@ function startsOwnServer({ command }: Image, argv: readonly string[]): boolean {
   );
 }
 
+/** Returns the modelled server that a shell's command starts. Null if only the shell or the stand-in would run it. */
 function serverFor(image: Image, words: readonly string[]): { program: Program; argv: readonly string[] } | null {
   if (isBusyboxHttpd(image, words)) return { program: busyboxHttpd as Program, argv: words };
   const { program, argv, missing } = programFor(image, words, []);

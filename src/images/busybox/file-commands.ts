@@ -1,6 +1,6 @@
 /**
  * Busybox's file commands for containers, such as `ls`, `cat`, `cp` and `rm`. They also see mounted volumes, secrets
- * and configs.
+ * and configs. A `FileNode` whose `text` is null is a directory, and `files.isFree` is true for a path not yet in use.
  */
 
 import type { ContainerFiles, FileNode } from '../../engine/runtime/container-files.ts';
@@ -163,7 +163,7 @@ const mktemp = declared('dqtp:', (context, { has, value, operands: [template] })
   const name = (template ?? 'tmp.XXXXXX').replace(/X{3,}$/, (marks) => marks.replace(/X/g, letter));
   const path = folder === null ? name : `${folder}/${name}`;
   const done = has('d') ? files.makeFolder(path, false) : files.write(path, '');
-  if (!done.ok) return bad(`mktemp: ${path}: ${sayFolder(done.message)}`);
+  if (!done.ok) return bad(`mktemp: ${path}: ${errorText(done.message)}`);
   files.change(path, { mode: has('d') ? 0o700 : 0o600 });
   return good(`${path}\n`);
 });
@@ -199,7 +199,7 @@ const touch = declared({ short: 'cm', unsimulated: '-d= -r= -t= --date=', operan
   for (const name of options.operands) {
     if (isTargetFolder(files, name) || (options.has('c') && !files.stat(name))) continue;
     const done = files.write(name, '', true);
-    if (!done.ok) result.fail(`touch: ${name}: ${sayFolder(done.message)}`);
+    if (!done.ok) result.fail(`touch: ${name}: ${errorText(done.message)}`);
   }
   return result;
 });
@@ -211,7 +211,7 @@ const tee = declared({ short: 'a', long: { append: 'a' } }, ({ files }, { has, o
     else if (name === '/dev/stderr') result.err += stdin;
     else if (name !== '/dev/null') {
       const done = files.write(name, stdin, has('a'));
-      if (!done.ok) result.fail(`tee: ${name}: ${sayFolder(done.message)}`);
+      if (!done.ok) result.fail(`tee: ${name}: ${errorText(done.message)}`);
     }
   }
   return result;
@@ -234,7 +234,7 @@ const ln = declared({ short: 'sfnT', long: { symbolic: 's', force: 'f' }, operan
     if (has('f')) files.remove(path, false);
     const isCopy = !has('s') && files.isFree(path);
     const done = isCopy ? files.write(path, text) : files.makeLink(path, target);
-    if (!done.ok) result.fail(`ln: ${path}: ${sayFolder(done.message)}`);
+    if (!done.ok) result.fail(`ln: ${path}: ${errorText(done.message)}`);
   }
   return result;
 });
@@ -252,20 +252,26 @@ const realpath = declared({ short: '', operands: 1 }, ({ files }, { operands }) 
   good(operands.map((name) => `${files.realPath(name)}\n`).join('')),
 );
 
+/** Creates `cp` or `mv`, with the `short` options in getopt's notation. A move is a copy followed by a removal. */
 function copying(command: 'cp' | 'mv', short: string): Command {
   const long = { recursive: 'r', archive: 'a', force: 'f', 'no-clobber': 'n' };
   return declared({ short, long, operands: 2 }, (context, { has, operands }) => {
     const { files } = context;
     const result = new Result();
     const isMove = command === 'mv';
-    const isDeep = isMove || has('r') || has('R') || has('a');
+    const isRecursive = isMove || has('r') || has('R') || has('a');
+    const create = (path: string, { link, text }: FileNode) => {
+      if (link !== undefined) return files.makeLink(path, link);
+      return text === null ? files.makeFolder(path, files.isFolder(path)) : files.write(path, text);
+    };
     const copy = (from: string, to: string): void => {
-      const node = (isDeep && files.linkAt(from)) || nodeOf(context, from);
+      const node = (isRecursive && files.linkAt(from)) || nodeOf(context, from);
       if (!node || files.isDenied(from))
         return result.fail(
           `${command}: can't ${node ? 'open' : isMove ? 'rename' : 'stat'} '${from}': ${readError(context, from)}`,
         );
-      if (node.text === null && !isDeep) return result.fail(`cp: omitting directory '${from}'`);
+      if (node.text === null && !isRecursive) return result.fail(`cp: omitting directory '${from}'`);
+      // The target is the source, or lies inside it. Moving a file onto itself is no error.
       if (node.link === undefined && `${files.realPath(to)}/`.startsWith(files.realPath(from).replace(/\/?$/, '/')))
         return isMove && node.text !== null ? undefined : result.fail(`${command}: can't copy '${from}' into itself`);
       if (to === '/dev/null' && !isMove) return;
@@ -273,17 +279,12 @@ function copying(command: 'cp' | 'mv', short: string): Command {
       if (has('n') && !isNew && node.text !== null) return;
       const children = node.text === null ? files.list(from)! : [];
       if (node.link !== undefined) files.remove(to, false);
-      const done =
-        node.link !== undefined
-          ? files.makeLink(to, node.link)
-          : node.text === null
-            ? files.makeFolder(to, files.isFolder(to))
-            : files.write(to, node.text);
-      if (!done.ok) return result.fail(`${command}: can't create '${to}': ${sayFolder(done.message)}`);
+      const done = create(to, node);
+      if (!done.ok) return result.fail(`${command}: can't create '${to}': ${errorText(done.message)}`);
       const { mode, uid, gid } = node;
-      const isKept = isMove || has('a') || has('p');
-      if (node.link === undefined && (isKept || isNew))
-        files.change(to, isKept ? { mode, uid, gid } : { mode: mode & 0o755 });
+      const keepsAttributes = isMove || has('a') || has('p');
+      if (node.link === undefined && (keepsAttributes || isNew))
+        files.change(to, keepsAttributes ? { mode, uid, gid } : { mode: mode & 0o755 });
       for (const child of children) copy(`${from}/${child}`, `${to}/${child}`);
       const removed = isMove && result.code === 0 && (files.stat(from) || node.link) ? files.remove(from, true) : null;
       if (removed && !removed.ok) result.fail(`mv: can't remove '${from}': ${removed.message}`);
@@ -311,8 +312,10 @@ function changedMode(text: string, before: number): number | null {
     // Without a letter for whom, the usual umask applies.
     const mask = who.includes('a') ? 0o777 : chosen || 0o755;
     for (const [, operator, letters = ''] of actions.matchAll(/([-+=])(\w*)/g)) {
+      // In `g=u`, the letter `u` stands for the owner's present bits.
       const others = Object.fromEntries(Object.entries(shifts).map(([one, shift]) => [one, (mode >> shift) & 7]));
       const values: Readonly<Record<string, number>> = { ...others, r: 4, w: 2, x: 1, X: mode & 0o111 ? 1 : 0 };
+      // Multiplying by 0o111 repeats the three bits for owner, group and others.
       const bits = ([...letters].reduce((sum, letter) => sum | (values[letter] ?? 0), 0) * 0o111) & mask;
       mode = operator === '-' ? mode & ~bits : (operator === '=' ? mode & ~mask : mode) | bits;
     }
@@ -339,9 +342,9 @@ function changing(changed: (text: string, node: FileNode) => Partial<FileNode> |
       };
       names.forEach(visit);
       return result;
-      // A mode such as `-w` is not an option.
     })(
       context,
+      // A mode such as `-w` is not an option.
       args.map((word) => word.replace(/^-[rwx]+$/, 'a$&')),
       stdin,
       tool,
@@ -369,7 +372,7 @@ function isTargetFolder(files: ContainerFiles, path: string): boolean {
   return files.isFolder(path) && (/(^|\/)\.?$/.test(path) || !files.isFree(path));
 }
 
-function sayFolder(message: string): string {
+function errorText(message: string): string {
   return message === 'nonexistent directory' ? 'No such file or directory' : message;
 }
 

@@ -11,8 +11,10 @@ import { startReading } from './script-input.ts';
 import { type ScriptState, wakeAfter, write } from './script-state.ts';
 import { childContext } from './shell-state.ts';
 
+/** The prefix of the timers that a client sets. */
 export const CLIENT = 'client/';
 
+/** Starts the client. With `readsLines`, it may ask for lines of the process's own stdin, as `psql` does. */
 export function begin(
   context: ProgramContext,
   state: ScriptState,

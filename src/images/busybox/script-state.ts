@@ -29,7 +29,7 @@ export interface ScriptState extends ShellState, ZeroStream {
     /** True if its stdin is the process's own, which is open. */
     readsLines: boolean;
   } | null;
-  /** True while it is in `wait` or between two bursts, where a signal resumes it. */
+  /** True while it is in `wait` or rests between two runs of instructions. A signal then resumes it. */
   waiting: boolean;
   /** Numbers the wake-up timers, so that the timer of an interrupted wait is ignored. */
   wakes: number;
@@ -91,7 +91,7 @@ export function current(state: ScriptState): SimpleCommand {
   return instruction;
 }
 
-/** Ends a command that takes no time, and returns that duration. */
+/** Prints a finished command's output and sets its exit status. Returns the time that it took, which is 0. */
 export function give(context: ProgramContext, state: ScriptState, { code, out, err, notes, fact }: Output): 0 {
   state.status = code;
   if (notes) context.write('stderr', notes, fact);

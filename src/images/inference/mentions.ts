@@ -42,7 +42,7 @@ const KEYWORD_PORT = /(?:^|[\s;])port=(\d+)/i;
 /** Below 80, other numbers are more likely versions, as in `redis:16`. */
 const LOW_PORTS = new Set([21, 22, 25]);
 
-/** Returns the addresses that a text spells out as URLs or with a port. */
+/** Returns the addresses that a text spells out as URLs or, with `hasPairs`, as `host:port`. */
 export function addressesIn(text: string, hasPairs = true): Address[] {
   const found: Address[] = [];
   const rest = text.replace(URL, (_, scheme: string, hosts: string, path = '/') => {
@@ -110,8 +110,13 @@ function argumentSettings(argv: readonly string[]): Setting[] {
   });
 }
 
+/**
+ * Returns the addresses in one setting. A missing port is taken from a sibling among `all`: `DB_HOST=db` with
+ * `DB_PORT=5432` gives `db:5432`.
+ */
 function mentionsIn({ key, value, is, name, text }: Setting, all: readonly Setting[]): Mention[] {
   if (NOT_DIALLED.test(key)) return [];
+  // For `DB_HOST_2`, the prefix is `DB_` and the suffix `_2`. There is no prefix unless the key names a host.
   const [, prefix, suffix = ''] = (NOT_A_HOST_SETTING.test(key) ? null : HOST_SETTING.exec(key)) ?? [];
   const portKeys =
     prefix === undefined ? [`${key}_PORT`] : [`${prefix}PORT${suffix}`, `${prefix}PORT_NUMBER`, `${key}_PORT`];
@@ -119,6 +124,7 @@ function mentionsIn({ key, value, is, name, text }: Setting, all: readonly Setti
   const portSetting = all.find(
     (other) => other.is === is && portKeys.includes(other.key) && other.key !== 'PORT' && portOf(other.value) !== null,
   );
+  // There are three forms: a URL or `host:port`, a connection string with `host=`, and a bare name.
   const addresses = addressesIn(value, !NOT_AN_ADDRESS.test(key));
   const [, host, port = KEYWORD_PORT.exec(value)?.[1]] = KEYWORD_HOST.exec(value) ?? [];
   if (host !== undefined) addresses.push({ host, port: portOf(port), scheme: '', path: '/' });

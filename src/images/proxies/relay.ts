@@ -36,6 +36,7 @@ export function isFull({ waiting }: RelayState<Exchange>): boolean {
   return Object.keys(waiting).length >= MAX_WAITING;
 }
 
+/** Opens the upstream connection and notes the exchange. `readsHttp` is false for a proxy in TCP mode. */
 export function forward<Waiting extends Exchange>(
   { sockets }: ProgramContext,
   state: RelayState<Waiting>,
@@ -69,7 +70,9 @@ export function tunnelled(
   return tunnel !== undefined;
 }
 
-/** Returns the exchange that an answer belongs to. An answer in a tunnel is passed on here. */
+/**
+ * Takes out the exchange that waits for this answer. Null if there is none; an answer in a tunnel is passed on here.
+ */
 export function exchangeOf<Waiting extends Exchange>(
   { sockets }: ProgramContext,
   state: RelayState<Waiting>,

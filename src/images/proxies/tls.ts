@@ -44,7 +44,10 @@ export function respond(
   sendResponse(context, incoming, response);
 }
 
-/** Returns the request for an upstream. Simplified: a proxy never verifies an upstream's certificate. */
+/**
+ * Returns the request for an upstream: with TLS for `serverName`, or plain if that is null. Simplified: a proxy never
+ * verifies an upstream's certificate.
+ */
 export function reencrypted({ tls: _, ...request }: AppRequest, serverName: string | null): AppRequest {
   return serverName === null ? request : { ...request, tls: { serverName, trusted: null, nowMs: 0 } };
 }

@@ -73,6 +73,7 @@ export function database(kind: DatabaseImage, initShell: Program): Program<Datab
     timer(context, state, timer) {
       if (!state) return;
       if (timer === CONTINUE) return continueStart(context, kind, state, initShell);
+      // Any other timer belongs to the shell of the running init script.
       if (!timer.startsWith(SCRIPT_ENDED))
         return void (state.shell && initShell.timer?.(scriptContext(context, kind, state), state.shell, timer));
       const code = timer.slice(SCRIPT_ENDED.length);
@@ -138,6 +139,7 @@ function open(context: ProgramContext, kind: DatabaseImage, argv: readonly strin
   if (refusal !== null) return refusal;
   const data = saved ?? newData(context, kind, isKnown);
   if (typeof data === 'string') return data;
+  // Like the real servers, it refuses to initialize a directory that holds other files.
   const hasOthers = context.files
     .list(directory)
     ?.some((name) => !name.startsWith(kind === POSTGRES ? MARKER_PREFIX : '.'));
@@ -149,6 +151,7 @@ function open(context: ProgramContext, kind: DatabaseImage, argv: readonly strin
   if (!saved) for (const path of configs) context.files.write(path, CONFIG_TEXT);
   if (configs.some((path) => (context.files.read(path) ?? CONFIG_TEXT) !== CONFIG_TEXT))
     context.log('stderr', CONFIG_NOTE);
+  // This takes the names from `--name`, `name=value` and `-x`, to note those that are not simulated.
   const options = argv
     .slice(1)
     .flatMap((word) => /^(?:--([\w.-]+)|([\w.-]+)=|(-[^cpP]))/.exec(word)?.slice(1).find(Boolean) ?? []);
@@ -160,6 +163,10 @@ function open(context: ProgramContext, kind: DatabaseImage, argv: readonly strin
   return { port, startedAt: context.now, settings, file, data, initFiles, shell: null };
 }
 
+/**
+ * Returns a new server's accounts and databases, or the entry point's error. An image outside the catalogue gets no
+ * error: it trusts every login, and any database is assumed to exist (`skipped`).
+ */
 function newData(context: ProgramContext, kind: DatabaseImage, isKnown: boolean): ServerData | string {
   const given = kind.setUp(context);
   if (typeof given === 'string' && isKnown) return given;
@@ -252,6 +259,7 @@ function scriptContext(context: ProgramContext, kind: DatabaseImage, { data, por
   });
 }
 
+/** Checks the login in a request's first line, and runs the SQL that follows. */
 function answerTo(
   context: ProgramContext,
   kind: DatabaseImage,

@@ -78,6 +78,7 @@ export const redis: Program<RedisState> = {
     const answer = refusal(state, query.login) ?? run(context, state, query, connection);
     if (answer !== null) context.sockets.respond(connection, textResponse(answer));
     serveBlocked(context, state);
+    // The queue meter, which measures the workers' backlog, has to learn that all lists are empty again.
     if (state.filling && !Object.values(state.values).some((value) => Array.isArray(value) && value.length > 0))
       noteEmpty(state, context.now);
     if (state.settings.appendonly === 'yes' && query.isWrite) save(context, state);
@@ -96,6 +97,7 @@ export const redis: Program<RedisState> = {
   hungUp(_context, state, connection) {
     state.blocked = state.blocked.filter((one) => one.connection !== connection);
   },
+  // The only timer is the timeout of a blocking pop.
   timer(context, state) {
     const over = state.blocked.filter(({ until }) => until <= context.now);
     state.blocked = state.blocked.filter(({ until }) => until > context.now);
@@ -160,6 +162,7 @@ function settingsOf(
   return { ...DEFAULTS, ...role, ...Object.fromEntries(given) };
 }
 
+/** Returns the error reply for a missing or wrong password, or null if the request may run. */
 function refusal({ settings }: RedisState, login: string | undefined): string | null {
   if (!settings.requirepass || (login !== undefined && wordsOf(login)[0] === settings.requirepass)) return null;
   return login === undefined
@@ -231,6 +234,7 @@ function run(context: ProgramContext, state: RedisState, query: Query, connectio
       const [, value = '', ...options] = args;
       const has = (pattern: RegExp): boolean => options.some((option) => pattern.test(option));
       if (has(/^get$/i)) return notSimulated('SET ... GET');
+      // `XX` sets only a key that exists, and `NX` only one that does not.
       if (has(values[key] === undefined ? /^xx$/i : /^nx$/i)) return NIL;
       values[key] = value;
       return has(/^[ep]x/i) ? `swarmscope: keys do not expire here.\r\n${OK}` : OK;

@@ -1,6 +1,7 @@
 /**
  * The program of every server that is not modelled. It takes any arguments, listens wherever the container's
- * configuration or another service expects a server, calls the services that it names, and says in its log and its responses that it is not the real thing.
+ * configuration or another service expects a server, calls the services that it names, and says in its log and its
+ * responses that it is not the real thing. It answers a page only after those calls, and with 502 if one has failed.
  */
 
 import { behaviourOf } from '../../docker/behaviour/labels.ts';
@@ -36,6 +37,7 @@ interface StandInState {
   waiting: Record<string, { incoming: IncomingRequest; calls: Dependency[]; left: number }>;
 }
 
+/** The program that serves the user's own web page. It runs instead if it recognises the container's files. */
 export const OWN_PAGE = 'own-page';
 
 export const standIn: Program<StandInState> = {
@@ -82,6 +84,7 @@ function becomeReady(context: ProgramContext, state: StandInState): void {
   openAddressedPorts(context, state);
 }
 
+/** Opens the further ports at which other services call this one, as inferred from their configuration. */
 function openAddressedPorts(context: ProgramContext, { ports, isReady }: StandInState): void {
   const addressed = (isReady && context.wiring?.[serviceIdOf(context)]?.ports) || [];
   const added = addressed.filter((port) => !ports.includes(port));

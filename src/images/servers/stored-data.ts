@@ -31,7 +31,10 @@ function contentsOf({ key, row, table }: RecordCounts): VolumeContents | null {
   return row ? { unit: 'row', count: row } : { unit: 'table', count: table };
 }
 
-/** Returns no counts for a text that is not a server's data file. */
+/**
+ * Counts the records in a data file, which is JSON: `values` has Redis's key-value pairs, and `tables` SQL's tables, of
+ * whose rows `paged` more are in other files. Any other text gives no counts.
+ */
 export function recordsIn(text: string): RecordCounts {
   const { tables, values } = jsonObject(text) ?? {};
   if (Array.isArray(values)) return keyCounts(values.map((entry) => entry?.[1]));

@@ -20,6 +20,10 @@ interface HaproxyState extends Balancer {
   loading: { config: HaproxyConfig; servers: Server[]; names: string[] } | null;
 }
 
+/**
+ * Timers and tokens are `check/GENERATION/SERVER_INDEX` for a health check, `load/NAME` for a lookup while loading, and
+ * `resolve/NAME` for a periodic lookup, whose timer is `resolve/GENERATION`.
+ */
 export const haproxy: Program<HaproxyState> = {
   name: 'haproxy',
   start(context, argv) {
@@ -72,6 +76,7 @@ export const haproxy: Program<HaproxyState> = {
         const count = taken.get(key) ?? 0;
         taken.set(key, count + 1);
         server.address = addresses[count] ?? (server.options.includes('resolvers') ? null : (addresses[0] ?? null));
+        // A name that does not resolve is fatal, unless `init-addr` gives an address or `none`.
         const methods = wordAfter(server.options, 'init-addr')?.split(',') ?? [];
         if (addresses.length === 0) server.address = methods.find((word) => isIpv4(word)) ?? null;
         if (addresses.length === 0 && server.address === null && !methods.includes('none'))
@@ -109,6 +114,7 @@ export const haproxy: Program<HaproxyState> = {
   },
 };
 
+/** Returns the host names that are looked up again and again, because their server has `resolvers`. */
 function dynamicNames({ servers }: HaproxyState): string[] {
   return [...new Set(servers.filter(({ options }) => options.includes('resolvers')).map(({ hostName }) => hostName))];
 }
@@ -122,10 +128,12 @@ function load(context: ProgramContext, state: HaproxyState): void {
   finishLoading(context, state);
 }
 
+/** Applies or rejects the configuration that is being loaded, once all of its names have been looked up. */
 function finishLoading(context: ProgramContext, state: HaproxyState): void {
   const { config, servers, names } = state.loading!;
   if (names.length > 0) return;
   state.loading = null;
+  // A line that is not modelled may have opened a port.
   const mayListen = config.skipped.some((keyword) => /bind$|^\.if$/.test(keyword));
   if (config.errors.length === 0 && config.listeners.length === 0 && !mayListen)
     config.errors.push("No enabled listener found (check for 'bind' directives) ! Exiting.");

@@ -61,6 +61,7 @@ export interface Balancer extends RelayState<Session> {
   stuck: Record<string, string>;
 }
 
+/** Handles TLS, runs the frontend's rules, chooses the backend, runs its rules, and connects to one of its servers. */
 export function serve(context: ProgramContext, balancer: Balancer, incoming: IncomingRequest): void {
   const listener = balancer.config.listeners.find(({ port }) => port === incoming.port);
   if (!listener) return context.sockets.hangUp(incoming.connection);
@@ -71,8 +72,8 @@ export function serve(context: ProgramContext, balancer: Balancer, incoming: Inc
   if (certificate !== null && !shakeHands(context, incoming, certificate)) return;
   if (isHttp(frontend) && (protocol !== 'http' || (tls && certificate === null)))
     return finish(context, session, errorPage(400));
-  const early = runRules(context, balancer, session, frontend);
-  if (early) return finish(context, session, early);
+  const frontendResponse = runRules(context, balancer, session, frontend);
+  if (frontendResponse) return finish(context, session, frontendResponse);
   const [chosen] = linesOf(frontend, 'use_backend').flatMap((rule) => {
     const name = applied(context, balancer, session, frontend, rule)?.[0];
     return name === undefined ? [] : { name, rule };
@@ -85,9 +86,10 @@ export function serve(context: ProgramContext, balancer: Balancer, incoming: Inc
   if (chosen && used) session.rule = `use_backend ${chosen.rule.join(' ')}`;
   else
     session.rule = `${fallback === frontend.name && frontend.kind === 'listen' ? 'listen' : 'default_backend'} ${fallback}`;
-  const late =
+  // A `listen` section is its own backend, and its rules have run already.
+  const backendResponse =
     session.backend && session.backend.kind !== frontend.kind && runRules(context, balancer, session, session.backend);
-  if (late) return finish(context, session, late);
+  if (backendResponse) return finish(context, session, backendResponse);
   session.server = chooseServer(balancer, session);
   connect(context, balancer, session);
 }
@@ -234,6 +236,7 @@ function clientCookie({ incoming, backend }: Session): string | undefined {
   return name === undefined ? undefined : cookieOf(incoming, name)?.split('~')[0];
 }
 
+/** Takes the client's sticky server, else balances among the active ones, else takes a backup. Null if none is up. */
 function chooseServer(balancer: Balancer, session: Session, avoided?: Server): Server | null {
   const { backend, incoming } = session;
   if (!backend) return null;
@@ -252,6 +255,14 @@ function chooseServer(balancer: Balancer, session: Session, avoided?: Server): S
   return server;
 }
 
+/** Returns the part of a request that a `balance` method hashes, in HAProxy's notation for samples. */
+function hashedSample(method: string, argument: string | undefined): string {
+  if (method === 'source') return 'src';
+  if (method === 'uri') return 'path';
+  if (method === 'url_param') return `urlp(${argument})`;
+  return method === 'hash' ? (argument ?? '') : method;
+}
+
 function balance(
   { waiting }: Balancer,
   { incoming }: Session,
@@ -260,9 +271,7 @@ function balance(
 ): Server | undefined {
   const [method = '', argument] = settingOf(backend, 'balance') ?? [];
   if (method === 'first') return servers[0];
-  const sample =
-    method === 'source' ? 'src' : method === 'uri' ? 'path' : method === 'url_param' ? `urlp(${argument})` : method;
-  const key = sampleOf(incoming, method === 'hash' ? (argument ?? '') : sample);
+  const key = sampleOf(incoming, hashedSample(method, argument));
   if (key !== undefined) return byHash(servers, key);
   if (method !== 'leastconn') return nextInTurn(servers);
   const loads = servers.map(
@@ -304,6 +313,7 @@ function connect(context: ProgramContext, balancer: Balancer, session: Session):
   );
 }
 
+/** Retries a failed connection, or passes the answer on after the `http-response` rules. Status 0 is not HTTP. */
 export function serverAnswered(
   context: ProgramContext,
   balancer: Balancer,
@@ -321,9 +331,8 @@ export function serverAnswered(
   if (!isHttp(backend)) return finish(context, session, result.response);
   if (result.response.status === 0) return fail(context, session, 502);
   let headers = withStickyCookie(session, server, result.response.headers);
-  for (const section of backend.kind === session.listener.frontend.kind
-    ? [backend]
-    : [backend, session.listener.frontend])
+  const { frontend } = session.listener;
+  for (const section of backend.kind === frontend.kind ? [backend] : [backend, frontend])
     for (const rule of linesOf(section, 'http-response')) {
       const words = applied(context, balancer, session, section, rule);
       if (words) headers = changed(headers, words);

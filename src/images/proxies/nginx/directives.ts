@@ -56,13 +56,17 @@ const MODELLED = new Map<string, readonly [string, number, number]>(
 );
 
 const BLOCKS = ['events', 'http', 'if', 'location', 'map', 'server', 'stream', 'upstream'];
+/** A block may have each of these only once. */
 const SINGLE = ['alias', 'default_type', 'events', 'http', 'proxy_pass', 'root', 'try_files', 'daemon'];
 
 /** The other directives, most of them by the first word of their names. */
 const OTHERS =
   /^((absolute|accept|acme|add|addition|aio|ancient|auth|autoindex|charset|chunked|client|connection|create|dav|debug|directio|disable|empty|error|fastcgi|geo|geoip2?|grpc|gunzip|gzip|http[23]|if|ignore|image|js|keepalive|large|limit|lingering|load|lock|log|map|master|max|memcached|merge|min|mirror|modern|mp4|msie|multi|open|otel|output|override|pcre|perl|port|postpone|preread|proxy|quic|read|real|recursive|referer|request|reset|resolver|rewrite|scgi|secure|send|sendfile|server|set|slice|source|split|ssi|ssl|stub|sub|subrequest|tcp|thread|timer|types|underscores|uninitialized|userid|uwsgi|valid|variables|worker|working|xslt)(_\w+)?|early_hints|env|etag|expires|flv|internal|least_time|mail|pass|pid|post_action|random(_index)?|satisfy|sticky|use|user)$/;
 
-/** Throws nginx's error for the first invalid directive, and returns those that are not modelled. */
+/**
+ * Throws nginx's error for the first invalid directive, and returns those that are not modelled. With `hasModules`, an
+ * unknown name passes, because a module may define it.
+ */
 export function checkDirectives(parent: Directive, hasModules: boolean, inStream = false): Directive[] {
   const seen = new Set<string>();
   return (parent.block ?? []).flatMap((directive) => {
@@ -78,6 +82,7 @@ export function checkDirectives(parent: Directive, hasModules: boolean, inStream
     if (!rule)
       return (hasModules || OTHERS.test(name)) && !isMisspelled(name) ? directive : fail(`unknown directive "${name}"`);
     const [places, least, most] = name === 'proxy_pass' && inStream ? ['server', 1, 1] : rule;
+    // Inside `upstream`, `server` is a line with arguments. Elsewhere it is a block without any.
     const isBlock = BLOCKS.includes(name) && parent.name !== 'upstream';
     if (!places.split(' ').includes(parent.name)) fail(`"${name}" directive is not allowed here`);
     if (isBlock && !block) fail(`directive "${name}" has no opening "{"`);

@@ -81,6 +81,7 @@ export const nginx: Program<NginxState> = {
     if (proxied) upstreamAnswered(context, site, proxied, result);
   },
   resolved(context, state, token, answer) {
+    // The lookup is for a configuration that is loading, a `proxy_pass` with a variable, or a `server NAME resolve`.
     const addresses = answer.ok ? answer.addresses : [];
     const { site, loading } = state;
     if (token.startsWith(LOAD) && loading) {
@@ -99,6 +100,7 @@ export const nginx: Program<NginxState> = {
     }
   },
   timer(context, { site, generation }, kind) {
+    // The only timer is `refresh/GENERATION/UPSTREAM_INDEX`.
     const [, load, index] = kind.split('/').map(Number);
     const server = site?.config.upstreams[index!];
     if (!site || !server || load !== generation) return;
@@ -141,6 +143,7 @@ function fillTemplates(context: ProgramContext): void {
   }
 }
 
+/** Reads the configuration, and starts to look up its upstreams. `dumps` prints its files, as `-T` does. */
 function load(context: ProgramContext, state: NginxState, purpose: Purpose, dumps = false): void {
   if (purpose.kind === 'start')
     context.log('stdout', '/docker-entrypoint.sh: Configuration complete; ready for start up');
@@ -168,6 +171,7 @@ function refuse(context: ProgramContext, state: NginxState, { kind }: Purpose, e
   quit(context, `nginx: [emerg] ${error}${verdict}`, 1);
 }
 
+/** Once all names have been looked up, does what the configuration was loaded for: signal, test, start or reload. */
 function finishLoading(context: ProgramContext, state: NginxState): void {
   const { purpose, config, addresses } = state.loading!;
   if (Object.keys(addresses).length < namesToResolve(config).length) return;
@@ -208,13 +212,9 @@ function finishLoading(context: ProgramContext, state: NginxState): void {
     );
   if (purpose.kind === 'start') logLine(context, 'notice', nginxVersion(context));
   logLine(context, 'notice', 'start worker processes');
-  apply(
-    context,
-    state,
-    config,
-    addresses,
-    purpose.kind === 'start' ? [] : state.site ? portsOf(state.site.config) : [80],
-  );
+  // The image's own configuration listens on port 80.
+  const runningPorts = state.site ? portsOf(state.site.config) : [80];
+  apply(context, state, config, addresses, purpose.kind === 'start' ? [] : runningPorts);
 }
 
 function portsOf({ servers }: NginxConfig): number[] {

@@ -1,4 +1,8 @@
-/** Serves the requests of an nginx with its own configuration. Source: `ngx_http_proxy_module`. */
+/**
+ * Serves the requests of an nginx with its own configuration. A `Visit` is one request on its way through nginx. Its
+ * `scope` lists the blocks that apply, outermost first. A peer is one address of an upstream group. A gateway is a
+ * FastCGI, uwsgi or SCGI server. A response with status 0 is not HTTP. Source: `ngx_http_proxy_module`.
+ */
 
 import { seconds } from '../../../engine/kernel/time.ts';
 import type { ProgramContext } from '../../../engine/runtime/program.ts';
@@ -102,6 +106,7 @@ function isStream({ scope }: Visit): boolean {
   return scope[0]!.name === 'stream';
 }
 
+/** Carries out what routing has decided. A bare status is answered by its `error_page`, or else by nginx's own page. */
 function act(context: ProgramContext, site: Site, visit: Visit, outcome: Outcome): void {
   if (outcome.kind === 'proxy') return passOn(context, site, visit, outcome.url);
   if (outcome.kind === 'gateway')
@@ -118,10 +123,12 @@ function act(context: ProgramContext, site: Site, visit: Visit, outcome: Outcome
 
   const { status, location, error, realm } = outcome;
   if (error !== undefined) logError(context, visit, error);
+  // 444 is nginx's code for closing the connection without an answer.
   if (status === 444 || isStream(visit)) return context.sockets.respond(visit.incoming.connection, textResponse(''));
   const page = inherited(visit.scope, 'error_page').find(({ args }) => args.includes(String(status)));
   if (page && visit.errorStatus === null) {
     const target = expand(context, visit, page.args.at(-1)!);
+    // `error_page 404 =200 /a` answers with 200. An `errorStatus` of 0 keeps the status of the page itself.
     const replaced = page.args.find((word) => word.startsWith('='));
     const isInternal = /^[/@]/.test(target);
     visit.errorStatus = isInternal ? Number(replaced?.slice(1) ?? status) : 0;
@@ -158,6 +165,7 @@ function ownResponse(context: ProgramContext, status: number, body: string, type
 const COMBINED =
   '$remote_addr - $remote_user [$time_local] "$request" $status $body_bytes_sent "$http_referer" "$http_user_agent"';
 
+/** Applies `add_header`, writes the access log, and sends the response. */
 function finish(context: ProgramContext, visit: Visit, response: AppResponse): void {
   const { scope, variables } = visit;
   const status = visit.errorStatus || response.status;
@@ -188,6 +196,7 @@ function logError(context: ProgramContext, visit: Visit, text: string, more = ''
 
 // ---- proxy_pass
 
+/** Builds the upstream's request for a `proxy_pass` whose argument is `written`, and sends it. */
 function passOn(context: ProgramContext, site: Site, visit: Visit, written: string): void {
   const url = expand(context, visit, written);
   const pass = parsePass(url);
@@ -217,6 +226,7 @@ function passOn(context: ProgramContext, site: Site, visit: Visit, written: stri
   );
 }
 
+/** Sends the request to the group that `authority` names. A host from a variable gets its group here, on demand. */
 function proxy(
   context: ProgramContext,
   site: Site,
@@ -251,7 +261,7 @@ function proxy(
   fail(502, 'no live upstreams while connecting to upstream');
 }
 
-/** Returns false if no peer is left. */
+/** Forwards the request to a peer that has not been tried. Returns false if none is left. */
 function tryNext(context: ProgramContext, site: Site, proxied: Proxied): boolean {
   const { scope, group, tried, incoming } = proxied;
   const upstream = named(scope[0]!, 'upstream').filter(({ args }) => args[0] === group);
@@ -287,6 +297,7 @@ const CONNECT_ERRORS: Readonly<Record<string, string>> = {
   'network unreachable': '101: Network is unreachable',
 };
 
+/** Passes the answer on, unless `proxy_next_upstream` asks for another peer. A final failure is 502 or 504. */
 export function upstreamAnswered(context: ProgramContext, site: Site, proxied: Proxied, result: FlowResult): void {
   const { group, tried, scope, upstreamRequest, incoming } = proxied;
   const peer = site.peers.find((one) => one.group === group && addressOf(one) === tried.at(-1));
@@ -305,14 +316,14 @@ export function upstreamAnswered(context: ProgramContext, site: Site, proxied: P
   if (peer) Object.assign(peer, { fails: peer.fails + 1, failedAt: context.now });
   const scheme = proxied.gateway ?? (upstreamRequest.tls ? 'https' : 'http');
   logError(context, proxied, problem!, `, upstream: "${scheme}://${tried.at(-1)}${upstreamRequest.path}"`);
-  const isSafe =
+  const isSafeToRepeat =
     !['POST', 'PATCH'].includes(incoming.request.method) ||
     conditions.includes('non_idempotent') ||
     (!result.ok && neverConnected(result));
   const isTimeout = !result.ok && result.reason === 'timed out';
   const isRetried =
     conditions.includes(isTimeout ? 'timeout' : 'error') && !setting(scope, 'proxy_next_upstream').includes('off');
-  if (isSafe && isRetried && tryNext(context, site, proxied)) return;
+  if (isSafeToRepeat && isRetried && tryNext(context, site, proxied)) return;
   act(context, site, proxied, { kind: 'status', status: isTimeout ? 504 : 502 });
 }
 
@@ -329,6 +340,7 @@ function gatewayPage({ gateway, tried, uri }: Proxied): AppResponse {
   );
 }
 
+/** Returns nginx's error log text for an exchange that has failed, or null if it has succeeded. */
 function problemOf(proxied: Proxied, result: FlowResult): string | null {
   if (result.ok) {
     if (isStream(proxied)) return null;

@@ -1,6 +1,8 @@
 /**
  * Decides what nginx does with a request: it chooses the server and the location, runs the rewrite module and finds
- * the file. Sources: nginx's "How nginx processes a request" and `ngx_http_core_module`.
+ * the file. A `Visit` is the request, and its `scope` lists the blocks that apply: `http`, `server`, then locations.
+ * A file node whose `text` is null is a directory.
+ * Sources: nginx's "How nginx processes a request" and `ngx_http_core_module`.
  */
 
 import type { FileNode } from '../../../engine/runtime/container-files.ts';
@@ -79,6 +81,7 @@ export function route(context: ProgramContext, visit: Visit, target?: string): O
     if (isNamed && locations.length === 0)
       return { kind: 'status', status: 500, error: `could not find named location "${to}"` };
     visit.scope = [...serverScope, ...locations];
+    // The first that yields a step wins. After an internal redirect, the loop chooses a location again.
     step =
       slashRedirect(visit) ??
       (locations.length > 0 ? rewrite(context, visit, locations.at(-1)!) : null) ??
@@ -97,6 +100,7 @@ function locate(visit: Visit, parent: Directive): Directive[] {
     .sort((a, b) => b.path.length - a.path.length);
   const byPattern = (): (typeof all)[number] | undefined =>
     all.find(({ modifier, path }) => modifier.startsWith('~') && matches(visit, path, modifier === '~*', visit.uri));
+  // nginx's order: an exact match, the longest prefix if it has `^~`, the first pattern, the longest prefix.
   const chosen = exact ?? (prefix?.modifier === '^~' ? prefix : (byPattern() ?? prefix));
   return chosen ? [chosen.directive, ...locate(visit, chosen.directive)] : [];
 }
@@ -137,6 +141,7 @@ function rewrite(context: ProgramContext, visit: Visit, block: Directive): Step 
   return isChanged ? { kind: 'redirect', to: joinTarget(visit.uri, visit.query) } : null;
 }
 
+/** Evaluates `return CODE [TEXT]` or `return URL`. */
 function returned(context: ProgramContext, visit: Visit, args: readonly string[]): Outcome {
   const [code = '', text] = /^\d+$/.test(args[0]!) ? args : ['302', args[0]];
   const status = Number(code);
@@ -152,6 +157,7 @@ function holds(context: ProgramContext, visit: Visit, args: readonly string[]): 
   words[0] = words[0]!.replace(/^\(/, '');
   words[words.length - 1] = words.at(-1)!.replace(/\)$/, '');
   const [left = '', operator = '', right = ''] = words.slice(words[0] === '' ? 1 : 0);
+  // A file test such as `!-f PATH` has its path in second place.
   if (/^!?-[fde]$/.test(left)) {
     const node = nodeAt(
       context,
@@ -168,6 +174,7 @@ function holds(context: ProgramContext, visit: Visit, args: readonly string[]): 
   return isMet !== operator.startsWith('!');
 }
 
+/** Produces a location's answer, in nginx's order: access rules, login, `try_files`, an upstream, a static file. */
 function content(context: ProgramContext, visit: Visit): Step {
   if (isDenied(visit)) return { kind: 'status', status: 403, error: 'access forbidden by rule' };
   const refusal = authenticate(context, visit);

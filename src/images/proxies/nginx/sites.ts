@@ -13,7 +13,7 @@ function namesOf(server: Directive): string[] {
     .filter((name) => !['', '_', 'localhost'].includes(name));
 }
 
-/** A server needs its name only if it shares its port with another. */
+/** Lists a request that reaches each HTTP server. It needs a host name only if the server shares its port. */
 export function exampleRoutes({ servers }: NginxConfig): ProxyRoute[] {
   return servers.flatMap(({ scope: [block, server], listens }) => {
     const host = namesOf(server).find((name) => /^\w[\w.-]*$/.test(name));

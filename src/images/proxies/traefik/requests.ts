@@ -66,6 +66,7 @@ export function serve(context: ProgramContext, proxy: TraefikState, incoming: In
   const options = below(settings, `entrypoints.${entryPoint}.http`);
   const builtIn = ownResponse(proxy, entryPoint, options, incoming);
   if (builtIn) return answer(builtIn);
+  // A router with TLS matches only requests with TLS, and one without only those without.
   const router = routersAt(routes, entryPoint).find(
     ({ isSecure, rule }) =>
       (isSecure || isOn(options, 'tls')) === (certificate !== null) && matchesRequest(rule, incoming),
@@ -74,16 +75,17 @@ export function serve(context: ProgramContext, proxy: TraefikState, incoming: In
   const passage: Passage = { request, client: peer.address, responseHeaders: {} };
   for (const [name, value] of Object.entries(forwardedHeaders(context, incoming)))
     passage.request = withRequestHeader(passage.request, name, value);
-  const early = runMiddlewares(
+  const middlewareResponse = runMiddlewares(
     context,
     routes,
     [...listOf(options.middlewares?.toLowerCase()), ...router.middlewares],
     passage,
   );
   Object.assign(delivery, { router: router.name, rule: router.text, responseHeaders: passage.responseHeaders });
-  if (early) return answer(early);
+  if (middlewareResponse) return answer(middlewareResponse);
   if (router.service === 'ping@internal') return answer(httpResponse(200, 'OK'));
   const backend = routes.services[router.service];
+  // Traefik's own API and dashboard are the only other services without a backend that are modelled.
   if (!backend && !/^(api|dashboard)@/.test(router.service))
     return answer(httpResponse(501, `${notModelled(router.service)}\n`));
   if (!backend)

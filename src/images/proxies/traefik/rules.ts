@@ -1,4 +1,7 @@
-/** The expressions in routers' rules and providers' constraints. Source: Traefik's "Rules and priority". */
+/**
+ * Parses and evaluates routers' rules and providers' constraints, such as Host(`a.test`) && !PathPrefix(`/api`).
+ * Source: Traefik's "Rules and priority".
+ */
 
 import type { IncomingRequest } from '../../../engine/runtime/sockets.ts';
 import { isWithin } from '../../../lib/subnets.ts';
@@ -10,8 +13,8 @@ export type Rule =
 
 class RuleError extends Error {}
 
-const SINGLE = /^(host|path|pathprefix|method|clientip|(host|path)regexp)$/;
-const OTHERS = /^(hostheader|(headers?|query|label)(regexp?)?)$/;
+const ONE_VALUE_MATCHERS = /^(host|path|pathprefix|method|clientip|(host|path)regexp)$/;
+const OTHER_MATCHERS = /^(hostheader|(headers?|query|label)(regexp?)?)$/;
 const MAX_TOKENS = 1000;
 
 /** Returns the error's text if the rule is invalid. Since version 3, most matchers take one value. */
@@ -36,7 +39,8 @@ export function parseRule(text: string, version: number): Rule | string {
     }
     const name = tokens.shift() ?? '';
     const matcher = name.toLowerCase();
-    if (!SINGLE.test(matcher) && !OTHERS.test(matcher)) throw new RuleError(`unsupported function: ${name}`);
+    if (!ONE_VALUE_MATCHERS.test(matcher) && !OTHER_MATCHERS.test(matcher))
+      throw new RuleError(`unsupported function: ${name}`);
     expect('(');
     const args: string[] = [];
     do {
@@ -48,7 +52,7 @@ export function parseRule(text: string, version: number): Rule | string {
       args.push(token.slice(1, -1));
     } while (take(','));
     expect(')');
-    if (version >= 3 && SINGLE.test(matcher) && args.length > 1)
+    if (version >= 3 && ONE_VALUE_MATCHERS.test(matcher) && args.length > 1)
       throw new RuleError(`unexpected number of parameters; got ${args.length}, expected one of [1]`);
     return version >= 3 ? { matcher, args } : fromVersion2(matcher, args);
   };
@@ -78,10 +82,13 @@ function fromVersion2(matcher: string, args: readonly string[]): Rule {
 function evaluate(rule: Rule, test: (matcher: string, args: readonly string[]) => boolean): boolean {
   if ('matcher' in rule) return test(rule.matcher, rule.args);
   const holds = (part: Rule): boolean => evaluate(part, test);
-  return rule.operator === '||' ? rule.parts.some(holds) : rule.parts.every(holds) !== (rule.operator === '!');
+  if (rule.operator === '||') return rule.parts.some(holds);
+  return rule.operator === '!' ? !rule.parts.every(holds) : rule.parts.every(holds);
 }
 
-/** Compares a value with an expected one, or with a pattern if the matcher's name says so. */
+/**
+ * Compares a value with `expected`, which is a pattern if the matcher's name says so. Without one, any value agrees.
+ */
 function agrees(matcher: string, value: string | undefined, expected: string | undefined): boolean {
   if (value === undefined || expected === undefined) return value !== undefined;
   return matcher.includes('regex') ? (compilePattern(expected)?.test(value) ?? false) : value === expected;

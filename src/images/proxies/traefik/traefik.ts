@@ -25,6 +25,7 @@ const NEWEST = '3.6.1';
 const HEALTH_CHECK = 'healthcheck';
 const DISCOVER = 'discover';
 
+/** The options that have an effect here. Any other gets a warning, and so do the `IGNORED_VALUES` of these. */
 const MODELLED =
   /^(configfile|core\.defaultrulesyntax|accesslog|api(\.(insecure|dashboard))?|ping(\.entrypoint)?|(http|tls)\..*|entrypoints\.[^.]+\.(address|http\.(tls|middlewares|redirections\.entrypoint\.(to|scheme|permanent)))|providers\.file\.(filename|directory|watch)|providers\.(docker|swarm)(\.(endpoint|swarmmode|exposedbydefault|network|constraints|defaultrule|domain|watch|(swarmmode)?refreshseconds))?)$/;
 
@@ -34,6 +35,7 @@ const IGNORED_VALUES =
 export const traefik: Program<TraefikState> = {
   name: 'traefik',
   start(context, argv) {
+    // `source` is in the words of Traefik's log, such as `flags.` or `file: PATH`. `skipped` lines could not be parsed.
     const { settings: given, skipped, source } = staticSettings(context, argv.slice(1));
     const version = majorVersion(context, given);
     const settings = version < 2 ? optionsFromVersion1(given) : given;
@@ -160,6 +162,7 @@ function providerOf({ settings, version }: TraefikState): { name: string; option
   return { name, options, endpoint: options.endpoint ?? DEFAULT_ENDPOINT };
 }
 
+/** Reads the providers and sets the next timer. Docker is asked through its socket, or through a relay over TCP. */
 function poll(context: ProgramContext, proxy: TraefikState): void {
   const { settings, version } = proxy;
   const { options, endpoint } = providerOf(proxy);
