@@ -82,7 +82,7 @@ interface CurlState {
   method: string;
   body: string;
   redirects: number;
-  left: number;
+  retriesLeft: number;
   nextDelayMs: number;
   startedMs: number;
   /** The milliseconds that each new connection of this transfer took to open. */
@@ -125,7 +125,7 @@ export const curl: Client<CurlState> = {
       method: 'GET',
       body: '',
       redirects: 0,
-      left: 0,
+      retriesLeft: 0,
       nextDelayMs: 0,
       startedMs: 0,
       handshakes: [],
@@ -156,6 +156,7 @@ export const curl: Client<CurlState> = {
 const OPTIONS = {
   short: 'sSivILfkgN04OGV#m:H:X:d:o:w:A:e:b:u:c:F:D:',
   unsimulated: UNSIMULATED_OPTIONS,
+  // A name that ends in `=` takes a value. Options without an effect here are mapped to `-N`, which has none either.
   long: {
     silent: 's',
     'show-error': 'S',
@@ -294,6 +295,7 @@ function encoded(text: string): string {
 /** The other protocols that the real curl supports. */
 const OTHER_PROTOCOLS = /^(telnet|file|dict|mqtt|scp|sftp|tftp|(ftp|imap|ldap|pop3|smtp|ws)s?)$/;
 
+/** Starts the transfer of the next URL on the command line, or exits after the last. */
 function nextUrl(io: ClientIo, state: CurlState): void {
   const { settings } = state;
   state.at++;
@@ -314,7 +316,7 @@ function nextUrl(io: ClientIo, state: CurlState): void {
     return transferFailed(io, state, 1, `Protocol "${url.scheme}" not supported`);
   state.url = url;
   state.redirects = 0;
-  state.left = settings.retries;
+  state.retriesLeft = settings.retries;
   state.nextDelayMs = 1000;
   state.startedMs = io.nowMs;
   state.handshakes = [];
@@ -386,6 +388,7 @@ function save(io: ClientIo, name: string, text: string): void {
 type Answer = Extract<CallResult, { ok: true }>;
 type Failure = Extract<CallResult, { ok: false }>;
 
+/** Handles a response: checks the certificate, keeps cookies, and then retries, fails, redirects or prints it. */
 function answered(io: ClientIo, state: CurlState, token: string, result: Answer, isReused: boolean): void {
   const { settings, url } = state;
   const { status, body } = result.response;
@@ -434,6 +437,7 @@ function answered(io: ClientIo, state: CurlState, token: string, result: Answer,
 /** Statuses that `--retry` retries. */
 const RETRIED_STATUSES = new Set([408, 429, 500, 502, 503, 504]);
 
+/** Writes to the file of `-o` or `-O`, or else to stdout. With `-i`, the body is appended to the head in that file. */
 function output(io: ClientIo, settings: Settings, text: string, part: 'head' | 'body', url?: Url): void {
   const name =
     settings.output ?? (settings.remoteName && url ? (url.path.split('?')[0]!.split('/').at(-1) ?? '') : null);
@@ -497,6 +501,7 @@ function failed(io: ClientIo, state: CurlState, result: Failure): void {
   const { url, settings } = state;
   const { code, text } = reasonOf(state, result);
   if (settings.verbose) traceFailure(io, state, result, text);
+  // curl's codes: 28 is a timeout, 6 an unknown host, and 7 a failed connection.
   const transient = code === 28 || code === 6 || (code === 7 && settings.retryRefused) || settings.retryAll;
   if (transient && retry(io, state, code === 28 ? 'timeout' : code === 7 ? 'connection refused' : `(${code})`)) return;
   if (!settings.silent && !io.isTerminal && url.host !== '') io.write('stderr', `${METER_HEAD}${EMPTY_METER_ROW}`);
@@ -555,18 +560,18 @@ function triedLines(tried: CallResult['tried'], port: number): string[] {
 /** Retries after a delay, if attempts remain. */
 function retry(io: ClientIo, state: CurlState, problem: string): boolean {
   const { settings } = state;
-  if (state.left <= 0) return false;
+  if (state.retriesLeft <= 0) return false;
   const delayMs = settings.retryDelayMs ?? state.nextDelayMs;
   if (!settings.silent || settings.showError) {
     const seconds = Math.round(delayMs / 1000);
     io.write(
       'stderr',
-      `Warning: Problem: ${problem}. Will retry in ${seconds} second${seconds === 1 ? '' : 's'}. ${state.left} ${state.left === 1 ? 'retry' : 'retries'} left.\n`,
+      `Warning: Problem: ${problem}. Will retry in ${seconds} second${seconds === 1 ? '' : 's'}. ${state.retriesLeft} ${state.retriesLeft === 1 ? 'retry' : 'retries'} left.\n`,
     );
   }
-  state.left--;
+  state.retriesLeft--;
   state.nextDelayMs = Math.min(state.nextDelayMs * 2, 600_000);
-  io.wait(delayMs, `retry-${state.left}`);
+  io.wait(delayMs, `retry-${state.retriesLeft}`);
   return true;
 }
 
@@ -597,7 +602,7 @@ function writeOut(io: ClientIo, state: CurlState, result: Answer | null, code: n
     url: state.urls[state.at] ?? '',
     url_effective: `${url.scheme}://${url.authority}${url.path}`,
     num_redirects: String(state.redirects),
-    num_retries: String(state.settings.retries - state.left),
+    num_retries: String(state.settings.retries - state.retriesLeft),
     content_type: result ? (headerOf(result.response.headers, 'content-type') ?? '') : '',
     method: state.method,
     scheme: url.scheme.toUpperCase(),

@@ -63,6 +63,7 @@ function message(
   answers: readonly string[],
 ): string {
   const asked = type === 'PTR' ? `${reverseName(name)}.` : `${name}.`;
+  // The query id only has to look random, so it is a hash of the name.
   const id = [...name].reduce((sum, letter) => (sum * 31 + letter.charCodeAt(0)) % 65_536, 7);
   return [
     '',

@@ -118,6 +118,7 @@ export const mysqlTools = [
   adminClient('mariadb-admin'),
 ] as readonly Client[];
 
+/** Logs in and sends the query. `values` are the options by their short letters, such as `h` for the host. */
 function ask(io: ClientIo, name: string, values: Readonly<Record<string, string>>, query: string): MysqlState {
   const password = values.p || (io.env.MYSQL_PWD ?? '');
   const state: MysqlState = {

@@ -19,11 +19,13 @@ import {
 interface NcState {
   host: string;
   ports: number[];
+  /** The index of the port that is being tried. */
   at: number;
   scan: boolean;
   verbose: boolean;
   udp: boolean;
   waitMs: number;
+  /** The exit code, which becomes 0 once any port is open. */
   code: number;
 }
 

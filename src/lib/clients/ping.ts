@@ -26,6 +26,7 @@ interface PingState {
 
 /** The round trip through one host's kernel, which takes no time in the simulation. */
 const LEAST_MS = 0.052;
+const LOOPBACK_MTU = 65_536;
 const USUAL_SIZE = 56;
 const MAX_SIZE = 65_507;
 /** The IP and ICMP headers. */
@@ -132,11 +133,12 @@ function send(io: ClientIo, state: PingState): void {
 
 /** Returns the MTU of the interface by which a packet to this address leaves. */
 function mtuTowards({ facts: { interfaces } }: ClientIo, address: string): number {
-  if (address.startsWith('127.') || interfaces.some((one) => one.address.startsWith(`${address}/`))) return 65_536;
+  if (address.startsWith('127.') || interfaces.some((one) => one.address.startsWith(`${address}/`)))
+    return LOOPBACK_MTU;
   const route =
     interfaces.find((one) => subnetsOverlap(one.address, address)) ??
     interfaces.find(({ gateway }) => gateway !== null);
-  return route?.mtu ?? 65_536;
+  return route?.mtu ?? LOOPBACK_MTU;
 }
 
 function sendOrEnd(io: ClientIo, state: PingState): void {

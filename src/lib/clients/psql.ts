@@ -89,6 +89,7 @@ export const psql: Client<PsqlState> = {
     const { options } = read;
     for (const flag of [...'xaeb1'].filter(options.has))
       io.write('stderr', `swarmscope: psql -${flag} has no effect here.\n`);
+    // The operands are `[DBNAME [USER]]`. A connection string wins over the options, and those over the environment.
     const given = connectionOf(options.value('d') ?? options.operands[0] ?? '');
     const operand = options.operands[options.has('d') ? 0 : 1];
     const user = given.user || (options.value('U') ?? operand ?? defaultUser(io));
@@ -100,6 +101,7 @@ export const psql: Client<PsqlState> = {
     const query =
       [commands, ...files.map(({ text }) => text)].filter((text) => text !== '').join('\n;') || io.stdin.trim();
     const stops = options.values('v').some((text) => /^ON_ERROR_STOP(=(1|on|true))?$/i.test(text));
+    // An error in `-c` exits with 1. A script exits with 3 under `ON_ERROR_STOP`, and otherwise goes on and succeeds.
     const errorCode = commands !== '' ? 1 : stops ? 3 : 0;
     if (query === '' && !io.readLine)
       return exitWithError(io, 'psql: no statement. Pass one with -c, or get a prompt with docker exec -it.', 1);
@@ -236,6 +238,7 @@ export const pgIsReady: Client<PsqlState> = {
     const state: PsqlState = {
       host: given.host || (options.value('h') ?? io.env.PGHOST ?? '127.0.0.1'),
       port: Number(given.port || (options.value('p') ?? io.env.PGPORT ?? 5432)),
+      // Here this field means that nothing is printed.
       tuplesOnly: options.has('q'),
     };
     ask(io, state, loginLine('postgres', '', 'postgres'));

@@ -6,13 +6,16 @@
 import { type Client, exitWithError, tcpCall, textCall } from './client.ts';
 
 interface Check {
+  /** The executables, separated by spaces. */
   names: string;
   port: number;
   /** Matches the arguments that ask only whether the server is ready. */
   asks: RegExp;
+  /** The output if the server answers. */
   ready: string;
   /** `PLACE` stands for host and port. */
   failure: string;
+  /** The exit code of a failure. */
   code: number;
 }
 

@@ -7,6 +7,8 @@ type Socket = HostNetworkInfo['listening'][number];
 const LONG_OPTIONS = /^--(tcp|udp|listening|numeric|processes|programs?|all)$/;
 const PORT_FILTER = /^(?:sport(?: +(?:==?|eq))? +:?|src +\*?:)(\d+)$/;
 
+const madeUpPid = (owner: string): number => (owner === 'sshd' ? 612 : 871);
+
 /** `print` gets the chosen sockets and the letters of the options. */
 function socketTool(name: string, print: (shown: readonly Socket[], letters: string) => string): Client<null> {
   return {
@@ -42,7 +44,7 @@ export const ss = socketTool('ss', (shown, letters) => {
     protocol === 'tcp' ? '4096' : '0',
     `${address}:${port}`,
     `${address}:*`,
-    withNames && owner !== '' ? `users:(("${owner}",pid=${owner === 'sshd' ? 612 : 871},fd=${port % 30}))` : '',
+    withNames && owner !== '' ? `users:(("${owner}",pid=${madeUpPid(owner)},fd=${port % 30}))` : '',
   ]);
   const head = [
     ...(bothKinds ? ['Netid'] : []),
@@ -63,14 +65,14 @@ export const netstat = socketTool('netstat', (shown, letters) => {
     `Proto Recv-Q Send-Q Local Address           Foreign Address         State      ${withNames ? ' PID/Program name    ' : ''}`,
     ...shown.map(({ protocol, address, port, process: owner }) => {
       const local = `${address === '*' ? '0.0.0.0' : address}:${port}`;
-      const name = withNames ? ` ${owner === '' ? '-' : `${owner === 'sshd' ? 612 : 871}/${owner}`}` : '';
+      const name = withNames ? ` ${owner === '' ? '-' : `${madeUpPid(owner)}/${owner}`}` : '';
       return `${protocol.padEnd(5)}      0      0 ${local.padEnd(23)} ${'0.0.0.0:*'.padEnd(23)} ${(protocol === 'tcp' ? 'LISTEN' : '').padEnd(11)}${name}`;
     }),
   ];
   return lines.map((line) => `${line}\n`).join('');
 });
 
-/** `-t` and `-u`; both without either. */
+/** Selects the sockets by `-t` and `-u` (both without either) and by the filter's ports. UDP is listed first. */
 function wanted(sockets: readonly Socket[], letters: string, ports: readonly number[]): Socket[] {
   const kinds = [letters.includes('t') && 'tcp', letters.includes('u') && 'udp'].filter(Boolean);
   return sockets
@@ -81,7 +83,7 @@ function wanted(sockets: readonly Socket[], letters: string, ports: readonly num
     .toSorted((a, b) => (a.protocol < b.protocol ? 1 : a.protocol > b.protocol ? -1 : a.port - b.port));
 }
 
-/** Aligns the columns, with addresses right-aligned. */
+/** Aligns the columns. The two addresses, from column `rightFrom` on, are right-aligned. */
 function aligned(rows: readonly (readonly string[])[], rightFrom: number): string {
   const widths = rows[0]!.map((_, column) => Math.max(...rows.map((row) => row[column]!.length)));
   return rows

@@ -78,12 +78,13 @@ class PerlReader {
     return node;
   }
 
-  #rest(length: number): string {
+  /** Returns the next characters without consuming them. Callers ask for as many as their construct can have. */
+  #peek(length: number): string {
     return this.#chars.slice(this.#at, this.#at + length).join('');
   }
 
   #take(text: string): boolean {
-    if (this.#rest(text.length) !== text) return false;
+    if (this.#peek(text.length) !== text) return false;
     this.#at += text.length;
     return true;
   }
@@ -118,9 +119,11 @@ class PerlReader {
     }
   }
 
+  /** Applies the quantifier that follows, if any. A further `?` makes it lazy, and a `+` possessive. */
   #repeated(atom: RegexNode): RegexNode {
     if (this.#options.extended) this.#skipBlanks();
-    const found = /^(?:([*+?])|\{(\d*)(,?)(\d*)\})([+?]?)/.exec(this.#rest(24));
+    const found = /^(?:([*+?])|\{(\d*)(,?)(\d*)\})([+?]?)/.exec(this.#peek(24));
+    // `{}` and `{,}` have no bounds, and are plain text.
     if (!found || (!found[1] && !found[2] && !(found[3] && found[4]))) return atom;
     this.#at += found[0].length;
     const [, sign, low = '', comma, high = '', mode] = found;
@@ -159,25 +162,25 @@ class PerlReader {
   }
 
   #group(): RegexNode | null {
-    const look = /^\?(<?)([=!])/.exec(this.#rest(3));
+    const look = /^\?(<?)([=!])/.exec(this.#peek(3));
     if (look) {
       this.#at += look[0].length;
-      return { type: 'look', node: this.#closed(), behind: look[1] === '<', negative: look[2] === '!' };
+      return { type: 'look', node: this.#groupBody(), behind: look[1] === '<', negative: look[2] === '!' };
     }
-    if (this.#take('?:')) return this.#closed();
-    if (this.#take('?>')) return { type: 'atomic', node: this.#closed() };
+    if (this.#take('?:')) return this.#groupBody();
+    if (this.#take('?>')) return { type: 'atomic', node: this.#groupBody() };
     if (this.#take('?#')) {
       while (this.#at < this.#chars.length && this.#chars[this.#at] !== ')') this.#at++;
       this.#at++;
       return null;
     }
-    const named = /^\?P?(?:<(\w+)>|'(\w+)')/.exec(this.#rest(60));
+    const named = /^\?P?(?:<(\w+)>|'(\w+)')/.exec(this.#peek(60));
     if (named) {
       this.#at += named[0].length;
       this.names.set(named[1] ?? named[2]!, this.groups + 1);
-    } else if (this.#rest(1) === '?') return this.#inlineOptions();
+    } else if (this.#peek(1) === '?') return this.#inlineOptions();
     const index = ++this.groups;
-    return { type: 'group', node: this.#closed(), index };
+    return { type: 'group', node: this.#groupBody(), index };
   }
 
   /**
@@ -185,7 +188,7 @@ class PerlReader {
    * the tools' own options control case.
    */
   #inlineOptions(): RegexNode | null {
-    const found = /^\?([a-z]*)(?:-([a-z]*))?([:)])/.exec(this.#rest(20));
+    const found = /^\?([a-z]*)(?:-([a-z]*))?([:)])/.exec(this.#peek(20));
     if (!found) throw new RegexSyntaxError('unrecognized character after (? or (?-');
     this.#at += found[0].length;
     const outer = this.#options;
@@ -198,12 +201,12 @@ class PerlReader {
     if (off.includes('m')) next.multiline = false;
     this.#options = next;
     if (found[3] === ')') return null;
-    const node = this.#closed();
+    const node = this.#groupBody();
     this.#options = outer;
     return node;
   }
 
-  #closed(): RegexNode {
+  #groupBody(): RegexNode {
     const node = this.#alternatives();
     if (!this.#take(')')) throw new RegexSyntaxError('missing closing parenthesis');
     return node;
@@ -213,13 +216,13 @@ class PerlReader {
     const char = this.#chars[this.#at++];
     if (char === undefined) throw new RegexSyntaxError('\\ at end of pattern');
     if (/[1-9]/.test(char)) {
-      const digits = /^\d*/.exec(this.#rest(2))![0];
+      const digits = /^\d*/.exec(this.#peek(2))![0];
       this.#at += digits.length;
       this.highestReference = Math.max(this.highestReference, Number(char + digits));
       return { type: 'back-reference', index: Number(char + digits) };
     }
     if (char === 'k') {
-      const name = /^(?:<(\w+)>|'(\w+)'|\{(\w+)\})/.exec(this.#rest(60));
+      const name = /^(?:<(\w+)>|'(\w+)'|\{(\w+)\})/.exec(this.#peek(60));
       const index = name && this.names.get(name[1] ?? name[2] ?? name[3]!);
       if (!name || index === undefined || index === null)
         throw new RegexSyntaxError('reference to non-existent subpattern');
@@ -245,10 +248,11 @@ class PerlReader {
     return { type: 'char', code: this.#codeEscape(char) };
   }
 
+  /** Reads `\d`, `\p{L}` and their like, which a capital letter negates. Null for any other escape. */
   #classEscape(char: string): CharacterSet | null {
     const lower = char.toLowerCase();
     if (lower === 'p') {
-      const found = /^(?:\{(\^?)(\w+)\}|(\w))/.exec(this.#rest(20));
+      const found = /^(?:\{(\^?)(\w+)\}|(\w))/.exec(this.#peek(20));
       const ranges = found && ownValue(properties, found[2] ?? found[3]!);
       if (!found || !ranges) throw new RegexSyntaxError('unknown property name after \\P or \\p');
       this.#at += found[0].length;
@@ -258,20 +262,21 @@ class PerlReader {
     return ranges ? { ranges, negated: char !== lower } : null;
   }
 
+  /** Returns the code point of `\n`, `\x41`, `\u0041` or `\012`. Any other character stands for itself. */
   #codeEscape(char: string): number {
     if (Object.hasOwn(escapeChars, char)) return escapeChars[char]!.charCodeAt(0);
     const hex =
       char === 'x'
-        ? /^(?:\{([0-9A-Fa-f]{1,6})\}|([0-9A-Fa-f]{0,2}))/.exec(this.#rest(8))
+        ? /^(?:\{([0-9A-Fa-f]{1,6})\}|([0-9A-Fa-f]{0,2}))/.exec(this.#peek(8))
         : char === 'u'
-          ? /^([0-9A-Fa-f]{4})/.exec(this.#rest(4))
+          ? /^([0-9A-Fa-f]{4})/.exec(this.#peek(4))
           : null;
     if (hex) {
       this.#at += hex[0].length;
       return Math.min(0x10ffff, Number.parseInt(hex[1] ?? (hex[2] || '0'), 16));
     }
     if (char === '0') {
-      const octal = /^[0-7]{0,2}/.exec(this.#rest(2))![0];
+      const octal = /^[0-7]{0,2}/.exec(this.#peek(2))![0];
       this.#at += octal.length;
       return Number.parseInt(`0${octal}`, 8);
     }
@@ -286,7 +291,7 @@ class PerlReader {
       if (char === undefined) throw new RegexSyntaxError('missing terminating ] for character class');
       this.#at++;
       if (char === ']' && !first) return { ranges, negated };
-      const posix = char === '[' ? /^:(\^?)([a-z]+):\]/.exec(this.#rest(14)) : null;
+      const posix = char === '[' ? /^:(\^?)([a-z]+):\]/.exec(this.#peek(14)) : null;
       if (posix) {
         const found = characterClasses[posix[2]!];
         if (!found) throw new RegexSyntaxError('unknown POSIX class name');
