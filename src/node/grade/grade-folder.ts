@@ -98,6 +98,7 @@ const REASONS: Readonly<Record<string, string>> = {
   EACCES: 'Permission to read it is denied.',
 };
 
+/** Runs `read`, and turns a file system error or an invalid file into an `InputError` that names the path. */
 function asInput<Value>(path: string, read: () => Value): Value {
   try {
     return read();

@@ -88,6 +88,7 @@ export function createPageServer(options: PageServerOptions): Server {
 const withoutPrefix = (path: string, prefix: string): string =>
   path.startsWith(`${prefix}/`) ? path.slice(prefix.length) : path;
 
+/** Returns true for a folder that is none of the page's own, such as a proxy's prefix that was not configured. */
 const isForeignFolder = (path: string): boolean =>
   /^(\/[\w-]+)+\/?$/.test(path) && !/^(\/[a-z]{2})?(\/docs|\/read)?\/?$/.test(path);
 
@@ -121,6 +122,8 @@ function createApp({ access, dist, basePath: configured }: PageServerOptions): H
   app.get('/healthz', (context) => context.text('ok\n'));
   if (basePath !== '') app.get(basePath, (context) => context.redirect(sameAddress(context, '/')));
   app.post('*', bodyLimit({ maxSize: MAX_FORM_BYTES }));
+  // Every other request needs the token. A posted form or `?token=` sets the cookie, and a browser without it gets the
+  // form.
   app.use(async (context, next) => {
     const { req, env } = context;
     const denial = access.denial(env.incoming.headers, env.incoming.url ?? '/');

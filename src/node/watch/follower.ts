@@ -14,8 +14,8 @@ import type { SwarmState } from './swarm-state.ts';
 import type { WallClock } from './wall-clock.ts';
 
 /** The polling intervals for the tasks of a changing service and of a steady one. */
-const RESTLESS_MS = 400;
-const QUIET_MS = 10_000;
+const CHANGING_POLL_MS = 400;
+const STEADY_POLL_MS = 10_000;
 /** The polling interval for managers. This request also shows whether the swarm still answers. */
 const MANAGERS_MS = 3000;
 /** The interval between listings, and the time that one may take. Together they bound the age of unmarked data. */
@@ -23,15 +23,14 @@ const LISTING_MS = 15_000;
 /** A silent event stream is replaced after this long, because it cannot be told from a dead one. */
 const SILENT_STREAM_MS = 60_000;
 /** The polling interval for managers while their reachability disagrees with their nodes' states. */
-const RESTLESS_MANAGERS_MS = 1000;
+const CHANGING_MANAGERS_MS = 1000;
 /** A service counts as changing for this long after an event, because its tasks may not have reacted yet. */
 const WATCHFUL_MS = 4_000;
 /** The total polling rate. When many services are changing, each is polled less often. */
 const READS_PER_SECOND = 100;
 /** An implausible response is checked again after this long. */
 const DOUBT_MS = 1000;
-/** The most concurrent requests. */
-const AT_ONCE = 6;
+const MAX_REQUESTS = 6;
 /** Events and responses within this time are handled in one pass. */
 const WAKE_MS = 5;
 const FIRST_PAUSE_MS = 500;
@@ -45,7 +44,7 @@ export class Follower {
   /** Called whenever the state may have changed. */
   onChange: () => void = () => {};
   /** When the tasks of each service are to be read again (Unix ms); 0: now. */
-  readonly #due = new Map<string, number>();
+  readonly #tasksDue = new Map<string, number>();
   /** When the managers are to be read again (Unix ms). */
   #managersDue = 0;
   /** When the nodes, services and networks are to be listed again (Unix ms). */
@@ -55,18 +54,19 @@ export class Follower {
   /** When the swarm last answered (Unix ms). */
   #lastGoodAt: number | null = null;
   /** Until when each service is polled as changing because of a recent event (Unix ms). */
-  readonly #watchful = new Map<string, number>();
+  readonly #watchfulUntil = new Map<string, number>();
   /** Services whose task list has come back empty once. */
   readonly #doubted = new Set<string>();
   /** Objects that events have named and that have not been read yet. */
-  readonly #nodes = new Set<string>();
-  readonly #services = new Set<string>();
-  readonly #working = new Set<string>();
-  #pause = FIRST_PAUSE_MS;
+  readonly #nodesToRead = new Set<string>();
+  readonly #servicesToRead = new Set<string>();
+  /** The names of the running requests, such as `tasks ID`, so that none is sent twice at a time. */
+  readonly #inFlight = new Set<string>();
+  #reconnectPauseMs = FIRST_PAUSE_MS;
   /** Numbers the connections, so that responses on an earlier one are ignored. */
   #connection = 0;
   #stream: { close(): void } | null = null;
-  #forgetTimer: () => void = () => {};
+  #cancelTimer: () => void = () => {};
   /** Cancel the search for a manager, and the time limits of running requests. */
   readonly #cancels = new Set<() => void>();
   /** Resolves `start`. */
@@ -74,10 +74,10 @@ export class Follower {
   /** Services that are read often. */
   readonly #changing = new Set<string>();
   #networksDue = false;
-  #wakes = false;
+  #isPassScheduled = false;
   /** True from the end of this connection's full read until it is lost. Nothing is polled outside that time. */
   #isConnected = false;
-  #isOver = false;
+  #isClosed = false;
 
   constructor(pool: ManagerPool, swarm: SwarmState, wall: WallClock) {
     this.#pool = pool;
@@ -95,7 +95,7 @@ export class Follower {
   }
 
   close(): void {
-    this.#isOver = true;
+    this.#isClosed = true;
     this.#disconnect();
   }
 
@@ -111,9 +111,9 @@ export class Follower {
   async #connect(nodeId: string | null): Promise<void> {
     this.#disconnect();
     const connection = this.#connection;
-    this.#nodes.clear();
-    this.#services.clear();
-    this.#working.clear();
+    this.#nodesToRead.clear();
+    this.#servicesToRead.clear();
+    this.#inFlight.clear();
     try {
       // Subscribes to events first, so that changes during the full read are not missed.
       this.#subscribe(connection);
@@ -157,22 +157,23 @@ export class Follower {
     swarm.setNetworks(readNetworks(networks));
     swarm.setServices(rowsOf(services, readService));
     const byService = new Map<string, unknown[]>(swarm.serviceIds().map((id) => [id, []]));
+    // The empty id collects the tasks that have no service.
     byService.set('', []);
     for (const task of Array.isArray(tasks) ? tasks : []) {
       const service = idOf(fieldsOf(task), 'ServiceID') ?? '';
       // A task of a service that has just been removed goes with it.
       byService.get(service)?.push(task);
     }
-    for (const [id, those] of byService) this.#take(id, those);
+    for (const [id, those] of byService) this.#storeTasks(id, those);
     swarm.setStale(null);
     swarm.firstReadingDone();
-    this.#pause = FIRST_PAUSE_MS;
+    this.#reconnectPauseMs = FIRST_PAUSE_MS;
     this.#isConnected = true;
     this.#lastGoodAt = this.#wall.now();
     this.#listingDue = this.#wall.now() + LISTING_MS;
     this.onChange();
     this.#onSettled();
-    this.#work();
+    this.#runPass();
   }
 
   #receiveEvent(event: unknown): void {
@@ -196,17 +197,17 @@ export class Follower {
       if (service === null) return;
       this.#pollSoon(service, 20);
     }
-    this.#wake();
+    this.#schedulePass();
   }
 
   #noteService(id: string): void {
-    this.#services.add(id);
+    this.#servicesToRead.add(id);
     this.#pollSoon(id, 0);
   }
 
   #noteNodes(ids: readonly string[]): void {
     if (ids.length === 0) return;
-    for (const id of ids) this.#nodes.add(id);
+    for (const id of ids) this.#nodesToRead.add(id);
     // Their tasks may be orphaned or rescheduled at once.
     for (const service of this.#swarm.serviceIds()) this.#pollSoon(service, 200);
   }
@@ -214,64 +215,64 @@ export class Follower {
   /** Schedules a read of the service's tasks within `ms`. */
   #pollSoon(service: string, ms: number): void {
     const soon = this.#wall.now() + ms;
-    this.#watchful.set(service, soon + WATCHFUL_MS);
-    if ((this.#due.get(service) ?? Number.POSITIVE_INFINITY) > soon) this.#due.set(service, soon);
+    this.#watchfulUntil.set(service, soon + WATCHFUL_MS);
+    if ((this.#tasksDue.get(service) ?? Number.POSITIVE_INFINITY) > soon) this.#tasksDue.set(service, soon);
   }
 
   /** Schedules a pass, so that a burst of events causes only one. */
-  #wake(): void {
-    if (this.#wakes) return;
-    this.#wakes = true;
+  #schedulePass(): void {
+    if (this.#isPassScheduled) return;
+    this.#isPassScheduled = true;
     this.#wall.later(() => {
-      this.#wakes = false;
-      this.#work();
+      this.#isPassScheduled = false;
+      this.#runPass();
     }, WAKE_MS);
   }
 
   /** Starts as many requests as are allowed, most urgent first, and sets a timer for the next one that is due. */
-  #work(): void {
-    if (this.#isOver || !this.#isConnected) return;
-    this.#forgetTimer();
+  #runPass(): void {
+    if (this.#isClosed || !this.#isConnected) return;
+    this.#cancelTimer();
     const connection = this.#connection;
     const now = this.#wall.now();
     // These two never wait for other requests, which may hang.
     if (this.#managersDue <= now) {
       this.#managersDue = now + MANAGERS_MS;
-      if (!this.#working.has('managers')) this.#run(connection, 'managers', () => this.#readManagers(connection));
+      if (!this.#inFlight.has('managers')) this.#run(connection, 'managers', () => this.#readManagers(connection));
     }
     if (this.#listingDue <= now) {
       this.#listingDue = now + LISTING_MS;
-      if (!this.#working.has('listing')) this.#run(connection, 'listing', () => this.#list(connection));
+      if (!this.#inFlight.has('listing')) this.#run(connection, 'listing', () => this.#list(connection));
     }
     const next = Math.min(this.#managersDue, this.#listingDue, this.#startReads(connection, now));
-    this.#forgetTimer = this.#wall.later(() => this.#work(), Math.max(10, next - now));
+    this.#cancelTimer = this.#wall.later(() => this.#runPass(), Math.max(10, next - now));
   }
 
   /** Returns when the next read is due, or infinity if that depends on a running request. */
   #startReads(connection: number, now: number): number {
     let next = Number.POSITIVE_INFINITY;
-    for (const id of this.#nodes) {
-      if (this.#working.has(`node ${id}`)) continue;
-      if (!this.#begin(connection, `node ${id}`, () => this.#readNode(connection, id))) return next;
-      this.#nodes.delete(id);
+    for (const id of this.#nodesToRead) {
+      if (this.#inFlight.has(`node ${id}`)) continue;
+      if (!this.#tryRun(connection, `node ${id}`, () => this.#readNode(connection, id))) return next;
+      this.#nodesToRead.delete(id);
     }
-    for (const id of this.#services) {
-      if (this.#working.has(`service ${id}`)) continue;
-      if (!this.#begin(connection, `service ${id}`, () => this.#readService(connection, id))) return next;
-      this.#services.delete(id);
+    for (const id of this.#servicesToRead) {
+      if (this.#inFlight.has(`service ${id}`)) continue;
+      if (!this.#tryRun(connection, `service ${id}`, () => this.#readService(connection, id))) return next;
+      this.#servicesToRead.delete(id);
     }
-    if (this.#networksDue && !this.#working.has('networks')) {
-      if (!this.#begin(connection, 'networks', () => this.#readNetworks(connection))) return next;
+    if (this.#networksDue && !this.#inFlight.has('networks')) {
+      if (!this.#tryRun(connection, 'networks', () => this.#readNetworks(connection))) return next;
       this.#networksDue = false;
     }
-    for (const [id, due] of this.#due) {
+    for (const [id, due] of this.#tasksDue) {
       if (due > now) next = Math.min(next, due);
-      else if (!this.#working.has(`tasks ${id}`)) {
+      else if (!this.#inFlight.has(`tasks ${id}`)) {
         // Moves the service to the back of the queue, so that none starves.
-        this.#due.delete(id);
-        this.#due.set(id, now + QUIET_MS);
-        if (!this.#begin(connection, `tasks ${id}`, () => this.#readTasks(connection, id))) {
-          this.#due.set(id, due);
+        this.#tasksDue.delete(id);
+        this.#tasksDue.set(id, now + STEADY_POLL_MS);
+        if (!this.#tryRun(connection, `tasks ${id}`, () => this.#readTasks(connection, id))) {
+          this.#tasksDue.set(id, due);
           return next;
         }
       }
@@ -280,14 +281,14 @@ export class Follower {
   }
 
   /** Returns false if too many requests are running. Each finished request starts another pass. */
-  #begin(connection: number, name: string, ask: () => Promise<void>): boolean {
-    if (this.#working.size >= AT_ONCE) return false;
+  #tryRun(connection: number, name: string, ask: () => Promise<void>): boolean {
+    if (this.#inFlight.size >= MAX_REQUESTS) return false;
     this.#run(connection, name, ask);
     return true;
   }
 
   #run(connection: number, name: string, ask: () => Promise<void>): void {
-    this.#working.add(name);
+    this.#inFlight.add(name);
     ask()
       .catch((error: unknown) => {
         if (!(error instanceof DaemonError)) throw error;
@@ -295,9 +296,9 @@ export class Follower {
       })
       .finally(() => {
         if (connection !== this.#connection) return;
-        this.#working.delete(name);
+        this.#inFlight.delete(name);
         this.onChange();
-        this.#wake();
+        this.#schedulePass();
       });
   }
 
@@ -329,8 +330,8 @@ export class Follower {
       swarm.hasService(row),
     );
     const isUnannounced =
-      changedNodes.some((id) => !this.#nodes.has(id) && !this.#working.has(`node ${id}`)) ||
-      changedServices.some((id) => !this.#services.has(id) && !this.#working.has(`service ${id}`));
+      changedNodes.some((id) => !this.#nodesToRead.has(id) && !this.#inFlight.has(`node ${id}`)) ||
+      changedServices.some((id) => !this.#servicesToRead.has(id) && !this.#inFlight.has(`service ${id}`));
     // A change without an event means that the stream is dead, although its connection is open.
     if (isUnannounced) this.#subscribe(connection);
     this.#noteNodes(changedNodes);
@@ -345,7 +346,7 @@ export class Follower {
     if (row) this.#swarm.putNode(row);
     else this.#swarm.removeNode(id);
     if (this.#swarm.areManagersChanging())
-      this.#managersDue = Math.min(this.#managersDue, this.#wall.now() + RESTLESS_MANAGERS_MS);
+      this.#managersDue = Math.min(this.#managersDue, this.#wall.now() + CHANGING_MANAGERS_MS);
   }
 
   async #readManagers(connection: number): Promise<void> {
@@ -370,7 +371,7 @@ export class Follower {
   }
 
   #planManagers(): void {
-    const pause = this.#swarm.areManagersChanging() ? RESTLESS_MANAGERS_MS : MANAGERS_MS;
+    const pause = this.#swarm.areManagersChanging() ? CHANGING_MANAGERS_MS : MANAGERS_MS;
     this.#managersDue = this.#wall.now() + pause;
   }
 
@@ -382,8 +383,8 @@ export class Follower {
     if (row) this.#swarm.putService(row);
     else {
       this.#swarm.removeService(id);
-      this.#due.delete(id);
-      this.#watchful.delete(id);
+      this.#tasksDue.delete(id);
+      this.#watchfulUntil.delete(id);
       this.#doubted.delete(id);
       this.#changing.delete(id);
     }
@@ -394,12 +395,12 @@ export class Follower {
     if (connection !== this.#connection) return;
     this.#swarm.setTime(this.#wall.now());
     // The service has just been removed. Reading it confirms that and removes its tasks.
-    if (tasks === null) return void this.#services.add(id);
+    if (tasks === null) return void this.#servicesToRead.add(id);
     const those = Array.isArray(tasks) ? tasks : [];
-    if (this.#isDoubtful(id, those)) return void this.#due.set(id, this.#wall.now() + DOUBT_MS);
-    this.#take(id, those);
+    if (this.#isDoubtful(id, those)) return void this.#tasksDue.set(id, this.#wall.now() + DOUBT_MS);
+    this.#storeTasks(id, those);
     // Only the service shows whether an update is still running, and its end has no event.
-    if (this.#swarm.isChanging(id)) this.#services.add(id);
+    if (this.#swarm.isChanging(id)) this.#servicesToRead.add(id);
   }
 
   /** A stopping leader briefly returns no tasks at all, so an empty list is only believed the second time. */
@@ -411,7 +412,7 @@ export class Follower {
   }
 
   /** Stores a service's tasks, and schedules the next read by whether they are changing. */
-  #take(id: string, values: readonly unknown[]): void {
+  #storeTasks(id: string, values: readonly unknown[]): void {
     const { epochMs } = this.#swarm;
     const read = (value: unknown) => {
       const known = this.#swarm.taskRow(id, idOf(fieldsOf(value)) ?? '');
@@ -421,11 +422,11 @@ export class Follower {
     this.#swarm.setTasks(id, rowsOf(values, read));
     if (id === '') return;
     const now = this.#wall.now();
-    const moves = this.#swarm.isChanging(id) || (this.#watchful.get(id) ?? 0) > now;
-    if (moves) this.#changing.add(id);
+    const isChanging = this.#swarm.isChanging(id) || (this.#watchfulUntil.get(id) ?? 0) > now;
+    if (isChanging) this.#changing.add(id);
     else this.#changing.delete(id);
-    const pause = Math.max(RESTLESS_MS, (this.#changing.size * 1000) / READS_PER_SECOND);
-    this.#due.set(id, now + (moves ? Math.min(pause, QUIET_MS) : QUIET_MS));
+    const pause = Math.max(CHANGING_POLL_MS, (this.#changing.size * 1000) / READS_PER_SECOND);
+    this.#tasksDue.set(id, now + (isChanging ? Math.min(pause, STEADY_POLL_MS) : STEADY_POLL_MS));
   }
 
   /** Resolves to null if the object no longer exists. */
@@ -439,11 +440,11 @@ export class Follower {
   }
 
   #lost(connection: number, outage: Outage): void {
-    if (connection !== this.#connection || this.#isOver) return;
+    if (connection !== this.#connection || this.#isClosed) return;
     this.#disconnect();
     this.#markStale(outage, this.#pool.address);
-    this.#forgetTimer = this.#wall.later(() => this.#search(outage), this.#pause);
-    this.#pause = Math.min(LONGEST_PAUSE_MS, this.#pause * 2);
+    this.#cancelTimer = this.#wall.later(() => this.#search(outage), this.#reconnectPauseMs);
+    this.#reconnectPauseMs = Math.min(LONGEST_PAUSE_MS, this.#reconnectPauseMs * 2);
   }
 
   #disconnect(): void {
@@ -451,7 +452,7 @@ export class Follower {
     this.#isConnected = false;
     this.#stream?.close();
     this.#stream = null;
-    this.#forgetTimer();
+    this.#cancelTimer();
     for (const cancel of this.#cancels) cancel();
     this.#cancels.clear();
   }

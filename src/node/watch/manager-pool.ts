@@ -56,7 +56,7 @@ export class ManagerPool {
   readonly #verified = new Set<ManagerClient>();
   /** When each manager last answered a probe or a ping (Unix ms). */
   readonly #answeredAt = new Map<ManagerClient, number>();
-  #patience = FIRST_HANG_TIMEOUT_MS;
+  #hangTimeoutMs = FIRST_HANG_TIMEOUT_MS;
 
   /** Sends each request to the manager in use. A failed one is never repeated, because it may have had an effect. */
   readonly client: DaemonClient = {
@@ -95,7 +95,10 @@ export class ManagerPool {
     };
   }
 
-  /** Probes the managers until one can be used. `lost` is what went wrong with the one in use, which is tried last. */
+  /**
+   * Probes the managers until one can be used. Each starts when the one before it has failed, and then retries by
+   * itself. `lost` is what went wrong with the one in use, which is tried last. It is null at the start.
+   */
   search(lost: Outage | null, { isManager, onOutage, onFound }: SearchCallbacks): Cancel {
     const first = lost ? this.#managers.indexOf(this.#current) + 1 : 0;
     const waiting = [...this.#managers.slice(first), ...this.#managers.slice(0, first)];
@@ -109,18 +112,21 @@ export class ManagerPool {
       for (const cancel of running) cancel();
     };
 
+    /** Notes a manager's outage, and passes on the most informative one of all managers. */
     const report = (manager: ManagerClient, outage: Outage) => {
       // A vaguer answer does not replace a precise one, since requests hang again after a leader has stepped down.
       const known = outages.get(manager);
       if (!known || !isAnswering(outage) || rankOf(outage) <= rankOf(known)) outages.set(manager, outage);
       // At the start, nothing is wrong until every manager has been tried.
       if (!lost && outages.size < this.#managers.length) return;
-      const [worst, worstOutage] = [...outages].reduce((a, b) => (rankOf(b[1]) < rankOf(a[1]) ? b : a));
-      onOutage(worstOutage, worst.address);
+      const [source, clearestOutage] = [...outages].reduce((a, b) => (rankOf(b[1]) < rankOf(a[1]) ? b : a));
+      onOutage(clearestOutage, source.address);
     };
 
+    /** Lists the managers to see whether this one has a quorum, and then reads `/info` to see whose swarm it is in. */
     const probe = (manager: ManagerClient, pause: number, isFirst: boolean) => {
       let hasFailed = false;
+      /** It can be called twice, when the probe hangs and when it ends. Only the first call schedules the retry. */
       const fail = (outage: Outage) => {
         if (isOver) return;
         // The end of a probe that newer ones have overtaken matters only if it reveals something new.
@@ -179,6 +185,7 @@ export class ManagerPool {
     return stop;
   }
 
+  /** Returns true if the watched swarm is known, and this manager has not yet been seen to belong to it. */
   #isUnverified(manager: ManagerClient): boolean {
     return this.#managers.length > 1 && this.#verified.size > 0 && !this.#verified.has(manager);
   }
@@ -204,20 +211,20 @@ export class ManagerPool {
   }
 
   #noteLatency(startedAt: number): void {
-    this.#patience = Math.min(MAX_HANG_TIMEOUT_MS, Math.max(HANG_TIMEOUT_MS, 3 * (this.#wall.now() - startedAt)));
+    this.#hangTimeoutMs = Math.min(MAX_HANG_TIMEOUT_MS, Math.max(HANG_TIMEOUT_MS, 3 * (this.#wall.now() - startedAt)));
   }
 
   /** Calls back unless cancelled in time. A ping at half time tells a stalled swarm from an unreachable daemon. */
   #whenHanging(manager: ManagerClient, onHang: (outage: Outage) => void): Cancel {
     // A manager that has not been used yet probably takes as long to log in as the others.
-    const timeoutMs = this.#patience + Math.max(...this.#managers.map(({ client }) => client.loginMs?.() ?? 0));
+    const timeoutMs = this.#hangTimeoutMs + Math.max(...this.#managers.map(({ client }) => client.loginMs?.() ?? 0));
     let failure: Outage | null = null;
     const cancelHalf = this.#wall.later(() => {
       // The ping is never cancelled: that would end a login whose connection the next request can use.
       this.#ask(manager, '/_ping', {}).body.catch((error: unknown) => {
         failure = failureOf(error);
       });
-    }, this.#patience / 2);
+    }, this.#hangTimeoutMs / 2);
     const cancelEnd = this.#wall.later(() => {
       const silentMs = this.#wall.now() - (this.#answeredAt.get(manager) ?? Number.NEGATIVE_INFINITY);
       const silence: Outage = { cause: 'unreachable', reason: `no answer for ${Math.round(timeoutMs / 1000)} s` };
@@ -266,6 +273,7 @@ export class ManagerPool {
 
 const rankOf = ({ cause }: Outage): number => CAUSES.indexOf(cause);
 const lacksLeader = ({ cause }: Outage): boolean => cause === 'lost-quorum' || cause === 'no-leader';
+/** Returns true if the daemon itself responds, and only the swarm behind it is in trouble. */
 const isAnswering = (outage: Outage): boolean => lacksLeader(outage) || outage.cause === 'stalled';
 
 function failureOf(error: unknown): Outage {

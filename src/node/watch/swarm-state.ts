@@ -2,7 +2,7 @@
  * The known state of a watched swarm as a snapshot, and its changes as trace events. Rows are replaced only when their
  * content changes, so deltas are found by identity. An event gets a cause only where Swarm's rules allow no other: a
  * task's state follows from its previous one, and a new task from the end of its predecessor or from a change of its
- * service.
+ * service. A row is an object as read from Docker, and a view its form in the snapshot. The event id 0 means none.
  */
 
 import { Diagnosis, type DiagnosisResult } from '../../diagnosis/diagnosis.ts';
@@ -72,21 +72,20 @@ export class SwarmState {
   /** The node that was last seen to become the leader. */
   #leaderId: string | undefined;
   /** The first read emits no events, because it only finds what already exists. */
-  #isFirst = true;
+  #isFirstRead = true;
   #now: Micros = 0;
   #stale: Snapshot['stale'] = null;
-  /** The node of the watched daemon. */
-  #here: string | null = null;
+  #watchedNodeId: string | null = null;
   readonly #diagnosis = new Diagnosis();
   /** The diagnosis as of the last delta. */
-  #verdict: DiagnosisResult = { findings: [], story: null, pacing: null };
+  #diagnosed: DiagnosisResult = { findings: [], story: null, pacing: null };
   /** The swarm at the latest delta. */
-  #taken: Snapshot;
+  #lastTaken: Snapshot;
 
   /** `epochMs` is the Unix time in milliseconds at snapshot time 0. */
   constructor(epochMs: number) {
     this.epochMs = epochMs;
-    this.#taken = this.snapshot();
+    this.#lastTaken = this.snapshot();
   }
 
   /** Sets the time of later snapshots and events. */
@@ -107,8 +106,8 @@ export class SwarmState {
 
   /** Ends the first read. Later changes emit events. */
   firstReadingDone(): void {
-    if (!this.#isFirst) return;
-    this.#isFirst = false;
+    if (!this.#isFirstRead) return;
+    this.#isFirstRead = false;
     this.#emit('watch.began', [], 0, { nodes: this.#nodes.size, services: this.#services.size });
     this.#diagnosis.history.adopt(this.#allTasks());
     // Tasks that already have an error report it now, because nothing else would until they change.
@@ -122,12 +121,12 @@ export class SwarmState {
 
   /** Sets the node through which commands reach the swarm. */
   setWatchedNode(nodeId: string | null): void {
-    this.#here = nodeId;
+    this.#watchedNodeId = nodeId;
   }
 
   /** The host name of the watched daemon. Null until it has answered. */
   get watchedHost(): string | null {
-    return this.#nodes.get(this.#here ?? '')?.machine.name ?? null;
+    return this.#nodes.get(this.#watchedNodeId ?? '')?.machine.name ?? null;
   }
 
   /** Replaces all nodes. */
@@ -277,21 +276,21 @@ export class SwarmState {
 
   /** Returns the changes since the last call. */
   takeDelta(): SnapshotDelta {
-    const before = this.#taken;
+    const before = this.#lastTaken;
     const state = this.snapshot();
     // The diagnosis and the delta both recognise unchanged parts by identity.
     const kept = { tasks: keepList(before.tasks, state.tasks), quorum: keep(before.quorum, state.quorum) };
-    this.#verdict = this.#diagnosis.of({ ...state, ...kept });
-    const { story, findings } = this.#verdict;
+    this.#diagnosed = this.#diagnosis.of({ ...state, ...kept });
+    const { story, findings } = this.#diagnosed;
     const { notedAt } = this.outages;
     this.outages.note(this.#now, findings, this.#now - notedAt > ASLEEP_AFTER ? notedAt : undefined);
-    this.#taken = { ...state, ...kept, story, findings };
-    return diffSnapshots(before, this.#taken);
+    this.#lastTaken = { ...state, ...kept, story, findings };
+    return diffSnapshots(before, this.#lastTaken);
   }
 
   /** Builds a full snapshot, in time proportional to the rows. Prefer `takeDelta` where it is enough. */
   snapshot(): Snapshot {
-    const { story, findings } = this.#verdict;
+    const { story, findings } = this.#diagnosed;
     return {
       now: this.#now,
       epochMs: this.epochMs,
@@ -333,6 +332,7 @@ export class SwarmState {
     return tasks;
   }
 
+  /** Adds or updates tasks of the service `key`, and emits their events. Unchanged tasks keep their views. */
   #putTasks(key: string, rows: readonly TaskRow[]): void {
     const tasks = this.#tasksOf(key);
     const successors = successorsOf(rows);
@@ -437,7 +437,7 @@ export class SwarmState {
   // --- events --------------------------------------------------------------------------------------------------------
 
   #emit<Kind extends EventKind>(kind: Kind, objects: ObjectRef[], cause: EventId, data: EventPayloads[Kind]): EventId {
-    if (this.#isFirst && !kind.startsWith('watch.')) return 0;
+    if (this.#isFirstRead && !kind.startsWith('watch.')) return 0;
     this.#lastId += 1;
     const event = { id: this.#lastId, at: this.#now, kind, cause, objects, data } as TraceEvent;
     this.#events.push(event);

@@ -203,18 +203,18 @@ class WatchPage {
         this.#send();
         return;
       case 'time':
-        if (message.playing !== undefined) this.#look(message.playing ? null : (this.#shownAt ?? this.#record.now));
+        if (message.playing !== undefined) this.#showTime(message.playing ? null : (this.#shownAt ?? this.#record.now));
         return;
       case 'terminal-open':
       case 'terminal-resize':
         this.#size = { columns: message.columns, rows: message.rows };
-        this.#open()?.resize(message.columns, message.rows);
+        this.#openTerminal()?.resize(message.columns, message.rows);
         return;
       case 'terminal-input':
         this.#input(message.data);
         return;
       case 'terminal-type':
-        this.#open()?.type(message.command);
+        this.#openTerminal()?.type(message.command);
         return;
       default:
         // Notes of faults and the browser window belong to a simulation.
@@ -247,10 +247,10 @@ class WatchPage {
       case 'events':
         return { call: 'events', events: this.#record.events(call) };
       case 'look':
-        return { call: 'look', at: this.#lookAt(call.target) };
+        return { call: 'look', at: this.#seek(call.target) };
       case 'play-frame': {
         const next = (this.#shownAt ?? this.#record.now) + call.ms * 1000;
-        return { call: 'play-frame', at: this.#lookAt({ at: Math.min(next, call.until ?? next) }) };
+        return { call: 'play-frame', at: this.#seek({ at: Math.min(next, call.until ?? next) }) };
       }
       case 'stop-at':
         return call.conditions.length === 0 ? { call: 'stop-at' } : null;
@@ -264,28 +264,30 @@ class WatchPage {
     }
   }
 
-  #lookAt(target: PageCall<'look'>['target']): Micros {
+  /** Shows the target, and returns its time. `back` and `command` both mean the previous event. */
+  #seek(target: PageCall<'look'>['target']): Micros {
     const record = this.#record;
     const moment = this.#shownAt ?? record.now;
     const events = record.events({ limit: Number.POSITIVE_INFINITY });
-    if (target === 'now') this.#look(null);
+    if (target === 'now') this.#showTime(null);
     else if (target === 'back' || target === 'command')
-      this.#look(events.findLast(({ at }) => at < moment)?.at ?? record.from);
-    else if ('at' in target) this.#look(target.at);
-    else if ('event' in target) this.#look(record.event(target.event)?.at ?? moment);
-    else this.#look((record.event(target.before)?.at ?? moment) - 1);
+      this.#showTime(events.findLast(({ at }) => at < moment)?.at ?? record.from);
+    else if ('at' in target) this.#showTime(target.at);
+    else if ('event' in target) this.#showTime(record.event(target.event)?.at ?? moment);
+    else this.#showTime((record.event(target.before)?.at ?? moment) - 1);
     return this.#shownAt ?? record.now;
   }
 
-  #look(moment: Micros | null): void {
+  /** Shows the recorded swarm at this time, or with null the present. */
+  #showTime(moment: Micros | null): void {
     const record = this.#record;
-    if (this.#waiting.length > 0) this.#notify(mergeDeltas(this.#waiting));
+    if (this.#waiting.length > 0) this.#postDelta(mergeDeltas(this.#waiting));
     this.#waiting = [];
     const before = this.#snapshot();
     const isPast = moment !== null && moment < record.now;
     this.#shownAt = isPast ? Math.max(moment, record.from) : null;
     this.#past = this.#shownAt === null ? null : record.at(this.#shownAt);
-    this.#notify(diffSnapshots(before, this.#snapshot()));
+    this.#postDelta(diffSnapshots(before, this.#snapshot()));
   }
 
   /** Returns the snapshot that the page should show. */
@@ -298,12 +300,13 @@ class WatchPage {
     const mayWait = this.#waiting.length < MOST_WAITING;
     if ((this.#drawn < this.#sequence && mayWait) || this.#waiting.length === 0) return;
     const delta = this.#waiting.length === 1 ? this.#waiting[0]! : mergeDeltas(this.#waiting);
+    // A delta that brings only the time waits for 90 % of a clock tick, here in microseconds.
     if (this.#events.length === 0 && isTimeOnlyDelta(delta) && delta.now - this.#lastSent < CLOCK_MS * 900) return;
-    this.#notify(delta);
+    this.#postDelta(delta);
     this.#waiting = [];
   }
 
-  #notify(delta: SnapshotDelta): void {
+  #postDelta(delta: SnapshotDelta): void {
     this.#sequence += 1;
     this.#lastSent = delta.now;
     const events = this.#events;
@@ -336,13 +339,13 @@ class WatchPage {
     this.#terminal?.note(`Commands now go to the manager ${manager}.`);
   }
 
-  #open(): TerminalSession | null {
+  #openTerminal(): TerminalSession | null {
     if (this.#terminal) return this.#terminal;
     const { daemon, allowWrite, wall } = this.#options;
     const write = (data: string) => this.#post({ type: 'terminal-output', host: this.#terminalName, data });
     const confirm = (change: ApiRequest) =>
       new Promise<boolean>((resolve) => {
-        write(`\r\nThis changes a real swarm: ${this.#wordsFor(change)}. Go on? [y/N] `);
+        write(`\r\nThis changes a real swarm: ${this.#describe(change)}. Go on? [y/N] `);
         this.#question = resolve;
       });
     const api = createApiProxy({ daemon, confirm: allowWrite ? confirm : null });
@@ -352,7 +355,7 @@ class WatchPage {
   }
 
   /** Describes a request, such as `update service web`. */
-  #wordsFor({ method, path, body }: ApiRequest): string {
+  #describe({ method, path, body }: ApiRequest): string {
     const [, kind = '', ref = ''] = path.split('/');
     const { services, nodes } = this.#options.swarm.snapshot();
     const [known] = kind === 'services' ? services.filter(({ id }) => id === ref) : [];
@@ -365,7 +368,7 @@ class WatchPage {
   #input(data: string): void {
     const question = this.#question;
     if (!question) {
-      this.#open()?.input(data);
+      this.#openTerminal()?.input(data);
       return;
     }
     this.#question = null;
