@@ -126,7 +126,7 @@ export function mergeRows<Row extends object, Key extends string | number>(
   for (const row of changed) {
     const key = keyOf(row);
     const index = place.get(key);
-    // The index may also contain rows that were added to a later table.
+    // Versions of a table share one position map, so it may name a row that only a later version has.
     const known = index === undefined ? undefined : merged[index];
     if (index !== undefined && known !== undefined && keyOf(known) === key) merged[index] = row;
     else {

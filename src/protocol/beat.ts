@@ -45,6 +45,7 @@ export interface Beat {
 
 export const NO_BEATS: readonly Beat[] = [];
 
+/** A beat has at most one stop, but a scheduling decision in a view that shows it has one midway through each stage. */
 function stopsIn({ at, stop, highlight }: Beat, shown: ShownMessages): Micros[] {
   if (stop === null) return [];
   if (shown !== 'decisions' || highlight?.topic !== 'decision' || stop === at) return [stop];

@@ -1,7 +1,7 @@
 /**
  * Every kind of event with its payload. A kind is dotted and lower case, with the broad area first. Payloads hold ids,
- * numbers and words, never whole objects, and are not part of the event hash. A field that a watched real swarm cannot
- * know is optional.
+ * numbers and words, never whole objects, and are not part of the event hash. A field is optional if it cannot be known
+ * for a watched swarm, which is a real one that is read through its API.
  */
 
 import type { ApiMethod } from './api.ts';

@@ -239,7 +239,10 @@ export interface OverloadFigures {
   via: number[];
 }
 
-/** The parameters of each finding, by its code. In the comments, "it" is the finding's subject. */
+/**
+ * The parameters of each finding, by its code. In the comments, "it" is the finding's subject. A watched swarm is a
+ * real one that is read through its API, and of which less is known than of a simulated one.
+ */
 export interface FindingFigures {
   'swarm-unreadable': { cause: Exclude<StaleCause, 'lost-quorum'>; reason: string; manager: string; wasRead: boolean };
   /** `quorum` is null if no manager can tell the figures. `containers` is null on a watched swarm. */

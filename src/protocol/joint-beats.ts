@@ -5,6 +5,7 @@
 import type { Beat, BeatStory } from './beat.ts';
 import type { EventId } from './events.ts';
 
+/** One part of a joint story. A story's trigger is the event that began it, and serves as its id. */
 export interface Joint {
   /** The trigger of the joint story's earliest part. */
   first: EventId;

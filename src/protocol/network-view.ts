@@ -1,7 +1,8 @@
 /**
  * The network's part of a snapshot: packets stage by stage, and what each node has learned by gossip (members,
  * networks, endpoints, load balancers). Rows are immutable and replaced when they change. `pointers` are kept apart
- * because they change with every request.
+ * because they change with every request. A flow is one connection or ping, and a load is a request generator. The
+ * `ambient` load is the cluster's background clients, which are called visitors when they use the app as people do.
  */
 
 import type { ConnectionView, ContainerRefusal, HopEnd, RequestTraceView } from './connection-view.ts';
@@ -19,7 +20,7 @@ export type FlowOrigin =
   /** A client outside the cluster (a browser): it reaches the machines by their addresses. */
   | { readonly kind: 'outside' };
 
-/** A client's destination: a name or an address, and a port (0 with icmp). A flow is one connection or ping. */
+/** A client's destination: a name or an address, and a port (0 with icmp). */
 export type FlowGoal = Readonly<CallTarget>;
 
 /** The stages of a host that a packet passes through. */

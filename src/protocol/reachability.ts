@@ -37,22 +37,23 @@ export function reachabilityOf({ machines, quorum, links, nodes }: ReachabilityI
     .filter(({ isLeader, raft }) => isLeader && (raft?.role ?? 'leader') === 'leader')
     .sort((a, b) => (b.raft?.term ?? 0) - (a.raft?.term ?? 0));
   const leader = leaders.find((manager) => groupOf(manager).length >= needed);
-  // Among managers that are each alone, the missing one is the one that is disconnected or has its port closed, or else
-  // the one that is marked Down, has more cut links, or has committed less.
-  const isOpen = (manager: MachineView): number => Number(manager.cable && !dropsRaft(manager));
+  // Without a leader the largest group counts. Among groups of one size, a manager ranks lower if it is disconnected
+  // or has its port closed, or else if it is marked Down, has more cut links, or has committed less.
+  const openRank = (manager: MachineView): number => Number(manager.cable && !dropsRaft(manager));
   const cuts = ({ name }: MachineView): number =>
     links ? (cutsOf(links).get(name)?.size ?? 0) + (deadLinksOf(links).get(name)?.size ?? 0) : 0;
-  const isDown = ({ nodeId }: MachineView): number => Number(nodes?.find(({ id }) => id === nodeId)?.state === 'down');
-  const plugged = leader
+  const downRank = ({ nodeId }: MachineView): number =>
+    Number(nodes?.find(({ id }) => id === nodeId)?.state === 'down');
+  const bestFirst = leader
     ? []
     : running.toSorted(
         (a, b) =>
-          isOpen(b) - isOpen(a) ||
-          isDown(a) - isDown(b) ||
+          openRank(b) - openRank(a) ||
+          downRank(a) - downRank(b) ||
           cuts(a) - cuts(b) ||
           (b.raft?.commitIndex ?? 0) - (a.raft?.commitIndex ?? 0),
       );
-  const group = leader ? groupOf(leader) : (plugged.map(groupOf).sort((a, b) => b.length - a.length)[0] ?? []);
+  const group = leader ? groupOf(leader) : (bestFirst.map(groupOf).sort((a, b) => b.length - a.length)[0] ?? []);
   // The winner of an election starts its control loops only once a majority has stored its first entry.
   const stuckWinner = group.length < needed ? running.find(({ raft }) => raft?.role === 'leader') : undefined;
   return {
@@ -65,7 +66,7 @@ export function reachabilityOf({ machines, quorum, links, nodes }: ReachabilityI
   };
 }
 
-/** Returns the winner of the newest election until it has started its control loops. */
+/** Returns the winner of the newest election until it has started its control loops, which sets `isLeader`. */
 export function electedManager({ group, hasQuorum, leader }: Reachability): string | undefined {
   const term = Math.max(...group.map(({ raft }) => raft?.term ?? 0));
   return hasQuorum && !leader
@@ -92,6 +93,9 @@ export interface RaftBlock {
 export const raftBlockOf = (a: MachineView, b: MachineView, links: ReachabilityInput['links']): RaftBlock | null =>
   blockTowards(a, b, links) ?? blockTowards(b, a, links);
 
+/**
+ * Returns what drops the first manager's Raft messages to `receiver`, or null. Without `links`, only firewalls count.
+ */
 export function blockTowards(
   { name: from }: MachineView,
   receiver: MachineView,
@@ -168,6 +172,7 @@ function runningAmong(containers: MachineView['containers']): number {
 
 function isRunningMember(machine: MachineView, quorum: ReachabilityInput['quorum']): boolean {
   const { name, known, raft, power, daemon, troubles } = machine;
+  // Of a real, watched swarm's machine, only the managers' report is known.
   if (known === 'node') return quorum?.members.some((member) => member.machine === name && member.reachable) ?? false;
   if (raft === null || !power || daemon !== 'running' || troubles?.paused) return false;
   return (

@@ -19,8 +19,11 @@ export type MemberStep =
   | 'registers'
   | 'leaves-raft';
 
-/** The difference that an accepted request has made to one object in the store. */
-export type StoreChange = { name: string } /** `isOverlay`: a new network that services can share across nodes. */ & (
+/**
+ * The difference that an accepted request has made to one object in the store. `isOverlay`: it is a new network that
+ * services can share across nodes.
+ */
+export type StoreChange = { name: string } & (
   | { is: 'created' | 'removed'; isOverlay?: boolean; object: 'service' | 'node' | 'network' | 'secret' | 'config' }
   | { is: 'updated'; object: 'service'; changes: SpecChanges }
   | { is: 'updated'; object: 'node'; changes: NodeChanges }

@@ -23,7 +23,7 @@ export interface PastAction extends Undoable {
   at: Micros;
 }
 
-/** The first and the last of some serial numbers. */
+/** An inclusive range of values of `UndoState.serial`. */
 export type SerialRange = readonly [from: number, to: number];
 
 export interface UndoState {

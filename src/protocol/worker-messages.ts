@@ -287,6 +287,7 @@ interface Calls {
   kept(call: { ask: 'list' | { text: string } | { drop: string } }): { list: AutosaveSummary[]; text: string | null };
 }
 
+// A call travels as `{ call: KIND, ...fields }`, and so does its answer. These types derive both from `Calls`.
 export type CallKind = keyof Calls;
 export type AnswerOf<Kind extends CallKind> = ReturnType<Calls[Kind]>;
 type Tagged<Kind, Fields> = { call: Kind } & (Fields extends object ? Fields : unknown);
