@@ -1,6 +1,7 @@
 /**
  * Provides each host's files, programs and shells on top of the driver. `run` runs one command as a user would: in a
- * terminal of a given width, reading the screen when the command has ended.
+ * terminal of a given width, reading the screen when the command has ended. The driver is the handle on the
+ * simulation. A route (`ShellInterceptor`) wraps a shell's daemon, network and clock, to observe or redirect their use.
  */
 
 import { completeDocker, completeDockerCompose, docker, dockerCompose } from '../../cli/docker/docker.ts';
@@ -86,7 +87,7 @@ export class CommandRunner {
   readonly #machines: Machine[] = [];
   /** The same list, as the shells of each route see it. */
   readonly #routedMachines = new Map<ShellInterceptor, Machine[]>();
-  /** The machines of the last snapshot that `#adoptMachines` has seen. */
+  /** The machines of the last snapshot that `#addMissingHosts` has seen. */
   #adopted: Snapshot['machines'] | null = null;
   /** Called when a program has changed a node's power or daemon. */
   onFault: () => void = () => {};
@@ -116,7 +117,7 @@ export class CommandRunner {
   }
 
   host(name: string): HostContext | undefined {
-    this.#adoptMachines();
+    this.#addMissingHosts();
     return this.#hosts.get(name);
   }
 
@@ -126,7 +127,7 @@ export class CommandRunner {
   }
 
   /** Adds hosts for the machines that a fault, a rewind or another branch has brought, and no command here created. */
-  #adoptMachines(): void {
+  #addMissingHosts(): void {
     const { machines } = this.driver.world.snapshot();
     if (machines === this.#adopted) return;
     this.#adopted = machines;
@@ -142,10 +143,11 @@ export class CommandRunner {
 
   /** Gives a machine that has just been created a fresh disk and shell. */
   machineCreated(name: string, address: string): void {
-    if (this.#hosts.get(name)?.address === address) this.#renew(name, address);
+    if (this.#hosts.get(name)?.address === address) this.#resetDisk(name, address);
     else this.#addHost(name, address);
   }
 
+  /** Adds a host, or replaces the one of that name. Without a saved disk (`kept`), it gets a fresh one. */
   #addHost(name: string, address: string, kept?: MemoryFilesData): void {
     const { driver } = this;
     const clock = driver.clockOf(name);
@@ -160,7 +162,7 @@ export class CommandRunner {
     this.#shells.delete(name);
     this.#savedDisks.delete(name);
     const machines = (): Machine[] => {
-      this.#adoptMachines();
+      this.#addMissingHosts();
       return this.#machines;
     };
     this.#hosts.set(name, {
@@ -209,7 +211,8 @@ export class CommandRunner {
   }
 
   /**
-   * Gives the node the next free address. A node that is removed and created again gets its old address and a new disk.
+   * Creates a machine at the next free address, and returns the error or null. One that is removed and created again
+   * gets its old address and a new disk.
    */
   createMachine({
     name,
@@ -236,7 +239,7 @@ export class CommandRunner {
     return null;
   }
 
-  #renew(name: string, address: string): void {
+  #resetDisk(name: string, address: string): void {
     const files = this.#hosts.get(name)!.files as MemoryFiles;
     const now = this.driver.clockOf(name).now();
     const disk = withExamples(createHostFiles(name, address, now), now);
@@ -390,7 +393,7 @@ export class CommandRunner {
     limitSeconds?: number,
     ownShell?: Shell,
   ): { ended: Promise<CommandResult>; interrupt(): void } | null {
-    this.#adoptMachines();
+    this.#addMissingHosts();
     const shell = ownShell ?? this.#shells.get(host) ?? this.createShell(host);
     if (!shell) return null;
     if (!ownShell) this.#shells.set(host, shell);
@@ -410,6 +413,7 @@ export class CommandRunner {
     });
 
     const timers = new CancelSource();
+    /** Resolves to true if the command is still running after this long. */
     const lastsFor = async (seconds: number): Promise<boolean> => {
       await driver.clock.sleep(seconds * 1000, timers.signal);
       // A command that ends at this very moment is in time.
@@ -420,6 +424,7 @@ export class CommandRunner {
     const enforce = async (seconds: number): Promise<number> => {
       timedOut = await lastsFor(seconds);
       if (timedOut) interrupt();
+      // A command that ignores Ctrl-C keeps its shell, so later commands get a copy.
       if ((await lastsFor(GRACE_SECONDS)) && this.#shells.get(host) === shell)
         this.#shells.set(host, new Shell(shell.host, programs, shell));
       return INTERRUPTED;

@@ -1,6 +1,7 @@
 /**
  * Records a branch's beats (`protocol/beat.ts`), the spans with one caption each, while its time passes. The times at
  * which it samples the cluster follow from the simulation alone, so playing, advancing and opening a link agree.
+ * A story narrates one action and its effects. A highlight is a labelled message, and a stretch a group of those.
  */
 
 import type { SelectedStory } from '../../diagnosis/select-story.ts';
@@ -25,10 +26,11 @@ const BUDGET_RESET_TIME: Micros = 30_000_000;
 const MAX_BEATS = 4000;
 
 export class BeatLog implements Observer {
+  /** When the next sample is due. The engine then calls `look`. */
   dueAt: Micros;
   readonly #world: World;
   #beats: readonly Beat[];
-  readonly #kinds = new Map<string, { looksLeft: number; seenAt: Micros }>();
+  readonly #budgets = new Map<string, { samplesLeft: number; seenAt: Micros }>();
 
   /** `earlier` are the beats of the parent branch. */
   constructor(world: World, earlier = NO_BEATS) {
@@ -40,24 +42,25 @@ export class BeatLog implements Observer {
 
   /** Oldest first; the same list while nothing has changed. A beat that begins at the live end may still change. */
   get beats(): readonly Beat[] {
-    if (this.dueAt <= this.#world.now) this.#note();
+    if (this.dueAt <= this.#world.now) this.#sample();
     return this.#beats;
   }
 
+  /** Makes a sample due if the event may change the story, and its kind has samples left. */
   noteEvent(event: TraceEvent): void {
     const { kind, at } = event;
-    if (kind === 'input.fault' || kind === 'input.request') this.#kinds.clear();
+    if (kind === 'input.fault' || kind === 'input.request') this.#budgets.clear();
     if (this.dueAt <= at || !concernsStories(event, Boolean(this.#beats.at(-1)?.story))) return;
-    let budget = this.#kinds.get(kind);
+    let budget = this.#budgets.get(kind);
     if (!budget || at - budget.seenAt > BUDGET_RESET_TIME) {
-      const looksLeft = Math.max(
+      const samplesLeft = Math.max(
         SAMPLE_BUDGET.least,
         Math.min(SAMPLE_BUDGET.most, SAMPLE_BUDGET.timesSize / this.#world.size),
       );
-      this.#kinds.set(kind, (budget = { looksLeft, seenAt: at }));
+      this.#budgets.set(kind, (budget = { samplesLeft, seenAt: at }));
     }
     budget.seenAt = at;
-    if (budget.looksLeft-- > 0) this.dueAt = at;
+    if (budget.samplesLeft-- > 0) this.dueAt = at;
   }
 
   noteHighlight({ topic }: Highlight): void {
@@ -65,25 +68,26 @@ export class BeatLog implements Observer {
   }
 
   look(): void {
-    this.dueAt = this.#note();
+    this.dueAt = this.#sample();
   }
 
   /** Samples the cluster, and records a beat. Returns the time at which that may end without an event. */
-  #note(): Micros {
+  #sample(): Micros {
     const world = this.#world;
     const snapshot = world.snapshot();
     const { now } = snapshot;
     const diagnosed = diagnose(world, snapshot);
     const highlights = snapshot.highlights?.filter(({ topic }) => !isOfLog(topic)) ?? [];
     const story = beatStoryOf(diagnosed);
-    this.#put(now, story, highlights, diagnosed);
+    this.#record(now, story, highlights, diagnosed);
     const ends = highlights.map(({ until }) => until);
     if (story)
       ends.push(diagnosed.pacing?.until ?? NEVER, now + (world.isLarge ? SAMPLE_PERIOD.large : SAMPLE_PERIOD.usual));
     return Math.min(...ends.filter((end) => end > now).map(Math.ceil));
   }
 
-  #put(now: Micros, story: BeatStory | null, highlights: readonly Highlight[], diagnosed: SelectedStory): void {
+  /** Appends a beat if a new one begins now. A second sample at the same time replaces the beat of the first. */
+  #record(now: Micros, story: BeatStory | null, highlights: readonly Highlight[], diagnosed: SelectedStory): void {
     const last = this.#beats.at(-1);
     const settled = last?.at === now ? this.#beats.slice(0, -1) : this.#beats;
     const next = beatAfter(settled.at(-1), now, story, highlights);
@@ -120,5 +124,7 @@ function beatAfter(
   const [first] = highlights;
   const highlight = first ? { topic: first.topic, stretch: first.stretch, span: Math.max(...spans) } : null;
   const midway = at + Math.floor(Math.min(...spans) / 2);
-  return { at, story, highlight, stop: first && isNewStretch ? midway : isNewCaption ? at : null };
+  // Previous and Next pause while new messages are in mid-flight, or else where a new caption begins.
+  if (first && isNewStretch) return { at, story, highlight, stop: midway };
+  return { at, story, highlight, stop: isNewCaption ? at : null };
 }

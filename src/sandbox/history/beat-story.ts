@@ -5,6 +5,7 @@ import { currentOf, type StoryPart, type StoryView, subjectsOf, viewOfPart } fro
 
 type StoryPosition = Pick<BeatStory, 'step' | 'namedAs' | 'coming'>;
 
+/** Returns null if there is no story, or only its closing recap. `pacing` identifies the caption and its duration. */
 export function beatStoryOf({ story, pacing }: SelectedStory): BeatStory | null {
   if (!story || story.phase.is === 'recap') return null;
   const current = currentOf(story);
@@ -20,6 +21,7 @@ export function beatStoryOf({ story, pacing }: SelectedStory): BeatStory | null 
   };
 }
 
+/** Returns the current and coming chapters. The time bar splits an election into the vote and the `takeover`. */
 function positionOf(story: StoryView): StoryPosition {
   const { phase } = story;
   const steps = story.steps.flatMap((step): ChapterStep[] => (step === 'election' ? [step, 'takeover'] : [step]));
@@ -32,6 +34,7 @@ function positionOf(story: StoryView): StoryPosition {
 
 const nameOf = ({ step, namedAs }: StoryPosition): ChapterStep => namedAs ?? step;
 
+/** Describes overlapping stories. `names` are the subjects of all parts that are at the current step. */
 function jointOf(
   story: StoryView,
   parts: readonly StoryPart[],
