@@ -23,6 +23,7 @@ export interface ReplayedRequest {
 /** Returns null if the run has no such request. */
 export function replayRequest(ref: RequestRef, run: RecordedRun): ReplayedRequest | null {
   if (ref.sentAt > run.end) return null;
+  // First replay: a tap records each exchange (a lookup or a call) that the request causes, until all is quiet.
   const tapped = run.replayTo(ref.sentAt - 1);
   const { world } = tapped;
   const tap = world.tapRequest(ref);
@@ -39,6 +40,7 @@ export function replayRequest(ref: RequestRef, run: RecordedRun): ReplayedReques
   if (exchanges.length === 0) return null;
   const story = { ref, exchanges, isCut, steps: requestSteps(exchanges, atExchanges) };
 
+  // Second replay: takes a snapshot just before each step of the animation, which is known only now.
   const untapped = run.replayTo(ref.sentAt - 1);
   const snapshots = story.steps.map(({ at }): Snapshot => {
     // The caller may be gone within the microsecond in which it gets its answer, as with `docker run --rm`.

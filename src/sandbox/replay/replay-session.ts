@@ -75,6 +75,7 @@ async function replayExactly(
       replayer.playTo(until);
       const played = replayer.position.inputs;
       const next = inputs[played];
+      // The replay has diverged if it has run more events than preceded the next input, or has passed its time.
       const hasStrayed = world.executed > (next?.after ?? run.executed) || (next !== undefined && next.at < until);
       return hasStrayed ? null : played;
     });

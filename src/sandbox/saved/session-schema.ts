@@ -29,7 +29,10 @@ const valuesOf = (values: v.GenericSchema<unknown[]>) =>
 const time = upTo();
 const name = v.string();
 
-/** The decisions of one topic, by subject. `max` bounds the numbers among them. */
+/**
+ * A decision is a recorded random outcome, such as who wins an election. This checks those of one topic, by subject.
+ * `max` bounds the numbers among them.
+ */
 const topic = (max?: number) =>
   v.pipe(
     valuesOf(v.array(v.array(v.union([count(max), name])))),

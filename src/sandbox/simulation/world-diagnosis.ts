@@ -17,6 +17,7 @@ export function noteEvents(world: Source, events: readonly TraceEvent[]): void {
 /** `snapshot` must be of the simulation's present moment. */
 export function diagnose(world: Source, snapshot: Snapshot): DiagnosisResult {
   let diagnosis = diagnoses.get(world);
+  // A diagnosis that is missing, or has missed events, is rebuilt from the events that the trace still has.
   if (!diagnosis || !catchUp(diagnosis, world)) {
     diagnosis = new Diagnosis({
       countRequests: (from, to) => world.requestsBetween(from, to),
@@ -24,6 +25,7 @@ export function diagnose(world: Source, snapshot: Snapshot): DiagnosisResult {
     });
     diagnosis.history.quietUpTo = world.formedAt;
     for (const event of world.events()) {
+      // If the trace has dropped its oldest events, the snapshot's tasks stand in for them.
       if (diagnosis.history.lastId === 0 && event.id > 1) diagnosis.history.adopt(snapshot.tasks, event);
       diagnosis.note(event);
     }
@@ -46,7 +48,7 @@ const OPENERS =
   /^(input\.(fault|request)|service\.|container\.exited|manager\.|daemon\.|swarm\.|node\.(state|availability|joined|updated|role))/;
 const MOVERS = /^(raft\.(election|vote|leader|stepped|member)|store\.commit|task\.state)/;
 
-/** Returns true if the event may start a story, or, with `hasStory`, change the phase of one. */
+/** Returns true if the event may start a story (a narrated change), or, with `hasStory`, change the phase of one. */
 export function concernsStories({ kind }: TraceEvent, hasStory: boolean): boolean {
   return OPENERS.test(kind) || (hasStory && MOVERS.test(kind));
 }

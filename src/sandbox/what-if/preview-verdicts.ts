@@ -1,4 +1,7 @@
-/** Describes what a command would change: quorum and leadership, nodes, services, containers and volumes. */
+/**
+ * Describes what a command would change, by comparing snapshots from before and after it ran on a copy of the cluster.
+ * Each verdict is a short text. It is `grave` if something is lost or fails, and otherwise `calm`.
+ */
 
 import { plural, t } from '@lingui/core/macro';
 import { shortList } from '../../diagnosis/words/wording.ts';
@@ -181,6 +184,7 @@ function ofServices({ before, after, seconds, lows, failedUpdates }: Forecast): 
   return verdicts;
 }
 
+/** `least` holds the service's lowest task count during the run, and the seconds for which it had no task. */
 function ofService(
   was: ServiceView,
   is: ServiceView,
