@@ -25,6 +25,7 @@ interface Call {
 }
 
 interface Command {
+  /** The options without a value, and those with one, each separated by spaces. */
   readonly flags: string;
   readonly valued: string;
   run(call: Call): Promise<void>;
@@ -92,6 +93,7 @@ async function run(process: Process, name: string, newKeyId: () => string): Prom
 
 // ---- commands
 
+/** `openssl req`: makes or reads a signing request. With `-x509` or `-CA`, it signs that at once. */
 async function req(call: Call): Promise<void> {
   const { options } = call;
   const isNew = ['new', 'newkey', 'x509', 'CA'].some((name) => options.has(name)) && !options.has('in');
@@ -103,6 +105,7 @@ async function req(call: Call): Promise<void> {
   if (!options.has('noout')) save(call, 'out', writePem('CERTIFICATE REQUEST', request));
 }
 
+/** `openssl x509`: shows a certificate, or with `-req` signs a request. */
 async function x509(call: Call): Promise<void> {
   const { options, process } = call;
   if (!options.has('req')) return show(call, await load(call, 'in', 'CERTIFICATE'));
@@ -135,6 +138,7 @@ async function verify(call: Call): Promise<void> {
 
 // ---- keys, requests and certificates
 
+/** Writes a new key to the file that `option` names. Returns the key's id, which stands for the key itself. */
 async function makeKey(call: Call, option: string, isEncrypted: boolean): Promise<string> {
   const key = call.newKeyId();
   const secret = isEncrypted && { passphrase: await passphrase(call, 'passout', 'Enter PEM pass phrase:') };
@@ -154,6 +158,7 @@ async function loadKey(call: Call, option: string): Promise<string> {
   return key;
 }
 
+/** Reads `pass:TEXT`, `env:NAME` or `file:PATH` from the option, or else prompts. */
 async function passphrase(call: Call, option: string, prompt: string): Promise<string> {
   const [, source, value = ''] = /^(\w+):(.*)$/.exec(call.options.get(option) ?? call.options.get('pass') ?? '') ?? [];
   if (source === 'file') return read(call, value).split('\n')[0]!;
