@@ -17,7 +17,10 @@ const DISCOVERY = 15 * SECOND;
 export const proxiedRoutes = (world: World, start: Start, platform: TrialPlatform): Promise<ProxiedRoute[]> =>
   routesIn(Trial.of(world, platform), start);
 
-/** Returns the `web` of the clients that a newly imported cluster opens with, or null if they would have nothing to call. */
+/**
+ * Returns one proxied route per port, for the simulated clients of a newly imported cluster. It is empty if they can
+ * only call published ports directly, and null if they have nothing to call.
+ */
 export async function openingRoutes(world: World, start: Start, platform: TrialPlatform): Promise<WebRoute[] | null> {
   const snapshot = world.snapshot();
   const found = mayHaveProxy(snapshot) ? await routesIn(await started(Trial.of(world, platform)), start) : [];
@@ -33,6 +36,7 @@ async function started(trial: Trial): Promise<Trial> {
   return trial;
 }
 
+/** Returns the routes whose request went on from the published service (the proxy) to another one. */
 async function routesIn(trial: Trial, { files = {} }: Start): Promise<ProxiedRoute[]> {
   const services = new Map(trial.world.snapshot().services.map((service) => [service.id, service]));
   const routes = await findRoutes(trial, Object.values(files), CRITERIA);

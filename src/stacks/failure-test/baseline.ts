@@ -54,6 +54,7 @@ export async function prepareBaseline(trial: Trial, setting: TestSettings): Prom
   const { world } = trial;
   downgradeVisitors(trial);
   stopWebClients(trial);
+  // Runs the copy until its services are up, or are known to stay short of tasks.
   const earlier = world.snapshot();
   const checkSettled = observer(trial, { plan: startPlan(), judges: () => true, loads: new Map(), earlier, criteria });
   let settled = null;
@@ -65,6 +66,7 @@ export async function prepareBaseline(trial: Trial, setting: TestSettings): Prom
     throw new CallError(
       earlier.quorum ? t`The swarm has no leader. Restore its quorum first.` : t`There is no swarm to test.`,
     );
+  // Writes the markers, and probes the published ports.
   const paths = Object.keys(start.files ?? {}).map(homePath);
   const written = writeMarkers(trial, criteria, (folder) => paths.some((path) => path.startsWith(`${folder}/`)));
   await trial.advance(SECOND);

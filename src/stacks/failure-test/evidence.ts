@@ -28,6 +28,7 @@ type FailureFields = Pick<Failure, 'is' | 'problem' | 'symptom' | 'cause'> &
   Partial<Failure> &
   Pick<Prevention, 'setting'>;
 
+/** Builds a service's failure. `setting` is the path of the key to blame, and becomes a line of the stack file. */
 export function failure(
   { service }: Pick<Subject, 'service'>,
   { baseline }: Evidence,
@@ -37,11 +38,15 @@ export function failure(
   return { service: service.name, callers: [], remedy: '', finding: null, restsOn: [], place, ...parts };
 }
 
+/** Returns a diagnosed problem of this object or of the whole cluster. Earlier `codes` take precedence. */
 export function findingAbout(id: string, codes: readonly FindingCode[], { findings }: Evidence): Finding | undefined {
   const relevant = findings().filter(({ subject }) => subject.id === id || subject.kind === 'cluster');
   return codes.flatMap((wanted) => relevant.filter(({ code }) => code === wanted))[0];
 }
 
+/**
+ * Words a diagnosed problem as a cause and a remedy. A hint is a note of the diagnosis that explains why tasks fail.
+ */
 export function explainFinding(
   finding: Finding | undefined,
   { findings, plan }: Evidence,

@@ -45,6 +45,7 @@ async function runAll(order: TestOrder): Promise<TestResult> {
   if (!quorum && machines.some(({ role, swarm }) => role === 'manager' || swarm === 'locked'))
     throw new CallError(t`No manager is running. Bring the managers back first.`);
   if (services.length === 0) throw new CallError(t`There is no service to test. Deploy a stack first.`);
+  // The total is an estimate until the experiments are planned.
   onProgress({ done: 0, total: 2 * nodes.length + 4 * services.length, title: startPlan().title });
   const places = new StackPlaces(start, disk, snapshot);
   const maxOutage = criteria.limitsOutages ? (order.maxOutage ?? MAX_OUTAGE) : Infinity;

@@ -12,6 +12,7 @@ import { COPIES } from './rounds.ts';
 import { isReached, MOST_ROUTES, REQUEST_TIMEOUT_MS, routeText } from './routes.ts';
 import { startsFirst } from './subjects.ts';
 
+/** Returns a line such as "back in 12 s, no request lost". */
 export function summaryOf(experiment: Omit<Experiment, 'summary'>): string {
   const { kind, passed, recoverySeconds, interruptionSeconds, requests, isLeaderless, untested = [] } = experiment;
   const unfinished = passed ? t`enough members are left` : kind === 'update' ? t`not finished` : t`does not recover`;
@@ -30,6 +31,7 @@ export function summaryOf(experiment: Omit<Experiment, 'summary'>): string {
     .join(', ');
 }
 
+/** Says for each service whether its tasks, requests and data were tested. `data` is null if it seems to keep none. */
 export function coverageOf({ snapshot, subjects, services, routes, markers, places }: Baseline): Coverage[] {
   const all = snapshot.services.map(({ id, name, mounts }) => {
     const { store, behaviour, live = [] } = subjects.get(id) ?? {};
@@ -64,6 +66,7 @@ export function verdictOf(
       lead: kind === 'start' ? t`Before any failure: ${symptom}` : t`Result of the experiment "${title}": ${symptom}`,
     };
   }
+  // The first experiment only starts the services.
   const total = experiments.length - 1;
   const node = experiments.find(({ isLeaderless }) => isLeaderless)?.subject;
   const lacking = (holds: (one: Coverage) => boolean): string =>
@@ -90,6 +93,7 @@ export function verdictOf(
   };
 }
 
+/** Lists what the test assumed: `assumptions` as sentences, and `assumed` as counts, such as "2 variables". */
 export function basisOf(baseline: Baseline): Pick<FailureReport, 'assumptions' | 'assumed' | 'caveat'> {
   const {
     snapshot,

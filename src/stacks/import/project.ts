@@ -21,6 +21,7 @@ export interface Project {
   swarm: string;
   /** Present if the stack file was cut out of pasted text: the number of lines before it. */
   offset?: number;
+  /** All stacks that were found among the files, the likeliest first, each as its files in the order of `-c`. */
   candidates: string[][];
   /** Present if an import is repeated: the files that it has kept, with the user's edits. */
   keptFiles?: Files;
@@ -45,6 +46,7 @@ export function readProject(request: ImportRequest): Project | null {
   });
 }
 
+/** Chooses the stack files: those that the request names, else the likeliest stack, else the only YAML file. */
 function fromFiles(given: Files, request: ImportRequest): Omit<Project, 'swarm'> {
   const { stackFiles: chosen = [], name, spareFiles, skipsOverride } = request;
   const commonPrefix = spareFiles ? '' : commonFolder(given);

@@ -59,6 +59,7 @@ export async function tryImport(request: ImportRequest, platform: Platform): Pro
 
 async function tryProject(project: Project | null, request: ImportRequest, platform: Platform): Promise<ImportTrial> {
   const notes: string[] = [];
+  // The nodes come from pasted output of Docker, if there is any. With a stack, a chosen node count overrides it.
   const description = project ? project.swarm : (request.text ?? '');
   const isDescribed = !project || (description !== '' && !request.nodes);
   const base = isDescribed ? describedSwarm(description, notes) : defaultSwarm(request);
@@ -115,6 +116,7 @@ function checkName({ stackName: name }: ImportRequest): void {
   throw new CallError(t`"${name}" cannot be a stack's name. Use letters and digits, with - or _ between them.`);
 }
 
+/** Returns the error at the line of the stack file that defines the object which Docker's message names. */
 export function deploymentError(project: Project, stack: string, message: string): CallError {
   const [, kind, name = ''] = /\b(service|network|secret|config) "?([\w.-]+)/.exec(message) ?? [];
   const key = name.startsWith(`${stack}_`) ? name.slice(stack.length + 1) : name;

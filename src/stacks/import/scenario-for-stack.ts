@@ -18,10 +18,12 @@ export interface StackScenario {
   start: Start;
   command: string;
   notes: string[];
+  /** The files refer to a service with the stack's prefix, so the stack's name matters. */
   needsName: boolean;
   leftOut?: LeftOut;
 }
 
+/** With `keepsNodes`, the swarm's nodes were described by the user, and are not made up. */
 export function scenarioForStack(
   swarm: Start,
   project: Project,
@@ -34,6 +36,7 @@ export function scenarioForStack(
   const { name, variables, suppliedFiles, overrides } = loaded;
   const externals = supplyExternals(loaded.stack, swarm.requests ?? [], choices);
   const requests = [...(swarm.requests ?? []), ...externals.requests];
+  // Collects the files: the user's, those made up for the stack, its overrides, and a script with its variables.
   const used = request.onlyUsed || project.keptFiles ? usedFiles(project, loaded, swarm.hosts) : null;
   const userFiles = used?.files ?? project.files;
   const files = new Map([...userFiles, ...suppliedFiles.map((file) => [file.name, file.value] as const)]);
@@ -46,6 +49,7 @@ export function scenarioForStack(
   const overrideFiles = overrides.text === null ? [] : [addFile(`${name}-overrides.yml`, overrides.text)];
   const exports = [...variables.values].map(([key, value]) => `export ${key}=${quoted(value)}\n`);
   if (exports.length > 0) addFile(`${name}-variables.sh`, exports.join(''));
+  // Gives the hosts the labels, folders and hardware that the services need.
   const title = project.source === 'pasted' && !stackName ? swarm.title : name;
   const hosts = supplyHosts(
     { ...swarm, title, ...(requests.length > 0 && { requests }), files: Object.fromEntries(files) },

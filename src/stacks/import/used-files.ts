@@ -16,6 +16,10 @@ import { EXAMPLE_SUFFIXES } from './supply-variables.ts';
 
 const CONFIGURATION = /\.(conf|cfg|toml|ya?ml|template|sh)$/;
 
+/**
+ * Keeps the files that the stack names or bind-mounts, but no credentials and nothing in `.gitignore`. `keptFiles` come
+ * from an earlier import, and always stay.
+ */
 export function usedFiles(
   project: Project,
   loaded: LoadedStack,
@@ -48,6 +52,7 @@ export function usedFiles(
     else if (envFiles.has(key))
       files.set(key, keptFiles.has(key) ? text : text.replace(/^[ \t\ufeff]*#.*\r?\n?/gm, ''));
     else if (variables) {
+      // A file of variables, such as `.env`, keeps the user's earlier text, and gains only the variables in use.
       const own = keptFiles.get(key) ?? '';
       const written = new Set(own.match(/(?<=^[ \t]*(export +)?)[\w.-]+(?= *[=:])/gm));
       const rest = [...variables].filter(([name]) => !written.has(name));
@@ -67,6 +72,7 @@ export function usedFiles(
       }
     }
   }
+  // A withheld file gets a placeholder if a server may need it to start.
   const settings = [
     JSON.stringify(loaded.specs),
     ...[...files].flatMap(([key, text]) => (CONFIGURATION.test(key) ? text : [])),
@@ -81,6 +87,7 @@ export function usedFiles(
   return { files, leftOut: { ...names, texts: Object.fromEntries(spare) } };
 }
 
+/** Returns the files that the stack names: `whole` ones are kept as they are, and `envFiles` without comments. */
 function namedFiles(
   { stackFiles }: Project,
   { written, suppliedFiles }: LoadedStack,

@@ -1,6 +1,6 @@
 /**
- * Tasks land where the scheduler could have put them, so that its luck does not decide. They crash while the other nodes
- * are paused, which leaves the services as they are.
+ * Experiments that move tasks to nodes where the scheduler could have put them, so that its luck does not decide the
+ * result. The tasks are killed while all other nodes are paused, which leaves the services unchanged.
  */
 import { t } from '@lingui/core/macro';
 import { shortList } from '../../../diagnosis/words/wording.ts';
@@ -23,6 +23,7 @@ function freeNodes({ service, spec, room, live }: Subject, restarts = RESTARTS_N
   return room.filter((node) => live.every(({ machine }) => machine !== node.machine));
 }
 
+/** Returns the part of an experiment that forces the successors of `tasks` onto `targets`. */
 function move(
   tasks: readonly LiveTask[],
   targets: readonly NodeView[],
@@ -47,12 +48,13 @@ function move(
   };
 }
 
+/** Returns one task of each service that could move to one of the targets. */
 const movable = ({ services }: Baseline, targets: readonly NodeView[]): LiveTask[] =>
   services.flatMap((one) =>
     freeNodes(one).some(({ id }) => targets.some((node) => node.id === id)) ? one.live[0]! : [],
   );
 
-/** A worker's daemon knows nothing of the swarm. */
+/** Moves tasks to workers. That breaks a program that reads the swarm from its daemon, as a worker's knows nothing. */
 function onWorkers(baseline: Baseline): Plan[] {
   const workers = baseline.nodes.filter(({ role }) => role === 'worker');
   const tasks = movable(baseline, workers);
@@ -61,7 +63,7 @@ function onWorkers(baseline: Baseline): Plan[] {
     : [];
 }
 
-/** A task that dies with the leader waits longest, and for ever if no quorum is left. */
+/** Moves tasks to the leader and powers it off. They wait longest then, and for ever if no quorum is left. */
 function onLeader(baseline: Baseline): Plan[] {
   const leader = baseline.nodes.filter(({ machine }) => machine === baseline.snapshot.quorum?.leader);
   const tasks = movable(baseline, leader);
@@ -82,7 +84,10 @@ function onLeader(baseline: Baseline): Plan[] {
   ];
 }
 
-/** A cluster survives one empty member, but nothing keeps the others on their nodes either. */
+/**
+ * Moves several members of a replicated store, such as a database cluster, away from their data. It survives one empty
+ * member, but nothing keeps the others on their nodes either.
+ */
 function memberMoves(baseline: Baseline): Plan[] {
   const stores = baseline.services.filter(({ id }) => baseline.markers.some(({ serviceId }) => serviceId === id));
   return [...new Set(stores.flatMap(({ cluster }) => cluster ?? []))].flatMap((cluster) => {
@@ -97,7 +102,10 @@ function memberMoves(baseline: Baseline): Plan[] {
   });
 }
 
-/** A node may have a volume of the same name that another server uses, or that is older than the service's options. */
+/**
+ * Moves a task to a node whose volume of the same name is the wrong one: another server keeps its data there, or it is
+ * local because it is older than the service's options. `markers` says where each service keeps its data.
+ */
 function onOtherVolumes(baseline: Baseline): Plan[] {
   const volumeOn = (node: string, source: string): VolumeView | undefined =>
     baseline.snapshot.machines.find(({ name }) => name === node)?.volumes?.find(({ name }) => name === source);

@@ -13,6 +13,11 @@ import type { Subject } from '../subjects.ts';
 import { callToItself } from './own-errors.ts';
 import { guessedLabels, guessedSettings, hasGuessedConfiguration } from './premises.ts';
 
+/**
+ * Explains a route (a published port, host and path) whose requests fail, and picks the service to blame. `entry`
+ * publishes the port. `route.misses` is the id of a service whose proxy labels ask for the route, but which no request
+ * reaches. `plan.isBaseline` means that no fault was injected.
+ */
 export function brokenRoute(route: Route, evidence: Evidence): Failure {
   const { snapshot, plan, baseline } = evidence;
   const { subjects } = baseline;
@@ -22,6 +27,7 @@ export function brokenRoute(route: Route, evidence: Evidence): Failure {
     : t`Requests to ${address} still fail ${seconds} s after every service is back.`;
   const entry = subjects.get(route.serviceId)!;
   const [proxy, labels] = [entry.name, guessedLabels(entry, baseline)];
+  // Traefik on a worker cannot list the services, so it knows no route.
   if (readsSwarmOnWorker(entry, snapshot) && evidence.traffic.some((one) => one.route === route && one.rejected > 0))
     return failure(entry, evidence, {
       is: 'requests-failing',
@@ -39,6 +45,7 @@ export function brokenRoute(route: Route, evidence: Evidence): Failure {
     failing.find(({ figures: { from, port } }) => from === null && port === route.port);
   const caller = along.find(({ service }) => service.name === finding?.figures.from);
   const erring = finding ? undefined : errorSource(route, snapshot);
+  // Blames the unreached service, else the one whose call fails, else the one that answers 5xx, else the entry.
   const subject = subjects.get(route.misses ?? '') ?? caller ?? subjects.get(erring?.to?.id ?? '') ?? entry;
   const explanation = route.misses && route.status === 404 ? null : explainFinding(finding, evidence);
   const [fullName, name] = [(route.misses ? entry : subject).service.name, subject.name];
@@ -51,6 +58,7 @@ export function brokenRoute(route: Route, evidence: Evidence): Failure {
     : status
       ? sentences(t`${name} answers with status ${status}.`, loop?.cause, log && t`Its log says: “${log}”`)
       : t`The diagnosis finds no cause.`;
+  // A failure from the start may be due to values that the import made up. Then it is only 'unconfirmed'.
   const guessing = plan.isBaseline ? [...new Set([subject, entry])] : [];
   const restsOn = guessing.flatMap((one) => guessedSettings(one, baseline));
   const isInDoubt =

@@ -1,4 +1,7 @@
-/** The failures of stores that follow from their settings, and that no experiment on a simulated image would show. */
+/**
+ * The failures of data stores, such as databases, that follow from their settings, and that no experiment on a
+ * simulated image would show.
+ */
 import { t } from '@lingui/core/macro';
 import { shortList } from '../../../diagnosis/words/wording.ts';
 import { NEWEST_POSTGRES, POSTGRES_DATA } from '../../../images/catalogue/stores-postgres.ts';
@@ -17,8 +20,9 @@ const postgresAdvice = (): string =>
 /** Returns advice if the data folder depends on a version that the user's files do not name, and else null. */
 export function versionAdvice(subject: Subject, baseline: Baseline): string | null {
   const { family, folder } = subject.store ?? {};
-  if (/:([^/@]*pg|v)?\d[^/]*$/.test(writtenImage(subject).replace(/@.*/, '')) && !isGuessed('image', subject, baseline))
-    return null;
+  // Such as `:16`, `:v2.7` or `:latest-pg16`.
+  const hasVersionTag = /:([^/@]*pg|v)?\d[^/]*$/.test(writtenImage(subject).replace(/@.*/, ''));
+  if (hasVersionTag && !isGuessed('image', subject, baseline)) return null;
   if (family === 'influxdb') return t`Name the version in the image's tag, because the data folder depends on it.`;
   return family === 'postgres' && folder?.startsWith('/var/lib/postgresql/') && !setsVariable(subject, 'PGDATA')
     ? postgresAdvice()
@@ -44,11 +48,11 @@ export function outdatedMounts(evidence: Evidence): Failure[] {
   });
 }
 
-/** A parallelism of 0 stands for all tasks. */
+/** Returns how many of the service's tasks an update stops together. A parallelism of 0 stands for all. */
 const stoppedAtOnce = (one: Subject): number =>
   startsFirst(one) ? 0 : Math.min(one.live.length, (one.spec.UpdateConfig?.Parallelism ?? 1) || Infinity);
 
-/** Returns one failure for each cluster that an update of all its services would leave with too few members. */
+/** Returns one failure for each replicated store that an update of all its services would leave without a quorum. */
 export function jointStops(evidence: Evidence): Failure[] {
   const { services } = evidence.baseline;
   return [...new Set(services.flatMap(({ cluster }) => cluster ?? []))].flatMap((cluster) => {

@@ -1,4 +1,7 @@
-/** The failures in which a service lacks tasks. */
+/**
+ * The failures in which a service lacks tasks. A `Subject` is a service as it was before the experiments, and a
+ * `Standing` holds its live and wanted tasks now. `plan` is the experiment; with `isBaseline`, it injects no fault.
+ */
 import { t } from '@lingui/core/macro';
 import { SHORTAGES } from '../../../diagnosis/findings/finding-traits.ts';
 import { sentences } from '../../../diagnosis/words/findings/words.ts';
@@ -16,12 +19,18 @@ import type { Standing } from '../standing.ts';
 import { keepsMajority, PIN, type Subject, withCallers } from '../subjects.ts';
 import { guessedHardware, guessedLabels, guessedSettings, guessedSize, hasGuessedConfiguration } from './premises.ts';
 
+/**
+ * Returns a failure for each service that stayed short of tasks, except one that only suffers from another, and a
+ * member of a replicated store that still has its majority.
+ */
 export function shortages(evidence: Evidence): Failure[] {
   const { short, plan, baseline, snapshot } = evidence;
   const all = short.map((standing) => shortage(standing, evidence));
+  const needsFailedService = (one: Failure): boolean =>
+    all.some((other) => other.callers.includes(one.service) && !one.callers.includes(other.service));
   // A program that keeps exiting, or has used up its restarts, is not to blame while a service that it needs is away.
   const isEffect = (one: Failure): boolean =>
-    all.some((other) => other.callers.includes(one.service) && !one.callers.includes(other.service))
+    needsFailedService(one)
       ? one.problem === 'not-running' ||
         (one.problem === 'not-restarted' && one.service !== plan.subject && plan.kind !== 'restart')
       : one.problem === 'not-running' && all.some(({ problem }) => problem !== 'not-running');
@@ -34,7 +43,7 @@ export function shortages(evidence: Evidence): Failure[] {
   });
 }
 
-/** The program ended by itself, and the real one has files that the simulator lacks. */
+/** Returns true if the program may have exited only because the simulator lacks files that the real one has. */
 function isInDoubt({ finding, cause }: Failure, { service }: Standing, { baseline }: Evidence): boolean {
   const subject = baseline.subjects.get(service.id)!;
   const { Command = [], Args = [] } = subject.spec.TaskTemplate.ContainerSpec ?? {};
@@ -45,7 +54,7 @@ function isInDoubt({ finding, cause }: Failure, { service }: Standing, { baselin
   );
 }
 
-/** Nothing is known to wait for its answers. */
+/** Returns true if nothing is known to call the service: it has no port, no route and no caller, and is no store. */
 function isBackground({ id, service, store }: Subject, { routes, snapshot }: Baseline): boolean {
   const isRouted = Object.keys(service.labels ?? {}).some((key) => /^(traefik\..*rule$|caddy)/.test(key));
   return (
@@ -114,6 +123,7 @@ function readOnlyAdvice(
   };
 }
 
+/** Classifies why a service did not recover. The first rule that applies wins. */
 function problemOf(subject: Subject, finding: Finding | undefined, { plan, baseline, snapshot }: Evidence): ProblemId {
   const { id, service, store, cluster, spec } = subject;
   const isUsed = isReached(id, baseline.routes);
@@ -122,10 +132,13 @@ function problemOf(subject: Subject, finding: Finding | undefined, { plan, basel
   // A stand-in stays up even if the real program is a migration that ends.
   if (finding?.code === 'not-restarted')
     return service.restarts === 'never' && isBackground(subject, baseline) ? 'runs-once' : 'not-restarted';
+  // If placement is not the obstacle, a long restart delay (in nanoseconds) may be.
   if (finding?.code !== 'unschedulable' && finding?.code !== 'no-eligible-node')
     return (spec.TaskTemplate.RestartPolicy?.Delay ?? 0) / 1000 >= TASK_PATIENCE / 2
       ? lateness(subject, baseline)
       : 'not-running';
+  // From here on, no node can take the task. A twin is another member of its store with the same constraints. Without
+  // one, the members may share a node only because the import guessed the node labels.
   const hasTwin = baseline.services.some(
     (one) =>
       one !== subject && one.cluster === cluster && String(one.service.constraints) === String(service.constraints),
@@ -139,7 +152,10 @@ function problemOf(subject: Subject, finding: Finding | undefined, { plan, basel
   return isUsed && !needsItsNode && service.constraints?.some((one) => PIN.test(one)) ? 'needless-pin' : 'pinned';
 }
 
-/** The diagnosis advises to let the tasks move, which would part a service from its data. */
+/**
+ * Returns the cause and remedy that replace the diagnosis's own for this problem. The diagnosis advises to let the
+ * tasks move, for example, which would part a service from its data.
+ */
 function particulars(
   problem: ProblemId,
   subject: Subject,
@@ -203,7 +219,7 @@ function particulars(
   }
 }
 
-/** A job's script often needs more of the real programs than the simulator has. */
+/** Reports failed jobs as unconfirmed: a job's script often needs more of the real programs than the simulator has. */
 export function failedJobs(evidence: Evidence): Failure[] {
   const { snapshot, baseline } = evidence;
   return snapshot.services.flatMap((service) => {

@@ -1,4 +1,7 @@
-/** Makes each change in a copy of the stack files, deploys that on a new swarm, and runs the experiments again. */
+/**
+ * Tries to fix each problem that the failure test found: makes a candidate change in a copy of the stack files, deploys
+ * that on a new swarm, and runs the experiments again. Only a change that passes is offered as a fix.
+ */
 import { t } from '@lingui/core/macro';
 import { sentences } from '../../../diagnosis/words/findings/words.ts';
 import { shortList } from '../../../diagnosis/words/wording.ts';
@@ -30,7 +33,7 @@ interface Context extends TestOrder {
   ran: readonly Experiment[];
 }
 
-/** One service of a problem. */
+/** One service that has a problem, with its remaining candidate changes. */
 interface Treatment {
   service: string;
   /** The first is being tried. */
@@ -50,6 +53,7 @@ export async function tryRemedies(
   const [homes, subjects] = [homesOf(baseline), [...baseline.subjects.values()]];
   const problems: Problem[] = [];
   const fixedFiles = new Map<string, FixedFiles>();
+  // Why no change can be tried at all. It is null if they can, and undefined until that has been checked.
   let obstacle: string | null | undefined;
   for (const problem of found) {
     const treatments = problem.cases.map(({ service }): Treatment => {
@@ -99,7 +103,10 @@ function setbacksOf(treatments: readonly Treatment[], { places }: Baseline): str
   return sentences(...texts);
 }
 
-/** The services are treated together. One whose change fails gets its next, so the diff is exactly what was tried last. */
+/**
+ * Returns the fix, or null if none works. The services are changed together. One whose change fails gets its next, so
+ * the diff is exactly what was tried last. A fix's `price` lists its drawbacks.
+ */
 async function findCure(
   problem: Problem,
   treatments: readonly Treatment[],
@@ -144,7 +151,7 @@ async function findCure(
 }
 
 interface Retest {
-  /** By the name of the service. One that is not being treated speaks against all. */
+  /** Why the change is rejected, by service. An objection that names no changed service counts against all. */
   objections: Map<string, string>;
   risks: string[];
 }
@@ -173,6 +180,10 @@ async function retest(
   }
 }
 
+/**
+ * Reruns the relevant experiments on the changed stack, `changedBaseline`. It objects if the problem stays, if a new
+ * error appears, or if requests reach fewer services. A new problem that is no error is only listed as a risk.
+ */
 async function compare(
   problem: Problem,
   active: readonly Treatment[],
