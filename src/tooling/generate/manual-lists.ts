@@ -12,10 +12,12 @@ type Part = [place: RegExp, text: string];
 
 const code = (names: readonly string[]): string => [...new Set(names)].map((name) => `\`${name}\``).join(', ');
 
+/** Replaces the rest of the line after `lead` and a colon. */
 const list = (lead: string, names: readonly string[]): Part => [
   new RegExp(`(?<=${lead}: ).*`),
   `${code(names.toSorted())}.`,
 ];
+/** Replaces the rows of the table whose last column has this heading. */
 const table = (lastHeading: string, rows: readonly string[][]): Part => [
   new RegExp(`(?<=\\| ${lastHeading}\n.*\n)(.+\n)+`),
   rows.map((cells) => `${cells.join(' | ')}\n`).join(''),
