@@ -17,6 +17,7 @@ export function actionName(action: UserAction | Replacement, isBrief = false): s
         .split('\n')[0]!
         .replace(/^(echo|printf) .*\| *(?=(sudo +)?docker )/, '');
       if (!isBrief) return line;
+      // `docker service create -d --name web nginx` becomes `create web`, and a task's name loses its id.
       return line
         .replace(/^((cd|source|set|export) [^;&]*(;|&&) *)+(?=\S)/, '')
         .replace(/\.[a-z\d]{25}\b/g, '')

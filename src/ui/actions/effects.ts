@@ -40,7 +40,8 @@ export function commandHost(snapshot: Snapshot, preferred: string | null): strin
   const isCutOff = quorum?.members.some(({ machine, reachable }) => machine === preferred && !reachable) ?? false;
   const preferredManager = usable.find(({ name }) => name === preferred);
   const leader = usable.find(({ name }) => name === quorum?.leader);
-  return ((isCutOff ? (leader ?? preferredManager) : (preferredManager ?? leader)) ?? usable[0])?.name ?? null;
+  const best = isCutOff ? (leader ?? preferredManager) : (preferredManager ?? leader);
+  return (best ?? usable[0])?.name ?? null;
 }
 
 /** Starts all effects in order, without waiting for any. One Undo takes them all back. */

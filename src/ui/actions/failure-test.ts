@@ -133,6 +133,7 @@ onNewSession(() => {
   resetFailureTest();
 });
 
+// Marks the report as outdated if services or nodes have changed since the test.
 subscribeToEvents(() => {
   const { result } = useFailureTest.getState();
   const state = useCluster.getState();

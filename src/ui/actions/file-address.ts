@@ -6,6 +6,7 @@ export const isLoopback = (hostname: string): boolean => /^((.+\.)?localhost|127
 /** Returns the URL to fetch for a typed or linked address. A repository's folder stands for its file `index`. */
 export function fileAddress(typed: string, page: string, index?: string): URL {
   const text = typed.trim();
+  // `example.com/lab.md` gets a scheme, and `./lab.md` or `lab.md` is relative to this page.
   const address = /^[\w-]+(\.[\w-]+)+(:\d+)?\//.test(text) ? `https://${text}` : text;
   const base = /^[./]|\.(ya?ml|md|markdown|txt|json)$/i.test(address) ? page : undefined;
   const url = URL.canParse(address, base) ? new URL(address, base) : null;
@@ -15,9 +16,11 @@ export function fileAddress(typed: string, page: string, index?: string): URL {
     throw new Error(t`The address contains a login, and none is ever sent. Download the file and choose it here.`);
   const { host } = url;
   const raw = rawAddress(url);
-  if (raw?.pathname.endsWith('/') ? !index : !raw && /^(www\.|gist\.)?github\.com$/.test(host))
+  const isFolder = raw?.pathname.endsWith('/');
+  const isOtherGithubPage = !raw && /^(www\.|gist\.)?github\.com$/.test(host);
+  if (isFolder ? !index : isOtherGithubPage)
     throw new Error(t`This is a page on ${host}, not a file. Open the file there and copy its address.`);
-  const file = raw?.pathname.endsWith('/') ? new URL(index!, raw) : (raw ?? url);
+  const file = raw && isFolder ? new URL(index!, raw) : (raw ?? url);
   if (file.protocol === 'http:' && page.startsWith('https:') && !isLoopback(url.hostname))
     throw new Error(
       t`The browser does not let an https page fetch from http://${host}. Use an https address, or download the file and choose it here.`,
@@ -50,6 +53,7 @@ export function rawAddress({ host, origin, pathname, hash }: URL): URL | null {
 
 /** Returns the URLs for the usual spellings of a gist's file, whose anchor has lost capitals and underscores. */
 export function gistNameVariants(raw: string): string[] {
+  // The letters to capitalise, as in `my-lab`, `MY-LAB`, `My-lab` and `My-Lab`.
   const capitals = [/^$/, /.+/, /^./, /\b./g];
   return ['-', '_'].flatMap((separator) =>
     capitals.map((letters) =>

@@ -50,6 +50,7 @@ async function waitForLatestSnapshot(): Promise<void> {
   const { eventCount } = await call({ call: 'moment' });
   await waitForClusterState(() => {
     const state = useCluster.getState();
+    // The wait also ends if the page has moved to another history or time, where that snapshot never comes.
     const isElsewhere = historyKey(state) !== historyKey(before) || (isPast(state) && !isFollowing(state));
     return (
       isElsewhere ||

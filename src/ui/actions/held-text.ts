@@ -36,6 +36,7 @@ export function holdText(text: string, deliver: (text: string, outcome: HoldOutc
   wasReplacing = isReplacingCluster() || (wasReplacing && !isFirst);
   held += text;
   if (!isFirst) return;
+  // The session number changes when a cluster has loaded, so an unchanged one means that loading failed.
   const replaced = isLoadingCluster() ? useCluster.getState().sessionNumber : null;
   let wasLoading = true;
   // One more frame lets the page close the dialog and show the new terminal.

@@ -72,6 +72,7 @@ export const keyBindings: readonly KeyBinding[] = [
     keys: ['Escape'],
     description: t`Close the inspector or the history, or lower the terminal`,
     press: () => {
+      // Each press closes one thing, the innermost first.
       if (clearPreview()) return true;
       if (useProjectedTerminal.getState().isTyping) return stopTyping();
       if (isFollowing(useCluster.getState()) && useCluster.getState().selection === null) {

@@ -20,6 +20,7 @@ export const useCanChange = (): boolean => useUnlessWithheld('write');
 /** Returns true if nodes and containers can be killed or added, which only a simulated swarm allows. */
 export const useCanFault = (): boolean => useUnlessWithheld('faults');
 
+/** `withheld` is set during a troubleshooting exercise, which hides these buttons. */
 function useUnlessWithheld(capability: Capability): boolean {
   const isWithheld = useCluster(({ withheld }) => withheld !== null);
   return useCapability(capability) && !isWithheld;
@@ -75,7 +76,7 @@ export async function addService(command: string, publishesPort: boolean): Promi
   return result;
 }
 
-/** Returns the load generator of the background clients, running or not. */
+/** Returns the load generator of the background clients (the "ambient" load), running or not. */
 export function ambientLoad(snapshot: Snapshot | null): LoadView | undefined {
   return snapshot?.network?.loads.find(({ ambient }) => ambient);
 }
@@ -95,6 +96,7 @@ export async function chooseRate(perSecond: number, continues = false): Promise<
   const loadSpec = { ...ambientOrder(perSecond), ...(rushHour && perSecond > rushHour.calmRate && { rushHour }) };
   const stopped = runningLoads(currentSnapshot()).filter(({ ambient }) => !ambient || perSecond === 0);
   if (perSecond > 0) await startLoad(loadSpec, continues);
+  // Every call after the first joins its Undo step.
   for (const [index, { id }] of stopped.entries()) await stopLoad(id, continues || perSecond > 0 || index > 0);
 }
 

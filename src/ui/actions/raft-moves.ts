@@ -40,6 +40,7 @@ export const undoRaftMove = (): void => enqueue(() => undoOrRedo('undo'));
 
 /** Drops a message. One that has arrived is dropped in a new branch, which begins just before its arrival. */
 export function dropMessage({ id, from, to, departs, arrives }: MessageView): void {
+  // The message's place among those waiting on its link, from 1. It is 0 if the message is not waiting.
   const positionNow = async (): Promise<number> =>
     (await fetchSnapshot()).messages
       .filter((one) => one.isPending && one.from === from && one.to === to)

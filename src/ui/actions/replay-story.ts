@@ -16,6 +16,7 @@ function stopWatchingReplay(): void {
 
 /** Plays the story from just before its first action, then returns to the present. */
 export async function replayStory(replayed: StoryView): Promise<void> {
+  // A story is identified by its trigger, the event that began it. Overlapping stories are joined as `parts`.
   const triggers = (replayed.parts ?? [replayed]).map(({ trigger }) => trigger);
   const history = historyKey(useCluster.getState());
   await seekTo({ before: firstTriggerOf(replayed) });
@@ -25,6 +26,7 @@ export async function replayStory(replayed: StoryView): Promise<void> {
   unsubscribe = useCluster.subscribe((state) => {
     const story = state.snapshot?.story;
     const isReplayedStory = story && [story, ...(story.parts ?? [])].some(({ trigger }) => triggers.includes(trigger));
+    // The recap is the summary that ends a story.
     const isOver = hasBegun && story?.trigger === replayed.trigger && story.phase.is === 'recap';
     const hasLeft = historyKey(state) !== history || (hasBegun && !(isReplayedStory && isPast(state)));
     if (isReplayedStory && story.phase.is !== 'recap') hasBegun = true;

@@ -13,7 +13,7 @@ import { setPlaying } from './time-control.ts';
 const embeddedParts = ['lenses', 'time', 'terminal', 'inspector'] as const;
 export type EmbeddedPart = (typeof embeddedParts)[number];
 
-/** Returns null if the page is not embedded. An `embed` that names no known part means `time`. */
+/** Returns null if the page is not embedded. `embed=stage` has no parts, and any other unknown value means `time`. */
 export function embeddedPartsIn(search: string): readonly EmbeddedPart[] | null {
   const wanted = new URLSearchParams(search).get('embed');
   if (wanted === null) return null;

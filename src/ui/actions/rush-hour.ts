@@ -24,6 +24,10 @@ export async function findProxiedRoutes(): Promise<ProxiedRoute[]> {
   }
 }
 
+/**
+ * Raises the clients' rate, and then runs the command that gives each request a CPU cost. If that fails, the rate
+ * returns to `calmRate`.
+ */
 export async function beginRushHour({ service, costMs, perSecond, calmRate, route, command }: RushPlan): Promise<void> {
   const { sessionNumber, snapshot } = useCluster.getState();
   // Afterwards, the clients return to their routes. If they had none for this port, they stay on this one.

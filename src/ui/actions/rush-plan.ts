@@ -53,6 +53,7 @@ export function rushTargets({ services, visitors }: Snapshot, proxied: readonly 
 export const costMsOf = ({ taskLoads }: Snapshot, { id }: ServiceView): number =>
   (taskLoads?.find(({ service }) => service === id)?.cost ?? 0) / 1000;
 
+/** Returns the plan, or why there is none. A visitor is a simulated client that uses all published services. */
 export function planRushHour(snapshot: Snapshot, { service, route }: RushTarget): RushPlan | RushObstacle {
   const { tasks, cores } = resourcesOf(snapshot, service);
   const share = route ? 1 : trafficShareOf(snapshot, service);
@@ -64,18 +65,23 @@ export function planRushHour(snapshot: Snapshot, { service, route }: RushTarget)
   const responseMs = (costMs: number): number => (costMs * tasks) / cores;
   const distanceFromIdeal = (costMs: number): number => Math.abs(Math.log(responseMs(costMs) / RESPONSE_MS.ideal));
 
-  const own = costMsOf(snapshot, service);
+  // The candidate costs: the service's present one first, then the others by how near they come to the ideal.
+  const ownCost = costMsOf(snapshot, service);
   // A container label would override the service's.
-  const isFixed = own > 0 && service.labels?.[COST_LABEL] === undefined;
+  const isFixed = ownCost > 0 && service.labels?.[COST_LABEL] === undefined;
   const others = COSTS_MS.filter((cost) => !isFixed && responseMs(cost) <= RESPONSE_MS.longest);
-  const costs = [...(own > 0 ? [own] : []), ...others.sort((a, b) => distanceFromIdeal(a) - distanceFromIdeal(b))];
+  const costs = [
+    ...(ownCost > 0 ? [ownCost] : []),
+    ...others.sort((a, b) => distanceFromIdeal(a) - distanceFromIdeal(b)),
+  ];
+  // Prefers a cost whose rush fits the slider and that the present traffic does not overload already.
   const withinSlider = costs.filter((cost) => rushRate(cost) <= USUAL_MAX_RATE);
   const costMs =
-    withinSlider.find((cost) => cost === own || capacityRate(cost) > current) ??
+    withinSlider.find((cost) => cost === ownCost || capacityRate(cost) > current) ??
     withinSlider[0] ??
     costs.findLast((cost) => rushRate(cost) <= MAX_RATE);
   if (costMs === undefined) return 'too-fast';
-  if (costMs !== own && !workingQuorum(snapshot)?.leader) return 'no-leader';
+  if (costMs !== ownCost && !workingQuorum(snapshot)?.leader) return 'no-leader';
   return {
     service: service.name,
     costMs,
@@ -83,7 +89,8 @@ export function planRushHour(snapshot: Snapshot, { service, route }: RushTarget)
     serviceRate: Math.round(rushRate(costMs) * share),
     calmRate: [current, DEFAULT_CLIENT_RATE, 1].find((rate) => rate > 0 && rate < capacityRate(costMs)) ?? 0,
     ...(route && { route }),
-    command: costMs === own ? null : `docker service update -d --label-add ${COST_LABEL}=${costMs}ms ${service.name}`,
+    command:
+      costMs === ownCost ? null : `docker service update -d --label-add ${COST_LABEL}=${costMs}ms ${service.name}`,
   };
 }
 

@@ -40,6 +40,7 @@ function sheetOf(session: SharedSession): unknown {
 
 /** Called once before the page connects to the worker, which may already have opened the session in the URL. */
 export function startSharing(): void {
+  // The worker has tried to open a session. `outcome` is set if that was an autosave, and `marks` are bookmarks.
   onSession(({ failure, lens: view, marks, kept: outcome, replay, rescued = [], cancelled, keepsCluster }) => {
     const source = cancelled && canReopenAlone(cancelled) ? cancelled : null;
     reportOpened({
@@ -57,6 +58,7 @@ export function startSharing(): void {
     if (outcome?.is === 'here') importBookmarks(outcome.view.marks ?? []);
     if (cancelled) return;
     if (failure === null && !outcome) closeFailureReport();
+    // The URL's `?view=` overrides the view of the autosave that opens at startup.
     const linked = outcome && useCluster.getState().sessionNumber <= 1 ? linkedView() : undefined;
     if (failure !== null) {
       openDialog('share');

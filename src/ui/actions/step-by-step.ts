@@ -46,6 +46,7 @@ export function showPreviousCaption(earliest: Micros = 0): boolean {
   if (!story) return false;
   const beats = beatsShown(state);
   const idOf = (trigger: EventId): EventId => storyIdOf(trigger, jointsOf(beats));
+  // The times at which this story's captions so far began. The last is the current one, unless the story is over.
   const starts = beats
     // Playback does not pause at a caption without a duration.
     .filter(

@@ -73,6 +73,7 @@ export function listenToTyping(signal: AbortSignal): void {
     (event) => {
       if (event.key === 'Tab') isFocusMovingToTerminal = isOnChangingButton = false;
       if (event.isComposing || !hasTerminal() || awaitsOverlay()) return;
+      // A key is blocked, or buffered until something has loaded, or redirected unless a field has the focus.
       if (showsReplay() && isReplacingCluster()) blockKey(event);
       else if (holdKey(event) || (!isIn(event, KEY_CONSUMERS) && redirectKey(event))) event.stopPropagation();
     },
@@ -135,6 +136,7 @@ function reportDiscardedText(text: string): void {
   printNote(shownTerminal(), t`Not run, because saved work was opening: ${typed}`);
 }
 
+/** Types the buffered text once loading has ended: into an open dialog's field, or else into the terminal. */
 function deliverHeld(text: string, outcome: HoldOutcome): void {
   if (outcome === 'replayed') return reportDiscardedText(text);
   // The command was meant for another cluster, so it is not run, and the dialog stays to say why.
@@ -202,6 +204,7 @@ function sendOrHold(text: string): void {
 
 const beginsText = (key: string): boolean => key.length === 1 && key !== ' ';
 
+/** Returns what the key sends to the terminal, or undefined if the key stays with the page. */
 function textOf(key: string): string | undefined {
   if (beginsText(key)) return key;
   if (isFocusMovingToTerminal) return CONTINUING_KEYS[key] ?? EDITING_KEYS[key];

@@ -19,6 +19,7 @@ export type UndoDirection = 'undo' | 'redo';
 /** An action, or the replacement of the cluster. */
 export type UndoTarget = UserAction | Replacement;
 
+/** Changes whenever the user acts on the cluster. A replacement can be redone only while this is unchanged. */
 const actionsKey = ({ actions }: ClusterState): string => `${actions.changedAt} ${actions.undo?.after}`;
 
 /** Describes a change of cluster for Undo. Returns null if the old cluster cannot be opened again. */
@@ -65,6 +66,7 @@ async function applyUndoOrRedo(direction: UndoDirection): Promise<void> {
   if (!isReplaced()) printNote(shownTerminal(), direction === 'undo' ? t`Undone: ${name}` : t`Redone: ${name}`);
 }
 
+/** Opens the cluster that `target` names, and puts the present one on the opposite stack. */
 function swapCluster(direction: UndoDirection, target: Replacement): Promise<void> {
   const record = recordOf(useActivity.getState());
   const { cluster, replaced, undone } = record;
