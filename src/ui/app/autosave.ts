@@ -18,6 +18,7 @@ import { reportAuthorship } from './activities/authorship.ts';
 
 /** The entry that the worker has written last, and the time of the user's last action in it in this tab. */
 let lastWritten = { id: '', actedAt: 0 };
+// What was last sent to the worker and last written to storage, so that neither is repeated.
 let lastSent = '';
 let lastStored = '';
 
@@ -81,6 +82,7 @@ function storeClusterId(kind: string): void {
   const { id, actedAt } = lastWritten;
   if (lastStored === `${id} ${actedAt} ${kind}`) return;
   lastStored = `${id} ${actedAt} ${kind}`;
+  // The home cluster is that of free play, to which leaving an activity returns.
   const keys = kind === 'talk' ? [] : kind === 'free' ? [LAST_CLUSTER_KEY, HOME_CLUSTER_KEY] : [LAST_CLUSTER_KEY];
   try {
     sessionStorage.setItem(LAST_CLUSTER_KEY, id);

@@ -45,6 +45,7 @@ function boot(): Booted {
     link.onmessage = (event) => earlyMessages.push(event.data);
     return link;
   };
+  // The iframe of a comparison starts no worker. It gets a port from the outer page.
   const comparisonHost = isComparisonFrame() ? window.parent.swarmscopeBeside : undefined;
   if (comparisonHost) {
     const link = bufferMessages(comparisonHost.port as unknown as WorkerConnection);
@@ -65,6 +66,7 @@ function boot(): Booted {
   // The worker would otherwise play for as long as the page takes to load.
   const paused = new URLSearchParams(location.search).has('paused');
   const clients = requestedClients(location.search);
+  // `from` names saved work to open. The scenario `start` is the fallback for that.
   const load: PageMessage | null = start && {
     type: 'call',
     id: 0,

@@ -23,6 +23,7 @@ export interface DockInputs {
   pageHeight: number;
   /** The height that the user has chosen with the divider. */
   chosenHeight: number | null;
+  /** The rows that the lesson's step asks for. */
   stepRows: number | null;
   /** The rows of the output for which the dock rises. Null if it rises as far as it can. */
   outputRows: number | null;
@@ -52,5 +53,7 @@ export function dockHeights({ pageHeight, chosenHeight, stepRows, outputRows, te
 /** Returns the maximum height of a phone's terminal, which has taller tabs and, outside a lesson, suggestions. */
 export function phoneDockHeight({ tab, step, outputRows }: DockState): number | undefined {
   if (tab !== 'terminal' || outputRows === Number.POSITIVE_INFINITY) return undefined;
-  return heightForRows(Math.max(outputRows ?? 0, step?.rows ?? (step ? 5 : 4)) + (step ? 3 : 5));
+  const minRows = step?.rows ?? (step ? 5 : 4);
+  const rowsForControls = step ? 3 : 5;
+  return heightForRows(Math.max(outputRows ?? 0, minRows) + rowsForControls);
 }

@@ -51,6 +51,7 @@ export function Phone() {
   const needsCaption = useStories((state) => state.stepByStep || state.stepByDecision) || !(hasLesson && isExpanded);
   const [reservedArea, { height: resting }] = useElementSize<HTMLDivElement>('border');
   const [panels, { height }] = useElementSize<HTMLDivElement>('border');
+  // The panels grow upwards from their reserved area, and cover this many pixels of the view.
   const covered = Math.max(0, height - resting);
   useSelectionInSight(shown === 'inspector' ? covered : 0);
   return (

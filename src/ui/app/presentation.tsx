@@ -34,6 +34,7 @@ const TALK_LAYOUT = { width: 716, height: 520 } as const;
 const SHEET_LAYOUT = { width: 1120, height: 540 } as const;
 
 export function Presentation() {
+  // During a prepared talk, this is 'slide' or 'scene' (a live cluster). Otherwise it is null.
   const stage = useGuide((state) => state.stage);
   const hasSheet = useHasSheet();
   const scale = useZoom(stage ? TALK_LAYOUT : hasSheet ? SHEET_LAYOUT : LAYOUT);

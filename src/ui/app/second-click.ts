@@ -31,6 +31,7 @@ interface Press {
 
 /** Listens on the whole page. Returns a function that stops it. */
 export function guardSecondClicks(): () => void {
+  // `first` is the last click that counted, while the pointer rests there. `current` is the press in progress.
   let first: Press | null = null;
   let current: Press | null = null;
   let isMisdirected = false;
@@ -43,6 +44,7 @@ export function guardSecondClicks(): () => void {
   };
   const onPointerDown = (event: PointerEvent): void => {
     current = event.button === 0 ? pressOf(event) : null;
+    // Moving the pointer or scrolling means that the user has aimed anew.
     if (first && !isNear(first.event, event)) first = null;
     if (first?.control?.isConnected && first.scrolled !== scrollAround(first.control)) first = null;
     const isHazard = first !== null && current !== null && isNewHazard(first, current);
@@ -60,6 +62,7 @@ export function guardSecondClicks(): () => void {
     if (!event.isTrusted || event.detail === 0 || !current) return;
     isMisdirected ||= event.detail > 1 && first !== null && isReplaced(first, current);
     blockMisdirected(event);
+    // A blocked click is passed on to the first control, if that has only moved.
     if (!isMisdirected) first = current;
     else if (first?.control?.isConnected && hasMovedFromPointer(first) && nameOf(first.control) === first.name) {
       first.event = current.event;
@@ -106,6 +109,7 @@ const nameOf = (control: Element | null): string | undefined =>
 const isNear = (a: PointerEvent, b: PointerEvent): boolean =>
   Math.hypot(a.clientX - b.clientX, a.clientY - b.clientY) <= (b.pointerType === 'mouse' ? SLOP.mouse : SLOP.touch);
 
+/** Returns true if the first press's control has moved or gone, so that the second would hit something else. */
 function hasShifted(first: Press, { control }: Press): boolean {
   if (!first.control || (control && keyOf(control) === keyOf(first.control))) return false;
   if (first.control.isConnected && !first.control.matches(':disabled, [aria-disabled="true"]'))

@@ -34,6 +34,7 @@ declare global {
 }
 
 export function startPage(): void {
+  // `cluster` is 'recorded' if the HTML holds the first snapshot, and 'linked' if a lesson or talk loads its own.
   const { link, cluster, loadCluster, earlyMessages, onWorkerError, scenarioFailure } = booted;
   if (cluster === 'linked') deferFirstCluster(loadCluster);
   startTheme();

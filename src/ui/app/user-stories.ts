@@ -10,6 +10,7 @@ const TAKES_EFFECT_WITHIN: Micros = 5_000_000;
 
 /** Calls the listener at most once for each command or fault. */
 export function onUserStory(listener: (story: StoryView) => void): void {
+  // The user's last action, until its story begins: the last event before it, and when to give up waiting.
   let action: { after: EventId; until?: Micros } | null = null;
   const noteAction = (): void => {
     action = isRunningScript() ? null : { after: useCluster.getState().snapshot?.eventCount ?? 0 };
@@ -28,6 +29,7 @@ export function onUserStory(listener: (story: StoryView) => void): void {
   });
 }
 
+/** Returns true if the story's chain of causes leads back to an input that came after the event `after`. */
 function followsInput(story: StoryView, events: readonly TraceEvent[], after: EventId): boolean {
   const recent = eventsAfter(events, after);
   // A fault can join a story that is under way, and leave its trigger and its phase as they are.

@@ -1,6 +1,8 @@
 /**
  * Switches the activity (free play, lesson, homework, lab sheet, talk or comparison) when the page loads, on Back and
- * Forward, and when a link is pasted or another cluster is loaded. `ui/README.md` explains the records.
+ * Forward, and when a link is pasted or another cluster is loaded. Each entry of the browser's history holds a record:
+ * an activity and the id of its cluster's autosave. The mode `revisit` overwrites the current entry and keeps its URL.
+ * `ui/README.md` says more.
  */
 
 import type { SavedView } from '../../../protocol/autosave.ts';
@@ -41,6 +43,7 @@ import { startSharingSheets } from './shared-sheets.ts';
 type Opened = PageCallResult<'open'>;
 
 const get = useActivity.getState;
+/** Returns what was autosaved with the cluster, including its activity. Null unless an autosave has opened. */
 const savedViewOf = ({ kept }: Opened): SavedView | null => (kept?.is === 'here' ? kept.view : null);
 
 /** Undo goes back through this many clusters. */
@@ -145,6 +148,7 @@ function onClusterReplaced(state: ClusterState, before: ClusterState): void {
   if (!state.isOpened) finishSwitch(null);
 }
 
+/** Runs when a saved cluster has opened, and switches to the activity that was saved with it. */
 function onOpened(opened: Opened): void {
   const view = savedViewOf(opened);
   const previous = get();
@@ -158,6 +162,7 @@ function onOpened(opened: Opened): void {
   else if (!ownsHistoryEntry() && previous.phase === 'ready') enterHistory('revisit');
 }
 
+/** Completes `pendingSwitch`: continues the activity in `view`, or else enters free play. */
 function finishSwitch(view: SavedView | null): void {
   const { left: previous, replacement, signal } = pendingSwitch!;
   pendingSwitch = null;

@@ -70,6 +70,7 @@ function Inputs({ failure }: { failure: string }): JSX.Element {
           readOnly={progressText !== ''}
           onChange={({ target }) => enterOpenText(target.value)}
           onKeyDown={(event) => {
+            // Enter opens a single address or path. In any other text, it adds a line.
             if (event.key !== 'Enter' || event.shiftKey || !/^[^\s/]*\/\S+$/.test(text.trim())) return;
             event.preventDefault();
             openTyped();

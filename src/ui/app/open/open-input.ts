@@ -67,6 +67,7 @@ export function openFiles(pendingFiles: Promise<ChosenFile[]> | ChosenFile[]): v
     const only = chosen.length === 1 ? chosen[0] : undefined;
     const text = only ? await unlessAborted(signal, textOf(only)) : null;
     const single = recogniseText(text ?? '', only?.path);
+    // Files that are dropped on an open lab sheet are offered to its hosts, and do not replace it.
     if (isOnSheet && !isMarkdownName(only?.path ?? '') && single.every(isSheetMaterial))
       return (await retrying(() => import('../../features/sheet/setup-dialog.tsx'))).openSetup(chosen);
     if (only && text === null)
@@ -114,6 +115,7 @@ async function textOf({ path, file }: ChosenFile): Promise<string | null> {
   return text?.includes('\0') ? null : text;
 }
 
+/** Opens the only thing found, asks which of several to open, or throws if there is none. */
 function openOneOf(found: readonly Recognised[], origin: Origin, signal: AbortSignal): Promise<unknown> | false {
   const count = origin.folder ? excessivePageCount(origin.folder.files) : null;
   const limit =

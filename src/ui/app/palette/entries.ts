@@ -55,6 +55,8 @@ const GENERAL_BREAKPOINTS = [
   'message lost',
 ];
 const MAX_EVENT_ENTRIES = 60;
+/** On a scale from 0 (routine) to 6. */
+const MIN_EVENT_IMPORTANCE = 3;
 /** Only links between managers are listed; the others are reached through a node's own entry. */
 const MAX_LINK_PAIRS = 21;
 
@@ -88,6 +90,7 @@ export function entriesOf(snapshot: Snapshot, events: readonly TraceEvent[]): (q
 export function entriesOfQuery(query: string): Entry[] {
   const text = query.trim();
   if (/^docker\s+\S/.test(text)) return [runCommandEntry(text)];
+  // `17`, `17.5 s`, `0:17` or `1:00:17`.
   const moment = /^(?:(\d+):)?(?:(\d+):)?(\d+(?:\.\d+)?)\s*s?$/.exec(text);
   if (moment) {
     const [, first, second, seconds] = moment;
@@ -377,7 +380,7 @@ function breakpointEntry(condition: string): Entry {
 function eventEntries(snapshot: Snapshot, events: readonly TraceEvent[]): Entry[] {
   const names = nameLookupOf(snapshot, events);
   return events
-    .filter((event) => importanceOf(event) >= 3)
+    .filter((event) => importanceOf(event) >= MIN_EVENT_IMPORTANCE)
     .slice(-MAX_EVENT_ENTRIES)
     .reverse()
     .map((event) => ({

@@ -15,7 +15,11 @@ export interface EntrySource {
   names: ReadonlySet<string>;
 }
 
-/** Returns the rows of the palette. `showAll` expands the entries, and is null once it has been called. */
+/**
+ * Returns the rows of the palette: entries (actions and objects), then passages of the documentation (`hits`). Unless
+ * the query clearly means an entry, a long list of entries is folded. `showAll` unfolds it, and is null once it has
+ * been called.
+ */
 export function resultsFor(
   query: string,
   entrySource: EntrySource,
@@ -24,7 +28,7 @@ export function resultsFor(
 ): Entry[] {
   if (query.trim() === '') return defaultEntries();
   const exact = entriesOfQuery(query);
-  // `2377` could be a time, and `docker swarm ports` a command.
+  // `2377` looks like a time and `docker swarm ports` like a command, but both are questions for the documentation.
   const isNumber = /^\d{3,}$/.test(query.trim());
   const isQuestion =
     hits.length > 0 && (isNumber || (exact[0]?.isCommand === true && !search?.isCommand(query.trim())));

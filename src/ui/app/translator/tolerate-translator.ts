@@ -53,6 +53,7 @@ function guardWrites(observer: MutationObserver): void {
       ownRecords.push(...observer.takeRecords());
     }
   };
+  // Runs once after each batch of writes by the page.
   const finish = (): void => {
     const nodes = changed.splice(0);
     // A translator that runs as a script of the page shares its prototypes.

@@ -4,6 +4,7 @@ import { type Content, contentBefore, restoreContent } from './original-content.
 /** A sentence runs through these elements, so its words can move between them. */
 const INLINE = /^(?:#text|A|ABBR|B|BDI|CODE|DFN|EM|FONT|I|KBD|MARK|S|SMALL|SPAN|STRONG|SUB|SUP|U)$/;
 
+/** The original content of one block, such as a paragraph. A write to any node that it guards restores all of it. */
 class TranslatedBlock {
   readonly #originals = new Map<Node, Content>();
   readonly #guarded: Node[] = [];
