@@ -73,6 +73,7 @@ let before: Snapshot | null = null;
 let commands: string[] = [];
 /** The number of manual Raft moves (`raftHold.moves`) in the latest snapshot. It drops when the author undoes one. */
 let raftMoveCount = 0;
+/** False if the last move was a command. Undo then removes the button of a command, and not that of a fault. */
 let isLastMoveFault = true;
 
 const emptyStep: Step = { title: '', text: [] };
@@ -81,6 +82,7 @@ const emptyStep: Step = { title: '', text: [] };
 export async function recordLesson(start: Start | null): Promise<void> {
   const { view } = useCluster.getState();
   const from = start ?? scenarios[0]!;
+  // `moment` is a share link that restores the current cluster.
   const moment = start ? undefined : (await call({ call: 'share', lens: view, marks: exportBookmarks() })).link;
   if (moment && moment.length > MAX_LESSON / 2)
     throw new Error(t`This cluster's history is too long for a lesson. Start from a scenario instead.`);
@@ -247,6 +249,7 @@ function recordAction(text: string | null, description: string, waited: number):
 
 /** Appends a button. Dragging a slider changes one link many times, so those buttons are merged into one. */
 function withButton(paragraphs: readonly string[], text: string): string[] {
+  // Looks for the same link among the `[!link-quality FROM TO ...]` buttons that end the text.
   const link = /^!link-quality \S+ \S+ /.exec(text)?.[0];
   const first = paragraphs.findLastIndex((paragraph) => !paragraph.startsWith('[!link-quality ')) + 1;
   const at = link ? paragraphs.findIndex((paragraph, index) => index >= first && paragraph.startsWith(`[${link}`)) : -1;

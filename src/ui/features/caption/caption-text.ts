@@ -74,6 +74,7 @@ const DESCRIBERS: { [Name in CaptionTopic['is']]: Describer<Name> } = {
 function storyText(story: StoryView, { level, isPlaying, isWatched, eventWithId }: CaptionContext): CaptionText {
   const { phase } = story;
   const { isJoint, ...text } = describeStory(story);
+  // A joint story tells of several changes that overlap.
   if (isJoint) return { keepsReason: phase.is !== 'recap', ...text };
   if (isPlaying && !isWatched && phase.is !== 'recap') return { ...text, rest: '' };
   return captionAtLevel(text, phase.is, level, eventWithId(story.cause));

@@ -47,6 +47,7 @@ function describeIncident({ nodes }: ClusterSnapshot, view: ViewId): CaptionText
   );
 }
 
+/** Returns the first text that applies, from the most specific to the most general. */
 export function describeCluster(
   cluster: ClusterSnapshot,
   view: ViewId,
@@ -64,6 +65,7 @@ export function describeCluster(
   );
 }
 
+/** Describes a swarm that is locked, missing or still starting. Returns null once it has a leader. */
 function describeFormation(cluster: ClusterSnapshot, reachability: Reachability, invites: boolean): CaptionText | null {
   const { machines, nodes } = cluster;
   const isListed = (name: string): boolean =>
@@ -104,6 +106,7 @@ function describeRaft({ quorum }: ClusterSnapshot, reachability: Reachability): 
   );
 }
 
+/** Returns the text for the Application, Scheduler (`orchestration`) or Network view, and otherwise null. */
 function describeView(
   { services, nodes, networks }: ClusterSnapshot,
   view: ViewId,
@@ -174,7 +177,8 @@ const isRunningOrFailed = ({ state, exitCode }: ContainerView): boolean =>
 /** Returns a text if the newest running or failed container comes from `docker run` or Compose, not from a task. */
 function describePlainContainer({ machines }: ClusterSnapshot): CaptionText | null {
   if (machines.length >= LARGE_CLUSTER_NODES) return null;
-  let [node, newest]: [string, ContainerView?] = [''];
+  let node = '';
+  let newest: ContainerView | undefined;
   for (const { name, power, nodeId, containers } of machines)
     for (const one of power && nodeId ? containers : [])
       if (isRunningOrFailed(one) && (one.startedAt ?? -1) >= (newest?.startedAt ?? 0)) [node, newest] = [name, one];
@@ -221,7 +225,8 @@ function describeOverview(cluster: ClusterSnapshot, invites: boolean): CaptionTe
       t`None of its services has a running task.`,
     );
   const lead = overviewHeadline(size, count, services[0]?.name ?? '');
-  if (cluster.machines[0]?.known === 'node') {
+  const isRealSwarm = cluster.machines[0]?.known === 'node';
+  if (isRealSwarm) {
     const source = t`It is a real swarm, shown as its managers report it.`;
     const isComplete = count > 0 && cluster.nodes.every(({ state }) => state === 'ready');
     return isComplete
@@ -233,6 +238,7 @@ function describeOverview(cluster: ClusterSnapshot, invites: boolean): CaptionTe
   const worker = size >= LARGE_CLUSTER_NODES && nodes.findLast(({ role }) => role === 'worker')?.machine;
   if (worker) return captionLines(lead, t`To kill a worker, run \`docker-machine kill ${worker}\`.`);
   if (count > 1) return captionLines(lead, t`The Application view shows how they connect.`);
+  // The question below does not suit a job, or a service whose restarts are limited.
   if (services[0]?.restarts || services[0]?.completed !== undefined) return captionLines(lead);
   const tasks = services.reduce((sum, { running }) => sum + running, 0);
   return captionLines(

@@ -42,6 +42,7 @@ export function useCaption(parts: StoryParts | null): Caption {
     const context = contextOf(state, settings);
     const caption =
       parts && snapshot ? parts.captionOf({ ...snapshot, story }, context) : fallbackCaption(state, context);
+    // Keeps the previous object if it is equal, so that nothing renders again.
     previous.current = keep(previous.current, caption);
     return previous.current;
   });
@@ -108,6 +109,7 @@ function useReadingTime(latest: Caption, extraKeys: readonly unknown[]): Caption
   const shown = useRef({ caption: latest, lines: [] as ShownLines, actions: actionKeys });
   const { playing, speed } = useCluster.getState().time;
   const canReplaceNow = !playing || shown.current.actions !== actionKeys;
+  // `readAt` is the time by which a line will have been read.
   const lines = canReplaceNow ? shown.current.lines.map(({ text }) => ({ text, readAt: 0 })) : shown.current.lines;
   const waitMs = replaceableAt(lines, latest) - performance.now();
   const caption = waitMs > 0 ? shown.current.caption : latest;

@@ -48,7 +48,7 @@ function draw(layer: SVGSVGElement, refs: ReadonlySet<MarkTarget>): void {
   layer.style.clipPath = `inset(${-layerBox.y}px 0 0 0)`;
   // Each kind of frame is drawn twice: a halo, then the dashes.
   [...layer.children].forEach((child, index) => {
-    child.setAttribute('d', paths[index >> 1] ?? '');
+    child.setAttribute('d', paths[Math.floor(index / 2)] ?? '');
     child.setAttribute('transform', `translate(${-layerBox.x} ${-layerBox.y})`);
   });
   layer.dataset.marks = String(marks.length);

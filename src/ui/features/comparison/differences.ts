@@ -243,6 +243,7 @@ function slotName(task: TaskView): string {
   return task.slot > 0 ? nameOf(task) : t`${service} on ${node}`;
 }
 
+/** A task that is meant to run takes precedence over a newer one that is not. */
 function newestTaskPerSlot({ tasks }: Snapshot): TaskView[] {
   const newest = new Map<string, TaskView>();
   for (const task of tasks) {

@@ -26,6 +26,7 @@ export function callTargets(
       ? endpoint.interfaces.some(({ networkName }) => networkName === overlay.name)
       : callerService && isOnNetwork(callerService, overlay),
   );
+  // Lower comes first. A shared network counts for more than a known port.
   const rank = ({ service, network, port }: CallTarget): number =>
     service === callerService ? 4 : (network ? 0 : 2) + (port ? 0 : 1);
   return snapshot.services

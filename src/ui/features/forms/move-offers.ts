@@ -57,6 +57,7 @@ function pinOffer(snapshot: Snapshot, service: ServiceView, node: string): MoveO
     command: constraintCommand(
       service,
       `node.hostname==${node}`,
+      // `==` another node, or `!=` this one.
       ({ operator, value }) => (operator === '==') !== (value === node),
     ),
   };

@@ -34,12 +34,16 @@ export function versionsOf({ machines, pushedImages = [], tasks }: Snapshot, ser
   const tag = tags.includes(specTag) ? specTag : (tags[0] ?? specTag);
   const next = `${repository}:${nextTag(tag.replace(/-missing$/, ''))}`;
   const broken = `${next}-missing`;
+  // An image that was built in the cluster has only the versions that were pushed.
   const [newest] = pushedImages.filter(isSameRepository).sort((a, b) => b.createdAt - a.createdAt);
   if (newest) return { good: tagOf(newest.name) === specTag ? null : newest.name, broken };
   return { good: machines.some(({ builtImages }) => builtImages?.some(isSameRepository)) ? null : next, broken };
 }
 
-/** Returns the next minor version. The next major one may not exist, or may refuse the old one's data. */
+/**
+ * Returns the next minor version: `1.26` becomes `1.27`, `latest` becomes `stable`, and `alpine` becomes `alpine-r2`.
+ * The next major one may not exist, or may refuse the old one's data.
+ */
 export function nextTag(tag: string): string {
   const [, major, minor, variant = ''] = /^(v?\d+(?:\.\d+)*?)(?:\.(\d+))?(-.+)?$/.exec(tag) ?? [];
   if (major && !saysAbsent(tag)) return `${major}.${Number(minor ?? 0) + 1}${variant}`;

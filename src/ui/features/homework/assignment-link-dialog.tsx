@@ -57,6 +57,7 @@ export default function AssignmentLinkDialog(): JSX.Element {
           else openAssignment(content.assignment, content.origin);
         },
         async (error: Error) => {
+          // If the address cannot be read, a copy that was saved earlier opens instead.
           if (!('address' in linked && (await resumeSavedCopy(linked.address, request.signal, close)))) throw error;
         },
       )

@@ -16,6 +16,7 @@ const RANDOM_LETTERS = 6;
 
 /** The random letters keep two teachers' "Homework 1" apart. */
 export function newAssignment(title: string, items: readonly AssignmentItem[] = []): Assignment {
+  // In base 36, the digits 10 to 35 are the letters a to z.
   const letters = Array.from({ length: RANDOM_LETTERS }, () => (10 + Math.floor(Math.random() * 26)).toString(36));
   return { id: `${slugOf(title)}-${letters.join('')}`, title, predictions: 'unscored', items };
 }

@@ -32,6 +32,7 @@ const get = useClassResults.getState;
 
 const courseSource: CourseSource = (id) => lessonSources.get(MERGED_LESSONS.get(id) ?? id);
 
+/** Only a result has `text`, and only a rejected file has `reason`. */
 type ClassifiedFile = ResultFile | AssignmentCopy | RejectedFile;
 
 /** With `mayBeAnotherClass`, the files replace the present class if none of them belongs to its assignment. */
