@@ -19,7 +19,7 @@ export interface HandInResult {
   failure: string | null;
 }
 
-/** Downloads the result as it stands. */
+/** Downloads the result as it stands. Resolves to null if the assignment or its student has changed meanwhile. */
 export async function handIn({ assignment: { id: assignmentId }, ...given }: Homework): Promise<HandInResult | null> {
   const latest = (): Homework | undefined => {
     const homework = homeworkOf(useHomework.getState(), assignmentId);

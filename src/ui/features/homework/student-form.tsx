@@ -36,9 +36,11 @@ export function StudentForm({ homework, draft, setDraft }: StudentFormProps): JS
   const fieldId = useId();
   const enteredName = (draft ?? name).trim();
   const isChanged = enteredName !== '' && enteredName !== name;
+  // A changed name is either a respelling, a correction that keeps the work, or another student at this browser.
   const isOtherName = isChanged && nameKey(enteredName) !== nameKey(name);
   const existingStudent = isOtherName ? studentNamed(others, enteredName) : undefined;
   const wouldLeaveWork = isOtherName && hasBegun(homework);
+  // A correction must not take the name of another student who has work of their own.
   const canCorrect = wouldLeaveWork && !(existingStudent && hasBegun(existingStudent));
   const mayBeTypo = canCorrect && areSimilarNames(name, enteredName);
   const switchToStudent = async (next?: string): Promise<void> => {

@@ -47,6 +47,7 @@ export class PlatformSession {
   /** The last report, confirmed or not. */
   #latest: ProgressReport | null = null;
   #hasEnded = false;
+  /** The platform has shown that it cannot clear a score. */
   #keepsScore = false;
 
   constructor(platform: Platform, elapsedMs: () => number) {
@@ -103,6 +104,7 @@ export class PlatformSession {
   #valuesOf({ suspendData, percent, isFinished }: ProgressReport): Values {
     const mastery = this.#masteryScore;
     const finalStatus = mastery === null ? 'completed' : percent >= mastery ? 'passed' : 'failed';
+    // With a pass mark, an unfinished attempt sends no score, which the platform would count as failed.
     const isWithheld = !isFinished && mastery !== null && this.#clearScore();
     return {
       [SUSPEND_DATA]: suspendData,

@@ -24,6 +24,7 @@ export function buildPackage(
 ): Uint8Array<ArrayBuffer> {
   const items = assignment.items.map(({ id, source = courseSource(id) }) => ({ id, ...(source && { source }) }));
   const text = writeAssignment({ ...assignment, items });
+  // This only validates: the package must open the assignment without the lessons of the course.
   readAssignment(text, () => undefined);
   const { [WEB_MANIFEST]: _, ...appFiles } = page;
   const files = {

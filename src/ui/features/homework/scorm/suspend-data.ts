@@ -54,6 +54,7 @@ interface HelpCode {
   read(digit: number): Help;
 }
 
+/** The digit is 4 × hints + 2 × shown + solved. */
 const fullHelpCode: HelpCode = {
   radix: 4 * (MAX_HINTS_PER_STEP + 1),
   write: ({ hints = 0, solved, shown }) => 4 * Math.min(hints, MAX_HINTS_PER_STEP) + (shown ? 2 : 0) + (solved ? 1 : 0),
@@ -62,6 +63,7 @@ const fullHelpCode: HelpCode = {
 
 const SOLUTION_SHOWN_DIGIT = 2 * (COSTLY_HINTS + 1);
 
+/** The digit is 2 × costly hints + solved. A shown solution earns nothing, so it needs only one digit value. */
 const scoredHelpCode: HelpCode = {
   radix: SOLUTION_SHOWN_DIGIT + 1,
   write: ({ hints = 0, solved, shown }) =>
@@ -122,6 +124,7 @@ function pack(scheme: MarkingScheme, { items, reached }: SuspendedWork, form: Fo
   for (const { id, lesson } of scheme.items) {
     const item = Object.hasOwn(items, id) ? items[id] : undefined;
     const steps = lesson.steps.length;
+    // Each item has the furthest step plus one (0 if there is none), a flag for having work, and then that work.
     digits.push(Object.hasOwn(reached, id) ? Math.min(reached[id]!, steps) + 1 : 0, steps + 2);
     digits.push(item ? 1 : 0, 2);
     if (item) writeItem(digits, lesson, item, form);
