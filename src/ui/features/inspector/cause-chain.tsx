@@ -17,6 +17,7 @@ import { useCluster } from '../../state/cluster-store.ts';
 export function CauseChain({ chain, ends }: { chain: readonly TraceEvent[]; ends: ReadonlySet<EventId> }) {
   const [showsAll, setShowsAll] = useState(false);
   const hasWholeHistory = useCapability('wholeHistory');
+  // The chain is shortened twice: routine steps are dropped, and then the middle of what is left, if that is long.
   const keySteps = withoutSmallSteps(chain, (event) => ends.has(event.id) || isKeyEvent(event));
   const shortened = withoutMiddle(keySteps, ends);
   const isShortened = shortened.length < keySteps.length;

@@ -159,6 +159,7 @@ function nodeRows(snapshot: Snapshot, machine: MachineView, node: NodeView | und
         node?.manager && (node.manager.leader ? 'Leader' : reachabilities[node.manager.reachability]),
       ),
       textRow(t`Resources`, plural(cpus, { one: `# CPU, ${memory}`, other: `# CPUs, ${memory}` })),
+      // `known === 'node'` marks a host of a real swarm, of which only the node object is known.
       ...(machine.known === 'node' ? [] : hostRows(machine)),
       linkRow(t`Session with`, machine.sessionWith ? [nodeLink(machine.sessionWith)] : []),
       textRow(t`Certificate`, node?.certificate && certificateText(node.certificate, now)),

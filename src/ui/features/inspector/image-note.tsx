@@ -33,7 +33,9 @@ function containerOf(snapshot: Snapshot, inspected: Inspected): ContainerView | 
 }
 
 function isPreferred(a: ContainerView, b: ContainerView): boolean {
-  return (Number(a.state === 'running') - Number(b.state === 'running') || a.startedAt! - b.startedAt!) > 0;
+  const isRunning = a.state === 'running';
+  if (isRunning !== (b.state === 'running')) return isRunning;
+  return a.startedAt! > b.startedAt!;
 }
 
 export function ImageNote({ snapshot, inspected }: { snapshot: Snapshot; inspected: Inspected }) {

@@ -156,6 +156,9 @@ const STALE_RUNNING_TEXTS: Record<StopCause, (node: string) => string> = {
 const isAbnormal = (look: TaskLook): boolean =>
   TASK_LOOKS[look].isAlarming === true || look === 'paused' || look === 'unconfirmed';
 
+/**
+ * Says first where reality contradicts the managers' record of Running, then any other problem, else the plain state.
+ */
 function taskStatus(task: TaskView, snapshot: Snapshot): Status {
   const condition = taskCondition(task, snapshot);
   const { look, belief } = condition;

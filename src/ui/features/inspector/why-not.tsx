@@ -50,6 +50,7 @@ export function WhyNot({ task }: { task: string }) {
   );
 }
 
+/** Shows why the scheduler rejects the node for the task, and what happened when each remedy was tested. */
 function FitResult({ fit }: { fit: Fit }) {
   const { rejections, changes, machine: node, task, isHere } = fit;
   if (isHere) return <p>{t`${task} is already on ${node}.`}</p>;

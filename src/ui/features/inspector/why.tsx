@@ -89,7 +89,10 @@ export function QuestionList({ name, questions, onAsk, previewsFirst = false }: 
   );
 }
 
-/** Shows a question with its answer. For a task, `own` holds its events, so that its placement joins the chain. */
+/**
+ * Shows a question with its answer. For a task, `own` holds its events, so that its placement joins the chain. Below
+ * the chain comes the election if the question is about leadership, or else the scheduler's decision.
+ */
 export function Answer({ question, own }: { question: Question; own: readonly TraceEvent[] }) {
   const chain = useChain(own, question);
   const hidesRemedy = useHelpLimits((state) => state.areHidden);
@@ -136,6 +139,7 @@ async function findEvent(id: EventId): Promise<TraceEvent | null> {
   return found?.id === id ? found : null;
 }
 
+/** Returns the events that led to the question's `event` and to its further ones (`also`). Empty while they load. */
 function useChain(own: readonly TraceEvent[], { event, also }: Question): TraceEvent[] {
   const [chain, setChain] = useState<TraceEvent[]>([]);
   const key = [event, ...also].map(({ id }) => id).join(' ');
