@@ -51,6 +51,7 @@ export function ScoringRules(): JSX.Element | null {
   const challenge = challengeAt(state, stepIndex);
   const [worth, cost, forCause] = [POINTS.challenge, POINTS.hint.toLocaleString(i18n.locale), POINTS.question];
   const isRepair = lesson !== null && isIncident(lesson) && stepIndex === INCIDENT_STEPS.repair;
+  // In an incident (a troubleshooting exercise), the diagnosis step belongs to the challenge of the repair step.
   const isDiagnosis = challenge !== null && challenge.step !== stepIndex;
   const isUnsettled = challenge !== null && !isStepDecided(challenge.lesson, challenge.step, state);
   const grade = homework && homeworkProgress(homework).items.find(({ id }) => id === state.assigned?.item)?.grade;

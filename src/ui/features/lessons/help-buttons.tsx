@@ -17,6 +17,9 @@ interface HelpButtonsProps {
   solution: { tooltip: string; show(): Promise<void> } | null;
 }
 
+/**
+ * Show me can cost points in homework (`assigned`), in a troubleshooting exercise, and in a test (which has a `pass`).
+ */
 function hasPointsAtStake(state: LessonState): boolean {
   const { lesson, assigned, wasSolutionShown } = state;
   if (assigned) return activeChallenge(state) !== null;

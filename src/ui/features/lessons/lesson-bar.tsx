@@ -1,4 +1,7 @@
-/** Replaces the collapsed lesson panel on a phone. It shows the next goal, a hint or a warning, and reopens it. */
+/**
+ * Replaces the collapsed lesson panel on a phone. It shows the next goal, a hint or a warning, and reopens it.
+ * `watched` is the state of the goals of the furthest step (`reached`), and its `foul` a broken rule of a puzzle.
+ */
 
 import { t } from '@lingui/core/macro';
 import { ChevronUp } from 'lucide-react';

@@ -55,6 +55,7 @@ export function LessonStep({ step }: { step: Step }): JSX.Element {
     if (!isSettingUp && !isInside) heading.current?.focus({ preventScroll: !matchMedia(SCROLLING).matches });
   }, [isSettingUp]);
   const blocks = blocksOf(step);
+  // The blocks after a prediction question stay hidden until it is answered.
   const questionEnd = blocks.findIndex(({ kind }) => kind === 'question') + 1 || blocks.length;
   const render = (some: readonly Block[]): JSX.Element[] =>
     [...some.entries()].map(([index, block]) => <StepBlock key={index} block={block} step={step} />);
@@ -128,6 +129,7 @@ function HintsAndFeedback({ step }: { step: Step }): JSX.Element {
   const { isDone, hintsShown } = useLesson(visitOf);
   const { answer } = useLesson(workOf);
   const hasVerdict = useLesson(isAnswerRevealed);
+  // The feedback on the previous step's prediction can be carried over to this step.
   const earlierQuestion = useLesson((state) =>
     state.lesson && isStepComplete(state) ? carriedQuestion(state.lesson, state.stepIndex) : undefined,
   );

@@ -32,6 +32,7 @@ export function MoveButton({ move: written }: { move: Move }): JSX.Element {
   const [outcome, setOutcome] = useState<'new' | 'running' | ActionOutcome>('new');
   const move = startSnapshot ? resolveHostPlaceholders(written, startSnapshot) : written;
   const faded = useMemo(() => (written.kind === 'command' ? fadedCommand(written.command) : null), [written]);
+  // The command is offered as a button, with gaps to fill in, or as an instruction to type it.
   const form = useLesson((state) =>
     faded && state.lesson && !isStepOver(state)
       ? commandFormOf(faded, commandsSeenBefore(state.lesson.id, state.progress))
@@ -51,9 +52,11 @@ export function MoveButton({ move: written }: { move: Move }): JSX.Element {
   const [blockingCommand, setBlockingCommand] = useState<string | null>(null);
   const pendingOutcome = useRef<Promise<ActionOutcome> | null>(null);
   useEffect(() => onCommandRun((on) => on === hostOf(move) && setBlockingCommand(null)));
+  // The serial number of the move's action. If Undo takes that back, the button looks new again.
   const [endSerial, setEndSerial] = useState<number | null>(null);
   const wasUndone = useCluster((state) => endSerial !== null && isUndone(state, endSerial));
   const phase = wasUndone && outcome !== 'running' ? 'new' : outcome;
+  // A command's outcome is its exit code.
   const isDone = phase === 'done' || phase === 0;
   const failure = failureText(phase);
   const failureId = useId();

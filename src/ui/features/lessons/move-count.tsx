@@ -16,6 +16,7 @@ export function MoveCount({ step, className }: { step: Step; className: string }
   const isShowingSolution = useLesson((state) => state.busy === 'showing');
   const solution = solutionOf(step);
   const best = solution.length;
+  // While Show me plays the solution, its next move is named in place of the best number.
   const next = isShowingSolution && hasRunSolution ? solution[moves] : undefined;
   const move = next?.kind === 'fault' && next.words;
   return (

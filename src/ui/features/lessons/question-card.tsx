@@ -95,6 +95,10 @@ function Answer({ text }: { text: string }): JSX.Element {
   return <LessonText text={plainInlines} />;
 }
 
+/**
+ * Shows the chosen answer's own feedback, or else the general explanation (`because`). A wrong answer to a question
+ * with several right ones gets feedback on each choice that was missed or wrong.
+ */
 export function AnswerFeedback({ predict, answer }: Pick<QuestionCardProps, 'predict' | 'answer'>): JSX.Element {
   const { answers, feedback, because } = predict;
   const correctIndexes = correctAnswers(predict);

@@ -1,4 +1,8 @@
-/** The goals of the step that is shown, with the controls for waiting and for starting over. */
+/**
+ * The goals of the step that is shown, with the controls for waiting and for starting over. `watched` has one entry per
+ * goal in each of its lists: `goals` (met), `broken` (no longer reachable), `seen` (a sentence of feedback) and
+ * `checking` (no verdict yet).
+ */
 
 import { plural, t } from '@lingui/core/macro';
 import { Circle, CircleCheck, CircleDashed, CircleX, FastForward, RotateCcw } from 'lucide-react';
@@ -51,10 +55,12 @@ export function Goals({ goals }: { goals: readonly Goal[] }): JSX.Element {
         )}
         {[...(areGoalsHidden ? [] : goals).entries()].map(([index, { say, check, feedback }]) => {
           const isFailed = !isDone && watched.broken[index] === true;
+          // An invariant, such as "no request fails", holds from the start, so it is not ticked until the step is done.
           const isPending = !isDone && !isFailed && isInvariant(check);
           const isMet = isDone || (!isPending && watched.goals[index] === true);
           const countsFailures = !isDone && 'failedRequests' in check;
           const isChecking = checking[index] === true && !watched.goals[index];
+          // Feedback that several goals share is shown only once.
           const isFirstMention = seen.indexOf(seen[index] ?? '') === index;
           const note = isChecking ? t`Checking…` : isFirstMention && seen[index];
           // A puzzle's goals are met in turn, so only the next one has a note. This leaves space for the view.

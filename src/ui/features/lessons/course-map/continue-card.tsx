@@ -14,6 +14,7 @@ export function ContinueCard({ progress }: { progress: Progress }) {
   const runningId = useRunningLesson();
   const running = summaries.find(({ id }) => id === runningId);
   const latestPath = coursePathOf(running?.id ?? progress.last);
+  // The card stays with the series that was used last while that has a lesson left, and otherwise shows Essentials.
   const path = latestPath && (running || lessonToContinue(latestPath.lessons, progress)) ? latestPath : essentials;
   const next = running ?? lessonToContinue(path.lessons, progress);
   const isNew =
