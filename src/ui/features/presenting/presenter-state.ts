@@ -1,6 +1,7 @@
 /**
  * The presenter's store, which the clicker and the notes window share. A talk is a list of stops, each a slide or a
- * scene (a scripted demo of a cluster). A position is a point at which the talk waits for the next click.
+ * scene (a scripted demo of a cluster). A position is a point at which the talk waits for the next click. Each step of
+ * a scene can have two: `before` it is played, showing its question, and `after`, showing the answer.
  */
 
 import { t } from '@lingui/core/macro';
@@ -97,6 +98,7 @@ export const isBusy = ({ status }: PresenterState): boolean => status === 'loadi
 
 export const showsAllControls = ({ controls, status }: PresenterState): boolean => controls || status === 'improvising';
 
+/** `abandon` cancels the current run of the scene player, and `skip` fast-forwards it. */
 let abandon = new AbortController();
 let skip = new AbortController();
 /** Serialises the player's runs, so that an aborted one cannot touch the next one's cluster. */
@@ -137,6 +139,7 @@ function subscribeAll(): void {
       const isReplaced = state.sessionNumber !== before.sessionNumber;
       const isWaiting = get().status === 'waiting';
       const hasJumped = state.actions.jumps > before.actions.jumps;
+      // The speaker leaves the script by loading a cluster, by Undo or Redo (`jumps`), or by moving time in a pause.
       if (isReplaced || hasJumped || (isWaiting && isRewound(state) && !isRewound(before))) startImprovising();
       else if (isWaiting && isTimeRunning(state) && !isTimeRunning(before)) onSpeakerActs();
       else if (isWaiting && (state.snapshot?.now ?? 0) > pauseTime) startImprovising();
@@ -178,6 +181,7 @@ function talkFrom(source: TalkSource): Talk | undefined {
 function saveTalk({ talk, positions, at, status }: PresenterState): void {
   const { entry } = useCluster.getState();
   const isImprovised = status === 'improvising';
+  // `entry` is the cluster's autosave id, and `home` that of the cluster from before the talk.
   const cluster = isImprovised || (status !== 'loading' && entry === useActivity.getState().home) ? entry : null;
   const position = talk && { source: sourceOf(talk), stop: positions[at]!.stop, at, isImprovised };
   const change = { activity: { kind: 'talk', source: null, ...position }, cluster } as const;
@@ -240,10 +244,15 @@ export function hasStep(direction: ClickerDirection): boolean {
   return direction === 'next' ? status === 'playing' || at < positions.length - 1 : at > 0;
 }
 
+/** Returns the hop of a followed request to which a press leads, or null if the press is for the talk itself. */
 function storyStep(direction: ClickerDirection): number | null {
   return isBusy(get()) || useGuide.getState().stage !== 'scene' ? null : adjacentStoryStep(direction);
 }
 
+/**
+ * Handles a press of the clicker, and returns false to leave it to others. In order of priority, it steps through a
+ * followed request, returns from improvising, steps through or skips the playing step, or moves to the next position.
+ */
 function onClick(direction: ClickerDirection): boolean {
   const { talk, at, status } = get();
   if (!talk) return false;
@@ -258,12 +267,12 @@ function onClick(direction: ClickerDirection): boolean {
     if (waitsAtCaption) playNextCaption();
     else skip.abort();
   } else if (status === 'playing' && waitsAtCaption && showPreviousCaption(stepStartTime)) return true;
-  else if (hasStep(direction)) goTo(direction === 'next' ? at + 1 : at - 1, {}, direction === 'next');
+  else if (hasStep(direction)) goTo(direction === 'next' ? at + 1 : at - 1, {}, { isWatched: direction === 'next' });
   return true;
 }
 
 /** Moves to a position. With `isWatched`, the step that ends there is played instead of fast-forwarded. */
-function goTo(at: number, change: Partial<PresenterState> = {}, isWatched = false): void {
+function goTo(at: number, change: Partial<PresenterState> = {}, { isWatched = false } = {}): void {
   const { talk, positions } = { ...get(), ...change };
   const { stop: index, step, phase } = positions[at]!;
   const stop = talk!.stops[index]!;
@@ -291,9 +300,8 @@ function goTo(at: number, change: Partial<PresenterState> = {}, isWatched = fals
     return;
   }
   showView(stop.scene, positions[at]!);
-  runQueue = runQueue.then(() =>
-    runScene(stop.scene, phase === 'after' && !plays ? step + 1 : step, plays, isWatched, playback),
-  );
+  const skippedSteps = phase === 'after' && !plays ? step + 1 : step;
+  runQueue = runQueue.then(() => runScene(stop.scene, skippedSteps, plays, isWatched, playback));
 }
 
 /** Stops following a request and stays paused, although leaving one that the speaker opened would resume time. */
@@ -320,6 +328,7 @@ async function prepareScene(stops: Talk['stops'], playback: Playback): Promise<v
   isBuilding = false;
 }
 
+/** Fast-forwards the scene's first `steps` steps, plays one more if `playsNext`, and then waits for a click. */
 async function runScene(
   scene: Scene,
   steps: number,
@@ -395,6 +404,7 @@ function hideParts(): void {
   if (!shallow(hidden, useHiddenParts.getState().hidden)) hidePageParts(hidden);
 }
 
+/** Returns the parts of the page that the scene does not need. Empty unless a scene runs in Presentation mode. */
 function partsToHide(state: PresenterState): PagePart[] {
   const position = state.positions[state.at];
   const stop = position && state.talk?.stops[position.stop];

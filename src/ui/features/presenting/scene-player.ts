@@ -56,6 +56,7 @@ export function onOtherAction(listener: (fault?: Fault) => void): () => void {
 
 const now = async (): Promise<Micros> => (await call({ call: 'moment' })).now;
 
+/** Returns a text that changes whenever the cluster is replaced, its time moves or an event happens in it. */
 async function clusterFingerprint(): Promise<string> {
   const { now, eventCount } = await call({ call: 'moment' });
   return `${useCluster.getState().sessionNumber} ${now} ${eventCount}`;

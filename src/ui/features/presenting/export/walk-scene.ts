@@ -29,10 +29,7 @@ const SETTLE_MS = 600;
 const get = usePresenter.getState;
 
 /** Visits each position of the scene, and returns to the one that was shown, also after an error. */
-export async function walkScene(
-  { signal, onProgress }: ExportJob,
-  { holdStill: rest, play }: SceneVisitor,
-): Promise<void> {
+export async function walkScene({ signal, onProgress }: ExportJob, { holdStill, play }: SceneVisitor): Promise<void> {
   const { talk, positions, at: originalIndex } = get();
   const { view, setView, time } = useCluster.getState();
   const { stepByStep } = useStories.getState();
@@ -42,6 +39,7 @@ export async function walkScene(
   let expected = originalIndex;
   // The window with the speaker notes can still jump elsewhere.
   const isUndisturbed = (): boolean => get().talk === talk && get().at === expected && get().status !== 'improvising';
+  // Clicks on to the position `at`. Unless the step `isPlayed`, a second click skips its animation.
   const moveTo = async (at: number, isPlayed = false): Promise<void> => {
     if (at === first) beginTalk(talk!, stop);
     else dispatchClick('next');
@@ -70,12 +68,13 @@ export async function walkScene(
       check();
       await new Promise((resolve) => setTimeout(resolve, SETTLE_MS));
       await untilPainted();
-      await rest(position);
+      await holdStill(position);
       check();
       onProgress({ share: (index + 1) / scenePositions.length });
     }
   } finally {
     setTimeDriver(undefined);
+    // A scene only moves forwards, so it is clicked through again up to the original position.
     for (let at = first; at <= originalIndex && isUndisturbed(); at++) await moveTo(at);
     if (isUndisturbed() && time.storyMs !== undefined) await seekStory(time.storyMs);
     if (isUndisturbed()) setView(view);
