@@ -57,6 +57,7 @@ function listenForCues(): () => void {
   };
 }
 
+/** Seeks to the start of the cue, applies the step's view, and plays to its end or follows the step's request. */
 async function show({ scene, from, to, story }: FigureCue, recordedBranch: number): Promise<void> {
   const { settings, moments } = scene;
   const request = story && scene.request;

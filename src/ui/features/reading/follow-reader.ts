@@ -56,6 +56,10 @@ const answerIn = (step: HTMLElement): HTMLDetailsElement | null => step.querySel
 const sceneIn = (step: HTMLElement): FigureScene => JSON.parse(step.dataset.scene!);
 const prefersReducedMotion = (): boolean => matchMedia('(prefers-reduced-motion: reduce)').matches;
 
+/**
+ * Chooses what the figure plays. A step has `began` at its start, `opened` after its own actions, `acted` after the
+ * learner's, and `ended` soon after its goals were met.
+ */
 function cueOf(step: HTMLElement, isReplay: boolean): FigureCue {
   const scene = sceneIn(step);
   const { began, opened, acted, ended } = scene.moments;

@@ -17,6 +17,8 @@ interface Props {
 }
 
 export function StepContent({ lessonId, step: { blocks, predict, number }, recorded }: Props): JSX.Element {
+  // Each block of buttons takes its recorded moves from this list. Output after the question is folded, as it could
+  // give the answer away.
   const remainingMoves = [...(recorded?.solution ?? [])];
   const questionAt = predict ? blocks.findIndex(({ kind }) => kind === 'question') : blocks.length;
   const lastButtons = blocks.findLastIndex(({ kind }) => kind === 'buttons');
