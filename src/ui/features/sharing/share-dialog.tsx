@@ -44,6 +44,7 @@ function IncidentDialog({ id }: { id: string }) {
 function ClusterDialog() {
   const failure = useOpening((state) => state.sessionFailure);
   const whichCluster = useRemainingClusterText();
+  // Each is the link and file with or without placeholders, an error message, or null until it is ready.
   const [masked, setMasked] = useState<Shared | string | null>(null);
   const [unmasked, setUnmasked] = useState<Shared | string | null>(null);
   const [hasPlaceholders, setHasPlaceholders] = useState(true);

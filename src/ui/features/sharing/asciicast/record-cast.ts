@@ -57,6 +57,7 @@ export async function maskedOutput(
   columns: number,
 ): Promise<OutputChunk[]> {
   const lines: OutputChunk[][] = [];
+  // The chunks are first grouped into lines. `tail` is the end of the output so far.
   let tail = '\n';
   for (const part of chunks.flatMap(({ at, text }) => text.split(COMMAND_BOUNDARY).map((text) => ({ at, text })))) {
     // Input that may still be redrawn erases the rest of the row before its line break.

@@ -93,7 +93,11 @@ function AutosaveCard(): JSX.Element | null {
   );
 }
 
-/** `isChosen` is true if the user picked the cluster, and false if the last one was restored automatically. */
+/**
+ * `isChosen` is true if the user picked the cluster, and false if the last one was restored automatically. The cluster
+ * was restored `here`, `none` was available, it was set `aside` as unreadable, or the user `stopped` it. Null means no
+ * notice.
+ */
 function noticeText(notice: AutosaveNotice, isChosen: boolean): string | null {
   switch (notice.is) {
     case 'here': {

@@ -21,6 +21,7 @@ export const recentSpan = (now: Micros): TimeSpan => ({ from: Math.max(0, now - 
 export function storySpan(beats: readonly Beat[], now: Micros, end: Micros): TimeSpan | null {
   const trigger = beats.findLast(({ at, story }) => story && at <= now)?.story?.trigger;
   if (trigger === undefined) return null;
+  // Stories that overlap count as one.
   const joints = jointsOf(beats);
   const isInStory = ({ story }: Beat): boolean =>
     story !== null && storyIdOf(story.trigger, joints) === storyIdOf(trigger, joints);
