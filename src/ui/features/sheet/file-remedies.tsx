@@ -24,6 +24,7 @@ export const WRAPPING_BUTTON = 'h-auto! min-h-6 max-w-full py-0.5 text-left whit
 
 interface Props {
   part: SheetPart;
+  /** The missing file, repository or download. */
   lack: Lack;
   /** The working directory in which the command ran. */
   directory: string;

@@ -53,10 +53,16 @@ function insertionIndex(page: SheetPage, from: number, { saved, sheet }: Open): 
   return insertAt < 0 ? locations.length : insertAt;
 }
 
+/**
+ * Inserts a page into the open sheet. The cluster stays and gains the hosts that the page needs, unless the sheet has
+ * not used a swarm so far and the page needs another kind of start. `ends` are the results of the blocks run so far,
+ * and `begun` pins the sheet to the setup of the running cluster.
+ */
 async function addPage(page: SheetPage, from: number): Promise<void> {
   const { open, ends: previousEnds } = useSheet.getState();
   const { saved, sheet } = open!;
   const insertAt = insertionIndex(page, from, open!);
+  // `document.pages` lacks the first page, so its indexes are one lower.
   const pages = (saved.document.pages ?? []).toSpliced(insertAt - 1, 0, page);
   if (pages.length >= MAX_PAGES) throw new Error(t`A sheet can have at most ${MAX_PAGES} pages.`);
   const { document, ends } = revisedSheet(saved.document, previousEnds, { ...saved.document, pages, corrections: {} });

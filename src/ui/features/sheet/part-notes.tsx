@@ -32,6 +32,10 @@ interface Props {
   onEdit(): void;
 }
 
+/**
+ * Shows only the first note that applies. `trouble` says why a service or container that the part deployed did not
+ * start.
+ */
 export function PartNotes({ part, trouble, onEdit }: Props): JSX.Element | null {
   const { id, host, path } = part;
   const run = useSheet(({ runs }) => runs[id]);

@@ -29,9 +29,10 @@ export function PreparationButton({ lack, command, host, onPrepared }: Props): J
   const prepare = (): void =>
     attempt(async (signal) => {
       for (const [index, step] of (findPreparation(useCluster.getState().snapshot)?.steps ?? []).entries()) {
+        const joinsUndoStep = index > 0;
         const { exit, output } = await runEffect(
           { type: 'command', ...step, skipsSeconds: MAX_STEP_SECONDS },
-          index > 0,
+          joinsUndoStep,
         );
         if (exit !== 0) throw new Error(output);
         if (signal.aborted) return;

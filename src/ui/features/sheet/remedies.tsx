@@ -1,4 +1,7 @@
-/** The buttons below a failed command of a lab sheet: supply what is missing, use another host, edit or skip. */
+/**
+ * The buttons below a failed command of a lab sheet: supply what is missing, use another host, edit or skip. A `Lack`
+ * names what the command was missing, such as a file, a manager or a container.
+ */
 import { t } from '@lingui/core/macro';
 import { type JSX, useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
@@ -63,6 +66,7 @@ export function Remedies({ part, end, onEdit }: { part: SheetPart; end: PartResu
     ({ snapshot }) =>
       lack?.kind === 'outsider' && isInit(command) && snapshot?.machines.some(({ role }) => role === 'manager'),
   );
+  // After a remedy, the part either waits for the user to press Run, or runs again at once.
   const awaitRun = (): void => changePart(part.id, { is: 'remedied' });
   const retry = (): void => void runPart(part, next);
   return (
@@ -200,6 +204,7 @@ function NameChoices({ part, command, lack, onChosen }: FailedCommand & { onChos
     /^(localhost|127\.|0\.0)/.test(name) || piece?.choices?.some(({ value, label }) => [value, label].includes(name));
   if (!piece || nameExists) return null;
   if (isTyping) return <ValueForm piece={piece} onClose={() => setTyping(false)} onSet={onChosen} />;
+  // A name that contains the missing one, or is part of it, comes first. Next is one with the same final number.
   const similarity = ({ label }: { label: string }): number =>
     2 * Number(label.includes(name) || name.includes(label)) +
     Number(trailingNumber(label) !== undefined && trailingNumber(label) === trailingNumber(name));

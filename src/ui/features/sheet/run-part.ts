@@ -1,4 +1,7 @@
-/** Runs a part (code block) of a lab sheet: types its commands in turn until one fails, or saves its file. */
+/**
+ * Runs a part (code block) of a lab sheet: types its commands in turn until one fails, or saves its file. A command
+ * that fails for want of something, such as a file, reports that as its `lack`.
+ */
 
 import { t } from '@lingui/core/macro';
 import { obsoleteChoices } from '../../../course/sheets/chosen-values.ts';
@@ -125,6 +128,7 @@ class PartRunner {
     this.end({ failure: '', next: this.next }, question);
   }
 
+  /** Runs the commands from `next` on. It stops at a failure, or pauses with a question to the user. */
   async execute(): Promise<void> {
     const { kind, host } = this.#part;
     // The user may have supplied what the command lacked.
@@ -143,6 +147,7 @@ class PartRunner {
       if (!machine.power)
         return this.end({ failure: t`${node} is powered off.`, next: this.next, lack: { kind: 'power', name: host } });
       this.#dropObsoleteChoices(snapshot);
+      // Placeholders are filled in. If one has no value yet, the user is asked for it.
       const pieces = piecesOf(this.#steps[this.next]!, host, snapshot);
       const text = filledText(pieces);
       const { next } = this;
@@ -150,6 +155,7 @@ class PartRunner {
         return this.#pause({ is: 'asking', key: valuesIn(pieces).find(({ value }) => value === null)!.key, next });
       ensureSession(host);
       if (kind === 'file') return this.#save(text, snapshot);
+      // The terminal may still be running another command.
       const { command } = await call({ call: 'running-command', host });
       if (!this.#shouldContinue) return this.#pause();
       if (command !== null && this.#whenBlocked === 'ask') return this.#pause({ is: 'blocked', command, next });
@@ -166,6 +172,7 @@ class PartRunner {
     return useSheet.getState().open!.saved.document;
   }
 
+  /** Saves the file. It asks before it overwrites a text that none of the sheet's own blocks has. */
   async #save(text: string, snapshot: Snapshot): Promise<void> {
     const { host, path } = this.#part;
     const stored = (await call({ call: 'read-file', host, path })).text?.trim();
@@ -200,6 +207,7 @@ class PartRunner {
   async #runCommand(text: string, before: Snapshot): Promise<RunResult | undefined> {
     const { host } = this.#part;
     const { next } = this;
+    // The services and containers that this command names no longer count as the result of an earlier part.
     const ids = deployedBy(text, before, before);
     for (const id of Object.keys(useSheet.getState().ends)) changePart(id, { is: 'superseded', ids });
     const stopListening = onCommandNeedsTime(() => setPlaying(true), this.#signal);
@@ -213,6 +221,7 @@ class PartRunner {
     if (isStopped && status !== 0 && !isEndless(text) && !continuesInBackground)
       return { failure: t`Stopped before its end.`, next };
     if (typeof status !== 'number') return { failure: failureText(status) ?? '', next };
+    // An error that the sheet itself shows as the output counts as success.
     const { sheet } = useSheet.getState().open!;
     const expectedOutput = expectedOutputFor(sheet, this.#part, next);
     const { outcome, reason, error, lack } = judgeCommand(text, status === 0 || isStopped, trace, expectedOutput);
@@ -225,6 +234,7 @@ class PartRunner {
       this.next++;
       return isStopped && this.next < this.#steps.length ? { failure: '', next: this.next } : undefined;
     }
+    // After a repair, the loop runs the command again, or the next one if the repair has replaced it.
     if (!isStopped && (await this.#repair(repairFor(lack, text, trace, this.#document, this.#part)))) return undefined;
     const exit = isStopped ? null : failureText(status);
     const failedCommand = this.#steps.length > 1 ? ` ${commandCode(this.#steps[next]!)}` : '';

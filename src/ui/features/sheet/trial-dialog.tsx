@@ -41,6 +41,7 @@ export function TrialDialog({ document, sheet: { parts, buttonless }, onClose }:
     onClose();
     act();
   };
+  // `buttonless` are the commands in the text for which the sheet has no Run button.
   const buttonlessCount = buttonless.length;
   const goButton = (scrollTarget: SheetState['goal']): JSX.Element => (
     <Button size="small" onClick={closeAnd(() => revealBlock(scrollTarget))}>{t`Go to the block`}</Button>
