@@ -26,11 +26,13 @@ export function fitProjector(terminal: Terminal, element: HTMLElement, host: str
   const screen = inner.querySelector<HTMLElement>('.xterm-screen')!;
   Object.assign(element.style, { overflowY: 'auto', scrollbarWidth: 'none', maxHeight: '100%', height: '0' });
 
+  // `lowerings` counts how often the terminal's panel was lowered, so a change means that it was since the command.
   let loweringsAtLastCommand = useDock.getState().lowerings;
   const stopCounting = onCommandRun(() => {
     loweringsAtLastCommand = useDock.getState().lowerings;
   });
 
+  // Returns the rows to show: the commands of a talk's current step on this host, or else the last command.
   const visibleRows = (): RowRange => {
     const { isTyping, stepHosts } = useProjectedTerminal.getState();
     const count = stepHosts?.filter((one) => one === host).length ?? 1;
@@ -51,6 +53,7 @@ export function fitProjector(terminal: Terminal, element: HTMLElement, host: str
     const inputs = [preferredSize, tableColumns, tableRows, element.offsetWidth, innerHeight].join();
     if (inputs === lastInputs) return;
     Object.assign(inner.style, { width: '', height: `${Math.round(innerHeight * MAX_WINDOW_SHARE)}px` });
+    // The font shrinks by a pixel at a time. At the smallest size, the terminal is widened to the table instead.
     for (let size = preferredSize; ; size--) {
       terminal.options.fontSize = size;
       const available = addon.proposeDimensions();

@@ -61,7 +61,10 @@ function clusterUrl(url: string, snapshot: Snapshot, host: string): string | nul
 
 const SHORT_ID_LENGTH = 12;
 
-/** Searches linearly, because indexing a large cluster's names costs far more than the few words of a line. */
+/**
+ * Returns the object with this name, id or address, or null. It searches linearly, because indexing a large cluster's
+ * names costs far more than the few words of a line.
+ */
 function objectNamed({ machines, nodes, services, tasks }: Snapshot, word: string): ObjectRef | null {
   const hasId = ({ id }: { id: string }): boolean =>
     word.length === SHORT_ID_LENGTH ? id.startsWith(word) : id === word;

@@ -12,9 +12,12 @@ const COMPOSE_PROGRESS = /\bdocker[ -]compose\b[^|;&]* (up|down|create|start|sto
 const REPORT_DELAY_MS = 120;
 
 export function reportOutputRows(terminal: Terminal, host: string): { markCommand(): void; stop(): void } {
+  /** The row of the latest command's prompt. */
   let commandMarker: IMarker | undefined;
+  /** If the dock is lowered after a command has begun, its further output does not raise the dock again. */
   let loweringsAtLastCommand = useDock.getState().lowerings;
   let timer: ReturnType<typeof setTimeout> | undefined;
+  /** The terminal's height while the dock is not raised. */
   let restingRows = 0;
   /** The most rows that the command has taken. A progress display moves the cursor up again. */
   let maxRows = 0;

@@ -18,6 +18,8 @@ import { TerminalPanel } from './terminal-panel.tsx';
 
 const TABS_HEIGHT = 32;
 const PADDING = 4;
+/** The share of the window's height that the editor or the Browser gets. */
+const OTHER_TAB_SHARE = 0.45;
 /** The height that the layout reserves: two rows, so that most commands cover nothing. */
 const RESERVED_EMS = 2.7;
 
@@ -33,7 +35,7 @@ export function ProjectedTerminal(): JSX.Element {
   const restingHeight = Math.ceil(RESERVED_EMS * projectedFontSize()) + PADDING;
   const rowsHeight = Math.max(useDelayedShrink(height, isTyping) + PADDING, restingHeight);
   const isOpen = isTyping || hasOtherTab;
-  const shownHeight = hasOtherTab ? windowHeight * 0.45 : rowsHeight + (isOpen ? TABS_HEIGHT : 0);
+  const shownHeight = hasOtherTab ? windowHeight * OTHER_TAB_SHARE : rowsHeight + (isOpen ? TABS_HEIGHT : 0);
   return (
     <div
       onFocusCapture={openPrompt}

@@ -9,6 +9,7 @@ const LISTS_SERVICES = /\bdocker\s+(service\s+(ls|list)|stack\s+services)\b/;
 const REPLICAS_ROW = /(\S+) +(?:replicated|global) +(\d+\/\d+)/g;
 
 export function ReplicasNotice({ host }: { host: string }): JSX.Element | null {
+  // The REPLICAS value that the last command printed for each service, such as `{ web: "3/3" }`.
   const [printed, setPrinted] = useState<Record<string, string> | null>(null);
   useEffect(() => {
     let isListing = false;
@@ -32,6 +33,7 @@ export function ReplicasNotice({ host }: { host: string }): JSX.Element | null {
   }, [host]);
   const isGraded = useHelpLimits((state) => state.isGraded);
   const remark = useCluster(({ snapshot, withheld, terminalWaits }) => {
+    // The remark could give away the answer to an exercise, and a waiting command has its own notice here.
     if (!printed || !snapshot || withheld || isGraded || terminalWaits[host]) return undefined;
     const current = snapshot.services.filter((service) => printed[service.name] === dockerReplicas(snapshot, service));
     return current.map((service) => replicasMismatchText(snapshot, service)).find(Boolean);

@@ -51,6 +51,7 @@ export class ScreenChanges {
     const alternate = active.type === 'alternate' ? readScreen(active, 0).lines : [];
     const changes = [...newText(this.#normal, screen.lines, typed), ...newText({ lines: this.#alternate }, alternate)];
     this.#alternate = alternate;
+    // The next comparison starts at the line that is now at the top of the screen.
     if (active.type === 'normal') {
       this.#topMarker?.dispose();
       this.#topMarker = this.#terminal.registerMarker(
@@ -66,7 +67,7 @@ export class ScreenChanges {
   }
 }
 
-/** A line that has only moved is not new, but a further copy of it is. */
+/** Returns the lines that `before` lacks. A line that has only moved is not new, but a further copy of it is. */
 function newText(before: Screen, lines: readonly string[], typed = ''): string[] {
   const unmatched = before.lines.filter((_, index) => index !== before.cursorLine).map(withoutClocks);
   const changes = lines.map((line, index) => {

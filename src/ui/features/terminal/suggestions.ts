@@ -1,4 +1,7 @@
-/** Suggests the commands that are most useful on a host in the cluster's current state. */
+/**
+ * Suggests the commands that are most useful on a host in the cluster's current state. A `story` is a change that the
+ * caption is narrating, such as a failover; its `recap` comes when it is over.
+ */
 
 import { isOutOfContact } from '../../../diagnosis/facts/actual-state.ts';
 import { callNeighbours } from '../../../diagnosis/facts/load/calls.ts';
@@ -45,6 +48,7 @@ export function suggestCommands(snapshot: Snapshot, hostName: string | null, sel
   if (!service) return ['docker node ls', 'docker service create --name web --replicas 4 -p 80:80 nginx:1.26'];
   if (service.updateStatus?.state === 'paused') return [listTasks, `docker service rollback ${service.name}`];
   if (service.running < service.desired) return ['docker service ls', `docker service ps --no-trunc ${service.name}`];
+  // All is well, so the suggestions are a listing that fits the selection, a way to scale up, and a request.
   const node = selectedNode(snapshot, selection);
   const overview = snapshot.services.length > 1 ? 'docker service ls' : 'docker node ls';
   const first = node ? `docker node ps ${node.name}` : selection ? listTasks : overview;

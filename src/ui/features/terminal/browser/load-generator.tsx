@@ -61,9 +61,9 @@ function Controls({ running }: { running: LoadView | null }) {
   const toggleLoad = (event: FormEvent) => {
     event.preventDefault();
     setProblem('');
-    const showError = (error: Error) => setProblem(error.message);
+    const reportProblem = (error: Error) => setProblem(error.message);
     if (running) {
-      stopLoad(running.id).catch(showError);
+      stopLoad(running.id).catch(reportProblem);
       return;
     }
     const url = parseUrl(target);
@@ -74,7 +74,7 @@ function Controls({ running }: { running: LoadView | null }) {
     else {
       const names = useCluster.getState().snapshot?.machines.map(({ name }) => name) ?? [];
       const targets = (isEveryNode ? names : [url.host]).map((host) => ({ host, port: url.port }));
-      startLoad({ targets, path: url.path, perSecond: rate, timeoutMs: CLIENT_TIMEOUT_MS }).catch(showError);
+      startLoad({ targets, path: url.path, perSecond: rate, timeoutMs: CLIENT_TIMEOUT_MS }).catch(reportProblem);
     }
   };
   const field = 'h-8 phone:h-11 min-w-0 rounded-control border border-line2 bg-stage px-2 font-mono disabled:text-t2';

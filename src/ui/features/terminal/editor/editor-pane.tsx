@@ -49,6 +49,8 @@ export default function EditorPane({ document: opened }: { document: EditorDocum
     };
   }, [opened.id]);
 
+  // Writes the text to the file `to`, and resolves to true if that worked. `save` first makes sure that there is a
+  // name.
   const write = async (to: string): Promise<boolean> => {
     const text = editor.current?.text() ?? '';
     const request = askEditor<'save'>(opened.id, { ask: 'save', text, name: to });
