@@ -43,6 +43,8 @@ export default memo(function ChapterList({ chapters, current }: Props): JSX.Elem
       {chapters.map((chapter, index) => {
         const { kind, story, entries, width, duration } = chapter;
         const key = `${kind} ${entries[0]?.key ?? index}`;
+        // A chapter without a story (a narrated change) is an action or a gap. A gap has a label only if the story
+        // before it is stuck.
         const item = { chapter, row, isCurrent: chapter === current };
         if (!story && kind !== 'gap') return row.isSolo ? null : <ActionItem key={key} {...item} />;
         if (!story && stuckStep && item.isCurrent) {
@@ -109,6 +111,7 @@ interface ItemProps {
   chapter: TrackSpan;
   look: Chapter['kind'] | 'stuck';
   row: LabelRow;
+  /** The full label, and then ever shorter forms of it. */
   labels: readonly [whole: string, ...short: string[]];
   duration?: string;
   isCurrent: boolean;

@@ -1,7 +1,8 @@
 /**
  * Lays out the time bar's track as chapters: one per user action, with the current action expanded into the steps of
  * its story. A story is a narrated change, such as a failover; overlapping ones form a joint story; a beat is the span
- * of one caption. Widths follow from content, not duration, so they stay put while time passes.
+ * of one caption. Widths follow from content, not duration, so they stay put while time passes. After `kill node1`, the
+ * track might read: Setup | kill node1 | Timers run out | Election | New leader | (gap).
  */
 import type { Beat, BeatStory, ChapterStep } from '../../../protocol/beat.ts';
 import type { EventId, Micros } from '../../../protocol/events.ts';
@@ -57,8 +58,9 @@ const STEP_WEIGHTS: Partial<Record<ChapterStep, number>> = {
   created: 1.5,
   slots: 3,
 };
+/** A gap's weight grows with each doubling of its duration, and with each group of messages highlighted in it. */
 const GAP_WEIGHTS = { least: 0.35, perDoubling: 0.2, perHighlight: 0.15, most: 1.5 } as const;
-/** In pixels. A step's widths are for a weight of 1. */
+/** In pixels. A step's widths are for a weight of 1. `fold` is the width of the `earlier` or `later` chapter. */
 const WIDTHS = { step: 62, leastStep: 46, longestName: 150, fold: 72, padding: 16, leastStory: 240 } as const;
 const SHORT_GAP: Micros = 30_000_000;
 const NEVER = Number.POSITIVE_INFINITY;
@@ -76,6 +78,7 @@ export function storyAt(beats: readonly Beat[], { from, until }: ActionEntry, no
   );
 }
 
+/** Counts how often `SHORT_GAP` doubles within the span: 0 below a minute, 1 from a minute, 2 from two minutes. */
 const doublings = (span: Micros): number => Math.floor(Math.log2(Math.max(1, span / SHORT_GAP)));
 
 /** Counts how often the time since the last story has doubled. The last gap widens with each doubling. */
@@ -104,7 +107,10 @@ export function layOutChapters(
   };
   const flexibleWidth = (list: readonly Chapter[]): number => width - sum(list.map(fixedWidthOf));
   const collapsed = entries.map((entry) => collapsedChapter(entry, beats));
+  // The chapters of the expanded entries, `from` to `to`. More than one means that steps are shown.
   let open = entries.slice(from, to + 1).flatMap((entry) => expandedChapters(entry, beats, focus.open));
+  // Returns the track if the entries `first` to `last` are named, and those outside are folded into one chapter per
+  // side. A lone first entry is named rather than folded.
   const chaptersBetween = (first: number, last: number): Chapter[] => [
     ...(first > 1 ? [linearChapter('earlier', entries.slice(0, first))] : []),
     ...collapsed.slice(first > 1 ? first : 0, from),
@@ -112,6 +118,7 @@ export function layOutChapters(
     ...collapsed.slice(to + 1, last + 1),
     ...(last + 1 < entries.length ? [linearChapter('later', entries.slice(last + 1))] : []),
   ];
+  // Returns a chapter's share of the flexible width. A step with a subject's name gets what its label needs.
   const weigh = (chapter: Chapter): number => {
     if (open.length > 1 && chapter.entries.length > 0) return chapter.kind === 'gap' ? GAP_WEIGHTS.least / 2 : 0;
     if (chapter.story && chapter.names.length > 0)
@@ -130,11 +137,12 @@ export function layOutChapters(
   const perStep = Math.max(WIDTHS.step, width / 13);
   const reserved = open.length > 1 ? perStep * sum(open.map(weigh)) : 0;
   let [first, last] = [from, to];
-  for (let count = -1; count < last - first; ) {
-    count = last - first;
+  for (let previousSpan = -1; previousSpan < last - first; ) {
+    previousSpan = last - first;
     if (first > 0 && flexibleWidth(chaptersBetween(first - 1, last)) >= reserved) first--;
     if (last + 1 < entries.length && flexibleWidth(chaptersBetween(first, last + 1)) >= reserved) last++;
   }
+  // The pixels that the names leave are shared out by weight, and all widths become fractions of the track.
   const chapters = chaptersBetween(first, last);
   const perWeight = Math.max(1, flexibleWidth(chapters)) / sum(chapters.map(weigh));
   const widths = chapters.map((chapter) => fixedWidthOf(chapter) + perWeight * weigh(chapter));
@@ -191,9 +199,11 @@ function expandedChapters(entry: ActionEntry, beats: readonly Beat[], open: Even
   for (const [index, beat] of beats.entries()) {
     const next = beats[index + 1];
     if ((next?.at ?? NEVER) <= entry.from || beat.at >= (entry.until ?? NEVER)) continue;
+    // A story is identified by its trigger, the id of the event that began it.
     const trigger = beat.story?.trigger ?? NEVER;
     const isShown = isOpen(trigger) || (trigger < entry.after && beat.at > entry.from);
     const [at, story] = [Math.max(beat.at, entry.from), isShown ? beat.story : null];
+    // Consecutive beats of one step share a chapter.
     if (chapters.at(-1)!.story?.step !== story?.step) {
       chapters.at(-1)!.until = at;
       chapters.push({ ...emptyChapter(story ? 'step' : 'gap', story, at), until: entry.until });
@@ -204,6 +214,7 @@ function expandedChapters(entry: ActionEntry, beats: readonly Beat[], open: Even
     chapter.duration = next?.lasted;
     chapter.names = [...new Set([...chapter.names, ...namesOf(story, joints)])];
   }
+  // A story that is still in progress also shows the steps that are expected next.
   const activeStory = beats.at(-1)?.story;
   if (entry.until !== null || !activeStory || !isOpen(activeStory.trigger)) return chapters;
   return [...chapters, ...upcomingChapters(activeStory), emptyChapter('gap', null, NEVER)];

@@ -53,12 +53,14 @@ function GoBeforeButton({ entry: { name, before } }: { entry: ActionEntry }): JS
 export function HistoryActions(): JSX.Element {
   const entries = useActionEntries();
   const history = useCluster(historyKey);
+  // The action and step that the user has expanded in this history. By default, the latest action is expanded.
   const chosen = useSidePanel(({ unfolded }) => (unfolded?.history === history ? unfolded : null));
   const { action, step } = chosen ?? { action: entries.slice(1).at(-1)?.key, step: null };
   const expand = (action: string | null, step: number | null): void => unfoldInHistory({ history, action, step });
   const joint = entries.find(({ key }) => key === action)?.joint ?? null;
   const first = entries.find((entry) => entry.key === action || (joint !== null && entry.joint === joint));
   const current = useCluster((state) =>
+    // The last action that has happened at the playhead.
     entries.findLastIndex(({ after }, index) => index === 0 || !isPast(state) || after < state.snapshot!.eventCount),
   );
   return (
@@ -99,6 +101,7 @@ export function HistoryActions(): JSX.Element {
 
 interface StepsProps {
   entry: ActionEntry;
+  /** The id of the last event of this action. Undefined for the latest action. */
   upTo: EventId | undefined;
   isCurrent: boolean;
   open: number | null;

@@ -68,6 +68,7 @@ function serviceLabel(event: EventOf<`service.${'created' | 'updated' | 'rolled-
 /** Events this close together can belong to one command. */
 const SAME_COMMAND_WITHIN: Micros = 2_000_000;
 
+/** Returns a milestone per notable event, oldest first. The events of one command are merged. */
 export function milestonesOf(events: readonly TraceEvent[], snapshot: Snapshot | null = null): Milestone[] {
   const milestones: Milestone[] = [];
   let previous: TraceEvent | undefined;

@@ -23,6 +23,7 @@ interface Props {
 
 export default function OutageMarks({ spans, map }: Props): JSX.Element {
   const lengthOf = ({ from, to }: OutageSpan): number => (to ?? Number.MAX_SAFE_INTEGER) - from;
+  // Swarm-wide outages lie on top of the others, and short ones on top of long ones.
   const stackingOrder = spans.toSorted(
     (a, b) =>
       Number(SWARM_WIDE_OUTAGES.includes(a.kind)) - Number(SWARM_WIDE_OUTAGES.includes(b.kind)) ||

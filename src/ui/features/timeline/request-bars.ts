@@ -9,6 +9,7 @@ import type { TrackMap } from './track-map.ts';
 
 /** In pixels. Intervals are joined until a bar and its gap are this wide. */
 const MIN_PITCH = 5;
+const MIN_BAR_WIDTH = 3;
 const MAX_BAR_WIDTH = 14;
 /** A click this many pixels beside a bar still hits it. */
 const HIT_DISTANCE = 12;
@@ -30,6 +31,10 @@ export interface RequestBar {
   main: RequestGroup;
 }
 
+/**
+ * The history counts requests in groups per short interval. This collects the groups into cells that are wide enough to
+ * see, and places one bar in each cell. `updated` is the id of the service that is being updated.
+ */
 export function requestBars(history: RequestHistory, map: TrackMap, width: number, updated?: string): RequestBar[] {
   const rank = ({ outcome, service }: RequestGroup): number => 2 * SEVERITY[outcome] + Number(service === updated);
   const cells: { left: number; right: number; groups: RequestGroup[] }[] = [];
@@ -52,11 +57,21 @@ export function requestBars(history: RequestHistory, map: TrackMap, width: numbe
     const barWidth = Math.min(MAX_BAR_WIDTH, right - left - 1);
     // A bar stands as close to its request as its interval allows, and the newest is never out of sight.
     const centred = Math.max(left, map.shareOf(main.first.sentAt) * width - barWidth / 2);
-    return { x: Math.min(centred, right - 1 - barWidth, width - 3), width: barWidth, left, right, groups, main };
+    return {
+      x: Math.min(centred, right - 1 - barWidth, width - MIN_BAR_WIDTH),
+      width: barWidth,
+      left,
+      right,
+      groups,
+      main,
+    };
   });
 }
 
-/** Returns the joined intervals around a time, clipped to its segment of the track. */
+/**
+ * Returns the cell around a time: the `shortest` interval, doubled until it is `MIN_PITCH` wide, and clipped to its
+ * segment of the track.
+ */
 function cellAt(
   at: Micros,
   shortest: Micros,
@@ -84,7 +99,7 @@ export interface FailedSpan {
   bars: RequestBar[];
 }
 
-export const rightOf = ({ x, width }: RequestBar): number => x + Math.max(3, width);
+export const rightOf = ({ x, width }: RequestBar): number => x + Math.max(MIN_BAR_WIDTH, width);
 
 /** Joins failures that are close in time and on the track, so that every fifth request failing is one span. */
 export function failedSpans(bars: readonly RequestBar[]): FailedSpan[] {

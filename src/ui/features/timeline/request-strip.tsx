@@ -1,4 +1,7 @@
-/** Shows the clients' requests on the time bar's track. It is a canvas, so a request costs no render and no layout. */
+/**
+ * Shows the clients' requests on the time bar's track. It is a canvas, so a request costs no render and no layout. It
+ * usually marks only failures. A lesson or talk can ask for the "band", which draws every request.
+ */
 
 import { t } from '@lingui/core/macro';
 import { type JSX, type KeyboardEvent, type Ref, useEffect, useImperativeHandle, useRef } from 'react';
@@ -24,7 +27,10 @@ import {
 import { newestTime, playheadTime } from './track-axis.ts';
 import { TrackMap } from './track-map.ts';
 
-/** While time plays, redraws are this far apart. In between, a linear strip is scaled down, to `belowScale` at most. */
+/**
+ * While time plays, redraws are `afterMs` apart, or `withoutNewsMs` without new requests. The time axis keeps growing
+ * in between, so a linear strip is scaled down, to `belowScale` at most.
+ */
 const REDRAW = { afterMs: 400, withoutNewsMs: 700, belowScale: 0.9 } as const;
 
 /** The canvas's height in pixels, which is that of the band in `track.css`. */
@@ -68,10 +74,11 @@ export default function RequestStrip({ ref, width, chapters, showsCount }: Props
       const { snapshot } = state;
       if (!snapshot) return;
       const { services, network, now } = snapshot;
+      // The rate at which a linear axis grows, or 0 if the drawing need not shrink.
       const rate = isLinear && state.time.playing && !isPast(state) && !state.isRecorded ? state.time.rate : 0;
       // This changes when the bars have moved by about a pixel.
-      const length = Math.round(Math.log(newestTime(state)) * 400);
-      const inputs = [history, services, network?.loads, length, rate];
+      const axisLengthKey = Math.round(Math.log(newestTime(state)) * 400);
+      const inputs = [history, services, network?.loads, axisLengthKey, rate];
       if (inputs.every((input, index) => input === lastDraw.inputs[index])) return;
       const [end, wallMs] = [newestTime(state), performance.now()];
       const scale = lastDraw.end / end;

@@ -38,6 +38,7 @@ export function SpeedMenu({ isTight, hasSteps }: Props): JSX.Element {
   const playing = useCluster((state) => requestedPlayback(state).playing);
   const isAuto = useCluster((state) => Object.values(requestedPlayback(state).pace).includes(true));
   const isSlowed = useCluster(({ time }) => time.slowed !== null);
+  // A troubleshooting exercise hides its fault, which stepping would give away.
   const isWithheld = useCluster(({ withheld }) => withheld !== null);
   const note = useCluster(paceNote);
   const stepByStep = useStories((state) => state.stepByStep);

@@ -71,6 +71,7 @@ export class TrackMap {
   }
 }
 
+/** Divides the part of a chapter that time has filled among its beats, by their weights. */
 function segmentsOf(chapter: Chapter, end: Micros): Segment[] {
   const { beats } = chapter;
   const last = chapter.until ?? Math.max(end, beats.at(-1)!.at);
@@ -87,6 +88,7 @@ function segmentsOf(chapter: Chapter, end: Micros): Segment[] {
   });
 }
 
+/** Weighs a beat by how much of its expected `span` has passed. One between stories is weighed by its duration. */
 function weightOf({ story, highlight }: Beat, duration: Micros, chapterLength: Micros): number {
   if (highlight) return WEIGHTS.highlight * softLimit(duration / Math.max(1, highlight.span));
   return story ? softLimit(duration / (story.span || DEFAULT_CAPTION_SPAN)) : (WEIGHTS.gap * duration) / chapterLength;
@@ -95,7 +97,10 @@ function weightOf({ story, highlight }: Beat, duration: Micros, chapterLength: M
 /** A beat that outlasts its expected time keeps growing, up to twice its weight. */
 const softLimit = (ratio: number): number => (ratio <= 1 ? ratio : 2 - 1 / ratio);
 
-/** Returns the share of a chapter's width that its time has filled. It never falls. */
+/**
+ * Returns the share of a chapter's width that its time has filled. It never falls. A step in progress compares its
+ * beats' `weight` with the expected total, and stays below 1 until it ends.
+ */
 function progressOf({ story, from, until }: Chapter, weight: number, length: Micros): number {
   if (until !== null) return 1;
   if (!story) return from === 0 ? 1 : Math.min(1, length / RUN_OUT_TIME);

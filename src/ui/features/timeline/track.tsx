@@ -44,6 +44,9 @@ const STEP_PIXELS = 2;
 const SHORT_OUTAGE_PIXELS = 24;
 /** A pointer this many pixels above the rail is still on it. */
 const RAIL_HIT_MARGIN = 3;
+/** Dragging beyond this fraction of the track goes to the newest time. */
+const END_SHARE = 0.995;
+const MILESTONE_REFRESH_MS = 500;
 
 function readMilestones(): Milestone[] {
   const { events, snapshot } = useCluster.getState();
@@ -56,6 +59,7 @@ interface Props {
   className: string;
 }
 
+/** While the user follows a single request hop by hop, the track shows its steps instead of the session. */
 export function Track(props: Props): JSX.Element {
   const followed = useFollowed();
   if (!followed) return <SessionTrack {...props} />;
@@ -81,9 +85,10 @@ function SessionTrack({ isLinear = false, className }: Props): JSX.Element {
   const [slider, { width }] = useElementSize<HTMLDivElement>();
   const chapters = useChapters(width, { isHeld: isFrozen, isLinear });
   const current = useCurrentChapter(chapters);
-  const milestones = useThrottled(subscribeToEvents, readMilestones, 500);
+  const milestones = useThrottled(subscribeToEvents, readMilestones, MILESTONE_REFRESH_MS);
   const outages = useCluster(outagesShown);
   const mapOf = (state: ClusterState): TrackMap => new TrackMap(chapters, newestReportedTime(state));
+  // Milestones (labelled events) stand in for the chapters when there is only one.
   const placeLabels = (map: TrackMap) =>
     chapters.length > 1 ? [] : placeMilestones(milestones, ({ at }) => map.shareOf(at) * width, width);
   // Labels are placed again when their sides change. `followTime` moves them.
@@ -112,11 +117,12 @@ function SessionTrack({ isLinear = false, className }: Props): JSX.Element {
     const share = (clientX - left) / width;
     const end = newestTime(useCluster.getState());
     const at = new TrackMap(chapters, end).timeAt(share);
-    pin.current = share > 0.995 || at >= end ? null : { share: Math.max(0, share), at };
+    pin.current = share > END_SHARE || at >= end ? null : { share: Math.max(0, share), at };
     void scrubTo(pin.current?.at ?? Number.MAX_SAFE_INTEGER);
   };
   const isOnRail = ({ clientY, currentTarget }: PointerEvent): boolean =>
     clientY >= currentTarget.querySelector('.track-rail')!.getBoundingClientRect().top - RAIL_HIT_MARGIN;
+  // A click without a drag goes to what it hits: an action, a request, a milestone, a short outage, or else the time.
   const onPointerUp = (event: PointerEvent): void => {
     if (!drag.current || drag.current.hasMoved) return;
     const target = drag.current.target as HTMLElement;
@@ -203,12 +209,14 @@ function SessionTrack({ isLinear = false, className }: Props): JSX.Element {
 function followTime(slider: HTMLElement, chapters: readonly Chapter[], width: number, pin: Pin): () => void {
   const track = slider.closest('[data-track]')!;
   const written = new WeakMap<Element, string>();
+  // Returns true, and remembers the key, if it differs from the element's last one.
   const hasChanged = (element: Element, key: string): boolean =>
     written.get(element) !== key && Boolean(written.set(element, key));
   const write = (): void => {
     const state = useCluster.getState();
     const end = newestTime(state);
     const shown = Math.min(end, playheadTime(state));
+    // The virtual time, in microseconds, that can pass until the next tick.
     const lookahead = state.time.rate * TICK_MS.most * 1000;
     const map = new TrackMap(chapters, end);
     const laterMap = new TrackMap(chapters, Math.max(end, shown + lookahead));

@@ -65,6 +65,10 @@ function newEntry(
   return { key: '', kind, name, briefName, from, until: null, after, before, chapters: [], joint: null };
 }
 
+/**
+ * Makes one entry per action, and then walks through the beats to give each entry its steps (`chapters`). A failure
+ * that no action explains, such as a task that crashes a minute later, gets an `unprompted` entry of its own.
+ */
 export function buildActionEntries(actions: readonly PastAction[], beats: readonly Beat[]): ActionEntry[] {
   const entries = [newEntry('setup', 0, 0, t`Setup`)];
   for (const { action, at, after } of actions) {
@@ -78,6 +82,7 @@ export function buildActionEntries(actions: readonly PastAction[], beats: readon
   let names: string[] = [];
   const joints = jointsOf(beats);
   for (const [index, { at, story, lasted }] of beats.entries()) {
+    // `lasted` is the duration of the step that this beat ends. `story.trigger` is the event that began its story.
     if (chapter && lasted) chapter.duration = lasted;
     const previous = beats[index - 1]?.story;
     if (!story) continue;
@@ -99,6 +104,7 @@ export function buildActionEntries(actions: readonly PastAction[], beats: readon
     if (isNew && at - from > PROMPTED_WITHIN && SPONTANEOUS_STEPS.includes(story.step))
       entries.splice(++entryIndex, 0, newEntry('unprompted', at, story.trigger - 1, label));
     newestTrigger = Math.max(newestTrigger, story.trigger);
+    // The story began under this entry, which may be earlier than the one that lists the step.
     const originIndex = entries.findLastIndex((entry) => entry.after < story.trigger);
     if (joint !== null) for (const entry of [entries[originIndex], entries[entryIndex]]) if (entry) entry.joint = joint;
     const continues = originIndex < entryIndex && joint === null ? (entries[originIndex]?.briefName ?? null) : null;
@@ -112,6 +118,7 @@ export function useActionEntries(): readonly ActionEntry[] {
   const actions = useCluster(({ pastActions }) => pastActions);
   const beats = useCluster(beatsShown);
   const isWithheld = useCluster(({ withheld }) => withheld !== null);
+  // The actions with which a lesson has prepared its cluster count as the setup.
   const firstEventId = useGuide(({ undoFloor, setupEnd }) =>
     isWithheld ? undoFloor || Number.POSITIVE_INFINITY : setupEnd,
   );

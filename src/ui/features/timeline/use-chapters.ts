@@ -9,7 +9,7 @@ import { type Chapter, chapterAt, lastGapGrowth, layOutChapters, storyAt } from 
 import { LABEL_FONT, newestReportedTime } from './track-axis.ts';
 import { type ActionEntry, buildActionEntries, useActionEntries } from './use-actions.ts';
 
-/** Returns the step that the story at the playhead cannot complete. */
+/** Returns the step at which the story (narrated change) at the playhead has ended without completing it, if any. */
 export function stuckStepOf({ snapshot }: ClusterState): StoryStep | undefined {
   const story = snapshot?.story;
   return story?.phase.is === 'recap' ? story.steps[story.step] : undefined;
@@ -28,13 +28,17 @@ export const upcomingActionChapter = (chapters: readonly Chapter[], state: Clust
 export const useCurrentChapter = (chapters: readonly Chapter[]): Chapter =>
   useCluster((state) => upcomingActionChapter(chapters, state) ?? chapterAt(chapters, state.snapshot?.now ?? 0));
 
-/** While `isHeld` is true, as during a drag, the chapters do not change. */
+/**
+ * Lays out the chapters for a track of `width` pixels. While `isHeld` is true, as during a drag, they do not change.
+ * `isLinear` gives a single chapter in which time is to scale. Without `hasNames`, actions get no chapters.
+ */
 export function useChapters(width: number, { isHeld = false, isLinear = false, hasNames = true }): readonly Chapter[] {
   const [allEntries, measure] = [useActionEntries(), useMeasure()];
   const entries = useMemo(
     () => (hasNames && !isLinear ? allEntries : buildActionEntries([], NO_BEATS)),
     [allEntries, hasNames, isLinear],
   );
+  // Returns the entries (actions), the beats (caption spans), and the `ChapterFocus` without its width.
   const inputsOf = (state: ClusterState) => {
     const beats = isLinear ? NO_BEATS : beatsShown(state);
     const now = state.snapshot?.now ?? 0;
