@@ -7,10 +7,12 @@ import type { EventSubjects, NameLookup } from '../event-subjects.ts';
 /** Builds the sentence for a route. `id` is the first group of the route's pattern. */
 type SentenceBuilder = (host: string, id: string, names: NameLookup) => string;
 
+const FULL_ID_LENGTH = 25;
+
 const withObjectName =
   (kind: 'service' | 'node', buildSentence: (name: string) => string): SentenceBuilder =>
   (_, id, names) =>
-    buildSentence(names[kind](id) ?? (id.length === 25 ? shortId(id) : id));
+    buildSentence(names[kind](id) ?? (id.length === FULL_ID_LENGTH ? shortId(id) : id));
 
 const routes: readonly (readonly [RegExp, SentenceBuilder])[] = [
   [/^POST \/swarm\/init$/, (host) => t`${host} was asked to initialise a swarm.`],
