@@ -63,6 +63,7 @@ function loadWork(): void {
 
 useHomework.subscribe(loadWork);
 
+// A lesson that has just begun loads its stored work. The furthest step is stored whenever it changes.
 useLesson.subscribe(({ assigned, reached, work }, before) => {
   if (!assigned) return;
   if (work === notStarted.work) loadWork();

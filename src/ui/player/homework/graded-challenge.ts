@@ -25,6 +25,7 @@ export type ChallengeNotice =
   | { is: 'checking' }
   /** The replay missed goals. If it `isFirst`, it may only lag behind the page, and the next one will tell. */
   | { is: 'unconfirmed'; goals: ChallengeReplay['goals']; isFirst: boolean }
+  /** The cluster that is shown has no recording of the challenge. */
   | { is: 'unrecorded' }
   | { is: 'failed'; why: string };
 
@@ -82,6 +83,9 @@ async function fetchRecording(
   return useCluster.getState().sessionNumber === sessionNumber ? recording : null;
 }
 
+/**
+ * Stores a recording, unless the step's points are decided. Only a solved one keeps `metAt`, when the goals were met.
+ */
 function saveRecording(
   { assigned, lesson, step }: AssignedChallenge,
   recording: ChallengeRecording,
@@ -149,12 +153,19 @@ export function forgetVerdict(): void {
   notify(null);
 }
 
-/** Starts a replay to confirm goals that the page sees as met. Calls `onVerdict` after the replay. */
+/**
+ * Starts a replay to confirm goals that the page sees as met. Calls `onVerdict` after the replay. While the replays
+ * disagree with the page, they are repeated at doubling intervals of virtual time.
+ */
 export function confirmGoals(challenge: AssignedChallenge, areMet: boolean, now: Micros, onVerdict: () => void): void {
   if (useChallenge.getState().notice?.is === 'checking') return;
-  if (!areMet) return void (unconfirmed && forgetVerdict());
-  if (unconfirmed?.commands === commandCount && now >= unconfirmed.at && now < unconfirmed.at + unconfirmed.wait)
+  if (!areMet) {
+    if (unconfirmed) forgetVerdict();
     return;
+  }
+  const isTooSoon =
+    unconfirmed?.commands === commandCount && now >= unconfirmed.at && now < unconfirmed.at + unconfirmed.wait;
+  if (isTooSoon) return;
   const isFirst = unconfirmed === null;
   unconfirmed = { at: now, wait: unconfirmed ? 2 * unconfirmed.wait : FIRST_RETRY_DELAY, commands: commandCount };
   const run = runCount;

@@ -1,4 +1,7 @@
-/** Parses the items (lessons) of an assignment, and computes a student's progress and grade in each. */
+/**
+ * Parses the items (lessons) of an assignment, and computes a student's progress and grade in each. An item's `layout`
+ * identifies its steps and answers, so work on another layout does not count.
+ */
 
 import type { Lesson } from '../../../course/format/lesson.ts';
 import { BadLesson } from '../../../course/format/markdown/mistake.ts';
@@ -102,6 +105,7 @@ export function homeworkProgress(homework: Homework): HomeworkProgress {
   return { items, grade, isComplete: items.length > 0 && items.every(({ state }) => state === 'done') };
 }
 
+/** The student continues at the furthest step reached, or at an earlier one that can still earn points. */
 function itemProgress(student: StudentWork, item: GradedItem, grade: ItemGrade): ItemProgress {
   const { found } = findItemVersion(student, item.id, layoutOf(item.lesson));
   if (!found) return { ...item, grade, step: 0, state: grade.failure ? 'changed' : 'new' };

@@ -60,6 +60,7 @@ function studentsOf(homework: Homework): StudentWork[] {
   return [{ id, formerIds, name, formerNames, items, reached, otherVersions }, ...others];
 }
 
+/** Turns a list of students into the fields of a `Homework`. The first is the one at work. */
 function withStudents([current = newStudent(), ...others]: readonly StudentWork[]): StudentWork &
   Pick<Homework, 'others'> {
   // The optional fields are named, so that they replace those of the previous student.
@@ -90,6 +91,7 @@ function latestStudents(homework: Homework): StudentWork[] {
   return [...merged, ...saved.filter(({ id }) => !inMemory.some((student) => student.id === id))];
 }
 
+/** Changes the list of an assignment's students and stores it. An assignment that is still unsaved is stored too. */
 function changeStudents(assignmentId: string, change: (students: StudentWork[]) => StudentWork[]): void {
   const homework = findHomework(assignmentId);
   if (!homework) return;
@@ -97,10 +99,10 @@ function changeStudents(assignmentId: string, change: (students: StudentWork[]) 
   if (homework.isOnPlatform) return upsertHomework(changed);
   if (changed.name !== '') void askForPersistentStorage();
   // The work comes first, because the assignment can be opened again.
-  const work = !writeStudents(assignmentId, studentsOf(changed));
+  const isWorkUnsaved = !writeStudents(assignmentId, studentsOf(changed));
   upsertHomework({
     ...changed,
-    unsaved: { work, assignment: homework.unsaved.assignment && !writeReceived(homework) },
+    unsaved: { work: isWorkUnsaved, assignment: homework.unsaved.assignment && !writeReceived(homework) },
   });
 }
 
@@ -108,6 +110,7 @@ function changeStudents(assignmentId: string, change: (students: StudentWork[]) 
 export function receiveAssignment(assignment: Assignment, origin: string | null): void {
   const before = findHomework(assignment.id) ?? { ...withStudents([]), isOnPlatform: false, unsaved: allSaved };
   upsertHomework({ ...before, assignment, origin, unsaved: { ...before.unsaved, assignment: !before.isOnPlatform } });
+  // This stores the assignment, which is marked as unsaved above.
   changeStudents(assignment.id, (students) => students);
 }
 

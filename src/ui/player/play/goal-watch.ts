@@ -27,9 +27,12 @@ import { startTrials } from './trial-runner.ts';
 
 interface WatchState {
   step: Step;
+  /** Evaluates the goals from the snapshots, events and commands that it is given. */
   watch: StepWatch;
+  /** Where the step began, and the latest moment that the watch has seen. */
   start: Moment & { snapshot: Snapshot };
   shown: Moment & { snapshot: Snapshot };
+  /** The id of the last event that the watch has been given. */
   lastEvent: number;
   wasSettled?: boolean;
 }
@@ -64,6 +67,7 @@ export function watchGoals(): void {
  * Publishes the step's request counts. A step without goals has none, because it usually discusses earlier requests.
  */
 function publishRequests({ step, watch, start, shown }: WatchState): void {
+  // An `ambient` load is that of the background clients.
   const hasClients = shown.snapshot.network?.loads.some(({ ambient }) => ambient);
   showStepCount(step.goals && hasClients && precedes(start, shown) ? { ...watch.requests } : null);
 }
@@ -94,6 +98,7 @@ export function stopWatchingGoals(): void {
 /** Returns a watch that knows what has happened between the step's start and the shown moment. */
 function newWatch({ step, start, shown }: Omit<WatchState, 'watch' | 'lastEvent'>): WatchState {
   const events = eventsUpTo(eventsAfter(useCluster.getState().events.list, start.eventCount), shown.eventCount);
+  // Some checks cannot be recomputed from events, so the history has the moments at which they were met.
   const sighted = currentHistory()?.sightings.map((moments) => moments.some((moment) => precedes(moment, shown)));
   const earlier = { start: start.snapshot, events, sighted };
   const watch = new StepWatch(step, shown.snapshot, precedes(start, shown) ? earlier : undefined);
@@ -112,10 +117,15 @@ function watchFor(current: WatchState, snapshot: Snapshot): WatchState {
   // A branch from before the step's start begins the step anew. A puzzle has only one starting position.
   const moments = { shown, start: isInStep || suspended || step.puzzle ? start : shown };
   const entersStep = (suspended !== null || step.puzzle) && isInStep && !precedes(start, resumed.shown);
+  // A watch can only move forwards. After any other move, a new one is built from the events.
   if (precedes(resumed.shown, shown) && !entersStep) return { ...resumed, ...moments };
   return newWatch({ step, ...moments });
 }
 
+/**
+ * Brings the watch up to the snapshot that is shown, publishes the state of the goals, and completes the step if they
+ * are met. Looking at the past changes what is shown, but not the step's history.
+ */
 function observe(): void {
   const cluster = useCluster.getState();
   const { events } = cluster;
@@ -127,11 +137,13 @@ function observe(): void {
   const { step, watch, start, shown, lastEvent } = watching;
   const newEvents = eventsAfter(events.list, lastEvent).filter(({ id }) => id <= snapshot.eventCount);
   watching.lastEvent = newEvents.at(-1)?.id ?? lastEvent;
+  // Hints wait until the learner's last action has had its effect.
   const isSettled = hasActionSettled();
   if (isSettled && !watching.wasSettled) watch.noteSettled();
   watching.wasSettled = isSettled;
   const seen = withSettledFeedback(watch.observe(snapshot, newEvents), useLesson.getState().watched, isSettled);
   publishRequests(watching);
+  // Rewinding to before a puzzle's start breaks its rules (a `foul`).
   const watched: StepState =
     step.puzzle && !precedes(start, shown) ? { ...notStarted.watched, foul: 'before-start' } : seen;
   if (isNewest) {
@@ -148,6 +160,7 @@ function observe(): void {
   if (!visitOf(useLesson.getState(), state.reached).isDone) startTrials(watch, observe);
 }
 
+/** Records the moments at which checks and the whole step were met, so that a rewind or Undo can take them back. */
 function saveHistory({ step, watch, start: { snapshot: _, ...start }, shown }: WatchState, isDone: boolean): void {
   const before = currentHistory();
   if (!before) return;
@@ -211,6 +224,7 @@ useLesson.subscribe((state) => restrictHelp({ areHidden: hidesRemedies(state), i
 useCluster.subscribe((state, before) => {
   const hasEnded = state.actions.runningSince === null && before.actions.runningSince !== null;
   if ((state.snapshot === before.snapshot && !hasEnded) || state.sessionNumber !== before.sessionNumber) return;
+  // `jumps` counts the uses of Undo and Redo.
   if (state.actions.jumps !== before.actions.jumps) handleUndo();
   else observe();
   publishGoalFlags();

@@ -25,6 +25,7 @@ export function openHomeworkItem(homework: Homework, item: ItemProgress): Promis
   const begin = (): Promise<void> => beginLesson(item.lesson, { assigned, stepIndex: isUnfinished ? item.step : 0 });
   return duringActivity(async (signal) => {
     const work = findSavedWork({ kind: 'homework', ...assigned }, await unlessAborted(signal, listAutosaves()));
+    // The autosaved cluster is resumed only if it is at the step where the student continues.
     if (!isUnfinished || work?.view.step !== item.step || !itemToResume(work.view.assigned)) return begin();
     const resuming = resumeWork(work, { begin });
     // The list of items is closed only now, so that Back returns to a history entry in which it is open.

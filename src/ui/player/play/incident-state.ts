@@ -1,4 +1,7 @@
-/** Runs an incident (a troubleshooting exercise): hides its fault until it is diagnosed, and scores the repair. */
+/**
+ * Runs an incident (a troubleshooting exercise): hides its fault until it is diagnosed, and scores the repair. Its
+ * steps are the diagnosis, the repair and the debrief. `assigned` is set if it is homework, which has its own points.
+ */
 
 import { t } from '@lingui/core/macro';
 import { type CauseId, causes } from '../../../course/incidents/causes.ts';
@@ -69,9 +72,9 @@ async function revealCause(lesson: Incident): Promise<boolean> {
   noteDiagnosisTime(elapsedSeconds());
   await revealWithheld();
   const state = useLesson.getState();
-  if (state.lesson !== lesson || visitOf(state, 0).isDone) return false;
+  if (state.lesson !== lesson || visitOf(state, INCIDENT_STEPS.diagnosis).isDone) return false;
   dismissRecaps(useCluster.getState().snapshot?.eventCount ?? 0);
-  updateVisit(0, { isDone: true });
+  updateVisit(INCIDENT_STEPS.diagnosis, { isDone: true });
   return true;
 }
 
@@ -117,6 +120,7 @@ async function recordStart(): Promise<void> {
   if (now.lesson === lesson && now.busy !== 'beginning') setInitialInventory(before);
 }
 
+/** Records what the learner has changed since the incident began, for the review in the debrief. */
 async function recordFix(): Promise<void> {
   const { before } = useIncident.getState();
   if (!before) return;
@@ -130,7 +134,10 @@ async function recordFix(): Promise<void> {
 /** Restarting a step rewinds to the last event before it, which can be this long before the incident began. */
 const RESTART_MARGIN: Micros = 2_000_000;
 
-/** Returns true if the learner has gone back to before the incident began, or is on a branch from there. */
+/**
+ * Returns true if the learner has gone back to before the incident began, or is on a branch from there. The argument is
+ * the cluster as it was when the incident began.
+ */
 function isRewound({ now, eventCount }: Inventory): boolean {
   const { snapshot, branches, branch } = useCluster.getState();
   const originOf = (id: number): BranchView['from'] | undefined => branches.find((one) => one.id === id)?.from;
@@ -170,6 +177,8 @@ function initialAttempt({ lesson, assigned }: LessonState): IncidentAttempt {
   return { ...newAttempt, wrongGuesses, hints, wasShown: Object.values(work).some(({ shown }) => shown) };
 }
 
+// Follows the lesson: resets the attempt while the cluster is set up (`beginning`), records the cluster at the start
+// and at the debrief, and awards the points once the repair is done.
 useLesson.subscribe((state, before) => {
   const { lesson, reached, busy } = state;
   if (lesson !== before.lesson || busy === 'beginning') return replaceAttempt(initialAttempt(state));

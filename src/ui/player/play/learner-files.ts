@@ -1,4 +1,7 @@
-/** Backs up the learner's files on the hosts, and restores them after a lesson has replaced them or its cluster. */
+/**
+ * Backs up the learner's files on the hosts, and restores them after a lesson has replaced them or its cluster. For
+ * example, a stack file that the learner has edited survives a restart of the step.
+ */
 import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
 import type { SavedFile } from '../../../protocol/autosave.ts';
@@ -58,6 +61,7 @@ function reportFailure(error: unknown): null {
 const listFiles = (): Promise<SavedFile[] | null> =>
   call({ call: 'list-files' }).then(({ files }) => files, reportFailure);
 
+/** Records the files now on the hosts as the lesson's own, so that they are not backed up as the learner's. */
 export function noteLessonFiles(): void {
   if (current) current.lessonFiles = listFiles().then((files) => files ?? []);
 }
@@ -71,6 +75,7 @@ export async function backUpFiles(): Promise<void> {
   backup.files = Promise.all([listFiles(), backup.lessonFiles, backup.files]).then(([all, given, before]) => {
     if (!all || useClusterOwner.getState().deleted.some((id) => id === owner.student)) return before;
     const learnerFiles = without(all, given);
+    // Until the restore, the hosts may lack files of the backup, which must not count as deleted.
     const files = pendingRestore ? [...learnerFiles, ...without(before, learnerFiles)] : learnerFiles;
     // Only this tab's changes are stored. A file that another tab has changed too is kept in both versions.
     const added = without(files, before);
@@ -88,7 +93,10 @@ export async function backUpFiles(): Promise<void> {
   await backup.files;
 }
 
-/** Loads the backup of a lesson that is about to open. If it opens at an earlier step, files go to other paths. */
+/**
+ * Loads the backup of a lesson that is about to open. If it opens at an earlier step, files go to other paths.
+ * `cluster` says whether the lesson builds a `new` one, is `repeated` from its start, or has a `restored` autosave.
+ */
 export function openFileBackup(owner: FileOwner, step: number, cluster: 'new' | 'repeated' | 'restored'): void {
   void backUpFiles();
   const same = current && isSameOwner(current.owner, owner) ? current : null;
@@ -124,6 +132,7 @@ export async function withFilesPreserved(action: () => Promise<unknown>): Promis
   }
 }
 
+/** Writes the backup to the hosts if a restore is pending. It gives up if another restore or lesson has taken over. */
 export async function restoreFiles(): Promise<void> {
   const backup = current;
   if (!backup?.pendingRestore || backup.foreignSession === session()) return;
