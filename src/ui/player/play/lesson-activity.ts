@@ -25,6 +25,7 @@ export async function runLesson(
   view: SavedView | null,
   signal: AbortSignal,
 ): Promise<void> {
+  // In order: the saved lesson, the fallback for saved work that did not open, homework, and a lesson by its id.
   const isSaved = activity.kind === 'lesson' ? typeof view?.lesson === 'string' : view?.assigned !== undefined;
   if (view && isSaved) return resume(view, signal);
   const { resumed } = useActivity.getState();

@@ -1,7 +1,8 @@
 /**
  * Controls the running lesson: begins, resumes and ends it, moves between its steps, and builds the cluster that a step
  * expects. Its state is in `lesson-store.ts`. A step's opening is the actions of its `run`, a visit is the learner's
- * progress in a step, and a story is the caption's narration of what an action has caused.
+ * progress in a step, and a story is the caption's narration of what an action has caused. `stepIndex` is the step that
+ * is shown, and `reached` the furthest one. A drift is how the cluster differs from what the lesson expects.
  */
 
 import { readDrift } from '../../../course/dead-ends/drift.ts';
@@ -180,8 +181,8 @@ function jumpToStep(index: number): void {
   enterHistory('push');
   void withFilesPreserved(() => {
     stopWatching();
-    const passed = [...skipped.filter((one) => one < index), ...stepsBetween(firstOpen, index)];
-    beginStepAfresh(index, passed);
+    const skippedNow = [...skipped.filter((one) => one < index), ...stepsBetween(firstOpen, index)];
+    beginStepAfresh(index, skippedNow);
     clearStepSettings();
     return runJob((signal) => beginInNewCluster(lesson, index, signal));
   });
@@ -313,6 +314,7 @@ export async function resumeLesson(
   // The cluster may have been saved before the learner's files were restored.
   void asScripted(restoreFiles);
   hideFault();
+  // A puzzle's moves are counted from its start, so without that it begins again in a rebuilt cluster.
   const hasLostPuzzleStart = lesson.steps[index]?.puzzle && !furthestVisit;
   if (!hasLostPuzzleStart) {
     resumeDrift(index, readDrift(saved.drift));
@@ -399,6 +401,7 @@ function saveResumeStep({ id }: Lesson, index: number): void {
   const { lesson, progress, assigned, skipped, startsOver } = get();
   // An optional puzzle must not change where the learner continues the course.
   if (isIncident(lesson!) || isPuzzle(id) || assigned) return;
+  // The saved step moves back only if the learner starts over, or in graded work.
   const earlier =
     (index > 0 || !startsOver) && !isGraded(get()) ? stepToContinue(id, lesson!.steps.length, progress) : 0;
   saveProgress({ steps: { ...progress.steps, [id]: Math.max(earlier, skipped[0] ?? index) }, last: id });
@@ -479,6 +482,7 @@ function openNextStep(): void {
   releaseTime();
   clearStepSettings();
   recordCompletion(lesson);
+  // The closing screen counts as a step, one past the last.
   if (get().reached < length) return startVisit(length);
   setShownStep(length);
   void runJob(seekToShownStep);
@@ -494,6 +498,7 @@ async function rewindStep(signal: AbortSignal): Promise<void> {
   const { lesson, stepIndex } = get();
   const step = stepOf(get());
   if (!lesson || !step) return;
+  // A `foul` is a broken rule of a puzzle.
   if (challengeAt(get(), stepIndex) || get().watched.foul === 'before-start')
     return void (await rebuildStep('asked', signal));
   const beganAfter = visitOf(get()).start?.eventCount ?? 0;

@@ -27,7 +27,8 @@ export async function latestSnapshot(): Promise<Snapshot> {
 export async function runSetup(setup: readonly string[], signal: AbortSignal): Promise<void> {
   setPlaying(false);
   const { now } = await latestSnapshot();
-  await advance(((Math.floor(now / 1e6) + 1) * 1e6 - now) / 1e6);
+  const nextWholeSecond = (Math.floor(now / 1e6) + 1) * 1e6;
+  await advance((nextWholeSecond - now) / 1e6);
   for (const text of setup) {
     signal.throwIfAborted();
     const move = text.includes('{{')
@@ -73,7 +74,7 @@ export async function skipTime(seconds: number): Promise<void> {
   }
 }
 
-/** How a command has ended. Any other action is `done` or `refused`. */
+/** How a command has ended, usually its exit status. Any other action is `done` or `refused`. */
 export type ActionOutcome = CommandEnd | 'done';
 
 export function failureText(status: ActionOutcome | 'new' | 'running'): string | null {
@@ -119,8 +120,8 @@ export async function runInTerminal(host: string, command: string): Promise<Acti
   const isOff = useCluster.getState().snapshot?.machines.find(({ name }) => name === host)?.power !== true;
   const ended = waitForCommandEnd(host, command);
   typeCommand(host, command);
-  const end = isOff ? 'refused' : await ended;
-  const outcome = end === 'power-off' && POWERS_OFF.test(command) ? 0 : end;
+  const exitStatus = isOff ? 'refused' : await ended;
+  const outcome = exitStatus === 'power-off' && POWERS_OFF.test(command) ? 0 : exitStatus;
   if (isQuiet && outcome !== 0) showTerminal(host);
   return outcome;
 }
@@ -179,6 +180,7 @@ export function waitForPrompt(host: string): Promise<boolean> {
     const stop = onTerminalOutput((from, text) => {
       if (from !== host) return;
       seen = (seen + text).slice(-2000);
+      // Without its colour codes, the output ends in a prompt such as `docker@node1:~$ `.
       const plain = seen.replace(/\u001b\[[0-9;?]*[A-Za-z]/g, '');
       if (/\n[^\n]*:[~/][^\n]*\$ $/.test(plain)) end(true);
     });

@@ -106,9 +106,11 @@ function loadWork(lesson: Lesson, state: LessonState): void {
   const startsOver = result !== undefined && (state.startsOver || isNewAttempt);
   const attempt = lesson.attempt ?? (result?.attempt ?? 0) + (startsOver ? 1 : 0);
   loadAttempt(attempt, { ...savedWork(result, lesson, attempt) });
+  // An empty change still saves the new attempt.
   if (startsOver) updateResult(() => ({}));
 }
 
+// Loads the work when a lesson begins (its `work` is still the initial object), and records solved challenges.
 useLesson.subscribe((state, before) => {
   const { lesson, work, attempt, progress, reached, visits } = state;
   if (!tracksResults(lesson)) return;

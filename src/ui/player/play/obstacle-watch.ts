@@ -66,6 +66,7 @@ function handleUndo(): void {
   if (watching && state.lesson && start && !state.review) watchObstacles(state.lesson, state.reached, start);
 }
 
+/** Writes the obstacle and the drift to the store. Each appears only after an action has settled, but goes at once. */
 function publish(): void {
   const published = useObstacle.getState();
   const isSettled = hasActionSettled();

@@ -46,8 +46,8 @@ export function resumeOrBeginLesson(lesson: Lesson, options: { step?: number; re
     // Progress that was imported from another browser may be further on than any cluster here.
     const isBehind =
       step === undefined && !stored.some(({ view }) => view.lesson === id && (view.step ?? 0) >= stepIndex);
-    const end = startsOver ? completingStep(lesson) : lesson.steps.length;
-    if (!work || isBehind || (options.repeats && (work.view.step ?? 0) >= end)) return begin();
+    const finishedFrom = startsOver ? completingStep(lesson) : lesson.steps.length;
+    if (!work || isBehind || (options.repeats && (work.view.step ?? 0) >= finishedFrom)) return begin();
     closeDialog();
     setEditingLesson(false);
     // The lesson's cluster may have gone on in free play, and got more files there.

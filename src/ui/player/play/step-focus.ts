@@ -74,6 +74,7 @@ function hideParts(): void {
   const [hidden, step] = [partsToHide(), stepOf(state)];
   hidePageParts(hidden);
   limitTerms(state.lesson && termsInLesson(state.lesson, state.stepIndex, lessonSources));
+  // Otherwise the caption is limited to what has happened since the step began.
   const isCaptionUnrestricted = !step || hidden.length === 0 || namedParts(step, []).includes('caption');
   noteStepBegan(isCaptionUnrestricted ? null : (visitOf(state, state.reached).start?.now ?? 0));
 }
@@ -89,12 +90,16 @@ function dismissEarlierRecaps(): void {
   if (start) dismissRecaps(start.eventCount);
 }
 
-/** Returns the event beyond which Undo must not go. Only the learner's own actions in the shown step can be undone. */
+/**
+ * Returns the event beyond which Undo must not go. Only the learner's own actions in the shown step can be undone. 0
+ * allows every Undo, and `MAX_SAFE_INTEGER` none.
+ */
 function undoFloorOf(state: LessonState): number {
   const { lesson, busy, review, stepIndex, reached } = state;
   if (!lesson) return 0;
   const { history } = visitOf(state, reached);
   const stepEnd = stepEndOf(state);
+  // The learner is experimenting at the end of an earlier step, on a branch of their own.
   if (stepEnd && review && review.branch !== useCluster.getState().branch) return stepEnd.eventCount;
   if (busy || review || stepIndex < reached || !history) return Number.MAX_SAFE_INTEGER;
   return history.openedAfter ?? history.start.eventCount;

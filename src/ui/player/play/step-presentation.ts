@@ -89,6 +89,7 @@ function setStepping(isWanted: boolean): void {
 
 onCommandNeedsTime(releaseTime);
 
+// Ends the pause when the learner acts, which logs an `input.` event.
 useCluster.subscribe(({ events, eventsVersion, snapshot }, before) => {
   if (pausedAfterEvent === null || !snapshot || eventsVersion === before.eventsVersion) return;
   const newEvents = eventsAfter(events.list, pausedAfterEvent);

@@ -16,10 +16,14 @@ import { awaitsAnswer, stepOf, useLesson, visitOf } from '../store/lesson-store.
 
 const get = useLesson.getState;
 
-/** Set while a request sent at `since` or later is to be followed, once the command on `host` has ended. */
+/**
+ * The request that is to be followed: one sent at `since` or later, once the command on `host` has ended. `host` is
+ * null for the request of an earlier step, which needs no waiting.
+ */
 let pending: { host: string | null; since: Micros } | null = null;
 /** Set from the call to follow until the worker has answered it. */
 let followCall: Promise<unknown> | null = null;
+/** Set while `afterLeavingStory` waits. */
 let isLeaving = false;
 
 /**
@@ -66,8 +70,8 @@ function noteCommand(host: string): void {
   const shownAt = snapshot?.followed ? time.newest : snapshot?.now;
   // The commands of Show me, or of `run`, count as one.
   const since = (state.busy ? pending?.since : null) ?? shownAt ?? 0;
-  pending =
-    step?.follow && !explainsEarlierRequest(step) && !isSolved && state.busy !== 'beginning' ? { host, since } : null;
+  const shouldFollow = step?.follow && !explainsEarlierRequest(step) && !isSolved && state.busy !== 'beginning';
+  pending = shouldFollow ? { host, since } : null;
 }
 
 /** Follows the pending request, unless that would answer an open question or hold up the lesson's own actions. */
@@ -75,6 +79,7 @@ function followIfAllowed(): void {
   if (pending && !get().busy && !awaitsAnswer(get())) void duringActivity(followIfEnded);
 }
 
+/** Follows the pending request if its command has ended. It gives up if another command starts in the meantime. */
 async function followIfEnded(): Promise<void> {
   const [scheduled, step] = [pending, stepOf(get())];
   if (!scheduled || !step) return;
@@ -85,6 +90,7 @@ async function followIfEnded(): Promise<void> {
   if (pending !== scheduled) return;
   pending = null;
   if (!request) return;
+  // A request that was just sent in the real cluster (not in a copy) first gets time for its after-effects.
   const advancing = host === null || request.copyOf ? null : call({ call: 'advance', seconds: AFTER_POST_SECONDS });
   const commandsBefore = commandCount;
   followCall = Promise.resolve(advancing).then(() => commandCount === commandsBefore && followRequest(request));

@@ -35,6 +35,7 @@ export async function seekToShownStep(signal: AbortSignal): Promise<void> {
     await unlessAborted(signal, seekTo({ at: stepEnd.now, upTo: stepEnd.eventCount }));
     return pauseUntilAction(stepEnd.eventCount);
   }
+  // The furthest step is shown again, so the review ends once the page has caught up with the present.
   const { now, eventCount } = await call({ call: 'moment' });
   await waitForClusterState(() => {
     const { snapshot, branch, time } = useCluster.getState();

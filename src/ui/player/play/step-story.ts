@@ -14,7 +14,7 @@ import { useStories } from '../../state/stories.ts';
 import { isStepComplete, type LessonState, stepOf, updateVisit, useLesson } from '../store/lesson-store.ts';
 import { isAboutToFollow } from './step-request.ts';
 
-/** Returns the story that is shown, unless an earlier step has caused all of it. */
+/** Returns the story that is shown, unless an earlier step has caused all of it. `trigger` is the id of its cause. */
 function storySince(start: Snapshot, { story }: Snapshot): StoryView | null {
   return story && (story.parts?.at(-1) ?? story).trigger > start.eventCount ? story : null;
 }

@@ -18,6 +18,7 @@ async function tryOnCopy(check: TrialCheck): Promise<Verdict> {
   }
 }
 
+/** `note` asks for up-to-date feedback texts too, and not only for verdicts. */
 export async function runTrials(watch: StepWatch): Promise<void> {
   await watch.runTrials(tryOnCopy, 'note');
 }

@@ -38,6 +38,7 @@ export function useSearch(query: string): SearchResults {
     if (trimmed === '') return { search, hits: [], lessons: [], notice: '' };
     const failure = t`The search could not be loaded. Check the connection, and type again.`;
     if (!search) return { search, hits: [], lessons: [], notice: hasFailed ? failure : t`Loading…` };
+    // A scope weights each kind of passage, and a weight of 0 leaves that kind out.
     const scope = isGraded ? SCOPES.graded : { ...SCOPES.course, ...(!hasManual() && { manual: 0 }) };
     const notice = isGraded
       ? t`The glossary, the lessons and the manual are not searched during a test, troubleshooting or an assignment.`

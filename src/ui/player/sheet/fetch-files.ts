@@ -28,6 +28,7 @@ export interface FetchedFiles {
 
 export interface FileSource {
   host: string;
+  /** The files are expected in the sheet's own folder. */
   isBeside: boolean;
   /** Rejects with a message for the user. */
   fetch(signal: AbortSignal): Promise<FetchedFiles>;
@@ -54,6 +55,7 @@ export function findFileSource(
       return crawler;
     },
   });
+  // A download comes from the URL in the failed command.
   if (dependency.kind === 'download') {
     const url = URL.canParse(dependency.name) && dependency.name.startsWith('https:') ? new URL(dependency.name) : null;
     const download = commands([part])
@@ -62,6 +64,7 @@ export function findFileSource(
     if (!url || url.username || !download) return null;
     return source(url.href, false, (crawler) => crawler.download(rawAddress(url) ?? url, download.path));
   }
+  // A repository comes from the sheet's latest `git clone` up to this part.
   const clone = commands([...sheet.parts.slice(0, Math.max(0, partIndex)), part])
     .map((command) => readClone(/^git (clone [^;&|]+)/.exec(normalizeCommand(command))?.[1]?.trim().split(' ') ?? []))
     .findLast((one) => one && (dependency.kind === 'file' || one.url === dependency.name));
@@ -75,6 +78,7 @@ export function findFileSource(
         throw new Error(crawler.skipped[0] ?? t`None of the repository's files was found. It may be private, or gone.`);
     });
   }
+  // A single file may be in any of several places, which are searched in this order.
   const location = pageLocationsOf(saved)[part.page]!;
   const sheetFolder = location.startsWith('http') ? new URL('.', location).href : null;
   // Killercoda keeps a scenario's files beside its index.
@@ -95,6 +99,7 @@ export function findFileSource(
   });
 }
 
+/** Returns the URL below which a repository's raw files lie, for any form of `git clone` address, or null. */
 function rootOfClone(url: string): string | null {
   const address = url.replace(/^(?:(?:ssh|git|https?):\/\/)?(?:[^@/]+@)?([^/:]+)[:/]/, 'https://$1/');
   return URL.canParse(address) ? (rawAddress(new URL(address))?.href ?? null) : null;
@@ -129,7 +134,8 @@ class FileCrawler implements FetchedFiles {
 
   /**
    * Looks for a missing path below each root, and returns true if it is found. It tries every suffix of the working
-   * directory and of the path, because either may overlap the root. `others` are fetched along with it.
+   * directory and of the path, because either may overlap the root. `others` are fetched along with it. For example,
+   * `app/stack.yml` in `~/lab` is tried as `lab/app/stack.yml`, `app/stack.yml` and `stack.yml`.
    */
   async search(
     roots: readonly string[],
@@ -150,6 +156,7 @@ class FileCrawler implements FetchedFiles {
           // A missing directory is there if the sheet's files are in it.
           const inside = pathsWithin(name, others);
           const wanted = inside.length > 0 ? inside.map((one) => `${path}/${one}`) : [path];
+          // Only normalised paths are tried.
           if (resolvePath('', path) !== path) continue;
           await this.add(root + base, wanted, name.slice(0, -path.length));
           if (Object.keys(this.files).length === 0) continue;

@@ -14,6 +14,7 @@ const MARKDOWN_FILE = /\.(md|mdx|markdown)$/i;
 /** Thrown if a linked page did not come with the sheet, so that the user has to choose its file. */
 export class PageNotIncludedError extends Error {}
 
+/** Returns the URL of each page, by `SheetPart.page`. Pages from a local folder have `file:` URLs. */
 export function pageLocationsOf({ address, document }: SavedSheet): string[] {
   // The other files of a gist are below its first one.
   const own = address.replace(/^https:\/\/gist\.githubusercontent\.com\/.*\/raw$/, '$&/');
@@ -31,6 +32,7 @@ export function sheetPageAt(link: string, saved: SavedSheet): string | null {
   const url = URL.canParse(link) ? new URL(link) : null;
   const raw = url && MARKDOWN_FILE.test(url.pathname) ? (rawAddress(url) ?? url).href : null;
   if (!url || !raw || !repositoryRoot(raw)) return null;
+  // This drops the branch from the repository's root.
   const repository = (address: string): string | undefined =>
     repositoryRoot(address)?.replace(/(\/refs\/\w+)?\/[^/]+\/$/, '');
   const locations = pageLocationsOf(saved);

@@ -32,6 +32,7 @@ export type PartRun =
   | { is: 'blocked'; command: string; next: number }
   /** Saving would replace a text that is not the sheet's. */
   | { is: 'overwriting' }
+  /** The run waits for the user's value for the placeholder `key`. */
   | { is: 'asking'; key: string; next: number };
 
 export interface PartState {

@@ -5,7 +5,10 @@ import type { SheetBlock, SheetDocument, SheetPart } from '../../../course/sheet
 
 type ByPart<Row> = Readonly<Record<string, Row>>;
 
-/** Matches the parts by a diff. One whose text has changed loses its correction and result, so the new text shows. */
+/**
+ * Matches the parts by a diff. One whose text has changed loses its correction and result, so the new text shows.
+ * `ends` holds the result of each part's last run, by its id.
+ */
 export function revisedSheet<End>(
   current: SheetDocument,
   ends: ByPart<End>,

@@ -1,4 +1,7 @@
-/** Begins and resumes a lab sheet (a runnable Markdown tutorial). An unreadable one leaves the cluster alone. */
+/**
+ * Begins and resumes a lab sheet (a runnable Markdown tutorial). An unreadable one leaves the cluster alone. `ends` are
+ * the results of the sheet's parts, and `moment` is the digest of the shared link or file from which it began.
+ */
 
 import { t } from '@lingui/core/macro';
 import * as v from 'valibot';

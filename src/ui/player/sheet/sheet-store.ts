@@ -11,6 +11,7 @@ import { noteUserWork } from '../../state/stored-work.ts';
 import { type PartEvent, type PartResult, type PartRun, reducePart } from './part-state.ts';
 import type { SavedSheet } from './saved-sheet.ts';
 
+/** A sheet in its saved form, and parsed into blocks and runnable parts. */
 export interface Open {
   saved: SavedSheet;
   sheet: Sheet;

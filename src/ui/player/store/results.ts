@@ -46,10 +46,10 @@ export function mergeResults(own: Results, other: Results): Results {
   for (const [id, theirs] of Object.entries(other)) {
     const ours = merged.get(id) ?? theirs;
     const isSameAttempt = ours.attempt === theirs.attempt && isSameLayout(ours.layout, theirs.layout);
-    const [first, second] = theirs.finished && !ours.finished ? [theirs, ours] : [ours, theirs];
+    const [preferred, fallback] = theirs.finished && !ours.finished ? [theirs, ours] : [ours, theirs];
     const later = theirs.attempt > ours.attempt ? theirs : ours;
     merged.set(id, {
-      ...(isSameAttempt ? { ...first, work: addWork(first.work, second.work) } : later),
+      ...(isSameAttempt ? { ...preferred, work: addWork(preferred.work, fallback.work) } : later),
       ...((ours.best ?? theirs.best) !== undefined && { best: Math.max(ours.best ?? 0, theirs.best ?? 0) }),
       hints: Math.max(ours.hints, theirs.hints),
       solutions: Math.max(ours.solutions, theirs.solutions),
