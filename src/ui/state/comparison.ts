@@ -53,6 +53,7 @@ export interface ComparisonState {
   snapshots: { left: Snapshot; right: Snapshot } | null;
   /** The other side's store. */
   rightStore: typeof useCluster | null;
+  /** The right side's output of the latest mirrored command. */
   repeated: MirroredResult | null;
   /** On a narrow screen one side is shown at a time. */
   shownSide: 'left' | 'right';
@@ -106,6 +107,7 @@ export async function resumeComparison(plan: Plan, both: boolean): Promise<boole
   return isResumed || signal.aborted;
 }
 
+/** Has the worker create the right side, and opens the iframe's port. Resolves to false if that fails or is aborted. */
 function connect(plan: Plan, other: CompareWith, both: boolean): Promise<boolean> {
   const { signal } = useActivity.getState();
   const prepare = async (): Promise<boolean> => {
@@ -123,7 +125,10 @@ function connect(plan: Plan, other: CompareWith, both: boolean): Promise<boolean
   };
   set({ isPreparing: true, failure: '' });
   const preparing = prepare()
-    .catch((error: Error) => Boolean(set({ failure: error.message })))
+    .catch((error: Error) => {
+      set({ failure: error.message });
+      return false;
+    })
     .finally(() => set({ isPreparing: false }));
   atActivityEnd(() => preparing);
   return preparing;

@@ -1,4 +1,8 @@
-/** Counts the tasks that really run. After a failure this differs from the managers' count until they notice. */
+/**
+ * Counts the tasks that really run. After a failure this differs from the managers' count until they notice. A
+ * container is `old` if it still runs although the managers have given it up, as behind a partition. A watched swarm is
+ * a real one, of which only the managers' records are known.
+ */
 
 import { isOutOfContact, isUnreachable } from '../../diagnosis/facts/actual-state.ts';
 import { changedRows } from '../../lib/row-changes.ts';
@@ -14,6 +18,7 @@ import {
 import { machineNamed, nodeWithId, taskWithId } from './rows.ts';
 import { taskTally } from './task-tally.ts';
 
+/** Numbers of tasks, by the id of their service. */
 type Counts = Map<string, number>;
 
 interface HostCount {
@@ -45,6 +50,7 @@ export interface TaskCounts {
 }
 
 export function taskCounts(snapshot: Snapshot, service: ServiceView): TaskCounts {
+  // `left` counts the slots that are not restarted, and only a job has `completed`.
   const { id, left = 0, completed } = service;
   const finished = left > 0 && completed === undefined ? Math.min(left, taskTally(snapshot.tasks, id).finished) : 0;
   if (!hidesContainers(snapshot)) {
@@ -143,6 +149,7 @@ function updateTally(before: Tally, snapshot: Snapshot): Tally {
     addCounts(total, host.counts, 1);
     addCounts(old, host.old, 1);
   }
+  // Takes the earlier counts of changed and powered-off hosts out of the totals.
   for (const [name, previous] of before.hosts) {
     if (hosts.get(name) === previous) continue;
     addCounts(total, previous.counts, -1);

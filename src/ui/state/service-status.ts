@@ -1,4 +1,9 @@
-/** Describes how far a service is from its desired state. It counts the tasks that really run, unlike Docker. */
+/**
+ * Describes how far a service is from its desired state. It counts the tasks that really run, unlike Docker. Of a
+ * `ServiceView`, `left` counts the slots that are not restarted, and `unfit` the tasks without a suitable node. Only a
+ * job has `completed`, and only a service of a watched (real) swarm has `live`. Findings are the problems that the
+ * diagnosis has detected.
+ */
 
 import { t } from '@lingui/core/macro';
 import type { ServiceView, Snapshot } from '../../protocol/snapshot.ts';
@@ -126,6 +131,7 @@ function jobNote(service: ServiceView, counts: TaskCounts, problem: TaskProblem 
   return running > 0 ? t`${running} running` : progressNote(service, counts, starting, problem);
 }
 
+/** Returns the most important note: an update, then stuck tasks, starting tasks, and finished ones. */
 function progressNote(
   service: ServiceView,
   counts: TaskCounts,

@@ -5,7 +5,9 @@
 import type { Micros } from '../../protocol/events.ts';
 import { useCluster } from './cluster-store.ts';
 
-/** About ten updates a second are enough for digits and marks. Without snapshots, the tick still comes after `most`. */
+/**
+ * The gap between ticks. About ten a second suffice for digits and marks. Without snapshots, one comes after `most`.
+ */
 export const TICK_MS = { least: 60, usual: 120, most: 600 } as const;
 /** Throttled and lazy parts render some time after the change that they show, so the tick outlasts it. */
 const SETTLE_MS = 1000;

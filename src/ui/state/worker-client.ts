@@ -313,6 +313,7 @@ function sendDrawn(): void {
   if (document.hidden) document.addEventListener('visibilitychange', sendDrawn, { once: true });
 }
 
+/** Tells the worker that a snapshot is drawn: after the next frame, and at most once per `SNAPSHOT_INTERVAL_MS`. */
 function confirmDrawn(sequence: number): void {
   drawnSequence = sequence;
   // A paused view of the past confirms at once, because the user may be dragging the playhead.

@@ -100,6 +100,7 @@ async function setHomeWhenLoaded(): Promise<void> {
   if (get().activity.kind !== 'free') setHomeCluster(get().home ?? useCluster.getState().entry);
 }
 
+/** Returns the home cluster: the autosave of free play, to which leaving an activity returns. */
 const homeOf = ({ activity, cluster, home }: ActivityRecord): string | null =>
   activity.kind === 'free' ? cluster : home;
 
@@ -146,6 +147,7 @@ export function goToActivity(
     await unlessAborted(signal, Promise.all([ended, cluster ?? ensureCluster()]));
     // An activity that has failed to start may not have replaced the user's cluster.
     if (isFree && move === 'replace' && record.cluster === useCluster.getState().entry) return markActivityReady();
+    // The activity's runner takes over, unless free play has nothing to reopen and so goes on in the shown cluster.
     const view = cluster === null ? null : await unlessAborted(signal, reopen(cluster));
     if (view || !isFree || move === 'revisit') return run(record, view, signal);
     await unlessAborted(signal, continueInCopy());

@@ -48,6 +48,7 @@ export function whatOpens(pageLoad: PageLoad, { own, last, home }: RecentWork): 
   if (known) return known.cluster ? { ...fromUrl, from: { copy: known.cluster } } : fromUrl;
   const namesCluster = activity.kind !== 'free' || link !== null || /[?&](start=|simulate\b)/.test(search);
   if (linksToFile(pageLoad)) return namesCluster || !home ? fromUrl : { ...fromUrl, from: { copy: home } };
+  // This tab's own autosave comes first. The last one of any tab counts only if the URL names no cluster.
   const autosaveIds = [...new Set([activity.kind === 'talk' ? null : own, namesCluster ? null : last])].flatMap(
     (id) => id ?? [],
   );
