@@ -56,6 +56,7 @@ export function ApplicationDiagram({ diagram, emphasis, collapsing, zoom: chosen
   const [container, size] = useElementSize<HTMLDivElement>('border');
   const space = { width: size.width - 2 * side, height: size.height - 2 * MARGIN.y };
   const large = isLarge(diagram);
+  // The layout is computed for the space divided by `scale`. If it leaves room, `zoom` magnifies it further.
   const scale = large ? chosen : magnification(REFERENCE_SIZE, space);
   const [width, height] = [space.width / scale, space.height / scale];
   // The graph is rebuilt with every diagram; as text it can be compared.

@@ -17,6 +17,7 @@ export function BoxBody(props: { workload: WorkloadInfo; room: Box; measure: Mea
   const { workload, room, measure } = props;
   const { tiles, replicas, image } = workload;
   const words = useHeadline((headline) => headline.words);
+  // The replicas that the caption names, such as `web.2`, are highlighted.
   const subject = tiles.filter(({ name, label }) => /\.\d+$/.test(name) && words.includes(label)).map(({ ref }) => ref);
   const { tiles: placed, headings } = placeTiles(tiles, room, measure, subject);
   const hasLine = placed.every(({ box, queue }) => box.y + box.h + (queue?.h ?? 0) + LINE_HEIGHT <= room.y + room.h);
@@ -26,6 +27,7 @@ export function BoxBody(props: { workload: WorkloadInfo; room: Box; measure: Mea
       {/* A single heading would repeat the box's name. */}
       {headings.length > 1 && <Headings headings={headings} origin={room} />}
       {placed.map((one) => {
+        // The letter of its side of a partition needs a full-size tile of a single task.
         const side = one.face.size !== 'square' && !one.counted && tiles.find(({ ref }) => ref === one.tile.ref)?.side;
         return (
           <Fragment key={one.tile.ref}>

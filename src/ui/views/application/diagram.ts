@@ -1,7 +1,8 @@
 /**
  * Builds the content of the Application view from a snapshot: one group per stack, with its boxes and the links between
  * them. No link leaves its group. It is drawn where its target is, and a caller from elsewhere appears there as a
- * reference.
+ * reference. A workload is a service or a standalone container. A connection sums up the requests from one caller to
+ * one name and port.
  */
 import type { ConnectionView, Workload } from '../../../protocol/connection-view.ts';
 import type { EarlyCall } from '../../../protocol/early-call.ts';
@@ -110,6 +111,7 @@ export function diagramOf(snapshot: Snapshot, filter: string): Diagram {
   );
   const builder = new GroupBuilder(shown, snapshot);
   const connections = snapshot.network?.connections ?? [];
+  // A success or failure that says nothing about the present tasks counts as idle.
   const statusBetween = (
     from: WorkloadInfo | null,
     to: WorkloadInfo | null,
@@ -126,6 +128,7 @@ export function diagramOf(snapshot: Snapshot, filter: string): Diagram {
       ? 'idle'
       : rawStatus;
   };
+  // Each published port gets a link from the clients.
   for (const workload of shown)
     for (const { published: port, protocol } of workload.ports) {
       if (protocol === 'sctp') continue;
@@ -150,6 +153,7 @@ export function diagramOf(snapshot: Snapshot, filter: string): Diagram {
     const status = inferred.isOff ? 'off' : connection ? statusBetween(from, to, connection) : 'expected';
     builder.link(from, to, { target: { port: inferred.port, protocol: 'tcp' }, connection, status, inferred });
   }
+  // The remaining connections between workloads get links of their own.
   for (const connection of seen) {
     const from = connection.from && findWorkload(all, connection.from);
     if (!from || calls.some((call) => connectionMatchesCall(connection, call))) continue;
@@ -168,6 +172,7 @@ export function diagramOf(snapshot: Snapshot, filter: string): Diagram {
     const status = connection ? statusBetween(call.from, call.to, connection) : 'expected';
     return builder.call(call, { target: call.exchange.flow.target, connection, status });
   });
+  // A network without members gets a placeholder.
   if (!isFiltered)
     for (const { id, stack } of networks.values())
       if (!all.some((workload) => workload.networks.includes(id)))
@@ -245,6 +250,7 @@ class GroupBuilder {
     return group;
   }
 
+  /** Adds a port to a link, in the group of its target or else of its caller. Does nothing if neither is shown. */
   link(from: WorkloadInfo | null, to: WorkloadInfo | null, port: LinkPort): void {
     const home = [to, from].find((workload) => workload && this.shown.has(workload));
     if (!home) return;
@@ -253,6 +259,7 @@ class GroupBuilder {
     this.join(this.groupOf(home.stack), from, to, port, { host: connection?.target.host ?? '', isExternal });
   }
 
+  /** Adds a call of the followed request. A DNS lookup or a call to itself stays at one box. */
   call(call: Call, port: LinkPort): DrawnCall {
     const { from, to, exchange } = call;
     const isLookup = exchange.kind === 'lookup';
@@ -272,6 +279,7 @@ class GroupBuilder {
     return from.nodes.every((one) => to.nodes.every((other) => cutPeers(this.snapshot.links, one).has(other)));
   }
 
+  /** Finds or creates the link, and adds the port. An end that has no box in the group gets a stand-in. */
   private join(
     { id: groupId, boxes, links }: Group,
     from: WorkloadInfo | null,

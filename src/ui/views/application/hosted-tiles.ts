@@ -55,6 +55,7 @@ function bySlot(entries: readonly Entry[], snapshot: Snapshot): HostedTile[] {
   const slots = groupBy(sorted, ({ task, tile }) => (!task ? tile.ref : hasSlot(task) ? task.slot : task.nodeId));
   return [...slots.values()].flatMap((slot) => {
     const service = serviceWithId(snapshot, slot[0]!.tile.serviceId);
+    // The slot is wanted if the service keeps ended slots (not restarted, or a job), or a task in it should run.
     const isWanted =
       service?.left || service?.completed !== undefined || slot.some(({ task }) => !task || !isWantedDown(task));
     const tiles = slot.map(({ tile }) => tile);

@@ -19,7 +19,9 @@ export type LinkStatus = (typeof linkStatuses)[number];
 
 /** A connection is flaky rather than failing while its last success is younger than this. */
 const RECENT_SUCCESS: Micros = 3_000_000;
+/** A connection that works again stays flaky for this long. */
 const RECENT_FAILURE: Micros = 6_000_000;
+/** A caller that has not tried again for this long has given up. */
 const ABANDONED_AFTER: Micros = 15_000_000;
 /** With `start-first`, an old task still serves for a moment beside its successor. */
 const OVERLAP: Micros = 5_000_000;

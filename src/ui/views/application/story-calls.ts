@@ -1,6 +1,7 @@
 /**
  * Maps each step of a followed request to the two workloads between which it happens. The request's record
- * (`RequestStory`) names tasks, whereas the diagram has services.
+ * (`RequestStory`) names tasks, whereas the diagram has services. An exchange is one call with its reply, and a `Party`
+ * is a container that takes part.
  */
 import type { ObjectRef } from '../../../protocol/events.ts';
 import type { Exchange, Party, Place, RequestStep, RequestStory } from '../../../protocol/request-story.ts';
@@ -38,11 +39,13 @@ export function callsOf({ steps, exchanges }: RequestStory, all: readonly Worklo
     const { target } = exchange.flow;
     const from = workloadAt(exchange.caller) ?? null;
     const isOfThisExchange = (one: RequestStep): boolean => one.exchange === step.exchange;
+    // The server's end of each step, looking forwards from this step first.
     const ends = [...steps.slice(index), ...steps]
       .filter(isOfThisExchange)
       .map((one) => (isReturning(one, exchange) ? one.sender : one.receiver));
     const reached = ends.map(workloadAt).find(Boolean);
     if (reached || ends.some((end) => end?.is === 'internet')) return { exchange, from, to: reached ?? null };
+    // No container was reached, so the target is the workload that the port or the name stands for.
     const isToPort = steps.filter(isOfThisExchange).some(({ way }) => way.some(({ is }) => is === 'port'));
     const intended = isToPort
       ? all.find(({ ports }) =>

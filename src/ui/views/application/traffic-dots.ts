@@ -35,6 +35,7 @@ export function trafficFrame(lines: Lines, moment: FrameInput): MarkFrame {
   const { snapshot, now, speed } = moment;
   // No request that ended earlier is drawn, or keeps another from being drawn.
   const oldest = now - screenToVirtualTime(DOT_STYLES.answered.travelMs + CONNECTION_SAMPLE_MS, speed);
+  // Connections that share a line are sampled together, under one of their keys.
   const lanes = new Map([...lines].map(([key, line]) => [line, key]));
   const connections = showsRoutine(speed) ? (snapshot.network?.connections ?? []) : [];
   const dots = connections.flatMap(({ key, successTimes, failureTimes, lastFailure }) => {
@@ -58,7 +59,8 @@ export function trafficFrame(lines: Lines, moment: FrameInput): MarkFrame {
 
 function dotsOfRequest(connection: string, since: Micros, line: Polyline, look: Dot['look'], speed: number): Dot[] {
   const { travelMs, end } = DOT_STYLES[look];
-  return journeyMarks(`${connection} ${look} ${since}`, since, speed, 0, travelMs).map((mark) => ({
+  const restMs = 0;
+  return journeyMarks(`${connection} ${look} ${since}`, since, speed, restMs, travelMs).map((mark) => ({
     ...mark,
     end,
     line,

@@ -50,8 +50,8 @@ export function WorkloadBox(props: Props): JSX.Element {
   const colours = useTaskStyle({ look: isFailing ? 'failed' : 'running', hueIndex }, 'line');
   const { density, boxHeight, volumeHeight } = metrics;
   const marks = (hasMarks && networks) || [];
-  const fits = (type: number, beside: number): boolean =>
-    headWidth(workload, type, measure) + marks.length * MARK_PITCH + beside <= rect.w;
+  const fits = (fontSize: number, iconWidth: number): boolean =>
+    headWidth(workload, fontSize, measure) + marks.length * MARK_PITCH + iconWidth <= rect.w;
   const hasIcon = fits(SMALL_FONT_SIZE, ICON_WIDTH);
   const hasInlineVolume = mounts.length > 0 && volumeHeight === 0;
   // A low box has its tasks beside its name.

@@ -49,6 +49,7 @@ export function networksOf({ networks = [], network }: Snapshot): Map<string, Ne
     if (!found.has(id)) found.set(id, { id, name, subnet, stack, position: found.size });
   };
   for (const { id, name, subnet, stack, ingress } of networks) if (!ingress) add(id, name, subnet, stack);
+  // Overlays are taken from the containers only while no manager lists any network.
   for (const { interfaces } of network?.endpoints ?? [])
     for (const { kind, network: id, networkName } of interfaces)
       if (
@@ -133,7 +134,10 @@ export const takesVotes = ({ image }: WorkloadInfo): boolean => /(^|[/_-])vote([
 export const shareNetwork = (a: WorkloadInfo, b: WorkloadInfo): boolean =>
   a.networks.some((network) => b.networks.includes(network));
 
-/** Returns the workload that a caller most likely means by a name or a virtual IP. */
+/**
+ * Returns the workload that a caller most likely means by a name or a virtual IP. Among namesakes, one on a shared
+ * network wins, then one of the same stack, then the one whose own name it is.
+ */
 export function resolveDialledHost(
   from: WorkloadInfo,
   host: string,

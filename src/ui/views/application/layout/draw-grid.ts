@@ -17,6 +17,7 @@ const OPPOSITE_OFFSET = 11;
 /** Arrows that run downwards attach this far from a box's right edge, clear of the names of networks. */
 const INDENT = 52;
 
+/** Returns the boxes, network areas and arrow lines of a group whose grid begins at `corner`. */
 export function drawGrid(
   group: GraphGroup,
   measured: MeasuredGrid,
@@ -30,6 +31,7 @@ export function drawGrid(
     const [start, end] = [pointAt([u[0], v[0]]), pointAt([u[1], v[1]])];
     return { ...start, w: end.x - start.x, h: end.y - start.y };
   };
+  // Returns the `v` at which arrows meet the boxes of a row.
   const attachmentOf = (row: number): number => {
     const [start, end] = rows[row]!;
     return !isVertical ? start + metrics.boxHeight / 2 : areas.length > 0 ? end - INDENT : (start + end) / 2;
@@ -45,11 +47,13 @@ export function drawGrid(
   const lineOf = ({ arrow, from, to, lane }: Route): GridPoint[] => {
     const [[source, sourceV], [target, targetV]] = [spansOf(arrow.from), spansOf(arrow.to)];
     const sign = Math.sign(to.column - from.column);
+    // These index a span: `near` is the edge that the arrow meets first, and `far` the other.
     const [near, far] = sign > 0 ? ([0, 1] as const) : ([1, 0] as const);
     const opposes = (other: Route): boolean => other.from.column === to.column && other.to.column === from.column;
     const shift = sign < 0 && grid.routes.some(opposes) ? OPPOSITE_OFFSET : 0;
     const start: GridPoint = [source[far], attachmentOf(from.row) + shift];
     const exit: GridPoint = [columns[from.column]![far], start[1]];
+    // An arrow to the next column is straight, or bends and then ends in a straight piece for its label.
     if (!lane) {
       const tip: GridPoint = [target[near], attachmentOf(to.row) + shift];
       if (from.row === to.row) return [start, tip];
@@ -58,6 +62,7 @@ export function drawGrid(
         sign * (ARROWHEAD_CLEARANCE + (isVertical ? LABEL_HEIGHT - 8 : arrow.labelWidth - 4));
       return [start, ...curve(exit, [neck, tip[1]]), tip];
     }
+    // Any other arrow turns into its lane, runs along it, and turns off into its target.
     const level = channels[lane.channel]! + lane.index * LANE_PITCH;
     // An arrow leaves a box's face at its far quarter, and each lane enters at a place of its own.
     const leaving = source[far] - (sign * (source[1] - source[0])) / 4;

@@ -40,6 +40,7 @@ export function gridOf(layers: readonly Layer[], arrows: readonly GraphArrow[], 
     preferredRows.sort((a, b) => a.row - b.row);
     for (let start = 0; start < preferredRows.length; start += rows) {
       const column = preferredRows.slice(start, start + rows);
+      // A column's boxes take consecutive rows, as near to their preferred ones as the grid allows.
       const wanted = Math.round(mean(column.map(({ row }, index) => row - index)));
       const first = start > 0 ? 0 : Math.max(0, Math.min(wanted, rows - column.length));
       for (const [index, { box }] of column.entries())

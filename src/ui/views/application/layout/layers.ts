@@ -43,6 +43,7 @@ function orderZones(zones: readonly Zone[], arrows: readonly GraphArrow[]): Zone
   return [...before, ...best, ...after];
 }
 
+/** Charges for each stretch of zones that a network covers, and a little for each zone that an arrow spans. */
 function orderCost(zones: readonly Zone[], arrows: readonly GraphArrow[]): number {
   const position = new Map(zones.flatMap((zone, index) => zone.map(({ id }) => [id, index] as const)));
   let cost = 0;

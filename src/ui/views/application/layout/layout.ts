@@ -44,12 +44,14 @@ interface GroupOption extends Option {
  * `isLarge`: the groups have too many boxes for areas, and are listed one below the other.
  */
 export function layOut(groups: readonly GraphGroup[], size: Size, isLarge: boolean): Layout {
+  // `SIZES` begins with the largest boxes, which only services with several tasks need.
   const needsLarge = groups.some(({ boxes }) => boxes.some(({ hasSeveralTasks }) => hasSeveralTasks));
   const styles = SIZES.slice(needsLarge ? 0 : 1).flatMap((metrics) =>
     (isLarge ? [false] : [true, false]).flatMap((hasAreas) =>
       [false, true].map((isVertical): LayoutStyle => ({ metrics, hasAreas, isVertical })),
     ),
   );
+  // Tries each style with `index + 1` groups side by side. Each group takes its best grid for its share of the space.
   const options = styles.flatMap((style) =>
     Array.from({ length: isLarge ? 1 : Math.min(groups.length, MAX_GROUPS_PER_ROW) }, (_, index) => {
       const width = Math.floor((size.width - index * GROUP_GAP.x) / (index + 1));

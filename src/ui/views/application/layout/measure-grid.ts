@@ -1,6 +1,8 @@
 /**
  * Gives sizes to a grid's columns, rows and areas. It works as if the columns ran from left to right, along `u`, with
- * the rows along `v`. A grid that runs downwards swaps the two when it is drawn.
+ * the rows along `v`. A grid that runs downwards swaps the two when it is drawn. A `Run` is a stretch of columns that
+ * one network's area covers, and its `level` says how deeply it is nested. A gutter is the gap between two columns, and
+ * a lane is an arrow's track in the gap after a row.
  */
 import type { Size } from '../../canvas/element-size.ts';
 import type { Grid } from './grid.ts';
@@ -34,6 +36,8 @@ const INSET = 5;
 
 /** A box without tasks needs no more height, unless it has to match the others in its row. */
 const PLAIN_HEIGHT = 92;
+/** Columns or rows get up to this share of the spare space, and the gaps between them the rest. */
+const TRACK_SHARE = 0.85;
 
 export const heightOf = (
   { role, hasVolume }: GraphBox,
@@ -44,6 +48,7 @@ export const heightOf = (
 export function measureGrid(group: GraphGroup, grid: Grid, style: LayoutStyle, space: Size): MeasuredGrid {
   const { metrics, hasAreas, isVertical } = style;
   const { padding } = metrics;
+  // 1. The areas: where their names stand, and the margins that nested ones need.
   const runs = hasAreas ? networkRuns(grid.columns) : [];
   const deepest = Math.max(0, ...runs.map(({ level }) => level));
   const exclusiveColumn = ({ first, last }: Run): number =>
@@ -58,6 +63,7 @@ export function measureGrid(group: GraphGroup, grid: Grid, style: LayoutStyle, s
   const edges = (side: 'first' | 'last', column: number): number =>
     Math.max(0, ...runs.filter((run) => run[side] === column).map((run) => margin(run, side)));
 
+  // 2. The least and greatest sizes of boxes and gutters.
   const widest = isVertical || metrics.density === 'large' ? MAX_WIDTH.wide : MAX_WIDTH.member;
   const widths = (boxes: readonly GraphBox[], names: readonly Run[]): Range => {
     const forBoxes = boxes.map(({ width, marksWidth = 0 }) => width + (hasAreas ? 0 : marksWidth));
@@ -67,6 +73,7 @@ export function measureGrid(group: GraphGroup, grid: Grid, style: LayoutStyle, s
   };
   const heights = (boxes: readonly GraphBox[]): Range => rangeOf(Math.max(...boxes.map((box) => heightOf(box, style))));
   const gutter = (before: number): Range => {
+    // An arrow with a lane needs only the gutter beside its source, to bend into that lane.
     const crossing = grid.routes.filter(({ from, to, lane }) =>
       lane
         ? from.row !== to.row && before === from.column - Number(to.column < from.column)
@@ -81,6 +88,7 @@ export function measureGrid(group: GraphGroup, grid: Grid, style: LayoutStyle, s
     const least = Math.max(forAreas + 8, isOpen && !isVertical ? DEFAULT_GUTTER : 0, ...forArrows);
     return rangeOf(least, !isOpen ? 0 : isVertical ? DEFAULT_GUTTER : MAX_WIDTH.gutter);
   };
+  // 3. The columns and gutters share the space along `u`.
   const [lastColumn, lastRow] = [grid.columns.length - 1, grid.rows - 1];
   const namedAt = (column: number): Run[] => runs.filter((run) => named(run) === column);
   const columnRanges = grid.columns.flatMap((boxes, column) => [
@@ -89,9 +97,11 @@ export function measureGrid(group: GraphGroup, grid: Grid, style: LayoutStyle, s
   ]);
   const columns = distribute(edges('first', 0), columnRanges, isVertical ? space.height : space.width);
 
+  // 4. The rows and their gaps share the space along `v`.
   // A label stands beside the piece of an arrow that leads from its lane to its target.
   const toLane = ARROWHEAD_CLEARANCE + (isVertical ? 2 * LABEL_HEIGHT : LABEL_HEIGHT - 6);
-  const forLanes = (channel: number): number => grid.lanes[channel]! && toLane + grid.lanes[channel]! * LANE_PITCH;
+  const forLanes = (channel: number): number =>
+    grid.lanes[channel] === 0 ? 0 : toLane + grid.lanes[channel]! * LANE_PITCH;
   const forAreas = runs.length > 0 ? padding + deepest * INSET : 0;
   const rowRanges = Array.from({ length: grid.rows }, (_, row) => {
     const boxes = grid.columns.flat().filter(({ id }) => grid.cells.get(id)!.row === row);
@@ -99,6 +109,7 @@ export function measureGrid(group: GraphGroup, grid: Grid, style: LayoutStyle, s
     return [isVertical ? widths(boxes, row === 0 ? runs : []) : heights(boxes), gap];
   });
   const top = isVertical || runs.length === 0 ? forAreas : LABEL_HEIGHT + Math.max(0, padding - 6) + deepest * step;
+  // The last channel lies outside the areas.
   const outer = Math.max(
     forLanes(grid.rows) - forAreas,
     grid.lanes[grid.rows]! && (grid.lanes[grid.rows]! + 1) * LANE_PITCH,
@@ -125,10 +136,11 @@ const rangeOf = (least: number, most = least): Range => [least, Math.max(least, 
 
 /** Grows `ranges` (tracks, each followed by a gap) to fill `available`. Tracks get most, as they hold the text. */
 function distribute(start: number, ranges: readonly Range[], available: number): { spans: Span[]; end: number } {
+  // Tracks have the even indexes (parity 0), and gaps the odd ones.
   const growth = (parity: number): number =>
     ranges.reduce((sum, [least, most], index) => sum + (index % 2 === parity ? most - least : 0), 0);
   const slack = Math.max(0, available - ranges.reduce((sum, [least]) => sum + least, start));
-  const forTracks = Math.min(0.85 * slack, growth(0));
+  const forTracks = Math.min(TRACK_SHARE * slack, growth(0));
   const shares = [forTracks, slack - forTracks].map((extra, parity) => Math.min(1, extra / (growth(parity) || 1)));
   const spans: Span[] = [];
   let end = start;

@@ -33,6 +33,7 @@ export function stepLine(step: RequestStep, call: DrawnCall, { groups }: Layout)
   return (start > end ? part.reverse() : part).map((point) => translated(point, group));
 }
 
+/** Returns where the step begins and ends on its arrow, from 0 at the caller to 1 at the target. */
 function fractionsOf(step: RequestStep, { exchange, to }: DrawnCall): [number, number] {
   const isBack = isReturning(step, exchange);
   const [first, last] = [step.way[0], step.way.at(-1)!];

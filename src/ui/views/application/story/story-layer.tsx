@@ -45,6 +45,7 @@ export function StoryLayer({ followed, diagram, layout, zoom, isCentred, scrolle
   const texts = boxesOf(({ boxes, networks, title }) =>
     [...boxes.map(({ rect }) => rect), ...networks.map(({ label }) => label)].concat(title ?? []),
   );
+  // The line from a load balancer on to the task that it picks.
   const onward =
     step.kind === 'balance' && step.receiver
       ? stepLine({ ...step, way: [step.way.at(-1)!, step.receiver] }, call, layout)
