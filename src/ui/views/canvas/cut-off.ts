@@ -9,6 +9,7 @@ export function isCutOff(snapshot: Snapshot, name: string): boolean {
   const peers = cutPeers(links, name);
   if (peers.size === 0) return false;
   const side = cached(sideBySnapshot, snapshot, quorumSide).hosts;
+  // Without a quorum, it must have lost most of the other hosts. A single cut link counts only with two hosts.
   if (!side) return peers.size > 1 ? peers.size > (machines.length - 1) / 2 : machines.length === 2;
   return !side.has(name) && [...peers].filter((peer) => side.has(peer)).length > side.size / 2;
 }

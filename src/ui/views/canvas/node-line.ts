@@ -23,7 +23,7 @@ export interface LeaderBelief {
   hint: string;
 }
 
-const FAULT_URGENCY = 4;
+const URGENCY = { plain: 0, accent: 1, unreachable: 2, election: 3, fault: 4 } as const;
 
 export const TIME_PLACEHOLDER = '00 s';
 
@@ -40,6 +40,7 @@ export function leaderBeliefOf(
     !runs ||
     hostCondition(snapshot, machine) !== null ||
     (node.silence !== undefined && isOutOfContact(machine, snapshot));
+  // Ready is right for a node that is not lost, and Down for one that does not run. Any other state is wrong.
   const isRight = node.state === 'ready' ? !isLost : node.state === 'down' && !runs;
   // A node that is about to register again says so in its own line.
   if (isRight || isReconnecting(machine, node, snapshot)) return null;
@@ -50,7 +51,10 @@ export function leaderBeliefOf(
   };
 }
 
-/** Builds the line from the most urgent note. `hasBelief` is true if the leader's record is shown elsewhere. */
+/**
+ * Builds the line from the most urgent note. `hasBelief` is true if the leader's record is shown elsewhere. A note of
+ * the kind `plate` is a lasting fact, such as a label, and never takes the line.
+ */
 export function statusLine({ role, tone, notes }: NodeStatus, hasBelief: boolean): StatusLine {
   const hint = [
     role,
@@ -64,8 +68,9 @@ export function statusLine({ role, tone, notes }: NodeStatus, hasBelief: boolean
   const texts = note.countdown
     ? [countdownWith('election', TIME_PLACEHOLDER)]
     : [note.text, ...(note.short ? [note.short] : [])];
-  const faults = others.filter((other) => urgencyOf(other) === FAULT_URGENCY).length;
+  const faults = others.filter((other) => urgencyOf(other) === URGENCY.fault).length;
   const [text, ...shorter] = texts as [string];
+  // Further faults are only counted, as in "Disk full +1".
   const counted = faults > 0 && !note.countdown ? [`${text} +${faults}`] : [];
   // The badge shows a role too, but not why a host is out of the swarm.
   if (tone === 'failed') {
@@ -94,7 +99,7 @@ export const byUrgency = (notes: readonly StatusNote[], hasBelief: boolean): Sta
 
 /** Ranks a note; host faults are highest. Elections outrank "cut off", which the partition's border shows too. */
 function urgencyOf({ kind, tone, condition }: StatusNote): number {
-  if (kind === 'raft') return 3;
-  if (tone !== 'danger') return Number(tone === 'accent');
-  return condition === 'cut-off' || kind === 'record' ? 2 : FAULT_URGENCY;
+  if (kind === 'raft') return URGENCY.election;
+  if (tone !== 'danger') return tone === 'accent' ? URGENCY.accent : URGENCY.plain;
+  return condition === 'cut-off' || kind === 'record' ? URGENCY.unreachable : URGENCY.fault;
 }

@@ -1,6 +1,8 @@
 /**
  * Computes a node's status for every view: its role, and notes on whatever is unusual. A `machine` is the host as it
- * really is; a `node` is the managers' record of it. `node-line.ts` condenses the status to one line.
+ * really is; a `node` is the managers' record of it. `node-line.ts` condenses the status to one line. On a watched
+ * (real) swarm, only the record is known: `machine.known` is `node`. `node.silence` is set while the leader misses its
+ * heartbeats.
  */
 
 import { plural, t } from '@lingui/core/macro';
@@ -79,6 +81,7 @@ export function nodeStatus(machine: MachineView, node: NodeView | undefined, sna
   // A frozen daemon's timers stand still.
   const raft = isAlive(machine) && !machine.troubles?.paused ? machine.raft : null;
   const quorum = workingQuorum(snapshot);
+  // A stale leader still believes that it leads, but has lost its majority.
   const isStale = quorum?.staleLeader === machine.name;
   const hasSuccessor = isStale && quorum.leader !== null;
   const role = hasSuccessor

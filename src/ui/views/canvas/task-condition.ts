@@ -87,6 +87,11 @@ function recordedCondition(
     : makeCondition('pending', dockerState(task));
 }
 
+/**
+ * The condition of a task that the managers have not seen end. The cases are, in order: its container has stopped, it
+ * survives although it was given up, its node is Down or unreachable, and all is well. `cause` is why the task cannot
+ * be running on its host, or null.
+ */
 function conditionFromHost(
   task: TaskView,
   machine: MachineView,

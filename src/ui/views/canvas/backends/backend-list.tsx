@@ -13,7 +13,10 @@ import './backends.css';
 /** Up to this many connections are drawn as dots; more are shown as a number. */
 const MAX_DOTS = 4;
 
-/** Returns the rows that fit, in order. Removed backends are dropped first, and the latest and next pick last. */
+/**
+ * Returns the rows that fit, in order. It prefers the latest pick, the next one, those that are not serving, those with
+ * the user's requests, and those with gossip news. Removed backends are dropped first.
+ */
 export function rowsThatFit(
   rows: readonly Backend[],
   space: number,
@@ -131,6 +134,7 @@ function ConnectionTally({ sent, failed = 0, asDots }: Backend & { asDots: boole
   );
 }
 
+/** Estimates the pixels that the badges take. A second digit and a failure's cross each add some. */
 export const requestBadgesWidth = (calls: readonly BalancedRequest[]): number =>
   calls.reduce((sum, { number, hasFailed }) => sum + (number > 9 ? 33 : 25) + (hasFailed ? 11 : 0), 0);
 

@@ -93,7 +93,10 @@ export function BackendStrip({ id, width, connectorX, children }: Props): JSX.El
   );
 }
 
-/** Estimates a row's width with the gap before it, a little too generously. */
+/**
+ * Estimates a row's width in pixels, a little too generously. It has two lines: the name (7.4 per character) with its
+ * badges, and the counts (38 each) with a note (6 per character).
+ */
 function widthOf({ name, calls = [], gossip, note, sent = 0, failed }: Backend): number {
   const text = gossip?.text ?? note;
   const second = (sent > 0 ? 38 : 10) + (failed ? 38 : 0) + (text ? text.length * 6 + 20 : 0);

@@ -41,9 +41,11 @@ export const balancerOf = ({ network }: Snapshot, id: BalancerId): BalancerView 
     (one) => one.machine === id.machine && one.service === id.service && one.network === id.network,
   );
 
+/** Returns the listed backends, then those that gossip has just removed, then the tasks that are not listed yet. */
 export function backendsOf(snapshot: Snapshot, events: readonly TraceEvent[], id: BalancerId): Backend[] {
   const balancer = balancerOf(snapshot, id);
   const { key = '', destinations = [] } = balancer ?? {};
+  // The pointer holds the round robin's position and its counts, in the order of `destinations`.
   const pointer = snapshot.network?.pointers.find((one) => one.balancer === key);
   const next = nextInTurn(destinations, pointer?.last ?? null);
   const rows = new Map<string, Backend>();
@@ -89,6 +91,9 @@ function taskOfContainer(snapshot: Snapshot, container: string): Pick<Backend, '
   return { task, name: name.includes('.') ? name : (taskWithId(snapshot, task)?.machine ?? name) };
 }
 
+/**
+ * Returns the tasks that the load balancer lacks. They are not ready, or are (`binding` enabled) unknown to its node.
+ */
 function unlistedTasks(snapshot: Snapshot, id: BalancerId, known: ReadonlyMap<string, Backend>): Backend[] {
   return (snapshot.network?.endpoints ?? []).flatMap(({ service, task, name, machine, binding, interfaces }) => {
     if (service !== id.service || task === null || known.has(task) || binding === 'disabled') return [];

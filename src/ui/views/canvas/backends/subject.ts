@@ -27,6 +27,7 @@ export function findBalancer(snapshot: Snapshot, subject: string): BalancerId | 
     matches.find(({ key }) => key === call?.balancer) ?? matches.find(({ ports }) => ports.length > 0) ?? matches[0];
   if (found) return { name: found.name, service: found.service, machine: found.machine, network: found.network };
 
+  // No node has backends for it, so this names the load balancer that it would have.
   const service = snapshot.services.find((one) => !name || one.name === name);
   if (!service || isUnbalanced(snapshot, service.id)) return null;
   const isPublished = service.ports.some(({ mode }) => mode === 'ingress');

@@ -34,6 +34,7 @@ export function RushHourButton({ onDone, className }: { onDone?: () => void; cla
     const { snapshot, sessionNumber } = useCluster.getState();
     if (!snapshot || sessionNumber !== before.sessionNumber) return;
     const [only, second] = rushTargets(snapshot, proxied);
+    // With exactly one possible target, this is its plan (an object) or what prevents one (a string).
     const plan = only && !second && planRushHour(snapshot, only);
     if (rushHour) void endRushHour(rushHour);
     else if (typeof plan === 'object') void beginRushHour(plan);

@@ -78,5 +78,6 @@ function isRoutine(event: TraceEvent): boolean {
 /** Events with the same key share a row, such as one piece of gossip that reaches every node. */
 function foldKey({ kind, data }: TraceEvent, sentence: string): string {
   if (kind === 'gossip.endpoint' && !data.own) return [kind, data.name, data.what, data.address].join(' ');
+  // Events that record a change (`before`) fold by their kind and host.
   return 'before' in data && kind !== 'packet.hop' ? `${kind} ${data.machine}` : sentence;
 }

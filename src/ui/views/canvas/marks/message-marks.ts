@@ -11,7 +11,10 @@ import { dispatcherOf } from '../dispatcher-of.ts';
 import { firstInEachInterval, LOST_AT, type Mark, screenToVirtualTime, showsRoutine } from './mark.ts';
 import { isSessionMessage, type MessageKind, type MessageStyle, messageStyle } from './message-styles.ts';
 
-/** `from` and `to` are the hosts at the ends of its whole route, even if a manager relays it. */
+/**
+ * `from` and `to` are the hosts at the ends of its whole route, even if a manager relays it. `start` and `end` are the
+ * part of that route which this message covers.
+ */
 export interface MessageMark extends Mark, MessageStyle, Leg {
   message: MessageView;
   isRoutine: boolean;
@@ -34,6 +37,7 @@ const MAX_UNLABELLED = 12;
 /** Returns the marks from the snapshot's time on, in the order of their messages within each phase. */
 export function messageMarks(snapshot: Snapshot, speed: number, shown: Exclude<ShownMessages, 'none'>): MessageMark[] {
   const all = visibleMessages(snapshot, speed, shown);
+  // Routine messages are thinned out to one per link and interval. The others are drawn at their exact times.
   const routine = firstInEachInterval(
     // A relayed one is drawn once, for its last leg.
     all.filter(({ isRoutine, end, message }) => isRoutine && (end === 1 || message.dropped) && showsRoutine(speed)),
@@ -85,6 +89,7 @@ function visibleMessages(snapshot: Snapshot, speed: number, shown: Exclude<Shown
 
 export const endOf = ({ dropped, arrives }: MessageView): Micros => dropped?.at ?? arrives;
 
+/** Returns a message's journey while it is in flight or lost, and its trail once it has reached its route's end. */
 function realTimeMarks(one: VisibleMessage, speed: number): MessageMark[] {
   const { message, isPending, end } = one;
   const journey: MessageMark = { ...one, phase: 'travels', since: message.departs, until: endOf(message) };

@@ -34,6 +34,7 @@ export function messageStyle(message: MessageView, snapshot: Snapshot, shown: Sh
   if (type.includes('vote') || type === 'timeout-now') return { kind: 'vote', label: messageLabel(type, ok) };
   if (type === 'heartbeat' || (type === 'heartbeat-reply' && shown === 'raft')) return { kind: 'heartbeat', label: '' };
   if (shown === 'raft') return { kind: 'entries', label: messageLabel(type, ok) };
+  // Entries that follow index 0 are the whole log, as sent to a new manager.
   if (message.raft?.previous?.index === 0)
     return { kind: 'entries', label: isIntroduced('log') ? t`Copy of the log` : t`Copy of the state` };
   return type === 'append' && note ? { kind: 'entries', label: '' } : null;

@@ -59,6 +59,7 @@ export function requestMarks(snapshot: Snapshot, speed: number, hidesClientLabel
     );
   const isDrawn = (one: RequestView): boolean =>
     one.kind === 'typed' ? !one.isCaused : showsRoutine(speed) && !isInnerCall(one);
+  // Every typed request is kept. Others are thinned out, separately for each kind and for failed and slow ones.
   const requests = firstInEachInterval(
     recentRequests.filter(isDrawn).sort((a, b) => a.id - b.id),
     screenToVirtualTime(DOT_GAP_MS, speed),

@@ -57,6 +57,7 @@ export function labelPlacement(
       if (cost < best.cost) best = { x, y, cost };
     }
 
+  // The label keeps that offset, and follows the packet between the shares `from` and `to`.
   const isClear = (share: number): boolean => {
     const box = boxAt(pointAt(line, share), best);
     return share >= 0 && share <= 1 && !keptClear.some((end) => overlaps(end, box));

@@ -55,6 +55,7 @@ export default function RequestLayer(props: Props): JSX.Element {
     story.steps.findLastIndex(
       ({ kind, exchange }, at) => at < index && exchange === step.exchange && (kind === 'send' || kind === 'drop'),
     ) + 1;
+  // Step numbers count from 1. Undefined leaves the attribute out.
   const isEarlier = (number: number): true | undefined =>
     (step.kind !== 'recap' && (number <= attemptStart || story.steps[number - 1]!.exchange !== step.exchange)) ||
     undefined;

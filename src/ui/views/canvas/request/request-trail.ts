@@ -29,8 +29,9 @@ export const boxAround = ({ x, y }: Point, w: number, h = w): Box => ({ x: x - w
 export function packetShare(step: RequestStep, ms: number, restAt = defaultRestShare(step)): number {
   const { kind, startMs, endMs } = step;
   const elapsed = (ms - startMs) / (endMs - startMs);
-  const part = (from: number): number => Math.max(0, Math.min(1, (elapsed - from) / MOVING_SHARE));
-  return part(0) * restAt + (kind === 'drop' ? 0 : part(1 - MOVING_SHARE) * (1 - restAt));
+  // Returns the progress, from 0 to 1, of the movement that begins at this share of the step's time.
+  const progress = (from: number): number => Math.max(0, Math.min(1, (elapsed - from) / MOVING_SHARE));
+  return progress(0) * restAt + (kind === 'drop' ? 0 : progress(1 - MOVING_SHARE) * (1 - restAt));
 }
 
 export function defaultRestShare({ kind, isLost }: RequestStep): number {

@@ -65,6 +65,7 @@ export function stepCaption(followed: Followed, snapshot: Snapshot): CaptionText
   }
 }
 
+/** Returns true if the item was taken later than it was put into the queue. */
 const hasWaited = ({ story, exchange: { cause, began } }: Followed): boolean =>
   began.at > (story.exchanges[cause ?? 0]!.delivered?.at ?? began.at);
 
@@ -134,6 +135,10 @@ function balanceText(followed: Followed, task: string): CaptionText {
   return captionLines(t`The load balancer on ${node} picks ${task}.`, retryText(followed) || turns);
 }
 
+/**
+ * Describes a call by the first that fits: the user's own request, a proxy's rule, an inferred call, a push to a queue,
+ * a write, or a plain call.
+ */
 function sendText(followed: Followed, snapshot: Snapshot): CaptionText {
   const { step, exchange, story } = followed;
   const [sender, receiver] = endsOf(followed, snapshot);
@@ -196,17 +201,20 @@ function cpuText({ cpu }: Exchange): string {
     : t`It finds no queue, and takes ${computed} to compute.`;
 }
 
-/** Names the server whose CPU took most of an exchange's time, which may be that of a nested call. */
+/**
+ * Names the server whose CPU took most of an exchange's time, which may be that of a nested call. It is empty if
+ * finished work on a CPU explains less than half of that time.
+ */
 function delayText(exchanges: readonly Exchange[], index: number, snapshot: Snapshot): string {
   const follows = (at: number | null): boolean =>
     at === index || (at !== null && exchanges[at]!.kind === 'request' && follows(exchanges[at]!.cause));
   const spent = ({ cpu }: Exchange): Micros => (cpu ? cpu.waited + cpu.computed : 0);
-  const own = exchanges.filter((_, at) => follows(at));
-  const { cpu, server } = own.reduce((a, b) => (spent(b) > spent(a) ? b : a));
+  const involved = exchanges.filter((_, at) => follows(at));
+  const { cpu, server } = involved.reduce((a, b) => (spent(b) > spent(a) ? b : a));
   const { began, ended, flow } = exchanges[index]!;
   if (!cpu || !server) return '';
   const took = (ended?.at ?? flow.endedAt ?? Infinity) - began.at;
-  if (cpu.isDone && own.reduce((total, one) => total + spent(one), 0) < took / 2) return '';
+  if (cpu.isDone && involved.reduce((total, one) => total + spent(one), 0) < took / 2) return '';
   const [name, waited, computed] = [captionName(server, snapshot), spanText(cpu.waited), spanText(cpu.computed)];
   if (cpu.waited === 0) return t`${name} computed for ${computed}.`;
   return cpu.computed > 0
@@ -288,6 +296,10 @@ function reasonText({ story, step, exchange: { flow, server } }: Followed, snaps
   return route.status === 'pending' ? t`The caller is still waiting.` : routeText(snapshot, known).explanation;
 }
 
+/**
+ * Sums up the whole request at its last step: who answered and how fast, and then the most notable of a delay, failed
+ * nested calls, the other services involved, and the route. `relay` lists the proxies and the final server.
+ */
 function recapText({ story }: Followed, snapshot: Snapshot): CaptionText {
   const { steps, exchanges, isCut } = story;
   const request = exchanges[0]!;
@@ -341,6 +353,7 @@ function recapText({ story }: Followed, snapshot: Snapshot): CaptionText {
   };
 }
 
+/** Names the proxies and the other services that took part. Empty if there were none. */
 function othersText(
   others: string,
   relay: Exchange['relay'],

@@ -54,6 +54,7 @@ export function querySummary(exchange: Exchange): string {
     .trim()
     .replace(/^(?:CREATE [^;]*;\s*)+(?=\S)/, '');
   const table = /^SELECT .*?\b(FROM \w+)/is.exec(command)?.[1];
+  // The command word and its first argument, such as `RPUSH votes`. The argument of `AUTH` is a password.
   const start = /^(?:AUTH\b|(?:INSERT INTO|DELETE FROM|[A-Z]{3,}\b)(?: [\w/.:-]+)?)/.exec(command)?.[0];
   const select = /^SELECT COUNT\(/i.test(command) ? 'SELECT COUNT' : 'SELECT';
   return truncated(table ? `${select} … ${table}` : (start ?? `${protocol.toUpperCase()} ${port}`));

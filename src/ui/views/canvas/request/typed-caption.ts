@@ -1,4 +1,7 @@
-/** The caption after a request that the user typed: who answered and how, or for a loop how often each task did. */
+/**
+ * The caption after a request that the user typed: who answered and how, or for a loop how often each task did. `run`
+ * sums up the requests that were sent in a row, and `relay` lists the proxies and the final server.
+ */
 
 import { plural, t } from '@lingui/core/macro';
 import { failsHandshake } from '../../../../diagnosis/requests/commands.ts';

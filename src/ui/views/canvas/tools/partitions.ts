@@ -32,10 +32,12 @@ export function partitionsOf(snapshot: Topology, alsoCut: AlsoCut = () => false)
   const blocked = new Set(
     (snapshot.links ?? []).filter(({ cut, clogged }) => cut || clogged).map(({ from, to }) => `${from} ${to}`),
   );
+  // Raft needs both directions, whereas only a cut in both separates two partitions.
   const areLinked = (a: string, b: string): boolean =>
     a === b || !(blocked.has(`${a} ${b}`) || blocked.has(`${b} ${a}`) || alsoCut(a, b));
   const unassigned = new Set(snapshot.machines.filter(({ power }) => power).map(({ name }) => name));
   const partitions: Set<string>[] = [];
+  // A flood fill: iterating over a set also visits the members that are added on the way.
   for (const first of unassigned) {
     unassigned.delete(first);
     const partition = new Set([first]);
@@ -85,6 +87,7 @@ function verdictOf(
     ({ name, raft, troubles }) => partition.has(name) && raft !== null && !troubles?.paused,
   );
   const isListed = (name: string): boolean => quorum.members.some(({ machine }) => machine === name);
+  // The side's Raft group is that of its newest leader, or else of a listed manager, or else of any.
   const representative =
     running.filter(({ isLeader }) => isLeader).sort((a, b) => (b.raft?.term ?? 0) - (a.raft?.term ?? 0))[0] ??
     running.find(({ name }) => isListed(name)) ??

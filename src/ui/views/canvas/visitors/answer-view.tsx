@@ -41,6 +41,7 @@ export function AnswerView({ application, onOpen }: Props): JSX.Element {
   );
 }
 
+/** Shows a bar (the versions' shares, or else the page's own, such as votes) or the text, over a footer with counts. */
 function Content({ answer, versions }: { answer: SeenAnswer; versions: SeenAnswer['bar'] | null }): JSX.Element {
   const { bar, count, version } = answer;
   // The result page draws equal halves before the first vote.

@@ -60,11 +60,13 @@ export function applicationToShow(
   const ranks = applications.map((application) => {
     const worst = remarksOn(application)[0]!;
     if (!isProblemRemark(worst)) return 0;
-    return (worst.kind === 'lost' || worst.kind === 'slow' ? 2 : 6) + preference(application, shownId);
+    const severity = worst.kind === 'lost' || worst.kind === 'slow' ? 2 : 6;
+    return severity + preference(application, shownId);
   });
   return applications[ranks.indexOf(Math.max(...ranks))];
 }
 
+/** Breaks ties with 0 to 3 points, less than the gap between severities. An `isPlain` application only gets `GET /`. */
 const preference = ({ id, isPlain }: VisitedApplication, shownId?: string): number =>
   (isPlain ? 0 : 2) + Number(id === shownId);
 
