@@ -48,6 +48,7 @@ export function Balancer({ balancer, box, picked, isBystander, measure }: Props)
     rows.reduce((total, row) => total + widthOf(labelOf(row)), 0) <= availableWidth;
   const nameOf = ({ name }: Backend): string => shorten(name);
   const slotOf = ({ name }: Backend): string => /\d+$/.exec(name)?.[0] ?? name.slice(0, 2);
+  // Backends are shown by name if all fit, or else by slot number. Those that still do not fit are only counted.
   const labelOf = fits(nameOf) ? nameOf : slotOf;
   const part = fits(labelOf) ? rows : rowsThatFit(rows, availableWidth - WIDTH.count, (row) => widthOf(labelOf(row)));
   // One backend of many would say nothing, unless it is the request's.

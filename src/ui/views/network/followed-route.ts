@@ -29,6 +29,7 @@ export const machineOf = (place: Place | null): string | null => (place && 'mach
 export const stepsSoFar = ({ story, index, step }: Followed): RequestStep[] =>
   story.steps.slice(0, index + 1).filter(({ exchange }) => exchange === step.exchange);
 
+/** Cuts the exchange's connection off at the current step. From the reply on, it is shown whole. */
 function flowSoFar({ step, exchange: { flow, began } }: Followed): FlowView {
   const whole = { ...flow, openedAt: Math.min(began.at, flow.hops[0]?.at ?? began.at) };
   if (step.kind === 'recap' || (goesBack(step) && step.kind !== 'drop')) return whole;

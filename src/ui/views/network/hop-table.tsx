@@ -28,6 +28,7 @@ export function HopTable({ snapshot, route, followed, hasEvents }: Props): JSX.E
   const onChoose = useCallback((index: number) => choose({ subject: requestKey, index }), [requestKey]);
   const marked = flow.hops.filter((hop) => followed?.step.hops.some(({ step }) => step === hop.step));
   const defaultHop = mostInformative(followed && followed.step.kind !== 'recap' ? marked : flow.hops);
+  // The user's choice holds only for the request and step in which it was made. Infinity is the last hop.
   const wanted = chosen.subject === requestKey ? chosen.index : defaultHop ? flow.hops.indexOf(defaultHop) : Infinity;
   const index = Math.max(0, Math.min(flow.hops.length - 1, wanted));
   const isPartial =

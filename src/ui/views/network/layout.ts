@@ -34,7 +34,11 @@ export interface Layout extends WiredLayout {
   isReduced: boolean;
 }
 
-/** A load balancer is one row of backends, under a title if the card has room. */
+/**
+ * A load balancer is one row of backends, under a title if the card has room. `row` and `titled` are its heights,
+ * `widthOnSide` is its width in a sideways diagram, and it stands beside the tasks in cards from the width `besideFrom`
+ * on.
+ */
 export const BALANCER = { row: 26, titled: 26 + LINE_HEIGHT, widthOnSide: 132, besideFrom: 190, gap: 5 } as const;
 
 /** Returns null if not even some of the nodes fit. The request's nodes are shown even if the filter hides them. */
@@ -49,6 +53,7 @@ export function layoutNetwork(
   const listed = new Set(filtered.machines);
   const machines = snapshot.machines.filter((machine) => listed.has(machine) || passed.has(machine.name));
   const shown = { machines, tasks: filtered.tasks };
+  // If there is no frame for all nodes, those of the request are kept first, and then those of its service.
   const fits = fittingFrame(snapshot, shown, asked, space);
   const serving = new Set(snapshot.tasks.flatMap((task) => (task.serviceId === subject.serviceId ? task.machine : [])));
   const priorityOf = (name: string): number => (passed.has(name) ? 0 : serving.has(name) ? 1 : 2);
@@ -58,6 +63,7 @@ export function layoutNetwork(
   if (!frame) return null;
   const whole = cardsOf(scene, frame, space.measure);
   const isOnPath = ({ ref }: Tile): boolean => scene.parties.includes(ref);
+  // A container on the path has no name if it is merged into a count, or shrunk to a square.
   const isUnnamed = ({ tile, counted = [tile], face }: PlacedTile): boolean =>
     counted.some(isOnPath) && (counted.length > 1 || face.size === 'square');
   const isReduced = subject.source !== 'background' && whole.some(({ tiles }) => tiles.some(isUnnamed));

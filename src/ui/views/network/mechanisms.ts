@@ -1,6 +1,7 @@
 /**
  * Describes the mechanisms that a packet meets, from the DNS lookup to the task, each with its real addresses. They are
- * the labels of the packet diagram.
+ * the labels of the packet diagram. A route's `attempt` holds the hops of its packet on the way out. A function returns
+ * null if the packet skipped its mechanism.
  */
 
 import { t } from '@lingui/core/macro';

@@ -47,6 +47,7 @@ export function NetworkDiagram({ snapshot, layout, subject, zoom, canSend }: Pro
   const tray = isSideways || trayTop >= TRAY.from ? placeTray(scene.pending, { ...title, y: trayTop }, measure) : null;
   const sides = isSideways ? layout : { ...layout, laneTop: Math.min(TRAY.from + 2, trayTop + LINE_HEIGHT) };
   const isFollowed = source === 'followed';
+  // Returns the task that this node's load balancer has picked last, up to the current step.
   const pickedOn = (node: string): ObjectRef | undefined => {
     const { receiver } =
       steps

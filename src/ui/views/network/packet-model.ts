@@ -27,6 +27,7 @@ export interface PacketModel {
   current: readonly MechanismId[];
 }
 
+/** A mechanism is one station in the diagram, such as DNS, the load balancer or the tunnel (see `mechanisms.ts`). */
 export function packetModel(route: Route, followed: Followed | null): PacketModel {
   const reused = followed?.exchange.reused;
   const step = followed?.step.kind === 'recap' ? undefined : followed?.step;
@@ -44,6 +45,7 @@ export function packetModel(route: Route, followed: Followed | null): PacketMode
     ...(meetsServer && route.task && (crossing || route.task.machine === route.entry) ? [server(route)] : []),
   ];
   const ids = mechanisms.map(({ id }) => id);
+  // A failure is marked on the wire, or else at the last mechanism that the packet has reached.
   const end = isBack ? 'entry' : ids.findLast((id) => id !== 'dns' || route.attempt.length === 0);
   const failed = crossing?.loss ? 'wire' : route.drop || route.status === 'failed' ? end : undefined;
   const isOnNode = route.drop?.segment !== 'to-entry';

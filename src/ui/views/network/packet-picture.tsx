@@ -1,6 +1,7 @@
 /**
  * The Network view's second level of detail: two hosts and the wire between them. The packet's headers are drawn at
  * each place that it has reached. Its outer VXLAN frame is drawn on the wire, or wherever a followed packet is now.
+ * `crossing` is its passage through the tunnel, and is null if it stays on one node.
  */
 import { t } from '@lingui/core/macro';
 import { ArrowRight, X } from 'lucide-react';
@@ -89,6 +90,7 @@ export function PacketPicture({ snapshot, route, followed, isCompact }: Props): 
     </div>
   );
   const node = client ?? '';
+  // The name was looked up somewhere else than on the node that is drawn first.
   const isElsewhere = entry === null || client !== entry;
   const backends = balancing && !isCompact ? backendsAt(snapshot, balancing) : [];
   const rows = rowsThatFit(backends, backends.length > MAX_CANDIDATES ? MAX_CANDIDATES - 1 : MAX_CANDIDATES);

@@ -57,6 +57,7 @@ export function shownFlow(
   const selected = flows.find((flow) => flowRef(flow) === selection);
   if (selected) return selected;
   const newest = flows[0] ?? null;
+  // Nothing was picked, or a newer request has been sent since.
   if (picked?.newest !== (newest?.id ?? null))
     return flows.find((flow) => flow.within === newest?.id && isAsked(flow)) ?? newest;
   if (picked.id === 'sample') return network?.sample ? null : newest;

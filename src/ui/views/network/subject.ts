@@ -67,6 +67,7 @@ export function subjectOf(snapshot: Snapshot, choices: SubjectInputs): Subject {
     ports.find((one) => one.port === chosenPort) ?? ports.find((one) => one.service?.id === askedId) ?? ports[0];
   // A lesson's service goes before that of the background traffic, but not before that of the user's request.
   const reached = route && !(askedId && source === 'background') ? targetOf(snapshot, route) : undefined;
+  // Without a request, the lesson's service is shown, or else that of the port, or else the first.
   const offered = askedId ?? port?.service?.id ?? balancerForPort(snapshot, port?.port)?.service ?? services[0]?.id;
   return { route, source, lapse, drawn, ports, port, ...(reached ?? defaultTarget(snapshot, offered)) };
 }
