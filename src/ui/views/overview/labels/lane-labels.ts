@@ -1,6 +1,7 @@
 /**
  * Proposes positions for the labels in the strip above the node cards, which holds the arcs (links between nodes): the
- * Raft or partition titles, the Restore button, crosses on broken links, and the names of messages.
+ * Raft or partition titles, the Restore button, crosses on broken links, and the names of messages. An island is one
+ * side of a partition. Each label lists its candidate `places`, best first.
  */
 import type { Box } from '../../../state/geometry.ts';
 import { lengthOf, type Measure, type Polyline, pointAlong } from '../../canvas/geometry.ts';
@@ -89,6 +90,7 @@ function messageNames(layout: Layout, measure: Measure): LabelRequest[] {
   return legend.flatMap(({ mark, text }): LabelRequest | [] => {
     const isOfRaft = mark !== 'node-heartbeat';
     const open = nodes.filter(({ session }) => session?.state === 'open');
+    // The label goes on the arc to the last connected manager for Raft, and to the last worker for heartbeats.
     const peer = open.findLast(({ isManager }) => isManager === isOfRaft) ?? (isOfRaft ? undefined : open.at(-1));
     const line = peer && arcOf(layout, leader, peer.name);
     if (!line) return [];
