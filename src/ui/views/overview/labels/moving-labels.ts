@@ -48,7 +48,7 @@ export function placeMovingLabels(sprites: readonly MovingLabel[], space: LabelS
     const { glide, way, style = '', ...rest } = sprite;
     const placeAlone = (at: Point, isPassing: boolean): Box =>
       placeLabels([requestOf(sprite, at, isPassing)], occupied, bounds)[0] ?? boxAt(sprite, at, space);
-    // One that gives way to another message moves tick by tick.
+    // A label glides only from the box that it would have alone. One that gave way to another moves tick by tick.
     const free = isCrowded && glide ? placeAlone(sprite.at, false) : place;
     const adjust = (point: Point): Point => centreOf(placeAlone(point, !way));
     const glides = glide && free.x === place.x && free.y === place.y;
@@ -69,7 +69,10 @@ function boxAt({ text = '', data }: Sprite, { x, y }: Point, { measure, labels }
   return clampedInto({ x: x - w / 2, y: y - h / 2, w, h }, labels.bounds);
 }
 
-/** `isPassing`: a request in motion passes through its port, and does not swerve around it. */
+/**
+ * Yields a label's possible boxes, best first. The numbers are how far it may shift in x and y. `isPassing`: a request
+ * in motion passes through its port, and does not swerve around it.
+ */
 function* candidateBoxes(sprite: MovingLabel, at: Point, space: LabelSpace, isPassing: boolean): Generator<Box> {
   const { text, way, isOptional } = sprite;
   if (!text) return;

@@ -12,6 +12,10 @@ const HEIGHT = 19;
 /** The widths of a label's padding, and of an icon with its space. */
 const [PADDING, ICON] = [12, 17];
 
+/**
+ * Returns each label's candidate boxes. A `rank` is the scheduler's verdict on a node, a `belief` is the leader's
+ * mistaken view of it, and a `flag` marks a lesson's goal. None is shown while the user steps through a request.
+ */
 export function nodeLabels(layout: Layout, measure: Measure, flags: readonly GoalFlag[]): LabelRequest[] {
   if (layout.model.following) return [];
   return [...layout.cards.values()].flatMap((card) => {

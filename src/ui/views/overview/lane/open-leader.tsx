@@ -34,9 +34,11 @@ export function OpenLeader({ layout, measure }: { layout: Layout; measure: Measu
         style={boxStyle(box)}
       >
         {components.map(([name, purpose], at) => {
+          // `passage` has one result per component that is done with the task, so the next component holds it now.
           const result = passage?.results[at];
           const hasTask = passage?.results.length === at;
-          const state = result ? 'done' : !hasTask ? 'idle' : passage.obstacle ? 'stuck' : 'busy';
+          const unfinishedState = !hasTask ? 'idle' : passage.obstacle ? 'stuck' : 'busy';
+          const state = result ? 'done' : unfinishedState;
           const Icon = { done: Check, stuck: Ban, busy: Hourglass, idle: null }[state];
           const texts =
             (loop ? [loop[at]!.text] : result) ?? (hasTask ? [passage.obstacle || passage.label, passage.label] : []);

@@ -80,6 +80,7 @@ export function footerItemsOf(
     const text = lines > 1 ? note.text : firstThatFits(wordings, w - (note.icon ? ICON.line : 0), plain);
     if (text) all.push({ is: 'plate', key: note.text, note, text, h: lines * LINE_HEIGHT });
   }
+  // Flow the items into lines, and skip any that is too high. `x` starts at the end, so the first item opens a line.
   const fixtures: FooterItem[] = [];
   let [x, top, h] = [w, 0, 0];
   for (const one of all) {

@@ -82,6 +82,7 @@ function fillCard(
 ): CardContents {
   const { rails, railPitch, room: railThickness } = railsOf(node, body, model, isSideways);
   const minTaskHeight = node.tiles.length > 0 ? TILE_SIZES.line.height + (isSideways ? 0 : 2) : 0;
+  // Divide the card twice: with a large volume icon (`roomy`) and with a small one (`compact`).
   const plans = [true, false].map((isRoomy) => {
     const w = body.w - (isSideways ? 0 : railThickness);
     const { fixtures, h } = footerItemsOf(node, { w, h: body.h - minTaskHeight, isSideways }, isRoomy, measure);
@@ -93,7 +94,8 @@ function fillCard(
   // A volume that was left behind, or is new and empty, matters more than the size of the tasks.
   const hasStrandedVolume =
     node.holdings.volumes.some((volume) => volume.isSeparated) && roomy.fixtures.length >= compact.fixtures.length;
-  const choices = hasStrandedVolume ? [roomy] : roomy.fixtures.length < compact.fixtures.length ? [compact] : plans;
+  const isRoomyMissingItems = roomy.fixtures.length < compact.fixtures.length;
+  const choices = hasStrandedVolume ? [roomy] : isRoomyMissingItems ? [compact] : plans;
   const areas = choices.map(({ room }) => room);
   const { tiles, headings, step, room, isCrowded } = fillArea(node.tiles, areas, leastStep, kept);
   const { fixtures, foot } = choices[areas.indexOf(room)]!;

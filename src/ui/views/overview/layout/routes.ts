@@ -46,12 +46,14 @@ export function requestRoute(layout: Layout, request: RequestView, isTraced = tr
   const isAnswererGone = server !== null && !failure && !receiver?.tile.canBeKilled;
   if ((origin.kind === 'container' && !sender) || isAnswererGone) return null;
 
+  // A request that came through no published port goes from container to container, or fails beside its sender.
   if (!entry) {
     const wire = sender?.wireTo(request.network);
     if (sender && wire) return continueOverNetwork(layout, request, wire, sender.card, request.network, receiver);
     const isShown = sender && failure && (isTraced || sender.card.rails.length > 0);
     return isShown ? routeWithoutTarget(pathFromTile(layout, sender.card, sender.placed, 0).slice(0, 2)) : null;
   }
+  // Any other goes along the clients' line to the port of the `entry` node, from the clients or from another node.
   const port = portPoint(layout, entry, request.target.port);
   const source = origin.kind === 'outside' ? undefined : layout.cards.get(origin.machine);
   const exit = source && pointOnPortEdge(layout, source, 0.06);
@@ -73,7 +75,10 @@ export function requestRoute(layout: Layout, request: RequestView, isTraced = tr
   return { line: [...line, ...way.reverse()], labelledFor: lengthOf(line), target: receiver.tile };
 }
 
-/** Continues a line that ends in the card `from` along a network's lane. */
+/**
+ * Continues a line that ends in the card `from` along a network's lane, up to the receiver or to what stopped the
+ * request. Returns null if it succeeded, but its receiver is not drawn on that network.
+ */
 function continueOverNetwork(
   layout: Layout,
   { failure, lostTowards }: RequestView,
@@ -90,6 +95,7 @@ function continueOverNetwork(
     routeWithoutTarget([...line, projectOnto(layout, pointOnPortEdge(layout, card, share), lane)]);
   const cards = [...layout.cards.values()];
   const isForward = cards.indexOf(from) < cards.indexOf(destination);
+  // A request that a partition blocks ends at the last card of its own side (`island`).
   if (failure && from.node.island !== destination.node.island) {
     const side = cards.filter(({ node }) => node.island === from.node.island);
     return isForward ? endingAt(side.at(-1)!, 1) : endingAt(side[0]!, 0);
@@ -123,6 +129,7 @@ function endpointOf(
   const tile = card?.node.tiles.find((one) => one.container === container);
   const placed = card && findPlacedTile(card, (one) => one.container === container);
   if (!card || !tile || !placed) return null;
+  // Without a visible wire, only the path's last point is kept: the one on the lane.
   const from = isTraced || card.rails.length > 0 ? 0 : -1;
   return { card, placed, tile, wireTo: (network) => pathToNetwork(layout, card, placed, network)?.slice(from) ?? null };
 }

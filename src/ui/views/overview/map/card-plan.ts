@@ -48,6 +48,10 @@ export function planCard(scene: Scene, node: MapNode, view: ViewTransform): Card
   return { badge, name, status, body, box, foot, first, size, gap, columns };
 }
 
+/**
+ * Lays out the header for the card's size: without a name if it is tiny, with name and status in two lines if it is
+ * large, and otherwise with the status beside the name, below it, or left out.
+ */
 function planHead({ name, isManager, tone, conditions, line }: MapNode, box: Box, measure: Measure): Head {
   const isPlainWorker = !isManager && tone === 'member' && conditions.length === 0;
   const isLarge = box.w >= LARGE_CARD.w && box.h >= LARGE_CARD.h;
@@ -78,6 +82,7 @@ function planHead({ name, isManager, tone, conditions, line }: MapNode, box: Box
     : { ...head, body: below(side + 2) };
 }
 
+/** Chooses the largest tile size at which all labels fit, or else a grid of squares as small as necessary. */
 function planTiles(
   tiles: MapNode['tiles'],
   tileArea: Box,

@@ -81,6 +81,7 @@ function drawTexts(
     const row = { ...body, y: body.y + body.h - (foot.length - index) * LINE_HEIGHT, h: LINE_HEIGHT };
     drawText(frame, [fitOrTruncate([footerLine], row.w, smallRuler, 'start')], row, { color: palette.t2 });
   }
+  // A tag with the leader's mistaken belief about the node goes at the end of the name's line, if it fits.
   const freeWidth = title.x + title.w - (status.y === title.y ? status.x + statusWidth : title.x + nameWidth) - 6;
   const beliefText = belief?.wordings.find((one) => smallRuler(one) + LINE_HEIGHT + 6 <= freeWidth);
   if (!beliefText) return;

@@ -63,6 +63,7 @@ export function drawTile(frame: PaintContext, tile: MapTile, box: Box, style: Ti
   if (fitted) drawFace(frame, full, box, style, fitted);
 }
 
+/** Draws a tile's icon on its coloured square (`chip`), its name, and its state below or after the name. */
 function drawFace(frame: PaintContext, { kind, look }: Tile, box: Box, style: TileStyle, face: TileFace): void {
   const { size, lines, type, icon, state } = face;
   const { inset, icon: side, spacing } = TILE_SIZES[size];
@@ -79,6 +80,7 @@ function drawFace(frame: PaintContext, { kind, look }: Tile, box: Box, style: Ti
   if (state) drawText(frame, [hasStateBelow ? state : ` · ${state}`], stateBox, { color: style.stateInk, weight: 500 });
 }
 
+/** Hatches a box with diagonal lines that are `pitch` pixels apart. */
 function drawStripes(frame: PaintContext, box: Box, pitch: number, edge: StrokeStyle): void {
   const { ctx } = frame;
   const [x, y, w, h] = [box.x + 2, box.y + 2, box.w - 4, box.h - 4];

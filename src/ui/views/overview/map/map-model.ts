@@ -73,6 +73,7 @@ export class MapModelBuilder {
       const node = nodeOfMachine(snapshot, name);
       const tiles = this.#tiles.get(name)!.value;
       const inputs = statusInputs(sharedKey, machine, node, snapshot);
+      // With the same inputs the cached node is reused. Otherwise it is rebuilt, but keeps its identity if it is equal.
       const known = this.#nodes.get(name);
       if (known && isCurrent(known, inputs)) {
         if (known.value.tiles !== tiles) known.value = { ...known.value, tiles };
@@ -103,6 +104,7 @@ export class MapModelBuilder {
     const machines: MachineView[] = [];
     const needed = new Set<TaskView>();
     const drafts: { name: string | null; inputs: unknown[]; slots: TileOrRef[] }[] = [];
+    // First pass: steady tasks get their tiles, and the others are collected. `undefined` stands for "no node yet".
     for (const machine of [undefined, ...shown.machines]) {
       const name = machine?.name ?? null;
       const hostTasks = this.#grouped?.on.get(name) ?? NO_TASKS;
@@ -126,6 +128,7 @@ export class MapModelBuilder {
       if (machine && (containers.size > 0 || slots.some((slot) => typeof slot === 'string')))
         machines.push({ ...machine, containers: [...containers.values()] });
     }
+    // Second pass: the full model builds tiles for only the collected tasks, and these fill the gaps in the drafts.
     const partialSnapshot = { ...snapshot, tasks: [...needed], network: undefined };
     const tasks = isFiltered
       ? partialSnapshot.tasks.filter(({ serviceId }) => services.has(serviceId))
@@ -180,6 +183,7 @@ function statusInputs(
   node: NodeView | undefined,
   snapshot: Snapshot,
 ): unknown[] {
+  // A manager's status is rebuilt for every snapshot.
   if (machine.raft) return [snapshot];
   const { now, findings } = snapshot;
   const reserved = reservedByNode(snapshot.tasks).get(machine.nodeId ?? '');

@@ -50,6 +50,7 @@ export function positionNodes(
   const managers = groups.flatMap((group) => group.managers);
   const others = groups.reduce((sum, group) => sum + group.others.length, 0);
   const total = managers.length + others;
+  // Divide the height: the managers' arcs (`rise`), the managers, a `corridor` for the session line, the other nodes.
   const rise = managers.length > 1 ? Math.min(36, height * 0.06) : 2;
   const corridor = Math.min(32, height * 0.075);
   const [x, y, w] = [MARGIN, BAND_TITLE_HEIGHT + rise, width - 2 * MARGIN];
@@ -82,6 +83,7 @@ export function positionNodes(
     }
   };
 
+  // Each framed group gets a column with its own managers. Otherwise all managers share the band at the top.
   const columns = isFramed ? groupColumns(groups, others, workerArea, framed === 'sides') : null;
   if (!columns) placeInGrid(managers, managerArea, true);
   // Zones that wrap share one grid, so that the sessions of lower zones pass between the nodes of upper ones.

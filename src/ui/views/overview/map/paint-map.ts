@@ -98,7 +98,9 @@ function drawSessions(frame: PaintContext): void {
     const column = `${place.isManager} ${place.drop}`;
     // Between tiny cards a drop would fill the gap, so it ends at the first row.
     const hasGap = place.isManager || (place.x - place.drop) * view.k >= 2.5;
-    if (!lowest.has(column) || place.y > lowest.get(column)!.y === hasGap) lowest.set(column, place);
+    const lineEnd = lowest.get(column);
+    const isLower = lineEnd !== undefined && place.y > lineEnd.y;
+    if (!lineEnd || (hasGap ? isLower : !isLower)) lowest.set(column, place);
     if (hasGap)
       drawLine(frame, sessionDrop(positions, view, place).slice(0, 2), name === leader ? { ...edge, width: 3 } : edge);
   }

@@ -151,6 +151,9 @@ function drawFlights(frame: PaintContext, flights: readonly MessageMark[], now: 
   ctx.globalAlpha = 1;
 }
 
+/**
+ * Draws a message as a label if there is space, as a cross if it is lost, and else as a dot. Adds its box to `labels`.
+ */
 function drawMessage(
   frame: PaintContext,
   flight: MessageMark,

@@ -18,6 +18,7 @@ const EXTERNAL_BOX = { w: 68, h: 20 } as const;
 /** From a card's lower edge to the line that passes below it. */
 const GUTTER = 3;
 
+/** Returns the tile of a container on the route (a `Party`), or null if the map has none for it. */
 export function partyTile(
   scene: Scene,
   view: ViewTransform,

@@ -51,9 +51,17 @@ interface MarkParts {
 }
 
 const MAX_TILES_FOR_LABELS = 5;
+
+/** A dot has no text, and a cross has one character. */
+const hasLabel = ({ text = '' }: MovingLabel): boolean => text.length > 1;
+
 /** With reduced motion, a request's label stands this far before the task's wire. */
 const REDUCED_MOTION_OFFSET = 48;
 
+/**
+ * Selects the marks that are in flight, draws each, leaves one of them its label, and moves the labels clear of the
+ * rest. `changesAt` in the result is the virtual time at which a new frame is needed.
+ */
 export function markFrame(context: MarkContext, clock: FrameInput): MarkFrame {
   const { layout, labels, measure, hasChosenRequest, requestsFrom = 0 } = context;
   const { snapshot, now, speed } = clock;
@@ -66,6 +74,7 @@ export function markFrame(context: MarkContext, clock: FrameInput): MarkFrame {
     layout.isSideways || [...layout.cards.values()].some(({ tiles }) => tiles.length > MAX_TILES_FOR_LABELS);
   const isBusy =
     context.hasSubject || layout.model.islands.length > 0 || (isCrowded && !layout.model.drawings.includes('requests'));
+  // The clients' requests get no labels while anything else needs attention. A story in its `recap` has ended.
   const isCalmed = layout.model.isCalmed || isBusy || isFocused || (snapshot.story?.phase.is ?? 'recap') !== 'recap';
   const isCurrent = ({ request }: RequestMark): boolean => request.kind !== 'typed' || request.endedAt >= requestsFrom;
   const requests = chosen.length > 0 ? chosen : requestMarks(snapshot, speed, isCalmed).filter(isCurrent);
@@ -87,11 +96,11 @@ export function markFrame(context: MarkContext, clock: FrameInput): MarkFrame {
   // There is one callout at a time. Only the outcome of the user's own request is written beside it.
   const mayBeCallout = ({ isOptional, className }: MovingLabel): boolean =>
     !(isOptional && isBusy && className.includes('failed'));
-  const callout = all.find((sprite) => (sprite.text?.length ?? 0) > 1 && mayBeCallout(sprite));
+  const callout = all.find((sprite) => hasLabel(sprite) && mayBeCallout(sprite));
   const yieldsToCallout = ({ text = '', way, isOptional }: MovingLabel): boolean =>
     text.length > 1 && (way !== undefined || isOptional === true || text === callout?.text);
   const sprites = all.map((sprite) => (sprite !== callout && yieldsToCallout(sprite) ? withoutLabel(sprite) : sprite));
-  const labelled = sprites.filter(({ text = '' }) => text.length > 1);
+  const labelled = sprites.filter(hasLabel);
   // Two labels may run into each other at any time.
   const mayCollide = labelled.length > 1 && labelled.some(({ glide }) => glide);
   const notes = isBusy || callout ? [] : parts.flatMap(({ note }) => note ?? []).slice(0, 1);
@@ -212,6 +221,10 @@ function leaderTaskParts(
   };
 }
 
+/**
+ * Draws a request on its route. Its label names the request while it travels, and the outcome once it `rests` at the
+ * end. Returns no parts if the route is not in the diagram.
+ */
 function requestParts(
   mark: RequestMark,
   { layout, measure, hasChosenRequest }: MarkContext,
@@ -236,9 +249,8 @@ function requestParts(
     : positionOnLine({ ...mark, start: mark.start * end, end }, line, clock);
   const task = target?.label;
   const outcome = waitsFor === undefined ? outcomeText(request, task) : t`waiting for ${waitsFor}`;
-  const label = isLabelled
-    ? (hasArrived && (!isStill || mark.hasFailed || waitsFor) && outcome) || requestText(request, task)
-    : '';
+  const showsOutcome = hasArrived && (!isStill || mark.hasFailed || waitsFor);
+  const label = isLabelled ? (showsOutcome && outcome) || requestText(request, task) : '';
   const { kind, origin, entry, server } = request;
   const flight = origin.kind === 'container' && kind !== 'typed' ? 'internal' : 'request';
   // Of several ports, only one may fail.

@@ -29,6 +29,7 @@ export const tasksAwaitingResources = ({ tasks }: Snapshot): TaskView[] =>
 const amountOf = ({ reservations }: TaskView, { resource }: Reservation): number =>
   (resource === 'cpu' ? reservations?.nanoCpus : reservations?.memoryBytes) ?? 0;
 
+/** Returns null if the node is Down, or if nothing is reserved on it and no `waiting` task is too large for it. */
 export function capacityOf(machine: MachineView, snapshot: Snapshot, waiting: readonly TaskView[]): Capacity | null {
   const node = nodeWithId(snapshot, machine.nodeId);
   if (!node || node.state === 'down') return null;

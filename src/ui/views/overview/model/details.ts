@@ -8,6 +8,7 @@ import { nodeWithId } from '../../../state/rows.ts';
 import { type Detail, shortImage, type Tile } from '../../parts/tile.ts';
 import { imageText, withShortDigest } from './registry.ts';
 
+/** `requested` is a drawing's entry, which is undefined while that drawing is off. */
 const linesIf = (requested: string | undefined, icon: Detail['icon'], texts: readonly string[] = []): Detail[] =>
   requested === undefined ? [] : [...new Set(texts)].map((text) => ({ icon, text }));
 

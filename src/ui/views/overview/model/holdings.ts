@@ -63,6 +63,10 @@ export function holdingsOf(
   };
 }
 
+/**
+ * Describes a volume by comparing it with those of the same name on other nodes. If a database moves from node1 to
+ * node2, node1's reads "left behind, 3 rows" and node2's "new, empty". A finding reports such a move.
+ */
 function heldVolume(volume: VolumeView, host: string, { findings = [], services, machines }: Snapshot): HeldVolume {
   const { name, contents, shared } = volume;
   const separations = findings.flatMap((one) =>
@@ -113,6 +117,7 @@ function heldFiles(kind: HeldFiles['kind'], machine: MachineView, recent: readon
   ].filter(({ names }) => names.length > 0);
 }
 
+/** Returns the issuer during and just after a CA rotation, and otherwise the role if that was requested. */
 function certificateOf(
   { nodeId, role, known }: MachineView,
   snapshot: Snapshot,

@@ -87,7 +87,10 @@ const TRAFFIC_FADING_DRAWINGS: readonly Drawing[] = [
   'secret',
 ];
 
-/** `serviceStyles` may include earlier services, for containers that outlive the last manager. */
+/**
+ * `shown` has the rows that pass the user's filter. A drawing is on if its entry in `requested` is not undefined.
+ * `serviceStyles` may include earlier services, for containers that outlive the last manager.
+ */
 export function overviewModel(
   snapshot: Snapshot,
   shown: ShownRows,

@@ -56,6 +56,7 @@ export function ranksOf(
   const highlighted = recent.find(({ event }) =>
     snapshot.highlights?.some(({ topic, id }) => topic === 'decision' && id === event.id),
   );
+  // Choose the decisions to show (`batch`): the highlighted one, or the newest and those made together with it.
   const latest =
     highlighted ??
     recent.findLast(({ task }) => staysVisible || (isStartingUp(task) && !awaitsHealthCheck(task, snapshot)));
@@ -73,17 +74,19 @@ export function ranksOf(
   const placements = batch.flatMap(({ event }) => (event.kind === 'scheduler.decision' ? [event.data] : []));
   // The verdicts on many tasks at once would only repeat what their tiles show.
   if (!staysVisible && new Set(placements.map(({ node }) => node)).size > MAX_CHOSEN) return ranks;
+  // True if a node with the same counts got no task, so that this one has won a tie.
   const isTieLost = ([, ...counts]: RankedNode, ranking: readonly RankedNode[]): boolean =>
     ranking.some(
       ([host, ...otherCounts]) => otherCounts.join() === counts.join() && !placements.some(({ node }) => node === host),
     );
+  // Each ranked node gets its counts as text. The cases below replace that text, and the last that applies wins.
   for (const placement of placements)
     for (const ranked of placement.ranking ?? []) {
       const [host] = ranked;
       if (ranks.has(host)) continue;
       const given = placements.filter(({ node }) => node === host).length;
       const rule = decidingRule(placement);
-      const texts = rankTexts(ranked, placement.ranking!, rule, service);
+      let texts = rankTexts(ranked, placement.ranking!, rule, service);
       // The count includes the picks of earlier turns, which are not on the card yet.
       const earlierPick =
         highlighted &&
@@ -98,23 +101,18 @@ export function ranksOf(
         );
       if (earlierPick) {
         const gain = taskLabel(earlierPick.task, snapshot);
-        texts.splice(0, texts.length, ...gainTexts(1, gain));
+        texts = gainTexts(1, gain);
       }
       const winsTie = given === 1 && rule === 'tie' && isTieLost(ranked, placement.ranking!);
       const metricText = texts[0]!;
-      if (given > 0)
-        texts.splice(
-          0,
-          texts.length,
-          ...(winsTie ? [t`wins the tie`] : choiceReasons(ranked, placement.ranking!, service)),
-        );
+      if (given > 0) texts = winsTie ? [t`wins the tie`] : choiceReasons(ranked, placement.ranking!, service);
       // The card still shows a task that is to be stopped, but the scheduler has not counted it.
       if (
         given > 0 &&
         !winsTie &&
         snapshot.tasks.some((one) => one.machine === host && one.state === 'running' && isWantedDown(one))
       )
-        texts.splice(0, texts.length, plural(ranked[3], { one: 'keeps # task', other: 'keeps # tasks' }));
+        texts = [plural(ranked[3], { one: 'keeps # task', other: 'keeps # tasks' })];
       ranks.set(host, {
         verdict: given > 0 ? 'chosen' : 'eligible',
         texts,
@@ -152,7 +150,7 @@ export function rankTexts(
 ): string[] {
   if (failures >= MAX_FAILURES) return [t`${failures} failures`];
   const all = plural(total, { one: '# task', other: '# tasks' });
-  const hasOtherServices = ranking.some((node) => node[2] !== node[3]);
+  const hasOtherServices = ranking.some(([, , serviceTasks, allTasks]) => serviceTasks !== allTasks);
   if ((rule === 'allTasks' || rule === 'tie') && hasOtherServices && count === ranking[0]![2])
     return [plural(total, { one: 'has # task', other: 'has # tasks' }), all, String(total)];
   if (count === 0) return [t`no task of ${service}`, t`has none`, '0'];
@@ -171,9 +169,9 @@ export function choiceReasons(
 ): string[] {
   const others = ranking.filter(([name]) => name !== host);
   if (others.length === 0) return [];
-  if (others.some((node) => node[2] === count && node[3] > total))
+  if (others.some(([, , serviceTasks, allTasks]) => serviceTasks === count && allTasks > total))
     return [
-      others.every((node) => node[3] > total)
+      others.every(([, , , allTasks]) => allTasks > total)
         ? t`fewest tasks`
         : plural(total, { one: 'had # task', other: 'had # tasks' }),
     ];

@@ -25,6 +25,9 @@ const NEW_TASK_DURATION: Micros = 8_000_000;
 const completedComponents = ({ state }: TaskView): number =>
   ['new', 'pending', 'assigned'].indexOf(state === 'allocated' ? 'pending' : state) + 1 || LEADER_COMPONENT_COUNT;
 
+/**
+ * Picks the newest task that is recent or still on its way, or else the newest. Null if this leader has handled none.
+ */
 export function taskProgressOf(snapshot: Snapshot, events: readonly TraceEvent[]): TaskProgress | null {
   const ledSince =
     events.findLast(({ kind, id }) => kind === 'manager.leader.started' && id <= snapshot.eventCount)?.at ?? 0;

@@ -63,8 +63,8 @@ function unfollowedModel(): ModelState {
   const { snapshot, events } = useCluster.getState();
   if (!snapshot) return null;
   const unfiltered = withPreview(snapshot, usePreview.getState().preview);
-  const shownJson = filterSnapshot(unfiltered, useFilter.getState().text);
-  if (shownJson.machines.length > MAX_COLUMN_NODES || shownJson.tasks.length > MAX_COLUMN_TASKS) return 'too large';
+  const shown = filterSnapshot(unfiltered, useFilter.getState().text);
+  if (shown.machines.length > MAX_COLUMN_NODES || shown.tasks.length > MAX_COLUMN_TASKS) return 'too large';
   const serviceStyles = allServiceStyles(unfiltered);
-  return overviewModel(unfiltered, shownJson, serviceStyles, events.list, useDrawings.getState());
+  return overviewModel(unfiltered, shown, serviceStyles, events.list, useDrawings.getState());
 }

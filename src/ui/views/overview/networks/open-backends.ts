@@ -26,6 +26,7 @@ export const ShownList = createContext<BalancerId | null>(null);
 /** The user closed the list after this flow, so only later ones open it again. */
 const useDismissal = create(() => ({ sessionNumber: -1, flow: 0 }));
 
+/** Returns the list that a lesson or a click has asked for (`isAsked`), or else one that typed requests have opened. */
 export function useWantedList(): { list: BalancerId | null; isAsked: boolean } {
   const subject = useDrawings(({ backends, gossip }) => backends || (gossip ?? backends));
   const isTyping = useDock(

@@ -13,6 +13,7 @@ const SECOND: Micros = 1_000_000;
 /** "Now" reaches this far back. It is longer if the clients need longer to call each of their targets once. */
 const WINDOW = { least: 5 * SECOND, most: 30 * SECOND } as const;
 
+/** Returns the first status that applies: idle, failing, slow, just failed, or fine. A load generates traffic. */
 export function clientStatus(snapshot: Snapshot, history: RequestHistory): Status {
   const { now, services, network } = snapshot;
   const loads = network?.loads ?? [];
