@@ -51,6 +51,7 @@ export function cardHeads(nodes: readonly CardNode[], form: CardForm, size: Size
   const widest = (names: readonly string[], type: number): number =>
     Math.ceil(Math.max(0, ...names.map((name) => measure(name, type, 700))));
   const [fullNames, shortNames] = [nodes.map(({ name }) => name), nodes.map(({ shortName }) => shortName)];
+  // Use the largest font in which the full names fit, and else try the same with the short names.
   const { names, type } = [fullNames, shortNames]
     .flatMap((names) =>
       [maxFontSize, 15, SMALL_FONT_SIZE].map((type) => ({ names, type: Math.min(type, maxFontSize) })),
@@ -76,9 +77,7 @@ export function cardHeads(nodes: readonly CardNode[], form: CardForm, size: Size
 }
 
 const powerButtonWidth = (measure: Measure): number =>
-  Math.ceil(
-    Math.max(...[t`Kill`, t`Start`].map((labelledButtonWidth) => measure(labelledButtonWidth, SMALL_FONT_SIZE, 650))),
-  ) + 28;
+  Math.ceil(Math.max(...[t`Kill`, t`Start`].map((label) => measure(label, SMALL_FONT_SIZE, 650)))) + 28;
 
 /** `title` has the width of the longest name, and its number of lines. */
 function uprightHead(form: CardForm, { w, h }: Size, title: Size, measure: Measure): Omit<HeadBoxes, 'type'> {

@@ -52,6 +52,7 @@ export function tileFace(
   const { inset, icon, spacing, type } = TILE_SIZES[size];
   const textWidthOf = (hasIcon: boolean, hasEnd: boolean): number =>
     width - (hasIcon ? inset + icon + spacing : END_INSET + 1) - (hasEnd ? MIN_TARGET_SIZE - 2 : END_INSET);
+  // Try it with and without the icon. A missing state costs more than a second line, and the icon wins a tie.
   const faces = [true, false].flatMap((hasIcon): TileFace | [] => {
     const name = fitName(tile.label, textWidthOf(hasIcon, hasButton), size === 'large' ? type : null, measure);
     if (!name) return [];

@@ -142,6 +142,7 @@ export function containerTile(
   styleOf: (service: string) => ServiceStyle | undefined,
 ): Tile {
   const { id, compose, taskId } = container;
+  // A task's container is named `service.slot.taskId`. A global task has its node's id in place of the slot.
   const [, service, slot = ''] = (taskId !== null && /^(.+)\.([^.]+)\.[^.]+$/.exec(container.name)) || [];
   const known = service ? styleOf(service) : undefined;
   const initial = /^\d+$/.test(slot) ? slot : '';

@@ -72,6 +72,7 @@ export function squareTiles(
   keepsName: KeepsName,
 ): { tiles: PlacedTile[]; headings: Heading[] } | null {
   if (tiles.length * HEIGHT ** 2 > area.box.w * area.box.h) return null;
+  // Try every arrangement with the kept tasks named, and then again with those among the squares.
   for (const standsAlone of tiles.some(keepsName) ? [keepsName, () => false] : [keepsName]) {
     const keyOf = (tile: Tile): string =>
       standsAlone(tile) || !tile.initial ? tile.ref : `${serviceLabelOf(tile)} ${tile.hueIndex} ${isReplaced(tile)}`;
@@ -174,6 +175,7 @@ export function countedTiles(tiles: readonly Tile[], area: Area, keepsName: Keep
   );
   const withNames = (count: number): Unplaced[] =>
     variants.map((variant, index) => (index < count ? variant.brief : variant.bare));
+  // Return the first attempt that fits. 1: every group has its name, with its icon or else without.
   for (const kind of ['whole', 'lean'] as const) {
     const placed = flowIntoRows(
       variants.map((variant) => variant[kind]),
@@ -181,11 +183,13 @@ export function countedTiles(tiles: readonly Tile[], area: Area, keepsName: Keep
     );
     if (placed.length === variants.length) return placed;
   }
+  // 2: ever fewer groups keep their names.
   const keptCount = tiles.filter(keepsName).length;
   for (let names = variants.length; names >= keptCount; names--) {
     const placed = flowIntoRows(withNames(names), area.box);
     if (placed.length === variants.length) return placed;
   }
+  // 3: ever more of the last groups merge into one total.
   for (const names of [keptCount, 0]) {
     const all = withNames(names);
     for (let shown = flowIntoRows(all, area.box).length; shown >= names; shown--) {
@@ -208,6 +212,9 @@ const taskVariants = (tile: Tile, area: Area): Variants => ({
   bare: squareTile({ ...tile, initial: '' }, area.measure),
 });
 
+/**
+ * Builds the variants of a count such as "web ×12". Each `??` chain goes from the most informative form to the least.
+ */
 function countVariants(counted: Tile[], area: Area): Variants {
   const { box, measure } = area;
   const tile = counted[0]!;

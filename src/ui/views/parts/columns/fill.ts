@@ -30,7 +30,8 @@ const SIZE_STEP = { large: 0, line: 1, squares: 2, counts: 3 } as const;
 function limitsSize(other: CardContent, step: number, node: CardContent): boolean {
   const [count, otherCount] = [node.tiles.length, other.tiles.length];
   if (count < 2 || other.isSqueezed) return false;
-  if (step <= SIZE_STEP.squares && otherCount > count && otherCount <= 3 * count) return true;
+  const isOtherSomewhatFuller = otherCount > count && otherCount <= 3 * count;
+  if (step <= SIZE_STEP.squares && isOtherSomewhatFuller) return true;
   const replicatedServices = ({ tiles }: CardContent): (string | null)[] =>
     [...groupBy(tiles, ({ serviceId }) => serviceId)].flatMap(([id, all]) => (id && all.length > 1 ? id : []));
   return step >= SIZE_STEP.squares && replicatedServices(other).some((id) => replicatedServices(node).includes(id));

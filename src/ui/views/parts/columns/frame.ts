@@ -135,6 +135,7 @@ function uprightFrame(
   const { nodes, networks } = plan;
   const count = Math.max(1, nodes.length);
   const ruler = rulerOf(measure, SMALL_FONT_SIZE, 700);
+  // Divide the width: the networks' names on the left, then equal cards with gaps between them.
   const widthPerNode = width / count;
   const gap = widthPerNode >= 160 ? 12 : widthPerNode >= 90 ? 8 : 4;
   const gaps = bordersOf(plan).map(({ isWall, isZoneEdge }, index) => {
@@ -149,6 +150,7 @@ function uprightFrame(
   const w = Math.floor(Math.min(COLUMN.most, (right - left - sum(gaps)) / count));
   if (w < COLUMN.least) return null;
 
+  // Divide the height: the arcs above the cards (`top`), the cards, and the margin for all that is below them.
   const isLow = availableHeight < 300;
   const footer =
     (plan.zones.length > 0 ? EXTRA_HEIGHT.zone : 0) + (plan.hasRegistry ? EXTRA_HEIGHT.registry : 0) + inset;
@@ -166,6 +168,7 @@ function uprightFrame(
   const top = Math.round(Math.max(minArcHeight, Math.min(usualArcHeight, height - bottomMargin - minCardHeight)));
   const bottom = height - bottomMargin;
   const form = w >= COLUMN.wideFrom && bottom - top >= minCardHeight + 60 ? 'wide' : 'narrow';
+  // The networks' lanes, `pitch` apart, share the lower part of a card's body.
   const bodyHeight = bottom - top - CARD_FORMS[form].head - reservedHeight(plan, false);
   const pitch = clamp((bodyHeight * 0.4 - 20) / Math.max(1, networks.length - 1), 4, 18);
   const lastLane = bottom - (bodyHeight < 90 ? 15 : 22);
@@ -210,6 +213,7 @@ function sidewaysFrame(
 ): ColumnFrame {
   const { nodes, networks } = plan;
   const count = Math.max(1, nodes.length);
+  // Divide the height: the title and the networks' names, the leader's panel, then equal cards with gaps.
   const names = namesAbove(plan, width, measure);
   const title = {
     x: EDGE,
@@ -233,6 +237,7 @@ function sidewaysFrame(
     Math.max(least, ROW.most),
   );
   const height = Math.max(availableHeight, top + sum(gaps) + count * h + bottomMargin);
+  // Divide the width: the arcs on the left, the cards with the lanes at their right end, and the ports.
   const [left, right] = [Math.round(clamp(width / 9, 36, 80)), width - PORT_STRIP];
   const pitch = clamp(24 / Math.max(1, networks.length - 1), 3, 8);
   const lastLane = right - 10;

@@ -49,6 +49,7 @@ export function tilesByMachine(
   const current = currentTasks(shown.tasks, snapshot.now, isKept);
   const hidden = hiddenLostTasks(current, snapshot);
   const tasks = current.filter((task) => isKept(task) || !(isScaledAway(task, snapshot) || hidden.has(task)));
+  // While a service has live tasks of an older image, all its tiles show their versions.
   const updatingServices = new Set(
     tasks
       .filter(
@@ -85,6 +86,7 @@ export function tilesByMachine(
       add(null, { ...tile, label: `${tile.label} → ${machine.name}` });
   }
 
+  // Containers that no task accounts for come last. They are left out while the tasks are filtered.
   if (shown.tasks !== snapshot.tasks) return tiles;
   for (const machine of shown.machines) {
     for (const container of machine.containers) {

@@ -50,6 +50,10 @@ export function* namedLayouts(tiles: readonly Tile[]): Generator<(area: TileArea
   yield (area) => layOutInTracks(tiles, 'large', 1, false, area, 0);
 }
 
+/**
+ * Lays out the tiles in a grid of `tracks`, or returns null if they or their names do not fit. `withExtras` adds their
+ * detail lines and request queues.
+ */
 function layOutInTracks(
   all: readonly Tile[],
   size: 'large' | 'line',
@@ -74,6 +78,7 @@ function layOutInTracks(
     h: Math.max(...line.map(({ h }) => h)),
     hasQueue: withExtras && line.some(({ tile }) => tile.load === 'server'),
   }));
+  // The height that the rows leave is shared among the queues, each of which goes below its row.
   const freeHeight = lines.reduce((left, { h }) => left - h - rowGap, box.h + gap);
   const queues = lines.filter(({ hasQueue }) => hasQueue).length;
   const queue = queues > 0 ? Math.min(QUEUE.most, Math.floor(freeHeight / queues) - 2) : 0;

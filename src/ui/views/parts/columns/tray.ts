@@ -29,6 +29,7 @@ export function placeTray(pending: readonly Tile[], area: Box, measure: Measure)
     ...(pending.every(({ unplaceable }) => unplaceable) ? [t`Pending: no suitable node`] : []),
     states.length === 1 ? states[0]! : t`New tasks`,
   ];
+  // The tiles are laid out from x = 0, and moved to the right end once their width is known.
   let x = 0;
   const named = pending.slice(0, MAX_NAMED + 1).map((tile): PlacedTile => {
     const w = lineTileWidth(tile, measure);

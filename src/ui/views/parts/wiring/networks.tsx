@@ -51,6 +51,7 @@ export function NetworkLine({ layout, network }: { layout: WiredLayout; network:
   ) as [WiredCard[], WiredCard[]];
   const segmentsPath = (some: readonly WiredCard[]): string =>
     some.map((card) => pathOf(laneSegment(layout, cards, cards.indexOf(card), lane))).join('');
+  // A wire joins a task to the lane, and a stub joins a published port to the ingress lane.
   const wiresOf = (card: WiredCard): Polyline[] =>
     card.rails.includes(id)
       ? card.tiles.map((placed) => pathToNetwork(layout, card, placed, id)).filter((wire) => wire !== null)

@@ -34,6 +34,10 @@ export const portOf = (ports: readonly PlacedPort[], port: number | undefined): 
 
 type Unplaced = Omit<PlacedPort, keyof Point>;
 
+/**
+ * Gives each port a label. If the edge is too short, the labels lose the word "host", and then the last ones merge, as
+ * in ":80 +2". `dialledPorts` are those of the shown request, which come first and so merge last.
+ */
 export function placePorts(
   { ports, hostPorts, lackingPorts = [], dialledPorts = [] }: WiredNode,
   card: Box,

@@ -69,6 +69,8 @@ export function stepLine(layout: WiredLayout, story: RequestStory, step: Request
     const isNextToPort = way[index - 1]?.is === 'port' || way[index + 1]?.is === 'port';
     return isNextToPort && place?.is === 'container' && caller.is === 'container' && place.ref === caller.ref;
   };
+  // Join each stop to the one before: along the lane on an overlay, below the tasks within a node, and else along the
+  // clients' line. A step with a single stop is one point.
   const points = way.flatMap((to, index): Polyline => {
     const from = way[index - 1];
     if (!from && way.length > 1) return [];
@@ -182,6 +184,7 @@ export function packetRestFraction(layout: WiredLayout, story: RequestStory, ste
   const length = lengthOf(line);
   const [from, to] = [cardOf(layout, step.way.at(-2)), cardOf(layout, step.way.at(-1))];
   if (length === 0 || !to || from === to) return step.isLost ? LOST_AT : 1;
+  // Sample the line at every pixel, to find where it leaves or enters a box.
   const points = Array.from({ length: Math.ceil(length) }, (_, travelled) => pointAlong(line, travelled));
   const isNear = (box: Box, point: Point, by: number): boolean => overlaps(box, boxAround(point, 2 * by));
   const fractionLeaving = (box: Box): number => points.findLastIndex((point) => isNear(box, point, INSET)) / length;
@@ -191,9 +194,11 @@ export function packetRestFraction(layout: WiredLayout, story: RequestStory, ste
       points.findLastIndex((point) => !isNear(to.box, point, by)),
     ) / length;
   if (!step.isLost) {
+    // A refusal stops at the container's edge, unless the last hop's layer (`room`) is inside the container.
     const room = step.hops.at(-1)?.room;
     return room === 'task' || room === 'app' || step.way.at(-1)!.is !== 'container' ? 1 : fractionEntering(1);
   }
+  // A lost packet stops at the partition, at an unreachable sender's edge, or else just before its target.
   if (from && from.node.island !== to.node.island) {
     const { box } = partitionSidesOf(layout).find(({ island }) => island === from.node.island)!;
     return fractionLeaving(swapIfSideways(layout, { ...swapIfSideways(layout, box), h: layout.clientLine }));
