@@ -23,7 +23,10 @@ const COMMAND_NOTE = /^[+−] | created$| → /;
 export const highestCommit = (logs: readonly RaftLogView[]): number =>
   Math.max(0, ...logs.map(({ commitIndex }) => commitIndex));
 
-/** The columns cover every index once, and one of them ends at the commit index. */
+/**
+ * The columns cover every index once, and one of them ends at the commit index. If entries 7 and 9 of a committed log
+ * of 9 are chosen, the columns are 1–6 (prefix), 7, 8 (gap) and 9.
+ */
 export function logColumns(logs: readonly RaftLogView[], counts: ColumnCounts): LogColumn[] {
   const shown = chooseIndexes(logs, counts);
   const last = Math.max(0, ...logs.map(({ lastIndex }) => lastIndex));
@@ -35,6 +38,10 @@ export function logColumns(logs: readonly RaftLogView[], counts: ColumnCounts): 
   });
 }
 
+/**
+ * Returns the indexes that get a column, most important first: where the logs differ, uncommitted entries, those that
+ * the user has written (`label`) or else the newest term's first, and the last. Recent ones fill the rest.
+ */
 function chooseIndexes(logs: readonly RaftLogView[], { most, preferred }: ColumnCounts): number[] {
   const entries = logs.flatMap((log) => log.entries);
   const known = ascending(entries.map(({ index }) => index));

@@ -35,6 +35,7 @@ export function logLayout(logs: readonly RaftLogView[], names: readonly string[]
     const count = (kind: LogColumn['kind']): number => columns.filter((column) => column.kind === kind).length;
     return (entriesWidth - count('gap') * widths.gap) / count('entry');
   };
+  // Gaps between the chosen entries take width too, so drop entries until the rest are wide enough.
   let most = countThatFits(ENTRY_WIDTH.min);
   while (most > MIN_ENTRIES && entryWidth(logColumns(logs, { most, preferred })) < ENTRY_WIDTH.min) most--;
   const columns = logColumns(logs, { most, preferred });

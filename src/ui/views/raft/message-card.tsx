@@ -69,6 +69,7 @@ function Message({ message }: { message: MessageView }): JSX.Element {
   const thenClose =
     (act: () => void) =>
     ({ detail }: MouseEvent): void => {
+      // A click that the keyboard has caused has a click count (`detail`) of 0.
       isKeyboardMove = isHeld && detail === 0;
       act();
       close();

@@ -80,7 +80,7 @@ export function layoutHeldRing(count: number, width: number, height: number, but
   return layoutRing(count, width, height, buttonHeight, [...shapes, ...SHAPES]);
 }
 
-/** Returns null if the managers do not fit. */
+/** Returns the first layout without overlaps, trying each shape from its largest radius down. Null if none fits. */
 export function fitRing(
   count: number,
   width: number,
@@ -125,6 +125,7 @@ function positionManagers(
   // An even number of managers would put two above each other, for which a flat ring has no room.
   const rotation = isFlat && count > 2 && count % 2 === 0 ? -Math.PI / count / 2 : 0;
   const unitPoints = unitPositions(count, aspect, rotation);
+  // Stretch the unit circle to the largest ellipse that leaves space for the managers and their buttons.
   const top = Math.min(0, ...unitPoints.map(({ y }) => y));
   const bottom = Math.max(0, ...unitPoints.map(({ y }) => y));
   const widest = Math.max(0.01, ...unitPoints.map(({ x }) => Math.abs(x)));

@@ -118,7 +118,10 @@ function StatusTag({
   ) : null;
 }
 
-/** Says what decides a follower's next vote while messages are held. */
+/**
+ * Says what decides a follower's next vote while messages are held: that it has heard its leader within the election
+ * timeout, or that it has already voted for another. Null if neither holds.
+ */
 function heldVoteStatus({ name, role, raft }: Manager): { text: string; hint: string } | null {
   if (role !== 'follower' || raft?.heldAt === undefined) return null;
   const { leaderMachine: leader, votedFor: candidate } = raft;

@@ -72,6 +72,10 @@ export interface SequenceInput {
 /** Messages that one manager sends within this time are one broadcast. */
 const BROADCAST_WINDOW: Micros = 50;
 
+/**
+ * Turns the items into rows, in order of time. A change on a manager becomes a note. Messages of the same kind, term
+ * and outcome share a row where `canJoin` allows, so one broadcast is one row with several arrows.
+ */
 export function sequenceRows(input: SequenceInput): Row[] {
   const rows: Row[] = [];
   let lifelines: ReadonlyMap<string, Lifeline> = new Map();
@@ -170,9 +174,11 @@ export function messagesOfRow(row: MessageRow, logged: Iterable<MessageView>): M
   return [...found.values()];
 }
 
+/** True for a step in repairing a follower's log: a snapshot, or a refused AppendEntries. */
 const isRepair = ({ type, ok, delivery }: Message): boolean =>
   delivery === 'delivered' && (type === 'snapshot' || (type === 'append-reply' && !ok));
 
+/** Returns true if a message may be added to a row: as part of its broadcast or, with `collapse`, as a repeat. */
 function canJoin(row: MessageRow, peer: string, { at, type, delivery }: Message, collapse: boolean): boolean {
   const before = row.peers.get(peer);
   // Each round of pre-votes stands for a timeout, and has no change of role that would begin a new row.
@@ -224,7 +230,10 @@ function itemsOf({ managers, events, messages, now }: SequenceInput): Item[] {
   return [...traced, ...logged].filter(isShown).sort((a, b) => a.at - b.at);
 }
 
-/** A manager can also time out while it hears others, such as a candidate that it refuses. */
+/**
+ * Returns a note for an election that followed a long silence, and else nothing. A manager can also time out while it
+ * hears others, such as a candidate that it refuses.
+ */
 function silenceBefore(event: TraceEvent): Item[] {
   // The silence around a former leader began before its timer did.
   if (event.kind !== 'raft.election.started' || event.data.lastLeader === event.machine) return [];

@@ -102,6 +102,7 @@ export function refusedDemotion(snapshot: Snapshot): string | null {
   const leader = newestWithRole(managers, 'leader');
   if (!leader) return null;
   const tally = contactTally(leader, managers, snapshot.links, snapshot.now);
+  // These are the counts after the demotion of one manager that is in contact.
   const [count, total] = [tally.yes.length - 1, tally.members.length - 1];
   const quorum = majorityOf(total);
   // While the leader has a quorum, only the demotion of a manager in contact can cost it.
