@@ -68,6 +68,7 @@ function splitAt(
 ): { picks: ReadonlyMap<string | null, string>; isLater(task: TaskView): boolean } {
   const picks = new Map<string | null, string>();
   if (!subject) return { picks, isLater: () => false };
+  // The shown decision counts as made only at its last stage.
   const last = subject.decision.id - Number(subject.stage !== 'assign');
   const later = new Set<string | null>();
   for (const { kind, id, objects, data } of decisions) {

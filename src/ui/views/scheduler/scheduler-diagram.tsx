@@ -45,11 +45,12 @@ export function SchedulerDiagram({ snapshot, shown, state, stage, controlsWidth 
   const measure = useMeasure();
   const asked = useDrawings();
   const space = { ...stage.picture, measure, clients: stage.isStacked ? 'below' : 'left' } as const;
-  const fits = fittingFrame(snapshot, shown, asked, space);
-  const drawn = fits ? shown : excerptOf(snapshot, shown, placement, excerptSize(space));
+  // If the whole cluster does not fit, only the nodes that matter to the decision are drawn.
+  const wholeFrame = fittingFrame(snapshot, shown, asked, space);
+  const drawn = wholeFrame ? shown : excerptOf(snapshot, shown, placement, excerptSize(space));
   const hidden = shown.machines.length - drawn.machines.length;
   const scene = sceneOf(snapshot, drawn, state, asked);
-  const frame = fits || frameOf(scene, { ...space, inset: space.width < 520 ? LINE_HEIGHT : 0 });
+  const frame = wholeFrame || frameOf(scene, { ...space, inset: space.width < 520 ? LINE_HEIGHT : 0 });
   if (!frame) return null;
 
   const cards = cardsOf(scene, frame, measure);

@@ -169,7 +169,10 @@ function DecisionDetails({ placement, nodes }: { placement: Placement; nodes: Re
   );
 }
 
-/** A lesson's step opens the details by asking for one of their tabs. */
+/**
+ * A lesson's step opens the details by asking for one of their tabs, or for the `slot` drawing. `isHistoryAlone` hides
+ * the decision's table, for a step that is about slots and not about the ranking.
+ */
 function useDetails(): [isOpen: boolean, setIsOpen: (isOpen: boolean) => void, isHistoryAlone: boolean] {
   const panels = useRequestedPanels((state) => state.panels);
   const { slot, ranking } = useDrawings();

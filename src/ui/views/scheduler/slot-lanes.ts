@@ -228,6 +228,7 @@ function barOf(history: History, end: Bar['end'], isNew: boolean, before: readon
   const segments: Segment[] = [];
   const add = (state: TaskStateName, from: Micros, to: Micros | null): void => {
     const phase = phaseOf(state);
+    // From the time at which the task is told to stop, its segment is drawn as `stopping`.
     const cut = wantedDownAt !== null && (to === null || wantedDownAt < to) ? wantedDownAt : null;
     if (cut === null) segments.push({ phase, state, from, to });
     else {
@@ -240,6 +241,7 @@ function barOf(history: History, end: Bar['end'], isNew: boolean, before: readon
     const to = steps[index + 1]?.at ?? end?.at ?? null;
     if (!hasEnded(state) && (to === null || to > at)) add(state, at, to);
   });
+  // The bar goes into the lower half of the row if that is free earlier than the upper half.
   const freeAt = (isLower: boolean): Micros =>
     Math.max(
       createdAt,

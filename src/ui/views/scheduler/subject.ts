@@ -82,6 +82,7 @@ export function currentDecision(
   const since = snapshot.story ? firstTriggerOf(snapshot.story) : 0;
   const waiting = snapshot.tasks.filter(isWaiting);
   const latest = decisions.at(-1);
+  // Nothing is shown if the newest decision is older than the narrated change (`since`) or than a waiting task.
   if (!latest || latest.id < since) return null;
   if (waiting.some(({ createdAt }) => createdAt > latest.at)) return null;
   const stuck = new Set(waiting.filter(({ err }) => err).map(({ id }) => id));
@@ -102,6 +103,7 @@ function hasClusterGrownSince(decision: Decision, { nodes, tasks }: Snapshot): b
   if (decision.kind === 'scheduler.unfit' || !decision.data.ranking) return false;
   const { node, ranking, candidates } = decision.data;
   const serviceId = objectId(decision.objects, 'service');
+  // The third field of a ranked node is its number of tasks of this service.
   const had = ranking.find(([host]) => host === node)?.[2] ?? 0;
   const has = tasks.filter((task) => task.machine === node && task.serviceId === serviceId && !isWantedDown(task));
   return has.length > had + 1 || nodes.length > candidates + nodeCounts(decision).rejected;
@@ -123,6 +125,7 @@ export function isOutdated(decision: Decision, snapshot: Snapshot, events: reado
     return node?.state === 'ready' && node.availability === 'active';
   };
   if (decision.kind === 'scheduler.unfit') return !isWaiting(task);
+  // It is outdated if a ranked node has become unavailable, or one that was not ready has become available.
   const { ranking = [], refused = [] } = decision.data;
   const ranked = ranking.map(([host]) => host);
   if (!ranked.every(isAvailable)) return true;
@@ -135,6 +138,7 @@ export function isOutdated(decision: Decision, snapshot: Snapshot, events: reado
     later.some((event) => event.kind === 'task.desired' && (event.data.to === 'shutdown' || event.data.to === 'remove'))
   )
     return true;
+  // A later fault also outdates it while a node has failed but the managers still list it as available.
   const hasFailed = ({ machine: host }: { machine: string }): boolean => {
     const machine = machineNamed(snapshot, host);
     return !machine || (isAvailable(host) && nodeProblems(snapshot, machine).length > 0);

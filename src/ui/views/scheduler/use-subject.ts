@@ -68,6 +68,7 @@ export function useSubject(snapshot: Snapshot): DecisionState {
     const decisions = hasInternals ? shown.filter(isDecision) : [];
     return [shown, decisions, decisions.filter(isDrawable)] as const;
   }, [history, version, eventCount, hasInternals]);
+  // By default, show the decision that plays in slow motion, or else the latest that still holds.
   const relevant = asked ? traced.filter(({ objects }) => objects.includes(`service:${asked}`)) : traced;
   const playing = playingDecision(snapshot, relevant);
   const current = playing?.decision ?? currentDecision(snapshot, events, relevant);
@@ -91,6 +92,7 @@ export function useSubject(snapshot: Snapshot): DecisionState {
     if (selection && !isLeftOver && serviceOf(selection, snapshot, all)) choose(selection);
   }, [selection]);
 
+  // A choice replaces the default, even if no decision matches it. One with full details is preferred.
   const matchesChoice = ({ id, objects }: Decision): boolean =>
     choice !== null && (choice.ref === `event:${id}` || objects.includes(choice.ref));
   const chosen = choice && (traced.findLast(matchesChoice) ?? all.findLast(matchesChoice));
