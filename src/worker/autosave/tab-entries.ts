@@ -49,7 +49,10 @@ export abstract class TabEntries {
     return this.#withFallback(this.#store.usesFallback(), false);
   }
 
-  /** Locks and reads the first available entry. With `orCopy`, one that another tab has locked is read as a copy. */
+  /**
+   * Locks and reads the first available entry. With `orCopy`, one that another tab has locked is read as a copy. If
+   * none is available, `missed` is the first that was locked. `own` and `release` follow the replay.
+   */
   async take(
     ids: readonly string[],
     orCopy: boolean,
@@ -86,6 +89,7 @@ export abstract class TabEntries {
     this.current = entry;
   }
 
+  /** Ends what `take` began. The entry is unlocked unless it has become the current one or is still unsaved. */
   release(): void {
     const entry = this.#taken;
     this.#taken = null;
@@ -151,6 +155,7 @@ export abstract class TabEntries {
     return this.#queue(() => this.#drop(id));
   }
 
+  /** Writes an entry. If another tab has changed it meanwhile, this tab's work moves to a new id. */
   async #write(entry: EntryWriter, state: AutosaveState): Promise<void> {
     if (await entry.write(this.#store, this.#locks, state)) return;
     const sharedUpTo = entry.move();
@@ -158,6 +163,7 @@ export abstract class TabEntries {
     await entry.write(this.#store, this.#locks, state.changedAt === sharedUpTo ? { ...state, actedAt: 0 } : state);
   }
 
+  /** Stores the reason why an entry could not be opened. Undefined clears it. */
   #setAside(id: string, aside: string | undefined): Promise<void> {
     return this.#queue(() => this.#store.update(id, (stored) => (stored ? { head: { ...stored, aside } } : null)));
   }

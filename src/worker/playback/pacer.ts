@@ -105,6 +105,7 @@ export class Pacer {
     return lowest;
   }
 
+  /** Returns the rate that a limit allows, or null if it does not apply now. */
   #rateUnder({ mood, rate, highlight }: Limit): number | null {
     const reason = REASONS[mood];
     if (!this.isOn(reason.change)) return null;
@@ -128,6 +129,11 @@ export class Pacer {
     return this.#quietFramesMs === null && this.#wallMs - wallMs <= withinMs;
   }
 
+  /**
+   * Decides the rate, with the text that explains a slowdown or a skip. The chosen speed is first capped by the lowest
+   * limit. Unless a highlight or the like holds it there, the story's phase then slows it or skips a wait. Without a
+   * story, a quiet wait for a timer is skipped.
+   */
   #decide(): Pick<TimeState, 'rate' | 'slowed' | 'skipping'> {
     const limit = this.#limit;
     const mood = limit?.mood ?? 'calm';
@@ -177,7 +183,7 @@ export class Pacer {
   noteEvent(wallMs: number): void {
     this.#eventAt = wallMs;
     this.#wallMs = wallMs;
-    this.#quietFramesMs &&= 0;
+    if (this.#quietFramesMs) this.#quietFramesMs = 0;
   }
 
   /** Begins a frame of an export. The wall clock counts again with the first tick that plays. */

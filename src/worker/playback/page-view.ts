@@ -148,11 +148,15 @@ export class PageView {
     return this.#events.length > 0 || this.timeChanged || !this.#undo.isSent;
   }
 
+  /** Returns true if a delta in which only the time has changed may be put off. */
   #canWait(wall: number, now: Micros, isPlaying: boolean): boolean {
     return isPlaying && (wall - this.#publishedAt.wall < CLOCK_MS || this.#isWithin('clockMs', wall, now));
   }
 
-  /** Virtual time counts too, so that fast time and jumps are not held back. */
+  /**
+   * Returns true if the last delta is more recent than this interval of the page's `pace`. Virtual time counts too, so
+   * that fast time and jumps are not held back.
+   */
   #isWithin(limit: keyof SnapshotPace, wall: number, now: Micros): boolean {
     if (this.#isHurried) return false;
     return Math.max(wall - this.#publishedAt.wall, (now - this.#published!.now) / 1000) < (this.pace?.[limit] ?? 0);

@@ -42,6 +42,8 @@ const MAX_CHECKPOINT_DELAY: Micros = 60_000_000;
 
 /** How often to check whether the swarm is only waiting for a timer. */
 const IDLE_CHECK_MS = 300;
+/** A slow check is followed by a pause of this many times its duration. */
+const IDLE_CHECK_COST_FACTOR = 40;
 
 /** During a manual advance, pages are updated this often. */
 const ADVANCE_BUDGET_MS = 100;
@@ -127,7 +129,7 @@ export class Playback {
     const wasSkipping = pacer.isSkipping;
     pacer.noteWaiting(waitedFor(this.loaded.travel.shown.snapshot()));
     const took = platform.wallNow() - wall;
-    this.#nextIdleCheckAt = wall + Math.max(IDLE_CHECK_MS, took * 40);
+    this.#nextIdleCheckAt = wall + Math.max(IDLE_CHECK_MS, took * IDLE_CHECK_COST_FACTOR);
     if (pacer.isSkipping !== wasSkipping) this.#host.timeChanged();
   }
 
@@ -165,6 +167,7 @@ export class Playback {
     // Programs may have something to do at this very moment.
     await driver.advance(driver.world.now);
     if (!pacer.hasLimits && travel.shown.highlights.length > 0) this.processEvents();
+    // Play in slices. Each ends as soon as something may change the rate, which is then decided again.
     let left = wallMs;
     while (left > 0 && !mustEnd()) {
       const { rate, hasCallers } = pacer;
@@ -211,11 +214,11 @@ export class Playback {
     const until = from + Math.round(seconds * 1e6);
     const lookBack = until - LOOK_BACK;
     let events = 0;
-    let pauseAt = startedAt + ADVANCE_BUDGET_MS;
+    let publishAt = startedAt + ADVANCE_BUDGET_MS;
     while (travel.shown.now < until) {
       const { stopOn } = breakpoints;
       driver.stopOn = stopOn;
-      const isOver = (): boolean => platform.wallNow() >= pauseAt || breakpoints.isMet;
+      const isOver = (): boolean => platform.wallNow() >= publishAt || breakpoints.isMet;
       if (travel.isPast)
         travel.playPast(Math.min(until, travel.shown.now + ADVANCE_SLICE, driver.world.now), {
           ...(stopOn && { stopOn }),
@@ -225,14 +228,15 @@ export class Playback {
       travel.saveCheckpoint(() => platform.wallNow(), travel.shown.now === lookBack);
       const isStopped = this.#pauseAtBreakpoint() || breakpoints.isMet;
       this.#collectEvents();
-      if (!isStopped && !travel.isPast && travel.shown.now < until && platform.wallNow() < pauseAt) continue;
+      // The pages are updated only in the past, at the end, or once the wall-time budget is used up.
+      if (!isStopped && !travel.isPast && travel.shown.now < until && platform.wallNow() < publishAt) continue;
       this.#updatePace(false);
       this.publish();
       this.flushTerminals();
       await this.#host.syncFollower();
       if (isStopped) break;
       if (travel.shown.now < until) await platform.turn();
-      pauseAt = platform.wallNow() + ADVANCE_BUDGET_MS;
+      publishAt = platform.wallNow() + ADVANCE_BUDGET_MS;
     }
     pacer.tick(platform.wallNow());
     return {
@@ -352,7 +356,7 @@ export class Playback {
     this.seekStory(ms ?? 0, ms === undefined);
   }
 
-  /** Returns the virtual time that is then shown. */
+  /** Moves within the followed request, by a step or to a time in ms. Returns the virtual time that is then shown. */
   seekStory(to: number | 'previous' | 'next', plays = false): Micros {
     const followed = this.#followed;
     if (followed?.isOver && to === 'next') this.stopFollowing();
@@ -390,7 +394,7 @@ export class Playback {
 
   // --- moments --------------------------------------------------------------------------------------------------------------
 
-  /** Seeks to a target and pauses there. Returns the time that is shown. */
+  /** Seeks to a target and pauses there. `startsOver` also begins a branch there. Returns the time that is shown. */
   look(target: LookTarget | Target, startsOver = false): Micros {
     const { travel } = this.loaded;
     const { pacer } = this.#host;

@@ -27,6 +27,7 @@ import { maskingRefusals } from '../../stacks/masking/masks.ts';
 import type { LoadedWorld } from '../playback/loaded-world.ts';
 import type { SessionContext } from './session-context.ts';
 
+const ALREADY_EXISTS = 409;
 const DAEMON_TIMEOUT = 120_000_000;
 /** The managers create the tasks and begin the updates within this time. */
 const ORCHESTRATION_TIME = 1_000_000;
@@ -40,6 +41,7 @@ export async function deployStack(
   let { loaded } = context.current();
   let runner = await loaded.commands();
   const before = loaded.travel.shown.snapshot();
+  // A `start` is the scenario from which a cluster was formed.
   const isUntouched = loaded.travel.branch.recording.inputs.length === 0 && !runner.hasRun && !loaded.start.imported;
   let host = managerOf(before);
   const disk = runner.host(host)!.files;
@@ -171,15 +173,17 @@ async function supplyWhileRunning(
     const isAnswered = await driver.settle(answer, driver.world.now + DAEMON_TIMEOUT);
     if (!isAnswered) throw new CallError(t`the daemon does not answer`);
     const response = await answer.catch((error: Error) => Promise.reject(new CallError(error.message)));
-    if (response.status >= 400 && response.status !== 409)
+    if (response.status >= 400 && response.status !== ALREADY_EXISTS)
       throw new CallError((response.body as { message: string }).message);
     return response;
   };
   const { assumptions } = wanted.imported!;
+  // Create the external objects. One that exists needs no assumption, whose id is such as `external:secret db`.
   const unneeded = new Set<string>();
   for (const { method, path, body } of wanted.requests?.slice(base.requests?.length ?? 0) ?? [])
-    if ((await callApi({ method, path, body })).status === 409)
+    if ((await callApi({ method, path, body })).status === ALREADY_EXISTS)
       unneeded.add(`external:${path.split('/')[1]!.slice(0, -1)} ${(body as { Name: string }).Name}`);
+  // Add the node labels that are missing.
   for (const [index, { id, labels }] of nodesOf(snapshot).entries()) {
     const added = Object.entries(wanted.hosts[index]?.labels ?? {}).filter(([key]) => !Object.hasOwn(labels, key));
     if (added.length === 0) continue;
@@ -187,6 +191,7 @@ async function supplyWhileRunning(
     const body = { ...Spec, Labels: { ...labels, ...Object.fromEntries(added) } };
     await callApi({ method: 'POST', path: `/nodes/${id}/update`, query: { version: String(Version?.Index) }, body });
   }
+  // Write the files and bind-mount paths to every host. A placeholder never replaces a real file.
   const placeholders = new Set(assumptions.filter(({ kind }) => kind === 'file').map(({ name }) => name));
   for (const key of placeholders)
     if (runner.host(host)!.files.read(resolvePath(HOME, key)) !== null) unneeded.add(`file:${key}`);
@@ -201,6 +206,7 @@ async function supplyWhileRunning(
       if (text === null) disk.makeDirectory(path);
       else overwriteFile(disk, path, text);
   }
+  // Some assumptions, such as shared storage, need a new cluster. Each of those gets a note.
   const changesVolume = (name: string, value: string): boolean =>
     name.startsWith('volume ') &&
     (value === 'shared') !== (base.provisions?.sharedVolumes ?? []).some((one) => name === `volume ${one}`);

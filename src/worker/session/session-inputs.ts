@@ -1,6 +1,7 @@
 /**
- * Applies inputs to a session's simulation: commands, buttons, API requests, faults and client traffic. While time is paused, an input
- * advances it only as far as it needs. During a comparison, commands, buttons, faults and traffic are mirrored to the other side.
+ * Applies inputs to a session's simulation: commands, buttons, API requests, faults and client traffic. While time is
+ * paused, an input advances it only as far as it needs. During a comparison (two clusters on one clock), all but the
+ * requests are mirrored to the other side.
  */
 import { t } from '@lingui/core/macro';
 import type { ApiChunk, ApiClient, ApiRequest, ApiResponse } from '../../protocol/api.ts';
@@ -47,6 +48,7 @@ export class SessionInputs {
     return this.#context.current().loaded;
   }
 
+  /** Begins an action that Undo can take back, unless this input `continues` the previous one. */
   #announce(action: UserAction, continues = false): void {
     if (!continues) this.#loaded.actions.announce(action);
   }
@@ -246,7 +248,7 @@ export class SessionInputs {
     for (const side of [this, other]) if (side) side.#announce({ kind: 'clients', perSecond: 0 }, continues);
     this.#loaded.driver.apply({ kind: 'load-stop', id });
     if (!other) return;
-    // Both sides may have had their ambient clients before the comparison began.
+    // A cluster's background ("ambient") clients may predate the comparison, so `#mirroredLoads` does not pair them.
     const ambientOf = (side: SessionInputs) =>
       side.#loaded.driver.world.snapshot().network?.loads.find(({ ambient }) => ambient)?.id;
     const twin = (id === ambientOf(this) ? ambientOf(other) : this.#mirroredLoads.get(id)) ?? null;

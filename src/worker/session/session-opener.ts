@@ -59,6 +59,7 @@ export function isUnused(from: SharedSource): Promise<boolean> {
   );
 }
 
+/** Replays a link or a file. If it is invalid, the result has the reason and the files that could be rescued. */
 async function openShared(context: SessionContext, from: SharedSource): Promise<OpenResult> {
   const { readSavedFiles, restoreActions } = await loadReaders();
   let files: SavedFiles | null = null;
@@ -93,7 +94,10 @@ async function openShared(context: SessionContext, from: SharedSource): Promise<
   }
 }
 
-/** Continues the first available of these autosave entries. */
+/**
+ * Continues the first available of these autosave entries. The outcome is `here` (it is open), `none` (missing, or open
+ * in another tab), `stopped` (the user cancelled the replay) or `aside` (unreadable, and marked as such).
+ */
 async function openAutosave(context: SessionContext, from: EntrySource): Promise<OpenResult> {
   const ids = 'kept' in from ? from.kept : [from.copy];
   const { pacer, autosave } = context;

@@ -207,6 +207,7 @@ export class Session {
     return this.#inputs.openStream(host, request, onChunk);
   }
 
+  /** After a crash, only the calls that load another cluster or rescue work are answered. */
   #receive(page: PageView, message: Exclude<PageMessage, { type: 'open-stop' }>): void {
     if (message.type === 'scripted')
       return this.#context.autosave.open()?.setScripted(this.#playback?.loaded ?? null, message.isOn);

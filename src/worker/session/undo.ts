@@ -43,6 +43,7 @@ export async function undo(leader: SessionContext, floor: number): Promise<UserA
   if (!last || last.after < floor) return null;
   const sides = sidesOf(leader);
   const latest = lastActionOf(actingSide(sides))!;
+  // The action may have run on both sides. A side without it is cut at the time at which it began on the other.
   const mirrored = sides.map(lastActionOf).filter((one) => one && isMirrorOf(one, latest));
   const at = Math.min(...mirrored.map((one) => one!.position.at));
   await onBothSides(leader, (side) => {

@@ -28,6 +28,11 @@ export interface FileContents {
   passwords: string[];
 }
 
+/**
+ * Decides what replaces each imported text. It stays if the simulation reads it, an image is built from it, or it is
+ * key material or not a plain file. Any other is reduced to a placeholder with its ports. SQL that is read loses its
+ * rows. `material` is the saved work's files and API requests.
+ */
 export function fileContents(start: Start, material: Material): FileContents {
   const { files, requests = [] } = material;
   const { mounted, specs } = mountedTexts(start, material);
@@ -115,7 +120,10 @@ const wellFormed = v.object({
   }),
 });
 
-/** The stack counts too, because it may not have been deployed yet. */
+/**
+ * Lists each file and config that a container mounts, with its path there, and the specs of all services and
+ * containers. The stack counts too, because it may not have been deployed yet.
+ */
 function mountedTexts(
   start: Start,
   { files, stackFiles, requests = [] }: Material,
@@ -153,7 +161,10 @@ function mountedTexts(
   return { mounted, specs };
 }
 
-/** A stand-in listens on the ports that mounted files name for it, so those stay. */
+/**
+ * Returns a function that reduces a text to the service addresses and known ports in it, one per line. They must stay,
+ * because the stand-in for an unknown image listens on the ports that mounted files name for it.
+ */
 function wiringFinder(specs: readonly ServiceSpec[], mounted: readonly MountedText[]): (text: string) => string {
   const names = new Set(
     specs.flatMap(({ Name, TaskTemplate }) => [
@@ -185,6 +196,8 @@ function withoutRows(script: string, cells: Map<string, number>): string {
     if (!cells.has(literal)) cells.set(literal, cells.size + 1);
     return `'text${cells.get(literal)}'`;
   };
+  // Drop the rows of `COPY … FROM stdin`. Then scan strings, comments and keywords: comments go, and strings between
+  // VALUES or UPDATE and the next semicolon are replaced, except for quoted column names.
   let isData = false;
   return script
     .replace(/(?<=\bFROM stdin;\r?\n)[\s\S]*?(?=^\\\.)/gim, '')

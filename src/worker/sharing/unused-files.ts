@@ -24,8 +24,10 @@ export function withoutUnusedFiles<Saved extends SavedWork>(work: Saved): Saved 
   const importedFiles = Object.entries(requestOf(work.start).files!);
   // A bind mount or an archive has another folder before the name.
   const idOf = (path: string, text: string): string => `${nameOf(`/${path}`)}/${text}`;
+  // Maps each file to the text that remains of it, or to undefined if it is unused. Unchanged files are not listed.
   const changes = new Map(importedFiles.map(([key, text]) => [idOf(key, text), used.get(key)]));
   for (const [key, text] of importedFiles) if (used.get(key) === text) changes.delete(idOf(key, text));
+  // Visit every value. A file appears as `path: text` or as `{ path, text }`, and returning undefined deletes it.
   return JSON.parse(JSON.stringify(work), (key, value: unknown) => {
     if (key === 'ownFiles' && Array.isArray(value)) return [...used.keys()];
     if (Array.isArray(value)) return value.filter((item) => item !== undefined);

@@ -14,12 +14,17 @@ import { type SavedWork, withoutUnusedFiles } from './unused-files.ts';
 
 const ONLY_PLACEHOLDERS = /^((-----[A-Z ]+-----|placeholder(\d*|-password))\s*)+$/;
 
-/** The event hash covers no values, so the result replays as the original does. */
+/**
+ * Returns the work with its private values masked, and a list of what became of each file and value. The event hash
+ * covers no values, so the result replays as the original does.
+ */
 export function withPlaceholders<Saved extends SavedWork>(original: Saved): { masked: Saved; contents: SharedItem[] } {
+  // 1. Drop unused files, and empty those that the simulation does not read.
   const used = withoutUnusedFiles(original);
   const before = materialOf(used);
   const files = fileContents(used.start, before);
   const work = withContents(used, files);
+  // 2. Find the private values in the rest. A holder is something that contains one, such as a variable.
   const material = materialOf(work);
   const found = findPrivateValues({ ...material, passwords: files.passwords });
   const whole = materialOf(original);
@@ -29,6 +34,7 @@ export function withPlaceholders<Saved extends SavedWork>(original: Saved): { ma
   found.holders.push(
     ...holders.filter(({ kind, value }) => kind === 'variable' && sent.includes(`=${JSON.stringify(value).slice(1)}`)),
   );
+  // 3. Replace those values everywhere.
   const placeholders = placeholdersFor(found);
   const mask = replaceValues(placeholders);
   const stacks = rewrittenStacks(found, mask);
@@ -38,6 +44,7 @@ export function withPlaceholders<Saved extends SavedWork>(original: Saved): { ma
   for (const input of inputsOf(masked))
     if (input.kind === 'report' && input.report.is === 'ended') input.report = maskJson(input.report, maskOutput);
 
+  // 4. Report on each item. All begin as left out, and those that remain then get their real state.
   const emptied = new Set([...files.replacements.values()].filter((text) => text.startsWith(EMPTIED)));
   const stateOf = (text: string, shared: string = text): SharedItem['is'] => {
     const result = mask(stacks.get(shared) ?? shared);
@@ -61,6 +68,7 @@ export function withPlaceholders<Saved extends SavedWork>(original: Saved): { ma
   return { masked, contents: [...items.values()] };
 }
 
+/** Masks the recording, a report, or other text such as a terminal's, in which whole files may have been printed. */
 export function maskForExport({ start, travel, files }: LoadedWorld, call: PageCall<'mask'>): unknown {
   const work = { start, files, inputs: travel.branches.flatMap(({ recording }) => recording.inputs) };
   if (call.as === 'recording') return withPlaceholders({ ...JSON.parse(travel.branch.recording.text), start }).masked;

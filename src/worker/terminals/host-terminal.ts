@@ -150,6 +150,7 @@ export class HostTerminal {
     }
   }
 
+  /** Joins typed lines with semicolons, so that nothing runs by itself once the text reaches a prompt. */
   #onOneLine(data: string): string {
     let text = '';
     for (const [index, line] of data.split('\r').map(printable).entries()) {
@@ -324,6 +325,7 @@ export class HostTerminal {
     if (saved) restoreShell(shell, saved);
     shell.history.push(...this.#history);
     this.#history = shell.history;
+    // The first output after the shell has become idle shows that the page's command has ended.
     const write = (bytes: string): void => {
       if (this.#runningTypedCommand !== undefined && this.#session?.isBusy === false) {
         this.#markEnd(this.#runningTypedCommand, shell.state.lastStatus);

@@ -121,6 +121,10 @@ export class PlayheadRoute implements ShellInterceptor {
     return !this.#writer || this.#writer.aborted || (isPast && shown.peek(host, request) !== null);
   }
 
+  /**
+   * Answers a read from the shown state: directly (`peek`) if possible, else from a copy on which time may pass, and
+   * else at the live end. A read that never ends, such as `logs -f`, always goes to the live end.
+   */
   #read(host: string, request: ApiRequest, onChunk: (chunk: ApiChunk) => void, live: ApiClient): ApiStream {
     const { shown } = this.#playhead.travel;
     const atLiveEnd = (): ApiStream => this.#atLiveEnd(() => live.stream(request, onChunk));
@@ -131,7 +135,10 @@ export class PlayheadRoute implements ShellInterceptor {
     return openAfter(read, (copied) => (copied ? replayed(copied, onChunk) : atLiveEnd()));
   }
 
-  /** Simplified: Docker would wait for a leader, and so answer for a later moment. */
+  /**
+   * Answers a read that needs a leader, with an error if there is none. Simplified: Docker would wait for a leader, and
+   * so answer for a later moment.
+   */
   #withoutWaiting(host: string, request: ApiRequest): Peeked | null {
     const peeked = this.#playhead.travel.shown.peek(host, request, { failsWithoutLeader: true });
     if ((peeked?.response?.status ?? 0) < 500) return peeked;

@@ -148,6 +148,7 @@ export class SheetPlayer {
     if (line === null) return missingValue(pieces);
     if (part.kind === 'file') return saveOutcome(terminal.save(part.path, line));
     const outcome = await this.#run(terminal, line, expectedOutputFor(this.sheet, part, index));
+    // If the command lacked something that the sheet can supply, such as a value or files, supply it and retry.
     const repair = repairFor(outcome.lack, line, traceOf(this.#terminals, terminal, line), this.#document, part);
     if (repair?.kind === 'download') return saveOutcome(terminal.save(repair.path, repair.text));
     if (repair?.kind === 'value' && !Object.hasOwn(this.#values, repair.key)) this.#values[repair.key] = repair.value;
