@@ -48,7 +48,7 @@ function toEntry(code: FindingCode, report: RuleReport, firstSeen: (id: string) 
 const SEVERITY_WEIGHT: Record<Severity, number> = { problem: 2, progress: 1, note: 0 };
 
 /** A transient finding about a service whose tasks keep failing affects the ranking once it is this old. */
-const LASTING_FROM = 20 * SECOND;
+const TRANSIENT_COUNTS_AFTER = 20 * SECOND;
 
 /** Returns the worst harm that these findings do now, as an index into `HARMS`. */
 export function worstHarm(entries: readonly FindingEntry[], now: Micros): number {
@@ -56,7 +56,7 @@ export function worstHarm(entries: readonly FindingEntry[], now: Micros): number
   const counts = ({ traits, cause, since, severity }: FindingEntry): boolean =>
     !isFindingEntry(cause) ||
     (severity === 'problem' &&
-      (!traits.isTransient || cause.traits.failure !== 'repeating' || now - since.at >= LASTING_FROM));
+      (!traits.isTransient || cause.traits.failure !== 'repeating' || now - since.at >= TRANSIENT_COUNTS_AFTER));
   // Unexplained failures of a service's outgoing calls come and go with its tasks, so the tasks' problem ranks first.
   const levelOf = ({ code, cause, figures, traits }: FindingEntry): number =>
     HARMS.indexOf(code === 'requests-failing' && !cause && figures.from ? 'latent' : traits.harm);

@@ -131,23 +131,24 @@ function isRecapStillTrue(
     ...findingsOf([story], found),
     ...findingsOf(group, found).filter(({ traits }) => traits.harm === 'requests'),
   ];
-  const others = found.all.filter(
+  const unrelatedProblems = found.all.filter(
     (entry) => entry.severity === 'problem' && entry.traits.harm !== 'worked-around' && !related.includes(entry),
   );
   if (story.stuck?.finding.severity === 'problem')
-    return age < RECAP_OUTRANKS_PROBLEMS_FOR || worstHarm(related, now) >= worstHarm(others, now);
-  if (others.length === 0) return true;
+    return age < RECAP_OUTRANKS_PROBLEMS_FOR || worstHarm(related, now) >= worstHarm(unrelatedProblems, now);
+  if (unrelatedProblems.length === 0) return true;
   // The end of the task may have paused its service's update.
   const hasPaused = ({ code, since }: FindingEntry): boolean =>
     code === 'update-paused' && since.at >= story.trigger.at;
-  if (story.outcome.is === 'container' && others.some(hasPaused)) return false;
+  if (story.outcome.is === 'container' && unrelatedProblems.some(hasPaused)) return false;
   // An update that has completed may have broken its service all the same.
   const updated = story.outcome.is === 'update' ? story.outcome.service : null;
-  if (others.some(({ subject, since }) => subject.name === updated && since.at >= story.trigger.at)) return false;
+  if (unrelatedProblems.some(({ subject, since }) => subject.name === updated && since.at >= story.trigger.at))
+    return false;
   return (
     story.action !== null &&
     age < RECAP_OUTRANKS_PROBLEMS_FOR &&
-    others.every(({ origin }) => origin.at <= story.ended.at)
+    unrelatedProblems.every(({ origin }) => origin.at <= story.ended.at)
   );
 }
 

@@ -17,25 +17,25 @@ export async function waitFor(call: ScriptingPort['call'], given: Condition, opt
   checkOptions('waitFor', options, ['within']);
   checkSeconds('waitFor: within', options?.within);
   const within = options?.within ?? DEFAULT_SECONDS;
-  const look = async (): Promise<Snapshot> => (await call({ call: 'snapshot' })).snapshot;
-  const timeout = async (): Promise<Error> =>
-    new Error(await maskedReport(call, timeoutText(given, within, await look())));
+  const takeSnapshot = async (): Promise<Snapshot> => (await call({ call: 'snapshot' })).snapshot;
+  const timeoutError = async (): Promise<Error> =>
+    new Error(await maskedReport(call, timeoutText(given, within, await takeSnapshot())));
   const condition = given === 'converged' ? isConverged : given;
   if (typeof condition === 'string') {
     const { isMet } = await call({ call: 'wait-for', condition, seconds: within });
-    if (!isMet) throw await timeout();
-    return look();
+    if (!isMet) throw await timeoutError();
+    return takeSnapshot();
   }
   if (typeof condition !== 'function')
     throw new TypeError(`waitFor: the condition must be a function of the snapshot or a string, not ${quoted(given)}`);
-  let snapshot = await look();
+  let snapshot = await takeSnapshot();
   const deadline = snapshot.now + Math.round(within * 1e6);
   while (!(await condition(snapshot))) {
     // A predicate that runs commands takes time of its own.
     const left = deadline - (await call({ call: 'moment' })).now;
-    if (left <= 0) throw await timeout();
+    if (left <= 0) throw await timeoutError();
     await call({ call: 'advance', seconds: Math.min(STEP_MICROS, left) / 1e6 });
-    snapshot = await look();
+    snapshot = await takeSnapshot();
   }
   return snapshot;
 }
@@ -54,7 +54,7 @@ function timeoutText(condition: Condition, within: number, snapshot: Snapshot): 
   const awaited = typeof condition === 'string' ? quoted(condition) : String(condition).replace(/\s+/g, ' ');
   const running = confirmedCounts(snapshot);
   const counts = services.map(({ id, name, desired }) => `${name} ${running.get(id) ?? 0}/${desired}`);
-  const troubles = findings
+  const problemLines = findings
     .filter(({ severity, code }) => severity !== 'note' || code === 'scaled-to-zero')
     .map((finding) => {
       const { symptom, cause, details, remedy } = findingTextOf(finding, findings);
@@ -63,7 +63,9 @@ function timeoutText(condition: Condition, within: number, snapshot: Snapshot): 
   return [
     `Waited ${within} virtual seconds for ${awaited.slice(0, 300)}`,
     `Services: ${counts.join(', ') || 'none'}`,
-    ...(troubles.length > 0 ? troubles.slice(0, MAX_FINDINGS) : ['The diagnosis finds no problem.']),
-    ...(troubles.length > MAX_FINDINGS ? [`- ${troubles.length - MAX_FINDINGS} more in snapshot().findings`] : []),
+    ...(problemLines.length > 0 ? problemLines.slice(0, MAX_FINDINGS) : ['The diagnosis finds no problem.']),
+    ...(problemLines.length > MAX_FINDINGS
+      ? [`- ${problemLines.length - MAX_FINDINGS} more in snapshot().findings`]
+      : []),
   ].join('\n');
 }

@@ -37,16 +37,16 @@ function corrected(topology: Topology, quorum: QuorumView): WorkingQuorum {
     ),
     leader: member.machine === leader,
   }));
-  const leading = group.find(({ name }) => name === leader)?.raft;
+  const leaderRaft = group.find(({ name }) => name === leader)?.raft;
   // The leader of another swarm may still be listed as a member of this one, but does not count these managers as its
   // own.
-  const isStale = ({ name, isLeader, raft }: MachineView): boolean =>
+  const isStaleLeader = ({ name, isLeader, raft }: MachineView): boolean =>
     name !== leader &&
     (isLeader || !hasQuorum) &&
     raft?.role === 'leader' &&
     members.some(({ machine, raftId = raft.raftId }) => machine === name && raftId === raft.raftId) &&
-    (leading ? raft.memberIds.includes(leading.raftId) : raft.memberIds.length > 1);
-  return { ...quorum, members, leader, staleLeader: topology.machines.find(isStale)?.name ?? null };
+    (leaderRaft ? raft.memberIds.includes(leaderRaft.raftId) : raft.memberIds.length > 1);
+  return { ...quorum, members, leader, staleLeader: topology.machines.find(isStaleLeader)?.name ?? null };
 }
 
 /** Returns true if a silent node's countdown to Down is run by a leader that cannot commit the result. */

@@ -81,14 +81,14 @@ export function absenceCauses(
   );
   // The node's own firewall is the likeliest cause, then the leader's. An agent can avoid any other manager.
   const leader = history.raft.leaderships.at(-1)?.leader;
-  const weight = ({ subject }: FindingEntry): number => [leader, name].indexOf(subject.name);
+  const likelihood = ({ subject }: FindingEntry): number => [leader, name].indexOf(subject.name);
   const firewalls = found
     .withCode('port-blocked')
     .filter(
       ({ subject, figures: { carries, from } }) =>
         carries === 'management' && (from?.includes(subject.name === name ? (leader ?? '') : name) ?? true),
     )
-    .sort((a, b) => weight(b) - weight(a));
+    .sort((a, b) => likelihood(b) - likelihood(a));
   // Rules that leave a node no manager to turn to are certain to silence it, and a bad link is not.
   // `blockTowards` gets no links here, so that only firewalls count.
   const isLockedOut =
@@ -97,7 +97,7 @@ export function absenceCauses(
     found.withCode('partition').find(({ figures }) => figures.disconnected || isCutFromManager),
     found.get(id, 'manager-stopped'),
     silencingClock(name, situation, found),
-    isLockedOut ? firewalls.find((entry) => entry.figures.from && weight(entry) >= 0) : null,
+    isLockedOut ? firewalls.find((entry) => entry.figures.from && likelihood(entry) >= 0) : null,
     hasBadLinkToManager && !reach.group.every(dropsRaft) ? links : null,
     ...firewalls,
   ];

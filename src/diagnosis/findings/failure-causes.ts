@@ -50,7 +50,7 @@ export function explainRun(call: FailedCall, situation: Situation, found: Findin
   return { run, cause, isPassedOn: behind !== undefined };
 }
 
-const loadOf = (id: string | undefined, found: FindingSet): FindingEntry | undefined =>
+const loadFindingOf = (id: string | undefined, found: FindingSet): FindingEntry | undefined =>
   found.get(id, 'overloaded', 'catching-up', 'caught-up');
 
 const unlessCaughtUp = (load: FindingEntry): FindingEntry | undefined => (load.code === 'caught-up' ? undefined : load);
@@ -62,7 +62,7 @@ export function loadBehind(
   found: FindingSet,
 ): FindingEntry | undefined {
   if (!service || situation.overloads.length === 0) return undefined;
-  const loads = callChainFrom(service.id, situation.snapshot).flatMap((id) => loadOf(id, found) ?? []);
+  const loads = callChainFrom(service.id, situation.snapshot).flatMap((id) => loadFindingOf(id, found) ?? []);
   return loads.findLast(unlessCaughtUp) ?? loads.find(({ since }) => situation.now - since.at < FAILURE_COUNTS_FOR);
 }
 
@@ -120,7 +120,7 @@ function causeOf(
 ): ExplainedRun['cause'] {
   const { detail, drop, via, refusal } = run;
   if (drop === 'overloaded') {
-    const load = loadOf(service?.id, found);
+    const load = loadFindingOf(service?.id, found);
     return load ? unlessCaughtUp(load) : null;
   }
   const update = found.get(service?.id, 'update-running', 'update-paused');
@@ -183,8 +183,8 @@ function causeOf(
   const booted = drop === 'network not here' && situation.returned.find((one) => isWithoutNetworks(one, situation));
   if (booted) return found.get(booted.machine.nodeId, 'node-rejoining');
   // What remains is the state of the target's tasks.
-  const isEmpty = service !== undefined && situation.runningCount(service) <= 0;
-  const empty = isEmpty
+  const hasNoRunningTask = service !== undefined && situation.runningCount(service) <= 0;
+  const reasonForNoTask = hasNoRunningTask
     ? found.get(
         service.id,
         'scaled-to-zero',
@@ -196,11 +196,11 @@ function causeOf(
         'service-finished',
       )
     : undefined;
-  if (drop === 'port not published' && !isEmpty && byPort?.old && !byPort.current) return update;
+  if (drop === 'port not published' && !hasNoRunningTask && byPort?.old && !byPort.current) return update;
   // A node opens a port of the routing mesh only once it has heard of a task.
   if (
     drop === 'port not published' &&
-    !isEmpty &&
+    !hasNoRunningTask &&
     service?.ports.some((one) => one.published === port && one.mode === 'ingress')
   )
     return (
@@ -212,31 +212,31 @@ function causeOf(
   // A host outside the swarm, or without a task in host mode, is not meant to answer.
   if (drop === 'port not published')
     return (
-      empty ??
-      (isEmpty
+      reasonForNoTask ??
+      (hasNoRunningTask
         ? (found.get(service.id, 'crash-loop', 'unhealthy') ??
-          afterLoss(service, situation, found) ??
+          shortageAfterLoss(service, situation, found) ??
           lostHost(service, situation, found))
         : undefined)
     );
   // A name resolves as long as one task runs.
-  const isUnknown = (drop ?? run.reason) === 'name not found' && !isEmpty;
+  const isUnlearnedName = (drop ?? run.reason) === 'name not found' && !hasNoRunningTask;
   const isFrozen =
     service &&
     (lacksTaskKnowledge(run) || detail?.code === 'no-reply') &&
     situation.machineNamed(via ?? '')?.troubles?.paused;
   return (
-    empty ??
+    reasonForNoTask ??
     (isFrozen ? found.absenceOf(idOf(via ?? '')) : undefined) ??
-    (isEmpty && found.get(service.id, 'update-running') ? lostHost(service, situation, found) : undefined) ??
-    found.get(isUnknown ? undefined : service?.id, ...taskProblemCodes(run, isEmpty)) ??
-    (service && onlyHost(service, situation, found)) ??
+    (hasNoRunningTask && found.get(service.id, 'update-running') ? lostHost(service, situation, found) : undefined) ??
+    found.get(isUnlearnedName ? undefined : service?.id, ...taskProblemCodes(run, hasNoRunningTask)) ??
+    (service && absenceOfAllHosts(service, situation, found)) ??
     null
   );
 }
 
 /** Returns the shortage of a service that has run before. A new one is merely starting. */
-function afterLoss(service: ServiceView, situation: Situation, found: FindingSet): FindingEntry | undefined {
+function shortageAfterLoss(service: ServiceView, situation: Situation, found: FindingSet): FindingEntry | undefined {
   const slots = [...(situation.historyOf(service)?.slots.values() ?? [])];
   return slots.some((slot) => slot.length > 1)
     ? found.get(service.id, 'task-failed', 'tasks-missing', 'update-running')
@@ -244,9 +244,9 @@ function afterLoss(service: ServiceView, situation: Situation, found: FindingSet
 }
 
 /** Returns the codes of the target's findings that can make a request fail in this way. */
-function taskProblemCodes({ drop, detail }: FailureRun, isEmpty: boolean): FindingCode[] {
+function taskProblemCodes({ drop, detail }: FailureRun, hasNoRunningTask: boolean): FindingCode[] {
   // One running task is enough for a load balancer.
-  if (drop === 'no backend' && !isEmpty) return ['crash-loop', 'unhealthy', 'task-failed'];
+  if (drop === 'no backend' && !hasNoRunningTask) return ['crash-loop', 'unhealthy', 'task-failed'];
   if (drop === 'does not answer') return ['task-paused'];
   if (drop === 'not on this network' || detail?.code === 'overlay-address') return [];
   return ['crash-loop', 'unhealthy', 'task-failed', 'tasks-missing', 'update-running'];
@@ -294,7 +294,7 @@ function causeBehind(
 }
 
 /** Returns a node's absence if the service runs only on absent nodes. It lacks no task yet, as they still run. */
-function onlyHost(
+function absenceOfAllHosts(
   { id, running }: ServiceView,
   { absent, tasks }: Situation,
   found: FindingSet,

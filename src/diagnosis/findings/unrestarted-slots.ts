@@ -19,14 +19,14 @@ const isWantedRow = (row: TaskView | undefined): boolean => row !== undefined &&
 export function unrestartedSlots(service: ServiceView, situation: Situation): UnrestartedSlot[] {
   if (service.mode === 'replicated-job' && !hasGivenUp(service, situation)) return [];
   const maxSlots = Math.max(service.left ?? 0, unwantedSlots(service, situation));
-  const troubled = situation.historyOf(service)?.failedSlots;
-  if (maxSlots === 0 || !troubled?.size) return [];
+  const slotsWithFailures = situation.historyOf(service)?.failedSlots;
+  if (maxSlots === 0 || !slotsWithFailures?.size) return [];
   // An older task can outlive many newer ones, as when a start-first update fails, and the history keeps only the
   // newest.
   const filled = new Set(
     situation.snapshot.tasks.filter((task) => task.serviceId === service.id && isWanted(task)).map(({ slot }) => slot),
   );
-  const slots = [...troubled].flatMap((slot) => {
+  const slots = [...slotsWithFailures].flatMap((slot) => {
     const record = slot.at(-1);
     const row = record && situation.tasks.get(record.id);
     if (!record || !row || record.stopped?.isRemoved) return [];

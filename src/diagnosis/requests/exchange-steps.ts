@@ -113,13 +113,14 @@ function attemptSteps(exchange: Exchange, hops: readonly TimedHop[], snapshot: S
     );
     [position, nextHop] = [to ?? position, index + 1];
   };
-  const passed = (room: Hop['room']): number => hops.findIndex((hop) => hop.room === room && hop.result === 'passed');
+  const indexOfPassed = (room: Hop['room']): number =>
+    hops.findIndex((hop) => hop.room === room && hop.result === 'passed');
 
   if (hops[0]?.answer) addStepUpTo(0, 'lookup', null, { network: hops[0].network ?? null });
   if (exchange.kind === 'lookup' && nextHop > 0) return steps;
   const port: Place | null = entry === null ? null : { is: 'port', machine: entry, port: flow.target.port };
-  if (passed('nat') >= 0 && port) addStepUpTo(passed('nat'), 'enter', port, {});
-  const balancing = Math.max(passed('ipvs'), passed('snat'));
+  if (indexOfPassed('nat') >= 0 && port) addStepUpTo(indexOfPassed('nat'), 'enter', port, {});
+  const balancing = Math.max(indexOfPassed('ipvs'), indexOfPassed('snat'));
   if (balancing >= 0)
     addStepUpTo(balancing, 'balance', { is: 'balancer', machine: hops[balancing]!.machine }, { receiver, network });
   if (delivery) {

@@ -31,17 +31,17 @@ export function visitorImpactOf(
   // Visitors who came later cannot say how the story went.
   if (since > startedAt + SECOND) return currentProblem(visitors);
   const problems = visitors.troubles.filter((one) => one.endedAt === null || one.endedAt > startedAt);
-  const older = problems.filter(({ from }) => from < startedAt - IN_FLIGHT_FOR);
-  const acute = acuteProblem(visitors, lossSince(startedAt, visitors, older));
+  const olderProblems = problems.filter(({ from }) => from < startedAt - IN_FLIGHT_FOR);
+  const acute = acuteProblem(visitors, lossSince(startedAt, visitors, olderProblems));
   if (acute) return acute;
 
   const has = (kind: VisitorTrouble['kind']): boolean => problems.some((one) => one.kind === kind);
   const stillLost = shortfall(visitors, 'lost', 'still-lost');
   if (!stillLost && (has('lost') || has('missing'))) return { is: 'came-back' };
   const failures = problems.filter(({ kind }) => kind === 'failed');
-  const newFailures = failures.filter((one) => !older.includes(one));
+  const newFailures = failures.filter((one) => !olderProblems.includes(one));
   // Of an outage that began earlier, this story's share is unknown.
-  const endsOutage = failures.some((one) => older.includes(one) && one.worsenedAt >= startedAt);
+  const endsOutage = failures.some((one) => olderProblems.includes(one) && one.worsenedAt >= startedAt);
   if (newFailures.length > 0 && !endsOutage) return pastFailure(newFailures, applications);
   if (stillLost) return stillLost;
   if (has('uncounted')) return { is: 'caught-up' };
@@ -101,13 +101,13 @@ function shortfall(
 function lossSince(
   startedAt: Micros,
   { applications, troubles: problems }: VisitorsView,
-  older: readonly VisitorTrouble[],
+  olderProblems: readonly VisitorTrouble[],
 ): Noticed | null {
   const loss = problems.findLast((one) => one.kind === 'lost' && one.endedAt === null && one.worsenedAt >= startedAt);
   const hit = applications.find(({ id }) => id === loss?.application);
   const tally = hit?.tallies.find(({ items }) => items === loss?.subject);
   if (!hit || !tally) return null;
-  const isShared = older.some(({ application }) => application === hit.id);
+  const isShared = olderProblems.some(({ application }) => application === hit.id);
   return { is: isShared ? 'lost-in-all' : 'lost', items: tally.items, count: tally.lost };
 }
 

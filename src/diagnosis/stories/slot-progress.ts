@@ -140,14 +140,14 @@ function obstacleTo(
   // `left` means that the restart policy left the slot empty. The history is ahead of the store until that decision is
   // committed, so a task that is still listed must be unwanted too.
   if (task ? (left || failure) && !isWanted(task) : left)
-    return found.get(serviceId, 'not-restarted', 'service-finished') ?? failing();
-  if (task?.state === 'pending' && task.err) return found.get(serviceId, 'unschedulable') ?? failing();
+    return found.get(serviceId, 'not-restarted', 'service-finished') ?? repeatedFailure();
+  if (task?.state === 'pending' && task.err) return found.get(serviceId, 'unschedulable') ?? repeatedFailure();
   const unallocated = found.get(serviceId, 'unallocated');
   const lacksAddress =
     task && (task.state === 'new' ? !unallocated?.figures.isOfNode : missingNodeAddress(task, situation));
-  return (lacksAddress ? unallocated : undefined) ?? failing();
+  return (lacksAddress ? unallocated : undefined) ?? repeatedFailure();
 
-  function failing(): FindingEntry | undefined {
+  function repeatedFailure(): FindingEntry | undefined {
     const service = situation.serviceWithId(serviceId);
     if (!service || !situation.failuresOf(service).some((one) => one.record.slot === slot)) return undefined;
     const entry = repeatedFailureOf(serviceId, found);

@@ -10,7 +10,7 @@ type Bounds = [from: TraceEvent | undefined, to: TraceEvent | undefined];
 type BoundsFinder = (story: StoryView, events: readonly TraceEvent[]) => Bounds | false;
 
 /** Returns a test for the events that concern the same task or service as `other`. */
-const isAbout =
+const isAboutSame =
   (kind: 'task' | 'service', other: TraceEvent | undefined) =>
   ({ objects }: TraceEvent): boolean =>
     objects.some((object) => object.startsWith(`${kind}:`) && other?.objects.includes(object));
@@ -37,12 +37,12 @@ const lastStart: BoundsFinder = ({ phase, step, steps }, events) => {
   const running = events
     .filter(isKind('task.state'))
     .findLast(({ at, data }) => at === phase.endedAt && data.state === 'running');
-  return [events.filter(isKind('task.created')).find(isAbout('task', running)), running];
+  return [events.filter(isKind('task.created')).find(isAboutSame('task', running)), running];
 };
 
 /** The status with which an update or a rollback began, and the next one. */
 function updateBounds(first: string, events: readonly TraceEvent[]): Bounds {
-  const statuses = events.filter(isKind('service.update-status')).filter(isAbout('service', events[0]));
+  const statuses = events.filter(isKind('service.update-status')).filter(isAboutSame('service', events[0]));
   const from = statuses.find(({ data }) => data.state === first);
   return [from, from && statuses.find(({ id, data }) => id > from.id && data.state !== first)];
 }
@@ -62,15 +62,15 @@ const BOUNDS_BY_STEP: Partial<Record<StoryStep, BoundsFinder>> = {
   started: lastStart,
   scheduled: (story, events) => {
     const [created] = lastStart(story, events) || [];
-    const states = events.filter(isKind('task.state')).filter(isAbout('task', created));
+    const states = events.filter(isKind('task.state')).filter(isAboutSame('task', created));
     return [created, states.find(({ data }) => data.state === 'assigned')];
   },
   'restart-delay': (_, events) => {
-    const failed = events.filter(isKind('task.state')).find(isAbout('task', events[0]));
+    const failed = events.filter(isKind('task.state')).find(isAboutSame('task', events[0]));
     const created = events
       .filter(isKind('task.created'))
       .find(({ data }) => data.service === failed?.data.service && data.slot === failed.data.slot);
-    const released = events.filter(isKind('task.desired')).find(isAbout('task', created));
+    const released = events.filter(isKind('task.desired')).find(isAboutSame('task', created));
     return released?.data.to === 'running' && [created, released];
   },
   slots: ({ steps }, events) => updateBounds(steps[0] === 'rollback-starts' ? 'rollback_started' : 'updating', events),

@@ -100,11 +100,16 @@ export function actualCause(effect: TraceEvent, recorded: TraceEvent, log: reado
         event.kind === 'node.availability' || event.kind === 'node.updated' || event.kind === 'node.state'
           ? event.data.hostname === effect.data.node
           : null;
-      const own =
+      const chosenNodeChange =
         isOfNode(recorded) === false && past.find((event) => event.kind === recorded.kind && isOfNode(event) === true);
       const unfit = past.of(task, 'scheduler.unfit');
-      if (own && unfit && isAfter(own, unfit) && !(own.kind === 'node.state' && own.data.from === 'unknown'))
-        return own;
+      if (
+        chosenNodeChange &&
+        unfit &&
+        isAfter(chosenNodeChange, unfit) &&
+        !(chosenNodeChange.kind === 'node.state' && chosenNodeChange.data.from === 'unknown')
+      )
+        return chosenNodeChange;
       // An election only postpones a placement.
       const isPostponed =
         recorded.kind === 'manager.leader.started' ||
@@ -226,27 +231,27 @@ function causeOfTaskChange(
   const given = effect.data.reasonCode;
   const reason = given && 'because' in given ? given.because : given;
   const task: ObjectRef | undefined = given?.code === 'replaces' ? `task:${given.task}` : taskOf(effect);
-  const isResumed = recorded.kind === 'manager.leader.started';
+  const isNewLeader = recorded.kind === 'manager.leader.started';
   switch (reason?.code) {
     case 'failed-during-delay':
       return past.of(task, 'task.state');
     case 'failed':
     case 'task-error':
     case 'task-stopped':
-      return isResumed ? past.of(task, 'task.state') : undefined;
+      return isNewLeader ? past.of(task, 'task.state') : undefined;
     case 'delay-over':
       // Delays that end together share one write.
-      return isResumed || (recorded.kind === 'task.desired' && recorded.data.to === 'running')
+      return isNewLeader || (recorded.kind === 'task.desired' && recorded.data.to === 'running')
         ? past.of(task, 'task.created')
         : undefined;
     case 'update':
     case 'rollback':
-      return isResumed ? past.find((event) => isTemplateOf(effect, event)) : undefined;
+      return isNewLeader ? past.find((event) => isTemplateOf(effect, event)) : undefined;
     case 'node-down':
     case 'node-drained':
     case 'node-removed':
     case 'node-unavailable':
-      return isResumed || taskOf(recorded) ? lossOfNode(task, past) : undefined;
+      return isNewLeader || taskOf(recorded) ? lossOfNode(task, past) : undefined;
     default:
       return undefined;
   }

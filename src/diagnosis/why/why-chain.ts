@@ -34,13 +34,13 @@ export function withoutSmallSteps(
 }
 
 const LONG_CHAIN = 16;
-const HEAD = 7;
-const TAIL = 4;
+const KEPT_AT_START = 7;
+const KEPT_AT_END = 4;
 
 /** Shortens a long chain, such as that of a crash loop, to its beginning, its end and the `kept` events. */
 export function withoutMiddle(chain: readonly TraceEvent[], kept: ReadonlySet<EventId>): readonly TraceEvent[] {
   if (chain.length <= LONG_CHAIN) return chain;
-  return chain.filter(({ id }, index) => index < HEAD || index >= chain.length - TAIL || kept.has(id));
+  return chain.filter(({ id }, index) => index < KEPT_AT_START || index >= chain.length - KEPT_AT_END || kept.has(id));
 }
 
 /** Adds the scheduler's decision to a chain that has the task's creation, even if something else started the task. */

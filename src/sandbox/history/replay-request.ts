@@ -27,18 +27,18 @@ export function replayRequest(ref: RequestRef, run: RecordedRun): ReplayedReques
   const tapped = run.replayTo(ref.sentAt - 1);
   const { world } = tapped;
   const tap = world.tapRequest(ref);
-  const last = Math.min(run.end, ref.sentAt + MAX_DURATION);
-  const atExchanges: Snapshot[] = [];
-  const hasNewExchange = (): boolean => tap.exchanges.length > atExchanges.length;
-  for (let busyAt = world.now, isOver = false; !isOver; ) {
-    tapped.playTo(Math.min(last, world.now + SLICE), { stopWhen: hasNewExchange });
-    if (tap.isBusy) busyAt = world.now;
-    isOver = !hasNewExchange() && world.now >= Math.min(last, busyAt + FOLLOW_UP_TIME);
-    while (hasNewExchange()) atExchanges.push(world.snapshot());
+  const endTime = Math.min(run.end, ref.sentAt + MAX_DURATION);
+  const exchangeSnapshots: Snapshot[] = [];
+  const hasNewExchange = (): boolean => tap.exchanges.length > exchangeSnapshots.length;
+  for (let lastBusyAt = world.now, isOver = false; !isOver; ) {
+    tapped.playTo(Math.min(endTime, world.now + SLICE), { stopWhen: hasNewExchange });
+    if (tap.isBusy) lastBusyAt = world.now;
+    isOver = !hasNewExchange() && world.now >= Math.min(endTime, lastBusyAt + FOLLOW_UP_TIME);
+    while (hasNewExchange()) exchangeSnapshots.push(world.snapshot());
   }
   const { exchanges, isCut } = tap;
   if (exchanges.length === 0) return null;
-  const story = { ref, exchanges, isCut, steps: requestSteps(exchanges, atExchanges) };
+  const story = { ref, exchanges, isCut, steps: requestSteps(exchanges, exchangeSnapshots) };
 
   // Second replay: takes a snapshot just before each step of the animation, which is known only now.
   const untapped = run.replayTo(ref.sentAt - 1);

@@ -16,8 +16,8 @@ import { jsonObject } from '../../protocol/untrusted.ts';
 
 const MAX_REPLICAS = 50_000;
 
-const upTo = (max = Number.MAX_SAFE_INTEGER) => v.pipe(v.number(), v.minValue(0), v.maxValue(max));
-const count = (max?: number) => v.pipe(upTo(max), v.integer());
+const numberUpTo = (max = Number.MAX_SAFE_INTEGER) => v.pipe(v.number(), v.minValue(0), v.maxValue(max));
+const count = (max?: number) => v.pipe(numberUpTo(max), v.integer());
 /** Unlike `v.record`, this rejects arrays and also checks the values of keys such as `constructor`. */
 const valuesOf = (values: v.GenericSchema<unknown[]>) =>
   v.pipe(
@@ -26,7 +26,7 @@ const valuesOf = (values: v.GenericSchema<unknown[]>) =>
     values,
   );
 
-const time = upTo();
+const time = numberUpTo();
 const name = v.string();
 
 /**
@@ -52,22 +52,28 @@ const decisions = v.pipe(
   ),
 );
 
-const table = valuesOf(v.array(v.string()));
+const summaryTable = valuesOf(v.array(v.string()));
 
 const outcome = v.object({
-  engine: upTo(),
+  engine: numberUpTo(),
   decisions,
   rejected: v.array(v.unknown()),
   summary: v.optional(
-    v.object({ leader: v.nullable(name), nodes: table, services: table, tasks: table, digest: v.string() }),
+    v.object({
+      leader: v.nullable(name),
+      nodes: summaryTable,
+      services: summaryTable,
+      tasks: summaryTable,
+      digest: v.string(),
+    }),
   ),
 });
 
 const service = v.object({
   name,
   image: v.string(),
-  replicas: v.optional(upTo(MAX_REPLICAS)),
-  publish: v.optional(v.array(v.object({ published: upTo(65_535), target: upTo(65_535) }))),
+  replicas: v.optional(numberUpTo(MAX_REPLICAS)),
+  publish: v.optional(v.array(v.object({ published: numberUpTo(65_535), target: numberUpTo(65_535) }))),
 });
 
 const path = v.pipe(v.string(), v.startsWith('/'));
@@ -148,8 +154,8 @@ const start = v.pipe(
     seed: v.pipe(v.number(), v.safeInteger()),
     profile: v.picklist(['docker', 'paper']),
     hosts: v.pipe(v.array(host), v.maxLength(MAX_HOSTS), v.nonEmpty()),
-    managers: upTo(),
-    workers: upTo(),
+    managers: numberUpTo(),
+    workers: numberUpTo(),
     services: v.array(service),
     requests: v.optional(v.array(request)),
     noInference: v.optional(v.boolean()),
@@ -160,7 +166,7 @@ const start = v.pipe(
     standIns: v.optional(v.array(v.string())),
     prebuilt: v.optional(v.boolean()),
     copiesOnlyIdle: v.optional(v.boolean()),
-    subnetSize: v.optional(v.pipe(upTo(29), v.minValue(8))),
+    subnetSize: v.optional(v.pipe(numberUpTo(29), v.minValue(8))),
     example: v.optional(v.picklist(EXAMPLE_NAMES)),
     provisions: v.optional(provisions),
     files: v.optional(textsByKey),
@@ -175,7 +181,7 @@ const start = v.pipe(
 const run = {
   inputs: v.array(v.unknown()),
   at: time,
-  executed: upTo(),
+  executed: numberUpTo(),
   hash: v.string(),
   marks: v.optional(v.array(v.object({ at: time, name: v.string() }))),
   outcome: v.optional(outcome),
@@ -192,21 +198,21 @@ export const branchSchema = v.object({
   ...run,
   id: count(),
   shared: count(),
-  from: v.nullable(v.object({ branch: count(), at: upTo(), executed: upTo(), inputs: count() })),
+  from: v.nullable(v.object({ branch: count(), at: numberUpTo(), executed: numberUpTo(), inputs: count() })),
 });
 
-const webRoute = v.object({ port: upTo(65_535), host: v.string(), path: v.string(), tls: v.boolean() });
+const webRoute = v.object({ port: numberUpTo(65_535), host: v.string(), path: v.string(), tls: v.boolean() });
 
 const loadOrder = v.pipe(
   v.object({
-    perSecond: v.pipe(upTo(1000), v.minValue(1)),
-    rushHour: v.optional(v.object({ service: v.string(), calmRate: upTo(1000), route: v.optional(webRoute) })),
-    timeoutMs: upTo(),
+    perSecond: v.pipe(numberUpTo(1000), v.minValue(1)),
+    rushHour: v.optional(v.object({ service: v.string(), calmRate: numberUpTo(1000), route: v.optional(webRoute) })),
+    timeoutMs: numberUpTo(),
     targets: v.array(v.unknown()),
     ambient: v.optional(v.unknown()),
     visitors: v.optional(v.boolean()),
     web: v.optional(v.array(webRoute)),
-    follows: v.optional(upTo(65_535)),
+    follows: v.optional(numberUpTo(65_535)),
     host: v.optional(v.string()),
   }),
   v.check(({ targets, ambient }) => targets.length > 0 || ambient === true),
@@ -314,18 +320,18 @@ const commandReport = v.variant('is', [
 ]);
 
 const input = <Kind extends string, Fields extends v.ObjectEntries>(kind: Kind, fields: Fields) =>
-  v.object({ kind: v.literal(kind), at: time, after: upTo(), ...fields });
+  v.object({ kind: v.literal(kind), at: time, after: numberUpTo(), ...fields });
 
 export const inputSchema = v.variant('kind', [
   input('request', { host: name, request: v.object({ method: v.string(), path: v.string() }) }),
-  input('cancel', { id: upTo() }),
-  input('input', { id: upTo(), text: v.nullable(v.string()) }),
+  input('cancel', { id: numberUpTo() }),
+  input('input', { id: numberUpTo(), text: v.nullable(v.string()) }),
   input('connect', { origin: v.union([v.literal('outside'), jsonObject]), call: jsonObject }),
-  input('disconnect', { id: upTo() }),
+  input('disconnect', { id: numberUpTo() }),
   // Earlier releases saved faults with malformed fields. Such a session opens, and the engine refuses that fault.
   input('fault', { fault: v.object({ kind: v.custom(isFaultKind) }) }),
   input('load-start', { order: loadOrder }),
-  input('load-stop', { id: upTo() }),
+  input('load-stop', { id: numberUpTo() }),
   input('files', { host: name, change: fileChange }),
   input('report', { host: name, report: commandReport }),
   input('abandon', {}),

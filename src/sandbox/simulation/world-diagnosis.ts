@@ -44,11 +44,11 @@ function catchUp(diagnosis: Diagnosis, world: Source): boolean {
   return diagnosis.history.lastId === world.lastEventId;
 }
 
-const OPENERS =
+const STARTS_STORY =
   /^(input\.(fault|request)|service\.|container\.exited|manager\.|daemon\.|swarm\.|node\.(state|availability|joined|updated|role))/;
-const MOVERS = /^(raft\.(election|vote|leader|stepped|member)|store\.commit|task\.state)/;
+const ADVANCES_STORY = /^(raft\.(election|vote|leader|stepped|member)|store\.commit|task\.state)/;
 
 /** Returns true if the event may start a story (a narrated change), or, with `hasStory`, change the phase of one. */
 export function concernsStories({ kind }: TraceEvent, hasStory: boolean): boolean {
-  return OPENERS.test(kind) || (hasStory && MOVERS.test(kind));
+  return STARTS_STORY.test(kind) || (hasStory && ADVANCES_STORY.test(kind));
 }

@@ -56,20 +56,22 @@ export function verdictsOf(forecast: Forecast): PreviewVerdict[] {
   // Only a running manager knows the nodes and the services.
   const isKnown = before.quorum !== null && after.quorum !== null;
   // A snapshot shows one of several swarms.
-  const isOther = isKnown && !after.nodes.some(({ id }) => before.nodes.some((was) => was.id === id));
+  const isOtherSwarm = isKnown && !after.nodes.some(({ id }) => before.nodes.some((was) => was.id === id));
   return [
-    ...(isOther ? [] : ofQuorum(before, after)),
-    ...(isKnown && !isOther ? [...ofNodes(before, after), ...ofMembers(before, after), ...ofServices(forecast)] : []),
-    ...ofHosts(before, after),
-    ...ofContainers(before, after),
-    ...ofVolumes(before, after),
+    ...(isOtherSwarm ? [] : quorumVerdicts(before, after)),
+    ...(isKnown && !isOtherSwarm
+      ? [...nodeVerdicts(before, after), ...raftMemberVerdicts(before, after), ...serviceVerdicts(forecast)]
+      : []),
+    ...hostVerdicts(before, after),
+    ...containerVerdicts(before, after),
+    ...volumeVerdicts(before, after),
   ].sort((a, b) => Number(b.grave) - Number(a.grave));
 }
 
 const calm = (text: string): PreviewVerdict => ({ text, grave: false });
 const grave = (text: string): PreviewVerdict => ({ text, grave: true });
 
-function ofQuorum(earlier: Snapshot, later: Snapshot): PreviewVerdict[] {
+function quorumVerdicts(earlier: Snapshot, later: Snapshot): PreviewVerdict[] {
   const [before, after] = [reachabilityOf(earlier), reachabilityOf(later)];
   if (before.total === 0) return [];
   const { total, leader } = after;
@@ -102,10 +104,10 @@ function ofQuorum(earlier: Snapshot, later: Snapshot): PreviewVerdict[] {
   return verdicts;
 }
 
-function ofNodes(before: Snapshot, after: Snapshot): PreviewVerdict[] {
-  const then = new Map(after.nodes.map((node) => [node.id, node]));
+function nodeVerdicts(before: Snapshot, after: Snapshot): PreviewVerdict[] {
+  const afterByKey = new Map(after.nodes.map((node) => [node.id, node]));
   return before.nodes.flatMap((was): PreviewVerdict[] => {
-    const is = then.get(was.id);
+    const is = afterByKey.get(was.id);
     const name = was.machine;
     if (!is) return [calm(t`${name} would be removed from the swarm.`)];
     const said: PreviewVerdict[] = [];
@@ -118,7 +120,7 @@ function ofNodes(before: Snapshot, after: Snapshot): PreviewVerdict[] {
 }
 
 /** A forced new cluster drops managers from Raft without demoting them. */
-function ofMembers(before: Snapshot, after: Snapshot): PreviewVerdict[] {
+function raftMemberVerdicts(before: Snapshot, after: Snapshot): PreviewVerdict[] {
   const members = (snapshot: Snapshot): string[] => snapshot.quorum?.members.map(({ machine }) => machine) ?? [];
   const dropped = members(before).filter(
     (name) =>
@@ -128,10 +130,10 @@ function ofMembers(before: Snapshot, after: Snapshot): PreviewVerdict[] {
   return names ? [grave(t`${names} would be dropped from the Raft group.`)] : [];
 }
 
-function ofHosts(before: Snapshot, after: Snapshot): PreviewVerdict[] {
-  const then = new Map(after.machines.map((machine) => [machine.name, machine]));
+function hostVerdicts(before: Snapshot, after: Snapshot): PreviewVerdict[] {
+  const afterByKey = new Map(after.machines.map((machine) => [machine.name, machine]));
   return before.machines.flatMap(({ name, swarm }) => {
-    const is = then.get(name);
+    const is = afterByKey.get(name);
     if (!is) return grave(t`The host ${name} would be deleted, with its disk.`);
     const leaves = swarm !== 'inactive' && is.swarm === 'inactive' && is.daemon === 'running';
     return leaves ? calm(t`${name} would leave its swarm.`) : [];
@@ -150,10 +152,10 @@ function servicesOf(snapshot: Snapshot): ServiceView[] {
   return snapshot.services.map((service) => ({ ...service, running: counts.get(service.id) ?? 0 }));
 }
 
-function ofServices({ before, after, seconds, lows, failedUpdates }: Forecast): PreviewVerdict[] {
-  const then = new Map(servicesOf(after).map((service) => [service.id, service]));
+function serviceVerdicts({ before, after, seconds, lows, failedUpdates }: Forecast): PreviewVerdict[] {
+  const afterByKey = new Map(servicesOf(after).map((service) => [service.id, service]));
   const verdicts = servicesOf(before).flatMap((was): PreviewVerdict[] => {
-    const is = then.get(was.id);
+    const is = afterByKey.get(was.id);
     const { name, running } = was;
     if (!is)
       return [
@@ -167,12 +169,12 @@ function ofServices({ before, after, seconds, lows, failedUpdates }: Forecast): 
       ];
     if (is.mode.endsWith('job')) return [];
     return [
-      ...ofUpdate(was, is, seconds, failedUpdates.has(is.id)),
-      ...ofService(was, is, after, seconds, lows.get(was.id)),
+      ...updateVerdicts(was, is, seconds, failedUpdates.has(is.id)),
+      ...replicaVerdicts(was, is, after, seconds, lows.get(was.id)),
     ];
   });
   const known = new Set(before.services.map(({ id }) => id));
-  for (const { id, name, running, desired, completed } of then.values())
+  for (const { id, name, running, desired, completed } of afterByKey.values())
     if (!known.has(id))
       verdicts.push(
         calm(
@@ -185,7 +187,7 @@ function ofServices({ before, after, seconds, lows, failedUpdates }: Forecast): 
 }
 
 /** `least` holds the service's lowest task count during the run, and the seconds for which it had no task. */
-function ofService(
+function replicaVerdicts(
   was: ServiceView,
   is: ServiceView,
   after: Snapshot,
@@ -200,11 +202,12 @@ function ofService(
     verdicts.push(grave(error ? `${shortfall} ${t`Error: ${error}`}` : shortfall));
   } else if (was.desired !== is.desired) verdicts.push(calm(t`${name} would have ${running}/${desired} replicas.`));
   const { image } = is;
-  const own = after.tasks.filter(
+  const runningTasks = after.tasks.filter(
     ({ serviceId, state, desiredState }) => serviceId === is.id && state === 'running' && desiredState === 'running',
   );
-  const runsIt = own.length > 0 && own.every((task) => task.image === image);
-  if (was.image !== image && runsIt && is.running >= is.desired) verdicts.push(calm(t`${name} would run ${image}.`));
+  const allRunImage = runningTasks.length > 0 && runningTasks.every((task) => task.image === image);
+  if (was.image !== image && allRunImage && is.running >= is.desired)
+    verdicts.push(calm(t`${name} would run ${image}.`));
   if (!least || is.running < is.desired || is.desired === 0) return verdicts;
   const [fewest, downtime] = [least.running, Math.max(1, Math.round(least.noneFor))];
   if (least.running === 0 && was.running > 0)
@@ -214,7 +217,7 @@ function ofService(
   return verdicts;
 }
 
-function ofUpdate(
+function updateVerdicts(
   { updateStatus: earlier }: ServiceView,
   { name, updateStatus }: ServiceView,
   seconds: number,
@@ -239,13 +242,13 @@ function ofUpdate(
 }
 
 /** The containers of tasks are counted with their service, unless they are only paused. */
-function ofContainers(before: Snapshot, after: Snapshot): PreviewVerdict[] {
-  const then = new Map(
+function containerVerdicts(before: Snapshot, after: Snapshot): PreviewVerdict[] {
+  const afterByKey = new Map(
     after.machines.flatMap(({ containers, power }) => containers.map((one) => [one.id, { ...one, power }] as const)),
   );
   return before.machines.flatMap(({ name: machine, containers }) =>
     containers.flatMap((was): PreviewVerdict[] => {
-      const is = then.get(was.id);
+      const is = afterByKey.get(was.id);
       const name = was.name.replace(/^\//, '');
       if (was.state === 'running' && is?.state === 'paused')
         return [calm(t`The container ${name} on ${machine} would be paused.`)];
@@ -257,11 +260,13 @@ function ofContainers(before: Snapshot, after: Snapshot): PreviewVerdict[] {
   );
 }
 
-function ofVolumes(before: Snapshot, after: Snapshot): PreviewVerdict[] {
-  const then = new Map(after.machines.map(({ name, volumes }) => [name, new Set(volumes?.map((one) => one.name))]));
+function volumeVerdicts(before: Snapshot, after: Snapshot): PreviewVerdict[] {
+  const afterByKey = new Map(
+    after.machines.map(({ name, volumes }) => [name, new Set(volumes?.map((one) => one.name))]),
+  );
   return before.machines.flatMap(({ name: machine, volumes = [] }) =>
     volumes
-      .filter(({ name }) => !then.get(machine)?.has(name))
+      .filter(({ name }) => !afterByKey.get(machine)?.has(name))
       .map(({ name, empty, mounts }) => ({ volume: short(name), empty: empty || mounts !== undefined }))
       .map(({ volume, empty }) =>
         empty

@@ -110,10 +110,10 @@ async function x509(call: Call): Promise<void> {
   const { options, process } = call;
   if (!options.has('req')) return show(call, await load(call, 'in', 'CERTIFICATE'));
   const request = await loadRequest(call);
-  const own = ['signkey', 'key'].find((name) => options.has(name));
-  if (own === undefined && !options.has('CA'))
+  const keyOption = ['signkey', 'key'].find((name) => options.has(name));
+  if (keyOption === undefined && !options.has('CA'))
     throw new OpensslError('We need a private key to sign with, use -key or -CAkey or -CA with private key');
-  const key = own === undefined ? request.key : await loadKey(call, own);
+  const key = keyOption === undefined ? request.key : await loadKey(call, keyOption);
   // A request's own extensions are dropped unless they are asked for.
   const copied = options.get('copy_extensions')?.startsWith('copy') ? request.names : [];
   const names = options.has('extfile') ? alternativeNames(read(call, options.get('extfile')!)) : copied;

@@ -12,7 +12,7 @@ import { canProxy, isDataStore, mayHaveProxy, webPortsOf } from './service-roles
 const CRITERIA = { ...CURRENT, mostAddresses: 20 };
 const LONGEST_START_SECONDS = 60;
 /** Traefik reads the services this often. */
-const DISCOVERY = 15 * SECOND;
+const DISCOVERY_INTERVAL = 15 * SECOND;
 
 export const proxiedRoutes = (world: World, start: Start, platform: TrialPlatform): Promise<ProxiedRoute[]> =>
   routesIn(Trial.of(world, platform), start);
@@ -23,16 +23,16 @@ export const proxiedRoutes = (world: World, start: Start, platform: TrialPlatfor
  */
 export async function openingRoutes(world: World, start: Start, platform: TrialPlatform): Promise<WebRoute[] | null> {
   const snapshot = world.snapshot();
-  const found = mayHaveProxy(snapshot) ? await routesIn(await started(Trial.of(world, platform)), start) : [];
+  const found = mayHaveProxy(snapshot) ? await routesIn(await waitUntilStarted(Trial.of(world, platform)), start) : [];
   const routes = found.map(({ route }) => route);
   if (routes.length === 0 && snapshot.services.flatMap(webPortsOf).length === 0) return null;
   return routes.filter((route) => route === routes.find(({ port }) => port === route.port));
 }
 
-async function started(trial: Trial): Promise<Trial> {
+async function waitUntilStarted(trial: Trial): Promise<Trial> {
   const isStarting = (): boolean => trial.world.snapshot().services.some(({ running, desired }) => running < desired);
   for (let seconds = 0; seconds < LONGEST_START_SECONDS && isStarting(); seconds += 5) await trial.advance(5 * SECOND);
-  await trial.advance(DISCOVERY);
+  await trial.advance(DISCOVERY_INTERVAL);
   return trial;
 }
 

@@ -49,8 +49,8 @@ export interface Baseline extends TestSettings {
 const SLOW_START = 120 * SECOND;
 
 /** Throws `CallError` if the cluster cannot be tested. */
-export async function prepareBaseline(trial: Trial, setting: TestSettings): Promise<Baseline> {
-  const { start, places, criteria } = setting;
+export async function prepareBaseline(trial: Trial, settings: TestSettings): Promise<Baseline> {
+  const { start, places, criteria } = settings;
   const { world } = trial;
   downgradeVisitors(trial);
   stopWebClients(trial);
@@ -70,7 +70,7 @@ export async function prepareBaseline(trial: Trial, setting: TestSettings): Prom
   const paths = Object.keys(start.files ?? {}).map(homePath);
   const written = writeMarkers(trial, criteria, (folder) => paths.some((path) => path.startsWith(`${folder}/`)));
   await trial.advance(SECOND);
-  const probed = await awaitRoutes(trial, setting);
+  const probed = await awaitRoutes(trial, settings);
   const snapshot = world.snapshot();
   const subjects = readSubjects(trial, places.nameOf, criteria);
   const broken = new Set(settled.short.map(({ service }) => service.id));
@@ -78,11 +78,11 @@ export async function prepareBaseline(trial: Trial, setting: TestSettings): Prom
   if (broken.size === 0 && services.length === 0)
     throw new CallError(t`No task keeps running, so there is nothing to test.`);
   // A fault in the network can spare a probe and fail the requests after it.
-  const isFaulty = diagnose(world, snapshot).findings.some(
+  const hasNetworkFault = diagnose(world, snapshot).findings.some(
     ({ code }) => TRAITS[code].category === 'firewall' || TRAITS[code].category === 'link',
   );
   return {
-    ...setting,
+    ...settings,
     copy: trial.freeze(),
     snapshot,
     nodes: snapshot.machines.flatMap(({ power, nodeId }) =>
@@ -93,7 +93,7 @@ export async function prepareBaseline(trial: Trial, setting: TestSettings): Prom
     services,
     probed,
     routes: probed.filter(works),
-    suspect: probed.filter((route) => isBroken(route) || (isFaulty && works(route))),
+    suspect: probed.filter((route) => isBroken(route) || (hasNetworkFault && works(route))),
     markers: writtenMarkers(trial, written).filter(({ serviceId }) => !broken.has(serviceId)),
   };
 }
@@ -114,8 +114,8 @@ function stopWebClients(trial: Trial): void {
 /**
  * Finds the routes, waiting if that makes more work. Without a health check, a task runs before its program listens.
  */
-async function awaitRoutes(trial: Trial, setting: TestSettings): Promise<Route[]> {
-  const { start, criteria } = setting;
+async function awaitRoutes(trial: Trial, settings: TestSettings): Promise<Route[]> {
+  const { start, criteria } = settings;
   const files = Object.values(start.files ?? {});
   const copy = trial.freeze();
   const routes = await findRoutes(copy(), files, criteria);

@@ -24,20 +24,20 @@ export interface TestResult {
   fixedFiles: ReadonlyMap<string, FixedFiles>;
 }
 
-const MAX_OUTAGE = 120;
+const MAX_OUTAGE_SECONDS = 120;
 
 /** Returns null if it was cancelled. Throws `CallError` if the cluster cannot be tested. */
-export async function runFailureTest(order: TestOrder): Promise<TestResult | null> {
+export async function runFailureTest(options: TestOrder): Promise<TestResult | null> {
   try {
-    return await runAll(order);
+    return await runAll(options);
   } catch (error) {
     if (error instanceof Cancelled) return null;
     throw error;
   }
 }
 
-async function runAll(order: TestOrder): Promise<TestResult> {
-  const { world, start, disk, platform, criteria = CURRENT, failOn = 'risk', onProgress, isCancelled } = order;
+async function runAll(options: TestOrder): Promise<TestResult> {
+  const { world, start, disk, platform, criteria = CURRENT, failOn = 'risk', onProgress, isCancelled } = options;
   if (world.isLarge) throw new CallError(t`This cluster is too large to be copied for every experiment.`);
   const snapshot = world.snapshot();
   const { services, quorum, nodes, machines, seed, now } = snapshot;
@@ -48,7 +48,7 @@ async function runAll(order: TestOrder): Promise<TestResult> {
   // The total is an estimate until the experiments are planned.
   onProgress({ done: 0, total: 2 * nodes.length + 4 * services.length, title: startPlan().title });
   const places = new StackPlaces(start, disk, snapshot);
-  const maxOutage = criteria.limitsOutages ? (order.maxOutage ?? MAX_OUTAGE) : Infinity;
+  const maxOutage = criteria.limitsOutages ? (options.maxOutage ?? MAX_OUTAGE_SECONDS) : Infinity;
   const baseline = await prepareBaseline(Trial.of(world, platform, isCancelled), {
     start,
     places,
@@ -60,7 +60,7 @@ async function runAll(order: TestOrder): Promise<TestResult> {
     onProgress({ done, total: plans.length, title }),
   );
   const ran = outcomes.map(({ experiment }) => experiment);
-  const { problems, fixedFiles } = await tryRemedies(problemsOf(ran, baseline), { ...order, baseline, ran });
+  const { problems, fixedFiles } = await tryRemedies(problemsOf(ran, baseline), { ...options, baseline, ran });
   const name = places.onlyStack ?? start.title;
   const found = {
     problems,

@@ -38,8 +38,9 @@ export function coverageOf({ snapshot, subjects, services, routes, markers, plac
     const tasks = services.some((one) => one.id === id);
     const volumes = snapshot.machines.find((one) => one.name === live[0]?.machine)?.volumes ?? [];
     const hasVolume = volumes.some(({ containers }) => containers.includes(live[0]!.container.id));
-    const mayKeep = behaviour?.data !== 'none' && (store ? !store.isCache : tasks ? hasVolume : mounts !== undefined);
-    const data = markers.some(({ serviceId }) => serviceId === id) || (mayKeep ? false : null);
+    const mayKeepData =
+      behaviour?.data !== 'none' && (store ? !store.isCache : tasks ? hasVolume : mounts !== undefined);
+    const data = markers.some(({ serviceId }) => serviceId === id) || (mayKeepData ? false : null);
     return { name: places.nameOf(name), tasks, requests: tasks && isReached(id, routes), data };
   });
   return all.sort((a, b) => (a.name < b.name ? -1 : 1));
@@ -69,11 +70,11 @@ export function verdictOf(
   // The first experiment only starts the services.
   const total = experiments.length - 1;
   const node = experiments.find(({ isLeaderless }) => isLeaderless)?.subject;
-  const lacking = (holds: (one: Coverage) => boolean): string =>
+  const namesWhere = (holds: (one: Coverage) => boolean): string =>
     shortList(coverage.filter(holds).map((one) => one.name));
-  const idle = lacking(({ tasks }) => !tasks);
-  const unreached = lacking(({ tasks, requests }) => tasks && !requests);
-  const unmarked = lacking(({ tasks, data }) => tasks && data === false);
+  const idle = namesWhere(({ tasks }) => !tasks);
+  const unreached = namesWhere(({ tasks, requests }) => tasks && !requests);
+  const unmarked = namesWhere(({ tasks, data }) => tasks && data === false);
   const gaps = sentences(
     idle && t`Not tested at all: ${idle}.`,
     unreached && t`No request reached ${unreached}.`,
@@ -100,7 +101,7 @@ export function basisOf(baseline: Baseline): Pick<FailureReport, 'assumptions' |
     probed: routes,
     start,
     places: { nameOf },
-    services: sound,
+    services: runningServices,
   } = baseline;
   const supplied = start.imported?.assumptions ?? [];
   const { nodes, services, inferredCalls = [] } = snapshot;
@@ -110,23 +111,25 @@ export function basisOf(baseline: Baseline): Pick<FailureReport, 'assumptions' |
     plural(nodes.length - managers, { one: '# worker', other: '# workers' }),
   ];
   const calls = inferredCalls.filter(({ isOff }) => !isOff);
-  const named = (id: string): string => nameOf(services.find((service) => service.id === id)?.name ?? id);
+  const nameOfId = (id: string): string => nameOf(services.find((service) => service.id === id)?.name ?? id);
   const answering = routes.filter(({ status }) => status !== null);
   const [addresses, silent] = [answering, routes.filter(({ status }) => status === null)].map((some) =>
     shortList(some.map(routeText)),
   );
-  const slow = shortList(sound.filter(startsAtOnce).map(({ name }) => name));
+  const slow = shortList(runningServices.filter(startsAtOnce).map(({ name }) => name));
   const caches = shortList(
-    sound.flatMap(({ id, name, store }) =>
+    runningServices.flatMap(({ id, name, store }) =>
       store?.isCache && !baseline.markers.some((one) => one.serviceId === id) ? name : [],
     ),
   );
   const sharers = shortList(
-    sound
+    runningServices
       .filter((one) => !one.store?.folder && (one.live.length > 1 || startsFirst(one)))
       .flatMap(({ id, name }) => (baseline.markers.some(({ serviceId }) => serviceId === id) ? name : [])),
   );
-  const copies = shortList(sound.flatMap(({ name, store, cluster }) => (store?.isCopy && !cluster ? name : [])));
+  const copies = shortList(
+    runningServices.flatMap(({ name, store, cluster }) => (store?.isCopy && !cluster ? name : [])),
+  );
   const startup = duration(ASSUMED_STARTUP_SECONDS);
   const timeout = duration(REQUEST_TIMEOUT_MS / 1000);
   const assumptions = [
@@ -137,9 +140,9 @@ export function basisOf(baseline: Baseline): Pick<FailureReport, 'assumptions' |
     addresses && t`A request counts as lost after ${timeout}. A client that waits longer may still get an answer.`,
     silent && t`${silent} did not answer before the test, and got no requests.`,
     baseline.routes.length > MOST_ROUTES && t`One experiment sends requests to at most ${MOST_ROUTES} addresses.`,
-    sound.length > COPIES && t`Services that do not depend on each other crash and are updated side by side.`,
-    ...[...new Set(sound.flatMap(({ cluster }) => cluster ?? []))].map(({ serviceIds, size, needed }) => {
-      const names = shortList(serviceIds.map(named));
+    runningServices.length > COPIES && t`Services that do not depend on each other crash and are updated side by side.`,
+    ...[...new Set(runningServices.flatMap(({ cluster }) => cluster ?? []))].map(({ serviceIds, size, needed }) => {
+      const names = shortList(serviceIds.map(nameOfId));
       return t`The ${size} tasks of ${names} are configured as a cluster, which works with ${needed} of them.`;
     }),
     sharers &&
@@ -149,7 +152,7 @@ export function basisOf(baseline: Baseline): Pick<FailureReport, 'assumptions' |
     slow &&
       t`After an update, the programs of ${slow} need ${startup} to listen, and their images bring no health check.`,
     ...calls.map((call) => {
-      const [from, to, source] = [named(call.from), named(call.to), describeSource(call)];
+      const [from, to, source] = [nameOfId(call.from), nameOfId(call.to), describeSource(call)];
       return t`${from} needs ${to}: ${source}.`;
     }),
     ...supplied.map(describeAssumption),

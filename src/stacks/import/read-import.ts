@@ -49,22 +49,22 @@ export async function tryImport(request: ImportRequest, platform: Platform): Pro
   checkChoices(request);
   checkName(request);
   const project = readProject(request);
-  const material = {
+  const privateSources = {
     files: [...(project?.files ?? [])],
     stackFiles: project?.stackFiles ?? [],
     choices: request.choices,
   };
-  return maskingRefusals(material, () => tryProject(project, request, platform));
+  return maskingRefusals(privateSources, () => tryProject(project, request, platform));
 }
 
 async function tryProject(project: Project | null, request: ImportRequest, platform: Platform): Promise<ImportTrial> {
   const notes: string[] = [];
   // The nodes come from pasted output of Docker, if there is any. With a stack, a chosen node count overrides it.
   const description = project ? project.swarm : (request.text ?? '');
-  const isDescribed = !project || (description !== '' && !request.nodes);
-  const base = isDescribed ? describedSwarm(description, notes) : defaultSwarm(request);
+  const usesDescription = !project || (description !== '' && !request.nodes);
+  const base = usesDescription ? describedSwarm(description, notes) : defaultSwarm(request);
   const swarm = { ...base, seed: request.seed ?? base.seed };
-  const stack = project && scenarioForStack(swarm, project, request, isDescribed && describesNodes(description));
+  const stack = project && scenarioForStack(swarm, project, request, usesDescription && describesNodes(description));
   const start = stack?.start ?? swarm;
   const world = platform.createWorld(start);
   const runner = runnerFor(world, start, platform);

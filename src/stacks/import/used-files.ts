@@ -36,7 +36,7 @@ export function usedFiles(
   );
   const isIgnored = gitIgnores(project.files);
   const files = new Map<string, string>();
-  const spare = new Map<string, string>();
+  const leftOutTexts = new Map<string, string>();
   const withheld = new Map<string, Reader[]>();
   const names: Omit<LeftOut, 'texts'> = { unused: [], ignored: [], credentials: [], placeholders: [], variables: [] };
   for (const [key, text] of project.files) {
@@ -53,13 +53,13 @@ export function usedFiles(
       files.set(key, keptFiles.has(key) ? text : text.replace(/^[ \t\ufeff]*#.*\r?\n?/gm, ''));
     else if (variables) {
       // A file of variables, such as `.env`, keeps the user's earlier text, and gains only the variables in use.
-      const own = keptFiles.get(key) ?? '';
-      const written = new Set(own.match(/(?<=^[ \t]*(export +)?)[\w.-]+(?= *[=:])/gm));
+      const keptText = keptFiles.get(key) ?? '';
+      const written = new Set(keptText.match(/(?<=^[ \t]*(export +)?)[\w.-]+(?= *[=:])/gm));
       const rest = [...variables].filter(([name]) => !written.has(name));
       const unused = rest.filter(([name]) => !loaded.variables.used.has(name));
-      files.set(key, writeDotEnv(rest.filter(([name]) => loaded.variables.used.has(name))) + own);
+      files.set(key, writeDotEnv(rest.filter(([name]) => loaded.variables.used.has(name))) + keptText);
       if (nameOf(key) !== '.env') continue;
-      spare.set(key, writeDotEnv(unused));
+      leftOutTexts.set(key, writeDotEnv(unused));
       names.variables.push(...unused.map(([name]) => name));
     } else {
       const reason =
@@ -67,7 +67,7 @@ export function usedFiles(
       if (!reason || keptFiles.has(key)) files.set(key, text);
       else {
         names[reason].push(key);
-        spare.set(key, text);
+        leftOutTexts.set(key, text);
         if (reason !== 'unused') withheld.set(key, readers);
       }
     }
@@ -77,14 +77,14 @@ export function usedFiles(
     JSON.stringify(loaded.specs),
     ...[...files].flatMap(([key, text]) => (CONFIGURATION.test(key) ? text : [])),
   ];
-  const mentioned = new Set(settings.flatMap((text) => text.match(/[\w.@+-]+/g) ?? []));
+  const mentionedWords = new Set(settings.flatMap((text) => text.match(/[\w.@+-]+/g) ?? []));
   for (const [key, readers] of withheld) {
-    const text = placeholderFor(key, spare.get(key)!, readers, mentioned);
+    const text = placeholderFor(key, leftOutTexts.get(key)!, readers, mentionedWords);
     if (text === null) continue;
     files.set(key, text);
     names.placeholders.push(key);
   }
-  return { files, leftOut: { ...names, texts: Object.fromEntries(spare) } };
+  return { files, leftOut: { ...names, texts: Object.fromEntries(leftOutTexts) } };
 }
 
 /** Returns the files that the stack names: `whole` ones are kept as they are, and `envFiles` without comments. */
@@ -108,11 +108,11 @@ function placeholderFor(
   key: string,
   text: string,
   readers: readonly Reader[],
-  mentioned: ReadonlySet<string>,
+  mentionedWords: ReadonlySet<string>,
 ): string | null {
   const labels = text.match(/(?<=^-----BEGIN )[A-Z ]+(?=-----)/gm);
   const isNeeded =
-    mentioned.has(nameOf(key)) ||
+    mentionedWords.has(nameOf(key)) ||
     // HAProxy loads a whole folder of certificates.
     (labels !== null && /\.(pem|crt|key)$/.test(key)) ||
     readers.some((reader) => serverConfiguration(reader) !== null);

@@ -15,7 +15,7 @@ export const placeText = (place: FilePlace | null): string => (place ? `${place.
 export const premiseText = ({ text, option }: Premise): string => t`Assumed: ${text} If not: ${option}`;
 
 const distinct = (texts: readonly string[]): string[] => [...new Set(texts)].filter(Boolean);
-const located = (place: FilePlace | null, text: string): string => (place ? `${placeText(place)}: ${text}` : text);
+const withPlace = (place: FilePlace | null, text: string): string => (place ? `${placeText(place)}: ${text}` : text);
 
 export function textReport(report: FailureReport, isVerbose: boolean): string {
   const { headline, lead, problems, acceptances, assumptions, caveat } = report;
@@ -49,18 +49,18 @@ function problemLines(problem: Problem, report: FailureReport): string[] {
         ? t`Remedy, tried on a copy: ${remedy}`
         : t`Advice, not tried: ${remedy}`,
   );
-  const forWhom = (text: string): string => {
+  const withServiceNames = (text: string): string => {
     const names = cases.flatMap(({ name }, at) => (remedies[at] === text ? name : []));
     return names.length < cases.length ? `${text} (${names.join(', ')})` : text;
   };
   const price = fix?.price.join(' ');
   const lines = [
-    ...cases.map(({ place, symptom }) => located(place, symptom)),
+    ...cases.map(({ place, symptom }) => withPlace(place, symptom)),
     t`Seen in: ${titles}`,
     ...cases.map(({ cause }) => cause && t`Cause: ${cause}`),
     ...cases.flatMap(({ restsOn }) => restsOn.map(premiseText)),
     whyNoFix,
-    ...distinct(remedies).map(forWhom),
+    ...distinct(remedies).map(withServiceNames),
     price ? t`Price: ${price}` : '',
     fix?.changes.some(({ diff }) => hasMaskedContext(diff))
       ? t`*** stands for a line that may be private. \`git apply\` needs that line, so use \`patch -p0\`.`
@@ -77,7 +77,7 @@ const diffLines = ({ fix }: Problem): string[] =>
 function acceptanceLine({ problem, name, reason, applies, place }: Acceptance): string {
   return applies
     ? t`Accepted for ${name}: ${problem} (${reason})`
-    : located(place, t`${name} accepts ${problem}, which no longer applies.`);
+    : withPlace(place, t`${name} accepts ${problem}, which no longer applies.`);
 }
 
 function passedLines({ experiments }: FailureReport, isVerbose: boolean): string[] {

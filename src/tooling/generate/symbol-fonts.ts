@@ -14,7 +14,7 @@ const dejaVu = (name: string): Buffer => read('node_modules/dejavu-fonts-ttf/ttf
 /** These stand only in patterns for what users type or paste. */
 const NEVER_SHOWN = /[λμ│❯➜。＋－＝＠]/;
 
-function ownCharacters(): string[] {
+function nonAsciiCharactersInSources(): string[] {
   const sources = ['src', 'docs']
     .flatMap((top) => readdirSync(top, { recursive: true }).map((path) => `${top}/${path}`))
     .filter((path) => /\.(tsx?|mjs|css|po|md|ya?ml|html)$/.test(path) && !/^src.testing|testdata|\.test\./.test(path));
@@ -22,7 +22,7 @@ function ownCharacters(): string[] {
   return [...new Set(found)].filter((one) => !NEVER_SHOWN.test(one)).sort();
 }
 
-async function lackedBy(file: Buffer, characters: string[]): Promise<string[]> {
+async function missingFrom(file: Buffer, characters: string[]): Promise<string[]> {
   // HarfBuzz reads no WOFF2.
   const font = await subsetFont(file, characters.join(''), { targetFormat: 'sfnt' });
   const codePoints = new harfbuzz.Face(new harfbuzz.Blob(font)).collectUnicodes();
@@ -62,22 +62,22 @@ const HEADER = `/*
 `;
 
 export async function generate(): Promise<GeneratedFile[]> {
-  const characters = ownCharacters();
+  const characters = nonAsciiCharactersInSources();
   const [textFont, codeFont] = String(read('src/ui/look/fonts.css')).match(/@fontsource[^"]+/g) ?? [];
   if (!textFont || !codeFont) throw new Error('fonts.css must name a font for text and one for code');
-  const inText = await lackedBy(read('node_modules', textFont), characters);
-  const inCode = await lackedBy(read('node_modules', codeFont), characters);
+  const missingInText = await missingFrom(read('node_modules', textFont), characters);
+  const missingInCode = await missingFrom(read('node_modules', codeFont), characters);
   const [sans, mono] = [dejaVu('DejaVuSans'), dejaVu('DejaVuSansMono')];
-  const notMonospaced = await lackedBy(mono, inCode);
-  const proportional = [...new Set([...inText, ...notMonospaced])];
-  const missing = await lackedBy(sans, proportional);
+  const notMonospaced = await missingFrom(mono, missingInCode);
+  const proportional = [...new Set([...missingInText, ...notMonospaced])];
+  const missing = await missingFrom(sans, proportional);
   if (missing.length > 0) throw new Error(`No font has these characters, so draw them as icons: ${missing.join(' ')}`);
   const faces = [
     await fontFace('Symbols', sans, proportional, [87.3, 112.7, 36.2]),
     await fontFace(
       'Symbols Mono',
       mono,
-      inCode.filter((one) => !notMonospaced.includes(one)),
+      missingInCode.filter((one) => !notMonospaced.includes(one)),
       [99.7, 102.3, 30.1],
     ),
   ];

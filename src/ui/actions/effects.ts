@@ -138,18 +138,18 @@ async function sendButtonRequest(request: ButtonRequest, joinsUndoStep: boolean)
 }
 
 async function runCommand(
-  on: string | null,
+  requestedHost: string | null,
   command: string,
   joinsUndoStep: boolean,
   skipsSeconds?: number,
 ): Promise<ButtonResult> {
   const { snapshot } = useCluster.getState();
   const terminal = shownTerminal();
-  const host = on ?? (snapshot && commandHost(snapshot, terminal));
+  const host = requestedHost ?? (snapshot && commandHost(snapshot, terminal));
   if (!host) return reportRefusal(t`No manager is running, and this command needs one: ${command}`);
   if (hasCapability('shells'))
     return sendButtonRequest(
-      { kind: 'command', terminal, host, command, queue: on === null ? 'swarm' : command, skipsSeconds },
+      { kind: 'command', terminal, host, command, queue: requestedHost === null ? 'swarm' : command, skipsSeconds },
       joinsUndoStep,
     );
   // A real swarm has only one shell.

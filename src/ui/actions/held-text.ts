@@ -37,7 +37,7 @@ export function holdText(text: string, deliver: (text: string, outcome: HoldOutc
   held += text;
   if (!isFirst) return;
   // The session number changes when a cluster has loaded, so an unchanged one means that loading failed.
-  const replaced = isLoadingCluster() ? useCluster.getState().sessionNumber : null;
+  const sessionBeforeLoading = isLoadingCluster() ? useCluster.getState().sessionNumber : null;
   let wasLoading = true;
   // One more frame lets the page close the dialog and show the new terminal.
   frame = requestAnimationFrame(function check() {
@@ -49,7 +49,7 @@ export function holdText(text: string, deliver: (text: string, outcome: HoldOutc
     }
     const whole = held;
     held = '';
-    const hasFailed = useCluster.getState().sessionNumber === replaced;
+    const hasFailed = useCluster.getState().sessionNumber === sessionBeforeLoading;
     deliver(whole, wasReplacing ? 'replayed' : hasFailed ? 'failed' : 'ready');
   });
 }

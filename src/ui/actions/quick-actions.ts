@@ -91,13 +91,13 @@ export const runningLoads = (snapshot: Snapshot | null): LoadView[] =>
   snapshot?.network?.loads.filter(({ running }) => running) ?? [];
 
 /** Sets the rate of all traffic, as one Undo step. A rush hour (an overload) lasts until the old rate is back. */
-export async function chooseRate(perSecond: number, continues = false): Promise<void> {
+export async function chooseRate(perSecond: number, joinsUndoStep = false): Promise<void> {
   const rushHour = rushHourIn(currentSnapshot());
   const loadSpec = { ...ambientOrder(perSecond), ...(rushHour && perSecond > rushHour.calmRate && { rushHour }) };
   const stopped = runningLoads(currentSnapshot()).filter(({ ambient }) => !ambient || perSecond === 0);
-  if (perSecond > 0) await startLoad(loadSpec, continues);
+  if (perSecond > 0) await startLoad(loadSpec, joinsUndoStep);
   // Every call after the first joins its Undo step.
-  for (const [index, { id }] of stopped.entries()) await stopLoad(id, continues || perSecond > 0 || index > 0);
+  for (const [index, { id }] of stopped.entries()) await stopLoad(id, joinsUndoStep || perSecond > 0 || index > 0);
 }
 
 /** Sets the clients' requests per second; 0 stops them. A new rate resets their counters. */

@@ -56,11 +56,11 @@ export const costMsOf = ({ taskLoads }: Snapshot, { id }: ServiceView): number =
 /** Returns the plan, or why there is none. A visitor is a simulated client that uses all published services. */
 export function planRushHour(snapshot: Snapshot, { service, route }: RushTarget): RushPlan | RushObstacle {
   const { tasks, cores } = resourcesOf(snapshot, service);
-  const share = route ? 1 : trafficShareOf(snapshot, service);
-  if (tasks === 0 || !share) return 'no-task';
-  const current = snapshot.network?.loads.find(({ ambient, running }) => ambient && running)?.perSecond ?? 0;
+  const trafficShare = route ? 1 : trafficShareOf(snapshot, service);
+  if (tasks === 0 || !trafficShare) return 'no-task';
+  const currentRate = snapshot.network?.loads.find(({ ambient, running }) => ambient && running)?.perSecond ?? 0;
   const overloadShare = Math.min(OVERLOAD_SHARE.most, Math.max(OVERLOAD_SHARE.least, 1 / tasks));
-  const capacityRate = (costMs: number): number => (1000 * cores) / costMs / share;
+  const capacityRate = (costMs: number): number => (1000 * cores) / costMs / trafficShare;
   const rushRate = (costMs: number): number => roundedUp(capacityRate(costMs) * (1 + overloadShare));
   const responseMs = (costMs: number): number => (costMs * tasks) / cores;
   const distanceFromIdeal = (costMs: number): number => Math.abs(Math.log(responseMs(costMs) / RESPONSE_MS.ideal));
@@ -77,7 +77,7 @@ export function planRushHour(snapshot: Snapshot, { service, route }: RushTarget)
   // Prefers a cost whose rush fits the slider and that the present traffic does not overload already.
   const withinSlider = costs.filter((cost) => rushRate(cost) <= USUAL_MAX_RATE);
   const costMs =
-    withinSlider.find((cost) => cost === ownCost || capacityRate(cost) > current) ??
+    withinSlider.find((cost) => cost === ownCost || capacityRate(cost) > currentRate) ??
     withinSlider[0] ??
     costs.findLast((cost) => rushRate(cost) <= MAX_RATE);
   if (costMs === undefined) return 'too-fast';
@@ -86,8 +86,8 @@ export function planRushHour(snapshot: Snapshot, { service, route }: RushTarget)
     service: service.name,
     costMs,
     perSecond: rushRate(costMs),
-    serviceRate: Math.round(rushRate(costMs) * share),
-    calmRate: [current, DEFAULT_CLIENT_RATE, 1].find((rate) => rate > 0 && rate < capacityRate(costMs)) ?? 0,
+    serviceRate: Math.round(rushRate(costMs) * trafficShare),
+    calmRate: [currentRate, DEFAULT_CLIENT_RATE, 1].find((rate) => rate > 0 && rate < capacityRate(costMs)) ?? 0,
     ...(route && { route }),
     command:
       costMs === ownCost ? null : `docker service update -d --label-add ${COST_LABEL}=${costMs}ms ${service.name}`,

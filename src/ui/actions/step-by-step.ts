@@ -47,15 +47,15 @@ export function showPreviousCaption(earliest: Micros = 0): boolean {
   const beats = beatsShown(state);
   const idOf = (trigger: EventId): EventId => storyIdOf(trigger, jointsOf(beats));
   // The times at which this story's captions so far began. The last is the current one, unless the story is over.
-  const starts = beats
+  const captionStarts = beats
     // Playback does not pause at a caption without a duration.
     .filter(
       (beat) => beat.at <= now && beat.story && idOf(beat.story.trigger) === idOf(story.trigger) && beat.story.span > 0,
     )
     .filter((beat, index, own) => beat.story?.caption !== own[index - 1]?.story?.caption)
     .map(({ at }) => at);
-  const current = story.phase.is === 'recap' ? now : (starts.pop() ?? now);
-  const previous = starts.pop();
+  const current = story.phase.is === 'recap' ? now : (captionStarts.pop() ?? now);
+  const previous = captionStarts.pop();
   if (previous === undefined || current <= earliest) return false;
   void seekTo({ at: Math.max(previous, earliest) });
   return true;

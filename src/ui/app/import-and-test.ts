@@ -79,8 +79,8 @@ async function importAndTest(prepare: (applied: readonly AppliedFix[]) => Promis
     sessionNumber = useCluster.getState().sessionNumber;
     carryOverFixes(applied);
     openFailureTest();
-    const end = await useFailureTest.getState().deployment;
-    if (end !== 0 && !isReplaced()) setTestError(t`The stack was not deployed. The terminal shows why.`);
+    const exitCode = await useFailureTest.getState().deployment;
+    if (exitCode !== 0 && !isReplaced()) setTestError(t`The stack was not deployed. The terminal shows why.`);
   });
   if (isReplaced()) return;
   endReimport();

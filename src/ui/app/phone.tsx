@@ -38,21 +38,21 @@ export function Phone() {
   const tab = useDock((state) => state.tab);
   const terminalOpen = useDock((state) => !state.isYielding && (state.sheet === 'terminal' || tab !== 'terminal'));
   const isClusterHidden = useHiddenParts(({ hidden }) => hidden.includes('cluster'));
-  const sheet = useShownPanel(terminalOpen);
-  const shown = isClusterHidden ? 'lesson' : sheet;
+  const wantedPanel = useShownPanel(terminalOpen);
+  const shown = isClusterHidden ? 'lesson' : wantedPanel;
   const openTerminalHeight = tab === 'browser' ? 'h-[50dvh] scrolling:h-80' : 'h-[40dvh] scrolling:h-60';
   const maxHeight = useDock(phoneDockHeight);
   const hasLesson = useHasLesson();
   const isReading = hasLesson && shown === 'lesson';
   const isExpanded = useDock((state) => state.sheetUp);
-  const guide = useGuideSize(isExpanded);
+  const guideSize = useGuideSize(isExpanded);
   // An open lesson text takes the space of the caption, and of the terminal unless the step needs that.
   const needsTerminal = useDock((state) => !state.isFolded) || !isReading;
   const needsCaption = useStories((state) => state.stepByStep || state.stepByDecision) || !(hasLesson && isExpanded);
-  const [reservedArea, { height: resting }] = useElementSize<HTMLDivElement>('border');
+  const [reservedArea, { height: reservedHeight }] = useElementSize<HTMLDivElement>('border');
   const [panels, { height }] = useElementSize<HTMLDivElement>('border');
   // The panels grow upwards from their reserved area, and cover this many pixels of the view.
-  const covered = Math.max(0, height - resting);
+  const covered = Math.max(0, height - reservedHeight);
   useSelectionInSight(shown === 'inspector' ? covered : 0);
   return (
     <div
@@ -71,7 +71,7 @@ export function Phone() {
           <ViewOrComparison />
         </ErrorBoundary>
       </main>
-      <div ref={reservedArea} className={`relative flex-none scrolling:h-auto ${RESERVED_HEIGHT[guide]}`}>
+      <div ref={reservedArea} className={`relative flex-none scrolling:h-auto ${RESERVED_HEIGHT[guideSize]}`}>
         <div
           ref={panels}
           className="absolute inset-x-0 bottom-0 z-20 flex min-h-full flex-col justify-end scrolling:static"

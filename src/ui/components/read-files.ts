@@ -29,25 +29,25 @@ export async function readFiles(chosen: readonly ChosenFile[]): Promise<ReadFile
   const texts: [string, string][] = [];
   const skipped = new Map<Reason, Set<string>>();
   const skip = (reason: Reason, path: string) => skipped.set(reason, (skipped.get(reason) ?? new Set()).add(path));
-  let total = 0;
-  let read = 0;
+  let keptBytes = 0;
+  let readBytes = 0;
   for (const { path, file } of ordered) {
     const folders = path.split('/').slice(0, -1);
     const folder = folders.find((part) => SKIPPED_FOLDERS.includes(part));
     if (folder) skip('folder', folder);
     else if (isEssential(path)) texts.push([path, await readEssential(path, file)]);
     else if (file && file.size > MAX_FILE_BYTES) skip('large', path);
-    else if (texts.length >= MAX_FILES || total + (file?.size ?? 0) > MAX_TOTAL_BYTES) skip('limit', path);
-    else if (read + (file?.size ?? 0) > MAX_READ_BYTES) skip('limit', path);
+    else if (texts.length >= MAX_FILES || keptBytes + (file?.size ?? 0) > MAX_TOTAL_BYTES) skip('limit', path);
+    else if (readBytes + (file?.size ?? 0) > MAX_READ_BYTES) skip('limit', path);
     else {
-      read += file?.size ?? 0;
+      readBytes += file?.size ?? 0;
       const bytes = await bytesOf(file);
       const text = bytes && decodeTextOrNull(bytes);
       if (!bytes) skip('unreadable', path);
       else if (text === null || text.includes('\0')) skip('binary', path);
       else {
         texts.push([path, text]);
-        total += bytes.length;
+        keptBytes += bytes.length;
       }
     }
   }

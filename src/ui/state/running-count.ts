@@ -87,23 +87,23 @@ interface WatchedCounts extends Pick<Snapshot, 'nodes' | 'tasks'> {
   unconfirmed: Counts;
 }
 
-let latestReport: WatchedCounts | undefined;
+let latestWatchedCounts: WatchedCounts | undefined;
 
 function watchedCountsOf(snapshot: Snapshot): WatchedCounts {
   const { nodes, tasks } = snapshot;
-  if (latestReport?.nodes === nodes && latestReport.tasks === tasks) return latestReport;
-  latestReport = { nodes, tasks, hosts: new Map(), unconfirmed: new Map() };
+  if (latestWatchedCounts?.nodes === nodes && latestWatchedCounts.tasks === tasks) return latestWatchedCounts;
+  latestWatchedCounts = { nodes, tasks, hosts: new Map(), unconfirmed: new Map() };
   for (const task of tasks) {
     const { serviceId, state, machine, nodeId } = task;
     if (serviceId === null || machine === null || state !== 'running') continue;
     const node = nodeWithId(snapshot, nodeId);
-    if (isUnreachable(machineNamed(snapshot, machine), node)) countOne(latestReport.unconfirmed, serviceId);
+    if (isUnreachable(machineNamed(snapshot, machine), node)) countOne(latestWatchedCounts.unconfirmed, serviceId);
     else if (node?.state !== 'down' && !isStopping(task))
-      latestReport.hosts.set(machine, {
-        counts: countOne(latestReport.hosts.get(machine)?.counts ?? new Map(), serviceId),
+      latestWatchedCounts.hosts.set(machine, {
+        counts: countOne(latestWatchedCounts.hosts.get(machine)?.counts ?? new Map(), serviceId),
       });
   }
-  return latestReport;
+  return latestWatchedCounts;
 }
 
 function tallyOf(snapshot: Snapshot): Tally {
@@ -123,7 +123,7 @@ function updateTally(before: Tally, snapshot: Snapshot): Tally {
   const { machines, nodes, tasks, links } = snapshot;
   const { removed, added } = changedRows(before.tasks, tasks);
   const changed = removed.concat(added);
-  const touched = new Set([...changed, ...changedRows(before.nodes, nodes).added].map(({ machine }) => machine));
+  const changedHosts = new Set([...changed, ...changedRows(before.nodes, nodes).added].map(({ machine }) => machine));
   // The task of a removed node names no host, but may still have a container on any.
   const affectsAnyHost = changed.some(({ machine, nodeId }) => machine === null && nodeId !== null);
   const hosts = new Map<string, HostCount>();
@@ -138,7 +138,7 @@ function updateTally(before: Tally, snapshot: Snapshot): Tally {
       previous?.containers === containers &&
       previous.isOutOfReach === isOutOfReach &&
       !affectsAnyHost &&
-      !touched.has(name)
+      !changedHosts.has(name)
     ) {
       hosts.set(name, previous);
       continue;

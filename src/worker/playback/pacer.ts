@@ -138,32 +138,32 @@ export class Pacer {
     const limit = this.#limit;
     const mood = limit?.mood ?? 'calm';
     const base = Math.min(this.#speed, limit?.rate ?? MAX_SPEED);
-    const plain = {
+    const cappedRate = {
       rate: base,
       slowed: limit && base < this.#speed ? REASONS[limit.mood].words : null,
       skipping: null,
     };
-    const skip = (factor: number, skipping: string) => {
+    const skipAhead = (factor: number, skipping: string) => {
       const rate = Math.max(base, Math.min(MAX_SKIP_RATE, base * factor));
-      return rate > this.#speed ? { rate, slowed: null, skipping } : { ...plain, rate };
+      return rate > this.#speed ? { rate, slowed: null, skipping } : { ...cappedRate, rate };
     };
-    if (mood !== 'calm' && mood !== 'leaderless') return plain;
+    if (mood !== 'calm' && mood !== 'leaderless') return cappedRate;
 
     const { pacing, factor } = this.#story;
     if (!pacing) {
       const quietMs = this.#quietFramesMs ?? this.#wallMs - this.#eventAt;
       const isQuiet = mood === 'calm' && this.isOn('waiting') && quietMs > QUIET_MS;
-      return isQuiet && this.#awaitedTimer !== null ? skip(SKIP_FACTOR, this.#awaitedTimer) : plain;
+      return isQuiet && this.#awaitedTimer !== null ? skipAhead(SKIP_FACTOR, this.#awaitedTimer) : cappedRate;
     }
     if (pacing.isWait && factor > 1) {
       const maySkip = this.isOn('waiting') && !this.#isRecent(this.#typedAt, QUIET_MS);
-      return maySkip ? skip(factor, t`Nothing happens until a timer expires.`) : plain;
+      return maySkip ? skipAhead(factor, t`Nothing happens until a timer expires.`) : cappedRate;
     }
-    if (!this.isOn(pacing.change) || factor >= 1) return plain;
+    if (!this.isOn(pacing.change) || factor >= 1) return cappedRate;
     const isVote = pacing.isVote === true;
     const rate = this.#slowMotionRate(factor, isVote) ?? base;
     const slowed = isVote ? REASONS.voting.words : pacing.change === 'scheduling' ? REASONS.deciding.words : t`step`;
-    return rate < base ? { rate, slowed, skipping: null } : plain;
+    return rate < base ? { rate, slowed, skipping: null } : cappedRate;
   }
 
   isOn(change: PaceChange): boolean {

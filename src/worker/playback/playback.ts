@@ -168,11 +168,11 @@ export class Playback {
     await driver.advance(driver.world.now);
     if (!pacer.hasLimits && travel.shown.highlights.length > 0) this.processEvents();
     // Play in slices. Each ends as soon as something may change the rate, which is then decided again.
-    let left = wallMs;
-    while (left > 0 && !mustEnd()) {
+    let remainingMs = wallMs;
+    while (remainingMs > 0 && !mustEnd()) {
       const { rate, hasCallers } = pacer;
       const { now: from, nextEventAt } = travel.shown;
-      const slice = this.#wholeMicros(pacer.slice(left, from, nextEventAt));
+      const slice = this.#wholeMicros(pacer.slice(remainingMs, from, nextEventAt));
       const until = Math.max(from, Math.min(from + slice, last, this.pauseAt ?? last));
       let hasPacingEvent = false;
       const stopOn = this.#stopPredicate(breakpoints, () => {
@@ -186,11 +186,11 @@ export class Playback {
       Object.assign(driver, { stopOn: undefined, stopWhen: undefined });
       if (this.#pauseAtBreakpoint() || this.#pauseIfDue()) break;
       const { now } = travel.shown;
-      left -= Math.max((now - from) / (1000 * rate), 1e-6);
+      remainingMs -= Math.max((now - from) / (1000 * rate), 1e-6);
       if (now === from && !mustRepace()) break;
       this.processEvents();
     }
-    return wallMs - Math.max(0, left);
+    return wallMs - Math.max(0, remainingMs);
   }
 
   /** Returns a test for what changes the pace without an event: a new highlight. */

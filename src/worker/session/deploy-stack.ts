@@ -210,15 +210,15 @@ async function supplyWhileRunning(
   const changesVolume = (name: string, value: string): boolean =>
     name.startsWith('volume ') &&
     (value === 'shared') !== (base.provisions?.sharedVolumes ?? []).some((one) => name === `volume ${one}`);
-  const isPossible = ({ kind, name, value }: Assumption): boolean =>
+  const canSupplyWhileRunning = ({ kind, name, value }: Assumption): boolean =>
     ['override', 'variable', 'file'].includes(kind) ||
     (kind === 'external' && !changesVolume(name, value)) ||
     (kind === 'label' && name.startsWith('node.')) ||
     (kind === 'bind' && value !== 'shared');
   const earlier = new Set(base.imported?.assumptions.map(({ id }) => id));
-  for (const { id } of assumptions.filter((one) => !isPossible(one) && !earlier.has(one.id)))
+  for (const { id } of assumptions.filter((one) => !canSupplyWhileRunning(one) && !earlier.has(one.id)))
     notes.push(t`${id} was not supplied, because the swarm is already in use. Deploy this stack first.`);
-  return assumptions.filter((one) => isPossible(one) && !unneeded.has(one.id));
+  return assumptions.filter((one) => canSupplyWhileRunning(one) && !unneeded.has(one.id));
 }
 
 function overwriteFile(disk: FileSystem, path: string, text: string): void {

@@ -106,12 +106,12 @@ export class SessionInputs {
   }
 
   /** While time is paused, it advances only as far as the button needs; work that takes longer goes on with the clock. */
-  async pressButton(call: PageCall<'button'>, isRepeated = false): Promise<AnswerOf<'button'>> {
+  async pressButton(call: PageCall<'button'>, isMirrored = false): Promise<AnswerOf<'button'>> {
     const loaded = this.#loaded;
     const { driver } = loaded;
     const { request, continues } = call;
     if (!loaded.buttons) await loaded.unlessReplaced(loaded.commands());
-    const other = isRepeated ? null : this.#mirror();
+    const other = isMirrored ? null : this.#mirror();
     if (other) void other.#repeatButton(call, this);
     loaded.beforeInput();
     this.#context.pacer.noteCommand();
@@ -214,9 +214,9 @@ export class SessionInputs {
     return loaded.unlessReplaced(answer);
   }
 
-  fault(call: PageCall<'fault'>, isRepeated = false): FaultResult {
+  fault(call: PageCall<'fault'>, isMirrored = false): FaultResult {
     const { fault, continues } = call;
-    const other = isRepeated ? null : this.#mirror();
+    const other = isMirrored ? null : this.#mirror();
     if (other) other.fault(call, true);
     this.#announce({ kind: 'fault', fault }, continues);
     const { driver, terminals } = this.#loaded;

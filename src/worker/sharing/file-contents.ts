@@ -37,12 +37,12 @@ export function fileContents(start: Start, material: Material): FileContents {
   const { files, requests = [] } = material;
   const { mounted, specs } = mountedTexts(start, material);
   const commands = bodies(requests, /\/exec$/).map(({ Cmd }) => [Cmd].flat().join(' '));
-  const read = simulatedTexts(mounted, commands);
-  const built = JSON.stringify(bodies(requests, /^\/build/));
+  const textsInUse = simulatedTexts(mounted, commands);
+  const buildRequestsJson = JSON.stringify(bodies(requests, /^\/build/));
   const { plainFiles } = findPrivateValues(material);
   const imported = files.filter(([path]) => plainFiles.has(path) && Object.hasOwn(start.files ?? {}, path));
   const configs = configsIn(start.requests).map(({ text }) => text);
-  const others = new Set(
+  const nonPlainTexts = new Set(
     files.flatMap(([path, text]) =>
       plainFiles.has(path) && !DOT_ENV_EXAMPLES.includes(nameOf(`/${path}`)) ? [] : text,
     ),
@@ -51,12 +51,15 @@ export function fileContents(start: Start, material: Material): FileContents {
   const replacements = new Map<string, string>();
   for (const text of [...imported.map(([, text]) => text), ...configs]) {
     const isNeeded =
-      read.has(text) || others.has(text) || KEY_MATERIAL.test(text) || built.includes(JSON.stringify(text));
+      textsInUse.has(text) ||
+      nonPlainTexts.has(text) ||
+      KEY_MATERIAL.test(text) ||
+      buildRequestsJson.includes(JSON.stringify(text));
     if (!isNeeded && text.trim() !== '') replacements.set(text, EMPTIED + wiringIn(text));
   }
   const cells = new Map<string, number>();
   for (const { text, target } of mounted)
-    if (read.has(text) && target.endsWith('.sql')) replacements.set(text, withoutRows(text, cells));
+    if (textsInUse.has(text) && target.endsWith('.sql')) replacements.set(text, withoutRows(text, cells));
   const passwords = mounted.filter((one) => variablesNaming(one).some((name) => name.includes('PASSWORD')));
   return { replacements, passwords: passwords.map(({ text }) => text) };
 }
@@ -103,19 +106,19 @@ function containerOf({ Image, Entrypoint, Cmd, Env, Healthcheck, HostConfig }: B
   } as ContainerSpec;
 }
 
-const words = v.nullish(v.array(v.string()));
-const objects = v.nullish(v.array(v.object({ Target: v.nullish(v.string()) })));
+const optionalStrings = v.nullish(v.array(v.string()));
+const optionalTargets = v.nullish(v.array(v.object({ Target: v.nullish(v.string()) })));
 /** A recording also holds the requests that Docker refused. */
 const wellFormed = v.object({
   TaskTemplate: v.object({
-    Networks: objects,
+    Networks: optionalTargets,
     ContainerSpec: v.object({
       Image: v.string(),
-      Command: words,
-      Args: words,
-      Env: words,
-      Mounts: objects,
-      Configs: objects,
+      Command: optionalStrings,
+      Args: optionalStrings,
+      Env: optionalStrings,
+      Mounts: optionalTargets,
+      Configs: optionalTargets,
     }),
   }),
 });

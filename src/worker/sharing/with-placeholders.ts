@@ -21,18 +21,20 @@ const ONLY_PLACEHOLDERS = /^((-----[A-Z ]+-----|placeholder(\d*|-password))\s*)+
 export function withPlaceholders<Saved extends SavedWork>(original: Saved): { masked: Saved; contents: SharedItem[] } {
   // 1. Drop unused files, and empty those that the simulation does not read.
   const used = withoutUnusedFiles(original);
-  const before = materialOf(used);
-  const files = fileContents(used.start, before);
+  const usedMaterial = materialOf(used);
+  const files = fileContents(used.start, usedMaterial);
   const work = withContents(used, files);
   // 2. Find the private values in the rest. A holder is something that contains one, such as a variable.
   const material = materialOf(work);
   const found = findPrivateValues({ ...material, passwords: files.passwords });
-  const whole = materialOf(original);
-  const { holders } = findPrivateValues(whole);
+  const originalMaterial = materialOf(original);
+  const { holders } = findPrivateValues(originalMaterial);
   // A command may have taken a value from a file that is left out.
-  const sent = JSON.stringify(material.requests);
+  const requestsJson = JSON.stringify(material.requests);
   found.holders.push(
-    ...holders.filter(({ kind, value }) => kind === 'variable' && sent.includes(`=${JSON.stringify(value).slice(1)}`)),
+    ...holders.filter(
+      ({ kind, value }) => kind === 'variable' && requestsJson.includes(`=${JSON.stringify(value).slice(1)}`),
+    ),
   );
   // 3. Replace those values everywhere.
   const placeholders = placeholdersFor(found);
@@ -52,19 +54,19 @@ export function withPlaceholders<Saved extends SavedWork>(original: Saved): { ma
     return result === text ? 'kept' : 'partly-replaced';
   };
   const items = new Map<string, SharedItem>();
-  const list = (kind: SharedItem['kind'], name: string, is: SharedItem['is']): void => {
+  const recordItem = (kind: SharedItem['kind'], name: string, is: SharedItem['is']): void => {
     // A name may have several values, and a file several versions.
     const other = items.get(`${kind} ${name}`)?.is ?? 'left-out';
     items.set(`${kind} ${name}`, { kind, name, is: other === 'left-out' || other === is ? is : 'partly-replaced' });
   };
-  for (const { kind, name } of holders) if (kind !== 'text') list(kind, name, 'left-out');
-  for (const [path] of whole.files) list('file', path, 'left-out');
-  for (const { kind, name, value } of found.holders) if (kind !== 'text') list(kind, name, stateOf(value));
-  for (const [path, text] of before.files) list('file', path, stateOf(text, files.replacements.get(text)));
+  for (const { kind, name } of holders) if (kind !== 'text') recordItem(kind, name, 'left-out');
+  for (const [path] of originalMaterial.files) recordItem('file', path, 'left-out');
+  for (const { kind, name, value } of found.holders) if (kind !== 'text') recordItem(kind, name, stateOf(value));
+  for (const [path, text] of usedMaterial.files) recordItem('file', path, stateOf(text, files.replacements.get(text)));
   // A config that was pasted or typed has no file.
-  const texts = new Set(before.files.map(([, text]) => text));
-  for (const { name, text } of configsIn(before.requests))
-    if (!texts.has(text)) list('file', name, stateOf(text, files.replacements.get(text)));
+  const texts = new Set(usedMaterial.files.map(([, text]) => text));
+  for (const { name, text } of configsIn(usedMaterial.requests))
+    if (!texts.has(text)) recordItem('file', name, stateOf(text, files.replacements.get(text)));
   return { masked, contents: [...items.values()] };
 }
 

@@ -170,19 +170,19 @@ export class ServiceHistory {
   }
 
   #noteTask(event: TraceEvent, id: string, serviceId: string | undefined): void {
-    const isOfSlot = event.kind === 'task.created' || event.kind === 'task.desired' || event.kind === 'task.state';
+    const namesSlot = event.kind === 'task.created' || event.kind === 'task.desired' || event.kind === 'task.state';
     // The tasks of a removed service are still being stopped, and have no service name.
-    const service = serviceId && isOfSlot && event.data.service ? this.#service(serviceId, event) : undefined;
+    const service = serviceId && namesSlot && event.data.service ? this.#service(serviceId, event) : undefined;
     const nodeId = objectId(event, 'node');
     // A job that runs again removes all its old tasks. Those that their slot has forgotten must not return as its
     // newest.
     if (event.kind === 'task.desired' && event.data.from === 'shutdown' && !this.tasks.has(id)) return;
     const task =
       this.tasks.get(id) ??
-      (service && isOfSlot && this.#addTask(service, id, String(event.data.slot || (nodeId ?? 0))));
+      (service && namesSlot && this.#addTask(service, id, String(event.data.slot || (nodeId ?? 0))));
     if (!task) return;
     const ref = refOf(event);
-    if (nodeId && isOfSlot && !task.nodeId) {
+    if (nodeId && namesSlot && !task.nodeId) {
       task.nodeId = nodeId;
       this.#byNode.set(nodeId, (this.#byNode.get(nodeId) ?? new Set<TaskRecord>()).add(task));
     }
@@ -302,9 +302,9 @@ export class ServiceHistory {
   /** Returns why an update's task was stopped, if its node was drained or marked Down after its creation. */
   #displacementOf({ nodeId, created, stopped, isOfUpdate }: TaskRecord): Displacement | undefined {
     const { drainAsked, givenUp, down } = this.#nodes.nodes.get(nodeId ?? '') ?? {};
-    const hasStopped = (change: EventRef | null | undefined): boolean =>
+    const wasStoppedBy = (change: EventRef | null | undefined): boolean =>
       isOfUpdate && isAfter(change, created) && isAfter(stopped, change);
-    return hasStopped(drainAsked) ? 'drained' : hasStopped(givenUp ?? down) ? 'down' : undefined;
+    return wasStoppedBy(drainAsked) ? 'drained' : wasStoppedBy(givenUp ?? down) ? 'down' : undefined;
   }
 
   /** Returns true if the task died with its node, which reports that only when it returns. */

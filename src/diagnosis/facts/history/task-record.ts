@@ -99,29 +99,30 @@ export function failureOf(
   const earlier = task.slot.slice(0, task.slot.indexOf(task));
   const before = earlier.findLast((one) => one.failure || one.stopped?.isRemoved || hasStayedUp(one));
   const hasStartedSince = earlier.some(({ running }) => isAfter(running, before?.failure));
-  const previous = before && !before.stopped?.isRemoved && hasCurrentSpec(before, specChanged) ? before.failure : null;
+  const previousFailure =
+    before && !before.stopped?.isRemoved && hasCurrentSpec(before, specChanged) ? before.failure : null;
   const isRejected = details.kind === 'rejected';
   // A task that lived much longer than the previous one has ended the streak too.
-  const continues =
-    previous &&
-    ((isRejected && !hasStartedSince) || !previous.isNeverStarted) &&
-    previous.kind !== 'killed' &&
+  const continuesStreak =
+    previousFailure &&
+    ((isRejected && !hasStartedSince) || !previousFailure.isNeverStarted) &&
+    previousFailure.kind !== 'killed' &&
     details.kind !== 'killed' &&
     !(followsStop && details.kind === 'exited' && lifetime > 2 * QUICK_FAILURE_WITHIN) &&
-    lifetime <= Math.min(LONGEST_IN_STREAK, Math.max(OUTLIVES_STREAK, 3 * previous.lifetime));
+    lifetime <= Math.min(LONGEST_IN_STREAK, Math.max(OUTLIVES_STREAK, 3 * previousFailure.lifetime));
   // Two exits far apart are no loop, so a much quicker third one has nothing to do with the first.
   const isNewLoop =
-    continues &&
-    previous.kind === 'exited' &&
-    previous.streak === 2 &&
-    previous.lifetime > 2 * Math.max(lifetime, QUICK_FAILURE_WITHIN);
+    continuesStreak &&
+    previousFailure.kind === 'exited' &&
+    previousFailure.streak === 2 &&
+    previousFailure.lifetime > 2 * Math.max(lifetime, QUICK_FAILURE_WITHIN);
   return {
     ...ref,
     ...details,
     lifetime,
-    streak: isNewLoop ? 2 : continues ? previous.streak + 1 : 1,
-    streakSince: isNewLoop ? refOf(previous) : continues ? previous.streakSince : ref,
-    isNeverStarted: isRejected && (!continues || previous.isNeverStarted),
+    streak: isNewLoop ? 2 : continuesStreak ? previousFailure.streak + 1 : 1,
+    streakSince: isNewLoop ? refOf(previousFailure) : continuesStreak ? previousFailure.streakSince : ref,
+    isNeverStarted: isRejected && (!continuesStreak || previousFailure.isNeverStarted),
   };
 }
 

@@ -16,9 +16,9 @@ export function steadyRate(counts: readonly number[]): number {
   let change = { at: 0, score: SIGNIFICANT_SCORE };
   for (let at = 2; at < counts.length; at++) {
     const [after, before] = [counts.slice(0, at), counts.slice(at)];
-    const seen = (sumOfSquaredDeviations(after) + sumOfSquaredDeviations(before)) / (counts.length - 2);
+    const observedVariance = (sumOfSquaredDeviations(after) + sumOfSquaredDeviations(before)) / (counts.length - 2);
     // A few random counts can look calmer than they are. Their true variance is at most their mean.
-    const variance = MIN_VARIANCE + Math.max(seen, Math.min(3 * seen, mean(counts)));
+    const variance = MIN_VARIANCE + Math.max(observedVariance, Math.min(3 * observedVariance, mean(counts)));
     const score = Math.abs(mean(after) - mean(before)) / Math.sqrt(variance * (1 / at + 1 / before.length));
     if (score > change.score) change = { at, score };
   }

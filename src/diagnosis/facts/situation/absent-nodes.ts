@@ -59,11 +59,11 @@ export function absentNodes(situation: Situation): AbsentNode[] {
 export function lostMembers({ quorum, machines }: Snapshot, { raft, nodes }: History): { id: string; name: string }[] {
   if (quorum) return [];
   const { members } = raft;
-  const isHeld = (id: string): boolean => machines.some(({ nodeId }) => nodeId === id);
-  if (!members.some(isHeld)) return [];
+  const hasHost = (id: string): boolean => machines.some(({ nodeId }) => nodeId === id);
+  if (!members.some(hasHost)) return [];
   return members.flatMap((id) => {
     const name = nodes.nodes.get(id)?.name;
-    return name && !isHeld(id) ? { id, name } : [];
+    return name && !hasHost(id) ? { id, name } : [];
   });
 }
 
@@ -83,16 +83,16 @@ function outageSince(
   { snapshot: { links, quorum, nodes }, reach, history }: Situation,
 ): Pick<AbsentNode, 'outage' | 'since' | 'silentSince' | 'wasCutOff'> | null {
   if (machine?.known === 'node') return null;
-  const isSame = machine !== undefined && machine.nodeId === id;
+  const isSameNode = machine !== undefined && machine.nodeId === id;
   const isLocked = machine?.swarm === 'locked' || machine?.startsLocked === true;
-  const isStopped = isLocked || machine?.swarm === 'error';
+  const isSwarmStopped = isLocked || machine?.swarm === 'error';
   const found = machine && outageOf(machine, reach, links);
   // Nothing has happened to a node whose only manager is disconnected.
   const outage = found === 'partition' && disconnectedManager(reach) ? null : found;
   const record = history.nodes.machines.get(name);
   // A power cut can undo a departure that had not reached the disk.
-  const isGone = record?.hasDeparted && !(isSame && isAfter(record.started, record.departures.at(-1)));
-  if (isSame && !isStopped && !outage && !isGone) return null;
+  const hasLeft = record?.hasDeparted && !(isSameNode && isAfter(record.started, record.departures.at(-1)));
+  if (isSameNode && !isSwarmStopped && !outage && !hasLeft) return null;
   const failed = earliest(Object.values(record?.conditions ?? {}));
   // A locked host does not tell its id, which is that of its newest entry.
   const joined = (nodeId: string): EventRef | null | undefined => history.nodes.nodes.get(nodeId)?.joined;
@@ -100,7 +100,7 @@ function outageSince(
     nodes.some((other) => other.machine === name && isAfter(joined(other.id), joined(id)));
   // The cases, in order: the host was removed, is no longer this node, has a stopped swarm mode, or has a fault.
   if (!machine && !isSuperseded()) return { outage: 'machine-removed', since: failed };
-  if (isGone || (!isSame && (!isStopped || isSuperseded()))) {
+  if (hasLeft || (!isSameNode && (!isSwarmStopped || isSuperseded()))) {
     // A host can leave several times, and each time leaves a node behind.
     const down = node?.state === 'down' ? history.nodes.nodes.get(id)?.down : null;
     const earlier = record?.departures.filter((one) => !down || one.id < down.id) ?? [];

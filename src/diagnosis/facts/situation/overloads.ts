@@ -74,11 +74,11 @@ function longQueues(situation: Situation): Queue[] {
       if (!holds?.backlog || !isRecent(holds.backlog, now)) continue;
       const service = situation.serviceWithId(tasks.get(taskId ?? '')?.serviceId ?? '');
       const { since, until, second, arrivals } = holds.backlog;
-      const silent = new Array<number>(Math.min(ARRIVAL_SECONDS, Math.max(0, Math.floor(now / SECOND) - second))).fill(
-        0,
-      );
+      const emptySeconds = new Array<number>(
+        Math.min(ARRIVAL_SECONDS, Math.max(0, Math.floor(now / SECOND) - second)),
+      ).fill(0);
       // The newest and the oldest second are incomplete.
-      const arriving = steadyRate([...silent, ...arrivals].slice(1, -1));
+      const arriving = steadyRate([...emptySeconds, ...arrivals].slice(1, -1));
       if (service) queues.push({ service, since, until, arriving, waiting: holds.count });
     }
   return queues;
@@ -116,8 +116,8 @@ function overloadOf(service: ServiceView, queues: readonly Queue[], situation: S
     )
     .sort((a, b) => ratePerTask(a, job) - ratePerTask(b, job));
   const arriving = Math.max(queue?.arriving ?? 0, isWorker ? 0 : arrivalRate(service, situation));
-  const full = SATURATED_SHARE * sustainedRate(sites, job);
-  const lacksCapacity = arriving >= full;
+  const saturationRate = SATURATED_SHARE * sustainedRate(sites, job);
+  const lacksCapacity = arriving >= saturationRate;
   const favoured = lacksCapacity ? undefined : findHotTask(loads, service, situation);
   const changedAt = situation.historyOf(service)?.lastEvent.at ?? 0;
   // A backlog counts unless it is a mere burst at a service that has enough capacity and has not changed since.
@@ -127,7 +127,7 @@ function overloadOf(service: ServiceView, queues: readonly Queue[], situation: S
       favoured ||
       backlog === queue ||
       backlog.since <= changedAt ||
-      !isBurst(backlog, loads, full, now),
+      !isBurst(backlog, loads, saturationRate, now),
   );
   if (significant.length === 0) return null;
   const ongoing = significant.filter(({ until }) => until === null);
@@ -146,12 +146,12 @@ function overloadOf(service: ServiceView, queues: readonly Queue[], situation: S
  * one if the service's total rate never reached saturation since, or, where the counts do not go back that far, if it
  * was short.
  */
-function isBurst({ since, until }: Behind, loads: readonly TaskLoad[], full: number, now: Micros): boolean {
+function isBurst({ since, until }: Behind, loads: readonly TaskLoad[], saturationRate: number, now: Micros): boolean {
   const [age, span] = [Math.floor(now / SECOND) - Math.floor(since / SECOND), BEHIND_AFTER / SECOND];
   if (age + span > ARRIVAL_SECONDS) return (until ?? now) - since < (ARRIVAL_SECONDS - span - 1) * SECOND;
   const rateAt = (at: number): number =>
     sum(loads.flatMap(({ arrivals = [] }) => arrivals.slice(at, at + span))) / span;
-  return Array.from({ length: age + 1 }, (_, at) => rateAt(at)).every((rate) => rate < full);
+  return Array.from({ length: age + 1 }, (_, at) => rateAt(at)).every((rate) => rate < saturationRate);
 }
 
 const queueOf = (id: string, queues: readonly Queue[], { snapshot }: Situation): Queue | undefined =>
@@ -185,8 +185,8 @@ function pauseOf({ id }: ServiceView, { snapshot }: Situation): number {
 function arrivalRate(service: ServiceView, situation: Situation): number {
   const serviceLoads = (situation.snapshot.taskLoads ?? []).filter((load) => load.service === service.id);
   const loss = latest(taskRecordsOf(service, situation).flatMap(({ stopped, exited }) => [stopped, exited]));
-  const complete = loss ? Math.floor(situation.now / SECOND) - Math.ceil(loss.at / SECOND) : ARRIVAL_SECONDS;
-  const length = Math.min(ARRIVAL_SECONDS, Math.max(2, complete));
+  const secondsSinceLoss = loss ? Math.floor(situation.now / SECOND) - Math.ceil(loss.at / SECOND) : ARRIVAL_SECONDS;
+  const length = Math.min(ARRIVAL_SECONDS, Math.max(2, secondsSinceLoss));
   const rate = steadyRate(
     Array.from({ length }, (_, at) => sum(serviceLoads.map(({ arrivals }) => arrivals?.[at] ?? 0))),
   );
@@ -200,12 +200,12 @@ function arrivalRate(service: ServiceView, situation: Situation): number {
 
 /** Returns a task that is behind because it gets far more than its share, while another gets no requests at all. */
 function findHotTask(loads: readonly TaskLoad[], service: ServiceView, situation: Situation): TaskLoad | undefined {
-  const start = latest(taskRecordsOf(service, situation).map(({ running }) => running));
+  const lastStart = latest(taskRecordsOf(service, situation).map(({ running }) => running));
   // The rates mean little just after a task has started.
-  if (start && situation.now - start.at < (RATE_SECONDS + 2) * SECOND) return undefined;
+  if (lastStart && situation.now - lastStart.at < (RATE_SECONDS + 2) * SECOND) return undefined;
   const share = sum(loads.map(({ arriving }) => arriving)) / loads.length;
   const isPassedOver = loads.some(({ arrivals = [] }) => sum(arrivals) === 0);
-  const seconds = Math.floor((situation.now - (start?.at ?? 0)) / SECOND) - 2;
+  const seconds = Math.floor((situation.now - (lastStart?.at ?? 0)) / SECOND) - 2;
   // Each node's load balancer may give it a request before any comes to the next task.
   const mostInTurn = 2 * situation.snapshot.nodes.length;
   return loads.find(

@@ -45,16 +45,16 @@ export function returnedMachines(situation: Situation): ReturnedMachine[] {
     if (!repaired || !(isRelevant(repaired) || awaitsQuorum(name, repaired))) continue;
     // The only manager has led all along without its cable, so it is the others that return.
     const [only, second] = repaired === reconnected ? managersAt(repaired, situation) : [];
-    const hasLed = only === name && second === undefined;
-    if (!hasLed) add(name, repaired, false);
+    const isOnlyManager = only === name && second === undefined;
+    if (!isOnlyManager) add(name, repaired, false);
     else for (const other of situation.snapshot.machines) if (other.name !== name) add(other.name, repaired, true);
   }
   // Then leave out the hosts that have failed, left, joined anew or been shut out since.
-  const out = new Set(situation.absent.filter(({ outage }) => outage).map(({ id }) => id));
+  const stillFaulty = new Set(situation.absent.filter(({ outage }) => outage).map(({ id }) => id));
   return [...repairs].flatMap(([name, repair]) => {
     const machine = situation.machineNamed(name);
     const node = situation.nodeWithId(machine?.nodeId ?? '');
-    if (!machine?.nodeId || out.has(machine.nodeId) || (situation.snapshot.quorum && !node)) return [];
+    if (!machine?.nodeId || stillFaulty.has(machine.nodeId) || (situation.snapshot.quorum && !node)) return [];
     const { removed, joined } = history.nodes.nodes.get(machine.nodeId) ?? {};
     const { departures = [], refused, entered } = history.nodes.machines.get(name) ?? {};
     if (removed || isAfter(latest([joined, entered]), repair.repaired)) return [];
@@ -130,7 +130,7 @@ function healedBy(restored: EventRef, situation: Situation): string[] {
   const { links } = situation.history;
   const managers = managersAt(restored, situation);
   const canTalk = (a: string, b: string, event: number): boolean => a === b || !links.cutSince(a, b, event);
-  const groupBefore = (event: number): string[] => {
+  const largestGroupBefore = (event: number): string[] => {
     const groups = managers
       .map((one) => managers.filter((other) => canTalk(one, other, event)))
       .sort((a, b) => b.length - a.length);
@@ -140,9 +140,9 @@ function healedBy(restored: EventRef, situation: Situation): string[] {
   };
   const reaches = (name: string, group: readonly string[], event: number): boolean =>
     group.some((manager) => canTalk(name, manager, event));
-  const after = groupBefore(restored.id + 1);
+  const after = largestGroupBefore(restored.id + 1);
   // No node has returned merely because a different lone manager now represents the swarm.
-  const before = after.length === 1 ? after : groupBefore(restored.id);
+  const before = after.length === 1 ? after : largestGroupBefore(restored.id);
   const isHealed = ({ name }: MachineView): boolean =>
     !reaches(name, before, restored.id) && reaches(name, after, restored.id + 1);
   return machines.filter((one) => isHealed(one) || regainsLeader(one, restored, situation)).map(({ name }) => name);
@@ -180,21 +180,21 @@ function rejoinedAt(
   // A session is all that a worker needs. A manager may still cause an election, but not one that follows a later
   // input.
   const wasMember = machine.role === 'manager' && node.manager !== null && !after(history.raft.admitted.get(node.id));
-  const isSettled =
+  const needsNoLeader =
     !wasMember || Boolean(managerFailed && machine.troubles?.diskFull) || isAfter(history.lastInput, backAt);
   const hasSession =
     Boolean(after(firstSession) || after(ready) || hasKeptSession(machine.name, repaired, situation)) &&
     node.state !== 'down';
-  if (hasSession && isSettled) return backAt;
+  if (hasSession && needsNoLeader) return backAt;
   // Its log proves that it has followed a leader since, even if a bad link makes it lose that one now and then.
   const elected = history.raft.after(repaired);
   if (hasSession && elected && (machine.raft?.entries.at(-1)?.term ?? 0) >= elected.term)
     return latest([backAt, elected]);
   const term = reach.group.find(({ name }) => name === reach.leader)?.raft?.term;
   // A manager that was removed from the Raft group while it was away has no leader to follow.
-  const follows =
+  const followsLeader =
     machine.raft === null || node.manager === null || (machine.raft.leader !== null && machine.raft.term === term);
   const isBack =
-    reach.leader !== null && follows && machine.sessionWith !== null && node.state === 'ready' && !node.silence;
+    reach.leader !== null && followsLeader && machine.sessionWith !== null && node.state === 'ready' && !node.silence;
   return isBack ? latest([backAt, machine.raft && after(history.raft.leaderships.at(-1))]) : null;
 }

@@ -56,14 +56,14 @@ export function slotFailures(
     if (hasPassedRejection(record, current, tasks)) continue;
     const isRepeating =
       failure.streak >= (failure.lifetime <= QUICK_FAILURE_WITHIN || failure.kind === 'unhealthy' ? 2 : 3);
-    const needed = timeToRecover(failure, isRepeating);
+    const recoveryTime = timeToRecover(failure, isRepeating);
     // The slot has recovered if a successor has run for long enough, or has ended without a failure of its own.
     // Once a replacement has been evicted, a single failure is no longer what keeps the slot empty.
     const hasRecovered = later
       .slice(1)
       .some(({ running, stopped, ended, failure: rejection }) =>
         running
-          ? (stopped?.at ?? now) - running.at >= needed
+          ? (stopped?.at ?? now) - running.at >= recoveryTime
           : ended && !rejection && (!stopped || (!isRepeating && ended.id < stopped.id)),
       );
     if (!hasRecovered) found.push({ record, failure, current, isRepeating });

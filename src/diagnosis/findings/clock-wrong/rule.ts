@@ -5,7 +5,7 @@ import type { Situation } from '../../facts/situation/situation.ts';
 import { type FindingEntry, type FindingSet, machineSubject, type Rule } from '../rule.ts';
 
 /** The leader waits for three heartbeats, whose periods vary. From this ratio of two clocks, one can come too late. */
-const SILENCES_FROM = 2.5;
+const LATE_HEARTBEAT_RATIO = 2.5;
 
 const rateOf = (machine: MachineView | undefined): number => machine?.troubles?.clockRate ?? 1;
 
@@ -13,7 +13,7 @@ const leaderOf = ({ history, machineNamed }: Situation): MachineView | undefined
   machineNamed(history.raft.leaderships.at(-1)?.leader ?? '');
 
 const isTooSlow = (machine: MachineView | undefined, situation: Situation): boolean =>
-  Boolean(machine?.nodeId) && rateOf(leaderOf(situation)) / rateOf(machine) >= SILENCES_FROM;
+  Boolean(machine?.nodeId) && rateOf(leaderOf(situation)) / rateOf(machine) >= LATE_HEARTBEAT_RATIO;
 
 export const clockWrong: Rule<'clock-wrong'> = {
   needs: 'simulator',

@@ -42,13 +42,13 @@ export const commandRefused: Rule<'command-refused'> = {
       const entries = snapshot.nodes.filter((node) => node.machine === situation.nodeWithId(id)?.machine);
       return entries.length === 1 ? entries[0]?.machine : undefined;
     };
-    const spelled = (name: string): string | undefined =>
+    const serviceNameOf = (name: string): string | undefined =>
       reason === 'service-name' && !isOtherSwarm
         ? snapshot.services.find((one) => one.name.toLowerCase() === name.toLowerCase())?.name
         : undefined;
     // Docker's error may give an ID, or a name in the wrong case. Show the name that the user knows.
     const names = refusal.names.map(
-      (name) => spelled(name) ?? hostOf(name) ?? snapshot.networks?.find(({ id }) => id === name)?.name ?? name,
+      (name) => serviceNameOf(name) ?? hostOf(name) ?? snapshot.networks?.find(({ id }) => id === name)?.name ?? name,
     );
     const isService = !isOtherSwarm && snapshot.services.some(({ name }) => name === names[0]);
     const isOfStack = reason === 'no-stack' || reason === 'empty-stack';

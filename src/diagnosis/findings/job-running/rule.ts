@@ -23,19 +23,21 @@ export const jobRunning = serviceRule<'job-running'>('api', (service, situation,
   const total = totalOf(service, situation);
   if (completed >= total) return null;
   const since = situation.historyOf(service)?.changed;
-  const open = unfinishedTasks(service, situation);
+  const unfinished = unfinishedTasks(service, situation);
   // `left` counts the slots that the restart policy has given up, which `not-restarted` reports.
-  if (left > 0 && open.length === 0) return null;
+  if (left > 0 && unfinished.length === 0) return null;
   const isUp = ({ nodeId }: TaskView): boolean => (situation.nodeWithId(nodeId ?? '')?.state ?? 'down') !== 'down';
-  const running = open.filter((task) => situation.runs(task) && (isUp(task) || situation.hasContainer(task))).length;
+  const running = unfinished.filter(
+    (task) => situation.runs(task) && (isUp(task) || situation.hasContainer(task)),
+  ).length;
   const figures = { completed, running, total };
-  const [task] = open;
+  const [task] = unfinished;
   // A global job's task is bound to its node, even after that has been removed.
   const removalOf = ({ nodeId, state }: TaskView): EventRef | undefined =>
     (state === 'pending' && situation.history.nodes.nodes.get(nodeId ?? '')?.removed) || undefined;
   const isLost = (one: TaskView): boolean =>
     situation.nodeWithId(one.nodeId ?? '')?.state === 'down' || removalOf(one) !== undefined;
-  if (task && open.every(isLost)) {
+  if (task && unfinished.every(isLost)) {
     const removed = removalOf(task);
     const down = removed ? undefined : found.get(task.nodeId, 'node-down', 'node-left');
     const awaits = { task: nameOf(task), node: down?.subject.name ?? null };

@@ -32,13 +32,15 @@ export const noEligibleNode = serviceRule<'no-eligible-node'>('api', (service, s
     // A task that was stopped before its node was lost had another reason, such as a removed label.
     return loss && (task?.stopped?.at ?? 0) > loss.since.at - RECONCILED_WITHIN ? loss : undefined;
   });
-  const suitable = situation.snapshot.nodes.filter(
+  const suitableButUnavailable = situation.snapshot.nodes.filter(
     (node) =>
       (node.state !== 'ready' || node.availability !== 'active') &&
       !situation.isGone(node.id) &&
       meetsConstraints(service.constraints, node, situation),
   );
-  const unavailable = (suitable.find(({ id }) => id === causes.find(Boolean)?.subject.id) ?? suitable[0])?.machine;
+  const unavailable = (
+    suitableButUnavailable.find(({ id }) => id === causes.find(Boolean)?.subject.id) ?? suitableButUnavailable[0]
+  )?.machine;
   const figures = { ...(isJob(service) && { isJob: true as const }), ...(unavailable && { unavailable }) };
   return { severity: 'note', since, causes, figures };
 });

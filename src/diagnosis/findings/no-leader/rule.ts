@@ -14,21 +14,23 @@ export const noLeader: Rule<'no-leader'> = {
   find(situation, found) {
     const { snapshot, reach, history, isWatched, now } = situation;
     if (!reach.hasQuorum || reach.leader !== null) return [];
-    const last = history.raft.leaderships.at(-1);
+    const lastLeadership = history.raft.leaderships.at(-1);
     const members = new Set(snapshot.quorum?.members.map(({ machine }) => machine));
-    const gone = situation.absent.find(({ name, outage }) => members.has(name) && name === last?.leader && outage);
-    const returns = situation.returned
+    const absentLeader = situation.absent.find(
+      ({ name, outage }) => members.has(name) && name === lastLeadership?.leader && outage,
+    );
+    const managerRepairs = situation.returned
       .filter(({ machine }) => machine.role === 'manager')
       .map(({ repaired }) => repaired);
     // The finding begins when the last leader was lost, or at a later repair that made an election possible.
-    const lost = latest([
-      last,
+    const leaderLost = latest([
+      lastLeadership,
       history.raft.released,
-      earliest([gone?.since, last?.ended]) ?? lostMajority(last?.leader, situation),
+      earliest([absentLeader?.since, lastLeadership?.ended]) ?? lostMajority(lastLeadership?.leader, situation),
     ]);
     const since = latest([
-      lost,
-      ...returns,
+      leaderLost,
+      ...managerRepairs,
       ...[...members].map((name) => history.nodes.machines.get(name)?.portOpened),
     ]);
     // These faults between managers can make elections fail.
@@ -50,12 +52,12 @@ export const noLeader: Rule<'no-leader'> = {
         severity: outdated || (since && now - since.at > ELECTED_WITHIN) ? 'problem' : 'progress',
         subject: CLUSTER_SUBJECT,
         since,
-        causes: [...obstacles, found.absenceOf(gone?.id)],
+        causes: [...obstacles, found.absenceOf(absentLeader?.id)],
         figures: {
           quorum: situation.quorum,
           containers: isWatched ? null : allRunningContainers(snapshot),
           ...(elected && { elected }),
-          ...(since !== lost && { isAfterRepair: true }),
+          ...(since !== leaderLost && { isAfterRepair: true }),
           ...(reach.staleLeader && { staleLeader: reach.staleLeader }),
           ...(outdated && { outdated }),
         },

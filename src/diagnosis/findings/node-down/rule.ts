@@ -18,9 +18,11 @@ export const nodeDown: Rule<'node-down'> = {
         ? situation.tasks.on(id).filter((task) => isListed(task, situation)).length
         : 0;
       const { down, givenUp, ready } = situation.history.nodes.nodes.get(id) ?? {};
-      const several = found.get(CLUSTER_SUBJECT.id, 'several-swarms');
+      const severalSwarms = found.get(CLUSTER_SUBJECT.id, 'several-swarms');
       const leader = situation.machineNamed(machine?.sessionWith ?? '')?.raft?.leaderMachine;
-      const otherLeader = several?.figures.leaders.find((one) => one === leader && one !== several.figures.shown);
+      const otherLeader = severalSwarms?.figures.leaders.find(
+        (one) => one === leader && one !== severalSwarms.figures.shown,
+      );
       const stillRunning = situation.countOldContainers(machine ? [machine] : []);
       const isVoting = !outage && situation.reach.group.some((manager) => manager.name === name);
       // No event reports a decision that one leader made and only the next one committed.
@@ -29,7 +31,7 @@ export const nodeDown: Rule<'node-down'> = {
         givenUp && isAfter(givenUp, down) && !isAfter(down, ready)
           ? (situation.history.raft.after(givenUp) ?? givenUp)
           : down;
-      const causes = [otherLeader ? several : null, ...absenceCauses(absent, found, situation)];
+      const causes = [otherLeader ? severalSwarms : null, ...absenceCauses(absent, found, situation)];
       // A recent repair has left no known fault, so the node is probably on its way back.
       const repair = latest([situation.history.lastRepair, situation.history.nodes.machines.get(name)?.repaired]);
       const isRecent = repair !== null && isAfter(repair, since) && situation.now - repair.at < 2 * REJOINS_WITHIN;

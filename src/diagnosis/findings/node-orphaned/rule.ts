@@ -23,17 +23,17 @@ export const nodeOrphaned: Rule<'node-orphaned'> = {
 /** Returns when a worker's own swarm ended, or null if nothing shows that it has. */
 function orphanedSince(nodeId: string, { raft, nodes, otherSwarmNodes }: History): EventRef | null {
   const departureOf = (host: string): EventRef | undefined => nodes.machines.get(host)?.departures.at(-1);
-  const stranger = otherSwarmNodes.get(nodeId);
-  if (stranger) {
-    const left = departureOf(stranger.admittedBy) ?? null;
-    return isAfter(left, stranger) ? left : null;
+  const otherSwarmJoin = otherSwarmNodes.get(nodeId);
+  if (otherSwarmJoin) {
+    const left = departureOf(otherSwarmJoin.admittedBy) ?? null;
+    return isAfter(left, otherSwarmJoin) ? left : null;
   }
   const { ready, changed, removed } = nodes.nodes.get(nodeId) ?? {};
   // The founder of a swarm has never joined it.
-  const known = ready ?? changed;
+  const lastSeen = ready ?? changed;
   // The other swarm may have been created while its own still existed.
   const left = latest(raft.leaderships.map(({ leader }) => departureOf(leader)));
   // `raft.founder` is set only if the present swarm is not the first.
-  const isOrphaned = isAfter(raft.founded, known) || (raft.founder && isAfter(left, known));
-  return known && !removed && isOrphaned ? latest([raft.founded, left]) : null;
+  const isOrphaned = isAfter(raft.founded, lastSeen) || (raft.founder && isAfter(left, lastSeen));
+  return lastSeen && !removed && isOrphaned ? latest([raft.founded, left]) : null;
 }

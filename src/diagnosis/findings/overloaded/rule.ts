@@ -54,9 +54,12 @@ export const overloaded: Rule<'overloaded'> = {
 
 /** Whole numbers change less often, so decimals appear only where they matter. */
 function rounded(arriving: number, capacity: number): Pick<OverloadFigures, 'arriving' | 'capacity'> {
-  const fine = (rate: number): number => (rate < 10 ? Number(rate.toPrecision(2)) : Math.round(rate));
-  const isClear = arriving >= 2 && Math.round(arriving) > fine(capacity);
-  return { arriving: isClear ? Math.round(arriving) : fine(arriving), capacity: fine(capacity) };
+  const toTwoDigits = (rate: number): number => (rate < 10 ? Number(rate.toPrecision(2)) : Math.round(rate));
+  const wholeNumberSuffices = arriving >= 2 && Math.round(arriving) > toTwoDigits(capacity);
+  return {
+    arriving: wholeNumberSuffices ? Math.round(arriving) : toTwoDigits(arriving),
+    capacity: toTwoDigits(capacity),
+  };
 }
 
 type Rates = Pick<OverloadFigures, 'arriving' | 'capacity' | 'node' | 'isLocal'>;

@@ -127,16 +127,20 @@ function candidateNodes({ service, loads }: Overload, situation: Situation): Can
     if (machine?.nodeId !== node.id) return [];
     const serviceTasks = loads.filter((load) => load.machine === machine.name).length;
     const others = tasks.runningOn(node.id).filter(({ serviceId }) => serviceId !== service.id);
-    const fitting = (kind: keyof ResourcesView, total: number): number =>
+    const tasksThatFit = (kind: keyof ResourcesView, total: number): number =>
       wanted?.[kind]
         ? Math.floor((total - sum(others.map(({ reservations }) => reservations?.[kind] ?? 0))) / wanted[kind])
         : Infinity;
-    const isOpen =
+    const isEligible =
       node.availability === 'active' &&
       !absent.some(({ id }) => id === node.id) &&
       meetsConstraints(service.constraints, node, situation);
-    const room = isOpen
-      ? Math.min(perNode, fitting('nanoCpus', machine.cpus * 1e9), fitting('memoryBytes', machine.memoryBytes))
+    const room = isEligible
+      ? Math.min(
+          perNode,
+          tasksThatFit('nanoCpus', machine.cpus * 1e9),
+          tasksThatFit('memoryBytes', machine.memoryBytes),
+        )
       : 0;
     return { ...nodeCapacityOf(machine.name, machine.cpus, serviceTasks, rivals), room, others: others.length };
   });
@@ -150,11 +154,14 @@ function suitsNewWorker({ service }: Overload, situation: Situation): boolean {
 
 /** Adds a task, or returns false if none fits. Of nodes that the scheduler finds equal, it assumes the busiest. */
 function placeTask(nodes: readonly CandidateNode[]): boolean {
-  const after = (candidate: NodeCapacity): number => coresPerTask({ ...candidate, tasks: candidate.tasks + 1 });
+  const coresAfterAdding = (candidate: NodeCapacity): number =>
+    coresPerTask({ ...candidate, tasks: candidate.tasks + 1 });
   const open = nodes.filter(({ tasks, room }) => tasks < room);
   if (open.length === 0) return false;
   // Prefer the fewest tasks of this service, then the fewest of others, then the least CPU left per task.
-  open.reduce((a, b) => ((a.tasks - b.tasks || a.others - b.others || after(a) - after(b)) <= 0 ? a : b)).tasks++;
+  open.reduce((a, b) =>
+    (a.tasks - b.tasks || a.others - b.others || coresAfterAdding(a) - coresAfterAdding(b)) <= 0 ? a : b,
+  ).tasks++;
   return true;
 }
 

@@ -13,12 +13,12 @@ export const words: FindingTextBuilder<'overloaded'> = ({ subject: { name: servi
   // `bound` is the bottleneck, and `fixed` says why the service cannot be scaled. `loss` is a lost node's finding.
   const { bound, fixed, isScaled, relief: advice, tasks } = figures;
   const node = loss?.subject.name;
-  const isPlain = bound === 'core' && !fixed;
+  const lacksOnlyReplicas = bound === 'core' && !fixed;
   const [bottleneck, aboutCallers] = [bottleneckText(figures), callersText(figures)];
   const [cause = '', ...details] = [
     node ? t`Without ${node}, the load is too much for the rest.` : '',
-    isPlain && isScaled ? t`${tasks} tasks are still not enough.` : '',
-    ...(isPlain ? [aboutCallers, bottleneck] : [bottleneck, aboutCallers]),
+    lacksOnlyReplicas && isScaled ? t`${tasks} tasks are still not enough.` : '',
+    ...(lacksOnlyReplicas ? [aboutCallers, bottleneck] : [bottleneck, aboutCallers]),
   ].filter(Boolean);
   const fix = advice && fixOf(service, advice, figures);
   return {

@@ -40,8 +40,8 @@ function cutLinks(
   const cuts = cut.slice(0, SAMPLE).map(({ from, to }) => history.links.cutSince(from, to));
   const since = earliest([...cuts, ...cutOff.map((node) => node.since)]);
   const names = new Set(cutOff.map(({ name }) => name));
-  const own = cut.filter(({ from, to }) => names.has(from) || names.has(to));
-  const { from, to } = own[0] ?? cut[0]!;
+  const isolatingCuts = cut.filter(({ from, to }) => names.has(from) || names.has(to));
+  const { from, to } = isolatingCuts[0] ?? cut[0]!;
   const isOneWay = !snapshot.links?.some((back) => back.cut && back.from === to && back.to === from);
   const isCutFromLeader = (host: string): boolean =>
     cut.some(({ from, to }) => (from === host && to === reach.leader) || (to === host && from === reach.leader));
@@ -54,7 +54,8 @@ function cutLinks(
     cutOff: [...names],
     link: [from, to] as [string, string],
     pairs: cut.length,
-    ...(own.length > 0 && own.length < cut.length && { unrelated: cut.length - own.length }),
+    ...(isolatingCuts.length > 0 &&
+      isolatingCuts.length < cut.length && { unrelated: cut.length - isolatingCuts.length }),
     ...(isOneWay && { isOneWay }),
     ...(unreachable.length > 0 && { unreachable }),
   };

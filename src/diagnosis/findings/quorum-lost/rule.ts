@@ -94,7 +94,7 @@ const UNKNOWN: EventRef = { id: 0, at: -1 };
 function lostSince(missing: readonly DatedMissingManager[], { reach, history }: Situation): EventRef | null {
   // For each member, sort the ends of its contacts, the latest first. It had a majority until the `needed`th one. `out`
   // is when the member itself failed.
-  const lossWith = (members: readonly { node: string; out: EventRef }[]): EventRef | null => {
+  const majorityEndOf = (members: readonly { node: string; out: EventRef }[]): EventRef | null => {
     const ends = members.map((one) =>
       members
         .map((other) => earliest([one.out, other.out, history.links.cutSince(one.node, other.node)]) ?? NEVER)
@@ -116,14 +116,14 @@ function lostSince(missing: readonly DatedMissingManager[], { reach, history }: 
     ];
     return { node: machine.name, out: earliest(ends) ?? NEVER };
   });
-  const last = lossWith([...gone, ...present]);
+  const last = majorityEndOf([...gone, ...present]);
   // A manager that has returned since then was missing too.
   const earlier = present.map(({ node, out }) => {
     const { failed, repaired } = history.nodes.machines.get(node) ?? {};
     return { node, out: failed && last && isAfter(last, failed) && isAfter(repaired, last) ? failed : out };
   });
   const losses = missing.map(({ since }) => since);
-  const loss = lossWith([...gone, ...earlier]) ?? latest(losses);
+  const loss = majorityEndOf([...gone, ...earlier]) ?? latest(losses);
   // An election since then proves that there was a quorum, until a later fault or a change of the members.
   const elected = history.raft.leaderships.at(-1);
   return isAfter(elected, loss)
@@ -157,11 +157,13 @@ function missingManagers(situation: Situation): DatedMissingManager[] {
   return members.flatMap(({ machine: node, raftId }): DatedMissingManager | [] => {
     if (reach.group.some(({ name, raft }) => name === node && (raftId ?? raft?.raftId) === raft?.raftId)) return [];
     // The only manager needs no cable for its quorum.
-    const counts = (outage: NodeOutage | null): boolean => outage !== null && (outage !== 'cable' || reach.total > 1);
+    const costsVote = (outage: NodeOutage | null): boolean =>
+      outage !== null && (outage !== 'cable' || reach.total > 1);
     // A host that has joined again is two members.
-    const isOwn = (id: string): boolean => !raftId || (history.raft.admitted.get(id)?.raftId ?? raftId) === raftId;
+    const isSameMember = (id: string): boolean =>
+      !raftId || (history.raft.admitted.get(id)?.raftId ?? raftId) === raftId;
     const out = absent.find(
-      ({ id, name, role, outage }) => name === node && isOwn(id) && role === 'manager' && counts(outage),
+      ({ id, name, role, outage }) => name === node && isSameMember(id) && role === 'manager' && costsVote(outage),
     );
     const machine = situation.machineNamed(node);
     const record = history.nodes.machines.get(node);

@@ -85,7 +85,7 @@ function recovery(figures: FindingFigures['quorum-lost']): Remedy {
   const unlock = hasAutolock && t`Autolock is on: if a manager starts locked, run \`docker swarm unlock\` there.`;
   if (quorum.total === 1 && repair) return [repair, unlock];
   const lacking = quorum.needed - quorum.reachable;
-  const simple = missing
+  const easiestToRepair = missing
     .filter((manager) => canReturn(manager) && !manager.hasSeveralFaults)
     .sort((a, b) => Number(a.hasMissedChange ?? false) - Number(b.hasMissedChange ?? false));
   if (!isLostForGood(quorum, missing))
@@ -93,8 +93,8 @@ function recovery(figures: FindingFigures['quorum-lost']): Remedy {
       t`Bring back enough managers for a majority.`,
       disconnected && { is: 'reconnect', node: disconnected },
       firewalled && openPort(firewalled),
-      simple.length >= lacking || missing.length === 0
-        ? simple.slice(0, lacking).map(repairOf)
+      easiestToRepair.length >= lacking || missing.length === 0
+        ? easiestToRepair.slice(0, lacking).map(repairOf)
         : t`Some have several faults, which this list names.`,
       missing.some(({ outage }) => outage !== 'locked') && [unlock, forceNewClusterAdvice(hasAutolock)],
     ];

@@ -27,7 +27,7 @@ import {
 import { type FindingEntry, type FindingSet, type Rule, serviceSubject } from '../rule.ts';
 
 /** Without a known cause, it takes this many failures, and they count for less time once a request has succeeded. */
-const UNEXPLAINED_FROM = 3;
+const MIN_UNEXPLAINED_FAILURES = 3;
 const UNEXPLAINED_FOR = 5 * SECOND;
 
 export const requestsFailing: Rule<'requests-failing'> = {
@@ -203,7 +203,7 @@ function isUnexplained(
   const { services } = history.services;
   // A long restart delay breaks the failures up into short runs.
   const count = restart?.loopSince === undefined ? run.count : failed;
-  if (count < UNEXPLAINED_FROM || isOver) return false;
+  if (count < MIN_UNEXPLAINED_FAILURES || isOver) return false;
   if (isRefusedByProgram(run))
     return [target?.id, from?.id].every((id) => run.at > (services.get(id ?? '')?.changed?.at ?? 0));
   // The caller's restarts change nothing about a target that is missing, or that is the caller itself.
@@ -212,8 +212,9 @@ function isUnexplained(
   // No fault and no repair changes that a name is on another network.
   const isLasting = run.reason === 'name not found' && !shareNetwork(situation.serviceWithId(from?.id ?? ''), target);
   // Other requests go on failing for a while after their fault has been repaired.
-  const isNew = lastSuccessAt === null && !isServerSilent(run);
-  const repair = isNew || isLasting ? null : latest([history.lastRepair, ...returned.map(({ repaired }) => repaired)]);
+  const hasNeverSucceeded = lastSuccessAt === null && !isServerSilent(run);
+  const repair =
+    hasNeverSucceeded || isLasting ? null : latest([history.lastRepair, ...returned.map(({ repaired }) => repaired)]);
   return run.at > Math.max((change?.at ?? 0) + GOSSIP_DELAY, repair ? repair.at + FAILURE_COUNTS_FOR : 0);
 }
 
@@ -225,7 +226,8 @@ function severityOf(
 ): Severity {
   const down =
     cause?.traits.harm === 'worked-around' && latest([cause.since, history.nodes.nodes.get(cause.subject.id)?.down]);
-  const isPassing =
-    cause?.severity === 'progress' || (down && (now - down.at < 2 * FAILURE_COUNTS_FOR || count < UNEXPLAINED_FROM));
-  return isPassing ? 'progress' : 'problem';
+  const isTemporary =
+    cause?.severity === 'progress' ||
+    (down && (now - down.at < 2 * FAILURE_COUNTS_FOR || count < MIN_UNEXPLAINED_FAILURES));
+  return isTemporary ? 'progress' : 'problem';
 }

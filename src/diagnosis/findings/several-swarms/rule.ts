@@ -13,7 +13,7 @@ export const severalSwarms: Rule<'several-swarms'> = {
   find({ snapshot, managers, history, nodeWithId }) {
     const leadershipOf = ({ name }: MachineView): Leadership | undefined =>
       history.raft.leaderships.findLast(({ leader }) => leader === name);
-    const omitsMember = (a: MachineView, b: MachineView): boolean => !a.raft?.memberIds.includes(b.raft?.raftId ?? '');
+    const doesNotList = (a: MachineView, b: MachineView): boolean => !a.raft?.memberIds.includes(b.raft?.raftId ?? '');
     // A restart of the manager does not undo the forcing.
     const forcingOf = ({ name }: MachineView): EventRef | null | undefined =>
       history.raft.leaderships.findLast(({ leader, forced }) => leader === name && forced)?.forced;
@@ -21,14 +21,15 @@ export const severalSwarms: Rule<'several-swarms'> = {
       isAfter(forcingOf(a), history.raft.admitted.get(b.nodeId ?? ''));
     // A leader that was removed while it was cut off still lists its successor, and soon steps down.
     const hasDropped = (a: MachineView, b: MachineView): boolean =>
-      omitsMember(a, b) && (omitsMember(b, a) || wasForcedOut(a, b));
-    const isOwnMember = (one: MachineView): boolean => !omitsMember(one, one) && (one.raft?.memberIds.length ?? 0) > 1;
+      doesNotList(a, b) && (doesNotList(b, a) || wasForcedOut(a, b));
+    const isInGroupOfSeveral = (one: MachineView): boolean =>
+      !doesNotList(one, one) && (one.raft?.memberIds.length ?? 0) > 1;
     const isFounder = ({ name }: MachineView): boolean => history.raft.founder === name;
     // If all members were replaced while a leader was paused, it does not even list its successor.
     const wasRemovedFromOnlySwarm = ({ nodeId, raft }: MachineView): boolean =>
       !history.raft.founder && !history.raft.wasForced && history.raft.isFormer(nodeId ?? '', raft?.raftId);
     // A leader's subsystems stop a moment after it has stepped down.
-    const leading = managers.filter(
+    const activeLeaders = managers.filter(
       (one) => one.isLeader && one.raft?.role === 'leader' && !wasRemovedFromOnlySwarm(one),
     );
     const hasStrayWorker = (): boolean =>
@@ -46,23 +47,23 @@ export const severalSwarms: Rule<'several-swarms'> = {
       !nodeWithId(one.nodeId ?? '') &&
       (isAfter(leadershipOf(one)?.ended, history.raft.founded) || hasStrayWorker());
     // The older swarm may have no leader just now, so one of its managers stands for it.
-    const waiting = managers.find(
+    const leaderlessManager = managers.find(
       (one) =>
-        leading.length > 0 &&
-        (isOwnMember(one) || isStoppedOtherManager(one)) &&
-        leading.every((leader) => omitsMember(one, leader) && omitsMember(leader, one) && isFounder(leader)),
+        activeLeaders.length > 0 &&
+        (isInGroupOfSeveral(one) || isStoppedOtherManager(one)) &&
+        activeLeaders.every((leader) => doesNotList(one, leader) && doesNotList(leader, one) && isFounder(leader)),
     );
-    const representatives = waiting ? [...leading, waiting] : leading;
+    const representatives = leaderlessManager ? [...activeLeaders, leaderlessManager] : activeLeaders;
     const separate = representatives.filter((a) =>
       representatives.some((b) => a !== b && (hasDropped(a, b) || hasDropped(b, a))),
     );
     if (separate.length < 2) return [];
     const figures = {
       leaders: separate.map(({ name }) => name),
-      ...(waiting && { isLeaderless: true as const }),
+      ...(leaderlessManager && { isLeaderless: true as const }),
       shown: snapshot.quorum?.leader ?? null,
       forced:
-        separate.find((a) => separate.some((b) => a !== b && wasForcedOut(a, b) && !omitsMember(b, a)))?.name ?? null,
+        separate.find((a) => separate.some((b) => a !== b && wasForcedOut(a, b) && !doesNotList(b, a)))?.name ?? null,
     };
     const split = latest([...separate.map(forcingOf), history.raft.founder ? history.raft.founded : null]);
     const since = split ?? latest(separate.map(leadershipOf));

@@ -83,7 +83,7 @@ export const unschedulable = serviceRule<'unschedulable'>('api', (service, situa
       requirements: [...(unfit?.detail?.requirements ?? [])],
       unavailable: unavailable.map(({ node, is }) => ({ node, is })),
       ...(crowded.length > 0 && { crowded: [...new Set(crowded.map(({ node }) => node))] }),
-      ...(!filters.includes('constraints') && meetsNoConstraint(unfit, situation) && { isRuledOut: true }),
+      ...(!filters.includes('constraints') && noNodeMeetsConstraints(unfit, situation) && { isRuledOut: true }),
       ...(!filters.includes('max-replicas') && isAtLimitEverywhere(unfit) && { isAtLimit: true }),
       ...(service.isConstrained && { isConstrained: true }),
       ...(isOutdated && { isOutdated }),
@@ -155,7 +155,7 @@ function isStuck(task: TaskView, mayGetCapacity: boolean, situation: Situation):
   if (task.state !== 'pending' || !task.err) return false;
   const record = situation.taskRecordOf(task);
   const before = record && predecessorOf(record);
-  const isBehind =
+  const waitsForPredecessor =
     lacksCapacity(task.err) &&
     before?.running &&
     !before.ended &&
@@ -163,7 +163,7 @@ function isStuck(task: TaskView, mayGetCapacity: boolean, situation: Situation):
     situation.nodeWithId(before.nodeId ?? '')?.state === 'ready';
   // The scheduler tries again once the other one has ended.
   const since = Math.max(record?.unfit?.at ?? task.since, before?.ended?.at ?? 0);
-  return situation.now - since >= (isBehind ? STUCK_BEHIND_ANOTHER_AFTER : STUCK_AFTER);
+  return situation.now - since >= (waitsForPredecessor ? STUCK_BEHIND_ANOTHER_AFTER : STUCK_AFTER);
 }
 
 /** With `start-first`, room becomes free only after the new task of another slot has started. */
@@ -203,7 +203,7 @@ function isAtLimitEverywhere(unfit: TaskRecord['unfit'] | undefined): boolean {
 const constraintsOf = (unfit: TaskRecord['unfit'] | undefined): string[] =>
   (unfit?.detail?.requirements ?? []).flatMap((need) => (need.code === 'constraint' ? need.expression : []));
 
-const meetsNoConstraint = (unfit: TaskRecord['unfit'] | undefined, situation: Situation): boolean =>
+const noNodeMeetsConstraints = (unfit: TaskRecord['unfit'] | undefined, situation: Situation): boolean =>
   !situation.snapshot.nodes.some((node) => meetsConstraints(constraintsOf(unfit), node, situation));
 
 type Unavailable = FindingFigures['unschedulable']['unavailable'][number] & { id: string };

@@ -18,7 +18,7 @@ export const updateRunning = serviceRule<'update-running'>('api', (service, situ
   const state = isUnreported ? since?.state : service.updateStatus?.state;
   if (state !== 'updating' && state !== 'rollback_started') return null;
   // A new leader and any change of the spec start the updater again, which forgets the task that it waited for.
-  const started = latest([since, situation.history.raft.leaderships.at(-1), isUnreported ? null : changed]);
+  const updaterStarted = latest([since, situation.history.raft.leaderships.at(-1), isUnreported ? null : changed]);
   // A task of this update that has never run and is on an absent node. The updater waits for it.
   const awaited = situation.absent
     .filter(({ id }) => found.absenceOf(id))
@@ -28,7 +28,7 @@ export const updateRunning = serviceRule<'update-running'>('api', (service, situ
     .find(({ task }) => {
       if (task.serviceId !== service.id) return false;
       const record = task.id === since?.outlived?.id ? since.outlived : situation.taskRecordOf(task);
-      return record?.isOfUpdate && isAfter(record.created, started) && !record.running && !hasEnded(task);
+      return record?.isOfUpdate && isAfter(record.created, updaterStarted) && !record.running && !hasEnded(task);
     });
   const isIdle = state === 'rollback_started' && hasNothingToReplace(service, situation);
   return {
@@ -69,8 +69,8 @@ function hasNothingToReplace(service: ServiceView, situation: Situation): boolea
  */
 function hasLostStatus(service: ServiceView, situation: Situation): boolean {
   const { update, changed, specChanged = null, slots, lastEvent } = situation.historyOf(service) ?? {};
-  const isOpen = update?.state === 'updating' || update?.state === 'rollback_started';
-  if (service.updateStatus || !isOpen || !changed || !isAfter(changed, update) || isAfter(specChanged, update))
+  const isUnfinished = update?.state === 'updating' || update?.state === 'rollback_started';
+  if (service.updateStatus || !isUnfinished || !changed || !isAfter(changed, update) || isAfter(specChanged, update))
     return false;
   // The status is also empty for a moment before the updater starts again.
   if (situation.now - changed.at < SECOND || !situation.hasLeader) return false;

@@ -39,13 +39,13 @@ export const volumeLeftBehind = serviceRule<'volume-left-behind'>('api', (servic
     const slot = [...(history?.earlier.get(recent) ?? []), ...recent];
     const record = slot.at(-1);
     const task = record && situation.tasks.get(record.id);
-    const ran = slot.filter(
+    const ranElsewhere = slot.filter(
       (one) => one.running && one.node !== record?.node && names.some((name) => mayHaveMounted(one, name)),
     );
-    const before = ran.findLast(hasData) ?? ran.at(-1);
+    const before = ranElsewhere.findLast(hasData) ?? ranElsewhere.at(-1);
     if (!record?.node || !task || !situation.runs(task) || !before?.node || !before.running) continue;
     // A task that is back with the oldest data has left nothing behind.
-    const firstStart = (ran.find(hasData) ?? before).running;
+    const firstStart = (ranElsewhere.find(hasData) ?? before).running;
     const startedAt = firstStart?.at ?? 0;
     const faults = situation.history.nodes.machines.get(before.node)?.faults;
     const isWiped = !situation.machineNamed(before.node) || isAfter(faults?.get('disk-lost'), before.running);
@@ -62,7 +62,7 @@ export const volumeLeftBehind = serviceRule<'volume-left-behind'>('api', (servic
     });
     if (!volume) continue;
     // `from` is the node with the newest volume that was left behind, and `also` has those with older ones.
-    const earlier = ran.flatMap(({ node }) => (node && node !== before.node ? node : []));
+    const earlier = ranElsewhere.flatMap(({ node }) => (node && node !== before.node ? node : []));
     const createdOn = (node: string): number => volumeOn(node, volume)?.createdAt ?? Number.MAX_VALUE;
     const also = [...new Set(earlier), before.node]
       .filter((node) => node === before.node || volumeOn(node, volume)?.empty === false)

@@ -38,12 +38,12 @@ const OUTAGES: readonly ClauseKind[] = ['power', 'daemon', 'paused', 'cable', 'p
 
 /** Returns the first form that fits: a clause per kind of action, one clause for all outages, or only the names. */
 export function headlineOf(parts: readonly StoryPart[], isRecap: boolean): string {
-  const afterLoss = isRecap ? lossResult(parts) : null;
+  const lossClause = isRecap ? lossResult(parts) : null;
   const actions = parts.flatMap((part) => part.actions);
   const all = parts.flatMap((part) =>
     part.actions.map(({ kind, name }) => ({
       name,
-      clause: (afterLoss && isHandledLoss(part, name) && afterLoss) || clauseOf(kind, part, isRecap),
+      clause: (lossClause && isHandledLoss(part, name) && lossClause) || clauseOf(kind, part, isRecap),
     })),
   );
   const causes = all.filter(({ clause }) => clause !== 'no-quorum');

@@ -101,10 +101,10 @@ function lossText(parts: readonly StoryPart[]): string {
   const sum = (count: (outcome: Outcome<'nodes'>) => number): number =>
     all.reduce((total, one) => total + count(one), 0);
   const isSettled = losses.every(({ state }) => state === 'done') || all.every(({ hasRecovered }) => hasRecovered);
-  const waited = all.filter(({ hasRecovered, hasWaitingRequests }) => hasRecovered && hasWaitingRequests);
+  const withWaitingRequests = all.filter(({ hasRecovered, hasWaitingRequests }) => hasRecovered && hasWaitingRequests);
   const merged: Outcome<'nodes'> = {
     // Later outcomes override earlier ones, and the first with waiting requests overrides all.
-    ...Object.assign({}, ...all, waited[0]),
+    ...Object.assign({}, ...all, withWaitingRequests[0]),
     election: all.findLast(({ election }) => election)?.election ?? null,
     moved: isSettled ? all.flatMap(({ moved }) => moved) : [],
     stillRunning: sum(({ stillRunning }) => stillRunning),
@@ -112,7 +112,7 @@ function lossText(parts: readonly StoryPart[]): string {
   };
   return lossRecap(
     merged,
-    (waited.length > 0 ? waited : all).flatMap(({ down }) => down?.nodes ?? []),
+    (withWaitingRequests.length > 0 ? withWaitingRequests : all).flatMap(({ down }) => down?.nodes ?? []),
   ).rest;
 }
 

@@ -80,8 +80,8 @@ export const lossStories: StoryDetector = (situation, found) => {
     const down = node.node?.state === 'down' ? (situation.history.nodes.nodes.get(node.id)?.down ?? null) : null;
     const began = node.outage ? (node.silentSince ?? node.since) : down;
     // A node that was Down already changes nothing by failing in another way.
-    const isNews = node.node?.state !== 'down' || (down !== null && !isAfter(began, down));
-    return canStartStory(began, situation) && isNews && !found.get(node.id, 'node-rejoining')
+    const changesState = node.node?.state !== 'down' || (down !== null && !isAfter(began, down));
+    return canStartStory(began, situation) && changesState && !found.get(node.id, 'node-rejoining')
       ? { ...node, began, down }
       : [];
   });
@@ -189,16 +189,16 @@ function failureStep(loss: Loss, action: EventRef, situation: Situation, found: 
   const { now, history, reach } = situation;
   // The timers of an election that is under way keep changing, so only the leader's loss is timed by them.
   const until = leaderLost ? introEnd(action, situation) : action.at + INTRO_SPAN;
-  const worst =
+  const mostImportant =
     nodes.find(({ began }) => began === leaderLost) ?? nodes.find(({ role }) => role === 'manager') ?? nodes[0];
   const hasVoted =
     leaderLost &&
-    (won || history.raft.campaigns.some(({ id, candidate }) => id > action.id && candidate !== worst.name));
-  if (!worst.outage || now >= until || hasVoted || nodes.some(({ down }) => down)) return null;
-  if (!leaderLost && wasSilentBefore(worst, situation)) return null;
+    (won || history.raft.campaigns.some(({ id, candidate }) => id > action.id && candidate !== mostImportant.name));
+  if (!mostImportant.outage || now >= until || hasVoted || nodes.some(({ down }) => down)) return null;
+  if (!leaderLost && wasSilentBefore(mostImportant, situation)) return null;
   // The loss of the quorum has its own story.
   if ((found.get(CLUSTER_SUBJECT.id, 'quorum-lost', 'no-manager')?.since.id ?? 0) >= trigger.id) return null;
-  const { outage, role } = worst;
+  const { outage, role } = mostImportant;
   const isAlike = nodes.every((node) => node.outage === outage);
   const rejoining = reach.group.filter(({ nodeId }) => found.get(nodeId, 'node-rejoining')).map(({ name }) => name);
   return {

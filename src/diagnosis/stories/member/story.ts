@@ -51,7 +51,7 @@ export const memberStories: StoryDetector = (situation, found) => {
   const group = all.filter((transition) => canStartStory(transition, situation) && isInForce(transition, situation));
   const [trigger] = group;
   if (!trigger || !group.includes(action)) return [];
-  const unfinished = group.find((transition) => stepOf(transition, situation, found));
+  const unfinished = group.find((transition) => firstOpenStep(transition, situation, found));
   const status = unfinished
     ? currentStep(unfinished, unfinished === trigger, situation, found)
     : recap(group, action, situation, found);
@@ -105,7 +105,7 @@ function progressOf(
   ];
 }
 
-const stepOf = (transition: MemberTransition, situation: Situation, found: FindingSet): MemberStep | undefined =>
+const firstOpenStep = (transition: MemberTransition, situation: Situation, found: FindingSet): MemberStep | undefined =>
   progressOf(transition, situation, found).find(([, isDone]) => !isDone)?.[0];
 
 /**
@@ -118,7 +118,7 @@ function currentStep(
   situation: Situation,
   found: FindingSet,
 ): InProgress | null {
-  const step = stepOf(transition, situation, found);
+  const step = firstOpenStep(transition, situation, found);
   const last = lastEventOf(transition);
   const machine = situation.machineNamed(transition.host);
   if (!step || situation.now - last.at >= STEP_WITHIN || (found.leaderOutage && step !== 'founded')) return null;

@@ -113,7 +113,7 @@ function returnStory(story: NodeReturn, situation: Situation, found: FindingSet)
   const isBooting =
     !situation.isWatched && (now < action.at + BOOT_TIME || nodes.some(({ machine }) => machine.daemon === 'starting'));
   const isCurrent = election && isLatestElection(won, situation);
-  const elected = (): InProgress | null =>
+  const electionStep = (): InProgress | null =>
     isCurrent
       ? (votingStep(election, situation) ??
         (won ? takeoverStep(won, situation) : leaderlessStep(story, election, situation)))
@@ -126,7 +126,7 @@ function returnStory(story: NodeReturn, situation: Situation, found: FindingSet)
   // are on their way (`arriving`) or have rejoined. With none, the story has no caption, only `lastsUntil`.
   const status =
     (isBooting && !unseated ? { ...returningStep(story, situation), step: steps[0] ?? 'returns' } : null) ??
-    elected() ??
+    electionStep() ??
     (!situation.hasLeader
       ? null
       : rejoined

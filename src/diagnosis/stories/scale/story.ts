@@ -347,8 +347,8 @@ function slotsChangedSince(change: EventRef & ServiceChange, { slots }: ServiceR
       created !== null &&
       created.id > change.id &&
       (change.to !== null || created.at - change.at < STORED_WITHIN);
-    const opener = change.from === null && change.to !== null ? slot[0] : slot.findLast(isFromChange);
-    if (opener) changed.added.push(opener);
+    const firstTask = change.from === null && change.to !== null ? slot[0] : slot.findLast(isFromChange);
+    if (firstTask) changed.added.push(firstTask);
   }
   return changed;
 }

@@ -59,13 +59,13 @@ function updateStory(
   const { state, isManualRollback } = update;
   // The history is ahead of the store until a change is committed. A new spec clears the status before its update
   // begins.
-  const isAhead = (row.updateStatus?.state ?? 'updating') !== state && (row.updateStatus || !situation.isWatched);
+  const isUncommitted = (row.updateStatus?.state ?? 'updating') !== state && (row.updateStatus || !situation.isWatched);
   const last: StoryStep = state.endsWith('paused')
     ? 'paused'
     : state.startsWith('rollback')
       ? 'rolled-back'
       : 'completed';
-  const shown = situation.hasLeader && !isAhead ? statusOf(row, record, update, situation, found) : null;
+  const shown = situation.hasLeader && !isUncommitted ? statusOf(row, record, update, situation, found) : null;
   const status =
     !shown || ('phase' in shown && isStalled(record, situation)) ? dormantStatus(row, record, update) : shown;
   const outcome = 'ended' in status && !status.stuck ? status.outcome : null;
@@ -155,7 +155,7 @@ function statusOf(
   const upToDate = (): number => [...record.slots.values()].filter((slot) => slot.some(isUp)).length;
   const error = update.failure?.error ?? '';
   const end = updateFailureEnd(update);
-  const finish = (
+  const endedAs = (
     result: Extract<StoryOutcome, { is: 'update' }>['result'],
     stuck?: { at: StoryStep; finding: FindingEntry },
     why = error,
@@ -182,7 +182,7 @@ function statusOf(
 
   if (state.endsWith('paused')) {
     const paused = found.get(row.id, 'update-paused');
-    return paused ? finish('paused', { at: 'paused', finding: paused }, paused.figures.error) : null;
+    return paused ? endedAs('paused', { at: 'paused', finding: paused }, paused.figures.error) : null;
   }
   // A completed update gets no recap if the service does not simply run the new spec now.
   if (state.endsWith('completed'))
@@ -193,16 +193,16 @@ function statusOf(
       (update.failure !== null && (lastStart?.at ?? 0) > stateSet.at + SEEN_WITHIN) ||
       (done < total && runsOtherImage(row, skipped, situation))
       ? null
-      : finish(isRollback ? 'rolled-back' : 'completed');
-  const isUnfit = newTasks.some(
+      : endedAs(isRollback ? 'rolled-back' : 'completed');
+  const isLongPending = newTasks.some(
     ({ id, unfit }) =>
       unfit && situation.now - unfit.at >= BLOCKED_AFTER && situation.tasks.get(id)?.state === 'pending',
   );
-  const obstacle = isUnfit ? found.get(row.id, 'unschedulable') : undefined;
-  if (obstacle) return finish('blocked', { at: 'slots', finding: obstacle }, obstacle.figures.error);
+  const obstacle = isLongPending ? found.get(row.id, 'unschedulable') : undefined;
+  if (obstacle) return endedAs('blocked', { at: 'slots', finding: obstacle }, obstacle.figures.error);
   const unallocated = found.get(row.id, 'unallocated');
   if (unallocated && newTasks.some(({ id }) => situation.tasks.get(id)?.state === 'new'))
-    return finish('blocked', { at: 'slots', finding: unallocated });
+    return endedAs('blocked', { at: 'slots', finding: unallocated });
   // The finding `update-running` says whether the update waits for a node (`awaits`), or has no updater (`isIdle`).
   const running = found.get(row.id, 'update-running');
   if (running?.figures.isIdle) return null;

@@ -67,11 +67,11 @@ function surpriseOf(batch: PlacementBatch, situation: Situation): PlacementSurpr
  * if the tasks were only moved, and it is one of their `origins`.
  */
 function onOneNode(
-  { nodes: shares, whole, origins, hasNewSlots }: PlacementBatch,
+  { nodes: tallyByNode, whole, origins, hasNewSlots }: PlacementBatch,
   nodes: readonly NodeView[],
 ): Crowding | null {
   const minCount = NEARLY_ALL * whole.count;
-  for (const [name, share] of shares) {
+  for (const [name, share] of tallyByNode) {
     const support = share.count >= minCount && commonCause(share, minCount);
     const isAlternative = ({ machine, state, availability }: NodeView): boolean =>
       machine !== name && state === 'ready' && (availability === 'active' || hasNewSlots || !origins.has(machine));
@@ -82,13 +82,13 @@ function onOneNode(
 
 /** Finds that the tasks doubled up on all the eligible nodes, because others were not Ready then but are now. */
 function onReadyNodes(batch: PlacementBatch, nodes: readonly NodeView[]): Crowding | null {
-  const { nodes: shares, whole, ranked, mostCandidates, unready } = batch;
-  if (unready.size === 0 || whole.count <= shares.size || mostCandidates > shares.size) return null;
+  const { nodes: tallyByNode, whole, ranked, mostCandidates, unready } = batch;
+  if (unready.size === 0 || whole.count <= tallyByNode.size || mostCandidates > tallyByNode.size) return null;
   const support = commonCause(whole, whole.count);
   const wasAvoided = ({ machine, state, availability }: NodeView): boolean =>
-    state === 'ready' && availability === 'active' && unready.has(machine) && !shares.has(machine);
-  if (!support || [...ranked].some((name) => !shares.has(name)) || !nodes.some(wasAvoided)) return null;
-  const names = [...shares.keys()].sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
+    state === 'ready' && availability === 'active' && unready.has(machine) && !tallyByNode.has(machine);
+  if (!support || [...ranked].some((name) => !tallyByNode.has(name)) || !nodes.some(wasAvoided)) return null;
+  const names = [...tallyByNode.keys()].sort((a, b) => a.localeCompare(b, 'en', { numeric: true }));
   return { nodes: names, count: whole.count, support };
 }
 

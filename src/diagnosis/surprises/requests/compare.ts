@@ -51,9 +51,9 @@ function unansweredServices(situation: Situation): UnansweredService[] {
     const service = connection.to!;
     const outage = serviceOutageOf(service.id, situation);
     const calls = connections.filter(({ from }) => from?.id === service.id);
-    const blockingCalls = outage ? calls.filter((call) => waitsForDependency(outage, call, situation)) : calls;
-    for (const next of blockingCalls) toVisit.add(next);
-    if (outage && blockingCalls.length === 0 && isMissed(connection, outage, situation))
+    const callsToFollow = outage ? calls.filter((call) => waitsForDependency(outage, call, situation)) : calls;
+    for (const next of callsToFollow) toVisit.add(next);
+    if (outage && callsToFollow.length === 0 && isMissed(connection, outage, situation))
       unanswered.set(service.id, { ...outage, service });
   }
   return [...unanswered.values()];

@@ -58,8 +58,8 @@ export function serviceOutageOf(serviceId: string, situation: Situation): Servic
   const current = ends.filter(({ is, tasks }) => is !== 'no-task' || !tasks[0]!.stopped?.isRemoved);
   // Mixed ends count as `no-task`, but as no outage while some of the tasks are merely cut off or paused.
   const is = current.every((end) => end.is === last.is) ? last.is : 'no-task';
-  const isAnswering = is === 'no-task' && current.some((end) => end.is === 'cut-off' || end.is === 'paused');
-  return isAnswering ? null : { is, since: last.since, tasks: current.flatMap(({ tasks }) => tasks) };
+  const hasLiveTask = is === 'no-task' && current.some((end) => end.is === 'cut-off' || end.is === 'paused');
+  return hasLiveTask ? null : { is, since: last.since, tasks: current.flatMap(({ tasks }) => tasks) };
 }
 
 export const containerOf = ({ id, node }: TaskRecord, { machineNamed }: Situation): ContainerView | undefined =>

@@ -52,18 +52,18 @@ function runningTwice(situation: Situation): Difference[] {
       const old = container.state === 'running' ? history.services.tasks.get(container.taskId ?? '') : undefined;
       // A host that has joined again runs the tasks of its new entry.
       const service = old?.nodeId === id && situation.serviceWithId(old.serviceId)?.name;
-      const copy = old?.slot.find(
+      const replacement = old?.slot.find(
         (one) => one !== old && one.nodeId !== id && one.running && canAnswer(one, situation),
       );
-      if (!old || !service || !copy) return [];
+      if (!old || !service || !replacement) return [];
       const task = nameOf({ serviceName: service, slot: old.slotNumber });
       return {
         service,
         task,
         node: name,
-        since: Math.max(copy.running!.at, down.at),
+        since: Math.max(replacement.running!.at, down.at),
         event: down.id,
-        weight: weightOf(container, machine),
+        weight: dataRankOf(container, machine),
       };
     });
   });
@@ -71,7 +71,7 @@ function runningTwice(situation: Situation): Difference[] {
 }
 
 /** Ranks a container by its data: a named volume counts more than a running database or queue (`holds`). */
-function weightOf({ id, holds }: ContainerView, { volumes = [] }: MachineView): number {
+function dataRankOf({ id, holds }: ContainerView, { volumes = [] }: MachineView): number {
   const hasVolume = volumes.some(({ anonymous, containers }) => !anonymous && containers.includes(id));
   return 2 * Number(hasVolume) + Number(holds !== undefined);
 }

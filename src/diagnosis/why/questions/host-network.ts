@@ -43,19 +43,20 @@ function refusedInit(machine: MachineView, context: QuestionContext): Question[]
 function failedJoin(machine: MachineView, context: QuestionContext): Question[] {
   const join = context.own.findLast(isKind('swarm.join'));
   const dialled = join?.data.remotes[0]?.split(':')[0] ?? '';
-  const has = (host: MachineView): boolean => addressesOf(host).map(withoutPrefix).includes(dialled);
+  const hasDialledAddress = (host: MachineView): boolean => addressesOf(host).map(withoutPrefix).includes(dialled);
   const owner = context.snapshot.machines.find(
-    (host) => host.role === 'manager' && host.address !== dialled && has(host),
+    (host) => host.role === 'manager' && host.address !== dialled && hasDialledAddress(host),
   );
   // The address works if it is on one of this host's networks, and this host does not have it too.
-  if (!owner || (!has(machine) && subnetsOf(machine).some((subnet) => subnetsOverlap(subnet, dialled)))) return [];
+  if (!owner || (!hasDialledAddress(machine) && subnetsOf(machine).some((subnet) => subnetsOverlap(subnet, dialled))))
+    return [];
   const node = machine.name;
   const { name: manager, address } = owner;
   return askWithFix(
     context,
     t`Why can ${node} not join?`,
     join,
-    has(machine)
+    hasDialledAddress(machine)
       ? t`${node} has the address ${dialled} too, so it called itself instead of ${manager}.`
       : t`${dialled} is an address of ${manager} on a network that ${node} is not connected to.`,
     t`Create the swarm again with \`--advertise-addr ${address}\`, which all nodes can reach.`,

@@ -39,10 +39,10 @@ export function nodeQuestions(
   // A host that has joined again has a new entry, whose findings say nothing about the old one.
   const isOwn = ({ subject }: Finding): boolean =>
     !nodeView || nodeView.id === machine.nodeId || subject.id !== machine.nodeId;
-  const found = findingQuestions(findingsOf(context, `machine:${node}`).filter(isOwn), context);
+  const aboutFindings = findingQuestions(findingsOf(context, `machine:${node}`).filter(isOwn), context);
   const isMember =
     machine.nodeId !== null && (nodeView ? !hasLeft(machine, nodeView.id) : context.snapshot.nodes.length === 0);
-  const abnormal = [...found, ...stateQuestions(machine, nodeView, isMember, context)];
+  const abnormal = [...aboutFindings, ...stateQuestions(machine, nodeView, isMember, context)];
   const leaderless =
     machine.role === 'manager' && machine.power && isMemberOf(context.snapshot.quorum, machine)
       ? noLeaderQuestions(context)
@@ -55,10 +55,10 @@ export function nodeQuestions(
   return mergeQuestions([
     ...backup.filter(({ isProblem }) => isProblem),
     // A missing leader comes early, unless the node has findings (detected problems) of its own.
-    ...(found.length === 0 ? leaderless : []),
+    ...(aboutFindings.length === 0 ? leaderless : []),
     ...addressQuestions(machine, context),
     ...abnormal,
-    ...(found.length > 0 ? leaderless : []),
+    ...(aboutFindings.length > 0 ? leaderless : []),
     ...closedPortQuestions(machine, context),
     ...laggingLogQuestions(machine, context),
     ...(abnormal.length > 0
@@ -129,10 +129,10 @@ function stateQuestions(
   const statusChange = own.findLast(({ kind, data }) => kind === 'node.state' && data.state === nodeView?.state);
   const availability = nodeStateText(nodeView?.availability ?? 'active');
   const disconnected = own.findLast(({ kind, data }) => kind === 'input.fault' && data.kind === 'cable-cut');
-  const lasting = isMember && !machine.sessionWith ? keptOutBy(node, context) : [];
+  const currentObstacles = isMember && !machine.sessionWith ? keptOutBy(node, context) : [];
   return [
     nodeView?.state === 'down'
-      ? withChains(askAsProblem(context, t`Why is ${node} Down?`, statusChange), ...lasting)
+      ? withChains(askAsProblem(context, t`Why is ${node} Down?`, statusChange), ...currentObstacles)
       : [],
     machine.power ? [] : askQuestion(context, t`Why is ${node} powered off?`, lastOnHost('machine.power-off')),
     machine.cable ? [] : askQuestion(context, t`Why is ${node} disconnected?`, disconnected),

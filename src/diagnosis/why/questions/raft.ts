@@ -10,7 +10,7 @@ import { causesOfAbsence, findingsOf, rootCausesOf } from './findings.ts';
 import { askQuestion, type Question, type QuestionContext } from './question.ts';
 
 /** A lost message explains a follower's lag for 30 s. */
-const RECENT = 30_000_000;
+const EXPLAINS_LAG_FOR = 30_000_000;
 
 /** Explains what happened to the last leader, and why the others have not elected one. The finding gives the counts. */
 export function noLeaderQuestions(context: QuestionContext): Question[] {
@@ -23,10 +23,12 @@ export function noLeaderQuestions(context: QuestionContext): Question[] {
   );
   const lastLeader = events.findLast(isKind('manager.leader.started'));
   // Older elections belong to a term that already had its leader.
-  const since = events.filter(({ id }) => id > (lastLeader?.id ?? 0));
-  const election = since.findLast(isKind('raft.election.started'));
-  const steppedDown = since.findLast(({ kind, data }) => kind === 'raft.stepped-down' && data.was === 'leader');
-  const refusals = since.filter(
+  const sinceLastLeader = events.filter(({ id }) => id > (lastLeader?.id ?? 0));
+  const election = sinceLastLeader.findLast(isKind('raft.election.started'));
+  const steppedDown = sinceLastLeader.findLast(
+    ({ kind, data }) => kind === 'raft.stepped-down' && data.was === 'leader',
+  );
+  const refusals = sinceLastLeader.filter(
     ({ kind, data }) => kind === 'raft.vote' && !data.granted && data.term === election?.data.term,
   );
   const faults = quorum.members
@@ -93,7 +95,7 @@ export function laggingLogQuestions(machine: MachineView, context: QuestionConte
   const lost = events.findLast(
     ({ kind, data, at, machine: from }) =>
       kind === 'net.dropped' &&
-      snapshot.now - at < RECENT &&
+      snapshot.now - at < EXPLAINS_LAG_FOR &&
       data.message.startsWith('raft.') &&
       [from, data.to].includes(node) &&
       [from, data.to].includes(leading.name),

@@ -116,7 +116,7 @@ function unnoticedQuestion(row: TaskView, task: string, context: QuestionContext
   const [event, ...also] = [...causesOfAbsence(node, context), ...(hasExited && exit ? [exit] : [])];
   const service = snapshot.services.find(({ id }) => id === row.serviceId);
   // `restarts` is set only if the restart policy is limited.
-  const isReplaced = service?.mode === 'replicated' && service.restarts === undefined;
+  const willBeReplaced = service?.mode === 'replicated' && service.restarts === undefined;
   const fact = !workingQuorum(snapshot)?.leader
     ? t`Only a leader with a quorum can record that it has stopped, and there is none.`
     : hasExited
@@ -124,6 +124,8 @@ function unnoticedQuestion(row: TaskView, task: string, context: QuestionContext
       : service?.mode.endsWith('job')
         ? t`The leader does not give up the task of a job, even on a node that is Down.`
         : t`The leader gives up the tasks of ${node} only after it marks that node as Down.`;
-  const question = isReplaced ? t`Why has ${task} not been replaced yet?` : t`Why is ${task} still listed as Running?`;
+  const question = willBeReplaced
+    ? t`Why has ${task} not been replaced yet?`
+    : t`Why is ${task} still listed as Running?`;
   return withChains(askAsProblem(context, question, event, fact), ...also);
 }

@@ -24,7 +24,7 @@ function freeNodes({ service, spec, room, live }: Subject, restarts = RESTARTS_N
 }
 
 /** Returns the part of an experiment that forces the successors of `tasks` onto `targets`. */
-function move(
+function moveTasks(
   tasks: readonly LiveTask[],
   targets: readonly NodeView[],
   { nodes }: Baseline,
@@ -49,7 +49,7 @@ function move(
 }
 
 /** Returns one task of each service that could move to one of the targets. */
-const movable = ({ services }: Baseline, targets: readonly NodeView[]): LiveTask[] =>
+const movableTasks = ({ services }: Baseline, targets: readonly NodeView[]): LiveTask[] =>
   services.flatMap((one) =>
     freeNodes(one).some(({ id }) => targets.some((node) => node.id === id)) ? one.live[0]! : [],
   );
@@ -57,28 +57,28 @@ const movable = ({ services }: Baseline, targets: readonly NodeView[]): LiveTask
 /** Moves tasks to workers. That breaks a program that reads the swarm from its daemon, as a worker's knows nothing. */
 function onWorkers(baseline: Baseline): Plan[] {
   const workers = baseline.nodes.filter(({ role }) => role === 'worker');
-  const tasks = movable(baseline, workers);
+  const tasks = movableTasks(baseline, workers);
   return tasks.length > 0
-    ? [{ subject: 'workers', title: t`Tasks land on workers`, ...move(tasks, workers, baseline) }]
+    ? [{ subject: 'workers', title: t`Tasks land on workers`, ...moveTasks(tasks, workers, baseline) }]
     : [];
 }
 
 /** Moves tasks to the leader and powers it off. They wait longest then, and for ever if no quorum is left. */
 function onLeader(baseline: Baseline): Plan[] {
   const leader = baseline.nodes.filter(({ machine }) => machine === baseline.snapshot.quorum?.leader);
-  const tasks = movable(baseline, leader);
+  const tasks = movableTasks(baseline, leader);
   if (tasks.length === 0) return [];
-  const [moving, cut] = [move(tasks, leader, baseline), powerCut([leader[0]!.machine])];
+  const [moving, powerOff] = [moveTasks(tasks, leader, baseline), powerCut([leader[0]!.machine])];
   return [
     {
-      ...cut,
+      ...powerOff,
       ...moving,
       subject: 'leader',
       title: t`Tasks land on the leader, which then fails`,
       *followUp(trial) {
         yield* moving.followUp(trial);
         yield* wait(trial, SECOND);
-        cut.act(trial);
+        powerOff.act(trial);
       },
     },
   ];
@@ -98,7 +98,7 @@ function memberMoves(baseline: Baseline): Plan[] {
     if (tasks.length < 2) return [];
     const names = shortList(members.map(({ name }) => name));
     const title = t`Members of ${names} land on other nodes`;
-    return { subject: members[0]!.service.name, title, ...move(tasks, members.flatMap(free), baseline) };
+    return { subject: members[0]!.service.name, title, ...moveTasks(tasks, members.flatMap(free), baseline) };
   });
 }
 
@@ -121,7 +121,7 @@ function onOtherVolumes(baseline: Baseline): Plan[] {
     if (!target) return [];
     const [service, node] = [one.name, target.machine];
     const title = t`A task of ${service} lands on ${node}`;
-    return { subject: `${one.service.name}@${node}`, title, ...move([one.live[0]!], [target], baseline) };
+    return { subject: `${one.service.name}@${node}`, title, ...moveTasks([one.live[0]!], [target], baseline) };
   });
 }
 

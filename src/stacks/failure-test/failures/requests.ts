@@ -37,44 +37,46 @@ export function brokenRoute(route: Route, evidence: Evidence): Failure {
       cause: t`${proxy} answers 404, because it can read the services' labels only on a manager.`,
       setting: ['deploy', 'placement', 'constraints'],
     });
-  const failing = evidence.findings().filter((one) => one.code === 'requests-failing');
-  const along = [...route.reaches].flatMap((id) => subjects.get(id) ?? []);
+  const requestFindings = evidence.findings().filter((one) => one.code === 'requests-failing');
+  const servicesOnRoute = [...route.reaches].flatMap((id) => subjects.get(id) ?? []);
   // The innermost failure is the cause of the others.
   const finding =
-    failing.find(({ figures: { from } }) => along.some(({ service }) => service.name === from)) ??
-    failing.find(({ figures: { from, port } }) => from === null && port === route.port);
-  const caller = along.find(({ service }) => service.name === finding?.figures.from);
-  const erring = finding ? undefined : errorSource(route, snapshot);
+    requestFindings.find(({ figures: { from } }) => servicesOnRoute.some(({ service }) => service.name === from)) ??
+    requestFindings.find(({ figures: { from, port } }) => from === null && port === route.port);
+  const caller = servicesOnRoute.find(({ service }) => service.name === finding?.figures.from);
+  const errorConnection = finding ? undefined : errorSource(route, snapshot);
   // Blames the unreached service, else the one whose call fails, else the one that answers 5xx, else the entry.
-  const subject = subjects.get(route.misses ?? '') ?? caller ?? subjects.get(erring?.to?.id ?? '') ?? entry;
+  const subject = subjects.get(route.misses ?? '') ?? caller ?? subjects.get(errorConnection?.to?.id ?? '') ?? entry;
   const explanation = route.misses && route.status === 404 ? null : explainFinding(finding, evidence);
   const [fullName, name] = [(route.misses ? entry : subject).service.name, subject.name];
-  const [target, status] = [finding?.figures.target ?? '', erring?.lastStatus];
-  const isStale = !plan.isBaseline && caller !== undefined && finding?.figures.reason === 'no such address';
-  const log = erring && evidence.loggedError(subject.id);
-  const loop = erring && plan.isBaseline && !route.misses ? callToItself(subject, snapshot) : null;
-  const otherwise = route.misses
+  const [target, status] = [finding?.figures.target ?? '', errorConnection?.lastStatus];
+  const hasStaleAddress = !plan.isBaseline && caller !== undefined && finding?.figures.reason === 'no such address';
+  const log = errorConnection && evidence.loggedError(subject.id);
+  const selfCall = errorConnection && plan.isBaseline && !route.misses ? callToItself(subject, snapshot) : null;
+  const fallbackCause = route.misses
     ? t`The labels of ${name} ask for that route, but ${proxy} answers 404 or not at all.`
     : status
-      ? sentences(t`${name} answers with status ${status}.`, loop?.cause, log && t`Its log says: “${log}”`)
+      ? sentences(t`${name} answers with status ${status}.`, selfCall?.cause, log && t`Its log says: “${log}”`)
       : t`The diagnosis finds no cause.`;
   // A failure from the start may be due to values that the import made up. Then it is only 'unconfirmed'.
-  const guessing = plan.isBaseline ? [...new Set([subject, entry])] : [];
-  const restsOn = guessing.flatMap((one) => guessedSettings(one, baseline));
+  const suspects = plan.isBaseline ? [...new Set([subject, entry])] : [];
+  const restsOn = suspects.flatMap((one) => guessedSettings(one, baseline));
   const isInDoubt =
-    guessing.some((one) => hasGuessedConfiguration(one, baseline)) ||
+    suspects.some((one) => hasGuessedConfiguration(one, baseline)) ||
     (route.misses && restsOn.some(({ option }) => option.includes('variable:')));
   return failure(subject, evidence, {
     is: 'requests-failing',
-    problem: isStale ? 'stale-address' : isInDoubt ? 'unconfirmed' : 'dead-route',
+    problem: hasStaleAddress ? 'stale-address' : isInDoubt ? 'unconfirmed' : 'dead-route',
     finding: explanation?.finding ?? null,
     symptom,
-    cause: isStale ? t`${name} still calls ${target}, which no task has any more.` : (explanation?.cause ?? otherwise),
-    remedy: isStale
+    cause: hasStaleAddress
+      ? t`${name} still calls ${target}, which no task has any more.`
+      : (explanation?.cause ?? fallbackCause),
+    remedy: hasStaleAddress
       ? t`Let ${name} look the name up again, or call the service by its own name, whose virtual IP outlives its tasks.`
-      : (explanation ?? loop)?.remedy ||
+      : (explanation ?? selfCall)?.remedy ||
         t`Check the settings of ${name}, and read \`docker service logs ${fullName}\`.`,
-    setting: route.misses ? ['deploy', 'labels'] : caller || erring ? (loop?.setting ?? []) : ['ports'],
+    setting: route.misses ? ['deploy', 'labels'] : caller || errorConnection ? (selfCall?.setting ?? []) : ['ports'],
     restsOn,
     ...(route.misses &&
       route.status === 404 &&

@@ -36,9 +36,9 @@ export function shortages(evidence: Evidence): Failure[] {
       : one.problem === 'not-running' && all.some(({ problem }) => problem !== 'not-running');
   const hasSurvived = ({ service }: Standing): boolean =>
     !plan.isBaseline && !plan.isUpdate && keepsMajority(baseline.subjects.get(service.id)!, snapshot);
-  const roots = all.every(isEffect) ? all : all.filter((one) => !isEffect(one));
+  const rootFailures = all.every(isEffect) ? all : all.filter((one) => !isEffect(one));
   return all.flatMap((one, at) => {
-    if (!roots.includes(one) || hasSurvived(short[at]!)) return [];
+    if (!rootFailures.includes(one) || hasSurvived(short[at]!)) return [];
     return plan.isBaseline && isInDoubt(one, short[at]!, evidence) ? { ...one, problem: 'unconfirmed' } : one;
   });
 }
@@ -67,8 +67,10 @@ function shortage({ service, live, wanted }: Standing, evidence: Evidence): Fail
   const subject = baseline.subjects.get(service.id)!;
   const [name, running, desired] = [subject.name, live.length, Math.max(live.length + 1, wanted)];
   const isUpdate = plan.isUpdate === true && plan.serviceId === service.id;
-  const hit = running === 0 ? withCallers(service.id, snapshot) : new Set();
-  const callers = snapshot.services.flatMap((one) => (one.id !== service.id && hit.has(one.id) ? one.name : []));
+  const affectedIds = running === 0 ? withCallers(service.id, snapshot) : new Set();
+  const callers = snapshot.services.flatMap((one) =>
+    one.id !== service.id && affectedIds.has(one.id) ? one.name : [],
+  );
   const names = shortList(callers.map(baseline.places.nameOf));
   const minutes = TASK_PATIENCE / SECOND / 60;
   const finding = findingAbout(service.id, SHORTAGES, evidence);
@@ -104,7 +106,7 @@ function shortage({ service, live, wanted }: Standing, evidence: Evidence): Fail
     symptom: sentences(symptom, names && t`Calls from ${names} fail as a result.`),
     callers,
     ...explanation,
-    ...particulars(problem, subject, evidence),
+    ...problemSpecificAdvice(problem, subject, evidence),
     ...(problem === 'not-running' && readOnlyAdvice(subject, explanation, baseline)),
   });
 }
@@ -135,7 +137,7 @@ function problemOf(subject: Subject, finding: Finding | undefined, { plan, basel
   // If placement is not the obstacle, a long restart delay (in nanoseconds) may be.
   if (finding?.code !== 'unschedulable' && finding?.code !== 'no-eligible-node')
     return (spec.TaskTemplate.RestartPolicy?.Delay ?? 0) / 1000 >= TASK_PATIENCE / 2
-      ? lateness(subject, baseline)
+      ? slowRecoveryProblem(subject, baseline)
       : 'not-running';
   // From here on, no node can take the task. A twin is another member of its store with the same constraints. Without
   // one, the members may share a node only because the import guessed the node labels.
@@ -156,7 +158,7 @@ function problemOf(subject: Subject, finding: Finding | undefined, { plan, basel
  * Returns the cause and remedy that replace the diagnosis's own for this problem. The diagnosis advises to let the
  * tasks move, for example, which would part a service from its data.
  */
-function particulars(
+function problemSpecificAdvice(
   problem: ProblemId,
   subject: Subject,
   { baseline, plan }: Evidence,
@@ -238,7 +240,7 @@ export function failedJobs(evidence: Evidence): Failure[] {
   });
 }
 
-const lateness = (subject: Subject, baseline: Baseline): ProblemId =>
+const slowRecoveryProblem = (subject: Subject, baseline: Baseline): ProblemId =>
   isBackground(subject, baseline) ? 'slow-restart' : 'long-outage';
 
 export function longOutages(evidence: Evidence): Failure[] {
@@ -250,7 +252,7 @@ export function longOutages(evidence: Evidence): Failure[] {
     if (seconds <= maxOutage || (subject.cluster && plan.kind !== 'restart')) return [];
     return failure(subject, evidence, {
       is: 'long-outage',
-      problem: lateness(subject, baseline),
+      problem: slowRecoveryProblem(subject, baseline),
       symptom: t`${name} has no running task for ${seconds} s, and ${maxOutage} s are allowed.`,
       cause: t`Its new task starts late, or takes long to become healthy.`,
       remedy: t`Check its restart delay and its health check.`,

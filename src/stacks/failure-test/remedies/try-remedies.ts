@@ -64,10 +64,10 @@ export async function tryRemedies(
     let result: Partial<Problem> = {};
     if (treatments.some(({ changes }) => changes.length > 0)) {
       onProgress({ done: problems.length, total: found.length, title: problem.title, isRemedy: true });
-      if (obstacle === undefined) obstacle = await obstacleIn(context);
-      const cure = obstacle === null ? await findCure(problem, treatments, context) : null;
+      if (obstacle === undefined) obstacle = await whyChangesCannotBeTried(context);
+      const cure = obstacle === null ? await findFix(problem, treatments, context) : null;
       if (cure) fixedFiles.set(problem.id, cure.files);
-      result = { fix: cure?.fix ?? null, whyNoFix: obstacle ?? setbacksOf(treatments, baseline) };
+      result = { fix: cure?.fix ?? null, whyNoFix: obstacle ?? describeFailedChanges(treatments, baseline) };
     }
     const cases = problem.cases.map((one, at) => {
       const { changes, setback } = treatments[at]!;
@@ -84,7 +84,7 @@ export async function tryRemedies(
 }
 
 /** Returns null if changes can be tried. */
-async function obstacleIn(context: Context): Promise<string | null> {
+async function whyChangesCannotBeTried(context: Context): Promise<string | null> {
   const { baseline } = context;
   if (Object.keys(baseline.places.texts).length === 0) return t`Changes are tried only for an imported stack file.`;
   return (await filesDescribe(baseline, context))
@@ -92,7 +92,7 @@ async function obstacleIn(context: Context): Promise<string | null> {
     : t`No change was tried, because the running cluster differs from a new import of the files.`;
 }
 
-function setbacksOf(treatments: readonly Treatment[], { places }: Baseline): string {
+function describeFailedChanges(treatments: readonly Treatment[], { places }: Baseline): string {
   const failed = treatments.filter(({ changes, setback }) => setback && changes.length === 0);
   const texts = [...new Set(failed.map(({ setback }) => setback!))].map((text) => {
     const names = shortList(
@@ -107,7 +107,7 @@ function setbacksOf(treatments: readonly Treatment[], { places }: Baseline): str
  * Returns the fix, or null if none works. The services are changed together. One whose change fails gets its next, so
  * the diff is exactly what was tried last. A fix's `price` lists its drawbacks.
  */
-async function findCure(
+async function findFix(
   problem: Problem,
   treatments: readonly Treatment[],
   context: Context,
@@ -169,7 +169,7 @@ async function retest(
 ): Promise<Retest> {
   try {
     const trial = await deployAnew(context.baseline, files, context);
-    return await compare(problem, active, await prepareBaseline(trial, context.baseline), context);
+    return await judgeChange(problem, active, await prepareBaseline(trial, context.baseline), context);
   } catch (error) {
     if (error instanceof CallError)
       return refusal(
@@ -184,32 +184,38 @@ async function retest(
  * Reruns the relevant experiments on the changed stack, `changedBaseline`. It objects if the problem stays, if a new
  * error appears, or if requests reach fewer services. A new problem that is no error is only listed as a risk.
  */
-async function compare(
+async function judgeChange(
   problem: Problem,
   active: readonly Treatment[],
-  anew: Baseline,
+  changedBaseline: Baseline,
   context: Context,
 ): Promise<Retest> {
   const isTreated = (name: string): boolean => active.some(({ service }) => service === name);
   const known = context.ran.flatMap(({ failures }) => failures);
   const isNew = (one: Failure): boolean =>
     !known.some((other) => other.problem === one.problem && other.service === one.service);
-  const treated = anew.services.filter(({ service }) => isTreated(service.name));
-  const areRelated = relations(anew);
-  const showed = (plan: Plan): boolean => plan.isBaseline ?? problem.experiments.includes(idOf(plan));
-  const mayShow = ({ serviceId }: Plan): boolean => !serviceId || treated.some(({ id }) => areRelated(id, serviceId));
+  const treated = changedBaseline.services.filter(({ service }) => isTreated(service.name));
+  const areRelated = relations(changedBaseline);
+  const showedProblem = (plan: Plan): boolean => plan.isBaseline ?? problem.experiments.includes(idOf(plan));
+  const mayBeAffected = ({ serviceId }: Plan): boolean =>
+    !serviceId || treated.some(({ id }) => areRelated(id, serviceId));
   const paths = active.flatMap(({ changes }) => changes[0]!.edits.map(({ path }) => path));
   // Such a change could make two writers, who met only by chance before, meet for good.
   const movesData = paths.some((path) => path.includes('placement') || path.includes('volumes'));
   const onlyUpdates = paths.every((path) => path.includes('update_config'));
-  const plans = plansFor(anew).filter(
-    (plan) => !onlyUpdates || showed(plan) || plan.isUpdate || plan.kind === 'broken-release',
+  const plans = plansFor(changedBaseline).filter(
+    (plan) => !onlyUpdates || showedProblem(plan) || plan.isUpdate || plan.kind === 'broken-release',
   );
   const result: Retest = { objections: new Map(), risks: [] };
   // Most changes that fail do so where the problem showed, which saves the rest.
-  for (const some of [plans.filter(showed), plans.filter((plan) => !showed(plan) && mayShow(plan))]) {
-    for (const failure of (await runExperiments(some, anew)).flatMap(({ experiment }) => experiment.failures)) {
-      const [title, name] = [titleOf(failure.problem), anew.places.nameOf(failure.service)];
+  for (const some of [
+    plans.filter(showedProblem),
+    plans.filter((plan) => !showedProblem(plan) && mayBeAffected(plan)),
+  ]) {
+    for (const failure of (await runExperiments(some, changedBaseline)).flatMap(
+      ({ experiment }) => experiment.failures,
+    )) {
+      const [title, name] = [titleOf(failure.problem), changedBaseline.places.nameOf(failure.service)];
       if (failure.problem === problem.id && isTreated(failure.service))
         result.objections.set(failure.service, t`The problem stays.`);
       else if (!isNew(failure) && !(movesData && failure.problem === 'two-writers' && isTreated(failure.service)))
@@ -221,7 +227,7 @@ async function compare(
     }
     if (result.objections.size > 0) return result;
   }
-  const tested = coverageOf(anew);
+  const tested = coverageOf(changedBaseline);
   const hidesSomething = coverageOf(context.baseline).some(
     ({ name, requests }) => requests && !tested.some((one) => one.name === name && one.requests),
   );

@@ -64,19 +64,19 @@ export function openFiles(pendingFiles: Promise<ChosenFile[]> | ChosenFile[]): v
   void runOpenStep(t`Reading the files…`, async (signal) => {
     const chosen = await pendingFiles;
     if (await unlessAborted(signal, containsResultFile(chosen))) return openResults(chosen);
-    const only = chosen.length === 1 ? chosen[0] : undefined;
-    const text = only ? await unlessAborted(signal, textOf(only)) : null;
-    const single = recogniseText(text ?? '', only?.path);
+    const onlyFile = chosen.length === 1 ? chosen[0] : undefined;
+    const text = onlyFile ? await unlessAborted(signal, textOf(onlyFile)) : null;
+    const foundInOnlyFile = recogniseText(text ?? '', onlyFile?.path);
     // Files that are dropped on an open lab sheet are offered to its hosts, and do not replace it.
-    if (isOnSheet && !isMarkdownName(only?.path ?? '') && single.every(isSheetMaterial))
+    if (isOnSheet && !isMarkdownName(onlyFile?.path ?? '') && foundInOnlyFile.every(isSheetMaterial))
       return (await retrying(() => import('../../features/sheet/setup-dialog.tsx'))).openSetup(chosen);
-    if (only && text === null)
+    if (onlyFile && text === null)
       throw new Error(
         t`This file is not UTF-8 text. Unpack an archive first, and save a document as text with the encoding UTF-8.`,
       );
     const folder = await unlessAborted(signal, readFiles(chosen));
     openDialog('open');
-    const found = only ? single : recogniseFolder(folder.files);
+    const found = onlyFile ? foundInOnlyFile : recogniseFolder(folder.files);
     // A pasted stack file may need these files.
     if (found.length === 0 && typedTextOfKind('stack')) return importFiles(folder, typedTextOfKind('stack'), signal);
     return openOneOf(found, { folder }, signal);
@@ -118,17 +118,17 @@ async function textOf({ path, file }: ChosenFile): Promise<string | null> {
 /** Opens the only thing found, asks which of several to open, or throws if there is none. */
 function openOneOf(found: readonly Recognised[], origin: Origin, signal: AbortSignal): Promise<unknown> | false {
   const count = origin.folder ? excessivePageCount(origin.folder.files) : null;
-  const limit =
+  const tooManyPagesText =
     count === null ? null : t`This folder has ${count} pages, but a tutorial can have at most ${MAX_PAGES}.`;
-  if (found.length === 1 && !limit) return openRecognised(found[0]!, origin, signal);
+  if (found.length === 1 && !tooManyPagesText) return openRecognised(found[0]!, origin, signal);
   if (found.length > 0)
     return askQuestion(
-      [...(limit ? [limit] : []), t`What do you want to open?`].join(' '),
+      [...(tooManyPagesText ? [tooManyPagesText] : []), t`What do you want to open?`].join(' '),
       found.map((one) => ({ ...describe(one), step: (next) => openRecognised(one, origin, next) })),
     );
   const list = origin.folder?.skipped.join('; ');
   const refusal =
-    limit ??
+    tooManyPagesText ??
     t`Swarmscope finds nothing to open in this: no Compose file with “services:”, no tutorial, no list of nodes, and none of its own files or links.`;
   throw new Error([refusal, ...(list ? [t`Skipped: ${list}.`] : []), t`Your cluster was kept as it was.`].join(' '));
 }

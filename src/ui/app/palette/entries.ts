@@ -91,9 +91,9 @@ export function entriesOfQuery(query: string): Entry[] {
   const text = query.trim();
   if (/^docker\s+\S/.test(text)) return [runCommandEntry(text)];
   // `17`, `17.5 s`, `0:17` or `1:00:17`.
-  const moment = /^(?:(\d+):)?(?:(\d+):)?(\d+(?:\.\d+)?)\s*s?$/.exec(text);
-  if (moment) {
-    const [, first, second, seconds] = moment;
+  const timeMatch = /^(?:(\d+):)?(?:(\d+):)?(\d+(?:\.\d+)?)\s*s?$/.exec(text);
+  if (timeMatch) {
+    const [, first, second, seconds] = timeMatch;
     const hours = second === undefined ? 0 : Number(first ?? 0);
     const minutes = Number(second ?? first ?? 0);
     const at = Math.round((hours * 3600 + minutes * 60 + Number(seconds)) * 1e6);

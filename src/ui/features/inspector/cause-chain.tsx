@@ -23,7 +23,7 @@ export function CauseChain({ chain, ends }: { chain: readonly TraceEvent[]; ends
   const isShortened = shortened.length < keySteps.length;
   const steps = showsAll ? chain : shortened;
   const gapBefore = isShortened && !showsAll ? steps.find((event, index) => event !== keySteps[index]) : undefined;
-  const hidden = chain.length - shortened.length;
+  const hiddenCount = chain.length - shortened.length;
   return (
     <>
       <ol aria-label={t`Chain of causes`} className="mt-2">
@@ -39,20 +39,20 @@ export function CauseChain({ chain, ends }: { chain: readonly TraceEvent[]; ends
       {!hasWholeHistory && chain[0]?.cause === 0 && (
         <p className="mt-1 text-small text-t3">{t`A real swarm does not report any earlier cause.`}</p>
       )}
-      {hidden > 0 && (
+      {hiddenCount > 0 && (
         <Button variant="quiet" size="small" onClick={() => setShowsAll(!showsAll)} className="ml-[68px]">
-          {toggleText(showsAll, isShortened, hidden)}
+          {toggleText(showsAll, isShortened, hiddenCount)}
         </Button>
       )}
     </>
   );
 }
 
-function toggleText(showsAll: boolean, isShortened: boolean, hidden: number): string {
+function toggleText(showsAll: boolean, isShortened: boolean, hiddenCount: number): string {
   if (isShortened) return showsAll ? t`Show fewer steps` : t`Show all steps`;
   return showsAll
     ? t`Hide routine steps`
-    : plural(hidden, { one: 'Show # routine step', other: 'Show # routine steps' });
+    : plural(hiddenCount, { one: 'Show # routine step', other: 'Show # routine steps' });
 }
 
 function Step({ event, isLast }: { event: TraceEvent; isLast: boolean }) {

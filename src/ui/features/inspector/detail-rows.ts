@@ -128,7 +128,7 @@ const nodePortText = ({ machine }: TaskView, port: string): string => `${machine
 
 function nodeRows(snapshot: Snapshot, machine: MachineView, node: NodeView | undefined): DetailRows {
   const { now, tasks } = snapshot;
-  const own = node ? tasks.filter(({ nodeId }) => nodeId === node.id) : [];
+  const nodeTasks = node ? tasks.filter(({ nodeId }) => nodeId === node.id) : [];
   const reservations = reservedByNode(tasks).size > 0 ? reservationsOf(machine, tasks) : [];
   const { raft, cpus } = machine;
   const memory = amountText('memory', machine.memoryBytes);
@@ -140,10 +140,10 @@ function nodeRows(snapshot: Snapshot, machine: MachineView, node: NodeView | und
       textRow(t`Availability`, node && nodeStateText(node.availability)),
       textRow(t`Raft role`, raft && raftRoleText(raftRoles[raft.role], raft.term)),
       textRow(t`Role change`, node?.becomes && (node.becomes === 'manager' ? t`Being promoted` : t`Being demoted`)),
-      linkRow(t`Tasks`, own.filter(isWanted).map(taskLink)),
+      linkRow(t`Tasks`, nodeTasks.filter(isWanted).map(taskLink)),
       textRow(t`CPUs in use`, loads.length > 0 && `${formatNumber(totalOf(loads, 'cores'))} / ${cpus}`),
       ...reservations.map((one) => textRow(reservedName(one.resource), shareText(one))),
-      hostPortsRow(snapshot, own, (task, port) => `${port} (${task.serviceName})`),
+      hostPortsRow(snapshot, nodeTasks, (task, port) => `${port} (${task.serviceName})`),
       linkRow(
         t`Containers`,
         standalone.map(({ id, name }) => ({ text: name, ref: `container:${id}` })),
@@ -192,12 +192,12 @@ function hostRows(machine: MachineView): DetailRow[] {
       const users = containerNames(
         mounting.filter(({ state }) => power && (state === 'running' || state === 'paused')),
       );
-      const keepers = containerNames(mounting);
+      const keptBy = containerNames(mounting);
       if (users) return empty ? t`${name} (empty, used by ${users})` : t`${name} (has data, used by ${users})`;
-      if (keepers)
+      if (keptBy)
         return empty
-          ? t`${name} (empty, kept by ${keepers}, not running)`
-          : t`${name} (has data, kept by ${keepers}, not running)`;
+          ? t`${name} (empty, kept by ${keptBy}, not running)`
+          : t`${name} (has data, kept by ${keptBy}, not running)`;
       return empty ? t`${name} (empty, unused)` : t`${name} (has data, unused)`;
     });
   return [

@@ -49,24 +49,24 @@ export function ScoringRules(): JSX.Element | null {
   const homework = useRunningHomework();
   const { lesson, stepIndex } = state;
   const challenge = challengeAt(state, stepIndex);
-  const [worth, cost, forCause] = [POINTS.challenge, POINTS.hint.toLocaleString(i18n.locale), POINTS.question];
+  const [worth, cost, causePoints] = [POINTS.challenge, POINTS.hint.toLocaleString(i18n.locale), POINTS.question];
   const isRepair = lesson !== null && isIncident(lesson) && stepIndex === INCIDENT_STEPS.repair;
   // In an incident (a troubleshooting exercise), the diagnosis step belongs to the challenge of the repair step.
   const isDiagnosis = challenge !== null && challenge.step !== stepIndex;
-  const isUnsettled = challenge !== null && !isStepDecided(challenge.lesson, challenge.step, state);
+  const arePointsOpen = challenge !== null && !isStepDecided(challenge.lesson, challenge.step, state);
   const grade = homework && homeworkProgress(homework).items.find(({ id }) => id === state.assigned?.item)?.grade;
   const earned = grade?.challenges.find(({ step }) => step === challenge?.step)?.points.toLocaleString(i18n.locale);
   const isUnscored = grade?.questions.some(({ step, isScored }) => step === stepIndex && !isScored);
   const rules = [
     lesson?.steps[stepIndex]?.predict &&
       (isUnscored ? t`This prediction earns no points.` : t`Your first answer counts.`),
-    isUnsettled && !isRepair && t`A graded exercise starts from a prepared cluster.`,
-    isDiagnosis && t`The right cause at your first try is worth ${forCause} point.`,
-    earned && !isUnsettled && t`This exercise has earned ${earned} of ${worth} points.`,
-    isUnsettled &&
+    arePointsOpen && !isRepair && t`A graded exercise starts from a prepared cluster.`,
+    isDiagnosis && t`The right cause at your first try is worth ${causePoints} point.`,
+    earned && !arePointsOpen && t`This exercise has earned ${earned} of ${worth} points.`,
+    arePointsOpen &&
       (isRepair || isDiagnosis ? t`The repair is worth ${worth} points.` : t`It is worth ${worth} points.`),
-    isUnsettled && lesson?.steps[stepIndex]?.clues?.length && t`Each Hint costs ${cost}.`,
-    isUnsettled && t`Show me costs all points.`,
+    arePointsOpen && lesson?.steps[stepIndex]?.clues?.length && t`Each Hint costs ${cost}.`,
+    arePointsOpen && t`Show me costs all points.`,
   ].filter(Boolean);
   return rules.length > 0 ? <p className="-mt-1.5 text-small text-t2">{rules.join(' ')}</p> : null;
 }

@@ -26,12 +26,15 @@ import { commandsSeenBefore } from './seen-commands.ts';
 
 const icons = { command: CornerDownLeft, fault: Zap, wait: Clock3, clients: Users };
 
-export function MoveButton({ move: written }: { move: Move }): JSX.Element {
+export function MoveButton({ move: writtenMove }: { move: Move }): JSX.Element {
   const startSnapshot = useLesson((state) => visitOf(state).start) ?? useCluster.getState().snapshot;
   const isBusy = useLesson((state) => state.busy !== null);
   const [outcome, setOutcome] = useState<'new' | 'running' | ActionOutcome>('new');
-  const move = startSnapshot ? resolveHostPlaceholders(written, startSnapshot) : written;
-  const faded = useMemo(() => (written.kind === 'command' ? fadedCommand(written.command) : null), [written]);
+  const move = startSnapshot ? resolveHostPlaceholders(writtenMove, startSnapshot) : writtenMove;
+  const faded = useMemo(
+    () => (writtenMove.kind === 'command' ? fadedCommand(writtenMove.command) : null),
+    [writtenMove],
+  );
   // The command is offered as a button, with gaps to fill in, or as an instruction to type it.
   const form = useLesson((state) =>
     faded && state.lesson && !isStepOver(state)

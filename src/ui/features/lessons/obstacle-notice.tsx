@@ -18,7 +18,9 @@ export function ObstacleNotice({ className }: { className: string }): JSX.Elemen
   const differs = useObstacle((state) => state.differs);
   const restored = useObstacle((state) => state.restored);
   const isCurrent = useLesson((state) => state.stepIndex === state.reached);
-  const isStale = useLesson((state) => restored !== 'solution' && state.busy === null && visitOf(state).isDone);
+  const isConfirmationOutdated = useLesson(
+    (state) => restored !== 'solution' && state.busy === null && visitOf(state).isDone,
+  );
   const isRestoring = useLesson((state) => state.busy === 'beginning');
   return (
     <div role="status" className={`flex-none text-small wrap-anywhere ${className}`}>
@@ -26,7 +28,7 @@ export function ObstacleNotice({ className }: { className: string }): JSX.Elemen
       {isCurrent && !obstacle && differs && (
         <p className="mt-1.5 text-t2">{t`Your cluster differs from the lesson's, so this text may not match it.`}</p>
       )}
-      {isCurrent && !obstacle && restored && !isStale && (
+      {isCurrent && !obstacle && restored && !isConfirmationOutdated && (
         <p className={`mt-1.5 ${accentNote}`}>
           {reasonText(restored)}{' '}
           {isRestoring ? t`Restoring the cluster…` : t`The cluster was restored to the start of this step.`}

@@ -31,7 +31,7 @@ export interface Playback {
 }
 
 /** The state of the cluster after the last step. Null while a step plays, and after one that was abandoned. */
-let reached: { scene: Scene; steps: number; state: string } | null = null;
+let lastReached: { scene: Scene; steps: number; state: string } | null = null;
 
 const sceneFaults = new WeakSet<Fault>();
 /** The scene's commands that have yet to start. The speaker may type one of them again later. */
@@ -64,8 +64,9 @@ async function clusterFingerprint(): Promise<string> {
 
 /** Leaves the cluster paused, with the scene's first `steps` steps played. */
 export async function reachStep(scene: Scene, steps: number, playback: Playback): Promise<void> {
-  if (reached?.scene === scene && reached.steps === steps && reached.state === (await clusterFingerprint())) return;
-  reached = null;
+  if (lastReached?.scene === scene && lastReached.steps === steps && lastReached.state === (await clusterFingerprint()))
+    return;
+  lastReached = null;
   pendingSceneCommands.length = 0;
   hasExplainedDockerMachine = false;
   if (scene.moment === undefined) await call({ call: 'load', start: scene.start, paused: true });
@@ -77,14 +78,14 @@ export async function reachStep(scene: Scene, steps: number, playback: Playback)
       text.includes('{{') ? resolveHostPlaceholders(parseMove(text), await latestSnapshot()) : parseMove(text),
     );
   }
-  reached = { scene, steps: 0, state: await clusterFingerprint() };
+  lastReached = { scene, steps: 0, state: await clusterFingerprint() };
   for (let index = 0; index < steps && !playback.abandon.aborted; index++)
     await playStep(scene, index, { ...playback, skip: AbortSignal.abort() });
 }
 
 /** Plays a step, which must have been reached. Throws if the cluster refuses one of its faults. */
 export async function playStep(scene: Scene, index: number, playback: Playback): Promise<void> {
-  reached = null;
+  lastReached = null;
   const start = await latestSnapshot();
   playback.onStep(start.now);
   for (const move of sceneMoves(scene.steps[index]!)) {
@@ -93,7 +94,7 @@ export async function playStep(scene: Scene, index: number, playback: Playback):
     await perform(resolved, playback);
     if (scene.awaitsCommands && resolved.kind === 'command') await finishCommand(resolved.host, playback);
   }
-  if (!playback.abandon.aborted) reached = { scene, steps: index + 1, state: await clusterFingerprint() };
+  if (!playback.abandon.aborted) lastReached = { scene, steps: index + 1, state: await clusterFingerprint() };
 }
 
 async function perform(move: Move, playback: Playback): Promise<void> {

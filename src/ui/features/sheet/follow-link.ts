@@ -9,7 +9,7 @@ import { latestSnapshot } from '../../player/play/lesson-moves.ts';
 import { pageLocationsOf, readPage, resolveLink } from '../../player/sheet/linked-pages.ts';
 import { revisedSheet } from '../../player/sheet/revised-sheet.ts';
 import { parseSheet, restartSheet } from '../../player/sheet/sheet-activity.ts';
-import { extendSheet, type Open, revealBlock, useSheet } from '../../player/sheet/sheet-store.ts';
+import { extendSheet, type ParsedSheet, revealBlock, useSheet } from '../../player/sheet/sheet-store.ts';
 import { showActivityNote, useActivity } from '../../state/activity/activity.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { noteUserWork } from '../../state/stored-work.ts';
@@ -42,7 +42,7 @@ const usesSwarm = ({ parts }: Sheet): boolean =>
   );
 
 /** Returns a new page's index: before the pages that the page `from` links to after it, and otherwise last. */
-function insertionIndex(page: SheetPage, from: number, { saved, sheet }: Open): number {
+function insertionIndex(page: SheetPage, from: number, { saved, sheet }: ParsedSheet): number {
   const locations = pageLocationsOf(saved);
   const linkedUrls = sheet.pages[from]!.links.flatMap((href) =>
     URL.canParse(href, locations[from]) ? resolveLink(href, locations[from]!).href : [],
@@ -75,15 +75,15 @@ async function addPage(page: SheetPage, from: number): Promise<void> {
   }
   if (useActivity.getState().note === note) showActivityNote('');
   const extendedSheet = parseSheet({ ...saved, document: { ...document, begun: sheet.setup } });
-  const joined = await addHosts(extendedSheet.sheet, sheet.setup.hosts, insertAt);
+  const joinedHosts = await addHosts(extendedSheet.sheet, sheet.setup.hosts, insertAt);
   if (useSheet.getState().open?.saved !== saved)
     throw new Error(t`The sheet has changed meanwhile. Follow the link again.`);
   // An earlier page may have gained a button that joins such a host.
-  const done = { failure: '', serial: useCluster.getState().actions.serial };
-  const joins = extendedSheet.sheet.parts.filter(
-    ({ host, text, page: on }) => on < insertAt && joined.includes(host) && isJoin(text),
+  const doneResult = { failure: '', serial: useCluster.getState().actions.serial };
+  const satisfiedJoins = extendedSheet.sheet.parts.filter(
+    ({ host, text, page: on }) => on < insertAt && joinedHosts.includes(host) && isJoin(text),
   );
-  extendSheet(extendedSheet, { ...ends, ...Object.fromEntries(joins.map(({ id }) => [id, done])) });
+  extendSheet(extendedSheet, { ...ends, ...Object.fromEntries(satisfiedJoins.map(({ id }) => [id, doneResult])) });
   noteUserWork();
 }
 
@@ -94,7 +94,7 @@ async function addHosts(
   page: number,
 ): Promise<string[]> {
   if (setup.start === 'laptop') return [];
-  const joined: string[] = [];
+  const joinedHosts: string[] = [];
   const { signal } = useActivity.getState();
   const performOrThrow = async (effect: Effect): Promise<void> => {
     signal.throwIfAborted();
@@ -117,7 +117,7 @@ async function addHosts(
     const role = author.managers.has(author.hosts[index]!) ? 'manager' : 'worker';
     if (!quorum?.leader || isJoinedByPage) continue;
     await performOrThrow({ type: 'join', role, machine: name });
-    joined.push(name);
+    joinedHosts.push(name);
   }
-  return joined;
+  return joinedHosts;
 }

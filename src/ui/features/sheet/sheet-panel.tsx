@@ -8,7 +8,7 @@ import { Button, CloseButton } from '../../components/button.tsx';
 import { Menu, type MenuSection } from '../../components/menu.tsx';
 import { ResumedNote } from '../../player/controls/resumed-note.tsx';
 import { reportSheetFailure, restartSheet } from '../../player/sheet/sheet-activity.ts';
-import { type Open, revealBlock, sheetTitle, useSheet } from '../../player/sheet/sheet-store.ts';
+import { type ParsedSheet, revealBlock, sheetTitle, useSheet } from '../../player/sheet/sheet-store.ts';
 import { leaveActivity } from '../../state/activity/switching.ts';
 import { setPanelExpanded } from '../../state/dock.ts';
 import { changeSettings } from '../../state/settings.ts';
@@ -38,7 +38,7 @@ function scrollToCardBottom(card: Element | null | undefined, text: Element): vo
   if (cardBox && cardBox.top < bottom && cardBox.bottom > bottom) card?.scrollIntoView({ block: 'end' });
 }
 
-function OpenSheet({ saved, sheet, onBrowse, onDraft }: Props & Open): JSX.Element {
+function OpenSheet({ saved, sheet, onBrowse, onDraft }: Props & ParsedSheet): JSX.Element {
   const text = useRef<HTMLElement>(null);
   const [isTrying, setTrying] = useState(false);
   useReadingPosition(text);

@@ -22,8 +22,8 @@ const LOWERED_ROWS = 2;
 export function fitProjector(terminal: Terminal, element: HTMLElement, host: string): TerminalFit {
   const addon = new FitAddon();
   terminal.loadAddon(addon);
-  const inner = terminal.element!.parentElement!;
-  const screen = inner.querySelector<HTMLElement>('.xterm-screen')!;
+  const xtermBox = terminal.element!.parentElement!;
+  const screen = xtermBox.querySelector<HTMLElement>('.xterm-screen')!;
   Object.assign(element.style, { overflowY: 'auto', scrollbarWidth: 'none', maxHeight: '100%', height: '0' });
 
   // `lowerings` counts how often the terminal's panel was lowered, so a change means that it was since the command.
@@ -52,7 +52,7 @@ export function fitProjector(terminal: Terminal, element: HTMLElement, host: str
     const tableRows = tableColumns && Math.max(end, terminal.buffer.active.cursorY + 1) - start;
     const inputs = [preferredSize, tableColumns, tableRows, element.offsetWidth, innerHeight].join();
     if (inputs === lastInputs) return;
-    Object.assign(inner.style, { width: '', height: `${Math.round(innerHeight * MAX_WINDOW_SHARE)}px` });
+    Object.assign(xtermBox.style, { width: '', height: `${Math.round(innerHeight * MAX_WINDOW_SHARE)}px` });
     // The font shrinks by a pixel at a time. At the smallest size, the terminal is widened to the table instead.
     for (let size = preferredSize; ; size--) {
       terminal.options.fontSize = size;
@@ -62,7 +62,7 @@ export function fitProjector(terminal: Terminal, element: HTMLElement, host: str
       // Wrapped rows are counted again after the resize.
       const isTaller = tableColumns <= terminal.cols && tableRows > available.rows;
       if ((isWider || isTaller) && size - 1 >= preferredSize * MIN_FONT_SCALE) continue;
-      if (isWider) inner.style.width = `${Math.ceil((element.offsetWidth * tableColumns) / available.cols)}px`;
+      if (isWider) xtermBox.style.width = `${Math.ceil((element.offsetWidth * tableColumns) / available.cols)}px`;
       terminal.resize(Math.max(tableColumns, available.cols), available.rows);
       lastInputs = inputs;
       return;

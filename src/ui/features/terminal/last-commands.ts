@@ -16,19 +16,19 @@ export interface RowRange {
 /** Returns the rows of the last `count` commands and their output. `withPrompt` adds the prompt below them. */
 export function lastCommandRows(buffer: IBuffer, count: number, withPrompt: boolean): RowRange {
   const { baseY, cursorY } = buffer;
-  const [cursorLine, ...earlier] = linesUpFrom(buffer, baseY + cursorY);
+  const [cursorLine, ...earlierLines] = linesUpFrom(buffer, baseY + cursorY);
   // The cursor's line belongs to a command that is still printing, unless it is empty or a prompt.
   const isOutput = count > 0 && cursorLine!.text !== '' && !PROMPT.test(cursorLine!.text);
   let end = withPrompt || isOutput ? baseY + cursorY + 1 : cursorLine!.row;
   // A progress display moves the cursor up, and so does the editing of a long line.
   if (withPrompt || isOutput)
     for (let row = end; row < buffer.length; row++) if (buffer.getLine(row)?.translateToString(true)) end = row + 1;
-  const commands = earlier.filter(({ text }) => PROMPT.test(text));
+  const promptLines = earlierLines.filter(({ text }) => PROMPT.test(text));
   // The output is so long that its prompt was not found, so everything is shown.
-  const hasLostPrompt = count > 0 && commands.length === 0 && baseY > 0;
-  const start = hasLostPrompt ? 0 : (commands.slice(0, count).at(-1) ?? cursorLine!).row;
+  const hasLostPrompt = count > 0 && promptLines.length === 0 && baseY > 0;
+  const start = hasLostPrompt ? 0 : (promptLines.slice(0, count).at(-1) ?? cursorLine!).row;
   const table = new TableWidth();
-  for (const { row, text } of earlier.toReversed()) if (row >= start) table.read(`${text}\n`);
+  for (const { row, text } of earlierLines.toReversed()) if (row >= start) table.read(`${text}\n`);
   return { start: start - baseY, end: end - baseY, tableColumns: table.columns };
 }
 

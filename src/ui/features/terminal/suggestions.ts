@@ -36,14 +36,14 @@ export function suggestCommands(snapshot: Snapshot, hostName: string | null, sel
       snapshot.quorum ? 'docker-machine ls' : `docker swarm init --advertise-addr ${host.address}`,
       'docker info',
     ];
-  const request = curlCommands(snapshot, [...(service ? [service] : []), ...snapshot.services]);
-  if (host.role !== 'manager') return ['docker ps', ...request, 'docker info'];
+  const requestCommands = curlCommands(snapshot, [...(service ? [service] : []), ...snapshot.services]);
+  if (host.role !== 'manager') return ['docker ps', ...requestCommands, 'docker info'];
   // While a change is narrated, the leader and the counts keep changing, so the suggestions ignore them.
   if (isNarrating ? story.steps.includes('quorum-lost') : !snapshot.quorum?.leader)
-    return ['docker node ls', ...request, 'docker ps'];
+    return ['docker node ls', ...requestCommands, 'docker ps'];
   if (hasDeadHost || (isNarrating && service)) {
     const isAboutNodes = hasDeadHost || lostHosts(snapshot).size > 0;
-    return [isAboutNodes ? 'docker node ls' : 'docker service ls', listTasks, ...request];
+    return [isAboutNodes ? 'docker node ls' : 'docker service ls', listTasks, ...requestCommands];
   }
   if (!service) return ['docker node ls', 'docker service create --name web --replicas 4 -p 80:80 nginx:1.26'];
   if (service.updateStatus?.state === 'paused') return [listTasks, `docker service rollback ${service.name}`];
@@ -51,10 +51,10 @@ export function suggestCommands(snapshot: Snapshot, hostName: string | null, sel
   // All is well, so the suggestions are a listing that fits the selection, a way to scale up, and a request.
   const node = selectedNode(snapshot, selection);
   const overview = snapshot.services.length > 1 ? 'docker service ls' : 'docker node ls';
-  const first = node ? `docker node ps ${node.name}` : selection ? listTasks : overview;
+  const listCommand = node ? `docker node ps ${node.name}` : selection ? listTasks : overview;
   const scaled = selectedService(snapshot, selection) ?? serviceToScale(snapshot, service);
   const scale = isScalable(scaled) ? `docker service scale ${scaled.name}=${scaled.desired + 4}` : listTasks;
-  return [...new Set([first, scale, ...request])];
+  return [...new Set([listCommand, scale, ...requestCommands])];
 }
 
 /** Returns the commands that lead from creating the first machine to a client that is connected to its swarm. */

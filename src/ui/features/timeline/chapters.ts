@@ -134,18 +134,18 @@ export function layOutChapters(
     for (const one of [collapsed[0]!, ...open]) if (one.kind === 'action') one.kind = 'gap';
 
   // Further actions are named on both sides for as long as the steps keep their space.
-  const perStep = Math.max(WIDTHS.step, width / 13);
-  const reserved = open.length > 1 ? perStep * sum(open.map(weigh)) : 0;
+  const pixelsPerStep = Math.max(WIDTHS.step, width / 13);
+  const stepsWidth = open.length > 1 ? pixelsPerStep * sum(open.map(weigh)) : 0;
   let [first, last] = [from, to];
   for (let previousSpan = -1; previousSpan < last - first; ) {
     previousSpan = last - first;
-    if (first > 0 && flexibleWidth(chaptersBetween(first - 1, last)) >= reserved) first--;
-    if (last + 1 < entries.length && flexibleWidth(chaptersBetween(first, last + 1)) >= reserved) last++;
+    if (first > 0 && flexibleWidth(chaptersBetween(first - 1, last)) >= stepsWidth) first--;
+    if (last + 1 < entries.length && flexibleWidth(chaptersBetween(first, last + 1)) >= stepsWidth) last++;
   }
   // The pixels that the names leave are shared out by weight, and all widths become fractions of the track.
   const chapters = chaptersBetween(first, last);
-  const perWeight = Math.max(1, flexibleWidth(chapters)) / sum(chapters.map(weigh));
-  const widths = chapters.map((chapter) => fixedWidthOf(chapter) + perWeight * weigh(chapter));
+  const pixelsPerWeight = Math.max(1, flexibleWidth(chapters)) / sum(chapters.map(weigh));
+  const widths = chapters.map((chapter) => fixedWidthOf(chapter) + pixelsPerWeight * weigh(chapter));
   const shares = widths.map((one) => one / sum(widths));
   return chapters.map((chapter, index) => ({ ...chapter, left: sum(shares.slice(0, index)), width: shares[index]! }));
 }

@@ -58,7 +58,7 @@ export function HistoryActions(): JSX.Element {
   const { action, step } = chosen ?? { action: entries.slice(1).at(-1)?.key, step: null };
   const expand = (action: string | null, step: number | null): void => unfoldInHistory({ history, action, step });
   const joint = entries.find(({ key }) => key === action)?.joint ?? null;
-  const first = entries.find((entry) => entry.key === action || (joint !== null && entry.joint === joint));
+  const firstExpanded = entries.find((entry) => entry.key === action || (joint !== null && entry.joint === joint));
   const current = useCluster((state) =>
     // The last action that has happened at the playhead.
     entries.findLastIndex(({ after }, index) => index === 0 || !isPast(state) || after < state.snapshot!.eventCount),
@@ -71,7 +71,7 @@ export function HistoryActions(): JSX.Element {
         return (
           <Fragment key={key}>
             <li
-              ref={chosen ? (key === action ? scrollToElement : null) : entry === first ? scrollListTo : null}
+              ref={chosen ? (key === action ? scrollToElement : null) : entry === firstExpanded ? scrollListTo : null}
               className="scroll-mb-7 border-t border-line"
             >
               <div className={`flex items-center gap-1 pr-4 ${index > current ? 'text-t3' : ''}`}>

@@ -72,7 +72,7 @@ const SAME_COMMAND_WITHIN: Micros = 2_000_000;
 export function milestonesOf(events: readonly TraceEvent[], snapshot: Snapshot | null = null): Milestone[] {
   const milestones: Milestone[] = [];
   let previous: TraceEvent | undefined;
-  let services = 0;
+  let createdCount = 0;
   for (const event of events) {
     const description = describe(event);
     if (!description || isUncommitted(event, events, snapshot)) continue;
@@ -83,10 +83,10 @@ export function milestonesOf(events: readonly TraceEvent[], snapshot: Snapshot |
     if (event.kind === 'service.update-status' && precedingKind && description.label === milestones.at(-1)?.label)
       continue;
     // The services of a stack share one milestone.
-    services = event.kind === 'service.created' && precedingKind === event.kind ? services + 1 : 1;
-    if (services > 1) {
+    createdCount = event.kind === 'service.created' && precedingKind === event.kind ? createdCount + 1 : 1;
+    if (createdCount > 1) {
       milestones.pop();
-      description.label = plural(services, { one: '# service created', other: '# services created' });
+      description.label = plural(createdCount, { one: '# service created', other: '# services created' });
     }
     milestones.push({ id: event.id, at: event.at, ...description });
     previous = event;
@@ -107,20 +107,20 @@ export function placeMilestones(
 ): PlacedMilestone[] {
   const placed: PlacedMilestone[] = [];
   // Everything from here to the right is taken by newer milestones.
-  let limit = width + DOT_WIDTH;
-  let labels = 0;
+  let freeUntilX = width + DOT_WIDTH;
+  let labelCount = 0;
   for (let index = milestones.length - 1; index >= 0; index--) {
     const milestone = milestones[index]!;
     const x = xOf(milestone);
-    if (x + DOT_WIDTH > limit) continue;
-    const needed = milestone.label.length * CHARACTER_WIDTH + 2 * DOT_WIDTH;
+    if (x + DOT_WIDTH > freeUntilX) continue;
+    const labelWidth = milestone.label.length * CHARACTER_WIDTH + 2 * DOT_WIDTH;
     const older = milestones[index - 1];
-    const fitsRight = x + needed <= Math.min(limit, width - DOT_WIDTH);
+    const fitsRight = x + labelWidth <= Math.min(freeUntilX, width - DOT_WIDTH);
     // Only the newest label may hide older dots.
-    const fitsLeft = x - needed >= (older && labels > 0 ? xOf(older) : 0);
-    const side = labels >= MAX_LABELS ? null : fitsRight ? 'right' : fitsLeft ? 'left' : null;
-    if (side) labels += 1;
-    limit = side === 'left' ? x - needed : x;
+    const fitsLeft = x - labelWidth >= (older && labelCount > 0 ? xOf(older) : 0);
+    const side = labelCount >= MAX_LABELS ? null : fitsRight ? 'right' : fitsLeft ? 'left' : null;
+    if (side) labelCount += 1;
+    freeUntilX = side === 'left' ? x - labelWidth : x;
     placed.push({ ...milestone, side });
   }
   return placed.reverse();

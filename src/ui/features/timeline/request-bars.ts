@@ -79,8 +79,8 @@ function cellAt(
   width: number,
 ): { left: number; right: number; until: Micros } {
   const segment = map.segmentAt(at);
-  const scale = (segment.width * width) / Math.max(1, segment.until - segment.from);
-  const interval = shortest * 2 ** Math.max(0, Math.ceil(Math.log2(MIN_PITCH / (shortest * scale))));
+  const pixelsPerMicro = (segment.width * width) / Math.max(1, segment.until - segment.from);
+  const interval = shortest * 2 ** Math.max(0, Math.ceil(Math.log2(MIN_PITCH / (shortest * pixelsPerMicro))));
   const from = at - (at % interval);
   const until = Math.min(from + interval, segment.until);
   return { left: map.shareOf(Math.max(from, segment.from)) * width, right: map.shareOf(until) * width, until };

@@ -79,7 +79,7 @@ function SessionTrack({ isLinear = false, className }: Props): JSX.Element {
   const [isFrozen, setFrozen] = useState(false);
   const pin: Pin = useRef(null);
   const isBand = useDrawings(({ requests }) => requests !== undefined);
-  const strip = useRef<RequestStripHandle>(null);
+  const requestStrip = useRef<RequestStripHandle>(null);
   const hasRequests = useRequestHistory(({ groups }) => groups.length > 0);
   const isWithheld = useCluster(({ withheld }) => withheld !== null);
   const [slider, { width }] = useElementSize<HTMLDivElement>();
@@ -94,9 +94,9 @@ function SessionTrack({ isLinear = false, className }: Props): JSX.Element {
   // Labels are placed again when their sides change. `followTime` moves them.
   useCluster((state) => String(placeLabels(mapOf(state)).map(({ id, side }) => [id, side])));
   const map = mapOf(useCluster.getState());
-  const placed = placeLabels(map);
+  const placedMilestones = placeLabels(map);
   const lastMilestoneAt = useCluster(
-    ({ snapshot }) => placed.findLast(({ at }) => at <= (snapshot?.now ?? 0))?.at ?? 0,
+    ({ snapshot }) => placedMilestones.findLast(({ at }) => at <= (snapshot?.now ?? 0))?.at ?? 0,
   );
   useLayoutEffect(() => (slider.current ? followTime(slider.current, chapters, width, pin) : undefined));
 
@@ -128,7 +128,7 @@ function SessionTrack({ isLinear = false, className }: Props): JSX.Element {
     const target = drag.current.target as HTMLElement;
     // The track has captured the pointer, so that a drag can begin on a name.
     if (target instanceof HTMLButtonElement) return target.click();
-    if (isOnRail(event) && strip.current?.pick(event.clientX)) return;
+    if (isOnRail(event) && requestStrip.current?.pick(event.clientX)) return;
     const id = target.closest<HTMLElement>('[data-event]')?.dataset.event;
     const outage = target.closest<HTMLElement>('[data-outage]');
     if (id) void seekTo({ event: Number(id) });
@@ -147,7 +147,8 @@ function SessionTrack({ isLinear = false, className }: Props): JSX.Element {
           setFrozen(true);
         }}
         onPointerMove={(event) => {
-          event.currentTarget.title = (!drag.current && isOnRail(event) && strip.current?.textAt(event.clientX)) || '';
+          event.currentTarget.title =
+            (!drag.current && isOnRail(event) && requestStrip.current?.textAt(event.clientX)) || '';
           if (!drag.current) return;
           drag.current.hasMoved ||= Math.abs(event.clientX - drag.current.from) > DRAG_THRESHOLD;
           if (drag.current.hasMoved) scrub(event);
@@ -172,7 +173,7 @@ function SessionTrack({ isLinear = false, className }: Props): JSX.Element {
           onKeyDown={(event) => onKey(event, milestones, outages)}
         >
           <div className="track-row">
-            {placed.map(({ id, at, label, isFailure, side }) => (
+            {placedMilestones.map(({ id, at, label, isFailure, side }) => (
               <span
                 key={id}
                 data-event={id}
@@ -193,9 +194,9 @@ function SessionTrack({ isLinear = false, className }: Props): JSX.Element {
           <Suspense fallback={null}>{outages.length > 0 && <OutageMarks spans={outages} map={map} />}</Suspense>
           <div className="track-future" />
           {hasRequests && !isWithheld && width > 0 && (
-            <RequestStrip ref={strip} chapters={chapters} width={width} showsCount={isLinear} />
+            <RequestStrip ref={requestStrip} chapters={chapters} width={width} showsCount={isLinear} />
           )}
-          {placed.map(({ id, at }) => (
+          {placedMilestones.map(({ id, at }) => (
             <div key={id} data-at={at} className="track-joint" />
           ))}
         </Rail>
@@ -208,11 +209,11 @@ function SessionTrack({ isLinear = false, className }: Props): JSX.Element {
 /** Moves the playhead and the marks outside React, on every tick and every seek. Returns a function that stops it. */
 function followTime(slider: HTMLElement, chapters: readonly Chapter[], width: number, pin: Pin): () => void {
   const track = slider.closest('[data-track]')!;
-  const written = new WeakMap<Element, string>();
+  const lastPositions = new WeakMap<Element, string>();
   // Returns true, and remembers the key, if it differs from the element's last one.
   const hasChanged = (element: Element, key: string): boolean =>
-    written.get(element) !== key && Boolean(written.set(element, key));
-  const write = (): void => {
+    lastPositions.get(element) !== key && Boolean(lastPositions.set(element, key));
+  const updatePositions = (): void => {
     const state = useCluster.getState();
     const end = newestTime(state);
     const shown = Math.min(end, playheadTime(state));
@@ -238,8 +239,8 @@ function followTime(slider: HTMLElement, chapters: readonly Chapter[], width: nu
     if (hasChanged(slider, `${max} ${now}`))
       Object.assign(slider, { ariaValueMax: max, ariaValueNow: now, ariaValueText: timeText(shown, 0) });
   };
-  write();
-  return onTick(write);
+  updatePositions();
+  return onTick(updatePositions);
 }
 
 /**

@@ -100,8 +100,8 @@ export function buildActionEntries(actions: readonly PastAction[], beats: readon
     }
     while (entries[entryIndex + 1] && entries[entryIndex + 1]!.from <= at) entryIndex++;
     const { from, after, name } = entries[entryIndex]!;
-    const isNew = story.trigger > Math.max(newestTrigger, after) && label !== name;
-    if (isNew && at - from > PROMPTED_WITHIN && SPONTANEOUS_STEPS.includes(story.step))
+    const isNewStory = story.trigger > Math.max(newestTrigger, after) && label !== name;
+    if (isNewStory && at - from > PROMPTED_WITHIN && SPONTANEOUS_STEPS.includes(story.step))
       entries.splice(++entryIndex, 0, newEntry('unprompted', at, story.trigger - 1, label));
     newestTrigger = Math.max(newestTrigger, story.trigger);
     // The story began under this entry, which may be earlier than the one that lists the step.

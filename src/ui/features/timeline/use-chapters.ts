@@ -42,13 +42,13 @@ export function useChapters(width: number, { isHeld = false, isLinear = false, h
   const inputsOf = (state: ClusterState) => {
     const beats = isLinear ? NO_BEATS : beatsShown(state);
     const now = state.snapshot?.now ?? 0;
-    const next = entries.findIndex((entry) => isJustBefore(entry, state));
-    const atPlayhead = next >= 0 ? next : entries.findLastIndex(({ from }) => from <= now);
+    const upcomingIndex = entries.findIndex((entry) => isJustBefore(entry, state));
+    const playheadIndex = upcomingIndex >= 0 ? upcomingIndex : entries.findLastIndex(({ from }) => from <= now);
     // The setup yields its space to the first story, so that a drag from the start has the steps ahead of it.
-    const isLeadIn = atPlayhead === 0 && entries.length > 1 && storyAt(beats, entries[0]!, now) === null;
-    const current = isLeadIn ? 1 : atPlayhead;
-    const isStuck = next < 0 && stuckStepOf(state) !== undefined;
-    const isOver = next < 0 && !isStuck && !beats.findLast(({ at }) => at <= now)?.story;
+    const isLeadIn = playheadIndex === 0 && entries.length > 1 && storyAt(beats, entries[0]!, now) === null;
+    const current = isLeadIn ? 1 : playheadIndex;
+    const isStuck = upcomingIndex < 0 && stuckStepOf(state) !== undefined;
+    const isOver = upcomingIndex < 0 && !isStuck && !beats.findLast(({ at }) => at <= now)?.story;
     const open = storyAt(beats, entries[current]!, now);
     const growth = lastGapGrowth(beats, newestReportedTime(state));
     return { entries, beats, current, open, isStuck, isOver, growth };

@@ -119,8 +119,8 @@ function itemProgress(student: StudentWork, item: GradedItem, grade: ItemGrade):
     ...gradedSteps(lesson).filter((step) => !isStepDecided(lesson, step, result)),
   ];
   // A learning platform does not store `reached`, so the steps with work give a lower bound.
-  const passed = [...lesson.steps.keys()].map((step) => (work[step]?.solved ? step + 1 : work[step] ? step : 0));
-  const furthest = Math.max(reached, diagnosed ? INCIDENT_STEPS.repair : 0, ...passed);
+  const lowerBounds = [...lesson.steps.keys()].map((step) => (work[step]?.solved ? step + 1 : work[step] ? step : 0));
+  const furthest = Math.max(reached, diagnosed ? INCIDENT_STEPS.repair : 0, ...lowerBounds);
   const mustDiagnose = isIncident(lesson) && !diagnosed && !work[INCIDENT_STEPS.repair]?.solved;
   const step = mustDiagnose ? INCIDENT_STEPS.diagnosis : Math.min(furthest, length, ...unfinishedSteps);
   const isDone = unfinishedSteps.length === 0 && (grade.total > 0 || step === length);

@@ -141,11 +141,15 @@ function observe(): void {
   const isSettled = hasActionSettled();
   if (isSettled && !watching.wasSettled) watch.noteSettled();
   watching.wasSettled = isSettled;
-  const seen = withSettledFeedback(watch.observe(snapshot, newEvents), useLesson.getState().watched, isSettled);
+  const observedState = withSettledFeedback(
+    watch.observe(snapshot, newEvents),
+    useLesson.getState().watched,
+    isSettled,
+  );
   publishRequests(watching);
   // Rewinding to before a puzzle's start breaks its rules (a `foul`).
   const watched: StepState =
-    step.puzzle && !precedes(start, shown) ? { ...notStarted.watched, foul: 'before-start' } : seen;
+    step.puzzle && !precedes(start, shown) ? { ...notStarted.watched, foul: 'before-start' } : observedState;
   if (isNewest) {
     saveHistory(watching, watched.done);
     recordPuzzleMoves(watched);
@@ -153,8 +157,8 @@ function observe(): void {
   updateStoryProgress();
   const state = useLesson.getState();
   if (JSON.stringify(watched) !== JSON.stringify(state.watched)) setGoalState(watched);
-  const graded = step.goals && activeChallenge(state);
-  if (graded) confirmGoals(graded, watched.done, snapshot.now, observe);
+  const gradedChallenge = step.goals && activeChallenge(state);
+  if (gradedChallenge) confirmGoals(gradedChallenge, watched.done, snapshot.now, observe);
   else if (step.goals && watched.done && isNewest && !visitOf(state, state.reached).isDone)
     updateVisit(state.reached, { isDone: true });
   if (!visitOf(useLesson.getState(), state.reached).isDone) startTrials(watch, observe);
@@ -165,16 +169,16 @@ function saveHistory({ step, watch, start: { snapshot: _, ...start }, shown }: W
   const before = currentHistory();
   if (!before) return;
   const now = momentOf(shown);
-  const withSighting = (moments: Moment[] = [], isSeen: boolean): Moment[] =>
+  const withNowIfMet = (moments: Moment[] = [], isSeen: boolean): Moment[] =>
     isSeen && !moments.some((moment) => precedes(moment, now)) ? [...moments, now].slice(-MAX_MOMENTS) : moments;
   const history: StepHistory = {
     ...before,
     start,
     // A branch from before the step's start does not contain the actions of the step's `run`.
     openedAfter: start.eventCount === before.start.eventCount ? before.openedAfter : undefined,
-    sightings: watch.sighted.map((was, index) => withSighting(before.sightings[index], was)),
+    sightings: watch.sighted.map((was, index) => withNowIfMet(before.sightings[index], was)),
     // Only a replay confirms the goals of a graded challenge.
-    done: withSighting(before.done, isDone && step.goals !== undefined && !activeChallenge()),
+    done: withNowIfMet(before.done, isDone && step.goals !== undefined && !activeChallenge()),
   };
   if (JSON.stringify(history) !== JSON.stringify(before)) updateVisit(useLesson.getState().reached, { history });
 }

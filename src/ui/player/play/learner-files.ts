@@ -72,19 +72,19 @@ export async function backUpFiles(): Promise<void> {
   if (!backup || backup.foreignSession === session() || isLoadingCluster() || useLesson.getState().busy === 'beginning')
     return;
   const { owner, pendingRestore, step } = backup;
-  backup.files = Promise.all([listFiles(), backup.lessonFiles, backup.files]).then(([all, given, before]) => {
-    if (!all || useClusterOwner.getState().deleted.some((id) => id === owner.student)) return before;
-    const learnerFiles = without(all, given);
+  backup.files = Promise.all([listFiles(), backup.lessonFiles, backup.files]).then(([onHosts, fromLesson, before]) => {
+    if (!onHosts || useClusterOwner.getState().deleted.some((id) => id === owner.student)) return before;
+    const learnerFiles = without(onHosts, fromLesson);
     // Until the restore, the hosts may lack files of the backup, which must not count as deleted.
     const files = pendingRestore ? [...learnerFiles, ...without(before, learnerFiles)] : learnerFiles;
     // Only this tab's changes are stored. A file that another tab has changed too is kept in both versions.
     const added = without(files, before);
     const changed = [...added, ...without(before, files)];
-    const hasMoved = step !== backup.storedStep;
-    if (changed.length > 0 || (files.length > 0 && hasMoved))
+    const hasStepChanged = step !== backup.storedStep;
+    if (changed.length > 0 || (files.length > 0 && hasStepChanged))
       writeFiles({
         ...owner,
-        step: hasMoved ? step : (readFiles(owner)?.step ?? step),
+        step: hasStepChanged ? step : (readFiles(owner)?.step ?? step),
         files: [...added, ...without(latestFiles(owner, before), changed)],
       });
     backup.storedStep = step;
@@ -99,14 +99,14 @@ export async function backUpFiles(): Promise<void> {
  */
 export function openFileBackup(owner: FileOwner, step: number, cluster: 'new' | 'repeated' | 'restored'): void {
   void backUpFiles();
-  const same = current && isSameOwner(current.owner, owner) ? current : null;
+  const ownersBackup = current && isSameOwner(current.owner, owner) ? current : null;
   const stored = readFiles(owner);
-  const storedStep = same?.step ?? stored?.step ?? step;
+  const storedStep = ownersBackup?.step ?? stored?.step ?? step;
   const isNew = cluster !== 'restored';
-  const isRepeated = same !== null && cluster === 'repeated';
+  const isRepeated = ownersBackup !== null && cluster === 'repeated';
   current = {
     owner,
-    files: same?.files.then((known) => latestFiles(owner, known)) ?? Promise.resolve(stored?.files ?? []),
+    files: ownersBackup?.files.then((known) => latestFiles(owner, known)) ?? Promise.resolve(stored?.files ?? []),
     lessonFiles: Promise.resolve([]),
     step,
     storedStep,
@@ -114,7 +114,7 @@ export function openFileBackup(owner: FileOwner, step: number, cluster: 'new' | 
     pendingRestore: {
       session: null,
       isAfresh: isNew && (isRepeated || step < storedStep),
-      lacksRoom: isNew && !same && stored?.files === null,
+      lacksRoom: isNew && !ownersBackup && stored?.files === null,
     },
   };
   useRestoreNotice.setState(NO_NOTICE);

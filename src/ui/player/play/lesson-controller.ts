@@ -175,13 +175,13 @@ function jumpToStep(index: number): void {
   if (!lesson || isGraded(state) || busy === 'beginning') return;
   if (index <= reached && !skipped.includes(index)) return openStep(index);
   const isDone = visitOf(state, reached).isDone && (!lesson.steps[reached]?.predict || workOf(state, reached).answer);
-  const firstOpen = isDone ? reached + 1 : reached;
-  if (index === firstOpen && state.stepIndex === reached && !busy) return openNextStep();
+  const firstUnfinished = isDone ? reached + 1 : reached;
+  if (index === firstUnfinished && state.stepIndex === reached && !busy) return openNextStep();
   // The browser's Back returns to the cluster that is left.
   enterHistory('push');
   void withFilesPreserved(() => {
     stopWatching();
-    const skippedNow = [...skipped.filter((one) => one < index), ...stepsBetween(firstOpen, index)];
+    const skippedNow = [...skipped.filter((one) => one < index), ...stepsBetween(firstUnfinished, index)];
     beginStepAfresh(index, skippedNow);
     clearStepSettings();
     return runJob((signal) => beginInNewCluster(lesson, index, signal));

@@ -50,7 +50,7 @@ export function watchObstacles(lesson: Lesson, index: number, start: Snapshot): 
 
 export const hasDrifted = (): boolean => (watching?.watch.differences.length ?? 0) > 0;
 
-function observe(): void {
+function observeSnapshot(): void {
   const cluster = useCluster.getState();
   if (!watching || !cluster.snapshot || isPast(cluster) || useLesson.getState().review) return publish();
   watching.watch.observe(cluster.snapshot, watching.wasDone);
@@ -120,5 +120,5 @@ useCluster.subscribe((state, before) => {
   const hasChanged = state.snapshot !== before.snapshot || state.actions.runningSince !== before.actions.runningSince;
   if (!hasChanged || state.sessionNumber !== before.sessionNumber) return;
   if (state.actions.jumps !== before.actions.jumps) handleUndo();
-  observe();
+  observeSnapshot();
 });

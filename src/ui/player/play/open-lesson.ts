@@ -37,23 +37,23 @@ export function resumeOrBeginLesson(lesson: Lesson, options: { step?: number; re
   return duringActivity(async (signal) => {
     const { id, attempt } = lesson;
     const step = isGraded({ lesson, assigned: null }) ? undefined : options.step;
-    const stored = await unlessAborted(signal, listAutosaves());
+    const autosaves = await unlessAborted(signal, listAutosaves());
     const stepIndex = resumeStep(lesson);
     const startsOver = options.repeats === true && lessonStatusOf(id, useLesson.getState().progress) === 'done';
     const begin = (): Promise<void> =>
       step === undefined ? beginLesson(lesson, { stepIndex, startsOver }) : beginLessonAt(lesson, step);
-    const work = findSavedWork({ kind: 'lesson', lesson: id, step }, stored);
+    const autosave = findSavedWork({ kind: 'lesson', lesson: id, step }, autosaves);
     // Progress that was imported from another browser may be further on than any cluster here.
     const isBehind =
-      step === undefined && !stored.some(({ view }) => view.lesson === id && (view.step ?? 0) >= stepIndex);
+      step === undefined && !autosaves.some(({ view }) => view.lesson === id && (view.step ?? 0) >= stepIndex);
     const finishedFrom = startsOver ? completingStep(lesson) : lesson.steps.length;
-    if (!work || isBehind || (options.repeats && (work.view.step ?? 0) >= finishedFrom)) return begin();
+    if (!autosave || isBehind || (options.repeats && (autosave.view.step ?? 0) >= finishedFrom)) return begin();
     closeDialog();
     setEditingLesson(false);
     // The lesson's cluster may have gone on in free play, and got more files there.
     void backUpFiles();
     if (!isIncident(lesson) && !isPuzzle(id)) saveProgress({ last: id });
-    await resumeWork(work, { begin, startOver: attempt === undefined ? () => beginLesson(lesson) : undefined });
+    await resumeWork(autosave, { begin, startOver: attempt === undefined ? () => beginLesson(lesson) : undefined });
   });
 }
 

@@ -16,7 +16,7 @@ import { fetchFile, fetchText, NotFound, RateLimited } from '../../actions/fetch
 import { rawAddress, repositoryRoot } from '../../actions/file-address.ts';
 import { MAX_FILE_BYTES, MAX_TOTAL_BYTES } from '../../components/read-files.ts';
 import { pageLocationsOf } from './linked-pages.ts';
-import type { Open } from './sheet-store.ts';
+import type { ParsedSheet } from './sheet-store.ts';
 
 const MAX_REQUESTS = 150;
 
@@ -41,12 +41,16 @@ export function findFileSource(
   dependency: Lack,
   part: SheetPart,
   directory: string,
-  { saved, sheet }: Open,
+  { saved, sheet }: ParsedSheet,
 ): FileSource | null {
   const partIndex = sheet.parts.findIndex(({ id }) => id === part.id);
   const commands = (parts: readonly SheetPart[]): string[] =>
     parts.flatMap(({ kind, text }) => (kind === 'command' ? splitCommands(text) : []));
-  const source = (address: string, isBeside: boolean, get: (crawler: FileCrawler) => Promise<unknown>): FileSource => ({
+  const fileSource = (
+    address: string,
+    isBeside: boolean,
+    get: (crawler: FileCrawler) => Promise<unknown>,
+  ): FileSource => ({
     host: new URL(address).host,
     isBeside,
     async fetch(signal) {
@@ -62,7 +66,7 @@ export function findFileSource(
       .map(downloadOf)
       .find((one) => one?.url === dependency.name);
     if (!url || url.username || !download) return null;
-    return source(url.href, false, (crawler) => crawler.download(rawAddress(url) ?? url, download.path));
+    return fileSource(url.href, false, (crawler) => crawler.download(rawAddress(url) ?? url, download.path));
   }
   // A repository comes from the sheet's latest `git clone` up to this part.
   const clone = commands([...sheet.parts.slice(0, Math.max(0, partIndex)), part])
@@ -72,7 +76,7 @@ export function findFileSource(
   if (dependency.kind === 'repository') {
     if (!cloneRoot) return null;
     const paths = pathsWithin(clone.directory, filesUsedBy(sheet.parts.slice(partIndex)));
-    return source(cloneRoot, false, async (crawler) => {
+    return fileSource(cloneRoot, false, async (crawler) => {
       await crawler.add(cloneRoot, ['README.md', ...paths]);
       if (Object.keys(crawler.files).length === 0)
         throw new Error(crawler.skipped[0] ?? t`None of the repository's files was found. It may be private, or gone.`);
@@ -89,10 +93,12 @@ export function findFileSource(
     ),
   ];
   if (roots.length === 0) return null;
-  const written = new Set(sheet.parts.map(({ path }) => path));
-  const others = filesUsedBy(sheet.parts.filter(({ page }) => page === part.page)).filter((path) => !written.has(path));
-  return source(roots[0]!, sheetFolder !== null, async (crawler) => {
-    const isFound = await crawler.search(roots, dependency.name, directory, others);
+  const savedBySheet = new Set(sheet.parts.map(({ path }) => path));
+  const alsoWanted = filesUsedBy(sheet.parts.filter(({ page }) => page === part.page)).filter(
+    (path) => !savedBySheet.has(path),
+  );
+  return fileSource(roots[0]!, sheetFolder !== null, async (crawler) => {
+    const isFound = await crawler.search(roots, dependency.name, directory, alsoWanted);
     const { name } = dependency;
     if (!isFound)
       throw new Error(crawler.skipped[0] ?? t`${name} was not found there. If you have it, choose it instead.`);
@@ -134,36 +140,36 @@ class FileCrawler implements FetchedFiles {
 
   /**
    * Looks for a missing path below each root, and returns true if it is found. It tries every suffix of the working
-   * directory and of the path, because either may overlap the root. `others` are fetched along with it. For example,
+   * directory and of the path, because either may overlap the root. `alsoWanted` are fetched along with it. For example,
    * `app/stack.yml` in `~/lab` is tried as `lab/app/stack.yml`, `app/stack.yml` and `stack.yml`.
    */
   async search(
     roots: readonly string[],
     missing: string,
     directory: string,
-    others: readonly string[],
+    alsoWanted: readonly string[],
   ): Promise<boolean> {
     const suffixes = (path: string): string[] => path.split('/').map((_, cut, all) => all.slice(cut).join('/'));
-    const mirrored = suffixes(directory.replace(/^\/home\/docker\/?/, ''))
+    const directorySuffixes = suffixes(directory.replace(/^\/home\/docker\/?/, ''))
       .filter(Boolean)
       .map((tail) => `${tail}/`);
     for (const name of missing === COMPOSE_NAMES[0] ? COMPOSE_NAMES : [missing])
       for (const root of roots)
         for (const [base, path] of [
-          ...mirrored.map((one) => [one, name]),
+          ...directorySuffixes.map((one) => [one, name]),
           ...suffixes(name).map((tail) => ['', tail]),
         ] as [string, string][]) {
           // A missing directory is there if the sheet's files are in it.
-          const inside = pathsWithin(name, others);
+          const inside = pathsWithin(name, alsoWanted);
           const wanted = inside.length > 0 ? inside.map((one) => `${path}/${one}`) : [path];
           // Only normalised paths are tried.
           if (resolvePath('', path) !== path) continue;
           await this.add(root + base, wanted, name.slice(0, -path.length));
           if (Object.keys(this.files).length === 0) continue;
-          await this.add(roots[0]!, others);
+          await this.add(roots[0]!, alsoWanted);
           return true;
         }
-    const inside = pathsWithin(missing, others);
+    const inside = pathsWithin(missing, alsoWanted);
     // The directory may be the root itself, under the repository's name.
     for (const root of roots.toReversed()) await this.add(root, inside, `${missing}/`);
     return Object.keys(this.files).length > 0;

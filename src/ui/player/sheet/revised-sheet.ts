@@ -9,27 +9,28 @@ type ByPart<Row> = Readonly<Record<string, Row>>;
  * Matches the parts by a diff. One whose text has changed loses its correction and result, so the new text shows.
  * `ends` holds the result of each part's last run, by its id.
  */
-export function revisedSheet<End>(
+export function revisedSheet<Result>(
   current: SheetDocument,
-  ends: ByPart<End>,
+  ends: ByPart<Result>,
   latest: SheetDocument,
-): { document: SheetDocument; ends: ByPart<End> } {
-  const { source, location, title, corrections, pages: listed = [] } = latest;
+): { document: SheetDocument; ends: ByPart<Result> } {
+  const { source, location, title, corrections, pages: latestPages = [] } = latest;
   // The user may have followed links to further pages.
   const pages = [
-    ...listed,
-    ...(current.pages ?? []).filter((page) => !listed.some((one) => one.location === page.location)),
+    ...latestPages,
+    ...(current.pages ?? []).filter((page) => !latestPages.some((one) => one.location === page.location)),
   ];
   const { hasFormat1Parts } = Object.keys(corrections).length > 0 ? latest : current;
   const revised = { ...current, source, location, title, hasFormat1Parts, pages: pages.length > 0 ? pages : undefined };
   const [before, after] = [partsOf(current), partsOf(revised)];
-  const ids: [old: string, now: string][] = [];
+  const unchangedIds: [old: string, now: string][] = [];
   for (const { added, removed, count } of diffArrays(before.map(diffKeyIn(current)), after.map(diffKeyIn(revised)))) {
     const [oldParts, newParts] = [before.splice(0, added ? 0 : count), after.splice(0, removed ? 0 : count)];
-    if (!added && !removed) for (const [index, { id }] of oldParts.entries()) ids.push([id, newParts[index]!.id]);
+    if (!added && !removed)
+      for (const [index, { id }] of oldParts.entries()) unchangedIds.push([id, newParts[index]!.id]);
   }
   const remapIds = <Row>(rows: ByPart<Row>): ByPart<Row> =>
-    Object.fromEntries(ids.filter(([old]) => old in rows).map(([old, id]) => [id, rows[old]!]));
+    Object.fromEntries(unchangedIds.filter(([old]) => old in rows).map(([old, id]) => [id, rows[old]!]));
   return {
     document: { ...revised, corrections: { ...corrections, ...remapIds(current.corrections) } },
     ends: remapIds(ends),

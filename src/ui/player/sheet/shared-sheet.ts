@@ -15,7 +15,7 @@ import { listAutosaves } from '../../state/stored-work.ts';
 import { call } from '../../state/worker-client.ts';
 import { forSharing, readSavedSheet } from './saved-sheet.ts';
 import { parseSheet, reportSheetFailure, resumeSheet, showSheet, workOnSheet } from './sheet-activity.ts';
-import { type Open, sheetTitle, useSheet } from './sheet-store.ts';
+import { type ParsedSheet, sheetTitle, useSheet } from './sheet-store.ts';
 
 /** The limit on the unpacked size, which fits the largest sheet with its folder. */
 const MAX_BYTES = 20_000_000;
@@ -42,10 +42,11 @@ export async function openSharedSheet(session: SharedSession, shared: unknown): 
     if (open instanceof Error) return openWithoutSheet(session, open);
     const { address } = open.saved;
     const digest = sha256(JSON.stringify([session, shared]));
-    const stored = await unlessAborted(signal, listAutosaves());
-    const onSheet = workOnSheet(open, stored);
-    const isUnused = onSheet && (await unlessAborted(signal, call({ call: 'is-unused', moment: session }))).isUnused;
-    const work = isUnused ? onSheet : findSavedWork({ kind: 'sheet', address, moment: digest }, stored);
+    const autosaves = await unlessAborted(signal, listAutosaves());
+    const earlierWork = workOnSheet(open, autosaves);
+    const isUnused =
+      earlierWork && (await unlessAborted(signal, call({ call: 'is-unused', moment: session }))).isUnused;
+    const work = isUnused ? earlierWork : findSavedWork({ kind: 'sheet', address, moment: digest }, autosaves);
     const begin = (): Promise<void> => beginSharedSheet(session, open, digest);
     return work ? resumeSheet(work, open.saved, begin) : begin();
   });
@@ -53,7 +54,7 @@ export async function openSharedSheet(session: SharedSession, shared: unknown): 
   return useSheet.getState().open !== null && !useOpening.getState().sessionFailure && !(dialog === 'open' && failure);
 }
 
-const readShared = async (shared: unknown): Promise<Open> =>
+const readShared = async (shared: unknown): Promise<ParsedSheet> =>
   parseSheet(readSavedSheet(typeof shared === 'string' ? await unpack(shared) : shared));
 
 async function openWithoutSheet(session: SharedSession, failure: Error): Promise<void> {
@@ -62,7 +63,7 @@ async function openWithoutSheet(session: SharedSession, failure: Error): Promise
 }
 
 /** If the session does not open, the page returns to where it was. */
-function beginSharedSheet(session: SharedSession, open: Open, digest: string): Promise<void> {
+function beginSharedSheet(session: SharedSession, open: ParsedSheet, digest: string): Promise<void> {
   const before = useActivity.getState();
   const { ended } = enterActivity(
     { kind: 'sheet', address: open.saved.address, moment: digest },

@@ -35,7 +35,7 @@ import { revisedSheet } from './revised-sheet.ts';
 import { readSavedSheet, type SavedSheet } from './saved-sheet.ts';
 import {
   loadSheet,
-  type Open,
+  type ParsedSheet,
   reviseSheet,
   type SheetState,
   savedDetails,
@@ -45,7 +45,7 @@ import {
 } from './sheet-store.ts';
 
 /** Throws an error with a message for the user. */
-export function parseSheet(saved: SavedSheet): Open {
+export function parseSheet(saved: SavedSheet): ParsedSheet {
   if (!hasCapability('scenarios'))
     throw new Error(t`This page watches a real swarm. Lab sheets open only in the simulator.`);
   const setup = saved.document.setup ?? saved.document.begun;
@@ -54,7 +54,7 @@ export function parseSheet(saved: SavedSheet): Open {
   return { saved, sheet: readSheet(saved.document) };
 }
 
-export function showSheet(open: Open, ends: SheetState['ends'] = {}): void {
+export function showSheet(open: ParsedSheet, ends: SheetState['ends'] = {}): void {
   atActivityEnd(() => void unloadSheet());
   loadSheet(open, ends);
   expandPanel('lesson');
@@ -66,7 +66,10 @@ export function reportSheetFailure({ message }: Pick<Error, 'message'>): void {
   openDialog('open', message);
 }
 
-export const workOnSheet = ({ saved, sheet }: Open, stored: readonly AutosaveSummary[]): AutosaveSummary | null =>
+export const workOnSheet = (
+  { saved, sheet }: ParsedSheet,
+  stored: readonly AutosaveSummary[],
+): AutosaveSummary | null =>
   findSavedWork(
     { kind: 'sheet', address: saved.address, text: saved.document.source, title: sheetTitle(sheet) },
     stored,
@@ -161,7 +164,7 @@ export async function resumeSavedCopy(address: string, signal: AbortSignal, onFo
   return true;
 }
 
-const endSchema = v.object({
+const partResultSchema = v.object({
   failure: v.string(),
   serial: v.number(),
   next: v.optional(v.pipe(v.number(), v.integer(), v.minValue(0))),
@@ -171,7 +174,7 @@ const endSchema = v.object({
   deployed: v.optional(v.array(v.string())),
   trouble: v.optional(v.object({ id: v.string(), reason: v.string() })),
 });
-const endsSchema = v.record(v.string(), v.optional(endSchema));
+const partResultsSchema = v.record(v.string(), v.optional(partResultSchema));
 
 /** Restores the sheet from `view`, the page state that was autosaved with the cluster, or else fetches it again. */
 export async function runSheet(
@@ -182,7 +185,7 @@ export async function runSheet(
   try {
     const { resumed } = useActivity.getState();
     if (view?.sheet) {
-      const ends = v.is(endsSchema, view.sheetEnds) ? view.sheetEnds : {};
+      const ends = v.is(partResultsSchema, view.sheetEnds) ? view.sheetEnds : {};
       showSheet(parseSheet(readSavedSheet(view.sheet, Object.keys(ends).length > 0)), ends);
       // A reload gets the teacher's corrections. A shared sheet stays as it was shared.
       if (address && !moment && !resumed)

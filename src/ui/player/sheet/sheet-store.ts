@@ -12,13 +12,13 @@ import { type PartEvent, type PartResult, type PartRun, reducePart } from './par
 import type { SavedSheet } from './saved-sheet.ts';
 
 /** A sheet in its saved form, and parsed into blocks and runnable parts. */
-export interface Open {
+export interface ParsedSheet {
   saved: SavedSheet;
   sheet: Sheet;
 }
 
 export interface SheetState {
-  open: Open | null;
+  open: ParsedSheet | null;
   /** The block or part to which the panel should scroll. */
   goal: { block: number } | { part: string; hasFailed?: true } | null;
   /** The result, the current run and the trial verdict of each part, by its id. `changePart` updates them. */
@@ -50,16 +50,17 @@ export const savedDetails = ({ open, ends }: SheetState): { sheet?: SavedSheet; 
   sheetEnds: ends,
 });
 
-export const loadSheet = (open: Open, ends: SheetState['ends']): void => useSheet.setState({ ...NO_SHEET, open, ends });
+export const loadSheet = (open: ParsedSheet, ends: SheetState['ends']): void =>
+  useSheet.setState({ ...NO_SHEET, open, ends });
 export const unloadSheet = (): void => useSheet.setState(NO_SHEET);
 
 /** Takes a newer version of the open sheet. Runs and verdicts hold only for the text that they were made with. */
-export function reviseSheet(open: Open, ends: SheetState['ends'], isChanged: boolean): void {
+export function reviseSheet(open: ParsedSheet, ends: SheetState['ends'], isChanged: boolean): void {
   useSheet.setState({ open, ends, ...(isChanged && { runs: {}, verdicts: {} }) });
 }
 
 /** Replaces the open sheet by one with a further page. The verdicts are cleared, because they do not cover it. */
-export const extendSheet = (open: Open, ends: SheetState['ends']): void =>
+export const extendSheet = (open: ParsedSheet, ends: SheetState['ends']): void =>
   useSheet.setState({ open, ends, verdicts: {} });
 export const forgetVerdicts = (): void => useSheet.setState({ verdicts: {} });
 

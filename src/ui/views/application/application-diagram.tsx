@@ -47,7 +47,7 @@ interface Props {
   zoom: number;
 }
 
-export function ApplicationDiagram({ diagram, emphasis, collapsing, zoom: chosen }: Props): JSX.Element {
+export function ApplicationDiagram({ diagram, emphasis, collapsing, zoom: userZoom }: Props): JSX.Element {
   const measure = useMeasure();
   const marginBottom = useCutStripHeight();
   // The scrollbar of a phone takes no room.
@@ -55,18 +55,18 @@ export function ApplicationDiagram({ diagram, emphasis, collapsing, zoom: chosen
   // The border box includes the scrollbars, so a scrollbar that appears does not change the layout.
   const [container, size] = useElementSize<HTMLDivElement>('border');
   const space = { width: size.width - 2 * side, height: size.height - 2 * MARGIN.y };
-  const large = isLarge(diagram);
+  const isLargeDiagram = isLarge(diagram);
   // The layout is computed for the space divided by `scale`. If it leaves room, `zoom` magnifies it further.
-  const scale = large ? chosen : magnification(REFERENCE_SIZE, space);
+  const scale = isLargeDiagram ? userZoom : magnification(REFERENCE_SIZE, space);
   const [width, height] = [space.width / scale, space.height / scale];
   // The graph is rebuilt with every diagram; as text it can be compared.
   const graph = JSON.stringify(graphOf(diagram, collapsing?.collapsed ?? null, measure));
   const groups = useMemo(() => JSON.parse(graph) as GraphGroup[], [graph]);
   const layout = useMemo(
-    () => (width > 0 ? layOut(groups, { width, height }, large) : null),
-    [groups, width, height, large],
+    () => (width > 0 ? layOut(groups, { width, height }, isLargeDiagram) : null),
+    [groups, width, height, isLargeDiagram],
   );
-  const zoom = layout && !large ? Math.max(scale, magnification(layout, space)) : scale;
+  const zoom = layout && !isLargeDiagram ? Math.max(scale, magnification(layout, space)) : scale;
   const { followed } = emphasis;
   return (
     <div

@@ -16,12 +16,16 @@ import type { WorkloadInfo } from './workloads.ts';
 export function BoxBody(props: { workload: WorkloadInfo; room: Box; measure: Measure }): JSX.Element {
   const { workload, room, measure } = props;
   const { tiles, replicas, image } = workload;
-  const words = useHeadline((headline) => headline.words);
+  const headlineWords = useHeadline((headline) => headline.words);
   // The replicas that the caption names, such as `web.2`, are highlighted.
-  const subject = tiles.filter(({ name, label }) => /\.\d+$/.test(name) && words.includes(label)).map(({ ref }) => ref);
+  const subject = tiles
+    .filter(({ name, label }) => /\.\d+$/.test(name) && headlineWords.includes(label))
+    .map(({ ref }) => ref);
   const { tiles: placed, headings } = placeTiles(tiles, room, measure, subject);
-  const hasLine = placed.every(({ box, queue }) => box.y + box.h + (queue?.h ?? 0) + LINE_HEIGHT <= room.y + room.h);
-  const wordings = replicas?.note ? [replicas.note] : [image, shortImage(image)];
+  const hasSpareLine = placed.every(
+    ({ box, queue }) => box.y + box.h + (queue?.h ?? 0) + LINE_HEIGHT <= room.y + room.h,
+  );
+  const noteTexts = replicas?.note ? [replicas.note] : [image, shortImage(image)];
   return (
     <div {...diagramHandlers} className="workload-body" style={boxStyle(room)}>
       {/* A single heading would repeat the box's name. */}
@@ -42,7 +46,7 @@ export function BoxBody(props: { workload: WorkloadInfo; room: Box; measure: Mea
       })}
       {placed.some(({ face, counted }) => counted || face.size === 'square') && <TaskQueue tiles={tiles} />}
       <span className="absolute bottom-0 left-0.5 whitespace-nowrap text-t2">
-        {hasLine && firstThatFits(wordings, room.w - 2, rulerOf(measure, SMALL_FONT_SIZE, 400))}
+        {hasSpareLine && firstThatFits(noteTexts, room.w - 2, rulerOf(measure, SMALL_FONT_SIZE, 400))}
       </span>
     </div>
   );

@@ -101,13 +101,13 @@ export function diagramOf(snapshot: Snapshot, filter: string): Diagram {
   const calls = followed ? callsOf(followed, all, snapshot) : [];
   const matching = matchingServices(snapshot, filter);
   const isFiltered = matching !== snapshot.services;
-  const passing = new Set(matching.map(({ id }) => `service:${id}`));
+  const matchingRefs = new Set(matching.map(({ id }) => `service:${id}`));
   const terms = termsOf(filter);
   const shown = all.filter(
     ({ ref, name, replicas }) =>
       !isFiltered ||
       calls.some(({ from, to }) => from?.ref === ref || to?.ref === ref) ||
-      (replicas ? passing.has(ref) : terms.some((term) => name.toLowerCase().includes(term))),
+      (replicas ? matchingRefs.has(ref) : terms.some((term) => name.toLowerCase().includes(term))),
   );
   const builder = new GroupBuilder(shown, snapshot);
   const connections = snapshot.network?.connections ?? [];
@@ -144,17 +144,17 @@ export function diagramOf(snapshot: Snapshot, filter: string): Diagram {
       builder.link(null, workload, { target: { port, protocol }, connection: connection ?? null, status });
     }
   // Inferred calls are linked first and keep their connections, so that traffic neither adds an arrow nor moves one.
-  const seen = new Set(connections);
+  const unlinked = new Set(connections);
   for (const inferred of snapshot.inferredCalls ?? []) {
     const [from, to] = [inferred.from, inferred.to].map((id) => findWorkload(all, { kind: 'service', id }));
     if (!from || !to || from === to) continue;
     const connection = connections.find((one) => belongsToInferredCall(inferred, one)) ?? null;
-    if (connection) seen.delete(connection);
+    if (connection) unlinked.delete(connection);
     const status = inferred.isOff ? 'off' : connection ? statusBetween(from, to, connection) : 'expected';
     builder.link(from, to, { target: { port: inferred.port, protocol: 'tcp' }, connection, status, inferred });
   }
   // The remaining connections between workloads get links of their own.
-  for (const connection of seen) {
+  for (const connection of unlinked) {
     const from = connection.from && findWorkload(all, connection.from);
     if (!from || calls.some((call) => connectionMatchesCall(connection, call))) continue;
     const to =

@@ -30,8 +30,8 @@ interface Entry {
 /** Returns the tiles by the id of their service or standalone container. */
 export function tilesByWorkload(snapshot: Snapshot): Map<string | undefined, HostedTile[]> {
   if (snapshot.tasks.length > MAX_TASKS) return new Map();
-  const looks = new Map(snapshot.services.map((one) => [one.name, { ...one, label: withoutStack(one) }]));
-  const entries = [...tilesByMachine(snapshot, snapshot, looks, { hostOf: ({ machine }) => machine })].flatMap(
+  const serviceStyles = new Map(snapshot.services.map((one) => [one.name, { ...one, label: withoutStack(one) }]));
+  const entries = [...tilesByMachine(snapshot, snapshot, serviceStyles, { hostOf: ({ machine }) => machine })].flatMap(
     ([host, tiles]) =>
       tiles.map((tile) => ({
         tile: withHost(tile, host, snapshot),
@@ -44,7 +44,7 @@ export function tilesByWorkload(snapshot: Snapshot): Map<string | undefined, Hos
   );
   const owners = new Map(endpoints?.map(({ container, service }) => [container, service ?? container]));
   const byOwner = groupBy(entries, ({ tile }) => tile.serviceId ?? owners.get(tile.container ?? ''));
-  return new Map([...byOwner].map(([id, own]) => [id, bySlot(own, snapshot)]));
+  return new Map([...byOwner].map(([id, ofOwner]) => [id, bySlot(ofOwner, snapshot)]));
 }
 
 /** Sorts the tiles by slot. A stopped task stays only if it is the last one of a wanted slot in which nothing runs. */

@@ -40,11 +40,11 @@ export function callsOf({ steps, exchanges }: RequestStory, all: readonly Worklo
     const from = workloadAt(exchange.caller) ?? null;
     const isOfThisExchange = (one: RequestStep): boolean => one.exchange === step.exchange;
     // The server's end of each step, looking forwards from this step first.
-    const ends = [...steps.slice(index), ...steps]
+    const serverEnds = [...steps.slice(index), ...steps]
       .filter(isOfThisExchange)
       .map((one) => (isReturning(one, exchange) ? one.sender : one.receiver));
-    const reached = ends.map(workloadAt).find(Boolean);
-    if (reached || ends.some((end) => end?.is === 'internet')) return { exchange, from, to: reached ?? null };
+    const reached = serverEnds.map(workloadAt).find(Boolean);
+    if (reached || serverEnds.some((end) => end?.is === 'internet')) return { exchange, from, to: reached ?? null };
     // No container was reached, so the target is the workload that the port or the name stands for.
     const isToPort = steps.filter(isOfThisExchange).some(({ way }) => way.some(({ is }) => is === 'port'));
     const intended = isToPort

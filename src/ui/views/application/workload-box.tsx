@@ -50,9 +50,9 @@ export function WorkloadBox(props: Props): JSX.Element {
   const colours = useTaskStyle({ look: isFailing ? 'failed' : 'running', hueIndex }, 'line');
   const { density, boxHeight, volumeHeight } = metrics;
   const marks = (hasMarks && networks) || [];
-  const fits = (fontSize: number, iconWidth: number): boolean =>
+  const headFits = (fontSize: number, iconWidth: number): boolean =>
     headWidth(workload, fontSize, measure) + marks.length * MARK_PITCH + iconWidth <= rect.w;
-  const hasIcon = fits(SMALL_FONT_SIZE, ICON_WIDTH);
+  const hasIcon = headFits(SMALL_FONT_SIZE, ICON_WIDTH);
   const hasInlineVolume = mounts.length > 0 && volumeHeight === 0;
   // A low box has its tasks beside its name.
   const head = headWidth(workload, SMALL_FONT_SIZE, measure) + marks.length * MARK_PITCH + ICON_WIDTH + BOX.gap;
@@ -93,7 +93,8 @@ export function WorkloadBox(props: Props): JSX.Element {
             {hasIcon && <ServiceIcon {...workload} />}
             <b
               style={{
-                fontSize: density === 'large' && fits(BOX.type, hasIcon ? ICON_WIDTH : 0) ? BOX.type : SMALL_FONT_SIZE,
+                fontSize:
+                  density === 'large' && headFits(BOX.type, hasIcon ? ICON_WIDTH : 0) ? BOX.type : SMALL_FONT_SIZE,
               }}
             >
               {withoutStack(workload)}

@@ -82,8 +82,8 @@ export function nodeStatus(machine: MachineView, node: NodeView | undefined, sna
   const raft = isAlive(machine) && !machine.troubles?.paused ? machine.raft : null;
   const quorum = workingQuorum(snapshot);
   // A stale leader still believes that it leads, but has lost its majority.
-  const isStale = quorum?.staleLeader === machine.name;
-  const hasSuccessor = isStale && quorum.leader !== null;
+  const isStaleLeader = quorum?.staleLeader === machine.name;
+  const hasSuccessor = isStaleLeader && quorum.leader !== null;
   const role = hasSuccessor
     ? { role: t`Old leader`, tone: node?.state === 'down' ? ('down' as const) : ('member' as const) }
     : roleOf(snapshot.stale ? { ...machine, isLeader: false } : machine, node);
@@ -93,7 +93,7 @@ export function nodeStatus(machine: MachineView, node: NodeView | undefined, sna
     hasTimer: raft?.role === 'follower' && raft.electionTimeout > 0,
     notes: [
       ...(raft ? raftNotes(raft, machine.name, snapshot.now).map(ofKind('raft')) : []),
-      ...(isStale && !hasSuccessor ? [staleLeaderNote()] : []),
+      ...(isStaleLeader && !hasSuccessor ? [staleLeaderNote()] : []),
       ...membershipNotes(
         machine,
         node && isCountdownIdle(node, snapshot) ? { ...node, silence: undefined } : node,

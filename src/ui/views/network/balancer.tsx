@@ -44,15 +44,17 @@ export function Balancer({ balancer, box, picked, isBystander, measure }: Props)
   const hasIcon = hasTitle || box.w >= 90;
   const availableWidth = box.w - WIDTH.padding - WIDTH.pointer - (hasIcon && !hasTitle ? WIDTH.icon : 0);
   const widthOf = (label: string): number => ruler(label) + WIDTH.backend;
-  const fits = (labelOf: (row: Backend) => string): boolean =>
+  const allFit = (labelOf: (row: Backend) => string): boolean =>
     rows.reduce((total, row) => total + widthOf(labelOf(row)), 0) <= availableWidth;
   const nameOf = ({ name }: Backend): string => shorten(name);
   const slotOf = ({ name }: Backend): string => /\d+$/.exec(name)?.[0] ?? name.slice(0, 2);
   // Backends are shown by name if all fit, or else by slot number. Those that still do not fit are only counted.
-  const labelOf = fits(nameOf) ? nameOf : slotOf;
-  const part = fits(labelOf) ? rows : rowsThatFit(rows, availableWidth - WIDTH.count, (row) => widthOf(labelOf(row)));
+  const labelOf = allFit(nameOf) ? nameOf : slotOf;
+  const fitting = allFit(labelOf)
+    ? rows
+    : rowsThatFit(rows, availableWidth - WIDTH.count, (row) => widthOf(labelOf(row)));
   // One backend of many would say nothing, unless it is the request's.
-  const shown = part.length === 1 && rows.length > 1 && !picked ? [] : part;
+  const shown = fitting.length === 1 && rows.length > 1 && !picked ? [] : fitting;
   const rest = rows.length - shown.length;
   // In narrow cards, the same count in every node would crowd out the request.
   const isReceded = isBystander && hasTitle && shown.length === 0 && rest > 0;
@@ -60,9 +62,9 @@ export function Balancer({ balancer, box, picked, isBystander, measure }: Props)
   const address = addressText(balancer);
   const title = t`Load balancer`;
   // Without a title, the numbers at least get their service's name.
-  const spare =
+  const spareWidth =
     availableWidth - shown.reduce((total, row) => total + widthOf(labelOf(row)), rest > 0 ? WIDTH.count : 0);
-  const serviceLabel = labelOf === slotOf ? fittingWords([shorten(service)], spare - 4, ruler) : undefined;
+  const serviceLabel = labelOf === slotOf ? fittingWords([shorten(service)], spareWidth - 4, ruler) : undefined;
   const titles =
     balancer.ports.length > 0 ? [`${title} ${address}`, `${t`Balancer`} ${address}`, t`Balancer`] : [address, title];
   return (

@@ -49,26 +49,26 @@ export function layoutNetwork(
   asked: RequestedDrawings,
   space: Space,
 ): Layout | null {
-  const passed = hostsPassed(subject.drawn?.story.steps ?? []);
+  const hostsOnPath = hostsPassed(subject.drawn?.story.steps ?? []);
   const listed = new Set(filtered.machines);
-  const machines = snapshot.machines.filter((machine) => listed.has(machine) || passed.has(machine.name));
+  const machines = snapshot.machines.filter((machine) => listed.has(machine) || hostsOnPath.has(machine.name));
   const shown = { machines, tasks: filtered.tasks };
   // If there is no frame for all nodes, those of the request are kept first, and then those of its service.
-  const fits = fittingFrame(snapshot, shown, asked, space);
+  const frameForAll = fittingFrame(snapshot, shown, asked, space);
   const serving = new Set(snapshot.tasks.flatMap((task) => (task.serviceId === subject.serviceId ? task.machine : [])));
-  const priorityOf = (name: string): number => (passed.has(name) ? 0 : serving.has(name) ? 1 : 2);
-  const kept = fits ? shown : keepTopNodes(shown, priorityOf, excerptSize(space));
+  const priorityOf = (name: string): number => (hostsOnPath.has(name) ? 0 : serving.has(name) ? 1 : 2);
+  const kept = frameForAll ? shown : keepTopNodes(shown, priorityOf, excerptSize(space));
   const scene = sceneOf(snapshot, kept, subject, asked);
-  const frame = fits ?? frameOf(scene, space);
+  const frame = frameForAll ?? frameOf(scene, space);
   if (!frame) return null;
-  const whole = cardsOf(scene, frame, space.measure);
+  const fullCards = cardsOf(scene, frame, space.measure);
   const isOnPath = ({ ref }: Tile): boolean => scene.parties.includes(ref);
   // A container on the path has no name if it is merged into a count, or shrunk to a square.
   const isUnnamed = ({ tile, counted = [tile], face }: PlacedTile): boolean =>
     counted.some(isOnPath) && (counted.length > 1 || face.size === 'square');
-  const isReduced = subject.source !== 'background' && whole.some(({ tiles }) => tiles.some(isUnnamed));
+  const isReduced = subject.source !== 'background' && fullCards.some(({ tiles }) => tiles.some(isUnnamed));
   const nodes = scene.nodes.map((node) => ({ ...node, tiles: node.tiles.filter(isOnPath) }));
-  const cards = isReduced ? cardsOf({ ...scene, nodes }, frame, space.measure) : whole;
+  const cards = isReduced ? cardsOf({ ...scene, nodes }, frame, space.measure) : fullCards;
   const hidden = machines.length - kept.machines.length;
   return { ...frame, model: scene, cards: new Map(cards.map((card) => [card.node.name, card])), hidden, isReduced };
 }
@@ -76,12 +76,17 @@ export function layoutNetwork(
 function cardsOf(scene: NetworkScene, frame: ColumnFrame, measure: Measure): Card[] {
   const { boxes, form, isSideways } = frame;
   const heads = cardHeads(scene.nodes, form, innerSize(frame), measure);
-  return fillEvenly(scene.nodes, (index, least) => {
+  return fillEvenly(scene.nodes, (index, minSizeStep) => {
     const [node, box, head] = [scene.nodes[index]!, boxes[index]!, heads[index]!];
     const body = { ...head.body, x: box.x + head.body.x, y: box.y + head.body.y };
     const { rails, railPitch, room } = railsOf(node, body, scene, isSideways);
     const [tasks, balancer] = node.balancer ? splitCardBody(body, room, isSideways) : [body];
-    const filling = fillArea(node.tiles, [{ box: tasks, rails: room, isSideways, measure }], least, scene.parties);
+    const filling = fillArea(
+      node.tiles,
+      [{ box: tasks, rails: room, isSideways, measure }],
+      minSizeStep,
+      scene.parties,
+    );
     return {
       ...filling,
       node,

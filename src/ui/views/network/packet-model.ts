@@ -33,9 +33,9 @@ export function packetModel(route: Route, followed: Followed | null): PacketMode
   const step = followed?.step.kind === 'recap' ? undefined : followed?.step;
   const isBack = step !== undefined && goesBack(step);
   // The route describes only the first packet of a connection.
-  const later = isBack || reused ? (step ?? followed?.story.steps[0]) : undefined;
-  const hops = later?.hops ?? route.attempt;
-  const hasArrived = later !== undefined && later.kind !== 'drop';
+  const laterPacketStep = isBack || reused ? (step ?? followed?.story.steps[0]) : undefined;
+  const hops = laterPacketStep?.hops ?? route.attempt;
+  const hasArrived = laterPacketStep !== undefined && laterPacketStep.kind !== 'drop';
   const crossing = tunnelCrossingOf(hops, route.drop?.hop, hasArrived);
   const bridge = hops.find(({ room, machine }) => room === 'bridge' && machine === route.entry);
   const meetsServer = isBack || hasArrived || hops.some(({ room }) => room === 'task' || room === 'app');
@@ -46,10 +46,10 @@ export function packetModel(route: Route, followed: Followed | null): PacketMode
   ];
   const ids = mechanisms.map(({ id }) => id);
   // A failure is marked on the wire, or else at the last mechanism that the packet has reached.
-  const end = isBack ? 'entry' : ids.findLast((id) => id !== 'dns' || route.attempt.length === 0);
-  const failed = crossing?.loss ? 'wire' : route.drop || route.status === 'failed' ? end : undefined;
+  const lastReached = isBack ? 'entry' : ids.findLast((id) => id !== 'dns' || route.attempt.length === 0);
+  const failed = crossing?.loss ? 'wire' : route.drop || route.status === 'failed' ? lastReached : undefined;
   const isOnNode = route.drop?.segment !== 'to-entry';
-  const local = bridge ? { after: bridge.after } : (isOnNode && (later ?? step)?.addresses) || null;
+  const local = bridge ? { after: bridge.after } : (isOnNode && (laterPacketStep ?? step)?.addresses) || null;
   return { mechanisms, crossing, isBack, local, failed, current: step ? mechanismsPassedIn(step, ids, failed) : [] };
 }
 

@@ -56,27 +56,27 @@ export function PacketPicture({ snapshot, route, followed, isCompact }: Props): 
   const farNode = snapshot.machines.find(({ address }) => address === outerAddress(farPart))?.name;
   const isStopped = crossing?.loss === 'lost' || crossing?.loss === 'blocked';
 
-  const label = (id: MechanismId, note?: string): ReactNode => {
+  const renderLabel = (id: MechanismId, note?: string): ReactNode => {
     const mechanism = mechanismOf(id);
     return (
       mechanism && <MechanismLabel {...{ mechanism, note }} isCurrent={id === current} hasFailed={id === failed} />
     );
   };
-  const packet = (id: MechanismId): ReactNode => {
+  const renderPacket = (id: MechanismId): ReactNode => {
     if (!crossing) return local && <PacketHeaders header={local.after} before={local.before} />;
     if (id === encapsulatedAt) return <PacketHeaders header={crossing.inner} outer={crossing.outer} />;
     // A packet is never bare on the wire.
     return id !== 'wire' && mechanismOf(id) && !upcoming.includes(id) && <PacketHeaders header={crossing.inner} />;
   };
-  const place = (side: 'near' | 'wire' | 'far' | 'local', id: MechanismId, heading: ReactNode): JSX.Element => (
+  const renderPlace = (side: 'near' | 'wire' | 'far' | 'local', id: MechanismId, heading: ReactNode): JSX.Element => (
     <div className="packet-place" data-place={side} data-loss={(id === 'wire' && crossing?.loss) || undefined}>
       <div className="px-1.5">{heading}</div>
       <div className="packet-lane">
         {id === 'wire' && <Arrow isStopped={isStopped && isBack} />}
-        {packet(id)}
+        {renderPacket(id)}
         {id === 'wire' && <Arrow isStopped={isStopped && !isBack} />}
       </div>
-      <div>{label(id)}</div>
+      <div>{renderLabel(id)}</div>
     </div>
   );
   const server = mechanismOf('task') && (
@@ -86,7 +86,7 @@ export function PacketPicture({ snapshot, route, followed, isCompact }: Props): 
         <Arrow />
         <Server snapshot={snapshot} route={route} />
       </div>
-      <div>{label('task')}</div>
+      <div>{renderLabel('task')}</div>
     </div>
   );
   const node = client ?? '';
@@ -105,16 +105,16 @@ export function PacketPicture({ snapshot, route, followed, isCompact }: Props): 
         <div className="packet-host">
           <div className="packet-lookups">
             <div data-elsewhere={(entry !== null && isElsewhere && mechanismOf('dns') !== undefined) || undefined}>
-              {label('dns', isElsewhere ? (client ? t`on ${node}` : t`on the client`) : undefined)}
+              {renderLabel('dns', isElsewhere ? (client ? t`on ${node}` : t`on the client`) : undefined)}
             </div>
             <div>
-              {label('entry')}
+              {renderLabel('entry')}
               {followed?.exchange.reused && (
                 <p className="max-w-56 px-1.5 text-t2">{t`It was opened earlier, so there is no lookup and no new choice of a task.`}</p>
               )}
             </div>
             <div>
-              {label('balancer')}
+              {renderLabel('balancer')}
               {rows.length > 1 && (
                 <BackendList
                   {...{ rows }}
@@ -126,7 +126,7 @@ export function PacketPicture({ snapshot, route, followed, isCompact }: Props): 
             </div>
           </div>
           {entry !== null &&
-            place(
+            renderPlace(
               crossing ? 'near' : 'local',
               crossing ? nearPart : 'bridge',
               <HostName name={entry} address={outerAddress(nearPart) ?? machineNamed(snapshot, entry)?.address} />,
@@ -135,9 +135,9 @@ export function PacketPicture({ snapshot, route, followed, isCompact }: Props): 
         </div>
         {crossing && (
           <>
-            {place('wire', 'wire', <WireNote crossing={crossing} />)}
+            {renderPlace('wire', 'wire', <WireNote crossing={crossing} />)}
             <div className="packet-host">
-              {place('far', farPart, <HostName name={farNode} address={outerAddress(farPart)} />)}
+              {renderPlace('far', farPart, <HostName name={farNode} address={outerAddress(farPart)} />)}
               {server}
             </div>
           </>

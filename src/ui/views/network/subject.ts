@@ -66,10 +66,11 @@ export function subjectOf(snapshot: Snapshot, choices: SubjectInputs): Subject {
   const port =
     ports.find((one) => one.port === chosenPort) ?? ports.find((one) => one.service?.id === askedId) ?? ports[0];
   // A lesson's service goes before that of the background traffic, but not before that of the user's request.
-  const reached = route && !(askedId && source === 'background') ? targetOf(snapshot, route) : undefined;
+  const requestTarget = route && !(askedId && source === 'background') ? targetOf(snapshot, route) : undefined;
   // Without a request, the lesson's service is shown, or else that of the port, or else the first.
-  const offered = askedId ?? port?.service?.id ?? balancerForPort(snapshot, port?.port)?.service ?? services[0]?.id;
-  return { route, source, lapse, drawn, ports, port, ...(reached ?? defaultTarget(snapshot, offered)) };
+  const defaultServiceId =
+    askedId ?? port?.service?.id ?? balancerForPort(snapshot, port?.port)?.service ?? services[0]?.id;
+  return { route, source, lapse, drawn, ports, port, ...(requestTarget ?? defaultTarget(snapshot, defaultServiceId)) };
 }
 
 type Target = Pick<Subject, 'serviceId' | 'network'>;
@@ -113,8 +114,8 @@ function requestOf(snapshot: Snapshot, choices: SubjectInputs): Pick<Subject, 'r
     (one) => routeOf(snapshot, one).service?.id === askedId,
   );
   const flow = (isDetailOpen || selection?.startsWith('flow:') ? null : failure) ?? traced ?? sample;
-  const isMuted = !traced && !picked && !isDetailOpen && isCaptionBusy(snapshot);
-  if (!flow || isMuted) return { route: null, source: 'none' };
+  const yieldsToCaption = !traced && !picked && !isDetailOpen && isCaptionBusy(snapshot);
+  if (!flow || yieldsToCaption) return { route: null, source: 'none' };
   return { route: routeOf(snapshot, flow), source: traced ? 'traced' : 'background' };
 }
 

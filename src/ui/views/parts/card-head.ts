@@ -63,16 +63,16 @@ export function cardHeads(nodes: readonly CardNode[], form: CardForm, size: Size
     return lines.length === 1 || lines.length === 2 ? lines : [fitOrTruncate([name], maxWidth, ruler, 'end')];
   });
   const title = { w: widest(titles.flat(), type), h: Math.max(1, ...titles.map(({ length }) => length)) };
-  const frame = (isUpright ? uprightHead : sidewaysHead)(form, size, title, measure);
+  const headBoxes = (isUpright ? uprightHead : sidewaysHead)(form, size, title, measure);
   const statusRuler = rulerOf(measure, SMALL_FONT_SIZE, 600);
   return nodes.map(({ line }, index) => ({
-    ...frame,
+    ...headBoxes,
     type,
     lines: titles[index]!,
     // If no wording fits, a normal status is left to the badge and the tooltip, and any other is clipped.
     statusText:
-      firstThatFits(line.wordings, frame.status.w, statusRuler) ??
-      (line.tone === 'plain' ? '' : fitOrTruncate(line.wordings, frame.status.w, statusRuler, 'start')),
+      firstThatFits(line.wordings, headBoxes.status.w, statusRuler) ??
+      (line.tone === 'plain' ? '' : fitOrTruncate(line.wordings, headBoxes.status.w, statusRuler, 'start')),
   }));
 }
 

@@ -30,11 +30,16 @@ export const highestCommit = (logs: readonly RaftLogView[]): number =>
 export function logColumns(logs: readonly RaftLogView[], counts: ColumnCounts): LogColumn[] {
   const shown = chooseIndexes(logs, counts);
   const last = Math.max(0, ...logs.map(({ lastIndex }) => lastIndex));
-  const equal = logs.length > 1 ? equalUpTo(logs) : 0;
+  const equalUpToIndex = logs.length > 1 ? equalUpTo(logs) : 0;
   const ends = ascending([...shown, ...shown.map((index) => index - 1), highestCommit(logs), last]);
   return ends.map((to, at) => {
     const collapsed = at === 0 ? 'prefix' : 'gap';
-    return { kind: shown.includes(to) ? 'entry' : collapsed, from: (ends[at - 1] ?? 0) + 1, to, isEqual: to <= equal };
+    return {
+      kind: shown.includes(to) ? 'entry' : collapsed,
+      from: (ends[at - 1] ?? 0) + 1,
+      to,
+      isEqual: to <= equalUpToIndex,
+    };
   });
 }
 
@@ -44,12 +49,12 @@ export function logColumns(logs: readonly RaftLogView[], counts: ColumnCounts): 
  */
 function chooseIndexes(logs: readonly RaftLogView[], { most, preferred }: ColumnCounts): number[] {
   const entries = logs.flatMap((log) => log.entries);
-  const known = ascending(entries.map(({ index }) => index));
+  const allIndexes = ascending(entries.map(({ index }) => index));
   const commit = highestCommit(logs);
-  const conflicting = known.filter((index) => versionsAt(logs, index).length > 1);
-  const firstMissing = known.filter((index) => logs.some(({ lastIndex }) => lastIndex === index - 1));
+  const conflicting = allIndexes.filter((index) => versionsAt(logs, index).length > 1);
+  const firstMissing = allIndexes.filter((index) => logs.some(({ lastIndex }) => lastIndex === index - 1));
   const diverging = ascending([...conflicting, ...firstMissing]);
-  const uncommitted = known.filter((index) => index > commit);
+  const uncommitted = allIndexes.filter((index) => index > commit);
   // Where a log has moved on, its cell would be grey, as if the entry were lost.
   const isListed = (index: number): boolean => logs.every((log) => log.lastIndex < index || entryAt(log, index));
   const labelled = ascending(
@@ -57,19 +62,19 @@ function chooseIndexes(logs: readonly RaftLogView[], { most, preferred }: Column
   ).reverse();
   // An entry that was overwritten stood where the newest term begins.
   const termAt = (index: number): number => versionsAt(logs, index).at(-1)?.term ?? Number.NaN;
-  const newTerm = known.filter((index) => termAt(index) > termAt(index - 1)).slice(-1);
+  const newTerm = allIndexes.filter((index) => termAt(index) > termAt(index - 1)).slice(-1);
   // Each reason gets one column before any gets a second, so a long uncommitted tail cannot crowd out the others.
-  const reasons = [
+  const indexesByReason = [
     conflicting.length > 0 ? conflicting : diverging,
     uncommitted,
     labelled.length > 0 ? labelled : newTerm,
-    known.slice(-1),
+    allIndexes.slice(-1),
     diverging,
   ];
-  const important = unique([...reasons.flatMap((indexes) => indexes.slice(0, 1)), ...reasons.flat()]);
+  const important = unique([...indexesByReason.flatMap((indexes) => indexes.slice(0, 1)), ...indexesByReason.flat()]);
   const count = Math.min(most, Math.max(preferred, important.length));
   // Beside an entry that was written by hand, the swarm's earlier entries would only distract.
-  const fillers = labelled.length > 0 ? known.filter((index) => index > Math.min(...important)) : known;
+  const fillers = labelled.length > 0 ? allIndexes.filter((index) => index > Math.min(...important)) : allIndexes;
   // The entries of tasks and nodes that follow from a command would soon push it out of sight.
   const isCommand = (index: number): boolean =>
     isListed(index) && versionsAt(logs, index).some(({ note }) => COMMAND_NOTE.test(note));

@@ -80,10 +80,10 @@ export function sequenceRows(input: SequenceInput): Row[] {
   const rows: Row[] = [];
   let lifelines: ReadonlyMap<string, Lifeline> = new Map();
   /** Rows that later items can still join. A role change closes them all. */
-  const open = new Map<string, Row>();
+  const joinableRows = new Map<string, Row>();
   const add = (key: string, row: Row): void => {
     rows.push(row);
-    open.set(key, row);
+    joinableRows.set(key, row);
   };
   /** The oldest collapsed row begins ever later as messages are forgotten. Counting keeps its key, and so its focus. */
   const counts = new Map<string, number>();
@@ -101,7 +101,7 @@ export function sequenceRows(input: SequenceInput): Row[] {
       // A candidate's silence spans several timeouts.
       if (change.type === 'silence' && lifelines.get(node) === 'candidate') continue;
       const key = `${change.type} ${node}`;
-      const earlier = open.get(key);
+      const earlier = joinableRows.get(key);
       if (change.type === 'committed' || change.type === 'snapshot') {
         if (input.collapse && earlier && 'note' in earlier && 'last' in earlier.note) {
           // The row names the last entry, so it moves to the time of the newer event.
@@ -112,7 +112,7 @@ export function sequenceRows(input: SequenceInput): Row[] {
       } else if (change.type !== 'new-key') {
         if (change.type === 'stopped' && lifelines.get(node) === 'down') continue;
         lifelines = new Map(lifelines).set(node, lifelineAfter(change, lifelines.get(node)));
-        open.clear();
+        joinableRows.clear();
       }
       add(key, { key: `${key} ${at}`, at, until: at, node, lifelines, note: change });
       continue;
@@ -123,7 +123,7 @@ export function sequenceRows(input: SequenceInput): Row[] {
     const [node, peer] = isReply(type) ? [item.to, item.from] : [item.from, item.to];
     const detail = ok === false || (type === 'append' && !input.collapse) ? (item.note ?? '') : '';
     const key = `${type} ${node} ${term} ${ok} ${detail}`;
-    const earlier = open.get(key);
+    const earlier = joinableRows.get(key);
     if (earlier && 'peers' in earlier && canJoin(earlier, peer, item, input.collapse)) {
       earlier.until = at;
       earlier.peers.set(peer, delivery);
@@ -134,7 +134,8 @@ export function sequenceRows(input: SequenceInput): Row[] {
       add(key, { key: `${key} ${place}`, at, until: at, node, lifelines, type, term, ok, detail, peers });
     }
     // Messages after a repair must not join the rows before it, or an answer would stand above its cause.
-    if (isRepair(item)) for (const name of open.keys()) if (name.startsWith('append')) open.delete(name);
+    if (isRepair(item))
+      for (const name of joinableRows.keys()) if (name.startsWith('append')) joinableRows.delete(name);
   }
   return rows;
 }
@@ -158,9 +159,9 @@ export function recentRows(input: SequenceInput): Row[] {
 }
 
 /** Finds the newest message behind each arrow of a row. */
-export function messagesOfRow(row: MessageRow, logged: Iterable<MessageView>): MessageView[] {
+export function messagesOfRow(row: MessageRow, snapshotMessages: Iterable<MessageView>): MessageView[] {
   const found = new Map<string, MessageView>();
-  for (const message of logged) {
+  for (const message of snapshotMessages) {
     const { kind, from, to, term, ok, departs } = message;
     const [node, peer] = isReply(row.type) ? [to, from] : [from, to];
     const isAlike = kind === `raft.${row.type}` && term === row.term && ok === row.ok;
@@ -196,7 +197,7 @@ function lifelineAfter({ type }: LifelineNote, before: Lifeline = 'follower'): L
 
 /** Merges both sources in order of time. A vote that is in both is taken from the snapshot. */
 function itemsOf({ managers, events, messages, now }: SequenceInput): Item[] {
-  const logged: Message[] = [];
+  const snapshotMessages: Message[] = [];
   for (const { kind, departs, arrives, dropped, from, to, term, ok, note, isPending } of messages) {
     const type = raftMessageType(kind);
     if (!type || departs > now) continue;
@@ -204,7 +205,7 @@ function itemsOf({ managers, events, messages, now }: SequenceInput): Item[] {
       dropped && dropped.at <= now ? 'lost' : dropped || isPending || arrives > now ? 'in-flight' : 'delivered';
     // Only the trace has the reason for a denied vote as a code.
     if (type === 'vote-reply' && !ok && delivery === 'delivered') continue;
-    logged.push({
+    snapshotMessages.push({
       at: departs,
       arrives,
       type,
@@ -217,7 +218,7 @@ function itemsOf({ managers, events, messages, now }: SequenceInput): Item[] {
     });
   }
   const keyOf = ({ type, from, to, term }: Message): string => `${type} ${from} ${to} ${term}`;
-  const loggedVotes = new Set(logged.filter(({ type }) => type.startsWith('vote')).map(keyOf));
+  const loggedVotes = new Set(snapshotMessages.filter(({ type }) => type.startsWith('vote')).map(keyOf));
   const electionTerms = new Map<string, number>();
   const traced: Item[] = [];
   for (const event of events) {
@@ -227,7 +228,7 @@ function itemsOf({ managers, events, messages, now }: SequenceInput): Item[] {
   }
   const isShown = (item: Item): boolean =>
     'change' in item ? managers.includes(item.node) : managers.includes(item.from) && managers.includes(item.to);
-  return [...traced, ...logged].filter(isShown).sort((a, b) => a.at - b.at);
+  return [...traced, ...snapshotMessages].filter(isShown).sort((a, b) => a.at - b.at);
 }
 
 /**

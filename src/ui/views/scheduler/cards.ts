@@ -76,22 +76,23 @@ function fitVerdictTexts(
   height: number,
   measure: Measure,
 ): { words: Card['words']; height: number } {
-  const most = Math.floor(height / VERDICT_LINE_HEIGHT);
-  let used = 0;
-  const take = (wordings: readonly string[], weight: number, lines: number, indent = 0): string => {
+  const maxLines = Math.floor(height / VERDICT_LINE_HEIGHT);
+  let usedLines = 0;
+  const takeFitting = (wordings: readonly string[], weight: number, lines: number, indent = 0): string => {
     const linesOf = (text: string): number =>
       lineCount(text, width - indent, rulerOf(measure, SMALL_FONT_SIZE, weight));
-    const text = wordings.find((one) => linesOf(one) <= Math.min(lines, most - used));
-    used += text ? linesOf(text) : 0;
+    const text = wordings.find((one) => linesOf(one) <= Math.min(lines, maxLines - usedLines));
+    usedLines += text ? linesOf(text) : 0;
     return text ?? '';
   };
-  const title = take(verdict?.titles ?? [], 700, most > 2 ? 2 : 1) || take(verdict?.titles ?? [], 700, 2);
+  const title =
+    takeFitting(verdict?.titles ?? [], 700, maxLines > 2 ? 2 : 1) || takeFitting(verdict?.titles ?? [], 700, 2);
   const words = {
     title,
-    belief: verdict?.standing === 'rejected' ? '' : take(belief?.wordings ?? [], 700, 1, BELIEF_ICON),
-    reason: take(verdict?.reasons.filter((one) => !title.endsWith(one)) ?? [], 400, most),
+    belief: verdict?.standing === 'rejected' ? '' : takeFitting(belief?.wordings ?? [], 700, 1, BELIEF_ICON),
+    reason: takeFitting(verdict?.reasons.filter((one) => !title.endsWith(one)) ?? [], 400, maxLines),
   };
-  return { words, height: used * VERDICT_LINE_HEIGHT };
+  return { words, height: usedLines * VERDICT_LINE_HEIGHT };
 }
 
 /** Returns the number of lines that a text wraps to, or infinity if a single word is too wide. */

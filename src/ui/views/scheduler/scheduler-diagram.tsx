@@ -48,7 +48,7 @@ export function SchedulerDiagram({ snapshot, shown, state, stage, controlsWidth 
   // If the whole cluster does not fit, only the nodes that matter to the decision are drawn.
   const wholeFrame = fittingFrame(snapshot, shown, asked, space);
   const drawn = wholeFrame ? shown : excerptOf(snapshot, shown, placement, excerptSize(space));
-  const hidden = shown.machines.length - drawn.machines.length;
+  const hiddenCount = shown.machines.length - drawn.machines.length;
   const scene = sceneOf(snapshot, drawn, state, asked);
   const frame = wholeFrame || frameOf(scene, { ...space, inset: space.width < 520 ? LINE_HEIGHT : 0 });
   if (!frame) return null;
@@ -90,9 +90,9 @@ export function SchedulerDiagram({ snapshot, shown, state, stage, controlsWidth 
       {cards.map((card) => (
         <SchedulerCard key={card.node.name} card={card} scene={scene} canKill={canKill} />
       ))}
-      {hidden > 0 && (
+      {hiddenCount > 0 && (
         <p className="absolute inset-x-0 bottom-1 text-center text-t2">
-          {plural(hidden, { one: '# more node is not shown.', other: '# more nodes are not shown.' })}
+          {plural(hiddenCount, { one: '# more node is not shown.', other: '# more nodes are not shown.' })}
         </p>
       )}
     </div>

@@ -59,8 +59,8 @@ export interface SlotLanes {
   marks: AxisMark[];
 }
 
-const planned: readonly TaskStateName[] = ['new', 'allocated', 'pending', 'assigned'];
-const working: readonly TaskStateName[] = ['accepted', 'preparing', 'ready', 'starting'];
+const PLANNED_STATES: readonly TaskStateName[] = ['new', 'allocated', 'pending', 'assigned'];
+const WORKING_STATES: readonly TaskStateName[] = ['accepted', 'preparing', 'ready', 'starting'];
 
 /** Collects the facts about one task while the events are replayed. */
 interface History {
@@ -77,14 +77,14 @@ interface History {
 }
 
 /**
- * Returns the first `most` slots that have a task on one of the nodes (null: on any), and how many there are in all.
+ * Returns the first `maxSlots` slots that have a task on one of the nodes (null: on any), and how many there are in all.
  * Returns null if there are no more than that, as for a global service.
  */
 export function firstSlots(
   tasks: readonly TaskView[],
   service: ServiceView,
   nodes: ReadonlySet<string> | null,
-  most: number,
+  maxSlots: number,
 ): { slots: ReadonlySet<number>; total: number } | null {
   const isUsed: boolean[] = [];
   for (const { serviceId, slot, machine } of tasks)
@@ -92,9 +92,9 @@ export function firstSlots(
   const slots = new Set<number>();
   let total = 0;
   isUsed.forEach((_, slot) => {
-    if (total++ < most) slots.add(slot);
+    if (total++ < maxSlots) slots.add(slot);
   });
-  return total > most ? { slots, total } : null;
+  return total > maxSlots ? { slots, total } : null;
 }
 
 /**
@@ -229,11 +229,11 @@ function barOf(history: History, end: Bar['end'], isNew: boolean, before: readon
   const add = (state: TaskStateName, from: Micros, to: Micros | null): void => {
     const phase = phaseOf(state);
     // From the time at which the task is told to stop, its segment is drawn as `stopping`.
-    const cut = wantedDownAt !== null && (to === null || wantedDownAt < to) ? wantedDownAt : null;
-    if (cut === null) segments.push({ phase, state, from, to });
+    const stoppingFrom = wantedDownAt !== null && (to === null || wantedDownAt < to) ? wantedDownAt : null;
+    if (stoppingFrom === null) segments.push({ phase, state, from, to });
     else {
-      if (cut > from) segments.push({ phase, state, from, to: cut });
-      segments.push({ phase: 'stopping', state, from: Math.max(cut, from), to });
+      if (stoppingFrom > from) segments.push({ phase, state, from, to: stoppingFrom });
+      segments.push({ phase: 'stopping', state, from: Math.max(stoppingFrom, from), to });
     }
   };
   const steps = [{ state: 'new' as const, at: createdAt }, ...history.changes];
@@ -252,8 +252,8 @@ function barOf(history: History, end: Bar['end'], isNew: boolean, before: readon
 }
 
 function phaseOf(state: TaskStateName): Phase {
-  if (planned.includes(state)) return 'planned';
-  return working.includes(state) ? 'working' : 'running';
+  if (PLANNED_STATES.includes(state)) return 'planned';
+  return WORKING_STATES.includes(state) ? 'working' : 'running';
 }
 
 /** Returns true if the newest task is not running yet, or an older one has not stopped yet. */

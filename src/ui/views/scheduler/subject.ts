@@ -87,13 +87,13 @@ export function currentDecision(
   if (waiting.some(({ createdAt }) => createdAt > latest.at)) return null;
   const stuck = new Set(waiting.filter(({ err }) => err).map(({ id }) => id));
   const named = taskInCaption(snapshot);
-  const lastOf = (ids: ReadonlySet<string | null>): Decision | undefined =>
+  const lastDecisionFor = (ids: ReadonlySet<string | null>): Decision | undefined =>
     ids.size > 0
       ? decisions.findLast(({ id, objects }) => id > since && ids.has(objectId(objects, 'task')))
       : undefined;
-  const decision = (named && lastOf(new Set([named.id]))) ?? lastOf(stuck) ?? latest;
-  const isMoving = snapshot.story && snapshot.story.phase.is !== 'recap';
-  return isOutdated(decision, snapshot, events) || (!isMoving && hasClusterGrownSince(decision, snapshot))
+  const decision = (named && lastDecisionFor(new Set([named.id]))) ?? lastDecisionFor(stuck) ?? latest;
+  const isStoryPlaying = snapshot.story && snapshot.story.phase.is !== 'recap';
+  return isOutdated(decision, snapshot, events) || (!isStoryPlaying && hasClusterGrownSince(decision, snapshot))
     ? null
     : decision;
 }
@@ -104,9 +104,9 @@ function hasClusterGrownSince(decision: Decision, { nodes, tasks }: Snapshot): b
   const { node, ranking, candidates } = decision.data;
   const serviceId = objectId(decision.objects, 'service');
   // The third field of a ranked node is its number of tasks of this service.
-  const had = ranking.find(([host]) => host === node)?.[2] ?? 0;
-  const has = tasks.filter((task) => task.machine === node && task.serviceId === serviceId && !isWantedDown(task));
-  return has.length > had + 1 || nodes.length > candidates + nodeCounts(decision).rejected;
+  const tasksThen = ranking.find(([host]) => host === node)?.[2] ?? 0;
+  const tasksNow = tasks.filter((task) => task.machine === node && task.serviceId === serviceId && !isWantedDown(task));
+  return tasksNow.length > tasksThen + 1 || nodes.length > candidates + nodeCounts(decision).rejected;
 }
 
 function taskInCaption(snapshot: Snapshot): TaskView | undefined {

@@ -47,17 +47,17 @@ export function TaskHistory({ service, nodes, width, height, isCompact }: Props)
   const window = useTimeWindow(width - labelWidth - RIGHT_MARGIN, pinnedTasks[0]?.createdAt);
   const version = useCluster((state) => `${historyKey(state)} ${state.time.newest} ${state.events.dropped}`);
   const from = Math.floor(window.from / 1e6) * 1e6;
-  const first = useMemo(() => firstSlots(tasks ?? [], service, nodes, MAX_LANES), [tasks, service, nodes]);
+  const slotLimit = useMemo(() => firstSlots(tasks ?? [], service, nodes, MAX_LANES), [tasks, service, nodes]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the event log is edited in place, and `version` stands for it.
   const { lanes, marks } = useMemo(() => {
     const state = useCluster.getState();
     const { isUncommitted } = nameLookupOf(state.snapshot, state.events.list);
-    return slotLanes({ tasks: tasks ?? [] }, service, eventsShown(state), from, first?.slots, isUncommitted);
-  }, [tasks, service, from, version, first]);
+    return slotLanes({ tasks: tasks ?? [] }, service, eventsShown(state), from, slotLimit?.slots, isUncommitted);
+  }, [tasks, service, from, version, slotLimit]);
   const failed = pinnedTasks.find(({ err, since }) => err && since >= from);
   const matching = lanes.filter(({ bars }) => !nodes || bars.some(({ machine }) => !machine || nodes.has(machine)));
   const shown = matching.slice(0, MAX_LANES);
-  const hidden = (first?.total ?? matching.length) - shown.length;
+  const hiddenCount = (slotLimit?.total ?? matching.length) - shown.length;
   const rowHeight = Math.max(
     isCompact ? ONE_LINE_ROW : TWO_LINE_ROW,
     Math.min(isPinned ? 96 : 56, Math.floor((height - FRAME_HEIGHT) / Math.max(1, shown.length))),
@@ -77,9 +77,9 @@ export function TaskHistory({ service, nodes, width, height, isCompact }: Props)
         ))}
         {isPinned && <EarlyCalls service={service.id} window={window} labelWidth={labelWidth} />}
         {shown.length === 0 && <p className="relative bg-stage px-4 py-2 text-t2">{t`No tasks to show.`}</p>}
-        {hidden > 0 && (
+        {hiddenCount > 0 && (
           <p className="relative bg-stage px-4 py-2 text-small text-t2">
-            {plural(hidden, { one: '# more slot is not shown.', other: '# more slots are not shown.' })}
+            {plural(hiddenCount, { one: '# more slot is not shown.', other: '# more slots are not shown.' })}
           </p>
         )}
       </TimeChart>

@@ -60,30 +60,32 @@ export function useSubject(snapshot: Snapshot): DecisionState {
   const version = useCluster((state) => state.eventsVersion);
   const selection = useCluster((state) => state.selection);
   const hasInternals = useCapability('internals');
-  const asked = useRequestedService();
+  const requestedService = useRequestedService();
   const { eventCount, story, followed } = snapshot;
   // biome-ignore lint/correctness/useExhaustiveDependencies: the log is changed in place.
-  const [events, all, traced] = useMemo(() => {
+  const [events, all, drawable] = useMemo(() => {
     const shown = eventsUpTo(useCluster.getState().events.list, eventCount);
     const decisions = hasInternals ? shown.filter(isDecision) : [];
     return [shown, decisions, decisions.filter(isDrawable)] as const;
   }, [history, version, eventCount, hasInternals]);
   // By default, show the decision that plays in slow motion, or else the latest that still holds.
-  const relevant = asked ? traced.filter(({ objects }) => objects.includes(`service:${asked}`)) : traced;
+  const relevant = requestedService
+    ? drawable.filter(({ objects }) => objects.includes(`service:${requestedService}`))
+    : drawable;
   const playing = playingDecision(snapshot, relevant);
   const current = playing?.decision ?? currentDecision(snapshot, events, relevant);
 
   const stateKey = `${history} ${playing?.decision.id} ${playing?.stage} ${followed?.ref.sentAt}`;
   const [choice, setChoice] = useState<Choice | null>(null);
   if (choice && (choice.stateKey !== stateKey || (story?.trigger ?? 0) > choice.eventCount)) setChoice(null);
-  const [serviceId, setServiceId] = useState(asked);
+  const [serviceId, setServiceId] = useState(requestedService);
   const choose = (ref: ObjectRef | null, stage: Stage = 'assign', filtersApplied?: number): void => {
     setChoice(ref && { ref, stage, filtersApplied, stateKey, eventCount });
     setServiceId(ref && serviceOf(ref, snapshot, all));
   };
   useEffect(() => {
-    if (asked) setServiceId(asked);
-  }, [asked]);
+    if (requestedService) setServiceId(requestedService);
+  }, [requestedService]);
   const [firstSelection] = useState(selection);
   // biome-ignore lint/correctness/useExhaustiveDependencies: only a new selection is a choice.
   useEffect(() => {
@@ -95,7 +97,7 @@ export function useSubject(snapshot: Snapshot): DecisionState {
   // A choice replaces the default, even if no decision matches it. One with full details is preferred.
   const matchesChoice = ({ id, objects }: Decision): boolean =>
     choice !== null && (choice.ref === `event:${id}` || objects.includes(choice.ref));
-  const chosen = choice && (traced.findLast(matchesChoice) ?? all.findLast(matchesChoice));
+  const chosen = choice && (drawable.findLast(matchesChoice) ?? all.findLast(matchesChoice));
   const byChoice =
     choice && chosen ? { decision: chosen, stage: choice.stage, filtersApplied: choice.filtersApplied } : null;
   const byDefault: Subject | null = playing ?? (current && { decision: current, stage: 'assign' });

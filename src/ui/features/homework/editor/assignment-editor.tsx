@@ -112,8 +112,8 @@ export function AssignmentEditor({ assignment, onCopied }: Props): JSX.Element {
 function ItemRow(props: { items: Items; index: number; points: number; onEdit: (items: Items) => void }) {
   const { items, index, points, onEdit } = props;
   const item = items[index]!;
-  const facts = parsedItemOf(item);
-  const { title } = facts;
+  const parsed = parsedItemOf(item);
+  const { title } = parsed;
   const userLessons = useUserLessons((state) => state.lessons);
   const update = updatedItem(item, userLessons);
   const moveTo = (other: number): void => onEdit(items.with(index, items[other]!).with(other, item));
@@ -121,7 +121,7 @@ function ItemRow(props: { items: Items; index: number; points: number; onEdit: (
     <li className="flex items-center gap-1 border-b border-line py-1.5">
       <div className="min-w-0 flex-1 wrap-anywhere">
         <p className="font-semibold">{title}</p>
-        <p className="text-small text-t2">{itemSummary(facts, points)}</p>
+        <p className="text-small text-t2">{itemSummary(parsed, points)}</p>
         {update && (
           <p className="text-small">
             {t`This copy differs from the lesson as it is now.`}{' '}
@@ -154,9 +154,9 @@ function ItemRow(props: { items: Items; index: number; points: number; onEdit: (
   );
 }
 
-function itemSummary(facts: ParsedItem, points: number): string {
-  if (!facts.lesson) return facts.failure;
-  const { lesson } = facts;
+function itemSummary(parsed: ParsedItem, points: number): string {
+  if (!parsed.lesson) return parsed.failure;
+  const { lesson } = parsed;
   if (points === 0) return t`No points: it has no scored question and no exercise.`;
   const worth = plural(points, { one: '# point', other: '# points' });
   return isIncident(lesson) ? `${worth}. ${levelNames[lesson.level - 1]}: ${lesson.about.replaceAll('`', '')}` : worth;

@@ -56,9 +56,9 @@ const parseCache = new Map<string, { source: string | undefined; facts: ParsedIt
 
 export function parsedItemOf(item: AssignmentItem): ParsedItem {
   const last = parseCache.get(item.id);
-  const facts = last && last.source === item.source ? last.facts : parseItem(item);
-  parseCache.set(item.id, { source: item.source, facts });
-  return facts;
+  const parsed = last && last.source === item.source ? last.facts : parseItem(item);
+  parseCache.set(item.id, { source: item.source, facts: parsed });
+  return parsed;
 }
 
 export function pointsFor(item: AssignmentItem, { predictions }: Pick<Assignment, 'predictions'>): number {

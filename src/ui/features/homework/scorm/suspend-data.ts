@@ -136,10 +136,10 @@ function pack(scheme: MarkingScheme, { items, reached }: SuspendedWork, form: Fo
 }
 
 function writeItem(digits: MixedRadixNumber, lesson: Lesson, { work, guesses = [] }: ItemResult, form: Form): void {
-  for (const [step, { choices, help }] of codesOf(lesson, form).entries()) {
+  for (const [step, { choices: answerRadix, help }] of codesOf(lesson, form).entries()) {
     const { answer = [], ...usedHelp } = work[step] ?? {};
     const mask = answer.reduce((bits, choice) => bits | (1 << choice), 0);
-    digits.push(mask, choices);
+    digits.push(mask, answerRadix);
     digits.push(help.write(usedHelp), help.radix);
   }
   if (!isIncident(lesson)) return;
@@ -173,8 +173,8 @@ export function unpackWork(scheme: MarkingScheme, text: string): SuspendedWork {
 
 function readItem(digits: MixedRadixNumber, lesson: Lesson, form: Form): ItemResult {
   const work: Record<string, StepWork> = {};
-  for (const [step, { choices, help }] of codesOf(lesson, form).entries()) {
-    const mask = digits.shift(choices);
+  for (const [step, { choices: answerRadix, help }] of codesOf(lesson, form).entries()) {
+    const mask = digits.shift(answerRadix);
     const answer = [...(lesson.steps[step]!.predict?.answers.keys() ?? [])].filter((choice) => mask & (1 << choice));
     const stepWork = { ...(answer.length > 0 && { answer }), ...help.read(digits.shift(help.radix)) };
     if (Object.keys(stepWork).length > 0) work[step] = stepWork;

@@ -35,47 +35,48 @@ export async function walkScene({ signal, onProgress }: ExportJob, { holdStill, 
   const { stepByStep } = useStories.getState();
   const { stop } = positions[originalIndex]!;
   const scenePositions = positions.filter((position) => position.stop === stop);
-  const first = positions.indexOf(scenePositions[0]!);
-  let expected = originalIndex;
+  const firstIndex = positions.indexOf(scenePositions[0]!);
+  let expectedIndex = originalIndex;
   // The window with the speaker notes can still jump elsewhere.
-  const isUndisturbed = (): boolean => get().talk === talk && get().at === expected && get().status !== 'improvising';
+  const isUndisturbed = (): boolean =>
+    get().talk === talk && get().at === expectedIndex && get().status !== 'improvising';
   // Clicks on to the position `at`. Unless the step `isPlayed`, a second click skips its animation.
   const moveTo = async (at: number, isPlayed = false): Promise<void> => {
-    if (at === first) beginTalk(talk!, stop);
+    if (at === firstIndex) beginTalk(talk!, stop);
     else dispatchClick('next');
-    expected = at;
+    expectedIndex = at;
     if (!isPlayed && get().status === 'playing') dispatchClick('next');
     while (isBusy(get())) await nextFrame();
     const story = useCluster.getState().snapshot?.followed;
     if (!story) return;
     if (isPlayed) {
       await seekStory(0);
-      await play?.(lengthMs(story), check);
+      await play?.(lengthMs(story), throwIfStopped);
     }
     await showStoryStep(story.steps.length - 1);
   };
-  const check = (): void => {
+  const throwIfStopped = (): void => {
     signal.throwIfAborted();
     const failure = isUndisturbed() ? get().failure : t`The presenter has left the scene.`;
     if (failure) throw new Error(failure);
   };
   setStepByStep(false);
-  // The player records an error here as the scene's failure, which `check` then throws.
-  setTimeDriver(play && ((until) => play(until, check)));
+  // The player records an error here as the scene's failure, which `throwIfStopped` then throws.
+  setTimeDriver(play && ((until) => play(until, throwIfStopped)));
   try {
     for (const [index, position] of scenePositions.entries()) {
-      await moveTo(first + index, play !== undefined);
-      check();
+      await moveTo(firstIndex + index, play !== undefined);
+      throwIfStopped();
       await new Promise((resolve) => setTimeout(resolve, SETTLE_MS));
       await untilPainted();
       await holdStill(position);
-      check();
+      throwIfStopped();
       onProgress({ share: (index + 1) / scenePositions.length });
     }
   } finally {
     setTimeDriver(undefined);
     // A scene only moves forwards, so it is clicked through again up to the original position.
-    for (let at = first; at <= originalIndex && isUndisturbed(); at++) await moveTo(at);
+    for (let at = firstIndex; at <= originalIndex && isUndisturbed(); at++) await moveTo(at);
     if (isUndisturbed() && time.storyMs !== undefined) await seekStory(time.storyMs);
     if (isUndisturbed()) setView(view);
     setStepByStep(stepByStep);

@@ -46,7 +46,7 @@ function Controls({ running }: { running: LoadView | null }) {
   const firstPublished = useCluster((state) =>
     state.snapshot ? publishedUrls(state.snapshot)[0]?.address : undefined,
   );
-  const [typed, setTyped] = useState<string | null>(null);
+  const [typedTarget, setTyped] = useState<string | null>(null);
   const [perSecond, setPerSecond] = useState('50');
   const [isEveryNode, setEveryNode] = useState(false);
   const [problem, setProblem] = useState('');
@@ -57,7 +57,7 @@ function Controls({ running }: { running: LoadView | null }) {
   // A running load shows its own target, whatever page the browser has moved on to.
   const target = runningTarget
     ? `http://${runningTarget.host}:${runningTarget.port}/`
-    : (typed ?? defaultTarget ?? 'http://node1:80/');
+    : (typedTarget ?? defaultTarget ?? 'http://node1:80/');
   const toggleLoad = (event: FormEvent) => {
     event.preventDefault();
     setProblem('');
@@ -160,8 +160,8 @@ function Counts({ load }: { load: LoadView }) {
   );
 }
 
-function countsText({ sent, answered, failed: showError }: LoadView['lastSecond']): string {
-  return t`${sent} sent, ${answered} answered, ${showError} failed`;
+function countsText({ sent, answered, failed: failedCount }: LoadView['lastSecond']): string {
+  return t`${sent} sent, ${answered} answered, ${failedCount} failed`;
 }
 
 /** Groups the failures by cause, the most frequent first. */

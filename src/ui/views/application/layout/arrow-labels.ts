@@ -34,15 +34,15 @@ function* spotsAlong(line: Polyline, w: number, costOf: (spot: Box) => number): 
   const [length, h] = [lengthOf(line), LABEL_HEIGHT];
   const isHorizontal = line.at(-1)!.y === line.at(-2)!.y;
   const [dx, dy] = isHorizontal ? [0, -h / 2 - 3] : [w / 2 + ARROWHEAD_CLEARANCE / 2, 0];
-  const nearest = line.length === 2 ? length / 2 : isHorizontal ? w / 2 + ARROWHEAD_CLEARANCE / 2 : h / 2 + 1;
+  const preferredDistance = line.length === 2 ? length / 2 : isHorizontal ? w / 2 + ARROWHEAD_CLEARANCE / 2 : h / 2 + 1;
   const spotAt = (distance: number, side: number): Box => {
     const { x, y } = pointAlong(line, length - distance);
     return { x: Math.round(x + side * dx - w / 2), y: Math.round(y + side * dy - h / 2), w, h };
   };
   const beside = [1, -1].flatMap((side) => [
-    ...shiftedCopies(spotAt(nearest, side), isHorizontal ? SLIDE_STEP : 0, isHorizontal ? 0 : SLIDE_STEP),
+    ...shiftedCopies(spotAt(preferredDistance, side), isHorizontal ? SLIDE_STEP : 0, isHorizontal ? 0 : SLIDE_STEP),
   ]);
   const costs = new Map(beside.map((spot) => [spot, costOf(spot)]));
   yield* beside.sort((a, b) => costs.get(a)! - costs.get(b)!);
-  for (let distance = nearest; distance < length; distance += SLIDE_STEP) yield spotAt(distance, 0);
+  for (let distance = preferredDistance; distance < length; distance += SLIDE_STEP) yield spotAt(distance, 0);
 }

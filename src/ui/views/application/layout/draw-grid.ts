@@ -46,40 +46,40 @@ export function drawGrid(
 
   const lineOf = ({ arrow, from, to, lane }: Route): GridPoint[] => {
     const [[source, sourceV], [target, targetV]] = [spansOf(arrow.from), spansOf(arrow.to)];
-    const sign = Math.sign(to.column - from.column);
+    const direction = Math.sign(to.column - from.column);
     // These index a span: `near` is the edge that the arrow meets first, and `far` the other.
-    const [near, far] = sign > 0 ? ([0, 1] as const) : ([1, 0] as const);
+    const [near, far] = direction > 0 ? ([0, 1] as const) : ([1, 0] as const);
     const opposes = (other: Route): boolean => other.from.column === to.column && other.to.column === from.column;
-    const shift = sign < 0 && grid.routes.some(opposes) ? OPPOSITE_OFFSET : 0;
+    const shift = direction < 0 && grid.routes.some(opposes) ? OPPOSITE_OFFSET : 0;
     const start: GridPoint = [source[far], attachmentOf(from.row) + shift];
     const exit: GridPoint = [columns[from.column]![far], start[1]];
     // An arrow to the next column is straight, or bends and then ends in a straight piece for its label.
     if (!lane) {
       const tip: GridPoint = [target[near], attachmentOf(to.row) + shift];
       if (from.row === to.row) return [start, tip];
-      const neck =
+      const bendEnd =
         columns[to.column]![near] -
-        sign * (ARROWHEAD_CLEARANCE + (isVertical ? LABEL_HEIGHT - 8 : arrow.labelWidth - 4));
-      return [start, ...curve(exit, [neck, tip[1]]), tip];
+        direction * (ARROWHEAD_CLEARANCE + (isVertical ? LABEL_HEIGHT - 8 : arrow.labelWidth - 4));
+      return [start, ...curve(exit, [bendEnd, tip[1]]), tip];
     }
     // Any other arrow turns into its lane, runs along it, and turns off into its target.
-    const level = channels[lane.channel]! + lane.index * LANE_PITCH;
+    const laneV = channels[lane.channel]! + lane.index * LANE_PITCH;
     // An arrow leaves a box's face at its far quarter, and each lane enters at a place of its own.
-    const leaving = source[far] - (sign * (source[1] - source[0])) / 4;
-    const entering = Math.max(target[0] + 6, (target[0] + target[1]) / 2 - lane.index * LANE_PITCH);
-    const joining = columns[from.column + sign]![near] - sign * 4;
+    const leavingU = source[far] - (direction * (source[1] - source[0])) / 4;
+    const enteringU = Math.max(target[0] + 6, (target[0] + target[1]) / 2 - lane.index * LANE_PITCH);
+    const joiningU = columns[from.column + direction]![near] - direction * 4;
     const toLane =
       from.row === to.row
-        ? [sourceV[1], level].map((v): GridPoint => [leaving, v])
-        : [start, ...curve(exit, [joining, level])];
-    return [...toLane, [entering, level], [entering, targetV[1]]];
+        ? [sourceV[1], laneV].map((v): GridPoint => [leavingU, v])
+        : [start, ...curve(exit, [joiningU, laneV])];
+    return [...toLane, [enteringU, laneV], [enteringU, targetV[1]]];
   };
 
   const networks = areas.map(({ network, u, v, named }) => {
     const area = rectAt(u, v);
     const { x, w } = rectAt(columns[named]!, rows[0]!);
-    const free = Math.max(group.networkWidths[network]!, isVertical ? w - INDENT - 12 : w - 4);
-    return { network, area, label: { x: x + 4, y: area.y, w: free, h: LABEL_HEIGHT } };
+    const nameWidth = Math.max(group.networkWidths[network]!, isVertical ? w - INDENT - 12 : w - 4);
+    return { network, area, label: { x: x + 4, y: area.y, w: nameWidth, h: LABEL_HEIGHT } };
   });
   return {
     boxes: grid.columns.flat().map(({ id }) => ({ id, rect: rectAt(...spansOf(id)) })),

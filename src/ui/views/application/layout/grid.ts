@@ -33,32 +33,32 @@ export function gridOf(layers: readonly Layer[], arrows: readonly GraphArrow[], 
   const columns: Layer[] = [];
   for (const layer of layers) {
     const preferredRows = layer.map((box) => {
-      const others = arrows.flatMap(({ from, to }) => (to === box.id ? from : from === box.id ? to : []));
-      const placed = others.flatMap((id) => cells.get(id)?.row ?? []);
-      return { box, row: placed.length > 0 ? mean(placed) : (rows - 1) / 2 };
+      const neighbours = arrows.flatMap(({ from, to }) => (to === box.id ? from : from === box.id ? to : []));
+      const neighbourRows = neighbours.flatMap((id) => cells.get(id)?.row ?? []);
+      return { box, row: neighbourRows.length > 0 ? mean(neighbourRows) : (rows - 1) / 2 };
     });
     preferredRows.sort((a, b) => a.row - b.row);
     for (let start = 0; start < preferredRows.length; start += rows) {
       const column = preferredRows.slice(start, start + rows);
       // A column's boxes take consecutive rows, as near to their preferred ones as the grid allows.
-      const wanted = Math.round(mean(column.map(({ row }, index) => row - index)));
-      const first = start > 0 ? 0 : Math.max(0, Math.min(wanted, rows - column.length));
+      const idealFirstRow = Math.round(mean(column.map(({ row }, index) => row - index)));
+      const firstRow = start > 0 ? 0 : Math.max(0, Math.min(idealFirstRow, rows - column.length));
       for (const [index, { box }] of column.entries())
-        cells.set(box.id, { column: columns.length, row: first + index });
+        cells.set(box.id, { column: columns.length, row: firstRow + index });
       columns.push(column.map(({ box }) => box));
     }
   }
   // The arrows from one box share a lane, like the branches of a tree.
-  const sources = Array.from({ length: rows + 1 }, (): string[] => []);
+  const laneOwners = Array.from({ length: rows + 1 }, (): string[] => []);
   const routes = arrows.map((arrow): Route => {
     const [from, to] = [cells.get(arrow.from)!, cells.get(arrow.to)!];
     if (Math.abs(from.column - to.column) === 1) return { arrow, from, to };
     const isOuter = to.row === rows - 1 && [from, to].some(({ column }) => columns[column]![0]!.role !== 'member');
     const channel = isOuter ? rows : to.row;
-    if (!sources[channel]!.includes(arrow.from)) sources[channel]!.push(arrow.from);
-    return { arrow, from, to, lane: { channel, index: sources[channel]!.indexOf(arrow.from) } };
+    if (!laneOwners[channel]!.includes(arrow.from)) laneOwners[channel]!.push(arrow.from);
+    return { arrow, from, to, lane: { channel, index: laneOwners[channel]!.indexOf(arrow.from) } };
   });
-  return { columns, rows, cells, routes, lanes: sources.map(({ length }) => length) };
+  return { columns, rows, cells, routes, lanes: laneOwners.map(({ length }) => length) };
 }
 
 const mean = (values: readonly number[]): number => values.reduce((sum, value) => sum + value, 0) / values.length;

@@ -45,8 +45,8 @@ interface GroupOption extends Option {
  */
 export function layOut(groups: readonly GraphGroup[], size: Size, isLarge: boolean): Layout {
   // `SIZES` begins with the largest boxes, which only services with several tasks need.
-  const needsLarge = groups.some(({ boxes }) => boxes.some(({ hasSeveralTasks }) => hasSeveralTasks));
-  const styles = SIZES.slice(needsLarge ? 0 : 1).flatMap((metrics) =>
+  const needsLargestBoxes = groups.some(({ boxes }) => boxes.some(({ hasSeveralTasks }) => hasSeveralTasks));
+  const styles = SIZES.slice(needsLargestBoxes ? 0 : 1).flatMap((metrics) =>
     (isLarge ? [false] : [true, false]).flatMap((hasAreas) =>
       [false, true].map((isVertical): LayoutStyle => ({ metrics, hasAreas, isVertical })),
     ),

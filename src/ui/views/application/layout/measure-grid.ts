@@ -50,76 +50,85 @@ export function measureGrid(group: GraphGroup, grid: Grid, style: LayoutStyle, s
   const { padding } = metrics;
   // 1. The areas: where their names stand, and the margins that nested ones need.
   const runs = hasAreas ? networkRuns(grid.columns) : [];
-  const deepest = Math.max(0, ...runs.map(({ level }) => level));
+  const deepestLevel = Math.max(0, ...runs.map(({ level }) => level));
   const exclusiveColumn = ({ first, last }: Run): number =>
     grid.columns.findIndex(([box], column) => first <= column && column <= last && box!.networks.length === 1);
   const named = (run: Run): number => (isVertical ? run.first : Math.max(run.first, exclusiveColumn(run)));
   // Names share one line if each area has a column to itself. Otherwise every level gets a line.
-  const step = isVertical || runs.every((run) => exclusiveColumn(run) >= 0) ? INSET : LABEL_HEIGHT;
+  const levelOffset = isVertical || runs.every((run) => exclusiveColumn(run) >= 0) ? INSET : LABEL_HEIGHT;
   const margin = (run: Run, side: 'first' | 'last'): number => {
     const inner = runs.filter((other) => other[side] === run[side] && other.level > run.level).length;
     return isVertical && side === 'first' ? LABEL_HEIGHT * (inner + 1) : padding + INSET * inner;
   };
-  const edges = (side: 'first' | 'last', column: number): number =>
+  const marginAt = (side: 'first' | 'last', column: number): number =>
     Math.max(0, ...runs.filter((run) => run[side] === column).map((run) => margin(run, side)));
 
   // 2. The least and greatest sizes of boxes and gutters.
   const widest = isVertical || metrics.density === 'large' ? MAX_WIDTH.wide : MAX_WIDTH.member;
-  const widths = (boxes: readonly GraphBox[], names: readonly Run[]): Range => {
+  const widthRange = (boxes: readonly GraphBox[], names: readonly Run[]): Range => {
     const forBoxes = boxes.map(({ width, marksWidth = 0 }) => width + (hasAreas ? 0 : marksWidth));
     const forNames = names.map(({ network }) => group.networkWidths[network]! + 4);
     const least = Math.max(metrics.boxWidth, ...forBoxes, ...forNames);
     return rangeOf(least, boxes.some(({ role }) => role === 'member') ? widest : MAX_WIDTH.other);
   };
-  const heights = (boxes: readonly GraphBox[]): Range => rangeOf(Math.max(...boxes.map((box) => heightOf(box, style))));
-  const gutter = (before: number): Range => {
+  const heightRange = (boxes: readonly GraphBox[]): Range =>
+    rangeOf(Math.max(...boxes.map((box) => heightOf(box, style))));
+  const gutterRange = (before: number): Range => {
     // An arrow with a lane needs only the gutter beside its source, to bend into that lane.
     const crossing = grid.routes.filter(({ from, to, lane }) =>
       lane
         ? from.row !== to.row && before === from.column - Number(to.column < from.column)
         : before === Math.min(from.column, to.column),
     );
-    const forAreas = edges('last', before) + edges('first', before + 1);
+    const spaceForAreas = marginAt('last', before) + marginAt('first', before + 1);
     const forArrows = crossing.map(({ arrow, from, to }) => {
-      const straight = isVertical ? LABEL_HEIGHT + 4 : arrow.labelWidth + Math.max(ARROWHEAD_CLEARANCE, forAreas + 2);
+      const straight = isVertical
+        ? LABEL_HEIGHT + 4
+        : arrow.labelWidth + Math.max(ARROWHEAD_CLEARANCE, spaceForAreas + 2);
       return straight + (from.row === to.row ? 0 : BEND);
     });
-    const isOpen = grid.routes.length > 0 && (hasAreas || crossing.length > 0);
-    const least = Math.max(forAreas + 8, isOpen && !isVertical ? DEFAULT_GUTTER : 0, ...forArrows);
-    return rangeOf(least, !isOpen ? 0 : isVertical ? DEFAULT_GUTTER : MAX_WIDTH.gutter);
+    const mayHoldArrows = grid.routes.length > 0 && (hasAreas || crossing.length > 0);
+    const least = Math.max(spaceForAreas + 8, mayHoldArrows && !isVertical ? DEFAULT_GUTTER : 0, ...forArrows);
+    return rangeOf(least, !mayHoldArrows ? 0 : isVertical ? DEFAULT_GUTTER : MAX_WIDTH.gutter);
   };
   // 3. The columns and gutters share the space along `u`.
   const [lastColumn, lastRow] = [grid.columns.length - 1, grid.rows - 1];
   const namedAt = (column: number): Run[] => runs.filter((run) => named(run) === column);
   const columnRanges = grid.columns.flatMap((boxes, column) => [
-    isVertical ? heights(boxes) : widths(boxes, namedAt(column)),
-    column < lastColumn ? gutter(column) : rangeOf(edges('last', column)),
+    isVertical ? heightRange(boxes) : widthRange(boxes, namedAt(column)),
+    column < lastColumn ? gutterRange(column) : rangeOf(marginAt('last', column)),
   ]);
-  const columns = distribute(edges('first', 0), columnRanges, isVertical ? space.height : space.width);
+  const columns = distribute(marginAt('first', 0), columnRanges, isVertical ? space.height : space.width);
 
   // 4. The rows and their gaps share the space along `v`.
   // A label stands beside the piece of an arrow that leads from its lane to its target.
   const toLane = ARROWHEAD_CLEARANCE + (isVertical ? 2 * LABEL_HEIGHT : LABEL_HEIGHT - 6);
-  const forLanes = (channel: number): number =>
+  const spaceForLanes = (channel: number): number =>
     grid.lanes[channel] === 0 ? 0 : toLane + grid.lanes[channel]! * LANE_PITCH;
-  const forAreas = runs.length > 0 ? padding + deepest * INSET : 0;
+  const spaceForAreas = runs.length > 0 ? padding + deepestLevel * INSET : 0;
   const rowRanges = Array.from({ length: grid.rows }, (_, row) => {
     const boxes = grid.columns.flat().filter(({ id }) => grid.cells.get(id)!.row === row);
-    const gap = row < lastRow ? rangeOf(forLanes(row) || padding, MAX_WIDTH.rowGap) : rangeOf(forLanes(row) + forAreas);
-    return [isVertical ? widths(boxes, row === 0 ? runs : []) : heights(boxes), gap];
+    const gap =
+      row < lastRow
+        ? rangeOf(spaceForLanes(row) || padding, MAX_WIDTH.rowGap)
+        : rangeOf(spaceForLanes(row) + spaceForAreas);
+    return [isVertical ? widthRange(boxes, row === 0 ? runs : []) : heightRange(boxes), gap];
   });
-  const top = isVertical || runs.length === 0 ? forAreas : LABEL_HEIGHT + Math.max(0, padding - 6) + deepest * step;
+  const top =
+    isVertical || runs.length === 0
+      ? spaceForAreas
+      : LABEL_HEIGHT + Math.max(0, padding - 6) + deepestLevel * levelOffset;
   // The last channel lies outside the areas.
-  const outer = Math.max(
-    forLanes(grid.rows) - forAreas,
+  const outerChannelSize = Math.max(
+    spaceForLanes(grid.rows) - spaceForAreas,
     grid.lanes[grid.rows]! && (grid.lanes[grid.rows]! + 1) * LANE_PITCH,
   );
-  const rows = distribute(top, rowRanges.flat(), (isVertical ? space.width : space.height) - outer);
-  const outerLanes = rows.end + outer - grid.lanes[grid.rows]! * LANE_PITCH;
+  const rows = distribute(top, rowRanges.flat(), (isVertical ? space.width : space.height) - outerChannelSize);
+  const outerLanes = rows.end + outerChannelSize - grid.lanes[grid.rows]! * LANE_PITCH;
   return {
     grid,
-    width: isVertical ? rows.end + outer : columns.end,
-    height: isVertical ? columns.end : rows.end + outer,
+    width: isVertical ? rows.end + outerChannelSize : columns.end,
+    height: isVertical ? columns.end : rows.end + outerChannelSize,
     columns: columns.spans,
     rows: rows.spans,
     channels: [...rows.spans.map(([, end]) => end + toLane), outerLanes],
@@ -127,7 +136,7 @@ export function measureGrid(group: GraphGroup, grid: Grid, style: LayoutStyle, s
       ...run,
       named: named(run),
       u: [columns.spans[run.first]![0] - margin(run, 'first'), columns.spans[run.last]![1] + margin(run, 'last')],
-      v: [run.level * step, rows.end - run.level * INSET],
+      v: [run.level * levelOffset, rows.end - run.level * INSET],
     })),
   };
 }

@@ -36,13 +36,13 @@ export function StoryLayer({ followed, diagram, layout, zoom, isCentred, scrolle
   const call = diagram.calls[index]!;
   const lineOf = (one: RequestStep): Polyline =>
     stepLine(one, diagram.calls[story.steps.indexOf(one)]!, layout).map(toLayerPoint);
-  const ends = boxesOf(({ id, boxes }) =>
+  const endBoxes = boxesOf(({ id, boxes }) =>
     boxes.filter((box) => id === call.group && [call.fromBox, call.toBox].includes(box.id)).map(({ rect }) => rect),
   );
-  const usedName = boxesOf(({ networks }) =>
+  const networkLabel = boxesOf(({ networks }) =>
     networks.flatMap(({ network, label }) => (diagram.networks.get(network)!.name === step.network ? label : [])),
   );
-  const texts = boxesOf(({ boxes, networks, title }) =>
+  const textBoxes = boxesOf(({ boxes, networks, title }) =>
     [...boxes.map(({ rect }) => rect), ...networks.map(({ label }) => label)].concat(title ?? []),
   );
   // The line from a load balancer on to the task that it picks.
@@ -50,7 +50,7 @@ export function StoryLayer({ followed, diagram, layout, zoom, isCentred, scrolle
     step.kind === 'balance' && step.receiver
       ? stepLine({ ...step, way: [step.way.at(-1)!, step.receiver] }, call, layout)
       : [];
-  useKeepVisible(scroller, layer, index, ends);
+  useKeepVisible(scroller, layer, index, endBoxes);
   return (
     <div
       ref={layer}
@@ -61,8 +61,8 @@ export function StoryLayer({ followed, diagram, layout, zoom, isCentred, scrolle
           followed={followed}
           lineOf={lineOf}
           size={size}
-          ends={[...ends, ...usedName]}
-          obstacles={[...texts, ...boxesOf((group) => shortArrows(group, diagram))]}
+          ends={[...endBoxes, ...networkLabel]}
+          obstacles={[...textBoxes, ...boxesOf((group) => shortArrows(group, diagram))]}
           onward={onward.map(toLayerPoint)}
         />
       )}

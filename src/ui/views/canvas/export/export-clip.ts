@@ -32,11 +32,11 @@ export async function exportClip(
   write: (writer: ClipWriter) => Promise<void>,
 ): Promise<File> {
   const clip = await openClipEncoder(frameSize);
-  const camera = new FrameCapturer(clip.size);
+  const frameCapturer = new FrameCapturer(clip.size);
   let frames = 0;
   const add = async (count: number, { isPlaying }: { isPlaying: boolean }): Promise<void> => {
     signal.throwIfAborted();
-    await clip.add(await camera.capture(isPlaying), count);
+    await clip.add(await frameCapturer.capture(isPlaying), count);
     frames += count;
     onProgress({ seconds: Math.floor((frames * FRAME_MS) / 1000) });
   };
@@ -70,17 +70,17 @@ async function* stepPlayhead(until: Micros, signal: AbortSignal): AsyncGenerator
   await untilPainted();
   const history = historyKey(useCluster.getState());
   // A script, or another user of a served cluster, is not kept out by a dialog.
-  const check = (hasJumped = false): void => {
+  const throwIfInterrupted = (hasJumped = false): void => {
     signal.throwIfAborted();
     const state = useCluster.getState();
     if (hasJumped || state.time.playing || historyKey(state) !== history)
       throw new Error(t`Something else has taken over the cluster.`);
   };
   for (let ms = 0, at = shownTime(); ms < MAX_PLAY_MS && at < until; ms += FRAME_MS) {
-    check(shownTime() !== at);
+    throwIfInterrupted(shownTime() !== at);
     ({ at } = await call({ call: 'play-frame', ms: FRAME_MS, until }));
     while (shownTime() < at) {
-      check();
+      throwIfInterrupted();
       await nextFrame();
     }
     await untilRendered();

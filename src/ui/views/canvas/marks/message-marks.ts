@@ -45,11 +45,11 @@ export function messageMarks(snapshot: Snapshot, speed: number, shown: Exclude<S
     ({ from, to, message }) => [`${message.kind} ${from} ${to}`, message.departs],
   );
   const isCurrent = ({ until, isPending }: Mark): boolean => until > snapshot.now || isPending === true;
-  const exact = all.flatMap((one) => (one.isRoutine ? [] : realTimeMarks(one, speed))).filter(isCurrent);
-  const trails = exact.filter(({ phase }) => phase === 'trail');
+  const realTime = all.flatMap((one) => (one.isRoutine ? [] : realTimeMarks(one, speed))).filter(isCurrent);
+  const trails = realTime.filter(({ phase }) => phase === 'trail');
   return [
-    ...exact.filter(({ label }) => label),
-    ...exact.filter(({ label, phase }) => !label && phase !== 'trail').slice(0, MAX_UNLABELLED),
+    ...realTime.filter(({ label }) => label),
+    ...realTime.filter(({ label, phase }) => !label && phase !== 'trail').slice(0, MAX_UNLABELLED),
     ...[...new Map(trails.map((one) => [`${one.kind} ${one.from} ${one.to}`, one])).values()].slice(-MAX_TRAILS),
     ...routine.flatMap((one) => routineMarks(one, speed, shown === 'raft')).filter(isCurrent),
   ];

@@ -45,7 +45,7 @@ function outcomeOf(request: RequestView, snapshot: Snapshot): Pick<RequestMark, 
 /** `hidesClientLabels` is set while something else needs the user's attention. */
 export function requestMarks(snapshot: Snapshot, speed: number, hidesClientLabels: boolean): RequestMark[] {
   const { now, recentRequests = [], taskLoads = [] } = snapshot;
-  const travel = screenToVirtualTime(TRAVEL_MS, speed);
+  const travelTime = screenToVirtualTime(TRAVEL_MS, speed);
   // A nested call ends before its cause does. Only the first call of a chain is drawn, and those for the user's own
   // request are left to its step-by-step replay.
   const isInnerCall = ({ origin, endedAt, id }: RequestView): boolean =>
@@ -55,7 +55,7 @@ export function requestMarks(snapshot: Snapshot, speed: number, hidesClientLabel
         one.kind === 'internal' &&
         one.id > id &&
         one.server?.container === origin.container &&
-        one.endedAt - endedAt < travel,
+        one.endedAt - endedAt < travelTime,
     );
   const isDrawn = (one: RequestView): boolean =>
     one.kind === 'typed' ? !one.isCaused : showsRoutine(speed) && !isInnerCall(one);
@@ -79,10 +79,10 @@ export function requestMarks(snapshot: Snapshot, speed: number, hidesClientLabel
     const isLabelled =
       kind === 'typed' || (labelsSlow && kind === 'load' && slowAfter !== undefined) || labelled.includes(request);
     const outcome = outcomeOf(request, snapshot);
-    const rest = kind === 'typed' ? 'typed' : outcome.hasFailed ? 'failed' : isLabelled ? 'answered' : null;
+    const restKind = kind === 'typed' ? 'typed' : outcome.hasFailed ? 'failed' : isLabelled ? 'answered' : null;
     // A container's call waits until the request that may have caused it has arrived.
-    const since = kind === 'internal' ? endedAt + travel : endedAt;
-    return journeyMarks(`request ${id}`, since, speed, rest ? REST_MS[rest] : 0)
+    const since = kind === 'internal' ? endedAt + travelTime : endedAt;
+    return journeyMarks(`request ${id}`, since, speed, restKind ? REST_MS[restKind] : 0)
       .filter(({ until }) => until > now)
       .map((mark) => ({ ...mark, request, isLabelled, ...outcome }));
   });
@@ -90,8 +90,8 @@ export function requestMarks(snapshot: Snapshot, speed: number, hidesClientLabel
 
 /** Returns static marks for the requests that end exactly now, for a user who has jumped to one. */
 export function endingRequestMarks({ now, network }: Snapshot): RequestMark[] {
-  const rest = { phase: 'rests', since: now, until: now + 1, start: 1, end: 1, isLabelled: true } as const;
+  const restKind = { phase: 'rests', since: now, until: now + 1, start: 1, end: 1, isLabelled: true } as const;
   return (network?.requests ?? [])
     .filter(({ endedAt }) => endedAt === now)
-    .map((request) => ({ ...rest, key: `request ${request.id}`, request, hasFailed: hasFailed(request) }));
+    .map((request) => ({ ...restKind, key: `request ${request.id}`, request, hasFailed: hasFailed(request) }));
 }

@@ -156,11 +156,11 @@ function sendText(followed: Followed, snapshot: Snapshot): CaptionText {
   if (isInferred(exchange, snapshot))
     return captionLines(t`${sender} calls ${receiver}.`, t`This call is inferred from the service's definition.`, way);
   const isDone = isAnswered(exchange) && !isRejected(exchange);
-  const isTaken = story.exchanges.some(({ cause }) => cause === step.exchange);
-  if (isDone && isPush(exchange) && (isTaken || hasOtherCaller(exchange, snapshot))) {
+  const isTakenByWorker = story.exchanges.some(({ cause }) => cause === step.exchange);
+  if (isDone && isPush(exchange) && (isTakenByWorker || hasOtherCaller(exchange, snapshot))) {
     return captionLines(
       t`${sender} puts an item into a queue in ${receiver}.`,
-      isTaken ? way : t`No worker was waiting for it.`,
+      isTakenByWorker ? way : t`No worker was waiting for it.`,
     );
   }
   const isStored = isDone && (isWrite(exchange) || isPush(exchange)) && exchange.ended?.status === 0;
@@ -206,15 +206,15 @@ function cpuText({ cpu }: Exchange): string {
  * finished work on a CPU explains less than half of that time.
  */
 function delayText(exchanges: readonly Exchange[], index: number, snapshot: Snapshot): string {
-  const follows = (at: number | null): boolean =>
-    at === index || (at !== null && exchanges[at]!.kind === 'request' && follows(exchanges[at]!.cause));
-  const spent = ({ cpu }: Exchange): Micros => (cpu ? cpu.waited + cpu.computed : 0);
-  const involved = exchanges.filter((_, at) => follows(at));
-  const { cpu, server } = involved.reduce((a, b) => (spent(b) > spent(a) ? b : a));
+  const isPartOfExchange = (at: number | null): boolean =>
+    at === index || (at !== null && exchanges[at]!.kind === 'request' && isPartOfExchange(exchanges[at]!.cause));
+  const cpuTimeOf = ({ cpu }: Exchange): Micros => (cpu ? cpu.waited + cpu.computed : 0);
+  const involved = exchanges.filter((_, at) => isPartOfExchange(at));
+  const { cpu, server } = involved.reduce((a, b) => (cpuTimeOf(b) > cpuTimeOf(a) ? b : a));
   const { began, ended, flow } = exchanges[index]!;
   if (!cpu || !server) return '';
   const took = (ended?.at ?? flow.endedAt ?? Infinity) - began.at;
-  if (cpu.isDone && involved.reduce((total, one) => total + spent(one), 0) < took / 2) return '';
+  if (cpu.isDone && involved.reduce((total, one) => total + cpuTimeOf(one), 0) < took / 2) return '';
   const [name, waited, computed] = [captionName(server, snapshot), spanText(cpu.waited), spanText(cpu.computed)];
   if (cpu.waited === 0) return t`${name} computed for ${computed}.`;
   return cpu.computed > 0

@@ -25,10 +25,10 @@ type Topology = Pick<Snapshot, 'machines' | 'links' | 'quorum'>;
 
 /** Returns the partitions in node order. Nodes that are off belong to none; a disconnected node is alone. */
 export function partitionsOf(snapshot: Topology, alsoCut: AlsoCut = () => false): Partition[] {
-  const isCut = cutPairs(snapshot.links ?? []);
+  const isCutBothWays = cutPairs(snapshot.links ?? []);
   const disconnected = new Set(snapshot.machines.filter(({ cable }) => !cable).map(({ name }) => name));
-  const apart = (a: string, b: string): boolean =>
-    disconnected.has(a) || disconnected.has(b) || isCut(a, b) || alsoCut(a, b);
+  const areSeparated = (a: string, b: string): boolean =>
+    disconnected.has(a) || disconnected.has(b) || isCutBothWays(a, b) || alsoCut(a, b);
   const blocked = new Set(
     (snapshot.links ?? []).filter(({ cut, clogged }) => cut || clogged).map(({ from, to }) => `${from} ${to}`),
   );
@@ -43,7 +43,7 @@ export function partitionsOf(snapshot: Topology, alsoCut: AlsoCut = () => false)
     const partition = new Set([first]);
     for (const member of partition) {
       for (const other of unassigned) {
-        if (apart(member, other)) continue;
+        if (areSeparated(member, other)) continue;
         unassigned.delete(other);
         partition.add(other);
       }

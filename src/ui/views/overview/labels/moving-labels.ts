@@ -32,26 +32,26 @@ const KEY_WIDTH = 18;
 /** Places labels in order, crosses last. Without space, a label becomes a dot and a cross is left out. */
 export function placeMovingLabels(sprites: readonly MovingLabel[], space: LabelSpace): Sprite[] {
   const { occupied, bounds } = space.labels;
-  const requestOf = (sprite: MovingLabel, at: Point, isPassing = false): Label => ({
+  const placementRequestOf = (sprite: MovingLabel, at: Point, isPassing = false): Label => ({
     priority: Number(sprite.text !== '✕'),
     places: candidateBoxes(sprite, at, space, isPassing),
   });
   const places = placeLabels(
-    sprites.map((sprite) => requestOf(sprite, sprite.at)),
+    sprites.map((sprite) => placementRequestOf(sprite, sprite.at)),
     occupied,
     bounds,
   );
-  const isCrowded = sprites.filter(({ text = '' }) => text.length > 1).length > 1;
+  const hasSeveralLabels = sprites.filter(({ text = '' }) => text.length > 1).length > 1;
   return sprites.flatMap((sprite, index): Sprite | [] => {
     const place = places[index];
     if (!place) return sprite.text?.startsWith('✕') ? [] : withoutLabel(sprite);
     const { glide, way, style = '', ...rest } = sprite;
     const placeAlone = (at: Point, isPassing: boolean): Box =>
-      placeLabels([requestOf(sprite, at, isPassing)], occupied, bounds)[0] ?? boxAt(sprite, at, space);
+      placeLabels([placementRequestOf(sprite, at, isPassing)], occupied, bounds)[0] ?? boxAt(sprite, at, space);
     // A label glides only from the box that it would have alone. One that gave way to another moves tick by tick.
-    const free = isCrowded && glide ? placeAlone(sprite.at, false) : place;
+    const placeIfAlone = hasSeveralLabels && glide ? placeAlone(sprite.at, false) : place;
     const adjust = (point: Point): Point => centreOf(placeAlone(point, !way));
-    const glides = glide && free.x === place.x && free.y === place.y;
+    const glides = glide && placeIfAlone.x === place.x && placeIfAlone.y === place.y;
     return {
       ...rest,
       at: centreOf(place),

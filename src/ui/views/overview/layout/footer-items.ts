@@ -48,13 +48,13 @@ export function footerItemsOf(
 ): { fixtures: FooterItem[]; h: number } {
   const { w } = space;
   const { certificate, files } = node.holdings;
-  const [plain, bold] = [rulerOf(measure, SMALL_FONT_SIZE, 400), rulerOf(measure, SMALL_FONT_SIZE, 600)];
-  const all: UnsizedItem[] = [];
-  if (node.session?.missed) all.push(missedHeartbeatsItem(node, w, space.h >= 2 * LINE_HEIGHT, bold));
+  const [plainWidthOf, boldWidthOf] = [rulerOf(measure, SMALL_FONT_SIZE, 400), rulerOf(measure, SMALL_FONT_SIZE, 600)];
+  const candidates: UnsizedItem[] = [];
+  if (node.session?.missed) candidates.push(missedHeartbeatsItem(node, w, space.h >= 2 * LINE_HEIGHT, boldWidthOf));
   if (certificate) {
     const wordings = certificateTexts(certificate);
-    const lines = wordings.find((some) => some.every((line) => bold(line) <= w - ICON.line - 8)) ?? [];
-    all.push({
+    const lines = wordings.find((some) => some.every((line) => boldWidthOf(line) <= w - ICON.line - 8)) ?? [];
+    candidates.push({
       is: 'certificate',
       key: 'certificate',
       state: certificate,
@@ -63,29 +63,34 @@ export function footerItemsOf(
     });
   }
   for (const detail of node.details)
-    all.push({ is: 'detail', key: `${detail.icon} ${detail.text}`, detail, h: LINE_HEIGHT });
-  if (node.desired.length > 0) all.push(desiredStateItem(node.desired, space.h));
+    candidates.push({ is: 'detail', key: `${detail.icon} ${detail.text}`, detail, h: LINE_HEIGHT });
+  if (node.desired.length > 0) candidates.push(desiredStateItem(node.desired, space.h));
   if (node.capacity)
-    all.push({ is: 'capacity', key: 'capacity', plan: planCapacity(node.capacity, w, measure), h: 2 * LINE_HEIGHT });
-  if (node.showsCores) all.push({ is: 'cores', key: 'cores', isWide: w >= 150, h: LINE_HEIGHT });
-  all.push(...volumeItems(node.holdings.volumes, w, allowsLargeVolume, measure));
+    candidates.push({
+      is: 'capacity',
+      key: 'capacity',
+      plan: planCapacity(node.capacity, w, measure),
+      h: 2 * LINE_HEIGHT,
+    });
+  if (node.showsCores) candidates.push({ is: 'cores', key: 'cores', isWide: w >= 150, h: LINE_HEIGHT });
+  candidates.push(...volumeItems(node.holdings.volumes, w, allowsLargeVolume, measure));
   for (const held of files) {
-    const text = firstThatFits(filesTexts(held), w - ICON.line, plain) ?? '';
-    all.push({ is: 'files', key: `${held.kind} ${held.isGone}`, files: held, text, h: LINE_HEIGHT });
+    const text = firstThatFits(filesTexts(held), w - ICON.line, plainWidthOf) ?? '';
+    candidates.push({ is: 'files', key: `${held.kind} ${held.isGone}`, files: held, text, h: LINE_HEIGHT });
   }
   for (const note of node.notes.filter(({ kind }) => kind === 'plate')) {
     // A sentence wraps. A label may lose its key.
-    const lines = note.icon || !note.text.includes(' ') ? 1 : Math.ceil((1.25 * plain(note.text)) / w);
+    const lines = note.icon || !note.text.includes(' ') ? 1 : Math.ceil((1.25 * plainWidthOf(note.text)) / w);
     const wordings = [note.text, note.text.replace(/^[^=]*=/, '')];
-    const text = lines > 1 ? note.text : firstThatFits(wordings, w - (note.icon ? ICON.line : 0), plain);
-    if (text) all.push({ is: 'plate', key: note.text, note, text, h: lines * LINE_HEIGHT });
+    const text = lines > 1 ? note.text : firstThatFits(wordings, w - (note.icon ? ICON.line : 0), plainWidthOf);
+    if (text) candidates.push({ is: 'plate', key: note.text, note, text, h: lines * LINE_HEIGHT });
   }
   // Flow the items into lines, and skip any that is too high. `x` starts at the end, so the first item opens a line.
   const fixtures: FooterItem[] = [];
   let [x, top, h] = [w, 0, 0];
-  for (const one of all) {
+  for (const one of candidates) {
     const words = space.isSideways ? inlineTextOf(one) : null;
-    const itemWidth = words === null ? w : Math.min(w, Math.ceil(bold(words)) + ICON.line + 8);
+    const itemWidth = words === null ? w : Math.min(w, Math.ceil(boldWidthOf(words)) + ICON.line + 8);
     const [left, y] = x + itemWidth > w ? [0, h] : [x, top];
     if (y + one.h > space.h) continue;
     fixtures.push({ ...one, w: itemWidth });
@@ -117,10 +122,11 @@ function missedHeartbeatsItem(
 }
 
 /** The last line counts the services that have no room. */
-function desiredStateItem(all: Detail[], height: number): UnsizedItem {
+function desiredStateItem(candidates: Detail[], height: number): UnsizedItem {
   const most = Math.max(2, Math.floor(height / LINE_HEIGHT));
-  const count = all.length - most + 1;
-  const lines = all.length > most ? [...all.slice(0, most - 1), { text: t`and ${count} more` }] : all;
+  const count = candidates.length - most + 1;
+  const lines =
+    candidates.length > most ? [...candidates.slice(0, most - 1), { text: t`and ${count} more` }] : candidates;
   return { is: 'desired', key: 'desired', lines, h: lines.length * LINE_HEIGHT };
 }
 
@@ -135,16 +141,16 @@ function inlineTextOf(item: UnsizedItem): string | null {
 /** A volume loses its stack's prefix first, then its remark, and then its name. */
 function volumeItems(volumes: HeldVolume[], w: number, allowsLargeVolume: boolean, measure: Measure): UnsizedItem[] {
   if (volumes.length > MAX_NAMED_VOLUMES) return [{ is: 'volumes', key: 'volumes', volumes, h: LINE_HEIGHT }];
-  const [plain, bold] = [rulerOf(measure, SMALL_FONT_SIZE, 400), rulerOf(measure, SMALL_FONT_SIZE, 600)];
+  const [plainWidthOf, boldWidthOf] = [rulerOf(measure, SMALL_FONT_SIZE, 400), rulerOf(measure, SMALL_FONT_SIZE, 600)];
   const isLarge = allowsLargeVolume && volumes.length === 1 && w >= 100;
   const space = w - ICON[isLarge ? 'large' : 'line'];
   return volumes.map((volume) => {
     const names = [volume.name, volume.name.replace(/^[^_]+_(?=.)/, '')];
-    const beside = (text: string): number => (isLarge || !text ? space : space - bold(text) - 4);
+    const beside = (text: string): number => (isLarge || !text ? space : space - boldWidthOf(text) - 4);
     const state =
-      firstThatFits(volume.states, beside(names[1]!), plain) ??
-      (volume.isSeparated ? firstThatFits(volume.states, space, bold) : '');
-    const name = firstThatFits(names, beside(state ?? ''), bold) ?? '';
+      firstThatFits(volume.states, beside(names[1]!), plainWidthOf) ??
+      (volume.isSeparated ? firstThatFits(volume.states, space, boldWidthOf) : '');
+    const name = firstThatFits(names, beside(state ?? ''), boldWidthOf) ?? '';
     return {
       is: 'volume',
       key: `volume ${volume.name}`,

@@ -83,9 +83,14 @@ function fillCard(
   const { rails, railPitch, room: railThickness } = railsOf(node, body, model, isSideways);
   const minTaskHeight = node.tiles.length > 0 ? TILE_SIZES.line.height + (isSideways ? 0 : 2) : 0;
   // Divide the card twice: with a large volume icon (`roomy`) and with a small one (`compact`).
-  const plans = [true, false].map((isRoomy) => {
+  const plans = [true, false].map((allowsLargeVolume) => {
     const w = body.w - (isSideways ? 0 : railThickness);
-    const { fixtures, h } = footerItemsOf(node, { w, h: body.h - minTaskHeight, isSideways }, isRoomy, measure);
+    const { fixtures, h } = footerItemsOf(
+      node,
+      { w, h: body.h - minTaskHeight, isSideways },
+      allowsLargeVolume,
+      measure,
+    );
     const box = { ...body, h: body.h - h - (h > 0 && !isSideways ? 2 : 0) };
     const room: TileArea = { box, rails: railThickness, isSideways, measure };
     return { room, fixtures, foot: { x: body.x, y: body.y + body.h - h, w, h } };

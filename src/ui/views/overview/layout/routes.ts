@@ -43,8 +43,8 @@ export function requestRoute(layout: Layout, request: RequestView, isTraced = tr
   const sender = origin.kind === 'container' ? endpointOf(layout, origin, isTraced) : null;
   const receiver = server && endpointOf(layout, server, isTraced);
   const entry = layout.cards.get(request.entry ?? '');
-  const isAnswererGone = server !== null && !failure && !receiver?.tile.canBeKilled;
-  if ((origin.kind === 'container' && !sender) || isAnswererGone) return null;
+  const isServerGone = server !== null && !failure && !receiver?.tile.canBeKilled;
+  if ((origin.kind === 'container' && !sender) || isServerGone) return null;
 
   // A request that came through no published port goes from container to container, or fails beside its sender.
   if (!entry) {

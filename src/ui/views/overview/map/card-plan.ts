@@ -58,28 +58,34 @@ function planHead({ name, isManager, tone, conditions, line }: MapNode, box: Box
   const hasName = box.w >= 54 && box.h >= (isManager ? 25 : 30);
   const pad = isLarge ? 6 : hasName ? 4 : Math.min(2, box.h / 5, box.w / 5);
   const { x, y, w, h } = { x: box.x + pad, y: box.y + pad, w: box.w - 2 * pad, h: box.h - 2 * pad };
-  const below = (used: number): Box => ({ x, y: y + used, w, h: h - used });
+  const areaBelow = (used: number): Box => ({ x, y: y + used, w, h: h - used });
   if (!hasName) {
-    const side = Math.min(20, box.w - 2, box.h - 2);
-    const badge = { x: x + (w - side) / 2, y: y + (h - side) / 2, w: side, h: side };
-    return { badge: isPlainWorker || side < 12 ? undefined : badge, body: below(0) };
+    const badgeSize = Math.min(20, box.w - 2, box.h - 2);
+    const badge = { x: x + (w - badgeSize) / 2, y: y + (h - badgeSize) / 2, w: badgeSize, h: badgeSize };
+    return { badge: isPlainWorker || badgeSize < 12 ? undefined : badge, body: areaBelow(0) };
   }
   const isWide = w >= 170;
-  const side = isLarge ? CARD_FORMS.narrow.badge : isWide && h >= 48 ? 20 : LINE_HEIGHT;
-  const badge = isLarge || !isPlainWorker || w >= 72 ? { x, y: y + Number(isLarge), w: side, h: side } : undefined;
-  const left = badge ? side + (side > LINE_HEIGHT ? 6 : 3) : 0;
+  const badgeSize = isLarge ? CARD_FORMS.narrow.badge : isWide && h >= 48 ? 20 : LINE_HEIGHT;
+  const badge =
+    isLarge || !isPlainWorker || w >= 72 ? { x, y: y + Number(isLarge), w: badgeSize, h: badgeSize } : undefined;
+  const left = badge ? badgeSize + (badgeSize > LINE_HEIGHT ? 6 : 3) : 0;
   const type = isLarge || isWide ? CARD_FORMS.narrow.type : SMALL_FONT_SIZE;
-  const first = { x: x + left, y: y - Number(isLarge), w: w - left, h: isLarge ? LINE_HEIGHT : side };
+  const first = { x: x + left, y: y - Number(isLarge), w: w - left, h: isLarge ? LINE_HEIGHT : badgeSize };
   const head = { badge, name: { ...first, type } };
-  if (isLarge) return { ...head, status: { ...first, y: y + LINE_HEIGHT - 2 }, body: below(CARD_FORMS.slim.head + 2) };
+  if (isLarge)
+    return { ...head, status: { ...first, y: y + LINE_HEIGHT - 2 }, body: areaBelow(CARD_FORMS.slim.head + 2) };
   const nameWidth = isWide ? measure(name, type, 700) + 8 : w;
   if (first.w - nameWidth >= 70)
-    return { ...head, status: { ...first, x: first.x + nameWidth, w: first.w - nameWidth }, body: below(side + 2) };
+    return {
+      ...head,
+      status: { ...first, x: first.x + nameWidth, w: first.w - nameWidth },
+      body: areaBelow(badgeSize + 2),
+    };
   // The badge already tells a role.
   const hasStatus = h >= 2 * LINE_HEIGHT + 10 && line.tone !== 'plain' && tone !== 'leader';
   return hasStatus
-    ? { ...head, status: { ...below(side), h: LINE_HEIGHT - 2 }, body: below(side + LINE_HEIGHT - 1) }
-    : { ...head, body: below(side + 2) };
+    ? { ...head, status: { ...areaBelow(badgeSize), h: LINE_HEIGHT - 2 }, body: areaBelow(badgeSize + LINE_HEIGHT - 1) }
+    : { ...head, body: areaBelow(badgeSize + 2) };
 }
 
 /** Chooses the largest tile size at which all labels fit, or else a grid of squares as small as necessary. */

@@ -102,7 +102,7 @@ export class MapModelBuilder {
     const services = new Map<string | null, ServiceView>(shown.services.map((service) => [service.id, service]));
     const sharedKey = `${isFiltered} ${shown.services.map(({ id, image, left }) => [id, image, !left])}`;
     const machines: MachineView[] = [];
-    const needed = new Set<TaskView>();
+    const unsteadyTasks = new Set<TaskView>();
     const drafts: { name: string | null; inputs: unknown[]; slots: TileOrRef[] }[] = [];
     // First pass: steady tasks get their tiles, and the others are collected. `undefined` stands for "no node yet".
     for (const machine of [undefined, ...shown.machines]) {
@@ -121,7 +121,7 @@ export class MapModelBuilder {
             containers.delete(task.id);
             return steadyTile(task, machine, service, this.#looks.get(service.name)!.label);
           }
-          needed.add(task).add(taskWithId(snapshot, task.successor) ?? task);
+          unsteadyTasks.add(task).add(taskWithId(snapshot, task.successor) ?? task);
           return `task:${task.id}`;
         });
       drafts.push({ name, inputs, slots });
@@ -129,7 +129,7 @@ export class MapModelBuilder {
         machines.push({ ...machine, containers: [...containers.values()] });
     }
     // Second pass: the full model builds tiles for only the collected tasks, and these fill the gaps in the drafts.
-    const partialSnapshot = { ...snapshot, tasks: [...needed], network: undefined };
+    const partialSnapshot = { ...snapshot, tasks: [...unsteadyTasks], network: undefined };
     const tasks = isFiltered
       ? partialSnapshot.tasks.filter(({ serviceId }) => services.has(serviceId))
       : partialSnapshot.tasks;

@@ -48,8 +48,8 @@ export function positionNodes(
 ): NodePositions {
   const isFramed = framed !== null;
   const managers = groups.flatMap((group) => group.managers);
-  const others = groups.reduce((sum, group) => sum + group.others.length, 0);
-  const total = managers.length + others;
+  const otherCount = groups.reduce((sum, group) => sum + group.others.length, 0);
+  const total = managers.length + otherCount;
   // Divide the height: the managers' arcs (`rise`), the managers, a `corridor` for the session line, the other nodes.
   const rise = managers.length > 1 ? Math.min(36, height * 0.06) : 2;
   const corridor = Math.min(32, height * 0.075);
@@ -57,9 +57,9 @@ export function positionNodes(
   const freeHeight = Math.max(8, height - y - corridor - 4);
   const fairHeight = freeHeight / gridOf(total, w, freeHeight, CARD_ASPECT).rows;
   // Managers stay readable among hundreds of workers.
-  const readable = Math.min(freeHeight * 0.3, 60);
+  const minManagerHeight = Math.min(freeHeight * 0.3, 60);
   const managerHeight = Math.max(
-    readable,
+    minManagerHeight,
     Math.min(fairHeight, freeHeight / 2),
     (freeHeight * managers.length) / total,
   );
@@ -67,7 +67,7 @@ export function positionNodes(
     x,
     y,
     w,
-    h: managers.length > 0 ? Math.min(managerHeight, freeHeight * (others > 0 ? 0.75 : 0.9)) : 0,
+    h: managers.length > 0 ? Math.min(managerHeight, freeHeight * (otherCount > 0 ? 0.75 : 0.9)) : 0,
   };
   const workerArea = { x, y: y + managerArea.h + corridor, w, h: freeHeight - managerArea.h };
 
@@ -84,7 +84,7 @@ export function positionNodes(
   };
 
   // Each framed group gets a column with its own managers. Otherwise all managers share the band at the top.
-  const columns = isFramed ? groupColumns(groups, others, workerArea, framed === 'sides') : null;
+  const columns = isFramed ? groupColumns(groups, otherCount, workerArea, framed === 'sides') : null;
   if (!columns) placeInGrid(managers, managerArea, true);
   // Zones that wrap share one grid, so that the sessions of lower zones pass between the nodes of upper ones.
   const slots = columns ? undefined : Math.max(...groups.map((group) => group.others.length));
@@ -107,7 +107,7 @@ export function positionNodes(
 }
 
 /** Returns a column per group, managers included. Null if zones do not fit; a partition's sides shrink instead. */
-function groupColumns(groups: readonly Group[], others: number, area: Box, areSides: boolean): Box[] | null {
+function groupColumns(groups: readonly Group[], otherCount: number, area: Box, areSides: boolean): Box[] | null {
   const minWidths = groups.map(({ managers }) => Math.max(MIN_WIDTH.zone, managers.length * MIN_WIDTH.manager));
   const gap = areSides ? PARTITION_GAP : 0;
   const available = area.w - gap * (groups.length - 1);
@@ -117,7 +117,7 @@ function groupColumns(groups: readonly Group[], others: number, area: Box, areSi
   const spare = available - needed * scale;
   let end = area.x - gap;
   return groups.map((group, index) => {
-    const w = minWidths[index]! * scale + (spare * (group.others.length + 1)) / (others + groups.length);
+    const w = minWidths[index]! * scale + (spare * (group.others.length + 1)) / (otherCount + groups.length);
     end += gap + w;
     return { ...area, x: end - w, w };
   });

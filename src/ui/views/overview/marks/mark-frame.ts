@@ -67,17 +67,19 @@ export function markFrame(context: MarkContext, clock: FrameInput): MarkFrame {
   const { snapshot, now, speed } = clock;
   if (snapshot.followed) return { sprites: [], trails: [], changesAt: Number.POSITIVE_INFINITY };
   const messages = messageMarks(snapshot, speed, 'sessions');
-  const isFocused = messages.some(({ label }) => label) || isBriefPhase(snapshot);
-  const chosen = hasChosenRequest ? endingRequestMarks(snapshot) : [];
+  const fadesRoutineTraffic = messages.some(({ label }) => label) || isBriefPhase(snapshot);
+  const chosenRequests = hasChosenRequest ? endingRequestMarks(snapshot) : [];
   // In a crowded picture, a label and its trail would run over the tasks.
   const isCrowded =
     layout.isSideways || [...layout.cards.values()].some(({ tiles }) => tiles.length > MAX_TILES_FOR_LABELS);
   const isBusy =
     context.hasSubject || layout.model.islands.length > 0 || (isCrowded && !layout.model.drawings.includes('requests'));
   // The clients' requests get no labels while anything else needs attention. A story in its `recap` has ended.
-  const isCalmed = layout.model.isCalmed || isBusy || isFocused || (snapshot.story?.phase.is ?? 'recap') !== 'recap';
+  const isCalmed =
+    layout.model.isCalmed || isBusy || fadesRoutineTraffic || (snapshot.story?.phase.is ?? 'recap') !== 'recap';
   const isCurrent = ({ request }: RequestMark): boolean => request.kind !== 'typed' || request.endedAt >= requestsFrom;
-  const requests = chosen.length > 0 ? chosen : requestMarks(snapshot, speed, isCalmed).filter(isCurrent);
+  const requests =
+    chosenRequests.length > 0 ? chosenRequests : requestMarks(snapshot, speed, isCalmed).filter(isCurrent);
   // A message that will arrive gets its label before one that is lost does.
   const isLost = ({ message }: MessageMark): number => Number(message.dropped !== undefined);
   // A cross on the shared line of the sessions would seem to stop the message that is being followed.
@@ -86,10 +88,10 @@ export function markFrame(context: MarkContext, clock: FrameInput): MarkFrame {
     .filter((mark) => !isInTheWay(mark))
     .sort((a, b) => isLost(a) - isLost(b));
   const parts = [
-    ...shownMessages.map((mark) => faded(messageParts(mark, context, clock), isFocused && mark.isRoutine)),
+    ...shownMessages.map((mark) => faded(messageParts(mark, context, clock), fadesRoutineTraffic && mark.isRoutine)),
     leaderTaskParts(context, clock, shownMessages),
     ...withOneLabel(marksAt(requests, now), layout).map((mark) =>
-      faded(requestParts(mark, context, clock), isFocused && !mark.isLabelled),
+      faded(requestParts(mark, context, clock), fadesRoutineTraffic && !mark.isLabelled),
     ),
   ];
   const all = parts.flatMap(({ sprite }) => sprite ?? []);

@@ -69,11 +69,11 @@ export function holdingsOf(
  */
 function heldVolume(volume: VolumeView, host: string, { findings = [], services, machines }: Snapshot): HeldVolume {
   const { name, contents, shared } = volume;
-  const separations = findings.flatMap((one) =>
+  const taskMoves = findings.flatMap((one) =>
     one.code === 'volume-left-behind' && one.figures.volume === name ? one.figures : [],
   );
-  const isNew = separations.some(({ to, hadOwn }) => to === host && !hadOwn);
-  const isLeftBehind = separations.some(({ from, also }) => from === host || also?.includes(host));
+  const isNew = taskMoves.some(({ to, hadOwn }) => to === host && !hadOwn);
+  const isLeftBehind = taskMoves.some(({ from, also }) => from === host || also?.includes(host));
   const hasData = (one: VolumeView): boolean => one.name === name && (one.contents?.count ?? 0) > 0;
   const isEmpty = !contents || (!hasData(volume) && (isNew || machines.some(({ volumes }) => volumes?.some(hasData))));
   const hasRows = (one: VolumeView): boolean => one.name === name && one.contents?.unit === 'row';

@@ -75,7 +75,7 @@ export function ranksOf(
   // The verdicts on many tasks at once would only repeat what their tiles show.
   if (!staysVisible && new Set(placements.map(({ node }) => node)).size > MAX_CHOSEN) return ranks;
   // True if a node with the same counts got no task, so that this one has won a tie.
-  const isTieLost = ([, ...counts]: RankedNode, ranking: readonly RankedNode[]): boolean =>
+  const hasBeatenEqualNode = ([, ...counts]: RankedNode, ranking: readonly RankedNode[]): boolean =>
     ranking.some(
       ([host, ...otherCounts]) => otherCounts.join() === counts.join() && !placements.some(({ node }) => node === host),
     );
@@ -103,7 +103,7 @@ export function ranksOf(
         const gain = taskLabel(earlierPick.task, snapshot);
         texts = gainTexts(1, gain);
       }
-      const winsTie = given === 1 && rule === 'tie' && isTieLost(ranked, placement.ranking!);
+      const winsTie = given === 1 && rule === 'tie' && hasBeatenEqualNode(ranked, placement.ranking!);
       const metricText = texts[0]!;
       if (given > 0) texts = winsTie ? [t`wins the tie`] : choiceReasons(ranked, placement.ranking!, service);
       // The card still shows a task that is to be stopped, but the scheduler has not counted it.

@@ -38,17 +38,17 @@ export function useWantedList(): { list: BalancerId | null; isAsked: boolean } {
     useShallow(({ snapshot, sessionNumber }) => {
       if (!snapshot) return null;
       if (subject !== undefined) return findBalancer(snapshot, subject);
-      const after = sessionNumber === dismissal.sessionNumber ? dismissal.flow : 0;
-      const service = isTyping && !snapshot.followed && repeatedlyCalledService(snapshot, after, stepBeganAt);
+      const dismissedFlow = sessionNumber === dismissal.sessionNumber ? dismissal.flow : 0;
+      const service = isTyping && !snapshot.followed && repeatedlyCalledService(snapshot, dismissedFlow, stepBeganAt);
       return service ? findBalancer(snapshot, service) : null;
     }),
   );
   return { list, isAsked: subject !== undefined };
 }
 
-function repeatedlyCalledService(snapshot: Snapshot, after: number, since: Micros): string | undefined {
+function repeatedlyCalledService(snapshot: Snapshot, dismissedFlow: number, since: Micros): string | undefined {
   const calls = balancedRequestsOf(snapshot).filter(
-    ({ flow, at, isNested }) => flow > after && at >= since && !isNested,
+    ({ flow, at, isNested }) => flow > dismissedFlow && at >= since && !isNested,
   );
   return calls.findLast(({ balancer, task, at }, index) => {
     const before = calls[index - 1];

@@ -56,25 +56,26 @@ export const FEW_SERVICES = 2;
 export function planSidebar(height: number, content: SidebarContent): SidebarPlan {
   const { services, headings, clients, canControl, asksForSlots, isPresented } = content;
   let remaining = height - HEIGHT.frame - headings * HEIGHT.heading - services * HEIGHT.row;
-  const take = (needed: number, isForced = false): boolean => {
+  const reserveHeight = (needed: number, isForced = false): boolean => {
     if (needed > remaining && !isForced) return false;
     remaining -= needed;
     return true;
   };
-  if (clients) take(HEIGHT.clients[clients], true);
-  const hasVisitors = clients !== null && take(HEIGHT.visitors[clients], isPresented && clients === 'visiting');
-  const isNumbered = asksForSlots && take(services * HEIGHT.numbered);
-  const hasAskedSlots = isNumbered || (asksForSlots && take(services * HEIGHT.thin));
+  if (clients) reserveHeight(HEIGHT.clients[clients], true);
+  const hasVisitors =
+    clients !== null && reserveHeight(HEIGHT.visitors[clients], isPresented && clients === 'visiting');
+  const isNumbered = asksForSlots && reserveHeight(services * HEIGHT.numbered);
+  const hasAskedSlots = isNumbered || (asksForSlots && reserveHeight(services * HEIGHT.thin));
   // An operator of a real swarm looks for image tags and ports first.
-  const takeDetails = (): boolean =>
-    take(services * (HEIGHT.image + (hasAskedSlots ? 0 : HEIGHT.thin)), clients === null);
+  const reserveDetails = (): boolean =>
+    reserveHeight(services * (HEIGHT.image + (hasAskedSlots ? 0 : HEIGHT.thin)), clients === null);
   const isFew = services <= FEW_SERVICES;
-  const hasEarlyDetails = isFew && takeDetails();
-  const hasControls = canControl && take(HEIGHT.controls);
-  const hasSpare = take(HEIGHT.spare);
-  const hasImage = isFew ? hasEarlyDetails : takeDetails();
+  const hasEarlyDetails = isFew && reserveDetails();
+  const hasControls = canControl && reserveHeight(HEIGHT.controls);
+  const hasSpare = reserveHeight(HEIGHT.spare);
+  const hasImage = isFew ? hasEarlyDetails : reserveDetails();
   // The numbers tell which replica is missing.
-  const hasNumbers = isNumbered || (isFew && hasImage && take(services * (HEIGHT.numbered - HEIGHT.thin)));
+  const hasNumbers = isNumbered || (isFew && hasImage && reserveHeight(services * (HEIGHT.numbered - HEIGHT.thin)));
   const slots = hasNumbers ? 'numbered' : hasAskedSlots || hasImage ? 'thin' : 'none';
   const isTight = remaining < 0 && !hasImage;
   const isOverfull =

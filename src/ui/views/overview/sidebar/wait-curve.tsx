@@ -14,12 +14,12 @@ const MIN_SCALE: Micros = 2 * SECOND;
 export function WaitCurve({ className }: { className: string }): JSX.Element | null {
   // The curve moves once a second, so that a request costs no render.
   const now = useCluster(({ snapshot }) => Math.floor((snapshot?.now ?? 0) / SECOND) * SECOND);
-  const endedGroups = useRequestHistory(({ groups }) =>
+  const lastEndedIndex = useRequestHistory(({ groups }) =>
     groups.at(-1)?.longest ? groups.findLastIndex(({ first }) => first.endedAt <= now) : -1,
   );
   const waits = useMemo(
-    () => (endedGroups < 0 ? [] : recentWaits(useRequestHistory.getState(), now)),
-    [now, endedGroups],
+    () => (lastEndedIndex < 0 ? [] : recentWaits(useRequestHistory.getState(), now)),
+    [now, lastEndedIndex],
   );
   if (waits.length === 0) return null;
   const longest = Math.max(...waits);

@@ -236,11 +236,13 @@ function countVariants(counted: Tile[], area: Area): Variants {
   };
   const bare = withIcon([countText]) ?? textSquare(tile, [countText], area) ?? squareTile(tile, measure);
   const brief = textSquare(tile, [...(isReplaced(tile) ? withState.slice(-1) : []), name], area);
-  const old = isReplaced(tile) ? (withIcon(withState) ?? inTwoLines(states.map((state) => [name, state]))) : null;
-  const whole = old ?? withIcon([...withState, name]) ?? brief ?? inTwoLines([[service, countText]]) ?? bare;
+  const replacedTile = isReplaced(tile)
+    ? (withIcon(withState) ?? inTwoLines(states.map((state) => [name, state])))
+    : null;
+  const whole = replacedTile ?? withIcon([...withState, name]) ?? brief ?? inTwoLines([[service, countText]]) ?? bare;
   return {
     whole: { ...whole, counted },
-    lean: { ...(old ?? brief ?? whole), counted },
+    lean: { ...(replacedTile ?? brief ?? whole), counted },
     brief: { ...(brief ?? bare), counted },
     bare: { ...bare, counted },
   };

@@ -154,8 +154,8 @@ function uprightFrame(
   const isLow = availableHeight < 300;
   const footer =
     (plan.zones.length > 0 ? EXTRA_HEIGHT.zone : 0) + (plan.hasRegistry ? EXTRA_HEIGHT.registry : 0) + inset;
-  const isSplit = nodes.some(({ island }) => island >= 0);
-  const footnote = isLow ? 0 : isSplit ? MIN_TARGET_SIZE : footer > 0 ? 0 : LINE_HEIGHT + 2;
+  const isPartitioned = nodes.some(({ island }) => island >= 0);
+  const footnote = isLow ? 0 : isPartitioned ? MIN_TARGET_SIZE : footer > 0 ? 0 : LINE_HEIGHT + 2;
   const bottomMargin = footer + (footnote > 0 ? CLIENT_LINE_OFFSET + 3 + footnote : 26);
   const minCardHeight = CARD_FORMS.narrow.head + 50 + networks.length * 4 + reservedHeight(plan, false);
   const minArcHeight = plan.isLeaderOpen ? EXTRA_HEIGHT.leader + 44 : 42;

@@ -74,17 +74,17 @@ function layOutInTracks(
     const h = height + (tile.details ? tile.details.length * LINE_HEIGHT + 2 : 0);
     return { tile, h, row: isSideways ? track : indexInTrack, column: isSideways ? indexInTrack : track };
   });
-  const lines = [...groupBy(cells, ({ row }) => row).values()].map((line) => ({
+  const gridRows = [...groupBy(cells, ({ row }) => row).values()].map((line) => ({
     h: Math.max(...line.map(({ h }) => h)),
     hasQueue: withExtras && line.some(({ tile }) => tile.load === 'server'),
   }));
   // The height that the rows leave is shared among the queues, each of which goes below its row.
-  const freeHeight = lines.reduce((left, { h }) => left - h - rowGap, box.h + gap);
-  const queues = lines.filter(({ hasQueue }) => hasQueue).length;
-  const queue = queues > 0 ? Math.min(QUEUE.most, Math.floor(freeHeight / queues) - 2) : 0;
-  if (freeHeight < 0 || (queues > 0 && queue < QUEUE.least)) return null;
+  const freeHeight = gridRows.reduce((left, { h }) => left - h - rowGap, box.h + gap);
+  const queueRowCount = gridRows.filter(({ hasQueue }) => hasQueue).length;
+  const queue = queueRowCount > 0 ? Math.min(QUEUE.most, Math.floor(freeHeight / queueRowCount) - 2) : 0;
+  if (freeHeight < 0 || (queueRowCount > 0 && queue < QUEUE.least)) return null;
   const tops = [box.y];
-  for (const { h, hasQueue } of lines) tops.push(tops.at(-1)! + h + rowGap + (hasQueue ? queue + 2 : 0));
+  for (const { h, hasQueue } of gridRows) tops.push(tops.at(-1)! + h + rowGap + (hasQueue ? queue + 2 : 0));
   const placed: PlacedTile[] = [];
   for (const { tile, row, column } of cells) {
     const face = tileFace(tile, size, w, measure);
@@ -92,9 +92,9 @@ function layOutInTracks(
     placed.push({
       tile,
       face,
-      box: { x: box.x + column * (w + columnGap), y: tops[row]!, w, h: lines[row]!.h },
+      box: { x: box.x + column * (w + columnGap), y: tops[row]!, w, h: gridRows[row]!.h },
       ...(queue > 0 &&
-        tile.load === 'server' && { queue: { x: 0, y: lines[row]!.h + 2, w: w - (isSideways ? 20 : 0), h: queue } }),
+        tile.load === 'server' && { queue: { x: 0, y: gridRows[row]!.h + 2, w: w - (isSideways ? 20 : 0), h: queue } }),
     });
   }
   return placed;

@@ -47,7 +47,7 @@ export function placePorts(
   const modeOf = (port: number): PlacedPort['mode'] =>
     hostPorts.includes(port) ? 'host' : ports.includes(port) ? 'ingress' : 'unpublished';
   const maxWidth = isSideways ? PORT_STRIP - 4 : card.w;
-  const boxOf = (numbers: number[], isShort: boolean): Unplaced => {
+  const labelFor = (numbers: number[], isShort: boolean): Unplaced => {
     const [first, more] = [numbers[0]!, numbers.length > 1 ? ` +${numbers.length - 1}` : ''];
     const host = modeOf(first) === 'host' && !isShort ? [`host :${first}${more}`] : [];
     const labels = [...host, `:${first}${more}`, `${first}${more}`, `×${numbers.length}`];
@@ -63,9 +63,9 @@ export function placePorts(
   const lengthOf = (boxes: Unplaced[]): number => boxes.reduce((total, box) => total + sizeOf(box), 0);
   // The last box counts the rest.
   const boxesFor = (count: number, isShort: boolean): Unplaced[] =>
-    Array.from({ length: count }, (_, at) => boxOf(all.slice(at, at < count - 1 ? at + 1 : undefined), isShort)).sort(
-      (a, b) => a.numbers.length - b.numbers.length || a.numbers[0]! - b.numbers[0]!,
-    );
+    Array.from({ length: count }, (_, at) =>
+      labelFor(all.slice(at, at < count - 1 ? at + 1 : undefined), isShort),
+    ).sort((a, b) => a.numbers.length - b.numbers.length || a.numbers[0]! - b.numbers[0]!);
   const edgeLength = isSideways ? card.h : card.w;
   const available = edgeLength - (isSideways ? 0 : 14);
   let count = Math.min(all.length, Math.ceil(edgeLength / MIN_TARGET_SIZE));

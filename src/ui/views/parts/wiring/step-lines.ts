@@ -186,12 +186,12 @@ export function packetRestFraction(layout: WiredLayout, story: RequestStory, ste
   if (length === 0 || !to || from === to) return step.isLost ? LOST_AT : 1;
   // Sample the line at every pixel, to find where it leaves or enters a box.
   const points = Array.from({ length: Math.ceil(length) }, (_, travelled) => pointAlong(line, travelled));
-  const isNear = (box: Box, point: Point, by: number): boolean => overlaps(box, boxAround(point, 2 * by));
+  const isNear = (box: Box, point: Point, tolerance: number): boolean => overlaps(box, boxAround(point, 2 * tolerance));
   const fractionLeaving = (box: Box): number => points.findLastIndex((point) => isNear(box, point, INSET)) / length;
-  const fractionEntering = (by: number): number =>
+  const fractionEntering = (tolerance: number): number =>
     Math.max(
       0,
-      points.findLastIndex((point) => !isNear(to.box, point, by)),
+      points.findLastIndex((point) => !isNear(to.box, point, tolerance)),
     ) / length;
   if (!step.isLost) {
     // A refusal stops at the container's edge, unless the last hop's layer (`room`) is inside the container.
