@@ -283,6 +283,8 @@ function statusOf(
   const unplaced =
     newTasks.some(({ unfit, running }) => unfit && !running) && found.get(row.id, 'unschedulable')?.figures.error;
   const isFirst = done === 0;
+  // The managers may still count a new task that a quick reboot has ended.
+  const unfinished = started.filter((task) => overlapping.includes(task) || !situation.runs(task));
   return {
     step: 'slots',
     cause: underWay[0]?.lastEvent ?? record.lastEvent.id,
@@ -291,7 +293,7 @@ function statusOf(
       is: 'updating',
       service,
       ...taskNameFields(tasks),
-      done: reached - overlapping.length,
+      done: Math.max(0, reached - unfinished.length),
       total,
       changes,
       isDelayed,
