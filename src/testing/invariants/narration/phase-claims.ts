@@ -24,12 +24,17 @@ export function phaseClaims(phase: StoryPhase, story: StoryView, observation: Ob
 
 const isStarting = (task: Task): boolean => isWanted(task) && task.status.state < TaskState.running;
 
-/** Counts the managers in contact with a candidate that have voted for it in a term, whether or not it has heard so. */
+/**
+ * Counts the managers in contact with a candidate that have voted for it in a term, whether or not it has heard so. A
+ * voter's first reply stands, so a vote does not count after its refusal of an older request has arrived.
+ */
 function votesFor(candidate: Machine, term: number, truth: TrueState): number {
   const own = raftOf(candidate);
   if (own?.role !== 'candidate' || own.term !== term) return 0;
-  return truth.peersOf(candidate).filter((voter) => raftOf(voter)?.term === term && raftOf(voter)?.vote === own.vote)
-    .length;
+  return truth.peersOf(candidate).filter((voter) => {
+    const { state, config } = voter.swarm.manager?.raftNode.raft ?? {};
+    return config && state?.term === term && state.vote === own.vote && own.votes.get(config.id) !== false;
+  }).length;
 }
 
 function placementClaims(placements: readonly Placement[], truth: TrueState): Claims {
