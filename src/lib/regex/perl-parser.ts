@@ -300,13 +300,13 @@ class PerlReader {
         continue;
       }
       if (char === '\\') {
-        const set = this.#classEscape(this.#chars[this.#at] ?? '');
+        const set = this.#classEscape(this.#chars[this.#at++] ?? '');
         if (set) {
-          // `\p{..}` has already consumed its letter. The other escapes have not.
-          if (!/p/i.test(this.#chars[this.#at] ?? '')) this.#at++;
           ranges.push(...(set.negated ? complement(set.ranges) : set.ranges));
           continue;
         }
+        // Any other escape is one character, which is read below.
+        this.#at--;
       }
       const low = this.#memberCode(char);
       if (
