@@ -37,6 +37,14 @@ async function threeServices() {
 }
 
 describe('arrows', () => {
+  test('say that their port is assumed if only depends_on names the target', async () => {
+    const world = new ShellWorld({ machines: 2 });
+    const services = '{web: {image: acme/front, depends_on: [api]}, api: {image: acme/api}}';
+    await world.all('node1', `echo 'services: ${services}' | docker stack deploy -d -c - s`);
+    await world.pass(20);
+    expect(said(world, 's_web', 's_api')).toContain('The file names no port for it, so port 80 is assumed.');
+  });
+
   test('appear only once a connection was opened', async () => {
     const { world, ask } = await threeServices();
     expect(said(world, 'web', 'api')).toBe('no arrow');

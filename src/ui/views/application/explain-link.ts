@@ -20,7 +20,10 @@ export function explainLink(link: Link): Explanation {
   const { connection, status } = worstPort(link);
   const [from, to] = [link.from!.name, link.to!.name];
   const sources = calls.map(describeSource).join('; ');
-  const source = t`Inferred: ${sources}.`;
+  const port = String(calls[0]!.port);
+  const source = calls.every((call) => call.source.is === 'depends_on')
+    ? t`Inferred: ${sources}. The file names no port for it, so port ${port} is assumed.`
+    : t`Inferred: ${sources}.`;
   if (status === 'off') return { headline: t`The call from ${from} to ${to} is switched off.`, detail: source };
   if (!isProblem(status) && status !== 'waiting')
     return {
