@@ -3,6 +3,8 @@ import { failsRegardlessOfLoad, judgesRecap } from '../relations.ts';
 import type { TraitOverrides } from '../traits.ts';
 
 export const traits: TraitOverrides = {
+  // After a scaling, it says whether that was enough, so the caption prefers it to the change's summary.
   outranksStory: judgesRecap,
+  // The caption skips it if the requests would also fail with more capacity.
   defersToOther: failsRegardlessOfLoad,
 };

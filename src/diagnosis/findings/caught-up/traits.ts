@@ -3,7 +3,10 @@ import { failsRegardlessOfLoad } from '../relations.ts';
 import type { TraitOverrides } from '../traits.ts';
 
 export const traits: TraitOverrides = {
+  // Somebody asked for this state, so it ranks lowest.
   harm: 'requested',
+  // The caption shows it in place of the summary of a finished change.
   captionRole: 'for-recap',
+  // The caption skips it if the requests would also fail with more capacity.
   defersToOther: failsRegardlessOfLoad,
 };

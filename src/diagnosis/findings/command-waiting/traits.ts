@@ -2,6 +2,7 @@
 import type { TraitOverrides } from '../traits.ts';
 
 export const traits: TraitOverrides = {
+  // It comes and goes, so it affects the ranking only after a while.
   isTransient: true,
   // A command that waits for failing tasks is listed under their problem.
   captionRole: ({ figures }) =>

@@ -6,5 +6,6 @@ export const traits: TraitOverrides = {
   harm: 'tasks',
   outage: 'tasks',
   failure: 'repeating',
+  // The failure test may blame missing tasks on it. The lowest `order` wins.
   shortage: { order: 70, isDeadEnd: true },
 };

@@ -2,7 +2,9 @@
 import type { TraitOverrides } from '../traits.ts';
 
 export const traits: TraitOverrides = {
+  // Somebody asked for this state, so it ranks lowest.
   harm: 'requested',
   failure: 'service',
+  // The failure test may blame missing tasks on it. The lowest `order` wins.
   shortage: { order: 80, isDeadEnd: true },
 };

@@ -4,5 +4,6 @@ import type { TraitOverrides } from '../traits.ts';
 export const traits: TraitOverrides = {
   harm: 'swarm',
   outage: 'no-manager',
+  // The failure test may blame missing tasks on it. The lowest `order` wins.
   shortage: { order: 110, isDeadEnd: false },
 };

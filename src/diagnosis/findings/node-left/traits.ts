@@ -4,6 +4,7 @@ import type { TraitOverrides } from '../traits.ts';
 export const traits: TraitOverrides = {
   hasExactStart: true,
   harm: 'worked-around',
+  // The caption need not add it: the summary of the change that led to it already says so.
   captionRole: 'by-recap',
   category: 'absence',
 };

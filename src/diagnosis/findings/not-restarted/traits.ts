@@ -5,5 +5,6 @@ export const traits: TraitOverrides = {
   harm: 'tasks',
   outage: 'tasks',
   failure: 'final',
+  // The failure test may blame missing tasks on it. The lowest `order` wins.
   shortage: { order: 40, isDeadEnd: true },
 };

@@ -5,7 +5,9 @@ import type { TraitOverrides } from '../traits.ts';
 
 export const traits: TraitOverrides = {
   harm: 'requests',
+  // After a scaling, it says whether that was enough, so the caption prefers it to the change's summary.
   outranksStory: judgesRecap,
+  // The caption skips it if its tasks are stopped as unhealthy, or if more capacity would not help.
   defersToOther: (finding, findings) =>
     isStoppedAsUnhealthy(finding, findings) || failsRegardlessOfLoad(finding, findings),
 };

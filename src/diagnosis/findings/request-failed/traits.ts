@@ -3,6 +3,7 @@ import type { Finding, RequestEnd } from '../../../protocol/finding.ts';
 import type { TraitOverrides } from '../traits.ts';
 
 export const traits: TraitOverrides = {
+  // The caption shows it first, unless a problem of the cluster may be the reason.
   captionRole: ({ code, figures }, findings) =>
     code === 'request-failed' && (isUsersMistake(figures.end) || isUnrelated(figures.end, findings))
       ? 'as-answer'

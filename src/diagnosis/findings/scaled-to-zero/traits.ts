@@ -1,4 +1,10 @@
 /** The ranking and display of the finding that a service has zero replicas. ../traits.ts explains each field. */
 import type { TraitOverrides } from '../traits.ts';
 
-export const traits: TraitOverrides = { harm: 'requested', captionRole: 'by-recap', category: 'replicas' };
+export const traits: TraitOverrides = {
+  // Somebody asked for this state, so it ranks lowest.
+  harm: 'requested',
+  // The caption need not add it: the summary of the change that led to it already says so.
+  captionRole: 'by-recap',
+  category: 'replicas',
+};

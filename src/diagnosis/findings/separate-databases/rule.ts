@@ -6,9 +6,11 @@ import { latest } from '../../facts/history/event-ref.ts';
 import { serviceRule } from '../rule.ts';
 
 export const separateDatabases = serviceRule<'separate-databases'>('simulator', (service, situation) => {
+  // `folder` is where the database keeps its data. It is absent for any other service.
   const { unreplicatedData: folder, mounts = [] } = service;
   const history = folder && situation.historyOf(service);
   if (!history) return null;
+  // The history has a record of every task, past or present, by slot.
   const records = [...history.slots.values()].flat();
   const tasks = records.flatMap(({ id }) => situation.tasks.get(id) ?? []).filter(situation.runs);
   if (tasks.length < 2) return null;
@@ -24,8 +26,9 @@ export const separateDatabases = serviceRule<'separate-databases'>('simulator', 
   });
   return {
     severity: 'note',
-    // A task that only replaces another is no news.
+    // It dates from the latest added replica (`opensSlot`), and not from a task that only replaces another.
     since: latest([history.created, ...records.map(({ opensSlot, running }) => (opensSlot ? running : null))]),
+    // The number of separate copies of the data. With 1, all tasks write to the same files.
     figures: { count: new Set(places).size },
   };
 });

@@ -2,5 +2,6 @@
 import type { TraitOverrides } from '../traits.ts';
 
 export const traits: TraitOverrides = {
+  // An unset variable may be why tasks fail. Any other difference only follows the change's summary.
   captionRole: ({ figures }) => ('is' in figures && figures.is === 'unset' ? 'as-cause' : 'beside-recap'),
 };

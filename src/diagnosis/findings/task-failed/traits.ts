@@ -3,7 +3,9 @@ import type { TraitOverrides } from '../traits.ts';
 
 export const traits: TraitOverrides = {
   harm: 'tasks',
+  // It comes and goes, so it affects the ranking only after a while.
   isTransient: true,
   outage: 'tasks',
+  // The failure test may blame missing tasks on it. The lowest `order` wins.
   shortage: { order: 120, isDeadEnd: false },
 };

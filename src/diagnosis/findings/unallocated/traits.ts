@@ -6,6 +6,8 @@ export const traits: TraitOverrides = {
   harm: 'tasks',
   outage: 'tasks',
   failure: 'waiting',
+  // The failure test may blame missing tasks on it. The lowest `order` wins.
   shortage: { order: 20, isDeadEnd: true },
+  // The caption prefers another waiting service whose requests fail.
   defersToOther: defersWhileWaiting,
 };

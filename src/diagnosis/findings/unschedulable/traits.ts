@@ -7,6 +7,8 @@ export const traits: TraitOverrides = {
   harm: 'tasks',
   outage: 'tasks',
   failure: 'waiting',
+  // The failure test may blame missing tasks on it. The lowest `order` wins.
   shortage: { order: 10, isDeadEnd: true },
+  // The caption prefers a crash loop of the same service, or another waiting service whose requests fail.
   defersToOther: defersWhileWaiting,
 };

@@ -1,4 +1,7 @@
-/** An update or a rollback has paused at a failed task. This rule reports that as a finding. */
+/**
+ * An update or a rollback has paused at a failed task. This rule reports that as a finding. Its figure `end` says how
+ * the task ended if Docker's error does not, such as `unhealthy`, `drained` or `disk-full`.
+ */
 
 import { updateFailureEnd } from '../../facts/history/service-history.ts';
 import { imageMeantIn } from '../../facts/similar-image.ts';
@@ -9,12 +12,14 @@ export const updatePaused = serviceRule<'update-paused'>('api', (service, situat
   if (!status?.state.endsWith('paused')) return null;
   const update = situation.historyOf(service)?.update;
   // A rollback also pauses if a task is stopped because its node has changed. Then no task has failed.
-  const end = status.state === 'rollback_paused' ? update?.rollbackDisplaced : undefined;
-  const failure = end ? null : (update?.rollbackFailure ?? update?.failure);
+  const displacement = status.state === 'rollback_paused' ? update?.rollbackDisplaced : undefined;
+  const failure = displacement ? null : (update?.rollbackFailure ?? update?.failure);
   const error = failure?.error ?? '';
   const similar = imageMeantIn(error);
-  // A later attempt on another disk shows that the full one was not the only obstacle.
-  const hasOtherReason = (found.get(service.id, 'task-rejected')?.figures.reason ?? 'disk-full') !== 'disk-full';
+  // Do not blame a full disk if the service's tasks are also rejected for another reason, such as a missing image.
+  const rejection = found.get(service.id, 'task-rejected')?.figures.reason;
+  const isDiskOnlyObstacle = !rejection || rejection === 'disk-full';
+  const reportsEnd = !failure?.wasDiskFull || isDiskOnlyObstacle;
   return {
     severity: 'problem',
     since: update?.stateSet,
@@ -22,8 +27,8 @@ export const updatePaused = serviceRule<'update-paused'>('api', (service, situat
     figures: {
       isRollback: status.state === 'rollback_paused',
       error,
-      ...(!(hasOtherReason && failure?.wasDiskFull) && updateFailureEnd(update, failure)),
-      ...(end && { end }),
+      ...(reportsEnd && updateFailureEnd(update, failure)),
+      ...(displacement && { end: displacement }),
       ...(similar && { similar }),
     },
   };
