@@ -1,4 +1,8 @@
-/** Replaces the content of the imported files that the simulation does not read. No pattern finds every credential in them. */
+/**
+ * Before work is shared, this empties the imported files that the simulation does not read, because no pattern finds
+ * every credential in them. It handles plain files, such as nginx.conf: those that are no stack file, env file or secret.
+ * The next step, in with-placeholders.ts, masks the private values in all that remains.
+ */
 import * as v from 'valibot';
 import type { ContainerSpec, Mount, ServiceSpec } from '../../docker/engine-api.ts';
 import { addressesInFile } from '../../images/inference/mentions.ts';
@@ -18,8 +22,10 @@ import { type MountedText, simulatedTexts, variablesNaming } from './simulated-f
 import { loadedStack, type SavedWork } from './unused-files.ts';
 
 export const EMPTIED = '# placeholder\n';
-/** Keys, certificates and password hashes, which keep their form. */
+/** Keys, certificates and password hashes. They keep their form here, and the next step masks their secret parts. */
 const KEY_MATERIAL = /^(-----BEGIN |[\w.@-]+:(\$(apr1|2[abxy]|[156])\$|\{SHA))/;
+/** The JSON keys that hold a file's text: `text`, `value`, an import's `file:…` or `external:…` choice, or a path. */
+const CONTENT_KEY = /^(text$|value$|file:|external:)|\//;
 
 export interface FileContents {
   /** The replacement for a text. */
@@ -64,7 +70,7 @@ export function fileContents(start: Start, material: Material): FileContents {
   return { replacements, passwords: passwords.map(({ text }) => text) };
 }
 
-/** Covers the copies on the hosts, in bind mounts and in configs. */
+/** Applies the replacements to every copy of a file in the work: on the hosts, in bind mounts and in configs (`Data`). */
 export function withContents<Saved extends SavedWork>(work: Saved, { replacements }: FileContents): Saved {
   const names = new Set(Object.keys(work.start.files ?? {}).map((path) => nameOf(`/${path}`)));
   const encoded = (base64: string): string => {
@@ -74,8 +80,8 @@ export function withContents<Saved extends SavedWork>(work: Saved, { replacement
   return JSON.parse(JSON.stringify(work), (key, value: unknown) => {
     if (typeof value !== 'string') return value;
     if (key === 'Data') return encoded(value);
-    // A file of one word may equal a name.
-    const isContent = value.includes('\n') || /^(text$|value$|file:|external:)|\//.test(key) || names.has(key);
+    // If a file contains only `web`, a service named `web` must stay. So a single line is replaced only under a file's key.
+    const isContent = value.includes('\n') || CONTENT_KEY.test(key) || names.has(key);
     return (isContent && replacements.get(value)) || value;
   }) as Saved;
 }

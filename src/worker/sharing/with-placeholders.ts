@@ -83,7 +83,7 @@ export function maskForExport({ start, travel, files }: LoadedWorld, call: PageC
   const contents = new Map<string, string>();
   const onScreen = (text: string): string => text.trim().replaceAll('\n', '\r\n');
   for (const [text, shared] of [...replacements, ...rewrittenStacks(found, replaceValues(placeholders))]) {
-    // A file of one word may equal a name.
+    // Skip a file of one word, such as `web`: replacing that would also hit a service of the same name.
     if (/^[a-z]*$/i.test(text.trim())) continue;
     contents.set(onScreen(text), onScreen(shared)).set(text.trim(), shared.trim());
   }
