@@ -1,4 +1,7 @@
-/** Stores the running lesson's answers and hints in the assignment of which the lesson is an item. */
+/**
+ * Stores the running lesson's answers and hints in the assignment of which the lesson is an item. A `layout` is a
+ * fingerprint of the lesson's steps and answers. It keeps the work on different versions of a lesson apart.
+ */
 
 import type { Lesson } from '../../../course/format/lesson.ts';
 import type { ItemResult } from '../../../course/grading/result.ts';
@@ -17,6 +20,7 @@ const emptyResult = (layout: string): ItemResult => ({ layout, work: {}, recordi
 
 export function itemResultOf(assigned: AssignedItem): ItemResult {
   const homework = homeworkOf(useHomework.getState(), assigned.assignment);
+  // `homework` holds the current student's work, and `others` that of the other students who have used this browser.
   const student = homework && [homework, ...homework.others].find(({ id }) => id === assigned.student);
   const { item, layout } = assigned;
   return (student && findItemVersion(student, item, layout).found?.result) ?? emptyResult(layout);
@@ -30,11 +34,11 @@ export function updateItemResult(
 ): void {
   const { item, layout } = assigned;
   changeStudent(assigned.assignment, assigned.student, (student) => {
-    const { found, others } = findItemVersion(student, item, layout);
+    const { found, others: otherVersions } = findItemVersion(student, item, layout);
     const result = found?.result ?? emptyResult(layout);
     const reached = Math.max(step, found?.reached ?? 0);
     return {
-      otherVersions: others,
+      otherVersions,
       items: { ...student.items, [item]: { ...result, ...change(result) } },
       reached: { ...student.reached, [item]: reached },
     };
@@ -61,11 +65,13 @@ function loadWork(): void {
   if (assigned) setWork(itemResultOf(assigned).work);
 }
 
+// The homework store owns the work. The running lesson gets a fresh copy after each change there.
 useHomework.subscribe(loadWork);
 
-// A lesson that has just begun loads its stored work. The furthest step is stored whenever it changes.
 useLesson.subscribe(({ assigned, reached, work }, before) => {
   if (!assigned) return;
+  // A lesson that has just begun still has the initial, empty work, and loads what is stored.
   if (work === notStarted.work) loadWork();
+  // Store the furthest step, and leave the result as it is.
   if (assigned !== before.assigned || reached !== before.reached) updateItemResult(assigned, () => ({}), reached);
 });

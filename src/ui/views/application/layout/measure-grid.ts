@@ -3,6 +3,13 @@
  * the rows along `v`. A grid that runs downwards swaps the two when it is drawn. A `Run` is a stretch of columns that
  * one network's area covers, and its `level` says how deeply it is nested. A gutter is the gap between two columns, and
  * a lane is an arrow's track in the gap after a row.
+ *
+ *     +-- area of a network ------------+    --> u
+ *     |  [ box ] -- gutter --> [ box ]  |    |
+ *     |          \____ lane ____        |    v
+ *     |  [ box ]               [ box ]  |
+ *     +---------------------------------+
+ *        column 0              column 1
  */
 import type { Size } from '../../canvas/element-size.ts';
 import type { Grid } from './grid.ts';
@@ -25,7 +32,10 @@ export interface MeasuredGrid extends Size {
 }
 
 export const LANE_PITCH = 10;
-/** The widths up to which boxes and gutters grow. A wide box has room for three files of tasks. */
+/**
+ * The widths up to which boxes and gaps grow. A `member` is a box of the group's own stack, unlike the clients or an
+ * outside target. It may grow to `wide`, which fits three tasks side by side, in a large or vertical layout.
+ */
 const MAX_WIDTH = { wide: 370, member: 210, other: 140, rowGap: 14, gutter: 150 } as const;
 /** A gutter of this width holds a usual label, so a new arrow in it moves nothing. */
 const DEFAULT_GUTTER = 58;
@@ -33,6 +43,14 @@ const DEFAULT_GUTTER = 58;
 const BEND = 22;
 /** The distance between the edges of two areas that would otherwise coincide. */
 const INSET = 5;
+/** The free space around a network's name, and around an arrow's label in a vertical layout. */
+const TEXT_CLEARANCE = 4;
+/** The free space between an arrow's label and the areas that end in its gutter. */
+const LABEL_TO_AREAS = 2;
+/** The least distance between neighbouring areas or boxes. */
+const MIN_GUTTER = 8;
+/** The gap beside a line of text is shortened by this much. */
+const LABEL_OVERLAP = 6;
 
 /** A box without tasks needs no more height, unless it has to match the others in its row. */
 const PLAIN_HEIGHT = 92;
@@ -66,29 +84,31 @@ export function measureGrid(group: GraphGroup, grid: Grid, style: LayoutStyle, s
   // 2. The least and greatest sizes of boxes and gutters.
   const widest = isVertical || metrics.density === 'large' ? MAX_WIDTH.wide : MAX_WIDTH.member;
   const widthRange = (boxes: readonly GraphBox[], names: readonly Run[]): Range => {
+    // Without areas, a box shows a small mark for each of its networks.
     const forBoxes = boxes.map(({ width, marksWidth = 0 }) => width + (hasAreas ? 0 : marksWidth));
-    const forNames = names.map(({ network }) => group.networkWidths[network]! + 4);
+    const forNames = names.map(({ network }) => group.networkWidths[network]! + TEXT_CLEARANCE);
     const least = Math.max(metrics.boxWidth, ...forBoxes, ...forNames);
     return rangeOf(least, boxes.some(({ role }) => role === 'member') ? widest : MAX_WIDTH.other);
   };
   const heightRange = (boxes: readonly GraphBox[]): Range =>
     rangeOf(Math.max(...boxes.map((box) => heightOf(box, style))));
+  // `before` is the column before the gutter.
   const gutterRange = (before: number): Range => {
     // An arrow with a lane needs only the gutter beside its source, to bend into that lane.
     const crossing = grid.routes.filter(({ from, to, lane }) =>
       lane
-        ? from.row !== to.row && before === from.column - Number(to.column < from.column)
+        ? from.row !== to.row && before === (to.column < from.column ? from.column - 1 : from.column)
         : before === Math.min(from.column, to.column),
     );
-    const spaceForAreas = marginAt('last', before) + marginAt('first', before + 1);
+    const areaMargins = marginAt('last', before) + marginAt('first', before + 1);
     const forArrows = crossing.map(({ arrow, from, to }) => {
       const straight = isVertical
-        ? LABEL_HEIGHT + 4
-        : arrow.labelWidth + Math.max(ARROWHEAD_CLEARANCE, spaceForAreas + 2);
+        ? LABEL_HEIGHT + TEXT_CLEARANCE
+        : arrow.labelWidth + Math.max(ARROWHEAD_CLEARANCE, areaMargins + LABEL_TO_AREAS);
       return straight + (from.row === to.row ? 0 : BEND);
     });
     const mayHoldArrows = grid.routes.length > 0 && (hasAreas || crossing.length > 0);
-    const least = Math.max(spaceForAreas + 8, mayHoldArrows && !isVertical ? DEFAULT_GUTTER : 0, ...forArrows);
+    const least = Math.max(areaMargins + MIN_GUTTER, mayHoldArrows && !isVertical ? DEFAULT_GUTTER : 0, ...forArrows);
     return rangeOf(least, !mayHoldArrows ? 0 : isVertical ? DEFAULT_GUTTER : MAX_WIDTH.gutter);
   };
   // 3. The columns and gutters share the space along `u`.
@@ -102,29 +122,30 @@ export function measureGrid(group: GraphGroup, grid: Grid, style: LayoutStyle, s
 
   // 4. The rows and their gaps share the space along `v`.
   // A label stands beside the piece of an arrow that leads from its lane to its target.
-  const toLane = ARROWHEAD_CLEARANCE + (isVertical ? 2 * LABEL_HEIGHT : LABEL_HEIGHT - 6);
+  const toLane = ARROWHEAD_CLEARANCE + (isVertical ? 2 * LABEL_HEIGHT : LABEL_HEIGHT - LABEL_OVERLAP);
   const spaceForLanes = (channel: number): number =>
     grid.lanes[channel] === 0 ? 0 : toLane + grid.lanes[channel]! * LANE_PITCH;
-  const spaceForAreas = runs.length > 0 ? padding + deepestLevel * INSET : 0;
+  const areaPadding = runs.length > 0 ? padding + deepestLevel * INSET : 0;
   const rowRanges = Array.from({ length: grid.rows }, (_, row) => {
     const boxes = grid.columns.flat().filter(({ id }) => grid.cells.get(id)!.row === row);
     const gap =
       row < lastRow
         ? rangeOf(spaceForLanes(row) || padding, MAX_WIDTH.rowGap)
-        : rangeOf(spaceForLanes(row) + spaceForAreas);
+        : rangeOf(spaceForLanes(row) + areaPadding);
     return [isVertical ? widthRange(boxes, row === 0 ? runs : []) : heightRange(boxes), gap];
   });
   const top =
     isVertical || runs.length === 0
-      ? spaceForAreas
-      : LABEL_HEIGHT + Math.max(0, padding - 6) + deepestLevel * levelOffset;
+      ? areaPadding
+      : LABEL_HEIGHT + Math.max(0, padding - LABEL_OVERLAP) + deepestLevel * levelOffset;
   // The last channel lies outside the areas.
+  const outerLaneCount = grid.lanes[grid.rows]!;
   const outerChannelSize = Math.max(
-    spaceForLanes(grid.rows) - spaceForAreas,
-    grid.lanes[grid.rows]! && (grid.lanes[grid.rows]! + 1) * LANE_PITCH,
+    spaceForLanes(grid.rows) - areaPadding,
+    outerLaneCount === 0 ? 0 : (outerLaneCount + 1) * LANE_PITCH,
   );
   const rows = distribute(top, rowRanges.flat(), (isVertical ? space.width : space.height) - outerChannelSize);
-  const outerLanes = rows.end + outerChannelSize - grid.lanes[grid.rows]! * LANE_PITCH;
+  const outerLanes = rows.end + outerChannelSize - outerLaneCount * LANE_PITCH;
   return {
     grid,
     width: isVertical ? rows.end + outerChannelSize : columns.end,

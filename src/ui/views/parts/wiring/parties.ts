@@ -1,6 +1,7 @@
 /**
  * Adds the containers and ports of a request's route to the diagram, even those that no longer exist, so that nothing
  * appears or vanishes while the user steps through it. A `Place` is a stop on the route, and a `Party` is a container.
+ * A `Tile` is a container's box in the diagram, and a wire joins it to a network.
  */
 import { t } from '@lingui/core/macro';
 import type { Party, Place, RequestStep } from '../../../../protocol/request-story.ts';
@@ -12,6 +13,7 @@ import type { NetworkModel } from '../columns/networks.ts';
 import { containerTile, isTileAt, type ServiceStyle, type Tile } from '../tile.ts';
 import type { WiredNode } from './wired-node.ts';
 
+/** The stops of one step, in order. A step without a receiver ends at its sender. */
 export const placesOf = ({ sender, receiver, way }: RequestStep): Place[] => [sender, ...way, receiver ?? sender];
 
 export const hostsPassed = (steps: readonly RequestStep[]): Set<string> =>
@@ -20,6 +22,7 @@ export const hostsPassed = (steps: readonly RequestStep[]): Set<string> =>
 export const stepsThrough = (tile: Tile, steps: readonly RequestStep[]): RequestStep[] =>
   steps.filter((step) => placesOf(step).some((place) => isTileAt(tile, place)));
 
+/** Returns the ids of the networks that the steps cross. A step knows only its network's name. */
 export const networksUsed = (steps: readonly RequestStep[], networks: readonly NetworkModel[]): string[] =>
   networks.flatMap(({ id, name }) => (steps.some(({ network }) => network === name) ? id : []));
 
@@ -38,7 +41,7 @@ export function withRouteStops<Node extends WiredNode>(
       tiles.push(partyTile(place, snapshot, serviceStyles));
   return {
     ...node,
-    // A container that has ended keeps the wires that the request takes.
+    // Only a running container `canBeKilled`. One that has ended gets wires to the networks that the request took.
     tiles: tiles.map((tile) =>
       tile.canBeKilled ? tile : { ...tile, networks: networksUsed(stepsThrough(tile, steps), networks) },
     ),
@@ -53,6 +56,7 @@ export function partyTile(party: Party, snapshot: Snapshot, serviceStyles: Reado
   const networksOf = (id: string): string[] =>
     snapshot.network?.endpoints.find((one) => one.container === id)?.interfaces.map(({ network }) => network) ?? [];
   if (host && container) return containerTile(container, host, networksOf, (name) => serviceStyles.get(name));
+  // With a limit of 0, even a short name loses its stack's prefix.
   const label = shortener(snapshot.services, 0)(party.name);
   return {
     ref: party.ref,
