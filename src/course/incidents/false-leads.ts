@@ -7,6 +7,7 @@ import type { Goal } from '../format/lesson.ts';
 import type { CauseId } from './causes.ts';
 import type { Evidence } from './kind.ts';
 
+/** The stack that works. It runs beside the broken one, and the learner must leave it running. */
 export const INTRANET_FILES = {
   'intranet.yaml': `services:
   api:
@@ -33,17 +34,22 @@ export const intranetRunsGoal: Goal = {
 export interface FalseLead {
   /** The cause that it suggests. */
   cause: CauseId;
+  /** The steps that create it: `HOST: COMMAND`, `wait SECONDS`, or `!FAULT …` to inject a fault. */
   setup: readonly string[];
   /** A sentence for the colleague's report, if the first commands of a diagnosis would not show the anomaly. */
   remark?: string;
+  /** The host and command that reveal it, and the part of the output that shows it. */
   finding: Evidence;
   /** Names the anomaly, and says why it does no harm. */
   explanation: string;
-  /** A pattern for the keys of the changes that remove it. */
+  /**
+   * A regular expression for the learner's changes that remove it, which the review then calls unneeded. The review
+   * names each change by a key such as `service importer replicas`.
+   */
   removal: string;
 }
 
-/** `host` is a running host of the incident. */
+/** Builds each false lead, by its id. Those that alter a host are given one that is running in the incident. */
 export const falseLeads = {
   'idle-service': () => ({
     cause: 'no-replicas',

@@ -21,7 +21,7 @@ export async function tryFailures(
 ): Promise<Verdict> {
   const { world, platform } = sandbox;
   const criteria = GOAL_CRITERIA[failureTest];
-  // Without a disk, no time is spent on trying remedies.
+  // `disk` is where the test reads the stack files, to try out fixes to them. A goal needs only the verdict, so it has none.
   const testOptions = { world, start: world.start, disk: undefined, platform, criteria };
   const { report } = (await runFailureTest({ ...testOptions, onProgress: () => {}, isCancelled: () => false }))!;
   if (criteria.readsSettings) await rejectTrustedLabels(sandbox);
