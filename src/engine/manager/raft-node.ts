@@ -201,6 +201,7 @@ export class RaftNode {
   private markMembership(): void {
     const { state, raft } = this;
     const { disk } = this.hardware.machine(this.machine);
+    // `diskFirst` is the Raft index of the first log entry on disk. Null means that the log there is obsolete.
     if (state.isNew || state.diskFirst === null) diskSet(disk, DISK.log, undefined);
     state.diskFirst ??= (raft.state.log.snapshot?.index ?? 0) + 1;
     if (!state.isNew) return;
@@ -335,12 +336,12 @@ export class RaftNode {
   }
 
   /**
-   * Returns true for a vote message that a replay must lose, because it would elect another manager than the saved run
-   * did. Raft tolerates lost messages. Requests are lost only just before the expected win, which leaves the votes of
-   * that term to the expected winner.
+   * Returns true for a vote message that a replay must drop, so that it elects the same leader as the saved run did. If
+   * node2 won there, node3 gets no replies to its vote requests. Just before node2's win, node3's requests are dropped
+   * too, so that they use up no votes of that term. This is safe, because Raft tolerates lost messages.
    */
   private isSteeredAway({ type }: Message, from: string): boolean {
-    // The recorded moves say which votes arrive.
+    // While the user delivers the messages by hand, the recording already says which votes arrive.
     if (this.isHeld) return false;
     const { decisions, now } = this.kernel;
     if (type === 'vote-request') return decisions.expectsOtherLeader(from, now, this.tickLength);
@@ -568,6 +569,7 @@ export class RaftNode {
       hasSpace = diskSet(disk, DISK.snapshot, snapshot) && diskSet(disk, DISK.log, []);
       this.state.diskFirst = snapshot.index + 1;
     }
+    // The log on disk starts at the Raft index `diskFirst`, so the difference is a position in it.
     if (entries.length > 0)
       hasSpace = diskAppend(disk, DISK.log, entries, entries[0]!.index - this.state.diskFirst!) && hasSpace;
     if (hardState) hasSpace = diskSet(disk, DISK.hard, hardState) && hasSpace;

@@ -129,6 +129,7 @@ export interface Flow {
   title: string;
   /** The client's side of the TLS handshake, if it uses TLS. */
   readonly hello: AppRequest['tls'];
+  /** The connection stays open after an answer. */
   readonly hold: boolean;
   /** A connection that is kept open (`hold`) ends after this much idle time. */
   readonly idleLimit: Micros | undefined;
@@ -138,19 +139,24 @@ export interface Flow {
   readonly isOwn: boolean;
   /** Its hops are kept, because it is traced or tapped, or is a load generator's sample. */
   recorded: boolean;
-  /** Flow that was being handled when this one was opened. */
+  /** The traced flow that was being handled when this one was opened. Null if that one was not traced. */
   readonly within: number | null;
-  /** The client's flow for which a proxy has opened this one. */
+  /** Set only by proxies: in browser → proxy → web, the second flow `relays` the first. */
   readonly relays: number | null;
   /** The part of that proxy's configuration which chose the target. */
   readonly rule: string | undefined;
-  /** The flow whose request its client is answering with the current one. */
+  /**
+   * In browser → web → db, the second flow `serves` the first. Unlike `within`, it covers untraced flows, and is set
+   * again for each request on the connection.
+   */
   serves: number | null;
   /** Its server, or one that it called, has spent CPU time on the current request. */
   hadCost: boolean;
   /** If its server is a proxy: the answer that it got for the current request, and the containers through which that came. */
   upstream: { readonly status: number; readonly behind: readonly HopEnd[] } | null;
+  /** The ID of the load generator that has opened it. */
   readonly load: number | null;
+  /** Who is told the result. */
   reply: ReplyTo | null;
   state: FlowView['state'];
   /** When the current request was sent. */
@@ -167,6 +173,7 @@ export interface Flow {
   /** The container whose queue it last found full. */
   turnedAwayBy?: { machine: string; container: string };
   readonly timeout: Micros;
+  /** The scheduled timeout of its request, or of its idle time. */
   timer: number;
   remote: { address: string; port: number } | null;
   local: { address: string; port: number } | null;
@@ -196,10 +203,12 @@ export interface Flow {
   /** The destinations that IPVS chose from. Only the history of requests reads them. */
   destinations: readonly Destination[] | null;
   hops: Hop[];
+  /** The number of hops so far, by which they are numbered. */
   steps: number;
   dropped: { machine: string; room: PacketStage; reason: DropReason; detail: string; detailCode?: DropDetail } | null;
   /** Only the connection log reads it. */
   refusal?: ContainerRefusal;
+  /** Its latest event in the trace. */
   event: EventId;
   /** Null for flows that the connection log leaves out. */
   readonly ends: FlowEnds | null;
@@ -213,11 +222,13 @@ export interface Load {
   request: LoadRequest;
   running: boolean;
   cause: EventId;
+  /** Counts upwards to take the targets in turn. */
   next: number;
   sent: number;
   answered: number;
   /** The answers with a status from 400 to 499. Absent: none. */
   clientErrors?: number;
+  /** The answers that took `SLOW_ANSWER` or longer. Absent: none. */
   slow?: number;
   failed: number;
   inFlight: number;
@@ -249,6 +260,7 @@ export interface FabricState {
   nextLoad: number;
   visitors: VisitorState;
   ambientTotals: Omit<AmbientRequests, 'waiting'>;
+  /** The next source port for a client outside the cluster. */
   outsidePort: number;
   connections: Map<string, ConnectionRecord>;
   /** By their keys, oldest first. */
@@ -256,6 +268,7 @@ export interface FabricState {
   /** Oldest first. */
   traces: RequestTrace[];
   requests: RecentRequests;
+  /** The user's last failed request, until one succeeds. `failedCall` is the last that a program sent. */
   failedRequest?: FailedRequest | undefined;
   failedCall?: FailedRequest | undefined;
   typed: TypedRequests;
