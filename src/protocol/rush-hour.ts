@@ -1,11 +1,14 @@
 import type { WebRoute } from './web-route.ts';
 
-/** A rush hour is a burst of client traffic that overloads one service. It is recorded, so a replay can end it too. */
+/**
+ * A rush hour is a burst of client traffic that overloads one service. It is saved with the traffic's settings,
+ * so the user can still end it after a replay.
+ */
 export interface RushHour {
   /** The name of the service that it is meant to overload. */
   readonly service: string;
-  /** The requests per second after it, or 0. */
+  /** The requests per second to which the clients return when it ends. With 0, they stop. */
   readonly calmRate: number;
-  /** All requests take this route while its port is served. Absent: they are shared as before. */
+  /** The port, host and path for all requests, while that port is served. Absent: the clients keep their usual targets. */
   readonly route?: WebRoute;
 }
