@@ -1,4 +1,5 @@
 /** The arrows of one group: their lines, their port labels, and the numbers of the latest request. */
+
 import { t } from '@lingui/core/macro';
 import { Fragment, type JSX } from 'react';
 import type { RequestHop } from '../../../protocol/connection-view.ts';
@@ -12,6 +13,7 @@ import { ArrowLabel } from './arrow-label.tsx';
 import { ArrowLayer, ArrowLine, type Stroke } from './arrow-line.tsx';
 import { carriesConnection, type Group, type Link, worstPort } from './diagram.ts';
 import { explainLink } from './explain-link.ts';
+import { LABEL_HEIGHT } from './layout/metrics.ts';
 import type { PlacedArrow, PlacedGroup } from './layout/types.ts';
 import { middleOf } from './line-geometry.ts';
 import { byStatus, isProblem, type LinkStatus } from './link-status.ts';
@@ -48,6 +50,9 @@ const ROUTE_NOTE_WIDTH = 140;
 
 const hasDied = (end: WorkloadInfo | null): boolean =>
   end?.running === 0 && end.tiles.some(({ look }) => look === 'failed');
+
+/** Returns true if a note under the arrow stays inside its group, clear of the next stack's title. */
+const hasSpaceBelow = ({ points }: PlacedArrow, { h }: PlacedGroup): boolean => middleOf(points).y + LABEL_HEIGHT <= h;
 
 export function LinkArrows(props: { group: Group; placed: PlacedGroup; emphasis: Emphasis }): JSX.Element {
   const { group, placed, emphasis } = props;
@@ -98,7 +103,7 @@ export function LinkArrows(props: { group: Group; placed: PlacedGroup; emphasis:
       </ArrowLayer>
       {arrows.map(({ arrow, link, step }) => (
         <Fragment key={arrow.id}>
-          {step < 0 && <IngressNote arrow={arrow} link={link} />}
+          {step < 0 && hasSpaceBelow(arrow, placed) && <IngressNote arrow={arrow} link={link} />}
           <ArrowLabel arrow={arrow} link={link} step={step} emphasis={emphasis} />
         </Fragment>
       ))}
