@@ -11,7 +11,15 @@ import { setStepByDecision } from '../../actions/step-by-step.ts';
 import { type ClusterState, isPast, useCluster } from '../../state/cluster-store.ts';
 import { followedIn, isFollowing } from '../../state/followed.ts';
 import { useStories } from '../../state/stories.ts';
-import { isStepComplete, type LessonState, stepOf, updateVisit, useLesson } from '../store/lesson-store.ts';
+import {
+  isStepComplete,
+  type LessonState,
+  type StepVisit,
+  stepOf,
+  updateVisit,
+  useLesson,
+} from '../store/lesson-store.ts';
+import { isNotUndone } from '../store/step-history.ts';
 import { isAboutToFollow } from './step-request.ts';
 
 /** Returns the story that is shown, unless an earlier step has caused all of it. `trigger` is the id of its cause. */
@@ -27,6 +35,10 @@ function isStoryPlaying(cluster: ClusterState, snapshot: Snapshot, story: StoryV
   return isAboutToFollow() || !hasSettled({ ...snapshot, story }, cluster.actions.runningSince);
 }
 
+/** Returns true if the learner has acted again after meeting the step's goals. What plays then is not the step's story. */
+const hasMovedOn = ({ history }: StepVisit, { lastAction }: Snapshot): boolean =>
+  history?.done.some((moment) => isNotUndone(moment) && moment.now < (lastAction?.at ?? 0)) ?? false;
+
 /** Records whether the furthest step's story is playing. Once one has ended, later ones change nothing. */
 export function updateStoryProgress(): void {
   const state = useLesson.getState();
@@ -38,7 +50,7 @@ export function updateStoryProgress(): void {
     return;
   if (review || busy === 'beginning' || (isPast(cluster) && !isFollowing(cluster))) return;
   const story = storySince(visit.start, snapshot);
-  const isUnfolding = busy === 'showing' || isStoryPlaying(cluster, snapshot, story);
+  const isUnfolding = busy === 'showing' || (!hasMovedOn(visit, snapshot) && isStoryPlaying(cluster, snapshot, story));
   if (isUnfolding !== Boolean(visit.isStoryPlaying))
     updateVisit(reached, { isStoryPlaying: isUnfolding, story: story ?? undefined });
 }
