@@ -26,7 +26,7 @@ for (const leaves of [false, true])
   }) => {
     const release = await swarm.holdBack(ENGINE);
     await page.goto('./?lesson=routing-mesh', { waitUntil: 'domcontentloaded' });
-    const text = page.getByText('Visitors are outside the swarm.');
+    const text = page.getByText('Clients are outside the swarm.');
     await expect(text).toBeVisible();
     if (leaves) await page.getByRole('button', { name: 'Leave the lesson' }).click();
     release();
