@@ -78,7 +78,7 @@ export function RingNode({ manager, position, radius, hasButtonLabel, isDimmed }
         </span>
         {hasTimer && <ElectionRing node={name} isLarge />}
         {hasTimer && <TimeLeft name={name} hasWords={isLarge} />}
-        <StatusTag manager={manager} face={summary} />
+        <StatusTag manager={manager} face={summary} isLarge={isLarge} />
       </button>
       <ManagerButtons manager={manager} isOn={summary.power} box={button} hasLabels={hasButtonLabel} />
     </div>
@@ -89,14 +89,18 @@ export function RingNode({ manager, position, radius, hasButtonLabel, isDimmed }
 function StatusTag({
   manager,
   face: { fault, votes },
+  isLarge,
 }: {
   manager: Manager;
   face: ManagerSummary;
+  isLarge: boolean;
 }): JSX.Element | null {
   const { isMember, role, machine } = manager;
   const className = `${RIM_TAG_CLASSES} -top-1.5`;
   if (!isMember && role) return <span data-round="" className={`${className} text-danger!`}>{t`Not a member`}</span>;
-  const voteStatus = votes && role ? { text: votes.short, hint: votes.hint } : heldVoteStatus(manager);
+  const ownVotes = votes && role ? { text: votes.short, hint: votes.hint } : heldVoteStatus(manager);
+  // A small manager has space for only one of the two, and the row above the ring counts the votes.
+  const voteStatus = fault && !isLarge ? null : ownVotes;
   if (fault || voteStatus)
     return (
       <span data-round="" className={className}>
