@@ -134,8 +134,8 @@ test('on a phone, the intro covers nothing that it asks for @long', async ({ swa
       await stage.getByRole('button', { name: 'Send a request', exact: true }).click();
       await expect.soft(stage.locator('[data-followed-packet]')).toBeInViewport({ ratio: 0.9 });
       await swarm.advance(3);
-      await expect(stage.locator('[data-step-number]').first()).toBeAttached();
-      for (const number of await stage.locator('[data-step-number]').all())
+      await expect(stage.locator('[data-step-number][style]').first()).toBeAttached();
+      for (const number of await stage.locator('[data-step-number][style]').all())
         await expect.soft(number).toBeInViewport({ ratio: 0.99 });
     }
   });

@@ -141,7 +141,7 @@ test('on a phone, the scroll cue is clear of the tabs of the Raft view @long', a
 test("the spotlight goes around a follower's ring and the label of its timer @long", async ({ swarm }) => {
   const lesson = new LessonColumn(swarm);
   await lesson.open('leader-dies');
-  await lesson.button('node2').focus();
+  await lesson.next.click();
   const outline = swarm.page.locator('[data-spotlight="machine:node2"] g[stroke] rect');
   await expect(outline).toHaveCount(2);
   const timer = (await swarm.page.locator('[data-ref="machine:node2"] [data-election-timer]').boundingBox())!;

@@ -148,7 +148,7 @@ test('an export waits for a view that is still loading @long', async ({ swarm })
   const waiting = page.waitForEvent('download');
   await chooseFormat(page, 'SVG image');
   release();
-  expect(await readFile(await (await waiting).path(), 'utf8')).toContain('Routing mesh');
+  expect(await readFile(await (await waiting).path(), 'utf8')).toContain('Load balancer for web');
 });
 
 async function openVideoExport(page: Page): Promise<void> {

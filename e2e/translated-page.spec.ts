@@ -72,7 +72,8 @@ test('the intro can be finished @long', async ({ swarm }) => {
       await control.click();
       await swarm.advance(2);
     }
-    await lesson.advanceUntil(() => next.isEnabled());
+    // While a story waits, the button is named Continue.
+    await lesson.advanceUntil(() => next.and(lesson.region.locator(':enabled')).isVisible());
     for (const panel of [lesson.region, page.locator('[data-caption]')]) expect(await staleText(panel)).toBeNull();
     await next.click();
   }
