@@ -142,9 +142,9 @@ test("the spotlight goes around a follower's ring and the label of its timer @lo
   const lesson = new LessonColumn(swarm);
   await lesson.open('leader-dies');
   await lesson.next.click();
-  const outline = swarm.page.locator('[data-spotlight="machine:node2"] g[stroke] rect');
-  await expect(outline).toHaveCount(2);
-  const timer = (await swarm.page.locator('[data-ref="machine:node2"] [data-election-timer]').boundingBox())!;
+  const outline = swarm.page.locator('[data-spotlight="machine:node2 machine:node3"] g[stroke] rect');
+  await expect(outline).toHaveCount(4);
+  const timer = (await swarm.page.locator('[data-ref="machine:node3"] [data-election-timer]').boundingBox())!;
   const around = (await outline.last().boundingBox())!;
   expect(around.y + around.height).toBeGreaterThan(timer.y + timer.height);
 });
