@@ -3,7 +3,7 @@ import type { CommandFact } from './command-report.ts';
 
 /** The kinds of missing dependency that a command names, and that the user can replace by another name. */
 export const NAME_KINDS = ['address', 'variable', 'node', 'service', 'container', 'network', 'stack'] as const;
-/** What a failed command can lack: `manager` means that it needs one, and `vacancy` that a port or name is taken. */
+/** A failed command's missing prerequisite. `manager`: it needs one. `vacancy`: a port or name is taken. */
 export const LACK_KINDS = [
   ...NAME_KINDS,
   /** The name is a path, relative to the terminal's directory or to `~`. */

@@ -182,7 +182,7 @@ function causeOf(
   }
   const booted = drop === 'network not here' && situation.returned.find((one) => isWithoutNetworks(one, situation));
   if (booted) return found.get(booted.machine.nodeId, 'node-rejoining');
-  // What remains is the state of the target's tasks.
+  // Otherwise, the cause lies in the state of the target's tasks.
   const hasNoRunningTask = service !== undefined && situation.runningCount(service) <= 0;
   const reasonForNoTask = hasNoRunningTask
     ? found.get(

@@ -18,7 +18,7 @@ import { reportAuthorship } from './activities/authorship.ts';
 
 /** The entry that the worker has written last, and the time of the user's last action in it in this tab. */
 let lastWritten = { id: '', actedAt: 0 };
-// What was last sent to the worker and last written to storage, so that neither is repeated.
+// The values last sent to the worker and last written to storage are kept, so that neither is repeated.
 let lastSent = '';
 let lastStored = '';
 

@@ -23,7 +23,7 @@ export interface PublisherHost extends WorldHost {
   readonly pages: ReadonlySet<PageView>;
   /** True for the follower of a comparison, whose time comes from the leader. */
   readonly isLed: boolean;
-  /** What Undo and Redo would apply to. */
+  /** The actions that Undo and Redo would apply to. */
   undoState(): UndoState;
   /** Marks the playback state as changed for all pages. */
   timeChanged(): void;

@@ -28,7 +28,7 @@ export const NO_RECENT_WORK: RecentWork = { own: null, last: null, home: null };
 
 export interface Opening {
   record: ActivityRecord;
-  /** What to open first: the first available of some autosave ids, an autosave or its copy, or a share link. */
+  /** The work to open: the first available of some autosave ids, an autosave or its copy, or a share link. */
   from: { kept: string[] } | { copy: string } | { link: string } | null;
   /** The activity is the one that was saved with the cluster, and `record` applies only if none opens. */
   followsAutosave: boolean;

@@ -15,7 +15,7 @@ export interface TextBox extends Box {
 
 interface LabelId {
   kind: (typeof LABEL_KINDS)[number];
-  /** What it labels: a host, the index of a partition side, a link or a kind of message. */
+  /** The labelled object: a host, the index of a partition side, a link or a kind of message. */
   of: string;
 }
 

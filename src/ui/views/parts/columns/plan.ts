@@ -16,7 +16,7 @@ import { type NetworkModel, networksOf } from './networks.ts';
 export const MAX_COLUMN_NODES = 12;
 
 export interface ColumnNode extends CardNode {
-  /** What the leader believes about the node, if that differs from the truth. */
+  /** The node's state as the leader sees it, if that differs from its real state. */
   belief: LeaderBelief | null;
   /** The index of its side of a partition; -1 if there is none. */
   island: number;
