@@ -56,6 +56,14 @@ test.each<[TaskLook, string, string, SlotState, string, number]>([
   expect(named(workloadsOf(snapshot, new Map()), name).replicas?.count).toBe(count);
 });
 
+test('a task that was lost and replaced does not fail again when an update replaces its replacement', async () => {
+  const update = 'node1: docker service update -d --update-parallelism 0 --image nginx:nope web';
+  const snapshot = await play('first-swarm', `!power-off node4; 40; ${update}; 8`);
+  expect(named(modelOf(snapshot).nodes, 'node4').tiles).toMatchObject([
+    { look: 'ended', states: ['Replaced', 'Stopped'] },
+  ]);
+});
+
 describe('the inspector of a node', () => {
   test('shows every note that its card has no room for', async () => {
     const moves = [

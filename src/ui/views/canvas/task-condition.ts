@@ -4,7 +4,7 @@
  */
 import { t } from '@lingui/core/macro';
 import { isOutOfContact, isUnreachable, stopCause } from '../../../diagnosis/facts/actual-state.ts';
-import type { ObjectRef } from '../../../protocol/events.ts';
+import type { Micros, ObjectRef } from '../../../protocol/events.ts';
 import type { ContainerView, MachineView, Snapshot, TaskView } from '../../../protocol/snapshot.ts';
 import { machineNamed, nodeWithId, splitRef, taskWithId } from '../../state/rows.ts';
 import { hasEnded, isUnplaceable, isWantedDown, type PreviewedTask } from './task-states.ts';
@@ -131,15 +131,32 @@ function agentCondition(task: TaskView, machine: MachineView, container: Contain
   return makeCondition(task.state === 'assigned' && !container ? 'pending' : 'starting', dockerState(task));
 }
 
-/** A lost task stops being a failure once its replacement runs. */
-const lookOfLostTask = ({ successor }: TaskView, snapshot: Snapshot): TaskLook =>
-  taskWithId(snapshot, successor)?.state === 'running' ? 'ended' : 'failed';
+/** A lost task stops being a failure once its replacement runs, or has been replaced in turn. */
+const lookOfLostTask = (task: TaskView, snapshot: Snapshot): TaskLook =>
+  taskWithId(snapshot, task.successor)?.state === 'running' || wasReplacedTwice(task, snapshot) ? 'ended' : 'failed';
+
+/** For each list of tasks: by a successor's id, the creation time of the last task before it in its slot. */
+const predecessorTimes = new WeakMap<readonly TaskView[], Map<string, Micros>>();
+
+/** A task's `successor` is the newest task of its slot. Returns true if another one came between the two. */
+function wasReplacedTwice({ successor, createdAt }: TaskView, { tasks }: Snapshot): boolean {
+  if (!successor) return false;
+  let times = predecessorTimes.get(tasks);
+  if (!times) {
+    times = new Map();
+    for (const one of tasks)
+      if (one.successor) times.set(one.successor, Math.max(one.createdAt, times.get(one.successor) ?? 0));
+    predecessorTimes.set(tasks, times);
+  }
+  return createdAt < (times.get(successor) ?? createdAt);
+}
 
 function replacementTexts(task: TaskView, snapshot: Snapshot): string[] {
   const successor = taskWithId(snapshot, task.successor);
   const replacedOn = successor?.machine;
   if (!replacedOn || replacedOn === task.machine) return [];
-  return successor.state === 'running' ? [t`Replaced on ${replacedOn}`, t`Replaced`] : [t`New task on ${replacedOn}`];
+  if (successor.state === 'running') return [t`Replaced on ${replacedOn}`, t`Replaced`];
+  return wasReplacedTwice(task, snapshot) ? [t`Replaced`] : [t`New task on ${replacedOn}`];
 }
 
 /** The condition of a live container. A watched swarm shows none, so its running tasks pass undefined. */
