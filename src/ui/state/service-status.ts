@@ -131,6 +131,9 @@ function jobNote(service: ServiceView, counts: TaskCounts, problem: TaskProblem 
   return running > 0 ? t`${running} running` : progressNote(service, counts, starting, problem);
 }
 
+/** This note only repeats the figure, so a compact row leaves it out. */
+export const missingNote = (starting: number): string => t`${starting} missing`;
+
 /** Returns the most important note: an update, then stuck tasks, starting tasks, and finished ones. */
 function progressNote(
   service: ServiceView,
@@ -153,7 +156,7 @@ function progressNote(
   }
   if (unfit > 0) return t`${unfit} pending`;
   if (left > 0) return t`${left} not restarted`;
-  if (starting > 0 && problem === 'stalled') return t`${starting} missing`;
+  if (starting > 0 && problem === 'stalled') return missingNote(starting);
   if (starting > 0 && problem === 'task-rejected') return t`${starting} cannot start`;
   if (starting > 0) return problem ? t`${starting} restarting` : t`${starting} starting`;
   if (finished > 0) return running > 0 ? t`${finished} completed` : t`completed`;

@@ -163,7 +163,7 @@ function roleOf(machine: MachineView, node: NodeView | undefined): Pick<NodeStat
 
 function staleLeaderNote(): StatusNote {
   const hint = t`It still believes that it leads, but gets no answer from a majority of the managers.`;
-  return { text: t`Cannot commit`, tone: 'danger', hint };
+  return { text: t`Cannot commit`, short: t`No quorum`, tone: 'danger', hint };
 }
 
 function laptopNote(): StatusNote {

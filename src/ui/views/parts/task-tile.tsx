@@ -12,7 +12,7 @@ import { DetailLines } from './detail-lines.tsx';
 import type { Highlight } from './highlight.ts';
 import { BusyMeter, TaskQueue } from './load-marks.tsx';
 import { Probes, probesText } from './probes.tsx';
-import { TaskIcon } from './task-icon.tsx';
+import { STATE_ICONS, TaskIcon } from './task-icon.tsx';
 import { useTaskStyle } from './task-style.ts';
 import type { Tile } from './tile.ts';
 import type { TileFace } from './tile-face.ts';
@@ -31,6 +31,7 @@ interface Props extends Omit<ComponentProps<'div'>, 'ref'> {
 export function TaskTile({ tile, face, queue, highlight, canKill, style, children, ...rest }: Props): JSX.Element {
   const { name, look, details, probes } = tile;
   const { size, lines, state } = face;
+  const StateIcon = STATE_ICONS[look];
   const description = `${name}, ${tile.states[0]}`;
   const facts = [
     ...(tile.holds ? [heldDataText(tile.holds)] : []),
@@ -81,6 +82,7 @@ export function TaskTile({ tile, face, queue, highlight, canKill, style, childre
           </button>
         </Tooltip>
       )}
+      {face.hasStateMark && <StateIcon aria-hidden="true" className="task-mark" />}
       {details && (
         <div className="task-details">
           <DetailLines details={details} />

@@ -16,6 +16,8 @@ export interface TileFace {
   icon: 'kind' | 'state' | null;
   /** The state's text. Empty if none is needed or none fits. */
   state: string;
+  /** Neither the state's text nor an icon fits, so the state's symbol takes the place of the absent kill button. */
+  hasStateMark?: boolean;
   /** Whether the health check results, or the CPU bar, fit beside the state. */
   hasProbeRoom?: boolean;
   hasMeterRoom?: boolean;
@@ -63,7 +65,17 @@ export function tileFace(
   const needsStateText = tile.look !== 'running' || tile.version !== undefined;
   const penaltyOf = ({ lines, state }: TileFace): number => lines.length + (needsStateText && !state ? 2 : 0);
   const [best] = faces.sort((a, b) => penaltyOf(a) - penaltyOf(b));
-  return best?.icon && tile.look !== 'running' && !best.state ? { ...best, icon: 'state' } : (best ?? null);
+  if (!best) return null;
+  if (!best.icon) return hasButton ? withoutIcon(best, tile) : best;
+  return lacksState(best, tile) ? { ...best, icon: 'state' } : best;
+}
+
+const lacksState = ({ state }: TileFace, { look }: Tile): boolean => look !== 'running' && !state;
+
+/** Takes the icon off a face that has space for a kill button. An icon stays if nothing else can show the state. */
+export function withoutIcon(face: TileFace, tile: Tile): TileFace {
+  if (!lacksState(face, tile)) return { ...face, icon: null };
+  return tile.canBeKilled ? face : { ...face, icon: null, hasStateMark: true };
 }
 
 /** Fits a name into `maxWidth`, or returns null. Only a large tile has a `maxFontSize` and may use a second line. */

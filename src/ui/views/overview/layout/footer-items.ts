@@ -37,6 +37,8 @@ export const FOOTER_ITEM_GAP = 8;
 /** The width of an icon before a line, and of a large volume. */
 const ICON = { line: 18, large: 38 } as const;
 const HEART_WIDTH = 15;
+const HEART_TEXT_GAP = 5;
+const MIN_HEARTS = 3;
 const MAX_NAMED_VOLUMES = 2;
 
 /** Returns the items that fit, most important first, and their height. In a sideways card they share lines. */
@@ -101,7 +103,7 @@ export function footerItemsOf(
   return { fixtures, h };
 }
 
-/** The text goes beside the hearts if it fits, and else below them. */
+/** The text goes beside the hearts if it fits there, even with fewer of them, and else below them. */
 function missedHeartbeatsItem(
   { session, notes, isDueLater }: NodeModel,
   w: number,
@@ -112,8 +114,10 @@ function missedHeartbeatsItem(
   const isCounting = !isDueLater && notes.some(({ countdown }) => countdown === 'down');
   const counted = isDueLater ? [] : [t`${count} missed`];
   const texts = isCounting ? [countdownWith('down', TIME_PLACEHOLDER), t`Down in ${TIME_PLACEHOLDER}`] : counted;
-  const hearts = Math.min(limit, Math.floor(w / HEART_WIDTH));
-  const beside = firstThatFits(texts, w - hearts * HEART_WIDTH - 5, ruler);
+  const heartsWithin = (width: number): number => Math.min(limit, Math.floor(width / HEART_WIDTH));
+  const heartsBesideText = heartsWithin(w - ruler(texts.at(-1) ?? '') - HEART_TEXT_GAP);
+  const hearts = heartsBesideText >= MIN_HEARTS ? heartsBesideText : heartsWithin(w);
+  const beside = firstThatFits(texts, w - hearts * HEART_WIDTH - HEART_TEXT_GAP, ruler);
   const text =
     beside ??
     (mayWrap ? firstThatFits([...texts, ...(isCounting ? [TIME_PLACEHOLDER] : [])], w, ruler) : undefined) ??

@@ -77,12 +77,27 @@ test('a node with fewer tasks than a crowded one takes the same size, unless it 
   ]);
 });
 
-test('the count of missed heartbeats costs the tasks no size', () => {
+test.each([3, 6])('a count of up to %i missed heartbeats costs the tasks no size', (periods) => {
   const cluster = testCluster(3, 2, web(30));
-  const silence = { heardAt: 0, downAt: cluster.now + 9e6, periods: 3 };
+  const silence = { heardAt: 0, downAt: cluster.now + 9e6, periods };
   const { cards } = layoutOf(withNode(withMachine(cluster, 'node4', { power: false }), 'node4', { silence }), LAPTOP);
   expect(cards.get('node4').fixtures).toMatchObject([{ is: 'missed' }]);
   expect(['node4', 'node5'].map((name) => cards.get(name).tiles[0].face.size)).toEqual(['line', 'line']);
+});
+
+test('tasks give up their rails before their names', () => {
+  const { tiles, rails } = firstCard(testCluster(3, 7, [{ name: 'cache', replicas: 20, networks: ['a', 'b', 'c'] }]));
+  expect([tiles.map(({ face }) => face.lines[0]), rails]).toEqual([['cache.1', 'cache.11'], []]);
+});
+
+test('the tiles of a node all have an icon, or none has', () => {
+  const { tiles } = firstCard(testCluster(3, 7, web(30)), { width: 1300, height: 402 });
+  expect(tiles.map(({ face }) => face.icon)).toEqual([null, null, null]);
+});
+
+test('a stopped task without room for its state shows a symbol for it', () => {
+  const { tiles } = firstCard(withMachine(testCluster(3, 7, web(30)), 'node1', { power: false }));
+  expect(tiles.map(({ face }) => [face.state, face.hasStateMark])).toEqual(Array(3).fill(['', true]));
 });
 
 test("the caption's task keeps its name among squares", () => {

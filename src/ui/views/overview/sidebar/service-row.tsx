@@ -12,6 +12,7 @@ import { Tooltip } from '../../../components/tooltip.tsx';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { openForm } from '../../../state/dialog.ts';
 import { useHiddenParts } from '../../../state/hidden-parts.ts';
+import { missingNote } from '../../../state/service-status.ts';
 import { objectProps, useEmphasis } from '../../canvas/objects/object-props.ts';
 import { wordsOf } from '../../canvas/short-names.ts';
 import { ServiceIcon } from '../../parts/task-icon.tsx';
@@ -43,6 +44,8 @@ export const ServiceRow = memo(function ServiceRow(props: Props): JSX.Element {
   // A troubleshooting exercise hides why tasks are missing.
   const note = useCluster((state) => state.withheld !== null) ? '' : status.note || failures;
   const noteColour = isFailing || note === failures ? 'text-danger' : 'text-t3';
+  const hasSpaceForNote = !hasImage && !isOverfull && label.length <= MAX_CHARACTERS.name;
+  const hasNoteUnderName = hasSpaceForNote && note !== '' && note !== missingNote(desired - status.count);
   const { 'data-ref': _, onClick, ...hoverProps } = objectProps(ref);
   const scaleButtonProps = { 'data-control': 'scale', size: 'small', variant: isTight ? 'quiet' : 'default' } as const;
   return (
@@ -65,9 +68,7 @@ export const ServiceRow = memo(function ServiceRow(props: Props): JSX.Element {
               <b className={`wrap-anywhere ${hasImage ? 'text-body leading-3.5' : ''}`}>
                 <BreakableName name={label} />
               </b>{' '}
-              {note && !hasImage && !isOverfull && label.length <= MAX_CHARACTERS.name && (
-                <span className={`tracking-tight min-w-0 ${noteColour}`}>{note}</span>
-              )}
+              {hasNoteUnderName && <span className={`tracking-tight min-w-0 ${noteColour}`}>{note}</span>}
             </span>
           </button>
         </Tooltip>

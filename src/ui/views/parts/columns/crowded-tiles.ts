@@ -110,7 +110,7 @@ function squaresWithHeading(
   const [name, states] = [serviceLabelOf(tile), sharedStateTexts(run)];
   const [isAbove, opensRow] = [place === 'above', place !== 'anywhere'];
   const both = (naming === nameOnlyTile && !isAbove ? [] : states).map((state) => `${name} · ${state}`);
-  const ruler = rulerOf(measure, SMALL_FONT_SIZE, 600);
+  const ruler = rulerOf(measure, SMALL_FONT_SIZE, 700);
   const text = firstThatFits([...both, ...(isReplaced(tile) ? states : []), name], box.w, ruler);
   const squares = run.map((one, index) => ({
     ...squareTile(one, measure),

@@ -2,7 +2,7 @@
 import { groupBy } from '../../../../lib/group-by.ts';
 import type { Tile } from '../tile.ts';
 import { countedTiles, type Heading, namedRows, squareTiles } from './crowded-tiles.ts';
-import { namedLayouts, type PlacedTile, type TileArea } from './tiles.ts';
+import { namedColumn, namedLayouts, type PlacedTile, type TileArea } from './tiles.ts';
 
 interface CardContent {
   tiles: readonly Tile[];
@@ -67,8 +67,8 @@ export function fillArea(
     }
   const area = areas.at(-1)!;
   const isKept = ({ ref }: Tile): boolean => keptRefs.includes(ref);
-  const rows = area.isSideways && minStep <= SIZE_STEP.line ? namedRows(all, area) : null;
-  if (rows) return { tiles: rows, headings: [], step: SIZE_STEP.line, room: area, isCrowded: true };
+  const named = minStep <= SIZE_STEP.line ? (area.isSideways ? namedRows : namedColumn)(all, area) : null;
+  if (named) return { tiles: named, headings: [], step: SIZE_STEP.line, room: area, isCrowded: true };
   const squares = minStep <= SIZE_STEP.squares ? squareTiles(all, area, isKept) : null;
   if (squares) return { ...squares, step: SIZE_STEP.squares, room: area, isCrowded: true };
   return { tiles: countedTiles(all, area, isKept), headings: [], step: SIZE_STEP.counts, room: area, isCrowded: true };

@@ -8,7 +8,7 @@ import type { Box } from '../../../state/geometry.ts';
 import type { Measure } from '../../canvas/geometry.ts';
 import { LINE_HEIGHT, QUEUE, TILE_SIZES } from '../sizes.ts';
 import type { Tile } from '../tile.ts';
-import { lineTileWidth, type TileFace, tileFace } from '../tile-face.ts';
+import { lineTileWidth, type TileFace, tileFace, withoutIcon } from '../tile-face.ts';
 
 export interface PlacedTile {
   tile: Tile;
@@ -97,7 +97,21 @@ function layOutInTracks(
         tile.load === 'server' && { queue: { x: 0, y: gridRows[row]!.h + 2, w: w - (isSideways ? 20 : 0), h: queue } }),
     });
   }
-  return placed;
+  return withEvenIcons(placed);
+}
+
+/** Lays out one column of named tiles without rails, which is better than squares. Returns null if it does not fit. */
+export const namedColumn = (tiles: readonly Tile[], area: TileArea): PlacedTile[] | null =>
+  layOutInTracks(tiles, 'line', 1, false, { ...area, rails: 0 });
+
+/** If one task has no space for its icon, the others of its service go without theirs. */
+function withEvenIcons(tiles: PlacedTile[]): PlacedTile[] {
+  const plainServices = new Set(tiles.flatMap(({ tile, face }) => (face.icon ? [] : (tile.serviceId ?? []))));
+  return tiles.map((placed) =>
+    plainServices.has(placed.tile.serviceId ?? '')
+      ? { ...placed, face: withoutIcon(placed.face, placed.tile) }
+      : placed,
+  );
 }
 
 /** Narrows each tile that serves requests to its name, and puts its queue to its left. Returns null without space. */
