@@ -99,6 +99,7 @@ export function Overview(): JSX.Element {
     <div
       ref={root}
       data-overview
+      data-follows-request={layout?.model.following && true}
       style={isStacked ? { scrollPaddingBottom: Math.max(stickyHeight, CLIENTS_HEIGHT) + 6 } : undefined}
       className={`relative h-full overflow-x-hidden bg-stage [scrollbar-width:none] ${isStacked ? 'overflow-y-auto' : 'flex overflow-y-hidden'} ${keepsService ? 'flex flex-col' : ''}`}
     >
