@@ -1,15 +1,19 @@
 /** The button on an arrow. It shows the ports, or a step of the latest request, and opens the arrow's explanation. */
 import { t } from '@lingui/core/macro';
 import { type JSX, useState } from 'react';
+import { switchCommand } from '../../../stacks/report/inferred-calls.ts';
+import { runEffect } from '../../actions/effects.ts';
+import { useCanChange } from '../../actions/quick-actions.ts';
+import { Button } from '../../components/button.tsx';
 import { AnchoredPopover } from '../../components/popover.tsx';
 import { Tooltip } from '../../components/tooltip.tsx';
+import { useCluster } from '../../state/cluster-store.ts';
 import type { Box } from '../../state/geometry.ts';
 import { boxStyle } from '../canvas/geometry.ts';
 import { monoWidth } from './box-sizes.ts';
-import { type Link, worstPort } from './diagram.ts';
+import { inferredCallsOf, type Link, worstPort } from './diagram.ts';
 import { explainLink } from './explain-link.ts';
 import { portsText } from './graph.ts';
-import { InferredSwitch } from './inferred-switch.tsx';
 import { LABEL_HEIGHT } from './layout/metrics.ts';
 import type { PlacedArrow } from './layout/types.ts';
 import { middleOf } from './line-geometry.ts';
@@ -70,5 +74,23 @@ export function ArrowLabel({ arrow, link, step, emphasis }: Props): JSX.Element 
         </AnchoredPopover>
       )}
     </>
+  );
+}
+
+/** Switches an arrow's inferred calls (those guessed from the service's definition) off and on. */
+function InferredSwitch({ link }: { link: Link }): JSX.Element | null {
+  // One label switches all calls between two services.
+  const [call] = inferredCallsOf(link);
+  const command = useCluster(({ snapshot }) => call && snapshot && switchCommand(call, !call.isOff, snapshot));
+  const canChange = useCanChange();
+  if (!call || !command || !canChange) return null;
+  return (
+    <Button
+      size="small"
+      tooltip={<span translate="no">{command}</span>}
+      onClick={() => void runEffect({ type: 'command', host: null, command })}
+    >
+      {call.isOff ? t`Switch on` : t`Switch off`}
+    </Button>
   );
 }

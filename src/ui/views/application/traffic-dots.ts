@@ -54,7 +54,11 @@ export function trafficFrame(lines: Lines, moment: FrameInput): MarkFrame {
     screenToVirtualTime(CONNECTION_SAMPLE_MS, speed),
     ({ line, look, since }) => [`${lanes.get(line)} ${look}`, since],
   );
-  return frameOf(sample, moment);
+  const sprites = marksAt(sample, now).map((mark) => {
+    const className = `bg-current ring-2 ring-stage ${DOT_STYLES[mark.look].className}`;
+    return dotSprite(mark, mark.line, moment, { className, data: { flight: 'request', look: mark.look } });
+  });
+  return { sprites, trails: [], changesAt: nextChange(sample, now) };
 }
 
 function dotsOfRequest(connection: string, since: Micros, line: Polyline, look: Dot['look'], speed: number): Dot[] {
@@ -66,12 +70,4 @@ function dotsOfRequest(connection: string, since: Micros, line: Polyline, look: 
     line,
     look,
   }));
-}
-
-function frameOf(dots: readonly Dot[], moment: FrameInput): MarkFrame {
-  const sprites = marksAt(dots, moment.now).map((mark) => {
-    const className = `bg-current ring-2 ring-stage ${DOT_STYLES[mark.look].className}`;
-    return dotSprite(mark, mark.line, moment, { className, data: { flight: 'request', look: mark.look } });
-  });
-  return { sprites, trails: [], changesAt: nextChange(dots, moment.now) };
 }

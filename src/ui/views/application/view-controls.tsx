@@ -1,13 +1,20 @@
 /** The Application view's row of controls, in the corner where the Overview has its tools. */
+
+import { t } from '@lingui/core/macro';
+import { FlaskConical } from 'lucide-react';
 import type { JSX, ReactNode } from 'react';
+import { canTestFailures } from '../../actions/can-test.ts';
+import { openFailureTest, TEST_BUTTON_ID } from '../../actions/failure-test.ts';
+import { Button } from '../../components/button.tsx';
 import { useCapability } from '../../state/capabilities.ts';
 import { useCluster } from '../../state/cluster-store.ts';
+import { useFailureTest } from '../../state/failure-test.ts';
 import { isFollowing } from '../../state/followed.ts';
+import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { ClientRateButton } from '../canvas/controls/client-controls.tsx';
 import { FilterControl } from '../canvas/controls/filter-control.tsx';
 import type { Diagram } from './diagram.ts';
 import { entryPortsOf } from './entry-ports.ts';
-import { FailureTestButton } from './failure-test-button.tsx';
 import { FollowButtons } from './follow-buttons.tsx';
 
 export function ViewControls({ diagram, children }: { diagram: Diagram; children: ReactNode }): JSX.Element {
@@ -23,5 +30,27 @@ export function ViewControls({ diagram, children }: { diagram: Diagram; children
       {children}
       {isResting && <FilterControl hasLabel={false} />}
     </div>
+  );
+}
+
+/** Opens the failure test, which fails each node and service in copies of the cluster. */
+function FailureTestButton(): JSX.Element | null {
+  const isOpen = useFailureTest((state) => state.isOpen);
+  // A lesson's step can change without a new snapshot.
+  useHiddenParts();
+  if (!canTestFailures()) return null;
+  return (
+    <Button
+      id={TEST_BUTTON_ID}
+      variant="quiet"
+      size="small"
+      icon={FlaskConical}
+      aria-label={t`Failure test`}
+      aria-expanded={isOpen}
+      tooltip={t`Fail each node and each service in copies of the cluster, and see what survives.`}
+      onClick={openFailureTest}
+    >
+      <span className="@max-2xl:hidden">{t`Failure test`}</span>
+    </Button>
   );
 }

@@ -11,7 +11,6 @@ export function ZoomButtons({ zoom, onZoom }: { zoom: number; onZoom(zoom: numbe
   const towards = (level: number | undefined): ComponentProps<typeof Button> => ({
     variant: 'quiet',
     size: 'small',
-    className: 'aria-disabled:opacity-45',
     'aria-disabled': level === undefined,
     onClick: () => onZoom(level ?? zoom),
   });

@@ -54,13 +54,8 @@ export function ManagerButtons({ manager, isOn, box, hasLabels }: Props): JSX.El
   );
 }
 
-function MoveButton({
-  manager: { name: node, role, raft },
-  hasLabel,
-}: {
-  manager: Manager;
-  hasLabel: boolean;
-}): JSX.Element {
+function MoveButton({ manager, hasLabel }: { manager: Manager; hasLabel: boolean }): JSX.Element {
+  const { name: node, role, raft } = manager;
   const [anchor, setAnchor] = useState<HTMLElement | null>(null);
   const writes = role === 'leader';
   const index = raft?.lastIndex ?? 0;

@@ -16,8 +16,7 @@ import { isElectionMessage } from './kept-messages.ts';
 import { BALLOT_CLASSES, BALLOT_SIGNS, messageColors } from './labels.ts';
 import { messageTitle } from './message-text.ts';
 import { centredOn, ringBounds, ringObstacles, TAG_WIDTH } from './ring-label-boxes.ts';
-import type { RingLayout } from './ring-layout.ts';
-import { pointOnLink } from './ring-layout.ts';
+import { pointOnLink, type RingLayout } from './ring-layout.ts';
 
 export interface RingContext {
   centers: ReadonlyMap<string, Point>;

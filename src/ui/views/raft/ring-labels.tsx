@@ -90,7 +90,8 @@ export function RingLabels({ managers, layout, centers, now }: Props): JSX.Eleme
         {queues.map(({ key, queue, start, end }, index) => {
           // A held message is a control, so it stays even on a full ring.
           const box = boxes[decisions.length + index] ?? centredOn(pointOnLink(start, end, layout.radius, 0.25), DOT);
-          return <HeldMessageQueue key={key} {...{ queue, box, start, end }} />;
+          const angle = Math.atan2(end.y - start.y, end.x - start.x);
+          return <HeldMessageQueue key={key} queue={queue} box={box} angle={angle} />;
         })}
       </div>
       {!hold && <RingMessages {...{ layout, centers }} bubbles={boxes.filter((box) => box !== undefined)} />}
@@ -132,17 +133,7 @@ function DecisionBubble(props: {
   );
 }
 
-function HeldMessageQueue({
-  queue,
-  box,
-  start,
-  end,
-}: {
-  queue: MessageView[];
-  box: Box;
-  start: Point;
-  end: Point;
-}): JSX.Element {
+function HeldMessageQueue({ queue, box, angle }: { queue: MessageView[]; box: Box; angle: number }): JSX.Element {
   const first = queue[0]!;
   const { from, to, dropped } = first;
   const more = queue.length - 1;
@@ -175,12 +166,7 @@ function HeldMessageQueue({
       {dropped ? (
         <X size={14} strokeWidth={3} className="flex-none" />
       ) : (
-        <ArrowRight
-          size={14}
-          strokeWidth={3}
-          className="flex-none"
-          style={{ rotate: `${Math.atan2(end.y - start.y, end.x - start.x)}rad` }}
-        />
+        <ArrowRight size={14} strokeWidth={3} className="flex-none" style={{ rotate: `${angle}rad` }} />
       )}
       {more > 0 && (
         <span className="absolute -top-3 -right-2 rounded-full bg-inverse px-1 text-small/4 text-on-inverse">

@@ -78,7 +78,7 @@ export function RingNode({ manager, position, radius, hasButtonLabel, isDimmed }
         </span>
         {hasTimer && <ElectionRing node={name} isLarge />}
         {hasTimer && <TimeLeft name={name} hasWords={isLarge} />}
-        <StatusTag manager={manager} face={summary} isLarge={isLarge} />
+        <StatusTag manager={manager} summary={summary} isLarge={isLarge} />
       </button>
       <ManagerButtons manager={manager} isOn={summary.power} box={button} hasLabels={hasButtonLabel} />
     </div>
@@ -86,15 +86,9 @@ export function RingNode({ manager, position, radius, hasButtonLabel, isDimmed }
 }
 
 /** The tag on a manager's upper rim says what is wrong with it, and where it stands in an election. */
-function StatusTag({
-  manager,
-  face: { fault, votes },
-  isLarge,
-}: {
-  manager: Manager;
-  face: ManagerSummary;
-  isLarge: boolean;
-}): JSX.Element | null {
+function StatusTag(props: { manager: Manager; summary: ManagerSummary; isLarge: boolean }): JSX.Element | null {
+  const { manager, summary, isLarge } = props;
+  const { fault, votes } = summary;
   const { isMember, role, machine } = manager;
   const className = `${RIM_TAG_CLASSES} -top-1.5`;
   if (!isMember && role) return <span data-round="" className={`${className} text-danger!`}>{t`Not a member`}</span>;

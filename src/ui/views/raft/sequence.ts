@@ -16,11 +16,12 @@ export type Delivery = 'delivered' | 'lost' | 'in-flight';
 /** How a manager's lifeline is drawn. */
 export type Lifeline = 'follower' | 'candidate' | 'leader' | 'down';
 
+type PlainNote = 'killed' | 'stopped' | 'started' | 'paused' | 'resumed' | 'locked' | 'unlocked' | 'forced';
+
 export type LifelineNote =
   | { type: 'candidate' | 'follower'; term: number; isForced?: boolean }
   | { type: 'leader'; term: number; votes: number; members: number }
-  | { type: 'killed' | 'stopped' | 'started' | 'paused' | 'resumed' }
-  | { type: 'new-key' | 'locked' | 'unlocked' | 'restored' | 'forced' }
+  | { type: PlainNote | 'new-key' | 'restored' }
   | { type: 'silence'; seconds: number }
   | { type: 'committed'; first: number; last: number }
   | { type: 'snapshot'; last: number };
@@ -245,6 +246,20 @@ function silenceBefore(event: TraceEvent): Item[] {
     : [];
 }
 
+/** The events whose kind alone decides their note. */
+const PLAIN_NOTES: Partial<Record<TraceEvent['kind'], PlainNote>> = {
+  'machine.power-off': 'killed',
+  'daemon.stopped': 'stopped',
+  'manager.failed': 'stopped',
+  'manager.removed': 'stopped',
+  'manager.started': 'started',
+  'daemon.paused': 'paused',
+  'daemon.resumed': 'resumed',
+  'swarm.locked': 'locked',
+  'swarm.unlock': 'unlocked',
+  'swarm.force-new-cluster': 'forced',
+};
+
 /** Converts an event. `electionTerms` holds each manager's latest term, which the event of a lost request lacks. */
 function tracedItem(event: TraceEvent, electionTerms: Map<string, number>): Item | null {
   const { at, machine: node = '' } = event;
@@ -263,43 +278,18 @@ function tracedItem(event: TraceEvent, electionTerms: Map<string, number>): Item
       return note({ type: 'committed', first: event.data.index, last: event.data.index });
     case 'raft.snapshot':
       return note({ type: 'snapshot', last: event.data.index });
-    case 'machine.power-off':
-      return note({ type: 'killed' });
-    case 'daemon.stopped':
-    case 'manager.failed':
-    case 'manager.removed':
-      return note({ type: 'stopped' });
-    case 'manager.started':
-      return note({ type: 'started' });
-    case 'daemon.paused':
-      return note({ type: 'paused' });
-    case 'daemon.resumed':
-      return note({ type: 'resumed' });
     case 'manager.unlock-key':
       return event.data.locks ? note({ type: 'new-key' }) : null;
-    case 'swarm.locked':
-      return note({ type: 'locked' });
-    case 'swarm.unlock':
-      return note({ type: 'unlocked' });
     case 'disk.swarm-restored':
       return event.data.part === 'raft' ? note({ type: 'restored' }) : null;
-    case 'swarm.force-new-cluster':
-      return note({ type: 'forced' });
     case 'raft.vote.asked': {
       const { candidate, term } = event.data;
       return { at, type: 'vote-request', from: candidate, to: node, term, delivery: 'delivered' };
     }
     case 'raft.vote': {
       const { voter, term, granted, reasonCode } = event.data;
-      const reply = {
-        at,
-        from: voter,
-        to: node,
-        term,
-        ok: granted,
-        note: reasonCode ? voteRefusalText(reasonCode) : undefined,
-      };
-      return { ...reply, type: 'vote-reply', delivery: 'delivered' };
+      const refusal = reasonCode ? voteRefusalText(reasonCode) : undefined;
+      return { at, type: 'vote-reply', from: voter, to: node, term, ok: granted, note: refusal, delivery: 'delivered' };
     }
     case 'net.dropped':
       if (event.data.message !== 'raft.vote-request') return null;
@@ -311,7 +301,9 @@ function tracedItem(event: TraceEvent, electionTerms: Map<string, number>): Item
         term: electionTerms.get(node),
         delivery: 'lost',
       };
-    default:
-      return null;
+    default: {
+      const type = PLAIN_NOTES[event.kind];
+      return type ? note({ type }) : null;
+    }
   }
 }

@@ -8,13 +8,7 @@ import { Button } from '../../components/button.tsx';
 import { timeText } from '../../narration/time-text.ts';
 import type { DecisionState } from './use-subject.ts';
 
-export function DecisionArrows({
-  following: state,
-  isRoomy: isWide,
-}: {
-  following: DecisionState;
-  isRoomy: boolean;
-}): JSX.Element {
+export function DecisionArrows({ state, isWide }: { state: DecisionState; isWide: boolean }): JSX.Element {
   const { decisions, subject, isChosen, choose } = state;
   const total = decisions.length;
   const number = subject ? decisions.indexOf(subject.decision) + 1 : 0;

@@ -13,26 +13,25 @@ import type { DecisionState } from './use-subject.ts';
 
 interface Props {
   snapshot: Snapshot;
-  following: DecisionState;
+  state: DecisionState;
 }
 
-export function Explanation({ snapshot, following: state, isBrief }: Props & { isBrief: boolean }): JSX.Element {
+export function Explanation({ snapshot, state, isBrief }: Props & { isBrief: boolean }): JSX.Element {
   const { placement, subject } = state;
   return (
     <div className="flex flex-col gap-1 rounded-card bg-card px-2.5 py-1.5 text-small/4 wrap-anywhere shadow-card">
-      <Heading following={state} />
+      <Heading state={state} />
       {placement && subject ? (
-        <StageList following={state} placement={placement} subject={subject} isBrief={isBrief} />
+        <StageList state={state} placement={placement} subject={subject} isBrief={isBrief} />
       ) : (
-        <GeneralRule snapshot={snapshot} following={state} />
+        <GeneralRule snapshot={snapshot} state={state} />
       )}
     </div>
   );
 }
 
-export function Heading({
-  following: { placement, subject, isPending, isPast },
-}: Pick<Props, 'following'>): JSX.Element {
+export function Heading({ state }: { state: DecisionState }): JSX.Element {
+  const { placement, subject, isPending, isPast } = state;
   const task = placement?.task ?? '';
   const heading = !placement
     ? t`How a task gets its node`
@@ -42,7 +41,7 @@ export function Heading({
   return <h2 className="py-0.5 text-small/4 font-semibold">{isPast ? t`Earlier: ${heading}` : heading}</h2>;
 }
 
-export function GeneralRule({ snapshot, following: state }: Props): JSX.Element {
+export function GeneralRule({ snapshot, state }: Props): JSX.Element {
   const isRealSwarm = !useCapability('internals');
   const error = snapshot.tasks.find((task) => isWaiting(task) && task.err)?.err;
   const canCreate = !isRealSwarm && snapshot.services.length === 0 && dispatcherOf(snapshot) !== null;

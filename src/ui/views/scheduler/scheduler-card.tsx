@@ -11,15 +11,8 @@ import type { SchedulerScene } from './scene.ts';
 
 const CORNER = { x: 0, y: 0 };
 
-export function SchedulerCard({
-  card,
-  scene,
-  canKill,
-}: {
-  card: Card;
-  scene: SchedulerScene;
-  canKill: boolean;
-}): JSX.Element {
+export function SchedulerCard(props: { card: Card; scene: SchedulerScene; canKill: boolean }): JSX.Element {
+  const { card, scene, canKill } = props;
   const { node, box, head, tiles, headings, verdictBox, words } = card;
   const { name, verdict, belief } = node;
   const isSilent = verdict?.standing === 'silent';

@@ -62,7 +62,7 @@ function LoadedView({ snapshot }: { snapshot: Snapshot }): JSX.Element {
   const right = snapshot.checks?.some(({ state }) => state === 'broken') ? CORNER.besideTools : CORNER.usual;
   const corner = isPhone ? 0 : controlsSize.width + right;
   const explanation = (
-    <Explanation snapshot={snapshot} following={state} isBrief={!stage.isStacked && stage.height < 280} />
+    <Explanation snapshot={snapshot} state={state} isBrief={!stage.isStacked && stage.height < 280} />
   );
   return (
     <section
@@ -81,7 +81,7 @@ function LoadedView({ snapshot }: { snapshot: Snapshot }): JSX.Element {
         {snapshot.services.length > 0 && (
           <ServicePicker services={services} shown={service} onChoose={(id) => choose(`service:${id}`)} />
         )}
-        {!isHistoryAlone && <DecisionArrows following={state} isRoomy={stage.width >= FULL_LABELS_WIDTH} />}
+        {!isHistoryAlone && <DecisionArrows state={state} isWide={stage.width >= FULL_LABELS_WIDTH} />}
         <Button
           variant="quiet"
           size="small"
@@ -96,7 +96,7 @@ function LoadedView({ snapshot }: { snapshot: Snapshot }): JSX.Element {
             className="flex min-h-6 flex-none flex-wrap items-center gap-x-3 pl-5 wrap-anywhere"
             style={{ paddingRight: corner }}
           >
-            {!isHistoryAlone && <Heading following={state} />}
+            {!isHistoryAlone && <Heading state={state} />}
             <p className="text-small text-t2 first-letter:uppercase">{service?.updateStatus?.message}</p>
           </div>
           <div className={`min-h-0 flex-1 ${isWide ? 'flex' : 'overflow-y-auto'}`}>
@@ -109,7 +109,7 @@ function LoadedView({ snapshot }: { snapshot: Snapshot }): JSX.Element {
                 {placement ? (
                   <DecisionDetails placement={placement} nodes={nodes} />
                 ) : (
-                  <GeneralRule snapshot={snapshot} following={state} />
+                  <GeneralRule snapshot={snapshot} state={state} />
                 )}
                 <p className="pt-1 text-t2 in-data-compact:hidden">{t`This view shows what the managers believe. A task listed as Running may already have stopped.`}</p>
               </div>

@@ -166,19 +166,23 @@ class Versions {
 
 const compareKeys = new Intl.Collator('en', { numeric: true }).compare;
 
-function historyFromSnapshot({ id, slot, machine, createdAt, state, since }: TaskView): History {
-  const changes = state === 'new' ? [] : [{ state, at: since }];
+function newHistory(task: string, slot: number, machine: string | null, createdAt: Micros): History {
   return {
-    task: id,
+    task,
     slot,
     machine,
     why: '',
     createdAt,
-    changes,
-    isFromSnapshot: true,
+    changes: [],
+    isFromSnapshot: false,
     wantedDownAt: null,
     goneAt: null,
   };
+}
+
+function historyFromSnapshot({ id, slot, machine, createdAt, state, since }: TaskView): History {
+  const changes = state === 'new' ? [] : [{ state, at: since }];
+  return { ...newHistory(id, slot, machine, createdAt), changes, isFromSnapshot: true };
 }
 
 function applyEvent(histories: Map<string, History>, event: TraceEvent): void {
@@ -188,17 +192,8 @@ function applyEvent(histories: Map<string, History>, event: TraceEvent): void {
   const known = histories.get(id);
   if (event.kind === 'task.created') {
     const { slot, reasonCode } = event.data;
-    histories.set(id, {
-      task: id,
-      slot,
-      machine: known?.machine ?? null,
-      why: reasonCode ? taskReasonText(reasonCode) : '',
-      createdAt: at,
-      changes: [],
-      isFromSnapshot: false,
-      wantedDownAt: null,
-      goneAt: null,
-    });
+    const why = reasonCode ? taskReasonText(reasonCode) : '';
+    histories.set(id, { ...newHistory(id, slot, known?.machine ?? null, at), why });
     return;
   }
   if (!known) return;

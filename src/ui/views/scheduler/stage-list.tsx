@@ -11,19 +11,15 @@ const ROW =
   'flex min-h-6 w-full gap-1.5 rounded-control py-1 pr-1 text-left hover:bg-raise aria-[current]:bg-accent-soft phone:min-h-11 phone:items-center';
 
 interface Props {
-  following: DecisionState;
+  state: DecisionState;
   placement: Placement;
   subject: Subject;
   /** Only the current stage has its sentence. */
   isBrief: boolean;
 }
 
-export function StageList({
-  following: { isPending, isOver, replacedOn, choose },
-  placement,
-  subject,
-  isBrief,
-}: Props): JSX.Element {
+export function StageList({ state, placement, subject, isBrief }: Props): JSX.Element {
+  const { isPending, isOver, replacedOn, choose } = state;
   const { rejectingFilters, event, isPreassigned } = placement;
   const { stage, filtersApplied = rejectingFilters.length } = subject;
   const isFiltering = stage === 'filter' && filtersApplied < rejectingFilters.length;

@@ -1,6 +1,7 @@
 /** The frame of a chart over time: an axis that stays in sight, above rows that scroll. */
 import { t } from '@lingui/core/macro';
 import type { JSX, ReactNode } from 'react';
+import { ScrollRegion } from '../../components/scroll-region.tsx';
 import { timeText } from '../../narration/time-text.ts';
 import { clampedInto, placeLabels, shiftedCopies } from '../canvas/labels/place-labels.ts';
 import type { AxisMark } from './slot-lanes.ts';
@@ -26,12 +27,7 @@ export function TimeChart({ name, window, labelWidth, marks, children }: Props):
   const ticks: number[] = [];
   for (let at = Math.ceil(from / step) * step; at <= now; at += step) ticks.push(at);
   return (
-    <section
-      aria-label={name}
-      // biome-ignore lint/a11y/noNoninteractiveTabindex: the keyboard must be able to scroll the chart.
-      tabIndex={0}
-      className="relative min-h-0 flex-1 overflow-x-hidden overflow-y-auto"
-    >
+    <ScrollRegion name={name} className="relative min-h-0 flex-1 overflow-x-hidden overflow-y-auto">
       <div className={`sticky top-0 z-10 bg-stage text-small ${marks ? 'h-9 in-data-compact:h-8' : 'h-5'}`}>
         {ticks
           .filter((at) => x(at) + 8 <= width)
@@ -60,7 +56,7 @@ export function TimeChart({ name, window, labelWidth, marks, children }: Props):
         ))}
         {children}
       </div>
-    </section>
+    </ScrollRegion>
   );
 }
 
