@@ -3,7 +3,7 @@
 import type { Container, Image } from '../engine/runtime/container.ts';
 import { signalName } from '../engine/runtime/signals.ts';
 import type { Micros } from '../protocol/events.ts';
-import type { ProxyRoute } from '../protocol/proxy-route.ts';
+import type { ProxyRoute, Upstream } from '../protocol/proxy-route.ts';
 import { type ImageMetadata, metadataOfImage, metadataOfProgram } from './catalogue/metadata.ts';
 import { serverIn } from './launch.ts';
 import { programNamed } from './program-registry.ts';
@@ -22,6 +22,11 @@ export function keepAliveOf(container: Container, image: Image | undefined): Mic
 export function routesOf(container: Container): ProxyRoute[] | undefined {
   const server = serverIn(container);
   return server?.state ? programNamed(server.name).routes?.(server.state) : undefined;
+}
+
+export function upstreamsOf(container: Container): Upstream[] | undefined {
+  const server = serverIn(container);
+  return server?.state ? programNamed(server.name).upstreams?.(server.state) : undefined;
 }
 
 /** A server such as nginx behaves the same in whichever image it was installed. */

@@ -11,7 +11,7 @@ import { memoryNeedOf } from './catalogue/memory-need.ts';
 import { knownRepositories, metadataOf } from './catalogue/metadata.ts';
 import { platformsOf } from './catalogue/platforms.ts';
 import { contentOf, isPublished } from './catalogue/published.ts';
-import { finishesOn, keepAliveOf, routesOf } from './connections.ts';
+import { finishesOn, keepAliveOf, routesOf, upstreamsOf } from './connections.ts';
 import { withDefinedBehaviour } from './defined-program.ts';
 import { exampleRequests } from './examples/example-requests.ts';
 import { visitsOf } from './examples/visits.ts';
@@ -53,6 +53,7 @@ export const imageLibrary: ImageLibrary = {
   finishesOn,
   keepAliveOf,
   routesOf,
+  upstreamsOf,
   excusesCheck,
   dataIn,
   heldBy,

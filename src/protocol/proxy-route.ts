@@ -8,3 +8,9 @@ export interface ProxyRoute {
   /** The client must speak TLS. */
   readonly isSecure?: true;
 }
+
+/** An address to which a proxy's configuration forwards requests. */
+export interface Upstream {
+  readonly host: string;
+  readonly port: number;
+}

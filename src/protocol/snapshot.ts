@@ -14,7 +14,7 @@ import type { Highlight } from './highlight.ts';
 import type { InferredCall } from './inferred-call.ts';
 import type { LastAction } from './last-action.ts';
 import type { FailedRequest, FlowView, LoadView, NetworkView, RequestView } from './network-view.ts';
-import type { ProxyRoute } from './proxy-route.ts';
+import type { ProxyRoute, Upstream } from './proxy-route.ts';
 import type { LogEntryView, RaftArrival, RaftFields, RaftHold, UnsafeCommit } from './raft-messages.ts';
 import type { LinkFailure, VoteRefusal } from './reasons.ts';
 import type { RequestStory, TypedRequest } from './request-story.ts';
@@ -210,6 +210,8 @@ export interface ContainerView {
   isFinishing?: true;
   /** If it runs a proxy: a request for each of its sites. */
   routes?: readonly ProxyRoute[];
+  /** If it runs nginx: the addresses that its configuration forwards to. */
+  upstreams?: readonly Upstream[];
   /** True while a generic stand-in runs in place of the image's software. */
   standIn?: true;
   /** The ports on which that stand-in listens. */

@@ -6,7 +6,7 @@
 
 import type { Visit } from '../../docker/behaviour/visits.ts';
 import type { Micros } from '../../protocol/events.ts';
-import type { ProxyRoute } from '../../protocol/proxy-route.ts';
+import type { ProxyRoute, Upstream } from '../../protocol/proxy-route.ts';
 import type { HeldData, VolumeContents } from '../../protocol/snapshot.ts';
 import type { ExampleName, StartRequest } from '../../protocol/start.ts';
 import type { Service } from '../store/objects.ts';
@@ -76,6 +76,8 @@ export interface ImageLibrary {
   keepAliveOf(container: Container, image: Image | undefined): Micros | undefined;
   /** Lists a request for each site, if the container runs a proxy. */
   routesOf(container: Container): ProxyRoute[] | undefined;
+  /** Lists the addresses that the container's proxy is configured to forward to. */
+  upstreamsOf(container: Container): Upstream[] | undefined;
   /** Returns true if the health check that has just failed could only pass with the image's real software. */
   excusesCheck(container: Container): boolean;
   /** Counts the user's data in the files of a volume. */

@@ -7,7 +7,7 @@
 import type { CommandFact } from '../../protocol/command-report.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { HostNetworkInfo } from '../../protocol/network-call.ts';
-import type { ProxyRoute } from '../../protocol/proxy-route.ts';
+import type { ProxyRoute, Upstream } from '../../protocol/proxy-route.ts';
 import type { HeldData } from '../../protocol/snapshot.ts';
 import type { Random } from '../kernel/random.ts';
 import type { StoreReader } from '../store/store.ts';
@@ -161,6 +161,8 @@ export interface Program<State = unknown> {
   keepAlive?(state: State): Micros | undefined;
   /** Lists a request for each site of a proxy, without changing anything. */
   routes?(state: State): ProxyRoute[] | undefined;
+  /** Lists the addresses that a proxy's configuration forwards to. */
+  upstreams?(state: State): Upstream[] | undefined;
   timer?(context: ProgramContext, state: State, kind: string): void;
   /** Handles a request on a listening port. The program answers with `sockets.respond`. */
   request?(context: ProgramContext, state: State, incoming: IncomingRequest): void;

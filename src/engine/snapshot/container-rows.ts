@@ -2,13 +2,7 @@
 
 import { strayOptionIn } from '../../docker/stray-option.ts';
 import { keep, keepList } from '../../lib/keep-rows.ts';
-import {
-  type ContainerView,
-  type HeldData,
-  type ProbeResult,
-  SHOWN_PROBES,
-  type VolumeView,
-} from '../../protocol/snapshot.ts';
+import { type ContainerView, type ProbeResult, SHOWN_PROBES, type VolumeView } from '../../protocol/snapshot.ts';
 import { behaviourView } from '../runtime/behaviour-view.ts';
 import type { Container } from '../runtime/container.ts';
 import { limitOf } from '../runtime/cpu.ts';
@@ -31,13 +25,15 @@ export function containerViews(
     const ownPage = library.ownPageOf(container);
     const holds = keep(shown?.holds, library.heldBy(container));
     const routes = keep(shown?.routes, library.routesOf(container));
+    const upstreams = keep(shown?.upstreams, library.upstreamsOf(container));
     const isCurrent =
       shown &&
       shown.ownPage === ownPage &&
       shown.holds === holds &&
       shown.routes === routes &&
+      shown.upstreams === upstreams &&
       describes(shown, container, isStandIn);
-    views.push(isCurrent ? shown : containerView(container, isStandIn, { ownPage, holds, routes }));
+    views.push(isCurrent ? shown : containerView(container, isStandIn, { ownPage, holds, routes, upstreams }));
   }
   return keepList(known, views);
 }
@@ -45,11 +41,7 @@ export function containerViews(
 function containerView(
   container: Container,
   isStandIn: boolean,
-  {
-    ownPage,
-    holds,
-    routes,
-  }: { ownPage: string | undefined; holds: HeldData | undefined; routes: ContainerView['routes'] },
+  { ownPage, holds, routes, upstreams }: Pick<ContainerView, 'ownPage' | 'holds' | 'routes' | 'upstreams'>,
 ): ContainerView {
   const { id, config, state, exitCode, taskId, startedAt, finishedAt } = container;
   const stopping = stoppingOf(container);
@@ -78,6 +70,7 @@ function containerView(
     ...(container.wasOverloaded && { wasOverloaded: true }),
     ...(holds && { holds }),
     ...(routes && { routes }),
+    ...(upstreams && { upstreams }),
   };
 }
 

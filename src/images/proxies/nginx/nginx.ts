@@ -72,6 +72,7 @@ export const nginx: Program<NginxState> = {
   // Simplified: the first server's time applies to all.
   keepAlive: ({ site }) => keepAliveIn(site?.config.servers[0]?.scope ?? []),
   routes: ({ site }) => (site ? exampleRoutes(site.config) : undefined),
+  upstreams: ({ site }) => site?.config.upstreams.map(({ host, port }) => ({ host, port })),
   request(context, { site }, incoming) {
     if (!site) staticNginx.request?.(context, {}, incoming);
     else if (!tunnelled(context, site, incoming)) serve(context, site, incoming);

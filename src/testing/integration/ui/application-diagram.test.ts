@@ -37,6 +37,19 @@ async function threeServices() {
 }
 
 describe('arrows', () => {
+  test('lead from an nginx to the service that it proxies to, before any request', async () => {
+    const { world } = await threeServices();
+    await world.all(
+      'node1',
+      `echo 'server { listen 80; location / { proxy_pass http://api; } }' | docker config create site -`,
+      'docker service update -q --config-add source=site,target=/etc/nginx/conf.d/default.conf web',
+    );
+    await world.pass(5);
+    expect(said(world, 'web', 'api')).toContain('expected: web is assumed to call api.');
+    await world.run('node1', 'docker exec $(docker ps -q --filter name=web.) curl -s localhost');
+    expect(said(world, 'web', 'api')).toContain('ok: web has connected to api on port 80');
+  });
+
   test('say that their port is assumed if only depends_on names the target', async () => {
     const world = new ShellWorld({ machines: 2 });
     const services = '{web: {image: acme/front, depends_on: [api]}, api: {image: acme/api}}';

@@ -14,6 +14,7 @@ import { matchingServices, termsOf } from '../../state/filter.ts';
 import { cutPeers } from '../canvas/cut-off.ts';
 import {
   byStatus,
+  containersOf,
   isAbandonedByNewTasks,
   isFailureOfReplacedTasks,
   isSuperseded,
@@ -51,6 +52,8 @@ export interface LinkPort {
   readonly early?: EarlyCall | undefined;
   /** Present if the call was inferred from the service's definition, and is simulated only for that reason. */
   readonly inferred?: InferredCall;
+  /** The caller is a proxy whose configuration names the target, and no request has passed yet. */
+  readonly isConfigured?: true;
 }
 
 /** Everything that one box sends to another. */
@@ -164,6 +167,23 @@ export function diagramOf(snapshot: Snapshot, filter: string): Diagram {
     if (to && noLongerShareNetwork(connection, from, to, networks)) continue;
     if (to !== from && (to || status !== 'idle'))
       builder.link(from, to, { target: connection.target, connection, status });
+  }
+  // A proxy's configuration names its targets before any request has passed.
+  for (const { id } of snapshot.services) {
+    const upstreams = containersOf(id, snapshot).findLast(({ state }) => state === 'running')?.upstreams;
+    const from = upstreams && findWorkload(all, { kind: 'service', id });
+    if (!from) continue;
+    for (const { host, port } of upstreams) {
+      const to = resolveDialledHost(from, host, all, snapshot);
+      const isSeen = connections.some((one) => one.from?.id === id && one.to && findWorkload(all, one.to) === to);
+      if (to && to !== from && !isSeen)
+        builder.link(from, to, {
+          target: { port, protocol: 'tcp' },
+          connection: null,
+          status: 'expected',
+          isConfigured: true,
+        });
+    }
   }
   // A followed request's calls are linked in the same order at each step, whether or not they have been made, so
   // nothing moves.
@@ -321,7 +341,8 @@ export const worstPort = ({ ports }: Link): LinkPort => ports[0]!;
 
 export const inferredCallsOf = ({ ports }: Link): InferredCall[] => ports.flatMap(({ inferred }) => inferred ?? []);
 
-export const isInferred = (link: Link): boolean => inferredCallsOf(link).length > 0;
+export const isInferred = ({ ports }: Link): boolean =>
+  ports.some(({ inferred, isConfigured }) => inferred || isConfigured);
 
 export const carriesConnection = ({ ports }: Link, key: string): boolean =>
   ports.some(({ connection }) => connection?.key === key);

@@ -35,12 +35,13 @@ export function explainLink(link: Link): Explanation {
 }
 
 function explainTraffic(link: Link): Explanation {
-  const { connection, status, target, early } = worstPort(link);
+  const { connection, status, target, early, isConfigured } = worstPort(link);
   const { port } = target;
   const to = link.to?.name ?? connection?.target.host ?? '';
   // Each port has a last request of its own.
   const called = link.ports.length > 1 ? (port > 0 ? `${to}:${port}` : `${to} (ping)`) : to;
   const from = link.from?.name ?? null;
+  if (isConfigured && from !== null) return { headline: t`${from} is assumed to call ${to}.`, detail: '' };
   if (!connection)
     return { headline: t`${to} publishes port ${port}.`, detail: t`No client request to it has been seen.` };
   const { lastFailure, lastSuccessAt, lastStatus } = connection;

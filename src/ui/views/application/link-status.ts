@@ -82,7 +82,7 @@ export function isAbandonedByNewTasks({ from, lastSuccessAt }: ConnectionView, s
 
 const containersByService = new WeakMap<Snapshot, Map<string | null | undefined, ContainerView[]>>();
 
-function containersOf(service: string, snapshot: Snapshot): ContainerView[] {
+export function containersOf(service: string, snapshot: Snapshot): ContainerView[] {
   const groups = cached(containersByService, snapshot, () => {
     const all = snapshot.machines.flatMap(({ power, containers }) => (power ? containers : []));
     return groupBy(all, ({ taskId }) => taskWithId(snapshot, taskId)?.serviceId);
