@@ -2,6 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
 import { workingQuorum } from '../../../diagnosis/facts/working-quorum.ts';
+import { freeName } from '../../../lib/free-name.ts';
 import type { Fault } from '../../../protocol/faults.ts';
 import type { MachineView, Snapshot } from '../../../protocol/snapshot.ts';
 import { VXLAN_PORT } from '../../../protocol/swarm-ports.ts';
@@ -38,34 +39,6 @@ useCluster.subscribe((state, before) => {
   if (state.sessionNumber !== before.sessionNumber) closeExample();
 });
 
-const NAMES = [
-  'site',
-  'duo',
-  'api',
-  'shell',
-  'mesh',
-  'direct',
-  'near',
-  'far',
-  'red',
-  'blue',
-  'left',
-  'right',
-  'spread',
-  'vault',
-  'safe',
-] as const;
-
-/** Returns an unused name for each of `NAMES`. A name that is taken gets a number. */
-function freeNames({ services, networks = [] }: Snapshot): Record<(typeof NAMES)[number], string> {
-  const taken = new Set([...services, ...networks].map(({ name }) => name));
-  const free = (name: string, number = 1): string => {
-    const candidate = number > 1 ? `${name}${number}` : name;
-    return taken.has(candidate) ? free(name, number + 1) : candidate;
-  };
-  return Object.fromEntries(NAMES.map((name) => [name, free(name)])) as Record<(typeof NAMES)[number], string>;
-}
-
 /** Returns a function that finds an unpublished port. It tries steps of 100, which keep the examples' ports apart. */
 function freePort({ services, network }: Snapshot): (port: number) => number {
   const taken = new Set(
@@ -89,7 +62,9 @@ export function examplesFor(snapshot: Snapshot): Example[] {
   const exec = (service: string, command: string) => `docker exec $(docker ps -q -f name=^${service}) ${command}`;
   const create = (options: string) => `docker service create -q ${options}`;
   const pinned = `--constraint node.hostname==${manager}`;
-  const [name, free] = [freeNames(snapshot), freePort(snapshot)];
+  const takenNames = [...snapshot.services, ...(snapshot.networks ?? [])].map((one) => one.name);
+  const name = (base: string): string => freeName(base, takenNames);
+  const free = freePort(snapshot);
   const dataPort = members[0]?.dataPathPort ?? VXLAN_PORT;
   const vxlanPort = { machine: last, port: dataPort, protocol: 'udp' } as const;
   const webPorts = snapshot.services.flatMap(webPortsOf).map(({ published }) => published);
@@ -102,7 +77,7 @@ export function examplesFor(snapshot: Snapshot): Example[] {
       conclusion: t`Every node accepts the published port, even without a task, and balances the requests by itself.`,
       steps: [
         ...(port === undefined
-          ? [run(t`Publish a service.`, create(`--name ${name.site} --replicas 3 -p ${free(8060)}:80 nginx`))]
+          ? [run(t`Publish a service.`, create(`--name ${name('site')} --replicas 3 -p ${free(8060)}:80 nginx`))]
           : []),
         ...[...new Set([manager, other, last])].map((node) =>
           run(t`Send a request to ${node}.`, `curl localhost:${port ?? free(8060)}`, node),
@@ -114,13 +89,19 @@ export function examplesFor(snapshot: Snapshot): Example[] {
       needsTaskOnManager: true,
       conclusion: t`A service name resolves to one load-balanced virtual IP. tasks.NAME resolves to the address of every task.`,
       steps: [
-        run(t`Create a network.`, `docker network create -d overlay ${name.duo}`),
-        run(t`Create the server.`, create(`--name ${name.api} --network ${name.duo} --replicas 3 traefik/whoami`)),
-        run(t`Create the client.`, create(`--name ${name.shell} --network ${name.duo} ${pinned} alpine sleep 1d`)),
-        run(t`Look up the service name.`, exec(name.shell, `nslookup ${name.api}`)),
-        run(t`Look up its tasks.`, exec(name.shell, `nslookup tasks.${name.api}`)),
-        run(t`Call the virtual IP.`, exec(name.shell, `wget -qO- ${name.api}`)),
-        run(t`Call a task directly.`, exec(name.shell, `wget -qO- tasks.${name.api}`)),
+        run(t`Create a network.`, `docker network create -d overlay ${name('duo')}`),
+        run(
+          t`Create the server.`,
+          create(`--name ${name('api')} --network ${name('duo')} --replicas 3 traefik/whoami`),
+        ),
+        run(
+          t`Create the client.`,
+          create(`--name ${name('shell')} --network ${name('duo')} ${pinned} alpine sleep 1d`),
+        ),
+        run(t`Look up the service name.`, exec(name('shell'), `nslookup ${name('api')}`)),
+        run(t`Look up its tasks.`, exec(name('shell'), `nslookup tasks.${name('api')}`)),
+        run(t`Call the virtual IP.`, exec(name('shell'), `wget -qO- ${name('api')}`)),
+        run(t`Call a task directly.`, exec(name('shell'), `wget -qO- tasks.${name('api')}`)),
       ],
     },
     {
@@ -128,10 +109,12 @@ export function examplesFor(snapshot: Snapshot): Example[] {
       needsTaskOnManager: true,
       conclusion: t`The routing mesh hides the client's address from the task. Host mode keeps it and takes a shorter path.`,
       steps: [
-        run(t`Publish through the routing mesh.`, create(`--name ${name.mesh} -p ${free(8080)}:80 traefik/whoami`)),
+        run(t`Publish through the routing mesh.`, create(`--name ${name('mesh')} -p ${free(8080)}:80 traefik/whoami`)),
         run(
           t`Publish in host mode.`,
-          create(`--name ${name.direct} --mode global -p published=${free(8081)},target=80,mode=host traefik/whoami`),
+          create(
+            `--name ${name('direct')} --mode global -p published=${free(8081)},target=80,mode=host traefik/whoami`,
+          ),
         ),
         run(t`Call the ingress port.`, `curl -s ${manager}:${free(8080)}`, other),
         run(t`Call the host port.`, `curl -s ${manager}:${free(8081)}`, other),
@@ -143,10 +126,13 @@ export function examplesFor(snapshot: Snapshot): Example[] {
       needsTwoNodes: true,
       conclusion: t`On one node the packet stays on the bridge. Between nodes it is VXLAN-encapsulated in UDP port ${dataPort}.`,
       steps: [
-        run(t`Run a task on ${manager}.`, create(`--name ${name.near} ${pinned} -p ${free(8090)}:80 traefik/whoami`)),
+        run(
+          t`Run a task on ${manager}.`,
+          create(`--name ${name('near')} ${pinned} -p ${free(8090)}:80 traefik/whoami`),
+        ),
         run(
           t`Run a task on ${last}.`,
-          create(`--name ${name.far} --constraint node.hostname==${last} -p ${free(8091)}:80 traefik/whoami`),
+          create(`--name ${name('far')} --constraint node.hostname==${last} -p ${free(8091)}:80 traefik/whoami`),
         ),
         run(t`Call the local task.`, `curl -s localhost:${free(8090)}`),
         run(t`Call the remote task.`, `curl -s localhost:${free(8091)}`),
@@ -157,16 +143,16 @@ export function examplesFor(snapshot: Snapshot): Example[] {
       needsTaskOnManager: true,
       conclusion: t`Names resolve only within a network, and its addresses cannot be reached from another one.`,
       steps: [
-        run(t`Create a network.`, `docker network create -d overlay ${name.red}`),
-        run(t`Create a second network.`, `docker network create -d overlay ${name.blue}`),
-        run(t`Create the client.`, create(`--name ${name.left} --network ${name.red} ${pinned} nginx`)),
-        run(t`Create the server.`, create(`--name ${name.right} --network ${name.blue} nginx`)),
-        run(t`Call it by name.`, exec(name.left, `curl -s -m 3 ${name.right}`)),
+        run(t`Create a network.`, `docker network create -d overlay ${name('red')}`),
+        run(t`Create a second network.`, `docker network create -d overlay ${name('blue')}`),
+        run(t`Create the client.`, create(`--name ${name('left')} --network ${name('red')} ${pinned} nginx`)),
+        run(t`Create the server.`, create(`--name ${name('right')} --network ${name('blue')} nginx`)),
+        run(t`Call it by name.`, exec(name('left'), `curl -s -m 3 ${name('right')}`)),
         run(
           t`Call it by address.`,
           exec(
-            name.left,
-            `curl -s -m 3 $(docker service inspect ${name.right} --format '{{(index .Endpoint.VirtualIPs 0).Addr}}' | cut -d/ -f1)`,
+            name('left'),
+            `curl -s -m 3 $(docker service inspect ${name('right')} --format '{{(index .Endpoint.VirtualIPs 0).Addr}}' | cut -d/ -f1)`,
           ),
         ),
       ],
@@ -178,7 +164,7 @@ export function examplesFor(snapshot: Snapshot): Example[] {
       steps: [
         run(
           t`Run a task on every node.`,
-          create(`--name ${name.spread} --mode global -p ${free(8070)}:80 traefik/whoami`),
+          create(`--name ${name('spread')} --mode global -p ${free(8070)}:80 traefik/whoami`),
         ),
         { text: t`Block port ${dataPort}/udp on ${last}.`, fault: { kind: 'port-close', ...vxlanPort } },
         run(t`Send five requests.`, `for i in 1 2 3 4 5; do curl -s -m 2 localhost:${free(8070)} | head -1; done`),
@@ -191,10 +177,13 @@ export function examplesFor(snapshot: Snapshot): Example[] {
       needsTwoNodes: true,
       conclusion: t`Between nodes, IPsec encrypts the VXLAN packet and lowers the MTU. Traffic within a node is not encrypted.`,
       steps: [
-        run(t`Create an encrypted network.`, `docker network create -d overlay --opt encrypted ${name.vault}`),
-        run(t`Run a task on every node.`, create(`--name ${name.safe} --network ${name.vault} --mode global nginx`)),
-        run(t`Call the service.`, exec(name.safe, `curl -s ${name.safe}`)),
-        run(t`Call it again to reach another node.`, exec(name.safe, `curl -s ${name.safe}`)),
+        run(t`Create an encrypted network.`, `docker network create -d overlay --opt encrypted ${name('vault')}`),
+        run(
+          t`Run a task on every node.`,
+          create(`--name ${name('safe')} --network ${name('vault')} --mode global nginx`),
+        ),
+        run(t`Call the service.`, exec(name('safe'), `curl -s ${name('safe')}`)),
+        run(t`Call it again to reach another node.`, exec(name('safe'), `curl -s ${name('safe')}`)),
       ],
     },
   ];

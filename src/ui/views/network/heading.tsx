@@ -13,29 +13,25 @@ import { outcomeText, requestTitle } from '../canvas/request/route-text.ts';
 import { shortener } from '../canvas/task-names.ts';
 import { emptyStateText } from './empty-state-text.ts';
 import { PacketTitle } from './packet-title.tsx';
-import { useSender } from './send-request.ts';
 import { flowRef } from './shown-request.ts';
 import type { Subject } from './subject.ts';
+import { useViewContext } from './view-context.ts';
+import { useNetworkView } from './view-state.ts';
 
 const PUBLISH_COMMAND = 'docker service create --name hello --replicas 3 -p 8080:80 nginx';
 
-interface Props {
-  snapshot: Snapshot;
-  subject: Subject;
-  canSend: boolean;
-  /** No labelled packet moves in the picture, so the heading is the followed packet's label. */
-  namesPacket: boolean;
-}
-
-export function Heading({ snapshot, subject, canSend, namesPacket }: Props): JSX.Element {
-  const { route, source, drawn, port } = subject;
+export function Heading(): JSX.Element {
+  const { snapshot, subject, canSend } = useViewContext();
+  const { route, source, followed, drawn, port } = subject;
   const isFiltered = useFilter(({ text }) => text.trim() !== '');
-  const isUnderWay = source === 'followed' && drawn!.step.kind !== 'recap';
+  // At the deeper levels no labelled packet moves, so the heading is the followed packet's label.
+  const namesPacket = useNetworkView(({ depth }) => depth !== 'route');
+  const isUnderWay = followed !== null && followed.step.kind !== 'recap';
   return (
     <>
       <p data-testid="shown-request" className={`py-0.5 text-small/4 ${drawn ? 'font-semibold' : 'text-t2'}`}>
         {isUnderWay && namesPacket ? (
-          <PacketTitle followed={drawn!} snapshot={snapshot} />
+          <PacketTitle followed={followed} snapshot={snapshot} />
         ) : isUnderWay ? (
           requestTitle(snapshot, route!.flow)
         ) : (
@@ -58,8 +54,8 @@ function headingText(
   canSend: boolean,
 ): string {
   if (!route || (lapse && source === 'background')) {
-    const { lead, explanation } = emptyStateText(snapshot, port, isFiltered, canSend);
-    return `${lead} ${explanation}`;
+    const { lead, rest } = emptyStateText(snapshot, port, isFiltered, canSend);
+    return `${lead} ${rest}`;
   }
   if (lapse === 'failed') return t`A node or link on the request's path has since failed.`;
   if (lapse === 'ended') return t`The task that answered has since ended.`;
@@ -69,7 +65,7 @@ function headingText(
 
 /** Offers to resume paused time, because a request that cannot be followed makes no progress until then. */
 function ResumeButton(): JSX.Element | null {
-  const isWaiting = useSender((state) => state.isWaiting);
+  const isWaiting = useNetworkView((state) => state.isWaiting);
   const isPaused = !useCluster(isMoving);
   if (useCanFollow() || !isWaiting || !isPaused) return null;
   return <Button size="small" icon={Play} onClick={() => setPlaying(true)}>{t`Resume time`}</Button>;

@@ -4,25 +4,18 @@ import { Copy } from 'lucide-react';
 import { type JSX, useState } from 'react';
 import { addressOf } from '../../../diagnosis/requests/names.ts';
 import type { Route } from '../../../diagnosis/requests/route.ts';
-import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { Button } from '../../components/button.tsx';
 import { copyText } from '../../components/copy-text.ts';
 import { well } from '../../components/surfaces.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { BackendList } from '../canvas/backends/backend-list.tsx';
 import { backendsAt } from '../canvas/backends/backends.ts';
 import { PacketHeaders, Readability } from '../canvas/request/packet-headers.tsx';
+import { BackendList } from '../parts/backends/backend-list.tsx';
 import { decapsulates, hopExplanation, hopTitle, inspectCommands } from './hop-text.ts';
+import { useViewContext } from './view-context.ts';
 
-interface Props {
-  snapshot: Snapshot;
-  route: Route;
-  index: number;
-  /** The hop has an event whose causes can be shown. Background traffic, copies and replays have none. */
-  hasEvents: boolean;
-}
-
-export function HopDetails({ snapshot, route, index, hasEvents }: Props): JSX.Element | null {
+export function HopDetails({ route, index }: { route: Route; index: number }): JSX.Element | null {
+  const { snapshot, subject } = useViewContext();
   const { flow } = route;
   const hop = flow.hops[index];
   if (!hop) return null;
@@ -30,6 +23,8 @@ export function HopDetails({ snapshot, route, index, hasEvents }: Props): JSX.El
   const [rule, drop] = hopExplanation(snapshot, flow, hop);
   const outer = decapsulates(hop) ? undefined : hop.encapsulation;
   const node = hop.machine;
+  // Background traffic, copies and replays have no events whose causes could be shown.
+  const hasEvents = subject.source === 'traced';
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard.
     <div tabIndex={0} className="flex min-h-0 flex-1 flex-col gap-1.5 overflow-y-auto px-3 pb-2 text-small *:flex-none">
@@ -50,7 +45,10 @@ export function HopDetails({ snapshot, route, index, hasEvents }: Props): JSX.El
       {hop.candidates && <BackendList rows={backendsAt(snapshot, hop)} service={route.service?.id} form="column" />}
       <h4 className="font-semibold">{t`See it on a real host`}</h4>
       {inspectCommands(flow, hop, snapshot.network?.overlays ?? []).map((command) => (
-        <CopyableCommand key={command} command={command} />
+        <div key={command} className={`flex items-center gap-1 ${well} pl-2`}>
+          <code className="min-w-0 flex-1 py-1 text-caption break-all">{command}</code>
+          <CopyButton label={t`Copy ${command}`} text={() => command} />
+        </div>
       ))}
       {hasEvents && (
         <Button size="small" className="self-start" onClick={() => useCluster.getState().select(`event:${hop.event}`)}>
@@ -61,21 +59,16 @@ export function HopDetails({ snapshot, route, index, hasEvents }: Props): JSX.El
   );
 }
 
-function CopyableCommand({ command }: { command: string }) {
+/** Copies a text, and says beside itself whether that worked. */
+export function CopyButton({ label, text }: { label: string; text: () => string }): JSX.Element {
   const [message, setMessage] = useState('');
+  const copy = (): void => void copyText(text()).then(setMessage);
   return (
-    <div className={`flex items-center gap-1 ${well} pl-2`}>
-      <code className="min-w-0 flex-1 py-1 text-caption break-all">{command}</code>
-      <span role="status" className="text-caption text-t2">
+    <>
+      <span role="status" className="ml-auto text-caption text-t2">
         {message}
       </span>
-      <Button
-        variant="quiet"
-        size="small"
-        icon={Copy}
-        aria-label={t`Copy ${command}`}
-        onClick={() => void copyText(command).then(setMessage)}
-      />
-    </div>
+      <Button variant="quiet" size="small" icon={Copy} aria-label={label} onClick={copy} />
+    </>
   );
 }

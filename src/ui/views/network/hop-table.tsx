@@ -1,27 +1,18 @@
 /** The Network view's third level of detail: a table of the request's hops, beside the current hop's details. */
 import { t } from '@lingui/core/macro';
-import { Copy } from 'lucide-react';
-import { type JSX, type KeyboardEvent, memo, type ReactNode, useCallback, useEffect, useRef, useState } from 'react';
+import { type JSX, type KeyboardEvent, memo, type RefObject, useCallback, useEffect, useRef, useState } from 'react';
 import { nodeName, stageName, targetName } from '../../../diagnosis/requests/names.ts';
 import type { Route } from '../../../diagnosis/requests/route.ts';
 import type { FlowView, Hop } from '../../../protocol/network-view.ts';
-import type { Snapshot } from '../../../protocol/snapshot.ts';
-import { Button } from '../../components/button.tsx';
-import { copyText } from '../../components/copy-text.ts';
 import { card } from '../../components/surfaces.ts';
-import type { Followed } from '../../state/followed.ts';
 import { StepAddresses } from '../canvas/request/step-addresses.tsx';
-import { HopDetails } from './hop-details.tsx';
+import { CopyButton, HopDetails } from './hop-details.tsx';
 import { changeText, elapsedText, hopTableText, hopTitle, locationOf, ruleText } from './hop-text.ts';
+import { useViewContext } from './view-context.ts';
 
-interface Props {
-  snapshot: Snapshot;
-  route: Route;
-  followed: Followed | null;
-  hasEvents: boolean;
-}
-
-export function HopTable({ snapshot, route, followed, hasEvents }: Props): JSX.Element {
+export function HopTable({ route }: { route: Route }): JSX.Element {
+  const { snapshot, subject } = useViewContext();
+  const { followed } = subject;
   const { flow } = route;
   const requestKey = `${flow.id} ${flow.openedAt} ${followed?.index}`;
   const [chosen, choose] = useState({ subject: '', index: 0 });
@@ -33,13 +24,50 @@ export function HopTable({ snapshot, route, followed, hasEvents }: Props): JSX.E
   const index = Math.max(0, Math.min(flow.hops.length - 1, wanted));
   const isPartial =
     followed?.exchange.reused && flow.hops.every(({ room, result }) => room === 'wire' || result !== 'passed');
+  const scroller = useScrollToCurrentRow(flow, index);
+  const [target, number, total] = [targetName(flow), index + 1, flow.hops.length];
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const [previous, next] = [index - 1, index + 1];
+    const moves = {
+      ArrowUp: previous,
+      ArrowLeft: previous,
+      ArrowDown: next,
+      ArrowRight: next,
+      Home: 0,
+      End: total - 1,
+    };
+    if (!(event.key in moves) || event.altKey || event.ctrlKey || event.metaKey) return;
+    event.preventDefault();
+    onChoose(moves[event.key as keyof typeof moves]);
+  };
   return (
     <div className="flex min-h-0 flex-1 flex-col border-t border-line @max-[760px]:flex-none @min-[760px]:flex-row">
-      <Rows {...{ flow, marked }} current={index} onChoose={onChoose}>
+      <section
+        ref={scroller}
+        aria-label={t`Hops of ${target}; use the arrow keys to step`}
+        data-own-arrows
+        // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard.
+        tabIndex={0}
+        onKeyDown={onKeyDown}
+        className="relative min-h-0 min-w-0 overflow-y-auto @max-[760px]:max-h-52 @min-[760px]:flex-1"
+      >
+        <table className="w-full border-collapse text-left text-small">
+          <ColumnHeadings />
+          <tbody>
+            {flow.hops.map((hop, at) => (
+              <Row
+                key={hop.step}
+                {...{ flow, hop, onChoose }}
+                isMarked={marked.includes(hop)}
+                isCurrent={at === index}
+              />
+            ))}
+          </tbody>
+        </table>
         {isPartial && (
           <p className="px-4 py-2 text-body text-t2">{t`This connection was opened earlier, so its hops inside the nodes were not recorded.`}</p>
         )}
-      </Rows>
+      </section>
       <section
         aria-label={t`Current hop`}
         className={`flex min-h-0 flex-none flex-col ${card} @min-[760px]:w-[340px] @min-[1200px]:w-[420px]`}
@@ -50,8 +78,11 @@ export function HopTable({ snapshot, route, followed, hasEvents }: Props): JSX.E
           </div>
         ) : (
           <>
-            <DetailsHeading key={`${requestKey} ${index}`} {...{ snapshot, flow, index }} />
-            <HopDetails {...{ snapshot, route, index, hasEvents }} />
+            <div key={`${requestKey} ${index}`} className="flex flex-none items-center gap-1 px-3 pt-1">
+              <span className="text-small whitespace-nowrap">{t`Hop ${number} of ${total}`}</span>
+              <CopyButton label={t`Copy the hop table as text`} text={() => hopTableText(snapshot, flow)} />
+            </div>
+            <HopDetails route={route} index={index} />
           </>
         )}
       </section>
@@ -65,35 +96,10 @@ const mostInformative = (hops: readonly Hop[]): Hop | undefined =>
   hops.find(({ room }) => room === 'ipvs') ??
   hops.find(({ result }) => result === 'delivered');
 
-function DetailsHeading({ snapshot, flow, index }: { snapshot: Snapshot; flow: FlowView; index: number }): JSX.Element {
-  const [message, setMessage] = useState('');
-  const [number, total] = [index + 1, flow.hops.length];
-  const copy = (): void => void copyText(hopTableText(snapshot, flow)).then(setMessage);
-  return (
-    <div className="flex flex-none items-center gap-1 px-3 pt-1">
-      <span className="text-small whitespace-nowrap">{t`Hop ${number} of ${total}`}</span>
-      <span role="status" className="ml-auto text-caption text-t2">
-        {message}
-      </span>
-      <Button variant="quiet" size="small" icon={Copy} aria-label={t`Copy the hop table as text`} onClick={copy} />
-    </div>
-  );
-}
-
-interface RowsProps {
-  flow: FlowView;
-  /** The hops of the followed request's current step. */
-  marked: readonly Hop[];
-  /** The index of the hop whose details are shown. */
-  current: number;
-  onChoose(index: number): void;
-  children: ReactNode;
-}
-
-function Rows({ flow, marked, current, onChoose, children }: RowsProps): JSX.Element {
+/** Returns a ref for the table's scroller. It centres the current row when that is out of sight, or rows are added. */
+function useScrollToCurrentRow(flow: FlowView, current: number): RefObject<HTMLElement | null> {
   const region = useRef<HTMLElement>(null);
   const rowCount = useRef(0);
-  const target = targetName(flow);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the current row is found in the DOM, and changes with these.
   useEffect(() => {
     // Only the table scrolls; scrollIntoView would move the view around it too.
@@ -109,69 +115,39 @@ function Rows({ flow, marked, current, onChoose, children }: RowsProps): JSX.Ele
     if (!isVisible || hasNewRows)
       scroller.scrollTop = row.offsetTop - (scroller.clientHeight + header - row.offsetHeight) / 2;
   }, [current, flow.id, flow.hops.length]);
-  const onKeyDown = (event: KeyboardEvent) => {
-    const moves: Record<string, number> = {
-      ArrowDown: current + 1,
-      ArrowRight: current + 1,
-      ArrowUp: current - 1,
-      ArrowLeft: current - 1,
-      Home: 0,
-      End: flow.hops.length - 1,
-    };
-    const to = moves[event.key];
-    if (to === undefined || event.altKey || event.ctrlKey || event.metaKey) return;
-    event.preventDefault();
-    onChoose(to);
-  };
+  return region;
+}
+
+function ColumnHeadings(): JSX.Element {
   const heading = 'py-1 pr-3 font-normal';
   return (
-    <section
-      ref={region}
-      aria-label={t`Hops of ${target}; use the arrow keys to step`}
-      data-own-arrows
-      // biome-ignore lint/a11y/noNoninteractiveTabindex: a scrolling region must be reachable by keyboard.
-      tabIndex={0}
-      onKeyDown={onKeyDown}
-      className="relative min-h-0 min-w-0 overflow-y-auto @max-[760px]:max-h-52 @min-[760px]:flex-1"
-    >
-      <table className="w-full border-collapse text-left text-small">
-        <thead className="sticky top-0 bg-stage text-caption text-t2">
-          <tr>
-            <th scope="col" className={`${heading} pl-4`}>{t`Hop`}</th>
-            <th scope="col" className={`${heading} @max-[1200px]:hidden`}>
-              ms
-            </th>
-            <th scope="col" className={heading}>{t`Node`}</th>
-            <th scope="col" className={heading}>{t`Stage`}</th>
-            <th scope="col" className={heading}>{t`What happens`}</th>
-            <th scope="col" className={`${heading} @max-[1100px]:hidden`}>{t`Change`}</th>
-            <th scope="col" className={`${heading} @max-[1700px]:hidden`}>{t`Rule`}</th>
-          </tr>
-        </thead>
-        <tbody>
-          {flow.hops.map((hop, index) => (
-            <Row
-              key={hop.step}
-              {...{ flow, hop, index, onChoose }}
-              isMarked={marked.includes(hop)}
-              isCurrent={index === current}
-            />
-          ))}
-        </tbody>
-      </table>
-      {children}
-    </section>
+    <thead className="sticky top-0 bg-stage text-caption text-t2">
+      <tr>
+        <th scope="col" className={`${heading} pl-4`}>{t`Hop`}</th>
+        <th scope="col" className={`${heading} @max-[1200px]:hidden`}>
+          ms
+        </th>
+        <th scope="col" className={heading}>{t`Node`}</th>
+        <th scope="col" className={heading}>{t`Stage`}</th>
+        <th scope="col" className={heading}>{t`What happens`}</th>
+        <th scope="col" className={`${heading} @max-[1100px]:hidden`}>{t`Change`}</th>
+        <th scope="col" className={`${heading} @max-[1700px]:hidden`}>{t`Rule`}</th>
+      </tr>
+    </thead>
   );
 }
 
-interface RowProps extends Pick<RowsProps, 'flow' | 'onChoose'> {
+interface RowProps {
+  flow: FlowView;
   hop: Hop;
-  index: number;
   isCurrent: boolean;
+  /** The hop is part of the followed request's current step. */
   isMarked: boolean;
+  onChoose(index: number): void;
 }
 
-const Row = memo(function Row({ flow, hop, index, isCurrent, isMarked, onChoose }: RowProps): JSX.Element {
+const Row = memo(function Row({ flow, hop, isCurrent, isMarked, onChoose }: RowProps): JSX.Element {
+  const index = flow.hops.indexOf(hop);
   const before = flow.hops[index - 1];
   const place = locationOf(flow, hop);
   const startsGroup = !before || locationOf(flow, before).machine !== place.machine || before.way !== hop.way;

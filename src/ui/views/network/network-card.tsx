@@ -4,12 +4,13 @@
  */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
-import { RequestBadges, requestBadgesWidth } from '../canvas/backends/backend-list.tsx';
+import { useCanFault } from '../../actions/quick-actions.ts';
 import { type BalancedRequest, latestRequests } from '../canvas/backends/balanced-requests.ts';
 import { firstThatFits, rulerOf } from '../canvas/fit-text.ts';
 import { boxStyle } from '../canvas/geometry.ts';
 import { useMeasure } from '../canvas/measure.ts';
 import { BeliefLabel } from '../canvas/node-symbol.tsx';
+import { RequestBadges, requestBadgesWidth } from '../parts/backends/backend-list.tsx';
 import { CardTile, Headings } from '../parts/columns/card-tile.tsx';
 import type { PlacedTile } from '../parts/columns/tiles.ts';
 import { useHighlight } from '../parts/highlight.ts';
@@ -20,7 +21,8 @@ import type { PlacedPort } from '../parts/wiring/port-boxes.ts';
 import { PortLabel } from '../parts/wiring/ports.tsx';
 import { networkStripStyle } from '../parts/wiring/wired-layout.ts';
 import type { Card, Layout } from './layout.ts';
-import { useSendRequest } from './send-request.ts';
+import { useViewContext } from './view-context.ts';
+import { useSendRequest } from './view-state.ts';
 
 /** A card of this width has room for its address beside its badge. */
 const ADDRESS_FROM = 170;
@@ -30,14 +32,13 @@ interface Props {
   card: Card;
   layout: Layout;
   calls: readonly BalancedRequest[];
-  canKill: boolean;
-  isFollowed: boolean;
   hasAddress: boolean;
 }
 
-export function NetworkCard({ card, layout, calls, canKill, isFollowed, hasAddress }: Props): JSX.Element {
+export function NetworkCard({ card, layout, calls, hasAddress }: Props): JSX.Element {
   const { node, box, head, tiles } = card;
-  const subject = isFollowed ? [] : layout.model.parties;
+  const canKill = useCanFault();
+  const subject = useViewContext().subject.followed ? [] : layout.model.parties;
   const measure = useMeasure();
   const beliefs = layout.isSideways ? [] : (node.belief?.wordings ?? []);
   const belief = firstThatFits(beliefs, box.w - BELIEF_PADDING, rulerOf(measure, SMALL_FONT_SIZE, 600));
@@ -76,11 +77,12 @@ export function NetworkCard({ card, layout, calls, canKill, isFollowed, hasAddre
 }
 
 /** A published port of a node. A click sends a request to it. */
-export function NetworkPort(props: { card: Card; port: PlacedPort; canSend: boolean; isPassed: boolean }): JSX.Element {
-  const { card, canSend, isPassed } = props;
+export function NetworkPort({ card, port: placed }: { card: Card; port: PlacedPort }): JSX.Element {
+  const { subject, canSend } = useViewContext();
   const sendRequest = useSendRequest();
-  const [node, port] = [card.node.name, props.port.numbers[0]!];
+  const isPassed = !subject.followed && placed.numbers.some((number) => card.node.dialledPorts?.includes(number));
+  const [node, port] = [card.node.name, placed.numbers[0]!];
   const label = t`Send a request to ${node}:${port}`;
   const action = { hint: label, 'aria-label': label, onClick: () => void sendRequest(node, port) };
-  return <PortLabel card={card} port={props.port} action={canSend ? action : undefined} isPassed={isPassed} />;
+  return <PortLabel card={card} port={placed} action={canSend ? action : undefined} isPassed={isPassed} />;
 }

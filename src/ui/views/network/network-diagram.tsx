@@ -1,7 +1,5 @@
 /** Draws the Network view's nodes with their tasks and load balancers, and the numbered path of one request. */
 import type { JSX } from 'react';
-import type { ObjectRef } from '../../../protocol/events.ts';
-import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { useCanFault } from '../../actions/quick-actions.ts';
 import type { Box } from '../../state/geometry.ts';
 import { serviceWithId } from '../../state/rows.ts';
@@ -22,64 +20,37 @@ import { Balancer } from './balancer.tsx';
 import { callsTo } from './direct-calls.ts';
 import type { Layout } from './layout.ts';
 import { NetworkCard, NetworkPort } from './network-card.tsx';
-import type { Subject } from './subject.ts';
+import { useViewContext } from './view-context.ts';
 
 /** The tray of pending tasks stands `above` pixels over the cards, unless the controls, up to `from`, are there. */
 const TRAY = { above: 44, from: 30 } as const;
 
-interface Props {
-  snapshot: Snapshot;
-  layout: Layout;
-  subject: Subject;
-  zoom: number;
-  canSend: boolean;
-}
-
-export function NetworkDiagram({ snapshot, layout, subject, zoom, canSend }: Props): JSX.Element {
+export function NetworkDiagram({ layout }: { layout: Layout }): JSX.Element {
+  const { snapshot, subject, stage } = useViewContext();
   const measure = useMeasure();
   const canKill = useCanFault();
-  const { drawn, source, serviceId } = subject;
-  const steps = drawn?.story.steps ?? [];
-  const passed = hostsPassed(steps);
+  const { drawn, followed, source, serviceId } = subject;
+  const passed = hostsPassed(source === 'background' ? [] : (drawn?.story.steps ?? []));
   const { width, height, title, isSideways, model: scene } = layout;
   const cards = [...layout.cards.values()];
   const trayTop = isSideways ? title.y : (layout.boxes[0]?.y ?? 0) - TRAY.above;
   const tray = isSideways || trayTop >= TRAY.from ? placeTray(scene.pending, { ...title, y: trayTop }, measure) : null;
   const sides = isSideways ? layout : { ...layout, laneTop: Math.min(TRAY.from + 2, trayTop + LINE_HEIGHT) };
-  const isFollowed = source === 'followed';
-  // Returns the task that this node's load balancer has picked last, up to the current step.
-  const pickedOn = (node: string): ObjectRef | undefined => {
-    const { receiver } =
-      steps
-        .slice(0, (drawn?.index ?? 0) + 1)
-        .findLast(
-          ({ kind, way, network }) =>
-            kind !== 'reply' &&
-            network === scene.network &&
-            way.slice(1).some((one) => one.is === 'balancer' && one.machine === node),
-        ) ?? {};
-    return receiver?.is === 'container' ? receiver.ref : undefined;
-  };
   const service = serviceWithId(snapshot, serviceId ?? null)?.name;
   // The numbers of earlier requests would be taken for those of steps.
-  const calls = isFollowed ? [] : callsTo(snapshot, service, subject.route);
+  const calls = followed ? [] : callsTo(snapshot, service, subject.route);
   return (
     <div
       data-sideways={isSideways || undefined}
-      data-following={isFollowed || undefined}
+      data-following={followed ? true : undefined}
       className="overview"
-      style={{ width, height, zoom }}
+      style={{ width, height, zoom: stage.zoom }}
       {...diagramHandlers}
     >
       <Partition layout={sides} taken={tray ? [tray.box] : []} measure={measure} />
       <ZoneFrames layout={sides} measure={measure} canKill={canKill} />
       {cards.map((card) => (
-        <NetworkCard
-          key={card.node.name}
-          {...{ card, layout, calls, canKill }}
-          isFollowed={isFollowed}
-          hasAddress={source !== 'background' && passed.has(card.node.name)}
-        />
+        <NetworkCard key={card.node.name} {...{ card, layout, calls }} hasAddress={passed.has(card.node.name)} />
       ))}
       <svg role="presentation" width={width} height={height} fill="none" className="overview-lines">
         <ClientLines layout={layout} />
@@ -89,20 +60,12 @@ export function NetworkDiagram({ snapshot, layout, subject, zoom, canSend }: Pro
         <Walls layout={sides} />
       </svg>
       <NetworkNames layout={layout} />
-      {cards.map(({ node: { name, balancer }, balancer: place }) => {
-        if (!balancer || !place) return null;
-        const picked = pickedOn(name);
-        const isBystander = drawn !== null && !picked;
-        return <Balancer key={name} {...{ balancer, picked, isBystander, measure }} box={place.box} />;
-      })}
+      {cards.map(
+        ({ node: { name, balancer }, balancer: place }) =>
+          balancer && place && <Balancer key={name} balancer={balancer} {...place} />,
+      )}
       {cards.flatMap((card) =>
-        card.ports.map((port) => (
-          <NetworkPort
-            key={`${card.node.name} ${port.numbers[0]}`}
-            {...{ card, port, canSend }}
-            isPassed={!isFollowed && port.numbers.some((number) => card.node.dialledPorts?.includes(number))}
-          />
-        )),
+        card.ports.map((port) => <NetworkPort key={`${card.node.name} ${port.numbers[0]}`} card={card} port={port} />),
       )}
       {tray && <PendingTray tray={tray} subject={[]} />}
       <FollowedRequest layout={layout} obstacles={textBoxes(layout)} atRest={drawn} />

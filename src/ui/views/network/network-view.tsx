@@ -2,32 +2,31 @@
 import './network.css';
 import { t } from '@lingui/core/macro';
 import { Network } from 'lucide-react';
-import { type JSX, type ReactNode, useEffect, useState } from 'react';
+import { type JSX, useEffect, useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { Button } from '../../components/button.tsx';
-import { useIsPhone } from '../../state/breakpoints.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useComparison } from '../../state/comparison.ts';
 import { filterSnapshot, useFilter } from '../../state/filter.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { isComparisonFrame } from '../../state/is-comparison-frame.ts';
-import { isLessonFigure } from '../../state/is-lesson-figure.ts';
 import { useRequestedPanels } from '../../state/requested-panels.ts';
 import { isCompactView } from '../canvas/compact-view.ts';
 import { ScrollCue } from '../canvas/scroll-cue.tsx';
 import { useCutStripHeight } from '../canvas/tools/cut-strip.tsx';
-import { type StageSplit, useStage } from '../parts/columns/use-stage.ts';
+import { useStage } from '../parts/columns/use-stage.ts';
 import { ExampleBar } from './example-bar.tsx';
 import { Heading } from './heading.tsx';
 import { HopTable } from './hop-table.tsx';
 import { NetworksTable } from './networks-table.tsx';
 import { PacketPicture } from './packet-picture.tsx';
-import { Controls, RequestControls } from './request-controls.tsx';
+import { Controls, PhoneControls } from './request-controls.tsx';
 import { RouteLevel } from './route-level.tsx';
-import { useNetworkView } from './shown-request.ts';
 import { isCaptionBusy, type Subject } from './subject.ts';
 import { useSubject } from './use-subject.ts';
+import { useViewContext, ViewContext } from './view-context.ts';
+import { setDepth, useNetworkView } from './view-state.ts';
 
 /** From this size on, the second level has space for both the steps and the table of networks. */
 const LARGE = { width: 1100, height: 550 } as const;
@@ -49,10 +48,7 @@ function LoadedView({ snapshot }: { snapshot: Snapshot }): JSX.Element {
   const hidesSend = useHiddenParts(({ hidden }) => hidden.includes('send'));
   // A comparison applies its own actions to both sides at once.
   const canSend = useComparison((state) => state.active === null) && !isComparisonFrame() && !hidesSend;
-  const [showsNetworks, setShowsNetworks] = useNetworksTable(subject);
-  const heading = <Heading {...{ snapshot, subject, canSend }} namesPacket={depth !== 'route'} />;
-  const controls = { snapshot, subject, canSend, stage, machines: shown.machines };
-  const onPhone = useIsPhone() && !isLessonFigure && <RequestControls {...controls} />;
+  const networksTable = useNetworksTable(subject);
   const stripHeight = useCutStripHeight();
   const isCompact = isCompactView(stage) && stage.width >= NARROW;
   return (
@@ -63,49 +59,38 @@ function LoadedView({ snapshot }: { snapshot: Snapshot }): JSX.Element {
       aria-label={t`Network`}
       className="@container relative flex h-full w-full flex-col bg-stage"
     >
-      <Controls {...controls} />
-      <div
-        id="network-depth"
-        role="tabpanel"
-        aria-labelledby={`network-depth-tab-${depth}`}
-        style={{ marginBottom: depth === 'route' ? 0 : stripHeight }}
-        className={`flex min-h-0 flex-1 ${depth === 'route' ? '' : 'flex-col overflow-x-hidden overflow-y-auto'}`}
-      >
-        {depth === 'route' ? (
-          <RouteLevel {...{ snapshot, shown, subject, stage, canSend, heading }}>{onPhone}</RouteLevel>
-        ) : (
-          <Details {...{ snapshot, shown, subject, stage, isCompact, showsNetworks, setShowsNetworks }}>
-            {heading}
-            {onPhone}
-          </Details>
-        )}
-      </div>
+      <ViewContext value={{ snapshot, shown, subject, stage, isCompact, canSend }}>
+        <Controls />
+        <div
+          id="network-depth"
+          role="tabpanel"
+          aria-labelledby={`network-depth-tab-${depth}`}
+          style={{ marginBottom: depth === 'route' ? 0 : stripHeight }}
+          className={`flex min-h-0 flex-1 ${depth === 'route' ? '' : 'flex-col overflow-x-hidden overflow-y-auto'}`}
+        >
+          {depth === 'route' ? <RouteLevel /> : <Details {...networksTable} />}
+        </div>
+      </ViewContext>
     </section>
   );
 }
 
-interface DetailsProps {
-  snapshot: Snapshot;
-  shown: Pick<Snapshot, 'machines' | 'services'>;
-  subject: Subject;
-  stage: StageSplit;
-  isCompact: boolean;
+interface NetworksSwitch {
   showsNetworks: boolean;
   setShowsNetworks(isShown: boolean): void;
-  children: ReactNode;
 }
 
 /** The second level has the packet's steps or the table of networks, and the third the table of hops. */
-function Details(props: DetailsProps): JSX.Element {
-  const { snapshot, shown, subject, stage, isCompact, showsNetworks, setShowsNetworks, children } = props;
-  const { route, source, drawn } = subject;
-  const followed = source === 'followed' ? drawn : null;
+function Details({ showsNetworks, setShowsNetworks }: NetworksSwitch): JSX.Element {
+  const { subject, stage } = useViewContext();
+  const { route } = subject;
   const isPacketLevel = useNetworkView(({ depth }) => depth === 'steps');
   const isLarge = stage.height >= LARGE.height && stage.width >= LARGE.width;
   return (
     <>
       <div className="flex min-h-7 flex-none flex-wrap items-center gap-x-2 px-5 *:first:mr-auto phone:px-2.5">
-        {children}
+        <Heading />
+        <PhoneControls />
         {isPacketLevel && route && !isLarge && (
           <Button variant="quiet" size="small" icon={Network} onClick={() => setShowsNetworks(!showsNetworks)}>
             {showsNetworks ? t`Show this request` : t`Show all networks`}
@@ -113,15 +98,11 @@ function Details(props: DetailsProps): JSX.Element {
         )}
       </div>
       <ExampleBar className="mx-4 mb-1" />
-      {isPacketLevel && route && (!showsNetworks || isLarge) && (
-        <PacketPicture {...{ snapshot, route, followed, isCompact }} />
-      )}
-      {isPacketLevel && (showsNetworks || isLarge || !route) && (
-        <NetworksTable machines={shown.machines} services={shown.services} />
-      )}
+      {isPacketLevel && route && (!showsNetworks || isLarge) && <PacketPicture route={route} />}
+      {isPacketLevel && (showsNetworks || isLarge || !route) && <NetworksTable />}
       {!isPacketLevel &&
         (route ? (
-          <HopTable {...{ snapshot, route, followed }} hasEvents={source === 'traced'} />
+          <HopTable route={route} />
         ) : (
           <p className="m-auto max-w-prose px-4 text-center text-lens text-t2">
             {t`After a request, this table lists every iptables rule, bridge and tunnel that its packet passed.`}
@@ -133,22 +114,22 @@ function Details(props: DetailsProps): JSX.Element {
 }
 
 /** A lesson's step chooses the level, and the table of networks, by its panels. */
-function useNetworksTable({ source, drawn }: Subject): [isShown: boolean, setIsShown: (isShown: boolean) => void] {
-  const [isShown, setIsShown] = useState(false);
+function useNetworksTable({ followed }: Subject): NetworksSwitch {
+  const [showsNetworks, setShowsNetworks] = useState(false);
   const asked = useRequestedPanels((state) => state.panels);
   useEffect(() => {
     if (!asked) return;
     const asksForPacketLevel = asked.includes('packet') || asked.includes('networks');
-    useNetworkView.getState().setDepth(asked.includes('hops') ? 'hops' : asksForPacketLevel ? 'steps' : 'route');
-    setIsShown(asked.includes('networks'));
-    return () => useNetworkView.getState().setDepth('route');
+    setDepth(asked.includes('hops') ? 'hops' : asksForPacketLevel ? 'steps' : 'route');
+    setShowsNetworks(asked.includes('networks'));
+    return () => setDepth('route');
   }, [asked]);
   // The table would hide a request that begins to be followed.
-  const followedFrom = source === 'followed' ? drawn?.story.ref.sentAt : undefined;
+  const followedFrom = followed?.story.ref.sentAt;
   useEffect(() => {
-    if (followedFrom !== undefined) setIsShown(false);
+    if (followedFrom !== undefined) setShowsNetworks(false);
   }, [followedFrom]);
-  return [isShown, setIsShown];
+  return { showsNetworks, setShowsNetworks };
 }
 
 /** Returns the snapshot, and renders again only when a part that this view shows has changed. */

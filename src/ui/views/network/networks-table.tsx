@@ -5,14 +5,13 @@ import { type JSX, type RefObject, useLayoutEffect, useState } from 'react';
 import { dropReasonText } from '../../../diagnosis/words/reasons.ts';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import type { BalancerView, EndpointView, LoadFailure, LoadView, OverlayView } from '../../../protocol/network-view.ts';
-import type { MachineView, ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
+import type { MachineView, Snapshot } from '../../../protocol/snapshot.ts';
 import { withoutIds } from '../../../protocol/task-slot.ts';
 import { Popover } from '../../components/popover.tsx';
 import { NO_SERVICE } from '../../look/identity.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useThrottled } from '../../state/hooks.ts';
 import { serviceWithId } from '../../state/rows.ts';
-import { BackendList } from '../canvas/backends/backend-list.tsx';
 import { backendsOf, isListed } from '../canvas/backends/backends.ts';
 import { gapsOf } from '../canvas/backends/gossip-gap.ts';
 import { useElementSize } from '../canvas/element-size.ts';
@@ -23,10 +22,12 @@ import { useNetworkColour } from '../canvas/request/network-colour.ts';
 import { openPorts } from '../canvas/request/published-ports.ts';
 import { conditionOn, problemText } from '../canvas/task-condition.ts';
 import { useShortNames } from '../canvas/task-names.ts';
+import { BackendList } from '../parts/backends/backend-list.tsx';
 import { useHighlight } from '../parts/highlight.ts';
 import { useTaskStyle } from '../parts/task-style.ts';
 import { gapSentences, membershipSentences } from './gossip-text.ts';
 import { LoadMeter, rateText } from './load-meter.ts';
+import { useViewContext } from './view-context.ts';
 
 const REFRESH_MS = 400;
 const MAX_NODES = 50;
@@ -37,19 +38,14 @@ const OUTLINE = 'outline-t1 data-highlight:outline-2 data-[highlight=hovered]:ou
 
 const readSnapshot = () => useCluster.getState().snapshot;
 
-interface Props {
-  /** The nodes and services that pass the filter. */
-  machines: readonly MachineView[];
-  services: readonly ServiceView[];
-}
-
-export function NetworksTable({ machines, services }: Props): JSX.Element | null {
+export function NetworksTable(): JSX.Element | null {
+  const { machines } = useViewContext().shown;
+  // The view's own snapshot does not follow the counts of the traffic.
   const snapshot = useThrottled(useCluster.subscribe, readSnapshot, REFRESH_MS);
   const [meter] = useState(() => new LoadMeter());
-  const colorOf = useNetworkColour();
   const [scroller, isStacked] = useStacking(new Set(snapshot?.network?.overlays.map(({ name }) => name)).size);
   if (!snapshot?.network) return null;
-  const { overlays, endpoints, balancers, loads } = snapshot.network;
+  const { overlays, loads } = snapshot.network;
   const networks = [...new Map(overlays.map((overlay) => [overlay.network, overlay])).values()].sort(
     (a, b) => a.vni - b.vni,
   );
@@ -58,7 +54,6 @@ export function NetworksTable({ machines, services }: Props): JSX.Element | null
   for (const [container, rate] of metered.flatMap(({ answers }) => [...answers]))
     rates.set(container, (rates.get(container) ?? 0) + rate);
   const ports = openPorts(snapshot.network);
-  const shownServices = new Set<string | null>([null, ...services.map(({ id }) => id)]);
   const hidden = machines.length - MAX_NODES;
   return (
     <section
@@ -73,7 +68,7 @@ export function NetworksTable({ machines, services }: Props): JSX.Element | null
             <tr className="in-data-stacked:flex in-data-stacked:flex-wrap">
               <th scope="col" className="w-px py-1 pr-4 font-normal text-t2 in-data-stacked:sr-only">{t`Node`}</th>
               {networks.map((overlay) => (
-                <NetworkHeading key={overlay.network} overlay={overlay} color={colorOf(overlay.name)} />
+                <NetworkHeading key={overlay.network} overlay={overlay} />
               ))}
               {networks.length === 0 && <td className="text-t2">{t`No node has an overlay network.`}</td>}
             </tr>
@@ -99,30 +94,9 @@ export function NetworksTable({ machines, services }: Props): JSX.Element | null
                   </div>
                   <NodeProblems snapshot={snapshot} machine={machine} loads={metered.map(({ load }) => load)} />
                 </th>
-                {networks.map(({ network, name }) => (
-                  <td key={network} className="pr-3">
-                    {machine.power && (
-                      <Members
-                        snapshot={snapshot}
-                        network={network}
-                        label={
-                          <b className="hidden in-data-stacked:block" style={{ color: colorOf(name) }}>
-                            {name}
-                          </b>
-                        }
-                        rates={rates}
-                        balancers={balancers.filter(
-                          (one) =>
-                            one.machine === machine.name && one.network === network && shownServices.has(one.service),
-                        )}
-                        endpoints={endpoints.filter(
-                          (one) =>
-                            one.machine === machine.name &&
-                            shownServices.has(one.service) &&
-                            one.interfaces.some((device) => device.network === network),
-                        )}
-                      />
-                    )}
+                {networks.map((overlay) => (
+                  <td key={overlay.network} className="pr-3">
+                    {machine.power && <Members {...{ snapshot, overlay, rates }} node={machine.name} />}
                   </td>
                 ))}
               </tr>
@@ -170,7 +144,8 @@ function NodeButton({ name }: { name: string }): JSX.Element {
   );
 }
 
-function NetworkHeading({ overlay, color }: { overlay: OverlayView; color: string }) {
+function NetworkHeading({ overlay }: { overlay: OverlayView }): JSX.Element {
+  const color = useNetworkColour()(overlay.name);
   const details = [
     overlay.subnet,
     `VNI ${overlay.vni}`,
@@ -213,23 +188,31 @@ function NodeProblems(props: { snapshot: Snapshot; machine: MachineView; loads: 
 
 interface MembersProps {
   snapshot: Snapshot;
-  network: string;
-  /** This label names the network when the table has no columns. */
-  label: JSX.Element;
-  balancers: readonly BalancerView[];
-  endpoints: readonly EndpointView[];
+  node: string;
+  overlay: OverlayView;
+  /** Answers per second by container. */
   rates: ReadonlyMap<string, number>;
 }
 
-function Members({ snapshot, network, label, balancers, endpoints, rates }: MembersProps) {
-  const shorten = useShortNames();
+/** Lists a node's load balancers and containers on one network, which it names when the table has no columns. */
+function Members({ snapshot, node, overlay: { network, name }, rates }: MembersProps): JSX.Element | null {
+  const { services } = useViewContext().shown;
+  const color = useNetworkColour()(name);
+  const isShown = ({ machine, service }: BalancerView | EndpointView): boolean =>
+    machine === node && (service === null || services.some(({ id }) => id === service));
+  const balancers = snapshot.network!.balancers.filter((one) => isShown(one) && one.network === network);
+  const endpoints = snapshot.network!.endpoints.filter(
+    (one) => isShown(one) && one.interfaces.some((device) => device.network === network),
+  );
   const count = endpoints.length - MAX_CONTAINERS;
   if (balancers.length + endpoints.length === 0) return null;
   return (
     <div className="flex flex-wrap items-center gap-1 py-1">
-      {label}
+      <b className="hidden in-data-stacked:block" style={{ color }}>
+        {name}
+      </b>
       {balancers.map((balancer) => (
-        <Balancer key={balancer.key} snapshot={snapshot} balancer={balancer} label={shorten(balancer.name)} />
+        <Balancer key={balancer.key} snapshot={snapshot} balancer={balancer} />
       ))}
       {endpoints.slice(0, MAX_CONTAINERS).map((endpoint) => (
         <Member key={endpoint.container} snapshot={snapshot} network={network} endpoint={endpoint} rates={rates} />
@@ -239,7 +222,7 @@ function Members({ snapshot, network, label, balancers, endpoints, rates }: Memb
   );
 }
 
-type MemberProps = Pick<MembersProps, 'snapshot' | 'network' | 'rates'> & { endpoint: EndpointView };
+type MemberProps = Pick<MembersProps, 'snapshot' | 'rates'> & { network: string; endpoint: EndpointView };
 
 function Member({ snapshot, network, endpoint, rates }: MemberProps): JSX.Element {
   const ref: ObjectRef = endpoint.task ? `task:${endpoint.task}` : `container:${endpoint.container}`;
@@ -266,7 +249,8 @@ function Member({ snapshot, network, endpoint, rates }: MemberProps): JSX.Elemen
   );
 }
 
-function Balancer({ snapshot, balancer, label }: { snapshot: Snapshot; balancer: BalancerView; label: string }) {
+function Balancer({ snapshot, balancer }: { snapshot: Snapshot; balancer: BalancerView }): JSX.Element {
+  const shorten = useShortNames();
   const { name: service, machine: node, virtualIp, destinations } = balancer;
   const gap = gapsOf(snapshot).get(balancer.key);
   const pointer = snapshot.network?.pointers.find((one) => one.balancer === balancer.key);
@@ -299,7 +283,7 @@ function Balancer({ snapshot, balancer, label }: { snapshot: Snapshot; balancer:
       )}
     >
       <span className="text-caption">
-        {balancerText(label, tasks)}
+        {balancerText(shorten(service), tasks)}
         {gap && ` (${t`out of date`})`}
       </span>
     </Popover>

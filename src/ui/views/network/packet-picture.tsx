@@ -7,15 +7,14 @@ import { t } from '@lingui/core/macro';
 import { ArrowRight, X } from 'lucide-react';
 import { type CSSProperties, type JSX, type ReactNode, useLayoutEffect, useState } from 'react';
 import type { Route } from '../../../diagnosis/requests/route.ts';
-import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { type Followed, onStoryTime } from '../../state/followed.ts';
 import { machineNamed, splitRef, taskWithId } from '../../state/rows.ts';
-import { BackendList, rowsThatFit } from '../canvas/backends/backend-list.tsx';
 import { backendsAt } from '../canvas/backends/backends.ts';
 import { useMeasure } from '../canvas/measure.ts';
 import { useNetworkColour } from '../canvas/request/network-colour.ts';
 import { PacketHeaders, Readability } from '../canvas/request/packet-headers.tsx';
 import { useShortNames } from '../canvas/task-names.ts';
+import { BackendList, rowsThatFit } from '../parts/backends/backend-list.tsx';
 import { CardTile } from '../parts/columns/card-tile.tsx';
 import { diagramHandlers } from '../parts/columns/pointer.ts';
 import { allServiceStyles } from '../parts/columns/service-styles.ts';
@@ -25,19 +24,15 @@ import { partyTile } from '../parts/wiring/parties.ts';
 import type { Mechanism, MechanismId } from './mechanisms.ts';
 import { mechanismAt, type PacketModel, packetModel } from './packet-model.ts';
 import { TUNNEL_PARTS, type TunnelCrossing } from './tunnel-crossing.ts';
+import { useViewContext } from './view-context.ts';
 import './packet-picture.css';
 
 const MAX_CANDIDATES = 3;
 const MAX_ADDRESSES = 3;
 
-interface Props {
-  snapshot: Snapshot;
-  route: Route;
-  followed: Followed | null;
-  isCompact: boolean;
-}
-
-export function PacketPicture({ snapshot, route, followed, isCompact }: Props): JSX.Element {
+export function PacketPicture({ route }: { route: Route }): JSX.Element {
+  const { snapshot, subject, isCompact } = useViewContext();
+  const { followed } = subject;
   const { flow, balancing } = route;
   const client = flow.origin.kind === 'outside' ? null : flow.origin.machine;
   const entry = route.entry ?? client;
@@ -84,7 +79,7 @@ export function PacketPicture({ snapshot, route, followed, isCompact }: Props): 
       <div />
       <div className="packet-lane">
         <Arrow />
-        <Server snapshot={snapshot} route={route} />
+        <Server route={route} />
       </div>
       <div>{renderLabel('task')}</div>
     </div>
@@ -116,12 +111,7 @@ export function PacketPicture({ snapshot, route, followed, isCompact }: Props): 
             <div>
               {renderLabel('balancer')}
               {rows.length > 1 && (
-                <BackendList
-                  {...{ rows }}
-                  service={route.service?.id}
-                  form="column"
-                  more={backends.length - rows.length}
-                />
+                <BackendList rows={rows} service={route.service?.id} form="column" total={backends.length} />
               )}
             </div>
           </div>
@@ -233,7 +223,8 @@ function MechanismLabel({ mechanism: { title, change, hint }, note, isCurrent, h
   );
 }
 
-function Server({ snapshot, route: { task, service } }: Pick<Props, 'snapshot' | 'route'>): JSX.Element | null {
+function Server({ route: { task, service } }: { route: Route }): JSX.Element | null {
+  const { snapshot } = useViewContext();
   const measure = useMeasure();
   if (!task?.machine) return null;
   const { kind, id } = splitRef(task.ref);

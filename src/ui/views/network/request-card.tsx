@@ -1,44 +1,36 @@
 /** The two cards of the Network view's sidebar: the request with its numbered steps, and the client that sent it. */
 import { t } from '@lingui/core/macro';
 import { Laptop, X } from 'lucide-react';
-import type { JSX, ReactNode } from 'react';
+import type { JSX } from 'react';
 import { targetName } from '../../../diagnosis/requests/names.ts';
 import type { RequestStep } from '../../../protocol/request-story.ts';
-import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { type Followed, followedAt } from '../../state/followed.ts';
 import { serviceWithId } from '../../state/rows.ts';
 import { hasNumber } from '../canvas/request/request-trail.ts';
 import { endNotes } from '../canvas/request/route-text.ts';
 import { chapterLabels, packetLabel, placeName } from '../canvas/request/step-labels.ts';
+import { Heading } from './heading.tsx';
 import { dnsRecords } from './scene.ts';
-import type { Subject } from './subject.ts';
+import { useViewContext } from './view-context.ts';
 
 const CARD = 'rounded-card bg-card px-2.5 py-1.5 text-small/4 wrap-anywhere shadow-card';
 const MAX_RECORDS = 6;
 
-interface Props {
-  snapshot: Snapshot;
-  subject: Subject;
-}
-
-interface CardProps extends Props {
-  /** The amount of detail that the card has space for. */
-  tells: 'outcome' | 'steps' | 'details';
-  children: ReactNode;
-}
-
-/** Lists the request's steps, unless it is followed: then the caption and the time bar narrate them. */
-export function RequestCard({ snapshot, subject, tells: detail, children }: CardProps): JSX.Element {
-  const { drawn, route, source } = subject;
+/**
+ * Lists the request's steps, unless it is followed: then the caption and the time bar narrate them. `detail` says how
+ * much the card has space for.
+ */
+export function RequestCard({ detail }: { detail: 'outcome' | 'steps' | 'details' }): JSX.Element {
+  const { drawn, route, followed } = useViewContext().subject;
   const notes = route && endNotes(route);
-  const steps = source === 'followed' || detail === 'outcome' ? [] : (drawn?.story.steps.filter(hasNumber) ?? []);
+  const steps = followed || detail === 'outcome' ? [] : (drawn?.story.steps.filter(hasNumber) ?? []);
   const noteOf = (step: RequestStep): string | undefined => {
     if (step.kind === 'send') return notes?.task;
     return step === steps[0] ? notes?.client : undefined;
   };
   return (
     <div className={`grid justify-items-start gap-1.5 ${CARD}`}>
-      {children}
+      <Heading />
       {steps.length > 0 && (
         <ol className="grid gap-1.5">
           {steps.map((step) => (
@@ -47,23 +39,17 @@ export function RequestCard({ snapshot, subject, tells: detail, children }: Card
               followed={followedAt(drawn!.story, drawn!.story.steps.indexOf(step))}
               note={noteOf(step)}
               hasDetails={detail === 'details'}
-              snapshot={snapshot}
             />
           ))}
         </ol>
       )}
-      <DnsRecords snapshot={snapshot} subject={subject} />
+      <DnsRecords />
     </div>
   );
 }
 
-function Step(props: {
-  followed: Followed;
-  note: string | undefined;
-  hasDetails: boolean;
-  snapshot: Snapshot;
-}): JSX.Element {
-  const { followed, note, hasDetails, snapshot } = props;
+function Step({ followed, note, hasDetails }: { followed: Followed; note?: string; hasDetails: boolean }): JSX.Element {
+  const { snapshot } = useViewContext();
   const { step, index } = followed;
   const { content, tunnel } = packetLabel(followed, snapshot);
   const means = step.kind === 'balance' ? placeName(step.way.at(-1)!, snapshot) : tunnel;
@@ -81,7 +67,8 @@ function Step(props: {
   );
 }
 
-function DnsRecords({ snapshot, subject }: Props): JSX.Element | null {
+function DnsRecords(): JSX.Element | null {
+  const { snapshot, subject } = useViewContext();
   const records = dnsRecords(snapshot, subject);
   if (records.length === 0) return null;
   return (
@@ -99,11 +86,8 @@ function DnsRecords({ snapshot, subject }: Props): JSX.Element | null {
   );
 }
 
-export function ClientCard({
-  subject: { route, drawn, ports },
-  tells: detail,
-}: Pick<CardProps, 'subject' | 'tells'>): JSX.Element | null {
-  const isLow = detail === 'outcome';
+export function ClientCard({ isLow }: { isLow: boolean }): JSX.Element | null {
+  const { route, drawn, ports } = useViewContext().subject;
   const isSender = drawn?.story.exchanges[0]?.caller.is === 'client';
   if (!isSender && ports.length === 0) return null;
   const flow = drawn?.story.exchanges[0]?.flow ?? route?.flow;

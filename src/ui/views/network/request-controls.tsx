@@ -2,10 +2,8 @@
 import { t } from '@lingui/core/macro';
 import { FlaskConical, History, Send } from 'lucide-react';
 import { type JSX, useEffect, useRef } from 'react';
-import { routeOf } from '../../../diagnosis/requests/route.ts';
-import type { Micros } from '../../../protocol/events.ts';
+import { type Route, routeOf } from '../../../diagnosis/requests/route.ts';
 import type { FlowView } from '../../../protocol/network-view.ts';
-import type { MachineView, Snapshot } from '../../../protocol/snapshot.ts';
 import { followRequest, useCanFollow } from '../../actions/follow-request.ts';
 import { Button } from '../../components/button.tsx';
 import { Menu, type MenuSection } from '../../components/menu.tsx';
@@ -16,14 +14,12 @@ import { useCluster } from '../../state/cluster-store.ts';
 import { isLessonFigure } from '../../state/is-lesson-figure.ts';
 import { usePendingTerms } from '../../state/pending-terms.ts';
 import { FilterControl } from '../canvas/controls/filter-control.tsx';
-import type { PublishedPort } from '../canvas/request/published-ports.ts';
 import { outcomeText, requestTitle } from '../canvas/request/route-text.ts';
 import { sidebarWidth } from '../parts/columns/sidebar-width.ts';
-import type { StageSplit } from '../parts/columns/use-stage.ts';
 import { beginExample, examplesFor } from './examples.ts';
-import { useSender, useSendRequest } from './send-request.ts';
-import { type DetailLevel, newestFirst, useNetworkView } from './shown-request.ts';
-import type { Subject } from './subject.ts';
+import { newestFirst } from './shown-request.ts';
+import { useViewContext } from './view-context.ts';
+import { type DetailLevel, pickRequest, setDepth, useNetworkView, useSendRequest } from './view-state.ts';
 
 const MAX_LISTED_REQUESTS = 40;
 const MAX_LISTED_NODES = 50;
@@ -31,17 +27,9 @@ const MAX_LISTED_NODES = 50;
 /** From the width `fits` on, the row fits above the cards. From `labelled` on, every control has its label. */
 const ROW = { fits: 700, labelled: 980 } as const;
 
-interface Props {
-  snapshot: Snapshot;
-  subject: Subject;
-  machines: readonly MachineView[];
-  stage: StageSplit;
-  canSend: boolean;
-}
-
-/** On a phone, the row holds only the levels, and the view puts `RequestControls` under its picture. */
-export function Controls(props: Props): JSX.Element {
-  const { stage } = props;
+/** On a phone, the row holds only the levels, and the view puts `PhoneControls` under its picture. */
+export function Controls(): JSX.Element {
+  const { stage } = useViewContext();
   const isPhone = useIsPhone();
   const depth = useNetworkView((state) => state.depth);
   const knowsVxlan = usePendingTerms(({ terms }) => !terms.includes('vxlan'));
@@ -62,40 +50,39 @@ export function Controls(props: Props): JSX.Element {
           { id: 'hops', label: t`Hop table` },
         ]}
         active={depth}
-        onChange={useNetworkView.getState().setDepth}
+        onChange={setDepth}
         className="mr-auto phone:w-full"
       />
-      {!isPhone && <RequestControls {...props} />}
+      {!isPhone && <RequestControls />}
     </div>
   );
 }
 
-export function RequestControls({ snapshot, subject, machines, stage, canSend }: Props): JSX.Element {
-  const { route, source, drawn, ports, port } = subject;
+export function PhoneControls(): JSX.Element | null {
+  return useIsPhone() && !isLessonFigure ? <RequestControls /> : null;
+}
+
+function RequestControls(): JSX.Element {
+  const { snapshot, subject, stage, canSend } = useViewContext();
+  const { route, drawn, port } = subject;
   const isIconOnly = stage.width < ROW.labelled;
-  const story = source === 'followed' ? drawn!.story : null;
-  const shown = story?.exchanges[0]?.flow ?? (source === 'background' ? null : (route?.flow ?? null));
   return (
     <div className="flex flex-wrap items-center justify-end gap-x-1 phone:gap-x-0">
       {route && (drawn || snapshot.network?.flows.length !== 0) && (
-        <RequestPicker {...{ snapshot, shown, isIconOnly }} openedAt={story?.ref.sentAt ?? route.flow.openedAt} />
+        <RequestPicker route={route} isIconOnly={isIconOnly} />
       )}
       {canSend && <ExamplesMenu isIconOnly={isIconOnly} />}
-      {canSend && port && <SendControls machines={machines} ports={ports} port={port} />}
+      {canSend && port && <SendControls port={port.port} />}
       <FilterControl hasLabel={false} />
     </div>
   );
 }
 
-interface SendProps {
-  machines: readonly MachineView[];
-  ports: readonly PublishedPort[];
-  port: PublishedPort;
-}
-
-function SendControls({ machines, ports, port: { port } }: SendProps): JSX.Element | null {
+function SendControls({ port }: { port: number }): JSX.Element | null {
+  const { shown, subject } = useViewContext();
+  const { machines } = shown;
   const sendRequest = useSendRequest();
-  const chosen = useSender((state) => state.node);
+  const chosen = useNetworkView(({ sentTo }) => sentTo?.node);
   const machine = machines.find(({ name }) => name === chosen) ?? machines.find(({ power }) => power) ?? machines[0];
   if (!machine) return null;
   const node = machine.name;
@@ -104,7 +91,7 @@ function SendControls({ machines, ports, port: { port } }: SendProps): JSX.Eleme
     {
       title: t`Published port`,
       selection: 'single',
-      items: ports.map((one) => ({
+      items: subject.ports.map((one) => ({
         label: `${one.port} (${one.name})`,
         checked: one.port === port,
         onAction: () => void sendRequest(node, one.port),
@@ -154,27 +141,21 @@ function ExamplesMenu({ isIconOnly }: { isIconOnly: boolean }): JSX.Element {
   );
 }
 
-interface PickerProps {
-  snapshot: Snapshot;
-  /** Null while the view shows the background traffic. */
-  shown: FlowView | null;
-  openedAt: Micros;
-  isIconOnly: boolean;
-}
-
-function RequestPicker(props: PickerProps): JSX.Element {
-  const { shown, openedAt, isIconOnly } = props;
+function RequestPicker({ route, isIconOnly }: { route: Route; isIconOnly: boolean }): JSX.Element {
+  const { snapshot: shownSnapshot, subject } = useViewContext();
+  const story = subject.followed?.story;
+  const shown = story?.exchanges[0]?.flow ?? (subject.source === 'background' ? null : route.flow);
   const canFollow = useCanFollow();
   // We keep the last live snapshot, because that of a followed request's step lacks the requests that came later.
-  const liveSnapshot = useRef(props.snapshot);
+  const liveSnapshot = useRef(shownSnapshot);
   useEffect(() => {
-    if (!props.snapshot.followed) liveSnapshot.current = props.snapshot;
+    if (!shownSnapshot.followed) liveSnapshot.current = shownSnapshot;
   });
   const sections = (): MenuSection[] => {
-    const snapshot = props.snapshot.followed ? liveSnapshot.current : props.snapshot;
+    const snapshot = shownSnapshot.followed ? liveSnapshot.current : shownSnapshot;
     const { flows = [], sample } = snapshot.network ?? {};
     const pick = (id: number | 'sample', flow: FlowView): void => {
-      useNetworkView.getState().pick(id, flows);
+      pickRequest(id, flows);
       if (canFollow) void followRequest({ flow: flow.id, sentAt: flow.openedAt });
     };
     const background = sample
@@ -191,7 +172,7 @@ function RequestPicker(props: PickerProps): JSX.Element {
       }));
     return [{ selection: 'single', items: [...background, ...requests] }];
   };
-  const time = timeText(openedAt, 0);
+  const time = timeText(story?.ref.sentAt ?? route.flow.openedAt, 0);
   const label = shown ? t`Request at ${time}` : t`Background traffic at ${time}`;
   return (
     <Menu

@@ -1,35 +1,23 @@
 /** The Network view's first level of detail: the diagram of the nodes, and a sidebar with the request. */
 import { plural, t } from '@lingui/core/macro';
-import type { JSX, ReactNode } from 'react';
-import type { Snapshot } from '../../../protocol/snapshot.ts';
+import type { JSX } from 'react';
 import { useDrawings } from '../../state/drawings.ts';
 import { useMeasure } from '../canvas/measure.ts';
 import { ScrollCue } from '../canvas/scroll-cue.tsx';
-import type { ShownRows } from '../parts/columns/node-tiles.ts';
 import { sidebarWidth } from '../parts/columns/sidebar-width.ts';
-import type { StageSplit } from '../parts/columns/use-stage.ts';
 import { ExampleBar } from './example-bar.tsx';
 import { layoutNetwork } from './layout.ts';
 import { NetworkDiagram } from './network-diagram.tsx';
 import { ClientCard, RequestCard } from './request-card.tsx';
-import type { Subject } from './subject.ts';
+import { PhoneControls } from './request-controls.tsx';
+import { useViewContext } from './view-context.ts';
 
 /** A lower sidebar leaves out the details of the steps, and a still lower one the steps. */
 const MIN_HEIGHT = { details: 350, steps: 300 } as const;
 
-interface Props {
-  snapshot: Snapshot;
-  shown: ShownRows;
-  subject: Subject;
-  stage: StageSplit;
-  canSend: boolean;
-  heading: ReactNode;
-  /** These controls stand under the diagram if there is no sidebar. */
-  children: ReactNode;
-}
-
-export function RouteLevel({ snapshot, shown, subject, stage, canSend, heading, children }: Props): JSX.Element {
-  const { isStacked, height, width, zoom } = stage;
+export function RouteLevel(): JSX.Element {
+  const { snapshot, shown, subject, stage } = useViewContext();
+  const { isStacked, height, width } = stage;
   const space = { ...stage.picture, measure: useMeasure(), clients: isStacked ? 'below' : 'left' } as const;
   const asked = useDrawings();
   const layout = width > 0 ? layoutNetwork(snapshot, shown, subject, asked, space) : null;
@@ -39,7 +27,7 @@ export function RouteLevel({ snapshot, shown, subject, stage, canSend, heading, 
   const cards = (
     <>
       <ExampleBar />
-      <RequestCard {...{ snapshot, subject, tells: detail }}>{heading}</RequestCard>
+      <RequestCard detail={detail} />
       {layout?.isReduced && <p className="px-2.5 text-small/4 text-t2">{t`Other tasks are not shown.`}</p>}
       {hidden > 0 && (
         <p className="px-2.5 text-small/4 text-t2">
@@ -59,14 +47,14 @@ export function RouteLevel({ snapshot, shown, subject, stage, canSend, heading, 
             {cards}
             <ScrollCue />
           </div>
-          <ClientCard {...{ subject, tells: detail }} />
+          <ClientCard isLow={detail === 'outcome'} />
         </div>
       )}
       <div className="relative min-w-0 flex-1 overflow-x-hidden overflow-y-auto [scrollbar-width:none]">
-        {layout && <NetworkDiagram {...{ snapshot, layout, subject, zoom, canSend }} />}
+        {layout && <NetworkDiagram layout={layout} />}
         {isStacked && (
           <div className="grid gap-1.5 p-2 pt-0">
-            {children}
+            <PhoneControls />
             {cards}
           </div>
         )}

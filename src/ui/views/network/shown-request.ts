@@ -1,45 +1,16 @@
 /**
- * Holds the Network view's level of detail, and decides which request it shows while none is followed. A request that
- * the user sent stays until they send or pick another; only before that does the view show samples of the background
- * traffic.
+ * Decides which request the Network view shows while none is followed. A request that the user sent stays until they
+ * send or pick another; only before that does the view show samples of the background traffic.
  */
 
-import { create } from 'zustand';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import type { FlowView, NetworkView } from '../../../protocol/network-view.ts';
-import { useCluster } from '../../state/cluster-store.ts';
-
-export type DetailLevel = 'route' | 'steps' | 'hops';
 
 /** A request picked from the list. The pick lapses when a newer request than `newest` is sent. */
 export interface PickedRequest {
   id: number | 'sample';
   newest: number | null;
 }
-
-interface NetworkViewState {
-  depth: DetailLevel;
-  picked: PickedRequest | null;
-  setDepth(depth: DetailLevel): void;
-  /** `flows` are those that the user has chosen from. */
-  pick(id: PickedRequest['id'], flows: readonly FlowView[]): void;
-}
-
-export const useNetworkView = create<NetworkViewState>()((set) => ({
-  depth: 'route',
-  picked: null,
-  setDepth: (depth) => set({ depth }),
-  pick(id, flows) {
-    const { selection, select } = useCluster.getState();
-    if (selection?.startsWith('flow:')) select(null);
-    set({ picked: { id, newest: newestFirst(flows)[0]?.id ?? null } });
-  },
-}));
-
-useCluster.subscribe(({ sessionNumber }, before) => {
-  // Flow ids start again in a new cluster.
-  if (sessionNumber !== before.sessionNumber) useNetworkView.setState({ picked: null });
-});
 
 export const flowRef = (flow: Pick<FlowView, 'id'>): ObjectRef => `flow:${flow.id}`;
 

@@ -45,6 +45,8 @@ export interface Subject {
   source: 'followed' | 'copy' | 'traced' | 'background' | 'none';
   /** The reason that its path is not drawn: its task has `ended`, or a node or link on it has `failed`. */
   lapse: 'ended' | 'failed' | null;
+  /** The request that the user steps through, at its current step. */
+  followed: Followed | null;
   /** The request to draw, at its current step. */
   drawn: Followed | null;
   /**
@@ -58,7 +60,7 @@ export interface Subject {
 }
 
 export function subjectOf(snapshot: Snapshot, choices: SubjectInputs): Subject {
-  const { followed, services, askedId, chosenPort } = choices;
+  const { followed = null, services, askedId, chosenPort } = choices;
   const { route, source } = requestOf(snapshot, choices);
   const lapse = route && !isChosen(route, source, choices) ? outdatedReasonOf(snapshot, route) : null;
   const drawn = followed ?? (route && !lapse ? asFollowedRequest(snapshot, route) : null);
@@ -70,7 +72,8 @@ export function subjectOf(snapshot: Snapshot, choices: SubjectInputs): Subject {
   // Without a request, the lesson's service is shown, or else that of the port, or else the first.
   const defaultServiceId =
     askedId ?? port?.service?.id ?? balancerForPort(snapshot, port?.port)?.service ?? services[0]?.id;
-  return { route, source, lapse, drawn, ports, port, ...(requestTarget ?? defaultTarget(snapshot, defaultServiceId)) };
+  const target = requestTarget ?? defaultTarget(snapshot, defaultServiceId);
+  return { route, source, lapse, followed, drawn, ports, port, ...target };
 }
 
 type Target = Pick<Subject, 'serviceId' | 'network'>;

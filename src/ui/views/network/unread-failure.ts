@@ -5,8 +5,7 @@ import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { hasFailed } from '../canvas/backends/balanced-requests.ts';
 import { screenToVirtualTime } from '../canvas/marks/mark.ts';
-import { useSender } from './send-request.ts';
-import { useNetworkView } from './shown-request.ts';
+import { useNetworkView } from './view-state.ts';
 
 const READING_MS = 4000;
 
@@ -25,12 +24,9 @@ export function useUnreadFailure(isTraced: boolean): FlowView | null {
   const [read, setRead] = useState<string | null>(null);
   useEffect(() => {
     // Whoever sends or picks another request here has finished reading.
-    const stopSending = useSender.subscribe(({ isWaiting }) => isWaiting && setRead(key));
-    const stopPicking = useNetworkView.subscribe(({ picked }, before) => picked !== before.picked && setRead(key));
-    return () => {
-      stopSending();
-      stopPicking();
-    };
+    return useNetworkView.subscribe(({ sentTo, picked }, before) => {
+      if (sentTo !== before.sentTo || picked !== before.picked) setRead(key);
+    });
   }, [key]);
   return key === read ? null : failure;
 }

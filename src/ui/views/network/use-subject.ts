@@ -7,14 +7,14 @@ import type { ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { type Followed, followedAt, useFollowed } from '../../state/followed.ts';
 import { useRequestedService } from '../canvas/requested-service.ts';
-import { useSender } from './send-request.ts';
-import { shownFlow, useNetworkView } from './shown-request.ts';
+import { shownFlow } from './shown-request.ts';
 import { type Subject, subjectOf } from './subject.ts';
 import { useUnreadFailure } from './unread-failure.ts';
+import { useNetworkView } from './view-state.ts';
 
 export function useSubject(snapshot: Snapshot, services: readonly ServiceView[], hasSidebar: boolean): Subject {
-  const isDetailOpen = useNetworkView(({ depth }) => depth !== 'route');
-  const picked = useNetworkView((state) => state.picked);
+  const { depth, picked, sentTo } = useNetworkView();
+  const isDetailOpen = depth !== 'route';
   const selection = useCluster((state) => state.selection);
   const sample = useSample(snapshot, isDetailOpen);
   const failure = useUnreadFailure(shownFlow(snapshot.network, selection, picked) !== null);
@@ -27,7 +27,7 @@ export function useSubject(snapshot: Snapshot, services: readonly ServiceView[],
     picked,
     services,
     askedId: useRequestedService(),
-    chosenPort: useSender((state) => state.port),
+    chosenPort: sentTo?.port,
     sample: hasBackground ? sample : null,
     failure,
     isDetailOpen,

@@ -1,17 +1,27 @@
 /** Lists a load balancer's backends in round-robin order, each in the colours of its service. */
 import { plural, t } from '@lingui/core/macro';
 import { Hourglass, Minus, Plus, X } from 'lucide-react';
-import type { CSSProperties, JSX } from 'react';
-import { serviceIdentity } from '../../../look/identity.ts';
+import type { JSX, PropsWithChildren } from 'react';
 import { useCluster } from '../../../state/cluster-store.ts';
-import { useShortNames } from '../task-names.ts';
-import { type Backend, isListed } from './backends.ts';
-import type { BalancedRequest } from './balanced-requests.ts';
-import { useServiceHue } from './service-hue.ts';
+import { type Backend, isListed } from '../../canvas/backends/backends.ts';
+import type { BalancedRequest } from '../../canvas/backends/balanced-requests.ts';
+import { useServiceHue } from '../../canvas/backends/service-hue.ts';
+import type { TaskLook } from '../../canvas/task-condition.ts';
+import { useShortNames } from '../../canvas/task-names.ts';
+import { useTaskStyle } from '../task-style.ts';
 import './backends.css';
 
 /** Up to this many connections are drawn as dots; more are shown as a number. */
 const MAX_DOTS = 4;
+
+/** A backend is painted like the tile of a task in this state. */
+const LOOKS: Record<Backend['state'], TaskLook> = {
+  serving: 'running',
+  stopping: 'stopping',
+  dead: 'failed',
+  waiting: 'starting',
+  removed: 'ended',
+};
 
 /**
  * Returns the rows that fit, in order. It prefers the latest pick, the next one, those that are not serving, those with
@@ -44,54 +54,67 @@ interface Props {
   rows: readonly Backend[];
   /** The service's id. */
   service: string | undefined;
-  /** A column has room for addresses. */
-  form: 'strip' | 'column';
-  /** The number of rows that were left out. */
-  more?: number;
+  /** A column has room for addresses, and a chip only for its label. */
+  form: 'strip' | 'column' | 'chips';
+  /** The number of rows, including those that were left out. */
+  total?: number;
+  labelOf?: (row: Backend) => string;
 }
 
-export function BackendList({ rows, service, form, more: count = 0 }: Props): JSX.Element {
+export function BackendList({ rows, service, form, total = rows.length, labelOf }: Props): JSX.Element {
   const shorten = useShortNames();
   const hueIndex = useServiceHue(service);
-  const { fill, edge, ink } = serviceIdentity(
-    hueIndex,
-    useCluster((state) => state.theme),
-  );
   const asDots = rows.every(({ sent = 0 }) => sent <= MAX_DOTS);
-  const { setHover } = useCluster.getState();
+  const count = total - rows.length;
   return (
     <ol
       aria-label={rows.every(isListed) ? t`Backends in round-robin order` : t`Tasks that are not in the list`}
       data-form={form}
       className="backends"
-      style={{ '--fill': fill, '--edge': edge, '--ink': ink } as CSSProperties}
     >
       {rows.map((row) => (
-        <li
-          key={row.task}
-          data-task={row.task}
-          data-state={row.state}
-          data-next={row.isNext || undefined}
-          aria-current={row.isLast || undefined}
-          title={row.address}
-          onPointerEnter={() => setHover(`task:${row.task}`)}
-          onPointerLeave={() => setHover(null)}
-        >
+        <BackendItem key={row.task} row={row} hueIndex={hueIndex}>
           <span>
-            <b>{shorten(row.name)}</b>
-            <RequestBadges calls={row.calls ?? []} />
-            {row.isNext && <span className="sr-only">{t`gets the next connection`}</span>}
+            <b>{labelOf?.(row) ?? shorten(row.name)}</b>
+            {form !== 'chips' && <RequestBadges calls={row.calls ?? []} />}
           </span>
-          <span>
-            <ConnectionTally {...row} asDots={asDots} />
-            {row.sent !== undefined && row.state === 'dead' && <span aria-hidden="true">·</span>}
-            <BackendNote {...row} />
-          </span>
+          {form !== 'chips' && (
+            <span>
+              <ConnectionTally {...row} asDots={asDots} />
+              {row.sent !== undefined && row.state === 'dead' && <span aria-hidden="true">·</span>}
+              <BackendNote {...row} />
+            </span>
+          )}
           {form === 'column' && <span className="ml-auto font-mono">{row.address}</span>}
-        </li>
+        </BackendItem>
       ))}
-      {count > 0 && <li className="text-t2">{form === 'strip' ? `+${count}` : t`+${count} more`}</li>}
+      {count > 0 && <li className="text-t2">{form === 'column' ? t`+${count} more` : `+${count}`}</li>}
     </ol>
+  );
+}
+
+function BackendItem({ row, hueIndex, children }: PropsWithChildren<{ row: Backend; hueIndex: number }>): JSX.Element {
+  const { task, name, state, address, note, isNext, isLast, sent, failed = 0 } = row;
+  const facts = [sent !== undefined && tallyText(sent, failed), note, isNext && t`gets the next connection`];
+  const { setHover } = useCluster.getState();
+  return (
+    <li
+      data-task={task}
+      data-state={state}
+      data-next={isNext || undefined}
+      aria-current={isLast || undefined}
+      aria-label={[name, ...facts].filter(Boolean).join(', ')}
+      data-hint={[name, address, ...facts].filter(Boolean).join(' · ')}
+      style={useTaskStyle({ look: LOOKS[state], hueIndex }, 'square')}
+      onPointerOver={(event) => {
+        // A diagram would clear the hover again.
+        event.stopPropagation();
+        setHover(`task:${task}`);
+      }}
+      onPointerLeave={() => setHover(null)}
+    >
+      {children}
+    </li>
   );
 }
 
@@ -112,7 +135,7 @@ function BackendNote({ state, note, gossip }: Backend): JSX.Element {
   );
 }
 
-export const tallyText = (sent: number, failed: number): string =>
+const tallyText = (sent: number, failed: number): string =>
   plural(sent, { one: `# connection, ${failed} failed`, other: `# connections, ${failed} failed` });
 
 function ConnectionTally({ sent, failed = 0, asDots }: Backend & { asDots: boolean }): JSX.Element | null {

@@ -8,13 +8,13 @@ import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { useThrottled } from '../../../state/hooks.ts';
 import { serviceWithId } from '../../../state/rows.ts';
-import { useElementSize } from '../element-size.ts';
-import { fitOrTruncate } from '../fit-text.ts';
-import { useShortNames } from '../task-names.ts';
+import { type Backend, backendsOf, balancerOf, isListed } from '../../canvas/backends/backends.ts';
+import { isNarrowStrip, stripHeight } from '../../canvas/backends/strip-size.ts';
+import type { BalancerId } from '../../canvas/backends/subject.ts';
+import { useElementSize } from '../../canvas/element-size.ts';
+import { fitOrTruncate } from '../../canvas/fit-text.ts';
+import { useShortNames } from '../../canvas/task-names.ts';
 import { BackendList, requestBadgesWidth, rowsThatFit } from './backend-list.tsx';
-import { type Backend, backendsOf, balancerOf, isListed } from './backends.ts';
-import { isNarrowStrip, stripHeight } from './strip-size.ts';
-import type { BalancerId } from './subject.ts';
 
 const REFRESH_MS = 150;
 /** The pixels taken by the frame's border and padding, and by the counts of the rows that do not fit. */
@@ -46,14 +46,11 @@ export function BackendStrip({ id, width, connectorX, children }: Props): JSX.El
   const growsLeft = !isNarrow && connectorX > width * 0.55;
   const indent = isNarrow ? 0 : Math.max(0, (growsLeft ? width - connectorX : connectorX) - titleSize.width * 0.7);
   const space = width - FRAME_WIDTH - (isNarrow ? 0 : titleSize.width);
-  const named = rows.map((row) => ({
-    ...row,
-    name: fitOrTruncate([shorten(row.name)], isNarrow ? 12 : 26, ({ length }) => length, 'end'),
-  }));
-  const shown = rowsThatFit(named, space, widthOf);
-  const unlisted = shown.filter((row) => !isListed(row));
+  const labelOf = ({ name }: Backend): string =>
+    fitOrTruncate([shorten(name)], isNarrow ? 12 : 26, ({ length }) => length, 'end');
+  const shown = rowsThatFit(rows, space, (row) => widthOf(labelOf(row), row));
+  const listProps = { service: id.service, form: 'strip', labelOf } as const;
   const total = rows.filter(isListed).length;
-  const listed = shown.filter(isListed);
   return (
     <section
       data-drawing="backends"
@@ -81,13 +78,13 @@ export function BackendStrip({ id, width, connectorX, children }: Props): JSX.El
           {children}
         </div>
         {total > 0 ? (
-          <BackendList rows={listed} service={id.service} form="strip" more={total - listed.length} />
+          <BackendList {...listProps} rows={shown.filter(isListed)} total={total} />
         ) : (
           <p className="px-3 font-bold text-danger">{t`Knows no ready task`}</p>
         )}
       </div>
       {rows.length > total && (
-        <BackendList rows={unlisted} service={id.service} form="strip" more={rows.length - total - unlisted.length} />
+        <BackendList {...listProps} rows={shown.filter((row) => !isListed(row))} total={rows.length - total} />
       )}
     </section>
   );
@@ -97,10 +94,10 @@ export function BackendStrip({ id, width, connectorX, children }: Props): JSX.El
  * Estimates a row's width in pixels, a little too generously. It has two lines: the name (7.4 per character) with its
  * badges, and the counts (38 each) with a note (6 per character).
  */
-function widthOf({ name, calls = [], gossip, note, sent = 0, failed }: Backend): number {
+function widthOf(label: string, { calls = [], gossip, note, sent = 0, failed }: Backend): number {
   const text = gossip?.text ?? note;
   const second = (sent > 0 ? 38 : 10) + (failed ? 38 : 0) + (text ? text.length * 6 + 20 : 0);
-  return 24 + Math.max(38, name.length * 7.4 + requestBadgesWidth(calls), second);
+  return 24 + Math.max(38, label.length * 7.4 + requestBadgesWidth(calls), second);
 }
 
 /** Formats a service's first two published ports, for when it has no backends and so no load balancer. */
