@@ -62,10 +62,8 @@ export default function ClusterMap(): JSX.Element {
     const unregister = registerShapes('cluster', () => toViewCoordinates(mapPainter.shapes(), container.current));
     canvasHitTests.set(lower.current!, (event) => {
       const isTouch = event instanceof PointerEvent && event.pointerType === 'touch';
-      return mapPainter.at(
-        unzoomedPoint(lower.current!, event),
-        isTouch ? HIT_TOLERANCE.finger : HIT_TOLERANCE.pointer,
-      );
+      const tolerance = isTouch ? HIT_TOLERANCE.finger : HIT_TOLERANCE.pointer;
+      return mapPainter.at(unzoomedPoint(lower.current!, event), tolerance);
     });
     let unbindZoom: (() => void) | undefined;
     let isUnmounted = false;

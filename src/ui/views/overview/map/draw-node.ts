@@ -6,7 +6,7 @@ import { roleOf } from '../../parts/role-badge.tsx';
 import { CARD_FORMS, LINE_HEIGHT, SMALL_FONT_SIZE } from '../../parts/sizes.ts';
 import { type CardPlan, tileBox } from './card-plan.ts';
 import { drawTile, tileStyle } from './draw-tile.ts';
-import { drawIcon } from './icons.tsx';
+import { drawIcon, type IconName } from './icons.tsx';
 import type { MapNode } from './map-model.ts';
 import { drawBox, drawText, type PaintContext, type StrokeStyle } from './paint-context.ts';
 
@@ -51,13 +51,8 @@ function drawBadge(frame: PaintContext, node: MapNode, { badge, status }: CardPl
   const edge = { color: color === t2 ? nodeEdge : color, width: role === 'candidate' ? 3 : 1 };
   drawBox(frame, badge, badge.h / 2, role === 'leader' ? accent : card, edge);
   const iconScale = badge.h > LINE_HEIGHT ? 0.54 : 0.62;
-  drawIcon(
-    frame,
-    condition ? `node ${condition}` : `role ${role}`,
-    badge,
-    iconScale,
-    role === 'leader' ? onInverse : color,
-  );
+  const icon: IconName = condition ? `node ${condition}` : `role ${role}`;
+  drawIcon(frame, icon, badge, iconScale, role === 'leader' ? onInverse : color);
 }
 
 function drawTexts(
@@ -73,10 +68,8 @@ function drawTexts(
   const nameWidth = drawText(frame, [text], title, { color: palette.t1, weight: 700, size });
   if (!status) return;
   const color = palette[line.tone === 'plain' ? 't3' : line.tone];
-  const statusWidth = drawText(frame, [fitOrTruncate(line.wordings, status.w, smallRuler, 'start')], status, {
-    color,
-    weight: 600,
-  });
+  const statusText = fitOrTruncate(line.wordings, status.w, smallRuler, 'start');
+  const statusWidth = drawText(frame, [statusText], status, { color, weight: 600 });
   for (const [index, footerLine] of foot.entries()) {
     const row = { ...body, y: body.y + body.h - (foot.length - index) * LINE_HEIGHT, h: LINE_HEIGHT };
     drawText(frame, [fitOrTruncate([footerLine], row.w, smallRuler, 'start')], row, { color: palette.t2 });

@@ -26,15 +26,13 @@ const stylesByFrame = new WeakMap<PaintContext, Map<string, TileStyle>>();
 
 export function tileStyle(tile: MapTile, frame: PaintContext, size: TileSize): TileStyle {
   const { theme, palette } = frame;
-  const styles = cached(stylesByFrame, frame, () => new Map());
-  const key = `${tile.look} ${tile.hueIndex} ${tile.outdated} ${size}`;
-  if (styles.has(key)) return styles.get(key)!;
-  const paint = taskPaint(tile, size === 'square', theme, (token) => palette[token]);
-  const speck =
-    tile.look === 'running' ? paint.surface : TASK_LOOKS[tile.look].isAlarming ? palette.danger : palette.line2;
-  const style = { ...paint, size, speck, isMarked: serviceIdentity(tile.hueIndex, theme).striped };
-  styles.set(key, style);
-  return style;
+  const styles = cached(stylesByFrame, frame, () => new Map<string, TileStyle>());
+  return cached(styles, `${tile.look} ${tile.hueIndex} ${tile.outdated} ${size}`, () => {
+    const paint = taskPaint(tile, size === 'square', theme, (token) => palette[token]);
+    const speck =
+      tile.look === 'running' ? paint.surface : TASK_LOOKS[tile.look].isAlarming ? palette.danger : palette.line2;
+    return { ...paint, size, speck, isMarked: serviceIdentity(tile.hueIndex, theme).striped };
+  });
 }
 
 /** `face` is the text and icon to show. By default, it is whatever fits the box. */

@@ -2,6 +2,7 @@
 
 import type { JSX } from 'react';
 import type { ImageKind } from '../../../../images/kinds/image-kind.ts';
+import { cached } from '../../../../lib/cached.ts';
 import type { Box } from '../../../state/geometry.ts';
 import type { NodeCondition } from '../../canvas/node-condition.ts';
 import { CONDITION_ICONS } from '../../canvas/node-symbol.tsx';
@@ -10,7 +11,7 @@ import { ROLE_ICONS, type Role } from '../../parts/role-badge.tsx';
 import { KIND_ICONS, STATE_ICONS } from '../../parts/task-icon.tsx';
 import type { PaintContext } from './paint-context.ts';
 
-type IconName = `role ${Role}` | `node ${NodeCondition}` | `kind ${ImageKind}` | `state ${TaskLook}`;
+export type IconName = `role ${Role}` | `node ${NodeCondition}` | `kind ${ImageKind}` | `state ${TaskLook}`;
 
 export const ICON_SHEET: JSX.Element = (
   <div hidden>
@@ -46,9 +47,7 @@ function pathDataOf(shape: Element): string {
 function buildPath(name: IconName): IconPath {
   const shapes = [...document.querySelectorAll(`[data-map-icon="${name}"] > *`)];
   const d = shapes.map(pathDataOf).join('');
-  const path = Object.assign(new Path2D(d), { d });
-  paths.set(name, path);
-  return path;
+  return Object.assign(new Path2D(d), { d });
 }
 
 /** Draws the icon in the middle of a box, at a share of its height. */
@@ -66,6 +65,6 @@ export function drawIcon(
   ctx.strokeStyle = color;
   ctx.lineWidth = 2.1;
   ctx.lineCap = ctx.lineJoin = 'round';
-  ctx.stroke(paths.get(name) ?? buildPath(name));
+  ctx.stroke(cached(paths, name, buildPath));
   ctx.restore();
 }

@@ -13,8 +13,7 @@ import { machineNamed, splitRef } from '../../../state/rows.ts';
 import { useTools } from '../../../state/tools.ts';
 import { NodePowerButton } from '../../canvas/controls/power-button.tsx';
 import { objectBoxOf } from './hit-test.ts';
-import type { Scene } from './scene.ts';
-import { isInSight } from './scene.ts';
+import { isInSight, type Scene } from './scene.ts';
 import { fullTile } from './steady-tile.ts';
 
 const HEIGHT = 24;

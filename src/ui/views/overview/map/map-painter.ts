@@ -9,7 +9,7 @@ import { InputDebouncer } from '../../../components/input-debouncer.ts';
 import { currentPalette } from '../../../look/palette.ts';
 import { type ClusterState, useCluster } from '../../../state/cluster-store.ts';
 import { useDrawings } from '../../../state/drawings.ts';
-import { useFilter } from '../../../state/filter.ts';
+import { filterSnapshot, useFilter } from '../../../state/filter.ts';
 import { FrameTask } from '../../../state/frame-task.ts';
 import type { Point, ViewTransform } from '../../../state/geometry.ts';
 import { PaintMeter } from '../../../state/paint-meter.ts';
@@ -19,18 +19,18 @@ import { throttled } from '../../../state/throttle.ts';
 import { NO_ZOOM } from '../../../state/tools.ts';
 import { virtualNow } from '../../../state/virtual-now.ts';
 import type { Measure } from '../../canvas/geometry.ts';
-import { inflated } from '../../canvas/geometry.ts';
 import { marksAt } from '../../canvas/marks/mark.ts';
 import { type MessageMark, messageMarks } from '../../canvas/marks/message-marks.ts';
 import type { ObjectShape } from '../../canvas/objects/view-shapes.ts';
-import { currentScene } from './current-scene.ts';
-import { objectAt, objectBoxOf } from './hit-test.ts';
+import { withPreview } from '../../canvas/with-preview.ts';
+import { zonesOf } from '../../canvas/zones.ts';
+import { objectAt } from './hit-test.ts';
 import { MapModelBuilder } from './map-model.ts';
 import { mapShapes } from './map-shapes.ts';
-import { drawBox, type PaintContext, type StrokeStyle } from './paint-context.ts';
+import type { PaintContext } from './paint-context.ts';
 import { paintMap } from './paint-map.ts';
-import { paintOverlay } from './paint-overlay.ts';
-import type { Scene } from './scene.ts';
+import { paintOverlay, paintRings } from './paint-overlay.ts';
+import { layoutScene, type Scene } from './scene.ts';
 import { Stills } from './stills.ts';
 
 /** While the user zooms a map with more tasks than this, a still image is scaled instead of repainting. */
@@ -164,16 +164,25 @@ export class MapPainter {
     return { ctx, scene, view: this.#view, theme, palette: currentPalette(theme), service };
   }
 
+  /** Builds the scene from the snapshot, a command's preview, the filter and the zones. */
+  #currentScene(): Scene | null {
+    const { snapshot } = useCluster.getState();
+    const { width, height } = this;
+    if (!snapshot || width === 0) return null;
+    const unfiltered = withPreview(snapshot, usePreview.getState().preview);
+    // A followed request can pass any node.
+    const shown = snapshot.followed ? unfiltered : filterSnapshot(unfiltered, useFilter.getState().text);
+    const { zone } = useDrawings.getState();
+    const zones = zone === undefined ? [] : zonesOf(snapshot, zone);
+    const model = this.#modeller.describe(unfiltered, shown);
+    return layoutScene({ ...model, width, height, shown, zones, measure: this.#measure }, this.#scene);
+  }
+
   #paint(): void {
     const meter = new PaintMeter();
     if (this.#isSceneOutdated) {
       this.#isSceneOutdated = false;
-      this.#scene = currentScene(
-        this.#modeller,
-        { width: this.width, height: this.height },
-        this.#measure,
-        this.#scene,
-      );
+      this.#scene = this.#currentScene();
       this.#onScene(this.#scene);
     }
     if (!this.#scene) return;
@@ -191,8 +200,8 @@ export class MapPainter {
   }
 
   #paintLower(frame: PaintContext): number {
-    const { ctx, scene, view, palette, service } = frame;
-    if (this.#zoom.isPending && this.#stills.paint(ctx, view, this.width, this.height, palette.stage)) return 0;
+    const { scene, palette, service } = frame;
+    if (this.#zoom.isPending && this.#stills.paint(frame)) return 0;
     this.#zoom.cancel();
     this.#stills.forgetNear();
     const before = this.#painted;
@@ -203,19 +212,8 @@ export class MapPainter {
   }
 
   #paintUpper(frame: PaintContext): void {
-    const { selection, picked, hover } = useCluster.getState();
     const now = virtualNow();
     paintOverlay(frame, marksAt(this.#marks, now), now, this.#reducedMotion.matches);
-    const drawRing = (ref: ObjectRef | null, offset: number, edge: Omit<StrokeStyle, 'color'>): void => {
-      const box = ref && objectBoxOf(frame.scene, frame.view, ref);
-      if (box)
-        drawBox(frame, inflated(box, offset), Math.min(10, box.h / 6) + offset / 2, null, {
-          ...edge,
-          color: frame.palette.t1,
-        });
-    };
-    drawRing(hover, 3, { width: 1.5 });
-    for (const ref of new Set([selection, ...picked])) drawRing(ref, 4, { width: 3 });
-    drawRing(this.#focus, 8, { width: 2, isDashed: true });
+    paintRings(frame, useCluster.getState(), this.#focus);
   }
 }

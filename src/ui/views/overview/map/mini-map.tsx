@@ -4,14 +4,20 @@ import { type JSX, type KeyboardEvent, type PointerEvent, useEffect, useRef } fr
 import { currentPalette } from '../../../look/palette.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { unzoomedPoint } from '../../../state/element-scale.ts';
-import { overlaps } from '../../../state/geometry.ts';
-import { useTools } from '../../../state/tools.ts';
+import { overlaps, type Point } from '../../../state/geometry.ts';
+import { NO_ZOOM, useTools } from '../../../state/tools.ts';
+import { boxStyle } from '../../canvas/geometry.ts';
 import { cardStyle } from './draw-node.ts';
-import type { Scene } from './scene.ts';
+import { onScreen, type Scene } from './scene.ts';
 
 const WIDTH = 176;
 /** An arrow key pans by this share of the visible part. */
-const PAN_STEP = 0.25;
+const PAN_STEPS: Record<string, Point> = {
+  ArrowLeft: { x: -0.25, y: 0 },
+  ArrowRight: { x: 0.25, y: 0 },
+  ArrowUp: { x: 0, y: -0.25 },
+  ArrowDown: { x: 0, y: 0.25 },
+};
 
 export default function MiniMap({ scene }: { scene: Scene }): JSX.Element | null {
   const view = useTools((state) => state.view);
@@ -53,17 +59,11 @@ function Thumbnail({ scene }: { scene: Scene }): JSX.Element {
     move(at.x / scale, at.y / scale);
   };
   const onKeyDown = (event: KeyboardEvent) => {
-    const steps: Record<string, readonly [number, number]> = {
-      ArrowLeft: [-PAN_STEP, 0],
-      ArrowRight: [PAN_STEP, 0],
-      ArrowUp: [0, -PAN_STEP],
-      ArrowDown: [0, PAN_STEP],
-    };
-    const step = steps[event.key];
+    const step = PAN_STEPS[event.key];
     if (!step) return;
     event.preventDefault();
     event.stopPropagation();
-    move(viewport.x + viewport.w * (0.5 + step[0]), viewport.y + viewport.h * (0.5 + step[1]));
+    move(viewport.x + viewport.w * (0.5 + step.x), viewport.y + viewport.h * (0.5 + step.y));
   };
   const visible = [...scene.positions.places.values()].filter((box) => overlaps(box, viewport)).length;
   const total = scene.nodes.length;
@@ -82,12 +82,7 @@ function Thumbnail({ scene }: { scene: Scene }): JSX.Element {
       <span
         aria-hidden="true"
         className="absolute border-2 border-t1"
-        style={{
-          left: viewport.x * scale,
-          top: viewport.y * scale,
-          width: viewport.w * scale,
-          height: viewport.h * scale,
-        }}
+        style={boxStyle(onScreen(viewport, { ...NO_ZOOM, k: scale }))}
       />
     </button>
   );

@@ -7,6 +7,7 @@ import { plural, t } from '@lingui/core/macro';
 import { type JSX, type KeyboardEvent, memo, useCallback, useEffect, useMemo, useRef, useState } from 'react';
 import { cached } from '../../../../lib/cached.ts';
 import type { ObjectRef } from '../../../../protocol/events.ts';
+import type { ServiceView } from '../../../../protocol/snapshot.ts';
 import { Checkbox } from '../../../components/fields.tsx';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { serviceStatusIn } from '../../../state/service-status.ts';
@@ -19,14 +20,19 @@ interface OutlineProps {
   onFocusRef(ref: ObjectRef | null): void;
 }
 
-/** One visible line of the tree. */
-interface Line {
+interface Branch {
   ref: ObjectRef;
-  parent: ObjectRef | null;
-  level: 1 | 2 | 3;
   label: string;
-  /** Null if the line has no children. */
-  expanded: boolean | null;
+  /** Is called only while the branch is open. A leaf has none. */
+  children?: (() => Branch[]) | undefined;
+}
+
+/** One visible line of the tree. */
+interface Line extends Omit<Branch, 'children'> {
+  parent: ObjectRef | null;
+  level: number;
+  /** Undefined for a leaf. */
+  expanded: boolean | undefined;
   position: number;
   siblingCount: number;
 }
@@ -62,11 +68,8 @@ export function Outline({ scene, onFocusRef }: OutlineProps): JSX.Element | null
   );
   const active = lines.some((line) => line.ref === current) ? current : (lines[0]?.ref ?? null);
 
-  const focusLine = (ref: ObjectRef | undefined) => {
-    if (ref === undefined) return;
-    setCurrent(ref);
-    tree.current?.querySelector<HTMLElement>(`[data-ref="${CSS.escape(ref)}"]`)?.focus();
-  };
+  const elementOf = (ref: ObjectRef): HTMLElement | null =>
+    tree.current!.querySelector(`[data-ref="${CSS.escape(ref)}"]`);
   const toggle = (ref: ObjectRef, wanted: boolean) => {
     const next = new Set(open);
     if (wanted) next.add(ref);
@@ -81,9 +84,9 @@ export function Outline({ scene, onFocusRef }: OutlineProps): JSX.Element | null
     if (command === null) return;
     event.preventDefault();
     event.stopPropagation();
-    if (command.kind === 'go') focusLine(command.ref);
-    else if (command.kind === 'toggle') toggle(line.ref, command.open);
-    else openMenuAt(line.ref, tree.current?.querySelector(`[data-ref="${CSS.escape(line.ref)}"]`) ?? null);
+    if (command.kind === 'toggle') toggle(line.ref, command.open);
+    else if (command.kind === 'menu') openMenuAt(line.ref, elementOf(line.ref));
+    else if (command.ref) elementOf(command.ref)?.focus();
   };
   const onFocus = useCallback(
     (ref: ObjectRef) => {
@@ -144,7 +147,7 @@ const OutlineLine = memo(function OutlineLine(props: LineProps): JSX.Element {
   const { itemRef, label, level, expanded, active, selected, position, siblingCount, onFocus } = props;
   return (
     <div
-      aria-expanded={expanded ?? undefined}
+      aria-expanded={expanded}
       aria-level={level}
       aria-posinset={position}
       aria-selected={selected}
@@ -169,47 +172,36 @@ const OutlineLine = memo(function OutlineLine(props: LineProps): JSX.Element {
 
 /** Returns the visible lines from top to bottom. */
 export function linesOf(scene: Scene, open: ReadonlySet<ObjectRef>, unfiltered = scene.shown): Line[] {
-  const lines: Line[] = [];
-  const waiting = scene.pending.length > 0;
-  const branches = 2 + (waiting ? 1 : 0);
-  const branch = (ref: ObjectRef, label: string) => {
-    const position = lines.filter((line) => line.level === 1).length + 1;
-    lines.push({ ref, parent: null, level: 1, label, expanded: open.has(ref), position, siblingCount: branches });
-    return open.has(ref);
-  };
-  if (branch(MACHINES, `${t`Nodes`}, ${scene.nodes.length}`)) {
-    scene.nodes.forEach((node, index) => {
-      const ref: ObjectRef = `machine:${node.name}`;
-      const expanded = node.tiles.length > 0 ? open.has(ref) : null;
-      lines.push({
-        ref,
-        parent: MACHINES,
-        level: 2,
-        label: cached(labels, node, nodeLabel),
-        expanded,
-        position: index + 1,
-        siblingCount: scene.nodes.length,
-      });
-      if (expanded) addTasks(lines, node.tiles, ref, 3);
+  const flatten = (branches: Branch[], parent: ObjectRef | null, level: number): Line[] =>
+    branches.flatMap(({ ref, label, children }, index) => {
+      const expanded = children && open.has(ref);
+      const line = { ref, label, parent, level, expanded, position: index + 1, siblingCount: branches.length };
+      return expanded ? [line, ...flatten(children(), ref, level + 1)] : line;
     });
-  }
-  if (waiting && branch(WAITING, `${t`Tasks without a node`}, ${scene.pending.length}`))
-    addTasks(lines, scene.pending.slice(0, MAX_PENDING_LISTED), WAITING, 2);
-  if (branch(SERVICES, `${t`Services`}, ${scene.shown.services.length}`)) {
-    scene.shown.services.forEach((service, index) => {
-      lines.push({
-        ref: `service:${service.id}`,
-        parent: SERVICES,
-        level: 2,
-        label: `${service.name}: ${serviceStatusIn(unfiltered, service).summary}, ${service.mode}, ${service.image}`,
-        expanded: null,
-        position: index + 1,
-        siblingCount: scene.shown.services.length,
-      });
-    });
-  }
-  return lines;
+  const { nodes, pending, shown } = scene;
+  const serviceLeaf = (service: ServiceView): Branch => ({
+    ref: `service:${service.id}`,
+    label: `${service.name}: ${serviceStatusIn(unfiltered, service).summary}, ${service.mode}, ${service.image}`,
+  });
+  const pendingLeaves = (): Branch[] => pending.slice(0, MAX_PENDING_LISTED).map(taskLeaf);
+  const headings: Branch[] = [
+    { ref: MACHINES, label: `${t`Nodes`}, ${nodes.length}`, children: () => nodes.map(nodeBranch) },
+    { ref: WAITING, label: `${t`Tasks without a node`}, ${pending.length}`, children: pendingLeaves },
+    {
+      ref: SERVICES,
+      label: `${t`Services`}, ${shown.services.length}`,
+      children: () => shown.services.map(serviceLeaf),
+    },
+  ];
+  const listed = headings.filter(({ ref }) => ref !== WAITING || pending.length > 0);
+  return flatten(listed, null, 1);
 }
+
+const nodeBranch = (node: MapNode): Branch => ({
+  ref: `machine:${node.name}`,
+  label: cached(labels, node, nodeLabel),
+  children: node.tiles.length > 0 ? () => node.tiles.map(taskLeaf) : undefined,
+});
 
 const labels = new WeakMap<MapNode, string>();
 
@@ -231,11 +223,9 @@ function nodeLabel({ name, role, notes, meters, tiles, session }: MapNode): stri
 const missedText = ({ count, limit }: { count: number; limit: number }): string =>
   t`${count} of ${limit} heartbeats missed`;
 
-function addTasks(lines: Line[], tiles: MapTile[], parent: ObjectRef, level: 2 | 3): void {
-  for (const [index, { ref, name, states, tooltipLines }] of tiles.map(fullTile).entries()) {
-    const label = [...new Set([name, states[0], ...tooltipLines])].join(', ');
-    lines.push({ ref, parent, level, label, expanded: null, position: index + 1, siblingCount: tiles.length });
-  }
+function taskLeaf(tile: MapTile): Branch {
+  const { ref, name, states, tooltipLines } = fullTile(tile);
+  return { ref, label: [...new Set([name, states[0], ...tooltipLines])].join(', ') };
 }
 
 type KeyCommand = { kind: 'go'; ref: ObjectRef | undefined } | { kind: 'toggle'; open: boolean } | { kind: 'menu' };
@@ -247,31 +237,22 @@ export function keyAction(
   lines: readonly Line[],
   index: number,
 ): KeyCommand | null {
-  switch (key) {
-    case 'ArrowDown':
-      return { kind: 'go', ref: lines[index + 1]?.ref };
-    case 'ArrowUp':
-      return { kind: 'go', ref: lines[index - 1]?.ref };
-    case 'Home':
-      return { kind: 'go', ref: lines[0]?.ref };
-    case 'End':
-      return { kind: 'go', ref: lines.at(-1)?.ref };
-    case 'ArrowRight':
-      if (line.expanded === false) return { kind: 'toggle', open: true };
-      return line.expanded ? { kind: 'go', ref: lines[index + 1]?.ref } : null;
-    case 'ArrowLeft':
-      if (line.expanded) return { kind: 'toggle', open: false };
-      return line.parent === null ? null : { kind: 'go', ref: line.parent };
-    case 'Enter':
-    case ' ':
-      return line.ref.startsWith('outline:') ? { kind: 'toggle', open: !line.expanded } : { kind: 'menu' };
-    case 'ContextMenu':
-      return { kind: 'menu' };
-    case 'F10':
-      return shiftKey ? { kind: 'menu' } : null;
-    default:
-      return null;
-  }
+  const goTo = (other: Line | undefined): KeyCommand => ({ kind: 'go', ref: other?.ref });
+  const toggle: KeyCommand = { kind: 'toggle', open: !line.expanded };
+  const activate: KeyCommand = line.ref.startsWith('outline:') ? toggle : { kind: 'menu' };
+  const commands: Record<string, KeyCommand | null> = {
+    ArrowDown: goTo(lines[index + 1]),
+    ArrowUp: goTo(lines[index - 1]),
+    Home: goTo(lines[0]),
+    End: goTo(lines.at(-1)),
+    ArrowRight: line.expanded ? goTo(lines[index + 1]) : line.expanded === false ? toggle : null,
+    ArrowLeft: line.expanded ? toggle : line.parent && { kind: 'go', ref: line.parent },
+    Enter: activate,
+    ' ': activate,
+    ContextMenu: { kind: 'menu' },
+    F10: shiftKey ? { kind: 'menu' } : null,
+  };
+  return commands[key] ?? null;
 }
 
 function openMenuAt(ref: ObjectRef, element: Element | null): void {

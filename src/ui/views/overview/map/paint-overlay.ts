@@ -4,9 +4,10 @@
  */
 
 import { t } from '@lingui/core/macro';
-import type { Micros } from '../../../../protocol/events.ts';
+import type { Micros, ObjectRef } from '../../../../protocol/events.ts';
 import type { RequestStory } from '../../../../protocol/request-story.ts';
 import { serviceIdentity } from '../../../look/identity.ts';
+import type { ClusterState } from '../../../state/cluster-store.ts';
 import { type Box, overlaps, type Point } from '../../../state/geometry.ts';
 import { machineNamed } from '../../../state/rows.ts';
 import { inflated } from '../../canvas/geometry.ts';
@@ -20,6 +21,7 @@ import { SMALL_FONT_SIZE } from '../../parts/sizes.ts';
 import { planCard } from './card-plan.ts';
 import { drawLoads } from './draw-loads.ts';
 import { drawTile, tileStyle } from './draw-tile.ts';
+import { objectBoxOf } from './hit-test.ts';
 import { drawBox, drawCross, drawLine, drawText, type PaintContext, stroke } from './paint-context.ts';
 import { partyTile } from './request-lines.ts';
 import { raftArc, sessionDrop, sessionPath } from './routes.ts';
@@ -59,6 +61,22 @@ export function paintOverlay(
   drawText(frame, [title], { ...box, x: box.x + 8 }, { color: palette.t2, weight: 600 });
   for (const { tile, box: tileBounds, face } of tiles)
     drawTile(frame, tile, tileBounds, tileStyle(tile, frame, face.size), face);
+}
+
+/** Draws rings around the hovered and the selected objects, and around the one with the focus in the outline. */
+export function paintRings(
+  frame: PaintContext,
+  { hover, selection, picked }: ClusterState,
+  focus: ObjectRef | null,
+): void {
+  const drawRing = (ref: ObjectRef | null, offset: number, width: number, isDashed = false): void => {
+    const box = ref && objectBoxOf(frame.scene, frame.view, ref);
+    const edge = { color: frame.palette.t1, width, isDashed };
+    if (box) drawBox(frame, inflated(box, offset), Math.min(10, box.h / 6) + offset / 2, null, edge);
+  };
+  drawRing(hover, 3, 1.5);
+  for (const ref of new Set([selection, ...picked])) drawRing(ref, 4, 3);
+  drawRing(focus, 8, 2, true);
 }
 
 /** Draws the ring of an election timer, of which the share `left` remains, on the edge of a badge. */
@@ -107,13 +125,8 @@ function drawBrokenSessions(frame: PaintContext): void {
     const card = cardBox(scene, name, view);
     const text = t`${count} missed`;
     const heartbeatsWidth = limit * HEARTBEAT_PITCH + 8;
-    const box = reserveBox(
-      frame,
-      badges,
-      { x: card.x + card.w / 2, y: card.y - 8 },
-      heartbeatsWidth + scene.measure(text, SMALL_FONT_SIZE, 600) + 7,
-      18,
-    );
+    const width = heartbeatsWidth + scene.measure(text, SMALL_FONT_SIZE, 600) + 7;
+    const box = reserveBox(frame, badges, { x: card.x + card.w / 2, y: card.y - 8 }, width, 18);
     if (!box) continue;
     drawBox(frame, box, 9, palette.stage, { ...edge, width: 1 });
     for (let beat = 0; beat < limit; beat++) {

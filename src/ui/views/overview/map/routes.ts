@@ -48,12 +48,7 @@ export function partitionBorders({ frames }: NodePositions, view: ViewTransform)
   return frames.slice(1).map(({ x, y, h }, index) => {
     const before = frames[index]!;
     const middle = (before.x + before.w + x) / 2;
-    return toScreen(
-      [
-        { x: middle, y },
-        { x: middle, y: y + h },
-      ],
-      view,
-    );
+    const ends = [y, y + h].map((end) => ({ x: middle, y: end }));
+    return toScreen(ends, view);
   });
 }

@@ -4,8 +4,7 @@
  */
 
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
-import type { Box, ViewTransform } from '../../../state/geometry.ts';
-import { overlaps } from '../../../state/geometry.ts';
+import { type Box, overlaps, type ViewTransform } from '../../../state/geometry.ts';
 import type { Size } from '../../canvas/element-size.ts';
 import type { Measure } from '../../canvas/geometry.ts';
 import { MAX_SIDES } from '../../canvas/tools/cuts.ts';
@@ -55,24 +54,15 @@ export function layoutScene(input: SceneInput, before: Scene | null = null): Sce
   const positionsKey = JSON.stringify([width, height, framed, zones.length, groups]);
   const positions =
     before?.positionsKey === positionsKey ? before.positions : positionNodes(groups, framed, { width, height });
-  const { band } = positions;
+  const tray = placeTray(pending, trayArea(positions.band), measure);
+  return { ...input, zones, islands, positions, positionsKey, tray };
+}
+
+function trayArea(band: Box): Box {
   const w = Math.min(TRAY.w, band.w);
+  const x = band.x + band.w - w;
   // A narrow band has room only for its title.
-  const isBelow = band.w < 2 * w;
-  const trayArea = {
-    x: band.x + band.w - w - (isBelow ? 0 : CORNER_BUTTON_WIDTH),
-    y: isBelow ? band.h : 0,
-    w,
-    h: TRAY.h,
-  };
-  return {
-    ...input,
-    zones,
-    islands,
-    positions,
-    positionsKey,
-    tray: placeTray(pending, trayArea, measure),
-  };
+  return band.w < 2 * w ? { ...TRAY, x, y: band.h, w } : { ...TRAY, x: x - CORNER_BUTTON_WIDTH, y: 0, w };
 }
 
 /** Converts a box of the map to whole screen pixels. */

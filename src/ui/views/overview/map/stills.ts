@@ -3,6 +3,7 @@
  * tens of thousands of squares for every wheel event would take longer than a frame.
  */
 import type { ViewTransform } from '../../../state/geometry.ts';
+import type { PaintContext } from './paint-context.ts';
 
 interface Still {
   canvas: HTMLCanvasElement;
@@ -21,19 +22,16 @@ export class Stills {
 
   /** Keeps what is on the canvas, painted for this view. */
   take(from: HTMLCanvasElement, view: ViewTransform): void {
-    const still = { canvas: copyOf(from, (view.k === 1 ? this.#whole : this.#near)?.canvas ?? null), view };
-    if (view.k === 1) this.#whole = still;
-    else this.#near = still;
+    const canvas = (view.k === 1 ? this.#whole : this.#near)?.canvas ?? document.createElement('canvas');
+    canvas.width = from.width;
+    canvas.height = from.height;
+    canvas.getContext('2d')?.drawImage(from, 0, 0);
+    if (view.k === 1) this.#whole = { canvas, view };
+    else this.#near = { canvas, view };
   }
 
   /** Paints the stills as this view would show them. Returns false if there are none. */
-  paint(
-    ctx: CanvasRenderingContext2D,
-    view: ViewTransform,
-    width: number,
-    height: number,
-    background: string,
-  ): boolean {
+  paint({ ctx, view, palette, scene: { width, height } }: PaintContext): boolean {
     const stills = [this.#whole, this.#near].filter((still) => still !== null);
     if (stills.length === 0) return false;
     ctx.save();
@@ -43,7 +41,7 @@ export class Stills {
       const scale = view.k / from.k;
       const [x, y] = [view.x - from.x * scale, view.y - from.y * scale];
       // The still below must not show through transparent areas.
-      ctx.fillStyle = background;
+      ctx.fillStyle = palette.stage;
       ctx.fillRect(x, y, width * scale, height * scale);
       ctx.drawImage(canvas, x, y, width * scale, height * scale);
     }
@@ -55,12 +53,4 @@ export class Stills {
   forgetNear(): void {
     this.#near = null;
   }
-}
-
-function copyOf(from: HTMLCanvasElement, into: HTMLCanvasElement | null): HTMLCanvasElement {
-  const canvas = into ?? document.createElement('canvas');
-  canvas.width = from.width;
-  canvas.height = from.height;
-  canvas.getContext('2d')?.drawImage(from, 0, 0);
-  return canvas;
 }
