@@ -48,7 +48,7 @@ type OptionsName = 'bind' | 'volume' | 'image' | 'tmpfs' | 'cluster';
 interface TypeRule {
   beforeSource(mount: MountConfig): string | null;
   /** Options of other types, in the order in which they are looked for. */
-  refuses: readonly (readonly [OptionsName, string])[];
+  refuses: readonly OptionsName[];
 }
 
 const needsSource = (type: string) => (mount: MountConfig) =>
@@ -57,61 +57,35 @@ const needsSource = (type: string) => (mount: MountConfig) =>
 const rules: Readonly<Record<string, TypeRule>> = {
   volume: {
     beforeSource: () => null,
-    refuses: [
-      ['image', 'images options'],
-      ['tmpfs', 'tmpfs options'],
-      ['bind', 'bind options'],
-      ['cluster', 'cluster options'],
-    ],
+    refuses: ['image', 'tmpfs', 'bind', 'cluster'],
   },
   image: {
     beforeSource: needsSource('image'),
-    refuses: [
-      ['volume', 'volume options'],
-      ['bind', 'bind options'],
-      ['tmpfs', 'tmpfs options'],
-      ['cluster', 'cluster options'],
-    ],
+    refuses: ['volume', 'bind', 'tmpfs', 'cluster'],
   },
   bind: {
     beforeSource: needsSource('bind'),
-    refuses: [
-      ['volume', 'volume options'],
-      ['image', 'image options'],
-      ['tmpfs', 'tmpfs options'],
-      ['cluster', 'cluster options'],
-    ],
+    refuses: ['volume', 'image', 'tmpfs', 'cluster'],
   },
   tmpfs: {
     beforeSource: (mount) => (mount.source === '' ? null : 'invalid tmpfs source, source must be empty'),
-    refuses: [
-      ['bind', 'bind options'],
-      ['volume', 'volume options'],
-      ['image', 'image options'],
-      ['cluster', 'cluster options'],
-    ],
+    refuses: ['bind', 'volume', 'image', 'cluster'],
   },
   npipe: {
     beforeSource: needsSource('npipe'),
-    refuses: [
-      ['volume', 'volume options'],
-      ['image', 'image options'],
-      ['tmpfs', 'tmpfs options'],
-    ],
+    refuses: ['volume', 'image', 'tmpfs'],
   },
   cluster: {
     beforeSource: needsSource('cluster'),
-    refuses: [
-      ['tmpfs', 'tmpfs options'],
-      ['bind', 'bind options'],
-      ['volume', 'volume options'],
-    ],
+    refuses: ['tmpfs', 'bind', 'volume'],
   },
 };
 
 function incompatible(mount: MountConfig, type: string, refuses: TypeRule['refuses']): string | null {
-  const wrong = refuses.find(([name]) => mount[name] !== null);
-  return wrong ? `${wrong[1]} are incompatible with type ${type}` : null;
+  const wrong = refuses.find((name) => mount[name] !== null);
+  // The typo is Docker's own.
+  const name = type === 'volume' && wrong === 'image' ? 'images' : wrong;
+  return name ? `${name} options are incompatible with type ${type}` : null;
 }
 
 function plainMount(mount: MountConfig): Mount {

@@ -1,11 +1,15 @@
 /**
- * Reads and writes archive files for `save -o`, `export > x.tar` and `load -i`.
+ * Reads and writes archive files for `save -o`, `export > x.tar` and `load -i`, and collects files for archives.
  * Source: `cli: cli/command/utils.go`.
  */
+
+import type { ArchiveEntry } from '../../lib/archive.ts';
 import { type Archive, isArchive } from '../../lib/archive.ts';
+import { utf8Bytes } from '../../lib/base64.ts';
 import { archiveOfText, tarText } from '../../lib/tar-text.ts';
 import { whyNotWritable } from '../../shell/os/memory-files.ts';
 import { parentOf, resolvePath } from '../../shell/os/paths.ts';
+import type { FileSystem } from '../../shell/process.ts';
 import { type ParseResult, parsed, unparsable } from '../flags/flag.ts';
 import { readTextFile, readToEnd } from '../read-input.ts';
 import type { CommandContext } from './command.ts';
@@ -33,4 +37,26 @@ export function writeArchive(context: CommandContext, output: string, body: unkn
 export async function readArchive({ process }: CommandContext, source: string): Promise<ParseResult<Archive | null>> {
   const text = source === '' || source === '-' ? parsed(await readToEnd(process)) : readTextFile(process, source);
   return text.ok ? parsed(archiveOfText(text.value)) : unparsable(text.message);
+}
+
+/** Lists a file, or a directory and all below it, under `name`. An empty name leaves the directory itself out. */
+export function entriesOf(
+  files: FileSystem,
+  path: string,
+  name: string,
+  skipped: readonly string[] = [],
+): ArchiveEntry[] {
+  const text = files.read(path);
+  if (text !== null) return [{ path: name, text, mode: 0o644 }];
+  const below = (files.list(path) ?? []).flatMap((child) => {
+    const inner = name === '' ? child : `${name}/${child}`;
+    return skipped.includes(inner) ? [] : entriesOf(files, `${path === '/' ? '' : path}/${child}`, inner, skipped);
+  });
+  return name === '' ? below : [{ path: name, text: null, mode: 0o755 }, ...below];
+}
+
+/** Returns the size of the tar archive: 512-byte blocks, plus two empty ones at the end. */
+export function archiveBytes(entries: readonly ArchiveEntry[]): number {
+  const blocks = entries.map(({ text }) => 1 + Math.ceil(utf8Bytes(text ?? '').length / 512));
+  return 512 * (2 + blocks.reduce((sum, count) => sum + count, 0));
 }

@@ -3,8 +3,10 @@
  * tree prints them.
  * Source: `moby: client/request.go, client/errors.go`.
  */
-import type { ApiChunk, ApiClient, ApiMethod, ApiResponse, CancelSignal } from '../../protocol/api.ts';
-import { ConnectionError } from '../../protocol/api.ts';
+
+import type { ApiChunk, ApiClient, ApiMethod, ApiRequest, ApiResponse, CancelSignal } from '../../protocol/api.ts';
+import { ConnectionError, StreamError } from '../../protocol/api.ts';
+import type { ParseResult } from '../flags/flag.ts';
 import type { Filters } from '../flags/flag-types.ts';
 
 /** The daemon answered with a status of 400 or more. */
@@ -23,19 +25,20 @@ export class Interrupted extends Error {
   override name = 'Interrupted';
 }
 
-/** An intermediate request failed. The message names the step, then the cause. */
-export class FailedStep extends Error {
-  override name = 'FailedStep';
+/** Ends a command with exit status 1. The message is the whole error line. */
+export class CommandFailure extends Error {
+  override name = 'CommandFailure';
 }
 
-/** A name on the command line is empty, so no request is sent. */
-export class EmptyReference extends Error {
-  override name = 'EmptyReference';
+/** Unwraps a result, or throws `CommandFailure`. */
+export function orFail<T>(result: ParseResult<T>): T {
+  if (!result.ok) throw new CommandFailure(result.message);
+  return result.value;
 }
 
-/** Parts of a request beside method and path. Entries of `query` that are undefined are left out. */
+/** Parts of a request beside method and path. In `query`, true is sent as `1`, and false and undefined are left out. */
 export interface RequestParts {
-  query?: Readonly<Record<string, string | undefined>>;
+  query?: Readonly<Record<string, string | boolean | undefined>>;
   headers?: Record<string, string>;
   body?: unknown;
 }
@@ -119,7 +122,7 @@ export function filtersQuery(filters: Filters): string | undefined {
 /** Formats a failed request as docker does. Returns null for any other error, which is a bug of ours. */
 export function describeError(error: unknown): string | null {
   if (error instanceof ApiError) return `Error response from daemon: ${error.message}`;
-  if (error instanceof EmptyReference || error instanceof FailedStep) return error.message;
+  if (error instanceof CommandFailure) return error.message;
   if (error instanceof ConnectionError) {
     const endpoint = error.endpoint ?? 'unix:///var/run/docker.sock';
     return `Cannot connect to the Docker daemon at ${endpoint}. Is the docker daemon running?`;
@@ -127,15 +130,64 @@ export function describeError(error: unknown): string | null {
   return null;
 }
 
+/** Like `describeError`, but rethrows any other error. */
+export function describeOrRethrow(error: unknown): string {
+  const line = describeError(error);
+  if (line === null) throw error;
+  return line;
+}
+
+/** Returns the error line of a failed request, or null on success. */
+export const errorLine = (answer: Promise<unknown>): Promise<string | null> =>
+  answer.then(() => null, describeOrRethrow);
+
 /** Awaits a response and rethrows an API error as `WHAT: Error response ...`. */
-export async function forStep<T>(what: string, answer: Promise<T>): Promise<T> {
+export function forStep<T>(what: string, answer: Promise<T>): Promise<T> {
+  return answer.catch((error: unknown) => {
+    throw new CommandFailure(`${what}: ${describeOrRethrow(error)}`);
+  });
+}
+
+/** Waits for the end of a stream, or cancels it at Ctrl-C. Returns the error that the daemon reports in it, or null. */
+export async function followStream(
+  { done, cancel }: Pick<OpenStream, 'cancel'> & { done: Promise<unknown> },
+  signal?: CancelSignal,
+): Promise<string | null> {
+  signal?.addEventListener('abort', cancel);
+  if (signal?.aborted) cancel();
   try {
-    return await answer;
+    await done;
+    return null;
   } catch (error) {
-    const line = describeError(error);
-    if (line === null) throw error;
-    throw new FailedStep(`${what}: ${line}`);
+    if (!(error instanceof StreamError)) throw error;
+    return error.message;
+  } finally {
+    signal?.removeEventListener('abort', cancel);
   }
+}
+
+/** Waits for a transfer of images. Throws `CommandFailure` for an error in the stream, and `Interrupted` after Ctrl-C. */
+export async function awaitTransfer(stream: OpenStream, signal?: CancelSignal): Promise<void> {
+  const error = await followStream(stream, signal);
+  if (error !== null) throw new CommandFailure(error);
+  if (signal?.aborted) throw new Interrupted('interrupted');
+}
+
+/** Waits for the end of a stream, and throws an error in it as if the request had failed. */
+export async function awaitAsResponse(stream: OpenStream): Promise<void> {
+  const error = await followStream(stream);
+  if (error !== null) throw new ApiError(500, error);
+}
+
+/** A rejection handler that turns status 404 into null. */
+export function nullIfNotFound(error: unknown): null {
+  if (isNotFound(error)) return null;
+  throw error;
+}
+
+/** The real client refuses a blank name before it sends a request. */
+export function checkName(kind: string, name: string): void {
+  if (name.trim() === '') throw new CommandFailure(`invalid ${kind} name or ID: value is empty`);
 }
 
 /** Returns true for an API error with status 404. */
@@ -145,9 +197,7 @@ export function isNotFound(error: unknown): boolean {
 
 /** `/nodes/` or `/containers//json` name no object. Source: `moby: client/utils.go` (`trimID`). */
 function checkReference(path: string): void {
-  if (!path.endsWith('/') && !path.includes('//')) return;
-  const kind = path.split('/')[1]!.replace(/s$/, '');
-  throw new EmptyReference(`invalid ${kind} name or ID: value is empty`);
+  if (path.endsWith('/') || path.includes('//')) checkName(path.split('/')[1]!.replace(/s$/, ''), '');
 }
 
 function throwApiError(response: ApiResponse): ApiResponse {
@@ -156,13 +206,10 @@ function throwApiError(response: ApiResponse): ApiResponse {
   throw new ApiError(response.status, body?.message ?? `request returned status ${response.status}`);
 }
 
-function compact(parts: RequestParts): {
-  query?: Record<string, string>;
-  headers?: Record<string, string>;
-  body?: unknown;
-} {
+function compact(parts: RequestParts): Pick<ApiRequest, 'query' | 'headers' | 'body'> {
   const query: Record<string, string> = {};
-  for (const [key, value] of Object.entries(parts.query ?? {})) if (value !== undefined) query[key] = value;
+  for (const [key, value] of Object.entries(parts.query ?? {}))
+    if (value !== undefined && value !== false) query[key] = value === true ? '1' : value;
   return {
     ...(Object.keys(query).length > 0 && { query }),
     ...(parts.headers && { headers: parts.headers }),

@@ -1,5 +1,10 @@
-/** The flags every listing and every `inspect` shares: `--format`, `--quiet`, `--no-trunc`. */
+/** The flags every listing and every `inspect` shares: `--format`, `--quiet`, `--no-trunc`. Prints a listing by them. */
+
 import { boolFlag, stringFlag } from '../flags/flag-types.ts';
+import type { Listing, ListingOptions } from '../table/listing.ts';
+import { renderListing } from '../table/listing.ts';
+import { orFail } from './client.ts';
+import type { CommandContext } from './command.ts';
 
 /** `--format` of listings. */
 export const listFormatFlag = stringFlag({
@@ -31,3 +36,13 @@ export function quietFlag(description: string) {
 
 /** `--no-trunc`. */
 export const noTruncFlag = boolFlag({ name: 'no-trunc', description: 'Print IDs and texts in full' });
+
+export function printListing<Row>(
+  { out }: Pick<CommandContext, 'out'>,
+  listing: Listing<Row>,
+  rows: readonly Row[],
+  options: ListingOptions,
+): number {
+  out(orFail(renderListing(listing, rows, options)));
+  return 0;
+}

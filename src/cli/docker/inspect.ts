@@ -3,12 +3,15 @@
  * A template sees the typed object first; if that fails, the JSON as it came, where a missing key is an error.
  * Source: `docker/cli: cli/command/inspect/inspector.go`.
  */
+
 import type { Execution } from '../../lib/go-template/execute.ts';
 import { decodeJson, escapeHtml } from '../../lib/go-template/go-json.ts';
 import { fromJson, type GoType } from '../../lib/go-template/go-value.ts';
 import { createTemplate, type Template } from '../../lib/go-template/template.ts';
-import { describeError } from './client.ts';
+import { boolFlag } from '../flags/flag-types.ts';
+import { describeOrRethrow } from './client.ts';
 import type { CommandContext } from './command.ts';
+import { inspectFormatFlag } from './format-flag.ts';
 
 /** An object from the daemon, with its Go type if templates need one. */
 export interface Inspected {
@@ -61,6 +64,28 @@ export async function inspectObjects(
   return errors.length === 0 ? 0 : context.fail(errors.join('\n'));
 }
 
+export const prettyFlag = boolFlag({ name: 'pretty', description: 'Print for reading instead of as JSON' });
+
+/** Runs an `inspect` that has `--pretty`, which prints all objects, or nothing if one is not found. */
+export async function inspectOrPrettyPrint<T>(
+  context: CommandContext,
+  fetch: (reference: string) => Promise<T>,
+  typing: Omit<Inspected, 'raw'>,
+  prettyText: (object: T) => string | Promise<string>,
+): Promise<number> {
+  const { flags, args } = context;
+  const format = flags.get(prettyFlag) ? 'pretty' : flags.get(inspectFormatFlag);
+  if (!format.startsWith('pretty')) {
+    const find = async (reference: string): Promise<Inspected> => ({ raw: await fetch(reference), ...typing });
+    return inspectObjects(context, args, format, find, { badTemplateStatus: 1 });
+  }
+  if (format !== 'pretty') return context.fail('cannot supply extra formatting options to the pretty template');
+  let text = '';
+  for (const reference of args) text += await prettyText(await fetch(reference));
+  context.out(text);
+  return 0;
+}
+
 async function findAll(
   references: readonly string[],
   find: FindObject,
@@ -68,20 +93,10 @@ async function findAll(
 ): Promise<(Inspected | { error: string })[]> {
   const asked: Promise<Inspected | { error: string }>[] = [];
   for (const reference of references) {
-    asked.push(findOne(reference, find));
+    asked.push(find(reference).catch((error: unknown) => ({ error: describeOrRethrow(error) })));
     if (oneByOne) await asked.at(-1);
   }
   return Promise.all(asked);
-}
-
-async function findOne(reference: string, find: FindObject): Promise<Inspected | { error: string }> {
-  try {
-    return await find(reference);
-  } catch (error) {
-    const line = describeError(error);
-    if (line === null) throw error;
-    return { error: line };
-  }
 }
 
 function objectsJson(objects: readonly Inspected[], format: string): string {

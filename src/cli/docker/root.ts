@@ -8,7 +8,7 @@ import { ConnectionError } from '../../protocol/api.ts';
 import type { Process } from '../../shell/process.ts';
 import { type CommandLine, type ParsedFlags, parseCommandLine } from '../flags/flag-set.ts';
 import { isNote } from '../opts/newer-options.ts';
-import { DockerClient, describeError, Interrupted } from './client.ts';
+import { DockerClient, describeOrRethrow, Interrupted } from './client.ts';
 import type { Command, CommandContext, CommandGroup } from './command.ts';
 import { CommandReports } from './command-reports.ts';
 import { misfitIn } from './misfit.ts';
@@ -160,9 +160,7 @@ async function runCatchingErrors(context: CommandContext, command: Command): Pro
     return await command.run(context);
   } catch (error) {
     if (error instanceof Interrupted) return interruptedStatus;
-    const line = describeError(error);
-    if (line === null) throw error;
-    return context.fail(line);
+    return context.fail(describeOrRethrow(error));
   }
 }
 

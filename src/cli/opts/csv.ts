@@ -2,6 +2,7 @@
  * The first record of a comma-separated text, as the long forms of `--mount`, `--publish`, `--secret`, `--network` are written.
  * Source: Go `encoding/csv` with its defaults: fields may be quoted, `""` is a quote within quotes; columns count bytes.
  */
+import { utf8Bytes } from '../../lib/base64.ts';
 import { type ParseResult, parsed, unparsable } from '../../lib/go-template/parse-result.ts';
 
 const BARE_QUOTE = 'bare " in non-quoted-field';
@@ -57,16 +58,7 @@ function quotedField(record: string, start: number, line: number): ParseResult<F
 function fault(record: string, at: number, firstLine: number, what: string): { ok: false; message: string } {
   const before = record.slice(0, at).split('\n');
   const line = firstLine + before.length - 1;
-  const column = utf8Length(before[before.length - 1]!) + 1;
+  const column = utf8Bytes(before.at(-1)!).length + 1;
   const record1 = line === firstLine ? '' : `record on line ${firstLine}; `;
   return unparsable(`${record1}parse error on line ${line}, column ${column}: ${what}`);
-}
-
-function utf8Length(text: string): number {
-  let bytes = 0;
-  for (const character of text) {
-    const code = character.codePointAt(0)!;
-    bytes += code < 0x80 ? 1 : code < 0x800 ? 2 : code < 0x10000 ? 3 : 4;
-  }
-  return bytes;
 }

@@ -3,10 +3,11 @@
 import { resolvePath } from '../../../shell/os/paths.ts';
 import { printProject, projectJson } from '../../compose/project/print-project.ts';
 import { imageOf, type Project } from '../../compose/project/project.ts';
+import { CommandFailure } from '../client.ts';
 import type { CommandContext } from '../command.ts';
 import { serviceHash } from './container-request.ts';
 import { configFlags } from './flags.ts';
-import { ComposeError, projectOf } from './operation.ts';
+import { projectOf } from './operation.ts';
 
 export async function config(context: CommandContext): Promise<number> {
   const { args, fail, flags, out, process } = context;
@@ -40,7 +41,7 @@ function namesAskedFor({ flags }: CommandContext, project: Project): string[] | 
   if (hash === '') return null;
   return (hash === '*' ? [...services.keys()] : hash.split(',')).sort().map((name) => {
     const service = services.get(name);
-    if (!service) throw new ComposeError(`no such service: ${name}: not found`);
+    if (!service) throw new CommandFailure(`no such service: ${name}: not found`);
     return `${name} ${serviceHash(service)}`;
   });
 }

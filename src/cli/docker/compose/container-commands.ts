@@ -3,6 +3,7 @@
  * and delegate to `docker container`.
  * Source: `compose: pkg/compose/run.go, exec.go, cp.go`, `cmd/compose/run.go`.
  */
+
 import { sha256 } from '../../../lib/sha256.ts';
 import type { Project, ServiceConfig } from '../../compose/project/project.ts';
 import { serviceShape } from '../../compose/project/project.ts';
@@ -11,6 +12,7 @@ import { decode } from '../../compose/shape.ts';
 import type { Value } from '../../compose/value.ts';
 import { toRecord } from '../../opts/key-value.ts';
 import { splitWords } from '../../opts/shell-words.ts';
+import { orFail } from '../client.ts';
 import type { Command, CommandContext } from '../command.ts';
 import { attachCommand } from '../container/attach.ts';
 import { cpCommand } from '../container/cp.ts';
@@ -23,7 +25,7 @@ import { createContainers, createServiceContainer, withSharedNetwork } from './c
 import { execFlags, index, runFlags, statsFlags } from './flags.ts';
 import { ensureImages } from './images.ts';
 import { composeLabels } from './labels.ts';
-import { orFail, projectOf, projectOrName, runOperation, withProgress } from './operation.ts';
+import { projectOf, projectOrName, runOperation, withProgress } from './operation.ts';
 import { startContainers } from './start.ts';
 import { createOptions } from './up.ts';
 

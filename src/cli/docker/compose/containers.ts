@@ -1,9 +1,9 @@
 /** The containers of a project, as the daemon lists them. Source: `compose: pkg/compose/containers.go, filters.go, convergence.go`. */
+
 import type { ContainerSummary } from '../../../docker/engine-api.ts';
 import type { Project } from '../../compose/project/project.ts';
-import { type DockerClient, filtersQuery } from '../client.ts';
+import { CommandFailure, type DockerClient, filtersQuery } from '../client.ts';
 import { composeLabels, isOneOff } from './labels.ts';
-import { ComposeError } from './operation.ts';
 
 export interface ContainerFilter {
   /** Includes stopped containers. */
@@ -21,7 +21,7 @@ export async function containersOf(
 ): Promise<ContainerSummary[]> {
   const label = [`${composeLabels.project}=${project}`, composeLabels.configHash];
   if (oneOff !== 'too') label.push(`${composeLabels.oneOff}=False`);
-  const query = { all: all ? '1' : undefined, filters: filtersQuery({ label }) };
+  const query = { all: all, filters: filtersQuery({ label }) };
   const containers = await api.get<ContainerSummary[]>('/containers/json', query);
   return containers.filter((container) => services.length === 0 || services.includes(serviceOf(container)));
 }
@@ -75,5 +75,5 @@ export async function containerOf(
     .filter((container) => number === 0 || numberOf(container) === number)
     .sort((a, b) => Number(isOneOff(a)) - Number(isOneOff(b)) || numberOf(a) - numberOf(b));
   if (fitting[0]) return fitting[0];
-  throw new ComposeError(`service "${service}" is not running${number === 0 ? '' : ` container #${number}`}`);
+  throw new CommandFailure(`service "${service}" is not running${number === 0 ? '' : ` container #${number}`}`);
 }

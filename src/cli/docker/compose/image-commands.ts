@@ -1,12 +1,13 @@
 /** `docker compose build`, `pull`, `push`. Source: `compose: cmd/compose/build.go, pull.go, push.go`. */
+
 import type { Project } from '../../compose/project/project.ts';
 import { inDependencyOrder, withSelected } from '../../compose/project/selection.ts';
 import { toRecord } from '../../opts/key-value.ts';
-import { describeError, isNotFound } from '../client.ts';
+import { describeError, orFail } from '../client.ts';
 import type { CommandContext } from '../command.ts';
 import { buildFlags, pullFlags, pushFlags } from './flags.ts';
-import { buildImage, pullImage, pushImage } from './images.ts';
-import { type Operation, orFail, projectOf, runOperation, withProgress } from './operation.ts';
+import { buildImage, localImageId, pullImage, pushImage } from './images.ts';
+import { type Operation, projectOf, runOperation, withProgress } from './operation.ts';
 import { allOf } from './stop-and-remove.ts';
 
 /** Returns the named services, and their dependencies only on request. */
@@ -55,7 +56,7 @@ export async function pull(context: CommandContext): Promise<number> {
         if (
           ['missing', 'if_not_present'].includes(policy) &&
           /:(?!latest$)[^/]+$/.test(image) &&
-          (await existsLocally(operation, image))
+          (await localImageId(operation.api, image))
         )
           return skip(name, ' - Image is already present locally');
         try {
@@ -72,16 +73,6 @@ export async function pull(context: CommandContext): Promise<number> {
       `WARNING: Some service image(s) must be built from source by running:\n    docker compose build ${toBuild.join(' ')}\n`,
     );
   return 0;
-}
-
-async function existsLocally({ api }: Operation, image: string): Promise<boolean> {
-  try {
-    await api.get(`/images/${image}/json`);
-    return true;
-  } catch (error) {
-    if (isNotFound(error)) return false;
-    throw error;
-  }
 }
 
 export async function push(context: CommandContext): Promise<number> {

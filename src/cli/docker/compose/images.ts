@@ -5,15 +5,16 @@
  */
 
 import { parseImageReference, withDefaultTag } from '../../../docker/image-reference.ts';
-import { type ApiChunk, StreamError } from '../../../protocol/api.ts';
+import type { ApiChunk } from '../../../protocol/api.ts';
 import { resolvePath } from '../../../shell/os/paths.ts';
 import { imageOf, type Project, type ServiceConfig } from '../../compose/project/project.ts';
 import { inDependencyOrder } from '../../compose/project/selection.ts';
-import { ApiError, isNotFound } from '../client.ts';
+import type { DockerClient } from '../client.ts';
+import { ApiError, awaitAsResponse, CommandFailure, nullIfNotFound, orFail } from '../client.ts';
 import { pairsQuery, readBuildContext, sendBuild, sendingLine } from '../image/send-build.ts';
 import { authHeader } from '../registry/credentials.ts';
 import { composeLabels } from './labels.ts';
-import { ComposeError, type Operation, orFail } from './operation.ts';
+import type { Operation } from './operation.ts';
 import { allOf } from './stop-and-remove.ts';
 
 /** IDs by the names that services use. */
@@ -52,15 +53,16 @@ export async function ensureImages(operation: Operation, settings: ImageOptions)
   return images;
 }
 
+/** Returns null if the host lacks the image. */
+export const localImageId = (api: DockerClient, image: string): Promise<string | null> =>
+  api.get<{ Id: string }>(`/images/${image}/json`).then(({ Id }) => Id, nullIfNotFound);
+
 async function localImages({ api, project }: Operation): Promise<Images> {
   const images: Images = new Map();
   for (const name of project.services.keys()) {
     const image = imageOf(project, name);
-    try {
-      images.set(image, (await api.get<{ Id: string }>(`/images/${image}/json`)).Id);
-    } catch (error) {
-      if (!isNotFound(error)) throw error;
-    }
+    const id = await localImageId(api, image);
+    if (id !== null) images.set(image, id);
   }
   return images;
 }
@@ -98,7 +100,7 @@ export async function pullImage(
   const { image, build, platform } = service;
   progress.event({ id: name, status: 'working', text: 'Pulling' });
   const reference = parseImageReference(withDefaultTag(image));
-  if (!reference) throw new ComposeError('invalid reference format');
+  if (!reference) throw new CommandFailure('invalid reference format');
   const { domain, path, tag, digest } = reference;
   const query = { fromImage: `${domain}/${path}`, tag: digest ?? tag ?? 'latest', platform: platform || undefined };
   const headers = { 'X-Registry-Auth': authHeader(process, domain) };
@@ -109,7 +111,7 @@ export async function pullImage(
     progress.event({ id, parent: name, status: isDone ? 'done' : 'working', text: status });
   };
   try {
-    await finished(api.stream('POST', '/images/create', { query, headers }, show));
+    await awaitAsResponse(await api.stream('POST', '/images/create', { query, headers }, show));
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;
     const [status, text] = build ? (['warning', 'Warning'] as const) : (['error', 'Error'] as const);
@@ -118,17 +120,6 @@ export async function pullImage(
   }
   progress.event({ id: name, status: 'done', text: 'Pulled' });
   return (await api.get<{ Id: string }>(`/images/${image}/json`)).Id;
-}
-
-/** Waits for the end of a stream and throws any error that the daemon reports in it. */
-async function finished(opening: ReturnType<Operation['api']['stream']>): Promise<void> {
-  const stream = await opening;
-  try {
-    await stream.done;
-  } catch (error) {
-    if (error instanceof StreamError) throw new ApiError(500, error.message);
-    throw error;
-  }
 }
 
 /** The command-line options of `docker compose build`. */
@@ -147,9 +138,9 @@ export async function buildImage(
   { args = {}, noCache = false, pull = false, quiet = false }: BuildOptions = {},
 ): Promise<string> {
   const { context, dockerfile, target, labels, tags, platforms, dockerfile_inline, ...build } = service.build!;
-  if (dockerfile_inline !== '') throw new ComposeError('swarmscope: `dockerfile_inline` is not modelled here');
+  if (dockerfile_inline !== '') throw new CommandFailure('swarmscope: `dockerfile_inline` is not modelled here');
   if ((platforms ?? []).length > 1)
-    throw new ComposeError(
+    throw new CommandFailure(
       "the classic builder doesn't support multi-arch build, set DOCKER_BUILDKIT=1 to use BuildKit",
     );
   const line = `Service ${name}`;
@@ -162,8 +153,8 @@ export async function buildImage(
   const query = {
     buildargs: pairsQuery({ ...Object.fromEntries(given), ...args }),
     labels: pairsQuery({ ...Object.fromEntries(labels ?? []), [composeLabels.builder]: 'classic' }),
-    nocache: noCache || build.no_cache ? '1' : undefined,
-    pull: pull || build.pull ? '1' : undefined,
+    nocache: noCache || build.no_cache,
+    pull: pull || build.pull,
     t: [imageOf(project, name), ...(tags ?? [])].join(','),
     target: target || undefined,
   };
@@ -173,7 +164,7 @@ export async function buildImage(
     terminal: null,
   };
   stdout.write(sendingLine(found));
-  const id = orFail(await sendBuild(api, found, query, stdout, process.signal));
+  const id = await sendBuild(api, found, query, stdout, process.signal);
   progress.event({ id: line, status: 'done', statusText: 'Built' });
   return id;
 }
@@ -181,7 +172,7 @@ export async function buildImage(
 /** Sends an image to its registry. */
 export async function pushImage({ api, process, progress }: Operation, image: string, quiet: boolean): Promise<void> {
   const reference = parseImageReference(withDefaultTag(image));
-  if (!reference) throw new ComposeError('invalid reference format');
+  if (!reference) throw new CommandFailure('invalid reference format');
   const { domain, path, tag } = reference;
   const show = (chunk: ApiChunk): void => {
     const { id, status = '' } = ('json' in chunk ? chunk.json : {}) as LayerMessage;
@@ -190,5 +181,5 @@ export async function pushImage({ api, process, progress }: Operation, image: st
     progress.event({ id: `Pushing ${image}: ${id}`, status: isDone ? 'done' : 'working', text: status });
   };
   const parts = { query: { tag: tag ?? 'latest' }, headers: { 'X-Registry-Auth': authHeader(process, domain) } };
-  await finished(api.stream('POST', `/images/${domain}/${path}/push`, parts, show));
+  await awaitAsResponse(await api.stream('POST', `/images/${domain}/${path}/push`, parts, show));
 }

@@ -3,16 +3,18 @@
  * `wait`.
  * Source: `compose: pkg/compose/down.go, start.go, stop.go, restart.go, kill.go, pause.go, remove.go, wait.go`.
  */
+
 import type { ContainerInspect, ContainerSummary } from '../../../docker/engine-api.ts';
 import { imageOf, type Project } from '../../compose/project/project.ts';
 import { inDependencyOrder, withSelected } from '../../compose/project/selection.ts';
+import { orFail } from '../client.ts';
 import type { CommandContext } from '../command.ts';
 import { waitForExit } from '../container/wait-for-exit.ts';
 import { confirm } from '../prompt.ts';
 import { containersOf, lineOf, nameOf, orphansOf, serviceOf } from './containers.ts';
 import { downFlags, killFlags, restartFlags, rmFlags, timeout } from './flags.ts';
 import { removeNetwork, removeUnlessUsed } from './networks-and-volumes.ts';
-import { type Operation, orFail, projectOrName, runOperation, withProgress } from './operation.ts';
+import { type Operation, projectOrName, runOperation, withProgress } from './operation.ts';
 import { projectFromLabels } from './project-from-labels.ts';
 import { startContainers } from './start.ts';
 import { allOf, stopAndRemove, stopContainer } from './stop-and-remove.ts';
@@ -204,7 +206,7 @@ export async function rm(context: CommandContext): Promise<number> {
   const question = `Going to remove ${stopped.map(nameOf).join(', ')}`;
   if (flags.get(rmFlags.force)) out(`${question}\n`);
   else if (!(await confirm(context, question))) return 0;
-  const query = { force: flags.get(rmFlags.force) ? '1' : undefined, v: flags.get(rmFlags.volumes) ? '1' : undefined };
+  const query = { force: flags.get(rmFlags.force), v: flags.get(rmFlags.volumes) };
   await forEachContainer(context, 'Removing', stopped, { doing: 'Removing', done: 'Removed' }, ({ Id }) =>
     api.delete(`/containers/${Id}`, query),
   );

@@ -9,11 +9,12 @@ import { jsonString } from '../../../lib/go-template/go-json.ts';
 import { groupBy } from '../../../lib/group-by.ts';
 import { formatDecimalSize } from '../../../lib/memory-bytes.ts';
 import { truncateId } from '../../table/display-width.ts';
-import { type Listing, renderListing } from '../../table/listing.ts';
+import type { Listing } from '../../table/listing.ts';
 import { alignTabs } from '../../table/tab-writer.ts';
 import { filtersQuery } from '../client.ts';
 import type { CommandContext } from '../command.ts';
 import { type ContainerRow, containerListing } from '../container/container-listing.ts';
+import { printListing } from '../format-flag.ts';
 import { containerOf, containersOf, nameOf, numberOf, serviceOf } from './containers.ts';
 import { imagesFlags, index, lsFlags, protocol, psFlags, versionFlags } from './flags.ts';
 import { composeLabels, composeVersion } from './labels.ts';
@@ -84,10 +85,7 @@ export async function ps(context: CommandContext): Promise<number> {
     for (const row of rows) out(`${psJson(row)}\n`);
     return 0;
   }
-  const text = renderListing(psListing, rows, { format: flags.get(psFlags.format) });
-  if (!text.ok) return fail(text.message);
-  out(text.value);
-  return 0;
+  return printListing(context, psListing, rows, { format: flags.get(psFlags.format) });
 }
 
 /** Formats a line of `--format json`: the template fields, plus each port. */
@@ -130,7 +128,7 @@ function printRows(
 export async function ls(context: CommandContext): Promise<number> {
   const { api, fail, flags, out } = context;
   const query = {
-    all: flags.get(lsFlags.all) ? '1' : undefined,
+    all: flags.get(lsFlags.all),
     filters: filtersQuery({ label: [composeLabels.project, composeLabels.configHash] }),
   };
   const [, key = '', wanted = ''] = /^([^=]*)=(.*)$/.exec(flags.get(lsFlags.filter)) ?? [];

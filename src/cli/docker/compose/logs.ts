@@ -1,14 +1,14 @@
 /** `docker compose logs`. Source: `compose: cmd/compose/logs.go`, `pkg/compose/logs.go`. */
 
 import type { ContainerSummary } from '../../../docker/engine-api.ts';
-import { StreamError } from '../../../protocol/api.ts';
 import { parseSince } from '../../opts/since.ts';
+import { followStream, orFail } from '../client.ts';
 import type { CommandContext } from '../command.ts';
 import { interruptedStatus } from '../root.ts';
 import { containersOf, numberOf, serviceOf, shortNameOf } from './containers.ts';
 import { index, logsFlags } from './flags.ts';
 import { LogPrinter } from './log-printer.ts';
-import { orFail, projectOrName } from './operation.ts';
+import { projectOrName } from './operation.ts';
 import { allOf } from './stop-and-remove.ts';
 
 export async function logs(context: CommandContext): Promise<number> {
@@ -50,16 +50,7 @@ async function print(
   const stream = await api.stream('GET', `/containers/${container.Id}/logs`, { query }, (chunk) => {
     if ('stream' in chunk) printer.write(name, chunk.text);
   });
-  const cancel = (): void => stream.cancel();
-  process.signal.addEventListener('abort', cancel);
-  if (process.signal.aborted) cancel();
-  try {
-    await stream.done;
-  } catch (error) {
-    // It has been removed meanwhile.
-    if (!(error instanceof StreamError)) throw error;
-  } finally {
-    process.signal.removeEventListener('abort', cancel);
-  }
+  // An error in the stream means that the container has been removed meanwhile.
+  await followStream(stream, process.signal);
   printer.finish(name);
 }

@@ -9,10 +9,10 @@ import { sha256 } from '../../../lib/sha256.ts';
 import { jsonOf } from '../../compose/project/print-project.ts';
 import type { NetworkConfig, VolumeConfig } from '../../compose/project/project.ts';
 import { networksShape, volumesShape } from '../../compose/project/project.ts';
-import { ApiError, filtersQuery, forStep, isNotFound } from '../client.ts';
+import { ApiError, CommandFailure, filtersQuery, forStep, isNotFound } from '../client.ts';
 import { containersOf } from './containers.ts';
 import { composeLabels, composeVersion } from './labels.ts';
-import { ComposeError, type Operation } from './operation.ts';
+import type { Operation } from './operation.ts';
 import { stopContainer } from './stop-and-remove.ts';
 
 /** IDs by the names that the files give them. */
@@ -39,7 +39,7 @@ async function externalNetwork(operation: Operation, { name }: NetworkConfig): P
   if (found) return found.Id;
   const { Swarm } = await operation.api.get<Info>('/info');
   if (Swarm?.LocalNodeState === 'active') return NOT_ON_THIS_NODE;
-  throw new ComposeError(`network ${name} declared as external, but could not be found`);
+  throw new CommandFailure(`network ${name} declared as external, but could not be found`);
 }
 
 async function ownNetwork(operation: Operation, key: string, network: NetworkConfig): Promise<string> {
@@ -55,7 +55,7 @@ async function ownNetwork(operation: Operation, key: string, network: NetworkCon
       );
     const given = found.Labels?.[composeLabels.network] ?? '';
     if (given !== key)
-      throw new ComposeError(
+      throw new CommandFailure(
         `network ${name} was found but has incorrect label ${composeLabels.network} set to "${given}" (expected: "${key}")`,
       );
     const known = found.Labels?.[composeLabels.configHash] ?? '';
@@ -142,7 +142,7 @@ async function ensureVolume(operation: Operation, key: string, volume: VolumeCon
     return;
   } catch (error) {
     if (!isNotFound(error)) throw error;
-    if (external.external) throw new ComposeError(`external volume "${name}" not found`);
+    if (external.external) throw new CommandFailure(`external volume "${name}" not found`);
   }
   const line = { id: `Volume "${name}"` };
   progress.event({ ...line, status: 'working', statusText: 'Creating' });

@@ -4,14 +4,14 @@
  * Source: `compose: cmd/compose/compose.go`, `pkg/progress/writer.go` (`RunWithTitle`), `sirupsen/logrus:
  * text_formatter.go`.
  */
+
 import { quote } from '../../../lib/go-template/go-strconv.ts';
 import { formatDate } from '../../../lib/text/date-format.ts';
 import type { Process } from '../../../shell/process.ts';
 import { loadProject } from '../../compose/project/load-project.ts';
 import type { Project } from '../../compose/project/project.ts';
 import { withoutUnused, withSelected } from '../../compose/project/selection.ts';
-import type { ParseResult } from '../../flags/flag.ts';
-import { type DockerClient, FailedStep } from '../client.ts';
+import { CommandFailure, type DockerClient, orFail } from '../client.ts';
 import type { CommandContext } from '../command.ts';
 import { createProgress, type Progress, type ProgressMode } from './progress.ts';
 import { projectFlags } from './project-flags.ts';
@@ -23,17 +23,6 @@ export interface Operation {
   project: Project;
   progress: Progress;
   warn(message: string): void;
-}
-
-/** An error with Compose's wording. It ends the command. */
-export class ComposeError extends FailedStep {
-  override name = 'ComposeError';
-}
-
-/** Unwraps a result, or throws `ComposeError`. */
-export function orFail<T>(result: ParseResult<T>): T {
-  if (!result.ok) throw new ComposeError(result.message);
-  return result.value;
 }
 
 /** Returns a warning logger, which adds a timestamp unless it writes to a terminal. */
@@ -76,7 +65,7 @@ export async function projectOrName(
     return { project, name: project.name };
   } catch (error) {
     const name = process.env.get('COMPOSE_PROJECT_NAME') ?? '';
-    if (!(error instanceof ComposeError) || name === '') throw error;
+    if (!(error instanceof CommandFailure) || name === '') throw error;
     return { project: null, name };
   }
 }
@@ -104,7 +93,7 @@ function progressMode({ process, groupFlags: flags }: CommandContext): ProgressM
     ? flags.get(projectFlags.progress)
     : (process.env.get('COMPOSE_PROGRESS') ?? 'auto');
   if (mode === 'none') return 'quiet';
-  if (!isMode(mode)) throw new ComposeError(`unsupported --progress value ${quote(mode)}`);
+  if (!isMode(mode)) throw new CommandFailure(`unsupported --progress value ${quote(mode)}`);
   if (mode !== 'auto') return mode;
   return ansi === 'never' ? 'plain' : ansi === 'always' ? 'tty' : 'auto';
 }

@@ -3,14 +3,14 @@
  * but no file.
  * Source: `compose: pkg/compose/compose.go` (`projectFromName`, `actualNetworks`, `actualVolumes`).
  */
+
 import type { Network, VolumeList } from '../../../docker/engine-api.ts';
 import { networksShape, type Project, servicesShape, volumesShape } from '../../compose/project/project.ts';
 import { decode } from '../../compose/shape.ts';
 import type { Mapping, Value } from '../../compose/value.ts';
-import { type DockerClient, filtersQuery } from '../client.ts';
+import { type DockerClient, filtersQuery, orFail } from '../client.ts';
 import { containersOf, serviceOf } from './containers.ts';
 import { composeLabels } from './labels.ts';
-import { orFail } from './operation.ts';
 
 export async function projectFromLabels(api: DockerClient, name: string): Promise<Project> {
   const services = new Map<string, Value>();

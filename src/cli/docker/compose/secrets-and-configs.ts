@@ -1,7 +1,9 @@
 /** Secrets and configs of a service, put into its container as files. Source: `compose: pkg/compose/secrets.go, create.go` (`buildContainerSecretMounts`). */
+
 import { ARCHIVE_TYPE, type Archive, type ArchiveEntry } from '../../../lib/archive.ts';
 import type { FileObjectConfig, ServiceConfig } from '../../compose/project/project.ts';
-import { ComposeError, type Operation } from './operation.ts';
+import { CommandFailure } from '../client.ts';
+import type { Operation } from './operation.ts';
 
 export async function injectSecretsAndConfigs(
   operation: Operation,
@@ -38,8 +40,8 @@ function filesOf(
 ): ArchiveEntry[] {
   return (uses ?? []).map(({ source, target, mode, uid, gid }) => {
     const object = objects.get(source)!;
-    if (object.external.external) throw new ComposeError(`unsupported external ${kind} ${object.name}`);
-    if (object.driver !== '') throw new ComposeError(`Docker Compose does not support ${kind}s.*.driver`);
+    if (object.external.external) throw new CommandFailure(`unsupported external ${kind} ${object.name}`);
+    if (object.driver !== '') throw new CommandFailure(`Docker Compose does not support ${kind}s.*.driver`);
     if (object.file !== '' && (mode !== null || uid !== '' || gid !== ''))
       operation.warn(`${kind}s \`uid\`, \`gid\` and \`mode\` are not supported, they will be ignored`);
     const path = target.startsWith('/') ? target : `${folder}${target || source}`;
@@ -53,7 +55,7 @@ function textOf({ process, project, warn }: Operation, kind: string, key: string
   if (environment !== '') {
     const value = project.variable(environment);
     if (value === undefined)
-      throw new ComposeError(`environment variable "${environment}" required by ${kind} "${key}" is not set`);
+      throw new CommandFailure(`environment variable "${environment}" required by ${kind} "${key}" is not set`);
     return value;
   }
   const text = process.host.files.read(file);

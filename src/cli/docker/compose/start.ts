@@ -2,12 +2,13 @@
  * Starts a project's containers, each once its `depends_on` conditions hold.
  * Source: `compose: pkg/compose/start.go`, `convergence.go` (`startService`, `waitDependencies`).
  */
+
 import type { ContainerInspect, ContainerSummary } from '../../../docker/engine-api.ts';
 import { type DependencyConfig, type Project, scaleOf } from '../../compose/project/project.ts';
 import { inDependencyOrder } from '../../compose/project/selection.ts';
-import { Interrupted } from '../client.ts';
+import { CommandFailure, Interrupted } from '../client.ts';
 import { containersOf, lineOf, numberOf, serviceOf } from './containers.ts';
-import { ComposeError, type Operation } from './operation.ts';
+import type { Operation } from './operation.ts';
 import { allOf } from './stop-and-remove.ts';
 
 const LOOK_MS = 500;
@@ -21,7 +22,8 @@ export async function startContainers(operation: Operation): Promise<void> {
   await inDependencyOrder(project.services, 'forward', async (name, service) => {
     await waitForDependencies(operation, name, service.depends_on ?? new Map(), containers);
     const own = containers.filter((one) => serviceOf(one) === name).sort((a, b) => numberOf(a) - numberOf(b));
-    if (own.length === 0 && scaleOf(service) > 0) throw new ComposeError(`service "${name}" has no container to start`);
+    if (own.length === 0 && scaleOf(service) > 0)
+      throw new CommandFailure(`service "${name}" has no container to start`);
     for (const container of own.filter(({ State }) => State !== 'running')) {
       progress.event({ id: lineOf(container), status: 'working', statusText: 'Starting' });
       await api.post(`/containers/${container.Id}/start`);
@@ -44,7 +46,7 @@ export async function waitForAll(operation: Operation, seconds: number): Promise
   });
   const end = seconds > 0 ? process.host.clock.now() + seconds * 1000 : Number.POSITIVE_INFINITY;
   const inTime = await waitForDependencies(operation, project.name, new Map(wanted), containers, end);
-  if (!inTime) throw new ComposeError(`application not healthy after ${seconds}s`);
+  if (!inTime) throw new CommandFailure(`application not healthy after ${seconds}s`);
 }
 
 /** Resolves to false on timeout. */
@@ -61,7 +63,7 @@ async function waitForDependencies(
       const awaited = containers.filter((one) => serviceOf(one) === name);
       if (awaited.length > 0) return waitForService(operation, name, dependency, awaited, end);
       const message = `${dependent} is missing dependency ${name}`;
-      if (dependency.required) return Promise.reject(new ComposeError(message));
+      if (dependency.required) return Promise.reject(new CommandFailure(message));
       operation.warn(message);
       return Promise.resolve(true);
     });
@@ -105,11 +107,11 @@ async function waitForService(
     if (condition === 'service_completed_successfully') {
       const message = `service "${name}" didn't complete successfully: ${state.why}`;
       tell('error', message);
-      throw new ComposeError(message);
+      throw new CommandFailure(message);
     }
-    if (condition === RUNNING_OR_HEALTHY) throw new ComposeError(state.why);
+    if (condition === RUNNING_OR_HEALTHY) throw new CommandFailure(state.why);
     tell('error', 'Error');
-    throw new ComposeError(`dependency failed to start: ${state.why}`);
+    throw new CommandFailure(`dependency failed to start: ${state.why}`);
   }
 }
 

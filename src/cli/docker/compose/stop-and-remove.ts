@@ -42,7 +42,7 @@ export async function stopAndRemove(
   }
   progress.event({ id, status: 'working', statusText: 'Removing' });
   try {
-    await api.delete(`/containers/${container.Id}`, { force: '1', v: volumes ? '1' : undefined });
+    await api.delete(`/containers/${container.Id}`, { force: '1', v: volumes });
   } catch (error) {
     // The container is already gone or being removed.
     if (!(error instanceof ApiError) || (error.status !== 404 && error.status !== 409)) {

@@ -2,11 +2,12 @@
  * `docker compose up`, `create`, `scale`. Source: `compose: cmd/compose/up.go, create.go, scale.go`, `pkg/compose/up.go`.
  * Simplified: a second Ctrl-C does not kill the containers that the first one stops.
  */
+
 import type { ContainerInspect, ContainerSummary } from '../../../docker/engine-api.ts';
 import { type Project, type ServiceConfig, scaleOf } from '../../compose/project/project.ts';
 import { withSelected } from '../../compose/project/selection.ts';
 import type { ParsedFlags } from '../../flags/flag-set.ts';
-import { DockerClient, isNotFound, type OpenStream } from '../client.ts';
+import { CommandFailure, DockerClient, nullIfNotFound, type OpenStream, orFail } from '../client.ts';
 import type { CommandContext } from '../command.ts';
 import { interruptedStatus } from '../root.ts';
 import { containersOf, numberOf, serviceOf, shortNameOf } from './containers.ts';
@@ -14,7 +15,7 @@ import { type CreateOptions, createContainers } from './converge.ts';
 import { createFlags, timeout, upFlags } from './flags.ts';
 import { stopServices } from './lifecycle.ts';
 import { LogPrinter } from './log-printer.ts';
-import { ComposeError, orFail, projectOf, runOperation, withProgress } from './operation.ts';
+import { projectOf, runOperation, withProgress } from './operation.ts';
 import { quietProgress } from './progress.ts';
 import { startContainers, waitForAll } from './start.ts';
 
@@ -69,7 +70,7 @@ export function createOptions({ args, flags }: CommandContext): CreateOptions {
   const ofDependencies = flags.get(createFlags.noRecreate) ? 'never' : 'if changed';
   const pull = flags.get(createFlags.pull);
   if (!['policy', 'always', 'missing', 'never', 'build'].includes(pull))
-    throw new ComposeError(`invalid --pull option "${pull}"`);
+    throw new CommandFailure(`invalid --pull option "${pull}"`);
   return {
     images: {
       build: flags.get(createFlags.build),
@@ -92,7 +93,7 @@ function scaled(project: Project, flags: ParsedFlags): Project {
     project,
     flags.get(createFlags.scale).map((text) => {
       const [, name = '', count = ''] = /^([^=]+)=(\d+)$/.exec(text) ?? [];
-      if (name === '') throw new ComposeError(`invalid --scale option "${text}". Should be SERVICE=NUM`);
+      if (name === '') throw new CommandFailure(`invalid --scale option "${text}". Should be SERVICE=NUM`);
       return [name, Number(count)];
     }),
   );
@@ -102,12 +103,12 @@ function withScales(project: Project, scales: readonly (readonly [name: string, 
   const services = new Map<string, ServiceConfig>(project.services);
   for (const [name, scale] of scales) {
     const service = services.get(name);
-    if (!service) throw new ComposeError(`no such service: ${name}: not found`);
+    if (!service) throw new CommandFailure(`no such service: ${name}: not found`);
     services.set(name, { ...service, scale });
   }
   for (const [name, service] of services)
     if (scaleOf(service) > 1 && service.container_name !== '')
-      throw new ComposeError(
+      throw new CommandFailure(
         `WARNING: The "${name}" service is using the custom container name "${service.container_name}". Docker requires each container to have a unique name. Remove the custom name to scale the service`,
       );
   return { ...project, services };
@@ -247,12 +248,7 @@ class Attached {
 
   /** Null: it has been removed. */
   async #stateOf({ Id }: ContainerSummary): Promise<ContainerInspect['State'] | null> {
-    try {
-      return (await this.#api.get<ContainerInspect>(`/containers/${Id}/json`)).State;
-    } catch (error) {
-      if (isNotFound(error)) return null;
-      throw error;
-    }
+    return this.#api.get<ContainerInspect>(`/containers/${Id}/json`).then(({ State }) => State, nullIfNotFound);
   }
 
   /** With some flags, one container's exit stops all the others. */

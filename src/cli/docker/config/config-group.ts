@@ -1,9 +1,10 @@
 /** `docker config`. Source: `cli: cli/command/config/cmd.go`. */
+
 import type { CommandGroup } from '../command.ts';
+import { completeConfigs } from '../completion.ts';
+import { listCommandFor, removeCommandFor } from '../secret/list-and-remove.ts';
 import { configCreate } from './create.ts';
 import { configInspect } from './inspect.ts';
-import { configLs } from './ls.ts';
-import { configRm } from './rm.ts';
 
 export const configGroup: CommandGroup = {
   kind: 'group',
@@ -11,5 +12,5 @@ export const configGroup: CommandGroup = {
   needsSwarm: 'manager',
   section: 'swarm',
   description: 'Configs of the swarm',
-  commands: [configCreate, configInspect, configLs, configRm],
+  commands: [configCreate, configInspect, listCommandFor('config'), removeCommandFor('config', completeConfigs)],
 };

@@ -4,16 +4,13 @@ import type { Config } from '../../../docker/engine-api.ts';
 import { configType } from '../../../docker/go-types/swarm.ts';
 import { printTime } from '../../../docker/go-types/time.ts';
 import { decodeBase64Text } from '../../../lib/base64.ts';
-import { boolFlag } from '../../flags/flag-types.ts';
 import { capitalize } from '../capitalize.ts';
-import { type DockerClient, EmptyReference } from '../client.ts';
-import { type Command, type CommandContext, requiresMinArgs } from '../command.ts';
+import { checkName, type DockerClient } from '../client.ts';
+import { type Command, requiresMinArgs } from '../command.ts';
 import { completeConfigs } from '../completion.ts';
 import { inspectFormatFlag } from '../format-flag.ts';
-import { inspectObjects } from '../inspect.ts';
-import { prettyLabels } from '../secret/pretty-labels.ts';
-
-const pretty = boolFlag({ name: 'pretty', description: 'Print for reading instead of as JSON' });
+import { inspectOrPrettyPrint, prettyFlag } from '../inspect.ts';
+import { prettyLabels } from '../labels-text.ts';
 
 export const configInspect: Command = {
   kind: 'command',
@@ -21,32 +18,16 @@ export const configInspect: Command = {
   usage: '[OPTIONS] CONFIG [CONFIG...]',
   description: 'Show configs in detail',
   args: requiresMinArgs(1),
-  flags: [inspectFormatFlag, pretty],
-  run: inspectConfigs,
+  flags: [inspectFormatFlag, prettyFlag],
+  run: (context) =>
+    inspectOrPrettyPrint(context, (name) => getConfig(context.api, name), { type: configType }, prettyConfig),
   complete: completeConfigs,
 };
 
-async function inspectConfigs(context: CommandContext): Promise<number> {
-  const { api, flags, args } = context;
-  const format = flags.get(pretty) ? 'pretty' : flags.get(inspectFormatFlag);
-  if (format === 'pretty') return printPretty(context);
-  if (format.startsWith('pretty')) return context.fail('cannot supply extra formatting options to the pretty template');
-  const find = async (name: string) => ({ raw: await getConfig(api, name), type: configType });
-  return inspectObjects(context, args, format, find, { badTemplateStatus: 1 });
-}
-
 async function getConfig(api: DockerClient, name: string): Promise<Config> {
   // The typo is Docker's own (`moby: client/config_inspect.go`).
-  if (name.trim() === '') throw new EmptyReference('invalid contig name or ID: value is empty');
+  checkName('contig', name);
   return api.get(`/configs/${name}`);
-}
-
-/** Prints all configs, or nothing if one is not found. */
-async function printPretty(context: CommandContext): Promise<number> {
-  let text = '';
-  for (const name of context.args) text += prettyConfig(await getConfig(context.api, name));
-  context.out(text);
-  return 0;
 }
 
 /** Tabs are docker's own. */

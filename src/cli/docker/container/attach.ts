@@ -41,7 +41,7 @@ async function attach(context: CommandContext): Promise<number> {
   if (State.Restarting) return refuse('You cannot attach to a restarting container, wait until it is running');
   const stdin = !flags.get(noStdin) && (Config.OpenStdin ?? false);
   if (stdin && Config.Tty && !process.stdin.isTerminal) return refuse('the input device is not a TTY');
-  const query = { stream: '1', ...(stdin && { stdin: '1' }), stdout: '1', stderr: '1' };
+  const query = { stream: true, stdin, stdout: true, stderr: true };
   const attached = await attachStreams(
     context,
     `/containers/${name}/attach`,

@@ -8,7 +8,7 @@ import type { Mount, NetworkAttachmentConfig } from '../../../docker/engine-api.
 import { parseDuration } from '../../../lib/go-template/go-duration.ts';
 import { parseMemoryBytes } from '../../../lib/memory-bytes.ts';
 import type { Process } from '../../../shell/process.ts';
-import { type Flag, listFlag, type ParseResult, parsed, unparsable, valueFlag } from '../../flags/flag.ts';
+import { type Flag, listFlag, valueFlag } from '../../flags/flag.ts';
 import { boolFlag, intFlag, stringFlag, stringListFlag } from '../../flags/flag-types.ts';
 import { canonicalCapabilities } from '../../opts/capability.ts';
 import { readVariables } from '../../opts/environment.ts';
@@ -19,6 +19,7 @@ import { parseNanoCpus } from '../../opts/nano-cpus.ts';
 import { parseNetworkAttachment } from '../../opts/network-attachment.ts';
 import { parseExposed, parsePortBindings } from '../../opts/port-binding.ts';
 import { readTextFile } from '../../read-input.ts';
+import { CommandFailure, orFail } from '../client.ts';
 import type { CommandContext } from '../command.ts';
 import { hostConfigFlags, hostConfigOf } from './host-config.ts';
 
@@ -160,66 +161,58 @@ export function wantedStreams(
   };
 }
 
-/** Builds the body of `POST /containers/create`, or returns an error for conflicting flags. */
-export function createBody(context: CommandContext, isDetached: boolean): ParseResult<Record<string, unknown>> {
+/** Builds the body of `POST /containers/create`, and throws `CommandFailure` for conflicting flags. */
+export function createBody(context: CommandContext, isDetached: boolean): Record<string, unknown> {
   const { flags, args, process } = context;
   const { get } = { get: flags.get.bind(flags) };
   const f = containerFlags;
   const mac = get(f.macAddress);
-  if (mac !== '' && !isMacAddress(mac)) return unparsable(`${mac} is not a valid mac address`);
-  const ports = parsePortBindings(get(f.publish));
-  if (!ports.ok) return ports;
-  const exposed = parseExposed(get(f.expose));
-  if (!exposed.ok) return exposed;
-  const environment = readVariables(process, get(f.envFile), get(f.env));
-  if (!environment.ok) return environment;
+  if (mac !== '' && !isMacAddress(mac)) throw new CommandFailure(`${mac} is not a valid mac address`);
+  const ports = orFail(parsePortBindings(get(f.publish)));
+  const exposed = orFail(parseExposed(get(f.expose)));
+  const environment = orFail(readVariables(process, get(f.envFile), get(f.env)));
   const labelsFromFiles = readLabels(process, get(f.labelFile));
-  if (!labelsFromFiles.ok) return labelsFromFiles;
   const host = hostConfigOf(context);
-  if (!host.ok) return host;
   const restart = restartPolicy(get(f.restart));
-  if (!restart.ok) return restart;
   const health = healthcheck(context);
-  if (!health.ok) return health;
-  if (get(f.rm) && restart.value.Name !== 'no' && restart.value.Name !== '')
-    return unparsable('conflicting options: cannot specify both --restart and --rm');
+  if (get(f.rm) && restart.Name !== 'no' && restart.Name !== '')
+    throw new CommandFailure('conflicting options: cannot specify both --restart and --rm');
   const networks = networksOf(context);
-  if (!networks.ok) return networks;
   const binds = get(f.volume).filter((text) => text.includes(':'));
   const anonymous = get(f.volume).filter((text) => !text.includes(':'));
   const streams = wantedStreams(context, isDetached);
   const [image = '', ...command] = args;
   const entrypoint = get(f.entrypoint);
-  return parsed({
+  return {
     Hostname: get(f.hostname),
     Domainname: get(f.domainname),
     User: get(f.user),
     AttachStdin: streams.stdin,
     AttachStdout: streams.stdout,
     AttachStderr: streams.stderr,
-    ExposedPorts: Object.fromEntries([...Object.keys(ports.value), ...exposed.value].map((port) => [port, {}])),
+    ExposedPorts: Object.fromEntries([...Object.keys(ports), ...exposed].map((port) => [port, {}])),
     Tty: get(f.tty),
     OpenStdin: get(f.interactive),
     // An attached stdin closes when the first client disconnects.
     StdinOnce: get(f.interactive) && streams.stdin,
-    Env: environment.value,
+    Env: environment,
     Cmd: command.length > 0 ? command : null,
     Image: image,
     Volumes: Object.fromEntries(anonymous.map((path) => [path, {}])),
     WorkingDir: get(f.workdir),
     Entrypoint: flags.changed(f.entrypoint) ? [entrypoint] : null,
-    Labels: toRecord([...labelsFromFiles.value, ...get(f.label)]),
+    Labels: toRecord([...labelsFromFiles, ...get(f.label)]),
     ...(get(f.stopSignal) !== '' && { StopSignal: get(f.stopSignal) }),
     ...(flags.changed(f.stopTimeout) && { StopTimeout: get(f.stopTimeout) }),
-    ...(health.value && { Healthcheck: health.value }),
+    ...(health && { Healthcheck: health }),
     HostConfig: {
-      ...host.value,
+      ...host,
       ...(flags.get(f.init) && { Init: true }),
       Binds: binds.length > 0 ? binds.map((text) => absoluteBind(text, process.cwd)) : null,
-      NetworkMode: networks.value.mode,
-      PortBindings: ports.value,
+      NetworkMode: networks.mode,
+      PortBindings: ports,
       PublishAllPorts: get(f.publishAll),
-      RestartPolicy: restart.value,
+      RestartPolicy: restart,
       AutoRemove: get(f.rm),
       ExtraHosts: get(f.addHost),
       Dns: get(f.dns),
@@ -233,38 +226,36 @@ export function createBody(context: CommandContext, isDetached: boolean): ParseR
         Mounts: get(f.mount).map((mount: Mount) => withAbsoluteSource(mount, process.cwd)),
       }),
     },
-    NetworkingConfig: { EndpointsConfig: networks.value.endpoints },
-  });
+    NetworkingConfig: { EndpointsConfig: networks.endpoints },
+  };
 }
 
 /** Labels of `--label-file`: one a line; empty lines and comments are skipped. */
-function readLabels(process: Process, files: readonly string[]): ParseResult<string[]> {
+function readLabels(process: Process, files: readonly string[]): string[] {
   const labels: string[] = [];
   for (const file of files) {
-    const text = readTextFile(process, file);
-    if (!text.ok) return text;
-    for (const line of text.value.split('\n')) {
+    const text = orFail(readTextFile(process, file));
+    for (const line of text.split('\n')) {
       const label = line.trim();
       if (label === '' || label.startsWith('#')) continue;
-      const checked = parseLabel(label);
-      if (!checked.ok) return checked;
-      labels.push(label);
+      labels.push(orFail(parseLabel(label)));
     }
   }
-  return parsed(labels);
+  return labels;
 }
 
 /** `on-failure:5` */
-export function restartPolicy(text: string): ParseResult<{ Name: string; MaximumRetryCount: number }> {
+export function restartPolicy(text: string): { Name: string; MaximumRetryCount: number } {
   const [name = '', count, more] = text.split(':');
-  if (text !== '' && name === '') return unparsable('invalid restart policy format: no policy provided before colon');
-  if (more !== undefined) return unparsable('invalid restart policy format');
+  if (text !== '' && name === '')
+    throw new CommandFailure('invalid restart policy format: no policy provided before colon');
+  if (more !== undefined) throw new CommandFailure('invalid restart policy format');
   if (count !== undefined && !/^\d+$/.test(count))
-    return unparsable('invalid restart policy format: maximum retry count must be an integer');
-  return parsed({ Name: name, MaximumRetryCount: Number(count ?? 0) });
+    throw new CommandFailure('invalid restart policy format: maximum retry count must be an integer');
+  return { Name: name, MaximumRetryCount: Number(count ?? 0) };
 }
 
-function healthcheck({ flags }: CommandContext): ParseResult<Record<string, unknown> | null> {
+function healthcheck({ flags }: CommandContext): Record<string, unknown> | null {
   const f = containerFlags;
   const given = [
     f.healthCmd,
@@ -275,18 +266,19 @@ function healthcheck({ flags }: CommandContext): ParseResult<Record<string, unkn
     f.healthTimeout,
   ];
   const isGiven = given.some((flag) => flags.changed(flag as Flag<unknown>));
-  if (flags.get(f.noHealthcheck))
-    return isGiven ? unparsable('--no-healthcheck conflicts with --health-* options') : parsed({ Test: ['NONE'] });
-  if (!isGiven) return parsed(null);
+  if (flags.get(f.noHealthcheck) && isGiven)
+    throw new CommandFailure('--no-healthcheck conflicts with --health-* options');
+  if (flags.get(f.noHealthcheck)) return { Test: ['NONE'] };
+  if (!isGiven) return null;
   const command = flags.get(f.healthCmd);
-  return parsed({
+  return {
     ...(command !== '' && { Test: ['CMD-SHELL', command] }),
     Interval: flags.get(f.healthInterval) ?? 0,
     Timeout: flags.get(f.healthTimeout) ?? 0,
     StartPeriod: flags.get(f.healthStartPeriod) ?? 0,
     StartInterval: flags.get(f.healthStartInterval) ?? 0,
     Retries: flags.get(f.healthRetries),
-  });
+  };
 }
 
 /** The endpoint settings of one container on one network. */
@@ -297,14 +289,14 @@ interface Endpoint {
 }
 
 /** Parses the `--network` flags. The first is the network mode, and separate alias and address flags apply to it. */
-function networksOf({ flags }: CommandContext): ParseResult<{ mode: string; endpoints: Record<string, Endpoint> }> {
+function networksOf({ flags }: CommandContext): { mode: string; endpoints: Record<string, Endpoint> } {
   const f = containerFlags;
   const wanted: readonly NetworkAttachmentConfig[] = [...flags.get(f.network), ...flags.get(f.net)];
   const endpoints: Record<string, Endpoint> = {};
   for (const [index, { Target = '', Aliases }] of (wanted.length > 0 ? wanted : [{ Target: 'default' }]).entries()) {
-    if (Target in endpoints) return unparsable(`network "${Target}" is specified multiple times`);
+    if (Target in endpoints) throw new CommandFailure(`network "${Target}" is specified multiple times`);
     const aliases = [...(index === 0 ? flags.get(f.networkAlias) : []), ...(Aliases ?? [])];
-    if (aliases.length > 0 && !isUserDefined(Target)) return unparsable(NO_ALIASES);
+    if (aliases.length > 0 && !isUserDefined(Target)) throw new CommandFailure(NO_ALIASES);
     const [ip, mac] = index === 0 ? [flags.get(f.ip), flags.get(f.macAddress)] : ['', ''];
     endpoints[Target] = {
       ...(aliases.length > 0 && { Aliases: aliases }),
@@ -316,8 +308,8 @@ function networksOf({ flags }: CommandContext): ParseResult<{ mode: string; endp
     wanted.some(({ Target = '' }) => isUserDefined(Target)) &&
     wanted.some(({ Target = '' }) => !isUserDefined(Target))
   )
-    return unparsable('conflicting options: cannot attach both user-defined and non-user-defined network-modes');
-  return parsed({ mode: wanted[0]?.Target ?? 'default', endpoints });
+    throw new CommandFailure('conflicting options: cannot attach both user-defined and non-user-defined network-modes');
+  return { mode: wanted[0]?.Target ?? 'default', endpoints };
 }
 
 /** 6, 8 or 20 bytes. Source: Go `net: mac.go`. */

@@ -10,6 +10,7 @@ import { humanDuration } from '../../../lib/text/human-duration.ts';
 import { ellipsis } from '../../opts/ellipsis.ts';
 import { truncateId } from '../../table/display-width.ts';
 import type { Listing } from '../../table/listing.ts';
+import { labelsText } from '../labels-text.ts';
 
 /** A container as it is shown. */
 export interface ContainerRow {
@@ -66,7 +67,7 @@ const fields: Listing<ContainerRow>['fields'] = {
   State: { header: 'STATE', value: ({ container }) => container.State },
   Status: { header: 'STATUS', value: ({ container }) => container.Status },
   Size: { header: 'SIZE', value: ({ container }) => sizeOf(container) },
-  Labels: { header: 'LABELS', value: ({ container }) => labelsOf(container) },
+  Labels: { header: 'LABELS', value: ({ container }) => labelsText(container.Labels) },
   Mounts: { header: 'MOUNTS', value: mountsOf },
   LocalVolumes: {
     header: 'LOCAL VOLUMES',
@@ -102,13 +103,6 @@ function imageOf({ container, isTruncated }: ContainerRow): string {
 function sizeOf({ SizeRw = 0, SizeRootFs = 0 }: ContainerSummary): string {
   const own = formatDecimalSize(SizeRw, 3);
   return SizeRootFs > 0 ? `${own} (virtual ${formatDecimalSize(SizeRootFs, 3)})` : own;
-}
-
-function labelsOf({ Labels }: ContainerSummary): string {
-  return Object.entries(Labels ?? {})
-    .map(([name, value]) => `${name}=${value}`)
-    .sort()
-    .join(',');
 }
 
 function mountsOf({ container, isTruncated }: ContainerRow): string {
@@ -157,6 +151,6 @@ function groupText({ key, first, last }: PortGroup): string {
   return `${hostPort(key.slice(0, slash), range)}->${range}/${key.slice(slash + 1)}`;
 }
 
-function hostPort(ip: string, port: number | string): string {
+export function hostPort(ip: string, port: number | string): string {
   return ip.includes(':') ? `[${ip}]:${port}` : `${ip}:${port}`;
 }

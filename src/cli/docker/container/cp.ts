@@ -3,20 +3,13 @@
  * Simplified: files are texts, without owners and times; links are not followed, since there are none.
  */
 
-import {
-  ARCHIVE_TYPE,
-  type Archive,
-  type ArchiveEntry,
-  FOLDER_BIT,
-  PATH_STAT_HEADER,
-  type PathStat,
-} from '../../../lib/archive.ts';
-import { decodeBase64Text, utf8Bytes } from '../../../lib/base64.ts';
+import { ARCHIVE_TYPE, type Archive, FOLDER_BIT, PATH_STAT_HEADER, type PathStat } from '../../../lib/archive.ts';
+import { decodeBase64Text } from '../../../lib/base64.ts';
 import { formatDecimalSize } from '../../../lib/memory-bytes.ts';
-import { resolvePath } from '../../../shell/os/paths.ts';
+import { parentOf, resolvePath } from '../../../shell/os/paths.ts';
 import { boolFlag } from '../../flags/flag-types.ts';
-import { readArchive, writeArchive } from '../archive-file.ts';
-import { isNotFound } from '../client.ts';
+import { archiveBytes, entriesOf, readArchive, writeArchive } from '../archive-file.ts';
+import { nullIfNotFound, orFail } from '../client.ts';
 import { type Command, type CommandContext, exactArgs } from '../command.ts';
 
 const archive = boolFlag({ name: 'archive', shorthand: 'a', description: 'Keep owners' });
@@ -45,8 +38,14 @@ async function copy(context: CommandContext): Promise<number> {
   return context.fail('must specify at least one container source');
 }
 
+/** `container` is empty for a path of this host. */
+interface Operand {
+  container: string;
+  path: string;
+}
+
 /** `web:/etc`; a path that begins with `.` or `/` is this host's. */
-function split(argument: string): { container: string; path: string } {
+function split(argument: string): Operand {
   const colon = argument.indexOf(':');
   if (/^[./]/.test(argument) || colon < 0 || argument.slice(0, colon).startsWith('.'))
     return { container: '', path: argument };
@@ -55,11 +54,7 @@ function split(argument: string): { container: string; path: string } {
 
 const insideOnly = (path: string): boolean => /(^|\/)\.$/.test(path);
 
-async function copyOut(
-  context: CommandContext,
-  { container, path }: { container: string; path: string },
-  to: string,
-): Promise<number> {
+async function copyOut(context: CommandContext, { container, path }: Operand, to: string): Promise<number> {
   const { api, fail, flags, process } = context;
   const query = { path: resolvePath('/', path) };
   const { body } = await api.request('GET', `/containers/${container}/archive`, { query });
@@ -86,12 +81,8 @@ async function copyOut(
   return 0;
 }
 
-async function copyIn(
-  context: CommandContext,
-  from: string,
-  { container, path }: { container: string; path: string },
-): Promise<number> {
-  const { api, fail, flags, process } = context;
+async function copyIn(context: CommandContext, from: string, { container, path }: Operand): Promise<number> {
+  const { fail, flags, process } = context;
   if (from === '-') return copyFromStdin(context, { container, path });
   const { files } = process.host;
   const source = resolvePath(process.cwd, from);
@@ -103,62 +94,38 @@ async function copyIn(
   if (!goesInside && text !== null && path.endsWith('/')) return fail(`no such directory`);
   const folder = goesInside ? target : parentOf(target);
   const name = goesInside ? nameOf(source) : nameOf(target);
-  const entries = entriesOf(context, source, insideOnly(from) && goesInside ? '' : name);
-  const body: Archive = { entries };
-  const headers = { 'Content-Type': ARCHIVE_TYPE };
-  const query = { path: folder, noOverwriteDirNonDir: 'true' };
-  await api.request('PUT', `/containers/${container}/archive`, { query, headers, body });
+  const entries = entriesOf(files, source, insideOnly(from) && goesInside ? '' : name);
+  await putArchive(context, container, folder, { entries });
   if (!flags.get(quiet) && process.stderr.terminal)
     context.err(`Successfully copied ${formatDecimalSize(archiveBytes(entries), 3)} to ${container}:${path}\n`);
   return 0;
 }
 
 /** Standard input is already an archive, which is extracted into a directory. */
-async function copyFromStdin(
-  context: CommandContext,
-  { container, path }: { container: string; path: string },
-): Promise<number> {
+async function copyFromStdin(context: CommandContext, { container, path }: Operand): Promise<number> {
   const target = resolvePath('/', path);
   const stat = await statOf(context, container, target);
   if (stat === null || stat.mode < FOLDER_BIT)
     return context.fail(`destination "${container}:${path}" must be a directory`);
-  const archive = await readArchive(context, '-');
-  if (!archive.ok) return context.fail(archive.message);
-  if (!archive.value) return context.fail('Error response from daemon: unexpected EOF');
-  const headers = { 'Content-Type': ARCHIVE_TYPE };
-  const query = { path: target, noOverwriteDirNonDir: 'true' };
-  await context.api.request('PUT', `/containers/${container}/archive`, { query, headers, body: archive.value });
+  const archive = orFail(await readArchive(context, '-'));
+  if (!archive) return context.fail('Error response from daemon: unexpected EOF');
+  await putArchive(context, container, target, archive);
   return 0;
+}
+
+function putArchive({ api }: CommandContext, container: string, path: string, body: Archive): Promise<unknown> {
+  const parts = { query: { path, noOverwriteDirNonDir: 'true' }, headers: { 'Content-Type': ARCHIVE_TYPE }, body };
+  return api.request('PUT', `/containers/${container}/archive`, parts);
 }
 
 /** Stats a path in a container. Returns null if it does not exist. */
 async function statOf({ api }: CommandContext, container: string, path: string): Promise<PathStat | null> {
-  try {
-    const { headers } = await api.request('HEAD', `/containers/${container}/archive`, { query: { path } });
-    const header = headers[PATH_STAT_HEADER];
-    return header === undefined ? null : (JSON.parse(decodeBase64Text(header)) as PathStat);
-  } catch (error) {
-    // If the container itself is missing, the next request reports that.
-    if (isNotFound(error)) return null;
-    throw error;
-  }
+  // If the container itself is missing, the next request reports that.
+  const response = await api
+    .request('HEAD', `/containers/${container}/archive`, { query: { path } })
+    .catch(nullIfNotFound);
+  const header = response?.headers[PATH_STAT_HEADER];
+  return header === undefined ? null : (JSON.parse(decodeBase64Text(header)) as PathStat);
 }
 
-function entriesOf(context: CommandContext, path: string, name: string): ArchiveEntry[] {
-  const { files } = context.process.host;
-  const text = files.read(path);
-  if (text !== null) return [{ path: name, text, mode: 0o644 }];
-  const below = (files.list(path) ?? []).flatMap((child) =>
-    entriesOf(context, `${path === '/' ? '' : path}/${child}`, name === '' ? child : `${name}/${child}`),
-  );
-  return name === '' ? below : [{ path: name, text: null, mode: 0o755 }, ...below];
-}
-
-const parentOf = (path: string): string => path.slice(0, path.lastIndexOf('/')) || '/';
 const nameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
-
-/** Returns the size of the tar archive: 512-byte blocks, plus two empty ones at the end. */
-function archiveBytes(entries: readonly ArchiveEntry[]): number {
-  const blocks = entries.map(({ text }) => 1 + Math.ceil(utf8Bytes(text ?? '').length / 512));
-  return 512 * (2 + blocks.reduce((sum, count) => sum + count, 0));
-}

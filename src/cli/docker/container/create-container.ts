@@ -4,64 +4,45 @@
  */
 
 import { parseImageReference, withDefaultTag } from '../../../docker/image-reference.ts';
-import { StreamError } from '../../../protocol/api.ts';
-import { type ParseResult, parsed } from '../../flags/flag.ts';
 import { parsePlatform } from '../../opts/platform.ts';
-import { ApiError, describeError, isNotFound } from '../client.ts';
+import { awaitAsResponse, CommandFailure, isNotFound } from '../client.ts';
 import type { CommandContext } from '../command.ts';
 import { jsonMessages } from '../progress/json-messages.ts';
 import { pullHeadersFor } from '../registry/credentials.ts';
 import { containerFlags, createBody } from './container-flags.ts';
 import { withHostFiles } from './host-files.ts';
 
-/** The new container's ID, or the error line. */
-export type Created = { readonly ok: true; readonly id: string } | { readonly ok: false; readonly line: string };
-
-export async function createContainer(context: CommandContext, isDetached: boolean): Promise<Created> {
+/** Returns the new container's ID. */
+export async function createContainer(context: CommandContext, isDetached: boolean): Promise<string> {
   const { flags, args } = context;
   const pull = flags.get(containerFlags.pull);
   if (!['always', 'missing', 'never', ''].includes(pull))
-    return { ok: false, line: `invalid pull option: '${pull}': must be one of "always", "missing" or "never"` };
-  const body = createBody(context, isDetached);
-  if (!body.ok) return { ok: false, line: body.message };
+    throw new CommandFailure(`invalid pull option: '${pull}': must be one of "always", "missing" or "never"`);
+  const request = withHostFiles(context.process.host.files, createBody(context, isDetached));
   const platform = wantedPlatform(context);
-  if (!platform.ok) return { ok: false, line: `error parsing specified platform: ${platform.message}` };
-  const request = withHostFiles(context.process.host.files, body.value);
-  const send = () => post(context, request, platform.value);
   const image = args[0]!;
   if (!parseImageReference(image)) {
-    const upper = /[A-Z]/.test(image.split(':')[0]!);
-    return {
-      ok: false,
-      line: `invalid reference format${upper ? `: repository name (library/${image}) must be lowercase` : ''}`,
-    };
+    const reason = /[A-Z]/.test(image.split(':')[0]!) ? `: repository name (library/${image}) must be lowercase` : '';
+    throw new CommandFailure(`invalid reference format${reason}`);
   }
   try {
     if (pull === 'always') await pullImage(context, image);
-    return { ok: true, id: await send() };
+    return await post(context, request, platform);
   } catch (error) {
-    if (!isMissingImage(error) || pull === 'never') return reportCreateError(error);
+    if (!isMissingImage(error) || pull === 'never') throw error;
   }
-  try {
-    if (!flags.get(containerFlags.quiet)) context.err(`Unable to find image '${withDefaultTag(image)}' locally\n`);
-    await pullImage(context, image);
-    return { ok: true, id: await send() };
-  } catch (error) {
-    return reportCreateError(error);
-  }
+  if (!flags.get(containerFlags.quiet)) context.err(`Unable to find image '${withDefaultTag(image)}' locally\n`);
+  await pullImage(context, image);
+  return post(context, request, platform);
 }
 
 /** `--platform`; undefined if it was not given. */
-function wantedPlatform({ flags }: CommandContext): ParseResult<string | undefined> {
+function wantedPlatform({ flags }: CommandContext): string | undefined {
   const text = flags.get(containerFlags.platform);
-  return text === '' ? parsed(undefined) : parsePlatform(text);
-}
-
-/** Turns an API error into an error line, and rethrows any other error. */
-export function reportCreateError(error: unknown): { ok: false; line: string } {
-  const line = describeError(error);
-  if (line === null) throw error;
-  return { ok: false, line };
+  if (text === '') return undefined;
+  const platform = parsePlatform(text);
+  if (!platform.ok) throw new CommandFailure(`error parsing specified platform: ${platform.message}`);
+  return platform.value;
 }
 
 function isMissingImage(error: unknown): boolean {
@@ -85,18 +66,8 @@ export async function pullImage(context: CommandContext, image: string): Promise
   const { fromImage, tag } = nameAndTag(withDefaultTag(image));
   const platform = context.flags.get(containerFlags.platform).toLowerCase() || undefined;
   const show = isQuiet ? () => undefined : jsonMessages(context.process.stderr);
-  const stream = await context.api.stream(
-    'POST',
-    '/images/create',
-    { query: { fromImage, tag, platform }, headers: pullHeadersFor(context.process, image) },
-    show,
-  );
-  try {
-    await stream.done;
-  } catch (error) {
-    if (error instanceof StreamError) throw new ApiError(500, error.message);
-    throw error;
-  }
+  const parts = { query: { fromImage, tag, platform }, headers: pullHeadersFor(context.process, image) };
+  await awaitAsResponse(await context.api.stream('POST', '/images/create', parts, show));
 }
 
 /** Splits a reference into the full repository name and its tag or digest. */

@@ -4,11 +4,11 @@
  */
 
 import type { ContainerIdResponse, ExecCreateRequest, ExecInspect } from '../../../docker/engine-api.ts';
-import { StreamError } from '../../../protocol/api.ts';
 import { listFlag } from '../../flags/flag.ts';
 import { boolFlag, stringFlag, stringListFlag } from '../../flags/flag-types.ts';
 import { readVariables } from '../../opts/environment.ts';
 import { parseEnv } from '../../opts/key-value.ts';
+import { followStream, orFail } from '../client.ts';
 import { type Command, type CommandContext, requiresMinArgs } from '../command.ts';
 import { completeContainers } from '../completion.ts';
 import { attachStreams, resizeTerminal } from './attached-streams.ts';
@@ -38,8 +38,7 @@ export const execCommand: Command = {
 
 async function runExec(context: CommandContext): Promise<number> {
   const { api, args, flags, process } = context;
-  const variables = readVariables(process, flags.get(envFile), flags.get(env));
-  if (!variables.ok) return context.fail(variables.message);
+  const variables = orFail(readVariables(process, flags.get(envFile), flags.get(env)));
   const container = args[0]!;
   // Fails early if there is no such container.
   await api.get(`/containers/${container}/json`);
@@ -47,7 +46,7 @@ async function runExec(context: CommandContext): Promise<number> {
   if (!isDetached && flags.get(interactive) && flags.get(tty) && !process.stdin.isTerminal) {
     return context.fail('the input device is not a TTY');
   }
-  const body = execRequest(context, variables.value);
+  const body = execRequest(context, variables);
   const { Id } = await api.post<ContainerIdResponse>(`/containers/${container}/exec`, { body });
   const start = { Detach: isDetached, Tty: flags.get(tty), ...consoleSize(context) };
   if (!isDetached) return attach(context, Id, start);
@@ -85,17 +84,8 @@ async function attach(context: CommandContext, id: string, body: unknown): Promi
   const ends = { tty: flags.get(tty), stdin: flags.get(interactive) };
   const stream = await attachStreams(context, `/exec/${id}/start`, { body }, ends);
   if (ends.tty && process.stdin.isTerminal) await resizeTerminal(context, `/exec/${id}`);
-  const cancel = (): void => stream.cancel();
-  process.signal.addEventListener('abort', cancel);
-  if (process.signal.aborted) cancel();
-  try {
-    await stream.ended;
-  } catch (error) {
-    if (!(error instanceof StreamError)) throw error;
-    return context.fail(`error from daemon in stream: ${error.message}`);
-  } finally {
-    process.signal.removeEventListener('abort', cancel);
-  }
+  const error = await followStream({ done: stream.ended, cancel: stream.cancel }, process.signal);
+  if (error !== null) return context.fail(`error from daemon in stream: ${error}`);
   // Docker exits successfully here, although the command keeps running in the container.
   if (process.signal.aborted) return 0;
   return (await api.get<ExecInspect>(`/exec/${id}/json`)).ExitCode ?? 0;

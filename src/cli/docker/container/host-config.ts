@@ -5,15 +5,16 @@
  */
 
 import { parseMemoryBytes } from '../../../lib/memory-bytes.ts';
-import { type Flag, listFlag, type ParseResult, parsed, unparsable } from '../../flags/flag.ts';
+import { type Flag, listFlag, parsed, unparsable } from '../../flags/flag.ts';
 import { flagLines } from '../../flags/flag-lines.ts';
 import { intFlag, mapFlag, stringFlag, stringListFlag } from '../../flags/flag-types.ts';
 import { toRecord } from '../../opts/key-value.ts';
 import { readTextFile } from '../../read-input.ts';
+import { CommandFailure } from '../client.ts';
 import type { CommandContext } from '../command.ts';
 
 /** Flags by the field that carries them. */
-const hostFields: Readonly<Record<string, string>> = {
+export const hostFields: Readonly<Record<string, string>> = {
   'blkio-weight': 'BlkioWeight',
   'cgroup-parent': 'CgroupParent',
   cgroupns: 'CgroupnsMode',
@@ -161,24 +162,22 @@ export const hostConfigFlags: readonly Flag<unknown>[] = [...Object.values(shape
 
 const flagNamed = (wanted: string): Flag<unknown> => plainFlags.find(({ name }) => name === wanted)!;
 
-/** Returns the `HostConfig` fields that the flags set, or the first error. */
-export function hostConfigOf(context: CommandContext): ParseResult<Record<string, unknown>> {
+/** Returns the `HostConfig` fields that the flags set. */
+export function hostConfigOf(context: CommandContext): Record<string, unknown> {
   const { flags, process } = context;
   const f = shapedFlags;
-  const diagnostic = validateNamespaces(context);
-  if (diagnostic !== null) return unparsable(diagnostic);
-  const devices = allParsed(flags.get(f.device), parseDevice);
-  if (!devices.ok) return devices;
+  // The daemon validates `--ipc`.
+  const odd = NAMESPACES.find(({ flag, modes }) => !modes.test(String(flags.get(flagNamed(flag)))));
+  if (odd) throw new CommandFailure(`--${odd.flag}: invalid ${odd.word} mode`);
+  const devices = flags.get(f.device).map(parseDevice);
   if (flags.get(f.logDriver) === 'none' && flags.get(f.logOpt).length > 0)
-    return unparsable('invalid logging opts for driver none');
-  const security = allParsed(flags.get(flagNamed('security-opt')) as readonly string[], (option) =>
-    parseSecurityOption(context, option),
-  );
-  if (!security.ok) return security;
+    throw new CommandFailure('invalid logging opts for driver none');
+  const securityOptions = flags.get(flagNamed('security-opt')) as readonly string[];
+  const security = securityOptions.map((option) => parseSecurityOption(context, option));
   const given = plainFlags.filter((flag) => flags.changed(flag) && flag.name in hostFields);
   const { columns = 0, rows = 0 } = process.stdout.terminal ?? {};
   const gpus = flagNamed('gpus');
-  return parsed({
+  return {
     ...Object.fromEntries(given.map((flag) => [hostFields[flag.name], flags.get(flag)])),
     ...(flags.changed(gpus) && { DeviceRequests: [gpuRequest(String(flags.get(gpus)))] }),
     Annotations: flags.get(f.annotation),
@@ -188,28 +187,14 @@ export function hostConfigOf(context: CommandContext): ParseResult<Record<string
     BlkioDeviceWriteBps: flags.get(f.deviceWriteBps),
     BlkioDeviceWriteIOps: flags.get(f.deviceWriteIops),
     ConsoleSize: [rows, columns],
-    Devices: devices.value,
+    Devices: devices,
     LogConfig: { Type: flags.get(f.logDriver), Config: toRecord(flags.get(f.logOpt)) },
     MemorySwappiness: flags.get(f.memorySwappiness),
-    SecurityOpt: security.value.filter((option) => option !== 'systempaths=unconfined'),
+    SecurityOpt: security.filter((option) => option !== 'systempaths=unconfined'),
     StorageOpt: toRecord(flags.get(f.storageOpt)),
     Sysctls: flags.get(f.sysctl),
     Tmpfs: Object.fromEntries(flags.get(f.tmpfs).map((text) => cutAt(text, ':'))),
-  });
-}
-
-/** Parses each text and stops at the first error. */
-function allParsed<Value>(
-  texts: readonly string[],
-  parse: (text: string) => ParseResult<Value>,
-): ParseResult<readonly Value[]> {
-  const values: Value[] = [];
-  for (const text of texts) {
-    const value = parse(text);
-    if (!value.ok) return value;
-    values.push(value.value);
-  }
-  return parsed(values);
+  };
 }
 
 /** Modes that a namespace flag takes, and the word by which docker calls them. */
@@ -220,26 +205,20 @@ const NAMESPACES: readonly { flag: string; word: string; modes: RegExp }[] = [
   { flag: 'cgroupns', word: 'CGROUP', modes: /^(private|host)?$/ },
 ];
 
-/** Returns an error for the first namespace flag with an invalid mode, or null. The daemon validates `--ipc`. */
-function validateNamespaces({ flags }: CommandContext): string | null {
-  const odd = NAMESPACES.find(({ flag, modes }) => !modes.test(String(flags.get(flagNamed(flag)))));
-  return odd ? `--${odd.flag}: invalid ${odd.word} mode` : null;
-}
-
 /** `label=disable`, `label:disable`, `no-new-privileges`; the profile of `seccomp=FILE` is sent whole. */
-function parseSecurityOption({ process }: CommandContext, option: string): ParseResult<string> {
+function parseSecurityOption({ process }: CommandContext, option: string): string {
   const { key = option, value = '' } =
     /^(?<key>[^=]*)=(?<value>.*)$/s.exec(option)?.groups ?? /^(?<key>[^:]*):(?<value>.*)$/s.exec(option)?.groups ?? {};
   if (value === '' && key !== 'no-new-privileges')
-    return unparsable(`Invalid --security-opt: ${JSON.stringify(option)}`);
-  if (key !== 'seccomp' || value === 'builtin' || value === 'unconfined') return parsed(option);
+    throw new CommandFailure(`Invalid --security-opt: ${JSON.stringify(option)}`);
+  if (key !== 'seccomp' || value === 'builtin' || value === 'unconfined') return option;
   const profile = readTextFile(process, value);
-  if (!profile.ok) return unparsable(`opening seccomp profile (${value}) failed: ${profile.message}`);
+  if (!profile.ok) throw new CommandFailure(`opening seccomp profile (${value}) failed: ${profile.message}`);
   try {
-    return parsed(`seccomp=${JSON.stringify(JSON.parse(profile.value))}`);
+    return `seccomp=${JSON.stringify(JSON.parse(profile.value))}`;
   } catch (error) {
     // Simplified: the error text comes from JavaScript's JSON parser.
-    return unparsable(`compacting json for seccomp profile (${value}) failed: ${(error as Error).message}`);
+    throw new CommandFailure(`compacting json for seccomp profile (${value}) failed: ${(error as Error).message}`);
   }
 }
 
@@ -249,18 +228,18 @@ function cutAt(text: string, mark: string): [string, string] {
 }
 
 /** `/dev/sda:/dev/xvda:rwm`; path in the container and mode may be left out. */
-function parseDevice(text: string): ParseResult<Record<string, string>> {
+function parseDevice(text: string): Record<string, string> {
   const [onHost = '', second, third, more] = text.split(':');
-  if (onHost === '' || more !== undefined) return unparsable(`bad format for path: ${text}`);
-  if (third !== undefined && !isDeviceMode(third)) return unparsable(`bad mode specified: ${third}`);
+  if (onHost === '' || more !== undefined) throw new CommandFailure(`bad format for path: ${text}`);
+  if (third !== undefined && !isDeviceMode(third)) throw new CommandFailure(`bad mode specified: ${third}`);
   const isMode = third === undefined && second !== undefined && isDeviceMode(second);
   const inContainer = second === undefined || isMode ? onHost : second;
-  if (!inContainer.startsWith('/')) return unparsable(`${inContainer} is not an absolute path`);
-  return parsed({
+  if (!inContainer.startsWith('/')) throw new CommandFailure(`${inContainer} is not an absolute path`);
+  return {
     PathOnHost: onHost,
     PathInContainer: inContainer,
     CgroupPermissions: third ?? (isMode ? second : 'rwm'),
-  });
+  };
 }
 
 /** Read, write, mknod: each once. */

@@ -3,8 +3,10 @@
  * read the shell's file system.
  * Simplified: later changes do not propagate in either direction, and directories larger than a megabyte stay empty.
  */
-import type { ArchiveEntry, HostFiles } from '../../../lib/archive.ts';
+
+import type { HostFiles } from '../../../lib/archive.ts';
 import type { FileSystem } from '../../../shell/process.ts';
+import { entriesOf } from '../archive-file.ts';
 
 const MAX_CHARACTERS = 1_000_000;
 
@@ -19,17 +21,9 @@ export function withHostFiles<Body extends Record<string, unknown>>(files: FileS
   const sources = [...(Binds ?? []).map((text) => text.split(':')[0]!), ...bound];
   const found: HostFiles = {};
   for (const source of new Set(sources.filter((path) => /^\/./.test(path)))) {
-    const entries = entriesBelow(files, source.replace(/\/+$/, ''), '');
+    const entries = entriesOf(files, source.replace(/\/+$/, ''), '').filter(({ text }) => text !== null);
     const size = entries.reduce((sum, { text }) => sum + (text?.length ?? 0), 0);
-    if (entries.some(({ text }) => text !== null) && size <= MAX_CHARACTERS) found[source] = entries;
+    if (entries.length > 0 && size <= MAX_CHARACTERS) found[source] = entries;
   }
   return Object.keys(found).length === 0 ? body : { ...body, HostFiles: found };
-}
-
-function entriesBelow(files: FileSystem, path: string, name: string): ArchiveEntry[] {
-  const text = files.read(path);
-  if (text !== null) return [{ path: name, text, mode: 0o644 }];
-  return (files.list(path) ?? []).flatMap((child) =>
-    entriesBelow(files, `${path}/${child}`, name === '' ? child : `${name}/${child}`),
-  );
 }

@@ -18,7 +18,7 @@ export const inspectCommand: Command = {
   flags: [inspectFormatFlag, size],
   run: (context) =>
     inspectObjects(context, context.args, context.flags.get(inspectFormatFlag), async (name) => ({
-      raw: await context.api.get(`/containers/${name}/json`, { size: context.flags.get(size) ? '1' : undefined }),
+      raw: await context.api.get(`/containers/${name}/json`, { size: context.flags.get(size) }),
       type: containerType,
     })),
   complete: completeAllContainers,

@@ -5,9 +5,10 @@ import { createTemplate } from '../../../lib/go-template/template.ts';
 import { type ParseResult, parsed, unparsable } from '../../flags/flag.ts';
 import { boolFlag, filterFlag, intFlag } from '../../flags/flag-types.ts';
 import { renderListing } from '../../table/listing.ts';
+import type { RequestParts } from '../client.ts';
 import { filtersQuery } from '../client.ts';
 import { type Command, type CommandContext, noArgs } from '../command.ts';
-import { listFormatFlag, noTruncFlag, quietFlag } from '../format-flag.ts';
+import { listFormatFlag, noTruncFlag, printListing, quietFlag } from '../format-flag.ts';
 import { containerListing } from './container-listing.ts';
 
 const all = boolFlag({ name: 'all', shorthand: 'a', description: 'List all containers, not only those that run' });
@@ -55,13 +56,7 @@ async function runList(context: CommandContext): Promise<number> {
   const containers = await api.get<ContainerSummary[]>('/containers/json', listQuery(context, withSize));
   const now = process.host.clock.now();
   const rows = containers.map((container) => ({ container, isTruncated: !flags.get(noTruncFlag), now }));
-  const text = renderListing(containerListing(withSize), rows, {
-    format: isQuiet ? '' : format,
-    quiet: isQuiet,
-  });
-  if (!text.ok) return context.fail(text.message);
-  context.out(text.value);
-  return 0;
+  return printListing(context, containerListing(withSize), rows, { format: isQuiet ? '' : format, quiet: isQuiet });
 }
 
 /**
@@ -101,12 +96,12 @@ const nothing: ContainerSummary = {
   Mounts: [],
 };
 
-function listQuery({ flags }: CommandContext, withSize: boolean): Record<string, string | undefined> {
+function listQuery({ flags }: CommandContext, withSize: boolean): RequestParts['query'] {
   const limit = flags.get(latest) && flags.get(last) === -1 ? 1 : flags.get(last);
   return {
-    all: flags.get(all) ? '1' : undefined,
+    all: flags.get(all),
     limit: limit > 0 ? String(limit) : undefined,
-    size: withSize ? '1' : undefined,
+    size: withSize,
     filters: filtersQuery(flags.get(filter)),
   };
 }

@@ -2,12 +2,13 @@
  * Log streaming: the flags, the query, and copying each line to stdout or stderr until the stream ends or Ctrl-C.
  * Source: `cli: cli/command/container/logs.go`, `moby: client/container_logs.go`, `pkg/stdcopy`.
  */
-import { type ApiChunk, StreamError } from '../../../protocol/api.ts';
+
+import type { ApiChunk } from '../../../protocol/api.ts';
 import type { OutputStream } from '../../../shell/process.ts';
-import type { Flag } from '../../flags/flag.ts';
-import { type ParseResult, parsed, unparsable } from '../../flags/flag.ts';
+import type { Flag, ParseResult } from '../../flags/flag.ts';
 import { boolFlag, stringFlag } from '../../flags/flag-types.ts';
 import { parseSince } from '../../opts/since.ts';
+import { CommandFailure, followStream } from '../client.ts';
 import type { CommandContext } from '../command.ts';
 import { interruptedStatus } from '../root.ts';
 
@@ -27,20 +28,20 @@ export const logFlags = {
 export function logQuery(
   { flags, process }: CommandContext,
   options: { withDetails: boolean; until?: Flag<string> },
-): ParseResult<Record<string, string>> {
+): Record<string, string> {
   const query: Record<string, string> = { stdout: '1', stderr: '1' };
   const times: [string, string][] = [['since', flags.get(logFlags.since)]];
   if (options.until) times.push(['until', flags.get(options.until)]);
   for (const [name, text] of times) {
     if (text === '') continue;
     const time = parseSince(text, process.host.clock.now());
-    if (!time.ok) return unparsable(`invalid value for "${name}": ${time.message}`);
+    if (!time.ok) throw new CommandFailure(`invalid value for "${name}": ${time.message}`);
     query[name] = time.value;
   }
   if (flags.get(logFlags.timestamps)) query.timestamps = '1';
   if (options.withDetails) query.details = '1';
   if (flags.get(logFlags.follow)) query.follow = '1';
-  return parsed({ ...query, tail: flags.get(logFlags.tail) });
+  return { ...query, tail: flags.get(logFlags.tail) };
 }
 
 /** Transforms a line, including its newline. */
@@ -56,20 +57,10 @@ export async function writeLogs(
   const writer = new LogWriter(context, format);
   const stream = await context.api.stream('GET', path, { query }, (chunk) => writer.take(chunk));
   const { signal } = context.process;
-  const cancel = (): void => stream.cancel();
-  writer.onProblem = cancel;
-  signal.addEventListener('abort', cancel);
-  if (signal.aborted) cancel();
-  try {
-    await stream.done;
-  } catch (error) {
-    if (!(error instanceof StreamError)) throw error;
-    await writer.finish();
-    return context.fail(`error from daemon in stream: ${error.message}`);
-  } finally {
-    signal.removeEventListener('abort', cancel);
-  }
+  writer.onProblem = stream.cancel;
+  const error = await followStream(stream, signal);
   const problem = await writer.finish();
+  if (error !== null) return context.fail(`error from daemon in stream: ${error}`);
   if (signal.aborted) return interruptedStatus;
   return problem === null ? 0 : context.fail(problem);
 }

@@ -25,6 +25,5 @@ export const logsCommand: Command = {
 async function runLogs(context: CommandContext): Promise<number> {
   const { Id } = await context.api.get<ContainerInspect>(`/containers/${context.args[0]}/json`);
   const query = logQuery(context, { withDetails: context.flags.get(logFlags.details), until });
-  if (!query.ok) return context.fail(query.message);
-  return writeLogs(context, `/containers/${Id}/logs`, query.value);
+  return writeLogs(context, `/containers/${Id}/logs`, query);
 }

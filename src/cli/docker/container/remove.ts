@@ -1,6 +1,7 @@
 /** `docker rm`. Source: `cli: cli/command/container/rm.go`. */
+
 import { boolFlag } from '../../flags/flag-types.ts';
-import { describeError, isNotFound } from '../client.ts';
+import { describeOrRethrow, isNotFound } from '../client.ts';
 import { type Command, type CommandContext, requiresMinArgs } from '../command.ts';
 import { completeAllContainers } from '../completion.ts';
 
@@ -45,17 +46,11 @@ async function removeOne(
 ): Promise<{ line: string | null; isNonFatal: boolean }> {
   const name = reference.replace(/^\/+|\/+$/g, '');
   if (name === '') return { line: 'container name cannot be empty', isNonFatal: false };
-  const on = (isOn: boolean): string | undefined => (isOn ? '1' : undefined);
   try {
-    await api.delete(`/containers/${name}`, {
-      force: on(flags.get(force)),
-      link: on(flags.get(link)),
-      v: on(flags.get(volumes)),
-    });
+    await api.delete(`/containers/${name}`, { force: flags.get(force), link: flags.get(link), v: flags.get(volumes) });
     return { line: null, isNonFatal: false };
   } catch (error) {
-    const line = describeError(error);
-    if (line === null) throw error;
+    const line = describeOrRethrow(error);
     return { line, isNonFatal: flags.get(force) && isNotFound(error) };
   }
 }

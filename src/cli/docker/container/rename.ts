@@ -1,7 +1,7 @@
 /** `docker rename`. Source: `cli: cli/command/container/rename.go`. */
+import { errorLine } from '../client.ts';
 import { type Command, type CommandContext, exactArgs } from '../command.ts';
 import { completeAllContainers } from '../completion.ts';
-import { errorLine } from './for-each-container.ts';
 
 export const renameCommand: Command = {
   kind: 'command',
@@ -18,7 +18,7 @@ export const renameCommand: Command = {
 async function rename({ api, args, fail, err }: CommandContext): Promise<number> {
   const [from = '', to = ''] = args.map((name) => name.trim());
   if (from === '' || to === '') return fail('Error: Neither old nor new names may be empty');
-  const error = await errorLine(() => api.post(`/containers/${from}/rename`, { query: { name: to } }));
+  const error = await errorLine(api.post(`/containers/${from}/rename`, { query: { name: to } }));
   if (error === null) return 0;
   err(`${error}\n`);
   return fail(`Error: failed to rename container named ${from}`);

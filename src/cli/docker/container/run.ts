@@ -8,11 +8,12 @@
 
 import { whenAborted } from '../../../shell/os/cancel.ts';
 import { boolFlag, stringFlag } from '../../flags/flag-types.ts';
+import { describeError, describeOrRethrow } from '../client.ts';
 import { type Command, type CommandContext, requiresMinArgs } from '../command.ts';
 import { interruptedStatus } from '../root.ts';
 import { type AttachedStreams, attachStreams, resizeTerminal } from './attached-streams.ts';
 import { allContainerFlags, containerFlags, wantedStreams } from './container-flags.ts';
-import { createContainer, reportCreateError } from './create-container.ts';
+import { createContainer } from './create-container.ts';
 import { waitForExit } from './wait-for-exit.ts';
 
 const detach = boolFlag({
@@ -54,9 +55,7 @@ export const createCommand: Command = {
   flags: allContainerFlags,
   interspersed: false,
   run: async (context) => {
-    const created = await createContainer(context, false);
-    if (!created.ok) return context.fail(created.line);
-    context.out(`${created.id}\n`);
+    context.out(`${await createContainer(context, false)}\n`);
     return 0;
   },
 };
@@ -68,9 +67,12 @@ async function runContainer(context: CommandContext): Promise<number> {
     return context.fail('conflicting options: cannot specify both --attach and --detach');
   const wantsTerminal = flags.get(containerFlags.tty) && flags.get(containerFlags.interactive);
   if (!isDetached && wantsTerminal && !process.stdin.isTerminal) return context.fail('the input device is not a TTY');
-  const created = await createContainer(context, isDetached);
-  if (!created.ok) return failed(context, created.line);
-  const { id } = created;
+  let id: string;
+  try {
+    id = await createContainer(context, isDetached);
+  } catch (error) {
+    return failed(context, describeOrRethrow(error));
+  }
   const attached = isDetached ? null : await attach(context, id);
   // Starts waiting before the start, because a short command may exit before the start request returns.
   const { exit } = await waitForExit(api, id, flags.get(containerFlags.rm) ? 'removed' : 'next-exit');
@@ -80,7 +82,7 @@ async function runContainer(context: CommandContext): Promise<number> {
     await api.post(`/containers/${id}/start`);
   } catch (error) {
     attached?.cancel();
-    const { line } = reportCreateError(error);
+    const line = describeOrRethrow(error);
     // With `--rm`, the daemon now removes the container.
     if (flags.get(containerFlags.rm)) await exit;
     return failed(context, line, exitOfStart(line));
@@ -92,15 +94,15 @@ async function runContainer(context: CommandContext): Promise<number> {
 async function attach(context: CommandContext, id: string): Promise<AttachedStreams> {
   const streams = wantedStreams(context);
   const ends = { tty: context.flags.get(containerFlags.tty), stdin: streams.stdin };
-  const attached = await attachStreams(context, `/containers/${id}/attach`, { query: attachQuery(streams) }, ends);
+  const attached = await attachStreams(
+    context,
+    `/containers/${id}/attach`,
+    { query: { stream: true, ...streams } },
+    ends,
+  );
   // Avoids an unhandled rejection. Callers that await `ended` still see the failure.
   attached.ended.catch(() => undefined);
   return attached;
-}
-
-function attachQuery(streams: Record<string, boolean>): Record<string, string> {
-  const wanted = Object.keys(streams).filter((name) => streams[name]);
-  return { stream: '1', ...Object.fromEntries(wanted.map((name) => [name, '1'])) };
 }
 
 function failed(context: CommandContext, line: string, exit = DOCKER_FAILED): number {
@@ -145,7 +147,7 @@ async function follow(
     return (await exit) ?? DOCKER_FAILED;
   } catch (error) {
     // The daemon is gone, so the exit code is unknown.
-    reportCreateError(error);
+    if (describeError(error) === null) throw error;
     return DOCKER_FAILED;
   } finally {
     givenUp.forget();

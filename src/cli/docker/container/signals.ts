@@ -1,12 +1,14 @@
 /** `docker kill`, `stop`, `restart`, `start`. Source: `cli: cli/command/container/kill.go, stop.go, restart.go, start.go`. */
+
 import type { ContainerInspect } from '../../../docker/engine-api.ts';
 import type { Flag } from '../../flags/flag.ts';
 import { boolFlag, intFlag, stringFlag } from '../../flags/flag-types.ts';
+import { errorLine } from '../client.ts';
 import { type Command, type CommandContext, requiresMinArgs } from '../command.ts';
 import { completeAllContainers, completeContainers } from '../completion.ts';
 import { interruptedStatus } from '../root.ts';
 import { attachStreams } from './attached-streams.ts';
-import { errorLine, forEachContainer } from './for-each-container.ts';
+import { forEachContainer } from './for-each-container.ts';
 import { waitForExit } from './wait-for-exit.ts';
 
 const signal = stringFlag({ name: 'signal', shorthand: 's', description: 'Signal to send' });
@@ -78,7 +80,7 @@ export const startCommand = containersCommand(
 async function startDetached(context: CommandContext): Promise<number> {
   const failed: string[] = [];
   for (const name of context.args) {
-    const error = await errorLine(() => context.api.post(`/containers/${name}/start`));
+    const error = await errorLine(context.api.post(`/containers/${name}/start`));
     if (error === null) context.out(`${name}\n`);
     else {
       context.err(`${error}\n`);
@@ -95,7 +97,7 @@ async function startAttached(context: CommandContext): Promise<number> {
   const { Id, Config, HostConfig } = await api.get<ContainerInspect>(`/containers/${args[0]}/json`);
   const stdin = flags.get(interactive) && (Config.OpenStdin ?? false);
   if (stdin && Config.Tty && !process.stdin.isTerminal) return fail('the input device is not a TTY');
-  const query = { stream: '1', ...(stdin && { stdin: '1' }), stdout: '1', stderr: '1' };
+  const query = { stream: true, stdin, stdout: true, stderr: true };
   const ends = { tty: Config.Tty ?? false, stdin };
   const attached = await attachStreams(context, `/containers/${Id}/attach`, { query }, ends);
   attached.ended.catch(() => undefined);

@@ -8,7 +8,7 @@ import { formatBinarySize, formatDecimalSize } from '../../../lib/memory-bytes.t
 import { type ApiChunk, StreamError } from '../../../protocol/api.ts';
 import { boolFlag } from '../../flags/flag-types.ts';
 import { type Listing, renderListing } from '../../table/listing.ts';
-import { describeError, filtersQuery, isNotFound, type OpenStream } from '../client.ts';
+import { describeOrRethrow, filtersQuery, isNotFound, type OpenStream } from '../client.ts';
 import { anyArgs, type Command, type CommandContext } from '../command.ts';
 import { completeContainers } from '../completion.ts';
 import { listFormatFlag, noTruncFlag } from '../format-flag.ts';
@@ -167,9 +167,7 @@ class StatsCollector {
       try {
         await this.#follow(name);
       } catch (error) {
-        const line = describeError(error);
-        if (line === null) throw error;
-        failures.push(line);
+        failures.push(describeOrRethrow(error));
       }
     }
     return failures;
@@ -187,7 +185,7 @@ class StatsCollector {
         this.#haveEventsEnded = true;
       });
     }
-    const containers = await api.get<ContainerSummary[]>('/containers/json', { all: flags.get(all) ? '1' : undefined });
+    const containers = await api.get<ContainerSummary[]>('/containers/json', { all: flags.get(all) });
     for (const { Id } of containers) await this.#add(Id);
   }
 

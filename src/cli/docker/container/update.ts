@@ -10,8 +10,9 @@ import { stringFlag } from '../../flags/flag-types.ts';
 import { parseNanoCpus } from '../../opts/nano-cpus.ts';
 import { type Command, type CommandContext, requiresMinArgs } from '../command.ts';
 import { completeAllContainers } from '../completion.ts';
+import { forEachReference } from '../for-each.ts';
 import { restartPolicy } from './container-flags.ts';
-import { errorLine } from './for-each-container.ts';
+import { hostFields } from './host-config.ts';
 
 const memory = valueFlag({
   name: 'memory',
@@ -40,19 +41,6 @@ const restart = stringFlag({
   description: 'When to start them again',
   values: ['always', 'no', 'on-failure', 'unless-stopped'],
 });
-/** Names as the API has them. */
-const otherLimits: Readonly<Record<string, string>> = {
-  'blkio-weight': 'BlkioWeight',
-  'cpu-period': 'CpuPeriod',
-  'cpu-quota': 'CpuQuota',
-  'cpu-rt-period': 'CpuRealtimePeriod',
-  'cpu-rt-runtime': 'CpuRealtimeRuntime',
-  'cpu-shares': 'CpuShares',
-  'cpuset-cpus': 'CpusetCpus',
-  'cpuset-mems': 'CpusetMems',
-  'memory-reservation': 'MemoryReservation',
-  'pids-limit': 'PidsLimit',
-};
 const others = flagLines(`
   --blkio-weight uint16  Weight of its block I/O, 10 to 1000; 0 for none (default 0)
   --cpu-period int  Period of the CPU quota
@@ -83,24 +71,18 @@ async function updateContainers(context: CommandContext): Promise<number> {
   if (!updateCommand.flags.some((flag) => flags.changed(flag)))
     return fail('you must provide one or more flags when using this command');
   const policy = restartPolicy(flags.get(restart));
-  if (!policy.ok) return fail(policy.message);
   const body = {
     Memory: flags.get(memory),
     MemorySwap: flags.get(memorySwap),
     NanoCpus: flags.get(cpus),
-    RestartPolicy: policy.value,
+    RestartPolicy: policy,
     ...Object.fromEntries(
-      others.filter((flag) => flags.changed(flag)).map((flag) => [otherLimits[flag.name], flags.get(flag)]),
+      others.filter((flag) => flags.changed(flag)).map((flag) => [hostFields[flag.name], flags.get(flag)]),
     ),
   };
-  const errors: string[] = [];
-  for (const name of args) {
-    const error = await errorLine(async () => {
-      const { Warnings } = await api.post<{ Warnings: string[] | null }>(`/containers/${name}/update`, { body });
-      out(`${name}\n`);
-      for (const warning of Warnings ?? []) err(`${warning}\n`);
-    });
-    if (error !== null) errors.push(error);
-  }
-  return errors.length === 0 ? 0 : fail(errors.join('\n'));
+  return forEachReference(context, args, async (name) => {
+    const { Warnings } = await api.post<{ Warnings: string[] | null }>(`/containers/${name}/update`, { body });
+    out(`${name}\n`);
+    for (const warning of Warnings ?? []) err(`${warning}\n`);
+  });
 }

@@ -1,6 +1,8 @@
 /** `docker context ls`. Source: `cli: cli/command/context/list.go, cli/command/formatter/context.go`. */
+
 import { type Listing, renderListing } from '../../table/listing.ts';
 import { compareNaturally } from '../../table/natural-order.ts';
+import { orFail } from '../client.ts';
 import { type Command, type CommandContext, noArgs } from '../command.ts';
 import { listFormatFlag, quietFlag } from '../format-flag.ts';
 import { currentContext, DEFAULT_CONTEXT, type DockerContext, findContext, storedContexts } from './context-store.ts';
@@ -41,14 +43,12 @@ function cut(text: string): string {
   return characters.length > 45 ? `${characters.slice(0, 44).join('')}…` : text;
 }
 
-async function listContexts({ err, fail, flags, out, process }: CommandContext): Promise<number> {
+async function listContexts({ err, flags, out, process }: CommandContext): Promise<number> {
   const current = currentContext(process);
   const all = [findContext(process, DEFAULT_CONTEXT)!, ...storedContexts(process)];
   const rows = all.map((context) => ({ ...context, isCurrent: context.name === current }));
   rows.sort((a, b) => compareNaturally(a.name, b.name));
-  const text = renderListing(contextListing, rows, { format: flags.get(listFormatFlag), quiet: flags.get(quiet) });
-  if (!text.ok) return fail(text.message);
-  out(text.value);
+  out(orFail(renderListing(contextListing, rows, { format: flags.get(listFormatFlag), quiet: flags.get(quiet) })));
   if (process.env.get('DOCKER_HOST'))
     err(
       'Warning: DOCKER_HOST environment variable overrides the active context. To use a context, either set the global --context flag, or unset DOCKER_HOST environment variable.\n',

@@ -2,10 +2,11 @@
 
 import { validateImage } from '../../../docker/image-reference.ts';
 import { ARCHIVE_TYPE } from '../../../lib/archive.ts';
-import { StreamError } from '../../../protocol/api.ts';
 import { flagLines } from '../../flags/flag-lines.ts';
 import { boolFlag, stringFlag, stringListFlag } from '../../flags/flag-types.ts';
 import { readArchive, validateOutputPath, writeArchive } from '../archive-file.ts';
+import type { RequestParts } from '../client.ts';
+import { awaitTransfer } from '../client.ts';
 import { type Command, type CommandContext, noArgs, requiresMinArgs } from '../command.ts';
 import { completeImages } from '../completion.ts';
 import { jsonMessages } from '../progress/json-messages.ts';
@@ -92,17 +93,7 @@ export const importCommand: Command = {
 };
 
 /** Sends the request and prints the daemon's progress messages. */
-async function printMessages(
-  { api, process, fail }: CommandContext,
-  path: string,
-  parts: Parameters<CommandContext['api']['stream']>[2],
-): Promise<number> {
-  const stream = await api.stream('POST', path, parts, jsonMessages(process.stdout));
-  try {
-    await stream.done;
-    return 0;
-  } catch (error) {
-    if (!(error instanceof StreamError)) throw error;
-    return fail(error.message);
-  }
+async function printMessages({ api, process }: CommandContext, path: string, parts: RequestParts): Promise<number> {
+  await awaitTransfer(await api.stream('POST', path, parts, jsonMessages(process.stdout)));
+  return 0;
 }

@@ -9,6 +9,7 @@ import { listFlag } from '../../flags/flag.ts';
 import { flagLines } from '../../flags/flag-lines.ts';
 import { boolFlag, stringFlag, stringListFlag } from '../../flags/flag-types.ts';
 import { parseLabel, toRecord } from '../../opts/key-value.ts';
+import { orFail } from '../client.ts';
 import { type Command, type CommandContext, exactArgs } from '../command.ts';
 import { pairsQuery, readBuildContext, sendBuild, sendingLine } from './send-build.ts';
 
@@ -72,25 +73,23 @@ export const buildCommand: Command = {
 };
 
 async function build(context: CommandContext): Promise<number> {
-  const { api, args, err, fail, flags, out, process } = context;
-  const found = readBuildContext(process, args[0]!, flags.get(file));
-  if (!found.ok) return fail(found.message);
+  const { api, args, err, flags, out, process } = context;
+  const found = orFail(readBuildContext(process, args[0]!, flags.get(file)));
   const isQuiet = flags.get(quiet);
-  if (!isQuiet) err(sendingLine(found.value));
+  if (!isQuiet) err(sendingLine(found));
   const query = {
     buildargs: pairsQuery(toRecord(flags.get(buildArgs))),
     labels: pairsQuery(toRecord(flags.get(labels))),
-    nocache: flags.get(noCache) ? '1' : undefined,
+    nocache: flags.get(noCache),
     platform: flags.get(platform) || undefined,
-    pull: flags.get(pull) ? '1' : undefined,
-    q: isQuiet ? '1' : undefined,
+    pull: flags.get(pull),
+    q: isQuiet,
     t: flags.get(tags).join(',') || undefined,
     target: flags.get(target) || undefined,
   };
   const stdout = isQuiet ? { write: () => undefined, closed: false, terminal: null } : process.stdout;
-  const built = await sendBuild(api, found.value, query, stdout, process.signal);
-  if (!built.ok) return fail(built.message);
-  if (isQuiet) out(`${built.value}\n`);
-  if (flags.get(idFile) !== '') process.host.files.write(resolvePath(process.cwd, flags.get(idFile)), built.value);
+  const built = await sendBuild(api, found, query, stdout, process.signal);
+  if (isQuiet) out(`${built}\n`);
+  if (flags.get(idFile) !== '') process.host.files.write(resolvePath(process.cwd, flags.get(idFile)), built);
   return 0;
 }

@@ -5,11 +5,10 @@ import { boolFlag, filterFlag } from '../../flags/flag-types.ts';
 import { filtersQuery } from '../client.ts';
 import { type Command, noArgs } from '../command.ts';
 import { printReclaimed } from '../no-effect.ts';
-import { confirm } from '../prompt.ts';
+import { forceFlag, mayPrune } from '../prune.ts';
 
 const all = boolFlag({ name: 'all', shorthand: 'a', description: 'Also what is still of use' });
 const filter = filterFlag({ shorthand: '', description: 'Only what meets the condition (such as "until=24h")' });
-const force = boolFlag({ name: 'force', shorthand: 'f', description: 'Do not ask first' });
 const ignored = flagLines('--keep-storage bytes  Keep so much of it');
 
 export const builderPrune: Command = {
@@ -18,13 +17,12 @@ export const builderPrune: Command = {
   usage: '',
   description: 'Remove what builds have kept',
   args: noArgs,
-  flags: [all, filter, force, ...ignored],
+  flags: [all, filter, forceFlag, ...ignored],
   run: async (context) => {
     const { api, flags } = context;
     const kind = flags.get(all) ? 'all build cache' : 'all dangling build cache';
-    const question = `WARNING! This will remove ${kind}.\nAre you sure you want to continue?`;
-    if (!flags.get(force) && !(await confirm(context, question))) return 0;
-    const query = { all: flags.get(all) ? '1' : undefined, filters: filtersQuery(flags.get(filter)) };
+    if (!(await mayPrune(context, `remove ${kind}.`))) return 0;
+    const query = { all: flags.get(all), filters: filtersQuery(flags.get(filter)) };
     const report = await api.post<{ SpaceReclaimed: number }>('/build/prune', { query });
     printReclaimed(context, report.SpaceReclaimed);
     return 0;

@@ -5,10 +5,10 @@ import { clockOf, dateOf } from '../../../lib/text/calendar.ts';
 import { humanDuration } from '../../../lib/text/human-duration.ts';
 import { flagLines } from '../../flags/flag-lines.ts';
 import { boolFlag } from '../../flags/flag-types.ts';
-import { type Listing, renderListing } from '../../table/listing.ts';
+import type { Listing } from '../../table/listing.ts';
 import { type Command, type CommandContext, exactArgs } from '../command.ts';
 import { completeImages } from '../completion.ts';
-import { listFormatFlag, noTruncFlag, quietFlag } from '../format-flag.ts';
+import { listFormatFlag, noTruncFlag, printListing, quietFlag } from '../format-flag.ts';
 
 const human = boolFlag({
   name: 'human',
@@ -82,12 +82,10 @@ function command(text: string, isTruncated: boolean): string {
   return isTruncated && line.length > 45 ? `${line.slice(0, 44)}…` : line;
 }
 
-async function showHistory({ api, args, fail, flags, out, process }: CommandContext): Promise<number> {
+async function showHistory(context: CommandContext): Promise<number> {
+  const { api, args, flags, process } = context;
   const steps = await api.get<Step[]>(`/images/${args[0]}/history`);
   const view = { isTruncated: !flags.get(noTruncFlag), isHuman: flags.get(human), now: process.host.clock.now() };
   const rows = steps.map((step) => ({ ...view, step }));
-  const text = renderListing(historyListing, rows, { format: flags.get(listFormatFlag), quiet: flags.get(quiet) });
-  if (!text.ok) return fail(text.message);
-  out(text.value);
-  return 0;
+  return printListing(context, historyListing, rows, { format: flags.get(listFormatFlag), quiet: flags.get(quiet) });
 }

@@ -1,11 +1,11 @@
 /** `docker images`, `docker image ls`. Source: `cli: cli/command/image/list.go`. */
+
 import type { ImageSummary } from '../../../docker/engine-api.ts';
 import { boolFlag, filterFlag } from '../../flags/flag-types.ts';
-import { renderListing } from '../../table/listing.ts';
 import { filtersQuery } from '../client.ts';
 import { type Command, type CommandContext, requiresMaxArgs } from '../command.ts';
 import { completeImages } from '../completion.ts';
-import { listFormatFlag, noTruncFlag, quietFlag } from '../format-flag.ts';
+import { listFormatFlag, noTruncFlag, printListing, quietFlag } from '../format-flag.ts';
 import { imageListing, imageRows } from './image-listing.ts';
 
 const all = boolFlag({ name: 'all', shorthand: 'a', description: 'Show the images between, too' });
@@ -36,14 +36,11 @@ async function listImages(context: CommandContext): Promise<number> {
   if (flags.get(tree))
     context.err('swarmscope: --tree is not modelled here, because images have one platform. This is the plain list.\n');
   const filters = name === undefined ? flags.get(filter) : { ...flags.get(filter), reference: [name] };
-  const query = { all: flags.get(all) ? '1' : undefined, filters: filtersQuery(filters) };
+  const query = { all: flags.get(all), filters: filtersQuery(filters) };
   const images = await api.get<ImageSummary[]>('/images/json', query);
   const format = flags.get(listFormatFlag);
   const view = { isTruncated: !flags.get(noTruncFlag), now: process.host.clock.now() };
   const withDigests = flags.get(digests);
   const rows = imageRows(images, { ...view, withDigests: withDigests || format.includes('{{.Digest}}') });
-  const text = renderListing(imageListing(withDigests), rows, { format, quiet: flags.get(quiet) });
-  if (!text.ok) return context.fail(text.message);
-  context.out(text.value);
-  return 0;
+  return printListing(context, imageListing(withDigests), rows, { format, quiet: flags.get(quiet) });
 }

@@ -1,21 +1,14 @@
 /** `docker image prune`. Source: `cli: cli/command/image/prune.go`. */
 
-import { boolFlag, type Filters, filterFlag } from '../../flags/flag-types.ts';
-import { type DockerClient, filtersQuery } from '../client.ts';
+import { boolFlag, type Filters } from '../../flags/flag-types.ts';
+import { filtersQuery } from '../client.ts';
+import type { CommandContext } from '../command.ts';
 import { type Command, noArgs } from '../command.ts';
 import { printReclaimed } from '../no-effect.ts';
-import { confirm } from '../prompt.ts';
+import { forceFlag, mayPrune, pruneFilterFlag } from '../prune.ts';
 
 const all = boolFlag({ name: 'all', shorthand: 'a', description: 'Also those that have a name' });
-const filter = filterFlag({
-  shorthand: '',
-  description: 'Only those that meet the condition (such as "until=<timestamp>")',
-});
-const force = boolFlag({ name: 'force', shorthand: 'f', description: 'Do not ask first' });
-
-const question = (isAll: boolean): string =>
-  `WARNING! This will remove all ${isAll ? 'images without at least one container associated to them' : 'dangling images'}.
-Are you sure you want to continue?`;
+const filter = pruneFilterFlag();
 
 export const imagePrune: Command = {
   kind: 'command',
@@ -23,13 +16,11 @@ export const imagePrune: Command = {
   usage: '[OPTIONS]',
   description: 'Remove images that nothing uses',
   args: noArgs,
-  flags: [all, filter, force],
+  flags: [all, filter, forceFlag],
   run: async (context) => {
-    const { api, flags, out } = context;
-    if (!flags.get(force) && !(await confirm(context, question(flags.get(all))))) return 0;
-    const { text, reclaimed } = await pruneImages(api, flags.get(all), flags.get(filter));
-    out(text);
-    printReclaimed(context, reclaimed);
+    const { flags } = context;
+    if (await mayPrune(context, `remove ${prunedImages(flags.get(all))}.`))
+      printReclaimed(context, await pruneImages(context, flags.get(all), flags.get(filter)));
     return 0;
   },
 };
@@ -39,18 +30,17 @@ interface Report {
   SpaceReclaimed: number;
 }
 
-/** Prunes images and returns the report text and the bytes reclaimed. */
-export async function pruneImages(
-  api: DockerClient,
-  isAll: boolean,
-  filters: Filters,
-): Promise<{ text: string; reclaimed: number }> {
+export const prunedImages = (isAll: boolean): string =>
+  isAll ? 'all images without at least one container associated to them' : 'all dangling images';
+
+/** Prunes images and lists them. Returns the bytes reclaimed. */
+export async function pruneImages({ api, out }: CommandContext, isAll: boolean, filters: Filters): Promise<number> {
   const query = { filters: filtersQuery({ ...filters, dangling: [String(!isAll)] }) };
   const { ImagesDeleted, SpaceReclaimed } = await api.post<Report>('/images/prune', { query });
   const lines = (ImagesDeleted ?? []).map((entry) =>
     entry?.Untagged ? `untagged: ${entry.Untagged}\n` : `deleted: ${entry?.Deleted ?? ''}\n`,
   );
-  return lines.length === 0
-    ? { text: '', reclaimed: 0 }
-    : { text: `Deleted Images:\n${lines.join('')}\n`, reclaimed: SpaceReclaimed };
+  if (lines.length === 0) return 0;
+  out(`Deleted Images:\n${lines.join('')}\n`);
+  return SpaceReclaimed;
 }

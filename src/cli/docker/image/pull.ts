@@ -1,9 +1,8 @@
 /** `docker pull`. Source: `cli: cli/command/image/pull.go`. */
 
 import { parseImageReference, validateImage } from '../../../docker/image-reference.ts';
-import { StreamError } from '../../../protocol/api.ts';
 import { boolFlag, stringFlag } from '../../flags/flag-types.ts';
-import { Interrupted } from '../client.ts';
+import { awaitTransfer } from '../client.ts';
 import { type Command, type CommandContext, exactArgs } from '../command.ts';
 import { completeImages } from '../completion.ts';
 import { jsonMessages } from '../progress/json-messages.ts';
@@ -48,17 +47,7 @@ async function pullImage(context: CommandContext): Promise<number> {
     platform: flags.get(platform).toLowerCase() || undefined,
   };
   const stream = await api.stream('POST', '/images/create', { query, headers: pullHeadersFor(process, name) }, show);
-  const cancel = (): void => stream.cancel();
-  process.signal.addEventListener('abort', cancel);
-  try {
-    await stream.done;
-  } catch (error) {
-    if (!(error instanceof StreamError)) throw error;
-    return fail(error.message);
-  } finally {
-    process.signal.removeEventListener('abort', cancel);
-  }
-  if (process.signal.aborted) throw new Interrupted('interrupted');
+  await awaitTransfer(stream, process.signal);
   out(
     `${domain}/${path}${reference.tag === null ? '' : `:${reference.tag}`}${reference.digest === null ? '' : `@${reference.digest}`}\n`,
   );

@@ -1,10 +1,9 @@
 /** `docker push`. Source: `cli: cli/command/image/push.go`. Simplified: one tag at a time; nothing is signed. */
 
 import { parseImageReference, validateImage } from '../../../docker/image-reference.ts';
-import { StreamError } from '../../../protocol/api.ts';
 import { flagLines } from '../../flags/flag-lines.ts';
 import { boolFlag } from '../../flags/flag-types.ts';
-import { Interrupted } from '../client.ts';
+import { awaitTransfer } from '../client.ts';
 import { type Command, type CommandContext, exactArgs } from '../command.ts';
 import { completeImages } from '../completion.ts';
 import { jsonMessages } from '../progress/json-messages.ts';
@@ -50,17 +49,7 @@ async function pushImage(context: CommandContext): Promise<number> {
     { query, headers },
     show,
   );
-  const cancel = (): void => stream.cancel();
-  process.signal.addEventListener('abort', cancel);
-  try {
-    await stream.done;
-  } catch (error) {
-    if (!(error instanceof StreamError)) throw error;
-    return fail(error.message);
-  } finally {
-    process.signal.removeEventListener('abort', cancel);
-  }
-  if (process.signal.aborted) throw new Interrupted('interrupted');
+  await awaitTransfer(stream, process.signal);
   if (flags.get(quiet)) out(`${reference.domain}/${reference.path}:${reference.tag}\n`);
   return 0;
 }

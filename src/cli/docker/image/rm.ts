@@ -1,6 +1,7 @@
 /** `docker rmi`, `docker image rm`. Source: `cli: cli/command/image/remove.go`. */
+
 import { boolFlag, commaListFlag } from '../../flags/flag-types.ts';
-import { describeError, isNotFound } from '../client.ts';
+import { describeOrRethrow, isNotFound } from '../client.ts';
 import { type Command, type CommandContext, requiresMinArgs } from '../command.ts';
 import { completeImages } from '../completion.ts';
 
@@ -32,14 +33,13 @@ interface Removed {
 async function removeImages({ api, args, flags, out, err, fail }: CommandContext): Promise<number> {
   const errors: string[] = [];
   let isFatal = false;
-  const query = { force: flags.get(force) ? '1' : undefined, noprune: flags.get(noPrune) ? '1' : undefined };
+  const query = { force: flags.get(force), noprune: flags.get(noPrune) };
   for (const name of args) {
     try {
       for (const { Untagged, Deleted } of await api.delete<Removed[]>(`/images/${name}`, query))
         out(Deleted ? `Deleted: ${Deleted}\n` : `Untagged: ${Untagged}\n`);
     } catch (error) {
-      const line = describeError(error);
-      if (line === null) throw error;
+      const line = describeOrRethrow(error);
       isFatal ||= !isNotFound(error);
       errors.push(line);
     }

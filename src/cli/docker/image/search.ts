@@ -1,10 +1,11 @@
 /** `docker search`. Source: `cli: cli/command/registry/search.go, formatter_search.go`. Simplified: the registry here counts no stars. */
+
 import { filterFlag, intFlag, stringFlag } from '../../flags/flag-types.ts';
-import { type Listing, renderListing } from '../../table/listing.ts';
+import type { Listing } from '../../table/listing.ts';
 import { filtersQuery } from '../client.ts';
 import { type Command, exactArgs } from '../command.ts';
 import { completeImages } from '../completion.ts';
-import { noTruncFlag } from '../format-flag.ts';
+import { noTruncFlag, printListing } from '../format-flag.ts';
 
 const filter = filterFlag();
 const format = stringFlag({ name: 'format', description: 'How to print, as a Go template' });
@@ -46,7 +47,8 @@ export const searchCommand: Command = {
   description: 'Look for images on Docker Hub',
   args: exactArgs(1),
   flags: [filter, format, limit, noTruncFlag],
-  run: async ({ api, args, flags, fail, out }) => {
+  run: async (context) => {
+    const { api, args, flags } = context;
     const most = flags.get(limit);
     const query = {
       term: args[0],
@@ -54,13 +56,7 @@ export const searchCommand: Command = {
       filters: filtersQuery(flags.get(filter)),
     };
     const found = await api.get<Found[]>('/images/search', query);
-    const text = renderListing(searchListing(!flags.get(noTruncFlag)), found, {
-      format: flags.get(format) || 'table',
-      quiet: false,
-    });
-    if (!text.ok) return fail(text.message);
-    out(text.value);
-    return 0;
+    return printListing(context, searchListing(!flags.get(noTruncFlag)), found, { format: flags.get(format) });
   },
   complete: completeImages,
 };

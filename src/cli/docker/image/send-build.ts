@@ -5,14 +5,15 @@
  */
 
 import { ARCHIVE_TYPE, type Archive, type ArchiveEntry } from '../../../lib/archive.ts';
-import { utf8Bytes } from '../../../lib/base64.ts';
 import { formatDecimalSize } from '../../../lib/memory-bytes.ts';
-import { type ApiChunk, type CancelSignal, StreamError } from '../../../protocol/api.ts';
+import type { CancelSignal } from '../../../protocol/api.ts';
 import { resolvePath } from '../../../shell/os/paths.ts';
-import type { FileSystem, OutputStream, Process } from '../../../shell/process.ts';
+import type { OutputStream, Process } from '../../../shell/process.ts';
 import { HOME } from '../../../shell/shell.ts';
 import { type ParseResult, parsed, unparsable } from '../../flags/flag.ts';
-import { type DockerClient, Interrupted } from '../client.ts';
+import { archiveBytes, entriesOf } from '../archive-file.ts';
+import type { RequestParts } from '../client.ts';
+import { awaitTransfer, type DockerClient } from '../client.ts';
 import { jsonMessages } from '../progress/json-messages.ts';
 
 /** The files to send, and the path of the Dockerfile among them. */
@@ -43,19 +44,9 @@ export function readBuildContext(process: Process, path: string, dockerfile: str
   // Simplified: a build in the home directory leaves out `~/examples`, which would be stored in every link.
   if (folder === HOME && !`${full}\n${files.read(full)}`.includes('examples')) skipped.push('examples');
   return parsed({
-    entries: entriesOf(files, folder, '', new Set(skipped)),
+    entries: entriesOf(files, folder, '', skipped),
     dockerfile: full.slice(folder === '/' ? 1 : folder.length + 1),
   });
-}
-
-function entriesOf(files: FileSystem, path: string, name: string, skipped: ReadonlySet<string>): ArchiveEntry[] {
-  const text = files.read(path);
-  if (text !== null) return [{ path: name, text, mode: 0o644 }];
-  const below = (files.list(path) ?? [])
-    .map((child) => ({ child, inner: name === '' ? child : `${name}/${child}` }))
-    .filter(({ inner }) => !skipped.has(inner))
-    .flatMap(({ child, inner }) => entriesOf(files, `${path === '/' ? '' : path}/${child}`, inner, skipped));
-  return name === '' ? below : [{ path: name, text: null, mode: 0o755 }, ...below];
 }
 
 /** The line that says how much is sent. */
@@ -63,42 +54,25 @@ export function sendingLine({ entries }: BuildContext): string {
   return `Sending build context to Docker daemon  ${formatDecimalSize(archiveBytes(entries), 4)}\n`;
 }
 
-/** Returns the size of the tar archive: 512-byte blocks, plus two empty ones at the end. */
-function archiveBytes(entries: readonly ArchiveEntry[]): number {
-  const blocks = entries.map(({ text }) => 1 + Math.ceil(utf8Bytes(text ?? '').length / 512));
-  return 512 * (2 + blocks.reduce((sum, count) => sum + count, 0));
-}
-
 /** Variables or labels as JSON; nothing when there are none. */
 export function pairsQuery(pairs: Readonly<Record<string, string>>): string | undefined {
   return Object.keys(pairs).length === 0 ? undefined : JSON.stringify(pairs);
 }
 
-/** Builds the image and prints its steps. Returns the image's ID or the error. Throws `Interrupted` after Ctrl-C. */
+/** Builds the image and prints its steps. Returns the image's ID. */
 export async function sendBuild(
   api: DockerClient,
   { entries, dockerfile }: BuildContext,
-  query: Readonly<Record<string, string | undefined>>,
+  query: RequestParts['query'],
   stdout: OutputStream,
   signal: CancelSignal,
-): Promise<ParseResult<string>> {
+): Promise<string> {
   let id = '';
   const show = jsonMessages(stdout, (aux) => {
     id = (aux as { ID?: string }).ID ?? id;
   });
   const body: Archive = { entries: [...entries] };
   const parts = { query: { ...query, dockerfile, version: '1' }, body, headers: { 'Content-Type': ARCHIVE_TYPE } };
-  const stream = await api.stream('POST', '/build', parts, (chunk: ApiChunk) => show(chunk));
-  const cancel = (): void => stream.cancel();
-  signal.addEventListener('abort', cancel);
-  try {
-    await stream.done;
-  } catch (error) {
-    if (!(error instanceof StreamError)) throw error;
-    return unparsable(error.message);
-  } finally {
-    signal.removeEventListener('abort', cancel);
-  }
-  if (signal.aborted) throw new Interrupted('interrupted');
-  return parsed(id);
+  await awaitTransfer(await api.stream('POST', '/build', parts, show), signal);
+  return id;
 }

@@ -5,11 +5,11 @@ import { printTime } from '../../../docker/go-types/time.ts';
 import { ownValue } from '../../../lib/go-template/own-value.ts';
 import { filterFlag } from '../../flags/flag-types.ts';
 import { truncateId } from '../../table/display-width.ts';
-import { type Listing, renderListing } from '../../table/listing.ts';
+import type { Listing } from '../../table/listing.ts';
 import { compareNaturally } from '../../table/natural-order.ts';
 import { filtersQuery } from '../client.ts';
 import { type Command, type CommandContext, noArgs } from '../command.ts';
-import { listFormatFlag, noTruncFlag, quietFlag } from '../format-flag.ts';
+import { listFormatFlag, noTruncFlag, printListing, quietFlag } from '../format-flag.ts';
 import { labelsText } from '../labels-text.ts';
 
 const filter = filterFlag({ description: 'Show only what meets the condition (such as "driver=bridge")' });
@@ -52,8 +52,5 @@ async function listNetworks(context: CommandContext): Promise<number> {
   const networks = await api.get<Network[]>('/networks', { filters: filtersQuery(flags.get(filter)) });
   const rows = networks.toSorted((a, b) => compareNaturally(a.Name, b.Name));
   const listing = networkListing(flags.get(noTruncFlag));
-  const text = renderListing(listing, rows, { format: flags.get(listFormatFlag), quiet: flags.get(quiet) });
-  if (!text.ok) return context.fail(text.message);
-  context.out(text.value);
-  return 0;
+  return printListing(context, listing, rows, { format: flags.get(listFormatFlag), quiet: flags.get(quiet) });
 }

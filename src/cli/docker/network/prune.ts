@@ -1,17 +1,9 @@
 /** `docker network prune`. Source: `cli: cli/command/network/prune.go`. */
-import { boolFlag, filterFlag } from '../../flags/flag-types.ts';
-import { filtersQuery } from '../client.ts';
-import { type Command, type CommandContext, noArgs } from '../command.ts';
-import { confirm } from '../prompt.ts';
 
-const filter = filterFlag({
-  shorthand: undefined,
-  description: 'Only those that meet the condition (such as "until=<timestamp>")',
-});
-const force = boolFlag({ name: 'force', shorthand: 'f', description: 'Do not ask first' });
+import { type Command, noArgs } from '../command.ts';
+import { forceFlag, mayPrune, pruneFilterFlag, pruneObjects } from '../prune.ts';
 
-const WARNING = `WARNING! This will remove all custom networks not used by at least one container.
-Are you sure you want to continue?`;
+const filter = pruneFilterFlag();
 
 export const networkPrune: Command = {
   kind: 'command',
@@ -19,16 +11,11 @@ export const networkPrune: Command = {
   usage: '[OPTIONS]',
   description: 'Remove all unused networks',
   args: noArgs,
-  flags: [filter, force],
-  run: prune,
+  flags: [filter, forceFlag],
+  run: async (context) => {
+    if (!(await mayPrune(context, 'remove all custom networks not used by at least one container.'))) return 0;
+    await pruneObjects(context, 'Networks', context.flags.get(filter));
+    context.reports.reportIfUnchanged('');
+    return 0;
+  },
 };
-
-async function prune(context: CommandContext): Promise<number> {
-  const { flags, api, out } = context;
-  if (!flags.get(force) && !(await confirm(context, WARNING))) return 0;
-  const query = { filters: filtersQuery(flags.get(filter)) };
-  const { NetworksDeleted } = await api.post<{ NetworksDeleted: string[] | null }>('/networks/prune', { query });
-  if (NetworksDeleted?.length) out(`Deleted Networks:\n${NetworksDeleted.map((name) => `${name}\n`).join('')}\n`);
-  context.reports.reportIfUnchanged('');
-  return 0;
-}

@@ -1,7 +1,8 @@
 /** `docker network rm`. Source: `docker/cli: cli/command/network/remove.go`. */
+
 import type { Network } from '../../../docker/engine-api.ts';
 import { boolFlag } from '../../flags/flag-types.ts';
-import { describeError, isNotFound } from '../client.ts';
+import { describeError, describeOrRethrow, isNotFound } from '../client.ts';
 import { type Command, type CommandContext, requiresMinArgs } from '../command.ts';
 import { completeNetworks } from '../completion.ts';
 import { confirm } from '../prompt.ts';
@@ -38,9 +39,7 @@ async function removeNetwork(context: CommandContext, name: string): Promise<boo
     await context.api.delete(`/networks/${name}`);
   } catch (error) {
     if (context.flags.get(force) && isNotFound(error)) return true;
-    const line = describeError(error);
-    if (line === null) throw error;
-    context.err(`${line}\n`);
+    context.err(`${describeOrRethrow(error)}\n`);
     return false;
   }
   context.out(`${name}\n`);

@@ -1,11 +1,11 @@
 /** `docker node ls`. Source: `docker/cli: cli/command/node/list.go`. */
+
 import type { Info, Node } from '../../../docker/engine-api.ts';
 import { filterFlag } from '../../flags/flag-types.ts';
-import { renderListing } from '../../table/listing.ts';
 import { compareNaturally } from '../../table/natural-order.ts';
 import { filtersQuery } from '../client.ts';
 import { type Command, type CommandContext, noArgs } from '../command.ts';
-import { listFormatFlag, quietFlag } from '../format-flag.ts';
+import { listFormatFlag, printListing, quietFlag } from '../format-flag.ts';
 import { nodeListing } from './node-listing.ts';
 
 const filter = filterFlag();
@@ -30,8 +30,5 @@ async function listNodes(context: CommandContext): Promise<number> {
   const rows = nodes
     .toSorted((a, b) => compareNaturally(a.Description.Hostname ?? '', b.Description.Hostname ?? ''))
     .map((node) => ({ node, swarm }));
-  const text = renderListing(nodeListing, rows, { format: flags.get(listFormatFlag), quiet: flags.get(quiet) });
-  if (!text.ok) return context.fail(text.message);
-  context.out(text.value);
-  return 0;
+  return printListing(context, nodeListing, rows, { format: flags.get(listFormatFlag), quiet: flags.get(quiet) });
 }

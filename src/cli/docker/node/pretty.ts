@@ -7,6 +7,7 @@ import type { Node } from '../../../docker/engine-api.ts';
 import { printTime } from '../../../docker/go-types/time.ts';
 import { formatBinarySize } from '../../../lib/memory-bytes.ts';
 import { capitalize } from '../capitalize.ts';
+import { prettyLabels } from '../labels-text.ts';
 
 /** Several lines. Tabs are docker's own. */
 export function prettyNode(node: Node): string {
@@ -14,7 +15,7 @@ export function prettyNode(node: Node): string {
   const lines = [
     `ID:\t\t\t${node.ID}`,
     ...(spec.Name ? [`Name:\t\t\t${spec.Name}`] : []),
-    ...labelLines('Labels:', spec.Labels),
+    ...prettyLabels(spec.Labels),
     `Hostname:              \t${description.Hostname ?? ''}`,
     `Joined at:             \t${capitalize(printTime(node.CreatedAt))}`,
     ...statusLines(node),
@@ -27,7 +28,7 @@ export function prettyNode(node: Node): string {
     ` Memory:\t\t${description.Resources?.MemoryBytes ? formatBinarySize(description.Resources.MemoryBytes) : ''}`,
     ...pluginLines(node),
     `Engine Version:\t\t${description.Engine?.EngineVersion ?? ''}`,
-    ...labelLines('Engine Labels:', description.Engine?.Labels),
+    ...prettyLabels(description.Engine?.Labels, 'Engine Labels:'),
     ...tlsLines(node),
   ];
   return `${lines.join('\n')}\n`;
@@ -73,10 +74,4 @@ function tlsLines({ Description: description }: Node): string[] {
     ` Issuer Subject:\t${info.CertIssuerSubject ?? ''}`,
     ` Issuer Public Key:\t${info.CertIssuerPublicKey ?? ''}`,
   ];
-}
-
-function labelLines(title: string, labels: Record<string, string> | null | undefined): string[] {
-  const names = Object.keys(labels ?? {}).sort();
-  if (names.length === 0) return [];
-  return [title, ...names.map((name) => ` - ${name}${labels![name] ? `=${labels![name]}` : ''}`)];
 }

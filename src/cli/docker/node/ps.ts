@@ -1,11 +1,12 @@
 /** `docker node ps`. Source: `docker/cli: cli/command/node/ps.go`. */
-import type { Node, Task } from '../../../docker/engine-api.ts';
+
+import type { Task } from '../../../docker/engine-api.ts';
 import { filterFlag } from '../../flags/flag-types.ts';
-import { describeError, filtersQuery } from '../client.ts';
+import { describeOrRethrow, filtersQuery } from '../client.ts';
 import { anyArgs, type Command, type CommandContext } from '../command.ts';
 import { completeNodes } from '../completion.ts';
 import { printTasks, taskTableFlags } from '../task/task-table.ts';
-import { resolveNodeReference } from './node-reference.ts';
+import { getNode } from './node-reference.ts';
 
 const filter = filterFlag();
 
@@ -21,34 +22,21 @@ export const nodePs: Command = {
 };
 
 async function listTasks(context: CommandContext): Promise<number> {
+  const { api, flags } = context;
   const tasks: Task[] = [];
   const errors: string[] = [];
   // The real client adds node after node to one filter: the tasks of the first are listed again with those of the second.
-  const nodes = [...(context.flags.get(filter).node ?? [])];
+  const nodes = [...(flags.get(filter).node ?? [])];
   for (const reference of context.args.length === 0 ? ['self'] : context.args) {
     try {
-      const found = await tasksOf(context, reference, nodes);
-      if ('error' in found) errors.push(found.error);
-      else tasks.push(...found.tasks);
+      nodes.push((await getNode(api, reference)).ID);
+      tasks.push(
+        ...(await api.get<Task[]>('/tasks', { filters: filtersQuery({ ...flags.get(filter), node: nodes }) })),
+      );
     } catch (error) {
-      const line = describeError(error);
-      if (line === null) throw error;
-      errors.push(line);
+      errors.push(describeOrRethrow(error));
     }
   }
   const exit = errors.length === 0 || tasks.length > 0 ? await printTasks(context, tasks, { quietIsFull: false }) : 0;
   return errors.length === 0 ? exit : context.fail(errors.join('\n'));
-}
-
-async function tasksOf(
-  { api, flags }: CommandContext,
-  reference: string,
-  nodes: string[],
-): Promise<{ tasks: Task[] } | { error: string }> {
-  const resolved = await resolveNodeReference(api, reference);
-  if (!resolved.ok) return { error: resolved.line };
-  const node = await api.get<Node>(`/nodes/${resolved.id}`);
-  nodes.push(node.ID);
-  const filters = filtersQuery({ ...flags.get(filter), node: nodes });
-  return { tasks: await api.get<Task[]>('/tasks', { filters }) };
 }

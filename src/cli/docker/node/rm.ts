@@ -1,8 +1,9 @@
 /** `docker node rm`. Source: `docker/cli: cli/command/node/remove.go`. */
+
 import { boolFlag } from '../../flags/flag-types.ts';
 import { type Command, requiresMinArgs } from '../command.ts';
 import { completeNodes } from '../completion.ts';
-import { forEachReference } from '../for-each.ts';
+import { deleteEach } from '../for-each.ts';
 
 const force = boolFlag({ name: 'force', shorthand: 'f', description: 'Remove it even if it is not down' });
 
@@ -14,10 +15,6 @@ export const nodeRm: Command = {
   description: 'Remove nodes from the swarm',
   args: requiresMinArgs(1),
   flags: [force],
-  run: (context) =>
-    forEachReference(context, context.args, async (node) => {
-      await context.api.delete(`/nodes/${node}`, { force: context.flags.get(force) ? '1' : undefined });
-      context.out(`${node}\n`);
-    }),
+  run: (context) => deleteEach(context, '/nodes', { force: context.flags.get(force) }),
   complete: completeNodes,
 };

@@ -1,9 +1,10 @@
 /** `docker secret`. Source: `cli: cli/command/secret/cmd.go`. */
+
 import type { CommandGroup } from '../command.ts';
+import { completeSecrets } from '../completion.ts';
 import { secretCreate } from './create.ts';
 import { secretInspect } from './inspect.ts';
-import { secretLs } from './ls.ts';
-import { secretRm } from './rm.ts';
+import { listCommandFor, removeCommandFor } from './list-and-remove.ts';
 
 export const secretGroup: CommandGroup = {
   kind: 'group',
@@ -11,5 +12,5 @@ export const secretGroup: CommandGroup = {
   needsSwarm: 'manager',
   section: 'swarm',
   description: 'Secrets of the swarm',
-  commands: [secretCreate, secretInspect, secretLs, secretRm],
+  commands: [secretCreate, secretInspect, listCommandFor('secret'), removeCommandFor('secret', completeSecrets)],
 };

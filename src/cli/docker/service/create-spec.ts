@@ -2,6 +2,7 @@
  * Builds the spec for `service create`, and reports conflicting flags in the real client's order.
  * Source: `cli: cli/command/service/opts.go` (`ToService`).
  */
+
 import type {
   ContainerSpec,
   HealthConfig,
@@ -14,7 +15,6 @@ import type {
   TaskSpec,
   UpdateConfig,
 } from '../../../docker/engine-api.ts';
-import { type ParseResult, parsed, unparsable } from '../../flags/flag.ts';
 import type { ParsedFlags } from '../../flags/flag-set.ts';
 import { newCapabilities } from '../../opts/capability.ts';
 import { isNoCredentialSpec } from '../../opts/credential-spec.ts';
@@ -32,86 +32,79 @@ import {
   sentHealthConfig,
   sentUpdateConfig,
 } from '../../spec/spec-parts.ts';
+import { CommandFailure, orFail } from '../client.ts';
 import type { CommandContext } from '../command.ts';
 import { findNetworks } from './named-object.ts';
 import { createOnly as only, shared } from './service-flags.ts';
 
 /** Puts the spec together; networks are looked up on the way, secrets and configs after it. */
-export async function createSpec(context: CommandContext): Promise<ParseResult<ServiceSpec>> {
+export async function createSpec(context: CommandContext): Promise<ServiceSpec> {
   const { flags, process, api } = context;
-  const env = readEnvironment(process, flags.get(only.envFile), flags.get(only.env));
-  if (!env.ok) return env;
+  const env = orFail(readEnvironment(process, flags.get(only.envFile), flags.get(only.env)));
   const health = healthOf(flags);
-  if (!health.ok) return health;
   const mode = modeOf(flags);
-  if (!mode.ok) return mode;
   const update = updateConfigOf(flags, 'update');
   const rollback = updateConfigOf(flags, 'rollback');
-  if ((mode.value.ReplicatedJob || mode.value.GlobalJob) && (update || rollback)) {
-    return unparsable('update and rollback configuration is not supported for jobs');
-  }
+  if ((mode.ReplicatedJob || mode.GlobalJob) && (update || rollback))
+    throw new CommandFailure('update and rollback configuration is not supported for jobs');
   const networks = await findNetworks(api, flags.get(only.networks));
-  if (!networks.ok) return networks;
   const resources = resourcesOf(flags);
-  if (!resources.ok) return resources;
-  return parsed({
+  return {
     ...withoutEmpty({ Name: flags.get(only.name) }),
     Labels: toRecord(flags.get(only.labels)),
-    TaskTemplate: taskOf(context, env.value, health.value, networks.value, resources.value),
-    Mode: mode.value,
+    TaskTemplate: taskOf(context, env, health, networks, resources),
+    Mode: mode,
     ...(update && { UpdateConfig: update }),
     ...(rollback && { RollbackConfig: rollback }),
     EndpointSpec: endpointOf(flags),
-  });
+  };
 }
 
 const anyOf = (flags: ParsedFlags, names: readonly { name: string }[]): boolean =>
   names.some(({ name }) => flags.changed(name));
 
-function modeOf(flags: ParsedFlags): ParseResult<ServiceMode> {
+function modeOf(flags: ParsedFlags): ServiceMode {
   const [replicas, concurrent] = [flags.get(shared.replicas), flags.get(shared.maxConcurrent)];
   const mode = flags.get(only.mode);
   const isGlobal = mode === 'global' || mode === 'global-job';
   const replicasMisplaced = 'replicas can only be used with replicated or replicated-job mode';
-  if (mode === 'global' && replicas !== null) return unparsable(replicasMisplaced);
-  if (isGlobal && flags.get(shared.maxReplicas) > 0) {
-    return unparsable('replicas-max-per-node can only be used with replicated or replicated-job mode');
-  }
-  if ((isGlobal || mode === 'replicated') && concurrent !== null) {
-    return unparsable('max-concurrent can only be used with replicated-job mode');
-  }
-  if (mode === 'global-job' && replicas !== null) return unparsable(replicasMisplaced);
+  if (mode === 'global' && replicas !== null) throw new CommandFailure(replicasMisplaced);
+  if (isGlobal && flags.get(shared.maxReplicas) > 0)
+    throw new CommandFailure('replicas-max-per-node can only be used with replicated or replicated-job mode');
+  if ((isGlobal || mode === 'replicated') && concurrent !== null)
+    throw new CommandFailure('max-concurrent can only be used with replicated-job mode');
+  if (mode === 'global-job' && replicas !== null) throw new CommandFailure(replicasMisplaced);
   switch (mode) {
     case 'global':
-      return parsed({ Global: {} });
+      return { Global: {} };
     case 'global-job':
-      return parsed({ GlobalJob: {} });
+      return { GlobalJob: {} };
     case 'replicated':
-      return parsed({ Replicated: replicas === null ? {} : { Replicas: replicas } });
+      return { Replicated: replicas === null ? {} : { Replicas: replicas } };
     case 'replicated-job':
-      return parsed({
+      return {
         ReplicatedJob: {
           ...((concurrent ?? replicas) !== null && { MaxConcurrent: (concurrent ?? replicas)! }),
           ...(replicas !== null && { TotalCompletions: replicas }),
         },
-      });
+      };
     default:
-      return unparsable(`Unknown mode: ${mode}, only replicated and global supported`);
+      throw new CommandFailure(`Unknown mode: ${mode}, only replicated and global supported`);
   }
 }
 
-function healthOf(flags: ParsedFlags): ParseResult<HealthConfig | undefined> {
+function healthOf(flags: ParsedFlags): HealthConfig | undefined {
   const command = flags.get(shared.healthCmd);
   const times = [shared.healthInterval, shared.healthTimeout, shared.healthStartPeriod, shared.healthStartInterval];
   const retries = flags.get(shared.healthRetries);
   const isSet = command !== '' || retries !== 0 || times.some((flag) => flags.get(flag) !== null);
-  if (flags.get(shared.noHealthcheck)) {
-    return isSet ? unparsable('--no-healthcheck conflicts with --health-* options') : parsed({ Test: ['NONE'] });
-  }
-  if (!isSet) return parsed(undefined);
+  if (flags.get(shared.noHealthcheck) && isSet)
+    throw new CommandFailure('--no-healthcheck conflicts with --health-* options');
+  if (flags.get(shared.noHealthcheck)) return { Test: ['NONE'] };
+  if (!isSet) return undefined;
   const [Interval, Timeout, StartPeriod, StartInterval] = times.map((flag) => flags.get(flag) ?? 0);
   const Test = command === '' ? undefined : ['CMD-SHELL', command];
-  return parsed(sentHealthConfig({ Test, Interval, Timeout, StartPeriod, StartInterval, Retries: retries }));
+  return sentHealthConfig({ Test, Interval, Timeout, StartPeriod, StartInterval, Retries: retries });
 }
 
 /** The flags of updates, or of rollbacks. */
@@ -162,10 +155,9 @@ export function restartPolicyOf(flags: ParsedFlags, before = defaultRestartPolic
   };
 }
 
-function resourcesOf(flags: ParsedFlags): ParseResult<ResourceRequirements> {
-  const generic = parseGenericResources([...flags.get(only.genericResources)]);
-  if (!generic.ok) return generic;
-  return parsed({
+function resourcesOf(flags: ParsedFlags): ResourceRequirements {
+  const generic = orFail(parseGenericResources([...flags.get(only.genericResources)]));
+  return {
     Limits: withoutEmpty({
       NanoCPUs: flags.get(shared.limitCpu),
       MemoryBytes: flags.get(shared.limitMemory),
@@ -174,9 +166,9 @@ function resourcesOf(flags: ParsedFlags): ParseResult<ResourceRequirements> {
     Reservations: withoutEmpty({
       NanoCPUs: flags.get(shared.reserveCpu),
       MemoryBytes: flags.get(shared.reserveMemory),
-      GenericResources: generic.value,
+      GenericResources: generic,
     }),
-  });
+  };
 }
 
 function endpointOf(flags: ParsedFlags): ServiceSpec['EndpointSpec'] {

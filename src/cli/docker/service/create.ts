@@ -1,7 +1,8 @@
 /** `docker service create`. Source: `cli: cli/command/service/create.go`. */
+
 import type { ServiceSpec } from '../../../docker/engine-api.ts';
-import { type ParseResult, parsed } from '../../flags/flag.ts';
 import { privilegesWith } from '../../spec/spec-parts.ts';
+import { orFail } from '../client.ts';
 import { type Command, type CommandContext, requiresMinArgs } from '../command.ts';
 import { waitOnService } from '../progress/service-progress.ts';
 import { createSpec } from './create-spec.ts';
@@ -23,10 +24,8 @@ export const createCommand: Command = {
 async function runCreate(context: CommandContext): Promise<number> {
   const { flags, api } = context;
   const bare = await createSpec(context);
-  if (!bare.ok) return context.fail(bare.message);
-  const spec = await withFiles(context, bare.value);
-  if (!spec.ok) return context.fail(spec.message);
-  const { id, warnings } = await createService(api, spec.value, {
+  const spec = await withFiles(context, bare);
+  const { id, warnings } = await createService(api, spec, {
     queryRegistry: !flags.get(shared.noResolveImage),
     registryAuth: flags.get(shared.registryAuth) && context.process,
   });
@@ -42,17 +41,15 @@ export async function converge(context: CommandContext, service: string): Promis
 }
 
 /** The spec with its secrets and configs; a credential spec in a config needs that config's ID. */
-async function withFiles({ api, flags }: CommandContext, spec: ServiceSpec): Promise<ParseResult<ServiceSpec>> {
-  const secrets = await findSecrets(api, flags.get(createOnly.secrets));
-  if (!secrets.ok) return secrets;
+async function withFiles({ api, flags }: CommandContext, spec: ServiceSpec): Promise<ServiceSpec> {
+  const secrets = orFail(await findSecrets(api, flags.get(createOnly.secrets)));
   const credentials = flags.get(shared.credentialSpec);
   const runtime = credentials.Config || null;
-  const configs = await findConfigs(api, flags.get(createOnly.configs), runtime);
-  if (!configs.ok) return configs;
+  const configs = orFail(await findConfigs(api, flags.get(createOnly.configs), runtime));
   const container = { ...spec.TaskTemplate.ContainerSpec };
-  if (secrets.value.length > 0) container.Secrets = secrets.value;
-  if (configs.value.length > 0) container.Configs = configs.value;
-  const config = configs.value.find(({ ConfigName }) => ConfigName === runtime);
+  if (secrets.length > 0) container.Secrets = secrets;
+  if (configs.length > 0) container.Configs = configs;
+  const config = configs.find(({ ConfigName }) => ConfigName === runtime);
   if (config) container.Privileges = privilegesWith({ ...credentials, Config: config.ConfigID });
-  return parsed({ ...spec, TaskTemplate: { ...spec.TaskTemplate, ContainerSpec: container } });
+  return { ...spec, TaskTemplate: { ...spec.TaskTemplate, ContainerSpec: container } };
 }

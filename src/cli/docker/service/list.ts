@@ -1,11 +1,11 @@
 /** `docker service ls`. Source: `cli: cli/command/service/list.go`. */
+
 import type { Service } from '../../../docker/engine-api.ts';
 import { filterFlag } from '../../flags/flag-types.ts';
-import { renderListing } from '../../table/listing.ts';
 import { compareNaturally } from '../../table/natural-order.ts';
 import { filtersQuery } from '../client.ts';
 import { type Command, type CommandContext, noArgs } from '../command.ts';
-import { listFormatFlag, quietFlag } from '../format-flag.ts';
+import { listFormatFlag, printListing, quietFlag } from '../format-flag.ts';
 import { serviceListing } from './service-listing.ts';
 
 const filter = filterFlag();
@@ -29,8 +29,5 @@ async function runList(context: CommandContext): Promise<number> {
     status: flags.get(quiet) ? undefined : 'true',
   });
   const rows = services.toSorted((a, b) => compareNaturally(a.Spec.Name ?? '', b.Spec.Name ?? ''));
-  const text = renderListing(serviceListing, rows, { format: flags.get(listFormatFlag), quiet: flags.get(quiet) });
-  if (!text.ok) return context.fail(text.message);
-  context.out(text.value);
-  return 0;
+  return printListing(context, serviceListing, rows, { format: flags.get(listFormatFlag), quiet: flags.get(quiet) });
 }

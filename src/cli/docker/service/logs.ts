@@ -1,12 +1,12 @@
 /** `docker service logs`. Source: `cli: cli/command/service/logs.go`. */
+
 import type { Service, Task } from '../../../docker/engine-api.ts';
 import { boolFlag } from '../../flags/flag-types.ts';
-import { isNotFound } from '../client.ts';
+import { checkName, nullIfNotFound } from '../client.ts';
 import { type Command, type CommandContext, exactArgs } from '../command.ts';
 import { completeAnyOf, completeServices, completeTasks } from '../completion.ts';
 import { logFlags, logQuery, writeLogs } from '../container/log-stream.ts';
 import { LogPrefixer } from './log-prefix.ts';
-import { validateNotBlank } from './named-object.ts';
 
 const noResolve = boolFlag({ name: 'no-resolve', description: 'Print IDs instead of names' });
 const noTrunc = boolFlag({ name: 'no-trunc', description: 'Print IDs in full' });
@@ -34,14 +34,12 @@ interface Source {
 
 async function runLogs(context: CommandContext): Promise<number> {
   const { flags, api } = context;
-  const blank = validateNotBlank('service', context.args[0]!);
-  if (blank !== null) return context.fail(blank);
+  checkName('service', context.args[0]!);
   const source = await findSource(context, context.args[0]!);
   if (source === null) return context.fail(`no such task or service: ${context.args[0]}`);
   const isRaw = flags.get(raw);
   if (source.isTty && !isRaw) return context.fail('tty service logs only supported with --raw');
   const query = logQuery(context, { withDetails: flags.get(logFlags.details) || !isRaw });
-  if (!query.ok) return context.fail(query.message);
   const prefixer = new LogPrefixer(api, {
     noResolve: flags.get(noResolve),
     noTrunc: flags.get(noTrunc),
@@ -50,14 +48,12 @@ async function runLogs(context: CommandContext): Promise<number> {
     details: flags.get(logFlags.details),
     slotDigits: source.slotDigits,
   });
-  return writeLogs(context, source.path, query.value, isRaw ? undefined : (line) => prefixer.format(line));
+  return writeLogs(context, source.path, query, isRaw ? undefined : (line) => prefixer.format(line));
 }
 
 /** A service, else a task, of this name or ID; null if there is neither. */
 async function findSource({ api }: CommandContext, name: string): Promise<Source | null> {
-  const service = await api
-    .get<Service>(`/services/${name}`, { insertDefaults: 'false' })
-    .catch((error: unknown) => nullIfNotFound(error));
+  const service = await api.get<Service>(`/services/${name}`, { insertDefaults: 'false' }).catch(nullIfNotFound);
   if (service) {
     return {
       path: `/services/${name}/logs`,
@@ -65,13 +61,8 @@ async function findSource({ api }: CommandContext, name: string): Promise<Source
       slotDigits: String(service.Spec.Mode.Replicated?.Replicas ?? 0).length,
     };
   }
-  const task = await api.get<Task>(`/tasks/${name}`).catch((error: unknown) => nullIfNotFound(error));
+  const task = await api.get<Task>(`/tasks/${name}`).catch(nullIfNotFound);
   if (!task) return null;
   const isTty = task.Spec.ContainerSpec?.TTY ?? false;
   return { path: `/tasks/${name}/logs`, isTty, slotDigits: String(task.Slot ?? 0).length };
-}
-
-function nullIfNotFound(error: unknown): null {
-  if (isNotFound(error)) return null;
-  throw error;
 }

@@ -2,35 +2,29 @@
  * Resolves the networks, secrets and configs that a service names to the IDs that the manager requires.
  * Source: `cli: cli/command/service/parse.go`, `opts.go` (`resolveNetworkID`), `moby: client/utils.go` (`trimID`).
  */
+
 import type { ConfigReference, Network, NetworkAttachmentConfig, SecretReference } from '../../../docker/engine-api.ts';
 import { type ParseResult, parsed, unparsable } from '../../flags/flag.ts';
 import type { FileReference } from '../../opts/file-reference.ts';
-import { type DockerClient, filtersQuery } from '../client.ts';
-
-/** Returns the real client's error for a blank name, which it reports before any request, or null. */
-export function validateNotBlank(kind: 'service' | 'network' | 'container' | 'task', name: string): string | null {
-  return name.trim() === '' ? `invalid ${kind} name or ID: value is empty` : null;
-}
+import { checkName, type DockerClient, filtersQuery } from '../client.ts';
 
 /** The ID of a swarm network. */
-export async function findNetworkId(api: DockerClient, name: string): Promise<ParseResult<string>> {
-  const diagnostic = validateNotBlank('network', name);
-  if (diagnostic !== null) return unparsable(diagnostic);
-  return parsed((await api.get<Network>(`/networks/${name}`, { scope: 'swarm' })).Id);
+export async function findNetworkId(api: DockerClient, name: string): Promise<string> {
+  checkName('network', name);
+  return (await api.get<Network>(`/networks/${name}`, { scope: 'swarm' })).Id;
 }
 
 /** The attachments with IDs for targets, in the order of the IDs. */
 export async function findNetworks(
   api: DockerClient,
   attachments: readonly NetworkAttachmentConfig[],
-): Promise<ParseResult<NetworkAttachmentConfig[]>> {
+): Promise<NetworkAttachmentConfig[]> {
   const found: NetworkAttachmentConfig[] = [];
   for (const attachment of attachments) {
     const id = await findNetworkId(api, attachment.Target ?? '');
-    if (!id.ok) return id;
-    found.push({ ...attachment, Target: id.value });
+    found.push({ ...attachment, Target: id });
   }
-  return parsed(byTarget(found));
+  return byTarget(found);
 }
 
 /** Sorted as the manager gets them, so that the same networks make the same spec. */

@@ -6,9 +6,8 @@
 
 import type { DistributionInspect, Platform, TaskSpec } from '../../../docker/engine-api.ts';
 import { withDefaultTag, withDigest } from '../../../docker/image-reference.ts';
-import { ConnectionError } from '../../../protocol/api.ts';
 import { withoutEmpty } from '../../spec/omit-empty.ts';
-import { ApiError, type DockerClient, EmptyReference } from '../client.ts';
+import { type DockerClient, describeError } from '../client.ts';
 
 /** A task's spec ready to be sent, and what to tell the user about its image. */
 export interface PinnedTask {
@@ -55,7 +54,7 @@ async function inspectDistribution(
     return (await api.request('GET', `/distribution/${image}/json`, { headers })).body as DistributionInspect;
   } catch (error) {
     // Whatever the reason: the service is created all the same, with a warning.
-    if (error instanceof ApiError || error instanceof ConnectionError || error instanceof EmptyReference) return null;
+    if (describeError(error) !== null) return null;
     throw error;
   }
 }

@@ -1,9 +1,10 @@
 /** `docker service rollback`. Source: `cli: cli/command/service/rollback.go`. */
+
 import type { Service } from '../../../docker/engine-api.ts';
+import { checkName } from '../client.ts';
 import { type Command, type CommandContext, exactArgs } from '../command.ts';
 import { completeServices } from '../completion.ts';
 import { converge } from './create.ts';
-import { validateNotBlank } from './named-object.ts';
 import { updateService } from './send-service.ts';
 import { detachFlag, quietFlag } from './service-flags.ts';
 
@@ -20,8 +21,7 @@ export const rollbackCommand: Command = {
 
 async function runRollback(context: CommandContext): Promise<number> {
   const name = context.args[0]!;
-  const blank = validateNotBlank('service', name);
-  if (blank !== null) return context.fail(blank);
+  checkName('service', name);
   const service = await context.api.get<Service>(`/services/${name}`, { insertDefaults: 'false' });
   const warnings = await updateService(context.api, service, service.Spec, { rollback: 'previous' });
   for (const warning of warnings) context.err(`${warning}\n`);

@@ -1,8 +1,9 @@
 /** `docker service scale`. Source: `cli: cli/command/service/scale.go`. */
+
 import type { Service, ServiceMode } from '../../../docker/engine-api.ts';
 import { cut } from '../../opts/cut.ts';
 import { parseDecimalUint } from '../../opts/go-number.ts';
-import { describeError, Interrupted } from '../client.ts';
+import { describeOrRethrow, Interrupted } from '../client.ts';
 import { type Command, type CommandContext, requiresMinArgs } from '../command.ts';
 import { completeServices } from '../completion.ts';
 import { waitOnService } from '../progress/service-progress.ts';
@@ -79,8 +80,6 @@ async function inWords(run: () => Promise<string | null>): Promise<string | null
     return await run();
   } catch (error) {
     if (error instanceof Interrupted) return 'context canceled';
-    const line = describeError(error);
-    if (line === null) throw error;
-    return line;
+    return describeOrRethrow(error);
   }
 }

@@ -3,6 +3,7 @@
  * replaces a value. The steps that need the daemon (networks, secrets, configs) are in `update.ts`.
  * Source: `cli: cli/command/service/update.go` (`updateService` and its parts).
  */
+
 import type {
   ContainerSpec,
   DnsConfig,
@@ -14,7 +15,6 @@ import type {
   TaskSpec,
 } from '../../../docker/engine-api.ts';
 import type { Process } from '../../../shell/process.ts';
-import { type ParseResult, parsed, unparsable } from '../../flags/flag.ts';
 import type { ParsedFlags } from '../../flags/flag-set.ts';
 import { updatedCapabilities } from '../../opts/capability.ts';
 import { cut } from '../../opts/cut.ts';
@@ -25,14 +25,13 @@ import { withAbsoluteSource } from '../../opts/mount.ts';
 import { portKey } from '../../opts/port.ts';
 import { withoutEmpty } from '../../spec/omit-empty.ts';
 import { sentHealthConfig } from '../../spec/spec-parts.ts';
+import { CommandFailure, orFail } from '../client.ts';
 import { logDriverOf, restartPolicyOf, updateConfigOf } from './create-spec.ts';
 import { updateOnly as only, shared } from './service-flags.ts';
 
-/** Applies all flags that need no daemon. Returns the new spec or the first error. */
-export function updateSpec(before: ServiceSpec, flags: ParsedFlags, process: Process): ParseResult<ServiceSpec> {
-  const change = new Change(before, flags, process);
-  const problem = change.apply();
-  return problem === null ? parsed(change.spec) : unparsable(problem);
+/** Applies all flags that need no daemon. Throws `CommandFailure` for the first error. */
+export function updateSpec(before: ServiceSpec, flags: ParsedFlags, process: Process): ServiceSpec {
+  return new Change(before, flags, process).apply();
 }
 
 class Change {
@@ -49,27 +48,22 @@ class Change {
     this.#process = process;
   }
 
-  /** Returns what is wrong, or null. */
-  apply(): string | null {
+  apply(): ServiceSpec {
     this.#labels();
     this.#container();
-    const mounts = this.#mounts();
-    if (mounts !== null) return mounts;
+    this.#mounts();
     this.#limits();
-    const generic = this.#genericResources();
-    if (generic !== null) return generic;
+    this.#genericResources();
     this.#placement();
-    const replicas = this.#replicas();
-    if (replicas !== null) return replicas;
+    this.#replicas();
     this.#configs();
     this.#endpoint();
     this.#lists();
     if (this.#flags.get(shared.logDriver) !== '') this.#task.LogDriver = logDriverOf(this.#flags);
     if (this.#flags.get(only.force)) this.#task.ForceUpdate = (this.#task.ForceUpdate ?? 0) + 1;
-    const health = this.#health();
-    if (health !== null) return health;
+    this.#health();
     this.#capabilities();
-    return null;
+    return this.spec;
   }
 
   get #task(): TaskSpec {
@@ -137,10 +131,10 @@ class Change {
     return [...limits.values()].sort((a, b) => (a.Name < b.Name ? -1 : 1));
   }
 
-  #mounts(): string | null {
+  #mounts(): void {
     const mounts = new Map<string, Mount>();
     for (const mount of this.#flags.get(only.mountAdd)) {
-      if (mounts.has(mount.Target ?? '')) return 'duplicate mount target';
+      if (mounts.has(mount.Target ?? '')) throw new CommandFailure('duplicate mount target');
       mounts.set(mount.Target ?? '', withAbsoluteSource(mount, this.#process.cwd));
     }
     for (const mount of this.#containerSpec.Mounts ?? []) {
@@ -149,7 +143,6 @@ class Change {
     for (const target of this.#flags.get(only.mountRm)) mounts.delete(target);
     const key = ({ Source = '', Target = '' }: Mount): string => `${Source}\0${Target}`;
     this.#containerSpec.Mounts = [...mounts.values()].sort((a, b) => (key(a) < key(b) ? -1 : 1));
-    return null;
   }
 
   #limits(): void {
@@ -171,21 +164,19 @@ class Change {
     };
   }
 
-  #genericResources(): string | null {
-    if (!this.#changed(only.genericResourceAdd, only.genericResourceRm)) return null;
+  #genericResources(): void {
+    if (!this.#changed(only.genericResourceAdd, only.genericResourceRm)) return;
     const reservations = { ...this.#task.Resources?.Reservations };
-    const added = parseGenericResources([...this.#flags.get(only.genericResourceAdd)]);
-    if (!added.ok) return added.message;
+    const added = orFail(parseGenericResources([...this.#flags.get(only.genericResourceAdd)]));
     const resources = new Map<string, GenericResource>();
-    for (const resource of [...(reservations.GenericResources ?? []), ...added.value]) {
+    for (const resource of [...(reservations.GenericResources ?? []), ...added]) {
       if ('DiscreteResourceSpec' in resource) resources.set(resource.DiscreteResourceSpec.Kind ?? '', resource);
     }
     for (const kind of this.#flags.get(only.genericResourceRm)) {
-      if (!resources.delete(kind)) return `could not find generic-resource \`${kind}\` to remove it`;
+      if (!resources.delete(kind)) throw new CommandFailure(`could not find generic-resource \`${kind}\` to remove it`);
     }
     reservations.GenericResources = [...resources.values()];
     this.#task.Resources = { ...this.#task.Resources, Reservations: withoutEmpty(reservations) };
-    return null;
   }
 
   #placement(): void {
@@ -213,11 +204,10 @@ class Change {
     if (isTouched) this.#task.Placement = withoutEmpty(placement);
   }
 
-  #replicas(): string | null {
-    if (!this.#changed(shared.replicas)) return null;
-    if (!this.spec.Mode.Replicated) return 'replicas can only be used with replicated mode';
+  #replicas(): void {
+    if (!this.#changed(shared.replicas)) return;
+    if (!this.spec.Mode.Replicated) throw new CommandFailure('replicas can only be used with replicated mode');
     this.spec.Mode = { Replicated: { Replicas: this.#flags.get(shared.replicas) ?? 0 } };
-    return null;
   }
 
   #configs(): void {
@@ -269,18 +259,17 @@ class Change {
     });
   }
 
-  #health(): string | null {
+  #health(): void {
     const { healthCmd, healthInterval, healthRetries, healthTimeout, healthStartPeriod, noHealthcheck } = shared;
     const settings = [healthCmd, healthInterval, healthRetries, healthTimeout, healthStartPeriod];
-    if (!this.#changed(noHealthcheck, ...settings)) return null;
+    if (!this.#changed(noHealthcheck, ...settings)) return;
     const container = this.#containerSpec;
     if (this.#flags.get(noHealthcheck)) {
-      if (this.#changed(...settings)) return '--no-healthcheck conflicts with --health-* options';
+      if (this.#changed(...settings)) throw new CommandFailure('--no-healthcheck conflicts with --health-* options');
       container.Healthcheck = { Test: ['NONE'] };
-      return null;
+      return;
     }
     container.Healthcheck = sentHealthConfig(this.#healthSettings({ ...container.Healthcheck }));
-    return null;
   }
 
   #healthSettings(health: HealthConfig): HealthConfig {

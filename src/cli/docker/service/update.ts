@@ -2,6 +2,7 @@
  * `docker service update`: reads the service, changes its spec by the flags, sends it back with the version it was read at.
  * Source: `cli: cli/command/service/update.go` (`runUpdate`).
  */
+
 import type {
   ConfigReference,
   ContainerSpec,
@@ -9,13 +10,13 @@ import type {
   Service,
   ServiceSpec,
 } from '../../../docker/engine-api.ts';
-import { type ParseResult, parsed, unparsable } from '../../flags/flag.ts';
 import { isNoCredentialSpec } from '../../opts/credential-spec.ts';
 import { privilegesWith, sentContainerSpec } from '../../spec/spec-parts.ts';
+import { CommandFailure, checkName, orFail } from '../client.ts';
 import { type Command, type CommandContext, exactArgs } from '../command.ts';
 import { completeServices } from '../completion.ts';
 import { converge } from './create.ts';
-import { byTarget, findConfigs, findNetworkId, findSecrets, validateNotBlank } from './named-object.ts';
+import { byTarget, findConfigs, findNetworkId, findSecrets } from './named-object.ts';
 import { updateService } from './send-service.ts';
 import { updateOnly as only, shared, updateFlags } from './service-flags.ts';
 import { updateSpec } from './update-spec.ts';
@@ -34,40 +35,35 @@ export const updateCommand: Command = {
 async function runUpdate(context: CommandContext): Promise<number> {
   const { flags, api } = context;
   const name = context.args[0]!;
-  const blank = validateNotBlank('service', name);
-  if (blank !== null) return context.fail(blank);
+  checkName('service', name);
   const service = await api.get<Service>(`/services/${name}`, { insertDefaults: 'false' });
   const spec = await changedSpec(context, service.Spec);
-  if (!spec.ok) return context.fail(spec.message);
   const registryAuth = flags.get(shared.registryAuth) && context.process;
   const query = {
     ...(!registryAuth && { registryAuthFrom: 'spec' }),
     ...(flags.get(only.rollback) && { rollback: 'previous' }),
   };
   const queryRegistry = flags.changed(only.image) && !flags.get(shared.noResolveImage);
-  const warnings = await updateService(api, service, spec.value, query, { queryRegistry, registryAuth });
+  const warnings = await updateService(api, service, spec, query, { queryRegistry, registryAuth });
   for (const warning of warnings) context.err(`${warning}\n`);
   context.out(`${name}\n`);
   return flags.get(shared.detach) ? 0 : converge(context, name);
 }
 
-async function changedSpec(context: CommandContext, before: ServiceSpec): Promise<ParseResult<ServiceSpec>> {
+async function changedSpec(context: CommandContext, before: ServiceSpec): Promise<ServiceSpec> {
   const { flags, process } = context;
   if (flags.get(only.rollback) && isAnyOtherChanged(context)) {
-    return unparsable('other flags may not be combined with --rollback');
+    throw new CommandFailure('other flags may not be combined with --rollback');
   }
   const networks = await changedNetworks(context, before.TaskTemplate.Networks ?? []);
-  if (!networks.ok) return networks;
   const spec = updateSpec(before, flags, process);
-  if (!spec.ok) return spec;
-  const container = await withFiles(context, spec.value.TaskTemplate.ContainerSpec ?? {});
-  if (!container.ok) return container;
-  const { Networks: _before, ...task } = spec.value.TaskTemplate;
-  const attached = networks.value.length === 0 ? {} : { Networks: networks.value };
-  return parsed({
-    ...spec.value,
-    TaskTemplate: { ...task, ...attached, ContainerSpec: sentContainerSpec(container.value) },
-  });
+  const container = await withFiles(context, spec.TaskTemplate.ContainerSpec ?? {});
+  const { Networks: _before, ...task } = spec.TaskTemplate;
+  const attached = networks.length === 0 ? {} : { Networks: networks };
+  return {
+    ...spec,
+    TaskTemplate: { ...task, ...attached, ContainerSpec: sentContainerSpec(container) },
+  };
 }
 
 function isAnyOtherChanged({ flags }: CommandContext): boolean {
@@ -78,47 +74,40 @@ function isAnyOtherChanged({ flags }: CommandContext): boolean {
 async function changedNetworks(
   { flags, api }: CommandContext,
   before: NetworkAttachmentConfig[],
-): Promise<ParseResult<NetworkAttachmentConfig[]>> {
+): Promise<NetworkAttachmentConfig[]> {
   const removed = new Set<string>();
   for (const name of flags.get(only.networkRm)) {
     const id = await findNetworkId(api, name);
-    if (!id.ok) return id;
-    removed.add(id.value);
+    removed.add(id);
   }
   const networks = before.filter(({ Target }) => !removed.has(Target ?? ''));
   for (const attachment of flags.get(only.networkAdd)) {
     const id = await findNetworkId(api, attachment.Target ?? '');
-    if (!id.ok) return id;
-    if (networks.some(({ Target }) => Target === id.value)) {
-      return unparsable(`service is already attached to network ${attachment.Target}`);
+    if (networks.some(({ Target }) => Target === id)) {
+      throw new CommandFailure(`service is already attached to network ${attachment.Target}`);
     }
-    networks.push({ ...attachment, Target: id.value });
+    networks.push({ ...attachment, Target: id });
   }
-  return parsed(flags.changed(only.networkRm) || flags.changed(only.networkAdd) ? byTarget(networks) : networks);
+  return flags.changed(only.networkRm) || flags.changed(only.networkAdd) ? byTarget(networks) : networks;
 }
 
 /** Secrets, configs and the credential spec, which may live in a config. */
-async function withFiles({ flags, api }: CommandContext, spec: ContainerSpec): Promise<ParseResult<ContainerSpec>> {
-  const addedSecrets = await findSecrets(api, flags.get(only.secretAdd));
-  if (!addedSecrets.ok) return addedSecrets;
+async function withFiles({ flags, api }: CommandContext, spec: ContainerSpec): Promise<ContainerSpec> {
+  const addedSecrets = orFail(await findSecrets(api, flags.get(only.secretAdd)));
   const removedSecrets = flags.get(only.secretRm);
   const keptSecrets = (spec.Secrets ?? []).filter(({ SecretName }) => !removedSecrets.includes(SecretName));
   const credentials = flags.changed(shared.credentialSpec) ? flags.get(shared.credentialSpec) : null;
   const runtime = credentials?.Config || null;
-  const addedConfigs = await findConfigs(api, flags.get(only.configAdd), runtime);
-  if (!addedConfigs.ok) return addedConfigs;
-  const configs = [
-    ...keptConfigs(spec, flags.get(only.configRm), runtime, credentials !== null),
-    ...addedConfigs.value,
-  ];
-  const next = { ...spec, Secrets: [...keptSecrets, ...addedSecrets.value], Configs: configs };
-  if (credentials === null) return parsed(next);
+  const addedConfigs = orFail(await findConfigs(api, flags.get(only.configAdd), runtime));
+  const configs = [...keptConfigs(spec, flags.get(only.configRm), runtime, credentials !== null), ...addedConfigs];
+  const next = { ...spec, Secrets: [...keptSecrets, ...addedSecrets], Configs: configs };
+  if (credentials === null) return next;
   if (isNoCredentialSpec(credentials)) {
-    return parsed(next.Privileges ? { ...next, Privileges: privilegesWith(null, next.Privileges) } : next);
+    return next.Privileges ? { ...next, Privileges: privilegesWith(null, next.Privileges) } : next;
   }
   const id = configs.find(({ ConfigName }) => ConfigName === runtime)?.ConfigID;
   const credentialSpec = id === undefined ? credentials : { ...credentials, Config: id };
-  return parsed({ ...next, Privileges: privilegesWith(credentialSpec, next.Privileges) });
+  return { ...next, Privileges: privilegesWith(credentialSpec, next.Privileges) };
 }
 
 /** Returns the configs to keep. A runtime config (no file) is kept while the credential spec refers to it. */

@@ -11,8 +11,7 @@ import { convertNetworks, type StackNetworks } from '../../compose/convert-netwo
 import { isUserDefined } from '../../compose/convert-service.ts';
 import { descoped, imageLabel, scoped } from '../../compose/namespace.ts';
 import type { StackFile } from '../../compose/stack-file.ts';
-import { type ParseResult, parsed, unparsable } from '../../flags/flag.ts';
-import { type DockerClient, describeError, isNotFound } from '../client.ts';
+import { CommandFailure, type DockerClient, describeOrRethrow, forStep, nullIfNotFound, orFail } from '../client.ts';
 import type { CommandContext } from '../command.ts';
 import { waitOnService } from '../progress/service-progress.ts';
 import { createService, updateService } from '../service/send-service.ts';
@@ -21,22 +20,19 @@ import { differencesOf } from './differences.ts';
 import { removableServices, removeObjects } from './remove-objects.ts';
 import { serviceSpecs } from './service-specs.ts';
 import { type DeployableStack, loadForDeployment } from './stack-files.ts';
-import { stackNetworksOf, stackServicesOf, validateStackName } from './stack-objects.ts';
+import { checkStackName, stackNetworksOf, stackServicesOf } from './stack-objects.ts';
 
 /** `docker stack deploy`. */
 export async function deployStack(context: CommandContext): Promise<number> {
   const [stack = ''] = context.args;
-  const diagnostic = validateStackName(stack);
-  if (diagnostic !== null) return context.fail(diagnostic);
-  const loaded = await loadForDeployment(context);
-  if (!loaded.ok) return context.fail(loaded.message);
+  checkStackName(stack);
+  const loaded = orFail(await loadForDeployment(context));
   const { flags } = context;
   const resolve = flags.get(deployFlags.resolveImage);
   if (!isResolveImage(resolve)) return context.fail(`Invalid option ${resolve} for flag --resolve-image`);
   if (flags.get(deployFlags.detach) && !flags.changed(deployFlags.detach)) context.err(detachNotice);
-  const services = await deploy(context, stack, loaded.value, resolve);
-  if (!services.ok) return context.fail(services.message);
-  return flags.get(deployFlags.detach) ? 0 : waitOnServices(context, services.value);
+  const services = await deploy(context, stack, loaded, resolve);
+  return flags.get(deployFlags.detach) ? 0 : waitOnServices(context, services);
 }
 
 type ResolveImage = 'always' | 'changed' | 'never';
@@ -55,27 +51,17 @@ async function deploy(
   stack: string,
   { file, context: loadContext, ...notes }: DeployableStack,
   resolve: ResolveImage,
-): Promise<ParseResult<string[]>> {
+): Promise<string[]> {
   const { api } = context;
   const info = await api.get<Info>('/info');
-  if (!info.Swarm?.ControlAvailable) return unparsable(notManager);
+  if (!info.Swarm?.ControlAvailable) throw new CommandFailure(notManager);
   if (context.flags.get(deployFlags.prune)) await pruneServices(context, stack, file);
   const networks = convertNetworks(stack, file);
-  const missing = await validateExternalNetworks(api, networks.external);
-  if (missing !== null) return unparsable(missing);
-  const made = await createNetworks(context, stack, networks);
-  if (!made.ok) return made;
-  const secrets = convertSecrets(stack, file.secrets, loadContext);
-  if (!secrets.ok) return secrets;
-  const secretsMade = await createFileObjects(context, 'secret', secrets.value);
-  if (!secretsMade.ok) return secretsMade;
-  const configs = convertConfigs(stack, file.configs, loadContext);
-  if (!configs.ok) return configs;
-  const configsMade = await createFileObjects(context, 'config', configs.value);
-  if (!configsMade.ok) return configsMade;
-  const services = await serviceSpecs(api, stack, file);
-  if (!services.ok) return services;
-  return deployServices(context, stack, services.value, notes, resolve);
+  await checkExternalNetworks(api, networks.external);
+  await createNetworks(context, stack, networks);
+  await createFileObjects(context, 'secret', orFail(convertSecrets(stack, file.secrets, loadContext)));
+  await createFileObjects(context, 'config', orFail(convertConfigs(stack, file.configs, loadContext)));
+  return deployServices(context, stack, orFail(await serviceSpecs(api, stack, file)), notes, resolve);
 }
 
 const notManager =
@@ -83,41 +69,31 @@ const notManager =
 
 /** Removes the stack's services that the files no longer define. */
 async function pruneServices(context: CommandContext, stack: string, { services }: StackFile): Promise<void> {
-  const found = await attempt('Failed to list services', () => stackServicesOf(context.api, stack));
-  if (!found.ok) {
-    context.err(`${found.message}\n`);
-    return;
-  }
-  const orphans = found.value.filter(({ Spec }) => !services.has(descoped(stack, Spec.Name ?? '')));
+  const existing = await stackServicesOf(context.api, stack).catch((error: unknown) => {
+    context.err(`Failed to list services: ${describeOrRethrow(error)}\n`);
+    return [];
+  });
+  const orphans = existing.filter(({ Spec }) => !services.has(descoped(stack, Spec.Name ?? '')));
   await removeObjects(context, 'service', removableServices(orphans));
 }
 
-async function validateExternalNetworks(api: DockerClient, names: readonly string[]): Promise<string | null> {
+async function checkExternalNetworks(api: DockerClient, names: readonly string[]): Promise<void> {
   for (const name of names.filter(isUserDefined)) {
-    const declared = `network "${name}" is declared as external, but`;
-    try {
-      const { Scope: scope } = await api.get<Network>(`/networks/${name}`);
-      if (scope !== 'swarm') return `${declared} it is not in the right scope: "${scope}" instead of "swarm"`;
-    } catch (error) {
-      if (!isNotFound(error)) throw error;
-      return `${declared} could not be found. You need to create a swarm-scoped network before the stack is deployed`;
-    }
+    const network = await api.get<Network>(`/networks/${name}`).catch(nullIfNotFound);
+    if (network?.Scope === 'swarm') continue;
+    const problem = network
+      ? `it is not in the right scope: "${network.Scope}" instead of "swarm"`
+      : 'could not be found. You need to create a swarm-scoped network before the stack is deployed';
+    throw new CommandFailure(`network "${name}" is declared as external, but ${problem}`);
   }
-  return null;
 }
 
-async function createNetworks(
-  { api, out }: CommandContext,
-  stack: string,
-  { create }: StackNetworks,
-): Promise<ParseResult<null>> {
+async function createNetworks({ api, out }: CommandContext, stack: string, { create }: StackNetworks): Promise<void> {
   const existing = new Set((await stackNetworksOf(api, stack)).map(({ Name }) => Name));
   for (const body of create.filter(({ Name }) => !existing.has(Name))) {
     out(`Creating network ${body.Name}\n`);
-    const made = await attempt(`failed to create network ${body.Name}`, () => api.post('/networks/create', { body }));
-    if (!made.ok) return made;
+    await forStep(`failed to create network ${body.Name}`, api.post('/networks/create', { body }));
   }
-  return parsed(null);
 }
 
 /** Existing objects are updated. Their labels can change, but their data cannot. */
@@ -125,29 +101,17 @@ async function createFileObjects(
   { api, out }: CommandContext,
   kind: 'secret' | 'config',
   specs: readonly { Name?: string }[],
-): Promise<ParseResult<null>> {
+): Promise<void> {
   for (const body of specs) {
     const name = body.Name ?? '';
-    const existing = await find(api, kind, name);
-    if (existing === null) out(`Creating ${kind} ${name}\n`);
-    const done =
-      existing === null
-        ? await attempt(`failed to create ${kind} ${name}`, () => api.post(`/${kind}s/create`, { body }))
-        : await attempt(`failed to update ${kind} ${name}`, () => {
-            const query = { version: String(existing.Version.Index) };
-            return api.post(`/${kind}s/${existing.ID}/update`, { query, body });
-          });
-    if (!done.ok) return done;
-  }
-  return parsed(null);
-}
-
-async function find(api: DockerClient, kind: 'secret' | 'config', name: string): Promise<Secret | Config | null> {
-  try {
-    return await api.get(`/${kind}s/${name}`);
-  } catch (error) {
-    if (isNotFound(error)) return null;
-    throw error;
+    const existing = await api.get<Secret | Config>(`/${kind}s/${name}`).catch(nullIfNotFound);
+    if (existing === null) {
+      out(`Creating ${kind} ${name}\n`);
+      await forStep(`failed to create ${kind} ${name}`, api.post(`/${kind}s/create`, { body }));
+    } else {
+      const query = { version: String(existing.Version.Index) };
+      await forStep(`failed to update ${kind} ${name}`, api.post(`/${kind}s/${existing.ID}/update`, { query, body }));
+    }
   }
 }
 
@@ -157,7 +121,7 @@ async function deployServices(
   specs: ReadonlyMap<string, ServiceSpec>,
   { omissions, unset }: Pick<DeployableStack, 'omissions' | 'unset'>,
   resolve: ResolveImage,
-): Promise<ParseResult<string[]>> {
+): Promise<string[]> {
   const existing = new Map((await stackServicesOf(context.api, stack)).map((service) => [service.Spec.Name, service]));
   const deployed: DeployedService[] = [];
   try {
@@ -166,8 +130,7 @@ async function deployServices(
       const id = service
         ? await updateStackService(context, service, spec, resolve)
         : await createStackService(context, spec, resolve);
-      if (!id.ok) return id;
-      deployed.push({ id: id.value, name: scoped(stack, name), ...omissions.get(name)! });
+      deployed.push({ id, name: scoped(stack, name), ...omissions.get(name)! });
     }
   } finally {
     const services = [...specs].map(([name, { Mode }]) => {
@@ -180,22 +143,17 @@ async function deployServices(
     const file = { stack, paths, services, ...(differences.length > 0 && { differences }) };
     context.reports.deployed(deployed, deployed.length === specs.size ? file : null);
   }
-  return parsed(deployed.map(({ id }) => id));
+  return deployed.map(({ id }) => id);
 }
 
 async function createStackService(
   { api, out, flags, process }: CommandContext,
   spec: ServiceSpec,
   resolve: ResolveImage,
-): Promise<ParseResult<string>> {
+): Promise<string> {
   out(`Creating service ${spec.Name}\n`);
-  const made = await attempt(`failed to create service ${spec.Name}`, () =>
-    createService(api, spec, {
-      queryRegistry: resolve !== 'never',
-      registryAuth: flags.get(deployFlags.registryAuth) && process,
-    }),
-  );
-  return made.ok ? parsed(made.value.id) : made;
+  const options = { queryRegistry: resolve !== 'never', registryAuth: flags.get(deployFlags.registryAuth) && process };
+  return (await forStep(`failed to create service ${spec.Name}`, createService(api, spec, options))).id;
 }
 
 /** An unchanged image keeps its pinned digest, unless `--resolve-image` is `always`. */
@@ -204,7 +162,7 @@ async function updateStackService(
   service: Service,
   spec: ServiceSpec,
   resolve: ResolveImage,
-): Promise<ParseResult<string>> {
+): Promise<string> {
   out(`Updating service ${spec.Name} (id: ${service.ID})\n`);
   const image = spec.TaskTemplate.ContainerSpec?.Image;
   const isSameImage = image === service.Spec.Labels?.[imageLabel];
@@ -220,12 +178,9 @@ async function updateStackService(
     queryRegistry: resolve === 'always' || (resolve === 'changed' && !isSameImage),
     registryAuth: flags.get(deployFlags.registryAuth) && process,
   };
-  const changed = await attempt(`failed to update service ${spec.Name}`, () =>
-    updateService(api, service, { ...spec, TaskTemplate: task }, {}, options),
-  );
-  if (!changed.ok) return changed;
-  for (const warning of changed.value) err(`${warning}\n`);
-  return parsed(service.ID);
+  const updating = updateService(api, service, { ...spec, TaskTemplate: task }, {}, options);
+  for (const warning of await forStep(`failed to update service ${spec.Name}`, updating)) err(`${warning}\n`);
+  return service.ID;
 }
 
 /** Waits for one after the other. */
@@ -236,15 +191,4 @@ async function waitOnServices(context: CommandContext, ids: readonly string[]): 
     if (error !== null) errors.push(`${id}: ${error}`);
   }
   return errors.length === 0 ? 0 : context.fail(errors.join('\n'));
-}
-
-/** Returns the result, or the API error prefixed with `what`. */
-async function attempt<T>(what: string, act: () => Promise<T>): Promise<ParseResult<T>> {
-  try {
-    return parsed(await act());
-  } catch (error) {
-    const line = describeError(error);
-    if (line === null) throw error;
-    return unparsable(`${what}: ${line}`);
-  }
 }

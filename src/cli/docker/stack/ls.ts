@@ -1,8 +1,9 @@
 /** `docker stack ls`. Source: `cli: cli/command/stack/list.go, formatter/formatter.go`. */
-import { type Listing, renderListing } from '../../table/listing.ts';
+
+import type { Listing } from '../../table/listing.ts';
 import { compareNaturally } from '../../table/natural-order.ts';
 import { type Command, type CommandContext, noArgs } from '../command.ts';
-import { listFormatFlag } from '../format-flag.ts';
+import { listFormatFlag, printListing } from '../format-flag.ts';
 import { allStacks } from './stack-objects.ts';
 
 export const stackLs: Command = {
@@ -32,11 +33,7 @@ const stackListing: Listing<StackRow> = {
 
 async function listStacks(context: CommandContext): Promise<number> {
   const stacks = await allStacks(context.api);
-  if ('error' in stacks) return context.fail(stacks.error);
   const rows = [...stacks].map(([name, services]) => ({ name, services }));
   rows.sort((a, b) => compareNaturally(a.name, b.name));
-  const text = renderListing(stackListing, rows, { format: context.flags.get(listFormatFlag) });
-  if (!text.ok) return context.fail(text.message);
-  context.out(text.value);
-  return 0;
+  return printListing(context, stackListing, rows, { format: context.flags.get(listFormatFlag) });
 }

@@ -3,7 +3,7 @@ import type { Task } from '../../../docker/engine-api.ts';
 import { filterFlag } from '../../flags/flag-types.ts';
 import { type Command, type CommandContext, exactArgs } from '../command.ts';
 import { printTasks, taskTableFlags } from '../task/task-table.ts';
-import { completeStacks, stackFilters, validateStackName } from './stack-objects.ts';
+import { checkStackName, completeStacks, stackFilters } from './stack-objects.ts';
 
 const filter = filterFlag();
 
@@ -21,8 +21,7 @@ export const stackPs: Command = {
 async function listTasks(context: CommandContext): Promise<number> {
   const { api, args, flags } = context;
   const [stack = ''] = args;
-  const diagnostic = validateStackName(stack);
-  if (diagnostic !== null) return context.fail(diagnostic);
+  checkStackName(stack);
   const tasks = await api.get<Task[]>('/tasks', { filters: stackFilters(stack, flags.get(filter)) });
   if (tasks.length === 0) return context.fail(`nothing found in stack: ${stack}`);
   return printTasks(context, tasks, { quietIsFull: false });

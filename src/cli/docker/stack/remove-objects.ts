@@ -2,8 +2,9 @@
  * Removes a stack's objects one by one and reports each. An error does not stop the others.
  * Source: `cli: cli/command/stack/swarm/remove.go`.
  */
+
 import type { Service } from '../../../docker/engine-api.ts';
-import { describeError } from '../client.ts';
+import { describeOrRethrow } from '../client.ts';
 import type { CommandContext } from '../command.ts';
 
 export interface Removable {
@@ -25,8 +26,7 @@ export async function removeObjects(
     try {
       await context.api.delete(`/${kind}s/${id}`);
     } catch (error) {
-      const line = describeError(error);
-      if (line === null) throw error;
+      const line = describeOrRethrow(error);
       // Docker ends this line with no newline.
       context.err(`Failed to remove ${kind} ${id}: ${line}`);
       isDone = false;

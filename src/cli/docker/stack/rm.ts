@@ -1,18 +1,18 @@
 /** `docker stack rm`. Source: `cli: cli/command/stack/remove.go, swarm/remove.go`. */
 
 import { boolFlag } from '../../flags/flag-types.ts';
-import { describeError, Interrupted } from '../client.ts';
+import { describeOrRethrow, Interrupted } from '../client.ts';
 import { type Command, type CommandContext, requiresMinArgs } from '../command.ts';
 import { printEmptyStack } from '../no-effect.ts';
 import { removableServices, removeObjects } from './remove-objects.ts';
 import {
+  checkStackName,
   completeStacks,
   stackConfigsOf,
   stackNetworksOf,
   stackSecretsOf,
   stackServicesOf,
   stackTasksOf,
-  validateStackName,
 } from './stack-objects.ts';
 
 const detach = boolFlag({
@@ -35,10 +35,7 @@ export const stackRm: Command = {
 };
 
 async function removeStacks(context: CommandContext): Promise<number> {
-  for (const stack of context.args) {
-    const diagnostic = validateStackName(stack);
-    if (diagnostic !== null) return context.fail(diagnostic);
-  }
+  for (const stack of context.args) checkStackName(stack);
   const errors: string[] = [];
   for (const stack of context.args) {
     const error = await removeStack(context, stack);
@@ -82,8 +79,6 @@ async function waitUntilStopped({ api, process }: CommandContext, stack: string)
       if (process.signal.aborted) throw new Interrupted('interrupted');
     }
   } catch (error) {
-    const line = describeError(error);
-    if (line === null) throw error;
-    return `failed to wait on tasks of stack: ${stack}: failed to get tasks: ${line}`;
+    return `failed to wait on tasks of stack: ${stack}: failed to get tasks: ${describeOrRethrow(error)}`;
   }
 }

@@ -2,13 +2,12 @@
 
 import type { Service } from '../../../docker/engine-api.ts';
 import { filterFlag } from '../../flags/flag-types.ts';
-import { renderListing } from '../../table/listing.ts';
 import { compareNaturally } from '../../table/natural-order.ts';
 import { type Command, type CommandContext, exactArgs } from '../command.ts';
-import { listFormatFlag, quietFlag } from '../format-flag.ts';
+import { listFormatFlag, printListing, quietFlag } from '../format-flag.ts';
 import { printEmptyStack } from '../no-effect.ts';
 import { serviceListing } from '../service/service-listing.ts';
-import { completeStacks, stackFilters, validateStackName } from './stack-objects.ts';
+import { checkStackName, completeStacks, stackFilters } from './stack-objects.ts';
 
 const filter = filterFlag();
 const quiet = quietFlag('Print IDs alone');
@@ -27,8 +26,7 @@ export const stackServices: Command = {
 async function listServices(context: CommandContext): Promise<number> {
   const { api, args, flags } = context;
   const [stack = ''] = args;
-  const diagnostic = validateStackName(stack);
-  if (diagnostic !== null) return context.fail(diagnostic);
+  checkStackName(stack);
   const services = await api.get<Service[]>('/services', {
     filters: stackFilters(stack, flags.get(filter)),
     status: flags.get(quiet) ? undefined : 'true',
@@ -38,8 +36,5 @@ async function listServices(context: CommandContext): Promise<number> {
     return 0;
   }
   const rows = services.toSorted((a, b) => compareNaturally(a.Spec.Name ?? '', b.Spec.Name ?? ''));
-  const text = renderListing(serviceListing, rows, { format: flags.get(listFormatFlag), quiet: flags.get(quiet) });
-  if (!text.ok) return context.fail(text.message);
-  context.out(text.value);
-  return 0;
+  return printListing(context, serviceListing, rows, { format: flags.get(listFormatFlag), quiet: flags.get(quiet) });
 }

@@ -21,18 +21,18 @@ import { readStackFiles, type StackSource } from '../../compose/source-files.ts'
 import type { StackFile } from '../../compose/stack-file.ts';
 import type { VariableUse } from '../../compose/variable-uses.ts';
 import { type ParseResult, parsed, unparsable } from '../../flags/flag.ts';
+import { orFail } from '../client.ts';
 import type { CommandContext } from '../command.ts';
 import { composeFiles, skipInterpolation } from './deploy-flags.ts';
 
 /** `docker stack config`. */
 export async function printStackFiles(context: CommandContext): Promise<number> {
   const { flags, process } = context;
-  const source = await readStackFiles(process, flags.get(composeFiles));
-  if (!source.ok) return context.fail(source.message);
+  const source = orFail(await readStackFiles(process, flags.get(composeFiles)));
   const options = { skipInterpolation: flags.get(skipInterpolation) };
-  const stack = loadStackFiles(source.value.files, source.value.context, options);
+  const stack = loadStackFiles(source.files, source.context, options);
   if (!stack.ok) {
-    reportCause(context, source.value, stack.message);
+    reportCause(context, source, stack.message);
     return context.fail(stack.message);
   }
   context.out(printStack(stack.value));

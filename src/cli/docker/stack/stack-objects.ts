@@ -7,8 +7,9 @@ import type { Config, Network, Secret, Service, Task } from '../../../docker/eng
 import { quote } from '../../../lib/go-template/go-strconv.ts';
 import { namespaceLabel } from '../../compose/namespace.ts';
 import type { Filters } from '../../flags/flag-types.ts';
-import { type DockerClient, describeError, filtersQuery } from '../client.ts';
+import { CommandFailure, type DockerClient, filtersQuery } from '../client.ts';
 import type { CompleteWord } from '../command.ts';
+import { quietly } from '../completion.ts';
 
 /** Returns the filters that select only the stack's objects. */
 export function stackFilters(stack: string, filters: Filters = {}): string | undefined {
@@ -35,30 +36,22 @@ export function stackTasksOf(api: DockerClient, stack: string): Promise<Task[]> 
   return api.get('/tasks', { filters: stackFilters(stack) });
 }
 
-/** Returns all stack services grouped by stack, or an error if one has lost its label. */
-export async function allStacks(api: DockerClient): Promise<Map<string, number> | { error: string }> {
+/** Returns all stack services counted by stack. Fails if one has lost its label. */
+export async function allStacks(api: DockerClient): Promise<Map<string, number>> {
   const services = await api.get<Service[]>('/services', { filters: filtersQuery({ label: [namespaceLabel] }) });
   const stacks = new Map<string, number>();
   for (const { ID, Spec } of services) {
     const stack = Spec.Labels?.[namespaceLabel];
-    if (stack === undefined) return { error: `cannot get label ${namespaceLabel} for service ${ID}` };
+    if (stack === undefined) throw new CommandFailure(`cannot get label ${namespaceLabel} for service ${ID}`);
     stacks.set(stack, (stacks.get(stack) ?? 0) + 1);
   }
   return stacks;
 }
 
 /** Names of stacks. */
-export const completeStacks: CompleteWord = async ({ api }) => {
-  try {
-    const stacks = await allStacks(api);
-    return 'error' in stacks ? [] : [...stacks.keys()];
-  } catch (error) {
-    if (describeError(error) === null) throw error;
-    return [];
-  }
-};
+export const completeStacks: CompleteWord = ({ api }) => quietly(async () => [...(await allStacks(api)).keys()]);
 
 /** A name cannot consist of only spaces and quotes. */
-export function validateStackName(name: string): string | null {
-  return name.replace(/^[\s"']+/, '') === '' ? `invalid stack name: ${quote(name)}` : null;
+export function checkStackName(name: string): void {
+  if (/^[\s"']*$/.test(name)) throw new CommandFailure(`invalid stack name: ${quote(name)}`);
 }

@@ -4,6 +4,7 @@ import type { NodeAvailability } from '../../../docker/engine-api.ts';
 import { quote } from '../../../lib/go-template/go-strconv.ts';
 import type { ParsedFlags } from '../../flags/flag-set.ts';
 import { stringFlag } from '../../flags/flag-types.ts';
+import { CommandFailure } from '../client.ts';
 
 const availabilities: readonly string[] = ['active', 'pause', 'drain'];
 
@@ -14,13 +15,11 @@ export const availabilityFlag = stringFlag({
   values: availabilities,
 });
 
-/** Returns the value to send (empty if the flag is absent), or an error line. */
-export function chosenAvailability(
-  flags: ParsedFlags,
-): { ok: true; value: NodeAvailability | '' } | { ok: false; line: string } {
-  if (!flags.changed(availabilityFlag)) return { ok: true, value: '' };
+/** Returns the value to send, which is empty if the flag is absent. */
+export function chosenAvailability(flags: ParsedFlags): NodeAvailability | '' {
+  if (!flags.changed(availabilityFlag)) return '';
   const written = flags.get(availabilityFlag);
   const word = written.toLowerCase();
-  if (availabilities.includes(word)) return { ok: true, value: word as NodeAvailability };
-  return { ok: false, line: `invalid availability ${quote(written)}, only active, pause and drain are supported` };
+  if (availabilities.includes(word)) return word as NodeAvailability;
+  throw new CommandFailure(`invalid availability ${quote(written)}, only active, pause and drain are supported`);
 }

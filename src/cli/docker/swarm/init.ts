@@ -3,23 +3,23 @@
 import type { SwarmInitRequest } from '../../../docker/engine-api.ts';
 import { formatAddress, parseSubnet } from '../../../lib/subnets.ts';
 import { type Flag, type ParseResult, parsed, unparsable } from '../../flags/flag.ts';
-import { boolFlag, stringFlag, uint32Flag } from '../../flags/flag-types.ts';
+import { boolFlag, uint32Flag } from '../../flags/flag-types.ts';
 import { cut } from '../../opts/cut.ts';
 import { canonicalIp } from '../../opts/ip-address.ts';
 import { ApiError, describeError } from '../client.ts';
 import { type Command, type CommandContext, noArgs } from '../command.ts';
 import { availabilityFlag, chosenAvailability } from './availability.ts';
 import { fetchUnlockKey, joinCommandText, unlockText } from './join-command-text.ts';
-import { autolockFlag, emptySwarmSpec, listenAddr, mergeSwarmSpec, swarmFlags } from './swarm-flags.ts';
+import {
+  advertiseAddr,
+  autolockFlag,
+  dataPathAddr,
+  emptySwarmSpec,
+  listenAddr,
+  mergeSwarmSpec,
+  swarmFlags,
+} from './swarm-flags.ts';
 
-const advertiseAddr = stringFlag({
-  name: 'advertise-addr',
-  description: 'Address to tell the other nodes (format: "<ip|interface>[:port]")',
-});
-const dataPathAddr = stringFlag({
-  name: 'data-path-addr',
-  description: 'Address or interface for the traffic of containers (format: "<ip|interface>")',
-});
 const dataPathPort = uint32Flag({
   name: 'data-path-port',
   description: 'Port for the traffic of containers (1024 - 49151); 0 or none means 4789',
@@ -71,8 +71,6 @@ export const swarmInit: Command = {
 
 async function initSwarm(context: CommandContext): Promise<number> {
   const { api, flags } = context;
-  const availability = chosenAvailability(flags);
-  if (!availability.ok) return context.fail(availability.line);
   const body: Omit<SwarmInitRequest, 'Availability'> & { Availability: string } = {
     ListenAddr: flags.get(listenAddr),
     AdvertiseAddr: flags.get(advertiseAddr),
@@ -81,7 +79,7 @@ async function initSwarm(context: CommandContext): Promise<number> {
     ForceNewCluster: flags.get(forceNewCluster),
     Spec: mergeSwarmSpec(emptySwarmSpec(), flags, autolock),
     AutoLockManagers: flags.get(autolock),
-    Availability: availability.value,
+    Availability: chosenAvailability(flags),
     DefaultAddrPool: [...flags.get(defaultAddrPool)],
     SubnetSize: flags.get(defaultAddrPoolMaskLength),
   };

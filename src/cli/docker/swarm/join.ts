@@ -5,16 +5,8 @@ import { addressInHostsFile } from '../../../shell/os/hosts-file.ts';
 import { stringFlag } from '../../flags/flag-types.ts';
 import { type Command, type CommandContext, exactArgs } from '../command.ts';
 import { availabilityFlag, chosenAvailability } from './availability.ts';
-import { listenAddr } from './swarm-flags.ts';
+import { advertiseAddr, dataPathAddr, listenAddr } from './swarm-flags.ts';
 
-const advertiseAddr = stringFlag({
-  name: 'advertise-addr',
-  description: 'Address to tell the other nodes (format: "<ip|interface>[:port]")',
-});
-const dataPathAddr = stringFlag({
-  name: 'data-path-addr',
-  description: 'Address or interface for the traffic of containers (format: "<ip|interface>")',
-});
 const token = stringFlag({ name: 'token', description: 'Token that lets the node in, as a worker or as a manager' });
 
 export const swarmJoin: Command = {
@@ -29,8 +21,6 @@ export const swarmJoin: Command = {
 
 async function joinSwarm(context: CommandContext): Promise<number> {
   const { api, flags } = context;
-  const availability = chosenAvailability(flags);
-  if (!availability.ok) return context.fail(availability.line);
   // Simplified: the client reads its own hosts file for the daemon, which cannot see the shell's files.
   const manager = context.args[0]!.replace(/^[^:]+/, (name) => addressInHostsFile(context.process.host, name) ?? name);
   await api.post('/swarm/join', {
@@ -40,7 +30,7 @@ async function joinSwarm(context: CommandContext): Promise<number> {
       DataPathAddr: flags.get(dataPathAddr),
       RemoteAddrs: [manager],
       JoinToken: flags.get(token),
-      Availability: availability.value,
+      Availability: chosenAvailability(flags),
     },
   });
   const info = await api.get<Info>('/info');

@@ -13,7 +13,7 @@ export const swarmLeave: Command = {
   args: noArgs,
   flags: [force],
   async run(context) {
-    await context.api.post('/swarm/leave', { query: { force: context.flags.get(force) ? '1' : undefined } });
+    await context.api.post('/swarm/leave', { query: { force: context.flags.get(force) } });
     context.out('Node left the swarm.\n');
     return 0;
   },

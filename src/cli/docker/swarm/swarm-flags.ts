@@ -1,11 +1,12 @@
 /**
- * The flags that `swarm init` and `swarm update` share, and how they change the swarm's spec.
+ * The flags that `swarm init` shares with `swarm join` and `swarm update`, and how they change the swarm's spec.
  * Source: `docker/cli: cli/command/swarm/opts.go`.
  */
+
 import type { ExternalCa, SwarmSpec } from '../../../docker/engine-api.ts';
 import { type Flag, listFlag, type ParseResult, parsed, unparsable, valueFlag } from '../../flags/flag.ts';
 import type { ParsedFlags } from '../../flags/flag-set.ts';
-import { boolFlag, durationFlag, intFlag, uintFlag } from '../../flags/flag-types.ts';
+import { boolFlag, durationFlag, intFlag, stringFlag, uintFlag } from '../../flags/flag-types.ts';
 import { parseCsv } from '../../opts/csv.ts';
 import { cut } from '../../opts/cut.ts';
 
@@ -61,6 +62,15 @@ export const swarmFlags: readonly Flag<unknown>[] = [
   certExpiry,
   externalCa,
 ];
+
+export const advertiseAddr = stringFlag({
+  name: 'advertise-addr',
+  description: 'Address to tell the other nodes (format: "<ip|interface>[:port]")',
+});
+export const dataPathAddr = stringFlag({
+  name: 'data-path-addr',
+  description: 'Address or interface for the traffic of containers (format: "<ip|interface>")',
+});
 
 /** `--listen-addr`. */
 export const listenAddr = valueFlag({

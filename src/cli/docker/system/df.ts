@@ -12,7 +12,7 @@ import { boolFlag } from '../../flags/flag-types.ts';
 import { type Listing, renderListing, rowType, withControls } from '../../table/listing.ts';
 import { type Command, type CommandContext, noArgs } from '../command.ts';
 import { containerListing } from '../container/container-listing.ts';
-import { listFormatFlag } from '../format-flag.ts';
+import { listFormatFlag, printListing } from '../format-flag.ts';
 import { imageListing, imageRows } from '../image/image-listing.ts';
 import { volumeListing } from '../volume/volume-listing.ts';
 
@@ -60,7 +60,7 @@ function reclaimable({ size, reclaimable: bytes }: UsageRow): string {
 }
 
 async function showDiskUsage(context: CommandContext): Promise<number> {
-  const { api, flags, fail, out } = context;
+  const { api, flags, out } = context;
   const usage = await api.get<DiskUsage>('/system/df');
   if (flags.get(verbose)) {
     const format = flags.get(listFormatFlag);
@@ -68,10 +68,7 @@ async function showDiskUsage(context: CommandContext): Promise<number> {
     out(detailTables(context, usage));
     return 0;
   }
-  const text = renderListing(usageListing, usageRows(usage), { format: flags.get(listFormatFlag) });
-  if (!text.ok) return fail(text.message);
-  out(text.value);
-  return 0;
+  return printListing(context, usageListing, usageRows(usage), { format: flags.get(listFormatFlag) });
 }
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);

@@ -8,20 +8,18 @@ import type { EventMessage } from '../../../docker/engine-api.ts';
 import { eventType } from '../../../docker/go-types/events.ts';
 import { createTemplate, type Template } from '../../../lib/go-template/template.ts';
 import { clockOf, dateOf } from '../../../lib/text/calendar.ts';
-import { type ApiChunk, StreamError } from '../../../protocol/api.ts';
+import type { ApiChunk } from '../../../protocol/api.ts';
 import { filterFlag, stringFlag } from '../../flags/flag-types.ts';
 import { parseSince } from '../../opts/since.ts';
-import { filtersQuery } from '../client.ts';
+import { filtersQuery, followStream, orFail } from '../client.ts';
 import { type Command, type CommandContext, noArgs } from '../command.ts';
 import { inspectFormatFlag } from '../format-flag.ts';
+import { interruptedStatus } from '../root.ts';
 
 const filter = filterFlag();
 const format = stringFlag({ name: 'format', description: inspectFormatFlag.description });
 const since = stringFlag({ name: 'since', description: 'Begin with what has happened since a time' });
 const until = stringFlag({ name: 'until', description: 'End at a time' });
-
-/** The exit status after Ctrl-C. */
-const interruptedStatus = 130;
 
 export const eventsCommand: Command = {
   kind: 'command',
@@ -38,31 +36,16 @@ async function showEvents(context: CommandContext): Promise<number> {
   const { api, flags, process, fail, out } = context;
   const template = eventTemplate(flags.get(format));
   if ('diagnostic' in template) return fail(`Error parsing format: ${template.diagnostic}`, 64);
-  const query: Record<string, string | undefined> = { filters: filtersQuery(flags.get(filter)) };
-  for (const [name, text] of [
-    ['since', flags.get(since)],
-    ['until', flags.get(until)],
-  ] as const) {
-    if (text === '') continue;
-    const timestamp = parseSince(text, process.host.clock.now());
-    if (!timestamp.ok) return fail(timestamp.message);
-    query[name] = timestamp.value;
-  }
+  const timeOf = (text: string): string | undefined =>
+    text ? orFail(parseSince(text, process.host.clock.now())) : undefined;
+  const filters = filtersQuery(flags.get(filter));
+  const query = { filters, since: timeOf(flags.get(since)), until: timeOf(flags.get(until)) };
   const print = (chunk: ApiChunk): void => {
     if ('json' in chunk) out(eventLine(chunk.json as EventMessage, template.template));
   };
   const stream = await api.stream('GET', '/events', { query }, print);
-  const cancel = (): void => stream.cancel();
-  process.signal.addEventListener('abort', cancel);
-  if (process.signal.aborted) cancel();
-  try {
-    await stream.done;
-  } catch (error) {
-    if (!(error instanceof StreamError)) throw error;
-    return fail(error.message);
-  } finally {
-    process.signal.removeEventListener('abort', cancel);
-  }
+  const error = await followStream(stream, process.signal);
+  if (error !== null) return fail(error);
   return process.signal.aborted ? interruptedStatus : 0;
 }
 

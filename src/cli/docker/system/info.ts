@@ -4,7 +4,7 @@ import type { Info } from '../../../docker/engine-api.ts';
 import { clientInfoType, infoType, serverInfo } from '../../../docker/go-types/system.ts';
 import { decodeJson } from '../../../lib/go-template/go-json.ts';
 import { createTemplate, type Template } from '../../../lib/go-template/template.ts';
-import { ApiError, describeError } from '../client.ts';
+import { ApiError, describeOrRethrow } from '../client.ts';
 import { type Command, type CommandContext, noArgs } from '../command.ts';
 import { inspectFormatFlag } from '../format-flag.ts';
 import { clientVersion } from './client-version.ts';
@@ -70,9 +70,9 @@ async function askServer({ api }: CommandContext): Promise<InfoResult> {
   try {
     return { ...nothing, info: decodeJson<Info>(serverInfo, await api.get('/info')) };
   } catch (error) {
-    const line = describeError(error);
-    if (line === null) throw error;
-    return error instanceof ApiError ? { ...nothing, apiError: line } : { ...nothing, unreachable: line };
+    return error instanceof ApiError
+      ? { ...nothing, apiError: describeOrRethrow(error) }
+      : { ...nothing, unreachable: line };
   }
 }
 

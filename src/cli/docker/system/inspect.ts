@@ -18,7 +18,7 @@ import {
 import { quote } from '../../../lib/go-template/go-strconv.ts';
 import type { GoType } from '../../../lib/go-template/go-value.ts';
 import { boolFlag, stringFlag } from '../../flags/flag-types.ts';
-import { ApiError, type DockerClient, describeError, isNotFound } from '../client.ts';
+import { ApiError, type DockerClient, describeOrRethrow, isNotFound } from '../client.ts';
 import { type Command, type CommandContext, requiresMinArgs } from '../command.ts';
 import {
   completeAllContainers,
@@ -147,9 +147,7 @@ async function asksManager({ api, err }: CommandContext): Promise<boolean> {
   try {
     return (await api.get<Info>('/info')).Swarm.ControlAvailable;
   } catch (error) {
-    const line = describeError(error);
-    if (line === null) throw error;
-    err(`${line}\n`);
+    err(`${describeOrRethrow(error)}\n`);
     return false;
   }
 }

@@ -11,10 +11,11 @@ import { boolFlag, stringFlag } from '../../flags/flag-types.ts';
 import { ageMilliseconds, compareTimes } from '../../opts/api-times.ts';
 import { ellipsis } from '../../opts/ellipsis.ts';
 import { truncateId } from '../../table/display-width.ts';
-import { type Listing, renderListing } from '../../table/listing.ts';
+import type { Listing } from '../../table/listing.ts';
 import { compareNaturally } from '../../table/natural-order.ts';
 import { capitalize } from '../capitalize.ts';
 import type { CommandContext } from '../command.ts';
+import { printListing } from '../format-flag.ts';
 import { IdResolver } from './id-resolver.ts';
 
 /** Flags of all three commands beside `--filter`. */
@@ -91,10 +92,7 @@ export async function printTasks(
       now,
     };
   });
-  const text = renderListing(taskListing, rows, { format, quiet });
-  if (!text.ok) return context.fail(text.message);
-  context.out(text.value);
-  return 0;
+  return printListing(context, taskListing, rows, { format, quiet });
 }
 
 /** Tasks with their names (`web.1`; global: `web.NODEID`), by name, the newest of each first. */

@@ -1,11 +1,11 @@
 /** `docker volume ls`. Source: `docker/cli: cli/command/volume/list.go, formatter/volume.go`. */
+
 import type { VolumeList } from '../../../docker/engine-api.ts';
 import { boolFlag, filterFlag } from '../../flags/flag-types.ts';
-import { renderListing } from '../../table/listing.ts';
 import { compareNaturally } from '../../table/natural-order.ts';
 import { filtersQuery } from '../client.ts';
 import { type Command, type CommandContext, noArgs } from '../command.ts';
-import { listFormatFlag, quietFlag } from '../format-flag.ts';
+import { listFormatFlag, printListing, quietFlag } from '../format-flag.ts';
 import { volumeListing } from './volume-listing.ts';
 
 const cluster = boolFlag({ name: 'cluster', description: 'Show those of the cluster alone, as such' });
@@ -32,8 +32,5 @@ async function listVolumes(context: CommandContext): Promise<number> {
   const shown = flags.get(cluster) ? [] : (list.Volumes ?? []);
   const listing = flags.get(cluster) ? { ...volumeListing, table: CLUSTER_TABLE } : volumeListing;
   const rows = shown.toSorted((a, b) => compareNaturally(a.Name, b.Name));
-  const text = renderListing(listing, rows, { format: flags.get(listFormatFlag), quiet: flags.get(quiet) });
-  if (!text.ok) return context.fail(text.message);
-  context.out(text.value);
-  return 0;
+  return printListing(context, listing, rows, { format: flags.get(listFormatFlag), quiet: flags.get(quiet) });
 }

@@ -1,8 +1,9 @@
 /** `docker volume rm`. Source: `cli: cli/command/volume/remove.go`. */
+
 import { boolFlag } from '../../flags/flag-types.ts';
 import { type Command, requiresMinArgs } from '../command.ts';
 import { completeVolumes } from '../completion.ts';
-import { forEachReference } from '../for-each.ts';
+import { deleteEach } from '../for-each.ts';
 
 const force = boolFlag({ name: 'force', shorthand: 'f', description: 'A volume that is not there is no error' });
 
@@ -14,10 +15,6 @@ export const volumeRm: Command = {
   description: 'Remove volumes',
   args: requiresMinArgs(1),
   flags: [force],
-  run: (context) =>
-    forEachReference(context, context.args, async (name) => {
-      await context.api.delete(`/volumes/${name}`, { force: context.flags.get(force) ? '1' : undefined });
-      context.out(`${name}\n`);
-    }),
+  run: (context) => deleteEach(context, '/volumes', { force: context.flags.get(force) }),
   complete: completeVolumes,
 };
