@@ -130,7 +130,9 @@ export class MapModelBuilder {
     }
     // Second pass: the full model builds tiles for only the collected tasks, and these fill the gaps in the drafts.
     const partialSnapshot = { ...snapshot, tasks: [...unsteadyTasks], network: undefined };
-    const tasks = partialSnapshot.tasks.filter(({ serviceId }) => !isFiltered || services.has(serviceId));
+    const tasks = isFiltered
+      ? partialSnapshot.tasks.filter(({ serviceId }) => services.has(serviceId))
+      : partialSnapshot.tasks;
     const model = overviewModel(partialSnapshot, { machines, tasks }, this.#looks);
     const modelled = new Map(model.nodes.map(({ name, tiles }) => [name, tiles]));
     for (const { name, inputs, slots } of drafts)
