@@ -70,9 +70,8 @@ async function askServer({ api }: CommandContext): Promise<InfoResult> {
   try {
     return { ...nothing, info: decodeJson<Info>(serverInfo, await api.get('/info')) };
   } catch (error) {
-    return error instanceof ApiError
-      ? { ...nothing, apiError: describeOrRethrow(error) }
-      : { ...nothing, unreachable: line };
+    const line = describeOrRethrow(error);
+    return error instanceof ApiError ? { ...nothing, apiError: line } : { ...nothing, unreachable: line };
   }
 }
 
