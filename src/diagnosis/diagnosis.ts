@@ -92,9 +92,7 @@ export class Diagnosis {
   #historyFor(snapshot: Snapshot): History {
     const swarm = this.#shownSwarm(snapshot);
     if (!this.#recording || swarm === undefined || !this.#swarms.hadOtherSwarm(swarm)) return this.history;
-    if (
-      severalSwarms.find(new Situation(snapshot, this.history, this.#tasks, this.#caches), new FindingSet()).length > 0
-    )
+    if (severalSwarms(new Situation(snapshot, this.history, this.#tasks, this.#caches), new FindingSet()).length > 0)
       return this.history;
     if (this.#shownOnly?.swarm === swarm) return this.#shownOnly.history;
     const history = new History();

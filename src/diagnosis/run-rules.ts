@@ -12,11 +12,11 @@ import { HARMS } from './findings/traits.ts';
 /** Runs the rules in order. `firstSeen` returns the start of a finding, by id, if the history does not know it. */
 export function runRules(situation: Situation, firstSeen: (id: string) => EventRef): FindingSet {
   const found = new FindingSet();
-  for (const [code, rule] of Object.entries<Rule<FindingCode>>(RULES)) {
-    if (situation.isWatched && rule.needs === 'simulator') continue;
-    if (situation.snapshot.stale && rule.needs !== 'nothing') continue;
+  for (const [code, rule] of Object.entries(RULES) as [FindingCode, Rule<FindingCode>][]) {
+    if (situation.isWatched && TRAITS[code].needs === 'simulator') continue;
+    if (situation.snapshot.stale && TRAITS[code].needs !== 'nothing') continue;
     if (situation.snapshot.raftHold && code !== 'raft-held') continue;
-    for (const report of rule.find(situation, found)) found.add(toEntry(code as FindingCode, report, firstSeen));
+    for (const report of rule(situation, found)) found.add(toEntry(code, report, firstSeen));
   }
   return found;
 }

@@ -15,14 +15,11 @@ export function deployedRule<Code extends FindingCode>(
     situation: Situation,
   ) => FindingFigures[Code] | null,
 ): Rule<Code> {
-  return {
-    needs: 'simulator',
-    find: (situation) =>
-      (situation.snapshot.commands?.deployed ?? []).flatMap((deployed) => {
-        const service = situation.serviceWithId(deployed.id);
-        const figures = service && check(deployed, service, situation);
-        if (!figures) return [];
-        return { severity: 'note', subject: serviceSubject(service), since: { id: 0, at: deployed.at }, figures };
-      }),
-  };
+  return (situation) =>
+    (situation.snapshot.commands?.deployed ?? []).flatMap((deployed) => {
+      const service = situation.serviceWithId(deployed.id);
+      const figures = service && check(deployed, service, situation);
+      if (!figures) return [];
+      return { severity: 'note', subject: serviceSubject(service), since: { id: 0, at: deployed.at }, figures };
+    });
 }

@@ -1,28 +1,147 @@
 /**
- * Looks up the traits of each kind of finding, which say how it is ranked and shown (see `traits.ts`). Traits import
- * neither rules nor texts, so both the worker and the page can read them.
+ * The traits of each kind of finding, which say how it is ranked and shown. `traits.ts` explains each field. This table
+ * imports neither rules nor texts, so both the worker and the page can read it.
  */
 import type { Finding, FindingCode } from '../../protocol/finding.ts';
-import * as allTraits from './all-traits.ts';
-import { type CaptionRole, DEFAULT_TRAITS, type TraitOverrides, type Traits } from './traits.ts';
+import {
+  blamesLoad,
+  defersWhileOverloaded,
+  defersWhileWaiting,
+  defersWithCause,
+  failsRegardlessOfLoad,
+  judgesRecap,
+  roleOfFailedRequest,
+} from './relations.ts';
+import { type CaptionRole, DEFAULT_TRAITS, type Traits } from './traits.ts';
+
+/** The traits in which each code differs from `DEFAULT_TRAITS`. */
+const OVERRIDES: Record<FindingCode, Partial<Traits>> = {
+  'swarm-unreadable': { needs: 'nothing', harm: 'swarm', outage: 'unreadable' },
+  'raft-held': { harm: 'requested', outage: 'unknown' },
+  'quorum-lost': { needs: 'nothing', harm: 'swarm', outage: 'quorum' },
+  'no-manager': { harm: 'swarm', outage: 'no-manager' },
+  'several-swarms': { harm: 'swarm', outage: 'several-swarms' },
+  'disk-full': { hasExactStart: true, category: 'hardware' },
+  'disk-slow': { category: 'hardware' },
+  'clock-wrong': {},
+  'manager-stopped': {},
+  partition: { category: 'link', causesTimeouts: true },
+  'link-degraded': { captionRole: 'by-recap', category: 'link' },
+  'vxlan-blocked': { hasExactStart: true, category: 'firewall', causesTimeouts: true },
+  'port-blocked': { hasExactStart: true, category: 'firewall' },
+  'mtu-mismatch': { category: 'hardware', causesTimeouts: true },
+  'subnet-overlap': { needs: 'api' },
+  'address-unreachable': {},
+  'join-pending': { hasExactStart: true },
+  'node-left': { hasExactStart: true, harm: 'worked-around', captionRole: 'by-recap', category: 'absence' },
+  'node-down': {
+    needs: 'api',
+    hasExactStart: true,
+    harm: 'worked-around',
+    outage: 'down',
+    category: 'absence',
+    causesTimeouts: true,
+  },
+  'node-silent': { needs: 'api', outage: 'silent', category: 'absence', causesTimeouts: true },
+  'node-rejoining': {},
+  'node-removed': { harm: 'worked-around', category: 'node' },
+  'node-orphaned': {},
+  'node-drained': {
+    needs: 'api',
+    hasExactStart: true,
+    harm: 'requested',
+    captionRole: 'by-recap',
+    category: 'availability',
+  },
+  'node-paused': { needs: 'api', hasExactStart: true, harm: 'requested' },
+  'rotation-blocked': {},
+  'demotion-blocked': {},
+  'no-leader': { needs: 'api', outage: 'leader' },
+  'idle-timeout': {},
+  unschedulable: {
+    needs: 'api',
+    hasExactStart: true,
+    harm: 'tasks',
+    outage: 'tasks',
+    failure: 'waiting',
+    defersToOther: defersWhileWaiting,
+  },
+  unallocated: { needs: 'api', harm: 'tasks', outage: 'tasks', failure: 'waiting', defersToOther: defersWhileWaiting },
+  'task-rejected': { needs: 'api', hasExactStart: true, harm: 'tasks', outage: 'tasks', failure: 'repeating' },
+  'crash-loop': { needs: 'api', hasExactStart: true, harm: 'tasks', outage: 'tasks', failure: 'repeating' },
+  overloaded: { harm: 'requests', outranksStory: judgesRecap, defersToOther: defersWhileOverloaded },
+  'catching-up': { outranksStory: judgesRecap, defersToOther: failsRegardlessOfLoad },
+  'caught-up': { harm: 'requested', captionRole: 'for-recap', defersToOther: failsRegardlessOfLoad },
+  unhealthy: { needs: 'api', harm: 'tasks', outage: 'tasks', failure: 'repeating', outranksStory: blamesLoad },
+  'task-paused': { harm: 'tasks', causesTimeouts: true },
+  'task-failed': { needs: 'api', harm: 'tasks', isTransient: true, outage: 'tasks' },
+  'not-restarted': { needs: 'api', harm: 'tasks', outage: 'tasks', failure: 'final' },
+  'service-finished': { needs: 'api', harm: 'requested' },
+  'scaled-to-zero': { needs: 'api', harm: 'requested', captionRole: 'by-recap', category: 'replicas' },
+  'no-eligible-node': { needs: 'api', harm: 'requested', failure: 'service' },
+  'update-running': { needs: 'api', harm: 'update' },
+  'update-paused': { needs: 'api', hasExactStart: true, harm: 'update', failure: 'service', captionRole: 'for-cause' },
+  'update-rolled-back': { captionRole: 'by-recap' },
+  'job-running': { needs: 'api', harm: 'tasks' },
+  'tasks-missing': { needs: 'api', harm: 'tasks', isTransient: true, outage: 'tasks' },
+  // In the simulator, the surprise about stored data says more, if the volume holds any of the user's data.
+  'volume-left-behind': {
+    needs: 'api',
+    captionRole: ({ figures }) => ('isPresumed' in figures ? 'for-recap' : 'beside-recap'),
+  },
+  'volume-not-reused': {},
+  'separate-databases': { captionRole: 'for-recap' },
+  'name-shared': { captionRole: 'for-recap' },
+  'container-unmanaged': { captionRole: 'for-recap' },
+  'requests-failing': {
+    harm: 'requests',
+    isTransient: true,
+    outage: 'requests',
+    captionRole: 'by-cause',
+    defersToOther: defersWithCause,
+  },
+  // The user's own failed request quotes the server's log.
+  'server-errors': {
+    harm: 'requests',
+    outage: 'requests',
+    defersToOther: (_, findings) => findings.some(({ code }) => code === 'request-failed'),
+  },
+  'node-idle': { needs: 'api', captionRole: 'by-recap' },
+  'option-after-image': { captionRole: 'as-cause' },
+  'port-not-published': { captionRole: 'as-answer' },
+  'image-not-shared': { captionRole: 'as-cause' },
+  'check-needs-own-name': { captionRole: 'as-cause' },
+  'env-not-read': { captionRole: 'as-cause' },
+  'port-open-to-all': {},
+  'no-shared-network': { captionRole: 'as-cause' },
+  'depends-on-ignored': {},
+  'image-rebuilt': { captionRole: 'at-once' },
+  'stop-waiting': { captionRole: 'at-once' },
+  'update-drops-requests': { captionRole: 'at-once' },
+  // A command that waits for failing tasks is listed under their problem.
+  'command-waiting': {
+    isTransient: true,
+    captionRole: ({ figures }) =>
+      'obstacle' in figures && figures.obstacle.is === 'tasks' ? 'by-recap' : 'beside-story',
+  },
+  'command-refused': { captionRole: 'as-answer' },
+  'command-failed': { captionRole: 'as-symptom' },
+  'request-failed': { captionRole: roleOfFailedRequest },
+  // An unset variable may be why tasks fail. Any other difference only follows the change's summary.
+  'stack-differs': {
+    captionRole: ({ figures }) => ('is' in figures && figures.is === 'unset' ? 'as-cause' : 'beside-recap'),
+  },
+  'name-as-image': { captionRole: 'as-cause' },
+};
 
 export const TRAITS = Object.fromEntries(
-  Object.entries(allTraits satisfies Record<FindingCode, TraitOverrides>).map(([code, overrides]) => [
-    code,
-    { ...DEFAULT_TRAITS, ...overrides },
-  ]),
+  Object.entries(OVERRIDES).map(([code, overrides]) => [code, { ...DEFAULT_TRAITS, ...overrides }]),
 ) as Readonly<Record<FindingCode, Traits>>;
 
 export function captionRoleOf(finding: Finding, findings: readonly Finding[] = []): CaptionRole {
   const { captionRole: role } = TRAITS[finding.code];
   return typeof role === 'function' ? role(finding, findings) : role;
 }
-
-/** The codes of the findings that can explain missing tasks, the most informative first. */
-export const SHORTAGES: readonly FindingCode[] = Object.entries(TRAITS)
-  .flatMap(([code, { shortage }]) => (shortage ? { code: code as FindingCode, order: shortage.order } : []))
-  .sort((a, b) => a.order - b.order)
-  .map(({ code }) => code);
 
 /**
  * Returns true if the swarm may be called recovered despite this finding. It needs its tasks and its data, but lost

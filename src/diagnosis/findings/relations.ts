@@ -1,6 +1,8 @@
 /** Queries on how findings (detected problems) cause each other, and which of them the caption should prefer. */
+
 import type { Finding } from '../../protocol/finding.ts';
 import type { StoryView } from '../../protocol/story.ts';
+import type { CaptionRole } from './traits.ts';
 
 export function causeOf({ cause }: Finding, findings: readonly Finding[]): Finding | undefined {
   return cause && 'finding' in cause ? findings.find(({ id }) => id === cause.finding) : undefined;
@@ -47,4 +49,37 @@ export function judgesRecap({ id }: Finding, { phase, findings }: StoryView): bo
       ? outcome.services[0]?.from !== null
       : outcome.is === 'membership' && outcome.change === 'join';
   return isScaling || findings.includes(id);
+}
+
+/** Returns true if a finding about the overloaded service's health check or requests says more. */
+export function defersWhileOverloaded(overload: Finding, findings: readonly Finding[]): boolean {
+  // An overload ends and begins again with each task that is replaced, whereas the finding about that lasts.
+  const isStoppedAsUnhealthy = findings.some(
+    ({ code, subject, figures }) =>
+      code === 'unhealthy' && subject.id === overload.subject.id && figures.isOverloaded && figures.stopped > 0,
+  );
+  return isStoppedAsUnhealthy || failsRegardlessOfLoad(overload, findings);
+}
+
+/** The caption would show the words of this finding's cause, so it yields whenever an overload that causes it does. */
+export function defersWithCause(finding: Finding, findings: readonly Finding[]): boolean {
+  const cause = causeOf(finding, findings);
+  return cause !== undefined && failsRegardlessOfLoad(cause, findings);
+}
+
+/** Returns true if load made a health check fail, which the story of the task's replacement does not say. */
+export const blamesLoad = ({ id, figures }: Finding, { steps, findings }: StoryView): boolean =>
+  'isOverloaded' in figures && steps.includes('task-fails') && findings.includes(id);
+
+/** The caption shows the user's failed request first, unless a problem of the cluster may be the reason. */
+export function roleOfFailedRequest({ code, figures }: Finding, [worst]: readonly Finding[]): CaptionRole {
+  if (code !== 'request-failed') return 'as-symptom';
+  const { end } = figures;
+  const isUsersMistake =
+    end.is === 'refused'
+      ? end.refusal.is === 'other-port' || end.refusal.is === 'loopback'
+      : ['name-outside', 'name-apart', 'default-bridge', 'loopback'].includes(end.is);
+  const isWorstAboutOtherService =
+    'service' in end && worst?.subject.kind === 'service' && worst.subject.name !== end.service;
+  return isUsersMistake || isWorstAboutOtherService ? 'as-answer' : 'as-symptom';
 }

@@ -1,7 +1,7 @@
 /**
  * The types and builders of rules. A rule detects one kind of finding, which is a problem, a change in progress or a
  * note about the cluster. It reads the situation (a snapshot with its history) and the findings of earlier rules, and
- * changes nothing. Each folder here has a rule (`rule.ts`), its text (`words.ts`) and its ranking (`traits.ts`).
+ * changes nothing. Each folder here has a rule (`rule.ts`) and its text (`words.ts`).
  */
 import type { EventId } from '../../protocol/events.ts';
 import type { FindingCode, FindingFigures, Severity, Subject } from '../../protocol/finding.ts';
@@ -10,16 +10,7 @@ import type { EventRef } from '../facts/history/event-ref.ts';
 import type { Situation } from '../facts/situation/situation.ts';
 import type { Traits } from './traits.ts';
 
-export interface Rule<Code extends FindingCode> {
-  /**
-   * The data that the rule needs.
-   * - `simulator`: the true state of the hosts.
-   * - `api`: only the Engine API, so it also runs on a real swarm under `swarmscope watch`.
-   * - `nothing`: it runs even while that swarm cannot be read.
-   */
-  needs: 'nothing' | 'api' | 'simulator';
-  find(situation: Situation, found: FindingSet): RuleReport<Code>[];
-}
+export type Rule<Code extends FindingCode> = (situation: Situation, found: FindingSet) => RuleReport<Code>[];
 
 /** A finding as its rule returns it. `figures` is the data from which `words.ts` builds the text. */
 export interface RuleReport<Code extends FindingCode = FindingCode> {
@@ -114,17 +105,13 @@ export const machineSubject = ({ nodeId, name }: MachineView): Subject => nodeSu
 
 /** Builds a rule that calls `check` for each service. It returns null if there is nothing to report. */
 export function serviceRule<Code extends FindingCode>(
-  needs: Rule<Code>['needs'],
   check: (service: ServiceView, situation: Situation, found: FindingSet) => Omit<RuleReport<Code>, 'subject'> | null,
 ): Rule<Code> {
-  return {
-    needs,
-    find: (situation, found) =>
-      situation.snapshot.services.flatMap((service) => {
-        const report = check(service, situation, found);
-        return report ? { ...report, subject: serviceSubject(service) } : [];
-      }),
-  };
+  return (situation, found) =>
+    situation.snapshot.services.flatMap((service) => {
+      const report = check(service, situation, found);
+      return report ? { ...report, subject: serviceSubject(service) } : [];
+    });
 }
 
 /** `fault` is the key in `MachineRecord.faults` of the event that began it. The severity defaults to `problem`. */
@@ -137,16 +124,13 @@ type FaultReport<Code extends FindingCode> = Pick<RuleReport<Code>, 'key' | 'fig
 export function faultRule<Code extends FindingCode>(
   check: (machine: MachineView, situation: Situation) => FaultReport<Code>[],
 ): Rule<Code> {
-  return {
-    needs: 'simulator',
-    find: (situation) =>
-      situation.faultyMachines.flatMap((machine) =>
-        check(machine, situation).map(({ fault, severity = 'problem', ...report }) => {
-          const since = situation.history.nodes.machines.get(machine.name)?.faults.get(fault);
-          return { ...report, severity, subject: machineSubject(machine), since, causes: [since] };
-        }),
-      ),
-  };
+  return (situation) =>
+    situation.faultyMachines.flatMap((machine) =>
+      check(machine, situation).map(({ fault, severity = 'problem', ...report }) => {
+        const since = situation.history.nodes.machines.get(machine.name)?.faults.get(fault);
+        return { ...report, severity, subject: machineSubject(machine), since, causes: [since] };
+      }),
+    );
 }
 
 /** Returns true for a silent node without a known outage, which may be heard again through another manager. */

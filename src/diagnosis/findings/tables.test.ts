@@ -5,7 +5,7 @@ import { expectCurrent } from '../../testing/fixtures/expect-current.ts';
 import { generate as generateCodes } from '../../tooling/generate/finding-codes.ts';
 import { findingCodes, generate as generateTables } from '../../tooling/generate/finding-tables.ts';
 
-test('the tables of traits and words list every folder', () => expectCurrent(generateTables()));
+test('the table of words lists every folder', () => expectCurrent(generateTables()));
 
 test('the manual lists every code with the first sentence of its rule', () => expectCurrent(generateCodes()));
 

@@ -43,6 +43,13 @@ export type CaptionRole =
 
 /** How the rest of the program treats the findings of one code. */
 export interface Traits {
+  /**
+   * The data that its rule needs.
+   * - `simulator`: the true state of the hosts.
+   * - `api`: only the Engine API, so it also runs on a real swarm under `swarmscope watch`.
+   * - `nothing`: it runs even while that swarm cannot be read.
+   */
+  needs: 'nothing' | 'api' | 'simulator';
   /** One event marks its start. Otherwise its start is estimated from a part of the problem, and can be far off. */
   hasExactStart: boolean;
   harm: (typeof HARMS)[number];
@@ -69,19 +76,12 @@ export interface Traits {
    * - `service`: the service is held up as a whole.
    */
   failure: 'waiting' | 'repeating' | 'final' | 'service' | null;
-  /**
-   * Set if the failure test may give it as the reason for missing tasks. The lowest `order` is preferred. `isDeadEnd`
-   * is true if it is about a service, and Swarm cannot resolve it by itself.
-   */
-  shortage: { order: number; isDeadEnd: boolean } | null;
   /** It makes a request wait for its timeout. */
   causesTimeouts: boolean;
 }
 
-/** The traits in which a code differs from `DEFAULT_TRAITS`. A folder without a `traits.ts` differs in none. */
-export type TraitOverrides = Partial<Traits>;
-
 export const DEFAULT_TRAITS: Traits = {
+  needs: 'simulator',
   hasExactStart: false,
   harm: 'latent',
   isTransient: false,
@@ -91,6 +91,5 @@ export const DEFAULT_TRAITS: Traits = {
   outage: null,
   category: null,
   failure: null,
-  shortage: null,
   causesTimeouts: false,
 };

@@ -1,8 +1,7 @@
 /** Watches a copy until it has recovered, or until it is clear that it will not. */
 
-import { TRAITS } from '../../diagnosis/findings/finding-traits.ts';
 import type { Micros } from '../../protocol/events.ts';
-import type { Finding } from '../../protocol/finding.ts';
+import type { Finding, FindingCode } from '../../protocol/finding.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import { SECOND, type Trial } from '../../sandbox/copy/trial.ts';
 import { diagnose } from '../../sandbox/simulation/world-diagnosis.ts';
@@ -135,12 +134,22 @@ const isLooping = (standings: readonly Standing[], findings: readonly Finding[])
     ({ code, subject }) => code === 'crash-loop' && standings.some(({ service }) => service.id === subject.id),
   );
 
+/** These findings keep a service short of tasks, and Swarm cannot resolve them by itself. */
+const DEAD_ENDS: readonly FindingCode[] = [
+  'unschedulable',
+  'unallocated',
+  'task-rejected',
+  'not-restarted',
+  'task-paused',
+  'crash-loop',
+  'no-eligible-node',
+  'update-paused',
+];
+
 function isStuck(serviceId: string, findings: readonly Finding[], now: Micros): boolean {
   return findings.some(
     ({ code, subject, since }) =>
       now - since >= STUCK_FOR &&
-      (code === 'quorum-lost' ||
-        code === 'no-manager' ||
-        (subject.id === serviceId && TRAITS[code].shortage?.isDeadEnd)),
+      (code === 'quorum-lost' || code === 'no-manager' || (subject.id === serviceId && DEAD_ENDS.includes(code))),
   );
 }

@@ -81,7 +81,7 @@ export const diagnosisMutants: readonly Mutant[] = [
     also: [
       {
         file: 'src/diagnosis/findings/node-down/rule.ts',
-        find: 'subject: nodeSubject(id, name),\n        since,',
+        find: 'subject: nodeSubject(id, name),\n      since,',
         replace: 'subject: nodeSubject(id, name), since: null, event: down?.id,',
       },
     ],

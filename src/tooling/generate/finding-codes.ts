@@ -1,6 +1,6 @@
 /** Fills the manual's two tables of findings: those of any swarm, and those that need the simulator. */
 import { readFileSync } from 'node:fs';
-import { RULES } from '../../diagnosis/findings/rules.ts';
+import { TRAITS } from '../../diagnosis/findings/finding-traits.ts';
 import type { FindingCode } from '../../protocol/finding.ts';
 import { FINDINGS_FOLDER, findingCodes } from './finding-tables.ts';
 import type { GeneratedFile } from './generated-file.ts';
@@ -17,7 +17,7 @@ function rowOf(code: string): string {
 }
 
 export function generate(): GeneratedFile[] {
-  const simulated = findingCodes.filter((code) => RULES[code as FindingCode].needs === 'simulator');
+  const simulated = findingCodes.filter((code) => TRAITS[code as FindingCode].needs === 'simulator');
   const groups = [findingCodes.filter((code) => !simulated.includes(code)), simulated];
   const page = readFileSync(PAGE, 'utf8');
   if (page.match(TABLE_ROWS)?.length !== groups.length)

@@ -1,15 +1,12 @@
 /** A service has worked off its queues within the last 30 s. This rule reports that as a finding. */
 import { type Rule, serviceSubject } from '../rule.ts';
 
-export const caughtUp: Rule<'caught-up'> = {
-  needs: 'simulator',
-  find: ({ overloads }) =>
-    overloads
-      .filter(({ stage }) => stage === 'caught-up')
-      .map(({ service, since, loads, queue }) => ({
-        severity: 'note',
-        subject: serviceSubject(service),
-        since: { id: 0, at: since },
-        figures: { tasks: loads.length, ...(queue && { queue: queue.service.name }) },
-      })),
-};
+export const caughtUp: Rule<'caught-up'> = ({ overloads }) =>
+  overloads
+    .filter(({ stage }) => stage === 'caught-up')
+    .map(({ service, since, loads, queue }) => ({
+      severity: 'note',
+      subject: serviceSubject(service),
+      since: { id: 0, at: since },
+      figures: { tasks: loads.length, ...(queue && { queue: queue.service.name }) },
+    }));

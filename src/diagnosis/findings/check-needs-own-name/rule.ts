@@ -6,7 +6,7 @@ import { serviceRule } from '../rule.ts';
 /** A check ends at most this long after its lookup has failed. */
 const CHECK_TIME = 30 * SECOND;
 
-export const checkNeedsOwnName = serviceRule<'check-needs-own-name'>('simulator', (service, { snapshot }, found) => {
+export const checkNeedsOwnName = serviceRule<'check-needs-own-name'>((service, { snapshot }, found) => {
   const unhealthy = found.get(service.id, 'unhealthy');
   if (!unhealthy || service.running > 0 || !service.networks) return null;
   // The program may look up its own name as well, so the check has to mention it. Of an image's check, only the output

@@ -3,14 +3,11 @@ import { shortErrorOf } from '../command-refused/refusals.ts';
 import { lastFailure } from '../last-failure.ts';
 import { machineSubject, type Rule } from '../rule.ts';
 
-export const commandFailed: Rule<'command-failed'> = {
-  needs: 'simulator',
-  find(situation, found) {
-    const failed = lastFailure(situation).command;
-    const machine = failed && situation.machineNamed(failed.host);
-    if (!machine || found.withCode('command-refused').length > 0) return [];
-    const { command, message, exit = null, at } = failed;
-    const figures = { command, message: shortErrorOf(message), exit };
-    return [{ severity: 'note', subject: machineSubject(machine), since: { id: 0, at }, figures }];
-  },
+export const commandFailed: Rule<'command-failed'> = (situation, found) => {
+  const failed = lastFailure(situation).command;
+  const machine = failed && situation.machineNamed(failed.host);
+  if (!machine || found.withCode('command-refused').length > 0) return [];
+  const { command, message, exit = null, at } = failed;
+  const figures = { command, message: shortErrorOf(message), exit };
+  return [{ severity: 'note', subject: machineSubject(machine), since: { id: 0, at }, figures }];
 };

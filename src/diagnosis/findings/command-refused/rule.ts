@@ -24,60 +24,57 @@ const ABOUT_MANAGERS: readonly Refusal[] = [
 export const isInOtherSwarm = ({ nodeId }: MachineView, situation: Situation, found: FindingSet): boolean =>
   nodeId !== null && !situation.nodeWithId(nodeId) && found.get(CLUSTER_SUBJECT.id, 'several-swarms') !== undefined;
 
-export const commandRefused: Rule<'command-refused'> = {
-  needs: 'simulator',
-  find(situation, found) {
-    const { snapshot } = situation;
-    const failed = lastFailure(situation).command;
-    if (!failed) return [];
-    const { command, host, at } = failed;
-    const machine = situation.machineNamed(host);
-    const refusal = refusalOf(command, failed);
-    if (!machine || !refusal) return [];
-    const isOtherSwarm = isInOtherSwarm(machine, situation, found);
-    const reason = currentReason(refusal.reason, machine, situation);
-    if (!reason || (isOtherSwarm && ABOUT_MANAGERS.includes(reason))) return [];
-    // A host that has joined again has two entries, which only their IDs tell apart.
-    const hostOf = (id: string): string | undefined => {
-      const entries = snapshot.nodes.filter((node) => node.machine === situation.nodeWithId(id)?.machine);
-      return entries.length === 1 ? entries[0]?.machine : undefined;
-    };
-    const serviceNameOf = (name: string): string | undefined =>
-      reason === 'service-name' && !isOtherSwarm
-        ? snapshot.services.find((one) => one.name.toLowerCase() === name.toLowerCase())?.name
-        : undefined;
-    // Docker's error may give an ID, or a name in the wrong case. Show the name that the user knows.
-    const names = refusal.names.map(
-      (name) => serviceNameOf(name) ?? hostOf(name) ?? snapshot.networks?.find(({ id }) => id === name)?.name ?? name,
-    );
-    const isService = !isOtherSwarm && snapshot.services.some(({ name }) => name === names[0]);
-    const isOfStack = reason === 'no-stack' || reason === 'empty-stack';
-    const isStack = snapshot.services.some(({ stack }) => stack === names[0]);
-    const similar = !isOtherSwarm && similarName(reason, names[0] ?? '', machine, snapshot);
-    const manager = reason === 'no-swarm' && anyManager(situation);
-    return [
-      {
-        severity: 'note',
-        subject: machineSubject(machine),
-        since: { id: 0, at },
-        figures: {
-          command,
-          reason: isService && reason === 'no-container' ? 'service-as-container' : reason,
-          names,
-          user: userOf(reason, refusal.user, names[0] ?? '', situation),
-          ...(snapshot.cluster?.settings.autoLock && { hasAutolock: true }),
-          ...(isOtherSwarm && { isElsewhere: isOtherSwarm }),
-          ...(refusal.misfit && { misfit: { ...refusal.misfit, message: shortErrorOf(failed.message) } }),
-          ...(similar && { similar }),
-          ...(isService && isOfStack && !isStack && { isService }),
-          ...(failed.hadNoEffect && { noEffect: failed.message }),
-          ...(failed.isPartial && { isPartial: true }),
-          ...(manager && { manager }),
-          ...(manager && isLaptop(machine) && { isOnLaptop: true }),
-        },
+export const commandRefused: Rule<'command-refused'> = (situation, found) => {
+  const { snapshot } = situation;
+  const failed = lastFailure(situation).command;
+  if (!failed) return [];
+  const { command, host, at } = failed;
+  const machine = situation.machineNamed(host);
+  const refusal = refusalOf(command, failed);
+  if (!machine || !refusal) return [];
+  const isOtherSwarm = isInOtherSwarm(machine, situation, found);
+  const reason = currentReason(refusal.reason, machine, situation);
+  if (!reason || (isOtherSwarm && ABOUT_MANAGERS.includes(reason))) return [];
+  // A host that has joined again has two entries, which only their IDs tell apart.
+  const hostOf = (id: string): string | undefined => {
+    const entries = snapshot.nodes.filter((node) => node.machine === situation.nodeWithId(id)?.machine);
+    return entries.length === 1 ? entries[0]?.machine : undefined;
+  };
+  const serviceNameOf = (name: string): string | undefined =>
+    reason === 'service-name' && !isOtherSwarm
+      ? snapshot.services.find((one) => one.name.toLowerCase() === name.toLowerCase())?.name
+      : undefined;
+  // Docker's error may give an ID, or a name in the wrong case. Show the name that the user knows.
+  const names = refusal.names.map(
+    (name) => serviceNameOf(name) ?? hostOf(name) ?? snapshot.networks?.find(({ id }) => id === name)?.name ?? name,
+  );
+  const isService = !isOtherSwarm && snapshot.services.some(({ name }) => name === names[0]);
+  const isOfStack = reason === 'no-stack' || reason === 'empty-stack';
+  const isStack = snapshot.services.some(({ stack }) => stack === names[0]);
+  const similar = !isOtherSwarm && similarName(reason, names[0] ?? '', machine, snapshot);
+  const manager = reason === 'no-swarm' && anyManager(situation);
+  return [
+    {
+      severity: 'note',
+      subject: machineSubject(machine),
+      since: { id: 0, at },
+      figures: {
+        command,
+        reason: isService && reason === 'no-container' ? 'service-as-container' : reason,
+        names,
+        user: userOf(reason, refusal.user, names[0] ?? '', situation),
+        ...(snapshot.cluster?.settings.autoLock && { hasAutolock: true }),
+        ...(isOtherSwarm && { isElsewhere: isOtherSwarm }),
+        ...(refusal.misfit && { misfit: { ...refusal.misfit, message: shortErrorOf(failed.message) } }),
+        ...(similar && { similar }),
+        ...(isService && isOfStack && !isStack && { isService }),
+        ...(failed.hadNoEffect && { noEffect: failed.message }),
+        ...(failed.isPartial && { isPartial: true }),
+        ...(manager && { manager }),
+        ...(manager && isLaptop(machine) && { isOnLaptop: true }),
       },
-    ];
-  },
+    },
+  ];
 };
 
 /** Returns the service behind the ID or port in Docker's error, or the task that was mistaken for a container. */

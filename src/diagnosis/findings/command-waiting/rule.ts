@@ -10,26 +10,23 @@ import { type FindingEntry, type FindingSet, machineSubject, type Rule } from '.
 
 type Blocked = { obstacle: Obstacle; cause: FindingEntry | undefined } | null;
 
-export const commandWaiting: Rule<'command-waiting'> = {
-  needs: 'simulator',
-  find: (situation, found) =>
-    (situation.snapshot.commands?.waiting ?? []).flatMap(({ key, host, command, wait, at }) => {
-      const machine = situation.machineNamed(host);
-      // A daemon that does not run answers nothing, whatever the swarm does.
-      if (!machine?.power || machine.daemon !== 'running' || machine.troubles?.paused) return [];
-      if (isInOtherSwarm(machine, situation, found)) return [];
-      const blocked = blockedBy(wait, machine, situation, found);
-      if (!blocked) return [];
-      return {
-        severity: 'note',
-        subject: machineSubject(machine),
-        key: String(key),
-        since: { id: 0, at: Math.max(at, blocked.cause?.origin.at ?? 0) },
-        causes: [blocked.cause],
-        figures: { command, obstacle: blocked.obstacle },
-      };
-    }),
-};
+export const commandWaiting: Rule<'command-waiting'> = (situation, found) =>
+  (situation.snapshot.commands?.waiting ?? []).flatMap(({ key, host, command, wait, at }) => {
+    const machine = situation.machineNamed(host);
+    // A daemon that does not run answers nothing, whatever the swarm does.
+    if (!machine?.power || machine.daemon !== 'running' || machine.troubles?.paused) return [];
+    if (isInOtherSwarm(machine, situation, found)) return [];
+    const blocked = blockedBy(wait, machine, situation, found);
+    if (!blocked) return [];
+    return {
+      severity: 'note',
+      subject: machineSubject(machine),
+      key: String(key),
+      since: { id: 0, at: Math.max(at, blocked.cause?.origin.at ?? 0) },
+      causes: [blocked.cause],
+      figures: { command, obstacle: blocked.obstacle },
+    };
+  });
 
 /** Returns what blocks a command that waits for the leader's answer, for logs or for tasks. Null if nothing does. */
 function blockedBy(wait: CommandWait, machine: MachineView, situation: Situation, found: FindingSet): Blocked {

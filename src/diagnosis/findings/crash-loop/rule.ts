@@ -13,7 +13,7 @@ import {
 } from '../exit-causes.ts';
 import { serviceRule } from '../rule.ts';
 
-export const crashLoop = serviceRule<'crash-loop'>('api', (service, situation, found) => {
+export const crashLoop = serviceRule<'crash-loop'>((service, situation, found) => {
   const loops = situation
     .failuresOf(service)
     .filter(({ failure, isRepeating }) => isRepeating && failure.kind === 'exited');

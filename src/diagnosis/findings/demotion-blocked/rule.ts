@@ -5,23 +5,20 @@ import { nodeSubject, type Rule } from '../rule.ts';
 /** The leader tries again every 5 s, and a leader that is demoted hands over first. */
 const DONE_WITHIN = 10 * SECOND;
 
-export const demotionBlocked: Rule<'demotion-blocked'> = {
-  needs: 'simulator',
-  find({ snapshot: { nodes }, history, now, hasLeader }) {
-    const managers = hasLeader ? nodes.filter(({ manager }) => manager) : [];
-    return managers.flatMap(({ id, machine, becomes }) => {
-      const since = history.nodes.nodes.get(id)?.roleAsked;
-      if (becomes !== 'worker' || !since) return [];
-      const rest = managers.filter((other) => other.id !== id);
-      const unreachable = rest.filter(({ manager }) => manager?.reachability === 'unreachable');
-      if (rest.length > 0 && (now - since.at < DONE_WITHIN || unreachable.length < rest.length / 2)) return [];
-      return {
-        severity: 'note',
-        subject: nodeSubject(id, machine),
-        since,
-        causes: [since],
-        figures: { unreachable: unreachable.map((other) => other.machine).sort() },
-      };
-    });
-  },
+export const demotionBlocked: Rule<'demotion-blocked'> = ({ snapshot: { nodes }, history, now, hasLeader }) => {
+  const managers = hasLeader ? nodes.filter(({ manager }) => manager) : [];
+  return managers.flatMap(({ id, machine, becomes }) => {
+    const since = history.nodes.nodes.get(id)?.roleAsked;
+    if (becomes !== 'worker' || !since) return [];
+    const rest = managers.filter((other) => other.id !== id);
+    const unreachable = rest.filter(({ manager }) => manager?.reachability === 'unreachable');
+    if (rest.length > 0 && (now - since.at < DONE_WITHIN || unreachable.length < rest.length / 2)) return [];
+    return {
+      severity: 'note',
+      subject: nodeSubject(id, machine),
+      since,
+      causes: [since],
+      figures: { unreachable: unreachable.map((other) => other.machine).sort() },
+    };
+  });
 };

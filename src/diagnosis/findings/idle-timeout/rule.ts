@@ -2,24 +2,21 @@
 import { SECOND } from '../../facts/history/event-ref.ts';
 import { type Rule, serviceSubject } from '../rule.ts';
 
-export const idleTimeout: Rule<'idle-timeout'> = {
-  needs: 'simulator',
-  find: (situation) =>
-    (situation.snapshot.network?.connections ?? []).flatMap(({ key, from, to, failures }) => {
-      const run = failures?.find(({ detail }) => detail?.code === 'idle-timeout');
-      const service = run && situation.serviceWithId(from?.id ?? '');
-      if (run?.detail?.code !== 'idle-timeout' || !service) return [];
-      const { service: target, idleSeconds } = run.detail;
-      const { services } = situation.history.services;
-      if ([service.id, to?.id ?? ''].some((id) => (services.get(id)?.changed?.at ?? 0) > run.at)) return [];
-      // A client that still had the problem would have met it again.
-      if (!service.left && situation.now - run.at > 2 * idleSeconds * SECOND) return [];
-      return {
-        severity: 'problem',
-        subject: serviceSubject(service),
-        key,
-        since: { id: 0, at: run.since },
-        figures: { target, idleSeconds },
-      };
-    }),
-};
+export const idleTimeout: Rule<'idle-timeout'> = (situation) =>
+  (situation.snapshot.network?.connections ?? []).flatMap(({ key, from, to, failures }) => {
+    const run = failures?.find(({ detail }) => detail?.code === 'idle-timeout');
+    const service = run && situation.serviceWithId(from?.id ?? '');
+    if (run?.detail?.code !== 'idle-timeout' || !service) return [];
+    const { service: target, idleSeconds } = run.detail;
+    const { services } = situation.history.services;
+    if ([service.id, to?.id ?? ''].some((id) => (services.get(id)?.changed?.at ?? 0) > run.at)) return [];
+    // A client that still had the problem would have met it again.
+    if (!service.left && situation.now - run.at > 2 * idleSeconds * SECOND) return [];
+    return {
+      severity: 'problem',
+      subject: serviceSubject(service),
+      key,
+      since: { id: 0, at: run.since },
+      figures: { target, idleSeconds },
+    };
+  });

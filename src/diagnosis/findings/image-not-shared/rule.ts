@@ -6,7 +6,7 @@ import { serviceRule } from '../rule.ts';
 const lackedImage = ({ failure, pullRefusal }: TaskRecord): boolean =>
   failure?.kind === 'rejected' && !failure.wasDiskFull && !pullRefusal && failure.error.includes('No such image');
 
-export const imageNotShared = serviceRule<'image-not-shared'>('simulator', (service, situation) => {
+export const imageNotShared = serviceRule<'image-not-shared'>((service, situation) => {
   const history = situation.historyOf(service);
   if (!history || history.failedSlots.size === 0 || service.running === 0) return null;
   const ofSpec = (slots: Iterable<TaskRecord[]>): TaskRecord[] =>

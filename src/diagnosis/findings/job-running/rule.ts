@@ -17,7 +17,7 @@ export function totalOf(job: ServiceView, situation: Situation): number {
   return mode === 'global-job' ? Math.max(desired, completed + unfinishedTasks(job, situation).length) : desired;
 }
 
-export const jobRunning = serviceRule<'job-running'>('api', (service, situation, found) => {
+export const jobRunning = serviceRule<'job-running'>((service, situation, found) => {
   if (!isJob(service)) return null;
   const { completed = 0, left = 0 } = service;
   const total = totalOf(service, situation);

@@ -12,34 +12,31 @@ import { type FindingEntry, type FindingSet, machineSubject, type Rule } from '.
 /** The command gives up waiting after this time. */
 const JOINS_WITHIN = 20 * SECOND;
 
-export const joinPending: Rule<'join-pending'> = {
-  needs: 'simulator',
-  find: (situation, found) =>
-    [...situation.history.nodes.joining].flatMap(([name, join]) => {
-      const machine = situation.machineNamed(name);
-      if (machine?.swarm !== 'pending' || !machine.power || machine.daemon !== 'running') return [];
-      // A node with a certificate and its place in Raft lacks only a session, like any silent node.
-      if (machine.role === 'worker' || machine.raft || machine.troubles?.paused) return [];
-      const { removed } = situation.history.nodes.nodes.get(machine.nodeId ?? '') ?? {};
-      if (removed || situation.now - join.at < JOINS_WITHIN) return [];
-      const isAlone = !situation.snapshot.machines.some(
-        ({ name: other, role, swarm }) => other !== name && (role === 'manager' || swarm === 'locked'),
-      );
-      const owners = join.remotes.map((remote) => ownersOf(situation.snapshot, hostOf(remote), name));
-      return {
-        severity: 'problem',
-        subject: machineSubject(machine),
-        since: join,
-        causes: isAlone ? [] : [obstacleTo(machine, join.remotes, situation, found)],
-        figures: {
-          remotes: [...join.remotes],
-          isManager: machine.role === 'manager',
-          ...(isAlone && { isAlone }),
-          ...(owners.some(Boolean) && { owners }),
-        },
-      };
-    }),
-};
+export const joinPending: Rule<'join-pending'> = (situation, found) =>
+  [...situation.history.nodes.joining].flatMap(([name, join]) => {
+    const machine = situation.machineNamed(name);
+    if (machine?.swarm !== 'pending' || !machine.power || machine.daemon !== 'running') return [];
+    // A node with a certificate and its place in Raft lacks only a session, like any silent node.
+    if (machine.role === 'worker' || machine.raft || machine.troubles?.paused) return [];
+    const { removed } = situation.history.nodes.nodes.get(machine.nodeId ?? '') ?? {};
+    if (removed || situation.now - join.at < JOINS_WITHIN) return [];
+    const isAlone = !situation.snapshot.machines.some(
+      ({ name: other, role, swarm }) => other !== name && (role === 'manager' || swarm === 'locked'),
+    );
+    const owners = join.remotes.map((remote) => ownersOf(situation.snapshot, hostOf(remote), name));
+    return {
+      severity: 'problem',
+      subject: machineSubject(machine),
+      since: join,
+      causes: isAlone ? [] : [obstacleTo(machine, join.remotes, situation, found)],
+      figures: {
+        remotes: [...join.remotes],
+        isManager: machine.role === 'manager',
+        ...(isAlone && { isAlone }),
+        ...(owners.some(Boolean) && { owners }),
+      },
+    };
+  });
 
 const hostOf = (remote: string): string => remote.replace(/:\d+$/, '');
 

@@ -4,7 +4,7 @@ import { serviceRule } from '../rule.ts';
 
 const GENERATED_NAME = /^[a-z]+_[a-z]+$/;
 
-export const nameAsImage = serviceRule<'name-as-image'>('simulator', (service, situation) => {
+export const nameAsImage = serviceRule<'name-as-image'>((service, situation) => {
   const { soleArgument: argument, name, stack } = service;
   if (!argument || stack || !GENERATED_NAME.test(name) || !isWellKnown(argument)) return null;
   const image = /^([\w-]+)(:latest)?(@|$)/.exec(service.image)?.[1];

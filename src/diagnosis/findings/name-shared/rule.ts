@@ -12,24 +12,21 @@ interface SharedName {
   services: ServiceView[];
 }
 
-export const nameShared: Rule<'name-shared'> = {
-  needs: 'simulator',
-  find: (situation) =>
-    sharedNames(situation.snapshot.services).flatMap(({ networkId, name, services }) => {
-      const network = situation.snapshot.networks?.find(({ id }) => id === networkId)?.name;
-      if (!network) return [];
-      const { service, since } = services
-        .map((service) => ({ service, since: answersSince(service, situation) }))
-        .reduce((last, one) => (isAfter(last.since, one.since) ? last : one));
-      return {
-        severity: 'note',
-        subject: serviceSubject(service),
-        key: `${network}/${name}`,
-        since,
-        figures: { name, network, services: services.map((one) => one.name) },
-      };
-    }),
-};
+export const nameShared: Rule<'name-shared'> = (situation) =>
+  sharedNames(situation.snapshot.services).flatMap(({ networkId, name, services }) => {
+    const network = situation.snapshot.networks?.find(({ id }) => id === networkId)?.name;
+    if (!network) return [];
+    const { service, since } = services
+      .map((service) => ({ service, since: answersSince(service, situation) }))
+      .reduce((last, one) => (isAfter(last.since, one.since) ? last : one));
+    return {
+      severity: 'note',
+      subject: serviceSubject(service),
+      key: `${network}/${name}`,
+      since,
+      figures: { name, network, services: services.map((one) => one.name) },
+    };
+  });
 
 /** Caches the result. The list of services is the same object until one of them changes. */
 const sharedNamesCache = new WeakMap<readonly ServiceView[], SharedName[]>();

@@ -10,7 +10,7 @@ import { serviceRule } from '../rule.ts';
 /** The orchestrator has created its tasks within this time. */
 const RECONCILED_WITHIN = SECOND;
 
-export const noEligibleNode = serviceRule<'no-eligible-node'>('api', (service, situation, found) => {
+export const noEligibleNode = serviceRule<'no-eligible-node'>((service, situation, found) => {
   const { mode, desired, completed } = service;
   const hasEnded = found.get(service.id, 'not-restarted', 'service-finished');
   if (!mode.startsWith('global') || desired > 0 || hasEnded || completed || !situation.hasLeader) return null;

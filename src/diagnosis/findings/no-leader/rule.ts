@@ -9,61 +9,58 @@ import { CLUSTER_SUBJECT, type Rule } from '../rule.ts';
 /** Several rounds of voting fit into this time. */
 const ELECTED_WITHIN = 75 * SECOND;
 
-export const noLeader: Rule<'no-leader'> = {
-  needs: 'api',
-  find(situation, found) {
-    const { snapshot, reach, history, isWatched, now } = situation;
-    if (!reach.hasQuorum || reach.leader !== null) return [];
-    const lastLeadership = history.raft.leaderships.at(-1);
-    const members = new Set(snapshot.quorum?.members.map(({ machine }) => machine));
-    const absentLeader = situation.absent.find(
-      ({ name, outage }) => members.has(name) && name === lastLeadership?.leader && outage,
-    );
-    const managerRepairs = situation.returned
-      .filter(({ machine }) => machine.role === 'manager')
-      .map(({ repaired }) => repaired);
-    // The finding begins when the last leader was lost, or at a later repair that made an election possible.
-    const leaderLost = latest([
-      lastLeadership,
-      history.raft.released,
-      earliest([absentLeader?.since, lastLeadership?.ended]) ?? lostMajority(lastLeadership?.leader, situation),
-    ]);
-    const since = latest([
-      leaderLost,
-      ...managerRepairs,
-      ...[...members].map((name) => history.nodes.machines.get(name)?.portOpened),
-    ]);
-    // These faults between managers can make elections fail.
-    const obstacles = found.all.filter(
-      (entry) =>
-        (entry.code === 'port-blocked' &&
-          entry.figures.carries === 'management' &&
-          members.has(entry.subject.name) &&
-          (entry.figures.from?.some((name) => members.has(name)) ?? true)) ||
-        (entry.code === 'disk-slow' && entry.severity === 'problem' && members.has(entry.subject.name)) ||
-        (entry.code === 'link-degraded' &&
-          entry.severity === 'problem' &&
-          entry.figures.nodes.some((name) => members.has(name))),
-    );
-    const elected = electedManager(reach);
-    const outdated = elected ? undefined : blockingOutdatedManager(reach);
-    return [
-      {
-        severity: outdated || (since && now - since.at > ELECTED_WITHIN) ? 'problem' : 'progress',
-        subject: CLUSTER_SUBJECT,
-        since,
-        causes: [...obstacles, found.absenceOf(absentLeader?.id)],
-        figures: {
-          quorum: situation.quorum,
-          containers: isWatched ? null : allRunningContainers(snapshot),
-          ...(elected && { elected }),
-          ...(since !== leaderLost && { isAfterRepair: true }),
-          ...(reach.staleLeader && { staleLeader: reach.staleLeader }),
-          ...(outdated && { outdated }),
-        },
+export const noLeader: Rule<'no-leader'> = (situation, found) => {
+  const { snapshot, reach, history, isWatched, now } = situation;
+  if (!reach.hasQuorum || reach.leader !== null) return [];
+  const lastLeadership = history.raft.leaderships.at(-1);
+  const members = new Set(snapshot.quorum?.members.map(({ machine }) => machine));
+  const absentLeader = situation.absent.find(
+    ({ name, outage }) => members.has(name) && name === lastLeadership?.leader && outage,
+  );
+  const managerRepairs = situation.returned
+    .filter(({ machine }) => machine.role === 'manager')
+    .map(({ repaired }) => repaired);
+  // The finding begins when the last leader was lost, or at a later repair that made an election possible.
+  const leaderLost = latest([
+    lastLeadership,
+    history.raft.released,
+    earliest([absentLeader?.since, lastLeadership?.ended]) ?? lostMajority(lastLeadership?.leader, situation),
+  ]);
+  const since = latest([
+    leaderLost,
+    ...managerRepairs,
+    ...[...members].map((name) => history.nodes.machines.get(name)?.portOpened),
+  ]);
+  // These faults between managers can make elections fail.
+  const obstacles = found.all.filter(
+    (entry) =>
+      (entry.code === 'port-blocked' &&
+        entry.figures.carries === 'management' &&
+        members.has(entry.subject.name) &&
+        (entry.figures.from?.some((name) => members.has(name)) ?? true)) ||
+      (entry.code === 'disk-slow' && entry.severity === 'problem' && members.has(entry.subject.name)) ||
+      (entry.code === 'link-degraded' &&
+        entry.severity === 'problem' &&
+        entry.figures.nodes.some((name) => members.has(name))),
+  );
+  const elected = electedManager(reach);
+  const outdated = elected ? undefined : blockingOutdatedManager(reach);
+  return [
+    {
+      severity: outdated || (since && now - since.at > ELECTED_WITHIN) ? 'problem' : 'progress',
+      subject: CLUSTER_SUBJECT,
+      since,
+      causes: [...obstacles, found.absenceOf(absentLeader?.id)],
+      figures: {
+        quorum: situation.quorum,
+        containers: isWatched ? null : allRunningContainers(snapshot),
+        ...(elected && { elected }),
+        ...(since !== leaderLost && { isAfterRepair: true }),
+        ...(reach.staleLeader && { staleLeader: reach.staleLeader }),
+        ...(outdated && { outdated }),
       },
-    ];
-  },
+    },
+  ];
 };
 
 /** A leader that has not stepped down lost its majority with the last manager that failed or was cut from it. */

@@ -7,57 +7,52 @@ import { watchedLoss } from '../../facts/situation/watched-loss.ts';
 import { absenceCauses, agentField, failedNodes, otherFaultsField } from '../absence.ts';
 import { CLUSTER_SUBJECT, nodeSubject, type Rule } from '../rule.ts';
 
-export const nodeDown: Rule<'node-down'> = {
-  needs: 'api',
-  find: (situation, found) =>
-    failedNodes(situation, found).flatMap((absent) => {
-      const { id, name, role, node, machine, outage } = absent;
-      if (node?.state !== 'down') return [];
-      // The node's tasks that `docker service ls` still counts as running.
-      const listed = situation.hasLeader
-        ? situation.tasks.on(id).filter((task) => isListed(task, situation)).length
-        : 0;
-      const { down, givenUp, ready } = situation.history.nodes.nodes.get(id) ?? {};
-      const severalSwarms = found.get(CLUSTER_SUBJECT.id, 'several-swarms');
-      const leader = situation.machineNamed(machine?.sessionWith ?? '')?.raft?.leaderMachine;
-      const otherLeader = severalSwarms?.figures.leaders.find(
-        (one) => one === leader && one !== severalSwarms.figures.shown,
-      );
-      const stillRunning = situation.countOldContainers(machine ? [machine] : []);
-      const isVoting = !outage && situation.reach.group.some((manager) => manager.name === name);
-      // No event reports a decision that one leader made and only the next one committed.
-      // A frozen leader that resumes gives up on nodes that have long been Down.
-      const since =
-        givenUp && isAfter(givenUp, down) && !isAfter(down, ready)
-          ? (situation.history.raft.after(givenUp) ?? givenUp)
-          : down;
-      const causes = [otherLeader ? severalSwarms : null, ...absenceCauses(absent, found, situation)];
-      // A recent repair has left no known fault, so the node is probably on its way back.
-      const repair = latest([situation.history.lastRepair, situation.history.nodes.machines.get(name)?.repaired]);
-      const isRecent = repair !== null && isAfter(repair, since) && situation.now - repair.at < 2 * REJOINS_WITHIN;
-      const agent = agentField(absent, situation);
-      const isRepaired =
-        isRecent && !outage && !causes.some(Boolean) && !agent.agent?.error && !agent.agent?.dropsReplies;
-      return {
-        severity: 'problem',
-        subject: nodeSubject(id, name),
-        since,
-        causes,
-        figures: {
-          role,
-          outage,
-          listed,
-          ...agent,
-          ...otherFaultsField(absent, situation),
-          stillRunning,
-          ...watchedLoss([id], situation),
-          ...(otherLeader && { otherLeader }),
-          ...(isVoting && { isVoting }),
-          ...(isRepaired && { isRepaired }),
-        },
-      };
-    }),
-};
+export const nodeDown: Rule<'node-down'> = (situation, found) =>
+  failedNodes(situation, found).flatMap((absent) => {
+    const { id, name, role, node, machine, outage } = absent;
+    if (node?.state !== 'down') return [];
+    // The node's tasks that `docker service ls` still counts as running.
+    const listed = situation.hasLeader ? situation.tasks.on(id).filter((task) => isListed(task, situation)).length : 0;
+    const { down, givenUp, ready } = situation.history.nodes.nodes.get(id) ?? {};
+    const severalSwarms = found.get(CLUSTER_SUBJECT.id, 'several-swarms');
+    const leader = situation.machineNamed(machine?.sessionWith ?? '')?.raft?.leaderMachine;
+    const otherLeader = severalSwarms?.figures.leaders.find(
+      (one) => one === leader && one !== severalSwarms.figures.shown,
+    );
+    const stillRunning = situation.countOldContainers(machine ? [machine] : []);
+    const isVoting = !outage && situation.reach.group.some((manager) => manager.name === name);
+    // No event reports a decision that one leader made and only the next one committed.
+    // A frozen leader that resumes gives up on nodes that have long been Down.
+    const since =
+      givenUp && isAfter(givenUp, down) && !isAfter(down, ready)
+        ? (situation.history.raft.after(givenUp) ?? givenUp)
+        : down;
+    const causes = [otherLeader ? severalSwarms : null, ...absenceCauses(absent, found, situation)];
+    // A recent repair has left no known fault, so the node is probably on its way back.
+    const repair = latest([situation.history.lastRepair, situation.history.nodes.machines.get(name)?.repaired]);
+    const isRecent = repair !== null && isAfter(repair, since) && situation.now - repair.at < 2 * REJOINS_WITHIN;
+    const agent = agentField(absent, situation);
+    const isRepaired =
+      isRecent && !outage && !causes.some(Boolean) && !agent.agent?.error && !agent.agent?.dropsReplies;
+    return {
+      severity: 'problem',
+      subject: nodeSubject(id, name),
+      since,
+      causes,
+      figures: {
+        role,
+        outage,
+        listed,
+        ...agent,
+        ...otherFaultsField(absent, situation),
+        stillRunning,
+        ...watchedLoss([id], situation),
+        ...(otherLeader && { otherLeader }),
+        ...(isVoting && { isVoting }),
+        ...(isRepaired && { isRepaired }),
+      },
+    };
+  });
 
 /** Of a job, `docker service ls` counts only the latest run. */
 function isListed({ state, serviceId, jobIteration }: TaskView, situation: Situation): boolean {

@@ -3,29 +3,26 @@ import { isAbandoned } from '../../../protocol/task-slot.ts';
 import { latest } from '../../facts/history/event-ref.ts';
 import { nodeSubject, type Rule } from '../rule.ts';
 
-export const nodeDrained: Rule<'node-drained'> = {
-  needs: 'api',
-  find: (situation, found) =>
-    situation.inactiveNodes.flatMap(({ id, machine, availability }) => {
-      // A node has no host name until its agent has connected once.
-      if (availability !== 'drain' || machine === '' || situation.isGone(id)) return [];
-      const { history, tasks } = situation;
-      const { drained, drainAsked, ready } = history.nodes.nodes.get(id) ?? {};
-      // A node can also join as drained.
-      const since = latest([drained, drainAsked]) ?? ready;
-      // Neither an absent node nor one without a leader can report that its tasks have stopped, and a drain leaves
-      // standalone containers and jobs alone.
-      const left =
-        found.absenceOf(id) || !situation.hasLeader
-          ? 0
-          : tasks.on(id).filter((task) => task.serviceId && task.desiredState !== 'complete' && !isAbandoned(task))
-              .length;
-      return {
-        severity: left > 0 ? 'progress' : 'note',
-        subject: nodeSubject(id, machine),
-        since,
-        causes: [since],
-        figures: { tasks: left },
-      };
-    }),
-};
+export const nodeDrained: Rule<'node-drained'> = (situation, found) =>
+  situation.inactiveNodes.flatMap(({ id, machine, availability }) => {
+    // A node has no host name until its agent has connected once.
+    if (availability !== 'drain' || machine === '' || situation.isGone(id)) return [];
+    const { history, tasks } = situation;
+    const { drained, drainAsked, ready } = history.nodes.nodes.get(id) ?? {};
+    // A node can also join as drained.
+    const since = latest([drained, drainAsked]) ?? ready;
+    // Neither an absent node nor one without a leader can report that its tasks have stopped, and a drain leaves
+    // standalone containers and jobs alone.
+    const left =
+      found.absenceOf(id) || !situation.hasLeader
+        ? 0
+        : tasks.on(id).filter((task) => task.serviceId && task.desiredState !== 'complete' && !isAbandoned(task))
+            .length;
+    return {
+      severity: left > 0 ? 'progress' : 'note',
+      subject: nodeSubject(id, machine),
+      since,
+      causes: [since],
+      figures: { tasks: left },
+    };
+  });

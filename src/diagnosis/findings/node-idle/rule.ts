@@ -9,38 +9,33 @@ import { nodeSubject, type Rule } from '../rule.ts';
 
 const isAvailable = ({ state, availability }: NodeView): boolean => state === 'ready' && availability === 'active';
 
-export const nodeIdle: Rule<'node-idle'> = {
-  needs: 'api',
-  find(situation, found) {
-    const { snapshot, history, tasks } = situation;
-    const empty = situation.emptyNodes.filter(isAvailable);
-    if (empty.length === 0) return [];
-    const available = snapshot.nodes.filter(isAvailable);
-    const crowded = snapshot.services.filter(
-      ({ mode, running, desired, isConstrained }) =>
-        mode === 'replicated' && !isConstrained && running === desired && running >= available.length,
-    );
-    if (crowded.length === 0) return [];
-    // An image may not exist for an architecture on which nothing runs.
-    const architectureOf = (machine: string): string | undefined => situation.machineNamed(machine)?.architecture;
-    const inUse = new Set(
-      available.filter(({ id }) => tasks.countOn(id) > 0).map((one) => architectureOf(one.machine)),
-    );
-    return empty.flatMap(({ id, machine }) => {
-      if (found.absenceOf(id) || found.get(id, 'disk-full')) return [];
-      if (silencingClock(machine, situation, found) || !inUse.has(architectureOf(machine))) return [];
-      const { ready, activated } = history.nodes.nodes.get(id) ?? {};
-      const since = latest([ready, activated]);
-      const service = crowded.find((one) => isAfter(since, situation.historyOf(one)?.changed))?.name;
-      if (!service) return [];
-      const emptied = latest([since, ...history.services.tasksOn(id).map(({ ended }) => ended)]);
-      return {
-        severity: 'note',
-        subject: nodeSubject(id, machine),
-        since: emptied,
-        causes: [since],
-        figures: { service },
-      };
-    });
-  },
+export const nodeIdle: Rule<'node-idle'> = (situation, found) => {
+  const { snapshot, history, tasks } = situation;
+  const empty = situation.emptyNodes.filter(isAvailable);
+  if (empty.length === 0) return [];
+  const available = snapshot.nodes.filter(isAvailable);
+  const crowded = snapshot.services.filter(
+    ({ mode, running, desired, isConstrained }) =>
+      mode === 'replicated' && !isConstrained && running === desired && running >= available.length,
+  );
+  if (crowded.length === 0) return [];
+  // An image may not exist for an architecture on which nothing runs.
+  const architectureOf = (machine: string): string | undefined => situation.machineNamed(machine)?.architecture;
+  const inUse = new Set(available.filter(({ id }) => tasks.countOn(id) > 0).map((one) => architectureOf(one.machine)));
+  return empty.flatMap(({ id, machine }) => {
+    if (found.absenceOf(id) || found.get(id, 'disk-full')) return [];
+    if (silencingClock(machine, situation, found) || !inUse.has(architectureOf(machine))) return [];
+    const { ready, activated } = history.nodes.nodes.get(id) ?? {};
+    const since = latest([ready, activated]);
+    const service = crowded.find((one) => isAfter(since, situation.historyOf(one)?.changed))?.name;
+    if (!service) return [];
+    const emptied = latest([since, ...history.services.tasksOn(id).map(({ ended }) => ended)]);
+    return {
+      severity: 'note',
+      subject: nodeSubject(id, machine),
+      since: emptied,
+      causes: [since],
+      figures: { service },
+    };
+  });
 };

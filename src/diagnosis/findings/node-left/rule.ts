@@ -5,36 +5,33 @@
 import { hasDeparted, hasRejoinedAsNewNode, isFromRefusedJoin } from '../../facts/situation/absent-nodes.ts';
 import { nodeSubject, type Rule } from '../rule.ts';
 
-export const nodeLeft: Rule<'node-left'> = {
-  needs: 'simulator',
-  find: ({ absent, nodeWithId, snapshot, history }) =>
-    absent.flatMap((lost) => {
-      const { id, name, role, node, machine, outage, since } = lost;
-      if (!hasDeparted(outage)) return [];
-      const isDown = node?.state === 'down';
-      const hasRejoined = hasRejoinedAsNewNode(lost, nodeWithId);
-      // Another entry with the same host name.
-      const twin = snapshot.nodes.find((other) => other.machine === name && other.id !== id);
-      const isUnwanted = role === 'manager' || (outage === 'state-lost' && !hasRejoined);
-      const hasManager = snapshot.machines.some(
-        (one) => (one !== machine || hasRejoined) && (one.role === 'manager' || one.swarm === 'locked'),
-      );
-      return {
-        severity: isUnwanted ? 'problem' : isDown ? 'note' : 'progress',
-        subject: nodeSubject(id, name),
-        since,
-        causes: [since],
-        figures: {
-          role,
-          outage,
-          isDown,
-          hasRejoined,
-          ...(isFromRefusedJoin(lost, history) && { isRefused: true }),
-          ...(role === 'manager' && (node?.becomes ?? node?.role) === 'worker' && { isBeingDemoted: true }),
-          ...(!hasManager && { hasNoManager: true }),
-          ...(twin && { twin: (hasRejoined && machine?.nodeId) || twin.id }),
-          ...(machine?.power === false && { isOff: true }),
-        },
-      };
-    }),
-};
+export const nodeLeft: Rule<'node-left'> = ({ absent, nodeWithId, snapshot, history }) =>
+  absent.flatMap((lost) => {
+    const { id, name, role, node, machine, outage, since } = lost;
+    if (!hasDeparted(outage)) return [];
+    const isDown = node?.state === 'down';
+    const hasRejoined = hasRejoinedAsNewNode(lost, nodeWithId);
+    // Another entry with the same host name.
+    const twin = snapshot.nodes.find((other) => other.machine === name && other.id !== id);
+    const isUnwanted = role === 'manager' || (outage === 'state-lost' && !hasRejoined);
+    const hasManager = snapshot.machines.some(
+      (one) => (one !== machine || hasRejoined) && (one.role === 'manager' || one.swarm === 'locked'),
+    );
+    return {
+      severity: isUnwanted ? 'problem' : isDown ? 'note' : 'progress',
+      subject: nodeSubject(id, name),
+      since,
+      causes: [since],
+      figures: {
+        role,
+        outage,
+        isDown,
+        hasRejoined,
+        ...(isFromRefusedJoin(lost, history) && { isRefused: true }),
+        ...(role === 'manager' && (node?.becomes ?? node?.role) === 'worker' && { isBeingDemoted: true }),
+        ...(!hasManager && { hasNoManager: true }),
+        ...(twin && { twin: (hasRejoined && machine?.nodeId) || twin.id }),
+        ...(machine?.power === false && { isOff: true }),
+      },
+    };
+  });

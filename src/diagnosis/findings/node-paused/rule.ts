@@ -4,21 +4,18 @@ import { meetsConstraints } from '../../facts/situation/meets-constraints.ts';
 import { isWanted } from '../../facts/situation/task-index.ts';
 import { nodeSubject, type Rule } from '../rule.ts';
 
-export const nodePaused: Rule<'node-paused'> = {
-  needs: 'api',
-  find: (situation) =>
-    situation.inactiveNodes.flatMap((node) => {
-      const { id, machine, availability } = node;
-      // A node has no host name until its agent has connected once.
-      if (availability !== 'pause' || machine === '' || situation.isGone(id)) return [];
-      const { snapshot, history, tasks } = situation;
-      const { paused, ready } = history.nodes.nodes.get(id) ?? {};
-      const since = paused ?? ready;
-      const had = new Set(history.services.tasksOn(id).map(({ serviceId }) => serviceId));
-      for (const task of tasks.on(id)) if (isWanted(task)) had.delete(task.serviceId ?? '');
-      const lacks = snapshot.services
-        .filter((one) => one.mode === 'global' && had.has(one.id) && meetsConstraints(one.constraints, node, situation))
-        .map(({ name }) => name);
-      return { severity: 'note', subject: nodeSubject(id, machine), since, causes: [since], figures: { lacks } };
-    }),
-};
+export const nodePaused: Rule<'node-paused'> = (situation) =>
+  situation.inactiveNodes.flatMap((node) => {
+    const { id, machine, availability } = node;
+    // A node has no host name until its agent has connected once.
+    if (availability !== 'pause' || machine === '' || situation.isGone(id)) return [];
+    const { snapshot, history, tasks } = situation;
+    const { paused, ready } = history.nodes.nodes.get(id) ?? {};
+    const since = paused ?? ready;
+    const had = new Set(history.services.tasksOn(id).map(({ serviceId }) => serviceId));
+    for (const task of tasks.on(id)) if (isWanted(task)) had.delete(task.serviceId ?? '');
+    const lacks = snapshot.services
+      .filter((one) => one.mode === 'global' && had.has(one.id) && meetsConstraints(one.constraints, node, situation))
+      .map(({ name }) => name);
+    return { severity: 'note', subject: nodeSubject(id, machine), since, causes: [since], figures: { lacks } };
+  });

@@ -3,18 +3,15 @@
 import { rejoiningNodes } from '../absence.ts';
 import { machineSubject, type Rule } from '../rule.ts';
 
-export const nodeRejoining: Rule<'node-rejoining'> = {
-  needs: 'simulator',
-  find: (situation, found) =>
-    rejoiningNodes(situation, found).map(({ machine, node, repaired, isHealed }) => ({
-      severity: 'progress',
-      subject: machineSubject(machine),
-      since: repaired,
-      causes: [repaired],
-      figures: {
-        role: node?.role === 'worker' ? 'worker' : (machine.role ?? 'worker'),
-        ...(isHealed && { isHealed }),
-        ...(node?.state === 'down' && { isDown: true as const }),
-      },
-    })),
-};
+export const nodeRejoining: Rule<'node-rejoining'> = (situation, found) =>
+  rejoiningNodes(situation, found).map(({ machine, node, repaired, isHealed }) => ({
+    severity: 'progress',
+    subject: machineSubject(machine),
+    since: repaired,
+    causes: [repaired],
+    figures: {
+      role: node?.role === 'worker' ? 'worker' : (machine.role ?? 'worker'),
+      ...(isHealed && { isHealed }),
+      ...(node?.state === 'down' && { isDown: true as const }),
+    },
+  }));

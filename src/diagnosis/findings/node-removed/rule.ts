@@ -3,28 +3,25 @@ import { runningContainers } from '../../../protocol/reachability.ts';
 import { latest } from '../../facts/history/event-ref.ts';
 import { machineSubject, type Rule } from '../rule.ts';
 
-export const nodeRemoved: Rule<'node-removed'> = {
-  needs: 'simulator',
-  find: ({ snapshot, history, reach, unlistedMachines }) =>
-    unlistedMachines.flatMap((machine) => {
-      const { nodeId, power, daemon } = machine;
-      const removed = nodeId && history.nodes.nodes.get(nodeId)?.removed;
-      if (!removed || !power || daemon !== 'running' || !snapshot.quorum) return [];
-      // A host that was off at its removal finds out when it returns.
-      const since = latest([removed, history.nodes.machines.get(machine.name)?.repaired]);
-      const isOnlyManager = reach.total === 1 && reach.leader === machine.name;
-      return {
-        severity: isOnlyManager ? 'problem' : 'note',
-        subject: machineSubject(machine),
-        since,
-        causes: [removed],
-        figures: {
-          isManager: machine.role === 'manager',
-          ...(isOnlyManager && { isOnlyManager }),
-          stillRunning: machine.sessionWith ? 0 : runningContainers({ machines: [machine] }),
-          ...(machine.troubles?.paused && { isFrozen: true as const }),
-          ...(history.nodes.machines.get(machine.name)?.conditions.cable && { isDisconnected: true as const }),
-        },
-      };
-    }),
-};
+export const nodeRemoved: Rule<'node-removed'> = ({ snapshot, history, reach, unlistedMachines }) =>
+  unlistedMachines.flatMap((machine) => {
+    const { nodeId, power, daemon } = machine;
+    const removed = nodeId && history.nodes.nodes.get(nodeId)?.removed;
+    if (!removed || !power || daemon !== 'running' || !snapshot.quorum) return [];
+    // A host that was off at its removal finds out when it returns.
+    const since = latest([removed, history.nodes.machines.get(machine.name)?.repaired]);
+    const isOnlyManager = reach.total === 1 && reach.leader === machine.name;
+    return {
+      severity: isOnlyManager ? 'problem' : 'note',
+      subject: machineSubject(machine),
+      since,
+      causes: [removed],
+      figures: {
+        isManager: machine.role === 'manager',
+        ...(isOnlyManager && { isOnlyManager }),
+        stillRunning: machine.sessionWith ? 0 : runningContainers({ machines: [machine] }),
+        ...(machine.troubles?.paused && { isFrozen: true as const }),
+        ...(history.nodes.machines.get(machine.name)?.conditions.cable && { isDisconnected: true as const }),
+      },
+    };
+  });

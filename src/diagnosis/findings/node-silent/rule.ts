@@ -8,36 +8,33 @@ import { nodeSubject, type Rule } from '../rule.ts';
 /** A healthy node can take this long to find a new leader. */
 const FINDS_LEADER_WITHIN = 12 * SECOND;
 
-export const nodeSilent: Rule<'node-silent'> = {
-  needs: 'api',
-  find(situation, found) {
-    const { now, reach, hasLeader, tasks } = situation;
-    return failedNodes(situation, found).flatMap((absent) => {
-      const { id, name, role, node, outage } = absent;
-      if (node?.state === 'down') return [];
-      const since = outage ? absent.since : overdueSince(absent, situation);
-      if (!outage && (!hasLeader || (since && since.at > now))) return [];
-      // While no manager runs, only the history knows of an earlier decision.
-      const { down, ready } = situation.history.nodes.nodes.get(id) ?? {};
-      const needsHelp = outage ? outage === 'locked' || outage === 'error' : isUnreachable(absent);
-      return {
-        severity: needsHelp || !reach.hasQuorum ? 'problem' : 'progress',
-        subject: nodeSubject(id, name),
-        since,
-        causes: absenceCauses(absent, found, situation),
-        figures: {
-          role,
-          outage,
-          ...agentField(absent, situation),
-          ...otherFaultsField(absent, situation),
-          state: node?.state ?? (isAfter(down, ready) ? 'down' : 'unknown'),
-          tasks: tasks.on(id).filter(({ state }) => state === 'running').length,
-          hasLeader,
-          ...(isUnreachable(absent) && { isUnreachable: true }),
-        },
-      };
-    });
-  },
+export const nodeSilent: Rule<'node-silent'> = (situation, found) => {
+  const { now, reach, hasLeader, tasks } = situation;
+  return failedNodes(situation, found).flatMap((absent) => {
+    const { id, name, role, node, outage } = absent;
+    if (node?.state === 'down') return [];
+    const since = outage ? absent.since : overdueSince(absent, situation);
+    if (!outage && (!hasLeader || (since && since.at > now))) return [];
+    // While no manager runs, only the history knows of an earlier decision.
+    const { down, ready } = situation.history.nodes.nodes.get(id) ?? {};
+    const needsHelp = outage ? outage === 'locked' || outage === 'error' : isUnreachable(absent);
+    return {
+      severity: needsHelp || !reach.hasQuorum ? 'problem' : 'progress',
+      subject: nodeSubject(id, name),
+      since,
+      causes: absenceCauses(absent, found, situation),
+      figures: {
+        role,
+        outage,
+        ...agentField(absent, situation),
+        ...otherFaultsField(absent, situation),
+        state: node?.state ?? (isAfter(down, ready) ? 'down' : 'unknown'),
+        tasks: tasks.on(id).filter(({ state }) => state === 'running').length,
+        hasLeader,
+        ...(isUnreachable(absent) && { isUnreachable: true }),
+      },
+    };
+  });
 };
 
 const isUnreachable = ({ node }: AbsentNode): boolean => node?.manager?.reachability === 'unreachable';

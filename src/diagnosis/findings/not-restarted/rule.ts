@@ -5,7 +5,7 @@ import { exitCauses } from '../exit-causes.ts';
 import { serviceRule } from '../rule.ts';
 import { unrestartedSlots } from '../unrestarted-slots.ts';
 
-export const notRestarted = serviceRule<'not-restarted'>('api', (service, situation, found) => {
+export const notRestarted = serviceRule<'not-restarted'>((service, situation, found) => {
   const slots = unrestartedSlots(service, situation).filter(({ isFinished }) => !isFinished);
   const [first] = slots;
   if (!first) return null;

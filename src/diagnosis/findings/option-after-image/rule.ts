@@ -3,12 +3,12 @@ import { isAmbiguousOption } from '../../../docker/stray-option.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
 import { machineSubject, type Rule, type RuleReport, serviceRule } from '../rule.ts';
 
-export const optionAfterImage: Rule<'option-after-image'> = {
-  needs: 'simulator',
-  find: (situation, found) => [...serviceReports.find(situation, found), ...containerReports(situation)],
-};
+export const optionAfterImage: Rule<'option-after-image'> = (situation, found) => [
+  ...serviceReports(situation, found),
+  ...containerReports(situation),
+];
 
-const serviceReports = serviceRule<'option-after-image'>('simulator', (service, situation) => {
+const serviceReports = serviceRule<'option-after-image'>((service, situation) => {
   const { strayOption: option, stack } = service;
   if (!option || stack) return null;
   const exits = situation

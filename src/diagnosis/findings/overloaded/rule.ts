@@ -14,42 +14,39 @@ const DATABASE =
 /** An overload that begins later than this after a node's loss has another reason. */
 const FOLLOWS_WITHIN = 40 * SECOND;
 
-export const overloaded: Rule<'overloaded'> = {
-  needs: 'simulator',
-  find(situation, found) {
-    const all = situation.overloads.filter(({ stage }) => stage === 'overloaded');
-    const isOverloaded = (id: string): boolean => all.some(({ service }) => service.id === id);
-    return all.flatMap((overload) => {
-      const { service, since, queue, loads } = overload;
-      // A worker waits for its database, so more workers would not help.
-      if (queue && callNeighbours(service.id, 'called', situation.snapshot).some(isOverloaded)) return [];
-      const scaled = situation.historyOf(service)?.scaled;
-      const isScaled = scaled && scaled.at > since && loads.length > (scaled.from ?? Infinity);
-      const fixed = scalingObstacleOf(overload, situation);
-      const relief = scalingAdviceOf(overload, fixed, situation);
-      const callers = callNeighbours((queue?.service ?? service).id, 'calling', situation.snapshot)
-        .filter((id) => !isOverloaded(id))
-        .flatMap((id) => situation.serviceWithId(id)?.name ?? []);
-      return {
-        severity: 'problem',
-        subject: serviceSubject(service),
-        since: { id: 0, at: isScaled ? scaled.at : since },
-        causes: [lossBefore(overload, situation, found)],
-        figures: {
-          ...ratesOf(overload),
-          tasks: loads.length,
-          bound: !fixed && lacksNodes(overload, situation) ? 'cluster' : bottleneckOf(overload),
-          limit: loads[0]!.limit,
-          callers,
-          relief,
-          via: scalingSteps(relief, overload, situation),
-          ...(fixed && { fixed }),
-          ...(queue && { queue: queue.service.name }),
-          ...(isScaled && { isScaled }),
-        },
-      };
-    });
-  },
+export const overloaded: Rule<'overloaded'> = (situation, found) => {
+  const all = situation.overloads.filter(({ stage }) => stage === 'overloaded');
+  const isOverloaded = (id: string): boolean => all.some(({ service }) => service.id === id);
+  return all.flatMap((overload) => {
+    const { service, since, queue, loads } = overload;
+    // A worker waits for its database, so more workers would not help.
+    if (queue && callNeighbours(service.id, 'called', situation.snapshot).some(isOverloaded)) return [];
+    const scaled = situation.historyOf(service)?.scaled;
+    const isScaled = scaled && scaled.at > since && loads.length > (scaled.from ?? Infinity);
+    const fixed = scalingObstacleOf(overload, situation);
+    const relief = scalingAdviceOf(overload, fixed, situation);
+    const callers = callNeighbours((queue?.service ?? service).id, 'calling', situation.snapshot)
+      .filter((id) => !isOverloaded(id))
+      .flatMap((id) => situation.serviceWithId(id)?.name ?? []);
+    return {
+      severity: 'problem',
+      subject: serviceSubject(service),
+      since: { id: 0, at: isScaled ? scaled.at : since },
+      causes: [lossBefore(overload, situation, found)],
+      figures: {
+        ...ratesOf(overload),
+        tasks: loads.length,
+        bound: !fixed && lacksNodes(overload, situation) ? 'cluster' : bottleneckOf(overload),
+        limit: loads[0]!.limit,
+        callers,
+        relief,
+        via: scalingSteps(relief, overload, situation),
+        ...(fixed && { fixed }),
+        ...(queue && { queue: queue.service.name }),
+        ...(isScaled && { isScaled }),
+      },
+    };
+  });
 };
 
 /** Whole numbers change less often, so decimals appear only where they matter. */

@@ -11,10 +11,10 @@ import { CLUSTER_SUBJECT, type FindingSet, type Rule, type RuleReport } from '..
 /** One fault cuts many links at once, so a sample of them tells when it began. */
 const SAMPLE = 64;
 
-export const partition: Rule<'partition'> = {
-  needs: 'simulator',
-  find: (situation, found) => [...disconnection(situation), ...cutLinks(situation, found)],
-};
+export const partition: Rule<'partition'> = (situation, found) => [
+  ...disconnection(situation),
+  ...cutLinks(situation, found),
+];
 
 function disconnection({ snapshot, reach, history }: Situation): RuleReport<'partition'>[] {
   const manager = disconnectedManager(reach);

@@ -6,16 +6,13 @@ import { lastFailure } from '../last-failure.ts';
 import { requestEndOf } from '../request-end.ts';
 import { machineSubject, type Rule } from '../rule.ts';
 
-export const portNotPublished: Rule<'port-not-published'> = {
-  needs: 'simulator',
-  find(situation) {
-    const { request } = lastFailure(situation);
-    const end = request && !request.caller ? requestEndOf(request, situation) : null;
-    if (!request || end?.is !== 'unpublished') return [];
-    const { is: _, node, ...figures } = end;
-    const machine = situation.machineNamed(node);
-    return machine
-      ? [{ severity: 'note', subject: machineSubject(machine), since: { id: 0, at: request.at }, figures }]
-      : [];
-  },
+export const portNotPublished: Rule<'port-not-published'> = (situation) => {
+  const { request } = lastFailure(situation);
+  const end = request && !request.caller ? requestEndOf(request, situation) : null;
+  if (!request || end?.is !== 'unpublished') return [];
+  const { is: _, node, ...figures } = end;
+  const machine = situation.machineNamed(node);
+  return machine
+    ? [{ severity: 'note', subject: machineSubject(machine), since: { id: 0, at: request.at }, figures }]
+    : [];
 };

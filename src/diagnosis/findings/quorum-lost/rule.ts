@@ -21,45 +21,42 @@ interface DatedMissingManager extends MissingManager {
 /** A new member of the Raft group runs within this time, unless the answer to its request is lost. */
 const STARTS_WITHIN = 2 * SECOND;
 
-export const quorumLost: Rule<'quorum-lost'> = {
-  needs: 'nothing',
-  find(situation) {
-    const { snapshot, reach, isWatched } = situation;
-    // A real swarm that cannot be read has only its last error to go by.
-    if (snapshot.stale)
-      return snapshot.stale.cause === 'lost-quorum' ? [reportedLoss(situation, snapshot.stale.since)] : [];
-    if (reach.total === 0) return withoutMembers(situation);
-    if (reach.hasQuorum) return [];
-    const missing = missingManagers(situation);
-    const starting = missing.filter(({ isStarting }) => isStarting);
-    const isReturning = reach.group.length + starting.length >= reach.needed;
-    // The first manager of a new swarm is starting, or one that has just been added.
-    const { membersChanged } = situation.history.raft;
-    const isNew = reach.total === 1 || !membersChanged || situation.now - membersChanged.at < STARTS_WITHIN;
-    if (isNew && isReturning && missing.every(({ since }) => since === null)) return [];
-    const lost = lostSince(missing, situation);
-    // It took a quorum to commit the removal.
-    const { memberRemoved } = situation.history.raft;
-    const outdated = outdatedManager(situation);
-    const wasReduced = !isWatched && !outdated && lost !== null && isAfter(memberRemoved, lost);
-    const since = wasReduced ? memberRemoved : lost;
-    const fault = latest(missing.map((manager) => (isAfter(manager.since, since) ? null : manager.since)));
-    const forcing = forcingHost(situation);
-    const figures = {
-      quorum: situation.quorum,
-      missing: missing.map(({ since: _, isStarting: __, ...manager }) => manager),
-      ...(reach.group[0]?.cable === false && { disconnected: reach.group[0].name }),
-      ...(reach.group[0] && dropsRaft(reach.group[0]) && { firewalled: reach.group[0].name }),
-      ...(forcing && { forcing }),
-      ...(wasReduced && { wasReduced }),
-      ...(outdated && { outdated }),
-      ...((snapshot.cluster?.settings.autoLock ?? areAutolocked(missing, situation)) && { hasAutolock: true as const }),
-      containers: isWatched ? null : allRunningContainers(snapshot),
-    };
-    return [
-      { severity: isReturning ? 'progress' : 'problem', subject: CLUSTER_SUBJECT, since, causes: [fault], figures },
-    ];
-  },
+export const quorumLost: Rule<'quorum-lost'> = (situation) => {
+  const { snapshot, reach, isWatched } = situation;
+  // A real swarm that cannot be read has only its last error to go by.
+  if (snapshot.stale)
+    return snapshot.stale.cause === 'lost-quorum' ? [reportedLoss(situation, snapshot.stale.since)] : [];
+  if (reach.total === 0) return withoutMembers(situation);
+  if (reach.hasQuorum) return [];
+  const missing = missingManagers(situation);
+  const starting = missing.filter(({ isStarting }) => isStarting);
+  const isReturning = reach.group.length + starting.length >= reach.needed;
+  // The first manager of a new swarm is starting, or one that has just been added.
+  const { membersChanged } = situation.history.raft;
+  const isNew = reach.total === 1 || !membersChanged || situation.now - membersChanged.at < STARTS_WITHIN;
+  if (isNew && isReturning && missing.every(({ since }) => since === null)) return [];
+  const lost = lostSince(missing, situation);
+  // It took a quorum to commit the removal.
+  const { memberRemoved } = situation.history.raft;
+  const outdated = outdatedManager(situation);
+  const wasReduced = !isWatched && !outdated && lost !== null && isAfter(memberRemoved, lost);
+  const since = wasReduced ? memberRemoved : lost;
+  const fault = latest(missing.map((manager) => (isAfter(manager.since, since) ? null : manager.since)));
+  const forcing = forcingHost(situation);
+  const figures = {
+    quorum: situation.quorum,
+    missing: missing.map(({ since: _, isStarting: __, ...manager }) => manager),
+    ...(reach.group[0]?.cable === false && { disconnected: reach.group[0].name }),
+    ...(reach.group[0] && dropsRaft(reach.group[0]) && { firewalled: reach.group[0].name }),
+    ...(forcing && { forcing }),
+    ...(wasReduced && { wasReduced }),
+    ...(outdated && { outdated }),
+    ...((snapshot.cluster?.settings.autoLock ?? areAutolocked(missing, situation)) && { hasAutolock: true as const }),
+    containers: isWatched ? null : allRunningContainers(snapshot),
+  };
+  return [
+    { severity: isReturning ? 'progress' : 'problem', subject: CLUSTER_SUBJECT, since, causes: [fault], figures },
+  ];
 };
 
 /** Returns true if autolock is on. The managers' keys decide only if the setting was never changed. */

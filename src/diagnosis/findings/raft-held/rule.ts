@@ -4,10 +4,7 @@
  */
 import { CLUSTER_SUBJECT, type Rule } from '../rule.ts';
 
-export const raftHeld: Rule<'raft-held'> = {
-  needs: 'simulator',
-  find: ({ snapshot, history: { raft } }) =>
-    snapshot.raftHold
-      ? [{ severity: 'progress', subject: CLUSTER_SUBJECT, since: raft.held, causes: [raft.held], figures: {} }]
-      : [],
-};
+export const raftHeld: Rule<'raft-held'> = ({ snapshot, history: { raft } }) =>
+  snapshot.raftHold
+    ? [{ severity: 'progress', subject: CLUSTER_SUBJECT, since: raft.held, causes: [raft.held], figures: {} }]
+    : [];

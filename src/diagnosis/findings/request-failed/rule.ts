@@ -8,36 +8,33 @@ import { lastFailure } from '../last-failure.ts';
 import { requestEndOf } from '../request-end.ts';
 import { CLUSTER_SUBJECT, type Rule } from '../rule.ts';
 
-export const requestFailed: Rule<'request-failed'> = {
-  needs: 'simulator',
-  find(situation, found) {
-    const { request } = lastFailure(situation);
-    if (!request || found.withCode('port-not-published').length > 0) return [];
-    const { result, server, call, event, at } = request;
-    // `call` is a failed request that the server made for this one, and then it is the one to explain.
-    const last = call ?? request;
-    const [caller, node] = [last.caller?.name ?? '', last.origin.kind === 'outside' ? null : last.origin.machine];
-    const owners = ownersOf(situation.snapshot, last.target.host, node);
-    const figures = {
-      address: addressOf(request),
-      result,
-      server: server && {
-        name: withoutIds(server.name),
-        container: server.name,
-        node: server.machine,
-        log: mostRelevantLine(server.log),
-      },
-      call: call && {
-        from: withoutIds(caller),
-        address: addressOf(call),
-        caller: { container: caller, machine: node ?? '' },
-      },
-      end: requestEndOf(last, situation),
-      ...(owners && { owners }),
-      ...relayField(request),
-    };
-    return [{ severity: 'note', subject: CLUSTER_SUBJECT, since: { id: event, at }, figures }];
-  },
+export const requestFailed: Rule<'request-failed'> = (situation, found) => {
+  const { request } = lastFailure(situation);
+  if (!request || found.withCode('port-not-published').length > 0) return [];
+  const { result, server, call, event, at } = request;
+  // `call` is a failed request that the server made for this one, and then it is the one to explain.
+  const last = call ?? request;
+  const [caller, node] = [last.caller?.name ?? '', last.origin.kind === 'outside' ? null : last.origin.machine];
+  const owners = ownersOf(situation.snapshot, last.target.host, node);
+  const figures = {
+    address: addressOf(request),
+    result,
+    server: server && {
+      name: withoutIds(server.name),
+      container: server.name,
+      node: server.machine,
+      log: mostRelevantLine(server.log),
+    },
+    call: call && {
+      from: withoutIds(caller),
+      address: addressOf(call),
+      caller: { container: caller, machine: node ?? '' },
+    },
+    end: requestEndOf(last, situation),
+    ...(owners && { owners }),
+    ...relayField(request),
+  };
+  return [{ severity: 'note', subject: CLUSTER_SUBJECT, since: { id: event, at }, figures }];
 };
 
 const addressOf = ({ target: { host, port } }: FailedRequest): string => (port > 0 ? `${host}:${port}` : host);

@@ -30,74 +30,71 @@ import { type FindingEntry, type FindingSet, type Rule, serviceSubject } from '.
 const MIN_UNEXPLAINED_FAILURES = 3;
 const UNEXPLAINED_FOR = 5 * SECOND;
 
-export const requestsFailing: Rule<'requests-failing'> = {
-  needs: 'simulator',
-  find: (situation, found) =>
-    (situation.snapshot.network?.connections ?? []).flatMap((connection) => {
-      const { key, from, target, failures = [], lastFailure } = connection;
-      if (!lastFailure) return [];
-      const caller = situation.serviceWithId(from?.id ?? '');
-      const restart = caller && restartAfter(connection, caller, situation);
-      const isRecent = ({ at }: { at: Micros }): boolean =>
-        situation.now - at < FAILURE_COUNTS_FOR || (restart !== undefined && at >= restart.from);
-      if (!isRecent(lastFailure) || earlyCallOf(connection, situation)) return [];
-      const service = targetServiceOf(connection, situation);
-      const subject = service ?? caller;
-      if (!subject || (from?.kind === 'service' && !caller)) return [];
-      // Keep the runs whose cause still holds, and the lasting ones of unknown cause (null). Undefined is a past cause.
-      const current = failures.filter(isRecent).flatMap((run) => {
-        const failing = explainRun({ run, port: target.port, caller, target: service }, situation, found);
-        const { cause } = failing;
-        const isCurrent = cause
-          ? run.at >= cause.origin.at
-          : cause === null &&
-            !mayWaitForNetwork(run, found, situation) &&
-            isUnexplained(run, connection, service, restart, situation);
-        return isCurrent ? failing : [];
-      });
-      const removedAt = restart || !service ? removalOf(connection, caller, situation) : 0;
-      const loopSince = restart?.loopSince && Math.max(restart.loopSince, removedAt);
-      // The name should resolve, so the caller's node has not yet learned of the tasks by gossip.
-      const isUnlearned = (run: FailureRun): boolean | undefined =>
-        run.reason === 'name not found' &&
-        caller &&
-        service &&
-        situation.runningCount(service) > 0 &&
-        resolves(caller, service, target.host) &&
-        !mayLackNetwork(caller, run, situation, found);
-      return runsToReport(current).map(({ run, cause, isPassedOn }) => ({
-        severity: severityOf(cause, run, situation),
-        // Nothing is known against the target, so the caller may have the wrong name, network or port.
-        subject: serviceSubject(cause ? subject : (caller ?? subject)),
-        key: cause?.subject.id === subject.id ? key : `${key}:${cause ? keyOf(cause) : 'own'}`,
-        since: { id: 0, at: Math.max(Math.min(run.since, loopSince ?? run.since), cause?.origin.at ?? 0) },
-        causes: [cause],
-        figures: {
-          from: from?.name ?? null,
-          target: target.host,
-          port: target.port,
-          count: run.count,
-          reason: run.drop ?? run.reason,
-          detail: run.detail,
-          ...(run.refusal && { refusal: run.refusal }),
-          ...(from && ownersField(target.host, run, situation)),
-          ...(isUnlearned(run) && { isUnlearned: true as const }),
-          ...(run.refusal &&
-            service &&
-            isNamed(service, target.host) &&
-            (isPublished(service, target.port) ? { isByName: true as const } : { isUnpublished: true as const })),
-          ...(!service && removedAt > 0 && { isRemoved: true as const }),
-          ...(isPassedOn && { isPassedOn }),
-          ...(!from && otherHost(run, situation)),
-          ...(!from && run.via && { via: run.via }),
-          ...(service && situation.servicesWithStaleCount.has(service.id) && { hasStaleTasks: true as const }),
-          ...(run.drop === 'port not published' &&
-            service &&
-            situation.runningCount(service) > 0 && { hasOnlyOldTasks: true as const }),
-        },
-      }));
-    }),
-};
+export const requestsFailing: Rule<'requests-failing'> = (situation, found) =>
+  (situation.snapshot.network?.connections ?? []).flatMap((connection) => {
+    const { key, from, target, failures = [], lastFailure } = connection;
+    if (!lastFailure) return [];
+    const caller = situation.serviceWithId(from?.id ?? '');
+    const restart = caller && restartAfter(connection, caller, situation);
+    const isRecent = ({ at }: { at: Micros }): boolean =>
+      situation.now - at < FAILURE_COUNTS_FOR || (restart !== undefined && at >= restart.from);
+    if (!isRecent(lastFailure) || earlyCallOf(connection, situation)) return [];
+    const service = targetServiceOf(connection, situation);
+    const subject = service ?? caller;
+    if (!subject || (from?.kind === 'service' && !caller)) return [];
+    // Keep the runs whose cause still holds, and the lasting ones of unknown cause (null). Undefined is a past cause.
+    const current = failures.filter(isRecent).flatMap((run) => {
+      const failing = explainRun({ run, port: target.port, caller, target: service }, situation, found);
+      const { cause } = failing;
+      const isCurrent = cause
+        ? run.at >= cause.origin.at
+        : cause === null &&
+          !mayWaitForNetwork(run, found, situation) &&
+          isUnexplained(run, connection, service, restart, situation);
+      return isCurrent ? failing : [];
+    });
+    const removedAt = restart || !service ? removalOf(connection, caller, situation) : 0;
+    const loopSince = restart?.loopSince && Math.max(restart.loopSince, removedAt);
+    // The name should resolve, so the caller's node has not yet learned of the tasks by gossip.
+    const isUnlearned = (run: FailureRun): boolean | undefined =>
+      run.reason === 'name not found' &&
+      caller &&
+      service &&
+      situation.runningCount(service) > 0 &&
+      resolves(caller, service, target.host) &&
+      !mayLackNetwork(caller, run, situation, found);
+    return runsToReport(current).map(({ run, cause, isPassedOn }) => ({
+      severity: severityOf(cause, run, situation),
+      // Nothing is known against the target, so the caller may have the wrong name, network or port.
+      subject: serviceSubject(cause ? subject : (caller ?? subject)),
+      key: cause?.subject.id === subject.id ? key : `${key}:${cause ? keyOf(cause) : 'own'}`,
+      since: { id: 0, at: Math.max(Math.min(run.since, loopSince ?? run.since), cause?.origin.at ?? 0) },
+      causes: [cause],
+      figures: {
+        from: from?.name ?? null,
+        target: target.host,
+        port: target.port,
+        count: run.count,
+        reason: run.drop ?? run.reason,
+        detail: run.detail,
+        ...(run.refusal && { refusal: run.refusal }),
+        ...(from && ownersField(target.host, run, situation)),
+        ...(isUnlearned(run) && { isUnlearned: true as const }),
+        ...(run.refusal &&
+          service &&
+          isNamed(service, target.host) &&
+          (isPublished(service, target.port) ? { isByName: true as const } : { isUnpublished: true as const })),
+        ...(!service && removedAt > 0 && { isRemoved: true as const }),
+        ...(isPassedOn && { isPassedOn }),
+        ...(!from && otherHost(run, situation)),
+        ...(!from && run.via && { via: run.via }),
+        ...(service && situation.servicesWithStaleCount.has(service.id) && { hasStaleTasks: true as const }),
+        ...(run.drop === 'port not published' &&
+          service &&
+          situation.runningCount(service) > 0 && { hasOnlyOldTasks: true as const }),
+      },
+    }));
+  });
 
 /** Returns true if the request may have come from an old task of an update, which is on other networks. */
 function mayLackNetwork(caller: ServiceView, run: FailureRun, situation: Situation, found: FindingSet): boolean {

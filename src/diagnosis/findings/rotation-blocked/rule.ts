@@ -5,19 +5,16 @@
 import { latest } from '../../facts/history/event-ref.ts';
 import { nodeSubject, type Rule } from '../rule.ts';
 
-export const rotationBlocked: Rule<'rotation-blocked'> = {
-  needs: 'simulator',
-  find({ snapshot, history }, found) {
-    return (snapshot.cluster?.rootRotation?.down ?? []).flatMap((id) => {
-      const absence = found.get(id, 'node-down', 'node-left');
-      if (!absence) return [];
-      return {
-        severity: 'note',
-        subject: nodeSubject(id, absence.subject.name),
-        since: latest([history.rotation, absence.since]),
-        causes: [absence],
-        figures: { hasLeft: absence.code === 'node-left' },
-      };
-    });
-  },
+export const rotationBlocked: Rule<'rotation-blocked'> = ({ snapshot, history }, found) => {
+  return (snapshot.cluster?.rootRotation?.down ?? []).flatMap((id) => {
+    const absence = found.get(id, 'node-down', 'node-left');
+    if (!absence) return [];
+    return {
+      severity: 'note',
+      subject: nodeSubject(id, absence.subject.name),
+      since: latest([history.rotation, absence.since]),
+      causes: [absence],
+      figures: { hasLeft: absence.code === 'node-left' },
+    };
+  });
 };

@@ -5,7 +5,7 @@
 import { latest } from '../../facts/history/event-ref.ts';
 import { serviceRule } from '../rule.ts';
 
-export const separateDatabases = serviceRule<'separate-databases'>('simulator', (service, situation) => {
+export const separateDatabases = serviceRule<'separate-databases'>((service, situation) => {
   // `folder` is where the database keeps its data. It is absent for any other service.
   const { unreplicatedData: folder, mounts = [] } = service;
   const history = folder && situation.historyOf(service);

@@ -7,24 +7,21 @@ import { type Rule, serviceSubject } from '../rule.ts';
 const IN_A_ROW = 10;
 const RECENT = 5 * SECOND;
 
-export const serverErrors: Rule<'server-errors'> = {
-  needs: 'simulator',
-  find: (situation, found) =>
-    (situation.snapshot.network?.connections ?? []).flatMap((connection) => {
-      const { key, from, to, target, errorRun, lastSuccessAt, lastStatus } = connection;
-      if (from || !errorRun || errorRun.count < IN_A_ROW || situation.now - (lastSuccessAt ?? 0) >= RECENT) return [];
-      const service = targetServiceOf(connection, situation);
-      if (!service || service.id !== to?.id || situation.runningCount(service) <= 0) return [];
-      // The failure of its own requests says more.
-      if (found.withCode('requests-failing').some(({ figures }) => figures.from === service.name)) return [];
-      if (loadBehind(service, situation, found)) return [];
-      return {
-        severity: 'problem',
-        subject: serviceSubject(service),
-        key,
-        // The port may have belonged to another service before.
-        since: { id: 0, at: Math.max(errorRun.since, situation.historyOf(service)?.published?.at ?? 0) },
-        figures: { port: target.port, status: lastStatus },
-      };
-    }),
-};
+export const serverErrors: Rule<'server-errors'> = (situation, found) =>
+  (situation.snapshot.network?.connections ?? []).flatMap((connection) => {
+    const { key, from, to, target, errorRun, lastSuccessAt, lastStatus } = connection;
+    if (from || !errorRun || errorRun.count < IN_A_ROW || situation.now - (lastSuccessAt ?? 0) >= RECENT) return [];
+    const service = targetServiceOf(connection, situation);
+    if (!service || service.id !== to?.id || situation.runningCount(service) <= 0) return [];
+    // The failure of its own requests says more.
+    if (found.withCode('requests-failing').some(({ figures }) => figures.from === service.name)) return [];
+    if (loadBehind(service, situation, found)) return [];
+    return {
+      severity: 'problem',
+      subject: serviceSubject(service),
+      key,
+      // The port may have belonged to another service before.
+      since: { id: 0, at: Math.max(errorRun.since, situation.historyOf(service)?.published?.at ?? 0) },
+      figures: { port: target.port, status: lastStatus },
+    };
+  });

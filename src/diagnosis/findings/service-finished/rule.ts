@@ -6,7 +6,7 @@ import { earliest } from '../../facts/history/event-ref.ts';
 import { serviceRule } from '../rule.ts';
 import { unrestartedSlots } from '../unrestarted-slots.ts';
 
-export const serviceFinished = serviceRule<'service-finished'>('api', (service, situation) => {
+export const serviceFinished = serviceRule<'service-finished'>((service, situation) => {
   const slots = unrestartedSlots(service, situation).filter(({ isFinished }) => isFinished);
   if (slots.length === 0) return null;
   return {

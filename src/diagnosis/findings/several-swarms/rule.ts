@@ -8,65 +8,62 @@ import { type EventRef, isAfter, latest } from '../../facts/history/event-ref.ts
 import type { Leadership } from '../../facts/history/raft-history.ts';
 import { CLUSTER_SUBJECT, type Rule } from '../rule.ts';
 
-export const severalSwarms: Rule<'several-swarms'> = {
-  needs: 'simulator',
-  find({ snapshot, managers, history, nodeWithId }) {
-    const leadershipOf = ({ name }: MachineView): Leadership | undefined =>
-      history.raft.leaderships.findLast(({ leader }) => leader === name);
-    const doesNotList = (a: MachineView, b: MachineView): boolean => !a.raft?.memberIds.includes(b.raft?.raftId ?? '');
-    // A restart of the manager does not undo the forcing.
-    const forcingOf = ({ name }: MachineView): EventRef | null | undefined =>
-      history.raft.leaderships.findLast(({ leader, forced }) => leader === name && forced)?.forced;
-    const wasForcedOut = (a: MachineView, b: MachineView): boolean =>
-      isAfter(forcingOf(a), history.raft.admitted.get(b.nodeId ?? ''));
-    // A leader that was removed while it was cut off still lists its successor, and soon steps down.
-    const hasDropped = (a: MachineView, b: MachineView): boolean =>
-      doesNotList(a, b) && (doesNotList(b, a) || wasForcedOut(a, b));
-    const isInGroupOfSeveral = (one: MachineView): boolean =>
-      !doesNotList(one, one) && (one.raft?.memberIds.length ?? 0) > 1;
-    const isFounder = ({ name }: MachineView): boolean => history.raft.founder === name;
-    // If all members were replaced while a leader was paused, it does not even list its successor.
-    const wasRemovedFromOnlySwarm = ({ nodeId, raft }: MachineView): boolean =>
-      !history.raft.founder && !history.raft.wasForced && history.raft.isFormer(nodeId ?? '', raft?.raftId);
-    // A leader's subsystems stop a moment after it has stepped down.
-    const activeLeaders = managers.filter(
-      (one) => one.isLeader && one.raft?.role === 'leader' && !wasRemovedFromOnlySwarm(one),
+export const severalSwarms: Rule<'several-swarms'> = ({ snapshot, managers, history, nodeWithId }) => {
+  const leadershipOf = ({ name }: MachineView): Leadership | undefined =>
+    history.raft.leaderships.findLast(({ leader }) => leader === name);
+  const doesNotList = (a: MachineView, b: MachineView): boolean => !a.raft?.memberIds.includes(b.raft?.raftId ?? '');
+  // A restart of the manager does not undo the forcing.
+  const forcingOf = ({ name }: MachineView): EventRef | null | undefined =>
+    history.raft.leaderships.findLast(({ leader, forced }) => leader === name && forced)?.forced;
+  const wasForcedOut = (a: MachineView, b: MachineView): boolean =>
+    isAfter(forcingOf(a), history.raft.admitted.get(b.nodeId ?? ''));
+  // A leader that was removed while it was cut off still lists its successor, and soon steps down.
+  const hasDropped = (a: MachineView, b: MachineView): boolean =>
+    doesNotList(a, b) && (doesNotList(b, a) || wasForcedOut(a, b));
+  const isInGroupOfSeveral = (one: MachineView): boolean =>
+    !doesNotList(one, one) && (one.raft?.memberIds.length ?? 0) > 1;
+  const isFounder = ({ name }: MachineView): boolean => history.raft.founder === name;
+  // If all members were replaced while a leader was paused, it does not even list its successor.
+  const wasRemovedFromOnlySwarm = ({ nodeId, raft }: MachineView): boolean =>
+    !history.raft.founder && !history.raft.wasForced && history.raft.isFormer(nodeId ?? '', raft?.raftId);
+  // A leader's subsystems stop a moment after it has stepped down.
+  const activeLeaders = managers.filter(
+    (one) => one.isLeader && one.raft?.role === 'leader' && !wasRemovedFromOnlySwarm(one),
+  );
+  const hasStrayWorker = (): boolean =>
+    snapshot.machines.some(
+      ({ role, nodeId }) =>
+        role === 'worker' &&
+        nodeId &&
+        !nodeWithId(nodeId) &&
+        isAfter(history.raft.founded, history.nodes.nodes.get(nodeId)?.joined),
     );
-    const hasStrayWorker = (): boolean =>
-      snapshot.machines.some(
-        ({ role, nodeId }) =>
-          role === 'worker' &&
-          nodeId &&
-          !nodeWithId(nodeId) &&
-          isAfter(history.raft.founded, history.nodes.nodes.get(nodeId)?.joined),
-      );
-    // A swarm that was given up before the new one was founded matters only while it has workers.
-    const isStoppedOtherManager = (one: MachineView): boolean =>
-      one.role === 'manager' &&
-      !one.raft &&
-      !nodeWithId(one.nodeId ?? '') &&
-      (isAfter(leadershipOf(one)?.ended, history.raft.founded) || hasStrayWorker());
-    // The older swarm may have no leader just now, so one of its managers stands for it.
-    const leaderlessManager = managers.find(
-      (one) =>
-        activeLeaders.length > 0 &&
-        (isInGroupOfSeveral(one) || isStoppedOtherManager(one)) &&
-        activeLeaders.every((leader) => doesNotList(one, leader) && doesNotList(leader, one) && isFounder(leader)),
-    );
-    const representatives = leaderlessManager ? [...activeLeaders, leaderlessManager] : activeLeaders;
-    const separate = representatives.filter((a) =>
-      representatives.some((b) => a !== b && (hasDropped(a, b) || hasDropped(b, a))),
-    );
-    if (separate.length < 2) return [];
-    const figures = {
-      leaders: separate.map(({ name }) => name),
-      ...(leaderlessManager && { isLeaderless: true as const }),
-      shown: snapshot.quorum?.leader ?? null,
-      forced:
-        separate.find((a) => separate.some((b) => a !== b && wasForcedOut(a, b) && !doesNotList(b, a)))?.name ?? null,
-    };
-    const split = latest([...separate.map(forcingOf), history.raft.founder ? history.raft.founded : null]);
-    const since = split ?? latest(separate.map(leadershipOf));
-    return [{ severity: 'problem', subject: CLUSTER_SUBJECT, since, figures }];
-  },
+  // A swarm that was given up before the new one was founded matters only while it has workers.
+  const isStoppedOtherManager = (one: MachineView): boolean =>
+    one.role === 'manager' &&
+    !one.raft &&
+    !nodeWithId(one.nodeId ?? '') &&
+    (isAfter(leadershipOf(one)?.ended, history.raft.founded) || hasStrayWorker());
+  // The older swarm may have no leader just now, so one of its managers stands for it.
+  const leaderlessManager = managers.find(
+    (one) =>
+      activeLeaders.length > 0 &&
+      (isInGroupOfSeveral(one) || isStoppedOtherManager(one)) &&
+      activeLeaders.every((leader) => doesNotList(one, leader) && doesNotList(leader, one) && isFounder(leader)),
+  );
+  const representatives = leaderlessManager ? [...activeLeaders, leaderlessManager] : activeLeaders;
+  const separate = representatives.filter((a) =>
+    representatives.some((b) => a !== b && (hasDropped(a, b) || hasDropped(b, a))),
+  );
+  if (separate.length < 2) return [];
+  const figures = {
+    leaders: separate.map(({ name }) => name),
+    ...(leaderlessManager && { isLeaderless: true as const }),
+    shown: snapshot.quorum?.leader ?? null,
+    forced:
+      separate.find((a) => separate.some((b) => a !== b && wasForcedOut(a, b) && !doesNotList(b, a)))?.name ?? null,
+  };
+  const split = latest([...separate.map(forcingOf), history.raft.founder ? history.raft.founded : null]);
+  const since = split ?? latest(separate.map(leadershipOf));
+  return [{ severity: 'problem', subject: CLUSTER_SUBJECT, since, figures }];
 };

@@ -2,24 +2,21 @@
 import { DIFFERENCES } from '../../../protocol/command-report.ts';
 import { type Rule, serviceSubject } from '../rule.ts';
 
-export const stackDiffers: Rule<'stack-differs'> = {
-  needs: 'simulator',
-  find(situation) {
-    const file = situation.snapshot.commands?.file;
-    if (!file?.differences) return [];
-    const { stack, differences, at = 0, after = 0 } = file;
-    return DIFFERENCES.flatMap((is) => {
-      const current = differences.flatMap((one) => {
-        const service = one.is === is && situation.serviceWithId(one.service);
-        if (!service) return [];
-        // A later update may have supplied the values.
-        const isOutdated = is === 'unset' && (situation.historyOf(service)?.specChanged?.id ?? 0) > after;
-        return isOutdated ? [] : { service, names: one.names };
-      });
-      if (!current[0]) return [];
-      const names = [...new Set(current.flatMap((one) => one.names))];
-      const figures = { is, stack, names, services: current.map(({ service }) => service.name) };
-      return { severity: 'note', subject: serviceSubject(current[0].service), key: is, since: { id: 0, at }, figures };
+export const stackDiffers: Rule<'stack-differs'> = (situation) => {
+  const file = situation.snapshot.commands?.file;
+  if (!file?.differences) return [];
+  const { stack, differences, at = 0, after = 0 } = file;
+  return DIFFERENCES.flatMap((is) => {
+    const current = differences.flatMap((one) => {
+      const service = one.is === is && situation.serviceWithId(one.service);
+      if (!service) return [];
+      // A later update may have supplied the values.
+      const isOutdated = is === 'unset' && (situation.historyOf(service)?.specChanged?.id ?? 0) > after;
+      return isOutdated ? [] : { service, names: one.names };
     });
-  },
+    if (!current[0]) return [];
+    const names = [...new Set(current.flatMap((one) => one.names))];
+    const figures = { is, stack, names, services: current.map(({ service }) => service.name) };
+    return { severity: 'note', subject: serviceSubject(current[0].service), key: is, since: { id: 0, at }, figures };
+  });
 };

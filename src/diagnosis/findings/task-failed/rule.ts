@@ -4,7 +4,7 @@ import { exitDetails } from '../../facts/situation/slot-failures.ts';
 import { exitCauses } from '../exit-causes.ts';
 import { serviceRule } from '../rule.ts';
 
-export const taskFailed = serviceRule<'task-failed'>('api', (service, situation, found) => {
+export const taskFailed = serviceRule<'task-failed'>((service, situation, found) => {
   if (found.get(service.id, 'crash-loop')) return null;
   const [first, ...others] = situation
     .failuresOf(service)

@@ -2,7 +2,7 @@
 import { nameOf } from '../../../protocol/task-slot.ts';
 import { serviceRule } from '../rule.ts';
 
-export const taskPaused = serviceRule<'task-paused'>('simulator', (service, situation) => {
+export const taskPaused = serviceRule<'task-paused'>((service, situation) => {
   const [paused, ...others] = situation.pausedTasks.filter(({ task }) => task.serviceId === service.id);
   if (!paused) return null;
   const { task, container } = paused;

@@ -26,7 +26,7 @@ const REASONS: [RegExp, Reason][] = [
   [/no space left on device/, 'disk-full'],
 ];
 
-export const taskRejected = serviceRule<'task-rejected'>('api', (service, situation, found) => {
+export const taskRejected = serviceRule<'task-rejected'>((service, situation, found) => {
   // A slot whose next task waits for an address is counted there.
   const isCounted = (task: TaskView): boolean =>
     task.state === 'new' && found.get(service.id, 'unallocated') !== undefined;

@@ -22,7 +22,7 @@ interface Gap {
   wasEmpty?: boolean;
 }
 
-export const tasksMissing = serviceRule<'tasks-missing'>('api', (service, situation, found) => {
+export const tasksMissing = serviceRule<'tasks-missing'>((service, situation, found) => {
   const { id, desired } = service;
   const counted = service.live ?? service.running;
   const dead = situation.deadTasks.filter(({ task }) => task.serviceId === id);

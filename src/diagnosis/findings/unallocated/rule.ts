@@ -8,7 +8,7 @@ import { type RuleReport, serviceRule } from '../rule.ts';
 
 const STUCK_AFTER = 3 * SECOND;
 
-export const unallocated = serviceRule<'unallocated'>('api', (service, situation) => {
+export const unallocated = serviceRule<'unallocated'>((service, situation) => {
   const createdAt = (id: string, fallback: number): number =>
     situation.history.services.tasks.get(id)?.created?.at ?? fallback;
   const stuck = situation.tasks

@@ -12,7 +12,7 @@ import { serviceRule } from '../rule.ts';
 
 const TIMEOUT = /timeout|timed out/i;
 
-export const unhealthy = serviceRule<'unhealthy'>('api', (service, situation, found) => {
+export const unhealthy = serviceRule<'unhealthy'>((service, situation, found) => {
   const load = loadBehind(service, situation, found);
   /** A check may also wait for a service further back. */
   const overloadField = (taskId: string, node: string | null, output: string): { isOverloaded: true } | undefined =>

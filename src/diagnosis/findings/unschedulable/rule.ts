@@ -33,7 +33,7 @@ const FILTER_MESSAGES: Record<SchedulerFilter, string> = {
   volumes: 'CSI volume',
 };
 
-export const unschedulable = serviceRule<'unschedulable'>('api', (service, situation, found) => {
+export const unschedulable = serviceRule<'unschedulable'>((service, situation, found) => {
   const waiting = situation.tasks.waiting(service.id);
   const mayGetCapacity = waiting.some(({ err }) => lacksCapacity(err)) && isFreeingCapacity(service, situation);
   const stuck = waiting.filter((task) => isStuck(task, mayGetCapacity, situation));

@@ -8,7 +8,7 @@ import type { Situation } from '../../facts/situation/situation.ts';
 import { GOSSIP_DELAY } from '../failure-causes.ts';
 import { serviceRule } from '../rule.ts';
 
-export const updateDropsRequests = serviceRule<'update-drops-requests'>('simulator', (service, situation) => {
+export const updateDropsRequests = serviceRule<'update-drops-requests'>((service, situation) => {
   const record = situation.historyOf(service);
   const update = record?.update;
   // A task that fails refuses connections with or without a check.

@@ -7,7 +7,7 @@ import { updateFailureEnd } from '../../facts/history/service-history.ts';
 import { imageMeantIn } from '../../facts/similar-image.ts';
 import { serviceRule } from '../rule.ts';
 
-export const updatePaused = serviceRule<'update-paused'>('api', (service, situation, found) => {
+export const updatePaused = serviceRule<'update-paused'>((service, situation, found) => {
   const status = service.updateStatus;
   if (!status?.state.endsWith('paused')) return null;
   const update = situation.historyOf(service)?.update;

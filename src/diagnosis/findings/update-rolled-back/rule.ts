@@ -2,7 +2,7 @@
 import { updateFailureEnd } from '../../facts/history/service-history.ts';
 import { serviceRule } from '../rule.ts';
 
-export const updateRolledBack = serviceRule<'update-rolled-back'>('simulator', (service, situation) => {
+export const updateRolledBack = serviceRule<'update-rolled-back'>((service, situation) => {
   const update = situation.historyOf(service)?.update;
   const isUndone = service.updateStatus?.state === 'rollback_completed' && update?.state === 'rollback_completed';
   if (!isUndone || update.isManualRollback || update.changes.rollback) return null;

@@ -10,7 +10,7 @@ import { serviceRule } from '../rule.ts';
 
 const RESUMES_WITHIN = 5 * SECOND;
 
-export const updateRunning = serviceRule<'update-running'>('api', (service, situation, found) => {
+export const updateRunning = serviceRule<'update-running'>((service, situation, found) => {
   // No updater runs for a job, so the status of its rollback never changes.
   if (isJob(service)) return null;
   const { update: since, changed } = situation.historyOf(service) ?? {};

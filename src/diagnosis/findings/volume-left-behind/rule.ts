@@ -17,7 +17,7 @@ export const isLocal = ({ shared, mounts }: VolumeView): boolean =>
 export const namedVolumesOf = ({ mode, mounts = [] }: ServiceView): string[] =>
   mounts.filter(({ type, source }) => mode === 'replicated' && type === 'volume' && source).map(({ source }) => source);
 
-export const volumeLeftBehind = serviceRule<'volume-left-behind'>('api', (service, situation) => {
+export const volumeLeftBehind = serviceRule<'volume-left-behind'>((service, situation) => {
   const names = namedVolumesOf(service);
   if (names.length === 0) return null;
   if (situation.isWatched) return presumedLeftBehind(service, situation);

@@ -6,7 +6,7 @@ import { nameOf } from '../../../protocol/task-slot.ts';
 import { serviceRule } from '../rule.ts';
 import { isLocal, namedVolumesOf } from '../volume-left-behind/rule.ts';
 
-export const volumeNotReused = serviceRule<'volume-not-reused'>('simulator', (service, situation, found) => {
+export const volumeNotReused = serviceRule<'volume-not-reused'>((service, situation, found) => {
   const names = namedVolumesOf(service);
   if (names.length === 0 || service.desired !== 1 || found.get(service.id, 'volume-left-behind')) return null;
   const { created, slots } = situation.historyOf(service) ?? {};

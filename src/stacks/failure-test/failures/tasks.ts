@@ -3,11 +3,10 @@
  * `Standing` holds its live and wanted tasks now. `plan` is the experiment; with `isBaseline`, it injects no fault.
  */
 import { t } from '@lingui/core/macro';
-import { SHORTAGES } from '../../../diagnosis/findings/finding-traits.ts';
 import { sentences } from '../../../diagnosis/words/findings/words.ts';
 import { shortList } from '../../../diagnosis/words/wording.ts';
 import type { Failure } from '../../../protocol/failure-test.ts';
-import type { Finding } from '../../../protocol/finding.ts';
+import type { Finding, FindingCode } from '../../../protocol/finding.ts';
 import { reachabilityOf } from '../../../protocol/reachability.ts';
 import type { ProblemId } from '../../../protocol/stack-problems.ts';
 import { SECOND } from '../../../sandbox/copy/trial.ts';
@@ -61,6 +60,23 @@ function isBackground({ id, service, store }: Subject, { routes, snapshot }: Bas
     !store && !isRouted && service.ports.length === 0 && !isReached(id, routes) && withCallers(id, snapshot).size === 1
   );
 }
+
+/** The findings that can explain missing tasks, the most informative first. */
+const SHORTAGES: readonly FindingCode[] = [
+  'unschedulable',
+  'unallocated',
+  'task-rejected',
+  'not-restarted',
+  'task-paused',
+  'unhealthy',
+  'crash-loop',
+  'no-eligible-node',
+  'update-paused',
+  'quorum-lost',
+  'no-manager',
+  'task-failed',
+  'update-running',
+];
 
 function shortage({ service, live, wanted }: Standing, evidence: Evidence): Failure {
   const { plan, baseline, snapshot } = evidence;

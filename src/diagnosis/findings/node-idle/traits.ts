@@ -1,7 +1,0 @@
-/** The ranking and display of the finding that an available node runs no task. ../traits.ts explains each field. */
-import type { TraitOverrides } from '../traits.ts';
-
-export const traits: TraitOverrides = {
-  // The caption need not add it: the summary of the change that led to it already says so.
-  captionRole: 'by-recap',
-};

@@ -1,4 +1,0 @@
-/** The ranking and display of the finding that a firewall blocks a needed port. ../traits.ts explains each field. */
-import type { TraitOverrides } from '../traits.ts';
-
-export const traits: TraitOverrides = { hasExactStart: true, category: 'firewall' };

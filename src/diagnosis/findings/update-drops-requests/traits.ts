@@ -1,7 +1,0 @@
-/** The ranking and display of the finding that an update has dropped requests. ../traits.ts explains each field. */
-import type { TraitOverrides } from '../traits.ts';
-
-export const traits: TraitOverrides = {
-  // The caption shows it during a change, without waiting for the summary.
-  captionRole: 'at-once',
-};
