@@ -111,7 +111,7 @@ export class Diagnosis {
       machines.some(({ name, raft }) => name === machine && raft?.raftId === raftId);
     const host = quorum?.leader ?? quorum?.members.find(runs)?.machine;
     if (host !== undefined) return this.#swarms.of(host);
-    const failedAt = ({ name }: MachineView): number => this.history.nodes.machines.get(name)?.failed?.id ?? 0;
+    const failedAt = ({ name }: MachineView): number => this.history.machine(name)?.failed?.id ?? 0;
     const [last] = machines.filter(({ role }) => role === 'manager').sort((a, b) => failedAt(b) - failedAt(a));
     return last && this.#swarms.of(last.name);
   }

@@ -1,4 +1,5 @@
 /** Runs all rules on a situation (a snapshot with its history), links each finding to its cause, and ranks them. */
+import { groupBy } from '../lib/group-by.ts';
 import type { Micros } from '../protocol/events.ts';
 import type { Finding, FindingCode, Severity } from '../protocol/finding.ts';
 import { type EventRef, isAfter, refOf, SECOND } from './facts/history/event-ref.ts';
@@ -24,7 +25,7 @@ export function runRules(situation: Situation, firstSeen: (id: string) => EventR
 function toEntry(code: FindingCode, report: RuleReport, firstSeen: (id: string) => EventRef): FindingEntry {
   const { severity, subject, key, causes = [], figures } = report;
   const id = [code, subject.id, key].filter(Boolean).join(':');
-  const since = refOf(report.since ?? firstSeen(id));
+  const since = typeof report.since === 'number' ? { id: 0, at: report.since } : refOf(report.since ?? firstSeen(id));
   const originOf = (cause: FindingEntry | EventRef): EventRef => (isFindingEntry(cause) ? cause.origin : refOf(cause));
   // The first candidate that is a finding or a real event (an id of 0 is only a time), and began no later.
   const cause =
@@ -67,13 +68,7 @@ export function worstHarm(entries: readonly FindingEntry[], now: Micros): number
 export function rankFindings({ all }: FindingSet, now: Micros): FindingEntry[] {
   const isCounted = (entry: FindingEntry): boolean =>
     !isBetweenAttempts(entry, all) && (!isFindingEntry(entry.cause) || isCounted(entry.cause));
-  const trees = new Map<FindingEntry, FindingEntry[]>();
-  for (const entry of all) {
-    const tree = trees.get(rootCauseOf(entry));
-    if (tree) tree.push(entry);
-    else trees.set(entry, [entry]);
-  }
-  return [...trees]
+  return [...groupBy(all, rootCauseOf)]
     .map(([root, tree]) => ({
       root,
       tree,
@@ -97,13 +92,10 @@ function isNew({ since }: FindingEntry, { history, isWatched, now }: Situation):
   return !isAfter(history.lastInput, { id: since.id || Number.POSITIVE_INFINITY, at: since.at });
 }
 
-function isUndated(entry: FindingEntry, { history, isWatched }: Situation): boolean {
-  return entry.isUndated === true || (!isWatched && entry.since.id === 0 && entry.since.at === history.first.at);
-}
-
 /** Converts an internal entry to the public `Finding` of a snapshot. */
 export function toFinding(entry: FindingEntry, situation: Situation): Finding {
   const { id, code, severity, subject, since, cause, event, figures } = entry;
+  const beganBeforeHistory = !situation.isWatched && since.id === 0 && since.at === situation.history.first.at;
   return {
     id,
     code,
@@ -113,7 +105,7 @@ export function toFinding(entry: FindingEntry, situation: Situation): Finding {
     cause: isFindingEntry(cause) ? { finding: cause.id } : cause && { event: cause.id },
     event,
     isNew: isNew(entry, situation),
-    ...(isUndated(entry, situation) && { isUndated: true }),
+    ...((entry.isUndated || beganBeforeHistory) && { isUndated: true }),
     figures,
   } as Finding;
 }

@@ -13,7 +13,7 @@ import type { RequestCount, StoryView } from '../protocol/story.ts';
 import { isAfter, SECOND, toSeconds } from './facts/history/event-ref.ts';
 import { disconnectedManager } from './facts/situation/absent-nodes.ts';
 import type { Situation } from './facts/situation/situation.ts';
-import { CLUSTER_SUBJECT, type FindingEntry, type FindingSet, isFindingEntry } from './findings/rule.ts';
+import { type FindingEntry, type FindingSet, isFindingEntry } from './findings/rule.ts';
 import { worstHarm } from './run-rules.ts';
 import { acceptedStories } from './stories/accepted/story.ts';
 import {
@@ -71,8 +71,7 @@ export interface SelectedStory {
 export function selectStory(situation: Situation, found: FindingSet, countRequests?: RequestCounter): SelectedStory {
   // With two swarms, the events of one would be read against the state of the other. While the user holds the Raft
   // messages, no story advances.
-  if (situation.snapshot.stale || found.get(CLUSTER_SUBJECT.id, 'several-swarms', 'raft-held'))
-    return { story: null, pacing: null };
+  if (situation.snapshot.stale || found.ofCluster('several-swarms', 'raft-held')) return { story: null, pacing: null };
   const stories = DETECTORS.flatMap((detect) => detect(situation, found));
   const [active] = stories.filter(isInProgress).sort(byUrgency);
   if (active) {

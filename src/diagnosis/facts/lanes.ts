@@ -1,4 +1,5 @@
 /** Assigns each kind of event to a category (a "lane"), by which the event log can be filtered. */
+import { cached } from '../../lib/cached.ts';
 import type { EventKind, EventLane } from '../../protocol/events.ts';
 
 /** The first word of a kind. */
@@ -44,10 +45,5 @@ const cache = new Map<EventKind, EventLane>();
 
 /** Returns the category for a kind of event. */
 export function laneOf(kind: EventKind): EventLane {
-  let lane = cache.get(kind);
-  if (!lane) {
-    lane = laneOfArea[kind.slice(0, kind.indexOf('.')) as Area];
-    cache.set(kind, lane);
-  }
-  return lane;
+  return cached(cache, kind, () => laneOfArea[kind.slice(0, kind.indexOf('.')) as Area]);
 }

@@ -7,11 +7,11 @@ import { REJOINS_WITHIN, type ReturnedMachine } from '../facts/situation/returne
 import type { Situation } from '../facts/situation/situation.ts';
 import { silencingClock } from './clock-wrong/rule.ts';
 import { hasBadLink } from './link-degraded/rule.ts';
-import { CLUSTER_SUBJECT, type FindingEntry, type FindingSet } from './rule.ts';
+import type { FindingEntry, FindingSet } from './rule.ts';
 
 export function rejoiningNodes({ returned, now, reach }: Situation, found: FindingSet): ReturnedMachine[] {
   // A node may work in the other swarm, and never return to this one.
-  if (found.get(CLUSTER_SUBJECT.id, 'several-swarms')) return [];
+  if (found.ofCluster('several-swarms')) return [];
   // Without a quorum, a worker cannot rejoin however long it waits.
   const isInTime = ({ machine, repaired }: ReturnedMachine): boolean =>
     now - repaired.at < REJOINS_WITHIN || (!reach.hasQuorum && machine.role === 'worker');
@@ -30,7 +30,7 @@ export function agentField(
   { history, isWatched, reach }: Situation,
 ): Pick<NodeFigures, 'agent'> {
   if (outage || isWatched) return {};
-  const error = history.nodes.machines.get(name)?.refused?.error ?? null;
+  const error = history.machine(name)?.refused?.error ?? null;
   const cutFrom = unreachableLeader(machine, reach, history);
   return { agent: { error, ...(machine?.dropsReplies && { dropsReplies: true }), ...(cutFrom && { cutFrom }) } };
 }
@@ -62,25 +62,25 @@ export function absenceCauses(
   situation: Situation,
 ): (FindingEntry | EventRef | null | undefined)[] {
   const { reach, history } = situation;
-  if (outage === 'partition' || wasCutOff) return [found.get(CLUSTER_SUBJECT.id, 'partition'), since];
+  if (outage === 'partition' || wasCutOff) return [found.ofCluster('partition'), since];
   if (outage === 'error') return [found.get(id, 'manager-stopped', 'disk-full'), since];
   if (outage) return [since];
-  if (history.nodes.machines.get(name)?.refused) {
+  if (history.machine(name)?.refused) {
     // The managers refuse its certificate, so look for a clock that shows a wrong time at the normal speed (rate 1).
-    const hosts = [history.raft.leaderships.at(-1)?.leader, name];
+    const hosts = [history.raft.lastLeadership?.leader, name];
     return hosts.map((host) =>
       found.withCode('clock-wrong').find(({ subject, figures }) => subject.name === host && figures.rate === 1),
     );
   }
   // The host works, so the cause is a partition, a stopped manager, a slow clock, a firewall or a bad link.
   const isCutFromManager = reach.group.some((manager) => history.links.cutSince(name, manager.name));
-  const links = found.get(CLUSTER_SUBJECT.id, 'link-degraded');
+  const links = found.ofCluster('link-degraded');
   const machine = situation.machineNamed(name);
   const hasBadLinkToManager = reach.group.some(
     (manager) => machine && hasBadLink([machine, manager], situation.snapshot.links),
   );
   // The node's own firewall is the likeliest cause, then the leader's. An agent can avoid any other manager.
-  const leader = history.raft.leaderships.at(-1)?.leader;
+  const leader = history.raft.lastLeadership?.leader;
   const likelihood = ({ subject }: FindingEntry): number => [leader, name].indexOf(subject.name);
   const firewalls = found
     .withCode('port-blocked')

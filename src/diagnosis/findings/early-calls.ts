@@ -80,7 +80,7 @@ function isProgressing(task: TaskView, situation: Situation): boolean {
  * reports only the end of a deployment, so one counts as running while its services keep appearing.
  */
 function mayBeDeployedYet({ from, target, succeeded }: ConnectionView, situation: Situation): boolean {
-  const stack = situation.serviceWithId(from?.id ?? '')?.stack;
+  const stack = situation.serviceWithId(from?.id)?.stack;
   if (!stack || succeeded > 0) return false;
   const { services, commands } = situation.snapshot;
   const members = services.filter((service) => service.stack === stack);

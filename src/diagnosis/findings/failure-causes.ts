@@ -8,7 +8,7 @@ import type { TaskRecord } from '../facts/history/task-record.ts';
 import { callChainFrom } from '../facts/load/calls.ts';
 import type { ReturnedMachine } from '../facts/situation/returned-nodes.ts';
 import type { Situation } from '../facts/situation/situation.ts';
-import { CLUSTER_SUBJECT, type FindingEntry, type FindingSet } from './rule.ts';
+import type { FindingEntry, FindingSet } from './rule.ts';
 
 /** A failure counts for this long, which covers a client's timeout and the pause before its next request. */
 export const FAILURE_COUNTS_FOR = 15 * SECOND;
@@ -16,10 +16,12 @@ export const FAILURE_COUNTS_FOR = 15 * SECOND;
 /** The load balancers learn of a task's change within this time. */
 export const GOSSIP_DELAY = 2 * SECOND;
 
+/** The finding behind a run. Null if the cause is unknown, and undefined if it is known and has ended. */
+type Cause = FindingEntry | null | undefined;
+
 export interface ExplainedRun {
   run: FailureRun;
-  /** The finding behind it. Null if the cause is unknown, and undefined if it is known and has ended. */
-  cause: FindingEntry | null | undefined;
+  cause: Cause;
   /** The cause affects a further request that the target is waiting for. */
   isPassedOn: boolean;
 }
@@ -74,7 +76,7 @@ export function targetServiceOf({ from, to, target }: ConnectionView, situation:
     );
   const [caller, host] = [situation.serviceWithId(from.id), target.host.replace(/^tasks\./, '')];
   return (
-    situation.serviceWithId(to?.id ?? '') ??
+    situation.serviceWithId(to?.id) ??
     services.find((service) => caller && resolves(caller, service, host)) ??
     services.find((service) => isNamed(service, host))
   );
@@ -113,19 +115,15 @@ const lockedEntry = (via: FailureRun['via'], found: FindingSet): FindingEntry | 
  * cause is known, and no finding reports it (any more). `drop` and `detail` say why the network dropped the packet,
  * `refusal` why a container refused it, and `via` is the node at which the requests were sent or entered.
  */
-function causeOf(
-  { run, port, target: service }: FailedCall,
-  situation: Situation,
-  found: FindingSet,
-): ExplainedRun['cause'] {
+function causeOf(call: FailedCall, situation: Situation, found: FindingSet): Cause {
+  const { run, port, target: service } = call;
   const { detail, drop, via, refusal } = run;
   if (drop === 'overloaded') {
     const load = loadFindingOf(service?.id, found);
     return load ? unlessCaughtUp(load) : null;
   }
   const update = found.get(service?.id, 'update-running', 'update-paused');
-  const byPort = service && update && containersByPort(service, port, situation);
-  if (refusal?.is === 'old-task') return byPort?.old ? update : undefined;
+  if (refusal?.is === 'old-task') return service && containersByPort(service, port, situation).old ? update : undefined;
   const mapping = service?.ports.find(({ published }) => published === port);
   // The tasks of a removed service answer on its port for a few seconds more.
   if (refusal?.is === 'other-port' && mapping && refusal.port !== port && refusal.port !== mapping.target && !update)
@@ -137,33 +135,41 @@ function causeOf(
   if (rejecting && run.reason === 'connection refused' && !refusal && !detail && run.at >= rejecting.since.at)
     return rejecting;
   if (isRefusedByProgram(run)) return null;
-  const idOf = (node: string): string | undefined => situation.machineNamed(node)?.nodeId ?? undefined;
-  // The network has named the fault, so look up its finding.
+  const fault = networkFault(call, situation, found);
+  if (fault !== null) return fault;
+  const booted = drop === 'network not here' && situation.returned.find((one) => isWithoutNetworks(one, situation));
+  if (booted) return found.get(booted.machine.nodeId, 'node-rejoining');
+  if (drop === 'port not published') return service && closedPortCause(service, call, situation, found);
+  return service ? taskCause(service, run, situation, found) : null;
+}
+
+/** Looks up the finding of the fault that the network has named. Returns null if it has named none. */
+function networkFault({ run: { detail }, target }: FailedCall, { machineNamed }: Situation, found: FindingSet): Cause {
+  const nodeId = detail && 'node' in detail ? machineNamed(detail.node)?.nodeId : undefined;
+  const links = found.ofCluster('link-degraded');
   switch (detail?.code) {
     case 'powered-off':
-    case 'disconnected':
     case 'daemon-down':
+      return found.get(nodeId, 'node-down', 'node-silent', 'node-left');
+    case 'disconnected':
       return (
-        found.get(idOf(detail.node), 'node-down', 'node-silent', 'node-left') ??
-        found
-          .withCode('partition')
-          .find(({ figures }) => detail.code === 'disconnected' && figures.disconnected === detail.node)
+        found.get(nodeId, 'node-down', 'node-silent', 'node-left') ??
+        found.withCode('partition').find(({ figures }) => figures.disconnected === detail.node)
       );
     case 'port-closed':
       return found
-        .about(idOf(detail.node))
+        .about(nodeId)
         .find(
-          (entry) =>
-            (entry.code === 'port-blocked' || entry.code === 'vxlan-blocked') && entry.figures.port === detail.port,
+          ({ code, figures }) => (code === 'port-blocked' || code === 'vxlan-blocked') && figures.port === detail.port,
         );
     case 'link-cut':
       return found.withCode('partition').find(({ figures }) => !figures.disconnected);
     case 'link-congested':
     case 'packet-loss':
     case 'backoff':
-      return found.get(CLUSTER_SUBJECT.id, 'link-degraded');
+      return links;
     case 'mtu-exceeded':
-      return found.get(idOf(detail.node), 'mtu-mismatch');
+      return found.get(nodeId, 'mtu-mismatch');
     case 'subnet-overlap':
       return found.withCode('subnet-overlap').find(({ subject }) => subject.name === detail.network);
     case 'dropped-by-hand':
@@ -171,76 +177,72 @@ function causeOf(
       return undefined;
     case 'no-reply':
     case 'server-silent': {
-      const links = found.get(CLUSTER_SUBJECT.id, 'link-degraded');
+      if (!links) return null;
       // A paused task may also hang behind the service that was called.
-      if (links)
-        return (
-          found.get(service?.id, 'task-paused') ??
-          (found.withCode('task-paused').length > 0 && links.severity !== 'problem' ? undefined : links)
-        );
+      const isLinkLikelier = links.severity === 'problem' || found.withCode('task-paused').length === 0;
+      return found.get(target?.id, 'task-paused') ?? (isLinkLikelier ? links : undefined);
     }
+    default:
+      return null;
   }
-  const booted = drop === 'network not here' && situation.returned.find((one) => isWithoutNetworks(one, situation));
-  if (booted) return found.get(booted.machine.nodeId, 'node-rejoining');
-  // Otherwise, the cause lies in the state of the target's tasks.
-  const hasNoRunningTask = service !== undefined && situation.runningCount(service) <= 0;
-  const reasonForNoTask = hasNoRunningTask
-    ? found.get(
-        service.id,
-        'scaled-to-zero',
-        'no-eligible-node',
-        'unschedulable',
-        'unallocated',
-        'task-rejected',
-        'not-restarted',
-        'service-finished',
-      )
-    : undefined;
-  if (drop === 'port not published' && !hasNoRunningTask && byPort?.old && !byPort.current) return update;
-  // A node opens a port of the routing mesh only once it has heard of a task.
-  if (
-    drop === 'port not published' &&
-    !hasNoRunningTask &&
-    service?.ports.some((one) => one.published === port && one.mode === 'ingress')
-  )
+}
+
+/** These findings say why a service starts no task. */
+const WITHOUT_TASKS: readonly FindingCode[] = [
+  'scaled-to-zero',
+  'no-eligible-node',
+  'unschedulable',
+  'unallocated',
+  'task-rejected',
+  'not-restarted',
+  'service-finished',
+];
+
+/** Returns why a node has not opened the service's published port. */
+function closedPortCause(service: ServiceView, call: FailedCall, situation: Situation, found: FindingSet): Cause {
+  const { run, port } = call;
+  if (situation.runningCount(service) <= 0)
     return (
-      found
-        .withCode('port-blocked')
-        .findLast(({ subject, figures }) => figures.carries === 'gossip' && !figures.from && subject.name === via) ??
-      lockedEntry(via, found)
+      found.get(service.id, ...WITHOUT_TASKS, 'crash-loop', 'unhealthy') ??
+      shortageAfterLoss(service, situation, found) ??
+      lostHost(service, situation, found)
     );
+  const update = found.get(service.id, 'update-running', 'update-paused');
+  const { old, current } = containersByPort(service, port, situation);
+  if (update && old > 0 && current === 0) return update;
   // A host outside the swarm, or without a task in host mode, is not meant to answer.
-  if (drop === 'port not published')
-    return (
-      reasonForNoTask ??
-      (hasNoRunningTask
-        ? (found.get(service.id, 'crash-loop', 'unhealthy') ??
-          shortageAfterLoss(service, situation, found) ??
-          lostHost(service, situation, found))
-        : undefined)
-    );
+  if (!service.ports.some(({ published, mode }) => published === port && mode === 'ingress')) return undefined;
+  // A node opens a port of the routing mesh only once it has heard of a task.
+  return gossipFirewall((node) => node === run.via, found) ?? lockedEntry(run.via, found);
+}
+
+/** Returns the cause that lies in the state of the service's tasks, or in a frozen node's knowledge of them. */
+function taskCause(service: ServiceView, run: FailureRun, situation: Situation, found: FindingSet): Cause {
+  const hasNoRunningTask = situation.runningCount(service) <= 0;
   // A name resolves as long as one task runs.
-  const isUnlearnedName = (drop ?? run.reason) === 'name not found' && !hasNoRunningTask;
-  const isFrozen =
-    service &&
-    (lacksTaskKnowledge(run) || detail?.code === 'no-reply') &&
-    situation.machineNamed(via ?? '')?.troubles?.paused;
+  const isUnlearnedName = (run.drop ?? run.reason) === 'name not found' && !hasNoRunningTask;
+  const entry = situation.machineNamed(run.via);
+  const isFrozen = (lacksTaskKnowledge(run) || run.detail?.code === 'no-reply') && entry?.troubles?.paused;
   return (
-    reasonForNoTask ??
-    (isFrozen ? found.absenceOf(idOf(via ?? '')) : undefined) ??
+    (hasNoRunningTask ? found.get(service.id, ...WITHOUT_TASKS) : undefined) ??
+    (isFrozen ? found.absenceOf(entry?.nodeId) : undefined) ??
     (hasNoRunningTask && found.get(service.id, 'update-running') ? lostHost(service, situation, found) : undefined) ??
-    found.get(isUnlearnedName ? undefined : service?.id, ...taskProblemCodes(run, hasNoRunningTask)) ??
-    (service && absenceOfAllHosts(service, situation, found)) ??
+    (isUnlearnedName ? undefined : found.get(service.id, ...taskProblemCodes(run, hasNoRunningTask))) ??
+    absenceOfAllHosts(service, situation, found) ??
     null
   );
 }
 
+/** Returns the finding of a firewall that closes the gossip port of one of these nodes to all others. */
+const gossipFirewall = (matters: (node: string) => boolean, found: FindingSet): Cause =>
+  found
+    .withCode('port-blocked')
+    .findLast(({ subject, figures }) => figures.carries === 'gossip' && !figures.from && matters(subject.name));
+
 /** Returns the shortage of a service that has run before. A new one is merely starting. */
 function shortageAfterLoss(service: ServiceView, situation: Situation, found: FindingSet): FindingEntry | undefined {
-  const slots = [...(situation.historyOf(service)?.slots.values() ?? [])];
-  return slots.some((slot) => slot.length > 1)
-    ? found.get(service.id, 'task-failed', 'tasks-missing', 'update-running')
-    : undefined;
+  const hasRunBefore = situation.slotsOf(service.id).some((slot) => slot.length > 1);
+  return hasRunBefore ? found.get(service.id, 'task-failed', 'tasks-missing', 'update-running') : undefined;
 }
 
 /** Returns the codes of the target's findings that can make a request fail in this way. */
@@ -271,7 +273,7 @@ function causeBehind(
 ): FindingEntry | undefined {
   seen.add(service.id);
   const answering: ServiceView[] = [];
-  for (const connection of situation.snapshot.network?.connections ?? []) {
+  for (const connection of situation.connections) {
     if (connection.from?.id !== service.id) continue;
     const target = targetServiceOf(connection, situation);
     for (const run of connection.failures ?? []) {
@@ -294,11 +296,7 @@ function causeBehind(
 }
 
 /** Returns a node's absence if the service runs only on absent nodes. It lacks no task yet, as they still run. */
-function absenceOfAllHosts(
-  { id, running }: ServiceView,
-  { absent, tasks }: Situation,
-  found: FindingSet,
-): FindingEntry | undefined {
+function absenceOfAllHosts({ id, running }: ServiceView, { absent, tasks }: Situation, found: FindingSet): Cause {
   const hosts = absent.flatMap((node) => tasks.runningOn(node.id).filter(({ serviceId }) => serviceId === id));
   return hosts.length >= running ? found.absenceOf(hosts[0]?.nodeId) : undefined;
 }
@@ -320,15 +318,11 @@ export const shareNetwork = (caller: ServiceView | undefined, target: ServiceVie
   !caller || (caller.networks ?? []).some(({ id }) => target?.networks?.some((own) => own.id === id));
 
 /** Returns the absence of a node that froze before the target last changed, and runs any container of the caller. */
-function frozenCaller(
-  { run, caller, target }: FailedCall,
-  { absent, history }: Situation,
-  found: FindingSet,
-): FindingEntry | undefined {
+function frozenCaller({ run, caller, target }: FailedCall, { absent, history }: Situation, found: FindingSet): Cause {
   if (!caller || !target || run.via || !lacksTaskKnowledge(run)) return undefined;
-  const changed = history.services.services.get(target.id)?.lastEvent;
+  const changed = history.service(target.id)?.lastEvent;
   const calls = ({ state, taskId }: ContainerView): boolean =>
-    state === 'running' && history.services.tasks.get(taskId ?? '')?.serviceId === caller.id;
+    state === 'running' && history.task(taskId)?.serviceId === caller.id;
   const frozen = absent.find(
     ({ outage, since, machine }) => outage === 'paused' && isAfter(changed, since) && machine?.containers.some(calls),
   );
@@ -336,42 +330,34 @@ function frozenCaller(
 }
 
 /** Returns the finding of a Down node that sent all the requests, from replaced containers that still run. */
-const oldCaller = (
-  { run, caller }: FailedCall,
-  { machineNamed }: Situation,
-  found: FindingSet,
-): FindingEntry | undefined => caller && found.get(machineNamed(run.via ?? '')?.nodeId, 'node-down');
+const oldCaller = ({ run, caller }: FailedCall, { machineNamed }: Situation, found: FindingSet): Cause =>
+  caller && found.get(machineNamed(run.via)?.nodeId, 'node-down');
 
 /**
  * Returns the firewall or partition that keeps a node from learning the service's tasks. Gossip finds a way around a
  * single cut link.
  */
-function blockedGossip(
-  { run, caller, target }: FailedCall,
-  { machineNamed, tasks, history }: Situation,
-  found: FindingSet,
-): FindingEntry | undefined {
+function blockedGossip({ run, caller, target }: FailedCall, situation: Situation, found: FindingSet): Cause {
+  const { machineNamed, tasks } = situation;
   if (!lacksTaskKnowledge(run) || !shareNetwork(caller, target) || !target?.running) return undefined;
   // Between two tasks there was nothing to know.
   const wasServing = ({ running, stopped, exited }: TaskRecord): boolean =>
     running !== null && running.at + GOSSIP_DELAY <= run.at && (earliest([stopped, exited])?.at ?? run.at) >= run.at;
-  const records = [...(history.services.services.get(target.id)?.slots.values() ?? [])];
-  if (records.length > 0 && !records.some((slot) => slot.some(wasServing))) return undefined;
+  const records = situation.slotsOf(target.id);
+  if (records.length > 0 && !records.flat().some(wasServing)) return undefined;
   // Only the node that lacks the news, and one that has to send it, matter.
   const hosts = (node: string, service: ServiceView): boolean =>
     tasks.runningOn(machineNamed(node)?.nodeId ?? '').some(({ serviceId }) => serviceId === service.id);
   const takesPart = (node: string): boolean =>
     hosts(node, target) || (run.via ? node === run.via : !caller || hosts(node, caller));
   return (
-    found
-      .withCode('port-blocked')
-      .findLast(({ subject, figures }) => figures.carries === 'gossip' && !figures.from && takesPart(subject.name)) ??
+    gossipFirewall(takesPart, found) ??
     found.withCode('partition').find(({ figures }) => figures.cutOff.some(takesPart))
   );
 }
 
 /** A daemon that has restarted gets its networks with its first session. */
 function isWithoutNetworks({ machine, rejoined, repaired }: ReturnedMachine, { history }: Situation): boolean {
-  const { started, firstSession } = history.nodes.machines.get(machine.name) ?? {};
+  const { started, firstSession } = history.machine(machine.name) ?? {};
   return !rejoined && !firstSession && isAfter(started, repaired);
 }

@@ -1,4 +1,7 @@
 /** Reduces the faulty links, which have one row per direction, to one row per pair of hosts. */
+
+import { cached } from '../../lib/cached.ts';
+import { groupBy } from '../../lib/group-by.ts';
 import type { LinkView } from '../../protocol/snapshot.ts';
 import { pairKey, SLOW_FROM_MS } from '../facts/history/link-history.ts';
 
@@ -16,35 +19,24 @@ const longestDelay = ({ delayMs, jitterMs }: LinkView): number => delayMs + jitt
 export const isHarmful = (link: LinkView): boolean =>
   link.clogged || link.loss >= HARMFUL_LOSS || longestDelay(link) >= HARMFUL_DELAY_MS;
 
-const NONE: Pairs = { cut: [], degraded: [] };
+const isDegraded = (link: LinkView): boolean =>
+  !link.cut && (link.clogged || link.loss > 0 || longestDelay(link) >= SLOW_FROM_MS);
+
+const worstFirst = (a: LinkView, b: LinkView): number =>
+  Number(b.clogged) - Number(a.clogged) ||
+  Number(isHarmful(b)) - Number(isHarmful(a)) ||
+  b.loss - a.loss ||
+  longestDelay(b) - longestDelay(a);
+
+const onePerPair = (links: readonly LinkView[]): LinkView[] =>
+  [...groupBy(links, ({ from, to }) => pairKey(from, to)).values()].map(([first]) => first!);
+
 const pairsCache = new WeakMap<readonly LinkView[], Pairs>();
 
 export function faultyPairsOf(links: readonly LinkView[] | undefined): Pairs {
-  if (!links) return NONE;
-  const pairs = pairsCache.get(links) ?? {
+  if (!links) return { cut: [], degraded: [] };
+  return cached(pairsCache, links, () => ({
     cut: onePerPair(links.filter(({ cut }) => cut)),
-    degraded: onePerPair(
-      links
-        .filter((link) => !link.cut && (link.clogged || link.loss > 0 || longestDelay(link) >= SLOW_FROM_MS))
-        .sort(
-          (a, b) =>
-            Number(b.clogged) - Number(a.clogged) ||
-            Number(isHarmful(b)) - Number(isHarmful(a)) ||
-            b.loss - a.loss ||
-            longestDelay(b) - longestDelay(a),
-        ),
-    ),
-  };
-  pairsCache.set(links, pairs);
-  return pairs;
-}
-
-function onePerPair(links: readonly LinkView[]): LinkView[] {
-  const seen = new Set<string>();
-  return links.filter(({ from, to }) => {
-    const key = pairKey(from, to);
-    const isFirst = !seen.has(key);
-    seen.add(key);
-    return isFirst;
-  });
+    degraded: onePerPair(links.filter(isDegraded).sort(worstFirst)),
+  }));
 }

@@ -3,7 +3,10 @@
  * note about the cluster. It reads the situation (a snapshot with its history) and the findings of earlier rules, and
  * changes nothing. Each folder here has a rule (`rule.ts`) and its text (`words.ts`).
  */
-import type { EventId } from '../../protocol/events.ts';
+
+import { cached } from '../../lib/cached.ts';
+import type { CommandsView } from '../../protocol/command-report.ts';
+import type { EventId, Micros } from '../../protocol/events.ts';
 import type { FindingCode, FindingFigures, Severity, Subject } from '../../protocol/finding.ts';
 import type { MachineView, ServiceView } from '../../protocol/snapshot.ts';
 import type { EventRef } from '../facts/history/event-ref.ts';
@@ -18,8 +21,8 @@ export interface RuleReport<Code extends FindingCode = FindingCode> {
   subject: Subject;
   /** Distinguishes several findings with the same code and subject. */
   key?: string;
-  /** When it began, or null if that was before the history did. An id of 0 gives a time without an event. */
-  since: EventRef | null | undefined;
+  /** The event or the time at which it began, or null if that was before the history did. */
+  since: EventRef | Micros | null | undefined;
   /** Set if `since` is not when the state that the text describes began. */
   isUndated?: boolean;
   /** Possible causes, in order of preference. The first that precedes this finding is taken. */
@@ -53,9 +56,7 @@ export class FindingSet {
 
   add(entry: FindingEntry): void {
     this.all.push(entry);
-    const known = this.#bySubject.get(entry.subject.id);
-    if (known) known.push(entry);
-    else this.#bySubject.set(entry.subject.id, [entry]);
+    cached(this.#bySubject, entry.subject.id, (): FindingEntry[] => []).push(entry);
   }
 
   about(subjectId: string | null | undefined): readonly FindingEntry[] {
@@ -75,6 +76,11 @@ export class FindingSet {
     return undefined;
   }
 
+  /** Like `get`, for the findings about the whole cluster. */
+  ofCluster<Code extends FindingCode>(...codes: Code[]): FindingEntry<Code> | undefined {
+    return this.get(CLUSTER_SUBJECT.id, ...codes);
+  }
+
   withCode<Code extends FindingCode>(code: Code): FindingEntry<Code>[] {
     return this.all.filter((entry) => entry.code === code) as FindingEntry<Code>[];
   }
@@ -91,7 +97,7 @@ export class FindingSet {
 
   /** The finding that says why the swarm has no working leader. */
   get leaderOutage(): FindingEntry | undefined {
-    return this.get(CLUSTER_SUBJECT.id, 'quorum-lost', 'no-manager', 'no-leader');
+    return this.ofCluster('quorum-lost', 'no-manager', 'no-leader');
   }
 }
 
@@ -103,14 +109,37 @@ export const nodeSubject = (id: string, name: string): Subject => ({ kind: 'node
 
 export const machineSubject = ({ nodeId, name }: MachineView): Subject => nodeSubject(nodeId ?? name, name);
 
-/** Builds a rule that calls `check` for each service. It returns null if there is nothing to report. */
+/** A finding about a service, or null if there is nothing to report. */
+export type ServiceReport<Code extends FindingCode> = Omit<RuleReport<Code>, 'subject'> | null;
+
+/** Builds a rule that calls `check` for each service. */
 export function serviceRule<Code extends FindingCode>(
-  check: (service: ServiceView, situation: Situation, found: FindingSet) => Omit<RuleReport<Code>, 'subject'> | null,
+  check: (service: ServiceView, situation: Situation, found: FindingSet) => ServiceReport<Code>,
 ): Rule<Code> {
   return (situation, found) =>
     situation.snapshot.services.flatMap((service) => {
       const report = check(service, situation, found);
       return report ? { ...report, subject: serviceSubject(service) } : [];
+    });
+}
+
+/**
+ * Builds a rule that reports a part of the stack file which `docker stack deploy` has ignored. The note ends when the
+ * service is removed, or deployed without that part.
+ */
+export function deployedRule<Code extends FindingCode>(
+  check: (
+    deployed: CommandsView['deployed'][number],
+    service: ServiceView,
+    situation: Situation,
+  ) => FindingFigures[Code] | null,
+): Rule<Code> {
+  return (situation) =>
+    (situation.snapshot.commands?.deployed ?? []).flatMap((deployed) => {
+      const service = situation.serviceWithId(deployed.id);
+      const figures = service && check(deployed, service, situation);
+      if (!figures) return [];
+      return { severity: 'note', subject: serviceSubject(service), since: deployed.at, figures };
     });
 }
 
@@ -127,7 +156,7 @@ export function faultRule<Code extends FindingCode>(
   return (situation) =>
     situation.faultyMachines.flatMap((machine) =>
       check(machine, situation).map(({ fault, severity = 'problem', ...report }) => {
-        const since = situation.history.nodes.machines.get(machine.name)?.faults.get(fault);
+        const since = situation.history.machine(machine.name)?.faults.get(fault);
         return { ...report, severity, subject: machineSubject(machine), since, causes: [since] };
       }),
     );

@@ -24,13 +24,13 @@ const READ_MS = { timers: 3300, voting: 6000, majority: 2300, takeover: 4000 };
 
 /** Returns true until the winner of an election is out of office. The election after that belongs to another story. */
 export function isLatestElection(won: Leadership | undefined, { history }: Situation): boolean {
-  return !won || (won === history.raft.leaderships.at(-1) && !won.ended);
+  return !won || (won === history.raft.lastLeadership && !won.ended);
 }
 
 /** Returns the voting step of the election that began after `since`, or null between its rounds and after it. */
 export function votingStep(since: EventRef, situation: Situation): InProgress | null {
   const { now, reach, snapshot, history } = situation;
-  const won = history.raft.leaderships.at(-1);
+  const won = history.raft.lastLeadership;
   const winner =
     won && won.id > since.id && !won.ended ? reach.group.find(({ name }) => name === won.leader) : undefined;
   // A candidate has its majority, and has not taken over yet.

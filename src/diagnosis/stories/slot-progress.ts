@@ -114,7 +114,7 @@ function wasFilledMeanwhile(tasks: readonly TaskRecord[]): boolean {
 /** Returns true if the slot got its task only from a later update or rollback. */
 function hasNewSpec(tasks: readonly TaskRecord[], { history }: Situation): boolean {
   const [first, last] = [tasks[0], tasks.at(-1)];
-  const change = history.services.services.get(first?.serviceId ?? '')?.specChanged;
+  const change = history.service(first?.serviceId)?.specChanged;
   return isAfter(change, first?.created ?? change) && isAfter(last?.created, change);
 }
 

@@ -4,7 +4,7 @@
  */
 import type { Surprise } from '../../protocol/surprise.ts';
 import type { Situation } from '../facts/situation/situation.ts';
-import { CLUSTER_SUBJECT, type FindingSet } from '../findings/rule.ts';
+import type { FindingSet } from '../findings/rule.ts';
 import { surpriseKindOf } from './kinds.ts';
 import { comparePlacement } from './placement/compare.ts';
 import { compareRequests } from './requests/compare.ts';
@@ -21,7 +21,7 @@ const COMPARISONS: readonly ((situation: Situation, found: FindingSet) => Surpri
 /** Returns the most important first. */
 export function surprisesOf(situation: Situation, found: FindingSet): Surprise[] {
   // With two swarms, the events of one would be read against the state of the other.
-  if (situation.isWatched || found.get(CLUSTER_SUBJECT.id, 'several-swarms', 'raft-held')) return [];
+  if (situation.isWatched || found.ofCluster('several-swarms', 'raft-held')) return [];
   return COMPARISONS.flatMap((compare) => compare(situation, found)).sort(
     (a, b) => surpriseKindOf(a).rank - surpriseKindOf(b).rank,
   );

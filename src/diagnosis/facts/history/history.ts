@@ -4,22 +4,23 @@
  * and named volumes. An "input" is a command or an injected fault.
  */
 
-import type { EventId, TraceEvent } from '../../../protocol/events.ts';
+import type { EventId, EventOf, TraceEvent } from '../../../protocol/events.ts';
 import type { AllocationFailure } from '../../../protocol/reasons.ts';
 import type { TaskView } from '../../../protocol/snapshot.ts';
 import { ActionHistory } from './action-history.ts';
 import { ChangeHistory } from './change-history.ts';
-import { DataHistory } from './data-history.ts';
 import { appendBounded, type EventRef, objectId, refOf } from './event-ref.ts';
 import { LinkHistory, SLOW_FROM_MS } from './link-history.ts';
 import { MemberHistory } from './member-history.ts';
-import { NodeHistory } from './node-history.ts';
+import { type MachineRecord, NodeHistory, type NodeRecord } from './node-history.ts';
 import { PlacementHistory } from './placement-history.ts';
 import { Proposals } from './proposals.ts';
 import { RaftHistory } from './raft-history.ts';
-import { ServiceHistory } from './service-history.ts';
+import { ServiceHistory, type ServiceRecord } from './service-history.ts';
+import type { TaskRecord } from './task-record.ts';
 
 const RECENT_INPUTS = 32;
+const RECENT_STARTS = 32;
 
 /** Most events are of these kinds, and none of them matters here. */
 const IGNORED_KINDS = /^(gossip|packet|net|store|endpoint)\./;
@@ -42,7 +43,8 @@ export class History {
   readonly services = new ServiceHistory(this.nodes, this.proposals);
   readonly changes = new ChangeHistory(this.proposals);
   readonly members = new MemberHistory();
-  readonly data = new DataHistory();
+  /** The latest containers that started without data that their slot had held, oldest first. */
+  readonly startsWithoutData: EventOf<'container.started'>[] = [];
   readonly placements = new PlacementHistory(this.services);
   /** When each network was created, by id, and why the allocator could not give it a subnet. */
   readonly networks = new Map<string, EventRef & { unallocated?: AllocationFailure }>();
@@ -69,6 +71,22 @@ export class History {
   /** The latest command or fault. */
   get lastInput(): EventRef | null {
     return this.#inputs.at(-1) ?? null;
+  }
+
+  machine(name: string | null | undefined): MachineRecord | undefined {
+    return this.nodes.machines.get(name ?? '');
+  }
+
+  node(id: string | null | undefined): NodeRecord | undefined {
+    return this.nodes.nodes.get(id ?? '');
+  }
+
+  service(id: string | null | undefined): ServiceRecord | undefined {
+    return this.services.services.get(id ?? '');
+  }
+
+  task(id: string | null | undefined): TaskRecord | undefined {
+    return this.services.tasks.get(id ?? '');
   }
 
   note(event: TraceEvent): void {
@@ -102,7 +120,8 @@ export class History {
     if (event.kind === 'manager.leader.started' && this.raft.leaderships.at(-1)?.forced && event.data.knownUpTo)
       this.services.forgetDecisionsAfter(event.data.knownUpTo);
     this.services.note(event, input !== undefined);
-    this.data.note(event);
+    if (event.kind === 'container.started' && event.data.missing)
+      appendBounded(this.startsWithoutData, event, RECENT_STARTS);
     this.placements.note(event);
   }
 
@@ -118,18 +137,7 @@ export class History {
   /** Records the tasks that existed before the first event, `next`, as if their events had been seen. */
   adopt(tasks: readonly TaskView[], next?: EventRef): void {
     for (const task of tasks.toSorted((a, b) => a.createdAt - b.createdAt)) {
-      const {
-        id,
-        serviceId,
-        serviceName: service,
-        slot,
-        nodeId,
-        machine: hostname,
-        state,
-        message,
-        err,
-        exitCode,
-      } = task;
+      const { id, serviceId, serviceName: service, slot, nodeId } = task;
       if (!serviceId || this.services.tasks.has(id) || (next && task.createdAt >= next.at)) continue;
       const objects: TraceEvent['objects'] = [
         `task:${id}`,
@@ -142,6 +150,7 @@ export class History {
         false,
       );
       if (next && task.lastEvent >= next.id) continue;
+      const { machine: hostname, state, message, err, exitCode } = task;
       const data = { service, slot, hostname, state, from: 'new', message, err, exitCode } as const;
       this.services.note({ ...base, at: task.since, kind: 'task.state', data }, false);
     }

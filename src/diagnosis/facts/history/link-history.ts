@@ -1,6 +1,6 @@
 /** Remembers the faults of the links between hosts, to answer since when a link is cut or degraded. */
 import type { EventId, TraceEvent } from '../../../protocol/events.ts';
-import { appendBounded, type EventRef, refOf } from './event-ref.ts';
+import { appendBounded, type EventRef, earliest, refOf } from './event-ref.ts';
 
 interface LinkFault extends EventRef {
   cuts: boolean;
@@ -39,8 +39,7 @@ export class LinkHistory {
 
   /** Returns the fault since which two machines could not talk just before an event, or null if they could. */
   cutSince(a: string, b: string, before: EventId = Number.POSITIVE_INFINITY): EventRef | null {
-    const [there, back] = [this.#cutSince(a, b, before), this.#cutSince(b, a, before)];
-    return there && back && back.id < there.id ? back : (there ?? back);
+    return earliest([this.#cutSince(a, b, before), this.#cutSince(b, a, before)]);
   }
 
   /** Returns the latest fault that changed the quality of a link. */

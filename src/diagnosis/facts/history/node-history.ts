@@ -2,6 +2,7 @@
  * Remembers when each host failed and was repaired (`MachineRecord`), and when the leader changed the state of its
  * swarm node (`NodeRecord`). An "input" is a command or an injected fault.
  */
+import { cached } from '../../../lib/cached.ts';
 import type { EventKind, EventOf, Micros, TraceEvent } from '../../../protocol/events.ts';
 import type { AllocationFailure } from '../../../protocol/reasons.ts';
 import { MANAGER_PORT } from '../../../protocol/swarm-ports.ts';
@@ -19,67 +20,67 @@ export interface Departure extends EventRef {
   stopped?: EventRef | null;
 }
 
-export interface MachineRecord {
+export class MachineRecord {
   /** The faults that are in force, each with the input that began it. */
-  conditions: Partial<Record<HostFault, EventRef>>;
+  conditions: Partial<Record<HostFault, EventRef>> = {};
   /** When it last failed, even if it has returned since. */
-  failed: EventRef | null;
+  failed: EventRef | null = null;
   /** The latest input that ended a fault. */
-  repaired: EventRef | null;
+  repaired: EventRef | null = null;
   /** The latest input that plugged its cable in. */
-  reconnected: EventRef | null;
+  reconnected: EventRef | null = null;
   /** Since when, and with which error, the managers refuse its agent's certificate. */
-  refused: (EventRef & { error: string }) | null;
+  refused: (EventRef & { error: string }) | null = null;
   /** When its containers were last ended from outside. */
-  halted: EventRef | null;
+  halted: EventRef | null = null;
   /** When its daemon last started. */
-  started: EventRef | null;
-  departures: Departure[];
+  started: EventRef | null = null;
+  departures: Departure[] = [];
   /** Its latest `docker swarm init` or `docker swarm join`. */
-  entered: EventRef | null;
+  entered: EventRef | null = null;
   /** It has left, and has not joined a swarm since. */
-  hasDeparted: boolean;
+  hasDeparted: boolean = false;
   /** The first session that its agent opened after `repaired`. */
-  firstSession: EventRef | null;
+  firstSession: EventRef | null = null;
   /** `isRetrying`: it has started again on the full disk, and has not failed since. */
-  managerFailed: (EventRef & { error: string; isRetrying: boolean }) | null;
+  managerFailed: (EventRef & { error: string; isRetrying: boolean }) | null = null;
   /** When its Raft log was lost, if it has not run a manager since. */
-  logLost: EventRef | null;
+  logLost: EventRef | null = null;
   /** The part of its swarm folder that was deleted under the running daemon, which misses it only after a restart. */
-  deleted: 'identity' | 'raft' | null;
+  deleted: 'identity' | 'raft' | null = null;
   /** When its manager last started with an empty log in place of the lost one. */
-  logRenewed: EventRef | null;
+  logRenewed: EventRef | null = null;
   /** The latest input that may have opened a port. */
-  portOpened: EventRef | null;
+  portOpened: EventRef | null = null;
   /** The latest fault of each other kind, by kind, and for a port by `port-close PORT/PROTOCOL`. */
-  faults: Map<string, EventRef>;
+  faults: Map<string, EventRef> = new Map();
   /** The keys of the ports that a fault has closed and no input has reopened. Closing one again changes nothing. */
-  closedPorts: Set<string>;
+  closedPorts: Set<string> = new Set();
 }
 
-export interface NodeRecord {
+export class NodeRecord {
   /** Empty until its state has changed once. */
-  name: string;
-  down: EventRef | null;
+  name: string = '';
+  down: EventRef | null = null;
   /** When the leader last decided to mark it Down. If only the next leader commits that, no other event records it. */
-  givenUp: EventRef | null;
+  givenUp: EventRef | null = null;
   /** When the first heartbeat that the leader then missed was overdue. Null after an election. */
-  overdueAt: Micros | null;
-  joined: EventRef | null;
+  overdueAt: Micros | null = null;
+  joined: EventRef | null = null;
   /** When it joined, or became Ready after being Down. */
-  ready: EventRef | null;
+  ready: EventRef | null = null;
   /** Its latest change of state. */
-  changed: EventRef | null;
+  changed: EventRef | null = null;
   /** When a drain was last requested. Like `givenUp`, it precedes the commit. */
-  drainAsked: EventRef | null;
-  drained: EventRef | null;
+  drainAsked: EventRef | null = null;
+  drained: EventRef | null = null;
   /** When its desired role last changed. */
-  roleAsked: EventRef | null;
-  paused: EventRef | null;
-  activated: EventRef | null;
-  removed: EventRef | null;
+  roleAsked: EventRef | null = null;
+  paused: EventRef | null = null;
+  activated: EventRef | null = null;
+  removed: EventRef | null = null;
   /** Why the allocator has no address for it on a network, until its addresses next change. */
-  unallocated: (EventRef & { reason: AllocationFailure }) | null;
+  unallocated: (EventRef & { reason: AllocationFailure }) | null = null;
 }
 
 const MAX_DEPARTURES = 8;
@@ -106,7 +107,9 @@ export class NodeHistory {
 
   /** `origin` is the command or fault that directly caused the event, or else the event itself. */
   note(event: TraceEvent, origin: EventRef): void {
-    const machine = (): MachineRecord => this.#machine(event.machine ?? '');
+    const machine = (): MachineRecord => cached(this.machines, event.machine ?? '', () => new MachineRecord());
+    // Some events matter only for a machine to which something has happened before.
+    const known = this.machines.get(event.machine ?? '');
     this.#noteSession(event);
     if (event.kind === 'swarm.join') this.joining.set(event.machine ?? '', { ...refOf(event), ...event.data });
     else if (ENDS_JOIN.has(event.kind)) this.joining.delete(event.machine ?? '');
@@ -130,13 +133,11 @@ export class NodeHistory {
         return beginFault(machine(), event.kind === 'daemon.stopped' ? 'daemon' : 'power', origin);
       case 'daemon.paused':
         return beginFault(machine(), 'paused', origin);
-      case 'daemon.started': {
-        const record = this.machines.get(event.machine ?? '');
-        if (!record) return;
-        clearFaults(record, 'power', 'daemon', 'paused');
-        record.started = refOf(event);
+      case 'daemon.started':
+        if (!known) return;
+        clearFaults(known, 'power', 'daemon', 'paused');
+        known.started = refOf(event);
         return;
-      }
       case 'swarm.leave':
         machine().halted = refOf(event);
         machine().deleted = null;
@@ -151,31 +152,21 @@ export class NodeHistory {
       }
       case 'swarm.init':
       case 'swarm.join':
-      case 'disk.swarm-restored': {
-        const record = this.machines.get(event.machine ?? '');
-        if (!record) return;
-        if (event.kind !== 'disk.swarm-restored') record.entered = refOf(event);
-        const departure = record.departures.at(-1);
-        if (departure && record.hasDeparted && event.kind !== 'disk.swarm-restored') departure.isFinal = true;
-        record.hasDeparted = false;
-        record.logLost = null;
-        record.deleted = null;
-        return;
-      }
+        return known && recordEntry(known, refOf(event));
+      case 'disk.swarm-restored':
+        return known && regainSwarmState(known);
       case 'swarm.locked':
         // A lock that no command causes follows a restart, and continues that outage.
         if (origin.id !== event.id) machine().failed = origin;
         return;
       case 'swarm.unlock':
         return recordRepair(machine(), origin);
-      case 'agent.session': {
-        const record = this.machines.get(event.machine ?? '');
-        if (!record) return;
-        record.hasDeparted = false;
-        record.firstSession ??= refOf(event);
-        record.refused = null;
+      case 'agent.session':
+        if (!known) return;
+        known.hasDeparted = false;
+        known.firstSession ??= refOf(event);
+        known.refused = null;
         return;
-      }
       case 'agent.session.closed':
         if (/\bcertificate\b/.test(event.data.reason))
           machine().refused ??= { ...refOf(event), error: event.data.reason };
@@ -187,17 +178,8 @@ export class NodeHistory {
         record.managerFailed = { ...refOf(event), error: event.data.error, ...first, isRetrying: false };
         return;
       }
-      case 'manager.started': {
-        const record = this.machines.get(event.machine ?? '');
-        if (!record) return;
-        // A power cut can undo a departure that had not reached the disk.
-        record.hasDeparted = false;
-        if (record.logLost) record.logRenewed = refOf(event);
-        record.logLost = null;
-        if (!record.faults.has('disk-full')) record.managerFailed = null;
-        if (record.managerFailed) record.managerFailed.isRetrying = true;
-        return;
-      }
+      case 'manager.started':
+        return known && recordManagerStart(known, refOf(event));
       default:
         return this.#noteNode(event);
     }
@@ -261,57 +243,8 @@ export class NodeHistory {
     if (state === 'ready' && (from === 'down' || isAfter(node.down, node.ready))) node.ready = ref;
   }
 
-  #machine(name: string): MachineRecord {
-    let record = this.machines.get(name);
-    if (!record) {
-      record = {
-        conditions: {},
-        failed: null,
-        repaired: null,
-        reconnected: null,
-        refused: null,
-        halted: null,
-        started: null,
-        departures: [],
-        entered: null,
-        hasDeparted: false,
-        firstSession: null,
-        managerFailed: null,
-        logLost: null,
-        deleted: null,
-        logRenewed: null,
-        portOpened: null,
-        faults: new Map(),
-        closedPorts: new Set(),
-      };
-      this.machines.set(name, record);
-    }
-    return record;
-  }
-
   #node(event: TraceEvent): NodeRecord {
-    const id = objectId(event, 'node') ?? '';
-    let record = this.nodes.get(id);
-    if (!record) {
-      record = {
-        name: '',
-        down: null,
-        givenUp: null,
-        overdueAt: null,
-        joined: null,
-        ready: null,
-        changed: null,
-        drainAsked: null,
-        drained: null,
-        roleAsked: null,
-        paused: null,
-        activated: null,
-        removed: null,
-        unallocated: null,
-      };
-      this.nodes.set(id, record);
-    }
-    return record;
+    return cached(this.nodes, objectId(event, 'node') ?? '', () => new NodeRecord());
   }
 }
 
@@ -372,6 +305,29 @@ function recordRepair(machine: MachineRecord, ref: EventRef, condition?: HostFau
   machine.repaired = ref;
   machine.firstSession = null;
   machine.refused = null;
+}
+
+/** Records a `docker swarm init` or `docker swarm join`. */
+function recordEntry(machine: MachineRecord, ref: EventRef): void {
+  machine.entered = ref;
+  const departure = machine.departures.at(-1);
+  if (departure && machine.hasDeparted) departure.isFinal = true;
+  regainSwarmState(machine);
+}
+
+function regainSwarmState(machine: MachineRecord): void {
+  machine.hasDeparted = false;
+  machine.logLost = null;
+  machine.deleted = null;
+}
+
+function recordManagerStart(machine: MachineRecord, ref: EventRef): void {
+  // A power cut can undo a departure that had not reached the disk.
+  machine.hasDeparted = false;
+  if (machine.logLost) machine.logRenewed = ref;
+  machine.logLost = null;
+  if (!machine.faults.has('disk-full')) machine.managerFailed = null;
+  if (machine.managerFailed) machine.managerFailed.isRetrying = true;
 }
 
 function loseSwarmState(machine: MachineRecord, part: 'everything' | 'identity' | 'raft', ref: EventRef): void {

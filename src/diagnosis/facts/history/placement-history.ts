@@ -4,6 +4,7 @@
  * change of a service or node begins a batch, unless it follows the previous decision at once. Global tasks and the
  * restarts of failed tasks are left out.
  */
+import { cached } from '../../../lib/cached.ts';
 import type { EventId, EventKind, EventOf, Micros, TraceEvent } from '../../../protocol/events.ts';
 import type { PlacementCause } from '../../../protocol/surprise.ts';
 import { type CauseMatch, causeMatchesOf, unavailabilityCauses, unreadyNodes } from '../placement-causes.ts';
@@ -24,23 +25,28 @@ export interface DecisionTally {
   causes: Map<string, CauseCount>;
 }
 
-export interface PlacementBatch {
+export class PlacementBatch {
   first: EventRef;
   lastAt: Micros;
-  serviceIds: Set<string>;
+  serviceIds: Set<string> = new Set();
   /** All of its decisions, with the ways in which other nodes were unavailable. */
-  whole: DecisionTally;
+  whole: DecisionTally = emptyTally();
   /** The decisions for each node, by host name. */
-  nodes: Map<string, DecisionTally>;
+  nodes: Map<string, DecisionTally> = new Map();
   /** The nodes that were ranked for any of its tasks, and the most that passed the filters at once. */
-  ranked: Set<string>;
-  mostCandidates: number;
+  ranked: Set<string> = new Set();
+  mostCandidates: number = 0;
   /** The nodes that were rejected for not being Ready. */
-  unready: Set<string>;
+  unready: Set<string> = new Set();
   /** The nodes of the tasks that it replaces. */
-  origins: Set<string>;
+  origins: Set<string> = new Set();
   /** Some of its tasks replace none. */
-  hasNewSlots: boolean;
+  hasNewSlots: boolean = false;
+
+  constructor(first: EventRef) {
+    this.first = refOf(first);
+    this.lastAt = first.at;
+  }
 }
 
 /** Decisions that follow each other faster than this belong to one action. */
@@ -90,7 +96,7 @@ export class PlacementHistory {
   #batchFor(event: Decision): PlacementBatch {
     const last = this.batches.at(-1);
     const batch =
-      last && (!this.#hasNewAction || event.at - last.lastAt < SAME_ACTION_WITHIN) ? last : emptyBatch(event);
+      last && (!this.#hasNewAction || event.at - last.lastAt < SAME_ACTION_WITHIN) ? last : new PlacementBatch(event);
     if (batch !== last) appendBounded(this.batches, batch, RECENT_BATCHES);
     this.#hasNewAction = false;
     batch.lastAt = event.at;
@@ -107,9 +113,7 @@ export class PlacementHistory {
       this.#traced = { key, own: causeMatchesOf(data), shared };
     }
     const { own = [], shared = [] } = this.#traced?.key === key ? this.#traced : {};
-    const tally = batch.nodes.get(data.node) ?? emptyTally();
-    batch.nodes.set(data.node, tally);
-    addTo(tally, own, id);
+    addTo(cached(batch.nodes, data.node, emptyTally), own, id);
     addTo(batch.whole, shared, id);
     batch.serviceIds.add(serviceId);
     batch.mostCandidates = Math.max(batch.mostCandidates, data.candidates);
@@ -120,27 +124,10 @@ export class PlacementHistory {
 
 const emptyTally = (): DecisionTally => ({ count: 0, causes: new Map() });
 
-function emptyBatch(first: EventRef): PlacementBatch {
-  return {
-    first: refOf(first),
-    lastAt: first.at,
-    serviceIds: new Set(),
-    whole: emptyTally(),
-    nodes: new Map(),
-    ranked: new Set(),
-    mostCandidates: 0,
-    unready: new Set(),
-    origins: new Set(),
-    hasNewSlots: false,
-  };
-}
-
 function addTo(tally: DecisionTally, matches: readonly CauseMatch[], event: EventId): void {
   tally.count++;
   for (const { cause, isDecisive } of matches) {
-    const key = JSON.stringify(cause);
-    const support = tally.causes.get(key) ?? { cause, count: 0, event: 0 };
-    tally.causes.set(key, support);
+    const support = cached(tally.causes, JSON.stringify(cause), () => ({ cause, count: 0, event: 0 }));
     support.count++;
     if (isDecisive) support.event ||= event;
   }

@@ -141,6 +141,11 @@ export class RaftHistory {
     }
   }
 
+  /** The newest leadership, even if it has ended. */
+  get lastLeadership(): Leadership | undefined {
+    return this.leaderships.at(-1);
+  }
+
   /** The `--force-new-cluster` that no election has followed yet. */
   get forcing(): (EventRef & { machine: string }) | null {
     return this.#forced;

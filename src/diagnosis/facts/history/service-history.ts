@@ -3,6 +3,7 @@
  * global service). The rules and story detectors read these records. A "watched" swarm is a real one, which
  * reports fewer events than the simulator.
  */
+import { cached } from '../../../lib/cached.ts';
 import type { SpecChanges, UpdateStateName } from '../../../protocol/event-payloads.ts';
 import type { EventId, EventOf, Micros, TraceEvent } from '../../../protocol/events.ts';
 import type { AllocationFailure } from '../../../protocol/reasons.ts';
@@ -17,44 +18,57 @@ import {
   type Failure,
   failureOf,
   hasCurrentSpec,
-  type TaskRecord,
+  TaskRecord,
   unreportedEndOf,
 } from './task-record.ts';
 
-export interface ServiceRecord {
+export class ServiceRecord {
   id: string;
-  created: EventRef | null;
+  created: EventRef | null = null;
   /**
    * When a task first ran, and when the first start was first disturbed: by a failure, or after that run by an exit, a
    * new template or scaling. A new template before any task has run begins the first start again.
    */
-  firstStart: { running: EventRef | null; interrupted: EventRef | null };
+  firstStart: { running: EventRef | null; interrupted: EventRef | null } = { running: null, interrupted: null };
   /** Its creation or latest change of replicas. Scaling up again before the new tasks run extends the change. */
-  scaled: (EventRef & ServiceChange & { extended: EventRef }) | null;
+  scaled: ReplicaChange | null = null;
   /** Its creation or latest change of any kind. */
-  changed: (EventRef & { changes: SpecChanges | null }) | null;
+  changed: (EventRef & { changes: SpecChanges | null }) | null = null;
   /** The latest change of its task template. */
-  specChanged: EventRef | null;
+  specChanged: EventRef | null = null;
   /** The latest change to no replicas. */
-  emptied: EventRef | null;
+  emptied: EventRef | null = null;
   /** The latest request to remove it. */
-  removed: EventRef | null;
-  update: ServiceUpdate | null;
+  removed: EventRef | null = null;
+  update: ServiceUpdate | null = null;
   /** When the scheduler last found no node for one of its tasks. It outlasts the task's own record. */
-  unfit: EventRef | null;
-  unallocated: AllocationFailure | null;
+  unfit: EventRef | null = null;
+  unallocated: AllocationFailure | null = null;
   /** Its published ports, and when they last changed. */
-  published: (EventRef & { ports: string }) | null;
+  published: (EventRef & { ports: string }) | null = null;
   /** The latest event about it or its tasks. */
   lastEvent: EventRef;
-  slots: Map<string, TaskRecord[]>;
+  slots: Map<string, TaskRecord[]> = new Map();
   /** The slots whose recent tasks include a failure, or one that was not restarted. */
-  failedSlots: Set<TaskRecord[]>;
+  failedSlots: Set<TaskRecord[]> = new Set();
   /** For each slot, the first task that ran on each node, if that is no longer among its recent ones. */
-  earlier: Map<TaskRecord[], TaskRecord[]>;
+  earlier: Map<TaskRecord[], TaskRecord[]> = new Map();
   /** The creation of the newest task that opened a slot, and is no longer among its recent ones. */
-  forgotten: EventRef | null;
+  forgotten: EventRef | null = null;
+
+  constructor(id: string, lastEvent: EventRef) {
+    this.id = id;
+    this.lastEvent = lastEvent;
+  }
+
+  /** The recent tasks of all its slots. */
+  get tasks(): TaskRecord[] {
+    return [...this.slots.values()].flat();
+  }
 }
+
+/** A change of a service's replicas. `extended` is the latest scale-up that was merged into it. */
+export type ReplicaChange = EventRef & ServiceChange & { extended: EventRef };
 
 /** A rolling update or a rollback. It begins with the change of the spec. */
 export interface ServiceUpdate extends EventRef {
@@ -79,6 +93,9 @@ export interface ServiceUpdate extends EventRef {
   /** A task that it still waited for when newer tasks pushed that one out of the slot's history. */
   outlived?: TaskRecord;
 }
+
+/** Returns true for the state of an update or a rollback that has neither completed nor paused. */
+export const isUnderWay = (state: string | undefined): boolean => state === 'updating' || state === 'rollback_started';
 
 /** Returns how the update's first lost task ended, for the cases that Docker's error does not explain. */
 export function updateFailureEnd(
@@ -184,7 +201,7 @@ export class ServiceHistory {
     const ref = refOf(event);
     if (nodeId && namesSlot && !task.nodeId) {
       task.nodeId = nodeId;
-      this.#byNode.set(nodeId, (this.#byNode.get(nodeId) ?? new Set<TaskRecord>()).add(task));
+      cached(this.#byNode, nodeId, () => new Set<TaskRecord>()).add(task);
     }
     switch (event.kind) {
       case 'task.created':
@@ -329,31 +346,8 @@ export class ServiceHistory {
   }
 
   #addTask(service: ServiceRecord, id: string, key: string): TaskRecord {
-    const slot = service.slots.get(key) ?? [];
-    service.slots.set(key, slot);
-    const task: TaskRecord = {
-      id,
-      serviceId: service.id,
-      slotNumber: Number(key) || 0,
-      slot,
-      created: null,
-      opensSlot: false,
-      isOfUpdate: false,
-      node: null,
-      nodeId: null,
-      assigned: null,
-      running: null,
-      stopped: null,
-      exited: null,
-      ended: null,
-      failure: null,
-      unfit: null,
-      unallocated: null,
-      pullRefusal: null,
-      wasOnFullDisk: false,
-      exitReason: null,
-      left: null,
-    };
+    const slot = cached(service.slots, key, (): TaskRecord[] => []);
+    const task = new TaskRecord(id, service.id, Number(key) || 0, slot);
     // A full slot forgets its oldest task. The facts about it that rules still need are kept elsewhere.
     const oldest = slot.length >= TASKS_PER_SLOT ? slot[0] : undefined;
     if (oldest) this.#drop(oldest);
@@ -372,29 +366,7 @@ export class ServiceHistory {
   }
 
   #service(id: string, event: TraceEvent): ServiceRecord {
-    let service = this.services.get(id);
-    if (!service) {
-      service = {
-        id,
-        created: null,
-        firstStart: { running: null, interrupted: null },
-        scaled: null,
-        changed: null,
-        specChanged: null,
-        emptied: null,
-        removed: null,
-        update: null,
-        unfit: null,
-        unallocated: null,
-        published: null,
-        lastEvent: event,
-        slots: new Map(),
-        failedSlots: new Set(),
-        earlier: new Map(),
-        forgotten: null,
-      };
-      this.services.set(id, service);
-    }
+    const service = cached(this.services, id, () => new ServiceRecord(id, event));
     service.lastEvent = refOf(event);
     return service;
   }
@@ -406,7 +378,7 @@ export class ServiceHistory {
     this.#removed.add(id);
     const ids = [...this.#removed];
     const old = this.services.get(ids.at(-1 - REMOVED_WITH_TASKS) ?? '');
-    for (const slot of old?.slots.values() ?? []) for (const task of slot) this.#drop(task);
+    for (const task of old?.tasks ?? []) this.#drop(task);
     old?.slots.clear();
     old?.failedSlots.clear();
     old?.earlier.clear();
@@ -502,7 +474,7 @@ function noteService(service: ServiceRecord, event: TraceEvent): void {
             Boolean(update.resumes) || (isAfter(service.changed, update) && !service.changed?.changes?.rollback);
       }
       // An update may tolerate some failures, so the first need not be the one that stopped it.
-      const decisive = [...service.slots.values()].flat().find(({ id }) => id === event.data.failedTask);
+      const decisive = service.tasks.find(({ id }) => id === event.data.failedTask);
       if (decisive?.failure && update.state === 'updating') update.failure = decisive.failure;
       if (decisive && update.state === 'updating') update.displaced = decisive.displaced;
       if (state === 'rollback_paused' && !decisive?.failure) update.rollbackDisplaced = decisive?.displaced;
@@ -535,13 +507,10 @@ function beginUpdate(service: ServiceRecord, ref: EventRef): void {
 }
 
 /** Merges two scale-ups, such as 2 to 4 and 4 to 6, into one if the tasks of the first are still starting. */
-function mergeScaling(
-  { scaled, slots }: ServiceRecord,
-  change: NonNullable<ServiceRecord['scaled']>,
-): ServiceRecord['scaled'] {
+function mergeScaling({ scaled, tasks }: ServiceRecord, change: ReplicaChange): ReplicaChange {
   const grows = ({ from, to }: ServiceChange): boolean => from !== null && to !== null && to > from;
   if (!scaled || !grows(scaled) || !grows(change)) return change;
-  const added = [...slots.values()].flat().filter((task) => task.opensSlot && isAfter(task.created, scaled));
+  const added = tasks.filter((task) => task.opensSlot && isAfter(task.created, scaled));
   const isStarting =
     added.length === 0 || added.some(({ running, unfit, ended, stopped }) => !running && !unfit && !ended && !stopped);
   return isStarting && scaled.to === change.from ? { ...scaled, to: change.to, extended: change.extended } : change;

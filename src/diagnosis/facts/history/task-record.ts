@@ -9,7 +9,7 @@ import type { AllocationFailure } from '../../../protocol/reasons.ts';
 import type { QuietEnd } from '../../../protocol/story.ts';
 import { type EventRef, isAfter, refOf, SECOND } from './event-ref.ts';
 
-export interface TaskRecord {
+export class TaskRecord {
   id: string;
   serviceId: string;
   /** 0 for a task of a global service. */
@@ -17,36 +17,43 @@ export interface TaskRecord {
   /** The recent tasks of its slot, oldest first, including itself. */
   slot: TaskRecord[];
   /** Null if the history began later. */
-  created: EventRef | null;
+  created: EventRef | null = null;
   /** It is the first task of a slot that was empty or had been scaled away. */
-  opensSlot: boolean;
+  opensSlot: boolean = false;
   /** The updater created it, and waits until it runs or has ended. */
-  isOfUpdate: boolean;
-  node: string | null;
-  nodeId: string | null;
-  assigned: EventRef | null;
-  running: EventRef | null;
+  isOfUpdate: boolean = false;
+  node: string | null = null;
+  nodeId: string | null = null;
+  assigned: EventRef | null = null;
+  running: EventRef | null = null;
   /** When the leader decided to stop it. `isRemoved`: its slot was scaled away. */
-  stopped: (EventRef & { isRemoved: boolean }) | null;
+  stopped: (EventRef & { isRemoved: boolean }) | null = null;
   /** When its container exited, for whatever reason. */
-  exited: EventRef | null;
+  exited: EventRef | null = null;
   /** When the leader learned that it had ended. */
-  ended: EventRef | null;
-  failure: Failure | null;
+  ended: EventRef | null = null;
+  failure: Failure | null = null;
   /** Its agent has begun to stop it as unhealthy, even if a later check has passed. */
   wasUnhealthy?: true;
   /** It ended because its node was drained, was marked Down or no longer met its constraints. */
   displaced?: Displacement;
   /** When the scheduler first found no node for it, with the latest such event and its details. */
-  unfit: (EventRef & { last: EventRef; detail: EventPayloads['scheduler.unfit'] | null }) | null;
-  unallocated: (EventRef & { reason: AllocationFailure }) | null;
-  pullRefusal: PullRefusal | null;
+  unfit: (EventRef & { last: EventRef; detail: EventPayloads['scheduler.unfit'] | null }) | null = null;
+  unallocated: (EventRef & { reason: AllocationFailure }) | null = null;
+  pullRefusal: PullRefusal | null = null;
   /** Its node's disk was full when its agent last reported on it. */
-  wasOnFullDisk: boolean;
+  wasOnFullDisk: boolean = false;
   /** The reason for its container's coming exit, if an event has given one. */
-  exitReason: ExitFigures['reason'] | null;
+  exitReason: ExitFigures['reason'] | null = null;
   /** Set if its slot was left empty, because the restart policy allowed no replacement. */
-  left: (EventRef & { condition: 'none' | 'on-failure' | 'any'; maxAttempts: number }) | null;
+  left: (EventRef & { condition: 'none' | 'on-failure' | 'any'; maxAttempts: number }) | null = null;
+
+  constructor(id: string, serviceId: string, slotNumber: number, slot: TaskRecord[]) {
+    this.id = id;
+    this.serviceId = serviceId;
+    this.slotNumber = slotNumber;
+    this.slot = slot;
+  }
 }
 
 export type Displacement = Extract<QuietEnd, 'evicted' | 'drained' | 'down'>;
@@ -141,7 +148,11 @@ export function unreportedEndOf(failure: Failure | null | undefined): { end?: Qu
 }
 
 /** Returns the task before this one in its slot. */
-export const predecessorOf = (task: TaskRecord): TaskRecord | undefined => task.slot[task.slot.indexOf(task) - 1];
+export const predecessorOf = (task: TaskRecord | undefined): TaskRecord | undefined =>
+  task?.slot[task.slot.indexOf(task) - 1];
+
+/** Returns the tasks after this one in its slot, oldest first. */
+export const successorsOf = (task: TaskRecord): TaskRecord[] => task.slot.slice(task.slot.indexOf(task) + 1);
 
 /** Returns true if the task was created from the template that this change introduced. */
 export const hasCurrentSpec = ({ created }: TaskRecord, specChanged: EventRef | null): boolean =>

@@ -29,10 +29,8 @@ export const hasDeparted = (outage: NodeOutage | null): outage is 'left' | 'stat
   outage === 'left' || outage === 'state-lost';
 
 /** Returns true if the node's host has joined the swarm again, under another id. */
-export const hasRejoinedAsNewNode = (
-  { id, machine }: AbsentNode,
-  nodeWithId: (id: string) => NodeView | undefined,
-): boolean => Boolean(machine?.nodeId && machine.nodeId !== id && nodeWithId(machine.nodeId));
+export const hasRejoinedAsNewNode = ({ id, machine }: AbsentNode, { nodeWithId }: Situation): boolean =>
+  Boolean(machine?.nodeId && machine.nodeId !== id && nodeWithId(machine.nodeId));
 
 export function absentNodes(situation: Situation): AbsentNode[] {
   const { snapshot, history, machineNamed } = situation;
@@ -89,20 +87,20 @@ function outageSince(
   const found = machine && outageOf(machine, reach, links);
   // Nothing has happened to a node whose only manager is disconnected.
   const outage = found === 'partition' && disconnectedManager(reach) ? null : found;
-  const record = history.nodes.machines.get(name);
+  const record = history.machine(name);
   // A power cut can undo a departure that had not reached the disk.
   const hasLeft = record?.hasDeparted && !(isSameNode && isAfter(record.started, record.departures.at(-1)));
   if (isSameNode && !isSwarmStopped && !outage && !hasLeft) return null;
   const failed = earliest(Object.values(record?.conditions ?? {}));
   // A locked host does not tell its id, which is that of its newest entry.
-  const joined = (nodeId: string): EventRef | null | undefined => history.nodes.nodes.get(nodeId)?.joined;
+  const joined = (nodeId: string): EventRef | null | undefined => history.node(nodeId)?.joined;
   const isSuperseded = (): boolean =>
     nodes.some((other) => other.machine === name && isAfter(joined(other.id), joined(id)));
   // The cases, in order: the host was removed, is no longer this node, has a stopped swarm mode, or has a fault.
   if (!machine && !isSuperseded()) return { outage: 'machine-removed', since: failed };
   if (hasLeft || (!isSameNode && (!isSwarmStopped || isSuperseded()))) {
     // A host can leave several times, and each time leaves a node behind.
-    const down = node?.state === 'down' ? history.nodes.nodes.get(id)?.down : null;
+    const down = node?.state === 'down' ? history.node(id)?.down : null;
     const earlier = record?.departures.filter((one) => !down || one.id < down.id) ?? [];
     // The founder of a swarm has never joined it.
     const entered = joined(id) ?? history.raft.founded;

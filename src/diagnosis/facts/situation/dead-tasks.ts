@@ -27,10 +27,10 @@ export function deadTasks(situation: Situation, selections: FilterCaches): DeadT
   const nodes = selections.withDeadTasks.select(snapshot.nodes, hasDead, [snapshot.tasks, selections.containerLists]);
   return nodes.flatMap((row) => {
     const { id, machine: name } = row;
-    const halted = history.nodes.machines.get(name)?.halted;
+    const halted = history.machine(name)?.halted;
     const outage = absent.find((node) => node.id === id)?.since ?? null;
     return deadOn(row).map((task) => {
-      const { failure, exited, created } = history.services.tasks.get(task.id) ?? {};
+      const { failure, exited, created } = history.task(task.id) ?? {};
       const end = failure ?? exited ?? (isAfter(halted, created) ? halted : outage);
       return { task, since: end ? refOf(end) : null };
     });

@@ -21,7 +21,7 @@ export function withoutFormerManagers(snapshot: Snapshot, { raft, nodes }: Histo
   if (snapshot.machines.some((machine) => machine.raft && !isFormer(machine))) return snapshot;
   const former = snapshot.machines.filter(isFormer);
   // The managers that a forced cluster has dropped can go on as the old swarm.
-  const leader = raft.leaderships.at(-1)?.leader;
+  const leader = raft.lastLeadership?.leader;
   if (former.length === 0 || former.some(({ name }) => name === leader) || reachabilityOf(snapshot).hasQuorum)
     return snapshot;
   const machines = snapshot.machines.map((machine): MachineView => {

@@ -1,6 +1,6 @@
 /** Tests placement constraints against a node's current state, because the scheduler's last report can be stale. */
 import { acceptedConstraints, nodeMatches } from '../../../docker/constraints.ts';
-import type { NodeView } from '../../../protocol/snapshot.ts';
+import type { NodeView, ServiceView } from '../../../protocol/snapshot.ts';
 import type { Situation } from './situation.ts';
 
 /** A watched (real) swarm's snapshot names no operating system, so there a constraint on it counts as met. */
@@ -17,3 +17,9 @@ export function meetsConstraints(
   const description = { hostname, platform, engineLabels };
   return nodeMatches(constraints, { id, role, spec: { annotations: { labels } }, status: { address }, description });
 }
+
+export const isAvailable = ({ state, availability }: NodeView): boolean =>
+  state === 'ready' && availability === 'active';
+
+export const canTakeTask = (constraints: ServiceView['constraints'], node: NodeView, situation: Situation): boolean =>
+  isAvailable(node) && meetsConstraints(constraints, node, situation);

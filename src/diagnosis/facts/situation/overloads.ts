@@ -2,6 +2,7 @@
  * Compares demand and CPU capacity for each service that has a backlog of requests, or just had one. The `overloaded`,
  * `catching-up` and `caught-up` rules report the result. A "worker" here is a service that takes items from a queue.
  */
+import { groupBy } from '../../../lib/group-by.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { ServiceView } from '../../../protocol/snapshot.ts';
 import {
@@ -12,7 +13,6 @@ import {
   type TaskLoad,
 } from '../../../protocol/task-load.ts';
 import { isAfter, latest, SECOND } from '../history/event-ref.ts';
-import type { TaskRecord } from '../history/task-record.ts';
 import { callNeighbours } from '../load/calls.ts';
 import {
   maxCores,
@@ -56,9 +56,6 @@ export interface Overload {
 
 const isRecent = ({ until }: Behind, now: Micros): boolean => until === null || now - until < RECOVERY_REPORTED_FOR;
 
-export const taskRecordsOf = (service: ServiceView, situation: Situation): TaskRecord[] =>
-  [...(situation.historyOf(service)?.slots.values() ?? [])].flat();
-
 export function findOverloads(situation: Situation): Overload[] {
   const { taskLoads, services } = situation.snapshot;
   if (!taskLoads?.length) return [];
@@ -72,11 +69,10 @@ function longQueues(situation: Situation): Queue[] {
   for (const { power, containers } of snapshot.machines)
     for (const { holds, taskId } of power ? containers : []) {
       if (!holds?.backlog || !isRecent(holds.backlog, now)) continue;
-      const service = situation.serviceWithId(tasks.get(taskId ?? '')?.serviceId ?? '');
+      const service = situation.serviceWithId(tasks.get(taskId)?.serviceId);
       const { since, until, second, arrivals } = holds.backlog;
-      const emptySeconds = new Array<number>(
-        Math.min(ARRIVAL_SECONDS, Math.max(0, Math.floor(now / SECOND) - second)),
-      ).fill(0);
+      const quietFor = Math.min(ARRIVAL_SECONDS, Math.max(0, Math.floor(now / SECOND) - second));
+      const emptySeconds = new Array<number>(quietFor).fill(0);
       // The newest and the oldest second are incomplete.
       const arriving = steadyRate([...emptySeconds, ...arrivals].slice(1, -1));
       if (service) queues.push({ service, since, until, arriving, waiting: holds.count });
@@ -89,7 +85,7 @@ function overloadOf(service: ServiceView, queues: readonly Queue[], situation: S
   const { snapshot, now } = situation;
   const all = snapshot.taskLoads ?? [];
   const loads = all.filter((load) => {
-    const task = load.service === service.id && situation.tasks.get(load.task ?? '');
+    const task = load.service === service.id && situation.tasks.get(load.task);
     return task && situation.runs(task);
   });
   if (loads.length === 0) return null;
@@ -105,15 +101,8 @@ function overloadOf(service: ServiceView, queues: readonly Queue[], situation: S
     most: Math.min(...loads.map(maxCores)),
     pause: isWorker ? pauseOf(service, situation) : null,
   };
-  const sites = [...new Set(loads.map(({ machine }) => machine))]
-    .map((name) =>
-      nodeCapacityOf(
-        name,
-        situation.machineNamed(name)!.cpus,
-        loads.filter(({ machine }) => machine === name).length,
-        others,
-      ),
-    )
+  const sites = [...groupBy(loads, ({ machine }) => machine)]
+    .map(([name, own]) => nodeCapacityOf(name, situation.machineNamed(name)!.cpus, own.length, others))
     .sort((a, b) => ratePerTask(a, job) - ratePerTask(b, job));
   const arriving = Math.max(queue?.arriving ?? 0, isWorker ? 0 : arrivalRate(service, situation));
   const saturationRate = SATURATED_SHARE * sustainedRate(sites, job);
@@ -184,7 +173,7 @@ function pauseOf({ id }: ServiceView, { snapshot }: Situation): number {
 /** Returns the requests a second. A task's counts end with it, so only the seconds since the last loss are used. */
 function arrivalRate(service: ServiceView, situation: Situation): number {
   const serviceLoads = (situation.snapshot.taskLoads ?? []).filter((load) => load.service === service.id);
-  const loss = latest(taskRecordsOf(service, situation).flatMap(({ stopped, exited }) => [stopped, exited]));
+  const loss = latest(situation.taskRecordsOf(service.id).flatMap(({ stopped, exited }) => [stopped, exited]));
   const secondsSinceLoss = loss ? Math.floor(situation.now / SECOND) - Math.ceil(loss.at / SECOND) : ARRIVAL_SECONDS;
   const length = Math.min(ARRIVAL_SECONDS, Math.max(2, secondsSinceLoss));
   const rate = steadyRate(
@@ -192,15 +181,17 @@ function arrivalRate(service: ServiceView, situation: Situation): number {
   );
   // Until there are such seconds, a task that has failed is taken to have had an equal share.
   const from = (Math.floor(situation.now / SECOND) - 1) * SECOND;
-  const failed = taskRecordsOf(service, situation).filter(
-    ({ running, exited, stopped }) => running && exited && exited.at >= from && !isAfter(exited, stopped ?? exited),
-  );
+  const failed = situation
+    .taskRecordsOf(service.id)
+    .filter(
+      ({ running, exited, stopped }) => running && exited && exited.at >= from && !isAfter(exited, stopped ?? exited),
+    );
   return rate * (1 + failed.length / serviceLoads.length);
 }
 
 /** Returns a task that is behind because it gets far more than its share, while another gets no requests at all. */
 function findHotTask(loads: readonly TaskLoad[], service: ServiceView, situation: Situation): TaskLoad | undefined {
-  const lastStart = latest(taskRecordsOf(service, situation).map(({ running }) => running));
+  const lastStart = latest(situation.taskRecordsOf(service.id).map(({ running }) => running));
   // The rates mean little just after a task has started.
   if (lastStart && situation.now - lastStart.at < (RATE_SECONDS + 2) * SECOND) return undefined;
   const share = sum(loads.map(({ arriving }) => arriving)) / loads.length;

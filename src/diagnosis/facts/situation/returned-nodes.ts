@@ -32,7 +32,7 @@ export function returnedMachines(situation: Situation): ReturnedMachine[] {
   // First collect each host's latest repair: a restored link, or the end of a fault of its own.
   const repairs = new Map<string, Pick<ReturnedMachine, 'repaired' | 'isHealed'>>();
   const isRelevant = (ref: EventRef): boolean => now - ref.at < REJOINS_WITHIN || !isAfter(history.lastInput, ref);
-  const leaderless = situation.reach.hasQuorum ? null : history.raft.leaderships.at(-1)?.ended;
+  const leaderless = situation.reach.hasQuorum ? null : history.raft.lastLeadership?.ended;
   const awaitsQuorum = (name: string, repaired: EventRef): boolean =>
     Boolean(leaderless) && isAfter(repaired, leaderless) && situation.machineNamed(name)?.role === 'worker';
   const { restored } = history.links;
@@ -53,10 +53,10 @@ export function returnedMachines(situation: Situation): ReturnedMachine[] {
   const stillFaulty = new Set(situation.absent.filter(({ outage }) => outage).map(({ id }) => id));
   return [...repairs].flatMap(([name, repair]) => {
     const machine = situation.machineNamed(name);
-    const node = situation.nodeWithId(machine?.nodeId ?? '');
+    const node = situation.nodeWithId(machine?.nodeId);
     if (!machine?.nodeId || stillFaulty.has(machine.nodeId) || (situation.snapshot.quorum && !node)) return [];
-    const { removed, joined } = history.nodes.nodes.get(machine.nodeId) ?? {};
-    const { departures = [], refused, entered } = history.nodes.machines.get(name) ?? {};
+    const { removed, joined } = history.node(machine.nodeId) ?? {};
+    const { departures = [], refused, entered } = history.machine(name) ?? {};
     if (removed || isAfter(latest([joined, entered]), repair.repaired)) return [];
     if (departures.some((departure) => isAfter(departure, repair.repaired))) return [];
     if (isKeptOut(machine, situation) || wasLostAgain(machine, repair.repaired, situation)) return [];
@@ -100,7 +100,7 @@ function hasLostLeaderSince(
 function wasLostAgain({ name, nodeId }: MachineView, repaired: EventRef, situation: Situation): boolean {
   const { nodes, machines } = situation.history.nodes;
   const { down, ready } = nodes.get(nodeId ?? '') ?? {};
-  if (!down || situation.nodeWithId(nodeId ?? '')?.state !== 'down') return false;
+  if (!down || situation.nodeWithId(nodeId)?.state !== 'down') return false;
   const heard = latest([ready, machines.get(name)?.firstSession]);
   const back = isAfter(heard, repaired) ? heard : hasKeptSession(name, repaired, situation) ? repaired : null;
   return back !== null && down.at - back.at >= SESSION_PROVED_AFTER;
@@ -111,7 +111,7 @@ function watchedReturns({ history, now, machineNamed, nodeWithId }: Situation): 
   return [...history.nodes.nodes].flatMap(([id, { down, ready }]) => {
     if (!down || !ready || !isAfter(ready, down) || now - ready.at >= REJOINS_WITHIN) return [];
     const node = nodeWithId(id);
-    const machine = machineNamed(node?.machine ?? '');
+    const machine = machineNamed(node?.machine);
     return machine && node?.state === 'ready'
       ? { machine, node, repaired: ready, isHealed: false, rejoined: ready }
       : [];
@@ -152,7 +152,7 @@ function healedBy(restored: EventRef, situation: Situation): string[] {
 function regainsLeader({ name, nodeId, role }: MachineView, restored: EventRef, { history }: Situation): boolean {
   if (role !== 'manager') return false;
   const { leader = name, ended } = history.raft.before(restored) ?? {};
-  const { down, ready } = history.nodes.nodes.get(nodeId ?? '') ?? {};
+  const { down, ready } = history.node(nodeId) ?? {};
   const wasDown = Boolean(down) && isAfter(restored, down) && (!isAfter(ready, down) || isAfter(ready, restored));
   const isCutAt = (event: number): boolean => history.links.cutSince(name, leader, event) !== null;
   return wasDown && (!ended || isAfter(ended, restored)) && isCutAt(restored.id) && !isCutAt(restored.id + 1);
@@ -170,8 +170,8 @@ function rejoinedAt(
 ): EventRef | null {
   const { now, history, reach } = situation;
   if (now < repaired.at + BOOT_TIME || machine.daemon !== 'running') return null;
-  const { firstSession = null, managerFailed } = history.nodes.machines.get(machine.name) ?? {};
-  const { ready = null } = history.nodes.nodes.get(machine.nodeId ?? '') ?? {};
+  const { firstSession = null, managerFailed } = history.machine(machine.name) ?? {};
+  const { ready = null } = history.node(machine.nodeId) ?? {};
   const after = (ref: EventRef | null | undefined): EventRef | null => (ref && isAfter(ref, repaired) ? ref : null);
   // A registration that was on its way can make a node Ready long before its agent has a session.
   const backAt = latest([{ id: repaired.id, at: repaired.at + BOOT_TIME }, after(ready) ?? after(firstSession)]);
@@ -196,5 +196,5 @@ function rejoinedAt(
     machine.raft === null || node.manager === null || (machine.raft.leader !== null && machine.raft.term === term);
   const isBack =
     reach.leader !== null && followsLeader && machine.sessionWith !== null && node.state === 'ready' && !node.silence;
-  return isBack ? latest([backAt, machine.raft && after(history.raft.leaderships.at(-1))]) : null;
+  return isBack ? latest([backAt, machine.raft && after(history.raft.lastLeadership)]) : null;
 }

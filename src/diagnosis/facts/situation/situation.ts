@@ -4,6 +4,8 @@
  * task is "wanted" while its desired state is Ready, Running or Complete.
  */
 
+import { cached } from '../../../lib/cached.ts';
+import type { ConnectionView } from '../../../protocol/connection-view.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { QuorumFigures } from '../../../protocol/finding.ts';
 import { type Reachability, reachabilityOf } from '../../../protocol/reachability.ts';
@@ -42,6 +44,9 @@ export interface PausedTask {
   task: TaskView;
   container: ContainerView;
 }
+
+/** A name or an id to look up. A missing one finds nothing. */
+type Key = string | null | undefined;
 
 export class Situation {
   readonly snapshot: Snapshot;
@@ -86,8 +91,19 @@ export class Situation {
     return this.reach.leader !== null;
   }
 
-  readonly machineNamed = (name: string): MachineView | undefined => rowWith(this.snapshot.machines, nameOf, name);
-  readonly nodeWithId = (id: string): NodeView | undefined => rowWith(this.snapshot.nodes, idOf, id);
+  /** The recent connections between clients, containers and services, with their failures. */
+  get connections(): readonly ConnectionView[] {
+    return this.snapshot.network?.connections ?? [];
+  }
+
+  readonly machineNamed = (name: Key): MachineView | undefined => rowWith(this.snapshot.machines, nameOf, name ?? '');
+
+  readonly nodeWithId = (id: Key): NodeView | undefined => rowWith(this.snapshot.nodes, idOf, id ?? '');
+
+  /** Returns a task's container on a machine, in whatever state. */
+  containerOf(taskId: string, machine: Key): ContainerView | undefined {
+    return this.machineNamed(machine)?.containers.find((container) => container.taskId === taskId);
+  }
 
   /** The machines that are managers by their certificate, or that run Raft. */
   get managers(): readonly MachineView[] {
@@ -131,16 +147,26 @@ export class Situation {
     return this.#caches.empty.select(nodes, ({ id }) => this.tasks.countOn(id) === 0, [tasks]);
   }
 
-  serviceWithId(id: string): ServiceView | undefined {
-    return rowWith(this.snapshot.services, idOf, id);
+  serviceWithId(id: Key): ServiceView | undefined {
+    return rowWith(this.snapshot.services, idOf, id ?? '');
   }
 
   historyOf({ id }: ServiceView): ServiceRecord | undefined {
-    return this.history.services.services.get(id);
+    return this.history.service(id);
+  }
+
+  /** Returns the recent tasks of each of a service's slots, oldest first. */
+  slotsOf(serviceId: Key): TaskRecord[][] {
+    return [...(this.history.service(serviceId)?.slots.values() ?? [])];
+  }
+
+  /** Returns the recent tasks of all of a service's slots. */
+  taskRecordsOf(serviceId: Key): TaskRecord[] {
+    return this.slotsOf(serviceId).flat();
   }
 
   taskRecordOf({ id }: TaskView): TaskRecord | undefined {
-    return this.history.services.tasks.get(id);
+    return this.history.task(id);
   }
 
   get absent(): AbsentNode[] {
@@ -159,7 +185,7 @@ export class Situation {
   /** Returns true if the task is held for the restart delay, which neither a drain nor the updater applies. */
   readonly awaitsRestartDelay = (task: TaskView): boolean => {
     const record = this.taskRecordOf(task);
-    const isDrained = this.nodeWithId((record && predecessorOf(record)?.nodeId) ?? '')?.availability === 'drain';
+    const isDrained = this.nodeWithId(predecessorOf(record)?.nodeId)?.availability === 'drain';
     return task.desiredState === 'ready' && !record?.isOfUpdate && !isDrained;
   };
 
@@ -171,7 +197,7 @@ export class Situation {
 
   #healthOfStarting({ id, state, machine }: TaskView): ContainerView['health'] {
     if (state !== 'starting') return undefined;
-    const container = this.machineNamed(machine ?? '')?.containers.find(({ taskId }) => taskId === id);
+    const container = this.containerOf(id, machine);
     return container?.state === 'running' ? container.health : undefined;
   }
 
@@ -181,10 +207,9 @@ export class Situation {
   }
 
   failuresOf(service: ServiceView): SlotFailure[] {
-    const found =
-      this.#failures.get(service.id) ?? slotFailures(service, this.historyOf(service), this.tasks, this.now);
-    this.#failures.set(service.id, found);
-    return found;
+    return cached(this.#failures, service.id, () =>
+      slotFailures(service, this.historyOf(service), this.tasks, this.now),
+    );
   }
 
   get overloads(): Overload[] {
@@ -219,23 +244,21 @@ export class Situation {
    * reported as running, although they are unwanted or their node is Down.
    */
   get servicesWithStaleCount(): ReadonlySet<string | null> {
-    this.#servicesWithStaleCount ??= new Set(
-      this.absent.flatMap(({ id, node }) =>
-        this.tasks
-          .on(id)
-          .flatMap((task) =>
-            task.state === 'running' && (!isWanted(task) || (node?.state === 'down' && task.desiredState === 'running'))
-              ? task.serviceId
-              : [],
-          ),
-      ),
-    );
+    const staleTasksOn = ({ id, node }: AbsentNode): TaskView[] =>
+      this.tasks
+        .on(id)
+        .filter(
+          (task) =>
+            task.state === 'running' &&
+            (!isWanted(task) || (node?.state === 'down' && task.desiredState === 'running')),
+        );
+    this.#servicesWithStaleCount ??= new Set(this.absent.flatMap(staleTasksOn).map(({ serviceId }) => serviceId));
     return this.#servicesWithStaleCount;
   }
 
   /** Returns true if the task is up on its host, whether or not the managers have heard of that. */
   hasContainer(task: TaskView): boolean {
-    const container = liveContainer(task, this.machineNamed(task.machine ?? ''));
+    const container = liveContainer(task, this.machineNamed(task.machine));
     return container !== undefined && isUp(container, task);
   }
 

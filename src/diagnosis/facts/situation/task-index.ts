@@ -1,5 +1,6 @@
 /** Indexes a snapshot's tasks by id, node and service. An update reads only the tasks that have changed. */
 
+import { cached } from '../../../lib/cached.ts';
 import { changedRows } from '../../../lib/row-changes.ts';
 import type { TaskView } from '../../../protocol/snapshot.ts';
 import type { Placement } from '../../../protocol/story.ts';
@@ -64,8 +65,8 @@ export class TaskIndex {
     }
   }
 
-  get(id: string): TaskView | undefined {
-    return this.#byId.get(id);
+  get(id: string | null | undefined): TaskView | undefined {
+    return this.#byId.get(id ?? '');
   }
 
   /** The tasks of a node that have not ended, as far as the managers know. */
@@ -93,10 +94,7 @@ export class TaskIndex {
   }
 
   #list(group: Set<TaskView> | undefined, make: (tasks: TaskView[]) => TaskView[]): readonly TaskView[] {
-    if (!group) return [];
-    const list = this.#listed.get(group) ?? make([...group]);
-    this.#listed.set(group, list);
-    return list;
+    return group ? cached(this.#listed, group, () => make([...group])) : [];
   }
 }
 

@@ -15,12 +15,12 @@ export const addressUnreachable: Rule<'address-unreachable'> = ({
 }) =>
   managers.flatMap((machine) => {
     if (machine.role !== 'manager' || machines.length < 2) return [];
-    const address = nodeWithId(machine.nodeId ?? '')?.manager?.address.replace(/:\d+$/, '') ?? '';
+    const address = nodeWithId(machine.nodeId)?.manager?.address.replace(/:\d+$/, '') ?? '';
     if (address === '' || address === machine.address) return [];
     const isOwn = machine.extraAddresses?.some((extra) => withoutPrefix(extra.address) === address);
     if (isOwn && machines.some((other) => other !== machine && hasRoute(other, address))) return [];
     const forced = history.raft.leaderships.findLast((one) => one.leader === machine.name && one.forced)?.forced;
-    const since = latest([history.nodes.nodes.get(machine.nodeId ?? '')?.ready ?? history.raft.founded, forced]);
+    const since = latest([history.node(machine.nodeId)?.ready ?? history.raft.founded, forced]);
     return {
       severity: 'problem',
       subject: machineSubject(machine),

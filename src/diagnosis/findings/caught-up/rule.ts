@@ -7,6 +7,6 @@ export const caughtUp: Rule<'caught-up'> = ({ overloads }) =>
     .map(({ service, since, loads, queue }) => ({
       severity: 'note',
       subject: serviceSubject(service),
-      since: { id: 0, at: since },
+      since: since,
       figures: { tasks: loads.length, ...(queue && { queue: queue.service.name }) },
     }));

@@ -10,7 +10,7 @@ const LATE_HEARTBEAT_RATIO = 2.5;
 const rateOf = (machine: MachineView | undefined): number => machine?.troubles?.clockRate ?? 1;
 
 const leaderOf = ({ history, machineNamed }: Situation): MachineView | undefined =>
-  machineNamed(history.raft.leaderships.at(-1)?.leader ?? '');
+  machineNamed(history.raft.lastLeadership?.leader);
 
 const isTooSlow = (machine: MachineView | undefined, situation: Situation): boolean =>
   Boolean(machine?.nodeId) && rateOf(leaderOf(situation)) / rateOf(machine) >= LATE_HEARTBEAT_RATIO;
@@ -20,7 +20,7 @@ export const clockWrong: Rule<'clock-wrong'> = (situation) =>
     const { clockRate: rate = 1, clockOffset: aheadSeconds = 0 } = machine.troubles ?? {};
     // `date -s` sets whole seconds.
     if ((rate === 1 && Math.abs(aheadSeconds) < 1) || !machine.nodeId || !machine.power) return [];
-    const faults = situation.history.nodes.machines.get(machine.name)?.faults;
+    const faults = situation.history.machine(machine.name)?.faults;
     const since = latest([faults?.get('clock-rate'), rate === 1 ? faults?.get('clock-jump') : null]);
     // A fast leader or a slow node makes heartbeats seem late, so that a working node can be marked Down.
     const silences =

@@ -9,5 +9,5 @@ export const commandFailed: Rule<'command-failed'> = (situation, found) => {
   if (!machine || found.withCode('command-refused').length > 0) return [];
   const { command, message, exit = null, at } = failed;
   const figures = { command, message: shortErrorOf(message), exit };
-  return [{ severity: 'note', subject: machineSubject(machine), since: { id: 0, at }, figures }];
+  return [{ severity: 'note', subject: machineSubject(machine), since: at, figures }];
 };

@@ -5,7 +5,7 @@ import { isLaptop } from '../../../protocol/start.ts';
 import { nameOf } from '../../../protocol/task-slot.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
 import { lastFailure } from '../last-failure.ts';
-import { CLUSTER_SUBJECT, type FindingSet, machineSubject, type Rule } from '../rule.ts';
+import { type FindingSet, machineSubject, type Rule } from '../rule.ts';
 import { refusalOf, shortErrorOf } from './refusals.ts';
 import { similarName } from './similar-name.ts';
 
@@ -22,7 +22,7 @@ const ABOUT_MANAGERS: readonly Refusal[] = [
 
 /** Returns true if the host is in another swarm than the one that the snapshot shows. */
 export const isInOtherSwarm = ({ nodeId }: MachineView, situation: Situation, found: FindingSet): boolean =>
-  nodeId !== null && !situation.nodeWithId(nodeId) && found.get(CLUSTER_SUBJECT.id, 'several-swarms') !== undefined;
+  nodeId !== null && !situation.nodeWithId(nodeId) && found.ofCluster('several-swarms') !== undefined;
 
 export const commandRefused: Rule<'command-refused'> = (situation, found) => {
   const { snapshot } = situation;
@@ -57,7 +57,7 @@ export const commandRefused: Rule<'command-refused'> = (situation, found) => {
     {
       severity: 'note',
       subject: machineSubject(machine),
-      since: { id: 0, at },
+      since: at,
       figures: {
         command,
         reason: isService && reason === 'no-container' ? 'service-as-container' : reason,
@@ -124,7 +124,7 @@ function currentReason(
     case 'timed-out':
       return isOutsideMajority ? 'out-of-contact' : reason;
     case 'manager-leaves': {
-      if (hasLeader && !nodeWithId(machine.nodeId ?? '') && !machine.isLeader) return 'removed-manager-leaves';
+      if (hasLeader && !nodeWithId(machine.nodeId) && !machine.isLeader) return 'removed-manager-leaves';
       if (isOutsideMajority) return 'cut-off-manager-leaves';
       const costsQuorum = reach.group.length - 1 <= (reach.total - 1) / 2;
       return costsQuorum ? 'needed-manager-leaves' : reason;

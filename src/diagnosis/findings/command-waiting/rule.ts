@@ -22,7 +22,7 @@ export const commandWaiting: Rule<'command-waiting'> = (situation, found) =>
       severity: 'note',
       subject: machineSubject(machine),
       key: String(key),
-      since: { id: 0, at: Math.max(at, blocked.cause?.origin.at ?? 0) },
+      since: Math.max(at, blocked.cause?.origin.at ?? 0),
       causes: [blocked.cause],
       figures: { command, obstacle: blocked.obstacle },
     };

@@ -9,7 +9,7 @@ export const containerUnmanaged: Rule<'container-unmanaged'> = ({ withAbnormalCo
         severity: 'note',
         subject: machineSubject(machine),
         key: id,
-        since: { id: 0, at: startedAt },
+        since: startedAt,
         figures: { container: id, name },
       };
     }),

@@ -8,7 +8,7 @@ const DONE_WITHIN = 10 * SECOND;
 export const demotionBlocked: Rule<'demotion-blocked'> = ({ snapshot: { nodes }, history, now, hasLeader }) => {
   const managers = hasLeader ? nodes.filter(({ manager }) => manager) : [];
   return managers.flatMap(({ id, machine, becomes }) => {
-    const since = history.nodes.nodes.get(id)?.roleAsked;
+    const since = history.node(id)?.roleAsked;
     if (becomes !== 'worker' || !since) return [];
     const rest = managers.filter((other) => other.id !== id);
     const unreachable = rest.filter(({ manager }) => manager?.reachability === 'unreachable');

@@ -1,5 +1,5 @@
 /** Swarm ignores the stack file's `depends_on`. This rule detects that, and words.ts has the text for the user. */
-import { deployedRule } from '../deployed-rule.ts';
+import { deployedRule } from '../rule.ts';
 
 export const dependsOnIgnored = deployedRule<'depends-on-ignored'>(({ dependsOn }, { stack }, { snapshot }) => {
   if (dependsOn.length === 0) return null;

@@ -3,9 +3,9 @@ import { SECOND } from '../../facts/history/event-ref.ts';
 import { type Rule, serviceSubject } from '../rule.ts';
 
 export const idleTimeout: Rule<'idle-timeout'> = (situation) =>
-  (situation.snapshot.network?.connections ?? []).flatMap(({ key, from, to, failures }) => {
+  situation.connections.flatMap(({ key, from, to, failures }) => {
     const run = failures?.find(({ detail }) => detail?.code === 'idle-timeout');
-    const service = run && situation.serviceWithId(from?.id ?? '');
+    const service = run && situation.serviceWithId(from?.id);
     if (run?.detail?.code !== 'idle-timeout' || !service) return [];
     const { service: target, idleSeconds } = run.detail;
     const { services } = situation.history.services;
@@ -16,7 +16,7 @@ export const idleTimeout: Rule<'idle-timeout'> = (situation) =>
       severity: 'problem',
       subject: serviceSubject(service),
       key,
-      since: { id: 0, at: run.since },
+      since: run.since,
       figures: { target, idleSeconds },
     };
   });

@@ -18,7 +18,7 @@ export const imageRebuilt: Rule<'image-rebuilt'> = (situation) =>
       severity: 'note',
       subject: serviceSubject(service),
       key: image,
-      since: isRetried ? changed : { id: 0, at },
+      since: isRetried ? changed : at,
       figures: { image, node: host, isRetried: Boolean(isRetried) },
     };
   });

@@ -26,7 +26,7 @@ export const jobRunning = serviceRule<'job-running'>((service, situation, found)
   const unfinished = unfinishedTasks(service, situation);
   // `left` counts the slots that the restart policy has given up, which `not-restarted` reports.
   if (left > 0 && unfinished.length === 0) return null;
-  const isUp = ({ nodeId }: TaskView): boolean => (situation.nodeWithId(nodeId ?? '')?.state ?? 'down') !== 'down';
+  const isUp = ({ nodeId }: TaskView): boolean => (situation.nodeWithId(nodeId)?.state ?? 'down') !== 'down';
   const running = unfinished.filter(
     (task) => situation.runs(task) && (isUp(task) || situation.hasContainer(task)),
   ).length;
@@ -34,15 +34,15 @@ export const jobRunning = serviceRule<'job-running'>((service, situation, found)
   const [task] = unfinished;
   // A global job's task is bound to its node, even after that has been removed.
   const removalOf = ({ nodeId, state }: TaskView): EventRef | undefined =>
-    (state === 'pending' && situation.history.nodes.nodes.get(nodeId ?? '')?.removed) || undefined;
+    (state === 'pending' && situation.history.node(nodeId)?.removed) || undefined;
   const isLost = (one: TaskView): boolean =>
-    situation.nodeWithId(one.nodeId ?? '')?.state === 'down' || removalOf(one) !== undefined;
+    situation.nodeWithId(one.nodeId)?.state === 'down' || removalOf(one) !== undefined;
   if (task && unfinished.every(isLost)) {
     const removed = removalOf(task);
     const down = removed ? undefined : found.get(task.nodeId, 'node-down', 'node-left');
     const awaits = { task: nameOf(task), node: down?.subject.name ?? null };
     // The job went on for as long as its other tasks did.
-    const ends = [...(situation.historyOf(service)?.slots.values() ?? [])].map((slot) => slot.at(-1)?.ended);
+    const ends = situation.slotsOf(service.id).map((slot) => slot.at(-1)?.ended);
     if (down || removed)
       return { severity: 'problem', since: latest([down?.since, removed, ...ends]), figures: { ...figures, awaits } };
   }

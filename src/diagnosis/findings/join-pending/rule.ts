@@ -18,7 +18,7 @@ export const joinPending: Rule<'join-pending'> = (situation, found) =>
     if (machine?.swarm !== 'pending' || !machine.power || machine.daemon !== 'running') return [];
     // A node with a certificate and its place in Raft lacks only a session, like any silent node.
     if (machine.role === 'worker' || machine.raft || machine.troubles?.paused) return [];
-    const { removed } = situation.history.nodes.nodes.get(machine.nodeId ?? '') ?? {};
+    const { removed } = situation.history.node(machine.nodeId) ?? {};
     if (removed || situation.now - join.at < JOINS_WITHIN) return [];
     const isAlone = !situation.snapshot.machines.some(
       ({ name: other, role, swarm }) => other !== name && (role === 'manager' || swarm === 'locked'),

@@ -6,7 +6,7 @@ export const managerStopped: Rule<'manager-stopped'> = ({ history, machineNamed,
     const machine = machineNamed(name);
     if (!since || !machine?.power || machine.daemon !== 'running' || machine.role !== 'manager' || machine.raft)
       return [];
-    if (nodeWithId(machine.nodeId ?? '')?.role === 'worker') return [];
+    if (nodeWithId(machine.nodeId)?.role === 'worker') return [];
     const subject = machineSubject(machine);
     return {
       severity: 'problem',

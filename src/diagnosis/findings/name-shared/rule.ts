@@ -1,6 +1,7 @@
 /**
  * Several services have the same name or alias on one network. A stack gives each service its short name as an alias.
  */
+import { cached } from '../../../lib/cached.ts';
 import type { ServiceView } from '../../../protocol/snapshot.ts';
 import { type EventRef, earliest, isAfter } from '../../facts/history/event-ref.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
@@ -13,7 +14,7 @@ interface SharedName {
 }
 
 export const nameShared: Rule<'name-shared'> = (situation) =>
-  sharedNames(situation.snapshot.services).flatMap(({ networkId, name, services }) => {
+  cached(sharedNamesCache, situation.snapshot.services, sharedNames).flatMap(({ networkId, name, services }) => {
     const network = situation.snapshot.networks?.find(({ id }) => id === networkId)?.name;
     if (!network) return [];
     const { service, since } = services
@@ -33,8 +34,6 @@ const sharedNamesCache = new WeakMap<readonly ServiceView[], SharedName[]>();
 
 /** A service without a running task is not in DNS. */
 function sharedNames(services: readonly ServiceView[]): SharedName[] {
-  const cached = sharedNamesCache.get(services);
-  if (cached) return cached;
   const names = new Map<string, SharedName>();
   for (const service of services.filter(({ running }) => running > 0))
     for (const { id: networkId, aliases } of service.networks ?? [])
@@ -42,17 +41,13 @@ function sharedNames(services: readonly ServiceView[]): SharedName[] {
         const key = `${networkId} ${name}`;
         names.set(key, { networkId, name, services: [...(names.get(key)?.services ?? []), service] });
       }
-  const shared = [...names.values()].filter((one) => one.services.length > 1);
-  sharedNamesCache.set(services, shared);
-  return shared;
+  return [...names.values()].filter((one) => one.services.length > 1);
 }
 
 /** Returns when the first task with the service's present networks ran. */
 function answersSince(service: ServiceView, situation: Situation): EventRef | null {
-  const { created = null, update, slots } = situation.historyOf(service) ?? {};
+  const { created = null, update, tasks = [] } = situation.historyOf(service) ?? {};
   const attached = update?.changes.settings?.some(({ setting }) => setting === 'networks') ? update : null;
-  const first = [...(slots?.values() ?? [])]
-    .flat()
-    .filter((task) => (attached ? isAfter(task.created, attached) : task.opensSlot));
+  const first = tasks.filter((task) => (attached ? isAfter(task.created, attached) : task.opensSlot));
   return earliest(first.map(({ running }) => running)) ?? attached ?? created;
 }

@@ -3,7 +3,7 @@
  * Pending.
  */
 import { isAfter, SECOND } from '../../facts/history/event-ref.ts';
-import { meetsConstraints } from '../../facts/situation/meets-constraints.ts';
+import { isAvailable, meetsConstraints } from '../../facts/situation/meets-constraints.ts';
 import { isJob } from '../../facts/situation/slot-failures.ts';
 import { serviceRule } from '../rule.ts';
 
@@ -14,33 +14,28 @@ export const noEligibleNode = serviceRule<'no-eligible-node'>((service, situatio
   const { mode, desired, completed } = service;
   const hasEnded = found.get(service.id, 'not-restarted', 'service-finished');
   if (!mode.startsWith('global') || desired > 0 || hasEnded || completed || !situation.hasLeader) return null;
-  const since = situation.historyOf(service)?.lastEvent;
+  const { lastEvent: since, changed: serviceChanged } = situation.historyOf(service) ?? {};
   const changed = Math.max(since?.at ?? 0, situation.history.nodes.markedUnknown?.at ?? 0);
   if (situation.now - changed < RECONCILED_WITHIN || situation.tasks.waiting(service.id).length > 0) return null;
   // It has its desired state, 0/0. If something needs it, the failing requests are the problem.
-  const stoppedTasks = [...(situation.historyOf(service)?.slots.values() ?? [])]
+  const stoppedTasks = situation
+    .slotsOf(service.id)
     .map((slot) => slot.at(-1))
-    .filter(
-      (task) =>
-        task && !situation.isGone(task.nodeId ?? '') && isAfter(task.stopped, situation.historyOf(service)?.changed),
-    );
+    .filter((task) => task && !situation.isGone(task.nodeId ?? '') && isAfter(task.stopped, serviceChanged));
   // The cause is the loss or drain of a suitable node that ran a task since the service's last change.
   const causes = stoppedTasks.map((task) => {
     const loss = found.get(task?.nodeId, 'node-down', 'node-drained');
-    const node = situation.nodeWithId(task?.nodeId ?? '');
+    const node = situation.nodeWithId(task?.nodeId);
     if (!node || !meetsConstraints(service.constraints, node, situation)) return undefined;
     // A task that was stopped before its node was lost had another reason, such as a removed label.
     return loss && (task?.stopped?.at ?? 0) > loss.since.at - RECONCILED_WITHIN ? loss : undefined;
   });
-  const suitableButUnavailable = situation.snapshot.nodes.filter(
+  const suitable = situation.snapshot.nodes.filter(
     (node) =>
-      (node.state !== 'ready' || node.availability !== 'active') &&
-      !situation.isGone(node.id) &&
-      meetsConstraints(service.constraints, node, situation),
+      !isAvailable(node) && !situation.isGone(node.id) && meetsConstraints(service.constraints, node, situation),
   );
-  const unavailable = (
-    suitableButUnavailable.find(({ id }) => id === causes.find(Boolean)?.subject.id) ?? suitableButUnavailable[0]
-  )?.machine;
+  const lostId = causes.find(Boolean)?.subject.id;
+  const unavailable = (suitable.find(({ id }) => id === lostId) ?? suitable[0])?.machine;
   const figures = { ...(isJob(service) && { isJob: true as const }), ...(unavailable && { unavailable }) };
   return { severity: 'note', since, causes, figures };
 });

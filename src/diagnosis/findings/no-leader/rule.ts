@@ -12,7 +12,7 @@ const ELECTED_WITHIN = 75 * SECOND;
 export const noLeader: Rule<'no-leader'> = (situation, found) => {
   const { snapshot, reach, history, isWatched, now } = situation;
   if (!reach.hasQuorum || reach.leader !== null) return [];
-  const lastLeadership = history.raft.leaderships.at(-1);
+  const lastLeadership = history.raft.lastLeadership;
   const members = new Set(snapshot.quorum?.members.map(({ machine }) => machine));
   const absentLeader = situation.absent.find(
     ({ name, outage }) => members.has(name) && name === lastLeadership?.leader && outage,
@@ -29,7 +29,7 @@ export const noLeader: Rule<'no-leader'> = (situation, found) => {
   const since = latest([
     leaderLost,
     ...managerRepairs,
-    ...[...members].map((name) => history.nodes.machines.get(name)?.portOpened),
+    ...[...members].map((name) => history.machine(name)?.portOpened),
   ]);
   // These faults between managers can make elections fail.
   const obstacles = found.all.filter(
@@ -67,6 +67,6 @@ export const noLeader: Rule<'no-leader'> = (situation, found) => {
 function lostMajority(leader: string | undefined, { snapshot, history, absent }: Situation): EventRef | null {
   const members = snapshot.quorum?.members ?? [];
   const cuts = members.map(({ machine }) => history.links.cutSince(leader ?? '', machine));
-  const closed = members.map(({ machine }) => raftPortClosedAt(history.nodes.machines.get(machine)));
+  const closed = members.map(({ machine }) => raftPortClosedAt(history.machine(machine)));
   return latest([...cuts, ...closed, ...absent.filter(({ role }) => role === 'manager').map(({ since }) => since)]);
 }

@@ -3,11 +3,7 @@ import { latest } from '../../facts/history/event-ref.ts';
 import { CLUSTER_SUBJECT, type Rule } from '../rule.ts';
 
 export const noManager: Rule<'no-manager'> = ({ snapshot, reach, history, machineNamed }, found) => {
-  if (
-    reach.total > 0 ||
-    found.get(CLUSTER_SUBJECT.id, 'quorum-lost') ||
-    snapshot.machines.some(({ swarm }) => swarm === 'locked')
-  )
+  if (reach.total > 0 || found.ofCluster('quorum-lost') || snapshot.machines.some(({ swarm }) => swarm === 'locked'))
     return [];
   const workers = snapshot.machines.filter(({ role }) => role === 'worker').length;
   if (workers === 0) return [];

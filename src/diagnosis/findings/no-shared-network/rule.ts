@@ -1,7 +1,8 @@
 /** A service shares no network with one that it depends on in the stack file. This rule reports that as a finding. */
+
 import type { ServiceView } from '../../../protocol/snapshot.ts';
-import { deployedRule } from '../deployed-rule.ts';
 import { shareNetwork } from '../failure-causes.ts';
+import { deployedRule } from '../rule.ts';
 
 export const noSharedNetwork = deployedRule<'no-shared-network'>(({ dependsOn }, service, { snapshot }) => {
   const overlaysOf = ({ networks = [] }: ServiceView): string[] =>

@@ -5,7 +5,7 @@ import { REJOINS_WITHIN } from '../../facts/situation/returned-nodes.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
 import { watchedLoss } from '../../facts/situation/watched-loss.ts';
 import { absenceCauses, agentField, failedNodes, otherFaultsField } from '../absence.ts';
-import { CLUSTER_SUBJECT, nodeSubject, type Rule } from '../rule.ts';
+import { nodeSubject, type Rule } from '../rule.ts';
 
 export const nodeDown: Rule<'node-down'> = (situation, found) =>
   failedNodes(situation, found).flatMap((absent) => {
@@ -13,9 +13,9 @@ export const nodeDown: Rule<'node-down'> = (situation, found) =>
     if (node?.state !== 'down') return [];
     // The node's tasks that `docker service ls` still counts as running.
     const listed = situation.hasLeader ? situation.tasks.on(id).filter((task) => isListed(task, situation)).length : 0;
-    const { down, givenUp, ready } = situation.history.nodes.nodes.get(id) ?? {};
-    const severalSwarms = found.get(CLUSTER_SUBJECT.id, 'several-swarms');
-    const leader = situation.machineNamed(machine?.sessionWith ?? '')?.raft?.leaderMachine;
+    const { down, givenUp, ready } = situation.history.node(id) ?? {};
+    const severalSwarms = found.ofCluster('several-swarms');
+    const leader = situation.machineNamed(machine?.sessionWith)?.raft?.leaderMachine;
     const otherLeader = severalSwarms?.figures.leaders.find(
       (one) => one === leader && one !== severalSwarms.figures.shown,
     );
@@ -29,7 +29,7 @@ export const nodeDown: Rule<'node-down'> = (situation, found) =>
         : down;
     const causes = [otherLeader ? severalSwarms : null, ...absenceCauses(absent, found, situation)];
     // A recent repair has left no known fault, so the node is probably on its way back.
-    const repair = latest([situation.history.lastRepair, situation.history.nodes.machines.get(name)?.repaired]);
+    const repair = latest([situation.history.lastRepair, situation.history.machine(name)?.repaired]);
     const isRecent = repair !== null && isAfter(repair, since) && situation.now - repair.at < 2 * REJOINS_WITHIN;
     const agent = agentField(absent, situation);
     const isRepaired =
@@ -56,6 +56,6 @@ export const nodeDown: Rule<'node-down'> = (situation, found) =>
 
 /** Of a job, `docker service ls` counts only the latest run. */
 function isListed({ state, serviceId, jobIteration }: TaskView, situation: Situation): boolean {
-  const service = situation.serviceWithId(serviceId ?? '');
+  const service = situation.serviceWithId(serviceId);
   return state === 'running' && service !== undefined && service.jobIteration === jobIteration;
 }

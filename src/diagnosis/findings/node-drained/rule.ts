@@ -8,7 +8,7 @@ export const nodeDrained: Rule<'node-drained'> = (situation, found) =>
     // A node has no host name until its agent has connected once.
     if (availability !== 'drain' || machine === '' || situation.isGone(id)) return [];
     const { history, tasks } = situation;
-    const { drained, drainAsked, ready } = history.nodes.nodes.get(id) ?? {};
+    const { drained, drainAsked, ready } = history.node(id) ?? {};
     // A node can also join as drained.
     const since = latest([drained, drainAsked]) ?? ready;
     // Neither an absent node nor one without a leader can report that its tasks have stopped, and a drain leaves

@@ -2,12 +2,11 @@
  * A node stays empty, because Swarm does not rebalance running tasks. The node is available, while a service without
  * constraints that was placed before it arrived has two tasks on another node.
  */
-import type { NodeView } from '../../../protocol/snapshot.ts';
+
 import { isAfter, latest } from '../../facts/history/event-ref.ts';
+import { isAvailable } from '../../facts/situation/meets-constraints.ts';
 import { silencingClock } from '../clock-wrong/rule.ts';
 import { nodeSubject, type Rule } from '../rule.ts';
-
-const isAvailable = ({ state, availability }: NodeView): boolean => state === 'ready' && availability === 'active';
 
 export const nodeIdle: Rule<'node-idle'> = (situation, found) => {
   const { snapshot, history, tasks } = situation;
@@ -25,7 +24,7 @@ export const nodeIdle: Rule<'node-idle'> = (situation, found) => {
   return empty.flatMap(({ id, machine }) => {
     if (found.absenceOf(id) || found.get(id, 'disk-full')) return [];
     if (silencingClock(machine, situation, found) || !inUse.has(architectureOf(machine))) return [];
-    const { ready, activated } = history.nodes.nodes.get(id) ?? {};
+    const { ready, activated } = history.node(id) ?? {};
     const since = latest([ready, activated]);
     const service = crowded.find((one) => isAfter(since, situation.historyOf(one)?.changed))?.name;
     if (!service) return [];

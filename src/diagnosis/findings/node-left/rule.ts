@@ -5,16 +5,16 @@
 import { hasDeparted, hasRejoinedAsNewNode, isFromRefusedJoin } from '../../facts/situation/absent-nodes.ts';
 import { nodeSubject, type Rule } from '../rule.ts';
 
-export const nodeLeft: Rule<'node-left'> = ({ absent, nodeWithId, snapshot, history }) =>
-  absent.flatMap((lost) => {
+export const nodeLeft: Rule<'node-left'> = (situation) =>
+  situation.absent.flatMap((lost) => {
     const { id, name, role, node, machine, outage, since } = lost;
     if (!hasDeparted(outage)) return [];
     const isDown = node?.state === 'down';
-    const hasRejoined = hasRejoinedAsNewNode(lost, nodeWithId);
+    const hasRejoined = hasRejoinedAsNewNode(lost, situation);
     // Another entry with the same host name.
-    const twin = snapshot.nodes.find((other) => other.machine === name && other.id !== id);
+    const twin = situation.snapshot.nodes.find((other) => other.machine === name && other.id !== id);
     const isUnwanted = role === 'manager' || (outage === 'state-lost' && !hasRejoined);
-    const hasManager = snapshot.machines.some(
+    const hasManager = situation.snapshot.machines.some(
       (one) => (one !== machine || hasRejoined) && (one.role === 'manager' || one.swarm === 'locked'),
     );
     return {
@@ -27,7 +27,7 @@ export const nodeLeft: Rule<'node-left'> = ({ absent, nodeWithId, snapshot, hist
         outage,
         isDown,
         hasRejoined,
-        ...(isFromRefusedJoin(lost, history) && { isRefused: true }),
+        ...(isFromRefusedJoin(lost, situation.history) && { isRefused: true }),
         ...(role === 'manager' && (node?.becomes ?? node?.role) === 'worker' && { isBeingDemoted: true }),
         ...(!hasManager && { hasNoManager: true }),
         ...(twin && { twin: (hasRejoined && machine?.nodeId) || twin.id }),

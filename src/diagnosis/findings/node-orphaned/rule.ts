@@ -4,17 +4,17 @@
  */
 import { type EventRef, isAfter, latest } from '../../facts/history/event-ref.ts';
 import type { History } from '../../facts/history/history.ts';
-import { CLUSTER_SUBJECT, machineSubject, type Rule } from '../rule.ts';
+import { machineSubject, type Rule } from '../rule.ts';
 
 export const nodeOrphaned: Rule<'node-orphaned'> = (
   { managers, unlistedMachines, history, hasLeader, nodeWithId },
   found,
 ) => {
-  if (!hasLeader || found.get(CLUSTER_SUBJECT.id, 'several-swarms')) return [];
+  if (!hasLeader || found.ofCluster('several-swarms')) return [];
   return unlistedMachines.flatMap((machine) => {
     const { nodeId, role, power, daemon, sessionWith } = machine;
     if (!nodeId || role !== 'worker' || !power || daemon !== 'running' || sessionWith) return [];
-    const hasOldManager = managers.some((other) => other.role === 'manager' && !nodeWithId(other.nodeId ?? ''));
+    const hasOldManager = managers.some((other) => other.role === 'manager' && !nodeWithId(other.nodeId));
     const since = hasOldManager ? null : orphanedSince(nodeId, history);
     return since ? { severity: 'problem', subject: machineSubject(machine), since, figures: {} } : [];
   });

@@ -10,7 +10,7 @@ export const nodePaused: Rule<'node-paused'> = (situation) =>
     // A node has no host name until its agent has connected once.
     if (availability !== 'pause' || machine === '' || situation.isGone(id)) return [];
     const { snapshot, history, tasks } = situation;
-    const { paused, ready } = history.nodes.nodes.get(id) ?? {};
+    const { paused, ready } = history.node(id) ?? {};
     const since = paused ?? ready;
     const had = new Set(history.services.tasksOn(id).map(({ serviceId }) => serviceId));
     for (const task of tasks.on(id)) if (isWanted(task)) had.delete(task.serviceId ?? '');

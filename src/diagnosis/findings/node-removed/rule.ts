@@ -6,10 +6,10 @@ import { machineSubject, type Rule } from '../rule.ts';
 export const nodeRemoved: Rule<'node-removed'> = ({ snapshot, history, reach, unlistedMachines }) =>
   unlistedMachines.flatMap((machine) => {
     const { nodeId, power, daemon } = machine;
-    const removed = nodeId && history.nodes.nodes.get(nodeId)?.removed;
+    const removed = nodeId && history.node(nodeId)?.removed;
     if (!removed || !power || daemon !== 'running' || !snapshot.quorum) return [];
     // A host that was off at its removal finds out when it returns.
-    const since = latest([removed, history.nodes.machines.get(machine.name)?.repaired]);
+    const since = latest([removed, history.machine(machine.name)?.repaired]);
     const isOnlyManager = reach.total === 1 && reach.leader === machine.name;
     return {
       severity: isOnlyManager ? 'problem' : 'note',
@@ -21,7 +21,7 @@ export const nodeRemoved: Rule<'node-removed'> = ({ snapshot, history, reach, un
         ...(isOnlyManager && { isOnlyManager }),
         stillRunning: machine.sessionWith ? 0 : runningContainers({ machines: [machine] }),
         ...(machine.troubles?.paused && { isFrozen: true as const }),
-        ...(history.nodes.machines.get(machine.name)?.conditions.cable && { isDisconnected: true as const }),
+        ...(history.machine(machine.name)?.conditions.cable && { isDisconnected: true as const }),
       },
     };
   });

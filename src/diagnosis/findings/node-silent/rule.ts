@@ -16,7 +16,7 @@ export const nodeSilent: Rule<'node-silent'> = (situation, found) => {
     const since = outage ? absent.since : overdueSince(absent, situation);
     if (!outage && (!hasLeader || (since && since.at > now))) return [];
     // While no manager runs, only the history knows of an earlier decision.
-    const { down, ready } = situation.history.nodes.nodes.get(id) ?? {};
+    const { down, ready } = situation.history.node(id) ?? {};
     const needsHelp = outage ? outage === 'locked' || outage === 'error' : isUnreachable(absent);
     return {
       severity: needsHelp || !reach.hasQuorum ? 'problem' : 'progress',
@@ -42,13 +42,13 @@ const isUnreachable = ({ node }: AbsentNode): boolean => node?.manager?.reachabi
 /** Returns when a node without a known outage has been unheard for too long, which may still lie ahead. */
 function overdueSince(absent: AbsentNode, { history, isWatched }: Situation): EventRef | null {
   const { id, name, node } = absent;
-  const changed = node?.state === 'ready' ? null : history.nodes.nodes.get(id)?.changed;
+  const changed = node?.state === 'ready' ? null : history.node(id)?.changed;
   const heardAt = node?.silence?.heardAt ?? changed?.at;
   const unheard = heardAt === undefined ? null : { id: 0, at: heardAt };
   if (!isUnreachable(absent)) return unheard && { id: 0, at: unheard.at + FINDS_LEADER_WITHIN };
   if (isWatched) return unheard;
   // The leader misses a manager within a few ticks of the fault, long before a heartbeat of its agent is overdue.
-  const leadership = history.raft.leaderships.at(-1);
+  const leadership = history.raft.lastLeadership;
   const { links, nodes } = history;
   const faults = [
     links.lastCut,

@@ -25,12 +25,11 @@ function containerReports({ withAbnormalContainers }: Situation): RuleReport<'op
       // Higher codes are those of a signal.
       const hasFailed = exitCode > 0 && exitCode < 128;
       if (!option || compose || startedAt === null || (isAmbiguousOption(option) && !hasFailed)) return [];
-      const since = { id: 0, at: startedAt };
       return {
         severity: 'note',
         subject: machineSubject(machine),
         key: name,
-        since,
+        since: startedAt,
         figures: { option, container: name },
       };
     }),

@@ -4,7 +4,7 @@ import { SECOND } from '../../facts/history/event-ref.ts';
 import { callNeighbours } from '../../facts/load/calls.ts';
 import { coresPerTask, ratePerTask } from '../../facts/load/capacity.ts';
 import { sum } from '../../facts/load/steady-rate.ts';
-import { type Overload, taskRecordsOf } from '../../facts/situation/overloads.ts';
+import type { Overload } from '../../facts/situation/overloads.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
 import { type FindingEntry, type FindingSet, type Rule, serviceSubject } from '../rule.ts';
 import { lacksNodes, scalingAdviceOf, scalingSteps } from './scaling-advice.ts';
@@ -31,7 +31,7 @@ export const overloaded: Rule<'overloaded'> = (situation, found) => {
     return {
       severity: 'problem',
       subject: serviceSubject(service),
-      since: { id: 0, at: isScaled ? scaled.at : since },
+      since: isScaled ? scaled.at : since,
       causes: [lossBefore(overload, situation, found)],
       figures: {
         ...ratesOf(overload),
@@ -98,7 +98,7 @@ export function lossBefore(
   found: FindingSet,
 ): FindingEntry | undefined {
   const changedAt = situation.historyOf(service)?.changed?.at ?? 0;
-  return taskRecordsOf(service, situation).flatMap(({ nodeId, stopped }) => {
+  return situation.taskRecordsOf(service.id).flatMap(({ nodeId, stopped }) => {
     const loss = found.absenceOf(nodeId) ?? found.get(nodeId, 'node-drained');
     if (!loss || loss.origin.at < changedAt) return [];
     return !stopped || (stopped.at >= loss.origin.at && since - stopped.at < FOLLOWS_WITHIN) ? loss : [];

@@ -120,7 +120,7 @@ export const lacksNodes = (overload: Overload, situation: Situation): boolean =>
 function candidateNodes({ service, loads }: Overload, situation: Situation): CandidateNode[] {
   const { snapshot, tasks, absent } = situation;
   const rivals = (snapshot.taskLoads ?? []).filter((load) => load.service !== service.id);
-  const wanted = tasks.get(loads[0]?.task ?? '')?.reservations;
+  const wanted = tasks.get(loads[0]?.task)?.reservations;
   const perNode = service.ports.some(({ mode }) => mode === 'host') ? 1 : (service.maxPerNode ?? Infinity);
   return snapshot.nodes.flatMap((node) => {
     const machine = situation.machineNamed(node.machine);

@@ -21,7 +21,7 @@ function disconnection({ snapshot, reach, history }: Situation): RuleReport<'par
   if (!manager) return [];
   const cutOff = snapshot.nodes.map(({ machine }) => machine).filter((name) => name && name !== manager.name);
   const [first = manager.name] = cutOff;
-  const since = history.nodes.machines.get(manager.name)?.conditions.cable;
+  const since = history.machine(manager.name)?.conditions.cable;
   const link: [string, string] = [manager.name, first];
   const figures = { cutOff, link, pairs: cutOff.length, disconnected: manager.name };
   return [{ severity: 'problem', subject: CLUSTER_SUBJECT, key: manager.name, since, causes: [since], figures }];
@@ -34,9 +34,7 @@ function cutLinks(
   const cut = faultyPairsOf(snapshot.links).cut.filter(({ from, to }) => machineNamed(from) && machineNamed(to));
   if (cut.length === 0) return [];
   // If both sides have a leader, neither is cut off from its managers.
-  const cutOff = found.get(CLUSTER_SUBJECT.id, 'several-swarms')
-    ? []
-    : absent.filter(({ outage }) => outage === 'partition');
+  const cutOff = found.ofCluster('several-swarms') ? [] : absent.filter(({ outage }) => outage === 'partition');
   const cuts = cut.slice(0, SAMPLE).map(({ from, to }) => history.links.cutSince(from, to));
   const since = earliest([...cuts, ...cutOff.map((node) => node.since)]);
   const names = new Set(cutOff.map(({ name }) => name));

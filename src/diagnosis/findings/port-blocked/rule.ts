@@ -15,7 +15,7 @@ export const portBlocked = faultRule<'port-blocked'>((machine, { snapshot, tasks
       (one) => one.port === port && one.protocol !== protocol && one.from?.join() === from?.join(),
     );
     const also = carries === 'gossip' && twin?.protocol;
-    const isJoining = carries === 'management' && !machine.raft && nodeWithId(machine.nodeId ?? '')?.manager === null;
+    const isJoining = carries === 'management' && !machine.raft && nodeWithId(machine.nodeId)?.manager === null;
     const figures = {
       port,
       protocol,

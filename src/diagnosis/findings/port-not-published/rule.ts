@@ -12,7 +12,5 @@ export const portNotPublished: Rule<'port-not-published'> = (situation) => {
   if (!request || end?.is !== 'unpublished') return [];
   const { is: _, node, ...figures } = end;
   const machine = situation.machineNamed(node);
-  return machine
-    ? [{ severity: 'note', subject: machineSubject(machine), since: { id: 0, at: request.at }, figures }]
-    : [];
+  return machine ? [{ severity: 'note', subject: machineSubject(machine), since: request.at, figures }] : [];
 };

@@ -1,5 +1,5 @@
 /** A port is published on all addresses, although the stack file names one. This rule reports that as a finding. */
-import { deployedRule } from '../deployed-rule.ts';
+import { deployedRule } from '../rule.ts';
 
 export const portOpenToAll = deployedRule<'port-open-to-all'>(
   ({ addresses }, { ports }) =>

@@ -9,7 +9,7 @@ import { allRunningContainers, dropsRaft, type RaftBlock, raftBlockOf } from '..
 import type { MachineView } from '../../../protocol/snapshot.ts';
 import { type EventRef, earliest, isAfter, latest, SECOND } from '../../facts/history/event-ref.ts';
 import { hasFailedOnDisk, raftPortClosedAt } from '../../facts/history/node-history.ts';
-import { hasDeparted, lostMembers } from '../../facts/situation/absent-nodes.ts';
+import { hasDeparted, hasRejoinedAsNewNode, lostMembers } from '../../facts/situation/absent-nodes.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
 import { CLUSTER_SUBJECT, type Rule, type RuleReport } from '../rule.ts';
 
@@ -69,15 +69,15 @@ function areAutolocked(missing: readonly DatedMissingManager[], { history, machi
 /** Returns the host on which `--force-new-cluster` is restarting the manager. */
 function forcingHost({ history, machineNamed }: Situation): string | undefined {
   const { forcing } = history.raft;
-  const machine = machineNamed(forcing?.machine ?? '');
-  const { failed, managerFailed } = history.nodes.machines.get(machine?.name ?? '') ?? {};
+  const machine = machineNamed(forcing?.machine);
+  const { failed, managerFailed } = history.machine(machine?.name) ?? {};
   const isInterrupted = isAfter(latest([failed, managerFailed]), forcing);
   return machine?.role === 'manager' && !isInterrupted ? machine.name : undefined;
 }
 
 /** The only managers that run were added to the Raft group and never received its log, so they know of no member. */
 function withoutMembers({ snapshot, history, quorum }: Situation): RuleReport<'quorum-lost'>[] {
-  const last = history.raft.leaderships.at(-1);
+  const last = history.raft.lastLeadership;
   if (!snapshot.quorum || !last?.ended) return [];
   const figures = { quorum, missing: [], containers: allRunningContainers(snapshot) };
   return [{ severity: 'problem', subject: CLUSTER_SUBJECT, since: last.ended, figures }];
@@ -106,7 +106,7 @@ function lostSince(missing: readonly DatedMissingManager[], { reach, history }: 
   }));
   // A manager that counts as in contact may itself be disconnected, or behind a firewall.
   const present = reach.group.map((machine) => {
-    const record = reach.total > 1 ? history.nodes.machines.get(machine.name) : undefined;
+    const record = reach.total > 1 ? history.machine(machine.name) : undefined;
     const ends = [
       machine.cable ? null : record?.conditions.cable,
       dropsRaft(machine) ? raftPortClosedAt(record) : null,
@@ -116,13 +116,13 @@ function lostSince(missing: readonly DatedMissingManager[], { reach, history }: 
   const last = majorityEndOf([...gone, ...present]);
   // A manager that has returned since then was missing too.
   const earlier = present.map(({ node, out }) => {
-    const { failed, repaired } = history.nodes.machines.get(node) ?? {};
+    const { failed, repaired } = history.machine(node) ?? {};
     return { node, out: failed && last && isAfter(last, failed) && isAfter(repaired, last) ? failed : out };
   });
   const losses = missing.map(({ since }) => since);
   const loss = majorityEndOf([...gone, ...earlier]) ?? latest(losses);
   // An election since then proves that there was a quorum, until a later fault or a change of the members.
-  const elected = history.raft.leaderships.at(-1);
+  const elected = history.raft.lastLeadership;
   return isAfter(elected, loss)
     ? latest([...losses, elected, history.links.lastCut, history.raft.membersChanged])
     : loss;
@@ -135,7 +135,7 @@ function reportedLoss({ snapshot }: Situation, at: number): RuleReport<'quorum-l
   return {
     severity: 'problem',
     subject: CLUSTER_SUBJECT,
-    since: { id: 0, at },
+    since: at,
     figures: { quorum: null, missing, containers: null },
   };
 }
@@ -163,12 +163,11 @@ function missingManagers(situation: Situation): DatedMissingManager[] {
       ({ id, name, role, outage }) => name === node && isSameMember(id) && role === 'manager' && costsVote(outage),
     );
     const machine = situation.machineNamed(node);
-    const record = history.nodes.machines.get(node);
+    const record = history.machine(node);
     const logLost = machine?.role === 'manager' && !machine.raft ? record?.logLost : null;
     const isOnFullDisk = machine?.troubles?.diskFull && hasFailedOnDisk(record);
     const obstacle = logLost ? 'no-log' : isOnFullDisk ? 'disk-full' : null;
-    const hasRejoined =
-      out && hasDeparted(out.outage) && machine?.nodeId !== out.id && situation.nodeWithId(machine?.nodeId ?? '');
+    const hasRejoined = out && hasDeparted(out.outage) && hasRejoinedAsNewNode(out, situation);
     const details: Omit<DatedMissingManager, 'outage' | 'since'> = {
       node,
       isStarting: false,
@@ -201,9 +200,7 @@ function missingManagers(situation: Situation): DatedMissingManager[] {
 }
 
 function blockedSince({ by, from, to }: RaftBlock, { history }: Situation): EventRef | null {
-  return by === 'loss'
-    ? history.links.degradedSince(from, to)
-    : (raftPortClosedAt(history.nodes.machines.get(to)) ?? null);
+  return by === 'loss' ? history.links.degradedSince(from, to) : (raftPortClosedAt(history.machine(to)) ?? null);
 }
 
 /** Returns the manager in contact whose list of members lacks a change that has been committed. */

@@ -5,8 +5,8 @@
 
 import type { ConnectionView, FailureRun } from '../../../protocol/connection-view.ts';
 import type { Micros } from '../../../protocol/events.ts';
-import type { Severity } from '../../../protocol/finding.ts';
-import type { AddressOwners, EndpointView } from '../../../protocol/network-view.ts';
+import type { FindingFigures, Severity } from '../../../protocol/finding.ts';
+import type { EndpointView } from '../../../protocol/network-view.ts';
 import type { ServiceView } from '../../../protocol/snapshot.ts';
 import { ownersOf } from '../../facts/address-owners.ts';
 import { latest, SECOND } from '../../facts/history/event-ref.ts';
@@ -31,10 +31,10 @@ const MIN_UNEXPLAINED_FAILURES = 3;
 const UNEXPLAINED_FOR = 5 * SECOND;
 
 export const requestsFailing: Rule<'requests-failing'> = (situation, found) =>
-  (situation.snapshot.network?.connections ?? []).flatMap((connection) => {
+  situation.connections.flatMap((connection) => {
     const { key, from, target, failures = [], lastFailure } = connection;
     if (!lastFailure) return [];
-    const caller = situation.serviceWithId(from?.id ?? '');
+    const caller = situation.serviceWithId(from?.id);
     const restart = caller && restartAfter(connection, caller, situation);
     const isRecent = ({ at }: { at: Micros }): boolean =>
       situation.now - at < FAILURE_COUNTS_FOR || (restart !== undefined && at >= restart.from);
@@ -55,62 +55,70 @@ export const requestsFailing: Rule<'requests-failing'> = (situation, found) =>
     });
     const removedAt = restart || !service ? removalOf(connection, caller, situation) : 0;
     const loopSince = restart?.loopSince && Math.max(restart.loopSince, removedAt);
-    // The name should resolve, so the caller's node has not yet learned of the tasks by gossip.
-    const isUnlearned = (run: FailureRun): boolean | undefined =>
-      run.reason === 'name not found' &&
-      caller &&
-      service &&
-      situation.runningCount(service) > 0 &&
-      resolves(caller, service, target.host) &&
-      !mayLackNetwork(caller, run, situation, found);
     return runsToReport(current).map(({ run, cause, isPassedOn }) => ({
       severity: severityOf(cause, run, situation),
       // Nothing is known against the target, so the caller may have the wrong name, network or port.
       subject: serviceSubject(cause ? subject : (caller ?? subject)),
       key: cause?.subject.id === subject.id ? key : `${key}:${cause ? keyOf(cause) : 'own'}`,
-      since: { id: 0, at: Math.max(Math.min(run.since, loopSince ?? run.since), cause?.origin.at ?? 0) },
+      since: Math.max(Math.min(run.since, loopSince ?? run.since), cause?.origin.at ?? 0),
       causes: [cause],
       figures: {
-        from: from?.name ?? null,
-        target: target.host,
-        port: target.port,
-        count: run.count,
-        reason: run.drop ?? run.reason,
-        detail: run.detail,
-        ...(run.refusal && { refusal: run.refusal }),
-        ...(from && ownersField(target.host, run, situation)),
-        ...(isUnlearned(run) && { isUnlearned: true as const }),
-        ...(run.refusal &&
-          service &&
-          isNamed(service, target.host) &&
-          (isPublished(service, target.port) ? { isByName: true as const } : { isUnpublished: true as const })),
+        ...runFigures(run, connection, situation),
+        ...(service && targetFigures(service, run, connection, situation, found)),
         ...(!service && removedAt > 0 && { isRemoved: true as const }),
         ...(isPassedOn && { isPassedOn }),
-        ...(!from && otherHost(run, situation)),
-        ...(!from && run.via && { via: run.via }),
-        ...(service && situation.servicesWithStaleCount.has(service.id) && { hasStaleTasks: true as const }),
-        ...(run.drop === 'port not published' &&
-          service &&
-          situation.runningCount(service) > 0 && { hasOnlyOldTasks: true as const }),
       },
     }));
   });
+
+type Figures = FindingFigures['requests-failing'];
+
+/** Describes who called which address, and how the requests ended. */
+function runFigures(run: FailureRun, { from, target }: ConnectionView, situation: Situation): Figures {
+  const owners = from && ownersOf(situation.snapshot, target.host, run.via ?? null);
+  return {
+    from: from?.name ?? null,
+    target: target.host,
+    port: target.port,
+    count: run.count,
+    reason: run.drop ?? run.reason,
+    detail: run.detail,
+    ...(run.refusal && { refusal: run.refusal }),
+    ...(owners && { owners }),
+    ...(!from && otherHost(run, situation)),
+    ...(!from && run.via && { via: run.via }),
+  };
+}
+
+/** Describes the state of the service that was called. */
+function targetFigures(
+  service: ServiceView,
+  run: FailureRun,
+  { from, target }: ConnectionView,
+  situation: Situation,
+  found: FindingSet,
+): Partial<Figures> {
+  const caller = situation.serviceWithId(from?.id);
+  const isRunning = situation.runningCount(service) > 0;
+  // If a name should resolve and does not, the caller's node has not yet learned of the tasks by gossip.
+  const shouldResolve =
+    isRunning && caller && resolves(caller, service, target.host) && !mayLackNetwork(caller, run, situation, found);
+  const isPublished = service.ports.some(({ published }) => published === target.port);
+  return {
+    ...(run.reason === 'name not found' && shouldResolve && { isUnlearned: true }),
+    ...(run.refusal && isNamed(service, target.host) && (isPublished ? { isByName: true } : { isUnpublished: true })),
+    ...(situation.servicesWithStaleCount.has(service.id) && { hasStaleTasks: true }),
+    ...(run.drop === 'port not published' && isRunning && { hasOnlyOldTasks: true }),
+  };
+}
 
 /** Returns true if the request may have come from an old task of an update, which is on other networks. */
 function mayLackNetwork(caller: ServiceView, run: FailureRun, situation: Situation, found: FindingSet): boolean {
   if (!found.get(caller.id, 'update-running', 'update-paused')) return false;
   const lacksOne = ({ service, interfaces }: EndpointView): boolean =>
     service === caller.id && !caller.networks?.every(({ id }) => interfaces.some(({ network }) => network === id));
-  const tasks = [...(situation.historyOf(caller)?.slots.values() ?? [])].flat();
-  return (
-    tasks.some(({ ended }) => ended && ended.at >= run.at) ||
-    (situation.snapshot.network?.endpoints ?? []).some(lacksOne)
-  );
-}
-
-function ownersField(host: string, { via }: FailureRun, { snapshot }: Situation): { owners: AddressOwners } | null {
-  const owners = ownersOf(snapshot, host, via ?? null);
-  return owners && { owners };
+  const hasEndedSince = situation.taskRecordsOf(caller.id).some(({ ended }) => ended && ended.at >= run.at);
+  return hasEndedSince || (situation.snapshot.network?.endpoints ?? []).some(lacksOne);
 }
 
 /** Returns a working host from which the user can try a port that a firewall closes. */
@@ -119,9 +127,6 @@ function otherHost({ detail }: FailureRun, { snapshot }: Situation): { tryFrom: 
   const host = snapshot.machines.find(({ name, power, cable }) => name !== detail.node && power && cable);
   return host && { tryFrom: host.name };
 }
-
-const isPublished = ({ ports }: ServiceView, port: number): boolean =>
-  ports.some(({ published }) => published === port);
 
 /** Returns when a service of the dialled name was last removed, or 0. Within its stack, the name needs no prefix. */
 function removalOf(
@@ -207,7 +212,7 @@ function isUnexplained(
   const change =
     target && target.id !== from?.id ? services.get(target.id)?.lastEvent : services.get(from?.id ?? '')?.changed;
   // No fault and no repair changes that a name is on another network.
-  const isLasting = run.reason === 'name not found' && !shareNetwork(situation.serviceWithId(from?.id ?? ''), target);
+  const isLasting = run.reason === 'name not found' && !shareNetwork(situation.serviceWithId(from?.id), target);
   // Other requests go on failing for a while after their fault has been repaired.
   const hasNeverSucceeded = lastSuccessAt === null && !isServerSilent(run);
   const repair =
@@ -216,13 +221,8 @@ function isUnexplained(
 }
 
 /** Failures from a Down node count as passing for a while: requests in flight and idle connections fail late. */
-function severityOf(
-  cause: FindingEntry | null | undefined,
-  { count }: FailureRun,
-  { now, history }: Situation,
-): Severity {
-  const down =
-    cause?.traits.harm === 'worked-around' && latest([cause.since, history.nodes.nodes.get(cause.subject.id)?.down]);
+function severityOf(cause: ExplainedRun['cause'], { count }: FailureRun, { now, history }: Situation): Severity {
+  const down = cause?.traits.harm === 'worked-around' && latest([cause.since, history.node(cause.subject.id)?.down]);
   const isTemporary =
     cause?.severity === 'progress' ||
     (down && (now - down.at < 2 * FAILURE_COUNTS_FOR || count < MIN_UNEXPLAINED_FAILURES));

@@ -11,7 +11,7 @@ export const separateDatabases = serviceRule<'separate-databases'>((service, sit
   const history = folder && situation.historyOf(service);
   if (!history) return null;
   // The history has a record of every task, past or present, by slot.
-  const records = [...history.slots.values()].flat();
+  const records = history.tasks;
   const tasks = records.flatMap(({ id }) => situation.tasks.get(id) ?? []).filter(situation.runs);
   if (tasks.length < 2) return null;
   // The innermost mount that contains the data folder.
@@ -21,7 +21,7 @@ export const separateDatabases = serviceRule<'separate-databases'>((service, sit
   // Where each task's data is: in its own container, in a volume of its node, or in shared storage (null).
   const places = tasks.map(({ id, machine }) => {
     if (!mount?.source) return id;
-    const volume = situation.machineNamed(machine ?? '')?.volumes?.find(({ name }) => name === mount.source);
+    const volume = situation.machineNamed(machine)?.volumes?.find(({ name }) => name === mount.source);
     return volume?.shared ? null : machine;
   });
   return {

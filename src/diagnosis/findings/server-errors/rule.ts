@@ -8,7 +8,7 @@ const IN_A_ROW = 10;
 const RECENT = 5 * SECOND;
 
 export const serverErrors: Rule<'server-errors'> = (situation, found) =>
-  (situation.snapshot.network?.connections ?? []).flatMap((connection) => {
+  situation.connections.flatMap((connection) => {
     const { key, from, to, target, errorRun, lastSuccessAt, lastStatus } = connection;
     if (from || !errorRun || errorRun.count < IN_A_ROW || situation.now - (lastSuccessAt ?? 0) >= RECENT) return [];
     const service = targetServiceOf(connection, situation);
@@ -21,7 +21,7 @@ export const serverErrors: Rule<'server-errors'> = (situation, found) =>
       subject: serviceSubject(service),
       key,
       // The port may have belonged to another service before.
-      since: { id: 0, at: Math.max(errorRun.since, situation.historyOf(service)?.published?.at ?? 0) },
+      since: Math.max(errorRun.since, situation.historyOf(service)?.published?.at ?? 0),
       figures: { port: target.port, status: lastStatus },
     };
   });

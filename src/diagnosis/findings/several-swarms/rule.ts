@@ -36,13 +36,13 @@ export const severalSwarms: Rule<'several-swarms'> = ({ snapshot, managers, hist
         role === 'worker' &&
         nodeId &&
         !nodeWithId(nodeId) &&
-        isAfter(history.raft.founded, history.nodes.nodes.get(nodeId)?.joined),
+        isAfter(history.raft.founded, history.node(nodeId)?.joined),
     );
   // A swarm that was given up before the new one was founded matters only while it has workers.
   const isStoppedOtherManager = (one: MachineView): boolean =>
     one.role === 'manager' &&
     !one.raft &&
-    !nodeWithId(one.nodeId ?? '') &&
+    !nodeWithId(one.nodeId) &&
     (isAfter(leadershipOf(one)?.ended, history.raft.founded) || hasStrayWorker());
   // The older swarm may have no leader just now, so one of its managers stands for it.
   const leaderlessManager = managers.find(

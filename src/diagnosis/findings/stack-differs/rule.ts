@@ -17,6 +17,6 @@ export const stackDiffers: Rule<'stack-differs'> = (situation) => {
     if (!current[0]) return [];
     const names = [...new Set(current.flatMap((one) => one.names))];
     const figures = { is, stack, names, services: current.map(({ service }) => service.name) };
-    return { severity: 'note', subject: serviceSubject(current[0].service), key: is, since: { id: 0, at }, figures };
+    return { severity: 'note', subject: serviceSubject(current[0].service), key: is, since: at, figures };
   });
 };

@@ -3,48 +3,47 @@
  * grace period. It describes the container that has waited longest, and counts the others.
  */
 
-import type { MachineView } from '../../../protocol/snapshot.ts';
+import { groupBy } from '../../../lib/group-by.ts';
 import { nameOf } from '../../../protocol/task-slot.ts';
 import { SECOND, toSeconds } from '../../facts/history/event-ref.ts';
-import { machineSubject, type Rule, type RuleReport, serviceSubject } from '../rule.ts';
+import { machineSubject, type Rule, serviceSubject } from '../rule.ts';
 
 /** A program that handles the signal has usually exited by then. */
 const NOTICEABLE = 2 * SECOND;
 
 export const stopWaiting: Rule<'stop-waiting'> = (situation) => {
   const { withAbnormalContainers, now } = situation;
-  // The snapshot lacks the services of a second swarm.
-  const isElsewhere = (machine: MachineView): boolean => situation.unlistedMachines.includes(machine);
-  const oldest = new Map<string, RuleReport<'stop-waiting'>>();
-  const counts = new Map<string, number>();
-  for (const machine of withAbnormalContainers)
-    for (const { name, taskId, stopping, isFinishing } of machine.containers) {
-      if (!stopping || !machine.power || now - stopping.since < NOTICEABLE || now > stopping.killAt) continue;
-      const task = situation.tasks.get(taskId ?? '');
-      const service = situation.serviceWithId(task?.serviceId ?? '');
-      const subject = service ? serviceSubject(service) : machineSubject(machine);
-      // The tasks of a removed service share a note too. A task's container is named SERVICE.SLOT.TASK.
-      const group = taskId ? `service ${name.split('.')[0]}` : `machine ${machine.name}`;
-      counts.set(group, (counts.get(group) ?? 0) + 1);
-      if ((oldest.get(group)?.since?.at ?? Number.POSITIVE_INFINITY) <= stopping.since) continue;
-      oldest.set(group, {
-        severity: 'note',
-        subject,
-        ...(taskId && !service && { key: name }),
-        since: { id: 0, at: stopping.since },
-        figures: {
-          container: task && service ? nameOf(task) : name,
-          node: machine.name,
-          isTask: taskId !== null,
-          ...(taskId && !service && situation.hasLeader && !isElsewhere(machine) && { isRemoved: true }),
-          ...(isFinishing && { isFinishing }),
-          signal: stopping.signal,
-          graceSeconds: toSeconds(stopping.killAt - stopping.since),
-        },
-      });
-    }
-  return [...oldest].map(([group, report]) => {
-    const others = (counts.get(group) ?? 1) - 1;
-    return others > 0 ? { ...report, figures: { ...report.figures, others } } : report;
+  const waiting = withAbnormalContainers.flatMap((machine) =>
+    machine.containers.flatMap((container) => {
+      const { stopping } = container;
+      if (!stopping || !machine.power || now - stopping.since < NOTICEABLE || now > stopping.killAt) return [];
+      return { ...container, stopping, machine };
+    }),
+  );
+  // The tasks of a removed service share a note too. A task's container is named SERVICE.SLOT.TASK.
+  const groups = groupBy(waiting, ({ taskId, name, machine }) => (taskId ? name.split('.')[0] : machine));
+  return [...groups.values()].map((group) => {
+    const [oldest, ...others] = group.sort((a, b) => a.stopping.since - b.stopping.since);
+    const { name, taskId, stopping, isFinishing, machine } = oldest!;
+    const task = situation.tasks.get(taskId);
+    const service = situation.serviceWithId(task?.serviceId);
+    // The snapshot lacks the services of a second swarm.
+    const isElsewhere = situation.unlistedMachines.includes(machine);
+    return {
+      severity: 'note',
+      subject: service ? serviceSubject(service) : machineSubject(machine),
+      ...(taskId && !service && { key: name }),
+      since: stopping.since,
+      figures: {
+        container: task && service ? nameOf(task) : name,
+        node: machine.name,
+        isTask: taskId !== null,
+        ...(taskId && !service && situation.hasLeader && !isElsewhere && { isRemoved: true }),
+        ...(isFinishing && { isFinishing }),
+        signal: stopping.signal,
+        graceSeconds: toSeconds(stopping.killAt - stopping.since),
+        ...(others.length > 0 && { others: others.length }),
+      },
+    };
   });
 };

@@ -5,5 +5,5 @@ export const swarmUnreadable: Rule<'swarm-unreadable'> = ({ snapshot: { stale } 
   if (!stale || stale.cause === 'lost-quorum') return [];
   const { cause, reason, manager, since, lastGoodAt } = stale;
   const figures = { cause, reason, manager, wasRead: lastGoodAt !== null };
-  return [{ severity: 'problem', subject: CLUSTER_SUBJECT, since: { id: 0, at: since }, figures }];
+  return [{ severity: 'problem', subject: CLUSTER_SUBJECT, since: since, figures }];
 };

@@ -11,7 +11,7 @@ export const taskFailed = serviceRule<'task-failed'>((service, situation, found)
     .filter(({ failure }) => failure.kind === 'exited' || failure.kind === 'killed');
   if (!first) return null;
   const { record, failure, current } = first;
-  const containers = situation.machineNamed(record.node ?? '')?.containers;
+  const containers = situation.machineNamed(record.node)?.containers;
   const isStartedAgain = containers?.some(({ taskId, state }) => taskId === record.id && state === 'running');
   return {
     severity: 'progress',

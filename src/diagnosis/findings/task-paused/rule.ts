@@ -6,7 +6,7 @@ export const taskPaused = serviceRule<'task-paused'>((service, situation) => {
   const [paused, ...others] = situation.pausedTasks.filter(({ task }) => task.serviceId === service.id);
   if (!paused) return null;
   const { task, container } = paused;
-  const since = situation.history.nodes.machines.get(task.machine ?? '')?.faults.get('container-pause');
+  const since = situation.history.machine(task.machine)?.faults.get('container-pause');
   return {
     severity: 'problem',
     since,

@@ -74,15 +74,12 @@ function onHealthyDisk(
 ): Pick<SlotFailure, 'record' | 'failure'> | undefined {
   if (!rejected[0]?.failure.wasDiskFull) return undefined;
   const specChanged = situation.historyOf(service)?.specChanged ?? null;
-  for (const {
-    record: { slot },
-    failure: { streakSince },
-  } of rejected) {
-    const record = slot.findLast(
+  for (const { record: latest, failure } of rejected) {
+    const record = latest.slot.findLast(
       (one) =>
         one.failure?.kind === 'rejected' &&
         !one.failure.wasDiskFull &&
-        one.failure.streakSince === streakSince &&
+        one.failure.streakSince === failure.streakSince &&
         hasCurrentSpec(one, specChanged),
     );
     if (record?.failure) return { record, failure: record.failure };

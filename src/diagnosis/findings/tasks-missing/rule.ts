@@ -48,7 +48,7 @@ export const tasksMissing = serviceRule<'tasks-missing'>((service, situation, fo
   // Work out what the missing tasks wait for: a leader, a node, a health check or their start.
   const needsNode = lost.length > 0 || waiting.some(({ nodeId }) => found.absenceOf(nodeId));
   const awaited = [...lost.map(({ task }) => task), ...waiting].find(
-    ({ nodeId }) => found.absenceOf(nodeId) && situation.nodeWithId(nodeId ?? '')?.state !== 'down',
+    ({ nodeId }) => found.absenceOf(nodeId) && situation.nodeWithId(nodeId)?.state !== 'down',
   )?.machine;
   const isStarting = waiting.some((task) => !hasEnded(task));
   const step = waiting.every(situation.awaitsHealthCheck) ? 'health' : 'start';
@@ -57,7 +57,7 @@ export const tasksMissing = serviceRule<'tasks-missing'>((service, situation, fo
   // These run, but have no leader to report to.
   const unreported = situation.hasLeader ? 0 : waiting.filter((task) => situation.hasContainer(task)).length;
   const paused = situation.pausedTasks.filter(
-    ({ task }) => task.serviceId === id && situation.nodeWithId(task.nodeId ?? '')?.state !== 'down',
+    ({ task }) => task.serviceId === id && situation.nodeWithId(task.nodeId)?.state !== 'down',
   ).length;
   const isOverdue = since && situation.now - Math.max(since.at, lastEvent?.at ?? 0) > STARTS_WITHIN;
   // Each task keeps the restart policy of its own spec.
@@ -113,7 +113,7 @@ function countExplainedElsewhere(service: ServiceView, situation: Situation, fou
 
 function waitsForPredecessor(task: TaskView, situation: Situation, found: FindingSet): boolean {
   const record = situation.taskRecordOf(task);
-  const before = record && predecessorOf(record);
+  const before = predecessorOf(record);
   return Boolean(
     before?.running && before.stopped && !before.exited && !before.ended && !found.absenceOf(before.nodeId),
   );
@@ -139,7 +139,7 @@ function gapBefore(task: TaskView, situation: Situation, found: FindingSet): Gap
   const before = hasEnded(task) ? record : record.opensSlot ? undefined : lastHolder(record);
   if (!before) return { since: record.created, cause: undefined };
   const cause = found.absenceOf(before.nodeId) ?? found.get(before.nodeId, 'node-drained');
-  const halted = situation.history.nodes.machines.get(before.node ?? '')?.halted;
+  const halted = situation.history.machine(before.node)?.halted;
   const diedWithNode =
     cause && halted && before.running && isAfter(halted, before.running) && halted.at >= cause.origin.at;
   const ends = [diedWithNode ? halted : null, before.exited, before.stopped, before.ended];

@@ -4,16 +4,15 @@ import { nameOf } from '../../../protocol/task-slot.ts';
 import { earliest, SECOND } from '../../facts/history/event-ref.ts';
 import type { NodeRecord } from '../../facts/history/node-history.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
-import { type RuleReport, serviceRule } from '../rule.ts';
+import { type ServiceReport, serviceRule } from '../rule.ts';
 
 const STUCK_AFTER = 3 * SECOND;
 
 export const unallocated = serviceRule<'unallocated'>((service, situation) => {
-  const createdAt = (id: string, fallback: number): number =>
-    situation.history.services.tasks.get(id)?.created?.at ?? fallback;
+  const ageOf = (task: TaskView): number => situation.now - (situation.taskRecordOf(task)?.created?.at ?? task.since);
   const stuck = situation.tasks
     .waiting(service.id)
-    .filter(({ id, state, since }) => state === 'new' && situation.now - createdAt(id, since) >= STUCK_AFTER);
+    .filter((task) => task.state === 'new' && ageOf(task) >= STUCK_AFTER);
   const [task] = stuck;
   if (!task) return nodeAddressReport(service, situation);
   const record = situation.taskRecordOf(task);
@@ -41,10 +40,7 @@ const taskFields = (task: TaskView): { task: string; taskId: string; node?: stri
 });
 
 /** Reports tasks that wait for their node's address. Once the agent rejects them, `task-rejected` takes over. */
-function nodeAddressReport(
-  service: ServiceView,
-  situation: Situation,
-): Omit<RuleReport<'unallocated'>, 'subject'> | null {
+function nodeAddressReport(service: ServiceView, situation: Situation): ServiceReport<'unallocated'> {
   const stuck = situation.tasks.waiting(service.id).filter((task) => missingNodeAddress(task, situation));
   const [task] = stuck;
   const wait = task && missingNodeAddress(task, situation);
@@ -63,10 +59,10 @@ export function missingNodeAddress(
   situation: Situation,
 ): NodeRecord['unallocated'] {
   const { history, snapshot, now } = situation;
-  const wait = state === 'preparing' ? history.nodes.nodes.get(nodeId ?? '')?.unallocated : null;
+  const wait = state === 'preparing' ? history.node(nodeId)?.unallocated : null;
   if (wait?.reason.code !== 'subnet-full' || now - wait.at < STUCK_AFTER) return null;
   const { network } = wait.reason;
   const isOwn = ({ id }: { id: string }): boolean =>
     Boolean(snapshot.networks?.some((one) => one.id === id && one.name === network));
-  return situation.serviceWithId(serviceId ?? '')?.networks?.some(isOwn) ? wait : null;
+  return situation.serviceWithId(serviceId)?.networks?.some(isOwn) ? wait : null;
 }

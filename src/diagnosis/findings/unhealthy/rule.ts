@@ -45,7 +45,7 @@ export const unhealthy = serviceRule<'unhealthy'>((service, situation, found) =>
   const { task, since, output } = failing;
   return {
     severity: 'progress',
-    since: { id: 0, at: since },
+    since: since,
     event: task.lastEvent,
     figures: {
       task: nameOf(task),
@@ -61,9 +61,9 @@ export const unhealthy = serviceRule<'unhealthy'>((service, situation, found) =>
 });
 
 /** Returns true if a task's check waited behind requests: it timed out in a queue, or failed during a backlog. */
-function hadLongQueue(id: string, node: string | null, { snapshot, machineNamed }: Situation): boolean {
-  const container = machineNamed(node ?? '')?.containers.find(({ taskId }) => taskId === id);
-  const load = snapshot.taskLoads?.find(({ task }) => task === id);
+function hadLongQueue(id: string, node: string | null, situation: Situation): boolean {
+  const container = situation.containerOf(id, node);
+  const load = situation.snapshot.taskLoads?.find(({ task }) => task === id);
   if (!load) return container?.wasOverloaded === true;
   const { since = Infinity, output = '' } = container?.failedCheck ?? {};
   return (

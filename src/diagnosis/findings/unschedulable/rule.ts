@@ -9,10 +9,12 @@ import type { MachineView, ServiceView, TaskView } from '../../../protocol/snaps
 import { nameOf } from '../../../protocol/task-slot.ts';
 import { earliest, isAfter, SECOND } from '../../facts/history/event-ref.ts';
 import { predecessorOf, type TaskRecord } from '../../facts/history/task-record.ts';
-import { meetsConstraints } from '../../facts/situation/meets-constraints.ts';
+import { canTakeTask, meetsConstraints } from '../../facts/situation/meets-constraints.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
 import { isRunning } from '../../facts/situation/task-index.ts';
 import { serviceRule } from '../rule.ts';
+
+type Unfit = TaskRecord['unfit'] | undefined;
 
 const STUCK_AFTER = SECOND;
 /** A task may need the port or the resources of the one that it replaces, which has a grace period to stop. */
@@ -48,7 +50,7 @@ export const unschedulable = serviceRule<'unschedulable'>((service, situation, f
   const outdated = isCurrent(task) ? stuck.filter((one) => !isCurrent(one)).length : 0;
   const recent = waiting.filter(({ state, err }) => state === 'pending' && err).length - stuck.length;
   const unfit = situation.taskRecordOf(task)?.unfit;
-  if (awaitsUnknownNode(unfit?.detail, situation)) return null;
+  if (awaitsUnknownNode(unfit, situation)) return null;
   // Find the drained, paused or Down nodes that would suit the task. Failing that, `crowded` has those that were also
   // full, and have had room freed since.
   const unavailableIgnoring = (ignored: readonly SchedulerFilter[]): Unavailable[] =>
@@ -129,12 +131,9 @@ function isBlockedByPredecessor(
   situation: Situation,
 ): boolean {
   const record = situation.taskRecordOf(task);
-  const before = record?.isOfUpdate ? situation.tasks.get(predecessorOf(record)?.id ?? '') : undefined;
+  const before = record?.isOfUpdate ? situation.tasks.get(predecessorOf(record)?.id) : undefined;
   if (!before || !isRunning(before)) return false;
-  const suitable = situation.snapshot.nodes.filter(
-    (node) =>
-      node.state === 'ready' && node.availability === 'active' && meetsConstraints(constraints, node, situation),
-  );
+  const suitable = situation.snapshot.nodes.filter((node) => canTakeTask(constraints, node, situation));
   if (!suitable.some(({ id }) => id === before.nodeId)) return false;
   if (filters.includes('resources')) {
     const [own, old] = [task.reservations, before.reservations];
@@ -154,13 +153,13 @@ const lacksCapacity = (error: string): boolean =>
 function isStuck(task: TaskView, mayGetCapacity: boolean, situation: Situation): boolean {
   if (task.state !== 'pending' || !task.err) return false;
   const record = situation.taskRecordOf(task);
-  const before = record && predecessorOf(record);
+  const before = predecessorOf(record);
   const waitsForPredecessor =
     lacksCapacity(task.err) &&
     before?.running &&
     !before.ended &&
     (before.stopped || mayGetCapacity) &&
-    situation.nodeWithId(before.nodeId ?? '')?.state === 'ready';
+    situation.nodeWithId(before.nodeId)?.state === 'ready';
   // The scheduler tries again once the other one has ended.
   const since = Math.max(record?.unfit?.at ?? task.since, before?.ended?.at ?? 0);
   return situation.now - since >= (waitsForPredecessor ? STUCK_BEHIND_ANOTHER_AFTER : STUCK_AFTER);
@@ -172,21 +171,17 @@ function isFreeingCapacity(service: ServiceView, situation: Situation): boolean 
     nodeId !== null && !ended && (!running || stopped !== null);
   const runsTwoTasks = (slot: readonly TaskRecord[]): boolean =>
     slot.filter(({ running, ended }) => running && !ended).length > 1;
-  const { slots } = situation.historyOf(service) ?? {};
-  return [...(slots?.values() ?? [])].some((slot) => slot.some(isStartingOrStopping) || runsTwoTasks(slot));
+  return situation.slotsOf(service.id).some((slot) => slot.some(isStartingOrStopping) || runsTwoTasks(slot));
 }
 
 /** A node that is only Unknown suits the task as soon as a leader hears from it. */
-function awaitsUnknownNode(
-  detail: NonNullable<TaskRecord['unfit']>['detail'] | undefined,
-  { snapshot }: Situation,
-): boolean {
+function awaitsUnknownNode(unfit: Unfit, { snapshot }: Situation): boolean {
   const unknown = new Set(
     snapshot.nodes
       .filter(({ state, availability }) => state === 'unknown' && availability === 'active')
       .map(({ machine }) => machine),
   );
-  return (detail?.refused ?? []).some(
+  return (unfit?.detail?.refused ?? []).some(
     ([name, filter, , also]) => filter === 'ready' && also.length === 0 && unknown.has(name),
   );
 }
@@ -195,25 +190,21 @@ function awaitsUnknownNode(
  * Returns true if every node that lacks resources is also at its limit of replicas. Docker's message names each node's
  * first obstacle only.
  */
-function isAtLimitEverywhere(unfit: TaskRecord['unfit'] | undefined): boolean {
+function isAtLimitEverywhere(unfit: Unfit): boolean {
   const short = (unfit?.detail?.refused ?? []).filter(([, filter]) => filter === 'resources');
   return short.length > 0 && short.every(([, , , also]) => also.some(([other]) => other === 'max-replicas'));
 }
 
-const constraintsOf = (unfit: TaskRecord['unfit'] | undefined): string[] =>
+const constraintsOf = (unfit: Unfit): string[] =>
   (unfit?.detail?.requirements ?? []).flatMap((need) => (need.code === 'constraint' ? need.expression : []));
 
-const noNodeMeetsConstraints = (unfit: TaskRecord['unfit'] | undefined, situation: Situation): boolean =>
+const noNodeMeetsConstraints = (unfit: Unfit, situation: Situation): boolean =>
   !situation.snapshot.nodes.some((node) => meetsConstraints(constraintsOf(unfit), node, situation));
 
 type Unavailable = FindingFigures['unschedulable']['unavailable'][number] & { id: string };
 
 /** Returns the nodes that were refused only for being drained, paused or Down, apart from the `ignored` filters. */
-function unavailableNodes(
-  unfit: TaskRecord['unfit'] | undefined,
-  ignored: readonly SchedulerFilter[],
-  situation: Situation,
-): Unavailable[] {
+function unavailableNodes(unfit: Unfit, ignored: readonly SchedulerFilter[], situation: Situation): Unavailable[] {
   const detail = unfit?.detail;
   const refused = (detail?.refused ?? []).filter(
     ([, filter, , also]) =>

@@ -15,7 +15,7 @@ export const updateDropsRequests = serviceRule<'update-drops-requests'>((service
   if (!record || !update || update.failure || service.healthCheck) return null;
   const endedAt =
     update.state === 'updating' || update.state === 'rollback_started' ? situation.now : update.stateSet.at;
-  const [run] = (situation.snapshot.network?.connections ?? [])
+  const [run] = situation.connections
     .filter((connection) => connection.failures && leadsTo(service, connection))
     .flatMap(({ failures = [], lastSuccessAt }) =>
       failures.filter(
@@ -30,7 +30,7 @@ export const updateDropsRequests = serviceRule<'update-drops-requests'>((service
     );
   const task = run && newTaskBy(run.at, record, update);
   if (!run || !task || hasCheck(task, situation) !== false) return null;
-  return { severity: 'note', since: { id: 0, at: Math.max(run.since, update.at) }, causes: [update], figures: {} };
+  return { severity: 'note', since: Math.max(run.since, update.at), causes: [update], figures: {} };
 });
 
 /** Returns true while a restarted node rejoins. The load balancers still send requests to its lost containers. */
@@ -57,6 +57,6 @@ function newTaskBy(at: number, { slots }: ServiceRecord, update: ServiceUpdate):
 
 /** Returns true if the task's container has a health check, even one from its image, or undefined if it is gone. */
 function hasCheck({ id, node }: TaskRecord, situation: Situation): boolean | undefined {
-  const container = situation.machineNamed(node ?? '')?.containers.find(({ taskId }) => taskId === id);
+  const container = situation.containerOf(id, node);
   return container && container.health !== undefined;
 }

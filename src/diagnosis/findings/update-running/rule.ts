@@ -1,7 +1,9 @@
 /** A rolling update or a rollback is under way. It is stuck if it waits for a new task on a node that is Down. */
+
 import type { ServiceView } from '../../../protocol/snapshot.ts';
 import { nameOf } from '../../../protocol/task-slot.ts';
 import { earliest, isAfter, latest, SECOND } from '../../facts/history/event-ref.ts';
+import { isUnderWay } from '../../facts/history/service-history.ts';
 import { hasCurrentSpec, type TaskRecord } from '../../facts/history/task-record.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
 import { isJob } from '../../facts/situation/slot-failures.ts';
@@ -16,9 +18,9 @@ export const updateRunning = serviceRule<'update-running'>((service, situation, 
   const { update: since, changed } = situation.historyOf(service) ?? {};
   const isUnreported = hasLostStatus(service, situation);
   const state = isUnreported ? since?.state : service.updateStatus?.state;
-  if (state !== 'updating' && state !== 'rollback_started') return null;
+  if (!isUnderWay(state)) return null;
   // A new leader and any change of the spec start the updater again, which forgets the task that it waited for.
-  const updaterStarted = latest([since, situation.history.raft.leaderships.at(-1), isUnreported ? null : changed]);
+  const updaterStarted = latest([since, situation.history.raft.lastLeadership, isUnreported ? null : changed]);
   // A task of this update that has never run and is on an absent node. The updater waits for it.
   const awaited = situation.absent
     .filter(({ id }) => found.absenceOf(id))
@@ -38,9 +40,7 @@ export const updateRunning = serviceRule<'update-running'>((service, situation, 
       since,
       state === 'rollback_started' && since?.state === state ? since.stateSet : null,
       awaited?.isDown ? found.absenceOf(awaited.id)?.since : null,
-      situation.hasLeader
-        ? null
-        : earliest([situation.history.raft.leaderships.at(-1)?.ended, found.leaderOutage?.since]),
+      situation.hasLeader ? null : earliest([situation.history.raft.lastLeadership?.ended, found.leaderOutage?.since]),
     ]),
     causes: [since],
     figures: {
@@ -55,11 +55,11 @@ export const updateRunning = serviceRule<'update-running'>((service, situation, 
 
 /** The global orchestrator starts no updater for a service without tasks, and creates its new tasks itself. */
 function hasNothingToReplace(service: ServiceView, situation: Situation): boolean {
-  const { update, slots } = situation.historyOf(service) ?? {};
+  const { update } = situation.historyOf(service) ?? {};
   if (service.mode !== 'global' || !update?.isManualRollback || situation.now - update.at < SECOND) return false;
-  const lastTasks = [...(slots?.values() ?? [])].map((slot) =>
-    slot.findLast(({ created }) => !isAfter(created, update)),
-  );
+  const lastTasks = situation
+    .slotsOf(service.id)
+    .map((slot) => slot.findLast(({ created }) => !isAfter(created, update)));
   return service.desired > 0 && lastTasks.every((task) => !task || (task.stopped && !isAfter(task.stopped, update)));
 }
 
@@ -68,29 +68,28 @@ function hasNothingToReplace(service: ServiceView, situation: Situation): boolea
  * running update clears its status for good, while the updater goes on.
  */
 function hasLostStatus(service: ServiceView, situation: Situation): boolean {
-  const { update, changed, specChanged = null, slots, lastEvent } = situation.historyOf(service) ?? {};
+  const { update, changed, specChanged = null, lastEvent } = situation.historyOf(service) ?? {};
   const isUnfinished = update?.state === 'updating' || update?.state === 'rollback_started';
   if (service.updateStatus || !isUnfinished || !changed || !isAfter(changed, update) || isAfter(specChanged, update))
     return false;
   // The status is also empty for a moment before the updater starts again.
   if (situation.now - changed.at < SECOND || !situation.hasLeader) return false;
   // Without a delay, the updater pauses only for a task that does not run yet.
-  const idleFor = situation.now - (latest([lastEvent, situation.history.raft.leaderships.at(-1)])?.at ?? 0);
+  const idleFor = situation.now - (latest([lastEvent, situation.history.raft.lastLeadership])?.at ?? 0);
   const isStranded = ({ isOfUpdate, created, running, nodeId }: TaskRecord): boolean =>
     isOfUpdate &&
     isAfter(created, update) &&
     !running &&
     nodeId !== null &&
     (!situation.nodeWithId(nodeId) || situation.absent.some(({ id }) => id === nodeId));
-  const awaitsNode =
-    update.outlived !== undefined || [...(slots?.values() ?? [])].some((slot) => slot.some(isStranded));
+  const awaitsNode = update.outlived !== undefined || situation.taskRecordsOf(service.id).some(isStranded);
   const isAtRest = idleFor >= RESUMES_WITHIN && !awaitsNode && situation.tasks.waiting(service.id).length === 0;
   if (update.state === 'updating' && !service.hasUpdateDelay && isAtRest) return false;
   // A new constraint leaves the tasks that meet it alone, and a rollback those that the update had not reached.
   const isOld = (record: TaskRecord | undefined): boolean => {
-    const task = situation.tasks.get(record?.id ?? '');
+    const task = situation.tasks.get(record?.id);
     if (!record || !task || !isWanted(task) || hasCurrentSpec(record, specChanged)) return false;
     return task.image !== service.image || (!service.isConstrained && update.state === 'updating');
   };
-  return [...(slots?.values() ?? [])].some((slot) => isOld(slot.at(-1)));
+  return situation.slotsOf(service.id).some((slot) => isOld(slot.at(-1)));
 }

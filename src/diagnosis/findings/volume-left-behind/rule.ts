@@ -22,14 +22,14 @@ export const volumeLeftBehind = serviceRule<'volume-left-behind'>((service, situ
   if (names.length === 0) return null;
   if (situation.isWatched) return presumedLeftBehind(service, situation);
   const volumeOn = (node: string | null, name: string): VolumeView | undefined =>
-    situation.machineNamed(node ?? '')?.volumes?.find((volume) => volume.name === name);
+    situation.machineNamed(node)?.volumes?.find((volume) => volume.name === name);
   const hasData = ({ node }: TaskRecord): boolean => names.some((name) => volumeOn(node, name)?.empty === false);
   const history = situation.historyOf(service);
   // A task of an earlier spec may not have mounted the volume. It did not if the volume was created after it, or for
   // another container.
   const mayHaveMounted = ({ id, node, created, running }: TaskRecord, name: string): boolean => {
     if (!isAfter(history?.specChanged, created)) return true;
-    const container = situation.machineNamed(node ?? '')?.containers.find(({ taskId }) => taskId === id);
+    const container = situation.containerOf(id, node);
     if (container) return volumeOn(node, name)?.containers.includes(container.id) ?? false;
     const createdAt = situation.history.volumes.get(`${node} ${name}`)?.at ?? volumeOn(node, name)?.createdAt;
     return createdAt !== undefined && createdAt <= (running?.at ?? 0);
@@ -47,7 +47,7 @@ export const volumeLeftBehind = serviceRule<'volume-left-behind'>((service, situ
     // A task that is back with the oldest data has left nothing behind.
     const firstStart = (ranElsewhere.find(hasData) ?? before).running;
     const startedAt = firstStart?.at ?? 0;
-    const faults = situation.history.nodes.machines.get(before.node)?.faults;
+    const faults = situation.history.machine(before.node)?.faults;
     const isWiped = !situation.machineNamed(before.node) || isAfter(faults?.get('disk-lost'), before.running);
     // Find a local volume that is newer here than the data there, which still exists or was lost with its disk.
     const volume = names.find((name) => {

@@ -2,19 +2,16 @@
  * The `volume-left-behind` rule for a watched (real) swarm. A manager does not show the volumes of other nodes, so the
  * finding is presumed from the service's spec and the task's move.
  */
-import type { FindingFigures } from '../../../protocol/finding.ts';
+
 import type { ServiceView } from '../../../protocol/snapshot.ts';
 import { nameOf } from '../../../protocol/task-slot.ts';
-import type { EventRef } from '../../facts/history/event-ref.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
+import type { ServiceReport } from '../rule.ts';
 
-export function presumedLeftBehind(
-  service: ServiceView,
-  situation: Situation,
-): { severity: 'note'; since: EventRef; figures: FindingFigures['volume-left-behind'] } | null {
+export function presumedLeftBehind(service: ServiceView, situation: Situation): ServiceReport<'volume-left-behind'> {
   const volume = service.mounts?.find(({ mayHoldLocalData }) => mayHoldLocalData)?.source;
   if (!volume) return null;
-  const slots = [...(situation.historyOf(service)?.slots.values() ?? [])];
+  const slots = situation.slotsOf(service.id);
   for (const slot of slots) {
     const { id = '', node: to, running } = slot.at(-1) ?? {};
     const from = slot.find((one) => one.running)?.node;

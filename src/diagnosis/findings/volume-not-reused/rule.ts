@@ -9,10 +9,9 @@ import { isLocal, namedVolumesOf } from '../volume-left-behind/rule.ts';
 export const volumeNotReused = serviceRule<'volume-not-reused'>((service, situation, found) => {
   const names = namedVolumesOf(service);
   if (names.length === 0 || service.desired !== 1 || found.get(service.id, 'volume-left-behind')) return null;
-  const { created, slots } = situation.historyOf(service) ?? {};
-  const records = [...(slots?.values() ?? [])].flat();
+  const { created, tasks: records = [] } = situation.historyOf(service) ?? {};
   const task = records.flatMap(({ id }) => situation.tasks.get(id) ?? []).find((one) => situation.runs(one));
-  const host = situation.machineNamed(task?.machine ?? '');
+  const host = situation.machineNamed(task?.machine);
   if (!created || !task || !host) return null;
   for (const volume of names) {
     const own = host.volumes?.find(({ name }) => name === volume);

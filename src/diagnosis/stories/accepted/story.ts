@@ -73,7 +73,7 @@ function serviceOutcome(
   until: Micros,
   situation: Situation,
 ): StoryOutcome {
-  const row = situation.serviceWithId(one.serviceId ?? '');
+  const row = situation.serviceWithId(one.serviceId);
   const follows = (ref: EventRef | null): boolean => ref !== null && isAfter(ref, one) && ref.at <= until;
   const slots = (row?.mode === 'global' && situation.historyOf(row)?.slots.values()) || [];
   const last = [...slots].flatMap((slot) => slot.slice(-1));

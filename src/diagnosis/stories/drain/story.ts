@@ -63,7 +63,7 @@ function statusOf(
   const stopping = found.absenceOf(id)
     ? []
     : situation.tasks.on(id).filter((task) => {
-        const service = situation.serviceWithId(task.serviceId ?? '');
+        const service = situation.serviceWithId(task.serviceId);
         return task.serviceId && !isAbandoned(task) && !(service && isJob(service));
       });
   if (situation.now - trigger.at < STALLED_AFTER) {

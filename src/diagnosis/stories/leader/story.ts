@@ -16,7 +16,7 @@ import { electionOf, steppedDownPhase, takeoverStep, timerStep, votingStep } fro
 export const leaderStories: StoryDetector = (situation, found) => {
   const { history, reach, absent, returned } = situation;
   // A leadership is one manager's time as leader. `won` is the one after `previous`, and undefined until the election.
-  const newest = history.raft.leaderships.at(-1);
+  const newest = history.raft.lastLeadership;
   const previous = newest?.ended ? newest : history.raft.leaderships.at(-2);
   const won = newest?.ended ? undefined : newest;
   // `forced` is the event of a `docker swarm init --force-new-cluster`.

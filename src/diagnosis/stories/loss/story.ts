@@ -22,7 +22,7 @@ import { watchedLoss } from '../../facts/situation/watched-loss.ts';
 import { silencingClock } from '../../findings/clock-wrong/rule.ts';
 import { allowsRecovery } from '../../findings/finding-traits.ts';
 import { hasBadLink } from '../../findings/link-degraded/rule.ts';
-import { CLUSTER_SUBJECT, type FindingSet } from '../../findings/rule.ts';
+import type { FindingSet } from '../../findings/rule.ts';
 import {
   canStartStory,
   type DetectedStory,
@@ -77,7 +77,7 @@ export const lossStories: StoryDetector = (situation, found) => {
     if (isFromRefusedJoin(node, situation.history)) return [];
     // Such a node is marked Down and returns every few seconds.
     if (!node.outage && silencingClock(node.name, situation, found)) return [];
-    const down = node.node?.state === 'down' ? (situation.history.nodes.nodes.get(node.id)?.down ?? null) : null;
+    const down = node.node?.state === 'down' ? (situation.history.node(node.id)?.down ?? null) : null;
     const began = node.outage ? (node.silentSince ?? node.since) : down;
     // A node that was Down already changes nothing by failing in another way.
     const changesState = node.node?.state !== 'down' || (down !== null && !isAfter(began, down));
@@ -164,7 +164,7 @@ function actionsOf({ nodes }: Loss, { reach }: Situation): StoryAction[] {
 function wasSilentBefore({ id, node, began, down }: LostNode, { history }: Situation): boolean {
   const { silence } = node ?? {};
   const nextHeartbeatDue = silence && silence.heardAt + (silence.downAt - silence.heardAt) / silence.periods + SECOND;
-  const overdueAt = down ? history.nodes.nodes.get(id)?.overdueAt : nextHeartbeatDue;
+  const overdueAt = down ? history.node(id)?.overdueAt : nextHeartbeatDue;
   return began.at > (overdueAt ?? Number.POSITIVE_INFINITY);
 }
 
@@ -197,7 +197,7 @@ function failureStep(loss: Loss, action: EventRef, situation: Situation, found: 
   if (!mostImportant.outage || now >= until || hasVoted || nodes.some(({ down }) => down)) return null;
   if (!leaderLost && wasSilentBefore(mostImportant, situation)) return null;
   // The loss of the quorum has its own story.
-  if ((found.get(CLUSTER_SUBJECT.id, 'quorum-lost', 'no-manager')?.since.id ?? 0) >= trigger.id) return null;
+  if ((found.ofCluster('quorum-lost', 'no-manager')?.since.id ?? 0) >= trigger.id) return null;
   const { outage, role } = mostImportant;
   const isAlike = nodes.every((node) => node.outage === outage);
   const rejoining = reach.group.filter(({ nodeId }) => found.get(nodeId, 'node-rejoining')).map(({ name }) => name);
@@ -237,7 +237,7 @@ function heartbeatStep(
   const [first] = awaited;
   if (!first) return null;
   const { snapshot, history } = situation;
-  const leadership = history.raft.leaderships.at(-1);
+  const leadership = history.raft.lastLeadership;
   const since = Math.max(
     action.at + INTRO_SPAN,
     leadership && leadership.id > action.id ? leadership.at + REGISTRATION_TIME : 0,
@@ -246,11 +246,11 @@ function heartbeatStep(
   const seconds = until > since ? toSeconds(until - since) : null;
   const jobTasks = snapshot.services
     .flatMap(({ id }) => situation.tasks.completing(id))
-    .filter(({ nodeId }) => situation.nodeWithId(nodeId ?? '')?.state !== 'down');
+    .filter(({ nodeId }) => situation.nodeWithId(nodeId)?.state !== 'down');
   // The managers still count the tasks of a silent node as running, although they may be dead.
   const counted = snapshot.services.reduce((sum, { running }) => sum + running, jobTasks.length);
   // The managers' count leaves out the tasks of removed services.
-  const dead = situation.deadTasks.filter(({ task }) => situation.serviceWithId(task.serviceId ?? ''));
+  const dead = situation.deadTasks.filter(({ task }) => situation.serviceWithId(task.serviceId));
   const names = [...new Set(all.map(({ name }) => name))];
   const key = `heartbeats ${action.id} ${leadership?.id}`;
   return {
@@ -262,7 +262,7 @@ function heartbeatStep(
       node: first.name,
       ...(names.length > 1 && { awaited: names }),
       hasLeft: first.outage === 'left',
-      ...(hasRejoinedAsNewNode(first, situation.nodeWithId) && { isOldEntry: true }),
+      ...(hasRejoinedAsNewNode(first, situation) && { isOldEntry: true }),
       seconds,
       running: counted - dead.length,
       counted,
@@ -334,7 +334,7 @@ function replacementStatus(
         hasLeft: last.outage === 'left',
         isCutOff: last.outage === 'partition' || last.outage === 'cable' || last.wasCutOff === true,
         tasks: names,
-        ...(hasRejoinedAsNewNode(last, situation.nodeWithId) && { isOldEntry: true }),
+        ...(hasRejoinedAsNewNode(last, situation) && { isOldEntry: true }),
         ...(isHeldUp && { isHeldUp }),
       },
       pacing: schedulingPacing(`down ${down.id}`, 3000, 0.055),
@@ -365,7 +365,7 @@ function outcomeOf(
 ): StoryOutcome {
   const { nodes, trigger, leaderLost, won } = loss;
   const machines = nodes.flatMap(({ machine, outage }) => (machine && !hasDeparted(outage) ? machine : []));
-  const rejoined = nodes.filter((node) => hasRejoinedAsNewNode(node, situation.nodeWithId)).map(({ name }) => name);
+  const rejoined = nodes.filter((node) => hasRejoinedAsNewNode(node, situation)).map(({ name }) => name);
   const stillRunning = situation.countOldContainers(machines);
   const watched = watchedLoss(
     nodes.map(({ id }) => id),

@@ -149,9 +149,7 @@ function recap(
   const { change, nodeId = '' } = action;
   const { role } = nodeWithId(nodeId) ?? {};
   if (!role || reach.leader === null || change === 'leave') return null;
-  const nodes = group
-    .filter((transition) => nodeWithId(transition.nodeId ?? '')?.role === role)
-    .map(({ host }) => host);
+  const nodes = group.filter((transition) => nodeWithId(transition.nodeId)?.role === role).map(({ host }) => host);
   const hasHandedOver =
     change === 'demote' && group.some((transition) => history.raft.before(transition)?.leader === transition.host);
   return {

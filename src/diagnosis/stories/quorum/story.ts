@@ -5,7 +5,6 @@ import type { StoryAction, StoryPhase, StoryStep } from '../../../protocol/story
 import { type EventRef, SECOND } from '../../facts/history/event-ref.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
 import { FAILURE_COUNTS_FOR } from '../../findings/failure-causes.ts';
-import { CLUSTER_SUBJECT } from '../../findings/rule.ts';
 import {
   canStartStory,
   type Ended,
@@ -19,7 +18,7 @@ import {
 const lastStep = (containers: number): StoryStep => (containers > 0 ? 'still-serving' : 'nothing-runs');
 
 export const quorumStories: StoryDetector = (situation, found) => {
-  const loss = found.get(CLUSTER_SUBJECT.id, 'quorum-lost');
+  const loss = found.ofCluster('quorum-lost');
   if (loss?.severity !== 'problem' || !canStartStory(loss.since, situation)) return [];
   const {
     since: trigger,

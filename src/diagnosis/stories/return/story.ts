@@ -159,11 +159,11 @@ function returningStep(
   );
   // They return as managers only if all are still members and have kept their Raft log.
   const isManager = nodes.every(({ machine: { role, name }, node, repaired }) => {
-    const { logLost, logRenewed } = history.nodes.machines.get(name) ?? {};
+    const { logLost, logRenewed } = history.machine(name) ?? {};
     return role === 'manager' && node?.manager !== null && !logLost && !isAfter(logRenewed, repaired);
   });
   const isReconnected = ({ machine, repaired, isHealed }: ReturnedMachine): boolean =>
-    isHealed || repaired === history.nodes.machines.get(machine.name)?.reconnected;
+    isHealed || repaired === history.machine(machine.name)?.reconnected;
   const isPartial = faultyPairsOf(snapshot.links).cut.some(
     ({ from, to }) => names.includes(from) || names.includes(to),
   );
@@ -275,7 +275,7 @@ function recoveryOf(
   found: FindingSet,
 ): { starting: TaskView[]; obstacle: FindingEntry | undefined } {
   const ids = nodes.map(({ machine }) => machine.nodeId ?? '');
-  const halted = latest(nodes.map(({ machine }) => situation.history.nodes.machines.get(machine.name)?.halted));
+  const halted = latest(nodes.map(({ machine }) => situation.history.machine(machine.name)?.halted));
   const lost = halted ? replacementOf(ids, halted, latest([action, halted]), situation, found) : null;
   const arriving = ids
     .flatMap((id) => situation.tasks.on(id))

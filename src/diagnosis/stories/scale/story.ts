@@ -139,7 +139,7 @@ function rolloutOf(group: [Scaling, ...Scaling[]], situation: Situation, found: 
   const removed = changed.flatMap((slots) => slots.removed);
   const progress = slotProgress(added, NOTHING_REPLACED, situation, found);
   const isUncommitted = removed.some(
-    ({ slot }) => (situation.tasks.get(slot.at(-1)?.id ?? '')?.desiredState ?? 'remove') !== 'remove',
+    ({ slot }) => (situation.tasks.get(slot.at(-1)?.id)?.desiredState ?? 'remove') !== 'remove',
   );
   // The tasks of a prebuilt cluster have no events, so there only the difference can be counted.
   const lacksSlots = group.some(({ change: { from, to } }, at) => {
@@ -267,7 +267,7 @@ function finalStatus(rollout: Rollout, situation: Situation, found: FindingSet):
   if (isUnfinished || rollout.isForgotten || group.some(({ record }) => hasTaskProblem(record.id, found))) return null;
   // The task of a global service on a node that has been Down or drained since belongs to the story of its return.
   const isLate = (task: TaskView): boolean => {
-    const { down, activated } = situation.history.nodes.nodes.get(task.nodeId ?? '') ?? {};
+    const { down, activated } = situation.history.node(task.nodeId) ?? {};
     return task.slot === 0 && isAfter(latest([down, activated]), action);
   };
   if (started.some(isLate)) return null;
@@ -303,7 +303,7 @@ function stepBlockedBy(obstacle: FindingEntry): StoryStep {
 
 /** Returns when a removed task ended. If its node was away and reported late, the order to stop counts instead. */
 function endOf({ node, stopped, ended }: TaskRecord, { history }: Situation): EventRef | null {
-  const { repaired = null } = history.nodes.machines.get(node ?? '') ?? {};
+  const { repaired = null } = history.machine(node) ?? {};
   const isLate = [repaired, history.links.restored].some(
     (repair) => repair && isAfter(repair, stopped) && isAfter(ended, repair),
   );

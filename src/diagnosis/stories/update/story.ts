@@ -207,7 +207,7 @@ function statusOf(
   const running = found.get(row.id, 'update-running');
   if (running?.figures.isIdle) return null;
   // A node that is rejoining answers soon, so the story keeps the caption meanwhile.
-  const absence = found.absenceOf(situation.machineNamed(running?.figures.awaits?.node ?? '')?.nodeId);
+  const absence = found.absenceOf(situation.machineNamed(running?.figures.awaits?.node)?.nodeId);
   if (running?.figures.awaits && (!absence || (isKnownOutage(absence) && absence.code !== 'node-rejoining')))
     return null;
   // A change that was not committed has started nothing.
@@ -324,7 +324,7 @@ function skippedNodes(
       const last = slot.at(-1);
       const task = last && !isAfter(last.created, from) ? tasks.get(last.id) : undefined;
       const isRestored = updateStatus?.state.startsWith('rollback') && task?.image === image;
-      const node = task && isWanted(task) && !isRestored ? nodeWithId(task.nodeId ?? '') : undefined;
+      const node = task && isWanted(task) && !isRestored ? nodeWithId(task.nodeId) : undefined;
       return node?.availability === 'pause' ? node.machine : [];
     })
     .sort();
@@ -347,7 +347,7 @@ const runsOtherImage = ({ id, image }: ServiceView, skipped: readonly string[], 
  */
 function awaitsUnplaced(task: TaskView, situation: Situation): boolean {
   const record = situation.taskRecordOf(task);
-  const old = situation.tasks.get((record && predecessorOf(record))?.id ?? '');
+  const old = situation.tasks.get(predecessorOf(record)?.id);
   return task.desiredState === 'ready' && old?.state === 'pending' && old.nodeId === null;
 }
 
@@ -356,7 +356,7 @@ function doneBefore({ slots }: ServiceRecord, update: ServiceUpdate, { tasks, ru
   if (!update.resumes) return 0;
   return [...slots.values()].filter((slot) => {
     const last = slot.at(-1);
-    const task = tasks.get(last?.id ?? '');
+    const task = tasks.get(last?.id);
     return task && runs(task) && isAfter(last?.created, update.resumes) && !isAfter(last?.created, update);
   }).length;
 }
@@ -369,7 +369,7 @@ function countTargetNodes({ id, constraints }: ServiceView, situation: Situation
   const { snapshot, nodeWithId } = situation;
   // The update also fills the nodes whose task was not restarted.
   const isDue = (task: TaskView): boolean => {
-    const node = situation.taskRecordOf(task)?.left ? nodeWithId(task.nodeId ?? '') : undefined;
+    const node = situation.taskRecordOf(task)?.left ? nodeWithId(task.nodeId) : undefined;
     return (
       isWanted(task) ||
       (node?.state === 'ready' && node.availability === 'active' && meetsConstraints(constraints, node, situation))

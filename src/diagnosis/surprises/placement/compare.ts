@@ -40,7 +40,7 @@ export function comparePlacement(situation: Situation): PlacementSurprise[] {
 function isComplete(batch: PlacementBatch, { now, history }: Situation): boolean {
   if (batch !== history.placements.batches.at(-1)) return true;
   const isUpdating = (id: string): boolean =>
-    ['updating', 'rollback_started'].includes(history.services.services.get(id)?.update?.state ?? '');
+    ['updating', 'rollback_started'].includes(history.service(id)?.update?.state ?? '');
   return now - batch.lastAt >= SAME_ACTION_WITHIN && ![...batch.serviceIds].some(isUpdating);
 }
 

@@ -34,9 +34,7 @@ function withObstacle(outage: UnansweredService, found: FindingSet): UnansweredS
 
 /** Returns the services that cannot answer, nearest to the clients first, but none that is behind another such. */
 function unansweredServices(situation: Situation): UnansweredService[] {
-  const connections = (situation.snapshot.network?.connections ?? []).filter(
-    ({ to, succeeded }) => to?.kind === 'service' && succeeded > 0,
-  );
+  const connections = situation.connections.filter(({ to, succeeded }) => to?.kind === 'service' && succeeded > 0);
   const isCalled = ({ id }: Workload): boolean => connections.some(({ to, from }) => to?.id === id && from?.id !== id);
   // The search starts at the clients' connections (no `from`) and at those of callers that nobody calls, such as a
   // queue's worker. The set grows while the loop runs, so this is a breadth-first search.

@@ -44,7 +44,7 @@ function surpriseOf(
   situation: Situation,
 ): RequestsSurprise {
   const isUnanswered = ({ figures }: Failing): boolean =>
-    (situation.snapshot.network?.connections ?? []).some(
+    situation.connections.some(
       ({ from, target, lastSuccessAt }) =>
         (from?.name ?? null) === figures.from &&
         target.host === figures.target &&

@@ -1,7 +1,6 @@
 /** Finds out whether any task of a service can answer, and if not, why. It reads containers, so needs no manager. */
 import type { Workload } from '../../../protocol/connection-view.ts';
 import { isUp } from '../../../protocol/really-running.ts';
-import type { ContainerView } from '../../../protocol/snapshot.ts';
 import type { RequestsCause } from '../../../protocol/surprise.ts';
 import { type EventRef, earliest, isAfter, latest } from '../../facts/history/event-ref.ts';
 import type { TaskRecord } from '../../facts/history/task-record.ts';
@@ -41,7 +40,7 @@ export function causeOf(unanswered: readonly UnansweredService[], situation: Sit
 
 /** Returns null if a task can answer, or if none has ever run. */
 export function serviceOutageOf(serviceId: string, situation: Situation): ServiceOutage | null {
-  const record = situation.history.services.services.get(serviceId);
+  const record = situation.history.service(serviceId);
   if (record?.removed && !situation.serviceWithId(serviceId))
     return { is: 'removed', since: record.removed, tasks: [] };
   const slots = record?.slots.values() ?? [];
@@ -62,9 +61,6 @@ export function serviceOutageOf(serviceId: string, situation: Situation): Servic
   return hasLiveTask ? null : { is, since: last.since, tasks: current.flatMap(({ tasks }) => tasks) };
 }
 
-export const containerOf = ({ id, node }: TaskRecord, { machineNamed }: Situation): ContainerView | undefined =>
-  machineNamed(node ?? '')?.containers.find(({ taskId }) => taskId === id);
-
 type LostNode = Pick<AbsentNode, 'name' | 'machine' | 'outage'> & { since: EventRef };
 
 /** Returns the task's node if a fault has taken it away while the task ran. */
@@ -77,12 +73,12 @@ export function lostNodeOf(task: TaskRecord, situation: Situation): LostNode | u
 
 /** Returns the task's host if it is disconnected. A sole manager does not count as absent then, but is unreachable. */
 function unplugged({ node: name }: TaskRecord, { history, machineNamed }: Situation): LostNode | undefined {
-  const since = history.nodes.machines.get(name ?? '')?.conditions.cable;
+  const since = history.machine(name)?.conditions.cable;
   return name && since ? { name, machine: machineNamed(name), outage: 'cable', since } : undefined;
 }
 
 export function canAnswer(task: TaskRecord, situation: Situation): boolean {
-  const container = situation.machineNamed(task.node ?? '')?.power && containerOf(task, situation);
+  const container = situation.machineNamed(task.node)?.power && situation.containerOf(task.id, task.node);
   return Boolean(container && isUp(container, situation.tasks.get(task.id)) && !lostNodeOf(task, situation));
 }
 
@@ -91,8 +87,8 @@ function endOf(task: TaskRecord, situation: Situation): ServiceOutage {
   const tasks = [task];
   const node = lostNodeOf(task, situation);
   if (node) return { is: isIsolated(node) ? 'cut-off' : 'lost', tasks, since: node.since };
-  const { halted, faults } = situation.history.nodes.machines.get(task.node ?? '') ?? {};
-  const pause = containerOf(task, situation)?.state === 'paused' && faults?.get('container-pause');
+  const { halted, faults } = situation.history.machine(task.node) ?? {};
+  const pause = situation.containerOf(task.id, task.node)?.state === 'paused' && faults?.get('container-pause');
   if (pause) return { is: 'paused', tasks, since: pause };
   return { is: 'no-task', tasks, since: task.exited ?? task.ended ?? halted ?? task.running! };
 }

@@ -2,7 +2,6 @@
 import type { ConnectionView, Workload } from '../../../protocol/connection-view.ts';
 import type { RequestsCause, RequestsSurprise } from '../../../protocol/surprise.ts';
 import type { EventRef } from '../../facts/history/event-ref.ts';
-import type { TaskRecord } from '../../facts/history/task-record.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
 import { canAnswer, causeOf, lostNodeOf, serviceOutageOf } from './outage.ts';
 
@@ -37,11 +36,9 @@ function stoppedWorker(service: Workload, situation: Situation): Stoppage | null
 
 /** Detects a worker that waits for ever on a connection to a lost host, because no packet tells it of the loss. */
 function hungWorker({ from, to, lastSuccessAt, lastFailure }: ConnectionView, situation: Situation): Stoppage | null {
-  const tasksOf = (id = ''): TaskRecord[] =>
-    [...(situation.history.services.services.get(id)?.slots.values() ?? [])].flat();
   const lastHeard = Math.max(lastSuccessAt ?? 0, lastFailure?.at ?? 0);
-  const callers = tasksOf(from?.id).filter((task) => canAnswer(task, situation));
-  for (const task of tasksOf(to?.id)) {
+  const callers = situation.taskRecordsOf(from?.id).filter((task) => canAnswer(task, situation));
+  for (const task of situation.taskRecordsOf(to?.id)) {
     // The called task must have run at the last contact, and have lost its node only after that.
     const node = lostNodeOf(task, situation);
     if (!node || (task.running?.at ?? Number.POSITIVE_INFINITY) > lastHeard || node.since.at < lastHeard) continue;

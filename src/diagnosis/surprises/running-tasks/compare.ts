@@ -46,10 +46,10 @@ function surpriseOf(
 function runningTwice(situation: Situation): Difference[] {
   const { absent, history } = situation;
   const copies = absent.flatMap(({ id, name, node, machine }) => {
-    const down = node?.state === 'down' && history.nodes.nodes.get(id)?.down;
+    const down = node?.state === 'down' && history.node(id)?.down;
     if (!down || !machine?.power || machine.troubles?.paused) return [];
     return machine.containers.flatMap((container) => {
-      const old = container.state === 'running' ? history.services.tasks.get(container.taskId ?? '') : undefined;
+      const old = container.state === 'running' ? history.task(container.taskId) : undefined;
       // A host that has joined again runs the tasks of its new entry.
       const service = old?.nodeId === id && situation.serviceWithId(old.serviceId)?.name;
       const replacement = old?.slot.find(

@@ -21,14 +21,14 @@ import { isWanted } from '../../facts/situation/task-index.ts';
 const RANKS = { row: 0, table: 0, queued: 1, item: 1, key: 1, file: 2 } as const;
 
 export function compareStoredData(situation: Situation): StoredDataSurprise[] {
-  return situation.history.data.starts
+  return situation.history.startsWithoutData
     .flatMap((start) => surpriseOf(start, situation) ?? [])
     .sort((a, b) => RANKS[a.missing.unit] - RANKS[b.missing.unit]);
 }
 
 function surpriseOf(start: EventOf<'container.started'>, situation: Situation): StoredDataSurprise | null {
   const { id, at, machine: node = '', data } = start;
-  const task = situation.tasks.get(objectId(start, 'task') ?? '');
+  const task = situation.tasks.get(objectId(start, 'task'));
   if (!data.missing || !task || !isWanted(task) || !liveContainer(task, situation.machineNamed(node))) return null;
   return {
     is: 'stored-data',
