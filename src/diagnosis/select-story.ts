@@ -68,10 +68,12 @@ export interface SelectedStory {
   pacing: StoryPacing | null;
 }
 
+const NO_STORY: SelectedStory = { story: null, pacing: null };
+
 export function selectStory(situation: Situation, found: FindingSet, countRequests?: RequestCounter): SelectedStory {
   // With two swarms, the events of one would be read against the state of the other. While the user holds the Raft
   // messages, no story advances.
-  if (situation.snapshot.stale || found.ofCluster('several-swarms', 'raft-held')) return { story: null, pacing: null };
+  if (situation.snapshot.stale || found.ofCluster('several-swarms', 'raft-held')) return NO_STORY;
   const stories = DETECTORS.flatMap((detect) => detect(situation, found));
   const [active] = stories.filter(isInProgress).sort(byUrgency);
   if (active) {
@@ -88,17 +90,11 @@ export function selectStory(situation: Situation, found: FindingSet, countReques
     // A task that has finished as it should holds nothing up.
     .filter(({ stuck }) => stuck?.finding.severity !== 'note')
     .sort((a, b) => b.ended.at - a.ended.at || (b.action?.id ?? 0) - (a.action?.id ?? 0));
+  if (!ended) return NO_STORY;
+  const group = overlappingStories(ended, stories);
+  if (!isRecapStillTrue(ended, group, situation, found)) return NO_STORY;
   return {
-    story:
-      ended && isRecapStillTrue(ended, overlappingStories(ended, stories), situation, found)
-        ? recapOf(
-            withInterruptedNodes(ended, situation),
-            overlappingStories(ended, stories),
-            situation,
-            found,
-            countRequests,
-          )
-        : null,
+    story: recapOf(withInterruptedNodes(ended, situation), group, situation, found, countRequests),
     pacing: null,
   };
 }

@@ -1,4 +1,5 @@
 /** Counts the tasks that really serve, which after a failure are fewer than the managers believe. */
+import { cached } from '../../lib/cached.ts';
 import { confirmedTasks } from '../../protocol/really-running.ts';
 import type { ContainerView, ServiceView, Snapshot, TaskView } from '../../protocol/snapshot.ts';
 import { CURRENT } from './criteria.ts';
@@ -30,8 +31,7 @@ const counted = new WeakMap<Snapshot, ReadonlyMap<string, Standing>>();
 /** By service id. Jobs are left out, because they are not meant to keep running. */
 export function standingsOf(snapshot: Snapshot, { countsUnhealthyExits } = CURRENT): ReadonlyMap<string, Standing> {
   if (!countsUnhealthyExits) return count(snapshot, false);
-  if (!counted.has(snapshot)) counted.set(snapshot, count(snapshot, true));
-  return counted.get(snapshot)!;
+  return cached(counted, snapshot, () => count(snapshot, true));
 }
 
 function count({ services, tasks, machines }: Snapshot, countsUnhealthyExits: boolean): Map<string, Standing> {

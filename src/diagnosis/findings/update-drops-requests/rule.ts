@@ -2,7 +2,7 @@
 import type { ConnectionView } from '../../../protocol/connection-view.ts';
 import type { ServiceView } from '../../../protocol/snapshot.ts';
 import { isAfter } from '../../facts/history/event-ref.ts';
-import type { ServiceRecord, ServiceUpdate } from '../../facts/history/service-history.ts';
+import { isUnderWay, type ServiceRecord, type ServiceUpdate } from '../../facts/history/service-history.ts';
 import type { TaskRecord } from '../../facts/history/task-record.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
 import { GOSSIP_DELAY } from '../failure-causes.ts';
@@ -13,8 +13,7 @@ export const updateDropsRequests = serviceRule<'update-drops-requests'>((service
   const update = record?.update;
   // A task that fails refuses connections with or without a check.
   if (!record || !update || update.failure || service.healthCheck) return null;
-  const endedAt =
-    update.state === 'updating' || update.state === 'rollback_started' ? situation.now : update.stateSet.at;
+  const endedAt = isUnderWay(update.state) ? situation.now : update.stateSet.at;
   const [run] = situation.connections
     .filter((connection) => connection.failures && leadsTo(service, connection))
     .flatMap(({ failures = [], lastSuccessAt }) =>

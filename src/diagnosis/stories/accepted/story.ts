@@ -2,11 +2,13 @@
  * Detects the fallback story for any command that has changed the managers' store, such as creating a secret. It has no
  * steps, only a recap (a closing summary in the caption), and yields to any story that follows from the change.
  */
+
 import type { SpecChanges } from '../../../protocol/event-payloads.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { StoryOutcome } from '../../../protocol/story.ts';
 import type { AcceptedChange } from '../../facts/history/change-history.ts';
 import { type EventRef, isAfter } from '../../facts/history/event-ref.ts';
+import { isUnderWay } from '../../facts/history/service-history.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
 import { isJob } from '../../facts/situation/slot-failures.ts';
 import type { FindingSet } from '../../findings/rule.ts';
@@ -62,7 +64,7 @@ function hasOwnStory(one: AcceptedChange, situation: Situation, found: FindingSe
   if (change.is !== 'updated' || change.changes.replicas || !row || isJob(row) || hasTaskProblem(row.id, found))
     return true;
   const { update } = situation.historyOf(row) ?? {};
-  return !isAfter(one, update?.stateSet) || update?.state === 'updating' || update?.state === 'rollback_started';
+  return !isAfter(one, update?.stateSet) || isUnderWay(update?.state);
 }
 
 /** Sums up a service's change that replaced no task. A global service may still have gained or lost some by `until`. */

@@ -95,14 +95,9 @@ function statusOf(
       };
   }
   const { obstacle } = replacement;
-  if (
-    !obstacle &&
-    (replacement.isInterrupted ||
-      replacement.isIncomplete ||
-      replacement.started.length < replacement.replaced.length ||
-      stopping.length > 0)
-  )
-    return null;
+  const { isInterrupted, isIncomplete, started, replaced } = replacement;
+  const isUnfinished = isInterrupted || isIncomplete || started.length < replaced.length || stopping.length > 0;
+  if (isUnfinished && !obstacle) return null;
   return {
     ended: latest([trigger, replacement.lastStart]) ?? trigger,
     stuck: obstacle && { at: 'rescheduled', finding: obstacle },

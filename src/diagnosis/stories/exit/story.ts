@@ -5,7 +5,7 @@
 import type { ServiceView } from '../../../protocol/snapshot.ts';
 import type { StoryStep } from '../../../protocol/story.ts';
 import { isAfter, latest } from '../../facts/history/event-ref.ts';
-import type { Failure, TaskRecord } from '../../facts/history/task-record.ts';
+import { type Failure, successorsOf, type TaskRecord } from '../../facts/history/task-record.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
 import { isJob, SETTLES_WITHIN } from '../../facts/situation/slot-failures.ts';
 import { placementOf } from '../../facts/situation/task-index.ts';
@@ -71,7 +71,7 @@ function exitStory(exit: Exit, service: ServiceView, situation: Situation, found
   if (!status || (hasEarlierSuccessor && !('stuck' in status))) return dormantStory(exit, situation);
   return {
     ...baseOf(exit, situation),
-    isResumed: record.slot.slice(record.slot.indexOf(record) + 1).some(({ unfit }) => unfit),
+    isResumed: successorsOf(record).some(({ unfit }) => unfit),
     steps: 'stuck' in status && !isAfter(last?.created, failure) ? UNREPLACED_STEPS : STEPS,
     findings: [found.get(service.id, 'task-failed')],
     ...status,

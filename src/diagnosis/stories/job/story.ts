@@ -57,10 +57,10 @@ export const jobStories: StoryDetector = (situation, found) =>
   });
 
 /** Returns when the job's last task completed. Later reports from a returning node do not count. */
-function lastCompletion({ slots, changed }: ServiceRecord, { tasks }: Situation): EventRef | null {
-  const done = [...slots.values()]
-    .flat()
-    .filter(({ id, created, stopped }) => isAfter(created, changed) && !stopped && tasks.get(id)?.state === 'complete');
+function lastCompletion({ tasks: records, changed }: ServiceRecord, { tasks }: Situation): EventRef | null {
+  const done = records.filter(
+    ({ id, created, stopped }) => isAfter(created, changed) && !stopped && tasks.get(id)?.state === 'complete',
+  );
   return latest(done.map(({ ended }) => ended));
 }
 

@@ -31,94 +31,54 @@ export function clauseText(kind: ClauseKind, subjects: readonly string[]): strin
   const count = subjects.length;
   const names =
     kind === 'kill' || kind === 'replaced' ? taskList({ tasks: subjects.toSorted(byNumber) }) : shortList(subjects);
-  switch (kind) {
-    case 'power':
-      return plural(count, { one: `${names} is powered off`, other: `${names} are powered off` });
-    case 'daemon':
-      return t`Docker has stopped on ${names}`;
-    case 'paused':
-      return t`Docker is frozen on ${names}`;
-    case 'cable':
-      return plural(count, { one: `${names} is disconnected`, other: `${names} are disconnected` });
-    case 'partition':
-      return t`a partition has cut off ${names}`;
-    case 'left':
-      return plural(count, { one: `${names} has left the swarm`, other: `${names} have left the swarm` });
-    case 'state-lost':
-      return plural(count, { one: `${names} has lost its swarm data`, other: `${names} have lost their swarm data` });
-    case 'locked':
-      return plural(count, { one: `${names} is locked`, other: `${names} are locked` });
-    case 'error':
-      return t`swarm mode has failed on ${names}`;
-    case 'machine-removed':
-      return plural(count, { one: `the host ${names} was removed`, other: `the hosts ${names} were removed` });
-    case 'down':
-      return plural(count, { one: `${names} is marked Down`, other: `${names} are marked Down` });
-    case 'out-of-contact':
-      return plural(count, { one: `${names} is out of contact`, other: `${names} are out of contact` });
-    case 'recovered':
-      return t`the swarm has recovered from losing ${names}`;
-    case 'carries-on':
-      return t`the swarm carries on without ${names}`;
-    case 'no-quorum':
-      return t`the quorum is lost`;
-    case 'step-down':
-      return t`${names} stepped down as leader`;
-    case 'new-cluster':
-      return t`${names} forced a new cluster`;
-    case 'return':
-      return plural(count, { one: `${names} is back`, other: `${names} are back` });
-    case 'heal':
-      return t`links to ${names} are restored`;
-    case 'rejoined':
-      return plural(count, { one: `${names} has rejoined`, other: `${names} have rejoined` });
-    case 'drain':
-      return plural(count, { one: `${names} is drained`, other: `${names} are drained` });
-    case 'kill':
-      return plural(count, { one: `${names} was killed`, other: `${names} were killed` });
-    case 'replaced':
-      return plural(count, { one: `${names} was replaced`, other: `${names} were replaced` });
-    case 'deploy':
-      return plural(count, { one: `${names} is being deployed`, other: `${names} are being deployed` });
-    case 'deployed':
-      return plural(count, { one: `${names} was deployed`, other: `${names} were deployed` });
-    case 'scale':
-      return plural(count, { one: `${names} is being scaled`, other: `${names} are being scaled` });
-    case 'scaled':
-      return plural(count, { one: `${names} was scaled`, other: `${names} were scaled` });
-    case 'update':
-      return plural(count, { one: `${names} is being updated`, other: `${names} are being updated` });
-    case 'updated':
-      return plural(count, { one: `${names} was updated`, other: `${names} were updated` });
-    case 'rollback':
-      return plural(count, { one: `${names} is rolling back`, other: `${names} are rolling back` });
-    case 'rolled-back':
-      return plural(count, { one: `${names} was rolled back`, other: `${names} were rolled back` });
-    case 'job':
-      return plural(count, { one: `the job ${names} is under way`, other: `the jobs ${names} are under way` });
-    case 'finished':
-      return plural(count, { one: `the job ${names} has finished`, other: `the jobs ${names} have finished` });
-    case 'init':
-      return t`${names} founded a swarm`;
-    case 'join':
-      return plural(count, { one: `${names} is joining`, other: `${names} are joining` });
-    case 'joined':
-      return plural(count, { one: `${names} has joined`, other: `${names} have joined` });
-    case 'promote':
-      return plural(count, { one: `${names} is being promoted`, other: `${names} are being promoted` });
-    case 'promoted':
-      return plural(count, { one: `${names} was promoted`, other: `${names} were promoted` });
-    case 'demote':
-      return plural(count, { one: `${names} is being demoted`, other: `${names} are being demoted` });
-    case 'demoted':
-      return plural(count, { one: `${names} was demoted`, other: `${names} were demoted` });
-    case 'update-waits':
-      return plural(count, { one: `the update of ${names} waits`, other: `the updates of ${names} wait` });
-    case 'waits':
-      return plural(count, { one: `the change to ${names} waits`, other: `the changes to ${names} wait` });
-    case 'held-up':
-      return plural(count, { one: `the change to ${names} is stuck`, other: `the changes to ${names} are stuck` });
-    case 'changed':
-      return plural(count, { one: `${names} was changed`, other: `${names} were changed` });
-  }
+  const clauses: Record<ClauseKind, () => string> = {
+    power: () => plural(count, { one: `${names} is powered off`, other: `${names} are powered off` }),
+    daemon: () => t`Docker has stopped on ${names}`,
+    paused: () => t`Docker is frozen on ${names}`,
+    cable: () => plural(count, { one: `${names} is disconnected`, other: `${names} are disconnected` }),
+    partition: () => t`a partition has cut off ${names}`,
+    left: () => plural(count, { one: `${names} has left the swarm`, other: `${names} have left the swarm` }),
+    'state-lost': () =>
+      plural(count, { one: `${names} has lost its swarm data`, other: `${names} have lost their swarm data` }),
+    locked: () => plural(count, { one: `${names} is locked`, other: `${names} are locked` }),
+    error: () => t`swarm mode has failed on ${names}`,
+    'machine-removed': () =>
+      plural(count, { one: `the host ${names} was removed`, other: `the hosts ${names} were removed` }),
+    down: () => plural(count, { one: `${names} is marked Down`, other: `${names} are marked Down` }),
+    'out-of-contact': () => plural(count, { one: `${names} is out of contact`, other: `${names} are out of contact` }),
+    recovered: () => t`the swarm has recovered from losing ${names}`,
+    'carries-on': () => t`the swarm carries on without ${names}`,
+    'no-quorum': () => t`the quorum is lost`,
+    'step-down': () => t`${names} stepped down as leader`,
+    'new-cluster': () => t`${names} forced a new cluster`,
+    return: () => plural(count, { one: `${names} is back`, other: `${names} are back` }),
+    heal: () => t`links to ${names} are restored`,
+    rejoined: () => plural(count, { one: `${names} has rejoined`, other: `${names} have rejoined` }),
+    drain: () => plural(count, { one: `${names} is drained`, other: `${names} are drained` }),
+    kill: () => plural(count, { one: `${names} was killed`, other: `${names} were killed` }),
+    replaced: () => plural(count, { one: `${names} was replaced`, other: `${names} were replaced` }),
+    deploy: () => plural(count, { one: `${names} is being deployed`, other: `${names} are being deployed` }),
+    deployed: () => plural(count, { one: `${names} was deployed`, other: `${names} were deployed` }),
+    scale: () => plural(count, { one: `${names} is being scaled`, other: `${names} are being scaled` }),
+    scaled: () => plural(count, { one: `${names} was scaled`, other: `${names} were scaled` }),
+    update: () => plural(count, { one: `${names} is being updated`, other: `${names} are being updated` }),
+    updated: () => plural(count, { one: `${names} was updated`, other: `${names} were updated` }),
+    rollback: () => plural(count, { one: `${names} is rolling back`, other: `${names} are rolling back` }),
+    'rolled-back': () => plural(count, { one: `${names} was rolled back`, other: `${names} were rolled back` }),
+    job: () => plural(count, { one: `the job ${names} is under way`, other: `the jobs ${names} are under way` }),
+    finished: () => plural(count, { one: `the job ${names} has finished`, other: `the jobs ${names} have finished` }),
+    init: () => t`${names} founded a swarm`,
+    join: () => plural(count, { one: `${names} is joining`, other: `${names} are joining` }),
+    joined: () => plural(count, { one: `${names} has joined`, other: `${names} have joined` }),
+    promote: () => plural(count, { one: `${names} is being promoted`, other: `${names} are being promoted` }),
+    promoted: () => plural(count, { one: `${names} was promoted`, other: `${names} were promoted` }),
+    demote: () => plural(count, { one: `${names} is being demoted`, other: `${names} are being demoted` }),
+    demoted: () => plural(count, { one: `${names} was demoted`, other: `${names} were demoted` }),
+    'update-waits': () => plural(count, { one: `the update of ${names} waits`, other: `the updates of ${names} wait` }),
+    waits: () => plural(count, { one: `the change to ${names} waits`, other: `the changes to ${names} wait` }),
+    'held-up': () =>
+      plural(count, { one: `the change to ${names} is stuck`, other: `the changes to ${names} are stuck` }),
+    changed: () => plural(count, { one: `${names} was changed`, other: `${names} were changed` }),
+  };
+  return clauses[kind]();
 }

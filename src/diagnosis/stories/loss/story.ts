@@ -8,7 +8,7 @@ import type { Micros } from '../../../protocol/events.ts';
 import type { StoryAction, StoryOutcome, StoryStep } from '../../../protocol/story.ts';
 import { type EventRef, isAfter, latest, SECOND, toSeconds } from '../../facts/history/event-ref.ts';
 import type { Leadership } from '../../facts/history/raft-history.ts';
-import type { TaskRecord } from '../../facts/history/task-record.ts';
+import { successorsOf, type TaskRecord } from '../../facts/history/task-record.ts';
 import {
   type AbsentNode,
   disconnectedManager,
@@ -277,8 +277,7 @@ function heartbeatStep(
   };
 }
 
-const hasPlacedSuccessor = (record: TaskRecord): boolean =>
-  record.slot.slice(record.slot.indexOf(record) + 1).some(({ nodeId }) => nodeId !== null);
+const hasPlacedSuccessor = (record: TaskRecord): boolean => successorsOf(record).some(({ nodeId }) => nodeId !== null);
 
 function isHealthy({ snapshot }: Situation, found: FindingSet): boolean {
   return (
@@ -344,11 +343,9 @@ function replacementStatus(
   if (starting) return starting;
   const { obstacle } = tasks;
   const outcome = outcomeOf(loss, down, tasks, situation, found);
-  if (
-    !obstacle &&
-    (tasks.isInterrupted || tasks.isIncomplete || tasks.unfilled + tasks.pending.length + tasks.starting.length > 0)
-  )
-    return { lastsUntil: replacedAt(tasks, down), outcome };
+  const isUnfinished =
+    tasks.isInterrupted || tasks.isIncomplete || tasks.unfilled + tasks.pending.length + tasks.starting.length > 0;
+  if (isUnfinished && !obstacle) return { lastsUntil: replacedAt(tasks, down), outcome };
   return {
     ended: latest([down, tasks.lastStart]) ?? down,
     stuck: obstacle && { at: 'rescheduled', finding: obstacle },

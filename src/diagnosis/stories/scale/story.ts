@@ -8,7 +8,7 @@ import type { ServiceChange, StoryAction, StoryStep } from '../../../protocol/st
 import { nameOf } from '../../../protocol/task-slot.ts';
 import { SAME_COMMAND_WITHIN } from '../../facts/history/change-history.ts';
 import { type EventRef, isAfter, latest, SECOND } from '../../facts/history/event-ref.ts';
-import type { ServiceRecord } from '../../facts/history/service-history.ts';
+import type { ReplicaChange, ServiceRecord } from '../../facts/history/service-history.ts';
 import type { TaskRecord } from '../../facts/history/task-record.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
 import { isJob, SETTLES_WITHIN } from '../../facts/situation/slot-failures.ts';
@@ -49,7 +49,7 @@ const ALLOCATED_WITHIN = SECOND / 2;
 interface Scaling {
   record: ServiceRecord;
   /** The replica counts. `from` is null for a new service, and `to` for a global one. */
-  change: NonNullable<ServiceRecord['scaled']>;
+  change: ReplicaChange;
   /** Undefined until its creation is committed. */
   row: ServiceView | undefined;
 }
@@ -59,13 +59,8 @@ export const scaleStories: StoryDetector = (situation, found) => {
     const { scaled: change, specChanged, update } = record;
     const row = situation.serviceWithId(record.id);
     // An update that came with it or after it has its own story.
-    if (
-      !change ||
-      !canStartStory(change, situation) ||
-      (row && isJob(row)) ||
-      !isAfter(change, latest([specChanged, update]))
-    )
-      return [];
+    const hasUpdate = !isAfter(change, latest([specChanged, update]));
+    if (!change || hasUpdate || !canStartStory(change, situation) || (row && isJob(row))) return [];
     return { record, change, row };
   });
   // A stack deploys its services one after the other.

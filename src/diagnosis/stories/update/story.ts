@@ -8,9 +8,14 @@ import { imageChange } from '../../../protocol/image-change.ts';
 import type { ServiceView, TaskView } from '../../../protocol/snapshot.ts';
 import type { StoryOutcome, StoryStep } from '../../../protocol/story.ts';
 import { type EventRef, earliest, isAfter, latest, SECOND } from '../../facts/history/event-ref.ts';
-import { type ServiceRecord, type ServiceUpdate, updateFailureEnd } from '../../facts/history/service-history.ts';
+import {
+  isUnderWay,
+  type ServiceRecord,
+  type ServiceUpdate,
+  updateFailureEnd,
+} from '../../facts/history/service-history.ts';
 import { predecessorOf, type TaskRecord } from '../../facts/history/task-record.ts';
-import { meetsConstraints } from '../../facts/situation/meets-constraints.ts';
+import { canTakeTask } from '../../facts/situation/meets-constraints.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
 import { isJob } from '../../facts/situation/slot-failures.ts';
 import { isWanted } from '../../facts/situation/task-index.ts';
@@ -90,19 +95,19 @@ function dormantStatus(
   { lastEvent }: ServiceRecord,
   { state, stateSet }: ServiceUpdate,
 ): Dormant {
-  const isRunning = updateStatus?.state === 'updating' || updateStatus?.state === 'rollback_started';
+  const isRunning = isUnderWay(updateStatus?.state);
   const isDone = updateStatus?.state === state && state.endsWith('completed');
   return { lastsUntil: isRunning ? lastEvent.at + STALLED_AFTER : stateSet.at, isDone };
 }
 
 /** Returns when the first task that was created after an event got its node. */
-function firstAssignment({ slots }: ServiceRecord, from: EventRef): Micros {
-  const own = [...slots.values()].flat().filter(({ created }) => isAfter(created, from));
+function firstAssignment({ tasks }: ServiceRecord, from: EventRef): Micros {
+  const own = tasks.filter(({ created }) => isAfter(created, from));
   return (earliest(own.map(({ assigned }) => assigned)) ?? from).at;
 }
 
 /** Returns true if the story was blocked, because a new task waited long for a node, or for its node to return. */
-function wasHeldUp({ slots }: ServiceRecord, update: ServiceUpdate, situation: Situation): boolean {
+function wasHeldUp({ tasks }: ServiceRecord, update: ServiceUpdate, situation: Situation): boolean {
   const wasBlocked = ({ unfit, running, stopped, ended }: TaskRecord): boolean =>
     unfit !== null && ((running ?? stopped ?? ended)?.at ?? situation.now) - unfit.at >= BLOCKED_AFTER;
   const wasOnFailedNode = (task: TaskRecord): boolean =>
@@ -110,9 +115,7 @@ function wasHeldUp({ slots }: ServiceRecord, update: ServiceUpdate, situation: S
     situation.returned.some(
       ({ machine, repaired }) => machine.nodeId === task.nodeId && isAfter(repaired, task.created),
     );
-  return [...slots.values()].some((slot) =>
-    slot.some((task) => isAfter(task.created, update) && (wasBlocked(task) || wasOnFailedNode(task))),
-  );
+  return tasks.some((task) => isAfter(task.created, update) && (wasBlocked(task) || wasOnFailedNode(task)));
 }
 
 /**
@@ -370,10 +373,7 @@ function countTargetNodes({ id, constraints }: ServiceView, situation: Situation
   // The update also fills the nodes whose task was not restarted.
   const isDue = (task: TaskView): boolean => {
     const node = situation.taskRecordOf(task)?.left ? nodeWithId(task.nodeId) : undefined;
-    return (
-      isWanted(task) ||
-      (node?.state === 'ready' && node.availability === 'active' && meetsConstraints(constraints, node, situation))
-    );
+    return isWanted(task) || (node !== undefined && canTakeTask(constraints, node, situation));
   };
   return new Set(snapshot.tasks.filter((task) => task.serviceId === id && isDue(task)).map(({ nodeId }) => nodeId))
     .size;

@@ -9,6 +9,7 @@
  * Limits: without one common cause there is no surprise. In a batch too large to trace in full, a decision without
  * detail counts like the traced one before it, and only the first 64 rejected nodes are known.
  */
+
 import type { NodeView } from '../../../protocol/snapshot.ts';
 import type { PlacementSurprise } from '../../../protocol/surprise.ts';
 import {
@@ -17,6 +18,7 @@ import {
   type PlacementBatch,
   SAME_ACTION_WITHIN,
 } from '../../facts/history/placement-history.ts';
+import { isUnderWay } from '../../facts/history/service-history.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
 
 const MIN_TASKS = 3;
@@ -39,8 +41,7 @@ export function comparePlacement(situation: Situation): PlacementSurprise[] {
 /** Only the newest batch can still grow. */
 function isComplete(batch: PlacementBatch, { now, history }: Situation): boolean {
   if (batch !== history.placements.batches.at(-1)) return true;
-  const isUpdating = (id: string): boolean =>
-    ['updating', 'rollback_started'].includes(history.service(id)?.update?.state ?? '');
+  const isUpdating = (id: string): boolean => isUnderWay(history.service(id)?.update?.state);
   return now - batch.lastAt >= SAME_ACTION_WITHIN && ![...batch.serviceIds].some(isUpdating);
 }
 

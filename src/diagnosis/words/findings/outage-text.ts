@@ -6,54 +6,34 @@ import { shortList } from '../wording.ts';
 import { REMOVE_NODE, type RemedyStep, runCommand } from './remedy.ts';
 
 export function outageText(node: string, outage: NodeOutage): string {
-  switch (outage) {
-    case 'power':
-      return t`${node} is powered off.`;
-    case 'daemon':
-      return t`The Docker daemon on ${node} has stopped.`;
-    case 'paused':
-      return t`The Docker daemon on ${node} is frozen.`;
-    case 'cable':
-      return t`${node} is disconnected.`;
-    case 'partition':
-      return t`A partition has cut off ${node}.`;
-    case 'left':
-      return t`${node} has left the swarm.`;
-    case 'state-lost':
-      return t`${node} has lost its swarm data.`;
-    case 'locked':
-      return t`${node} is locked.`;
-    case 'error':
-      return t`Swarm mode on ${node} has stopped with an error.`;
-    case 'machine-removed':
-      return t`The host ${node} was removed.`;
-  }
+  return {
+    power: t`${node} is powered off.`,
+    daemon: t`The Docker daemon on ${node} has stopped.`,
+    paused: t`The Docker daemon on ${node} is frozen.`,
+    cable: t`${node} is disconnected.`,
+    partition: t`A partition has cut off ${node}.`,
+    left: t`${node} has left the swarm.`,
+    'state-lost': t`${node} has lost its swarm data.`,
+    locked: t`${node} is locked.`,
+    error: t`Swarm mode on ${node} has stopped with an error.`,
+    'machine-removed': t`The host ${node} was removed.`,
+  }[outage];
 }
 
 /** Like `outageText`, for use after a sentence that has named the node. */
 export function outageReason(outage: NodeOutage): string {
-  switch (outage) {
-    case 'power':
-      return t`It is powered off.`;
-    case 'daemon':
-      return t`Its Docker daemon has stopped.`;
-    case 'paused':
-      return t`Its Docker daemon is frozen.`;
-    case 'cable':
-      return t`It is disconnected.`;
-    case 'partition':
-      return t`A partition has cut it off.`;
-    case 'left':
-      return t`It has left the swarm.`;
-    case 'state-lost':
-      return t`It has lost its swarm data.`;
-    case 'locked':
-      return t`It is locked.`;
-    case 'error':
-      return t`Its swarm mode has stopped with an error.`;
-    case 'machine-removed':
-      return t`Its host was removed.`;
-  }
+  return {
+    power: t`It is powered off.`,
+    daemon: t`Its Docker daemon has stopped.`,
+    paused: t`Its Docker daemon is frozen.`,
+    cable: t`It is disconnected.`,
+    partition: t`A partition has cut it off.`,
+    left: t`It has left the swarm.`,
+    'state-lost': t`It has lost its swarm data.`,
+    locked: t`It is locked.`,
+    error: t`Its swarm mode has stopped with an error.`,
+    'machine-removed': t`Its host was removed.`,
+  }[outage];
 }
 
 export function outageRemedy(node: string, outage: NodeOutage | null): RemedyStep {
