@@ -1,6 +1,6 @@
 /** The page's button. It is a native element, so the first paint needs no library code for it. */
 
-import { type LucideIcon, X } from 'lucide-react';
+import { type LucideIcon, Trash2, X } from 'lucide-react';
 import type { ComponentProps, JSX, ReactNode } from 'react';
 import { shortcutName } from './shortcut.ts';
 import { useTooltip } from './tooltip.tsx';
@@ -77,7 +77,19 @@ export function Button(props: ButtonProps) {
   );
 }
 
+type NamedButtonProps = ButtonProps & { 'aria-label': string };
+
+/** A quiet button that shows only its icon. */
+export function IconButton(props: NamedButtonProps & { icon: LucideIcon }): JSX.Element {
+  return <Button variant="quiet" {...props} />;
+}
+
 /** The cross that closes, dismisses or clears something. */
-export function CloseButton(props: ButtonProps & { 'aria-label': string }): JSX.Element {
-  return <Button variant="quiet" icon={X} {...props} />;
+export function CloseButton(props: NamedButtonProps): JSX.Element {
+  return <IconButton icon={X} {...props} />;
+}
+
+/** The bin that removes or deletes something. */
+export function RemoveButton(props: NamedButtonProps): JSX.Element {
+  return <IconButton data-destructive icon={Trash2} {...props} />;
 }

@@ -1,27 +1,16 @@
 /** A modal dialog. The native element provides the focus trap and Escape. */
 import { t } from '@lingui/core/macro';
-import { type ReactNode, type RefObject, useEffect, useId, useRef } from 'react';
+import { type ComponentProps, type JSX, type ReactNode, useEffect, useId, useRef } from 'react';
 import { CloseButton } from './button.tsx';
 
 export function Dialog(props: { title: string; onClose?: () => void; children: ReactNode; width?: string }) {
   const { title, onClose, children, width = 'w-[640px]' } = props;
-  const ref = useModal();
   const titleId = useId();
   return (
-    // biome-ignore lint/a11y/useKeyWithClickEvents: Escape closes it; the click is on the backdrop.
-    <dialog
-      ref={ref}
+    <Modal
       aria-labelledby={titleId}
-      data-closable={onClose ? '' : undefined}
-      onCancel={(event) => {
-        // A dismissed file chooser sends this event too, as does a dialog that was opened from this one.
-        if (event.target !== ref.current) return;
-        event.preventDefault();
-        onClose?.();
-      }}
-      onClick={(event) => {
-        if (event.target === ref.current) onClose?.();
-      }}
+      onClose={onClose}
+      onClick={({ target, currentTarget }) => target === currentTarget && onClose?.()}
       className="m-auto max-h-[calc(100dvh-32px)] max-w-[calc(100vw-24px)] overflow-auto rounded-area bg-card p-0 text-t1 shadow-overlay"
     >
       {/* Presentation mode zooms only the content, because its menus are placed in the window's pixels. */}
@@ -34,12 +23,12 @@ export function Dialog(props: { title: string; onClose?: () => void; children: R
         </div>
         {children}
       </div>
-    </dialog>
+    </Modal>
   );
 }
 
-/** Returns the ref for a `<dialog>` that is modal for as long as it is rendered. */
-export function useModal(): RefObject<HTMLDialogElement | null> {
+/** An unstyled `<dialog>` that is modal for as long as it is rendered. Without `onClose`, it ignores Escape. */
+export function Modal({ onClose, ...rest }: ComponentProps<'dialog'> & { onClose?: () => void }): JSX.Element {
   const ref = useRef<HTMLDialogElement>(null);
   useEffect(() => {
     const dialog = ref.current;
@@ -48,5 +37,17 @@ export function useModal(): RefObject<HTMLDialogElement | null> {
     dialog?.querySelector<HTMLElement>('[data-begin-here]')?.focus();
     return () => dialog?.close();
   }, []);
-  return ref;
+  return (
+    <dialog
+      {...rest}
+      ref={ref}
+      data-closable={onClose ? '' : undefined}
+      onCancel={(event) => {
+        // A dismissed file chooser sends this event too, as does a dialog that was opened from this one.
+        if (event.target !== ref.current) return;
+        event.preventDefault();
+        onClose?.();
+      }}
+    />
+  );
 }

@@ -2,6 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { Component, type JSX, type ReactNode } from 'react';
 import { Button } from './button.tsx';
+import { Code, CodeLines } from './code.tsx';
 import { ReloadButton } from './lazy.tsx';
 import { well } from './surfaces.ts';
 
@@ -48,9 +49,7 @@ export function PanelFailure({ error, retry }: Failure): JSX.Element {
     >
       {t`This panel has stopped because of a bug in Swarmscope.`}
       <Button size="small" onClick={retry}>{t`Try again`}</Button>
-      <code translate="no" className="truncate text-t2">
-        {error.message}
-      </code>
+      <Code className="truncate text-t2">{error.message}</Code>
     </div>
   );
 }
@@ -63,12 +62,9 @@ export function PageFailure({ error }: Failure): JSX.Element {
         {t`This is a bug in Swarmscope, not something you did wrong. Your cluster is saved and continues after a reload.`}
       </p>
       <ReloadButton />
-      <pre
-        translate="no"
-        className={`${well} max-h-[40vh] w-full overflow-auto p-3 font-mono text-small whitespace-pre-wrap`}
-      >
+      <CodeLines className={`${well} max-h-[40vh] w-full overflow-auto p-3 font-mono text-small whitespace-pre-wrap`}>
         {error.stack ?? error.message}
-      </pre>
+      </CodeLines>
     </main>
   );
 }

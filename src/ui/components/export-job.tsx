@@ -1,9 +1,10 @@
-/** Runs a long export and saves its file. Shows its progress with Cancel, and then how it ended. */
+/** The dialog of a long export, which saves its file. It is modal, so that no click can disturb the export. */
 import { t } from '@lingui/core/macro';
-import { type JSX, useEffect, useState } from 'react';
+import { type JSX, type ReactNode, useEffect, useState } from 'react';
 import { shallow } from 'zustand/shallow';
 import { Alert } from './alert.tsx';
 import { Button } from './button.tsx';
+import { Dialog } from './dialog.tsx';
 import { downloadBlob } from './download.ts';
 import { ProgressBar } from './progress-bar.tsx';
 
@@ -19,25 +20,25 @@ export interface ExportJob {
   onProgress(change: Partial<Progress>): void;
 }
 
-interface ExportState {
-  start(make: (job: ExportJob) => Promise<File>): Promise<void>;
-  /** Null unless an export runs. */
-  cancel: (() => void) | null;
-  progress: Progress;
-  status: { text?: string; failure?: string };
+interface Props {
+  title: string;
+  intro: string;
+  onClose(): void;
+  /** Renders the buttons that start an export. */
+  children(start: (make: (job: ExportJob) => Promise<File>) => Promise<void>): ReactNode;
 }
 
 const NO_PROGRESS: Progress = { share: 0, seconds: 0 };
 
 /** The export is cancelled when the component unmounts. */
-export function useExportJob(): ExportState {
+export function ExportJobDialog({ title, intro, onClose, children }: Props): JSX.Element {
   const [job, setJob] = useState<AbortController | null>(null);
-  const [progress, setProgress] = useState(NO_PROGRESS);
-  const [status, setStatus] = useState<ExportState['status']>({});
+  const [{ share, seconds }, setProgress] = useState(NO_PROGRESS);
+  const [status, setStatus] = useState<{ text?: string; failure?: string }>({});
   useEffect(() => () => job?.abort(), [job]);
   const onProgress: ExportJob['onProgress'] = (change) =>
     setProgress((before) => (shallow(before, { ...before, ...change }) ? before : { ...before, ...change }));
-  const start: ExportState['start'] = async (make) => {
+  const start = async (make: (job: ExportJob) => Promise<File>): Promise<void> => {
     const controller = new AbortController();
     const { signal } = controller;
     setJob(controller);
@@ -55,12 +56,11 @@ export function useExportJob(): ExportState {
     }
     setJob(null);
   };
-  return { start, cancel: job && (() => job.abort()), progress, status };
-}
-
-export function ExportProgress({ cancel, progress: { share, seconds }, status }: ExportState): JSX.Element {
+  const cancel = job && (() => job.abort());
   return (
-    <>
+    <Dialog title={title} width="w-[460px]" onClose={cancel ?? onClose}>
+      <p className="mb-3 text-t2">{intro}</p>
+      {!cancel && <p className="flex flex-wrap gap-2">{children(start)}</p>}
       {cancel && (
         <div className="flex items-center gap-3">
           <ProgressBar aria-label={t`Export`} value={share} max={1} className="min-w-0 flex-1" />
@@ -71,7 +71,7 @@ export function ExportProgress({ cancel, progress: { share, seconds }, status }:
       <p role="status" className="mt-2 text-small text-t2 wrap-anywhere">
         {status.text}
       </p>
-      <Alert message={status.failure ?? null} className="text-small text-danger" />
-    </>
+      <Alert message={status.failure} className="text-small text-danger" />
+    </Dialog>
   );
 }

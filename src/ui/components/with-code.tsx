@@ -1,4 +1,5 @@
 import { Fragment, type JSX, type ReactNode } from 'react';
+import { Code } from './code.tsx';
 import { inlineCode } from './surfaces.ts';
 
 interface WithCodeProps {
@@ -27,11 +28,11 @@ const asWrongCode = (piece: string): JSX.Element => (
 
 /** A flag that is broken after a dash reads as another one. */
 const asCode = (piece: string): JSX.Element => (
-  <code translate="no" className={inlineCode}>
+  <Code className={inlineCode}>
     {renderMatches(piece, /(?<=^| )(--?[a-z][\w-]*)/, (flag) => (
       <span className="whitespace-nowrap">{flag}</span>
     ))}
-  </code>
+  </Code>
 );
 
 type Render = (piece: string) => ReactNode;

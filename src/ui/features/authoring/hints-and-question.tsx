@@ -1,13 +1,25 @@
 /** The lesson editor's fields for a step's hints, and for the question that asks the learner to predict a result. */
 import { t } from '@lingui/core/macro';
-import { Trash2 } from 'lucide-react';
+import type { JSX } from 'react';
 import type { Hint, Prediction } from '../../../course/format/lesson.ts';
-import { Button } from '../../components/button.tsx';
-import { lineField } from '../../components/control-classes.ts';
+import { Button, RemoveButton } from '../../components/button.tsx';
+import { type FieldProps, Select } from '../../components/fields.tsx';
 import { well } from '../../components/surfaces.ts';
 import { CheckField, Labelled, wideField } from '../../player/controls/editor-fields.tsx';
 import { stepOf } from '../../player/store/lesson-store.ts';
 import { addHint, changeStep, useRecorder } from './lesson-recorder.ts';
+
+function LongText({ onChange, ...area }: FieldProps<'textarea'>): JSX.Element {
+  return (
+    <textarea
+      rows={2}
+      maxLength={4000}
+      {...area}
+      onChange={({ target }) => onChange(target.value)}
+      className={`${wideField} block`}
+    />
+  );
+}
 
 /** Edits the hints. The author makes a mistake while recording, and then selects it as a hint's condition. */
 export function HintFields() {
@@ -24,21 +36,15 @@ export function HintFields() {
         return (
           <div key={key} className="mt-1 flex items-start gap-1">
             <div className="min-w-0 flex-1">
-              <textarea
+              <LongText
                 aria-label={t`Hint text`}
-                rows={2}
-                maxLength={4000}
                 placeholder={t`Shown while the condition is true`}
                 value={hint.say}
-                onChange={(event) => change(index, { say: event.target.value })}
-                className={`${wideField} block`}
+                onChange={(say) => change(index, { say })}
               />
               <CheckField check={hint.when} onChange={(when) => change(index, { when })} />
             </div>
-            <Button
-              data-destructive
-              variant="quiet"
-              icon={Trash2}
+            <RemoveButton
               aria-label={t`Remove this hint`}
               onClick={() => changeStep({ hints: hints.filter((_, at) => at !== index) })}
             />
@@ -48,21 +54,15 @@ export function HintFields() {
       {proposed.length === 0 ? (
         <p className="mt-1 text-small text-t3">{t`Make the mistake yourself, then select it here.`}</p>
       ) : (
-        <select
+        <Select
           aria-label={t`Condition for a new hint`}
           value=""
-          onChange={({ target }) => addHint(proposed[Number(target.value)]!)}
-          className={`${lineField} mt-1 w-full`}
+          options={proposed.map(({ say }, index) => [String(index), say])}
+          onChange={(index) => addHint(proposed[Number(index)]!)}
+          className="mt-1 w-full"
         >
-          <option value="" disabled>
-            {t`Add a hint for when…`}
-          </option>
-          {proposed.map(({ say }, index) => (
-            <option key={say} value={index}>
-              {say}
-            </option>
-          ))}
-        </select>
+          <option value="" disabled>{t`Add a hint for when…`}</option>
+        </Select>
       )}
     </details>
   );
@@ -88,13 +88,7 @@ export function QuestionFields() {
           onChange={(event) => change({ question: event.target.value })}
           className={wideField}
         />
-        <Button
-          data-destructive
-          variant="quiet"
-          icon={Trash2}
-          aria-label={t`Remove the question`}
-          onClick={() => changeStep({ predict: undefined })}
-        />
+        <RemoveButton aria-label={t`Remove the question`} onClick={() => changeStep({ predict: undefined })} />
       </div>
       {predict.answers.map((answer, index) => {
         // Two answers may be equal while they are being written.
@@ -124,16 +118,7 @@ export function QuestionFields() {
       )}
       <div className="mt-2">
         <Labelled name={t`Explanation, shown when the step is completed`}>
-          {(id) => (
-            <textarea
-              id={id}
-              rows={2}
-              maxLength={4000}
-              value={predict.because}
-              onChange={(event) => change({ because: event.target.value })}
-              className={`${wideField} block`}
-            />
-          )}
+          {(id) => <LongText id={id} value={predict.because} onChange={(because) => change({ because })} />}
         </Labelled>
       </div>
     </fieldset>

@@ -1,9 +1,9 @@
 /** The form in which an author edits a lesson's title, texts and goals, one step at a time, in the lesson panel. */
 import { t } from '@lingui/core/macro';
-import { FileText, Trash2 } from 'lucide-react';
+import { FileText } from 'lucide-react';
 import { useState } from 'react';
 import type { Goal, Lesson } from '../../../course/format/lesson.ts';
-import { Button, CloseButton } from '../../components/button.tsx';
+import { Button, CloseButton, RemoveButton } from '../../components/button.tsx';
 import { Checkbox } from '../../components/fields.tsx';
 import { accentNote } from '../../components/surfaces.ts';
 import { CheckField, Labelled, TextField, wideField } from '../../player/controls/editor-fields.tsx';
@@ -36,6 +36,10 @@ export function LessonEditor({ onPresent }: { onPresent: (lesson: Lesson) => voi
     return <SourceEditor lesson={lesson} source={lesson.source} onPresent={onPresent} />;
   if (!lesson || !step) return null;
   const problem = draftProblem(lesson);
+  const saveAsFile = (): void => {
+    downloadLesson(lesson);
+    setSaved(lesson);
+  };
   const [number, total] = [stepIndex + 1, lesson.steps.length];
   return (
     <section aria-label={t`Lesson editor`} className="flex min-h-0 flex-1 flex-col">
@@ -90,28 +94,10 @@ export function LessonEditor({ onPresent }: { onPresent: (lesson: Lesson) => voi
           {t`Preview`}
         </Button>
         <Button disabled={problem !== null} onClick={() => onPresent(lesson)}>{t`Present`}</Button>
-        <Button
-          disabled={problem !== null}
-          onClick={() => {
-            downloadLesson(lesson);
-            setSaved(lesson);
-          }}
-        >
-          {t`Save as a file`}
-        </Button>
+        <Button disabled={problem !== null} onClick={saveAsFile}>{t`Save as a file`}</Button>
         <span className="ml-auto flex">
-          {stepIndex > 0 && (
-            <Button variant="quiet" onClick={() => goToStep(stepIndex - 1)}>
-              {t`Back`}
-            </Button>
-          )}
-          <Button
-            data-destructive
-            variant="quiet"
-            icon={Trash2}
-            aria-label={t`Remove this step`}
-            onClick={removeStep}
-          />
+          {stepIndex > 0 && <Button variant="quiet" onClick={() => goToStep(stepIndex - 1)}>{t`Back`}</Button>}
+          <RemoveButton aria-label={t`Remove this step`} onClick={removeStep} />
         </span>
         {problem && <p className="basis-full text-small text-t2">{problem}</p>}
         {savedLesson === lesson && <SavedFileReport lesson={lesson} />}

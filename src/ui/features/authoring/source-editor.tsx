@@ -12,15 +12,13 @@ import { changeSource, closeRecorder, previewLesson } from './lesson-recorder.ts
 /** The text area lies over an invisible copy of its text that carries the line numbers, so both must wrap alike. */
 const textClasses = 'font-mono text-small leading-5 whitespace-pre-wrap wrap-anywhere';
 
-export function SourceEditor({
-  lesson,
-  source,
-  onPresent,
-}: {
+interface Props {
   lesson: Lesson;
   source: string;
   onPresent: (lesson: Lesson) => void;
-}): JSX.Element {
+}
+
+export function SourceEditor({ lesson, source, onPresent }: Props): JSX.Element {
   const isLost = useUserLessons((state) => state.isLost);
   const textArea = useRef<HTMLTextAreaElement>(null);
   const rows = useRef<HTMLDivElement>(null);

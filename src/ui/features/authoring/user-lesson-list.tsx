@@ -1,11 +1,13 @@
 /** Lists the lessons that the user has written or imported, in the Learn dialog and in the Teach dialog. */
 import { t } from '@lingui/core/macro';
-import { Download, Pencil, Trash2 } from 'lucide-react';
-import { type FormEvent, type JSX, type ReactNode, useId, useState } from 'react';
+import { Download, Pencil } from 'lucide-react';
+import { type JSX, type ReactNode, useId, useState } from 'react';
 import { scenarios } from '../../../content/scenarios/scenarios.ts';
 import type { Lesson } from '../../../course/format/lesson.ts';
-import { Button } from '../../components/button.tsx';
-import { lineField, listRow } from '../../components/control-classes.ts';
+import { Button, IconButton, RemoveButton } from '../../components/button.tsx';
+import { Form, optionElements, Select } from '../../components/fields.tsx';
+import { ListButton } from '../../components/list-button.tsx';
+import { useAttempt } from '../../components/use-attempt.ts';
 import { Failure } from '../../player/controls/failure.tsx';
 import { useHomework } from '../../player/homework/homework-store.ts';
 import { hasStudent, linkedLessonOf } from '../../player/homework/practice.ts';
@@ -22,6 +24,8 @@ import {
 } from '../../player/store/user-lessons.ts';
 import { editMarkdown, editUserLesson, recordLesson } from './lesson-recorder.ts';
 
+type LessonAction = (lesson: Lesson) => void;
+
 /** The list in the Learn dialog, which omits lessons that a student is taking as an assignment. */
 export function LessonsToTake(): JSX.Element {
   const userLessons = useUserLessons((state) => state.lessons);
@@ -33,13 +37,7 @@ export function LessonsToTake(): JSX.Element {
 }
 
 /** The list in the Teach dialog, with buttons to present, share, edit and save each lesson. */
-export function LessonsToEdit({
-  onPresent,
-  onShare,
-}: {
-  onPresent: (lesson: Lesson) => void;
-  onShare: (lesson: Lesson) => void;
-}): JSX.Element {
+export function LessonsToEdit({ onPresent, onShare }: Record<'onPresent' | 'onShare', LessonAction>): JSX.Element {
   const lessons = useUserLessons((state) => state.lessons);
   const [saved, setSaved] = useState<Lesson | null>(null);
   const controls = (lesson: Lesson): ReactNode => {
@@ -50,9 +48,8 @@ export function LessonsToEdit({
         <Button disabled={draftProblem(lesson) !== null} onClick={() => onShare(lesson)}>
           {t`Share as an assignment`}
         </Button>
-        <Button variant="quiet" icon={Pencil} aria-label={t`Edit ${title}`} onClick={() => editUserLesson(lesson.id)} />
-        <Button
-          variant="quiet"
+        <IconButton icon={Pencil} aria-label={t`Edit ${title}`} onClick={() => editUserLesson(lesson.id)} />
+        <IconButton
           icon={Download}
           aria-label={t`Save ${title} as a file`}
           onClick={() => {
@@ -115,26 +112,20 @@ function UserLessonList(props: {
   );
 }
 
-function UserLessonRow(props: { lesson: Lesson; onRemoved: (lesson: Lesson) => void; children: ReactNode }) {
+function UserLessonRow(props: { lesson: Lesson; onRemoved: LessonAction; children: ReactNode }) {
   const { lesson, onRemoved, children } = props;
   const { title } = normalizeLesson(lesson);
+  const open = () => (draftProblem(lesson) === null ? openLesson(lesson.id) : editUserLesson(lesson.id));
   const remove = () => {
     deleteUserLesson(lesson.id);
     onRemoved(lesson);
   };
   return (
     <li className="flex flex-wrap items-center justify-end gap-1">
-      <button
-        type="button"
-        onClick={() => (draftProblem(lesson) === null ? openLesson(lesson.id) : editUserLesson(lesson.id))}
-        className={`${listRow} -ml-2 min-w-40 flex-1 px-2 py-[7px]`}
-      >
-        <span className="block font-semibold">{title}</span>
-        <span className="block text-small text-t2">{lesson.about}</span>
-      </button>
+      <ListButton name={title} about={lesson.about} onClick={open} className="-ml-2 min-w-40 flex-1 px-2 py-[7px]" />
       <div className="flex flex-wrap justify-end gap-1 py-1">
         {children}
-        <Button data-destructive variant="quiet" icon={Trash2} aria-label={t`Remove ${title}`} onClick={remove} />
+        <RemoveButton aria-label={t`Remove ${title}`} onClick={remove} />
       </div>
     </li>
   );
@@ -145,40 +136,27 @@ const CURRENT_CLUSTER = 'here';
 const COPY_PREFIX = 'copy:';
 
 function NewLessonForm() {
-  const [failure, setFailure] = useState('');
+  const { failure, attempt } = useAttempt();
   const [from, setFrom] = useState(CURRENT_CLUSTER);
   const id = useId();
-  const submit = (event: FormEvent) => {
-    event.preventDefault();
+  const submit = (): void => {
     if (from.startsWith(COPY_PREFIX)) return editMarkdown(lessonSources.get(from.slice(COPY_PREFIX.length))!);
-    recordLesson(scenarios.find(({ name }) => name === from) ?? null).catch((error: Error) =>
-      setFailure(error.message),
-    );
+    attempt(() => recordLesson(scenarios.find(({ name }) => name === from) ?? null));
   };
   return (
-    <form onSubmit={submit} className="flex flex-wrap items-center gap-2">
+    <Form onSubmit={submit} className="flex flex-wrap items-center gap-2">
       <Button type="submit">{t`Make a lesson`}</Button>
       <label htmlFor={id} className="flex h-9 items-center text-t2 phone:h-11">
         {t`Starting from:`}
       </label>
-      <select id={id} value={from} onChange={(event) => setFrom(event.target.value)} className={lineField}>
+      <Select id={id} value={from} onChange={setFrom}>
         <option value={CURRENT_CLUSTER}>{t`The current cluster`}</option>
-        <optgroup label={t`Scenarios`}>
-          {scenarios.map(({ name, title }) => (
-            <option key={name} value={name}>
-              {title}
-            </option>
-          ))}
-        </optgroup>
+        <optgroup label={t`Scenarios`}>{optionElements(scenarios.map(({ name, title }) => [name, title]))}</optgroup>
         <optgroup label={t`A copy of a lesson`}>
-          {summaries.map(({ id, title }) => (
-            <option key={id} value={COPY_PREFIX + id}>
-              {title}
-            </option>
-          ))}
+          {optionElements(summaries.map(({ id, title }) => [COPY_PREFIX + id, title]))}
         </optgroup>
-      </select>
+      </Select>
       <Failure message={failure} />
-    </form>
+    </Form>
   );
 }

@@ -18,13 +18,8 @@ const withShrinkingNames = (text: string): ReactNode[] =>
     </span>
   ));
 
-export function FittedText({
-  text: { lead, rest, remark = '', isAlarming, misfit },
-  className,
-}: {
-  text: CaptionText;
-  className: string;
-}) {
+export function FittedText({ text, className }: { text: CaptionText; className: string }) {
+  const { lead, rest, remark = '', isAlarming, misfit } = text;
   usePublishedHeadline(lead, isAlarming);
   const box = useFittedFontSize(FONT_SIZES, `${lead} ${rest} ${remark}`);
   return (

@@ -3,10 +3,12 @@
 import { plural, t } from '@lingui/core/macro';
 import { useMemo, useState } from 'react';
 import { Button, CloseButton } from '../../components/button.tsx';
+import { Code } from '../../components/code.tsx';
 import { Checkbox } from '../../components/fields.tsx';
 import { ScrollRegion } from '../../components/scroll-region.tsx';
 import { singlePress } from '../../components/single-press.ts';
 import { dangerNote } from '../../components/surfaces.ts';
+import { TableHead } from '../../components/table-head.tsx';
 import { leaveActivity } from '../../state/activity/switching.ts';
 import { applyComparisonAction, selectBoth, setMirrored, useComparison } from '../../state/comparison.ts';
 import { type Difference, differences } from './differences.ts';
@@ -79,9 +81,7 @@ function RightSideFailure() {
   return (
     <p role="status" className={`${dangerNote} mt-2 text-small`}>
       <b className="font-[650]">{t`The command failed on the side “${right}”:`}</b>{' '}
-      <code translate="no" className="font-mono break-words">
-        {repeated.screen.trim() || `exit ${repeated.exit}`}
-      </code>
+      <Code className="font-mono break-words">{repeated.screen.trim() || `exit ${repeated.exit}`}</Code>
     </p>
   );
 }
@@ -99,19 +99,7 @@ function DifferenceList({ left, right }: { left: string; right: string }) {
       </h3>
       {count > 0 && (
         <table className="mt-1 w-full table-fixed border-collapse text-small">
-          <thead>
-            <tr className="text-left text-small text-t3">
-              <th scope="col" className="w-[27%] font-normal">
-                {t`Subject`}
-              </th>
-              <th scope="col" className="font-normal">
-                {left}
-              </th>
-              <th scope="col" className="font-normal">
-                {right}
-              </th>
-            </tr>
-          </thead>
+          <TableHead columns={[t`Subject`, left, right]} className="text-t3 first:w-[27%]" />
           <tbody>
             {found.slice(0, MAX_ROWS).map((one) => (
               <DifferenceRow key={one.what} difference={one} />

@@ -157,17 +157,12 @@ function serviceDifferences(left: Snapshot, right: Snapshot): Difference[] {
       right: b ? text(b, right) : t`absent`,
       refs,
     });
+    if (!a || !b) return [row(name, runningText)];
     return [
       row(name, runningText),
-      ...(a && b
-        ? [
-            row(t`Update of ${name}`, ({ updateStatus }) => updateStatus?.state.replaceAll('_', ' ') ?? t`none`),
-            ...(a.updateStatus || b.updateStatus
-              ? [row(t`Tasks of ${name} with its current image`, updatedTasksText)]
-              : []),
-            row(t`Image of ${name}`, ({ image }) => image),
-          ]
-        : []),
+      row(t`Update of ${name}`, ({ updateStatus }) => updateStatus?.state.replaceAll('_', ' ') ?? t`none`),
+      ...(a.updateStatus || b.updateStatus ? [row(t`Tasks of ${name} with its current image`, updatedTasksText)] : []),
+      row(t`Image of ${name}`, ({ image }) => image),
     ];
   });
 }
@@ -199,15 +194,8 @@ function machineDifferences(left: Snapshot, right: Snapshot): Difference[] {
     const refs = { left: machineRef(a?.name), right: machineRef(b?.name) };
     const roles =
       a?.raft && b?.raft ? [{ what: t`Raft role of ${name}`, left: a.raft.role, right: b.raft.role, refs }] : [];
-    return [
-      {
-        what: name,
-        left: a ? machineText(left, a) : t`absent`,
-        right: b ? machineText(right, b) : t`absent`,
-        refs,
-      },
-      ...roles,
-    ];
+    const [leftText, rightText] = [a ? machineText(left, a) : t`absent`, b ? machineText(right, b) : t`absent`];
+    return [{ what: name, left: leftText, right: rightText, refs }, ...roles];
   });
 }
 

@@ -1,5 +1,6 @@
 /** Compares the networks of two clusters: published ports, overlay networks and load balancers. */
 import { plural, t } from '@lingui/core/macro';
+import { cached } from '../../../lib/cached.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import type { Difference, MarkTarget } from './differences.ts';
 import { pairByName } from './pair-by-name.ts';
@@ -20,9 +21,7 @@ function portsOf({ network, machines }: Snapshot): Port[] {
   const add = (machine: string, port: number, protocol: string, mode: 'ingress' | 'host') => {
     if (port === 0 || !poweredOn.has(machine)) return;
     const name = `${port}/${protocol}`;
-    const found = ports.get(name) ?? { name, modes: new Map() };
-    ports.set(name, found);
-    found.modes.set(machine, mode);
+    cached(ports, name, () => ({ name, modes: new Map() })).modes.set(machine, mode);
   };
   for (const { machine, ports } of network?.balancers ?? [])
     for (const { published, protocol } of ports) add(machine, published, protocol, 'ingress');
@@ -89,8 +88,7 @@ function balancersOf({ network, machines }: Snapshot): { name: string; balancers
   const found = new Map<string, Balancers>();
   for (const { key, machine, name, network: networkId, destinations } of network?.balancers ?? []) {
     if (!poweredOn.has(machine)) continue;
-    const balancers = found.get(name) ?? new Map();
-    found.set(name, balancers);
+    const balancers = cached(found, name, () => new Map());
     const isIngress = network?.overlays.some((overlay) => overlay.network === networkId && overlay.ingress);
     balancers.set(`${machine} ${isIngress}`, { key, tasks: destinations.filter(({ weight }) => weight > 0).length });
   }

@@ -71,15 +71,16 @@ const managers: Comparison = {
   ],
 };
 
-const withUpdateOrder = (order: string) => ({
-  start: scenarioOf(order, 3),
-  commands: [
-    {
-      host: 'node1',
-      command: `docker service create -d --name web --replicas 2 --update-order ${order} --update-parallelism 2 --update-monitor 2s --publish 80:80 nginx:1.26`,
-    },
-  ],
+const withWebService = (title: string, flags: string) => ({
+  start: scenarioOf(title, 3),
+  commands: [{ host: 'node1', command: `docker service create -d --name web ${flags} nginx:1.26` }],
 });
+
+const withUpdateOrder = (order: string) =>
+  withWebService(
+    order,
+    `--replicas 2 --update-order ${order} --update-parallelism 2 --update-monitor 2s --publish 80:80`,
+  );
 
 const order: Comparison = {
   id: 'update-order',
@@ -98,16 +99,6 @@ const order: Comparison = {
   ],
 };
 
-const withPublishMode = (title: string, publish: string) => ({
-  start: scenarioOf(title, 3),
-  commands: [
-    {
-      host: 'node1',
-      command: `docker service create -d --name web --replicas 3 --publish ${publish} nginx:1.26`,
-    },
-  ],
-});
-
 const publish: Comparison = {
   id: 'publish',
   title: t`Ingress vs. host mode`,
@@ -115,8 +106,8 @@ const publish: Comparison = {
   left: 'ingress',
   right: 'mode=host',
   with: {
-    left: withPublishMode('ingress', 'published=80,target=80'),
-    right: withPublishMode('mode=host', 'mode=host,published=80,target=80'),
+    left: withWebService('ingress', '--replicas 3 --publish published=80,target=80'),
+    right: withWebService('mode=host', '--replicas 3 --publish mode=host,published=80,target=80'),
     settleSeconds: SETTLE_SECONDS,
   },
   moves: [

@@ -2,16 +2,8 @@
 import { ChevronRight } from 'lucide-react';
 import type { JSX, ReactNode } from 'react';
 
-/** A folded part of the report. */
-export function Disclosure({
-  summary,
-  isOpen,
-  children,
-}: {
-  summary: ReactNode;
-  isOpen?: boolean;
-  children: ReactNode;
-}): JSX.Element {
+export function Disclosure(props: { summary: ReactNode; isOpen?: boolean; children: ReactNode }): JSX.Element {
+  const { summary, isOpen, children } = props;
   return (
     <details open={isOpen} className="[&[open]>summary>svg]:rotate-90">
       <summary className="flex min-h-6 cursor-pointer items-center justify-between gap-1 py-0.5 text-t2 phone:min-h-11">

@@ -4,7 +4,7 @@ import { Play } from 'lucide-react';
 import type { JSX, ReactNode } from 'react';
 import type { Experiment } from '../../../protocol/failure-test.ts';
 import { watchExperiment } from '../../actions/failure-test.ts';
-import { Button } from '../../components/button.tsx';
+import { IconButton } from '../../components/button.tsx';
 import { Disclosure } from './disclosure.tsx';
 
 export function ExperimentList(props: { summary: ReactNode; experiments: readonly Experiment[] }): JSX.Element | null {
@@ -19,8 +19,7 @@ export function ExperimentList(props: { summary: ReactNode; experiments: readonl
               <span>
                 {title} {summary && <span className="text-t2">· {summary}</span>}
               </span>
-              <Button
-                variant="quiet"
+              <IconButton
                 size="small"
                 icon={Play}
                 aria-label={t`Watch it: ${title}`}

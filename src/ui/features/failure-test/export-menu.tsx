@@ -10,34 +10,19 @@ import { downloadText } from '../../components/download.ts';
 import { Menu, type MenuItem } from '../../components/menu.tsx';
 
 export function ExportMenu({ report }: { report: FailureReport }): JSX.Element {
-  return (
-    <Menu size="small" placement="bottom end" sections={[{ items: exportItems(report) }]}>
-      {t`Export`}
-    </Menu>
-  );
+  return <Menu size="small" placement="bottom end" sections={[{ items: exportItems(report) }]}>{t`Export`}</Menu>;
 }
 
 function exportItems(report: FailureReport): MenuItem[] {
   const name = report.name.replace(/[^\p{L}\p{N}._]+/gu, '-');
-  const item = (
-    label: string,
-    format: Parameters<typeof formatReport>[1],
-    extension: string,
-    type: string,
-  ): MenuItem => ({
-    label,
-    onAction: () =>
-      void withTestErrorReport(async () =>
-        downloadText(
-          `${name}-failure-test.${extension}`,
-          formatReport(await maskPrivateValues(report, 'report'), format, true),
-          type,
-        ),
-      ),
-  });
+  const save = async (format: Parameters<typeof formatReport>[1], extension: string, type: string): Promise<void> =>
+    withTestErrorReport(async () => {
+      const text = formatReport(await maskPrivateValues(report, 'report'), format, true);
+      downloadText(`${name}-failure-test.${extension}`, text, type);
+    });
   return [
-    item(t`Text`, 'text', 'txt', 'text/plain'),
-    item('JSON', 'json', 'json', 'application/json'),
-    item('JUnit XML', 'junit', 'xml', 'application/xml'),
+    { label: t`Text`, onAction: () => void save('text', 'txt', 'text/plain') },
+    { label: 'JSON', onAction: () => void save('json', 'json', 'application/json') },
+    { label: 'JUnit XML', onAction: () => void save('junit', 'xml', 'application/xml') },
   ];
 }

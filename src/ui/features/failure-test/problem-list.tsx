@@ -5,6 +5,7 @@ import type { JSX } from 'react';
 import type { Experiment, FailureReport, Problem } from '../../../protocol/failure-test.ts';
 import { watchExperiment } from '../../actions/failure-test.ts';
 import { Button } from '../../components/button.tsx';
+import { CodeLines } from '../../components/code.tsx';
 import { listRow } from '../../components/control-classes.ts';
 import { well } from '../../components/surfaces.ts';
 import { WithCode } from '../../components/with-code.tsx';
@@ -94,12 +95,9 @@ function ProblemDetails({ problem, report, onShowPlace, onApply }: Props & { pro
         />
         <Disclosure summary={t`How to accept it`}>
           <p>{t`To accept a problem, add this to the service:`}</p>
-          <pre
-            translate="no"
-            className="rounded-control bg-card p-1.5 font-mono text-small whitespace-pre-wrap select-all"
-          >
+          <CodeLines className="rounded-control bg-card p-1.5 font-mono text-small whitespace-pre-wrap select-all">
             {`x-swarmscope:\n  accept:\n    ${id}: ${t`your reason`}`}
-          </pre>
+          </CodeLines>
         </Disclosure>
       </div>
     </section>

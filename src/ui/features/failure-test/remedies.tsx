@@ -3,6 +3,7 @@ import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import type { Fix, Problem } from '../../../protocol/failure-test.ts';
 import { Button } from '../../components/button.tsx';
+import { CodeLines } from '../../components/code.tsx';
 import { WithCode } from '../../components/with-code.tsx';
 
 export interface ApplyFixProps {
@@ -76,10 +77,7 @@ const LINE_COLOURS: Record<string, string> = { '+': 'bg-accent-soft text-accent'
 function Diff({ file, diff }: Fix['changes'][number]): JSX.Element {
   return (
     <section aria-label={t`Changes to ${file}`} className="overflow-hidden rounded-control bg-card">
-      <pre
-        translate="no"
-        className="font-mono text-small whitespace-pre-wrap *:block *:pr-1.5 *:pl-[12ch] *:-indent-[11ch]"
-      >
+      <CodeLines className="font-mono text-small whitespace-pre-wrap *:block *:pr-1.5 *:pl-[12ch] *:-indent-[11ch]">
         {diff.split('\n').map((line, index) => {
           const hunkStartLine = /^@@ -(\d+)/.exec(line)?.[1];
           return (
@@ -96,7 +94,7 @@ function Diff({ file, diff }: Fix['changes'][number]): JSX.Element {
             </span>
           );
         })}
-      </pre>
+      </CodeLines>
     </section>
   );
 }

@@ -3,6 +3,7 @@ import { plural, t } from '@lingui/core/macro';
 import { Check } from 'lucide-react';
 import type { JSX } from 'react';
 import type { Coverage, FailureReport } from '../../../protocol/failure-test.ts';
+import { TableHead } from '../../components/table-head.tsx';
 import { ExperimentList } from './experiment-list.tsx';
 import { ShowInFileButton, type ShowInFileProps } from './show-in-file-button.tsx';
 
@@ -52,15 +53,10 @@ function CoverageTable({ coverage }: { coverage: readonly Coverage[] }): JSX.Ele
   );
   return (
     <table aria-label={t`What was tested`} className="w-full text-left text-small/5">
-      <thead>
-        <tr className="border-b border-line text-t2">
-          {[t`Service`, t`Tasks`, t`Requests`, t`Data`].map((heading) => (
-            <th key={heading} scope="col" className="pl-2 font-normal whitespace-nowrap first:pl-0">
-              {heading}
-            </th>
-          ))}
-        </tr>
-      </thead>
+      <TableHead
+        columns={[t`Service`, t`Tasks`, t`Requests`, t`Data`]}
+        className="border-b border-line pl-2 whitespace-nowrap text-t2 first:pl-0"
+      />
       <tbody>
         {coverage.map(({ name, tasks, requests, data }) => (
           <tr key={name}>

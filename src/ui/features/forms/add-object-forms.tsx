@@ -5,9 +5,10 @@ import { freeName } from '../../../lib/free-name.ts';
 import { quoteForTrace } from '../../../lib/text/quoting.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { shownTerminal } from '../../actions/effects.ts';
+import { SelectField } from '../../components/fields.tsx';
 import { machineNamed } from '../../state/rows.ts';
 import { CommandForm } from './command-form.tsx';
-import { SelectField, TextField } from './form-fields.tsx';
+import { TextField } from './form-fields.tsx';
 import { nameErrors } from './names.ts';
 
 interface Props {

@@ -3,10 +3,10 @@ import { t } from '@lingui/core/macro';
 import { type JSX, useState } from 'react';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { addService } from '../../actions/quick-actions.ts';
-import { Checkbox } from '../../components/fields.tsx';
+import { Checkbox, SelectField } from '../../components/fields.tsx';
 import { likelyOverlay, overlaysOf } from './attachments.ts';
 import { CommandForm } from './command-form.tsx';
-import { Presets, SelectField, TextField } from './form-fields.tsx';
+import { Presets, TextField } from './form-fields.tsx';
 import {
   apiDraft,
   CACHED_API_IMAGE,
@@ -17,6 +17,8 @@ import {
   type ServiceDraft,
   validate,
 } from './service-draft.ts';
+
+const CHECKBOX_CLASSES = 'min-h-6 gap-2 text-small phone:min-h-11';
 
 export function AddServiceForm({ snapshot }: { snapshot: Snapshot }): JSX.Element {
   const presets = presetsFor(snapshot.services);
@@ -74,19 +76,11 @@ export function AddServiceForm({ snapshot }: { snapshot: Snapshot }): JSX.Elemen
           onChange={(network) => edit({ network })}
         />
       )}
-      <Checkbox
-        className="min-h-6 gap-2 text-small phone:min-h-11"
-        checked={draft.isGlobal}
-        onChange={(isGlobal) => edit({ isGlobal })}
-      >
+      <Checkbox className={CHECKBOX_CLASSES} checked={draft.isGlobal} onChange={(isGlobal) => edit({ isGlobal })}>
         {t`Global: one task on every node`}
       </Checkbox>
       {(callsCache || draft.image === PLAIN_API_IMAGE) && (
-        <Checkbox
-          className="min-h-6 gap-2 text-small phone:min-h-11"
-          checked={callsCache}
-          onChange={(isOn) => edit(apiDraft(draft, isOn))}
-        >
+        <Checkbox className={CHECKBOX_CLASSES} checked={callsCache} onChange={(isOn) => edit(apiDraft(draft, isOn))}>
           {t`Call ${cache} for each request`}
         </Checkbox>
       )}

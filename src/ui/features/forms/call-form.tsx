@@ -7,12 +7,13 @@ import { subjectName, subjectOf } from '../../actions/actions.ts';
 import { useCanFollow } from '../../actions/follow-request.ts';
 import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
+import { SelectField } from '../../components/fields.tsx';
 import { closeDialog } from '../../state/dialog.ts';
 import { serviceWithId } from '../../state/rows.ts';
 import { callCommand } from './call-command.ts';
 import { type CallTarget, callTargets, connectCommand } from './call-targets.ts';
 import { CommandForm } from './command-form.tsx';
-import { SelectField, TextField } from './form-fields.tsx';
+import { TextField } from './form-fields.tsx';
 import { runCall } from './run-call.ts';
 import { MAX_PORT } from './service-draft.ts';
 

@@ -1,11 +1,12 @@
 /** A dialog whose fields build one command. It previews the command, runs it, and shows Docker's error. */
 import { t } from '@lingui/core/macro';
-import { type FormEvent, type JSX, type ReactNode, useEffect, useRef, useState } from 'react';
+import { type JSX, type ReactNode, useEffect, useRef, useState } from 'react';
 import type { ButtonResult } from '../../../protocol/buttons.ts';
 import { runEffect } from '../../actions/effects.ts';
 import { Button } from '../../components/button.tsx';
 import { CommandBlock } from '../../components/command-block.tsx';
 import { Dialog } from '../../components/dialog.tsx';
+import { Form } from '../../components/fields.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
 import { closeDialog } from '../../state/dialog.ts';
 import { CommandText, errorId, type FieldErrors, FieldErrorsContext } from './form-fields.tsx';
@@ -36,8 +37,7 @@ export function CommandForm(props: Props): JSX.Element {
   const form = useRef<HTMLFormElement>(null);
   const shownErrors = wasSubmitted && !isRunning ? errors : {};
 
-  const submit = async (event: FormEvent): Promise<void> => {
-    event.preventDefault();
+  const submit = async (): Promise<void> => {
     if (isRunning || command === null) return;
     setSubmitted(true);
     const [firstInvalidField] = Object.keys(errors);
@@ -54,7 +54,7 @@ export function CommandForm(props: Props): JSX.Element {
 
   return (
     <Dialog title={title} onClose={closeDialog} width="w-[460px]">
-      <form ref={form} onSubmit={(event) => void submit(event)} noValidate className="grid grid-cols-1 gap-2.5">
+      <Form ref={form} onSubmit={() => void submit()} noValidate className="grid grid-cols-1 gap-2.5">
         {intro && <p className="text-small text-t2">{intro}</p>}
         <FieldErrorsContext value={shownErrors}>{children}</FieldErrorsContext>
         <CommandBlock className="min-h-13 px-3 py-2">
@@ -78,7 +78,7 @@ export function CommandForm(props: Props): JSX.Element {
             {isRunning ? t`Waiting for an answer…` : props.submit}
           </Button>
         </div>
-      </form>
+      </Form>
     </Dialog>
   );
 }

@@ -1,7 +1,9 @@
 /** The input fields and the command preview that `CommandForm` dialogs share. */
-import { type ComponentProps, createContext, Fragment, type JSX, useContext, useId } from 'react';
+import { createContext, Fragment, type JSX, useContext } from 'react';
 import { Button } from '../../components/button.tsx';
+import { Code } from '../../components/code.tsx';
 import { lineField } from '../../components/control-classes.ts';
+import { type FieldProps, labelledField, type Options, verbatim } from '../../components/fields.tsx';
 
 /** Error messages by field name. */
 export type FieldErrors = Partial<Record<string, string>>;
@@ -10,30 +12,24 @@ export const FieldErrorsContext = createContext<FieldErrors>({});
 
 export const errorId = (field: string): string => `form-error-${field}`;
 
-const LABEL_CLASSES = 'grid min-w-0 content-end gap-0.5 text-small text-t2';
-const CONTROL_CLASSES = `${lineField} w-full text-body`;
-
-interface TextProps extends Omit<ComponentProps<'input'>, 'onChange'> {
+interface TextProps extends FieldProps<'input'> {
   name: string;
   label: string;
   keepsSpaces?: boolean;
-  onChange(value: string): void;
 }
 
 export function TextField({ label, keepsSpaces, onChange, ...input }: TextProps): JSX.Element {
   const isInvalid = input.name in useContext(FieldErrorsContext);
   return (
-    <label className={LABEL_CLASSES}>
+    <label className={labelledField}>
       {label}
       <input
-        autoComplete="off"
-        autoCapitalize="off"
-        spellCheck={false}
+        {...verbatim}
         aria-invalid={isInvalid}
         aria-describedby={isInvalid ? errorId(input.name) : undefined}
         {...input}
         onChange={({ target }) => onChange(keepsSpaces ? target.value : target.value.trim())}
-        className={CONTROL_CLASSES}
+        className={`${lineField} w-full text-body`}
       />
     </label>
   );
@@ -42,24 +38,8 @@ export function TextField({ label, keepsSpaces, onChange, ...input }: TextProps)
 interface ChoiceProps {
   label: string;
   value: string;
-  options: readonly (readonly [value: string, label: string])[];
+  options: Options;
   onChange(value: string): void;
-}
-
-export function SelectField({ label, value, options, onChange }: ChoiceProps): JSX.Element {
-  const id = useId();
-  return (
-    <div className={LABEL_CLASSES}>
-      <label htmlFor={id}>{label}</label>
-      <select id={id} value={value} onChange={({ target }) => onChange(target.value)} className={CONTROL_CLASSES}>
-        {options.map(([option, text]) => (
-          <option key={option} value={option}>
-            {text}
-          </option>
-        ))}
-      </select>
-    </div>
-  );
 }
 
 /** Buttons that fill in other fields. */
@@ -83,12 +63,12 @@ export function Presets({ label, value, options, onChange }: ChoiceProps): JSX.E
 /** Wraps between words only, so that no flag is broken at its hyphens. */
 export function CommandText({ command }: { command: string }): JSX.Element {
   return (
-    <code translate="no" className="font-mono text-small break-words">
+    <Code className="font-mono text-small break-words">
       {[...command.matchAll(/\S+/g)].map(({ 0: word, index }) => (
         <Fragment key={index}>
           <span className="inline-block max-w-full">{word}</span>{' '}
         </Fragment>
       ))}
-    </code>
+    </Code>
   );
 }

@@ -6,9 +6,10 @@ import type { ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
 import { rollbackEffects } from '../../actions/actions.ts';
 import { runEffects } from '../../actions/effects.ts';
 import { Button } from '../../components/button.tsx';
+import { SelectField } from '../../components/fields.tsx';
 import { closeDialog } from '../../state/dialog.ts';
 import { CommandForm } from './command-form.tsx';
-import { Presets, SelectField, TextField } from './form-fields.tsx';
+import { Presets, TextField } from './form-fields.tsx';
 import { hasRollingUpdates, type Rollout, rolloutCommand, type Versions, versionsOf } from './rollout.ts';
 import { imageErrors } from './service-draft.ts';
 

@@ -1,9 +1,8 @@
 /** The student's assignments, in the Learn dialog. */
 
 import { t } from '@lingui/core/macro';
-import { Trash2 } from 'lucide-react';
 import { type JSX, useId, useState } from 'react';
-import { Button } from '../../components/button.tsx';
+import { Button, RemoveButton } from '../../components/button.tsx';
 import { singlePress } from '../../components/single-press.ts';
 import { well } from '../../components/surfaces.ts';
 import { homeworkProgress } from '../../player/homework/homework-items.ts';
@@ -56,10 +55,7 @@ function AssignmentRow({ homework }: { homework: Homework }): JSX.Element {
       </p>
       <Button aria-label={t`Open ${title}`} onClick={() => showHomework(assignment.id)}>{t`Open`}</Button>
       {!isOnPlatform && (
-        <Button
-          data-destructive
-          variant="quiet"
-          icon={Trash2}
+        <RemoveButton
           aria-label={t`Remove ${title}`}
           onClick={() => (names === '' ? removeHomework(assignment.id) : setRemoving(true))}
         />

@@ -5,6 +5,7 @@ import { type JSX, useEffect, useId, useRef } from 'react';
 import { areSimilarNames, nameKey } from '../../../course/grading/assignment.ts';
 import { MAX_NAME } from '../../../course/grading/result.ts';
 import { Button } from '../../components/button.tsx';
+import { Form } from '../../components/fields.tsx';
 import { wideField } from '../../player/controls/editor-fields.tsx';
 import { recordingsStored, recordUnsolved } from '../../player/homework/graded-challenge.ts';
 import {
@@ -64,13 +65,7 @@ export function StudentForm({ homework, draft, setDraft }: StudentFormProps): JS
     else rename();
   };
   return (
-    <form
-      className="space-y-1.5"
-      onSubmit={(event) => {
-        event.preventDefault();
-        if (isChanged) save();
-      }}
-    >
+    <Form className="space-y-1.5" onSubmit={() => isChanged && save()}>
       <div className="flex flex-wrap items-center gap-2">
         <label htmlFor={fieldId} className="font-semibold">{t`Your name`}</label>
         <div className="min-w-40 flex-1">
@@ -121,6 +116,6 @@ export function StudentForm({ homework, draft, setDraft }: StudentFormProps): JS
           ))}
         </div>
       )}
-    </form>
+    </Form>
   );
 }

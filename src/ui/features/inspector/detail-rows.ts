@@ -67,6 +67,10 @@ const labelTexts = (labels: Readonly<Record<string, string>> = {}): string[] =>
   Object.entries(labels).map(([key, value]) => `${key}=${value}`);
 const nodeLink = (name: string): DetailValue => ({ text: name, ref: `machine:${name}` });
 const taskLink = (task: TaskView): DetailValue => ({ text: taskName(task), ref: `task:${task.id}` });
+const containerLink = ({ id, name }: ContainerView): DetailValue => ({ text: name, ref: `container:${id}` });
+const serviceLink = ({ id, name }: ServiceView): DetailValue => ({ text: name, ref: `service:${id}` });
+const networkLink = ({ id, name }: SwarmNetworkView): DetailValue => ({ text: name, ref: `network:${id}` });
+const byText = (a: DetailValue, b: DetailValue): number => a.text.localeCompare(b.text, 'en', { numeric: true });
 const optionalTime = (at: Micros | null): OptionalText => at !== null && timeText(at);
 
 function linkRow(name: string, values: readonly DetailValue[]): DetailRow {
@@ -120,7 +124,7 @@ function hostPortsRow(
         text: describe(task, portText(port)),
       })),
     )
-    .sort((a, b) => a.text.localeCompare(b.text, 'en', { numeric: true }));
+    .sort(byText);
   return { ...linkRow(t`Host ports`, values), style: 'mono' };
 }
 
@@ -144,10 +148,7 @@ function nodeRows(snapshot: Snapshot, machine: MachineView, node: NodeView | und
       textRow(t`CPUs in use`, loads.length > 0 && `${formatNumber(totalOf(loads, 'cores'))} / ${cpus}`),
       ...reservations.map((one) => textRow(reservedName(one.resource), shareText(one))),
       hostPortsRow(snapshot, nodeTasks, (task, port) => `${port} (${task.serviceName})`),
-      linkRow(
-        t`Containers`,
-        standalone.map(({ id, name }) => ({ text: name, ref: `container:${id}` })),
-      ),
+      linkRow(t`Containers`, standalone.map(containerLink)),
       monoRow(t`Labels`, ...labelTexts(node?.labels)),
     ],
     more: [
@@ -253,6 +254,7 @@ function taskRows(snapshot: Snapshot, task: TaskView): DetailRows {
   const current = machine?.power ? container : undefined;
   const successor = taskWithId(snapshot, task.successor);
   const { nanoCpus = 0, memoryBytes = 0 } = task.reservations ?? {};
+  const unlistedNode = task.nodeId === null ? t`Not assigned` : shortId(task.nodeId);
   const hasExited =
     task.exitCode !== null &&
     container?.state !== 'running' &&
@@ -262,12 +264,7 @@ function taskRows(snapshot: Snapshot, task: TaskView): DetailRows {
     main: [
       { ...textRow(t`Error`, errorText(task.err)), style: 'error' },
       linkRow(t`Service`, task.serviceId ? [{ text: task.serviceName, ref: `service:${task.serviceId}` }] : []),
-      linkRow(
-        t`Node`,
-        task.machine
-          ? [nodeLink(task.machine)]
-          : [{ text: task.nodeId === null ? t`Not assigned` : shortId(task.nodeId) }],
-      ),
+      linkRow(t`Node`, [task.machine ? nodeLink(task.machine) : { text: unlistedNode }]),
       monoRow(t`Image`, shortImageName(task.image)),
       addressesRow(snapshot, task.containerId),
       hostPortsRow(snapshot, [task], nodePortText),
@@ -307,6 +304,7 @@ const isAttached = ({ networks = [], ports }: ServiceView, { id, ingress }: Swar
 function serviceRows(snapshot: Snapshot, service: ServiceView): DetailRows {
   const { networks = [], network } = snapshot;
   const tasks = snapshot.tasks.filter(({ serviceId }) => serviceId === service.id);
+  const wantedTasks = tasks.filter(isWanted).sort((a, b) => a.slot - b.slot);
   const { left, updateStatus } = service;
   const virtualIps = (network?.balancers ?? [])
     .filter((one) => one.service === service.id)
@@ -322,21 +320,10 @@ function serviceRows(snapshot: Snapshot, service: ServiceView): DetailRows {
         ),
       ),
       hostPortsRow(snapshot, tasks, nodePortText),
-      linkRow(
-        t`Networks`,
-        networks
-          .filter((one) => isAttached(service, one))
-          .map(({ id, name }) => ({ text: name, ref: `network:${id}` })),
-      ),
+      linkRow(t`Networks`, networks.filter((one) => isAttached(service, one)).map(networkLink)),
       monoRow(t`Mounts`, ...(service.mounts ?? []).map(({ type, source, target }) => `${source || type}:${target}`)),
       monoRow(t`Secrets`, ...(service.secrets ?? [])),
-      linkRow(
-        t`Tasks`,
-        tasks
-          .filter(isWanted)
-          .sort((a, b) => a.slot - b.slot)
-          .map(taskLink),
-      ),
+      linkRow(t`Tasks`, wantedTasks.map(taskLink)),
       textRow(
         t`Not restarted`,
         left ? plural(left, { one: '# task (restart policy)', other: '# tasks (restart policy)' }) : null,
@@ -366,20 +353,12 @@ function networkRows({ services, network: networkState }: Snapshot, network: Swa
   return {
     main: [
       monoRow(t`Subnet`, network.subnet),
-      linkRow(
-        t`Services`,
-        services
-          .filter((service) => isAttached(service, network))
-          .map(({ id, name }) => ({ text: name, ref: `service:${id}` })),
-      ),
+      linkRow(t`Services`, services.filter((service) => isAttached(service, network)).map(serviceLink)),
       linkRow(
         t`Nodes`,
         overlays.map(({ machine }) => nodeLink(machine)),
       ),
-      linkRow(
-        t`Containers`,
-        endpoints.sort((a, b) => a.text.localeCompare(b.text, 'en', { numeric: true })),
-      ),
+      linkRow(t`Containers`, endpoints.sort(byText)),
     ],
     more: [
       monoRow(t`Network ID`, network.id),

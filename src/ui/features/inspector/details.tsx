@@ -1,7 +1,7 @@
 /** The inspector's Details tab: the main properties, `children` (questions for the Why tab), and the rest on demand. */
 import { t } from '@lingui/core/macro';
 import { History } from 'lucide-react';
-import type { ReactNode } from 'react';
+import type { PropsWithChildren } from 'react';
 import type { Inspected } from '../../../diagnosis/why/inspected.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { seekTo } from '../../actions/time-control.ts';
@@ -14,11 +14,7 @@ export function Details({
   snapshot,
   inspected,
   children,
-}: {
-  snapshot: Snapshot;
-  inspected: Inspected;
-  children?: ReactNode;
-}) {
+}: PropsWithChildren<{ snapshot: Snapshot; inspected: Inspected }>) {
   const { main, more } = detailRowsOf(snapshot, inspected);
   return (
     <>

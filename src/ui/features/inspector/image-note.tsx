@@ -7,6 +7,7 @@ import { Trans } from '@lingui/react/macro';
 import type { Inspected } from '../../../diagnosis/why/inspected.ts';
 import type { ContainerView, Snapshot } from '../../../protocol/snapshot.ts';
 import { ManualLink } from '../../actions/manual-link.tsx';
+import { CodeLines } from '../../components/code.tsx';
 import { MANUAL_PAGES } from '../../state/manual.ts';
 import { taskWithId } from '../../state/rows.ts';
 
@@ -52,7 +53,7 @@ export function ImageNote({ snapshot, inspected }: { snapshot: Snapshot; inspect
           <details>
             <summary className="cursor-pointer py-1 hover:text-t1 phone:py-3">{t`Define its behaviour`}</summary>
             <p>{t`Add a block like this to its service in the stack file. Real Docker ignores it.`}</p>
-            <Code text={EXAMPLE} />
+            <Settings text={EXAMPLE} />
             <p>
               <Trans>
                 Labels work too: <code translate="no">--label swarmscope.ports=8080</code>.
@@ -65,20 +66,17 @@ export function ImageNote({ snapshot, inspected }: { snapshot: Snapshot; inspect
       {behaviour && (
         <>
           <p>{t`These x-swarmscope settings or labels define how this image behaves:`}</p>
-          <Code text={behaviour.join('\n')} />
+          <Settings text={behaviour.join('\n')} />
         </>
       )}
     </section>
   );
 }
 
-function Code({ text }: { text: string }) {
+function Settings({ text }: { text: string }) {
   return (
-    <pre
-      translate="no"
-      className="my-1 max-h-40 overflow-y-auto font-mono whitespace-pre-wrap text-t1 wrap-anywhere select-text"
-    >
+    <CodeLines className="my-1 max-h-40 overflow-y-auto font-mono whitespace-pre-wrap text-t1 wrap-anywhere select-text">
       {text}
-    </pre>
+    </CodeLines>
   );
 }

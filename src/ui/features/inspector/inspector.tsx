@@ -8,12 +8,13 @@ import type { ObjectRef, TraceEvent } from '../../../protocol/events.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { ActionButtons } from '../../actions/action-buttons.tsx';
 import { seekTo } from '../../actions/time-control.ts';
-import { Button } from '../../components/button.tsx';
+import { Button, IconButton } from '../../components/button.tsx';
 import { TabList } from '../../components/tabs.tsx';
 import { WithCode } from '../../components/with-code.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
 import { useFailureTest } from '../../state/failure-test.ts';
 import { currentFindings } from '../../state/findings.ts';
+import { useThrottled } from '../../state/hooks.ts';
 import { chooseInspectorTab, type InspectorTab, useSidePanel } from '../../state/side-panel.ts';
 import { EventList } from '../../views/canvas/events/event-list.tsx';
 import { BeliefLabel } from '../../views/canvas/node-symbol.tsx';
@@ -22,11 +23,11 @@ import { ServiceIcon } from '../../views/parts/task-icon.tsx';
 import { Details } from './details.tsx';
 import { FindingList } from './finding-list.tsx';
 import { JsonView } from './json-view.tsx';
+import { withoutStaleLeader } from './last-known.ts';
 import { RequestInspector } from './request-inspector.tsx';
 import { jsonRequest, resolveSelection } from './subject.ts';
 import { summaryOf } from './summary.ts';
 import { useQuestions } from './use-questions.ts';
-import { useThrottledSnapshot } from './use-snapshot.ts';
 import { QuestionList, Why } from './why.tsx';
 
 export default function Inspector() {
@@ -88,8 +89,7 @@ function Heading({ snapshot, inspected }: { snapshot: Snapshot; inspected: Inspe
         {belief && <BeliefLabel text={belief} />}
         <p className="text-small text-t2">{remark && <WithCode text={remark} />}</p>
       </div>
-      <Button
-        variant="quiet"
+      <IconButton
         icon={backLabel ? ArrowLeft : X}
         aria-label={backLabel ?? t`Close the inspector`}
         shortcut="Escape"
@@ -168,4 +168,15 @@ function Tabs({ snapshot, inspected }: { snapshot: Snapshot; inspected: Inspecte
       </div>
     </>
   );
+}
+
+const REFRESH_MS = 200;
+const read = (): Snapshot | null => useCluster.getState().snapshot;
+
+/** Returns the snapshot a few times a second, which is enough for text. */
+function useThrottledSnapshot(): Snapshot | null {
+  useThrottled(useCluster.subscribe, read, REFRESH_MS);
+  // A render for another reason, such as a new selection, must not see an older snapshot.
+  const snapshot = read();
+  return snapshot && withoutStaleLeader(snapshot);
 }

@@ -2,7 +2,8 @@
 import { t } from '@lingui/core/macro';
 import { Copy, RefreshCw } from 'lucide-react';
 import { useEffect, useState } from 'react';
-import { Button } from '../../components/button.tsx';
+import { IconButton } from '../../components/button.tsx';
+import { Code, CodeLines } from '../../components/code.tsx';
 import { copyText } from '../../components/copy-text.ts';
 import { ScrollRegion } from '../../components/scroll-region.tsx';
 import { well } from '../../components/surfaces.ts';
@@ -37,22 +38,15 @@ function Response({ host, path }: { host: string; path: string }) {
   return (
     <>
       <div className="flex items-center gap-1">
-        <code translate="no" className="min-w-0 flex-1 text-small text-t2 wrap-anywhere">
-          GET {path}
-        </code>
-        <Button variant="quiet" icon={RefreshCw} aria-label={t`Refresh`} onClick={() => setRefreshes(refreshes + 1)} />
-        <Button
-          variant="quiet"
-          icon={Copy}
-          aria-label={t`Copy the JSON`}
-          onClick={() => void copyText(text ?? '').then(setNote)}
-        />
+        <Code className="min-w-0 flex-1 text-small text-t2 wrap-anywhere">GET {path}</Code>
+        <IconButton icon={RefreshCw} aria-label={t`Refresh`} onClick={() => setRefreshes(refreshes + 1)} />
+        <IconButton icon={Copy} aria-label={t`Copy the JSON`} onClick={() => void copyText(text ?? '').then(setNote)} />
       </div>
       <p role="status" className="pb-1 text-small">
         {note}
       </p>
       <ScrollRegion name={t`JSON response of ${host}`} className={`${well} overflow-auto p-3 text-small select-text`}>
-        <pre translate="no">{text ?? t`Loading…`}</pre>
+        <CodeLines>{text ?? t`Loading…`}</CodeLines>
       </ScrollRegion>
     </>
   );

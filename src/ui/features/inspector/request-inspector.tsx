@@ -1,12 +1,11 @@
 /** The inspector for a selected request (a `flow`): its outcome, the causes of a failure, and a button to follow it. */
 
 import { t } from '@lingui/core/macro';
-import { X } from 'lucide-react';
 import type { JSX } from 'react';
 import { routeOf } from '../../../diagnosis/requests/route.ts';
 import { requestQuestion } from '../../../diagnosis/why/questions/questions.ts';
 import { followRequest, useCanFollow } from '../../actions/follow-request.ts';
-import { Button } from '../../components/button.tsx';
+import { Button, CloseButton } from '../../components/button.tsx';
 import { eventsShown, useCluster } from '../../state/cluster-store.ts';
 import { requestTitle, routeText } from '../../views/canvas/request/route-text.ts';
 import { Answer } from './why.tsx';
@@ -34,9 +33,7 @@ export function RequestInspector(): JSX.Element | null {
         <h2 className="min-w-0 flex-1 text-heading font-[650] break-words">
           {flow ? requestTitle(snapshot, flow) : t`Request`}
         </h2>
-        <Button
-          variant="quiet"
-          icon={X}
+        <CloseButton
           aria-label={t`Close`}
           shortcut="Escape"
           className="desktop:order-first desktop:-ml-3"

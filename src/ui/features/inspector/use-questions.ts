@@ -1,5 +1,5 @@
 /** Fetches an object's events from the worker, and derives the questions that the Why tab can answer from them. */
-import { useCallback, useEffect, useMemo, useState } from 'react';
+import { useCallback, useMemo } from 'react';
 import { isKeyEvent } from '../../../diagnosis/facts/key-events.ts';
 import { laneOf } from '../../../diagnosis/facts/lanes.ts';
 import { type Inspected, objectsOf } from '../../../diagnosis/why/inspected.ts';
@@ -9,6 +9,7 @@ import type { EventId, ObjectRef, TraceEvent } from '../../../protocol/events.ts
 import { eventsShown, subscribeToEvents, useCluster } from '../../state/cluster-store.ts';
 import { useThrottled } from '../../state/hooks.ts';
 import { fetchEvents } from '../../state/worker-client.ts';
+import { useLoaded } from './use-loaded.ts';
 
 export interface QuestionState {
   /** The object's events, oldest first. */
@@ -30,18 +31,9 @@ export function useQuestions(inspected: Inspected, isShown: boolean): QuestionSt
   const objects = useMemo(() => (key ? (key.split(' ') as ObjectRef[]) : []), [key]);
   const readNewest = useCallback(() => newestEventAbout(eventsShown(useCluster.getState()), objects), [objects]);
   const newestEventId = useThrottled(subscribeToEvents, readNewest, REFRESH_MS);
-  const [own, setOwn] = useState<readonly TraceEvent[] | null>(null);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a change of `newestEventId` means that the object has new events.
-  useEffect(() => {
-    if (!isShown) return;
-    let isCurrent = true;
-    void Promise.all(objects.map((object) => fetchEvents({ object, limit: MAX_OBJECT_EVENTS }))).then((lists) => {
-      if (isCurrent) setOwn(mergeChains(lists));
-    });
-    return () => {
-      isCurrent = false;
-    };
-  }, [objects, newestEventId, isShown]);
+  const fetchOwn = () => Promise.all(objects.map((object) => fetchEvents({ object, limit: MAX_OBJECT_EVENTS })));
+  // A change of `newestEventId` means that the object has new events.
+  const own = useLoaded(() => (isShown ? fetchOwn().then(mergeChains) : null), [objects, newestEventId, isShown]);
   const state = useCluster.getState();
   const { snapshot } = state;
   const questions =

@@ -2,7 +2,6 @@
 
 import { t } from '@lingui/core/macro';
 import { ChevronRight } from 'lucide-react';
-import { useEffect, useState } from 'react';
 import { findingsAbout, type Inspected } from '../../../diagnosis/why/inspected.ts';
 import type { Question } from '../../../diagnosis/why/questions/questions.ts';
 import { mergeChains, walkCauses, withDecision } from '../../../diagnosis/why/why-chain.ts';
@@ -18,9 +17,9 @@ import { eventWithId } from '../../state/event-log.ts';
 import { currentFindings, useHelpLimits } from '../../state/findings.ts';
 import { fetchEvents } from '../../state/worker-client.ts';
 import { CauseChain } from './cause-chain.tsx';
-import { SchedulerDecision } from './decision.tsx';
-import { ElectionTable, UpdateTable } from './evidence-tables.tsx';
+import { ElectionTable, SchedulerDecision, UpdateTable } from './evidence.tsx';
 import { FindingList } from './finding-list.tsx';
+import { useLoaded } from './use-loaded.ts';
 import type { QuestionState } from './use-questions.ts';
 
 const noEvents: readonly TraceEvent[] = [];
@@ -141,18 +140,11 @@ async function findEvent(id: EventId): Promise<TraceEvent | null> {
 
 /** Returns the events that led to the question's `event` and to its further ones (`also`). Empty while they load. */
 function useChain(own: readonly TraceEvent[], { event, also }: Question): TraceEvent[] {
-  const [chain, setChain] = useState<TraceEvent[]>([]);
-  const key = [event, ...also].map(({ id }) => id).join(' ');
-  // biome-ignore lint/correctness/useExhaustiveDependencies: `key` identifies the events that the chains end in.
-  useEffect(() => {
-    let isCurrent = true;
+  const ends = [event, ...also];
+  const load = async (): Promise<TraceEvent[]> => {
     const log = useCluster.getState().events.list;
-    void Promise.all([event, ...also].map((end) => walkCauses(end, findEvent, log))).then(([main = [], ...others]) => {
-      if (isCurrent) setChain(mergeChains([withDecision(main, own), ...others]));
-    });
-    return () => {
-      isCurrent = false;
-    };
-  }, [key, own]);
-  return chain;
+    const [main = [], ...others] = await Promise.all(ends.map((end) => walkCauses(end, findEvent, log)));
+    return mergeChains([withDecision(main, own), ...others]);
+  };
+  return useLoaded(load, [ends.map(({ id }) => id).join(' '), own]) ?? [];
 }

@@ -6,7 +6,7 @@ import type { JSX } from 'react';
 import { i18n } from '#i18n';
 import { POINTS } from '../../../course/grading/score.ts';
 import { INCIDENT_STEPS, isIncident } from '../../../course/incidents/incident.ts';
-import { Button } from '../../components/button.tsx';
+import { Button, IconButton } from '../../components/button.tsx';
 import { well } from '../../components/surfaces.ts';
 import { useRunningHomework } from '../../player/homework/assigned-work.ts';
 import { challengeAt } from '../../player/homework/graded-challenge.ts';
@@ -19,8 +19,7 @@ import { useLesson } from '../../player/store/lesson-store.ts';
 
 export function AssignmentButton({ homework }: { homework: Homework }): JSX.Element {
   return (
-    <Button
-      variant="quiet"
+    <IconButton
       icon={ClipboardList}
       aria-label={t`Show the assignment`}
       onClick={() => showHomework(homework.assignment.id)}

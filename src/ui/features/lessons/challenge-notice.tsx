@@ -1,16 +1,12 @@
 /** Says that a student's solution of a challenge (a graded exercise) is being replayed, or why it does not count. */
 
 import { t } from '@lingui/core/macro';
-import { RotateCcw } from 'lucide-react';
 import type { JSX } from 'react';
-import { Button } from '../../components/button.tsx';
-import { singlePress } from '../../components/single-press.ts';
-import { dangerNote } from '../../components/surfaces.ts';
 import { type ChallengeNotice as Notice, useChallenge } from '../../player/homework/graded-challenge.ts';
-import { restartStep } from '../../player/play/lesson-controller.ts';
 import { stepOf, useLesson } from '../../player/store/lesson-store.ts';
 import { InlineText } from '../../player/text/lesson-text.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
+import { DeadEndNote } from './dead-end-note.tsx';
 
 export function ChallengeNotice({ className }: { className: string }): JSX.Element {
   const isCurrent = useLesson((state) => state.stepIndex === state.reached);
@@ -21,16 +17,9 @@ export function ChallengeNotice({ className }: { className: string }): JSX.Eleme
     <div role="status" className={`flex-none text-small wrap-anywhere ${className}`}>
       {isChecking && <p className="mt-1.5 text-t2">{t`Checking your solution by replaying it…`}</p>}
       {notice && !isChecking && (
-        <div data-obstacle="" className={`mt-1.5 space-y-1 ${dangerNote}`}>
+        <DeadEndNote action={t`Restart the exercise`} className="mt-1.5">
           <Reason notice={notice} />
-          <Button
-            data-destructive
-            size="small"
-            icon={RotateCcw}
-            {...singlePress}
-            onClick={() => void restartStep()}
-          >{t`Restart the exercise`}</Button>
-        </div>
+        </DeadEndNote>
       )}
     </div>
   );

@@ -8,6 +8,7 @@ import { type FormEvent, type JSX, type ReactNode, useId, useState } from 'react
 import { type FadedCommand, wrongGaps } from '../../../course/steps/fading.ts';
 import { Button } from '../../components/button.tsx';
 import { fieldClass } from '../../components/control-classes.ts';
+import { Form, verbatim } from '../../components/fields.tsx';
 import { well } from '../../components/surfaces.ts';
 import { InlineText } from '../../player/text/lesson-text.tsx';
 import { showTerminal } from '../../state/dock.ts';
@@ -23,26 +24,20 @@ interface FadedCommandProps {
 const cardClasses = `${well} space-y-1.5 px-3 py-2`;
 
 /** A command with gaps to fill in. It runs only if all are right, because a wrong word could be `rm` for `ps`. */
-export function GapCommand({
-  host,
-  command,
-  isBusy,
-  onReveal,
-  onRun,
-}: FadedCommandProps & { onRun: () => void }): JSX.Element {
+export function GapCommand(props: FadedCommandProps & { onRun: () => void }): JSX.Element {
+  const { host, command, isBusy, onReveal, onRun } = props;
   const [filled, setFilled] = useState<Readonly<Record<number, string>>>({});
   const [wrong, setWrong] = useState<readonly number[]>([]);
   const instructionId = useId();
   const gapIndexes = command.words.flatMap((word, index) => ('gap' in word ? [index] : []));
   const submit = (event: FormEvent<HTMLFormElement>): void => {
-    event.preventDefault();
     const mistakes = wrongGaps(command.words, filled);
     setWrong(mistakes);
     if (mistakes.length === 0) onRun();
     else event.currentTarget.querySelectorAll('input')[gapIndexes.indexOf(mistakes[0]!)]?.focus();
   };
   return (
-    <form data-faded="gaps" aria-labelledby={instructionId} onSubmit={submit} className={cardClasses}>
+    <Form data-faded="gaps" aria-labelledby={instructionId} onSubmit={submit} className={cardClasses}>
       <Instruction id={instructionId} label={t`Fill in the gaps:`} command={command} />
       <p translate="no" className="flex flex-wrap items-center gap-x-[1ch] gap-y-1 font-mono text-small">
         <span className="text-t3">{host}$</span>
@@ -57,10 +52,8 @@ export function GapCommand({
               aria-invalid={wrong.includes(index)}
               value={filled[index] ?? ''}
               placeholder={isOption ? '--' : undefined}
-              autoCapitalize="none"
-              autoComplete="off"
+              {...verbatim}
               autoCorrect="off"
-              spellCheck={false}
               onChange={({ target }) => {
                 setFilled({ ...filled, [index]: target.value });
                 setWrong(wrong.filter((other) => other !== index));
@@ -78,7 +71,7 @@ export function GapCommand({
       <Actions onReveal={onReveal}>
         <Button type="submit" size="small" icon={CornerDownLeft} disabled={isBusy}>{t`Run`}</Button>
       </Actions>
-    </form>
+    </Form>
   );
 }
 

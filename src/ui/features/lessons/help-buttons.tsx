@@ -46,12 +46,7 @@ export function HelpButtons({ isBusy, solution }: HelpButtonsProps): JSX.Element
   return (
     <div {...singlePress} className="contents">
       {hintCount > 0 && (
-        <Button
-          disabled={isBusy}
-          aria-disabled={!hasMoreHints}
-          onClick={hasMoreHints ? showNextHint : undefined}
-          className="aria-disabled:cursor-default aria-disabled:opacity-45"
-        >
+        <Button disabled={isBusy} aria-disabled={!hasMoreHints} onClick={hasMoreHints ? showNextHint : undefined}>
           {hint}
         </Button>
       )}

@@ -7,6 +7,7 @@ import { type Incident, isIncident } from '../../../course/incidents/incident.ts
 import { wrongGuessCost } from '../../../course/incidents/points.ts';
 import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
+import { Form } from '../../components/fields.tsx';
 import { dialogFooter } from '../../components/surfaces.ts';
 import { showCause, submitGuess } from '../../player/play/incident-state.ts';
 import { useIncident } from '../../player/play/incident-store.ts';
@@ -50,12 +51,7 @@ function CauseDialog({ incident, onClose }: { incident: Incident; onClose: () =>
   const isAssigned = useLesson((state) => state.assigned !== null);
   return (
     <Dialog title={t`What is the cause?`} onClose={onClose} width="w-[960px]">
-      <form
-        onSubmit={(event) => {
-          event.preventDefault();
-          if (chosen) void continueIf(submitGuess(chosen));
-        }}
-      >
+      <Form onSubmit={() => chosen && void continueIf(submitGuess(chosen))}>
         <div className="grid grid-cols-[repeat(auto-fit,minmax(260px,1fr))] gap-x-5 gap-y-3">
           {causeGroups.map(({ title, ids }) => (
             <fieldset key={title}>
@@ -93,7 +89,7 @@ function CauseDialog({ incident, onClose }: { incident: Incident; onClose: () =>
           </p>
           <Button type="submit" variant="primary" disabled={chosen === null}>{t`Check`}</Button>
         </div>
-      </form>
+      </Form>
     </Dialog>
   );
 }

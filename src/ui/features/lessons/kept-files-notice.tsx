@@ -1,6 +1,7 @@
 /** Says where the learner finds the files that the lesson has replaced. */
 import { plural, t } from '@lingui/core/macro';
 import type { JSX } from 'react';
+import { Code } from '../../components/code.tsx';
 import { accentNote, dangerNote } from '../../components/surfaces.ts';
 import { useRestoreNotice } from '../../player/play/learner-files.ts';
 
@@ -14,10 +15,10 @@ export function KeptFilesNotice({ className }: { className: string }): JSX.Eleme
       {count > 0 && (
         <p className={`mt-1.5 ${accentNote}`}>
           {plural(count, { one: 'Your earlier file is kept as:', other: 'Your # earlier files are kept as:' })}{' '}
-          <code translate="no" className="block font-mono whitespace-pre-line">
+          <Code className="block font-mono whitespace-pre-line">
             {moved.slice(0, MAX_LISTED).join('\n')}
             {count > MAX_LISTED && ' …'}
-          </code>
+          </Code>
         </p>
       )}
       {failure !== null && (

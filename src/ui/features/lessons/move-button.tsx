@@ -9,6 +9,7 @@ import { type JSX, useEffect, useId, useMemo, useRef, useState } from 'react';
 import { type Move, moveLabel, resolveHostPlaceholders } from '../../../course/format/move.ts';
 import { commandFormOf, fadedCommand } from '../../../course/steps/fading.ts';
 import { Button } from '../../components/button.tsx';
+import { Code } from '../../components/code.tsx';
 import { CommandBlockButton } from '../../components/command-block.tsx';
 import { choice } from '../../components/control-classes.ts';
 import { singlePress } from '../../components/single-press.ts';
@@ -131,9 +132,7 @@ export function MoveButton({ move: writtenMove }: { move: Move }): JSX.Element {
         <div className="flex items-center gap-2 text-small text-t2">
           <p role="status" className="min-w-0 flex-1">
             {t`This waits, because the terminal of ${host} is still running:`}{' '}
-            <code translate="no" className="line-clamp-1 font-mono">
-              {blockingCommand}
-            </code>
+            <Code className="line-clamp-1 font-mono">{blockingCommand}</Code>
           </p>
           <Button size="small" onClick={() => void interrupt()}>{t`Interrupt it`}</Button>
         </div>

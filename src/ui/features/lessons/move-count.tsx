@@ -1,14 +1,10 @@
 /** Shows the number of moves made in a Raft puzzle beside the best known number, or the rule that was broken. */
 import { plural, t } from '@lingui/core/macro';
-import { RotateCcw } from 'lucide-react';
 import type { JSX } from 'react';
 import { type Step, solutionOf } from '../../../course/format/lesson.ts';
 import { violationText } from '../../../course/format/puzzle-rules.ts';
-import { Button } from '../../components/button.tsx';
-import { singlePress } from '../../components/single-press.ts';
-import { dangerNote } from '../../components/surfaces.ts';
-import { restartStep } from '../../player/play/lesson-controller.ts';
 import { useLesson, visitOf } from '../../player/store/lesson-store.ts';
+import { DeadEndNote } from './dead-end-note.tsx';
 
 export function MoveCount({ step, className }: { step: Step; className: string }): JSX.Element {
   const { moves = 0, foul } = useLesson((state) => state.watched);
@@ -22,12 +18,9 @@ export function MoveCount({ step, className }: { step: Step; className: string }
   return (
     <div role="status" className={`flex-none pt-1.5 text-small ${className}`}>
       {foul && !isDone ? (
-        <div data-obstacle="" className={`space-y-1 ${dangerNote}`}>
+        <DeadEndNote action={t`Restart the step`}>
           <p>{violationText(foul)}</p>
-          <Button data-destructive size="small" icon={RotateCcw} {...singlePress} onClick={() => void restartStep()}>
-            {t`Restart the step`}
-          </Button>
-        </div>
+        </DeadEndNote>
       ) : (
         <p className="flex flex-wrap justify-between gap-x-2">
           {isDone && solvedIn !== undefined && (

@@ -4,14 +4,13 @@ import { t } from '@lingui/core/macro';
 import { History, TriangleAlert } from 'lucide-react';
 import type { JSX } from 'react';
 import type { Obstacle } from '../../../course/dead-ends/obstacle.ts';
-import { Button } from '../../components/button.tsx';
-import { singlePress } from '../../components/single-press.ts';
-import { accentNote, dangerNote } from '../../components/surfaces.ts';
+import { accentNote } from '../../components/surfaces.ts';
 import { WithCode } from '../../components/with-code.tsx';
 import { restoreCluster } from '../../player/play/lesson-controller.ts';
 import { type RestoreReason, useObstacle } from '../../player/play/obstacle-store.ts';
 import { hidesRemedies } from '../../player/play/remedy-rule.ts';
 import { useLesson, visitOf } from '../../player/store/lesson-store.ts';
+import { DeadEndNote } from './dead-end-note.tsx';
 
 export function ObstacleNotice({ className }: { className: string }): JSX.Element {
   const obstacle = useObstacle((state) => state.obstacle);
@@ -50,22 +49,18 @@ export function ObstacleTitle({ isCertain }: Pick<Obstacle, 'isCertain'>): JSX.E
 function Warning({ obstacle: { isCertain, symptoms, remedy } }: { obstacle: Obstacle }): JSX.Element {
   const showsRemedy = !useLesson(hidesRemedies);
   return (
-    <div data-obstacle="" className={`mt-1.5 space-y-1 ${dangerNote}`}>
+    <DeadEndNote
+      action={t`Restore the cluster`}
+      icon={History}
+      tooltip={t`Rebuilds the cluster as this step expects it. Your answers and files are kept.`}
+      onClick={() => void restoreCluster()}
+      className="mt-1.5"
+    >
       <ObstacleTitle isCertain={isCertain} />
       <p>
         <WithCode text={[...symptoms, ...(showsRemedy && remedy ? [remedy] : [])].join(' ')} />
       </p>
-      <Button
-        data-destructive
-        size="small"
-        icon={History}
-        {...singlePress}
-        tooltip={t`Rebuilds the cluster as this step expects it. Your answers and files are kept.`}
-        onClick={() => void restoreCluster()}
-      >
-        {t`Restore the cluster`}
-      </Button>
-    </div>
+    </DeadEndNote>
   );
 }
 

@@ -1,10 +1,16 @@
 /** One block of a step: its question, a row of buttons, or something to read. */
+
+import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
+import { useShallow } from 'zustand/react/shallow';
 import type { Block } from '../../../course/format/blocks.ts';
-import type { Step } from '../../../course/format/lesson.ts';
+import type { Prediction, Step } from '../../../course/format/lesson.ts';
+import { askedQuestion, submitAnswer } from '../../player/play/lesson-record.ts';
+import { shownAnswerOrder } from '../../player/store/lesson-lookup.ts';
+import { awaitsAnswer, isAnswerRevealed, stepOf, useLesson, workOf } from '../../player/store/lesson-store.ts';
 import { ContentBlock } from '../../player/text/content-block.tsx';
 import { MoveButton } from './move-button.tsx';
-import { StepQuestion } from './step-question.tsx';
+import { QuestionCard } from './question-card.tsx';
 
 export function StepBlock({ block, step }: { block: Block; step: Step }): JSX.Element | null {
   switch (block.kind) {
@@ -21,4 +27,23 @@ export function StepBlock({ block, step }: { block: Block; step: Step }): JSX.El
     default:
       return <ContentBlock block={block} />;
   }
+}
+
+/** Connects the current step's question to the lesson store. The answer is marked once the result has been seen. */
+function StepQuestion({ predict }: { predict: Prediction }): JSX.Element {
+  const hasVerdict = useLesson(isAnswerRevealed);
+  const { answer } = useLesson(workOf);
+  const isOpen = useLesson(awaitsAnswer);
+  const hasGoals = useLesson((state) => stepOf(state)?.goals !== undefined);
+  const order = useLesson(useShallow((state) => shownAnswerOrder(state.lesson, predict, askedQuestion(state))));
+  return (
+    <QuestionCard
+      label={hasGoals || predict.verdict ? t`Predict` : t`Question`}
+      predict={predict}
+      order={order}
+      answer={answer}
+      phase={isOpen ? 'open' : hasVerdict ? 'judged' : 'answered'}
+      onAnswer={submitAnswer}
+    />
+  );
 }

@@ -53,37 +53,34 @@ export function StepFooter({ step, className }: { step: Step; className: string 
       }),
     [next],
   );
-  const buttons = (
-    <div
-      data-busy={isBusy || undefined}
-      className={`flex flex-none flex-wrap items-center gap-1.5 pt-2 pb-3 phone:gap-1 phone:py-1.5 scrolling:py-1 ${className}`}
-    >
-      <Button
-        ref={back}
-        variant="quiet"
-        className="-ml-1"
-        disabled={stepIndex === 0 || isBusy}
-        onClick={() => enterStep(stepIndex - 1)}
-      >
-        {t`Back`}
-      </Button>
-      {offersHelp && <HelpButtons isBusy={isBusy || isChecking} solution={solution} />}
-      {story && <Button disabled={isBusy} onClick={() => void replayStory(story)}>{t`Watch again`}</Button>}
-      {step.goals && !isAwaitingAnswer && (
-        <div className="flex desktop:hidden">
-          <GoalControls isCompact />
-        </div>
-      )}
-      <PrimaryButton ref={next} />
-      <p role="status" className="sr-only">
-        {isComplete && step.goals ? t`Step completed.` : ''}
-      </p>
-    </div>
-  );
   return (
     <>
       <ObstacleNotice className={className} />
-      {buttons}
+      <div
+        data-busy={isBusy || undefined}
+        className={`flex flex-none flex-wrap items-center gap-1.5 pt-2 pb-3 phone:gap-1 phone:py-1.5 scrolling:py-1 ${className}`}
+      >
+        <Button
+          ref={back}
+          variant="quiet"
+          className="-ml-1"
+          disabled={stepIndex === 0 || isBusy}
+          onClick={() => enterStep(stepIndex - 1)}
+        >
+          {t`Back`}
+        </Button>
+        {offersHelp && <HelpButtons isBusy={isBusy || isChecking} solution={solution} />}
+        {story && <Button disabled={isBusy} onClick={() => void replayStory(story)}>{t`Watch again`}</Button>}
+        {step.goals && !isAwaitingAnswer && (
+          <div className="flex desktop:hidden">
+            <GoalControls isCompact />
+          </div>
+        )}
+        <PrimaryButton ref={next} />
+        <p role="status" className="sr-only">
+          {isComplete && step.goals ? t`Step completed.` : ''}
+        </p>
+      </div>
     </>
   );
 }

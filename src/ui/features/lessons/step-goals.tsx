@@ -10,7 +10,7 @@ import { type JSX, useId } from 'react';
 import { isInvariant } from '../../../course/format/check.ts';
 import { buttonsOf, type Goal } from '../../../course/format/lesson.ts';
 import { goalsRevealAnswer } from '../../../course/steps/prediction-timing.ts';
-import { Button } from '../../components/button.tsx';
+import { Button, IconButton } from '../../components/button.tsx';
 import { singlePress } from '../../components/single-press.ts';
 import { restartStep } from '../../player/play/lesson-controller.ts';
 import { skipTime } from '../../player/play/lesson-moves.ts';
@@ -126,9 +126,8 @@ export function GoalControls({ isCompact = false }: { isCompact?: boolean }): JS
           {isCompact ? undefined : skipLabel}
         </Button>
       )}
-      <Button
+      <IconButton
         data-destructive
-        variant="quiet"
         size="small"
         icon={RotateCcw}
         {...singlePress}

@@ -3,9 +3,9 @@ import { t } from '@lingui/core/macro';
 import { Download } from 'lucide-react';
 import type { JSX } from 'react';
 import { talkOfScene } from '../../../course/talks/talk.ts';
-import { Button } from '../../components/button.tsx';
-import { listRow } from '../../components/control-classes.ts';
+import { Button, IconButton } from '../../components/button.tsx';
 import { downloadText } from '../../components/download.ts';
+import { ListButton } from '../../components/list-button.tsx';
 import { well } from '../../components/surfaces.ts';
 import { builtInTalks, sceneSource, sceneSummaries, sceneWithId, talkSource } from './catalogue.ts';
 import { beginTalk, startPresenting } from './presenter-state.ts';
@@ -53,12 +53,8 @@ interface EntryProps {
 function Entry({ title, about, file, source, onOpen }: EntryProps): JSX.Element {
   return (
     <li className="flex items-center gap-1 pr-1">
-      <button type="button" onClick={onOpen} className={`${listRow} min-w-0 flex-1 px-2 py-1`}>
-        <span className="block font-semibold">{title}</span>
-        {about && <span className="block text-small text-t2">{about}</span>}
-      </button>
-      <Button
-        variant="quiet"
+      <ListButton name={title} about={about} onClick={onOpen} className="min-w-0 flex-1 px-2 py-1" />
+      <IconButton
         size="small"
         icon={Download}
         aria-label={t`Save ${title} as a file`}

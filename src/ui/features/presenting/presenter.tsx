@@ -1,21 +1,25 @@
 /** The controls for presenting to a class: the navigation bar, blank screen, spotlight and speaker notes window. */
 
 import { t } from '@lingui/core/macro';
-import { ChevronLeft, ChevronRight, Hand } from 'lucide-react';
+import { ChevronLeft, ChevronRight, Download, Hand } from 'lucide-react';
 import { type JSX, useEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { dispatchClick } from '../../actions/clicker.ts';
 import { embeddedPartsIn } from '../../actions/requested-view.ts';
 import { Alert } from '../../components/alert.tsx';
 import { Button } from '../../components/button.tsx';
+import { DialogButton } from '../../components/dialog-button.tsx';
+import { lazyWithRetry } from '../../components/lazy.tsx';
 import { Menu } from '../../components/menu.tsx';
 import { leaveActivity } from '../../state/activity/switching.ts';
+import { useGuide } from '../../state/guide.ts';
 import { useSettings } from '../../state/settings.ts';
 import { jumpMenuSections } from './destinations.ts';
-import { ExportButton } from './export-button.tsx';
 import { hasStep, isBusy, toggleAllControls, usePresenter } from './presenter-state.ts';
 import { prepareWindow, SpeakerNotes } from './speaker-notes.tsx';
 import { Spotlight } from './spotlight.tsx';
+
+const ExportDialog = lazyWithRetry(() => import('./export/export-dialog.tsx'));
 
 /** In presentation mode the bar floats over the header. Otherwise it is the last row of the page. */
 const FLOATING_CLASSES = 'md:fixed md:top-0 md:right-12 md:z-20';
@@ -26,6 +30,7 @@ export default function Presenter(): JSX.Element {
   const state = usePresenter();
   const { talk, positions, at, blank, spotlight, controls, failure } = state;
   const floats = useSettings(({ presentationMode }) => presentationMode) && !isEmbedded;
+  const hasScene = useGuide(({ stage }) => stage === 'scene');
   const [notesWindow, setNotesWindow] = useState<Window | null>(null);
   const [isBlocked, setBlocked] = useState(false);
   useEffect(() => () => notesWindow?.close(), [notesWindow]);
@@ -78,7 +83,14 @@ export default function Presenter(): JSX.Element {
             />
           </>
         )}
-        {!isEmbedded && <ExportButton />}
+        {!isEmbedded && (
+          <DialogButton
+            hidden={!hasScene}
+            icon={Download}
+            aria-label={t`Export this scene`}
+            dialog={(close) => <ExportDialog onClose={close} />}
+          />
+        )}
         {!notesWindow && (
           <Button onClick={openNotes}>{isBlocked ? t`Pop-up blocked. Try again` : t`Speaker notes`}</Button>
         )}

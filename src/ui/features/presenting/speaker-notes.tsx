@@ -37,7 +37,7 @@ export function SpeakerNotes(): JSX.Element {
   return (
     <main className="min-h-dvh bg-card p-5 text-[20px] leading-[28px] text-t1">
       {talk && position ? (
-        <CurrentNotes talk={talk} position={position} next={positions[at + 1]} />
+        <CurrentNotes talk={talk} at={at} />
       ) : (
         <h1 className="mb-3 text-heading font-[650]">{t`Choose a scene`}</h1>
       )}
@@ -64,15 +64,9 @@ export function SpeakerNotes(): JSX.Element {
   );
 }
 
-function CurrentNotes({
-  talk,
-  position,
-  next,
-}: {
-  talk: Talk;
-  position: TalkPosition;
-  next?: TalkPosition;
-}): JSX.Element {
+function CurrentNotes({ talk, at }: { talk: Talk; at: number }): JSX.Element {
+  const positions = usePresenter((state) => state.positions);
+  const [position, next] = [positions[at]!, positions[at + 1]];
   const { title, minutes } = talk.stops[position.stop]!;
   // The notes and the answer are about the scene's own cluster.
   const isImprovising = usePresenter(({ status }) => status === 'improvising');

@@ -3,6 +3,7 @@ import { type JSX, useLayoutEffect, useRef } from 'react';
 import { useCluster } from '../../state/cluster-store.ts';
 import { unzoomedSize } from '../../state/element-scale.ts';
 import type { Box } from '../../state/geometry.ts';
+import { inflated } from '../../views/canvas/geometry.ts';
 import { type ObjectBoxes, watchObjectBoxes } from '../../views/canvas/objects/object-boxes.ts';
 
 const POINTER_RADIUS_PX = 150;
@@ -22,13 +23,8 @@ export function Spotlight(): JSX.Element {
     const updateSpot = () => {
       const { selection, hover } = useCluster.getState();
       const ref = selection ?? hover;
-      const area = (ref && spotAround(boxes.get(ref))) || {
-        x: pointer.x - POINTER_RADIUS_PX,
-        y: pointer.y - POINTER_RADIUS_PX,
-        w: 2 * POINTER_RADIUS_PX,
-        h: 2 * POINTER_RADIUS_PX,
-        round: POINTER_RADIUS_PX,
-      };
+      const pointerSpot = { ...inflated({ ...pointer, w: 0, h: 0 }, POINTER_RADIUS_PX), round: POINTER_RADIUS_PX };
+      const area = (ref && spotAround(boxes.get(ref))) || pointerSpot;
       Object.assign(spot.current!.style, {
         transform: `translate(${area.x}px, ${area.y}px)`,
         width: `${area.w}px`,
@@ -61,11 +57,6 @@ function spotAround(box: Box | undefined): (Box & { round: number }) | null {
   if (!box || !stage) return null;
   const { left, top } = stage.getBoundingClientRect();
   const { scale } = unzoomedSize(stage);
-  return {
-    x: left + box.x * scale - OBJECT_MARGIN_PX,
-    y: top + box.y * scale - OBJECT_MARGIN_PX,
-    w: box.w * scale + 2 * OBJECT_MARGIN_PX,
-    h: box.h * scale + 2 * OBJECT_MARGIN_PX,
-    round: OBJECT_MARGIN_PX,
-  };
+  const onPage = { x: left + box.x * scale, y: top + box.y * scale, w: box.w * scale, h: box.h * scale };
+  return { ...inflated(onPage, OBJECT_MARGIN_PX), round: OBJECT_MARGIN_PX };
 }

@@ -3,7 +3,6 @@
  * user works elsewhere. Long lists are paged, so that hundreds of findings render as fast as a few.
  */
 import { plural, t } from '@lingui/core/macro';
-import { X } from 'lucide-react';
 import {
   type JSX,
   type KeyboardEvent,
@@ -17,7 +16,7 @@ import {
 import { subjectOf } from '../../../diagnosis/findings/finding-words.ts';
 import type { Finding, Severity } from '../../../protocol/finding.ts';
 import { FindingEntry } from '../../actions/finding-entry.tsx';
-import { Button } from '../../components/button.tsx';
+import { Button, CloseButton } from '../../components/button.tsx';
 import { floatingCard } from '../../components/surfaces.ts';
 import { useIsPhone } from '../../state/breakpoints.ts';
 import { useCluster } from '../../state/cluster-store.ts';
@@ -66,10 +65,8 @@ export default function ProblemList(): JSX.Element {
       style={isPhone ? undefined : position}
       className={`absolute top-0 z-20 flex max-h-[max(160px,100%-var(--covered,0px)-4px)] flex-col overflow-hidden outline-none in-data-reading:hidden phone:inset-x-3 phone:max-h-[max(60%,min(240px,100%-4px))] desktop:w-90 desktop:max-w-[max(264px,45%)] ${floatingCard}`}
     >
-      <Button
-        variant="quiet"
+      <CloseButton
         size="small"
-        icon={X}
         aria-label={t`Close the problem list`}
         shortcut="Escape"
         onClick={closeProblemList}

@@ -7,6 +7,7 @@ import { readMarkdownLesson } from '../../../course/format/markdown/read-markdow
 import { paths } from '../../../course/outline.ts';
 import { isReadable } from '../../../course/reading/readable.ts';
 import type { RecordedLesson } from '../../../course/reading/recorded-lesson.ts';
+import { memoized } from '../../../lib/memoized.ts';
 import { IndexPage } from './index-page.tsx';
 import { LessonPage } from './lesson-page.tsx';
 import { SummaryPage } from './summary-page.tsx';
@@ -21,11 +22,7 @@ export interface ReadingSources {
 
 /** Returns a function that renders each page, by the name of its file. */
 export function readingPages(sources: ReadingSources): Map<string, () => Promise<string>> {
-  const parsed = new Map<string, Lesson>();
-  const lessonOf = (id: string): Lesson => {
-    if (!parsed.has(id)) parsed.set(id, readMarkdownLesson(sources.markdownOf(id), id));
-    return parsed.get(id)!;
-  };
+  const lessonOf = memoized((id) => readMarkdownLesson(sources.markdownOf(id), id));
   const renderPage = ({ title, about }: Heading, page: ReactNode): string =>
     `<!doctype html>${renderToStaticMarkup(<Document {...{ title, about, sources }}>{page}</Document>)}`;
   const readablePaths = paths

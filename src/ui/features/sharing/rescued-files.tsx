@@ -2,7 +2,7 @@
 
 import { t } from '@lingui/core/macro';
 import { Download } from 'lucide-react';
-import { Button } from '../../components/button.tsx';
+import { IconButton } from '../../components/button.tsx';
 import { downloadText } from '../../components/download.ts';
 import { useOpening } from '../../state/opening.ts';
 
@@ -20,8 +20,7 @@ export function RescuedFiles() {
               <span translate="no" className="min-w-0 flex-1 font-mono text-small break-all">
                 {name}
               </span>
-              <Button
-                variant="quiet"
+              <IconButton
                 icon={Download}
                 aria-label={t`Download ${name}`}
                 onClick={() => downloadText(path.slice(path.lastIndexOf('/') + 1), text)}

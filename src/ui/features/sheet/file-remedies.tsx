@@ -10,17 +10,14 @@ import { downloadOf } from '../../../course/sheets/running/missing-dependencies.
 import type { SheetPart } from '../../../course/sheets/sheet.ts';
 import { readClone } from '../../../protocol/repositories.ts';
 import type { Lack } from '../../../protocol/sheet-trial.ts';
-import { Button } from '../../components/button.tsx';
 import type { ChosenFile } from '../../components/chosen-files.ts';
 import { FileButton } from '../../components/file-button.tsx';
 import { readFiles } from '../../components/read-files.ts';
+import { useAttempt } from '../../components/use-attempt.ts';
 import { findFileSource } from '../../player/sheet/fetch-files.ts';
 import { addFiles, useSheet } from '../../player/sheet/sheet-store.ts';
-import { showActivityNote } from '../../state/activity/activity.ts';
-import { useAttempt } from './use-attempt.ts';
-
-/** Lets a button's label wrap, because one with a path or a host may need two lines. */
-export const WRAPPING_BUTTON = 'h-auto! min-h-6 max-w-full py-0.5 text-left whitespace-normal!';
+import { showActivityNote, useActivity } from '../../state/activity/activity.ts';
+import { RemedyButton, RemedyFailure } from './remedy-parts.tsx';
 
 interface Props {
   part: SheetPart;
@@ -38,7 +35,9 @@ function labelOf({ source, name }: FileOffer): string {
 
 export function FileRemedies({ part, lack, directory, onSupplied }: Props): JSX.Element {
   const open = useSheet((state) => state.open)!;
-  const { isBusy, error, attempt } = useAttempt();
+  const { isBusy, failure, attempt } = useAttempt();
+  // The signal aborts when the sheet is closed.
+  const signal = useActivity((state) => state.signal);
   const download = splitCommands(part.text)
     .map(downloadOf)
     .find((one) => one?.url === lack.name);
@@ -46,19 +45,18 @@ export function FileRemedies({ part, lack, directory, onSupplied }: Props): JSX.
   const offers = missingPath ? fileOffers(missingPath, open.sheet, open.saved.document, part) : [];
   const source = findFileSource(lack, part, directory, open);
   const host = source?.host ?? '';
-  const privacyHint = t`Share includes these files, so leave out private ones`;
   const supply = (files: Files, note: string, folderName?: string): void => {
     addFiles(files, lack.kind === 'repository' ? readClone(['clone', lack.name])?.name : folderName);
     if (note) showActivityNote(note);
     onSupplied();
   };
   const fetchFiles = (): void =>
-    attempt(async (signal) => {
+    attempt(async () => {
       const { files, skipped } = await source!.fetch(signal);
       if (!signal.aborted) supply(files, skipped.slice(0, 3).join(' '));
     });
   const choose = (chosen: ChosenFile[]): void =>
-    attempt(async (signal) => {
+    attempt(async () => {
       const { name, files, skipped } = await readFiles(chosen);
       const [firstFile, secondFile] = Object.values(files);
       const left = skipped.join('; ');
@@ -68,37 +66,26 @@ export function FileRemedies({ part, lack, directory, onSupplied }: Props): JSX.
       if (!signal.aborted)
         supply(isMissingFile ? { [missingPath]: firstFile } : files, left && t`Left out: ${left}`, name);
     });
+  const chooser = {
+    size: 'small',
+    tooltip: t`Share includes these files, so leave out private ones`,
+    onChoose: choose,
+  } as const;
   return (
     <>
       {source && (
-        <Button size="small" className={WRAPPING_BUTTON} aria-busy={isBusy} onClick={fetchFiles}>
+        <RemedyButton aria-busy={isBusy} onClick={fetchFiles}>
           {isBusy ? t`Loading…` : source.isBeside ? t`Fetch the files beside the sheet` : t`Fetch from ${host}`}
-        </Button>
+        </RemedyButton>
       )}
       {offers.map((offer) => (
-        <Button
-          key={`${offer.source} ${offer.name}`}
-          size="small"
-          className={WRAPPING_BUTTON}
-          onClick={() => supply(offer.files, '')}
-        >
+        <RemedyButton key={`${offer.source} ${offer.name}`} onClick={() => supply(offer.files, '')}>
           {labelOf(offer)}
-        </Button>
+        </RemedyButton>
       ))}
-      {missingPath && <FileButton size="small" tooltip={privacyHint} onChoose={choose}>{t`Choose files`}</FileButton>}
-      {lack.kind !== 'download' && (
-        <FileButton
-          size="small"
-          takes="folder"
-          tooltip={privacyHint}
-          onChoose={choose}
-        >{t`Choose a folder`}</FileButton>
-      )}
-      {error && (
-        <p role="alert" className="order-last w-full text-danger">
-          {error.message}
-        </p>
-      )}
+      {missingPath && <FileButton {...chooser}>{t`Choose files`}</FileButton>}
+      {lack.kind !== 'download' && <FileButton {...chooser} takes="folder">{t`Choose a folder`}</FileButton>}
+      <RemedyFailure message={failure} />
     </>
   );
 }

@@ -4,15 +4,15 @@ import type { JSX } from 'react';
 import type { ChosenFile } from '../../components/chosen-files.ts';
 import { FileButton } from '../../components/file-button.tsx';
 import { readFiles } from '../../components/read-files.ts';
+import { useAttempt } from '../../components/use-attempt.ts';
 import { PageNotIncludedError, pageLocationsOf, resolveLink } from '../../player/sheet/linked-pages.ts';
 import { useSheet } from '../../player/sheet/sheet-store.ts';
 import { followLink } from './follow-link.ts';
-import { useAttempt } from './use-attempt.ts';
 
 const scrollIntoView = (element: HTMLElement | null): void => void element?.scrollIntoView({ block: 'nearest' });
 
 export function JumpLink({ text, href, page }: { text: string; href: string; page: number }): JSX.Element {
-  const { isBusy, error, attempt } = useAttempt();
+  const { isBusy, failure, attempt } = useAttempt();
   const target = (): URL => resolveLink(href, pageLocationsOf(useSheet.getState().open!.saved)[page]!);
   const choose = (chosen: ChosenFile[]): void =>
     attempt(async () => {
@@ -36,10 +36,10 @@ export function JumpLink({ text, href, page }: { text: string; href: string; pag
         {text}
       </a>
       {isBusy && <span role="status" className="ml-1.5 text-small text-t2">{t`Loading…`}</span>}
-      {error && (
+      {failure && (
         <span ref={scrollIntoView} className="my-1 flex flex-wrap items-center gap-1.5 text-small">
           <span role="alert" className="text-danger">
-            {error.message}
+            {failure}
           </span>
           <FileButton size="small" takes="file" onChoose={choose}>{t`Choose its file`}</FileButton>
         </span>

@@ -6,7 +6,7 @@ import { t } from '@lingui/core/macro';
 import { Check, Pencil, Play, Save, Square } from 'lucide-react';
 import { type JSX, useState } from 'react';
 import type { SheetPart } from '../../../course/sheets/sheet.ts';
-import { Button } from '../../components/button.tsx';
+import { Button, IconButton } from '../../components/button.tsx';
 import { CommandBlock } from '../../components/command-block.tsx';
 import { Menu, type MenuSection } from '../../components/menu.tsx';
 import { well } from '../../components/surfaces.ts';
@@ -50,7 +50,7 @@ export function PartCard({ part }: { part: SheetPart }): JSX.Element {
 }
 
 function EditButton({ onClick }: { onClick(): void }): JSX.Element {
-  return <Button variant="quiet" size="small" icon={Pencil} aria-label={t`Edit this block`} onClick={onClick} />;
+  return <IconButton size="small" icon={Pencil} aria-label={t`Edit this block`} onClick={onClick} />;
 }
 
 function RunnableCard({ part, onEdit }: { part: SheetPart; onEdit(): void }): JSX.Element {

@@ -1,9 +1,10 @@
 /** Lets the user correct a part (code block) of a lab sheet: its kind, text and file name. The source is unchanged. */
 import { t } from '@lingui/core/macro';
-import { type FormEvent, type JSX, useEffect, useRef, useState } from 'react';
+import { type JSX, useEffect, useRef, useState } from 'react';
 import type { SheetPart } from '../../../course/sheets/sheet.ts';
 import { Button } from '../../components/button.tsx';
 import { fieldClass, lineField } from '../../components/control-classes.ts';
+import { Form, Select, verbatim } from '../../components/fields.tsx';
 import { correctPart, useSheet } from '../../player/sheet/sheet-store.ts';
 
 const KIND_LABELS: Record<SheetPart['kind'], string> = {
@@ -18,8 +19,7 @@ export function PartEditor({ part, onClose }: { part: SheetPart; onClose(): void
   const isCorrected = useSheet(({ open }) => open?.saved.document.corrections[part.id] !== undefined);
   const form = useRef<HTMLFormElement>(null);
   useEffect(() => form.current?.querySelector<HTMLElement>('input:invalid, textarea')?.focus(), []);
-  const submit = (event: FormEvent): void => {
-    event.preventDefault();
+  const submit = (): void => {
     correctPart(part.id, { kind, text, path: kind === 'file' ? path.trim() : '' });
     onClose();
   };
@@ -28,23 +28,18 @@ export function PartEditor({ part, onClose }: { part: SheetPart; onClose(): void
     onClose();
   };
   return (
-    <form
+    <Form
       ref={form}
       onSubmit={submit}
       className="flex flex-wrap justify-end gap-1.5 rounded-control bg-accent-soft p-2"
     >
-      <select
+      <Select
         aria-label={t`Kind of block`}
         value={kind}
-        onChange={({ target }) => setDraft({ ...draft, kind: target.value as SheetPart['kind'] })}
-        className={`${lineField} grow`}
-      >
-        {Object.entries(KIND_LABELS).map(([value, label]) => (
-          <option key={value} value={value}>
-            {label}
-          </option>
-        ))}
-      </select>
+        options={Object.entries(KIND_LABELS)}
+        onChange={(chosen) => setDraft({ ...draft, kind: chosen as SheetPart['kind'] })}
+        className="grow"
+      />
       {kind === 'file' && (
         <input
           required
@@ -61,9 +56,8 @@ export function PartEditor({ part, onClose }: { part: SheetPart; onClose(): void
       )}
       <textarea
         required
+        {...verbatim}
         aria-label={t`Text of the block`}
-        autoCapitalize="off"
-        spellCheck={false}
         rows={Math.min(14, text.split('\n').length + 2)}
         value={text}
         onChange={({ target }) => setDraft({ ...draft, text: target.value })}
@@ -72,6 +66,6 @@ export function PartEditor({ part, onClose }: { part: SheetPart; onClose(): void
       {isCorrected && <Button size="small" className="mr-auto" onClick={restore}>{t`As in the sheet`}</Button>}
       <Button size="small" variant="quiet" onClick={onClose}>{t`Cancel`}</Button>
       <Button size="small" variant="primary" type="submit">{t`Apply`}</Button>
-    </form>
+    </Form>
   );
 }

@@ -8,6 +8,7 @@ import { splitCommands } from '../../../course/sheets/commands.ts';
 import { commandCode } from '../../../course/sheets/running/outcomes.ts';
 import type { SheetPart } from '../../../course/sheets/sheet.ts';
 import { Button } from '../../components/button.tsx';
+import { Code } from '../../components/code.tsx';
 import { WithCode } from '../../components/with-code.tsx';
 import type { PartResult } from '../../player/sheet/part-state.ts';
 import { changePart, useSheet } from '../../player/sheet/sheet-store.ts';
@@ -16,6 +17,7 @@ import { FileRemedies } from './file-remedies.tsx';
 import { usePieces, valuesIn } from './pieces.ts';
 import { PreparationButton } from './preparation-button.tsx';
 import { HostButtons, lacksFiles, Remedies, RewordButton } from './remedies.tsx';
+import { NoteRow } from './remedy-parts.tsx';
 import { runPart, skipCommand } from './run-part.ts';
 import type { ShownProblem } from './use-start-problem.ts';
 import { ValueForm } from './value-form.tsx';
@@ -62,24 +64,21 @@ export function PartNotes({ part, trouble, onEdit }: Props): JSX.Element | null 
     );
   if (run?.is === 'blocked')
     return (
-      <div className="flex flex-wrap gap-1.5 text-small">
+      <NoteRow>
         <p role="status" className="w-full text-t2">
-          {t`The terminal of ${host} is still running:`}{' '}
-          <code translate="no" className="line-clamp-2 font-mono">
-            {run.command}
-          </code>
+          {t`The terminal of ${host} is still running:`} <Code className="line-clamp-2 font-mono">{run.command}</Code>
         </p>
         <Button size="small" onClick={() => void runPart(part, run.next, 'interrupt')}>{t`Interrupt it`}</Button>
         <Button size="small" onClick={() => void runPart(part, run.next, 'type')}>{t`Type into it`}</Button>
-      </div>
+      </NoteRow>
     );
   if (run?.is === 'overwriting')
     return (
-      <div className="flex flex-wrap gap-1.5 text-small">
+      <NoteRow>
         <p role="status" className="w-full text-t2">{t`${path} on ${host} has other contents, which would be lost.`}</p>
         <Button size="small" onClick={() => skipCommand(part, 0)}>{t`Keep my file`}</Button>
         <Button size="small" onClick={() => void runPart(part, 0, 'replace')}>{t`Replace the file`}</Button>
-      </div>
+      </NoteRow>
     );
   if (result?.failure)
     return (
@@ -93,7 +92,7 @@ export function PartNotes({ part, trouble, onEdit }: Props): JSX.Element | null 
   const { reason, advice, kind, name = '' } = trouble;
   if (reason)
     return (
-      <div className="flex flex-wrap gap-1.5 text-small">
+      <NoteRow>
         <p role="status" className="w-full text-danger">
           <WithCode text={reason} />
         </p>
@@ -104,7 +103,7 @@ export function PartNotes({ part, trouble, onEdit }: Props): JSX.Element | null 
         )}
         {kind && <PreparationButton lack={{ kind, name }} command={part.text} host={host} />}
         <Button size="small" onClick={onEdit}>{t`Edit`}</Button>
-      </div>
+      </NoteRow>
     );
   const progress = result ? progressText(part, result) : '';
   if (progress)
@@ -115,7 +114,7 @@ export function PartNotes({ part, trouble, onEdit }: Props): JSX.Element | null 
     );
   if ((result && result.next === undefined) || !verdict?.reason) return null;
   return (
-    <div className="flex flex-wrap items-center gap-1.5 text-small">
+    <NoteRow>
       <p className="w-full text-t2">
         <b>{t`In the trial:`}</b> <WithCode text={verdict.reason} />
       </p>
@@ -127,7 +126,7 @@ export function PartNotes({ part, trouble, onEdit }: Props): JSX.Element | null 
           onSupplied={() => changePart(id, { is: 'tried', verdict: undefined })}
         />
       )}
-    </div>
+    </NoteRow>
   );
 }
 

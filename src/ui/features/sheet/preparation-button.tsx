@@ -4,11 +4,11 @@ import { type Preparation, preparationFor } from '../../../course/sheets/running
 import type { Lack } from '../../../protocol/sheet-trial.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { runEffect } from '../../actions/effects.ts';
-import { Button } from '../../components/button.tsx';
+import { useAttempt } from '../../components/use-attempt.ts';
 import { useSheet } from '../../player/sheet/sheet-store.ts';
+import { useActivity } from '../../state/activity/activity.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { WRAPPING_BUTTON } from './file-remedies.tsx';
-import { useAttempt } from './use-attempt.ts';
+import { RemedyButton, RemedyFailure } from './remedy-parts.tsx';
 
 /** The most virtual time that is skipped while waiting for one command. */
 const MAX_STEP_SECONDS = 120;
@@ -22,12 +22,13 @@ interface Props {
 
 export function PreparationButton({ lack, command, host, onPrepared }: Props): JSX.Element | null {
   const sheet = useSheet(({ open }) => open!.sheet);
-  const { isBusy, error, attempt } = useAttempt();
+  const { isBusy, failure, attempt } = useAttempt();
   const findPreparation = (snapshot: Snapshot | null): Preparation | undefined =>
     snapshot ? preparationFor(lack, { sheet, command, host, snapshot }) : undefined;
   const label = useCluster(({ snapshot }) => findPreparation(snapshot)?.label);
   const prepare = (): void =>
-    attempt(async (signal) => {
+    attempt(async () => {
+      const { signal } = useActivity.getState();
       for (const [index, step] of (findPreparation(useCluster.getState().snapshot)?.steps ?? []).entries()) {
         const joinsUndoStep = index > 0;
         const { exit, output } = await runEffect(
@@ -42,15 +43,11 @@ export function PreparationButton({ lack, command, host, onPrepared }: Props): J
   return (
     <>
       {label && (
-        <Button size="small" className={WRAPPING_BUTTON} aria-busy={isBusy} onClick={prepare}>
+        <RemedyButton aria-busy={isBusy} onClick={prepare}>
           {label}
-        </Button>
+        </RemedyButton>
       )}
-      {error && (
-        <p role="alert" className="order-last w-full text-danger">
-          {error.message}
-        </p>
-      )}
+      <RemedyFailure message={failure} />
     </>
   );
 }

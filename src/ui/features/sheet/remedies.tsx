@@ -21,9 +21,10 @@ import { WithCode } from '../../components/with-code.tsx';
 import { type PartResult, partStatusOf } from '../../player/sheet/part-state.ts';
 import { changePart, correctPart, revealBlock, setPlaceholderValue, useSheet } from '../../player/sheet/sheet-store.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { FileRemedies, WRAPPING_BUTTON } from './file-remedies.tsx';
+import { FileRemedies } from './file-remedies.tsx';
 import { usePieces, type ValuePiece, valuesIn } from './pieces.ts';
 import { PreparationButton } from './preparation-button.tsx';
+import { NoteRow, RemedyButton } from './remedy-parts.tsx';
 import { runPart, skipCommand } from './run-part.ts';
 import { ValueForm } from './value-form.tsx';
 
@@ -48,18 +49,15 @@ const HOST_PROVIDES: Partial<Record<Lack['kind'], (machine: MachineView, name: s
   container: ({ containers }, name) => containers.some((one) => one.name.startsWith(name) || one.id.startsWith(name)),
 };
 
+function useHostNames(matches: (machine: MachineView) => unknown): string[] {
+  return useCluster(useShallow(({ snapshot }) => (snapshot?.machines ?? []).filter(matches).map(({ name }) => name)));
+}
+
 export function Remedies({ part, end, onEdit }: { part: SheetPart; end: PartResult; onEdit(): void }): JSX.Element {
   const { lack, next = 0, directory = '' } = end;
   const command = splitCommands(part.text)[next] ?? '';
-  const hosts = useCluster(
-    useShallow(({ snapshot }) =>
-      (snapshot?.machines ?? [])
-        .filter(
-          (machine) =>
-            machine.power && machine.name !== part.host && lack && HOST_PROVIDES[lack.kind]?.(machine, lack.name),
-        )
-        .map(({ name }) => name),
-    ),
+  const hosts = useHostNames(
+    (machine) => machine.power && machine.name !== part.host && lack && HOST_PROVIDES[lack.kind]?.(machine, lack.name),
   );
   // Another host would create a second swarm.
   const swarmExists = useCluster(
@@ -69,17 +67,11 @@ export function Remedies({ part, end, onEdit }: { part: SheetPart; end: PartResu
   // After a remedy, the part either waits for the user to press Run, or runs again at once.
   const awaitRun = (): void => changePart(part.id, { is: 'remedied' });
   const retry = (): void => void runPart(part, next);
+  const afterNameChosen = DESTRUCTIVE_COMMAND.test(command) ? awaitRun : retry;
   return (
-    <div className="flex flex-wrap items-center gap-1.5 text-small">
+    <NoteRow>
       <EarlierBlockHint part={part} command={command} lack={lack} />
-      {lack && (
-        <NameChoices
-          part={part}
-          command={command}
-          lack={lack}
-          onChosen={DESTRUCTIVE_COMMAND.test(command) ? awaitRun : retry}
-        />
-      )}
+      {lack && <NameChoices part={part} command={command} lack={lack} onChosen={afterNameChosen} />}
       {lacksFiles(lack) && <FileRemedies part={part} lack={lack} directory={directory} onSupplied={retry} />}
       {swarmExists ? (
         <p className="w-full text-t2">{t`The swarm exists already. Skip this command to keep it.`}</p>
@@ -91,19 +83,14 @@ export function Remedies({ part, end, onEdit }: { part: SheetPart; end: PartResu
       <PowerOnButtons host={part.host} onStarted={awaitRun} />
       <Button size="small" onClick={onEdit}>{t`Edit`}</Button>
       <Button size="small" onClick={() => skipCommand(part, next)}>{t`Skip`}</Button>
-    </div>
+    </NoteRow>
   );
 }
 
 /** Starts the part's own host, or the managers that a swarm without a leader misses. */
 function PowerOnButtons({ host, onStarted }: { host: string; onStarted(): void }): JSX.Element[] {
-  const stopped = useCluster(
-    useShallow(({ snapshot }) =>
-      (snapshot?.machines ?? [])
-        .filter(({ name, power, storedLog }) => !power && (name === host || (storedLog && !snapshot?.quorum?.leader)))
-        .map(({ name }) => name),
-    ),
-  );
+  const hasLeader = useCluster(({ snapshot }) => Boolean(snapshot?.quorum?.leader));
+  const stopped = useHostNames(({ name, power, storedLog }) => !power && (name === host || (storedLog && !hasLeader)));
   const start = (machine: string): void => {
     runEffects([{ type: 'fault', fault: { kind: 'power-on', machine } }]);
     onStarted();
@@ -111,42 +98,25 @@ function PowerOnButtons({ host, onStarted }: { host: string; onStarted(): void }
   return stopped.map((node) => <Button key={node} size="small" onClick={() => start(node)}>{t`Start ${node}`}</Button>);
 }
 
-/** Offers to run the part (code block) on another host, which it then keeps. */
-export function HostButtons({
-  part,
-  hosts,
-  from,
-}: {
+interface RetryProps {
   part: SheetPart;
-  hosts: readonly string[];
+  /** The index of the command at which the run continues. */
   from: number;
-}): JSX.Element[] {
+}
+
+/** Offers to run the part (code block) on another host, which it then keeps. */
+export function HostButtons({ part, from, hosts }: RetryProps & { hosts: readonly string[] }): JSX.Element[] {
   const runOn = (host: string): void => {
     correctPart(part.id, { host });
     void runPart({ ...part, host }, from);
   };
   return hosts
     .slice(0, MAX_CHOICES)
-    .map((host) => (
-      <Button
-        key={host}
-        size="small"
-        className={WRAPPING_BUTTON}
-        onClick={() => runOn(host)}
-      >{t`Run on ${host}`}</Button>
-    ));
+    .map((host) => <RemedyButton key={host} onClick={() => runOn(host)}>{t`Run on ${host}`}</RemedyButton>);
 }
 
 /** Offers to run a corrected form of the command, which the part then keeps. */
-export function RewordButton({
-  part,
-  command,
-  from,
-}: {
-  part: SheetPart;
-  command: string;
-  from: number;
-}): JSX.Element | null {
+export function RewordButton({ part, from, command }: RetryProps & { command: string }): JSX.Element | null {
   const rewording = rewordingOf(command);
   if (!rewording || !part.text.includes(command)) return null;
   const reword = (): void => {
@@ -154,25 +124,17 @@ export function RewordButton({
     correctPart(part.id, { text });
     void runPart({ ...part, text }, from);
   };
-  return (
-    <Button size="small" className={WRAPPING_BUTTON} onClick={reword}>
-      {rewording.label}
-    </Button>
-  );
+  return <RemedyButton onClick={reword}>{rewording.label}</RemedyButton>;
 }
 
 interface FailedCommand {
   part: SheetPart;
   command: string;
-  lack: Lack;
+  lack?: Lack;
 }
 
 /** Links to an earlier block that has not run, if the failed command probably depends on it. */
-function EarlierBlockHint({
-  part,
-  command,
-  lack,
-}: Omit<FailedCommand, 'lack'> & { lack: Lack | undefined }): JSX.Element | null {
+function EarlierBlockHint({ part, command, lack }: FailedCommand): JSX.Element | null {
   const cause = useSheet(({ open, ends }) => {
     const parts = open?.sheet.parts ?? [];
     const index = parts.findIndex(({ id }) => id === part.id);
@@ -195,7 +157,12 @@ function EarlierBlockHint({
 }
 
 /** Offers replacements for a name that the sheet uses but this swarm does not have. */
-function NameChoices({ part, command, lack, onChosen }: FailedCommand & { onChosen(): void }): JSX.Element | null {
+function NameChoices({
+  part,
+  command,
+  lack,
+  onChosen,
+}: Required<FailedCommand> & { onChosen(): void }): JSX.Element | null {
   const key = choiceKey(lack);
   const [isTyping, setTyping] = useState(false);
   const piece: ValuePiece | undefined = valuesIn(usePieces(command, part.host, key)).find((one) => one.key === key);
@@ -220,9 +187,9 @@ function NameChoices({ part, command, lack, onChosen }: FailedCommand & { onChos
         <WithCode text={t`Instead of ${written}, use:`} />
       </span>
       {choices.map(({ value, label }) => (
-        <Button key={value} size="small" translate="no" className={WRAPPING_BUTTON} onClick={() => chooseValue(value)}>
+        <RemedyButton key={value} translate="no" onClick={() => chooseValue(value)}>
           {label}
-        </Button>
+        </RemedyButton>
       ))}
       <Button size="small" onClick={() => setTyping(true)}>{t`Another value…`}</Button>
     </div>

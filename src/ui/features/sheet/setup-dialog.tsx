@@ -1,17 +1,18 @@
 /** The dialog that sets a lab sheet's hosts, and takes the folder that it would clone. Both restart the sheet. */
 import { plural, t } from '@lingui/core/macro';
 import { FolderOpen } from 'lucide-react';
-import { type FormEvent, type JSX, useEffect, useState } from 'react';
+import { type JSX, useEffect, useState } from 'react';
 import { exampleProjects } from '../../../content/examples/example-files.ts';
 import type { SheetSetup } from '../../../course/sheets/sheet.ts';
 import { Button } from '../../components/button.tsx';
 import type { ChosenFile } from '../../components/chosen-files.ts';
 import { lineField } from '../../components/control-classes.ts';
 import { Dialog } from '../../components/dialog.tsx';
+import { Form, SelectField, verbatim } from '../../components/fields.tsx';
 import { FileButton } from '../../components/file-button.tsx';
 import { Menu } from '../../components/menu.tsx';
 import { readFiles } from '../../components/read-files.ts';
-import { Labelled } from '../../player/controls/editor-fields.tsx';
+import { TextField } from '../../player/controls/editor-fields.tsx';
 import { Failure } from '../../player/controls/failure.tsx';
 import type { SavedSheet } from '../../player/sheet/saved-sheet.ts';
 import { restartSheet } from '../../player/sheet/sheet-activity.ts';
@@ -59,8 +60,7 @@ function SetupForm({ saved, setup, chosen }: Props & { chosen: readonly ChosenFi
       ({ message }: Error) => setFailure(message),
     );
   }, [chosen]);
-  const submit = (event: FormEvent): void => {
-    event.preventDefault();
+  const submit = (): void => {
     const hosts = names.split(/[\s,]+/).filter(Boolean);
     const isChanged = start !== setup.start || hosts.join() !== setup.hosts.join();
     const document = { ...saved.document, folder, ...(isChanged && { setup: { start, hosts } }) };
@@ -71,39 +71,26 @@ function SetupForm({ saved, setup, chosen }: Props & { chosen: readonly ChosenFi
     isName: true,
     onAction: () => setFolderState({ folder: { name, files }, skipped: '' }),
   }));
+  const removeFolder = (): void => setFolderState({ folder: undefined, skipped: '' });
   const count = Object.keys(folder?.files ?? {}).length;
   return (
     <Dialog title={t`Hosts and files`} onClose={close} width="w-[520px]">
-      <form onSubmit={submit} className="grid grid-cols-1 gap-2.5">
-        <Labelled name={t`The sheet starts with`}>
-          {(id) => (
-            <select
-              id={id}
-              value={start}
-              onChange={({ target }) => setStart(target.value as SheetSetup['start'])}
-              className={`${lineField} w-full`}
-            >
-              {Object.entries(START_LABELS).map(([value, label]) => (
-                <option key={value} value={value}>
-                  {label}
-                </option>
-              ))}
-            </select>
-          )}
-        </Labelled>
-        <Labelled name={t`Host names, separated by spaces`}>
-          {(id) => (
-            <input
-              id={id}
-              value={names}
-              disabled={start === 'laptop'}
-              autoCapitalize="off"
-              spellCheck={false}
-              onChange={({ target }) => setNames(target.value)}
-              className={`${lineField} w-full font-mono`}
-            />
-          )}
-        </Labelled>
+      <Form onSubmit={submit} className="grid grid-cols-1 gap-2.5">
+        <SelectField
+          label={t`The sheet starts with`}
+          value={start}
+          options={Object.entries(START_LABELS)}
+          onChange={(chosen) => setStart(chosen as SheetSetup['start'])}
+        />
+        <TextField
+          label={t`Host names, separated by spaces`}
+          {...verbatim}
+          maxLength={undefined}
+          value={names}
+          disabled={start === 'laptop'}
+          onChange={setNames}
+          className={`${lineField} w-full font-mono`}
+        />
         <p className="text-small text-t2">
           {t`The hosts have no internet. If the sheet clones a repository, choose your copy of it, or drop it here. Share includes all its files, so leave out private ones.`}
         </p>
@@ -117,12 +104,7 @@ function SetupForm({ saved, setup, chosen }: Props & { chosen: readonly ChosenFi
               </>
             )}
           </span>
-          {folder && (
-            <Button
-              variant="quiet"
-              onClick={() => setFolderState({ folder: undefined, skipped: '' })}
-            >{t`Remove`}</Button>
-          )}
+          {folder && <Button variant="quiet" onClick={removeFolder}>{t`Remove`}</Button>}
         </div>
         {skipped && <p className="text-small text-t2 wrap-anywhere">{t`Left out: ${skipped}`}</p>}
         <Failure message={failure} />
@@ -130,7 +112,7 @@ function SetupForm({ saved, setup, chosen }: Props & { chosen: readonly ChosenFi
           <Button variant="quiet" onClick={close}>{t`Cancel`}</Button>
           <Button data-destructive variant="primary" type="submit">{t`Start over with these`}</Button>
         </div>
-      </form>
+      </Form>
     </Dialog>
   );
 }

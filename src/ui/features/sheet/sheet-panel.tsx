@@ -4,7 +4,7 @@ import { t } from '@lingui/core/macro';
 import { ChevronDown, Ellipsis } from 'lucide-react';
 import { type JSX, useEffect, useRef, useState } from 'react';
 import { lessonDraft } from '../../../course/sheets/lesson-draft.ts';
-import { Button, CloseButton } from '../../components/button.tsx';
+import { Button, CloseButton, IconButton } from '../../components/button.tsx';
 import { Menu, type MenuSection } from '../../components/menu.tsx';
 import { ResumedNote } from '../../player/controls/resumed-note.tsx';
 import { reportSheetFailure, restartSheet } from '../../player/sheet/sheet-activity.ts';
@@ -100,8 +100,7 @@ function OpenSheet({ saved, sheet, onBrowse, onDraft }: Props & ParsedSheet): JS
         </div>
         {headings.length > 1 && <Menu variant="quiet" size="small" sections={contents}>{t`Contents`}</Menu>}
         <Menu variant="quiet" icon={Ellipsis} aria-label={t`Sheet options`} sections={[{ items: menuItems }]} />
-        <Button
-          variant="quiet"
+        <IconButton
           icon={ChevronDown}
           aria-label={t`Collapse the panel`}
           onClick={() => setPanelExpanded(false)}

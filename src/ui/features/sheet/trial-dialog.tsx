@@ -1,9 +1,10 @@
 /** The trial is a dry run of a lab sheet on a separate cluster. This dialog runs it and lists the problem blocks. */
 import { plural, t } from '@lingui/core/macro';
-import { type JSX, useEffect, useState } from 'react';
+import { type JSX, type ReactNode, useEffect, useState } from 'react';
 import type { Sheet, SheetDocument, SheetPart } from '../../../course/sheets/sheet.ts';
 import type { PartVerdict } from '../../../protocol/sheet-trial.ts';
 import { Button } from '../../components/button.tsx';
+import { Code } from '../../components/code.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import { WithCode } from '../../components/with-code.tsx';
 import { Failure } from '../../player/controls/failure.tsx';
@@ -43,9 +44,14 @@ export function TrialDialog({ document, sheet: { parts, buttonless }, onClose }:
   };
   // `buttonless` are the commands in the text for which the sheet has no Run button.
   const buttonlessCount = buttonless.length;
-  const goButton = (scrollTarget: SheetState['goal']): JSX.Element => (
-    <Button size="small" onClick={closeAnd(() => revealBlock(scrollTarget))}>{t`Go to the block`}</Button>
+  const listItem = (key: string | number, scrollTarget: SheetState['goal'], content: ReactNode): JSX.Element => (
+    <li key={key} className="flex items-start gap-3 border-t border-line py-2">
+      <div className="min-w-0 flex-1">{content}</div>
+      <Button size="small" onClick={closeAnd(() => revealBlock(scrollTarget))}>{t`Go to the block`}</Button>
+    </li>
   );
+  const notable = rows.filter(({ outcome, reason, cause }) => (outcome !== 'works' || reason) && !cause);
+  const untried = end ? buttonless.slice(0, MAX_BUTTONLESS_ROWS) : [];
   return (
     <Dialog title={t`Try this sheet`} onClose={onClose}>
       <p role="status" className="font-semibold">
@@ -60,29 +66,8 @@ export function TrialDialog({ document, sheet: { parts, buttonless }, onClose }:
       <p className="mt-1 text-small text-t2">{t`Your cluster stays as it is. A block works if its commands succeed, or get the error that the sheet shows. Their output is checked only for errors, unanswered pings and empty lists.`}</p>
       <Failure message={end?.failure} />
       <ul className="mt-2 text-small wrap-anywhere">
-        {rows
-          .filter(({ outcome, reason, cause }) => (outcome !== 'works' || reason) && !cause)
-          .map((row) => (
-            <li key={row.part.id} className="flex items-start gap-3 border-t border-line py-2">
-              <div className="min-w-0 flex-1">
-                <Verdict {...row} />
-                <DependentFailures rows={rows.filter(({ cause }) => cause === row.part.id)} />
-              </div>
-              {goButton({ part: row.part.id })}
-            </li>
-          ))}
-        {end &&
-          [...buttonless.slice(0, MAX_BUTTONLESS_ROWS).entries()].map(([index, { command, block }]) => (
-            <li key={index} className="flex items-start gap-3 border-t border-line py-2">
-              <div className="min-w-0 flex-1">
-                <code translate="no" className="line-clamp-2 font-mono">
-                  {command}
-                </code>
-                <b>{t`No button.`}</b> {t`It was not tried. Students have to type it themselves.`}
-              </div>
-              {goButton({ block })}
-            </li>
-          ))}
+        {notable.map((row) => listItem(row.part.id, { part: row.part.id }, <RootVerdict root={row} rows={rows} />))}
+        {untried.map(({ command, block }, index) => listItem(index, { block }, <Untried command={command} />))}
       </ul>
       {!end && <Button className="mt-2" onClick={onClose}>{t`Cancel`}</Button>}
       {end && working < total && <Button className="mt-2" onClick={closeAnd(openSetup)}>{t`Hosts and files…`}</Button>}
@@ -95,34 +80,45 @@ type Row = Omit<PartVerdict, 'part'> & { part: SheetPart };
 function Verdict({ part, outcome, reason }: Row): JSX.Element {
   return (
     <>
-      <code
-        translate="no"
-        className="line-clamp-2 font-mono whitespace-pre-line"
-      >{`${part.host}: ${part.path || part.text}`}</code>
+      <Code className="line-clamp-2 font-mono whitespace-pre-line">{`${part.host}: ${part.path || part.text}`}</Code>
       <b className={outcome === 'fails' ? 'text-danger' : ''}>{OUTCOME_LABELS[outcome]}.</b> <WithCode text={reason} />
     </>
   );
 }
 
-function DependentFailures({ rows }: { rows: readonly Row[] }): JSX.Element | null {
-  const count = rows.length;
-  if (count === 0) return null;
+function Untried({ command }: { command: string }): JSX.Element {
   return (
-    <details className="mt-1">
-      <summary className="min-h-6 cursor-pointer text-t2">
-        {plural(count, {
-          one: '# later block fails for the same reason',
-          other: '# later blocks fail for the same reason',
-        })}
-      </summary>
-      <ul className="space-y-1.5 border-l-2 border-line pl-2.5">
-        {rows.map((row) => (
-          <li key={row.part.id}>
-            <Verdict {...row} />
-          </li>
-        ))}
-      </ul>
-    </details>
+    <>
+      <Code className="line-clamp-2 font-mono">{command}</Code>
+      <b>{t`No button.`}</b> {t`It was not tried. Students have to type it themselves.`}
+    </>
+  );
+}
+
+/** Shows a block's verdict, and below it the later blocks that fail because of it. */
+function RootVerdict({ root, rows }: { root: Row; rows: readonly Row[] }): JSX.Element {
+  const dependents = rows.filter(({ cause }) => cause === root.part.id);
+  const count = dependents.length;
+  if (count === 0) return <Verdict {...root} />;
+  return (
+    <>
+      <Verdict {...root} />
+      <details className="mt-1">
+        <summary className="min-h-6 cursor-pointer text-t2">
+          {plural(count, {
+            one: '# later block fails for the same reason',
+            other: '# later blocks fail for the same reason',
+          })}
+        </summary>
+        <ul className="space-y-1.5 border-l-2 border-line pl-2.5">
+          {dependents.map((row) => (
+            <li key={row.part.id}>
+              <Verdict {...row} />
+            </li>
+          ))}
+        </ul>
+      </details>
+    </>
   );
 }
 

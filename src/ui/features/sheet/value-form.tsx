@@ -3,6 +3,7 @@ import { t } from '@lingui/core/macro';
 import { type JSX, type ReactNode, useEffect, useRef, useState } from 'react';
 import { Button } from '../../components/button.tsx';
 import { lineField } from '../../components/control-classes.ts';
+import { Form, verbatim } from '../../components/fields.tsx';
 import { WithCode } from '../../components/with-code.tsx';
 import { setPlaceholderValue, useSheet } from '../../player/sheet/sheet-store.ts';
 import type { ValuePiece } from './pieces.ts';
@@ -20,13 +21,8 @@ interface Props {
   children?: ReactNode;
 }
 
-export function ValueForm({
-  piece: { key, written, value, choices = [], why },
-  onClose,
-  onSet = onClose,
-  onSkip,
-  children,
-}: Props): JSX.Element {
+export function ValueForm({ piece, onClose, onSet = onClose, onSkip, children }: Props): JSX.Element {
+  const { key, written, value, choices = [], why } = piece;
   const [typed, setTyped] = useState<string | null>(null);
   const isUserValue = useSheet(({ open }) => Object.hasOwn(open?.saved.document.values ?? {}, key));
   const input = useRef<HTMLInputElement>(null);
@@ -40,12 +36,9 @@ export function ValueForm({
     onSet();
   };
   return (
-    <form
+    <Form
       className="flex w-full flex-wrap gap-1.5 rounded-control bg-accent-soft p-2 text-small"
-      onSubmit={(event) => {
-        event.preventDefault();
-        applyValue(text.trim());
-      }}
+      onSubmit={() => applyValue(text.trim())}
     >
       {value === null && why && (
         <p role="status" className="font-semibold">
@@ -56,9 +49,8 @@ export function ValueForm({
         {t`Value for ${written}`}
         <input
           ref={input}
+          {...verbatim}
           value={text}
-          autoCapitalize="off"
-          spellCheck={false}
           onChange={({ target }) => setTyped(target.value)}
           className={`${lineField} font-mono`}
         />
@@ -83,6 +75,6 @@ export function ValueForm({
         <Button size="small" variant="quiet" onClick={onClose}>{t`Cancel`}</Button>
         <Button size="small" variant="primary" type="submit" disabled={text.trim() === ''}>{t`Use this value`}</Button>
       </div>
-    </form>
+    </Form>
   );
 }

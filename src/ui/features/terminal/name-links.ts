@@ -1,33 +1,30 @@
 /**
  * Turns names in the terminal into links: hovering highlights the object in the view, a click selects it, a URL
- * opens the Browser, and `swarmscope:` the manual. Hovering over an object in the view marks its name in the terminal.
+ * opens the Browser, and `swarmscope:` the manual.
  */
 
 import type { ILink, Terminal } from '@xterm/xterm';
 import type { ObjectRef } from '../../../protocol/events.ts';
-import { palettes } from '../../look/palette.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { hasManual, manualAddress } from '../../state/manual.ts';
 import { openPage } from '../../state/requested-page.ts';
-import { HOVERED, keepMarked } from './marks.ts';
 import { type NameInLine, namesInLine } from './names-in-line.ts';
 
 /** Returns the names in one row of the buffer. Simplified: a name that wraps to the next row is not joined up. */
-function namesAt(terminal: Terminal, line: number, host: string): NameInLine[] {
+export function namesAt(terminal: Terminal, line: number, host: string): NameInLine[] {
   const { snapshot } = useCluster.getState();
   const text = terminal.buffer.active.getLine(line)?.translateToString(true) ?? '';
   return snapshot && text !== '' ? namesInLine(text, snapshot, host) : [];
 }
 
-/** `onHover` is called when the pointer enters or leaves a link. Returns a function that stops the marking. */
-export function linkNames(terminal: Terminal, host: string, onHover: (ref: ObjectRef | null) => void): () => void {
+/** `onHover` is called when the pointer enters or leaves a link. */
+export function linkNames(terminal: Terminal, host: string, onHover: (ref: ObjectRef | null) => void): void {
   terminal.registerLinkProvider({
     provideLinks: (y, callback) => {
       const names = namesAt(terminal, y - 1, host).filter(({ target }) => !('manual' in target) || hasManual());
       callback(names.length === 0 ? undefined : names.map((name) => linkOf(name, y, onHover)));
     },
   });
-  return markHovered(terminal, host);
 }
 
 function linkOf({ from, to, target }: NameInLine, y: number, onHover: (ref: ObjectRef | null) => void): ILink {
@@ -44,14 +41,4 @@ function linkOf({ from, to, target }: NameInLine, y: number, onHover: (ref: Obje
     hover: () => ref && onHover(ref),
     leave: () => ref && onHover(null),
   };
-}
-
-/** Marks every visible mention of the hovered object. */
-function markHovered(terminal: Terminal, host: string): () => void {
-  const { inverse: backgroundColor, onInverse: foregroundColor } = palettes.dark;
-  return keepMarked(terminal, HOVERED, (row, ref) =>
-    namesAt(terminal, terminal.buffer.active.viewportY + row, host)
-      .filter(({ target }) => 'ref' in target && target.ref === ref)
-      .map(({ from, to }) => ({ x: from, width: to - from, backgroundColor, foregroundColor })),
-  );
 }

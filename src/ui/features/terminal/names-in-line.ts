@@ -43,6 +43,14 @@ export function namesInLine(line: string, snapshot: Snapshot, host: string): Nam
   return found.sort((a, b) => a.from - b.from);
 }
 
+const MOST_SPECIFIC_FIRST = ['task:', 'container:', 'machine:', 'service:'];
+
+/** Returns the most specific object that the line names, so that a table's row can stand for it. */
+export function refInLine(line: string, snapshot: Snapshot): ObjectRef | null {
+  const refs = namesInLine(line, snapshot, '').flatMap(({ target }) => ('ref' in target ? target.ref : []));
+  return MOST_SPECIFIC_FIRST.flatMap((kind) => refs.filter((ref) => ref.startsWith(kind)))[0] ?? null;
+}
+
 /**
  * Returns true if the name stands alone. `nginx` in `nginx:1.26` and `web` in `--name=/web` do not; the names in
  * `node1:8080` and `web.1@node1` do.

@@ -11,21 +11,17 @@ export function PreviewOfLine({ host }: { host: string | null }) {
   const isDestructive = usePreview((state) => host !== null && state.destructive.has(host));
   return (
     <div role="status" className="pointer-events-none absolute inset-2 z-[5] flex items-end justify-end">
-      {preview ? (
-        <PreviewResult preview={preview} />
-      ) : (
-        host !== null && isDestructive && <PreviewButton onClick={() => sendInput(host, PREVIEW_KEY)} />
-      )}
+      {preview ? <PreviewResult preview={preview} /> : host !== null && isDestructive && <PreviewButton host={host} />}
     </div>
   );
 }
 
-function PreviewButton({ onClick }: { onClick(): void }) {
+function PreviewButton({ host }: { host: string }) {
   return (
     <button
       type="button"
       onClick={() => {
-        onClick();
+        sendInput(host, PREVIEW_KEY);
         requestTerminalFocus();
       }}
       className="pointer-events-auto flex h-11 items-center gap-2 rounded-control border border-line2 bg-card px-3 text-small desktop:h-7"

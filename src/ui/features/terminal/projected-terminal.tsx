@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { AArrowDown, AArrowUp } from 'lucide-react';
 import { type JSX, useEffect, useLayoutEffect, useState } from 'react';
-import { Button } from '../../components/button.tsx';
+import { Button, IconButton } from '../../components/button.tsx';
 import { closeTab, useDock } from '../../state/dock.ts';
 import { useWindowHeight } from '../../state/hooks.ts';
 import {
@@ -68,14 +68,12 @@ function Controls(): JSX.Element {
   return (
     <div className="ml-auto flex gap-1">
       {([-1, 1] as const).map((direction) => (
-        <Button
+        <IconButton
           key={direction}
-          variant="quiet"
           size="small"
           icon={direction > 0 ? AArrowUp : AArrowDown}
           aria-label={direction > 0 ? t`Larger terminal text` : t`Smaller terminal text`}
           aria-disabled={nextTerminalTextSize(direction) === undefined}
-          className="aria-disabled:opacity-45"
           onClick={() => changeTerminalTextSize(direction)}
         />
       ))}

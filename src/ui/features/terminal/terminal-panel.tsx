@@ -5,7 +5,7 @@ import { Trans } from '@lingui/react/macro';
 import { ChevronDown, ChevronUp } from 'lucide-react';
 import { type ReactNode, Suspense, useEffect } from 'react';
 import { flushSync } from 'react-dom';
-import { Button } from '../../components/button.tsx';
+import { Button, IconButton } from '../../components/button.tsx';
 import { ErrorBoundary } from '../../components/error-boundary.tsx';
 import { lazyAfter, lazyWithRetry } from '../../components/lazy.tsx';
 import { useHasLesson } from '../../state/activity/activity.ts';
@@ -56,14 +56,8 @@ interface TerminalPanelProps {
   children?: ReactNode;
 }
 
-export function TerminalPanel({
-  folded = false,
-  isProjected,
-  hidesTabs,
-  onFold,
-  heightButton,
-  children,
-}: TerminalPanelProps) {
+export function TerminalPanel(props: TerminalPanelProps) {
+  const { folded = false, isProjected, hidesTabs, onFold, heightButton, children } = props;
   const host = useTerminalHost();
   const tab = useDock((state) => state.tab);
   const isWide = useMedia(WIDE);
@@ -106,8 +100,7 @@ export function TerminalPanel({
           </Button>
         )}
         {onFold && (
-          <Button
-            variant="quiet"
+          <IconButton
             size="small"
             icon={folded ? ChevronUp : ChevronDown}
             aria-label={folded ? t`Show the terminal` : t`Hide the terminal`}

@@ -6,7 +6,6 @@
 import { t } from '@lingui/core/macro';
 import { Terminal } from '@xterm/xterm';
 import { terminalThemeOf } from '../../look/terminal-theme.ts';
-import { markProof } from './mark-proof.ts';
 import '@xterm/xterm/css/xterm.css';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import { isPageKeyInTerminal } from '../../actions/keyboard.ts';
@@ -22,7 +21,7 @@ import { acceptDroppedFiles } from './drop-files.ts';
 import { fitProjector } from './fit-projector.ts';
 import { fitTables } from './fit-tables.ts';
 import { followOutput } from './follow-output.ts';
-import { markSelected, refInRow } from './mark-selected.ts';
+import { refInRow, startMarking } from './marks.ts';
 import { linkNames } from './name-links.ts';
 import { reportOutputRows } from './output-rows.ts';
 import { startScreenReaderMode } from './screen-reader-mode.ts';
@@ -66,16 +65,14 @@ export async function createTerminalView(host: string, parent: HTMLElement): Pro
   terminal.attachCustomKeyEventHandler((event) => handlePreviewKey(event, host) && handleTerminalKey(event, terminal));
   terminal.onData((data) => sendTyped(host, data));
   terminal.onResize(({ cols, rows }) => resizeTerminal(host, cols, rows));
-  const stopLinks = linkNames(terminal, host, watchHover(terminal, element));
-  const stopMarking = markSelected(terminal);
-  const stopMarkingProof = markProof(terminal);
+  linkNames(terminal, host, watchHover(terminal, element));
+  const stops = [...startMarking(terminal, host), followOutput(terminal, element, host)];
   // xterm takes the focus on a mouse event, which not every browser sends for a tap.
   element.addEventListener('click', () => terminal.focus());
   acceptDroppedFiles(element, host);
-  const stopFollowing = followOutput(terminal, element, host);
   const rows = isProjected ? null : reportOutputRows(terminal, host);
   const sizing = (isProjected ? fitProjector : fitTables)(terminal, element, host);
-  const stopSizing = useTerminalTextSize.subscribe(sizing.fit);
+  stops.push(sizing.stop, useTerminalTextSize.subscribe(sizing.fit));
   sizing.fit();
   const detach = attachSink(host, { write: sizing.write, markCommand: rows?.markCommand });
   let stopReaderMode: (() => void) | null = null;
@@ -91,13 +88,8 @@ export async function createTerminalView(host: string, parent: HTMLElement): Pro
     dispose: () => {
       detach();
       stopReaderMode?.();
-      sizing.stop();
-      stopLinks();
-      stopMarking();
-      stopMarkingProof();
-      stopFollowing();
       rows?.stop();
-      stopSizing();
+      for (const stop of stops) stop();
       // The listeners on the terminal and on its element end with them.
       terminal.dispose();
       element.remove();

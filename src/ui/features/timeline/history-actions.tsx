@@ -4,7 +4,7 @@
  */
 import { t } from '@lingui/core/macro';
 import { ChevronRight } from 'lucide-react';
-import { Fragment, type JSX, type ReactNode } from 'react';
+import { type ComponentProps, Fragment, type JSX } from 'react';
 import type { EventId, Micros } from '../../../protocol/events.ts';
 import { seekTo } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
@@ -145,20 +145,12 @@ function Steps({ entry: { after, chapters }, upTo, isCurrent, open, onOpen }: St
   );
 }
 
-function ExpandButton({
-  isOpen,
-  onClick,
-  children,
-}: {
-  isOpen: boolean;
-  onClick: () => void;
-  children: ReactNode;
-}): JSX.Element {
+function ExpandButton({ isOpen, children, ...button }: ComponentProps<'button'> & { isOpen: boolean }): JSX.Element {
   return (
     <button
       type="button"
       aria-expanded={isOpen}
-      onClick={onClick}
+      {...button}
       className="flex w-full min-w-0 items-center gap-1.5 py-1 pl-3 text-left -outline-offset-2 hover:bg-raise phone:min-h-11 [&>span]:wrap-anywhere"
     >
       <ChevronRight size={14} aria-hidden="true" className={`flex-none text-t2 ${isOpen ? 'rotate-90' : ''}`} />

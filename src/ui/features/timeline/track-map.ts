@@ -2,6 +2,8 @@
  * Converts between virtual time and positions on the time bar's track, which are fractions (shares) of its width. The
  * map is monotone, and linear within each beat (the span of one caption). See `chapters.ts` for the other terms.
  */
+
+import { cached } from '../../../lib/cached.ts';
 import type { Beat, ChapterStep } from '../../../protocol/beat.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import { type Chapter, chapterAt } from './chapters.ts';
@@ -66,8 +68,7 @@ export class TrackMap {
   }
 
   #segmentsOf(chapter: Chapter): Segment[] {
-    if (!this.#segments.has(chapter)) this.#segments.set(chapter, segmentsOf(chapter, this.#end));
-    return this.#segments.get(chapter)!;
+    return cached(this.#segments, chapter, () => segmentsOf(chapter, this.#end));
   }
 }
 

@@ -4,7 +4,7 @@ import { Redo2, Undo2 } from 'lucide-react';
 import type { JSX } from 'react';
 import { actionName } from '../../actions/action-name.ts';
 import { undoOrRedo, useUndoTarget } from '../../actions/undo.ts';
-import { Button } from '../../components/button.tsx';
+import { Button, IconButton } from '../../components/button.tsx';
 
 const DISABLED_CLASS = 'aria-disabled:hover:bg-transparent!';
 
@@ -32,8 +32,7 @@ export function RedoButton(): JSX.Element {
   const redo = useUndoTarget('redo');
   const name = redo && actionName(redo);
   return (
-    <Button
-      variant="quiet"
+    <IconButton
       icon={Redo2}
       aria-label={name ? t`Redo: ${name}` : t`Redo`}
       aria-disabled={!redo}

@@ -1,10 +1,10 @@
 /** Edits an assignment. Edits are saved at once and can be undone. Those that affect students' work ask first. */
 import { plural, t } from '@lingui/core/macro';
-import { ArrowDown, ArrowUp, Trash2, Undo2 } from 'lucide-react';
+import { ArrowDown, ArrowUp, Undo2 } from 'lucide-react';
 import { type JSX, useState } from 'react';
 import type { Assignment, AssignmentItem } from '../../../../course/grading/assignment.ts';
 import { isIncident } from '../../../../course/incidents/incident.ts';
-import { Button } from '../../../components/button.tsx';
+import { Button, IconButton, RemoveButton } from '../../../components/button.tsx';
 import { Dialog } from '../../../components/dialog.tsx';
 import { TextField } from '../../../player/controls/editor-fields.tsx';
 import { saveAssignment, useOwnAssignments } from '../../../player/homework/own-assignments.ts';
@@ -129,27 +129,19 @@ function ItemRow(props: { items: Items; index: number; points: number; onEdit: (
           </p>
         )}
       </div>
-      <Button
-        variant="quiet"
+      <IconButton
         icon={ArrowUp}
         aria-label={t`Move ${title} up`}
         disabled={index === 0}
         onClick={() => moveTo(index - 1)}
       />
-      <Button
-        variant="quiet"
+      <IconButton
         icon={ArrowDown}
         aria-label={t`Move ${title} down`}
         disabled={index === items.length - 1}
         onClick={() => moveTo(index + 1)}
       />
-      <Button
-        data-destructive
-        variant="quiet"
-        icon={Trash2}
-        aria-label={t`Remove ${title}`}
-        onClick={() => onEdit(items.toSpliced(index, 1))}
-      />
+      <RemoveButton aria-label={t`Remove ${title}`} onClick={() => onEdit(items.toSpliced(index, 1))} />
     </li>
   );
 }

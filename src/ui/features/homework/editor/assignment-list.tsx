@@ -1,10 +1,11 @@
 /** Lists the teacher's assignments, with controls to make one and to restore a deleted one. */
 import { t } from '@lingui/core/macro';
-import { Pencil, Trash2 } from 'lucide-react';
-import { type FormEvent, type JSX, useState } from 'react';
+import { Pencil } from 'lucide-react';
+import { type JSX, useState } from 'react';
 import type { Assignment } from '../../../../course/grading/assignment.ts';
-import { Button } from '../../../components/button.tsx';
+import { Button, IconButton, RemoveButton } from '../../../components/button.tsx';
 import { lineField } from '../../../components/control-classes.ts';
+import { Form } from '../../../components/fields.tsx';
 import {
   deleteAssignment,
   deletePermanently,
@@ -15,66 +16,48 @@ import { MAX_TITLE } from './assignment-editor.tsx';
 import { newAssignment } from './assignment-edits.ts';
 
 type Action = (assignment: Assignment) => void;
+type Actions = Record<'onEdit' | 'onShare' | 'onGrade', Action>;
 
-export function AssignmentList({
-  onEdit,
-  onShare,
-  onGrade,
-}: Record<'onEdit' | 'onShare' | 'onGrade', Action>): JSX.Element {
+export function AssignmentList({ onEdit, ...actions }: Actions): JSX.Element {
   const { assignments, deleted } = useOwnAssignments();
   return (
     <section aria-labelledby="own-assignments">
       <h3 id="own-assignments" className="mb-1 text-large font-bold">{t`Assignments`}</h3>
       <p className="mb-2 text-t2">{t`Hand out lessons, tests and exercises as one link. Each student hands in one file.`}</p>
       <ul className="mb-3 empty:hidden">
-        {assignments.map((assignment) => {
-          const { id, title, items } = assignment;
-          const isEmpty = items.length === 0;
-          return (
-            <Row key={id} title={title}>
-              <Button
-                disabled={isEmpty}
-                aria-label={t`Share ${title}`}
-                onClick={() => onShare(assignment)}
-              >{t`Share`}</Button>
-              <Button
-                disabled={isEmpty}
-                aria-label={t`Grade ${title}`}
-                onClick={() => onGrade(assignment)}
-              >{t`Grade`}</Button>
-              <Button
-                variant="quiet"
-                icon={Pencil}
-                aria-label={t`Edit the assignment ${title}`}
-                onClick={() => onEdit(assignment)}
-              />
-              <Button
-                data-destructive
-                variant="quiet"
-                icon={Trash2}
-                aria-label={t`Delete ${title}`}
-                onClick={() => deleteAssignment(id)}
-              />
-            </Row>
-          );
-        })}
-        {deleted.map((assignment) => {
-          const { id, title } = assignment;
-          // The harmless button is the one that a double click on Delete hits.
-          return (
-            <Row key={`deleted ${id}`} title={t`Deleted: ${title}`} isDeleted>
-              <Button
-                data-destructive
-                variant="quiet"
-                onClick={() => deletePermanently(id)}
-              >{t`Delete for good`}</Button>
-              <Button onClick={() => saveAssignment(assignment)}>{t`Restore it`}</Button>
-            </Row>
-          );
-        })}
+        {assignments.map((assignment) => (
+          <AssignmentRow key={assignment.id} assignment={assignment} onEdit={onEdit} {...actions} />
+        ))}
+        {deleted.map((assignment) => (
+          <DeletedRow key={`deleted ${assignment.id}`} assignment={assignment} />
+        ))}
       </ul>
       <NewAssignmentForm onMade={onEdit} />
     </section>
+  );
+}
+
+function AssignmentRow({ assignment, onEdit, onShare, onGrade }: Actions & { assignment: Assignment }): JSX.Element {
+  const { id, title, items } = assignment;
+  const isEmpty = items.length === 0;
+  return (
+    <Row title={title}>
+      <Button disabled={isEmpty} aria-label={t`Share ${title}`} onClick={() => onShare(assignment)}>{t`Share`}</Button>
+      <Button disabled={isEmpty} aria-label={t`Grade ${title}`} onClick={() => onGrade(assignment)}>{t`Grade`}</Button>
+      <IconButton icon={Pencil} aria-label={t`Edit the assignment ${title}`} onClick={() => onEdit(assignment)} />
+      <RemoveButton aria-label={t`Delete ${title}`} onClick={() => deleteAssignment(id)} />
+    </Row>
+  );
+}
+
+/** The harmless button is the one that a double click on Delete hits. */
+function DeletedRow({ assignment }: { assignment: Assignment }): JSX.Element {
+  const { id, title } = assignment;
+  return (
+    <Row title={t`Deleted: ${title}`} isDeleted>
+      <Button data-destructive variant="quiet" onClick={() => deletePermanently(id)}>{t`Delete for good`}</Button>
+      <Button onClick={() => saveAssignment(assignment)}>{t`Restore it`}</Button>
+    </Row>
   );
 }
 
@@ -89,14 +72,13 @@ function Row({ title, isDeleted, children }: { title: string; isDeleted?: boolea
 
 function NewAssignmentForm({ onMade }: { onMade: Action }) {
   const [title, setTitle] = useState('');
-  const submit = (event: FormEvent): void => {
-    event.preventDefault();
+  const submit = (): void => {
     const created = newAssignment(title.trim());
     saveAssignment(created);
     onMade(created);
   };
   return (
-    <form onSubmit={submit} className="mb-2 flex flex-wrap gap-2">
+    <Form onSubmit={submit} className="mb-2 flex flex-wrap gap-2">
       <input
         aria-label={t`Title of a new assignment`}
         placeholder={t`Title of a new assignment`}
@@ -108,6 +90,6 @@ function NewAssignmentForm({ onMade }: { onMade: Action }) {
         className={`${lineField} flex-1 basis-52`}
       />
       <Button type="submit">{t`Make an assignment`}</Button>
-    </form>
+    </Form>
   );
 }

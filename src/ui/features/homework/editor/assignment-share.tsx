@@ -1,7 +1,8 @@
 /** Hands an assignment out as a link, a QR code or a file. */
 import { t } from '@lingui/core/macro';
 import { Download } from 'lucide-react';
-import { type JSX, type ReactNode, useEffect, useMemo, useState } from 'react';
+import { type JSX, type PropsWithChildren, useEffect, useMemo, useState } from 'react';
+import type { Lesson } from '../../../../course/format/lesson.ts';
 import type { Assignment } from '../../../../course/grading/assignment.ts';
 import { MAX_ASSIGNMENT, writeAssignment } from '../../../../course/grading/assignment-file.ts';
 import { isLoopback } from '../../../actions/file-address.ts';
@@ -20,29 +21,10 @@ import { PlaytestGate } from './playtest-gate.tsx';
 export function AssignmentShare({
   assignment,
   children,
-}: {
-  assignment: Assignment;
-  children?: ReactNode;
-}): JSX.Element | null {
+}: PropsWithChildren<{ assignment: Assignment }>): JSX.Element | null {
   const [address, setAddress] = useState<string | null>(null);
   const userLessons = useUserLessons((state) => state.lessons);
-  const warnings = useMemo(
-    () =>
-      assignment.items.flatMap((item) => {
-        const { title } = parsedItemOf(item);
-        return [
-          ...(updatedItem(item, userLessons)
-            ? [
-                t`The assignment's copy of “${title}” differs from the lesson as it is now. Edit the assignment to update it.`,
-              ]
-            : []),
-          ...(pointsFor(item, assignment) === 0
-            ? [t`“${title}” earns no points: it has no scored question and no exercise.`]
-            : []),
-        ];
-      }),
-    [assignment, userLessons],
-  );
+  const warnings = useMemo(() => warningsAbout(assignment, userLessons), [assignment, userLessons]);
   useEffect(() => {
     void assignmentLink(assignment, location.href).then(setAddress);
   }, [assignment]);
@@ -85,4 +67,13 @@ export function AssignmentShare({
       </PlaytestGate>
     </div>
   );
+}
+
+function warningsAbout(assignment: Assignment, userLessons: readonly Lesson[]): string[] {
+  return assignment.items.flatMap((item) => {
+    const { title } = parsedItemOf(item);
+    const outdated = t`The assignment's copy of “${title}” differs from the lesson as it is now. Edit the assignment to update it.`;
+    const unscored = t`“${title}” earns no points: it has no scored question and no exercise.`;
+    return [updatedItem(item, userLessons) ? outdated : [], pointsFor(item, assignment) === 0 ? unscored : []].flat();
+  });
 }

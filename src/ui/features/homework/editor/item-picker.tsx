@@ -1,11 +1,12 @@
 /** The controls that add an item to an assignment: a built-in or user lesson, or a troubleshooting exercise. */
 import { t } from '@lingui/core/macro';
-import { type FormEvent, type JSX, useState } from 'react';
+import { type JSX, useState } from 'react';
 import type { AssignmentItem } from '../../../../course/grading/assignment.ts';
 import { MAX_ITEMS } from '../../../../course/grading/assignment-file.ts';
 import { INCIDENT_COUNT, incident } from '../../../../course/incidents/incident.ts';
 import { Button } from '../../../components/button.tsx';
 import { lineField } from '../../../components/control-classes.ts';
+import { Form, Select } from '../../../components/fields.tsx';
 import { Failure } from '../../../player/controls/failure.tsx';
 import { courseChapters } from '../../../player/store/course.ts';
 import { levelNames } from '../../../player/store/incident-levels.ts';
@@ -34,10 +35,8 @@ export function ItemPicker({ items, onAdd }: Props): JSX.Element {
       onAdd(item);
     }
   };
-  const submitHandler = (find: () => AssignmentItem | undefined) => (event: FormEvent) => {
-    event.preventDefault();
-    add(find());
-  };
+  const addRandomIncident = (level: number): void =>
+    add({ id: incident(Math.floor(Math.random() * INCIDENT_COUNT), level).id });
   const groups = [
     {
       id: 'own',
@@ -48,13 +47,8 @@ export function ItemPicker({ items, onAdd }: Props): JSX.Element {
   ].filter(({ lessons }) => lessons.length > 0);
   return (
     <div className="space-y-2">
-      <form onSubmit={submitHandler(() => currentItem(lessonId, userLessons))} className="flex gap-2">
-        <select
-          aria-label={t`Lesson or test to add`}
-          value={lessonId}
-          onChange={({ target }) => setLessonId(target.value)}
-          className={`${lineField} flex-1`}
-        >
+      <Form onSubmit={() => add(currentItem(lessonId, userLessons))} className="flex gap-2">
+        <Select aria-label={t`Lesson or test to add`} value={lessonId} onChange={setLessonId} className="flex-1">
           <option value="">{t`Choose a lesson or test`}</option>
           {groups.map(({ id, title, lessons }) => (
             <optgroup key={id} label={title}>
@@ -65,21 +59,18 @@ export function ItemPicker({ items, onAdd }: Props): JSX.Element {
               ))}
             </optgroup>
           ))}
-        </select>
+        </Select>
         <Button type="submit" disabled={lessonId === ''}>{t`Add`}</Button>
-      </form>
+      </Form>
       <div className="flex flex-wrap items-center gap-2">
         <span className="text-t2">{t`Add a random one:`}</span>
         {levelNames.map((name, index) => (
-          <Button
-            key={name}
-            onClick={() => add({ id: incident(Math.floor(Math.random() * INCIDENT_COUNT), index + 1).id })}
-          >
+          <Button key={name} onClick={() => addRandomIncident(index + 1)}>
             {name}
           </Button>
         ))}
       </div>
-      <form onSubmit={submitHandler(() => incidentItem(incidentInput))} className="flex gap-2">
+      <Form onSubmit={() => add(incidentItem(incidentInput))} className="flex gap-2">
         <input
           aria-label={t`Id of an exercise`}
           placeholder={t`Id of an exercise, such as incident-18-easy`}
@@ -88,7 +79,7 @@ export function ItemPicker({ items, onAdd }: Props): JSX.Element {
           className={`${lineField} flex-1`}
         />
         <Button type="submit" disabled={incidentInput.trim() === ''}>{t`Add the exercise`}</Button>
-      </form>
+      </Form>
       <Failure message={failure} />
     </div>
   );

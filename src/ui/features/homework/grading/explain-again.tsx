@@ -1,7 +1,7 @@
 /** The card of the class results that lists the questions and goals that most students missed. */
 import { plural, t } from '@lingui/core/macro';
 import { Check } from 'lucide-react';
-import { type JSX, useId, useMemo, useState } from 'react';
+import { type JSX, type ReactNode, useId, useMemo, useState } from 'react';
 import type { Lesson } from '../../../../course/format/lesson.ts';
 import {
   type MissedGoal,
@@ -52,13 +52,7 @@ function MissedQuestionChart({ question, lesson }: { question: MissedQuestion; l
   const maxVotes = Math.max(1, ...answers.map(({ chosen }) => chosen));
   const maxWrongVotes = Math.max(...answers.map(({ chosen, isRight }) => (isRight ? 0 : chosen)));
   return (
-    <div>
-      <h4 className="text-lens font-[650]">
-        <QuestionText step={lesson.steps[step]!} />
-      </h4>
-      <p className="text-small text-t2">
-        {lesson.title} · {plural(missed, { one: '# student missed this', other: '# students missed this' })}
-      </p>
+    <Missed heading={<QuestionText step={lesson.steps[step]!} />} lesson={lesson} missed={missed}>
       <ul>
         {[...answers.entries()].map(([index, { text: answer, isRight, chosen }]) => (
           <li key={index} className="mt-1.5">
@@ -74,24 +68,31 @@ function MissedQuestionChart({ question, lesson }: { question: MissedQuestion; l
           </li>
         ))}
       </ul>
-    </div>
+    </Missed>
   );
 }
 
 function MissedGoalSummary({ goal: { text, missed, saw }, lesson }: { goal: MissedGoal; lesson: Lesson }): JSX.Element {
   return (
-    <div>
-      <h4 className="text-lens font-[650]">
-        <StaticText text={t`Goal: ${text}`} />
-      </h4>
-      <p className="text-small text-t2">
-        {lesson.title} · {plural(missed, { one: '# student missed this', other: '# students missed this' })}
-      </p>
+    <Missed heading={<StaticText text={t`Goal: ${text}`} />} lesson={lesson} missed={missed}>
       {saw && (
         <p className="mt-1">
           {plural(saw.students, { one: 'At the end of # run:', other: 'At the end of # runs:' })} {saw.text}
         </p>
       )}
+    </Missed>
+  );
+}
+
+function Missed(props: { heading: ReactNode; lesson: Lesson; missed: number; children: ReactNode }): JSX.Element {
+  const { heading, lesson, missed, children } = props;
+  return (
+    <div>
+      <h4 className="text-lens font-[650]">{heading}</h4>
+      <p className="text-small text-t2">
+        {lesson.title} · {plural(missed, { one: '# student missed this', other: '# students missed this' })}
+      </p>
+      {children}
     </div>
   );
 }

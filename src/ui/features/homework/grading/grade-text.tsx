@@ -7,6 +7,7 @@ import type { Text } from '../../../../course/format/blocks.ts';
 import { blocksOf, type Step } from '../../../../course/format/lesson.ts';
 import { readInline } from '../../../../course/format/markdown/read-inline.ts';
 import type { ChallengeGrade } from '../../../../course/grading/grade.ts';
+import { Code } from '../../../components/code.tsx';
 import { inlineCode } from '../../../components/surfaces.ts';
 
 export function stateText(state: ChallengeGrade['state']): string {
@@ -34,9 +35,9 @@ export function pointsText({ points, total }: { points: number; total: number })
 export function StaticText({ text }: { text: string | Text }): JSX.Element[] {
   return [...(typeof text === 'string' ? readInline(text) : text).entries()].map(([index, inline]) =>
     inline.kind === 'code' ? (
-      <code translate="no" key={index} className={inlineCode}>
+      <Code key={index} className={inlineCode}>
         {inline.text}
-      </code>
+      </Code>
     ) : (
       <span key={index}>{inline.text}</span>
     ),

@@ -6,7 +6,8 @@ import { type RejectedFile, type Roster, rosterOf } from '../../../../course/gra
 import { Alert } from '../../../components/alert.tsx';
 import { Button } from '../../../components/button.tsx';
 import { type ChosenFile, listDroppedFiles } from '../../../components/chosen-files.ts';
-import { useModal } from '../../../components/dialog.tsx';
+import { Code } from '../../../components/code.tsx';
+import { Modal } from '../../../components/dialog.tsx';
 import { FileButton } from '../../../components/file-button.tsx';
 import { Logo } from '../../../components/logo.tsx';
 import { ProgressBar } from '../../../components/progress-bar.tsx';
@@ -27,7 +28,6 @@ let scrollTop = 0;
 const addChosen = (files: ChosenFile[]): void => void addFiles(Promise.resolve(files));
 
 export default function ResultsPage(): JSX.Element {
-  const dialog = useModal();
   const scroller = useRef<HTMLDivElement>(null);
   const titleId = useId();
   const [isDragging, setDragging] = useState(false);
@@ -43,16 +43,9 @@ export default function ResultsPage(): JSX.Element {
     if (event.type === 'drop') void addFiles(listDroppedFiles(event.dataTransfer));
   };
   return (
-    <dialog
-      ref={dialog}
+    <Modal
       aria-labelledby={titleId}
-      data-closable=""
-      onCancel={(event) => {
-        // A file chooser that is dismissed sends this event too.
-        if (event.target !== dialog.current) return;
-        event.preventDefault();
-        closeDialog();
-      }}
+      onClose={closeDialog}
       onDragOver={handleDrag}
       onDrop={handleDrag}
       onDragLeave={() => setDragging(false)}
@@ -74,7 +67,7 @@ export default function ResultsPage(): JSX.Element {
         <Content />
       </div>
       <Alerts />
-    </dialog>
+    </Modal>
   );
 }
 
@@ -186,9 +179,7 @@ function RejectedFiles({ files }: { files: readonly RejectedFile[] }): JSX.Eleme
       <ul>
         {[...files.entries()].map(([index, { file, reason }]) => (
           <li key={index} className="border-b border-line py-1.5">
-            <code translate="no" className="text-small">
-              {file}
-            </code>
+            <Code className="text-small">{file}</Code>
             <p className="text-t2">{reason}</p>
           </li>
         ))}

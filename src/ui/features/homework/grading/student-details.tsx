@@ -11,6 +11,7 @@ import { POINTS } from '../../../../course/grading/score.ts';
 import { type CauseId, causes } from '../../../../course/incidents/causes.ts';
 import { isIncident } from '../../../../course/incidents/incident.ts';
 import { Button } from '../../../components/button.tsx';
+import { CodeLines } from '../../../components/code.tsx';
 import { ScrollRegion } from '../../../components/scroll-region.tsx';
 import { well } from '../../../components/surfaces.ts';
 import { helpText, pointsText, QuestionText, StaticText, stateText } from './grade-text.tsx';
@@ -121,9 +122,9 @@ export function RunOutcome({ run: { lesson, grade } }: { run: StudentRun }): JSX
         <p className="text-t2">{t`The student typed no command.`}</p>
       ) : (
         <ScrollRegion name={t`Commands`} className={`max-h-48 overflow-auto ${well} px-2 py-1`}>
-          <pre translate="no" className="text-small whitespace-pre-wrap">
+          <CodeLines className="text-small whitespace-pre-wrap">
             {replay.commands.map((line) => `$ ${line}`).join('\n')}
-          </pre>
+          </CodeLines>
         </ScrollRegion>
       )}
     </div>

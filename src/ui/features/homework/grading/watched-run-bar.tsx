@@ -4,6 +4,7 @@ import { ArrowLeft, SkipForward } from 'lucide-react';
 import type { JSX } from 'react';
 import { seekTo, setPlaying } from '../../../actions/time-control.ts';
 import { Button } from '../../../components/button.tsx';
+import { Code } from '../../../components/code.tsx';
 import { Popover } from '../../../components/popover.tsx';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { openDialog } from '../../../state/dialog.ts';
@@ -35,7 +36,7 @@ export default function WatchedRunBar(): JSX.Element | null {
           {!isUnmodified ? (
             t`You have acted here, so this is no longer the student’s run.`
           ) : last ? (
-            <code translate="no">{`${last.host} $ ${last.command}`}</code>
+            <Code>{`${last.host} $ ${last.command}`}</Code>
           ) : (
             t`No command so far`
           )}

@@ -9,7 +9,9 @@ import { Button } from '../../../components/button.tsx';
 import { lineField } from '../../../components/control-classes.ts';
 import { Dialog } from '../../../components/dialog.tsx';
 import { downloadBlob } from '../../../components/download.ts';
+import { Form } from '../../../components/fields.tsx';
 import { well } from '../../../components/surfaces.ts';
+import { useAttempt } from '../../../components/use-attempt.ts';
 import { lessonSources } from '../../../player/store/course.ts';
 import { fetchPageFiles, whyNoPageFiles } from './page-files.ts';
 import { buildPackage } from './scorm-package.ts';
@@ -23,32 +25,26 @@ export default function ExportDialog({ assignment, onClose }: { assignment: Assi
   );
 }
 
-type Progress = { is: 'idle' | 'packing' } | { is: 'done'; file: string } | { is: 'failed'; why: string };
-
 function ExportForm({ assignment }: { assignment: Assignment }) {
   const [passMark, setPassMark] = useState('');
-  const [progress, setProgress] = useState<Progress>({ is: 'idle' });
+  const [file, setFile] = useState('');
+  const { isBusy, failure, attempt } = useAttempt();
   const noteId = useId();
   const { title } = assignment;
   const download = async (): Promise<void> => {
-    setProgress({ is: 'packing' });
-    try {
-      const masteryScore = passMark === '' ? null : Number(passMark);
-      const zip = buildPackage(assignment, (id) => lessonSources.get(id), await fetchPageFiles(), masteryScore);
-      const file = `${slugOf(title)}-scorm.zip`;
-      downloadBlob(file, new Blob([zip], { type: 'application/zip' }));
-      setProgress({ is: 'done', file });
-    } catch (error) {
-      setProgress({ is: 'failed', why: error instanceof Error ? error.message : String(error) });
-    }
+    setFile('');
+    const masteryScore = passMark === '' ? null : Number(passMark);
+    const zip = buildPackage(assignment, (id) => lessonSources.get(id), await fetchPageFiles(), masteryScore);
+    const name = `${slugOf(title)}-scorm.zip`;
+    downloadBlob(name, new Blob([zip], { type: 'application/zip' }));
+    setFile(name);
   };
   return (
-    <form
+    <Form
       className="flex flex-col gap-3"
       onSubmit={(event) => {
-        event.preventDefault();
         event.stopPropagation();
-        if (progress.is !== 'packing') void download();
+        attempt(download);
       }}
     >
       <p>{t`A SCORM 1.2 package holds “${title}” and a copy of Swarmscope. Upload it to a learning platform such as Moodle, which then keeps each student's progress and score.`}</p>
@@ -78,16 +74,10 @@ function ExportForm({ assignment }: { assignment: Assignment }) {
       <div className="flex flex-wrap items-center gap-3">
         <Button type="submit" variant="primary" icon={Download}>{t`Download package`}</Button>
         <p role="status" className="min-w-0 break-words text-t2">
-          {statusText(progress)}
+          {isBusy ? t`Packing…` : file && t`Upload ${file} without unpacking it.`}
         </p>
       </div>
-      {progress.is === 'failed' && <Alert message={progress.why} className="text-danger" />}
-    </form>
+      <Alert message={failure} className="text-danger" />
+    </Form>
   );
-}
-
-function statusText(progress: Progress): string {
-  if (progress.is !== 'done') return progress.is === 'packing' ? t`Packing…` : '';
-  const { file } = progress;
-  return t`Upload ${file} without unpacking it.`;
 }

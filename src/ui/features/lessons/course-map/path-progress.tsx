@@ -8,13 +8,8 @@ import { lessonToContinue, pathProgress } from '../../../player/store/course-pro
 import type { Progress } from '../../../player/store/progress.ts';
 import { durationText } from './duration-text.ts';
 
-export function PathProgress({
-  path: { title, lessons },
-  progress,
-}: {
-  path: CoursePath;
-  progress: Progress;
-}): JSX.Element {
+export function PathProgress({ path, progress }: { path: CoursePath; progress: Progress }): JSX.Element {
+  const { title, lessons } = path;
   const standing = pathProgress(lessons, progress);
   const { done, total } = standing;
   const [time, left] = [durationText(standing.minutes), durationText(standing.minutesLeft)];

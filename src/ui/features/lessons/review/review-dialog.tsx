@@ -60,11 +60,8 @@ interface ReviewQuestionProps {
   onNext: (wasRight: boolean) => void;
 }
 
-function ReviewQuestion({
-  question: { asked, lesson, step, predict },
-  label,
-  onNext,
-}: ReviewQuestionProps): JSX.Element {
+function ReviewQuestion({ question, label, onNext }: ReviewQuestionProps): JSX.Element {
+  const { asked, lesson, step, predict } = question;
   const [answer, setAnswer] = useState<readonly number[]>();
   // A question can return many times, and its order must not be what the learner remembers.
   const [order] = useState(() => shownAnswerOrder(lesson, predict, { ...asked, attempt: Date.now() }));

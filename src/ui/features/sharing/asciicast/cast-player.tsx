@@ -5,9 +5,9 @@ import { Terminal } from '@xterm/xterm';
 import { Pause, Play } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import { create } from 'zustand';
-import { Button } from '../../../components/button.tsx';
-import { fieldClass } from '../../../components/control-classes.ts';
+import { IconButton } from '../../../components/button.tsx';
 import { Dialog } from '../../../components/dialog.tsx';
+import { Select } from '../../../components/fields.tsx';
 import { well } from '../../../components/surfaces.ts';
 import { fontMono } from '../../../look/palette.ts';
 import { terminalThemeOf } from '../../../look/terminal-theme.ts';
@@ -16,10 +16,10 @@ import { useCluster } from '../../../state/cluster-store.ts';
 import { closeDialog, openDialog } from '../../../state/dialog.ts';
 import type { Cast } from './read-cast.ts';
 
-const useCast = create<{ cast: Cast | null }>()(() => ({ cast: null }));
+const useCast = create<Cast | null>()(() => null);
 
 export function playCast(cast: Cast): void {
-  useCast.setState({ cast });
+  useCast.setState(cast, true);
   openDialog('cast');
 }
 
@@ -27,9 +27,10 @@ export function playCast(cast: Cast): void {
 const CHARACTER_ASPECT = 0.6;
 /** The horizontal padding plus the scrollbar. */
 const PADDING = 34;
+const SPEEDS = [0.5, 1, 2, 4];
 
 export default function CastPlayer() {
-  const cast = useCast((state) => state.cast);
+  const cast = useCast();
   const host = cast?.title;
   return (
     <Dialog title={host ? t`Terminal of ${host}` : t`Terminal`} onClose={() => closeDialog()} width="w-[1000px]">
@@ -104,12 +105,7 @@ function Player({ cast }: { cast: Cast }) {
     <>
       <div ref={container} translate="no" className={`${well} overflow-x-auto p-2`} />
       <div className="mt-3 flex items-center gap-3">
-        <Button
-          variant="quiet"
-          icon={isPlaying ? Pause : Play}
-          aria-label={isPlaying ? t`Pause` : t`Play`}
-          onClick={toggle}
-        />
+        <IconButton icon={isPlaying ? Pause : Play} aria-label={isPlaying ? t`Pause` : t`Play`} onClick={toggle} />
         <input
           type="range"
           aria-label={t`Position`}
@@ -124,18 +120,13 @@ function Player({ cast }: { cast: Cast }) {
         <span className="flex-none font-mono text-small text-t2">
           {timeText(at * 1e6, 0)} / {timeText(end * 1e6, 0)}
         </span>
-        <select
+        <Select
           aria-label={t`Speed`}
           value={speed}
-          onChange={(event) => setSpeed(Number(event.target.value))}
-          className={`${fieldClass} h-9 phone:h-11`}
-        >
-          {[0.5, 1, 2, 4].map((one) => (
-            <option key={one} value={one}>
-              ×{one}
-            </option>
-          ))}
-        </select>
+          options={SPEEDS.map((one) => [String(one), `×${one}`])}
+          onChange={(chosen) => setSpeed(Number(chosen))}
+          className="desktop:h-9"
+        />
       </div>
     </>
   );

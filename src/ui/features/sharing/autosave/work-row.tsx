@@ -1,11 +1,11 @@
 /** One row of the My work list: an autosaved cluster or lesson, the user's progress, and when they last used it. */
 import { t } from '@lingui/core/macro';
-import { BookOpen, Boxes, Columns2, Download, FileText, GraduationCap, Trash2 } from 'lucide-react';
+import { BookOpen, Boxes, Columns2, Download, FileText, GraduationCap } from 'lucide-react';
 import { type JSX, useState } from 'react';
 import { i18n } from '#i18n';
 import type { AutosaveSummary } from '../../../../protocol/autosave.ts';
 import { actionName } from '../../../actions/action-name.ts';
-import { Button } from '../../../components/button.tsx';
+import { Button, IconButton, RemoveButton } from '../../../components/button.tsx';
 import { listRow } from '../../../components/control-classes.ts';
 import { timeText } from '../../../narration/time-text.ts';
 import { type Activity, recordIn } from '../../../state/activity/record.ts';
@@ -59,16 +59,8 @@ export function WorkRow({ work, isOpen, onOpen, onDelete }: Props): JSX.Element 
           {work.isUnsaved && <span className="font-semibold text-danger">{t`Not saved`}</span>}
         </span>
       </button>
-      <Button
-        variant="quiet"
-        icon={Download}
-        aria-label={t`Download ${title}`}
-        onClick={() => void downloadWork(work.id)}
-      />
-      <Button
-        data-destructive
-        variant="quiet"
-        icon={Trash2}
+      <IconButton icon={Download} aria-label={t`Download ${title}`} onClick={() => void downloadWork(work.id)} />
+      <RemoveButton
         aria-label={t`Delete ${title}`}
         disabled={isOpen || work.elsewhere}
         aria-expanded={isConfirming}

@@ -1,14 +1,16 @@
 /** The export buttons of the Share dialog: session file, picture and video, with rarer formats in a collapsed part. */
 
 import { t } from '@lingui/core/macro';
-import { Download, Image } from 'lucide-react';
+import { Download, Image, Video } from 'lucide-react';
 import { type JSX, useState } from 'react';
 import { bookmarksOf, useBookmarks } from '../../../actions/bookmarks.ts';
 import { maskPrivateValues } from '../../../actions/mask-private-values.ts';
 import { MAX_LINK_LENGTH, type Shared } from '../../../actions/share-link.ts';
 import { Button } from '../../../components/button.tsx';
-import { lineField } from '../../../components/control-classes.ts';
+import { DialogButton } from '../../../components/dialog-button.tsx';
 import { downloadBlob } from '../../../components/download.ts';
+import { Select } from '../../../components/fields.tsx';
+import { lazyWithRetry } from '../../../components/lazy.tsx';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { terminalSize } from '../../../state/terminal-sessions.ts';
 import { fetchEvents } from '../../../state/worker-client.ts';
@@ -19,8 +21,10 @@ import { castHosts, castOf } from '../asciicast/record-cast.ts';
 import { EmbedCode } from './embed-code.tsx';
 import { buildHandout } from './handout.ts';
 import { realSwarmScript } from './real-swarm-script.ts';
-import { VideoButton } from './video-button.tsx';
 import { viewAsSvg } from './view-svg.ts';
+
+/** The video encoders load with this dialog. */
+const VideoDialog = lazyWithRetry(() => import('./video-dialog.tsx'));
 
 const MAX_EVENTS = 50_000;
 
@@ -49,68 +53,48 @@ export function Exports({ shared, hasPlaceholders }: { shared: Shared | null; ha
       setStatus({ text: t`The export failed. ${reason}`, isBusy: false });
     }
   };
-  const downloadHandler = (name: string, type: string, make: () => Promise<Blob | string> | string) => () =>
+  const download = (name: string, type: string, make: () => Promise<Blob | string> | string): Promise<void> =>
     run(async () => {
       downloadBlob(name, new Blob([await make()], { type }));
       return t`Saved as ${name}.`;
     });
-  const saveCast = downloadHandler(`${baseName}-${host}.cast`, 'application/x-asciicast', () =>
-    terminalCast(host, mask),
-  );
+  const saveSession = ({ at, file }: Shared) =>
+    download(`swarmscope-${Math.round(at / 1e6)}s.json`, 'application/json', () => file);
+  const savePicture = () => download(`${baseName}.png`, 'image/png', () => untilPainted().then(() => stillPng()));
+  const saveHandout = () => download('swarmscope-handout.html', 'text/html', buildHandout);
+  const saveSvg = () => download(`${baseName}.svg`, 'image/svg+xml', viewAsSvg);
+  const saveEvents = () => download(`${baseName}-events.json`, 'application/json', () => eventLog(mask));
+  const saveScript = () => download(`${baseName}.sh`, 'text/plain', () => realSwarmScript(mask));
+  const saveCast = () =>
+    download(`${baseName}-${host}.cast`, 'application/x-asciicast', () => terminalCast(host, mask));
+  const hosts = castHosts().map((one) => [one, one] as const);
   return (
     <>
       <div className="flex flex-wrap gap-2 border-t border-line pt-4">
         {shared && (
-          <Button
-            variant={link ? 'default' : 'primary'}
-            icon={Download}
-            onClick={downloadHandler(
-              `swarmscope-${Math.round(shared.at / 1e6)}s.json`,
-              'application/json',
-              () => shared.file,
-            )}
-          >
+          <Button variant={link ? 'default' : 'primary'} icon={Download} onClick={() => saveSession(shared)}>
             {t`Download as a file`}
           </Button>
         )}
-        <Button
-          icon={Image}
-          onClick={downloadHandler(`${baseName}.png`, 'image/png', () => untilPainted().then(() => stillPng()))}
-        >
-          {t`Save a picture`}
-        </Button>
-        <VideoButton name={baseName} />
+        <Button icon={Image} onClick={savePicture}>{t`Save a picture`}</Button>
+        <DialogButton icon={Video} dialog={(close) => <VideoDialog name={baseName} onClose={close} />}>
+          {t`Save a video`}
+        </DialogButton>
       </div>
       <details className="mt-3">
         <summary className="cursor-pointer py-0.5 text-t2">{t`Other formats: handout, SVG, script, embed…`}</summary>
         <div className="mt-2 flex items-center gap-2 text-small text-t2">
-          <Button
-            disabled={!hasBookmarks}
-            onClick={downloadHandler('swarmscope-handout.html', 'text/html', buildHandout)}
-          >{t`Handout`}</Button>
+          <Button disabled={!hasBookmarks} onClick={saveHandout}>{t`Handout`}</Button>
           {t`A printable page with a picture for each bookmark that you add in History.`}
         </div>
         <div className="mt-2 flex flex-wrap gap-2">
-          <Button onClick={downloadHandler(`${baseName}.svg`, 'image/svg+xml', viewAsSvg)}>{t`SVG image`}</Button>
-          <Button
-            onClick={downloadHandler(`${baseName}-events.json`, 'application/json', () => eventLog(mask))}
-          >{t`Events as JSON`}</Button>
-          <Button
-            onClick={downloadHandler(`${baseName}.sh`, 'text/plain', () => realSwarmScript(mask))}
-          >{t`Script for real Docker hosts`}</Button>
+          <Button onClick={saveSvg}>{t`SVG image`}</Button>
+          <Button onClick={saveEvents}>{t`Events as JSON`}</Button>
+          <Button onClick={saveScript}>{t`Script for real Docker hosts`}</Button>
         </div>
         {host !== '' && (
           <div className="mt-2 flex flex-wrap gap-2">
-            <select
-              aria-label={t`Terminal to export`}
-              value={host}
-              onChange={(event) => setHost(event.target.value)}
-              className={lineField}
-            >
-              {castHosts().map((one) => (
-                <option key={one}>{one}</option>
-              ))}
-            </select>
+            <Select aria-label={t`Terminal to export`} value={host} options={hosts} onChange={setHost} />
             <Button onClick={saveCast}>{t`Terminal as asciicast`}</Button>
             <Button onClick={() => run(() => playTerminal(host).then(() => ''))}>{t`Replay the terminal`}</Button>
           </div>

@@ -11,14 +11,16 @@ import type { CallFailure, CallResult } from '../../../../protocol/network-call.
 import type { RequestRef } from '../../../../protocol/request-story.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { followRequest, useCanFollow } from '../../../actions/follow-request.ts';
-import { Button, CloseButton } from '../../../components/button.tsx';
+import { Button, CloseButton, IconButton } from '../../../components/button.tsx';
+import { Code } from '../../../components/code.tsx';
+import { Form, verbatim } from '../../../components/fields.tsx';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { taskName } from '../../../state/rows.ts';
 import { dropText } from '../../../views/canvas/request/route-text.ts';
 import { type ShownPage, useBrowser } from './browser-state.ts';
 import { LoadGenerator } from './load-generator.tsx';
 import { PageView } from './page-view.tsx';
-import { publishedUrls } from './published.ts';
+import { type PublishedUrl, publishedUrls } from './published.ts';
 
 export default function BrowserWindow() {
   return (
@@ -50,33 +52,25 @@ function AddressBar() {
   const loading = useBrowser((state) => state.loading !== null);
   const { setAddress, go, goBack, goForward, reload, stop } = useBrowser.getState();
   return (
-    <form
-      className="flex flex-none items-center gap-1 border-b border-line px-2 py-1"
-      onSubmit={(event) => {
-        event.preventDefault();
-        go();
-      }}
-    >
-      {canGoBack && <Button variant="quiet" icon={ArrowLeft} aria-label={t`Back`} onClick={goBack} />}
-      {canGoForward && <Button variant="quiet" icon={ArrowRight} aria-label={t`Forward`} onClick={goForward} />}
+    <Form className="flex flex-none items-center gap-1 border-b border-line px-2 py-1" onSubmit={() => go()}>
+      {canGoBack && <IconButton icon={ArrowLeft} aria-label={t`Back`} onClick={goBack} />}
+      {canGoForward && <IconButton icon={ArrowRight} aria-label={t`Forward`} onClick={goForward} />}
       {loading ? (
         <CloseButton aria-label={t`Stop loading`} onClick={stop} />
       ) : (
-        <Button variant="quiet" icon={RotateCw} aria-label={t`Reload`} onClick={reload} />
+        <IconButton icon={RotateCw} aria-label={t`Reload`} onClick={reload} />
       )}
       <input
         aria-label={t`Address`}
         value={address}
         placeholder="http://node1:80/"
-        spellCheck={false}
-        autoCapitalize="off"
-        autoComplete="off"
+        {...verbatim}
         onChange={(event) => setAddress(event.target.value)}
         onFocus={(event) => event.target.select()}
         className="h-8 phone:h-11 min-w-0 flex-1 rounded-control border border-line2 bg-stage px-3 font-mono text-small"
       />
       <Button type="submit">{t`Go`}</Button>
-    </form>
+    </Form>
   );
 }
 
@@ -98,17 +92,13 @@ function pageContent(page: ShownPage | null): JSX.Element {
 
 /** The start page lists the published ports. */
 function PublishedLinks() {
-  const links = useCluster((state) =>
-    state.snapshot
-      ? publishedUrls(state.snapshot)
-          .map(({ service, address }) => `${service} ${address}`)
-          .join('\n')
-      : '',
-  );
+  // The selector returns a text, so that a snapshot with the same ports renders nothing.
+  const urls = useCluster(({ snapshot }) => JSON.stringify(snapshot ? publishedUrls(snapshot) : []));
+  const links: PublishedUrl[] = JSON.parse(urls);
   const hasNoManager = useCluster(({ snapshot }) => snapshot !== null && hasNoRunningManager(snapshot));
-  if (links === '' && hasNoManager)
+  if (links.length === 0 && hasNoManager)
     return <p className="text-t2">{t`No manager is running, so the services cannot be listed.`}</p>;
-  if (links === '')
+  if (links.length === 0)
     return (
       <p className="text-t2">
         <Trans>
@@ -121,19 +111,16 @@ function PublishedLinks() {
     <>
       <p className="mb-1 text-t2">{t`Open a published port:`}</p>
       <ul className="flex flex-wrap gap-2">
-        {links.split('\n').map((link) => {
-          const [service = '', address = ''] = link.split(' ');
-          return (
-            <li key={link}>
-              <Button onClick={() => useBrowser.getState().go(address)}>
-                <b translate="no">{service}</b>{' '}
-                <span translate="no" className="font-mono text-small">
-                  {address}
-                </span>
-              </Button>
-            </li>
-          );
-        })}
+        {links.map(({ service, address }) => (
+          <li key={`${service} ${address}`}>
+            <Button onClick={() => useBrowser.getState().go(address)}>
+              <b translate="no">{service}</b>{' '}
+              <span translate="no" className="font-mono text-small">
+                {address}
+              </span>
+            </Button>
+          </li>
+        ))}
       </ul>
     </>
   );
@@ -151,9 +138,7 @@ function ErrorPage({ page, result }: { page: ShownPage; result: FailedResult }) 
       <h1 className="mb-2 text-heading font-[650]">{headline}</h1>
       <p className="mb-1">
         {failureDetail(result.reason, result.remote?.address ?? host, port)}{' '}
-        <code translate="no" className="font-mono text-small text-t2">
-          {code}
-        </code>
+        <Code className="font-mono text-small text-t2">{code}</Code>
       </p>
       {reason && <p className="max-w-prose text-t2">{reason}</p>}
       <p className="mt-3">

@@ -1,13 +1,14 @@
 /** The load generator of the Browser tab: it sends requests at a fixed rate and counts their outcomes. */
 import { t } from '@lingui/core/macro';
 import { Play, Square } from 'lucide-react';
-import { type FormEvent, useMemo, useState } from 'react';
+import { useMemo, useState } from 'react';
 import { dropDetailText, dropReasonText } from '../../../../diagnosis/words/reasons.ts';
 import { CLIENT_TIMEOUT_MS } from '../../../../protocol/network-call.ts';
 import type { LoadView } from '../../../../protocol/network-view.ts';
-import type { Snapshot, TaskView } from '../../../../protocol/snapshot.ts';
+import type { TaskView } from '../../../../protocol/snapshot.ts';
 import { Alert } from '../../../components/alert.tsx';
 import { Button } from '../../../components/button.tsx';
+import { Form } from '../../../components/fields.tsx';
 import { type Identity, serviceIdentity } from '../../../look/identity.ts';
 import type { Theme } from '../../../look/palette.ts';
 import { startLoad, stopLoad } from '../../../state/client-requests.ts';
@@ -58,8 +59,7 @@ function Controls({ running }: { running: LoadView | null }) {
   const target = runningTarget
     ? `http://${runningTarget.host}:${runningTarget.port}/`
     : (typedTarget ?? defaultTarget ?? 'http://node1:80/');
-  const toggleLoad = (event: FormEvent) => {
-    event.preventDefault();
+  const toggleLoad = (): void => {
     setProblem('');
     const reportProblem = (error: Error) => setProblem(error.message);
     if (running) {
@@ -79,7 +79,7 @@ function Controls({ running }: { running: LoadView | null }) {
   };
   const field = 'h-8 phone:h-11 min-w-0 rounded-control border border-line2 bg-stage px-2 font-mono disabled:text-t2';
   return (
-    <form onSubmit={toggleLoad} className="flex flex-none flex-wrap items-center gap-x-2 gap-y-1">
+    <Form onSubmit={toggleLoad} className="flex flex-none flex-wrap items-center gap-x-2 gap-y-1">
       <input
         aria-label={t`Load target`}
         value={target}
@@ -114,7 +114,7 @@ function Controls({ running }: { running: LoadView | null }) {
         {running ? t`Stop` : t`Start load`}
       </Button>
       <Alert message={problem} className="w-full text-danger" />
-    </form>
+    </Form>
   );
 }
 
@@ -122,12 +122,10 @@ function Counts({ load }: { load: LoadView }) {
   const tasks = useCluster((state) => state.snapshot?.tasks);
   const theme = useCluster((state) => state.theme);
   const byContainer = useMemo(() => new Map(tasks?.map((task) => [task.containerId, task])), [tasks]);
-  const { snapshot } = useCluster.getState();
-  if (!snapshot) return null;
   const all = Object.entries(load.byContainer);
   const rows = all
     .slice(0, MAX_ROWS)
-    .map(([id, count]) => ({ id, count, ...describeContainer(snapshot, byContainer.get(id), id, theme) }));
+    .map(([id, count]) => ({ id, count, ...describeContainer(byContainer.get(id), id, theme) }));
   const failures = groupFailures(load);
   const maxCount = Math.max(1, ...rows.map(({ count }) => count), ...failures.map(({ count }) => count));
   const { inFlight } = load;
@@ -174,15 +172,13 @@ function groupFailures({ failures }: LoadView): { words: string; count: number }
   return [...found].map(([words, count]) => ({ words, count })).sort((a, b) => b.count - a.count);
 }
 
-interface LineProps {
+interface CountedName {
   name: string;
-  count: number;
-  share: number;
   identity: Identity | null;
 }
 
 /** A row without a service, such as a failure, has an outline instead of a filled bar. */
-function CountLine({ name, count, share, identity }: LineProps) {
+function CountLine({ name, count, share, identity }: CountedName & { count: number; share: number }) {
   const paint = identity
     ? { background: identity.fill, borderColor: identity.edge }
     : { background: 'transparent', borderColor: 'var(--t1)' };
@@ -200,13 +196,8 @@ function CountLine({ name, count, share, identity }: LineProps) {
 }
 
 /** Names a container by its task, as long as the task is known. */
-function describeContainer(
-  snapshot: Snapshot,
-  task: TaskView | undefined,
-  id: string,
-  theme: Theme,
-): { name: string; title: string; identity: Identity | null } {
-  const service = task && serviceWithId(snapshot, task.serviceId);
+function describeContainer(task: TaskView | undefined, id: string, theme: Theme): CountedName & { title: string } {
+  const service = task && serviceWithId(useCluster.getState().snapshot, task.serviceId);
   const container = id.slice(0, 12);
   if (!task) return { name: container || t`a node`, title: container, identity: null };
   const node = task.machine ?? '?';

@@ -6,6 +6,8 @@
 import { t } from '@lingui/core/macro';
 import { createElement, type FormEvent, type ReactNode, useEffect, useMemo } from 'react';
 import { headerOf } from '../../../../lib/header-of.ts';
+import { CodeLines } from '../../../components/code.tsx';
+import { optionElements } from '../../../components/fields.tsx';
 import { serviceIdentity } from '../../../look/identity.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { serviceWithId, taskName } from '../../../state/rows.ts';
@@ -58,9 +60,9 @@ export function PageView({ page }: { page: ShownPage }) {
   const isHtml = /html/.test(headerOf(headers, 'content-type') ?? (body.trimStart().startsWith('<') ? 'html' : ''));
   if (isHtml) return <HtmlPage key={page.number} page={page} html={body} />;
   return (
-    <pre translate="no" className="font-mono text-small break-words whitespace-pre-wrap">
+    <CodeLines className="font-mono text-small break-words whitespace-pre-wrap">
       {body === '' ? t`Empty response (status ${status}).` : body}
-    </pre>
+    </CodeLines>
   );
 }
 
@@ -140,11 +142,9 @@ function elementOf(element: Element, fields: LiveFields, key: number): ReactNode
           defaultValue={element.querySelector('option[selected]')?.getAttribute('value') ?? undefined}
           className={CONTROL_CLASS}
         >
-          {[...element.querySelectorAll('option')].map((option) => (
-            <option key={option.value} value={option.value}>
-              {option.textContent}
-            </option>
-          ))}
+          {optionElements(
+            [...element.querySelectorAll('option')].map(({ value, textContent }) => [value, textContent]),
+          )}
         </select>
       );
     case 'br':

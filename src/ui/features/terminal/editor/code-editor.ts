@@ -29,24 +29,11 @@ import {
   lineNumbers,
 } from '@codemirror/view';
 import { t } from '@lingui/core/macro';
-import type { EditorDocument, EditorProblem } from '../../../../protocol/editor.ts';
+import type { EditorDocument } from '../../../../protocol/editor.ts';
 import { editorHighlighting, editorTheme } from './editor-theme.ts';
-import { askEditor, type EditedText, savedState, saveState } from './open-editors.ts';
+import { askEditor, savedState, saveState } from './open-editors.ts';
+import { type EditorActions, paneOf, panes } from './panes.ts';
 import { newlineInYaml } from './yaml-enter.ts';
-
-/** The callbacks into the surrounding pane. */
-export interface EditorActions {
-  /** Saves the file, under `name` if one is given. Resolves to true if it was written. */
-  save(name?: string): Promise<boolean>;
-  /** Asks for the name to save under, as nano's Write Out does. */
-  writeOut(): void;
-  /** `force` discards unsaved changes. */
-  close(how?: { force?: boolean; exit?: number }): void;
-  isModified(): boolean;
-  showMessage(message: string): void;
-  onChange(text: EditedText): void;
-  onProblems(problems: readonly EditorProblem[]): void;
-}
 
 export interface CodeEditor {
   text(): string;
@@ -68,11 +55,10 @@ export async function createCodeEditor(
   document: EditorDocument,
   actions: EditorActions,
 ): Promise<CodeEditor> {
-  panes.set(document.id, actions);
-  const pane = actionsOfPane(document.id);
-  const keys = isVi(document) ? (await import('./vi-keys.ts')).viKeys(pane) : Prec.highest(keymap.of(nanoKeys(pane)));
-  const state = savedState(document.id) ?? initialState(document, pane, keys);
+  const keys = isVi(document) ? (await import('./vi-keys.ts')).viKeys() : Prec.highest(keymap.of(nanoKeys()));
+  const state = savedState(document.id) ?? initialState(document, keys);
   const view = new EditorView({ state: state as EditorState, parent });
+  panes.set(view, actions);
   const stopFollowing = keepCursorVisible(view);
   return {
     text: () => view.state.doc.toString(),
@@ -104,30 +90,14 @@ function keepCursorVisible(view: EditorView): () => void {
   return () => observer.disconnect();
 }
 
-/** A document's state outlives its pane, so its key bindings look up the current pane here. */
-const panes = new Map<number, EditorActions>();
-
-function actionsOfPane(id: number): EditorActions {
-  const pane = () => panes.get(id)!;
-  return {
-    save: (name) => pane().save(name),
-    writeOut: () => pane().writeOut(),
-    close: (how) => pane().close(how),
-    isModified: () => pane().isModified(),
-    showMessage: (message) => pane().showMessage(message),
-    onChange: (text) => pane().onChange(text),
-    onProblems: (problems) => pane().onProblems(problems),
-  };
-}
-
 const isVi = ({ program }: EditorDocument): boolean => program === 'vi' || program === 'vim';
 
-function initialState(document: EditorDocument, actions: EditorActions, keys: Extension): EditorState {
+function initialState(document: EditorDocument, keys: Extension): EditorState {
   const isYaml = /\.ya?ml$/i.test(document.name);
   const state = EditorState.create({
     doc: document.text,
     extensions: [
-      Prec.highest(keymap.of(saveKeys(actions))),
+      Prec.highest(keymap.of(SAVE_KEYS)),
       keys,
       editorTheme,
       lineNumbers(),
@@ -144,10 +114,10 @@ function initialState(document: EditorDocument, actions: EditorActions, keys: Ex
       EditorState.readOnly.of(document.readOnly),
       EditorView.contentAttributes.of({ 'aria-label': labelOf(document), spellcheck: 'false' }),
       EditorView.updateListener.of((update) => {
-        if (update.docChanged) actions.onChange(update.state.doc);
+        if (update.docChanged) paneOf(update.view).onChange(update.state.doc);
       }),
       syntaxHighlighting(editorHighlighting),
-      isYaml ? [yaml(), diagnostics(document, actions), suggestions(document)] : [],
+      isYaml ? [yaml(), diagnostics(document), suggestions(document)] : [],
       keymap.of([
         { key: 'Tab', run: acceptCompletion },
         ...completionKeymap,
@@ -193,14 +163,16 @@ const markedLine = StateField.define({
 
 // --- keys ---
 
-const asCommand = (act: () => void) => () => {
-  act();
-  return true;
-};
+const paneKey = (key: string, act: (pane: EditorActions) => void): KeyBinding => ({
+  key,
+  preventDefault: true,
+  run: (view) => {
+    act(paneOf(view));
+    return true;
+  },
+});
 
-function saveKeys(actions: EditorActions): KeyBinding[] {
-  return ['Ctrl-s', 'Mod-s'].map((key) => ({ key, run: asCommand(() => void actions.save()), preventDefault: true }));
-}
+const SAVE_KEYS = ['Ctrl-s', 'Mod-s'].map((key) => paneKey(key, (pane) => void pane.save()));
 
 /** The editor's buttons and label name these keys on every platform, but on a Mac CodeMirror binds others. */
 const ADVERTISED_KEYS: readonly KeyBinding[] = [
@@ -211,7 +183,7 @@ const ADVERTISED_KEYS: readonly KeyBinding[] = [
 ];
 
 /** Search is on Ctrl-F, because nano's Ctrl-W would close the browser tab. */
-function nanoKeys(actions: EditorActions): KeyBinding[] {
+function nanoKeys(): KeyBinding[] {
   let cutBuffer = '';
   let followsCut = false;
   const cutLine = (view: EditorView): boolean => {
@@ -224,8 +196,8 @@ function nanoKeys(actions: EditorActions): KeyBinding[] {
     return true;
   };
   return [
-    { key: 'Ctrl-x', run: asCommand(() => actions.close()), preventDefault: true },
-    { key: 'Ctrl-o', run: asCommand(() => actions.writeOut()), preventDefault: true },
+    paneKey('Ctrl-x', (pane) => pane.close()),
+    paneKey('Ctrl-o', (pane) => pane.writeOut()),
     { key: 'Ctrl-k', run: cutLine, preventDefault: true },
     {
       key: 'Ctrl-u',
@@ -247,12 +219,12 @@ function nanoKeys(actions: EditorActions): KeyBinding[] {
 
 // --- diagnostics and completion ---
 
-function diagnostics(document: EditorDocument, actions: EditorActions): Extension {
+function diagnostics(document: EditorDocument): Extension {
   const check = async (view: EditorView): Promise<Diagnostic[]> => {
     const text = view.state.doc.toString();
     const answer = await askEditor<'check'>(document.id, { ask: 'check', text, name: document.name });
     const problems = answer?.problems ?? [];
-    if (view.state.doc.toString() === text) actions.onProblems(problems);
+    if (view.state.doc.toString() === text) paneOf(view).onProblems(problems);
     return problems.map((problem) => {
       const line = view.state.doc.line(Math.min(problem.line, view.state.doc.lines));
       const from = line.from + (/^\s*/.exec(line.text)?.[0].length ?? 0);

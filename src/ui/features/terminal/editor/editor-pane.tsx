@@ -7,11 +7,13 @@ import { Minimize2 } from 'lucide-react';
 import { useEffect, useRef, useState } from 'react';
 import type { EditorDocument, EditorProblem } from '../../../../protocol/editor.ts';
 import { Button } from '../../../components/button.tsx';
+import { Form } from '../../../components/fields.tsx';
 import { showTab } from '../../../state/dock.ts';
 import { requestTerminalFocus } from '../../../state/terminal-sessions.ts';
-import { type CodeEditor, createCodeEditor, type EditorActions } from './code-editor.ts';
+import { type CodeEditor, createCodeEditor } from './code-editor.ts';
 import { LessonSnippets } from './lesson-snippets.tsx';
 import { askEditor, closeEditor, renameDocument, setUnsaved, useEditors } from './open-editors.ts';
+import type { EditorActions } from './panes.ts';
 import { onLineRequest } from './show-line.ts';
 
 /** The prompt at the bottom of the pane. */
@@ -282,12 +284,9 @@ function UnsavedPrompt({ onAnswer }: { onAnswer(answer: 'yes' | 'no' | 'cancel')
 /** Starts with the document's name, so that Enter alone saves it. An empty answer cancels. */
 function FileNamePrompt({ name, onAnswer }: { name: string; onAnswer(name: string): void }) {
   return (
-    <form
+    <Form
       className="flex flex-none items-center gap-2 border-t border-line2 bg-raise px-3 py-2"
-      onSubmit={(event) => {
-        event.preventDefault();
-        onAnswer(String(new FormData(event.currentTarget).get('name') ?? '').trim());
-      }}
+      onSubmit={(event) => onAnswer(String(new FormData(event.currentTarget).get('name') ?? '').trim())}
       onKeyDown={(event) => {
         if (event.key === 'Escape' || (event.key === 'c' && event.ctrlKey)) onAnswer('');
       }}
@@ -305,6 +304,6 @@ function FileNamePrompt({ name, onAnswer }: { name: string; onAnswer(name: strin
       <button type="submit" className={answerClass}>
         Write
       </button>
-    </form>
+    </Form>
   );
 }

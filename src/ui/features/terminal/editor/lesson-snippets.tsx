@@ -1,6 +1,7 @@
 /** Keeps the YAML that a lesson has shown so far beside the editor, where the learner needs it. */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
+import { CodeLines } from '../../../components/code.tsx';
 import { useGuide } from '../../../state/guide.ts';
 
 export function LessonSnippets({ file }: { file: string }): JSX.Element | null {
@@ -15,9 +16,9 @@ export function LessonSnippets({ file }: { file: string }): JSX.Element | null {
     >
       <h3 className="font-semibold text-t2">{t`From the lesson`}</h3>
       {snippets.map((text) => (
-        <pre translate="no" key={text} className="mt-1 border-t border-line pt-1 font-mono">
+        <CodeLines key={text} className="mt-1 border-t border-line pt-1 font-mono">
           {text}
-        </pre>
+        </CodeLines>
       ))}
     </section>
   );

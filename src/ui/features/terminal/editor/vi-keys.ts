@@ -1,21 +1,10 @@
 /** Adds vi's keys, and its commands to write and quit. */
 
 import type { Extension } from '@codemirror/state';
-import { type EditorView, ViewPlugin } from '@codemirror/view';
 import { type CodeMirror, Vim, vim } from '@replit/codemirror-vim';
-import type { EditorActions } from './code-editor.ts';
+import { type EditorActions, paneOf } from './panes.ts';
 
-/** The library's ex commands are global, so each looks up the pane of its editor here. */
-const panes = new WeakMap<EditorView, EditorActions>();
-
-export function viKeys(actions: EditorActions): Extension {
-  defineCommands();
-  const registerPane = ViewPlugin.define((view) => {
-    panes.set(view, actions);
-    return {};
-  });
-  return [vim({ status: true }), registerPane];
-}
+export const viKeys = (): Extension => vim({ status: true });
 
 type Command = (actions: EditorActions, argument: string) => void;
 
@@ -49,25 +38,12 @@ function fileNameIn(argument: string): string | undefined {
   return argument.replace(/^!/, '').trim() || undefined;
 }
 
-let areDefined = false;
+// The library's commands are global, so they are defined once, and each looks up the pane of its editor.
+for (const [name, short, run] of commands)
+  Vim.defineEx(name, short, (editor: CodeMirror, { argString = '' }) => run(paneOf(editor.cm6), argString.trim()));
 
-function defineCommands(): void {
-  if (areDefined) return;
-  areDefined = true;
-  for (const [name, short, run] of commands) {
-    Vim.defineEx(name, short, (editor: CodeMirror, { argString = '' }) => {
-      const actions = panes.get(editor.cm6);
-      if (actions) run(actions, argString.trim());
-    });
-  }
-  for (const [keys, run] of [
-    ['ZZ', exit],
-    ['ZQ', (actions: EditorActions) => actions.close({ force: true })],
-  ] as const) {
-    Vim.defineAction(keys, (editor: CodeMirror) => {
-      const actions = panes.get(editor.cm6);
-      if (actions) run(actions, '');
-    });
-    Vim.mapCommand(keys, 'action', keys, {}, { context: 'normal' });
-  }
+const normalModeKeys: Record<string, Command> = { ZZ: exit, ZQ: (actions) => actions.close({ force: true }) };
+for (const [keys, run] of Object.entries(normalModeKeys)) {
+  Vim.defineAction(keys, (editor: CodeMirror) => run(paneOf(editor.cm6), ''));
+  Vim.mapCommand(keys, 'action', keys, {}, { context: 'normal' });
 }
