@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { namesInLine, refInLine } from './names-in-line.ts';
 
