@@ -36,9 +36,9 @@ export function Label({ x, y, anchor = 'middle', look = 'plain', children }: Lab
 }
 
 const boxStyles = {
-  node: 'fill-node stroke-node-edge',
+  node: 'fill-card stroke-node-edge',
   accent: 'fill-accent-soft stroke-accent',
-  leader: 'fill-node stroke-accent stroke-2',
+  leader: 'fill-card stroke-accent stroke-2',
   missing: 'fill-none stroke-node-edge [stroke-dasharray:3_3]',
   area: 'fill-raise',
   accentArea: 'fill-accent/10',
