@@ -1,6 +1,6 @@
 /** Routes a presentation clicker's keys: Page Down and Up, and in presentation mode or a deck the arrows and Space. */
 import { useSettings } from '../state/settings.ts';
-import { TEXT_FIELDS } from './typing.ts';
+import { isIn, TEXT_FIELDS } from './typing.ts';
 
 export type ClickerDirection = 'next' | 'back';
 
@@ -73,12 +73,8 @@ export function dispatchClick(direction: ClickerDirection): boolean {
 export function onClickerKey(event: KeyboardEvent): void {
   if (event.key === 'Tab') noteTab(event.view);
   const direction = directionOf(event);
-  if (
-    direction === null ||
-    event.defaultPrevented ||
-    document.querySelector('dialog[open], [role=dialog], [role=menu]')
-  )
-    return;
+  if (direction === null || event.defaultPrevented) return;
+  if (document.querySelector('dialog[open], [role=dialog], [role=menu]')) return;
   if (!(router?.handle ?? dispatchClick)(direction)) {
     if (!fallbackHandler || usesPageKeys(event.target)) return;
     fallbackHandler(direction);
@@ -103,18 +99,17 @@ function endTabbing(): void {
   isTabbing = false;
 }
 
-function directionOf({ key, target, ctrlKey, metaKey, altKey, shiftKey }: KeyboardEvent): ClickerDirection | null {
+function directionOf(event: KeyboardEvent): ClickerDirection | null {
+  const { key, ctrlKey, metaKey, altKey, shiftKey } = event;
   if (ctrlKey || metaKey || altKey || (shiftKey && key !== ' ')) return null;
-  // An element of the speaker notes is no instance of this window's `Element`.
-  const isIn = (selector: string): boolean => Boolean((target as Partial<Element> | null)?.closest?.(selector));
   if (key === 'PageDown' || key === 'PageUp') {
-    if (isIn(TEXT_FIELDS) && !isIn('.xterm')) return null;
+    if (isIn(event, TEXT_FIELDS) && !isIn(event, '.xterm')) return null;
     return key === 'PageDown' ? 'next' : 'back';
   }
   const takesArrows = useSettings.getState().presentationMode || router?.takesArrows;
-  if (!takesArrows || isIn(TEXT_FIELDS)) return null;
-  if (key === ' ') return isTabbing && isIn(SPACE_CONTROLS) ? null : shiftKey ? 'back' : 'next';
-  if (isIn(ARROW_CONTROLS) || (isTabbing && isIn(LISTS))) return null;
+  if (!takesArrows || isIn(event, TEXT_FIELDS)) return null;
+  if (key === ' ') return isTabbing && isIn(event, SPACE_CONTROLS) ? null : shiftKey ? 'back' : 'next';
+  if (isIn(event, ARROW_CONTROLS) || (isTabbing && isIn(event, LISTS))) return null;
   if (key === 'ArrowRight' || key === 'ArrowDown') return 'next';
   return key === 'ArrowLeft' || key === 'ArrowUp' ? 'back' : null;
 }

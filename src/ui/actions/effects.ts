@@ -53,44 +53,7 @@ export function runEffects(effects: readonly Effect[]): void {
 export async function runEffect(effect: Effect, joinsUndoStep = false): Promise<ButtonResult> {
   const { sessionNumber } = useCluster.getState();
   try {
-    switch (effect.type) {
-      case 'command':
-        return await runCommand(effect.host, effect.command, joinsUndoStep, effect.skipsSeconds);
-      case 'call': {
-        const { host, container } = effect;
-        openForm({ kind: 'call', container, info: await call({ call: 'debug-info', host, container }) });
-        return SUCCESS;
-      }
-      case 'shell':
-        await openShell(effect.host, effect.container);
-        return SUCCESS;
-      case 'logs':
-        await printLogs(effect.host, effect.container, shownTerminal());
-        return SUCCESS;
-      case 'task-logs':
-        showTerminal();
-        return await runCommand(null, `docker service logs --tail ${LOG_LINES} ${effect.task}`, joinsUndoStep);
-      case 'fault':
-        return await injectFault(effect.fault, effect.note, joinsUndoStep);
-      case 'scale':
-        return await scale(effect.service, effect.by, joinsUndoStep);
-      case 'join':
-        return await sendButtonRequest(
-          {
-            kind: 'add-node',
-            terminal: shownTerminal(),
-            role: effect.role,
-            ...(effect.machine && { machine: effect.machine }),
-          },
-          joinsUndoStep,
-        );
-      case 'form':
-        openForm(effect.form);
-        return SUCCESS;
-      case 'links':
-        chooseLink({ from: effect.machine, to: null });
-        return SUCCESS;
-    }
+    return (await applyEffect(effect, joinsUndoStep)) ?? SUCCESS;
   } catch (error) {
     const { message } = error as Error;
     // Loading another cluster cancels whatever was still running in the old one.
@@ -98,6 +61,39 @@ export async function runEffect(effect: Effect, joinsUndoStep = false): Promise<
       ? reportRefusal(message)
       : { exit: 1, output: message };
   }
+}
+
+/** Returns nothing for an effect that only opens something. */
+function applyEffect(effect: Effect, joinsUndoStep: boolean): Promise<ButtonResult> | Promise<void> | void {
+  switch (effect.type) {
+    case 'command':
+      return runCommand(effect.host, effect.command, joinsUndoStep, effect.skipsSeconds);
+    case 'call':
+      return openCallForm(effect.host, effect.container);
+    case 'shell':
+      return openShell(effect.host, effect.container);
+    case 'logs':
+      return printLogs(effect.host, effect.container, shownTerminal());
+    case 'task-logs':
+      showTerminal();
+      return runCommand(null, `docker service logs --tail ${LOG_LINES} ${effect.task}`, joinsUndoStep);
+    case 'fault':
+      return injectFault(effect.fault, effect.note, joinsUndoStep);
+    case 'scale':
+      return scale(effect.service, effect.by, joinsUndoStep);
+    case 'join': {
+      const { role, machine } = effect;
+      return sendButtonRequest({ kind: 'add-node', terminal: shownTerminal(), role, machine }, joinsUndoStep);
+    }
+    case 'form':
+      return openForm(effect.form);
+    case 'links':
+      return chooseLink({ from: effect.machine, to: null });
+  }
+}
+
+async function openCallForm(host: string, container: string): Promise<void> {
+  openForm({ kind: 'call', container, info: await call({ call: 'debug-info', host, container }) });
 }
 
 const SUCCESS: ButtonResult = { exit: 0, output: '' };

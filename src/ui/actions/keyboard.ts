@@ -29,7 +29,7 @@ import { isLoadingDialog } from './dialog-typing.ts';
 import { stopFollowing } from './follow-request.ts';
 import { dropHeldText } from './held-text.ts';
 import { changeSpeed, seekTo, stepToNextEvent, togglePlaying } from './time-control.ts';
-import { hasTerminal, isUnmodified, listenToTyping, TEXT_FIELDS } from './typing.ts';
+import { hasTerminal, isIn, isUnmodified, listenToTyping, TEXT_FIELDS } from './typing.ts';
 import { undoOrRedo } from './undo.ts';
 
 export interface KeyBinding {
@@ -46,11 +46,7 @@ export const keyBindings: readonly KeyBinding[] = [
   { keys: ['<'], description: t`Go back to before the last command or fault`, press: () => void seekTo('command') },
   { keys: ['n'], description: t`Back to now`, press: () => void seekTo('now') },
   { keys: ['m'], description: t`Add a bookmark`, press: () => void addBookmark() },
-  {
-    keys: ['[', ']'],
-    description: t`Slower or faster`,
-    press: (key) => changeSpeed(key === ']' ? 1 : -1),
-  },
+  { keys: ['[', ']'], description: t`Slower or faster`, press: (key) => changeSpeed(key === ']' ? 1 : -1) },
   ...viewIds.map((id, index) => ({
     keys: [String(index + 1)],
     description: viewName(id),
@@ -59,42 +55,12 @@ export const keyBindings: readonly KeyBinding[] = [
   {
     keys: ['ArrowLeft', 'ArrowRight', 'ArrowUp', 'ArrowDown'],
     description: t`Select the previous or next node (with Shift: add it to the selection)`,
-    press: (key, shift) => {
-      const { snapshot, selection, picked, select, pick } = useCluster.getState();
-      const next = neighbourMachine(snapshot, selection, key === 'ArrowLeft' || key === 'ArrowUp' ? -1 : 1);
-      if (next && shift && selection)
-        pick([...(picked.length > 0 ? picked : [selection]).filter((ref) => ref !== next), next]);
-      else if (next) select(next);
-      return next !== null;
-    },
+    press: selectNeighbour,
   },
   {
     keys: ['Escape'],
     description: t`Close the inspector or the history, or lower the terminal`,
-    press: () => {
-      // Each press closes one thing, the innermost first.
-      if (clearPreview()) return true;
-      if (useProjectedTerminal.getState().isTyping) return stopTyping();
-      if (isFollowing(useCluster.getState()) && useCluster.getState().selection === null) {
-        void stopFollowing();
-        return true;
-      }
-      if (useDrawings.getState().backends !== undefined && useCluster.getState().selection === null) {
-        closeDrawing('backends');
-        return true;
-      }
-      const { selection, select } = useCluster.getState();
-      const { historyOpen } = useSidePanel.getState();
-      if (selection !== null) select(null);
-      else if (historyOpen) setHistoryOpen(false);
-      else if (isDockRaised(useDock.getState())) lowerDock();
-      else {
-        // Presentation mode's terminal has no raised state, and Escape may be meant to end full screen too.
-        if (useProjectedTerminal.getState().isShown) lowerTerminal();
-        return false;
-      }
-      return true;
-    },
+    press: closeInnermost,
   },
   {
     keys: ['k'],
@@ -131,6 +97,32 @@ export const keyBindings: readonly KeyBinding[] = [
 /** Returns true in a presented talk, where Space must not start the clock after an embedded scene's last step. */
 const isPresentingTalk = (): boolean => useGuide.getState().stage !== null && useSettings.getState().presentationMode;
 
+function selectNeighbour(key: string, addsToSelection: boolean): boolean {
+  const { snapshot, selection, picked, select, pick } = useCluster.getState();
+  const next = neighbourMachine(snapshot, selection, key === 'ArrowLeft' || key === 'ArrowUp' ? -1 : 1);
+  if (!next) return false;
+  if (addsToSelection && selection)
+    pick([...(picked.length > 0 ? picked : [selection]).filter((ref) => ref !== next), next]);
+  else select(next);
+  return true;
+}
+
+/** Closes one thing, the innermost first. Returns false if the key is left to the browser. */
+function closeInnermost(): unknown {
+  if (clearPreview()) return true;
+  const cluster = useCluster.getState();
+  const { isTyping, isShown } = useProjectedTerminal.getState();
+  if (isTyping) return stopTyping();
+  if (cluster.selection !== null) return cluster.select(null);
+  if (isFollowing(cluster)) return stopFollowing();
+  if (useDrawings.getState().backends !== undefined) return closeDrawing('backends');
+  if (useSidePanel.getState().historyOpen) return setHistoryOpen(false);
+  if (isDockRaised(useDock.getState())) return lowerDock();
+  // Presentation mode's terminal has no raised state, and Escape may be meant to end full screen too.
+  if (isShown) lowerTerminal();
+  return false;
+}
+
 let actionsModule: typeof import('./perform.ts') | null = null;
 
 /** Loads the code of the actions, which the first paint does not need. */
@@ -152,15 +144,14 @@ function actOnSelection(key: string): boolean {
 function isPaletteKey(event: KeyboardEvent): boolean {
   if (event.key.toLowerCase() !== 'k' || !(event.ctrlKey || event.metaKey) || event.altKey || event.shiftKey)
     return false;
-  const isShell = event.ctrlKey && event.target instanceof HTMLElement && event.target.closest('.xterm') !== null;
+  const isShell = event.ctrlKey && isIn(event, '.xterm');
   return !isShell && !document.querySelector('dialog[open]');
 }
 
 /** Returns true for Alt+V in the terminal. The shell does not use it, and a teacher presses it between commands. */
 export function isPageKeyInTerminal(event: KeyboardEvent): boolean {
-  const { altKey, ctrlKey, metaKey, target } = event;
-  const isInTerminal = target instanceof Element && target.closest('#terminal .xterm') !== null;
-  return isInTerminal && altKey && !ctrlKey && !metaKey && altKeyCandidates(event).includes('v');
+  const { altKey, ctrlKey, metaKey } = event;
+  return isIn(event, '#terminal .xterm') && altKey && !ctrlKey && !metaKey && altKeyCandidates(event).includes('v');
 }
 
 /** Ctrl+Z undoes, and Ctrl+Shift+Z or Ctrl+Y redoes. A Mac has Command in place of Ctrl. */
@@ -189,12 +180,8 @@ export function listenToKeys(): () => void {
       openDialog('palette');
       return;
     }
-    if (
-      event.defaultPrevented ||
-      event.isComposing ||
-      (focusNeedsKey(event.target, event.key) && !isPageKeyInTerminal(event))
-    )
-      return;
+    if (event.defaultPrevented || event.isComposing) return;
+    if (focusNeedsKey(event) && !isPageKeyInTerminal(event)) return;
     const direction = undoDirection(event);
     if (direction) {
       event.preventDefault();
@@ -245,24 +232,18 @@ export function altKeyCandidates(event: KeyboardEvent): string[] {
   return [keyOf(event), atPosition ?? ''].filter((key) => key.length === 1 && key !== ' ');
 }
 
+const PRESSABLE = 'button, a, summary, input, [role="treeitem"], [role="option"]';
+const ARROW_USERS =
+  'input, [role="tablist"], [role="tree"], [role="grid"], [role="listbox"], [role="separator"], [data-own-arrows]';
+
 /** Returns true if the focused element needs this key itself. */
-function focusNeedsKey(target: EventTarget | null, key: string): boolean {
+function focusNeedsKey(event: KeyboardEvent): boolean {
+  const { target, key } = event;
   if (document.querySelector('dialog[open], [role="menu"], [data-overlay]')) return true;
   if (!(target instanceof HTMLElement)) return false;
-  if (target.closest(TEXT_FIELDS)) return true;
-  if (key === ' ' || key === 'Enter')
-    return (
-      target === document.activeElement &&
-      target.closest('button, a, summary, input, [role="treeitem"], [role="option"]') !== null
-    );
-  if (key.startsWith('Arrow')) {
-    return (
-      target.closest(
-        'input, [role="tablist"], [role="tree"], [role="grid"], [role="listbox"], [role="separator"], [data-own-arrows]',
-      ) !== null || isScrollable(target)
-    );
-  }
-  return false;
+  if (isIn(event, TEXT_FIELDS)) return true;
+  if (key === ' ' || key === 'Enter') return target === document.activeElement && isIn(event, PRESSABLE);
+  return key.startsWith('Arrow') && (isIn(event, ARROW_USERS) || isScrollable(target));
 }
 
 function isScrollable(element: HTMLElement): boolean {

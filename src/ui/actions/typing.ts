@@ -47,51 +47,38 @@ let isOnChangingButton = false;
 export const isUnmodified = (event: KeyboardEvent): boolean =>
   (event.ctrlKey && event.getModifierState('AltGraph')) || !(event.ctrlKey || event.metaKey || event.altKey);
 
+/** Returns true if the event comes from within a matching element, also in the window of the speaker notes. */
+export const isIn = ({ target }: Event, selector: string): boolean =>
+  Boolean((target as Partial<Element> | null)?.closest?.(selector));
+
 /** Listens on the whole page, ahead of menus and shortcuts, until `signal` aborts. */
 export function listenToTyping(signal: AbortSignal): void {
-  const options = { capture: true, signal };
-  const isIn = ({ target }: Event, selector: string): boolean =>
-    target instanceof Element && !!target.closest(selector);
-  addEventListener(
-    'pointerdown',
-    (event) => {
-      isFocusMovingToTerminal = false;
-      isOnChangingButton = isIn(event, CHANGING_BUTTONS);
-    },
-    options,
-  );
-  addEventListener(
-    'focusin',
-    (event) => {
-      isFocusMovingToTerminal &&= !isIn(event, TEXT_FIELDS);
-      isOnChangingButton &&= isIn(event, CHANGING_BUTTONS);
-    },
-    options,
-  );
-  addEventListener(
-    'keydown',
-    (event) => {
-      if (event.key === 'Tab') isFocusMovingToTerminal = isOnChangingButton = false;
-      if (event.isComposing || !hasTerminal() || awaitsOverlay()) return;
-      // A key is blocked, or buffered until something has loaded, or redirected unless a field has the focus.
-      if (showsReplay() && isReplacingCluster()) blockKey(event);
-      else if (holdKey(event) || (!isIn(event, KEY_CONSUMERS) && redirectKey(event))) event.stopPropagation();
-    },
-    options,
-  );
-  addEventListener(
-    'paste',
-    (event) => {
-      const text = event.clipboardData?.getData('text');
-      // The terminal is still loading, so no element would take the text.
-      if (text && isFocusMovingToTerminal && !isReplacingCluster()) return sendOrHold(bracketed(text));
-      if (!text || !(isReplacingCluster() || isHeldForSetup()) || !isIn(event, '.xterm')) return;
-      event.preventDefault();
-      event.stopPropagation();
-      holdText(isReplacingCluster() ? text : bracketed(text), deliverHeld);
-    },
-    options,
-  );
+  const on = <Type extends keyof WindowEventMap>(type: Type, listener: (event: WindowEventMap[Type]) => void): void =>
+    addEventListener(type, listener, { capture: true, signal });
+  on('pointerdown', (event) => {
+    isFocusMovingToTerminal = false;
+    isOnChangingButton = isIn(event, CHANGING_BUTTONS);
+  });
+  on('focusin', (event) => {
+    isFocusMovingToTerminal &&= !isIn(event, TEXT_FIELDS);
+    isOnChangingButton &&= isIn(event, CHANGING_BUTTONS);
+  });
+  on('keydown', (event) => {
+    if (event.key === 'Tab') isFocusMovingToTerminal = isOnChangingButton = false;
+    if (event.isComposing || !hasTerminal() || awaitsOverlay()) return;
+    // A key is blocked, or buffered until something has loaded, or redirected unless a field has the focus.
+    if (showsReplay() && isReplacingCluster()) blockKey(event);
+    else if (holdKey(event) || (!isIn(event, KEY_CONSUMERS) && redirectKey(event))) event.stopPropagation();
+  });
+  on('paste', (event) => {
+    const text = event.clipboardData?.getData('text');
+    // The terminal is still loading, so no element would take the text.
+    if (text && isFocusMovingToTerminal && !isReplacingCluster()) return sendOrHold(bracketed(text));
+    if (!text || !(isReplacingCluster() || isHeldForSetup()) || !isIn(event, '.xterm')) return;
+    event.preventDefault();
+    event.stopPropagation();
+    holdText(isReplacingCluster() ? text : bracketed(text), deliverHeld);
+  });
 }
 
 /**
@@ -107,8 +94,8 @@ export function hasTerminal(): boolean {
 /** Buffers the key if its terminal or dialog is still loading. Returns true if it did. */
 function holdKey(event: KeyboardEvent): boolean {
   if (!mustHoldText() || !isUnmodified(event)) return false;
-  const { key, target } = event;
-  if (target instanceof Element && target.closest(KEY_CONSUMERS) && !target.closest('.xterm, dialog')) return false;
+  const { key } = event;
+  if (isIn(event, KEY_CONSUMERS) && !isIn(event, '.xterm, dialog')) return false;
   const text = beginsText(key) ? key : isHoldingText() ? CONTINUING_KEYS[key] : undefined;
   if (text === undefined) return false;
   event.preventDefault();
@@ -120,7 +107,7 @@ function holdKey(event: KeyboardEvent): boolean {
 function blockKey(event: KeyboardEvent): void {
   event.stopPropagation();
   const isPress = event.key === 'Enter' || event.key === ' ';
-  if (isPress && event.target instanceof Element && event.target.closest('[data-opening]')) return;
+  if (isPress && isIn(event, '[data-opening]')) return;
   if (!holdKey(event) && isPress) event.preventDefault();
 }
 

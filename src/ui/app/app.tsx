@@ -21,9 +21,9 @@ import { isScormPackage } from '../state/is-scorm-package.ts';
 import { useOpening } from '../state/opening.ts';
 import { useSettings } from '../state/settings.ts';
 import { Desktop } from './desktop.tsx';
-import { DialogLoading } from './dialog-loading.tsx';
 import { DownloadNotice } from './download-notice.tsx';
 import { LanguageOffer } from './language-offer.tsx';
+import { LazyPanel } from './lazy-panel.tsx';
 import {
   ActionMenu,
   CrashDialog,
@@ -38,6 +38,7 @@ import {
   WatchedRunBar,
   watchWorker,
 } from './lazy-parts.ts';
+import { DialogLoading } from './loading.tsx';
 import { Phone } from './phone.tsx';
 import { guardSecondClicks } from './second-click.ts';
 
@@ -84,11 +85,9 @@ export function App() {
           <Desktop />
         )}
       </Suspense>
-      <Suspense fallback={null}>
-        <ErrorBoundary>
-          <Overlays />
-        </ErrorBoundary>
-      </Suspense>
+      <LazyPanel>
+        <Overlays />
+      </LazyPanel>
     </div>
   );
 }
@@ -134,13 +133,11 @@ function Overlays() {
         {isScormPackage() && <PlatformLink />}
       </div>
       {awaitsScene && <DialogLoading />}
-      <Suspense fallback={null}>
-        {presenting && isSimulated && (
-          <ErrorBoundary>
-            <Presenter />
-          </ErrorBoundary>
-        )}
-      </Suspense>
+      {presenting && isSimulated && (
+        <LazyPanel>
+          <Presenter />
+        </LazyPanel>
+      )}
       {watchingRun && (
         <ErrorBoundary>
           <WatchedRunBar />

@@ -14,7 +14,6 @@ import { setSaveFailure, showAutosaveNotice, useOpening } from '../state/opening
 import { askForPersistentStorage } from '../state/persistent-storage.ts';
 import { hasUnsavedWork, protectWork } from '../state/unsaved-work.ts';
 import { call, onCommandRun, onMessage, send, type WorkerConnection } from '../state/worker-client.ts';
-import { reportAuthorship } from './activities/authorship.ts';
 
 /** The entry that the worker has written last, and the time of the user's last action in it in this tab. */
 let lastWritten = { id: '', actedAt: 0 };
@@ -90,4 +89,27 @@ function storeClusterId(kind: string): void {
   } catch {
     // Storage may be forbidden or full: then this cluster is found in the list only.
   }
+}
+
+/** Tells autosave whether the user or a script acts, so that merely following a link is not their latest work. */
+function reportAuthorship(): void {
+  let hasInteracted = false;
+  /** True if the user has asked for the activity that is opening. */
+  let isUserRequested = false;
+  let wasScripted = false;
+  const onInteraction = (): void => {
+    hasInteracted = true;
+  };
+  for (const type of ['pointerdown', 'click', 'keydown', 'drop', 'popstate'])
+    addEventListener(type, onInteraction, { capture: true, once: true });
+  useActivity.subscribe(({ signal, phase, isScripted, cluster }, before) => {
+    if (signal !== before.signal) isUserRequested = hasInteracted;
+    // The last action of an abandoned setup may still be running.
+    const isOn = isScripted || phase === 'preparing' || (phase === 'requested' && wasScripted);
+    if (isOn !== wasScripted) send({ type: 'scripted', isOn });
+    wasScripted = isOn;
+    if (!isUserRequested || phase !== 'ready' || cluster === null || cluster !== useCluster.getState().entry) return;
+    isUserRequested = false;
+    send({ type: 'acted', entry: cluster, isChange: false });
+  });
 }

@@ -1,7 +1,7 @@
 /** The layout for a wide window. The view keeps its size: the dock (time bar and terminal) and panels cover it. */
 
 import { t } from '@lingui/core/macro';
-import { type CSSProperties, Suspense, useRef } from 'react';
+import { type CSSProperties, useRef } from 'react';
 import { ErrorBoundary } from '../components/error-boundary.tsx';
 import { card } from '../components/surfaces.ts';
 import { useHasLesson, useHasSheet } from '../state/activity/activity.ts';
@@ -15,12 +15,13 @@ import { useHiddenParts } from '../state/hidden-parts.ts';
 import { useMedia, useWindowHeight } from '../state/hooks.ts';
 import { useSidePanel } from '../state/side-panel.ts';
 import { useTerminalTextSize } from '../state/terminal-text-size.ts';
-import { ColumnLoading } from './column-loading.tsx';
 import { useCoveredText } from './covered-text.ts';
 import { Dock } from './dock.tsx';
 import { dockHeights, MIN_VIEW_HEIGHT, SCROLLING_PAGE_HEIGHT } from './dock-height.ts';
 import { FloatingPanel } from './floating-panel.tsx';
+import { LazyPanel } from './lazy-panel.tsx';
 import { ComparePanel, LessonPanel, SheetPanel } from './lazy-parts.ts';
+import { ColumnLoading } from './loading.tsx';
 import { TopBar } from './top-bar/top-bar.tsx';
 import { ViewOrComparison } from './view-area.tsx';
 
@@ -89,16 +90,12 @@ function GuideColumn() {
       className={`flex flex-none flex-col ${isClusterHidden ? 'absolute inset-0 z-30 bg-card px-[max(0px,50%-320px)] pt-4 scrolling:pt-0 pb-[max(1rem,100dvh-640px)]' : `${hasSheet ? 'w-[clamp(300px,31vw,600px)]' : 'w-[clamp(300px,26vw,440px)]'} ${card} mt-1 mb-3 ml-3 overflow-clip narrow:w-[clamp(240px,38vw,300px)] narrow:m-0 low:m-0`}`}
     >
       <div className="flex min-h-0 flex-1 flex-col scrolling:sticky scrolling:top-0 scrolling:max-h-[max(240px,100dvh-36px)]">
-        <Suspense fallback={null}>
-          {isComparing && (
-            <ErrorBoundary>
-              <ComparePanel />
-            </ErrorBoundary>
-          )}
-        </Suspense>
-        <Suspense fallback={<ColumnLoading />}>
-          {hasLesson && <ErrorBoundary>{hasSheet ? <SheetPanel /> : <LessonPanel />}</ErrorBoundary>}
-        </Suspense>
+        {isComparing && (
+          <LazyPanel>
+            <ComparePanel />
+          </LazyPanel>
+        )}
+        {hasLesson && <LazyPanel loading={<ColumnLoading />}>{hasSheet ? <SheetPanel /> : <LessonPanel />}</LazyPanel>}
       </div>
     </aside>
   );

@@ -1,8 +1,11 @@
 /** Connects an embedded page to its parent: time passes only while it is visible, and a slide deck can step it. */
-import { type ClickerDirection, routeClicker } from '../actions/clicker.ts';
+
+import { retrying } from '../../lib/retry.ts';
+import { type ClickerDirection, dispatchClick, routeClicker } from '../actions/clicker.ts';
 import { setHidden } from '../actions/time-control.ts';
+import { isPresenting } from '../state/activity/activity.ts';
+import { useCluster } from '../state/cluster-store.ts';
 import { type DeckMessage, onDeckMessage, sendToParent } from './embed-messages.ts';
-import { loadSteps, playStep, rewindFinishedTalk } from './embed-steps.ts';
 
 /** A frame that only touches the edge of the window, as the next slide may, is not visible. */
 const VISIBLE_SHARE = 0.05;
@@ -56,4 +59,37 @@ export function startEmbedControl(): () => void {
     routeClicker(null);
     setHidden(false);
   };
+}
+
+let presenter: typeof import('../features/presenting/presenter-state.ts') | null = null;
+
+/** Loads the presenter's code if the page shows a talk. */
+function loadSteps(): void {
+  if (!isPresenting()) return;
+  retrying(() => import('../features/presenting/presenter-state.ts')).then(
+    (loaded) => {
+      presenter = loaded;
+    },
+    // The presenter's overlay needs the same code, and reports the failure to the user.
+    (error) => console.debug('Loading the presenter failed:', error),
+  );
+}
+
+/**
+ * Plays one step of the talk, or else one caption in step-by-step mode. Returns `pass` if none is left in this
+ * direction, so that the deck moves on.
+ */
+function playStep(direction: ClickerDirection): 'stepped' | 'pass' | 'loading' {
+  if (useCluster.getState().crash) return 'pass';
+  if (isPresenting()) {
+    if (!presenter?.usePresenter.getState().on) return direction === 'next' ? 'loading' : 'pass';
+    if (!presenter.hasStep(direction)) return 'pass';
+  }
+  return dispatchClick(direction) ? 'stepped' : 'pass';
+}
+
+/** Restarts a talk that has ended. One that was left halfway stays there, so that the speaker can go on. */
+function rewindFinishedTalk(): void {
+  if (!presenter || presenter.hasStep('next') || !presenter.hasStep('back')) return;
+  presenter.restartTalk();
 }

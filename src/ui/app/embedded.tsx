@@ -19,6 +19,7 @@ import { isLessonFigure } from '../state/is-lesson-figure.ts';
 import { useSidePanel } from '../state/side-panel.ts';
 import { startEmbedControl } from './embed-control.ts';
 import { FullScreenButton } from './full-screen-button.tsx';
+import { LazyPanel } from './lazy-panel.tsx';
 import { SidePanel } from './lazy-parts.ts';
 import { ViewTabs } from './top-bar/view-tabs.tsx';
 import { ViewArea } from './view-area.tsx';
@@ -56,13 +57,11 @@ export function Embedded({ parts }: { parts: readonly EmbeddedPart[] }) {
             aria-label={t`Inspector`}
             className={`relative flex w-[min(340px,42vw)] flex-none flex-col ${card} m-1`}
           >
-            <Suspense fallback={null}>
-              {hasPainted && (
-                <ErrorBoundary>
-                  <SidePanel canCompare={false} isPermanent={has('inspector')} />
-                </ErrorBoundary>
-              )}
-            </Suspense>
+            {hasPainted && (
+              <LazyPanel>
+                <SidePanel canCompare={false} isPermanent={has('inspector')} />
+              </LazyPanel>
+            )}
           </aside>
         )}
       </div>

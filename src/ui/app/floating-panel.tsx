@@ -1,11 +1,10 @@
 /** The panel of the inspector, the History or the failure test. It floats over the view, away from its subject. */
 
 import { t } from '@lingui/core/macro';
-import { type JSX, Suspense, useRef } from 'react';
+import { type JSX, useRef } from 'react';
 import { useShallow } from 'zustand/shallow';
 import type { ObjectRef } from '../../protocol/events.ts';
 import type { FailureReport } from '../../protocol/failure-test.ts';
-import { ErrorBoundary } from '../components/error-boundary.tsx';
 import { Splitter } from '../components/splitter.tsx';
 import { floatingCard } from '../components/surfaces.ts';
 import { useProblemListBox } from '../features/problems/list-state.ts';
@@ -13,6 +12,7 @@ import { type ClusterState, useCluster } from '../state/cluster-store.ts';
 import { useFailureTest } from '../state/failure-test.ts';
 import { resizeInspector, useSidePanel } from '../state/side-panel.ts';
 import { usePanelPosition } from '../views/panel-position.ts';
+import { LazyPanel } from './lazy-panel.tsx';
 import { SidePanel } from './lazy-parts.ts';
 
 const MIN_WIDTH = 292;
@@ -51,11 +51,9 @@ export function FloatingPanel(): JSX.Element {
       />
       {/* An event list must take its rows' size here. With little space, the inspector scrolls as a whole. */}
       <div className="relative flex min-h-0 flex-col overflow-x-hidden overflow-y-auto rounded-[inherit] *:data-selection:min-h-56 [&_.contain-strict]:contain-content">
-        <Suspense fallback={null}>
-          <ErrorBoundary resetKey={selection}>
-            <SidePanel />
-          </ErrorBoundary>
-        </Suspense>
+        <LazyPanel resetKey={selection}>
+          <SidePanel />
+        </LazyPanel>
       </div>
     </aside>
   );

@@ -1,7 +1,7 @@
 /** The layout for a narrow window: the same tabs and buttons, the view, and one panel at a time over its bottom. */
 
 import { t } from '@lingui/core/macro';
-import { type CSSProperties, Suspense, useEffect } from 'react';
+import { type CSSProperties, useEffect } from 'react';
 import { ErrorBoundary } from '../components/error-boundary.tsx';
 import { lazyWithRetry } from '../components/lazy.tsx';
 import { SheetBar } from '../features/sheet/sheet-bar.tsx';
@@ -18,9 +18,10 @@ import { useSidePanel } from '../state/side-panel.ts';
 import { useStories } from '../state/stories.ts';
 import { useElementSize } from '../views/canvas/element-size.ts';
 import { objectElements } from '../views/canvas/objects/object-boxes.ts';
-import { ColumnLoading } from './column-loading.tsx';
 import { phoneDockHeight } from './dock-height.ts';
+import { LazyPanel } from './lazy-panel.tsx';
 import { ComparePanel, LessonPanel, SheetPanel, SidePanel } from './lazy-parts.ts';
+import { ColumnLoading } from './loading.tsx';
 import { PhoneTopBar } from './top-bar/top-bar.tsx';
 import { ViewOrComparison } from './view-area.tsx';
 
@@ -76,7 +77,12 @@ export function Phone() {
           ref={panels}
           className="absolute inset-x-0 bottom-0 z-20 flex min-h-full flex-col justify-end scrolling:static"
         >
-          <BottomPanel shown={shown} isReading={isReading} isAlone={isClusterHidden} isAboveTerminal={needsTerminal} />
+          <BottomPanel
+            shown={shown}
+            isReading={isReading}
+            isClusterHidden={isClusterHidden}
+            isAboveTerminal={needsTerminal}
+          />
           {/* An open question needs the time bar's space for its answers. */}
           <div data-control="cluster" className="flex-none bg-stage">
             <div className="group-has-data-asking/page:hidden">
@@ -145,24 +151,20 @@ interface BottomPanelProps {
   shown: PanelContent | undefined;
   isReading: boolean;
   /** True if the lesson's step hides the cluster. */
-  isAlone: boolean;
+  isClusterHidden: boolean;
   isAboveTerminal: boolean;
 }
 
 /** The panel above the time bar: the inspector, the lesson or the comparison. Its handle makes it taller. */
-function BottomPanel({ shown, isReading, isAlone: isClusterHidden, isAboveTerminal }: BottomPanelProps) {
+function BottomPanel({ shown, isReading, isClusterHidden, isAboveTerminal }: BottomPanelProps) {
   const isExpanded = useDock((state) => state.sheetUp);
   const hasLesson = useHasLessonColumn();
   const isEditing = useGuide((state) => state.editingLesson);
   const [GuidePanel, GuideBar] = useHasSheet() ? [SheetPanel, SheetBar] : [LessonPanel, LessonBar];
-  const lessonBar = (
-    <Suspense fallback={null}>
-      {hasLesson && shown !== 'lesson' && (
-        <ErrorBoundary>
-          <GuideBar />
-        </ErrorBoundary>
-      )}
-    </Suspense>
+  const lessonBar = hasLesson && shown !== 'lesson' && (
+    <LazyPanel>
+      <GuideBar />
+    </LazyPanel>
   );
   if (!shown)
     return (
@@ -194,11 +196,9 @@ function BottomPanel({ shown, isReading, isAlone: isClusterHidden, isAboveTermin
       </button>
       {lessonBar}
       <div className={`relative flex min-h-0 flex-1 flex-col ${shown === 'inspector' ? 'overflow-y-auto' : ''}`}>
-        <Suspense fallback={<ColumnLoading />}>
-          <ErrorBoundary resetKey={shown}>
-            {shown === 'inspector' ? <SidePanel /> : shown === 'lesson' ? <GuidePanel /> : <ComparePanel />}
-          </ErrorBoundary>
-        </Suspense>
+        <LazyPanel loading={<ColumnLoading />} resetKey={shown}>
+          {shown === 'inspector' ? <SidePanel /> : shown === 'lesson' ? <GuidePanel /> : <ComparePanel />}
+        </LazyPanel>
       </div>
     </aside>
   );

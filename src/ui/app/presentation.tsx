@@ -2,7 +2,7 @@
 
 import { t } from '@lingui/core/macro';
 import { Minimize2, SquareTerminal } from 'lucide-react';
-import { Suspense, useEffect } from 'react';
+import { useEffect } from 'react';
 import { onClicker } from '../actions/clicker.ts';
 import { playNextCaption, setStepByStep, stepStoryBack } from '../actions/step-by-step.ts';
 import { Button } from '../components/button.tsx';
@@ -22,6 +22,7 @@ import { changeSettings } from '../state/settings.ts';
 import { useSidePanel } from '../state/side-panel.ts';
 import { useStories } from '../state/stories.ts';
 import { requestTerminalFocus } from '../state/terminal-sessions.ts';
+import { LazyPanel } from './lazy-panel.tsx';
 import { SheetPanel, SidePanel } from './lazy-parts.ts';
 import { ViewTabs } from './top-bar/view-tabs.tsx';
 import { ViewArea } from './view-area.tsx';
@@ -77,11 +78,9 @@ export function Presentation() {
             style={{ zoom }}
             className={`${card} mb-1 ml-2 flex w-[372px] max-w-[40%] flex-none flex-col overflow-hidden`}
           >
-            <Suspense>
-              <ErrorBoundary>
-                <SheetPanel />
-              </ErrorBoundary>
-            </Suspense>
+            <LazyPanel>
+              <SheetPanel />
+            </LazyPanel>
           </aside>
         )}
         {/* An export draws this area. The terminal is not zoomed, because xterm would misplace the pointer. */}
@@ -108,11 +107,9 @@ export function Presentation() {
             style={{ zoom }}
             className={`${floatingCard} absolute top-16 right-3 z-20 flex max-h-[calc(100%-68px)] w-75 flex-col overflow-hidden [&_.contain-strict]:contain-content`}
           >
-            <Suspense>
-              <ErrorBoundary>
-                <SidePanel canCompare={false} />
-              </ErrorBoundary>
-            </Suspense>
+            <LazyPanel>
+              <SidePanel canCompare={false} />
+            </LazyPanel>
           </aside>
         )}
       </div>

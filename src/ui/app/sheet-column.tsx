@@ -6,7 +6,7 @@ import { SheetPanel } from '../features/sheet/sheet-panel.tsx';
 import { useSheet } from '../player/sheet/sheet-store.ts';
 import { openPage } from '../state/requested-page.ts';
 import { changeSettings } from '../state/settings.ts';
-import { ColumnLoading } from './column-loading.tsx';
+import { ColumnLoading } from './loading.tsx';
 
 function browse(url: string): void {
   // Presentation mode has no Browser.

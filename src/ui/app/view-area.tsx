@@ -1,7 +1,7 @@
 /** Shows the current view (Overview, Application, Raft, Network or Scheduler) below the caption that narrates it. */
 
 import { t } from '@lingui/core/macro';
-import { type ReactNode, Suspense, useEffect, useRef } from 'react';
+import { type ComponentType, type ReactNode, Suspense, useEffect, useRef } from 'react';
 import { retrying } from '../../lib/retry.ts';
 import { ErrorBoundary } from '../components/error-boundary.tsx';
 import { lazyAfter, lazyWithRetry } from '../components/lazy.tsx';
@@ -9,6 +9,7 @@ import { Caption } from '../features/caption/caption.tsx';
 import { useIsProblemListOpen } from '../features/problems/list-state.ts';
 import { ProblemCount } from '../features/problems/problem-count.tsx';
 import { useCapability } from '../state/capabilities.ts';
+import type { ViewId } from '../state/cluster-store.ts';
 import { useCluster } from '../state/cluster-store.ts';
 import { useComparison } from '../state/comparison.ts';
 import { firstPaint, markViewMounted } from '../state/first-paint.ts';
@@ -19,6 +20,7 @@ import { ScrollCue } from '../views/canvas/scroll-cue.tsx';
 import CutStrip, { useHasUndrawnCuts } from '../views/canvas/tools/cut-strip.tsx';
 import ToolsMenu from '../views/canvas/tools/tools-menu.tsx';
 import { Overview } from '../views/overview/overview-view.tsx';
+import { LazyPanel } from './lazy-panel.tsx';
 import { ApplicationView, NetworkView, ProblemList, RaftView, SceneBand, SchedulerView, Slide } from './lazy-parts.ts';
 import { prefetchTime } from './prefetch-time.ts';
 import { Unavailable } from './unavailable.tsx';
@@ -111,13 +113,11 @@ function CaptionAndView({ isWall = false, hasTools = false }: ViewAreaProps) {
         )}
       </ErrorBoundary>
       <div className="relative flex min-h-0 flex-1 flex-col">
-        <Suspense fallback={null}>
-          {isListOpen && (
-            <ErrorBoundary>
-              <ProblemList />
-            </ErrorBoundary>
-          )}
-        </Suspense>
+        {isListOpen && (
+          <LazyPanel>
+            <ProblemList />
+          </LazyPanel>
+        )}
         <div className="min-h-0 min-w-0 flex-1 overflow-x-hidden overflow-y-auto [scrollbar-width:none] phone:scroll-pb-(--covered)">
           <div
             id="stage"
@@ -131,11 +131,9 @@ function CaptionAndView({ isWall = false, hasTools = false }: ViewAreaProps) {
               data-stale={isStale || undefined}
               className="h-full data-stale:*:opacity-70 data-stale:grayscale"
             >
-              <Suspense fallback={<div aria-busy="true" />}>
-                <ErrorBoundary resetKey={view}>
-                  <CurrentView />
-                </ErrorBoundary>
-              </Suspense>
+              <LazyPanel loading={<div aria-busy="true" />} resetKey={view}>
+                <CurrentView />
+              </LazyPanel>
             </div>
             <Suspense fallback={null}>{hasFlags && view === 'cluster' && <GoalFlags />}</Suspense>
             <ViewOverlays />
@@ -152,6 +150,14 @@ function CaptionAndView({ isWall = false, hasTools = false }: ViewAreaProps) {
   );
 }
 
+const VIEWS: Record<ViewId, ComponentType> = {
+  cluster: Overview,
+  application: ApplicationView,
+  raft: RaftView,
+  network: NetworkView,
+  orchestration: SchedulerView,
+};
+
 function CurrentView() {
   const view = useCluster((state) => state.view);
   const hasInternals = useCapability('internals');
@@ -162,16 +168,6 @@ function CurrentView() {
   );
   if (isWithheld) return <Unavailable why="withheld" />;
   if ((view === 'raft' && !hasInternals) || (view === 'network' && !hasTraffic)) return <Unavailable why={view} />;
-  switch (view) {
-    case 'cluster':
-      return <Overview />;
-    case 'application':
-      return <ApplicationView />;
-    case 'raft':
-      return <RaftView />;
-    case 'network':
-      return <NetworkView />;
-    case 'orchestration':
-      return <SchedulerView />;
-  }
+  const View = VIEWS[view];
+  return <View />;
 }

@@ -37,8 +37,7 @@ import { sessionInUrl } from '../../state/requested-session.ts';
 import { servedSession } from '../../state/server-connection.ts';
 import { noteUserWork } from '../../state/stored-work.ts';
 import { onSession } from '../../state/worker-client.ts';
-import { reopenHomework, runRecord } from './run-activity.ts';
-import { startSharingSheets } from './shared-sheets.ts';
+import { reopenHomework, runRecord, startSharingSheets } from './run-activity.ts';
 
 type Opened = PageCallResult<'open'>;
 

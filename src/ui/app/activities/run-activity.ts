@@ -1,10 +1,10 @@
 /** Loads the code of an activity (free play, lesson, homework, lab sheet, talk or comparison) and runs it. */
 
 import { retrying } from '../../../lib/retry.ts';
-import { openSession } from '../../actions/share-link.ts';
+import { openSession, setSheetSharing } from '../../actions/share-link.ts';
 import { reportMissingPart } from '../../components/lazy.tsx';
 import { unlessAborted } from '../../state/abortable.ts';
-import { markActivityReady } from '../../state/activity/activity.ts';
+import { markActivityReady, useActivity } from '../../state/activity/activity.ts';
 import { recordIn } from '../../state/activity/record.ts';
 import { type ActivityRunner, continueInCopy, duringActivity } from '../../state/activity/switching.ts';
 import { expandPanel } from '../../state/dock.ts';
@@ -72,5 +72,15 @@ export function reopenHomework(assignment: string): Promise<void> {
   return duringActivity(async (signal) => {
     const code = await loadActivityCode(signal, () => import('../../player/homework/open-assignment.ts'));
     code?.showHomework(assignment);
+  });
+}
+
+/** Adds the open lab sheet to a shared session. The worker knows only the session. */
+export function startSharingSheets(): void {
+  const load = () => retrying(() => import('../../player/sheet/shared-sheet.ts'));
+  setSheetSharing({
+    add: async (shared) =>
+      useActivity.getState().activity.kind === 'sheet' ? (await load()).withSheet(shared) : shared,
+    open: async (session, sheet) => (await load()).openSharedSheet(session, sheet),
   });
 }

@@ -19,7 +19,7 @@ import { leaveActivity } from '../../state/activity/switching.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { setPanelExpanded } from '../../state/dock.ts';
 import { useGuide } from '../../state/guide.ts';
-import { ColumnLoading } from '../column-loading.tsx';
+import { ColumnLoading } from '../loading.tsx';
 import { presentLesson } from './present-lesson.ts';
 
 const LessonEditor = lazyWithRetry(async () => ({

@@ -7,7 +7,6 @@ import { Button } from '../../components/button.tsx';
 import { Dialog } from '../../components/dialog.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
 import { closeDialog } from '../../state/dialog.ts';
-import { send } from '../../state/worker-client.ts';
 import { AssumptionList, type Choices, SHORT_LIST_LENGTH } from './assumption-list.tsx';
 import { Differences } from './differences.tsx';
 import { FormFooter } from './form-footer.tsx';
@@ -29,8 +28,11 @@ export default function AssumptionsDialog(): JSX.Element {
   useEffect(markImportSeen, []);
   const { name, assumptions = [] } = start?.imported ?? {};
   const { notes = [], host } = last ?? {};
-  const close = (): void => {
+  const cancel = (): void => {
     isCancelled.current = true;
+  };
+  const close = (): void => {
+    cancel();
     closeDialog();
   };
   const apply = async (event: FormEvent): Promise<void> => {
@@ -50,10 +52,7 @@ export default function AssumptionsDialog(): JSX.Element {
       setApplying(false);
     }
   };
-  const stopForming = (): void => {
-    isCancelled.current = true;
-    send({ type: 'open-stop' });
-  };
+
   const hint = isApplying
     ? t`Trying it on a separate cluster…`
     : t`Apply imports the stack again and replaces the running cluster. Saved edits to its files are kept. Commands, faults and switches are not repeated.`;
@@ -88,7 +87,7 @@ export default function AssumptionsDialog(): JSX.Element {
           )}
         </form>
       </Dialog>
-      <FormingDialog title={start?.title ?? ''} onCancel={stopForming} />
+      <FormingDialog title={start?.title ?? ''} onCancel={cancel} />
     </>
   );
 }

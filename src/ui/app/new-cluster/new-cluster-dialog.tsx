@@ -12,7 +12,7 @@ import { dangerNote } from '../../components/surfaces.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { closeDialog, openDialog, useDialog } from '../../state/dialog.ts';
 import { clientsFromMenu } from '../../state/requested-scenario.ts';
-import { loadScenario, send } from '../../state/worker-client.ts';
+import { loadScenario } from '../../state/worker-client.ts';
 import { FormingDialog } from './forming-dialog.tsx';
 import { SizeForm } from './size-form.tsx';
 
@@ -47,7 +47,6 @@ export default function NewClusterDialog(): JSX.Element {
   };
   const cancel = (): void => {
     isCancelled.current = true;
-    send({ type: 'open-stop' });
   };
   return (
     <>

@@ -11,9 +11,14 @@ export interface Answer {
   step: OpenStep;
 }
 
+export interface Question {
+  text: string;
+  answers: readonly Answer[];
+}
+
 interface OpenDialogState {
   text: string;
-  question: { text: string; answers: readonly Answer[] } | null;
+  question: Question | null;
   /** Says what is being done. Empty when idle. */
   progressText: string;
   /** Says what was done, if nothing on the page shows it. */

@@ -12,11 +12,10 @@ import { isAutosaved } from '../../state/activity/first-record.ts';
 import { isPhoneNow } from '../../state/breakpoints.ts';
 import { useCapability } from '../../state/capabilities.ts';
 import { closeDialog, useDialog } from '../../state/dialog.ts';
-import { send } from '../../state/worker-client.ts';
 import { FormingDialog } from '../new-cluster/forming-dialog.tsx';
 import { ImportForm } from '../new-cluster/import-form.tsx';
 import { backToOpen, cancelImport, importLinkedStack, useImport } from '../new-cluster/import-state.ts';
-import { type Answer, enterOpenText, runOpenStep, useOpenDialog } from '../new-cluster/open-state.ts';
+import { enterOpenText, type Question, runOpenStep, useOpenDialog } from '../new-cluster/open-state.ts';
 import { openFiles, openTyped } from './open-input.ts';
 
 export default function OpenDialog(): JSX.Element {
@@ -25,10 +24,7 @@ export default function OpenDialog(): JSX.Element {
   const question = useOpenDialog((state) => state.question);
   const isReview = useImport(({ plan, source }) => plan !== null || Boolean(source?.stacks.length));
   useEffect(() => void (canReplace && importLinkedStack()), [canReplace]);
-  const cancel = (): void => {
-    cancelImport();
-    send({ type: 'open-stop' });
-  };
+
   return (
     <>
       <Dialog title={t`Open`} onClose={closeDialog} width={isReview ? 'w-[860px]' : 'w-[760px]'}>
@@ -37,12 +33,12 @@ export default function OpenDialog(): JSX.Element {
         ) : isReview ? (
           <ImportForm />
         ) : question ? (
-          <Question key={question.text} {...question} failure={failure} />
+          <QuestionForm key={question.text} {...question} failure={failure} />
         ) : (
           <Inputs failure={failure} />
         )}
       </Dialog>
-      <FormingDialog title={t`New cluster`} onCancel={cancel} />
+      <FormingDialog title={t`New cluster`} onCancel={cancelImport} />
     </>
   );
 }
@@ -101,15 +97,7 @@ function Inputs({ failure }: { failure: string }): JSX.Element {
   );
 }
 
-function Question({
-  text,
-  answers,
-  failure,
-}: {
-  text: string;
-  answers: readonly Answer[];
-  failure: string;
-}): JSX.Element {
+function QuestionForm({ text, answers, failure }: Question & { failure: string }): JSX.Element {
   const group = useRef<HTMLFieldSetElement>(null);
   useEffect(() => group.current?.querySelector('button')?.focus(), []);
   return (

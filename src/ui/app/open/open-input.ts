@@ -7,6 +7,7 @@ import {
   isMarkdownName,
   isTutorial,
   isYamlName,
+  linkIn,
   type Recognised,
   recognise,
   recogniseFolder,
@@ -16,7 +17,8 @@ import { bytesOf } from '../../../lib/blob-bytes.ts';
 import { decodeTextOrNull, decodeUtf8 } from '../../../lib/decode-text.ts';
 import { retrying } from '../../../lib/retry.ts';
 import { fetchLinked } from '../../actions/fetch-text.ts';
-import { openSession } from '../../actions/share-link.ts';
+import { fileAddress } from '../../actions/file-address.ts';
+import { openSession, replaySession } from '../../actions/share-link.ts';
 import type { ChosenFile } from '../../components/chosen-files.ts';
 import { type ReadFiles, readFiles } from '../../components/read-files.ts';
 import { containsResultFile, openResults } from '../../features/homework/grading/dropped-results.ts';
@@ -24,9 +26,9 @@ import { readCast } from '../../features/sharing/asciicast/read-cast.ts';
 import { unlessAborted } from '../../state/abortable.ts';
 import { useActivity } from '../../state/activity/activity.ts';
 import { closeDialog, openDialog, useDialog } from '../../state/dialog.ts';
+import { assignmentInUrl, sessionInUrl, sheetInUrl } from '../../state/requested-session.ts';
 import { forgetSource, importAddresses, importFiles, importText } from '../new-cluster/import-state.ts';
 import { type Answer, askQuestion, enterOpenText, runOpenStep, useOpenDialog } from '../new-cluster/open-state.ts';
-import { openLink } from './open-link.ts';
 
 const MAX_MEGABYTES = 100;
 /** No reader accepts more than this, except those of `LARGE_KINDS`, which the start of a file reveals. */
@@ -40,6 +42,10 @@ interface Origin {
   folder?: ReadFiles;
   address?: string;
 }
+
+/** Loads a reader's code, unless the step is cancelled meanwhile. */
+const load = <Part>(signal: AbortSignal, part: () => Promise<Part>): Promise<Part> =>
+  unlessAborted(signal, retrying(part));
 
 const recogniseText = (text: string, path = ''): Recognised[] =>
   recognise(text, path).map((kind) => ({ kind, path, text: bareJson(text) }));
@@ -153,7 +159,6 @@ async function openRecognised(
   { folder, address }: Origin,
   signal: AbortSignal,
 ): Promise<unknown> {
-  const load = <Part>(part: () => Promise<Part>): Promise<Part> => unlessAborted(signal, retrying(part));
   switch (kind) {
     case 'cluster':
       return (await openSession({ file: text })) && closeDialog();
@@ -168,7 +173,7 @@ async function openRecognised(
     case 'cast': {
       const cast = readCast(text);
       if (!cast) throw new Error(t`This asciicast is damaged, too long, or not of version 2.`);
-      return (await load(() => import('../../features/sharing/asciicast/cast-player.tsx'))).playCast(cast);
+      return (await load(signal, () => import('../../features/sharing/asciicast/cast-player.tsx'))).playCast(cast);
     }
     case 'stack':
       // Any other file may have prompts or prose around its stack, as pasted text does.
@@ -179,7 +184,7 @@ async function openRecognised(
       return importText(text, signal);
     case 'sheet': {
       const { name = '', files = {} } = folder ?? {};
-      const { openSheetText } = await load(() => import('../../player/sheet/received-sheet.ts'));
+      const { openSheetText } = await load(signal, () => import('../../player/sheet/received-sheet.ts'));
       return openSheetText(text, {
         address,
         path,
@@ -190,8 +195,31 @@ async function openRecognised(
     case 'results':
       return openResults([{ path: path || t`pasted text`, file: new Blob([text]) }]);
     default: {
-      const { courseOpeners } = await load(() => import('./open-course-file.ts'));
+      const { courseOpeners } = await load(signal, () => import('./open-course-file.ts'));
       return courseOpeners[kind](text, address ? new URL(address).host : path || t`pasted text`);
     }
   }
+}
+
+/** Follows a Swarmscope link on this page, whichever host it names. */
+async function openLink(text: string, signal: AbortSignal): Promise<unknown> {
+  const url = new URL(linkIn(text)!, location.href);
+  const [link, sheet, assignment] = [sessionInUrl(url.hash), sheetInUrl(url.hash), assignmentInUrl(url)];
+  if (link !== null) {
+    const sheets = sheet && (await load(signal, () => import('../../player/sheet/shared-sheet.ts')));
+    return (await (sheets ? sheets.openSharedSheet({ link }, sheet) : replaySession({ link }))) && closeDialog();
+  }
+  if (assignment && 'packed' in assignment)
+    return (await load(signal, () => import('./open-course-file.ts'))).openPacked(assignment.packed);
+  // A file's address may be relative to the link. The other parameters keep their spelling.
+  const parts = url.search
+    .slice(1)
+    .split('&')
+    .flatMap((part) => {
+      const [name, value = ''] = [...new URLSearchParams(part.replaceAll('+', '%2B'))][0] ?? [];
+      const isFile = name === 'stack' || name === 'sheet' || (name === 'lesson' && assignment);
+      if (name === 'embed') return [];
+      return isFile ? `${name}=${encodeURIComponent(fileAddress(value, url.href, 'README.md').href)}` : part;
+    });
+  return location.assign(`?${parts.join('&')}`);
 }

@@ -1,7 +1,7 @@
 /** Opens what is dropped or pasted on the page, unless a terminal, an editor or a field has taken it. */
 import { type ContentKind, isTutorial, recognise } from '../../../course/opening/recognise.ts';
 import { retrying } from '../../../lib/retry.ts';
-import { TEXT_FIELDS } from '../../actions/typing.ts';
+import { isIn, TEXT_FIELDS } from '../../actions/typing.ts';
 import { listDroppedFiles } from '../../components/chosen-files.ts';
 import { hasCapability } from '../../state/capabilities.ts';
 import { useDialog } from '../../state/dialog.ts';
@@ -17,9 +17,7 @@ const isAccepting = (): boolean =>
 
 function onPaste(event: ClipboardEvent): void {
   const text = event.clipboardData?.getData('text') ?? '';
-  const isIn = (selector: string): boolean =>
-    event.target instanceof Element && event.target.closest(selector) !== null;
-  if (!isAccepting() || (isIn(TEXT_FIELDS) && !isIn('.xterm'))) return;
+  if (!isAccepting() || (isIn(event, TEXT_FIELDS) && !isIn(event, '.xterm'))) return;
   const isForOpen = (kind: ContentKind): boolean =>
     useDialog.getState().dialog !== null || NOT_FOR_A_SHELL.includes(kind) || (kind === 'link' && /#[sa]=/.test(text));
   if (!isTutorial(text) && !recognise(text).some(isForOpen)) return;

@@ -4,14 +4,14 @@ import { t } from '@lingui/core/macro';
 import { i18n } from '#i18n';
 import { scenarios } from '../../../content/scenarios/scenarios.ts';
 import { FIRST_LESSON } from '../../../course/first-lesson.ts';
-import type { TraceEvent } from '../../../protocol/events.ts';
+import type { ObjectRef, TraceEvent } from '../../../protocol/events.ts';
 import type { MachineView, Snapshot, TaskView } from '../../../protocol/snapshot.ts';
 import { actionName } from '../../actions/action-name.ts';
 import { actionsFor, opensForm, subjectOf } from '../../actions/actions.ts';
 import { addMenuItems } from '../../actions/add-menu-items.ts';
 import { addBookmark, bookmarksOf, goToBookmark, useBookmarks } from '../../actions/bookmarks.ts';
 import { canTestFailures } from '../../actions/can-test.ts';
-import { commandHost, runEffects } from '../../actions/effects.ts';
+import { commandHost, type Effect, runEffects } from '../../actions/effects.ts';
 import { openFailureTest } from '../../actions/failure-test.ts';
 import { chooseLanguage, languageName, otherLanguages } from '../../actions/language.ts';
 import { linkEffects, partitionEffects, restoreEffects } from '../../actions/link-effects.ts';
@@ -60,27 +60,33 @@ const MIN_EVENT_IMPORTANCE = 3;
 /** Only links between managers are listed; the others are reached through a node's own entry. */
 const MAX_LINK_PAIRS = 21;
 
-type Ref = `${string}:${string}`;
+const entry = (group: string, text: string, run: () => unknown, keywords?: string): Entry => ({
+  group,
+  text,
+  run,
+  keywords,
+});
+const showEntry = (text: string, run: () => unknown, keywords?: string): Entry => entry(t`Show`, text, run, keywords);
+const timeEntry = (text: string, run: () => unknown, keywords?: string): Entry => entry(t`Time`, text, run, keywords);
+/** Marks an entry that changes or replaces the cluster. */
+const changing = (harmless: Entry): Entry => ({ ...harmless, changesCluster: true });
+
+const managerHost = (snapshot: Snapshot): string | null =>
+  commandHost(snapshot, useDock.getState().terminalHost) ?? snapshot.machines[0]?.name ?? null;
 
 /** Returns the entries to search for a query. */
 export function entriesOf(snapshot: Snapshot, events: readonly TraceEvent[]): (query: string) => Entry[] {
-  const host = commandHost(snapshot, useDock.getState().terminalHost) ?? snapshot.machines[0]?.name ?? null;
   const first = [...defaultEntries(), ...pageEntries(), ...addEntries()];
   const aboutObjects = objectEntries(snapshot);
   const last = [
     ...linkEntries(snapshot),
-    ...suggestCommands(snapshot, host, useCluster.getState().selection).map(runCommandEntry),
+    ...suggestCommands(snapshot, managerHost(snapshot), useCluster.getState().selection).map(runCommandEntry),
     ...breakpointEntries(snapshot),
     ...eventEntries(snapshot, events),
     ...comparisonEntries(),
     ...bookmarkEntries(),
-    ...scenarios.map(
-      (start): Entry => ({
-        group: t`Scenario`,
-        text: start.title,
-        changesCluster: true,
-        run: () => void loadScenario(start, { clients: clientsFromMenu(start) }),
-      }),
+    ...scenarios.map((start) =>
+      changing(entry(t`Scenario`, start.title, () => loadScenario(start, { clients: clientsFromMenu(start) }))),
     ),
   ];
   return (query) => [...first, ...aboutObjects(query), ...last];
@@ -98,27 +104,15 @@ export function entriesOfQuery(query: string): Entry[] {
     const minutes = Number(second ?? first ?? 0);
     const at = Math.round((hours * 3600 + minutes * 60 + Number(seconds)) * 1e6);
     const time = timeText(at, 1);
-    return [{ group: t`Time`, text: t`Go to ${time}`, run: () => void seekTo({ at }) }];
+    return [timeEntry(t`Go to ${time}`, () => seekTo({ at }))];
   }
   const stop = /^stop (?:at |when )?(.+)$/i.exec(text);
   return stop ? [breakpointEntry(stop[1]!)] : [];
 }
 
 /** Returns an entry that searches the events. It changes nothing, so it can lead the list for any query. */
-export function eventSearch(query: string): Entry {
-  return {
-    group: t`Show`,
-    text: t`Search the events for "${query}"`,
-    run: () => showHistory(query),
-  };
-}
-
-const showEntry = (text: string, run: () => void, keywords?: string): Entry => ({
-  group: t`Show`,
-  text,
-  run,
-  keywords,
-});
+export const eventSearch = (query: string): Entry =>
+  showEntry(t`Search the events for "${query}"`, () => showHistory(query));
 
 /** Returns the short list that is offered before the user types. */
 export function defaultEntries(): Entry[] {
@@ -140,25 +134,22 @@ export function lessonEntry(lesson: string, text: string): Entry {
     const { activity } = useActivity.getState();
     if (activity.kind !== 'lesson' || activity.lesson !== lesson) void requestActivity({ kind: 'lesson', lesson });
   };
-  return { group: t`Learn`, text, changesCluster: true, run };
+  return changing(entry(t`Learn`, text, run));
 }
 
 function pageEntries(): Entry[] {
-  const time = (text: string, run: () => void): Entry => ({ group: t`Time`, text, run });
   return [
-    ...viewIds.map(
-      (id): Entry => ({ group: t`View`, text: viewName(id), run: () => useCluster.getState().setView(id) }),
-    ),
+    ...viewIds.map((id) => entry(t`View`, viewName(id), () => useCluster.getState().setView(id))),
     ...(hasCapability('scenarios')
       ? [{ ...lessonEntry(FIRST_LESSON, t`Take the 10-minute intro`), keywords: KEYWORDS.intro }]
       : []),
     ...undoEntries(),
-    time(t`Pause or play`, togglePlaying),
-    time(t`Back to before the last command or fault`, () => void seekTo('command')),
-    time(t`Back to before the last event`, () => void seekTo('back')),
-    ...(hasCapability('virtualTime') ? [time(t`Step to the next event`, () => void stepToNextEvent())] : []),
-    time(t`Back to now`, () => void seekTo('now')),
-    ...[0.001, 0.1, 1, 10, 100, 1000].map((speed) => time(t`Speed ×${speed}`, () => setSpeed(speed))),
+    timeEntry(t`Pause or play`, togglePlaying),
+    timeEntry(t`Back to before the last command or fault`, () => seekTo('command')),
+    timeEntry(t`Back to before the last event`, () => seekTo('back')),
+    ...(hasCapability('virtualTime') ? [timeEntry(t`Step to the next event`, () => void stepToNextEvent())] : []),
+    timeEntry(t`Back to now`, () => seekTo('now')),
+    ...[0.001, 0.1, 1, 10, 100, 1000].map((speed) => timeEntry(t`Speed ×${speed}`, () => setSpeed(speed))),
     ...(canTestFailures() ? [showEntry(t`Failure test`, openFailureTest)] : []),
     showEntry(t`Dark theme`, () => chooseTheme('dark'), KEYWORDS.darkTheme),
     showEntry(t`Light theme`, () => chooseTheme('light'), KEYWORDS.lightTheme),
@@ -193,16 +184,14 @@ function addEntries(): Entry[] {
 }
 
 function undoEntries(): Entry[] {
-  const entry = (text: string, run: () => unknown): Entry => ({ group: t`Time`, text, changesCluster: true, run });
   const undoAndRedo = (['undo', 'redo'] as const).flatMap((direction) => {
     const action = undoTarget(direction);
     const name = action && actionName(action);
-    return name ? entry(direction === 'undo' ? t`Undo: ${name}` : t`Redo: ${name}`, () => undoOrRedo(direction)) : [];
+    if (!name) return [];
+    return timeEntry(direction === 'undo' ? t`Undo: ${name}` : t`Redo: ${name}`, () => undoOrRedo(direction));
   });
-  return [
-    ...undoAndRedo,
-    ...(canStartOver() ? [{ ...entry(t`Start over`, startOver), keywords: KEYWORDS.startOver }] : []),
-  ];
+  const restart = canStartOver() ? [timeEntry(t`Start over`, startOver, KEYWORDS.startOver)] : [];
+  return [...undoAndRedo, ...restart].map(changing);
 }
 
 async function present(): Promise<void> {
@@ -210,9 +199,8 @@ async function present(): Promise<void> {
   startPresenting();
 }
 
-function goToEntry(text: string, ref: Ref): Entry {
-  return { group: t`Go to`, text, run: () => useCluster.getState().select(ref) };
-}
+const goToEntry = (text: string, ref: ObjectRef): Entry =>
+  entry(t`Go to`, text, () => useCluster.getState().select(ref));
 
 type Shortlist = { machines: readonly MachineView[]; tasks: readonly TaskView[] };
 
@@ -248,7 +236,7 @@ function goToEntries({ machines: hosts, services }: Snapshot, { machines, tasks 
 
 /** Returns the enabled actions of nodes, services and running tasks. */
 function actionEntries(snapshot: Snapshot, { machines, tasks }: Shortlist): Entry[] {
-  const refs: { ref: Ref; name: string }[] = [
+  const refs: { ref: ObjectRef; name: string }[] = [
     ...machines.map(({ name }) => ({ ref: `machine:${name}` as const, name })),
     ...snapshot.services.map(({ id, name }) => ({ ref: `service:${id}` as const, name })),
     ...tasks
@@ -276,8 +264,8 @@ function actionEntries(snapshot: Snapshot, { machines, tasks }: Shortlist): Entr
 
 /** Returns entries that cut and restore links, as the keyboard's alternative to the mouse gestures. */
 function linkEntries(snapshot: Snapshot): Entry[] {
-  const tool = (text: string, run: () => void): Entry => ({ group: t`Tool`, text, run });
-  const act = (text: string, run: () => void): Entry => ({ group: t`Action`, text, changesCluster: true, run });
+  const act = (text: string, effects: () => Effect[], keywords?: string): Entry =>
+    changing(entry(t`Action`, text, () => runEffects(effects()), keywords));
   const picked = useCluster
     .getState()
     .picked.map(splitRef)
@@ -288,24 +276,22 @@ function linkEntries(snapshot: Snapshot): Entry[] {
   const pairs = managers.flatMap((a, index) => managers.slice(index + 1).map((b) => [a, b] as const));
   const links = snapshot.links ?? [];
   return [
-    { ...tool(t`Partition the network`, () => toggleTool('scissors')), keywords: KEYWORDS.partition },
-    tool(t`Select several objects`, () => toggleTool('lasso')),
-    ...(links.length > 0
-      ? [{ ...act(t`Restore all links`, () => runEffects(restoreEffects(snapshot))), keywords: KEYWORDS.restore }]
-      : []),
-    ...(picked.length > 1 ? [act(t`Isolate ${nodes}`, () => runEffects(partitionEffects(snapshot, picked)))] : []),
+    entry(t`Tool`, t`Partition the network`, () => toggleTool('scissors'), KEYWORDS.partition),
+    entry(t`Tool`, t`Select several objects`, () => toggleTool('lasso')),
+    ...(links.length > 0 ? [act(t`Restore all links`, () => restoreEffects(snapshot), KEYWORDS.restore)] : []),
+    ...(picked.length > 1 ? [act(t`Isolate ${nodes}`, () => partitionEffects(snapshot, picked))] : []),
     ...pairs
       .slice(0, MAX_LINK_PAIRS)
       .flatMap(([from, to]) => [
-        act(t`Cut the link between ${from} and ${to}`, () => runEffects(linkEffects(links, [from, to], true))),
-        tool(t`Delay, jitter and loss of the link between ${from} and ${to}`, () => chooseLink({ from, to })),
+        act(t`Cut the link between ${from} and ${to}`, () => linkEffects(links, [from, to], true)),
+        entry(t`Tool`, t`Delay, jitter and loss of the link between ${from} and ${to}`, () => chooseLink({ from, to })),
       ]),
   ];
 }
 
 function onManager(act: (host: string, command: string) => void, command: string): void {
   const { snapshot } = useCluster.getState();
-  const host = snapshot && (commandHost(snapshot, useDock.getState().terminalHost) ?? snapshot.machines[0]?.name);
+  const host = snapshot && managerHost(snapshot);
   if (!host) return;
   showTerminal(host);
   act(host, command);
@@ -334,29 +320,23 @@ function runCommandEntry(command: string): Entry {
 
 function comparisonEntries(): Entry[] {
   const { branches, branch } = useCluster.getState();
-  const entry = (text: string, run: () => void, changesCluster = false): Entry => ({
-    group: t`Compare`,
-    text,
-    changesCluster,
-    run,
-  });
-  if (useComparison.getState().active) return [entry(t`End the comparison`, () => void leaveActivity(), true)];
+  const group = t`Compare`;
+  if (useComparison.getState().active) return [changing(entry(group, t`End the comparison`, () => leaveActivity()))];
+  const others = branches.filter(({ id }) => id !== branch);
   return [
-    ...comparisons.map((one) => entry(one.title, () => void compare(one), true)),
-    ...branches
-      .filter(({ id }) => id !== branch)
-      .map(({ id }) => entry(t`Compare with branch ${id}`, () => void compareBranch(id))),
-    entry(t`Compare side by side`, () => openDialog('compare')),
+    ...comparisons.map((one) => changing(entry(group, one.title, () => compare(one)))),
+    ...others.map(({ id }) => entry(group, t`Compare with branch ${id}`, () => compareBranch(id))),
+    entry(group, t`Compare side by side`, () => openDialog('compare')),
   ];
 }
 
 function bookmarkEntries(): Entry[] {
   const list = bookmarksOf(useBookmarks.getState(), useCluster.getState().sessionNumber);
   return [
-    { group: t`Time`, text: t`Add a bookmark`, run: () => void addBookmark() },
+    timeEntry(t`Add a bookmark`, addBookmark),
     ...list.map((bookmark): Entry => {
       const [name, time] = [bookmark.name, timeText(bookmark.at, 1)];
-      return { group: t`Time`, text: t`Bookmark: ${name} at ${time}`, run: () => void goToBookmark(bookmark) };
+      return timeEntry(t`Bookmark: ${name} at ${time}`, () => goToBookmark(bookmark));
     }),
   ];
 }
@@ -370,11 +350,8 @@ function breakpointEntries({ machines, services }: Snapshot): Entry[] {
 }
 
 function breakpointEntry(condition: string): Entry {
-  return {
-    group: t`Breakpoint`,
-    text: t`Stop when ${condition}`,
-    run: () => void setBreakpoints([...new Set([...useCluster.getState().stops, condition])]),
-  };
+  const add = (): Promise<void> => setBreakpoints([...new Set([...useCluster.getState().stops, condition])]);
+  return entry(t`Breakpoint`, t`Stop when ${condition}`, add);
 }
 
 function eventEntries(snapshot: Snapshot, events: readonly TraceEvent[]): Entry[] {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { bestMatches, matchScore } from './match.ts';
+import { bestMatches, matchScore } from './rank.ts';
 
 describe('matching', () => {
   it.each([

@@ -1,7 +1,6 @@
 /** Orders the palette's results so that Enter, pressed at once, never changes or destroys anything. */
 import { t } from '@lingui/core/macro';
 import type { Hit } from '../../../course/search/search.ts';
-import { bestMatches } from './match.ts';
 
 export interface Entry {
   group: string;
@@ -46,4 +45,35 @@ export function isReadOnly(command: string): boolean {
   return /^docker +(?:(?:node|service|stack|network|volume|secret|config|container|image) +)?(?:ls|ps|inspect|logs|services|info|version|images)(?: +[\w.:=/-]+)*$/.test(
     command,
   );
+}
+
+/** Every word of the query must occur, or the score is 0. Word beginnings and shorter texts score higher. */
+export function matchScore(text: string, query: string): number {
+  const wanted = query.toLowerCase().split(/\s+/).filter(Boolean);
+  if (wanted.length === 0) return 1;
+  const found = text.toLowerCase();
+  let score = 0;
+  for (const word of wanted) {
+    const at = found.indexOf(word);
+    if (at < 0) return 0;
+    score += at === 0 ? 8 : isWordStart(found, at) || isWordStart(found, found.indexOf(` ${word}`) + 1) ? 5 : 1;
+  }
+  return score / wanted.length + 1 / (1 + text.length / 20);
+}
+
+const isWordStart = (text: string, at: number): boolean => at > 0 && /[\s.:/-]/.test(text[at - 1] ?? '');
+
+/** Returns the best matches first. Entries with equal scores keep their order. */
+export function bestMatches<Entry>(
+  entries: readonly Entry[],
+  textOf: (entry: Entry) => string,
+  query: string,
+  limit: number,
+): Entry[] {
+  return entries
+    .map((entry, order) => ({ entry, order, score: matchScore(textOf(entry), query) }))
+    .filter(({ score }) => score > 0)
+    .sort((a, b) => b.score - a.score || a.order - b.order)
+    .slice(0, limit)
+    .map(({ entry }) => entry);
 }

@@ -12,6 +12,7 @@ import {
   Info,
   Languages,
   ListChecks,
+  type LucideIcon,
   Moon,
   Presentation,
   Redo2,
@@ -93,80 +94,50 @@ function TextSize(): JSX.Element {
 /** Returns the menu's sections. They include Teach, Search and Open if the bar has no space for those. */
 function sections(hasTeach: boolean, openSetting: (setting: Setting) => void): MenuSection[] {
   const { theme, snapshot, select } = useCluster.getState();
-  const ifSimulated = (item: MenuItem): MenuItem[] => (hasCapability('scenarios') ? [item] : []);
-  const isNarrow = isPhoneNow();
+  const isSimulated = hasCapability('scenarios');
+  const isPhone = isPhoneNow();
+  const hasRedo = isPhone && undoTarget('redo') !== null;
   const hasSearch = !document.querySelector(`header [aria-label="${t`Search`}"]`)?.clientWidth;
+  const hasOpen = document.getElementById('open-button')?.clientWidth === 0;
+  const present = (): void => changeSettings({ presentationMode: true });
   return [
-    {
-      items: [
-        ...(isNarrow && undoTarget('redo')
-          ? [{ label: t`Redo`, icon: Redo2, onAction: () => void undoOrRedo('redo') }]
-          : []),
-        ...(hasSearch ? [{ label: t`Search`, icon: Search, onAction: () => openDialog('palette') }] : []),
-        ...(hasTeach ? ifSimulated({ label: t`Teach`, icon: GraduationCap, onAction: () => openDialog('teach') }) : []),
-        ...(document.getElementById('open-button')?.clientWidth === 0
-          ? [{ label: t`Open`, icon: Upload, onAction: () => openDialog('open') }]
-          : []),
-        {
-          label: t`Quorum and swarm settings`,
-          icon: Info,
-          disabled: !snapshot?.quorum,
-          onAction: () => select('swarm:quorum'),
-        },
-        ...(canTestFailures() ? [{ label: t`Failure test`, icon: FlaskConical, onAction: openFailureTest }] : []),
-        ...(canStartOver() ? [{ label: t`Start over`, icon: RotateCcw, onAction: () => void startOver() }] : []),
-        ...ifSimulated({ label: t`Compare side by side`, icon: Columns2, onAction: () => openDialog('compare') }),
-      ],
-    },
-    { items: captionItems(() => openSetting('caption')) },
-    {
-      items: [
-        ...(isNarrow
-          ? []
-          : [
-              {
-                label: t`Presentation mode`,
-                icon: Presentation,
-                shortcut: 'V',
-                onAction: () => changeSettings({ presentationMode: true }),
-              },
-            ]),
-        theme === 'dark'
-          ? { label: t`Light theme`, icon: Sun, onAction: () => chooseTheme('light') }
-          : { label: t`Dark theme`, icon: Moon, onAction: () => chooseTheme('dark') },
-        { label: t`Terminal text size…`, icon: ALargeSmall, onAction: () => openSetting('text-size') },
-        ...otherLanguages().map((language) => ({
-          label: languageName(language),
-          icon: Languages,
-          onAction: () => void chooseLanguage(language),
-        })),
-      ],
-    },
-    {
-      items: [
-        {
-          label: t`Help and shortcuts`,
-          icon: CircleQuestionMark,
-          shortcut: '?',
-          onAction: () => openDialog('help'),
-        },
-      ],
-    },
+    section(
+      hasRedo && item(t`Redo`, Redo2, () => void undoOrRedo('redo')),
+      hasSearch && item(t`Search`, Search, () => openDialog('palette')),
+      hasTeach && isSimulated && item(t`Teach`, GraduationCap, () => openDialog('teach')),
+      hasOpen && item(t`Open`, Upload, () => openDialog('open')),
+      { ...item(t`Quorum and swarm settings`, Info, () => select('swarm:quorum')), disabled: !snapshot?.quorum },
+      canTestFailures() && item(t`Failure test`, FlaskConical, openFailureTest),
+      canStartOver() && item(t`Start over`, RotateCcw, () => void startOver()),
+      isSimulated && item(t`Compare side by side`, Columns2, () => openDialog('compare')),
+    ),
+    captionSection(() => openSetting('caption')),
+    section(
+      !isPhone && { ...item(t`Presentation mode`, Presentation, present), shortcut: 'V' },
+      theme === 'dark'
+        ? item(t`Light theme`, Sun, () => chooseTheme('light'))
+        : item(t`Dark theme`, Moon, () => chooseTheme('dark')),
+      item(t`Terminal text size…`, ALargeSmall, () => openSetting('text-size')),
+      ...otherLanguages().map((code) => item(languageName(code), Languages, () => void chooseLanguage(code))),
+    ),
+    section({ ...item(t`Help and shortcuts`, CircleQuestionMark, () => openDialog('help')), shortcut: '?' }),
   ];
 }
 
+const item = (label: string, icon: LucideIcon, onAction: () => void): MenuItem => ({ label, icon, onAction });
+const section = (...items: (MenuItem | false)[]): MenuSection => ({ items: items.filter((one) => one !== false) });
+
 /** Returns the caption's controls that do not fit among the three that it shows itself. */
-function captionItems(openOptions: () => void): MenuItem[] {
+function captionSection(openOptions: () => void): MenuSection {
   const { snapshot, withheld } = useCluster.getState();
   const { hidden } = useHiddenParts.getState();
   const story = snapshot?.story;
-  const items: MenuItem[] = [];
-  if (!withheld && !hidden.includes('problems'))
-    items.push({ label: t`Problem list`, icon: ListChecks, onAction: openProblemList });
-  if (hidden.includes('story')) return items;
-  if (story?.phase.is === 'recap')
-    items.push({ label: t`Dismiss the recap`, icon: X, onAction: () => dismissRecaps(story.trigger) });
-  return [...items, { label: t`Caption options`, icon: Captions, onAction: openOptions }];
+  const hasStory = !hidden.includes('story');
+  return section(
+    !withheld && !hidden.includes('problems') && item(t`Problem list`, ListChecks, openProblemList),
+    hasStory && story?.phase.is === 'recap' && item(t`Dismiss the recap`, X, () => dismissRecaps(story.trigger)),
+    hasStory && item(t`Caption options`, Captions, openOptions),
+  );
 }
 
 function openFailureTest(): void {

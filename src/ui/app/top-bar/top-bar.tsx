@@ -1,16 +1,16 @@
 /** The bar at the top: scenario, views, Open, lessons, teaching, sharing and the More menu. */
 
 import { t } from '@lingui/core/macro';
-import { BookOpen, ChevronDown, Search, Share2 } from 'lucide-react';
+import { BookOpen, ChevronDown, ListChecks, type LucideIcon, Search, Share2 } from 'lucide-react';
 import { Suspense } from 'react';
-import { Button } from '../../components/button.tsx';
+import { Button, type ButtonProps } from '../../components/button.tsx';
 import { lazyAfter, lazyWithRetry } from '../../components/lazy.tsx';
 import { Logo } from '../../components/logo.tsx';
 import { timeText } from '../../narration/time-text.ts';
 import { TIGHT } from '../../state/breakpoints.ts';
 import { useCapability } from '../../state/capabilities.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { openDialog } from '../../state/dialog.ts';
+import { type DialogId, openDialog } from '../../state/dialog.ts';
 import { firstPaint } from '../../state/first-paint.ts';
 import { useMedia } from '../../state/hooks.ts';
 import { FullScreenButton } from '../full-screen-button.tsx';
@@ -20,7 +20,6 @@ import { ViewTabs } from './view-tabs.tsx';
 
 const SimulateButton = lazyWithRetry(() => import('./simulate-button.tsx'));
 const CopyNotes = lazyAfter(firstPaint, () => import('./copy-notes.tsx'));
-const AssumptionsButton = lazyAfter(firstPaint, () => import('./assumptions-button.tsx'));
 
 export function TopBar() {
   const isTight = useMedia(TIGHT);
@@ -66,36 +65,23 @@ function Actions({ iconsOnly, isPhone = false }: { iconsOnly: boolean; isPhone?:
   const isImported = useCluster((state) => state.start?.imported !== undefined);
   // The German labels set this width.
   const hasSpaceForTeach = useMedia('(min-width: 1200px)');
-  const dialogButton = { variant: 'quiet', 'aria-haspopup': 'dialog' } as const;
+  const labelled = (label: string, icon: LucideIcon): ButtonProps =>
+    iconsOnly ? { icon, 'aria-label': label } : { children: label };
   return (
     <div className={`flex flex-none items-center justify-end desktop:gap-0.5 ${isPhone ? 'ml-auto' : ''}`}>
       {hasScenarios && <IntroOffer />}
       {isCopy && <CopyNotes />}
-      {isImported && <AssumptionsButton iconOnly={iconsOnly} />}
+      {isImported && <DialogButton dialog="assumptions" {...labelled(t`Assumptions`, ListChecks)} />}
       {hasScenarios ? (
         <>
-          <Button
-            {...dialogButton}
-            onClick={() => openDialog('lessons')}
-            {...(iconsOnly ? { icon: BookOpen, 'aria-label': t`Learn` } : { children: t`Learn` })}
-          />
-          {hasSpaceForTeach && (
-            <Button {...dialogButton} onClick={() => openDialog('teach')}>
-              {t`Teach`}
-            </Button>
-          )}
-          <Button
-            {...dialogButton}
-            id="open-button"
-            className="max-[900px]:hidden"
-            onClick={() => openDialog('open')}
-          >{t`Open`}</Button>
-          <Button
-            {...dialogButton}
+          <DialogButton dialog="lessons" {...labelled(t`Learn`, BookOpen)} />
+          {hasSpaceForTeach && <DialogButton dialog="teach">{t`Teach`}</DialogButton>}
+          <DialogButton dialog="open" id="open-button" className="max-[900px]:hidden">{t`Open`}</DialogButton>
+          <DialogButton
+            dialog="share"
             data-control="share"
+            {...labelled(t`Share`, Share2)}
             aria-label={t`Share this moment`}
-            onClick={() => openDialog('share')}
-            {...(iconsOnly ? { icon: Share2 } : { children: t`Share` })}
           />
         </>
       ) : (
@@ -103,14 +89,13 @@ function Actions({ iconsOnly, isPhone = false }: { iconsOnly: boolean; isPhone?:
           <SimulateButton />
         </Suspense>
       )}
-      <Button
-        {...dialogButton}
+      <DialogButton
+        dialog="palette"
         // A narrow phone has no space for it, and offers it in the More menu.
         className="max-[400px]:hidden"
         icon={Search}
         aria-label={t`Search`}
         tooltip={t`Search (also Ctrl+K)`}
-        onClick={() => openDialog('palette')}
       />
       <FullScreenButton />
       <MoreMenu hasTeach={!hasSpaceForTeach} />
@@ -136,17 +121,19 @@ function ScenarioButton() {
     );
   }
   return (
-    <Button
-      variant="quiet"
-      aria-haspopup="dialog"
+    <DialogButton
+      dialog="starts"
       data-control="scenario"
       aria-label={t`Scenario: ${title}, seed ${seed}`}
       tooltip={t`Choose another scenario (this one has seed ${seed})`}
-      onClick={() => openDialog('starts')}
       className="min-w-0 shrink!"
     >
       <span className="truncate">{title}</span>
       <ChevronDown size={14} aria-hidden="true" className="flex-none" />
-    </Button>
+    </DialogButton>
   );
+}
+
+function DialogButton({ dialog, ...button }: ButtonProps & { dialog: DialogId }) {
+  return <Button variant="quiet" aria-haspopup="dialog" onClick={() => openDialog(dialog)} {...button} />;
 }

@@ -1,4 +1,4 @@
-/** Stands in for a dialog whose code is slow to download. */
+/** Stands in for a dialog or for the side column while its code downloads. */
 import { t } from '@lingui/core/macro';
 import { type JSX, useEffect, useState } from 'react';
 import { LoadingBar } from '../components/progress-bar.tsx';
@@ -17,6 +17,15 @@ export function DialogLoading(): JSX.Element | null {
   return (
     <div className={`${floatingCard} pointer-events-none fixed inset-0 z-30 m-auto h-fit w-56 space-y-2 p-4`}>
       <p role="status">{t`Loading…`}</p>
+      <LoadingBar />
+    </div>
+  );
+}
+
+export function ColumnLoading() {
+  return (
+    <div className="space-y-2 px-4 py-3">
+      <p role="status" className="text-small font-semibold text-t3">{t`Loading`}</p>
       <LoadingBar />
     </div>
   );
