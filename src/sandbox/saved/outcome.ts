@@ -1,4 +1,6 @@
 /** Builds the record that format 2 keeps of a run's end, and compares two such records. */
+
+import { fnv } from '../../lib/fnv.ts';
 import {
   type Decisions,
   ENGINE_VERSION,
@@ -118,11 +120,5 @@ function slotOf({ serviceName, slot, machine }: TaskView): string {
 
 /** The sum of the lines' FNV-1a hashes, which does not depend on their order. */
 function digestOf(lines: readonly string[]): string {
-  let sum = 0;
-  for (const line of lines) {
-    let hash = 0x811c9dc5;
-    for (let i = 0; i < line.length; i++) hash = Math.imul(hash ^ line.charCodeAt(i), 0x01000193);
-    sum = (sum + hash) >>> 0;
-  }
-  return sum.toString(36);
+  return lines.reduce((sum, line) => (sum + fnv(line)) >>> 0, 0).toString(36);
 }

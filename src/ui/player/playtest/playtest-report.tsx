@@ -1,10 +1,11 @@
 /** Tests a lesson file for its author by playing its solution, and lists the problems found. */
 import { t } from '@lingui/core/macro';
-import { type JSX, useEffect } from 'react';
+import { type JSX, useEffect, useState } from 'react';
+import type { LessonProblem } from '../../../protocol/lesson-problem.ts';
 import { Button } from '../../components/button.tsx';
 import { dangerNote } from '../../components/surfaces.ts';
 import { WithCode } from '../../components/with-code.tsx';
-import { usePlaytest } from './use-playtest.ts';
+import { call } from '../../state/worker-client.ts';
 
 interface Props {
   title: string;
@@ -35,4 +36,26 @@ export function PlaytestReport({ title, file, onGoTo, onPassed }: Props): JSX.El
       </ul>
     </div>
   );
+}
+
+/** Plays the solution in the worker. Returns the problems found, or null while it runs. Unmounting cancels it. */
+function usePlaytest(file: string): readonly LessonProblem[] | null {
+  const [played, setPlayed] = useState<{ file: string; problems: LessonProblem[] | null } | null>(null);
+  useEffect(() => {
+    const run = Math.random().toString(36);
+    let isAwaited = true;
+    const finish = (problems: LessonProblem[] | null): void => {
+      if (isAwaited) setPlayed({ file, problems });
+      isAwaited = false;
+    };
+    call({ call: 'playtest', run, file }).then(
+      ({ problems }) => finish(problems),
+      ({ message: reason }: Error) => finish([{ line: null, message: t`The lesson could not be played: ${reason}` }]),
+    );
+    return () => {
+      if (isAwaited) void call({ call: 'cancel-playtest', run });
+      isAwaited = false;
+    };
+  }, [file]);
+  return played?.file === file ? played.problems : null;
 }
