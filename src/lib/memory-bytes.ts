@@ -5,6 +5,7 @@
 
 import { parseFloat64 } from './go-template/go-strconv.ts';
 import { type ParseResult, parsed, unparsable } from './go-template/parse-result.ts';
+import { exponential } from './text/c-format.ts';
 
 const BINARY: Record<string, number> = { k: 2 ** 10, m: 2 ** 20, g: 2 ** 30, t: 2 ** 40, p: 2 ** 50 };
 
@@ -68,11 +69,7 @@ function scaled(bytes: number, base: number, names: string[], precision: number)
 function general(value: number, precision: number): string {
   if (value === 0) return '0';
   const exponent = Number(value.toExponential(precision - 1).split('e')[1]);
-  if (exponent >= precision || exponent < -4) {
-    const [mantissa, power] = value.toExponential(precision - 1).split('e');
-    const digits = mantissa!.includes('.') ? mantissa!.replace(/\.?0+$/, '') : mantissa!;
-    return `${digits}e${power![0]}${power!.slice(1).padStart(2, '0')}`;
-  }
-  const text = value.toFixed(Math.max(0, precision - 1 - exponent));
-  return text.includes('.') ? text.replace(/\.?0+$/, '') : text;
+  const needsExponent = exponent >= precision || exponent < -4;
+  const text = needsExponent ? exponential(value, precision - 1) : value.toFixed(Math.max(0, precision - 1 - exponent));
+  return text.includes('.') ? text.replace(/\.?0+(?=e|$)/, '') : text;
 }

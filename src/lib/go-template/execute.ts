@@ -4,7 +4,7 @@
  * Source: Go `text/template: exec.go`.
  */
 
-import type { TemplateFunction, TemplateFunctions } from './functions.ts';
+import { FunctionError, type TemplateFunction, type TemplateFunctions } from './functions.ts';
 import { printValue } from './go-print.ts';
 import { quote } from './go-strconv.ts';
 import {
@@ -42,7 +42,7 @@ export interface ExecuteOptions {
 
 /** Runs the template named `options.name` with `dot`. */
 export function executeTemplate(options: ExecuteOptions, dot: MaybeValue): Execution {
-  const executor = new Executor(options, options.name);
+  const executor = new Executor(options);
   try {
     executor.run(dot);
     return { ok: true, text: executor.output };
@@ -52,8 +52,17 @@ export function executeTemplate(options: ExecuteOptions, dot: MaybeValue): Execu
   }
 }
 
-/** A shared empty argument list. Long tables run this code thousands of times, so each avoided allocation counts. */
-const NONE: readonly never[] = [];
+/** The arguments of a function or method. */
+interface Arguments {
+  written: readonly Operand[];
+  /** The result of the previous command in the pipeline, which becomes the last argument. */
+  piped?: MaybeValue | undefined;
+}
+
+/** It is shared, because long tables run this code thousands of times, so that each avoided allocation counts. */
+const NO_ARGUMENTS: Arguments = { written: [] };
+
+const countOf = ({ written, piped }: Arguments): number => written.length + (piped === undefined ? 0 : 1);
 
 /** Aborts the execution from any depth. It is always caught in this file. */
 class ExecutionFault extends Error {}
@@ -77,9 +86,9 @@ class Executor {
   #depth = 0;
   #node: Operand | Command | TemplateNode | null = null;
 
-  constructor(options: ExecuteOptions, name: string) {
+  constructor(options: ExecuteOptions) {
     this.#options = options;
-    this.#name = name;
+    this.#name = options.name;
   }
 
   run(dot: MaybeValue): void {
@@ -203,48 +212,42 @@ class Executor {
     let value: MaybeValue | undefined;
     for (const command of pipeline.commands) value = unwrapInterface(this.#command(dot, command, value));
     for (const name of pipeline.variables) {
-      if (pipeline.assigns) this.#assign(name, value ?? invalid);
+      if (pipeline.assigns) this.#variable(name).value = value ?? invalid;
       else this.#variables.push({ name, value: value ?? invalid });
     }
     return value ?? invalid;
-  }
-
-  #assign(name: string, value: MaybeValue): void {
-    const variable = this.#findVariable(name);
-    if (!variable) this.#fail(`undefined variable: ${name}`);
-    variable.value = value;
   }
 
   #findVariable(name: string): Variable | undefined {
     return this.#variables.findLast((variable) => variable.name === name);
   }
 
-  /** `final` is the result of the previous command in the pipeline, or undefined if there is none. */
-  #command(dot: MaybeValue, command: Command, final: MaybeValue | undefined): MaybeValue {
+  #command(dot: MaybeValue, command: Command, piped: MaybeValue | undefined): MaybeValue {
     const word = command.words[0]!;
-    const args = command.words.length === 1 ? NONE : command.words.slice(1);
+    const args =
+      command.words.length === 1 && piped === undefined ? NO_ARGUMENTS : { written: command.words.slice(1), piped };
     switch (word.kind) {
       case 'field':
       case 'chain':
       case 'variable':
-        return this.#path(dot, word, args, final);
+        return this.#path(dot, word, args);
       case 'identifier':
-        return this.#function(dot, word, command, args, final);
+        return this.#function(dot, word, command, args);
       case 'pipeline':
-        this.#notAFunction(word, args, final);
+        this.#notAFunction(word, args);
         return this.#pipeline(dot, word);
       case 'nil':
         this.#node = word;
         return this.#fail('nil is not a command');
       default:
         this.#node = word;
-        this.#notAFunction(word, args, final);
+        this.#notAFunction(word, args);
         return this.#argument(dot, word);
     }
   }
 
-  #notAFunction(word: Operand, args: readonly Operand[], final: MaybeValue | undefined): void {
-    if (args.length > 0 || final !== undefined) this.#fail(`can't give argument to non-function ${nodeText(word)}`);
+  #notAFunction(word: Operand, args: Arguments): void {
+    if (countOf(args) > 0) this.#fail(`can't give argument to non-function ${nodeText(word)}`);
   }
 
   /** The value of one word of a command. */
@@ -262,50 +265,37 @@ class Executor {
       case 'number':
         return word.isInt ? intValue(word.value) : { type: goFloat64, value: word.value };
       case 'identifier':
-        return this.#function(dot, word, word, [], undefined);
+        return this.#function(dot, word, word, NO_ARGUMENTS);
       case 'pipeline':
         return this.#pipeline(dot, word);
       default:
-        return this.#path(dot, word, [], undefined);
+        return this.#path(dot, word, NO_ARGUMENTS);
     }
   }
 
   /** `.A.B`, `$x.A`, `(pipeline).A`: the last name may be a method with arguments. */
-  #path(
-    dot: MaybeValue,
-    word: Extract<Operand, { names: string[] }>,
-    args: readonly Operand[],
-    final: MaybeValue | undefined,
-  ): MaybeValue {
+  #path(dot: MaybeValue, word: Extract<Operand, { names: string[] }>, args: Arguments): MaybeValue {
     this.#node = word;
     let receiver =
       word.kind === 'field'
         ? dot
         : word.kind === 'variable'
-          ? this.#variable(word.name)
+          ? this.#variable(word.name).value
           : this.#argument(dot, word.base);
     // Errors of a chain name what was evaluated last: Go does not return to the chain after its base.
-    if (word.names.length === 0) this.#notAFunction(word, args, final);
+    if (word.names.length === 0) this.#notAFunction(word, args);
     for (let index = 0; index < word.names.length; index++) {
       const isLast = index === word.names.length - 1;
-      receiver = this.#field(dot, word, word.names[index]!, receiver, isLast ? args : NONE, isLast ? final : undefined);
+      receiver = this.#field(dot, word, word.names[index]!, receiver, isLast ? args : NO_ARGUMENTS);
     }
     return receiver;
   }
 
-  #variable(name: string): MaybeValue {
-    const variable = this.#findVariable(name);
-    return variable ? variable.value : this.#fail(`undefined variable: ${name}`);
+  #variable(name: string): Variable {
+    return this.#findVariable(name) ?? this.#fail(`undefined variable: ${name}`);
   }
 
-  #field(
-    dot: MaybeValue,
-    word: Operand,
-    name: string,
-    receiver: MaybeValue,
-    args: readonly Operand[],
-    final: MaybeValue | undefined,
-  ): MaybeValue {
+  #field(dot: MaybeValue, word: Operand, name: string, receiver: MaybeValue, args: Arguments): MaybeValue {
     if (!receiver) {
       if (this.#options.missingKeyIsError) this.#fail(`nil data; no entry for key ${quote(name)}`);
       return invalid;
@@ -314,8 +304,8 @@ class Executor {
     const value = indirect(receiver);
     if (!value) return this.#nilField(receiver, outer, name);
     const method = 'methods' in value.type ? ownValue(value.type.methods, name) : undefined;
-    if (method) return this.#method(dot, word, name, method, value, args, final);
-    const hasArguments = args.length > 0 || final !== undefined;
+    if (method) return this.#method(dot, word, name, method, value, args);
+    const hasArguments = countOf(args) > 0;
     if (value.type.kind === 'struct') {
       const found = findField(value, name);
       if (found && hasArguments) this.#fail(`${name} has arguments but cannot be invoked as function`);
@@ -349,16 +339,15 @@ class Executor {
     name: string,
     method: GoMethod,
     receiver: GoValue,
-    args: readonly Operand[],
-    final: MaybeValue | undefined,
+    args: Arguments,
   ): MaybeValue {
-    const count = args.length + (final === undefined ? 0 : 1);
+    const count = countOf(args);
     if (count !== method.parameters) {
       this.#fail(`wrong number of args for ${name}: want ${method.parameters} got ${count}`);
     }
-    if (count === 0) return method.call(receiver.value, NONE);
-    const values = args.map((arg) => this.#string(this.#argument(dot, arg)));
-    if (final !== undefined) values.push(this.#string(final));
+    if (count === 0) return method.call(receiver.value, []);
+    const values = args.written.map((arg) => this.#string(this.#argument(dot, arg)));
+    if (args.piped !== undefined) values.push(this.#string(args.piped));
     this.#node = word;
     return method.call(receiver.value, values);
   }
@@ -375,31 +364,30 @@ class Executor {
     dot: MaybeValue,
     word: Extract<Operand, { kind: 'identifier' }>,
     node: Operand | Command,
-    args: readonly Operand[],
-    final: MaybeValue | undefined,
+    args: Arguments,
   ): MaybeValue {
     this.#node = word;
     const { name } = word;
     const definition = this.#options.functions[name];
     if (!definition) return this.#fail(`${quote(name)} is not a defined function`);
-    this.#checkCount(name, definition, args.length + (final === undefined ? 0 : 1), args.length);
-    if (name === 'and' || name === 'or') return this.#shortCircuit(dot, name, args, final);
-    const values = args.map((arg, index) => this.#typed(definition, index, this.#argument(dot, arg), arg));
-    if (final !== undefined) values.push(this.#typed(definition, values.length, final, word));
-    const result = definition.call(values, args.map(nodeText));
-    if (result.ok) return result.value;
-    this.#node = node;
-    return this.#fail(`error calling ${name}: ${result.message}`);
+    this.#checkCount(name, definition, args);
+    if (name === 'and' || name === 'or') return this.#shortCircuit(dot, name, args);
+    const values = args.written.map((arg, index) => this.#typed(definition, index, this.#argument(dot, arg), arg));
+    if (args.piped !== undefined) values.push(this.#typed(definition, values.length, args.piped, word));
+    try {
+      return definition.call(values, args.written.map(nodeText));
+    } catch (error) {
+      if (!(error instanceof FunctionError)) throw error;
+      this.#node = node;
+      return this.#fail(`error calling ${name}: ${error.message}`);
+    }
   }
 
-  #checkCount(name: string, definition: TemplateFunction, count: number, written: number): void {
-    const { parameters, variadic } = definition;
-    if (variadic && count < parameters.length) {
-      this.#fail(`wrong number of args for ${name}: want at least ${parameters.length} got ${written}`);
-    }
-    if (!variadic && count !== parameters.length) {
-      this.#fail(`wrong number of args for ${name}: want ${parameters.length} got ${count}`);
-    }
+  #checkCount(name: string, { parameters: { length }, variadic }: TemplateFunction, args: Arguments): void {
+    const count = countOf(args);
+    if (variadic && count < length)
+      this.#fail(`wrong number of args for ${name}: want at least ${length} got ${args.written.length}`);
+    if (!variadic && count !== length) this.#fail(`wrong number of args for ${name}: want ${length} got ${count}`);
   }
 
   /** Checks an argument against the parameter's type; functions take their arguments without the interface around them. */
@@ -420,18 +408,13 @@ class Executor {
   }
 
   /** `and` and `or` evaluate no more arguments than they need. */
-  #shortCircuit(
-    dot: MaybeValue,
-    name: 'and' | 'or',
-    args: readonly Operand[],
-    final: MaybeValue | undefined,
-  ): MaybeValue {
+  #shortCircuit(dot: MaybeValue, name: 'and' | 'or', args: Arguments): MaybeValue {
     let value: MaybeValue = invalid;
-    for (const arg of args) {
+    for (const arg of args.written) {
       value = unwrapInterface(this.#argument(dot, arg));
       if (isTrue(value) === (name === 'or')) return value;
     }
-    return final === undefined ? value : final;
+    return args.piped === undefined ? value : args.piped;
   }
 
   #fail(message: string): never {

@@ -24,23 +24,29 @@ import {
   typeName,
   unwrapInterface,
 } from './go-value.ts';
-import { type ParseResult, parsed, unparsable } from './parse-result.ts';
 
 /** A template function: its fixed parameter types, whether it is variadic, and its implementation. */
 export interface TemplateFunction {
   parameters: readonly ('any' | 'string' | 'int' | '[]string')[];
   variadic?: boolean;
-  /** `words` holds the source text of the arguments. */
-  call(args: readonly MaybeValue[], words: readonly string[]): ParseResult<MaybeValue>;
+  /** `words` holds the source text of the arguments. It reports an error with `failCall`. */
+  call(args: readonly MaybeValue[], words: readonly string[]): MaybeValue;
 }
 
 export type TemplateFunctions = Readonly<Record<string, TemplateFunction>>;
 
+/** The error that a function returns in Go. The executor adds the function's name and its position. */
+export class FunctionError extends Error {}
+
+export function failCall(message: string): never {
+  throw new FunctionError(message);
+}
+
 /** Go's built-in functions. `and` and `or` are evaluated by the executor, which may skip arguments. */
 export const builtins: TemplateFunctions = {
-  and: { parameters: ['any'], variadic: true, call: ([first]) => parsed(first ?? null) },
-  or: { parameters: ['any'], variadic: true, call: ([first]) => parsed(first ?? null) },
-  not: { parameters: ['any'], call: ([value]) => parsed(boolValue(!isTrue(value ?? null))) },
+  and: { parameters: ['any'], variadic: true, call: ([first]) => first ?? null },
+  or: { parameters: ['any'], variadic: true, call: ([first]) => first ?? null },
+  not: { parameters: ['any'], call: ([value]) => boolValue(!isTrue(value ?? null)) },
   len: { parameters: ['any'], call: ([value]) => length(value ?? null) },
   index: { parameters: ['any'], variadic: true, call: ([item, ...keys]) => index(item ?? null, keys) },
   slice: { parameters: ['any'], variadic: true, call: ([item, ...bounds]) => slice(item ?? null, bounds) },
@@ -50,43 +56,41 @@ export const builtins: TemplateFunctions = {
   printf: {
     parameters: ['string'],
     variadic: true,
-    call: ([format, ...args]) => parsed(stringValue(sprintf(textOf(format), args))),
+    call: ([format, ...args]) => stringValue(sprintf(textOf(format), args)),
   },
-  html: text((args) =>
-    replaceSigns(sprint(args), { '"': '&#34;', "'": '&#39;', '&': '&amp;', '<': '&lt;', '>': '&gt;', '\0': '\uFFFD' }),
-  ),
+  html: text((args) => escapeHtml(sprint(args))),
   js: text((args) => escapeJs(sprint(args))),
   urlquery: text((args) => escapeQuery(sprint(args))),
   eq: { parameters: ['any'], variadic: true, call: ([first, ...rest]) => equalsAny(first ?? null, rest) },
-  ne: compare((a, b) => negate(equals(a, b))),
+  ne: compare((a, b) => !equals(a, b)),
   lt: compare(less),
-  le: compare((a, b) => orElse(less(a, b), () => equals(a, b))),
-  gt: compare((a, b) => negate(orElse(less(a, b), () => equals(a, b)))),
-  ge: compare((a, b) => negate(less(a, b))),
+  le: compare((a, b) => less(a, b) || equals(a, b)),
+  gt: compare((a, b) => !less(a, b) && !equals(a, b)),
+  ge: compare((a, b) => !less(a, b)),
 };
 
 /** The functions available in table rows and in `inspect`. */
 export const dockerFunctions: TemplateFunctions = {
   ...builtins,
-  json: { parameters: ['any'], call: ([value]) => parsed(stringValue(toJson(value ?? null))) },
+  json: { parameters: ['any'], call: ([value]) => stringValue(toJson(value ?? null)) },
   join: {
     parameters: ['[]string', 'string'],
-    call: ([list, separator]) => parsed(stringValue(textsOf(list ?? null).join(textOf(separator)))),
+    call: ([list, separator]) => stringValue(textsOf(list ?? null).join(textOf(separator))),
   },
   split: {
     parameters: ['string', 'string'],
-    call: ([value, separator]) => parsed({ type: sliceOf(goString), value: textOf(value).split(textOf(separator)) }),
+    call: ([value, separator]) => ({ type: sliceOf(goString), value: textOf(value).split(textOf(separator)) }),
   },
-  title: { parameters: ['string'], call: ([value]) => parsed(stringValue(titleCase(textOf(value)))) },
-  lower: { parameters: ['string'], call: ([value]) => parsed(stringValue(textOf(value).toLowerCase())) },
-  upper: { parameters: ['string'], call: ([value]) => parsed(stringValue(textOf(value).toUpperCase())) },
+  title: { parameters: ['string'], call: ([value]) => stringValue(titleCase(textOf(value))) },
+  lower: { parameters: ['string'], call: ([value]) => stringValue(textOf(value).toLowerCase()) },
+  upper: { parameters: ['string'], call: ([value]) => stringValue(textOf(value).toUpperCase()) },
   pad: {
     parameters: ['string', 'int', 'int'],
     call: ([value, before, after]) => pad(textOf(value), numberOf(before), numberOf(after)),
   },
   truncate: {
     parameters: ['string', 'int'],
-    call: ([value, size]) => parsed(stringValue(textOf(value).slice(0, numberOf(size)))),
+    call: ([value, size]) => stringValue(textOf(value).slice(0, numberOf(size))),
   },
 };
 
@@ -100,11 +104,11 @@ export const headerFunctions: TemplateFunctions = {
 };
 
 function passThrough(parameters: TemplateFunction['parameters']): TemplateFunction {
-  return { parameters, call: ([value]) => parsed(value ?? null) };
+  return { parameters, call: ([value]) => value ?? null };
 }
 
 function text(make: (args: readonly MaybeValue[]) => string): TemplateFunction {
-  return { parameters: [], variadic: true, call: (args) => parsed(stringValue(make(args))) };
+  return { parameters: [], variadic: true, call: (args) => stringValue(make(args)) };
 }
 
 function textOf(value: MaybeValue | undefined): string {
@@ -115,11 +119,11 @@ function numberOf(value: MaybeValue | undefined): number {
   return Number(value?.value ?? 0);
 }
 
-function length(value: MaybeValue): ParseResult<MaybeValue> {
+function length(value: MaybeValue): MaybeValue {
   const item = indirect(value);
-  if (!item) return unparsable('len of nil pointer');
+  if (!item) return failCall('len of nil pointer');
   const size = sizeOf(item);
-  return size === null ? unparsable(`len of type ${typeName(item.type)}`) : parsed(intValue(size));
+  return size === null ? failCall(`len of type ${typeName(item.type)}`) : intValue(size);
 }
 
 function sizeOf(item: GoValue): number | null {
@@ -128,40 +132,38 @@ function sizeOf(item: GoValue): number | null {
   return item.type.kind === 'string' ? byteLength(String(item.value)) : null;
 }
 
-function index(value: MaybeValue, keys: readonly MaybeValue[]): ParseResult<MaybeValue> {
-  if (!value) return unparsable('index of untyped nil');
+function index(value: MaybeValue, keys: readonly MaybeValue[]): MaybeValue {
+  if (!value) return failCall('index of untyped nil');
   let at = value;
   for (const key of keys) {
     const item = indirect(at);
-    if (!item) return unparsable('index of nil pointer');
-    const next = indexOnce(item, key);
-    if (!next.ok) return next;
-    at = next.value;
+    if (!item) return failCall('index of nil pointer');
+    at = indexOnce(item, key);
   }
-  return parsed(unwrapInterface(at));
+  return unwrapInterface(at);
 }
 
-function indexOnce(item: GoValue, key: MaybeValue): ParseResult<GoValue> {
+function indexOnce(item: GoValue, key: MaybeValue): GoValue {
   switch (item.type.kind) {
     case 'slice':
     case 'string': {
-      if (!key) return unparsable('cannot index slice/array with nil');
+      if (!key) return failCall('cannot index slice/array with nil');
       if (key.type.kind !== 'int' && key.type.kind !== 'uint')
-        return unparsable(`cannot index slice/array with type ${typeName(key.type)}`);
+        return failCall(`cannot index slice/array with type ${typeName(key.type)}`);
       const at = numberOf(key);
       const size = sizeOf(item) ?? 0;
-      if (at < 0 || at >= size) return unparsable(`index out of range: ${at}`);
-      if (item.type.kind === 'slice') return parsed(elementsOf(item)[at]!);
-      return parsed({ type: { kind: 'uint', name: 'uint8' }, value: String(item.value).charCodeAt(at) });
+      if (at < 0 || at >= size) return failCall(`index out of range: ${at}`);
+      if (item.type.kind === 'slice') return elementsOf(item)[at]!;
+      return { type: { kind: 'uint', name: 'uint8' }, value: String(item.value).charCodeAt(at) };
     }
     case 'map': {
-      if (!key) return unparsable('value is nil; should be of type string');
-      if (key.type.kind !== 'string') return unparsable(`value has type ${typeName(key.type)}; should be string`);
+      if (!key) return failCall('value is nil; should be of type string');
+      if (key.type.kind !== 'string') return failCall(`value has type ${typeName(key.type)}; should be string`);
       const entry = entriesOf(item).find((candidate) => candidate.key === key.value);
-      return parsed(entry?.value ?? zeroOf(item));
+      return entry?.value ?? zeroOf(item);
     }
     default:
-      return unparsable(`can't index item of type ${typeName(item.type)}`);
+      return failCall(`can't index item of type ${typeName(item.type)}`);
   }
 }
 
@@ -171,63 +173,53 @@ function zeroOf(map: GoValue): GoValue {
   return fieldValue({ type: goString, value: {} }, { name: '', type });
 }
 
-function slice(value: MaybeValue, bounds: readonly MaybeValue[]): ParseResult<MaybeValue> {
+function slice(value: MaybeValue, bounds: readonly MaybeValue[]): MaybeValue {
   const item = indirect(value);
-  if (!item) return unparsable('slice of untyped nil');
+  if (!item) return failCall('slice of untyped nil');
   const size = sizeOf(item);
-  if (size === null || item.type.kind === 'map') return unparsable(`can't slice item of type ${typeName(item.type)}`);
-  if (bounds.length > 3) return unparsable(`too many slice indexes: ${bounds.length}`);
-  if (bounds.length === 3 && item.type.kind === 'string') return unparsable('cannot 3-index slice a string');
+  if (size === null || item.type.kind === 'map') return failCall(`can't slice item of type ${typeName(item.type)}`);
+  if (bounds.length > 3) return failCall(`too many slice indexes: ${bounds.length}`);
+  if (bounds.length === 3 && item.type.kind === 'string') return failCall('cannot 3-index slice a string');
   const [from = 0, to = size] = bounds.map(numberOf);
   const wrong = [from, to].find((bound) => bound < 0 || bound > size);
-  if (wrong !== undefined) return unparsable(`index out of range: ${wrong}`);
-  if (from > to) return unparsable(`invalid slice index: ${from} > ${to}`);
+  if (wrong !== undefined) return failCall(`index out of range: ${wrong}`);
+  if (from > to) return failCall(`invalid slice index: ${from} > ${to}`);
   const part =
     item.type.kind === 'slice' ? (item.value as unknown[] | null)?.slice(from, to) : String(item.value).slice(from, to);
-  return parsed({ type: item.type, value: part });
+  return { type: item.type, value: part };
 }
 
 /** Docker's data contains no callable values. */
-function call(value: MaybeValue, word: string): ParseResult<MaybeValue> {
-  return unparsable(value ? `non-function ${word} of type ${typeName(value.type)}` : 'call of nil');
+function call(value: MaybeValue, word: string): MaybeValue {
+  return failCall(value ? `non-function ${word} of type ${typeName(value.type)}` : 'call of nil');
 }
 
-type Compare = (a: MaybeValue, b: MaybeValue) => ParseResult<boolean>;
-
-function compare(decide: Compare): TemplateFunction {
+function compare(decide: (a: MaybeValue, b: MaybeValue) => boolean): TemplateFunction {
   return {
     parameters: ['any', 'any'],
-    call([a, b]) {
-      const result = decide(unwrapInterface(a ?? null), unwrapInterface(b ?? null));
-      return result.ok ? parsed(boolValue(result.value)) : result;
-    },
+    call: ([a = null, b = null]) => boolValue(decide(unwrapInterface(a), unwrapInterface(b))),
   };
 }
 
-function equalsAny(first: MaybeValue, rest: readonly MaybeValue[]): ParseResult<MaybeValue> {
-  if (rest.length === 0) return unparsable('missing argument for comparison');
-  for (const other of rest) {
-    const result = equals(unwrapInterface(first), unwrapInterface(other));
-    if (!result.ok) return result;
-    if (result.value) return parsed(boolValue(true));
-  }
-  return parsed(boolValue(false));
+function equalsAny(first: MaybeValue, rest: readonly MaybeValue[]): GoValue {
+  if (rest.length === 0) return failCall('missing argument for comparison');
+  return boolValue(rest.some((other) => equals(unwrapInterface(first), unwrapInterface(other))));
 }
 
 const numeric = ['int', 'uint'];
 
-function equals(a: MaybeValue, b: MaybeValue): ParseResult<boolean> {
-  if (!a || !b) return parsed(a === b || (a ?? b)!.value === null);
-  if (isComposite(a)) return unparsable(`non-comparable type ${printValue(a)}: ${typeName(a.type)}`);
-  if (isComposite(b)) return unparsable(`non-comparable type ${printValue(b)}: ${typeName(b.type)}`);
-  return comparable(a, b) ? parsed(a.value === b.value) : unparsable('incompatible types for comparison');
+function equals(a: MaybeValue, b: MaybeValue): boolean {
+  if (!a || !b) return a === b || (a ?? b)!.value === null;
+  if (isComposite(a)) return failCall(`non-comparable type ${printValue(a)}: ${typeName(a.type)}`);
+  if (isComposite(b)) return failCall(`non-comparable type ${printValue(b)}: ${typeName(b.type)}`);
+  return comparable(a, b) ? a.value === b.value : failCall('incompatible types for comparison');
 }
 
-function less(a: MaybeValue, b: MaybeValue): ParseResult<boolean> {
-  if (!a || !b || isComposite(a) || isComposite(b)) return unparsable('invalid type for comparison');
-  if (!comparable(a, b)) return unparsable('incompatible types for comparison');
-  if (a.type.kind === 'bool') return unparsable('invalid type for comparison');
-  return parsed(a.type.kind === 'string' ? String(a.value) < String(b.value) : numberOf(a) < numberOf(b));
+function less(a: MaybeValue, b: MaybeValue): boolean {
+  if (!a || !b || isComposite(a) || isComposite(b)) return failCall('invalid type for comparison');
+  if (!comparable(a, b)) return failCall('incompatible types for comparison');
+  if (a.type.kind === 'bool') return failCall('invalid type for comparison');
+  return a.type.kind === 'string' ? String(a.value) < String(b.value) : numberOf(a) < numberOf(b);
 }
 
 function comparable(a: GoValue, b: GoValue): boolean {
@@ -238,22 +230,12 @@ function isComposite(value: GoValue): boolean {
   return value.type.kind === 'slice' || value.type.kind === 'map' || value.type.kind === 'struct';
 }
 
-function negate(result: ParseResult<boolean>): ParseResult<boolean> {
-  return result.ok ? parsed(!result.value) : result;
-}
-
-function orElse(result: ParseResult<boolean>, other: () => ParseResult<boolean>): ParseResult<boolean> {
-  return !result.ok || result.value ? result : other();
-}
-
 function textsOf(list: MaybeValue): string[] {
   return list ? elementsOf(list).map((element) => String(element.value)) : [];
 }
 
-function pad(value: string, before: number, after: number): ParseResult<MaybeValue> {
-  return parsed(
-    stringValue(value === '' ? '' : ' '.repeat(Math.max(0, before)) + value + ' '.repeat(Math.max(0, after))),
-  );
+function pad(value: string, before: number, after: number): MaybeValue {
+  return stringValue(value === '' ? '' : ' '.repeat(Math.max(0, before)) + value + ' '.repeat(Math.max(0, after)));
 }
 
 /** Go's `strings.Title`: the first letter of every word in upper case, the rest as it is. */
@@ -264,26 +246,21 @@ function titleCase(value: string): string {
   );
 }
 
-function replaceSigns(value: string, replacements: Readonly<Record<string, string>>): string {
-  return [...value].map((character) => replacements[character] ?? character).join('');
+function escapeHtml(value: string): string {
+  const named: Record<string, string> = {
+    '"': '&#34;',
+    "'": '&#39;',
+    '&': '&amp;',
+    '<': '&lt;',
+    '>': '&gt;',
+    '\0': '\uFFFD',
+  };
+  return value.replace(/["'&<>\0]/g, (sign) => named[sign]!);
 }
 
 function escapeJs(value: string): string {
-  const named: Record<string, string> = {
-    '\\': '\\\\',
-    "'": "\\'",
-    '"': '\\"',
-    '<': '\\u003C',
-    '>': '\\u003E',
-    '&': '\\u0026',
-    '=': '\\u003D',
-  };
-  return [...value]
-    .map((character) => {
-      if (named[character]) return named[character];
-      return character < ' ' ? `\\u${character.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')}` : character;
-    })
-    .join('');
+  const asUnicode = (sign: string): string => `\\u${sign.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')}`;
+  return value.replace(/[\\'"]/g, '\\$&').replace(/[<>&=\0-\x1f]/g, asUnicode);
 }
 
 function escapeQuery(value: string): string {

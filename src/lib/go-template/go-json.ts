@@ -2,7 +2,16 @@
  * Go's JSON of typed values: fields in the order of the struct, `omitempty` obeyed, keys of maps sorted.
  * Source: Go `encoding/json: encode.go`.
  */
-import { elementsOf, entriesOf, fieldValue, type GoType, type GoValue, isNil, type MaybeValue } from './go-value.ts';
+import {
+  elementsOf,
+  entriesOf,
+  fieldValue,
+  type GoType,
+  type GoValue,
+  isNil,
+  isTrue,
+  type MaybeValue,
+} from './go-value.ts';
 
 /** `json.Marshal` without escaping of `<`, `>` and `&`. */
 export function toJson(value: MaybeValue): string {
@@ -95,23 +104,7 @@ function structEntries(value: GoValue): { key: string; value: GoValue }[] {
   return value.type.fields.flatMap((field) => {
     const inner = fieldValue(value, field);
     if (field.embedded) return structEntries(inner);
-    return field.omitEmpty && isEmpty(inner) ? [] : [{ key: field.key ?? field.name, value: inner }];
+    // `omitempty` omits the values that a template takes as false.
+    return field.omitEmpty && !isTrue(inner) ? [] : [{ key: field.key ?? field.name, value: inner }];
   });
-}
-
-/** Returns true if `omitempty` omits the value. Structs are never empty. */
-function isEmpty(value: GoValue): boolean {
-  switch (value.type.kind) {
-    case 'struct':
-      return false;
-    case 'pointer':
-    case 'interface':
-      return isNil(value);
-    case 'slice':
-      return elementsOf(value).length === 0;
-    case 'map':
-      return entriesOf(value).length === 0;
-    default:
-      return value.value === '' || value.value === 0 || value.value === false;
-  }
 }

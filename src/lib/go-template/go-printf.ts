@@ -4,6 +4,7 @@
  */
 
 import { utf8Bytes } from '../base64.ts';
+import { exponential } from '../text/c-format.ts';
 import { printFloat, printValue } from './go-print.ts';
 import { quote } from './go-strconv.ts';
 import { elementsOf, entriesOf, fieldValue, type GoValue, type MaybeValue, stringValue, typeName } from './go-value.ts';
@@ -84,7 +85,7 @@ function formatComposite(verb: Verb, arg: GoValue): string | null {
 
 function formatDefault(verb: Verb, arg: MaybeValue): string {
   if (verb.flags.includes('#') && arg?.type.kind === 'string') return quote(String(arg.value));
-  return printValue(arg, { fieldNames: verb.flags.includes('+') });
+  return printValue(arg, verb.flags.includes('+'));
 }
 
 /** The text for a verb on a value; null if the verb does not suit it. */
@@ -134,35 +135,19 @@ function formatInteger(verb: Verb, value: number): string | null {
 }
 
 function formatFloat(verb: Verb, value: number): string | null {
-  const magnitude = Math.abs(value);
-  switch (verb.letter) {
-    case 'f':
-    case 'F':
-      return signed(
-        verb,
-        value,
-        withPlaces(verb.precision ?? 6, (places) => magnitude.toFixed(places)),
-      );
-    case 'e':
-    case 'E': {
-      const text = withPlaces(verb.precision ?? 6, (places) => magnitude.toExponential(places)).replace(
-        /e([+-])(\d)$/,
-        'e$10$2',
-      );
-      return signed(verb, value, verb.letter === 'E' ? text.toUpperCase() : text);
-    }
-    case 'g':
-    case 'G':
-      return signed(
-        verb,
-        value,
-        verb.precision === null
-          ? printFloat(magnitude)
-          : String(Number(magnitude.toPrecision(Math.min(verb.precision || 1, MOST_PLACES)))),
-      );
-    default:
-      return null;
+  const digits = floatDigits(verb, Math.abs(value));
+  return digits === null ? null : signed(verb, value, digits);
+}
+
+function floatDigits({ letter, precision }: Verb, magnitude: number): string | null {
+  if (letter === 'f' || letter === 'F') return withPlaces(precision ?? 6, (places) => magnitude.toFixed(places));
+  if (letter === 'e' || letter === 'E') {
+    const text = withPlaces(precision ?? 6, (places) => exponential(magnitude, places));
+    return letter === 'E' ? text.toUpperCase() : text;
   }
+  if (letter !== 'g' && letter !== 'G') return null;
+  if (precision === null) return printFloat(magnitude);
+  return String(Number(magnitude.toPrecision(Math.min(precision || 1, MOST_PLACES))));
 }
 
 function signed(verb: Verb, value: number, digits: string): string {

@@ -2,6 +2,7 @@
  * Go's conversions between strings and numbers, with Go's error messages, such as the one for `--replicas abc`.
  * Source: Go `strconv`: `ParseUint`, `ParseInt`, `ParseBool`, `ParseFloat`, `Quote`.
  */
+import { controlEscapes } from '../text/escapes.ts';
 import { type ParseResult, parsed, unparsable } from './parse-result.ts';
 
 /** `strconv.ParseUint(text, 0, bits)`: decimal, or with Go's prefixes 0x, 0o, 0b; above 2^53 values lose their last digits. */
@@ -39,19 +40,10 @@ export function quote(text: string): string {
   return `"${[...text].map(quoteCharacter).join('')}"`;
 }
 
+const ESCAPES: Readonly<Record<string, string>> = { ...controlEscapes('abfnrtv'), '"': '\\"', '\\': '\\\\' };
+
 function quoteCharacter(character: string): string {
-  const named: Record<string, string> = {
-    '"': '\\"',
-    '\\': '\\\\',
-    '\n': '\\n',
-    '\t': '\\t',
-    '\r': '\\r',
-    '\x07': '\\a',
-    '\b': '\\b',
-    '\f': '\\f',
-    '\v': '\\v',
-  };
-  const escaped = named[character];
+  const escaped = ESCAPES[character];
   if (escaped !== undefined) return escaped;
   const code = character.codePointAt(0)!;
   return code < 0x20 || code === 0x7f ? `\\x${code.toString(16).padStart(2, '0')}` : character;

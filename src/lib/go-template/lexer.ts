@@ -31,20 +31,10 @@ export type TokenKind =
   | Keyword;
 
 /** Control keywords, such as `{{if}}` and `{{end}}`. */
-export type Keyword = 'block' | 'break' | 'continue' | 'define' | 'else' | 'end' | 'if' | 'range' | 'template' | 'with';
+const KEYWORDS = ['block', 'break', 'continue', 'define', 'else', 'end', 'if', 'range', 'template', 'with'] as const;
+type Keyword = (typeof KEYWORDS)[number];
 
-const keywords: readonly string[] = [
-  'block',
-  'break',
-  'continue',
-  'define',
-  'else',
-  'end',
-  'if',
-  'range',
-  'template',
-  'with',
-];
+const isKeyword = (word: string): word is Keyword => KEYWORDS.includes(word as Keyword);
 
 export interface Token {
   kind: TokenKind;
@@ -52,14 +42,13 @@ export interface Token {
   text: string;
   /** Offset in the template. */
   at: number;
-  line: number;
 }
 
 /** A token as error lines show it. */
 export function describeToken({ kind, text }: Token): string {
   if (kind === 'eof') return 'EOF';
   if (kind === 'error') return text;
-  if (kind === 'dot' || kind === 'nil' || keywords.includes(kind)) return `<${text}>`;
+  if (kind === 'dot' || kind === 'nil' || isKeyword(kind)) return `<${text}>`;
   return text.length > 10 ? `${quote(text.slice(0, 10))}...` : quote(text);
 }
 
@@ -190,8 +179,7 @@ class Lexer {
   #word(rest: string): boolean {
     const text = /^[\p{L}\p{Nd}_]+/u.exec(rest)![0];
     if (!this.#atTerminator(text.length)) return this.#badCharacter(text.length);
-    if (keywords.includes(text)) return this.#take(text as Keyword, text.length);
-    if (text === 'nil') return this.#take('nil', text.length);
+    if (isKeyword(text) || text === 'nil') return this.#take(text, text.length);
     return this.#take(text === 'true' || text === 'false' ? 'bool' : 'identifier', text.length);
   }
 
@@ -225,24 +213,12 @@ class Lexer {
   }
 
   #push(kind: TokenKind, text: string, at: number): void {
-    this.#tokens.push({ kind, text, at, line: this.#lineAt(at) });
+    this.#tokens.push({ kind, text, at });
   }
 
   #fail(message: string): boolean {
     this.#push('error', message, this.#at);
     return true;
-  }
-
-  #counted = { at: 0, line: 1 };
-
-  #lineAt(at: number): number {
-    // Tokens come in order, so only the text since the last one is counted.
-    if (at < this.#counted.at) this.#counted = { at: 0, line: 1 };
-    let { line } = this.#counted;
-    const next = (from: number): number => this.#source.indexOf('\n', from);
-    for (let feed = next(this.#counted.at); feed >= 0 && feed < at; feed = next(feed + 1)) line++;
-    this.#counted = { at, line };
-    return line;
   }
 }
 

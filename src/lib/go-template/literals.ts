@@ -3,21 +3,11 @@
  * Source: Go `strconv: quote.go` (`Unquote`), `text/template/parse: node.go` (`newNumber`).
  */
 
+import { controlCharacters } from '../text/escapes.ts';
 import { parseFloat64, parseInteger, quote } from './go-strconv.ts';
 import { type ParseResult, parsed, unparsable } from './parse-result.ts';
 
-const simpleEscapes: Record<string, string> = {
-  a: '\x07',
-  b: '\b',
-  f: '\f',
-  n: '\n',
-  r: '\r',
-  t: '\t',
-  v: '\v',
-  '\\': '\\',
-  "'": "'",
-  '"': '"',
-};
+const simpleEscapes: Record<string, string> = { ...controlCharacters('abfnrtv'), '\\': '\\', "'": "'", '"': '"' };
 
 /** The text of a Go string or character constant, quotes included in `source`; null if an escape is wrong. */
 export function unquote(source: string): string | null {

@@ -15,7 +15,7 @@ export type ParsedTemplate = { ok: true; trees: Trees } | { ok: false; message: 
 
 /** Parses `source`; `functions` are the names that may be called. */
 export function parseTemplate(name: string, source: string, functions: ReadonlySet<string>): ParsedTemplate {
-  const parser = new Parser(name, tokenize(source), functions);
+  const parser = new Parser(name, source, functions);
   try {
     return { ok: true, trees: parser.parse() };
   } catch (error) {
@@ -30,8 +30,12 @@ class SyntaxFault extends Error {}
 /** The terminator of a node list: `{{end}}`, or `{{else}}` with whatever follows the keyword. */
 type Ending = { kind: 'end' } | { kind: 'else'; chained: 'if' | 'with' | null };
 
+/** The operands that can neither be called nor be followed by a field. */
+const CONSTANTS: readonly Operand['kind'][] = ['bool', 'dot', 'nil', 'number', 'string'];
+
 class Parser {
   readonly #name: string;
+  readonly #source: string;
   readonly #tokens: Token[];
   readonly #functions: ReadonlySet<string>;
   readonly #trees = new Map<string, TemplateNode[]>();
@@ -39,9 +43,10 @@ class Parser {
   #variables: string[] = ['$'];
   #rangeDepth = 0;
 
-  constructor(name: string, tokens: Token[], functions: ReadonlySet<string>) {
+  constructor(name: string, source: string, functions: ReadonlySet<string>) {
     this.#name = name;
-    this.#tokens = tokens;
+    this.#source = source;
+    this.#tokens = tokenize(source);
     this.#functions = functions;
   }
 
@@ -77,27 +82,19 @@ class Parser {
     this.#takeNonSpace();
     const { name } = this.#templateName('define clause');
     this.#expect('right-delim', 'define clause');
-    this.#add(
-      name,
-      this.#ownScope(() => this.#bodyUntilEnd('define clause')),
-    );
+    this.#define(name, 'define clause');
   }
 
-  /** Definitions see none of the variables around them. */
-  #ownScope<T>(read: () => T): T {
+  /** Reads the body of a definition, which sees none of the variables around it. */
+  #define(name: string, context: string): void {
     const [variables, rangeDepth] = [this.#variables, this.#rangeDepth];
     this.#variables = ['$'];
     this.#rangeDepth = 0;
-    const result = read();
-    this.#variables = variables;
-    this.#rangeDepth = rangeDepth;
-    return result;
-  }
-
-  #bodyUntilEnd(context: string): TemplateNode[] {
     const { nodes, ending } = this.#list();
     if (ending.kind !== 'end') this.#fail(`unexpected ${endingText(ending)} in ${context}`);
-    return nodes;
+    this.#variables = variables;
+    this.#rangeDepth = rangeDepth;
+    this.#add(name, nodes);
   }
 
   #list(): { nodes: TemplateNode[]; ending: Ending } {
@@ -133,7 +130,7 @@ class Parser {
       case 'if':
       case 'range':
       case 'with':
-        return this.#control(token.kind, token);
+        return this.#control(token.kind);
       case 'template':
         return this.#call();
       default: {
@@ -145,8 +142,7 @@ class Parser {
   }
 
   #loopControl(kind: 'break' | 'continue', token: Token): TemplateNode {
-    const end = this.#takeNonSpace();
-    if (end.kind !== 'right-delim') this.#unexpected(end, `{{${kind}}}`);
+    this.#expect('right-delim', `{{${kind}}}`);
     if (this.#rangeDepth === 0) this.#fail(`{{${kind}}} outside {{range}}`);
     return { kind, at: token.at };
   }
@@ -158,7 +154,7 @@ class Parser {
     return { kind: 'else', chained: null };
   }
 
-  #control(kind: 'if' | 'range' | 'with', token: Token): TemplateNode {
+  #control(kind: 'if' | 'range' | 'with'): TemplateNode {
     const variables = this.#variables.length;
     const pipeline = this.#pipeline(kind, 'right-delim');
     if (kind === 'range') this.#rangeDepth++;
@@ -167,7 +163,7 @@ class Parser {
     const otherwise = ending.kind === 'else' ? this.#otherwise(kind, ending) : null;
     this.#variables.length = variables;
     // Error lines count from the pipeline, as Go's control nodes have its position.
-    return { kind, at: pipeline.at ?? token.at, pipeline, body, otherwise };
+    return { kind, at: pipeline.at, pipeline, body, otherwise };
   }
 
   /** Parses the branch after `{{else}}`. `{{else if}}` is a nested `if` that shares the `{{end}}`. */
@@ -175,7 +171,7 @@ class Parser {
     if (ending.chained !== null) {
       const token = this.#takeNonSpace();
       if (ending.chained !== kind) this.#unexpected(token, 'else');
-      return [this.#control(ending.chained, token)];
+      return [this.#control(ending.chained)];
     }
     const rest = this.#list();
     if (rest.ending.kind !== 'end') this.#fail(`expected end; found ${endingText(rest.ending)}`);
@@ -186,10 +182,7 @@ class Parser {
   #block(): TemplateNode {
     const { name, at } = this.#templateName('block clause');
     const pipeline = this.#pipeline('block clause', 'right-delim');
-    this.#add(
-      name,
-      this.#ownScope(() => this.#bodyUntilEnd('block clause')),
-    );
+    this.#define(name, 'block clause');
     return { kind: 'template', at, name, pipeline };
   }
 
@@ -263,7 +256,7 @@ class Parser {
     if (pipeline.commands.length === 0) this.#fail(`missing value for ${context}`);
     pipeline.commands.slice(1).forEach((command, index) => {
       const first = command.words[0]!.kind;
-      if (['bool', 'dot', 'nil', 'number', 'string'].includes(first)) {
+      if (CONSTANTS.includes(first)) {
         this.#fail(`non executable command in pipeline stage ${index + 2}`);
       }
     });
@@ -295,16 +288,10 @@ class Parser {
     switch (term.kind) {
       // Go moves the position of a chain of fields to its second field; error lines show that column.
       case 'field':
-        return { ...term, at, names: [...term.names, ...names] };
       case 'variable':
         return { ...term, at, names: [...term.names, ...names] };
-      case 'bool':
-      case 'string':
-      case 'number':
-      case 'nil':
-      case 'dot':
-        return this.#fail(`unexpected . after term ${quote(nodeText(term))}`);
       default:
+        if (CONSTANTS.includes(term.kind)) this.#fail(`unexpected . after term ${quote(nodeText(term))}`);
         return { kind: 'chain', at, base: term, names };
     }
   }
@@ -363,7 +350,8 @@ class Parser {
   }
 
   #fail(message: string): never {
-    const line = this.#tokens[Math.max(0, Math.min(this.#next, this.#tokens.length) - 1)]!.line;
+    const { at } = this.#tokens[Math.max(0, Math.min(this.#next, this.#tokens.length) - 1)]!;
+    const line = this.#source.slice(0, at).split('\n').length;
     throw new SyntaxFault(`template: ${this.#name}:${line}: ${message}`);
   }
 
@@ -389,20 +377,8 @@ class Parser {
 }
 
 function startsOperand(kind: TokenKind): boolean {
-  const kinds: TokenKind[] = [
-    'bool',
-    'char-constant',
-    'dot',
-    'field',
-    'identifier',
-    'number',
-    'nil',
-    'raw-string',
-    'string',
-    'variable',
-    'left-paren',
-  ];
-  return kinds.includes(kind);
+  const others: TokenKind[] = ['char-constant', 'raw-string', 'field', 'identifier', 'variable', 'left-paren'];
+  return [...CONSTANTS, ...others].includes(kind);
 }
 
 function endingText(ending: Ending): string {

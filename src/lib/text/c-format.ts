@@ -42,7 +42,8 @@ function fixed(size: number, places: number): string {
   return size.toFixed(places);
 }
 
-function exponential(size: number, places: number): string {
+/** Writes the exponent with at least two digits, as C and Go do. Without `places`, it has as many as it needs. */
+export function exponential(size: number, places?: number): string {
   return size.toExponential(places).replace(/e([-+])(\d)$/, 'e$10$2');
 }
 

@@ -4,7 +4,7 @@
  */
 
 import { executeTemplate } from '../../../lib/go-template/execute.ts';
-import { builtins, type TemplateFunctions } from '../../../lib/go-template/functions.ts';
+import { builtins, failCall, type TemplateFunctions } from '../../../lib/go-template/functions.ts';
 import {
   type GoStruct,
   type GoValue,
@@ -89,7 +89,7 @@ export function textFunction(call: (argument: string) => ParseResult<string>): T
     parameters: ['string'],
     call: ([argument]) => {
       const result = call(String(argument?.value ?? ''));
-      return result.ok ? parsed(stringValue(result.value)) : result;
+      return result.ok ? stringValue(result.value) : failCall(result.message);
     },
   };
 }
@@ -100,8 +100,8 @@ const join: TemplateFunctions[string] = {
   variadic: true,
   call: ([separator, ...parts]) =>
     separator
-      ? parsed(stringValue(parts.map((part) => String(part?.value ?? '')).join(String(separator.value))))
-      : unparsable('runtime error: index out of range [0] with length 0'),
+      ? stringValue(parts.map((part) => String(part?.value ?? '')).join(String(separator.value)))
+      : failCall('runtime error: index out of range [0] with length 0'),
 };
 
 /** Executes a template. Errors use Go's messages. */
