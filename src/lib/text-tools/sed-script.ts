@@ -36,6 +36,8 @@ export function compileSed(source: string, extended: boolean): SedCommand[] {
   return new SedParser(source, extended).parse();
 }
 
+const WITHOUT_ARGUMENTS = [...'}dDpPnNgGhHxz='];
+
 class SedParser {
   #source: string;
   #extended: boolean;
@@ -145,22 +147,9 @@ class SedParser {
         return this.#endOfCommand();
       case '{':
         return;
-      case '}':
-      case 'd':
-      case 'D':
-      case 'p':
-      case 'P':
-      case 'n':
-      case 'N':
-      case 'g':
-      case 'G':
-      case 'h':
-      case 'H':
-      case 'x':
-      case 'z':
-      case '=':
-        return this.#endOfCommand();
+
       default:
+        if (WITHOUT_ARGUMENTS.includes(command.name)) return this.#endOfCommand();
         return this.#fail(`unknown command: \`${command.name}'`);
     }
   }
