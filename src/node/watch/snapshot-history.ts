@@ -83,22 +83,10 @@ function fold(from: Snapshot, steps: readonly Step[]): Snapshot {
 
 /** Merges consecutive deltas into one. */
 export function mergeDeltas(deltas: readonly SnapshotDelta[]): SnapshotDelta {
-  const machines = mergeTable(
-    deltas.map((delta) => [delta.machines, delta.removedMachines] as const),
-    (row) => row.name,
-  );
-  const nodes = mergeTable(
-    deltas.map((delta) => [delta.nodes, delta.removedNodes] as const),
-    (row) => row.id,
-  );
-  const services = mergeTable(
-    deltas.map((delta) => [delta.services, delta.removedServices] as const),
-    (row) => row.id,
-  );
-  const tasks = mergeTable(
-    deltas.map((delta) => [delta.tasks, delta.removedTasks] as const),
-    (row) => row.id,
-  );
+  const machines = mergeTable(deltas, (delta) => [delta.machines, delta.removedMachines], 'name');
+  const nodes = mergeTable(deltas, (delta) => [delta.nodes, delta.removedNodes], 'id');
+  const services = mergeTable(deltas, (delta) => [delta.services, delta.removedServices], 'id');
+  const tasks = mergeTable(deltas, (delta) => [delta.tasks, delta.removedTasks], 'id');
   return {
     // Apart from the tables, a later value replaces an earlier one.
     ...deltas.reduce((all, delta) => Object.assign(all, delta), { now: 0, eventCount: 0 }),
@@ -113,18 +101,19 @@ export function mergeDeltas(deltas: readonly SnapshotDelta[]): SnapshotDelta {
   };
 }
 
-function mergeTable<Row>(
-  parts: readonly (readonly [Row[] | undefined, string[] | undefined])[],
-  keyOf: (row: Row) => string,
+function mergeTable<Key extends string, Row extends Record<Key, string>>(
+  deltas: readonly SnapshotDelta[],
+  changesOf: (delta: SnapshotDelta) => [changed?: Row[], removed?: string[]],
+  keyField: Key,
 ): { changed: Row[]; removed: string[] } {
   const changed = new Map<string, Row>();
   const removed = new Set<string>();
-  for (const [rows = [], gone = []] of parts) {
+  for (const [rows = [], gone = []] of deltas.map(changesOf)) {
     for (const key of gone) {
       changed.delete(key);
       removed.add(key);
     }
-    for (const row of rows) changed.set(keyOf(row), row);
+    for (const row of rows) changed.set(row[keyField], row);
   }
   return { changed: [...changed.values()], removed: [...removed] };
 }
