@@ -4,7 +4,6 @@ import { CLIENT_TIMEOUT_MS } from '../../protocol/network-call.ts';
 import {
   CLIENT_START_VERSION,
   CLIENT_TIMEOUT_VERSION,
-  type Decisions,
   ENGINE_VERSION,
   FAILING_JOINS_VERSION,
   LASTING_CONNECTIONS_VERSION,
@@ -47,29 +46,13 @@ export async function prepareChallenge(
   onProgress: OnProgress,
   { engine = ENGINE_VERSION, decisions }: Partial<Outcome> = {},
 ): Promise<PreparedChallenge> {
-  // The timeout decides which step a failed request counts against, so a result keeps the one that it was earned with.
-  const timeoutMs = engine < CLIENT_TIMEOUT_VERSION ? 1000 : CLIENT_TIMEOUT_MS;
-  // A result that an older `engine` recorded is replayed with the behaviour of that version.
-  const legacyFlags = {
-    ...(engine < STRICT_JOINS_VERSION && { lenientJoins: true }),
-    ...(engine < OWN_PAGES_VERSION && { noOwnPages: true }),
-    ...(engine < FAILING_JOINS_VERSION && { endlessJoins: true }),
-    ...(engine < LASTING_CONNECTIONS_VERSION && { briefConnections: true }),
-  };
-  const { start, travel, files } = await openCluster(
-    challenge,
-    platform,
-    onProgress,
-    timeoutMs,
-    decisions,
-    legacyFlags,
-  );
+  const { start, travel, files } = await openCluster(challenge, platform, onProgress, { engine, decisions });
   const { world, recording } = travel.branch;
   const recordInput = (input: SessionInput): void => recording.note(world, input);
   const sandbox = sandboxOf(world, start, files, platform, recordInput);
   sandbox.runner.clientStart.isInstant = engine < CLIENT_START_VERSION;
   const player = new EarlierStepPlayer(sandbox);
-  player.clientTimeoutMs = timeoutMs;
+  player.clientTimeoutMs = clientTimeoutMs(engine);
   for (const text of challenge.setup ?? []) await player.playIfPossible(parseMove(text));
   for (const step of challenge.earlier) await player.solve(step);
   player.watch({ title: '', text: [] });
@@ -78,19 +61,27 @@ export async function prepareChallenge(
   return { start, inputs: recording.inputs, checkpoint: world.checkpoint(), files: sandbox.runner.changedFiles() };
 }
 
-/** Builds the cluster that a lesson's setup starts from. `legacyFlags` keep the behaviour of an earlier release. */
+/** The timeout decides which step a failed request counts against, so a result keeps the one that it was earned with. */
+const clientTimeoutMs = (engine: number): number => (engine < CLIENT_TIMEOUT_VERSION ? 1000 : CLIENT_TIMEOUT_MS);
+
+/** Builds the cluster that a lesson's setup starts from. */
 export async function openCluster(
   { start: scenario, moment }: Pick<Challenge, 'start' | 'moment'>,
   platform: SandboxPlatform,
   onProgress: OnProgress,
-  timeoutMs: number,
-  decisions?: Decisions,
-  legacyFlags: Pick<Start, 'lenientJoins' | 'noOwnPages' | 'endlessJoins' | 'briefConnections'> = {},
+  { engine = ENGINE_VERSION, decisions }: Partial<Outcome> = {},
 ): Promise<{ start: Start; travel: TimeTravel; files: SavedFiles }> {
+  // A result that an older `engine` recorded is replayed with the behaviour of that version.
+  const legacyFlags = {
+    ...(engine < STRICT_JOINS_VERSION && { lenientJoins: true }),
+    ...(engine < OWN_PAGES_VERSION && { noOwnPages: true }),
+    ...(engine < FAILING_JOINS_VERSION && { endlessJoins: true }),
+    ...(engine < LASTING_CONNECTIONS_VERSION && { briefConnections: true }),
+  };
   if (moment === undefined) {
     const start = { ...scenario, ...legacyFlags, ...(decisions && { decisions }) };
     const travel = new TimeTravel(start, platform.createWorld(start));
-    startAmbientClients(travel, { timeoutMs });
+    startAmbientClients(travel, { timeoutMs: clientTimeoutMs(engine) });
     return { start, travel, files: {} };
   }
   // Only the history that led to the saved moment is needed.

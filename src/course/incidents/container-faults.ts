@@ -2,7 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { web } from '../../content/scenarios/lesson-scenario.ts';
 import type { Check } from '../format/check.ts';
-import { afterActions, answersGoal, inTaskOf, runsGoal, staysUpGoal } from './goals.ts';
+import { afterActions, answersGoal, inTaskOf, listensGoal, runsGoal, staysUpGoal } from './goals.ts';
 import { FIVE_NODES, type IncidentKind, SERVICE_NAMES } from './kind.ts';
 
 export const containerFaults: readonly IncidentKind[] = [
@@ -165,18 +165,7 @@ export const containerFaults: readonly IncidentKind[] = [
           ['node1', `docker service logs ${name}`, 'POSTGRES_PASSWORD'],
         ],
         remedy: t`Set the variable that the log names, with \`docker service update --env-add\`.`,
-        goals: [
-          staysUpGoal(name, 'postgres', 8),
-          {
-            say: t`PostgreSQL accepts connections`,
-            check: {
-              all: [
-                { service: name, running: 1 },
-                { connects: name, to: 'localhost', port: 5432 },
-              ],
-            },
-          },
-        ],
+        goals: [staysUpGoal(name, 'postgres', 8), listensGoal(t`PostgreSQL accepts connections`, name, 5432)],
         solution: [`node1: docker service update --env-add POSTGRES_PASSWORD=secret ${name}`],
         wrong: [
           [`node1: docker service update -d --image redis:7 ${name}`],
@@ -224,18 +213,7 @@ export const containerFaults: readonly IncidentKind[] = [
           ['node1', `docker service inspect --pretty ${name}`, 'Memory: 32MiB'],
         ],
         remedy: t`Allow it 1 GB with \`docker service update --limit-memory\`.`,
-        goals: [
-          staysUpGoal(name, 'mysql', 8),
-          {
-            say: t`MySQL accepts connections`,
-            check: {
-              all: [
-                { service: name, running: 1 },
-                { connects: name, to: 'localhost', port: 3306 },
-              ],
-            },
-          },
-        ],
+        goals: [staysUpGoal(name, 'mysql', 8), listensGoal(t`MySQL accepts connections`, name, 3306)],
         solution: [`node1: docker service update -d --limit-memory 1G ${name}`],
         wrong: [
           [`node1: docker service update -d --image redis:7 ${name}`],

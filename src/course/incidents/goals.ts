@@ -29,6 +29,12 @@ export function staysUpGoal(service: string, image: string, seconds: number): Go
   };
 }
 
+/** The service runs one task, which accepts connections on this port. */
+export function listensGoal(say: string, service: string, port: number): Goal {
+  const connects: Check = { connects: service, to: 'localhost', port };
+  return { say, check: { all: [{ service, running: 1 }, connects] } };
+}
+
 /** Checks that a field of the service's spec contains a text. `field` is a path below `TaskTemplate`. */
 export function specHas(service: string, field: string, text: string): Check {
   return { inspect: `/services/${service}`, field: `Spec.TaskTemplate.${field}`, contains: text };

@@ -1,6 +1,5 @@
 /** Playtests a lesson in one mode, and reports each step that is done too early, never, or by a wrong solution. */
 import { t } from '@lingui/core/macro';
-import { CLIENT_TIMEOUT_MS } from '../../protocol/network-call.ts';
 import { sandboxOf } from '../../sandbox/copy/sandbox.ts';
 import { Cancelled, createYield } from '../../sandbox/copy/trial.ts';
 import type { SandboxPlatform } from '../../sandbox/simulation/platform.ts';
@@ -48,7 +47,7 @@ export async function playLesson(
   const onProgress = (): void => {
     if (isCancelled?.()) throw new Cancelled();
   };
-  const { start, travel, files } = await openCluster(lesson, platform, onProgress, CLIENT_TIMEOUT_MS);
+  const { start, travel, files } = await openCluster(lesson, platform, onProgress);
   const player = new StepPlayer(
     sandboxOf(travel.branch.world, start, files, platform),
     createYield(platform, isCancelled),

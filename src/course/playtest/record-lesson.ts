@@ -1,7 +1,6 @@
 /** Plays a lesson at build time for its static page. The printed output and the embedded replay come from this run. */
 
 import type { Micros } from '../../protocol/events.ts';
-import { CLIENT_TIMEOUT_MS } from '../../protocol/network-call.ts';
 import type { CommandResult } from '../../sandbox/commands/command-runner.ts';
 import { sandboxOf } from '../../sandbox/copy/sandbox.ts';
 import { encodeLink } from '../../sandbox/saved/encode-link.ts';
@@ -24,7 +23,7 @@ const OBSERVE_INTERVAL: Micros = 1_000_000;
 
 /** Throws if a step's solution does not meet its goals. */
 export async function recordLesson(lesson: Lesson, platform: SandboxPlatform): Promise<RecordedLesson> {
-  const { start, travel, files } = await openCluster(lesson, platform, () => {}, CLIENT_TIMEOUT_MS);
+  const { start, travel, files } = await openCluster(lesson, platform, () => {});
   const { world, recording } = travel.branch;
   // No narration is recorded, because the embedded replay computes it when it opens the run.
   world.observer = null;

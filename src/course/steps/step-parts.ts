@@ -134,6 +134,9 @@ function moveControls(move: Move): PagePart[] {
 const hasAny = (check: Check, ...fields: string[]): boolean => fields.some((field) => field in check);
 const isEvent = (check: Check, kinds: RegExp): boolean => 'happened' in check && kinds.test(check.happened);
 
+const NETWORK_FIELDS = ['overlay', 'network', 'port', 'ports', 'mtu'];
+const REQUEST_FIELDS = ['answerers', 'failedRequests', 'request', 'queued', 'serves'];
+
 function checkLayers(check: Check): PagePart[] {
   return [
     'tasks',
@@ -141,22 +144,7 @@ function checkLayers(check: Check): PagePart[] {
       hasAny(check, 'node', 'nodes', 'leader', 'managers', 'swarm', 'log', 'raft') || isEvent(check, /^(raft|node)/),
       'managers',
     ),
-    ...partsIf(
-      hasAny(
-        check,
-        'overlay',
-        'network',
-        'port',
-        'ports',
-        'mtu',
-        'answerers',
-        'failedRequests',
-        'request',
-        'queued',
-        'serves',
-      ),
-      'network',
-    ),
+    ...partsIf(hasAny(check, ...NETWORK_FIELDS, ...REQUEST_FIELDS), 'network'),
     ...partsIf(isEvent(check, /^(packet|net|dns|gossip)/), 'network'),
   ];
 }
