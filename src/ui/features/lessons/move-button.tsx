@@ -63,6 +63,8 @@ export function MoveButton({ move: writtenMove }: { move: Move }): JSX.Element {
   // A command's outcome is its exit code.
   const isDone = phase === 'done' || phase === 0;
   const failure = failureText(phase);
+  // Some steps ask for a command that Docker refuses. Once their goals are met, that is no cause for alarm.
+  const failureColour = useLesson(isStepOver) ? 'text-t2' : 'text-danger';
   const failureId = useId();
   const Icon = isDone ? Check : failure ? X : icons[move.kind];
   const host = hostOf(move);
@@ -110,7 +112,7 @@ export function MoveButton({ move: writtenMove }: { move: Move }): JSX.Element {
         <Icon
           size={14}
           aria-hidden="true"
-          className={`mt-0.5 flex-none phone:mt-0 ${failure ? 'text-danger' : isDone ? 'text-good' : 'text-accent'}`}
+          className={`mt-0.5 flex-none phone:mt-0 ${failure ? failureColour : isDone ? 'text-good' : 'text-accent'}`}
         />
         <span className="grid min-w-0">
           {host === null ? (
@@ -122,7 +124,7 @@ export function MoveButton({ move: writtenMove }: { move: Move }): JSX.Element {
             </span>
           )}
           {failure && (
-            <span id={failureId} className="text-small text-danger">
+            <span id={failureId} className={`text-small ${failureColour}`}>
               {failure}
             </span>
           )}
