@@ -28,6 +28,15 @@ it.each([
   expect(shareText(share)).toBe(text);
 });
 
+it('gives no share of failures above a lesson step that has counted none', async () => {
+  const { user, world } = firstSwarm(2);
+  await user.ok('node1', 'docker-machine kill node5');
+  await user.wait(14);
+  const said = (failedInStep) => clientStatus(world.snapshot(), world.requestHistory, failedInStep).text;
+  expect(said(1)).toMatch(/^\d in \d+ requests fails?$/);
+  expect(said(0)).toBe('Requests failed just now');
+});
+
 it('follows a dead node, and says the same of each moment afterwards', async () => {
   const { user, world, said } = firstSwarm(2);
   const frames: [Snapshot, string][] = [];

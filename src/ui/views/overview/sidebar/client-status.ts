@@ -13,8 +13,11 @@ const SECOND: Micros = 1_000_000;
 /** "Now" reaches this far back. It is longer if the clients need longer to call each of their targets once. */
 const WINDOW = { least: 5 * SECOND, most: 30 * SECOND } as const;
 
-/** Returns the first status that applies: idle, failing, slow, just failed, or fine. A load generates traffic. */
-export function clientStatus(snapshot: Snapshot, history: RequestHistory): Status {
+/**
+ * Returns the first status that applies: idle, failing, slow, just failed, or fine. A load generates traffic.
+ * `failedInStep` is the count that a lesson's step shows below this status.
+ */
+export function clientStatus(snapshot: Snapshot, history: RequestHistory, failedInStep?: number): Status {
   const { now, services, network } = snapshot;
   const loads = network?.loads ?? [];
   const [answered, failed] = [requestTotal(snapshot, 'answered'), requestTotal(snapshot, 'failed')];
@@ -25,7 +28,7 @@ export function clientStatus(snapshot: Snapshot, history: RequestHistory): Statu
     return { tone: 'plain', text: loads.some(({ running }) => running) ? t`Nothing to call` : t`Clients are off` };
   }
   const failure = failureText(history, loads, now, windowOf(sending));
-  if (failure) return { tone: 'bad', text: failure };
+  if (failure) return { tone: 'bad', text: failedInStep === 0 ? t`Requests failed just now` : failure };
   const wait = waitText(snapshot);
   if (wait) return { tone: 'waiting', text: wait };
   if (loads.some((load) => isOverdue(load, now))) return { tone: 'waiting', text: t`Some requests hang` };

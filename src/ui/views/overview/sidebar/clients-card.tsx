@@ -11,6 +11,7 @@ import { Button } from '../../../components/button.tsx';
 import { card } from '../../../components/surfaces.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { useHiddenParts } from '../../../state/hidden-parts.ts';
+import { useStepCount } from '../../../state/request-count.ts';
 import { useRequestHistory } from '../../../state/request-history.ts';
 import { ClientControls, ClientRateButton, visitorsHint } from '../../canvas/controls/client-controls.tsx';
 import { useElementSize } from '../../canvas/element-size.ts';
@@ -120,7 +121,11 @@ function useCanSendVisitors(): boolean {
 function CurrentStatus(): JSX.Element | null {
   const snapshot = useCluster((state) => state.snapshot);
   const history = useRequestHistory();
-  const status = useMemo(() => snapshot && clientStatus(snapshot, history), [snapshot, history]);
+  const failedInStep = useStepCount(({ step }) => step?.failed);
+  const status = useMemo(
+    () => snapshot && clientStatus(snapshot, history, failedInStep),
+    [snapshot, history, failedInStep],
+  );
   return status && <StatusLine {...status} className="py-px" />;
 }
 
