@@ -60,11 +60,10 @@ export function validateBlocks(file: Mapping, warn: (message: string) => void, t
     isMapping(service) && service.has(BEHAVIOUR_KEY) ? [{ name, block: service.get(BEHAVIOUR_KEY)! }] : [],
   );
   warnOfNearMisses(file, services.length > 0, warn);
+  const isInNoService = (entry: string): boolean => !services.some(({ block }) => acceptedIn(block).includes(entry));
   if (file.has(BEHAVIOUR_KEY) && services.length === 0)
     warn(`"${BEHAVIOUR_KEY}" has no effect at the top level: put it inside a service, next to its image`);
-  else if (
-    acceptedIn(file.get(BEHAVIOUR_KEY)).some((one) => !services.some(({ block }) => acceptedIn(block).includes(one)))
-  )
+  else if (acceptedIn(file.get(BEHAVIOUR_KEY)).some(isInNoService))
     warn(`"${BEHAVIOUR_KEY}.accept" has no effect at the top level: put it inside the service that has the problem`);
   for (const { name, block } of services) {
     const path = `services.${name}.${BEHAVIOUR_KEY}`;

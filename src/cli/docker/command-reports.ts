@@ -34,6 +34,7 @@ export class CommandReports {
   #stderr = '';
   #failure: string | null = null;
   #missingVariables: readonly string[] = [];
+  /** The mistyped word that the error is about. */
   #misfit: Misfit | null = null;
   #hasChanged = false;
   #hasNonFatalError = false;

@@ -35,6 +35,7 @@ export async function runGroup(
   words: readonly string[],
 ): Promise<number> {
   const group = reached.command;
+  // A plugin is a group such as `docker compose`, which has its own version and words its errors differently.
   if (group.isPlugin && /^(-v|--version)$/.test(words[0] ?? '') && findCommand(group.commands, 'version'))
     return runGroup(process, reached, ['version']);
   const line = parseCommandLine(group.flags ?? [], words, { interspersed: false });
@@ -66,19 +67,18 @@ export async function runGroup(
 /** Runs a command or a group. */
 export async function runAny(
   process: Process,
-  { command, ...way }: ResolvedCommand<Command | CommandGroup>,
+  { command, ...position }: ResolvedCommand<Command | CommandGroup>,
   words: readonly string[],
 ): Promise<number> {
-  if (command.kind === 'group') return runGroup(process, { command, ...way }, words);
-  const reports = new CommandReports(process.host.api, way.path);
-  const exit = await runCommand(process, { command, ...way }, words, reports);
+  if (command.kind === 'group') return runGroup(process, { command, ...position }, words);
+  const reports = new CommandReports(process.host.api, position.path);
+  const exit = await runCommand(process, { command, ...position }, words, reports);
   reports.ended(words, exit !== 0 && !process.signal.aborted, (message) =>
-    misfitIn({ command, ...way }, words, message),
+    misfitIn({ command, ...position }, words, message),
   );
   return exit;
 }
 
-/** The command with this name or alias. */
 export function findCommand(
   commands: readonly (Command | CommandGroup)[],
   name: string,
@@ -119,8 +119,8 @@ async function runCommand(
 ): Promise<number> {
   const { command } = reached;
   const isHelp = words.includes('--help');
-  const withoutFlagParsing = isHelp ? ['--help'] : ['--', ...words];
-  const toParse = command.disableFlagParsing ? withoutFlagParsing : words;
+  const wordsAsArguments = isHelp ? ['--help'] : ['--', ...words];
+  const toParse = command.disableFlagParsing ? wordsAsArguments : words;
   const line = parseCommandLine(command.flags, toParse, { interspersed: command.interspersed });
   if (command.notice !== undefined && !(line.ok && line.help)) process.stderr.write(command.notice);
   if (!line.ok) {
@@ -128,10 +128,10 @@ async function runCommand(
     return reportFlagError(process, reached, line.message, reached.isPlugin);
   }
   if (line.help) return print(process, notice(line.notice) + (await helpPage(process, reached)));
-  const wrong = command.args(line.args);
-  if (wrong) {
-    reports.recordFailure(wrong.diagnostic);
-    return reportError(process, argsErrorText(reached, wrong.diagnostic, wrong.hint), 1);
+  const argsError = command.args(line.args);
+  if (argsError) {
+    reports.recordFailure(argsError.diagnostic);
+    return reportError(process, argsErrorText(reached, argsError.diagnostic, argsError.hint), 1);
   }
   // The simulator can delay a command by the time that the real client takes to start.
   const starting = process.host.startClient?.(reached.path, process.signal);

@@ -101,11 +101,13 @@ export class Challenges {
       if (withoutDecisions.state.done) played = withoutDecisions;
     }
     const { goals, seen = [], done } = played.state;
+    // The same engine and start must give the same hash, so a difference there means that the recording was edited.
+    const mismatch = mustBeExact ? 'altered' : 'adapted';
     const possibleHintCounts = Array.from({ length: MAX_HINTS }, (_, count) => count);
     return {
       isSolved: done,
       goals: goals.map((isMet, index) => ({ isMet, saw: seen[index] ?? '' })),
-      match: isExact ? 'exact' : mustBeExact ? 'altered' : 'adapted',
+      match: isExact ? 'exact' : mismatch,
       hints: possibleHintCounts.find((count) => sealOf(saved.hash, count) === recording.seal) ?? null,
       seed: takeover.seed,
       hash: saved.hash,

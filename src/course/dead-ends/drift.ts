@@ -1,7 +1,8 @@
 /**
  * Tracks how the student's cluster drifts from the state that the lesson expects, so that the page can warn of a dead
  * end. The expected state begins as the cluster after the setup, and adopts every change that the current step asks
- * for. Any other change is a difference until it is undone. Both states are aspects (`aspects.ts`).
+ * for. Any other change is a difference until it is undone. Both states consist of aspects (`aspects.ts`):
+ * facts such as whether node2 has power. An aspect is a setting, or an effect of settings, such as who leads.
  */
 import * as v from 'valibot';
 import type { Micros } from '../../protocol/events.ts';
@@ -112,7 +113,8 @@ export class DriftWatch {
   /** `isDone` says whether the step's goals had been met before this snapshot. */
   observe(snapshot: Snapshot, isDone: boolean): void {
     const before = this.#drift;
-    const [expected, actual] = [{ ...before.expected }, { ...before.actual }];
+    const expected = { ...before.expected };
+    const actual = { ...before.actual };
     // The learner may have done before the step what it asks for, so that the step itself changed nothing.
     for (const { kind, names, actual: value } of isDone ? differencesOf(before) : [])
       if (this.#requested.some((change) => covers(change, kind, names) && change.leadsTo?.(value)))
@@ -130,12 +132,12 @@ export class DriftWatch {
       }
     };
     // A lesson may begin with all managers off. Their store is then unknown, not empty, until one of them leads.
-    const isUnknown =
+    const isStoreUnknown =
       before.actual.leader === undefined &&
       snapshot.machines.some(({ name }) => before.actual[`member ${name}`] !== NO);
     applyChanges(
       'settings',
-      (key, value) => (isUnknown && isInStore(parseAspectKey(key).kind)) || this.#isRequested(key, value, isDone),
+      (key, value) => (isStoreUnknown && isInStore(parseAspectKey(key).kind)) || this.#isRequested(key, value, isDone),
     );
     // An effect, such as a new leader, is accepted only if no unrequested setting has differed recently.
     const isDisturbed = differencesOf({ expected, actual }).some(isDisturbance);
@@ -175,9 +177,9 @@ export class DriftWatch {
     if (requested.some(({ leadsTo }) => leadsTo?.(value) ?? acceptsAnyValue)) return true;
     if (isDone) return false;
     if (this.#learnerChanges.some((change) => covers(change, kind, names))) return true;
-    const isAboutFaults =
+    const isAboutOutages =
       this.#step.kind === 'challenge' && this.#learnerChanges.some((change) => OUTAGES.includes(change.kind));
-    if (isAboutFaults && OUTAGES.includes(kind)) return true;
+    if (isAboutOutages && OUTAGES.includes(kind)) return true;
     if (!names.some((name) => this.#mentionedWords.has(name))) return false;
     // A step without a solution may ask for any change to the objects that its goals name.
     if (solutionOf(this.#step).length === 0 && !this.#step.run) return true;

@@ -47,11 +47,11 @@ export function obstacleOf(
   // The finding's cause is left out, because it would name the faults that a challenge asks the learner to find.
   const effect = quorumLoss ? [findingTextOf(quorumLoss, findings).symptom] : [];
   const outage = symptoms.length === 1 ? outageOf(first) : null;
+  const canBeUndone = outage && !['left', 'machine-removed'].includes(outage);
   return {
     isCertain: differences.some(isBlocking) || (quorumLoss !== undefined && requiredChecks.some(needsLeader)),
     symptoms: [...effect, ...[...new Set(symptoms)].slice(0, MAX_SYMPTOMS)],
-    remedy:
-      outage && !['left', 'machine-removed'].includes(outage) ? remedyText(outageRemedy(first.names[0]!, outage)) : '',
+    remedy: canBeUndone ? remedyText(outageRemedy(first.names[0]!, outage)) : '',
   };
 }
 
@@ -95,7 +95,8 @@ function outageOf({ kind, actual }: Difference): NodeOutage | null {
   if (kind === 'locked') return actual === YES ? 'locked' : null;
   if (actual !== NO) return null;
   if (kind === 'power' || kind === 'daemon' || kind === 'cable') return kind;
-  return kind === 'member' ? 'left' : kind === 'host' ? 'machine-removed' : null;
+  if (kind === 'member') return 'left';
+  return kind === 'host' ? 'machine-removed' : null;
 }
 
 function symptomOf(difference: Difference, findings: readonly Finding[]): string {

@@ -22,6 +22,7 @@ export function readLesson(text: string, id: string, isDraft = false): Lesson {
   if (file.swarmscopeLesson !== 1) throw new BadLesson(t`This lesson was made with a different version of Swarmscope.`);
   const { title, about, start: name, moment, lens, steps } = parse(lessonSchema, file, '');
   if (steps.length === 0) throw new BadLesson(t`This lesson has no steps.`);
+  // `moment` is a saved cluster to start from, and `lens` is the view to open. Without a `moment`, a scenario is named.
   const start = moment === undefined ? scenarios.find((scenario) => scenario.name === name) : scenarios[0];
   if (!start) throw new BadLesson(t`This lesson starts from an unknown scenario.`);
   return {

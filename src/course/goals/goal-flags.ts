@@ -24,8 +24,8 @@ function flagsOf(check: Check, snapshot: Snapshot): GoalFlag[] {
   if ('service' in check) {
     const service = snapshot.services.find(({ name }) => name === check.service);
     const count = check.running ?? check.desired;
-    if (service?.mode !== 'replicated' || typeof count !== 'number' || count === 0 || count === service.desired)
-      return [];
+    if (service?.mode !== 'replicated' || typeof count !== 'number') return [];
+    if (count === 0 || count === service.desired) return [];
     return [{ on: `service:${service.id}`, text: t`Goal: ${count} running` }];
   }
   if (!('node' in check || 'machine' in check)) return [];

@@ -29,7 +29,6 @@ import { projectOf, projectOrName, runOperation, withProgress } from './operatio
 import { startContainers } from './start.ts';
 import { createOptions } from './up.ts';
 
-/** Hands over to a command of docker. */
 function delegate({ process }: CommandContext, command: Command, words: readonly string[]): Promise<number> {
   return runAny(process, { command, path: `docker ${command.name}` }, words);
 }
@@ -111,20 +110,22 @@ async function startDependencies(context: CommandContext, project: Project, name
 /** Applies the flags of `run` to the service. */
 function withRunFlags(context: CommandContext, service: ServiceConfig, command: readonly string[]): ServiceConfig {
   const { flags, process } = context;
-  const own = new Map(service.environment ?? []);
+  const environment = new Map(service.environment ?? []);
   for (const variable of flags.get(runFlags.env)) {
     const [key = '', ...value] = variable.split('=');
-    own.set(key, value.length > 0 ? value.join('=') : (process.env.get(key) ?? null));
+    environment.set(key, value.length > 0 ? value.join('=') : (process.env.get(key) ?? null));
   }
   const entrypoint = flags.changed(runFlags.entrypoint) ? orFail(splitWords(flags.get(runFlags.entrypoint))) : null;
+  // As in `docker run`, a new entrypoint drops the default command.
+  const defaultCommand = entrypoint ? [] : service.command;
   const given = asConfig({ ports: flags.get(runFlags.publish), volumes: flags.get(runFlags.volume) });
   return {
     ...service,
     tty: wantsTerminal(context) && !flags.get(runFlags.detach),
     stdin_open: flags.get(runFlags.interactive),
-    command: command.length > 0 ? [...command] : entrypoint ? [] : service.command,
+    command: command.length > 0 ? [...command] : defaultCommand,
     entrypoint: entrypoint?.map(String) ?? service.entrypoint,
-    environment: own,
+    environment,
     user: flags.get(runFlags.user) || service.user,
     working_dir: flags.get(runFlags.workdir) || service.working_dir,
     cap_add: [...(service.cap_add ?? []), ...flags.get(runFlags.capAdd)],
@@ -134,7 +135,7 @@ function withRunFlags(context: CommandContext, service: ServiceConfig, command: 
   };
 }
 
-/** Short forms as in a file. */
+/** Parses `-p 80:80` and `-v data:/data` like the same entries in a Compose file. */
 function asConfig({ ports, volumes }: { ports: readonly string[]; volumes: readonly string[] }): ServiceConfig {
   return orFail(
     decode(

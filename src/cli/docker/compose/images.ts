@@ -17,10 +17,9 @@ import { composeLabels } from './labels.ts';
 import type { Operation } from './operation.ts';
 import { allOf } from './stop-and-remove.ts';
 
-/** IDs by the names that services use. */
+/** Maps an image's name, as a service gives it, to its ID. */
 export type Images = Map<string, string>;
 
-/** Options for pulling and building images. */
 export interface ImageOptions {
   /** `--build`: rebuilds images that already exist. */
   build: boolean;
@@ -145,13 +144,13 @@ export async function buildImage(
     );
   const line = `Service ${name}`;
   progress.event({ id: line, status: 'working', statusText: 'Building' });
-  const found = orFail(readBuildContext(process, context, dockerfile === '' ? '' : resolvePath(context, dockerfile)));
-  const given = [...(build.args ?? [])].flatMap(([key, value]): [string, string][] => {
+  const buildContext = orFail(readBuildContext(process, context, dockerfile === '' ? '' : resolvePath(context, dockerfile)));
+  const argsFromFile = [...(build.args ?? [])].flatMap(([key, value]): [string, string][] => {
     const text = value ?? project.variable(key);
     return text === undefined ? [] : [[key, text]];
   });
   const query = {
-    buildargs: pairsQuery({ ...Object.fromEntries(given), ...args }),
+    buildargs: pairsQuery({ ...Object.fromEntries(argsFromFile), ...args }),
     labels: pairsQuery({ ...Object.fromEntries(labels ?? []), [composeLabels.builder]: 'classic' }),
     nocache: noCache || build.no_cache,
     pull: pull || build.pull,
@@ -163,8 +162,8 @@ export async function buildImage(
     closed: false,
     terminal: null,
   };
-  stdout.write(sendingLine(found));
-  const id = await sendBuild(api, found, query, stdout, process.signal);
+  stdout.write(sendingLine(buildContext));
+  const id = await sendBuild(api, buildContext, query, stdout, process.signal);
   progress.event({ id: line, status: 'done', statusText: 'Built' });
   return id;
 }

@@ -25,6 +25,7 @@ async function loadProject(context: CommandContext, services: readonly string[])
   return project ?? orFail(withSelected(await projectFromLabels(context.api, name), services));
 }
 
+/** Returns null if `--timeout` is not given. */
 function timeoutSecondsOf({ flags }: CommandContext): number | null {
   return flags.changed(timeout) ? flags.get(timeout) : null;
 }
@@ -140,7 +141,7 @@ export async function restart(context: CommandContext): Promise<number> {
   return 0;
 }
 
-/** Applies an action to every running container of the services. */
+/** Applies an action to all the containers at once, with a line of progress for each. */
 async function forEachContainer(
   context: CommandContext,
   title: string,
@@ -182,8 +183,9 @@ async function pauseOrUnpause(context: CommandContext, action: 'pause' | 'unpaus
   const { api, args } = context;
   const project = await loadProject(context, args);
   const containers = await containersOf(api, project.name, { services: args });
-  const [title, done] = action === 'pause' ? ['Pausing', 'Paused'] : ['Running', 'Unpaused'];
-  await forEachContainer(context, title!, containers, { done: done! }, ({ Id }) =>
+  const title = action === 'pause' ? 'Pausing' : 'Running';
+  const done = action === 'pause' ? 'Paused' : 'Unpaused';
+  await forEachContainer(context, title, containers, { done }, ({ Id }) =>
     api.post(`/containers/${Id}/${action}`),
   );
   return 0;

@@ -1,6 +1,6 @@
 /**
- * `docker compose ps`, `ls`, `images`, `top`, `port`, `version`. Source: `compose: cmd/compose/ps.go, list.go, images.go, top.go, port.go,
- * version.go`, `cmd/formatter/container.go`.
+ * `docker compose ps`, `ls`, `images`, `top`, `port`, `version`.
+ * Source: `compose: cmd/compose/ps.go, list.go, images.go, top.go, port.go, version.go`, `cmd/formatter/container.go`.
  */
 
 import type { ContainerInspect, ContainerSummary } from '../../../docker/engine-api.ts';
@@ -20,21 +20,21 @@ import { imagesFlags, index, lsFlags, protocol, psFlags, versionFlags } from './
 import { composeLabels, composeVersion } from './labels.ts';
 import { projectOrName } from './operation.ts';
 
-// ---- ps
+const byName = (a: ContainerSummary, b: ContainerSummary): number => (nameOf(a) < nameOf(b) ? -1 : 1);
 
 interface PsRow extends ContainerRow {
   health: string;
   exitCode: number;
 }
 
-const docker = containerListing(false);
+const dockerPs = containerListing(false);
 
 /** The listing of `docker ps`, with a service column and untruncated names. */
 const psListing: Listing<PsRow> = {
-  ...docker,
+  ...dockerPs,
   table: '{{.Name}}\t{{.Image}}\t{{.Command}}\t{{.Service}}\t{{.RunningFor}}\t{{.Status}}\t{{.Ports}}',
   fields: {
-    ...docker.fields,
+    ...dockerPs.fields,
     Image: { header: 'IMAGE', value: ({ container }) => container.Image },
     Name: { header: 'NAME', value: ({ container }) => nameOf(container) },
     Service: { header: 'SERVICE', value: ({ container }) => serviceOf(container) },
@@ -62,7 +62,7 @@ export async function ps(context: CommandContext): Promise<number> {
   const containers = found
     .filter(({ State }) => states.length === 0 || states.includes(State))
     .filter((one) => flags.get(psFlags.orphans) || !project || project.services.has(serviceOf(one)))
-    .sort((a, b) => (nameOf(a) < nameOf(b) ? -1 : 1));
+    .sort(byName);
   if (flags.get(psFlags.quiet)) {
     for (const { Id } of containers) out(`${Id}\n`);
     return 0;
@@ -107,8 +107,6 @@ function psJson(row: PsRow): string {
     });
   return `{${members.join(',')}}`;
 }
-
-// ---- the others
 
 /** Tables of these commands have wider columns than docker's own. */
 function printRows(
@@ -166,7 +164,7 @@ export async function images(context: CommandContext): Promise<number> {
   const containers = await containersOf(api, name, { all: true, oneOff: 'too', services: args });
   const found = await Promise.all(
     containers
-      .sort((a, b) => (nameOf(a) < nameOf(b) ? -1 : 1))
+      .sort(byName)
       .map(async (container) => {
         const { Id, Size } = await api.get<{ Id: string; Size: number }>(`/images/${container.Image}/json`);
         const reference = parseImageReference(withDefaultTag(container.Image));
@@ -205,7 +203,7 @@ export async function top(context: CommandContext): Promise<number> {
   const { name } = await projectOrName(context);
   const containers = await containersOf(api, name, { oneOff: 'too', services: args });
   const rows: string[][] = [];
-  for (const container of containers.sort((a, b) => (nameOf(a) < nameOf(b) ? -1 : 1))) {
+  for (const container of containers.sort(byName)) {
     const { Titles, Processes } = await api.get<Processes>(`/containers/${container.Id}/top`);
     if (rows.length === 0) rows.push(['SERVICE', '#', ...Titles]);
     for (const cells of Processes ?? []) rows.push([serviceOf(container), String(numberOf(container) || ''), ...cells]);

@@ -15,7 +15,7 @@ import { composeLabels, composeVersion } from './labels.ts';
 import type { Operation } from './operation.ts';
 import { stopContainer } from './stop-and-remove.ts';
 
-/** IDs by the names that the files give them. */
+/** Creates the missing networks. Returns each network's ID by its key in the Compose file. */
 export async function ensureNetworks(operation: Operation): Promise<ReadonlyMap<string, string>> {
   const ids = new Map<string, string>();
   for (const [key, network] of operation.project.networks)
@@ -42,24 +42,25 @@ async function externalNetwork(operation: Operation, { name }: NetworkConfig): P
   throw new CommandFailure(`network ${name} declared as external, but could not be found`);
 }
 
+/** Returns the ID of a network that Compose manages. Creates it if it is missing or its configuration changed. */
 async function ownNetwork(operation: Operation, key: string, network: NetworkConfig): Promise<string> {
   const { api, progress, project, warn } = operation;
   const { name, driver, driver_opts, internal, attachable, labels, ipam } = network;
   const hash = hashOf(networksShape.print(new Map([[key, network]])));
   const found = await findNetwork(operation, name);
   if (found) {
-    const own = found.Labels?.[composeLabels.project];
-    if (own !== project.name)
+    const owner = found.Labels?.[composeLabels.project];
+    if (owner !== project.name)
       warn(
-        `a network with name ${name} exists but was not created ${own === undefined ? 'by compose' : `for project "${project.name}"`}.\nSet \`external: true\` to use an existing network`,
+        `a network with name ${name} exists but was not created ${owner === undefined ? 'by compose' : `for project "${project.name}"`}.\nSet \`external: true\` to use an existing network`,
       );
     const given = found.Labels?.[composeLabels.network] ?? '';
     if (given !== key)
       throw new CommandFailure(
         `network ${name} was found but has incorrect label ${composeLabels.network} set to "${given}" (expected: "${key}")`,
       );
-    const known = found.Labels?.[composeLabels.configHash] ?? '';
-    if (known === '' || known === hash) return found.Id;
+    const storedHash = found.Labels?.[composeLabels.configHash] ?? '';
+    if (storedHash === '' || storedHash === hash) return found.Id;
     await removeDiverged(operation, key, found);
   }
   const line = { id: `Network ${name}` };
@@ -130,14 +131,14 @@ async function ensureVolume(operation: Operation, key: string, volume: VolumeCon
   try {
     const { Labels } = await api.get<Volume>(`/volumes/${name}`);
     if (external.external) return;
-    const own = Labels?.[composeLabels.project];
-    if (own === undefined)
+    const owner = Labels?.[composeLabels.project];
+    if (owner === undefined)
       warn(
         `volume "${name}" already exists but was not created by Docker Compose. Use \`external: true\` to use an existing volume`,
       );
-    else if (own !== project.name)
+    else if (owner !== project.name)
       warn(
-        `volume "${name}" already exists but was created for project "${own}" (expected "${project.name}"). Use \`external: true\` to use an existing volume`,
+        `volume "${name}" already exists but was created for project "${owner}" (expected "${project.name}"). Use \`external: true\` to use an existing volume`,
       );
     return;
   } catch (error) {
@@ -157,7 +158,7 @@ async function ensureVolume(operation: Operation, key: string, volume: VolumeCon
   progress.event({ ...line, status: 'done', statusText: 'Created' });
 }
 
-/** Removes the project's own networks, by name. */
+/** Removes one of the project's networks unless it is in use. Returns false if it does not exist. */
 export async function removeNetwork(
   { api, progress, project }: Operation,
   key: string,
@@ -186,11 +187,9 @@ export async function removeUnlessUsed({ api, progress }: Operation, id: string,
     await api.delete(path);
     progress.event({ id, status: 'done', statusText: 'Removed' });
   } catch (error) {
-    if (!(error instanceof ApiError) || (error.status !== 409 && error.status !== 404)) throw error;
-    const [status, statusText] =
-      error.status === 409
-        ? (['warning', 'Resource is still in use'] as const)
-        : (['done', 'Warning: No resource found to remove'] as const);
-    progress.event({ id, status, statusText });
+    if (!(error instanceof ApiError)) throw error;
+    if (error.status === 409) progress.event({ id, status: 'warning', statusText: 'Resource is still in use' });
+    else if (error.status === 404) progress.event({ id, status: 'done', statusText: 'Warning: No resource found to remove' });
+    else throw error;
   }
 }

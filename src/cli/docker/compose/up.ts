@@ -62,12 +62,7 @@ function validateCreateFlags(flags: ParsedFlags): string | null {
 }
 
 export function createOptions({ args, flags }: CommandContext): CreateOptions {
-  const recreate = flags.get(createFlags.forceRecreate)
-    ? 'always'
-    : flags.get(createFlags.noRecreate)
-      ? 'never'
-      : 'if changed';
-  const ofDependencies = flags.get(createFlags.noRecreate) ? 'never' : 'if changed';
+  const unlessForced = flags.get(createFlags.noRecreate) ? 'never' : 'if changed';
   const pull = flags.get(createFlags.pull);
   if (!['policy', 'always', 'missing', 'never', 'build'].includes(pull))
     throw new CommandFailure(`invalid --pull option "${pull}"`);
@@ -79,8 +74,8 @@ export function createOptions({ args, flags }: CommandContext): CreateOptions {
       quiet: flags.get(createFlags.quietPull),
     },
     services: args,
-    recreate,
-    recreateDependencies: flags.get(upFlags.alwaysRecreateDeps) ? 'always' : ofDependencies,
+    recreate: flags.get(createFlags.forceRecreate) ? 'always' : unlessForced,
+    recreateDependencies: flags.get(upFlags.alwaysRecreateDeps) ? 'always' : unlessForced,
     removeOrphans: flags.get(createFlags.removeOrphans),
     keepsVolumes: !flags.get(upFlags.renewVolumes),
     timeout: flags.changed(timeout) ? flags.get(timeout) : null,
@@ -145,8 +140,12 @@ export async function scale(context: CommandContext): Promise<number> {
   return 0;
 }
 
-// ---- with the output of the containers
+function byServiceAndNumber(a: ContainerSummary, b: ContainerSummary): number {
+  if (serviceOf(a) === serviceOf(b)) return numberOf(a) - numberOf(b);
+  return serviceOf(a) < serviceOf(b) ? -1 : 1;
+}
 
+/** Runs `up` without `--detach`: starts the containers and prints their output until they exit or Ctrl-C stops them. */
 class Attached {
   readonly #context: CommandContext;
   readonly #project: Project;
@@ -155,7 +154,7 @@ class Attached {
   readonly #printer: LogPrinter;
   readonly #cancels = new Set<() => void>();
   #isEnding = false;
-  #exit = 0;
+  #exitCode = 0;
 
   constructor(context: CommandContext, project: Project) {
     const { flags, process } = context;
@@ -177,7 +176,7 @@ class Attached {
     });
     const shown = all
       .filter((container) => this.#isShown(serviceOf(container)))
-      .sort((a, b) => (serviceOf(a) < serviceOf(b) ? -1 : serviceOf(a) > serviceOf(b) ? 1 : numberOf(a) - numberOf(b)));
+      .sort(byServiceAndNumber);
     for (const container of shown) this.#printer.register(shortNameOf(container));
     context.out(`Attaching to ${shown.map(shortNameOf).join(', ')}\n`);
     let interrupt: () => void = () => undefined;
@@ -191,7 +190,7 @@ class Attached {
       const following = await Promise.all(shown.map((container) => this.#follow(container)));
       const starting = startContainers({ ...runOperation(context, this.#project, quietProgress), api: this.#api });
       const ended = Promise.all([starting, ...following.map(({ ended }) => ended)]).then(() => 'ended' as const);
-      if ((await Promise.race([ended, interrupted])) === 'ended') return this.#exit;
+      if ((await Promise.race([ended, interrupted])) === 'ended') return this.#exitCode;
       this.#isEnding = true;
       context.err('Gracefully stopping...\n');
       await this.#stopAll();
@@ -246,7 +245,7 @@ class Attached {
     return stream;
   }
 
-  /** Null: it has been removed. */
+  /** Returns null if the container has been removed. */
   async #stateOf({ Id }: ContainerSummary): Promise<ContainerInspect['State'] | null> {
     return this.#api.get<ContainerInspect>(`/containers/${Id}/json`).then(({ State }) => State, nullIfNotFound);
   }
@@ -259,11 +258,11 @@ class Attached {
       flags.get(upFlags.abortOnExit) || from !== '' || (flags.get(upFlags.abortOnFailure) && exitCode !== 0);
     if (!stopsAll || this.#isEnding) return;
     this.#isEnding = true;
-    this.#exit = exitCode;
+    this.#exitCode = exitCode;
     err('Aborting on container exit...\n');
     await this.#stopAll();
     if (from === '' || from === service) return;
     const [other] = await containersOf(this.#api, this.#project.name, { all: true, services: [from] });
-    this.#exit = (other && (await this.#stateOf(other))?.ExitCode) ?? exitCode;
+    this.#exitCode = (other && (await this.#stateOf(other))?.ExitCode) ?? exitCode;
   }
 }

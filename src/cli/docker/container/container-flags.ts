@@ -164,7 +164,7 @@ export function wantedStreams(
 /** Builds the body of `POST /containers/create`, and throws `CommandFailure` for conflicting flags. */
 export function createBody(context: CommandContext, isDetached: boolean): Record<string, unknown> {
   const { flags, args, process } = context;
-  const { get } = { get: flags.get.bind(flags) };
+  const get = flags.get.bind(flags);
   const f = containerFlags;
   const mac = get(f.macAddress);
   if (mac !== '' && !isMacAddress(mac)) throw new CommandFailure(`${mac} is not a valid mac address`);
@@ -297,17 +297,16 @@ function networksOf({ flags }: CommandContext): { mode: string; endpoints: Recor
     if (Target in endpoints) throw new CommandFailure(`network "${Target}" is specified multiple times`);
     const aliases = [...(index === 0 ? flags.get(f.networkAlias) : []), ...(Aliases ?? [])];
     if (aliases.length > 0 && !isUserDefined(Target)) throw new CommandFailure(NO_ALIASES);
-    const [ip, mac] = index === 0 ? [flags.get(f.ip), flags.get(f.macAddress)] : ['', ''];
+    const ip = index === 0 ? flags.get(f.ip) : '';
+    const mac = index === 0 ? flags.get(f.macAddress) : '';
     endpoints[Target] = {
       ...(aliases.length > 0 && { Aliases: aliases }),
       ...(ip !== '' && { IPAMConfig: { IPv4Address: ip } }),
       ...(mac !== '' && { MacAddress: mac.trim() }),
     };
   }
-  if (
-    wanted.some(({ Target = '' }) => isUserDefined(Target)) &&
-    wanted.some(({ Target = '' }) => !isUserDefined(Target))
-  )
+  const targets = wanted.map(({ Target = '' }) => Target);
+  if (targets.some(isUserDefined) && !targets.every(isUserDefined))
     throw new CommandFailure('conflicting options: cannot attach both user-defined and non-user-defined network-modes');
   return { mode: wanted[0]?.Target ?? 'default', endpoints };
 }

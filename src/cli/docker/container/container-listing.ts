@@ -12,7 +12,6 @@ import { truncateId } from '../../table/display-width.ts';
 import type { Listing } from '../../table/listing.ts';
 import { labelsText } from '../labels-text.ts';
 
-/** A container as it is shown. */
 export interface ContainerRow {
   container: ContainerSummary;
   isTruncated: boolean;
@@ -110,6 +109,7 @@ function mountsOf({ container, isTruncated }: ContainerRow): string {
   return names.map((name) => (isTruncated ? ellipsis(name, 15) : name)).join(',');
 }
 
+/** A run of consecutive ports. `key` is `tcp` for exposed ports, and `0.0.0.0/tcp` for published ones. */
 interface PortGroup {
   key: string;
   first: number;

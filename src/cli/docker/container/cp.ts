@@ -52,7 +52,8 @@ function split(argument: string): Operand {
   return { container: argument.slice(0, colon), path: argument.slice(colon + 1) };
 }
 
-const insideOnly = (path: string): boolean => /(^|\/)\.$/.test(path);
+/** `docker cp dir/. web:/tmp` copies the files in `dir`, but not `dir` itself. */
+const meansContentsOnly = (path: string): boolean => /(^|\/)\.$/.test(path);
 
 async function copyOut(context: CommandContext, { container, path }: Operand, to: string): Promise<number> {
   const { api, fail, flags, process } = context;
@@ -71,7 +72,7 @@ async function copyOut(context: CommandContext, { container, path }: Operand, to
   const root = first ? first.path.split('/')[0]! : '';
   for (const { path: inner, text } of entries) {
     const rest = inner.slice(root.length).replace(/^\//, '');
-    const base = isFolder && !insideOnly(path) ? `${target}/${root}` : target;
+    const base = isFolder && !meansContentsOnly(path) ? `${target}/${root}` : target;
     const destination = rest === '' ? base : `${base}/${rest}`;
     if (text === null) files.makeDirectory(destination);
     else files.write(destination, text);
@@ -90,11 +91,11 @@ async function copyIn(context: CommandContext, from: string, { container, path }
   const stat = await statOf(context, container, target);
   const text = files.read(source);
   if (text === null && !files.isDirectory(source)) return fail(`lstat ${source}: no such file or directory`);
-  const goesInside = stat !== null && stat.mode >= FOLDER_BIT;
-  if (!goesInside && text !== null && path.endsWith('/')) return fail(`no such directory`);
-  const folder = goesInside ? target : parentOf(target);
-  const name = goesInside ? nameOf(source) : nameOf(target);
-  const entries = entriesOf(files, source, insideOnly(from) && goesInside ? '' : name);
+  const isTargetFolder = stat !== null && stat.mode >= FOLDER_BIT;
+  if (!isTargetFolder && text !== null && path.endsWith('/')) return fail(`no such directory`);
+  const folder = isTargetFolder ? target : parentOf(target);
+  const name = isTargetFolder ? nameOf(source) : nameOf(target);
+  const entries = entriesOf(files, source, meansContentsOnly(from) && isTargetFolder ? '' : name);
   await putArchive(context, container, folder, { entries });
   if (!flags.get(quiet) && process.stderr.terminal)
     context.err(`Successfully copied ${formatDecimalSize(archiveBytes(entries), 3)} to ${container}:${path}\n`);

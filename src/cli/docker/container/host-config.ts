@@ -13,7 +13,7 @@ import { readTextFile } from '../../read-input.ts';
 import { CommandFailure } from '../client.ts';
 import type { CommandContext } from '../command.ts';
 
-/** Flags by the field that carries them. */
+/** Maps a flag to the `HostConfig` field that takes its value unchanged. */
 export const hostFields: Readonly<Record<string, string>> = {
   'blkio-weight': 'BlkioWeight',
   'cgroup-parent': 'CgroupParent',
@@ -50,7 +50,7 @@ export const hostFields: Readonly<Record<string, string>> = {
 };
 
 /** Flags with a syntax of their own. */
-const shapedFlags = {
+const customFlags = {
   annotation: mapFlag({ name: 'annotation', description: 'Annotations, for the runtime' }),
   blkioWeightDevice: pathRateFlag('blkio-weight-device', 'Weight of its block I/O on a device', 'Weight'),
   device: stringListFlag({ name: 'device', description: 'A device of the host for it' }),
@@ -111,7 +111,7 @@ const plainFlags = flagLines(`
   --volumes-from list  Containers whose volumes it gets
 `);
 
-/** `/dev/sda:100` */
+/** Defines a flag whose values are a device and a number, such as `/dev/sda:100`. */
 function pathRateFlag(name: string, description: string, field: 'Weight' | 'Rate'): Flag<readonly object[]> {
   return listFlag({
     name,
@@ -149,26 +149,25 @@ function sysctlFlag(): Flag<Readonly<Record<string, string>>> {
   return {
     ...flag,
     accept: (text, previous) =>
-      text.includes('=') && OWN_SYSCTLS.test(text)
+      text.includes('=') && NAMESPACED_SYSCTLS.test(text)
         ? flag.accept(text, previous)
         : unparsable(`sysctl '${text}' is not allowed`),
   };
 }
 
-const OWN_SYSCTLS = /^(kernel\.(msgmax|msgmnb|msgmni|sem|shmall|shmmax|shmmni|shm_rmid_forced)=|net\.|fs\.mqueue\.)/;
+const NAMESPACED_SYSCTLS = /^(kernel\.(msgmax|msgmnb|msgmni|sem|shmall|shmmax|shmmni|shm_rmid_forced)=|net\.|fs\.mqueue\.)/;
 
-/** All flags, for help and parsing. */
-export const hostConfigFlags: readonly Flag<unknown>[] = [...Object.values(shapedFlags), ...plainFlags];
+export const hostConfigFlags: readonly Flag<unknown>[] = [...Object.values(customFlags), ...plainFlags];
 
 const flagNamed = (wanted: string): Flag<unknown> => plainFlags.find(({ name }) => name === wanted)!;
 
 /** Returns the `HostConfig` fields that the flags set. */
 export function hostConfigOf(context: CommandContext): Record<string, unknown> {
   const { flags, process } = context;
-  const f = shapedFlags;
+  const f = customFlags;
   // The daemon validates `--ipc`.
-  const odd = NAMESPACES.find(({ flag, modes }) => !modes.test(String(flags.get(flagNamed(flag)))));
-  if (odd) throw new CommandFailure(`--${odd.flag}: invalid ${odd.word} mode`);
+  const invalid = NAMESPACES.find(({ flag, modes }) => !modes.test(String(flags.get(flagNamed(flag)))));
+  if (invalid) throw new CommandFailure(`--${invalid.flag}: invalid ${invalid.word} mode`);
   const devices = flags.get(f.device).map(parseDevice);
   if (flags.get(f.logDriver) === 'none' && flags.get(f.logOpt).length > 0)
     throw new CommandFailure('invalid logging opts for driver none');

@@ -63,10 +63,11 @@ interface StatsRow {
   isTruncated: boolean;
 }
 
+/** Builds a column's value function, which gives the placeholder while a row has no current sample. */
 const fromSample =
-  (show: (reading: StatsSample) => string, unknown = '--') =>
+  (show: (reading: StatsSample) => string, placeholder = '--') =>
   ({ reading, isGone }: StatsRow): string =>
-    reading === null || isGone ? unknown : show(reading);
+    reading === null || isGone ? placeholder : show(reading);
 
 const statsListing: Listing<StatsRow> = {
   typeName: '*container.statsContext',

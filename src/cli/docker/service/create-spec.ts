@@ -35,23 +35,23 @@ import {
 import { CommandFailure, orFail } from '../client.ts';
 import type { CommandContext } from '../command.ts';
 import { findNetworks } from './named-object.ts';
-import { createOnly as only, shared } from './service-flags.ts';
+import { createOnly, shared } from './service-flags.ts';
 
 /** Puts the spec together; networks are looked up on the way, secrets and configs after it. */
 export async function createSpec(context: CommandContext): Promise<ServiceSpec> {
   const { flags, process, api } = context;
-  const env = orFail(readEnvironment(process, flags.get(only.envFile), flags.get(only.env)));
+  const env = orFail(readEnvironment(process, flags.get(createOnly.envFile), flags.get(createOnly.env)));
   const health = healthOf(flags);
   const mode = modeOf(flags);
   const update = updateConfigOf(flags, 'update');
   const rollback = updateConfigOf(flags, 'rollback');
   if ((mode.ReplicatedJob || mode.GlobalJob) && (update || rollback))
     throw new CommandFailure('update and rollback configuration is not supported for jobs');
-  const networks = await findNetworks(api, flags.get(only.networks));
+  const networks = await findNetworks(api, flags.get(createOnly.networks));
   const resources = resourcesOf(flags);
   return {
-    ...withoutEmpty({ Name: flags.get(only.name) }),
-    Labels: toRecord(flags.get(only.labels)),
+    ...withoutEmpty({ Name: flags.get(createOnly.name) }),
+    Labels: toRecord(flags.get(createOnly.labels)),
     TaskTemplate: taskOf(context, env, health, networks, resources),
     Mode: mode,
     ...(update && { UpdateConfig: update }),
@@ -60,12 +60,14 @@ export async function createSpec(context: CommandContext): Promise<ServiceSpec> 
   };
 }
 
-const anyOf = (flags: ParsedFlags, names: readonly { name: string }[]): boolean =>
+const isAnyChanged = (flags: ParsedFlags, names: readonly { name: string }[]): boolean =>
   names.some(({ name }) => flags.changed(name));
 
 function modeOf(flags: ParsedFlags): ServiceMode {
-  const [replicas, concurrent] = [flags.get(shared.replicas), flags.get(shared.maxConcurrent)];
-  const mode = flags.get(only.mode);
+  // Each is null if its flag is not given.
+  const replicas = flags.get(shared.replicas);
+  const concurrent = flags.get(shared.maxConcurrent);
+  const mode = flags.get(createOnly.mode);
   const isGlobal = mode === 'global' || mode === 'global-job';
   const replicasMisplaced = 'replicas can only be used with replicated or replicated-job mode';
   if (mode === 'global' && replicas !== null) throw new CommandFailure(replicasMisplaced);
@@ -107,7 +109,6 @@ function healthOf(flags: ParsedFlags): HealthConfig | undefined {
   return sentHealthConfig({ Test, Interval, Timeout, StartPeriod, StartInterval, Retries: retries });
 }
 
-/** The flags of updates, or of rollbacks. */
 function updateConfigFlags(kind: 'update' | 'rollback') {
   return kind === 'update'
     ? {
@@ -143,20 +144,20 @@ export function updateConfigOf(
 /** Applies the flags to a restart policy. Returns undefined if none is given. */
 export function restartPolicyOf(flags: ParsedFlags, before = defaultRestartPolicy): RestartPolicy | undefined {
   const { restartCondition, restartDelay, restartMaxAttempts, restartWindow } = shared;
-  if (!anyOf(flags, [restartCondition, restartDelay, restartMaxAttempts, restartWindow])) return undefined;
+  if (!isAnyChanged(flags, [restartCondition, restartDelay, restartMaxAttempts, restartWindow])) return undefined;
   const changed = flags.changed(restartCondition.name);
   const condition = changed ? (flags.get(restartCondition) as RestartCondition) : before.Condition;
   const window = flags.get(restartWindow) ?? before.Window;
   return {
     ...withoutEmpty({ Condition: condition }),
-    ...{ Delay: flags.get(restartDelay) ?? before.Delay },
-    ...{ MaxAttempts: flags.get(restartMaxAttempts) ?? before.MaxAttempts },
+    Delay: flags.get(restartDelay) ?? before.Delay,
+    MaxAttempts: flags.get(restartMaxAttempts) ?? before.MaxAttempts,
     ...(window !== undefined && { Window: window }),
   };
 }
 
 function resourcesOf(flags: ParsedFlags): ResourceRequirements {
-  const generic = orFail(parseGenericResources([...flags.get(only.genericResources)]));
+  const generic = orFail(parseGenericResources([...flags.get(createOnly.genericResources)]));
   return {
     Limits: withoutEmpty({
       NanoCPUs: flags.get(shared.limitCpu),
@@ -173,7 +174,7 @@ function resourcesOf(flags: ParsedFlags): ResourceRequirements {
 
 function endpointOf(flags: ParsedFlags): ServiceSpec['EndpointSpec'] {
   const mode = flags.changed(shared.endpointMode.name) ? flags.get(shared.endpointMode) : 'vip';
-  return withoutEmpty({ Mode: mode.toLowerCase() as 'vip' | 'dnsrr', Ports: [...flags.get(only.ports)] });
+  return withoutEmpty({ Mode: mode.toLowerCase() as 'vip' | 'dnsrr', Ports: [...flags.get(createOnly.ports)] });
 }
 
 function taskOf(
@@ -191,8 +192,8 @@ function taskOf(
     Resources: resources,
     ...(restart && { RestartPolicy: restart }),
     Placement: withoutEmpty({
-      Constraints: [...flags.get(only.constraints)],
-      Preferences: [...flags.get(only.placementPrefs)],
+      Constraints: [...flags.get(createOnly.constraints)],
+      Preferences: [...flags.get(createOnly.placementPrefs)],
       MaxReplicas: flags.get(shared.maxReplicas),
     }),
     ...(networks.length > 0 && { Networks: networks }),
@@ -201,7 +202,6 @@ function taskOf(
   };
 }
 
-/** The log driver with its options. */
 export function logDriverOf(flags: ParsedFlags): NonNullable<TaskSpec['LogDriver']> {
   const options = unlessEmpty(toRecord(flags.get(shared.logOpt)));
   return { Name: flags.get(shared.logDriver), ...(options && { Options: options }) };
@@ -213,33 +213,33 @@ function containerOf({ flags, args, process }: CommandContext, env: string[], he
   const credentials = flags.get(shared.credentialSpec);
   return sentContainerSpec({
     Image: image,
-    Labels: toRecord(flags.get(only.containerLabels)),
+    Labels: toRecord(flags.get(createOnly.containerLabels)),
     Command: flags.get(shared.entrypoint),
     Args: rest,
     Hostname: flags.get(shared.hostname),
     Env: env,
     Dir: flags.get(shared.workdir),
     User: flags.get(shared.user),
-    Groups: [...flags.get(only.groups)],
+    Groups: [...flags.get(createOnly.groups)],
     Privileges: isNoCredentialSpec(credentials) ? undefined : privilegesWith(credentials),
     StopSignal: flags.get(shared.stopSignal),
     TTY: flags.get(shared.tty),
     ReadOnly: flags.get(shared.readOnly),
-    Mounts: flags.get(only.mounts).map((mount) => withAbsoluteSource(mount, process.cwd)),
+    Mounts: flags.get(createOnly.mounts).map((mount) => withAbsoluteSource(mount, process.cwd)),
     StopGracePeriod: flags.get(shared.stopGracePeriod) ?? undefined,
     Healthcheck: health,
-    Hosts: flags.get(only.hosts).map(toHostsLine),
+    Hosts: flags.get(createOnly.hosts).map(toHostsLine),
     DNSConfig: withoutEmpty({
-      Nameservers: [...flags.get(only.dns)],
-      Search: [...flags.get(only.dnsSearch)],
-      Options: [...flags.get(only.dnsOptions)],
+      Nameservers: [...flags.get(createOnly.dns)],
+      Search: [...flags.get(createOnly.dnsSearch)],
+      Options: [...flags.get(createOnly.dnsOptions)],
     }),
     Init: flags.get(shared.init),
     Isolation: flags.get(shared.isolation),
-    Sysctls: toRecord(flags.get(only.sysctls)),
+    Sysctls: toRecord(flags.get(createOnly.sysctls)),
     CapabilityAdd: capabilities.add,
     CapabilityDrop: capabilities.drop,
-    Ulimits: flags.get(only.ulimits).toSorted((a, b) => (a.Name < b.Name ? -1 : 1)),
+    Ulimits: flags.get(createOnly.ulimits).toSorted((a, b) => (a.Name < b.Name ? -1 : 1)),
     OomScoreAdj: flags.get(shared.oomScoreAdj),
   });
 }

@@ -31,10 +31,10 @@ import { updateOnly as only, shared } from './service-flags.ts';
 
 /** Applies all flags that need no daemon. Throws `CommandFailure` for the first error. */
 export function updateSpec(before: ServiceSpec, flags: ParsedFlags, process: Process): ServiceSpec {
-  return new Change(before, flags, process).apply();
+  return new SpecUpdate(before, flags, process).apply();
 }
 
-class Change {
+class SpecUpdate {
   readonly spec: ServiceSpec;
   readonly #flags: ParsedFlags;
   readonly #process: Process;
@@ -54,11 +54,11 @@ class Change {
     this.#mounts();
     this.#limits();
     this.#genericResources();
-    this.#placement();
+    this.#restartAndPlacement();
     this.#replicas();
-    this.#configs();
+    this.#updateAndRollback();
     this.#endpoint();
-    this.#lists();
+    this.#groupsDnsAndHosts();
     if (this.#flags.get(shared.logDriver) !== '') this.#task.LogDriver = logDriverOf(this.#flags);
     if (this.#flags.get(only.force)) this.#task.ForceUpdate = (this.#task.ForceUpdate ?? 0) + 1;
     this.#health();
@@ -179,7 +179,7 @@ class Change {
     this.#task.Resources = { ...this.#task.Resources, Reservations: withoutEmpty(reservations) };
   }
 
-  #placement(): void {
+  #restartAndPlacement(): void {
     const restart = restartPolicyOf(this.#flags, this.#task.RestartPolicy);
     if (restart) this.#task.RestartPolicy = restart;
     const placement = { ...this.#task.Placement };
@@ -210,7 +210,7 @@ class Change {
     this.spec.Mode = { Replicated: { Replicas: this.#flags.get(shared.replicas) ?? 0 } };
   }
 
-  #configs(): void {
+  #updateAndRollback(): void {
     const update = updateConfigOf(this.#flags, 'update', this.spec.UpdateConfig);
     if (update) this.spec.UpdateConfig = update;
     const rollback = updateConfigOf(this.#flags, 'rollback', this.spec.RollbackConfig);
@@ -234,8 +234,7 @@ class Change {
     }
   }
 
-  /** Lists of texts: groups, DNS, hosts. */
-  #lists(): void {
+  #groupsDnsAndHosts(): void {
     const flags = this.#flags;
     const container = this.#containerSpec;
     if (this.#changed(only.groupAdd, only.groupRm)) {

@@ -1,5 +1,5 @@
 /**
- * `docker service update`: reads the service, changes its spec by the flags, sends it back with the version it was read at.
+ * `docker service update` reads the service, applies the flags to its spec, and sends it back with the version it read.
  * Source: `cli: cli/command/service/update.go` (`runUpdate`).
  */
 
@@ -18,7 +18,7 @@ import { completeServices } from '../completion.ts';
 import { converge } from './create.ts';
 import { byTarget, findConfigs, findNetworkId, findSecrets } from './named-object.ts';
 import { updateService } from './send-service.ts';
-import { updateOnly as only, shared, updateFlags } from './service-flags.ts';
+import { updateOnly, shared, updateFlags } from './service-flags.ts';
 import { updateSpec } from './update-spec.ts';
 
 export const updateCommand: Command = {
@@ -41,9 +41,9 @@ async function runUpdate(context: CommandContext): Promise<number> {
   const registryAuth = flags.get(shared.registryAuth) && context.process;
   const query = {
     ...(!registryAuth && { registryAuthFrom: 'spec' }),
-    ...(flags.get(only.rollback) && { rollback: 'previous' }),
+    ...(flags.get(updateOnly.rollback) && { rollback: 'previous' }),
   };
-  const queryRegistry = flags.changed(only.image) && !flags.get(shared.noResolveImage);
+  const queryRegistry = flags.changed(updateOnly.image) && !flags.get(shared.noResolveImage);
   const warnings = await updateService(api, service, spec, query, { queryRegistry, registryAuth });
   for (const warning of warnings) context.err(`${warning}\n`);
   context.out(`${name}\n`);
@@ -52,7 +52,7 @@ async function runUpdate(context: CommandContext): Promise<number> {
 
 async function changedSpec(context: CommandContext, before: ServiceSpec): Promise<ServiceSpec> {
   const { flags, process } = context;
-  if (flags.get(only.rollback) && isAnyOtherChanged(context)) {
+  if (flags.get(updateOnly.rollback) && isAnyOtherChanged(context)) {
     throw new CommandFailure('other flags may not be combined with --rollback');
   }
   const networks = await changedNetworks(context, before.TaskTemplate.Networks ?? []);
@@ -67,7 +67,7 @@ async function changedSpec(context: CommandContext, before: ServiceSpec): Promis
 }
 
 function isAnyOtherChanged({ flags }: CommandContext): boolean {
-  const allowed: readonly string[] = [only.rollback.name, shared.detach.name, shared.quiet.name];
+  const allowed: readonly string[] = [updateOnly.rollback.name, shared.detach.name, shared.quiet.name];
   return updateFlags.some(({ name }) => !allowed.includes(name) && flags.changed(name));
 }
 
@@ -76,36 +76,37 @@ async function changedNetworks(
   before: NetworkAttachmentConfig[],
 ): Promise<NetworkAttachmentConfig[]> {
   const removed = new Set<string>();
-  for (const name of flags.get(only.networkRm)) {
+  for (const name of flags.get(updateOnly.networkRm)) {
     const id = await findNetworkId(api, name);
     removed.add(id);
   }
   const networks = before.filter(({ Target }) => !removed.has(Target ?? ''));
-  for (const attachment of flags.get(only.networkAdd)) {
+  for (const attachment of flags.get(updateOnly.networkAdd)) {
     const id = await findNetworkId(api, attachment.Target ?? '');
     if (networks.some(({ Target }) => Target === id)) {
       throw new CommandFailure(`service is already attached to network ${attachment.Target}`);
     }
     networks.push({ ...attachment, Target: id });
   }
-  return flags.changed(only.networkRm) || flags.changed(only.networkAdd) ? byTarget(networks) : networks;
+  return flags.changed(updateOnly.networkRm) || flags.changed(updateOnly.networkAdd) ? byTarget(networks) : networks;
 }
 
 /** Secrets, configs and the credential spec, which may live in a config. */
 async function withFiles({ flags, api }: CommandContext, spec: ContainerSpec): Promise<ContainerSpec> {
-  const addedSecrets = orFail(await findSecrets(api, flags.get(only.secretAdd)));
-  const removedSecrets = flags.get(only.secretRm);
+  const addedSecrets = orFail(await findSecrets(api, flags.get(updateOnly.secretAdd)));
+  const removedSecrets = flags.get(updateOnly.secretRm);
   const keptSecrets = (spec.Secrets ?? []).filter(({ SecretName }) => !removedSecrets.includes(SecretName));
+  // `--credential-spec config://NAME` names a config, which is attached without a file. Null keeps the current spec.
   const credentials = flags.changed(shared.credentialSpec) ? flags.get(shared.credentialSpec) : null;
-  const runtime = credentials?.Config || null;
-  const addedConfigs = orFail(await findConfigs(api, flags.get(only.configAdd), runtime));
-  const configs = [...keptConfigs(spec, flags.get(only.configRm), runtime, credentials !== null), ...addedConfigs];
+  const credentialConfig = credentials?.Config || null;
+  const addedConfigs = orFail(await findConfigs(api, flags.get(updateOnly.configAdd), credentialConfig));
+  const configs = [...keptConfigs(spec, flags.get(updateOnly.configRm), credentialConfig, credentials !== null), ...addedConfigs];
   const next = { ...spec, Secrets: [...keptSecrets, ...addedSecrets], Configs: configs };
   if (credentials === null) return next;
   if (isNoCredentialSpec(credentials)) {
     return next.Privileges ? { ...next, Privileges: privilegesWith(null, next.Privileges) } : next;
   }
-  const id = configs.find(({ ConfigName }) => ConfigName === runtime)?.ConfigID;
+  const id = configs.find(({ ConfigName }) => ConfigName === credentialConfig)?.ConfigID;
   const credentialSpec = id === undefined ? credentials : { ...credentials, Config: id };
   return { ...next, Privileges: privilegesWith(credentialSpec, next.Privileges) };
 }

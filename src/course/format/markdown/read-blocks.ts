@@ -169,7 +169,8 @@ function readFenced({ token, line }: Located<Tokens.Code>, hosts: KnownHosts): B
 function readLineNumbers(ranges: string | undefined, last: number, line: number): number[] {
   return (ranges?.split(',') ?? []).flatMap((range) => {
     const [, first, end = first] = /^(\d+)(?:-(\d+))?$/.exec(range) ?? [];
-    const [from, to] = [Number(first), Number(end)];
+    const from = Number(first);
+    const to = Number(end);
     if (!(from >= 1 && from <= to && to <= last))
       throw new LessonMistake(line, t`“${range}” is not a range within lines 1 to ${last} of this block.`);
     return Array.from({ length: to - from + 1 }, (_, index) => from + index);

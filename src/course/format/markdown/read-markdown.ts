@@ -37,7 +37,10 @@ export function readSections(file: string, attempt: number): Located[][] {
   return readAttempt(file, '', attempt).sections;
 }
 
-/** Parses one attempt. `attempts` is how many it takes to cover every question and every set of values. */
+/**
+ * Parses one attempt. Each time a student retries a quiz, `ask` picks other questions and `vary` other values.
+ * `attempts` is how many it takes to cover them all.
+ */
 function readAttempt(
   file: string,
   id: string,
@@ -48,7 +51,8 @@ function readAttempt(
   const [head, opening = '', yaml = ''] = FRONT_MATTER.exec(source) ?? [];
   if (head === undefined)
     throw new LessonMistake(1, t`A lesson begins with its title and settings between two lines of “---”.`);
-  const { text: rawBody, imageData } = withoutImageData(source.slice(head.length), lineCount(head) + 1);
+  const firstBodyLine = lineCount(head) + 1;
+  const { text: rawBody, imageData } = withoutImageData(source.slice(head.length), firstBodyLine);
   if (lineCount(source) > MAX_LINES || rawBody.length > MAX_BODY)
     throw new BadLesson(t`This lesson file is too large.`);
   const settings = readYaml(frontMatterSchema, yaml, lineCount(opening) + 1);
@@ -61,13 +65,13 @@ function readAttempt(
       : new Set(start.hosts.map(({ name }) => name));
 
   if (vary) checkNoPlaceholder(head);
-  const body = vary ? fillPlaceholders(rawBody, lineCount(head) + 1, vary, attempt) : rawBody;
+  const body = vary ? fillPlaceholders(rawBody, firstBodyLine, vary, attempt) : rawBody;
   if (body.length > MAX_BODY) throw new BadLesson(t`This lesson file is too large.`);
 
-  const tokens = locateTokens(body, lineCount(head) + 1, imageData);
+  const tokens = locateTokens(body, firstBodyLine, imageData);
   const headings = tokens.flatMap(({ token }, index) => (token.type === 'heading' && token.depth === 2 ? [index] : []));
   if (headings.length === 0)
-    throw new LessonMistake(lineCount(head) + 1, t`This lesson has no steps. Begin each step with “## Title”.`);
+    throw new LessonMistake(firstBodyLine, t`This lesson has no steps. Begin each step with “## Title”.`);
   if (headings.length > MAX_STEPS)
     throw new LessonMistake(tokens[headings[MAX_STEPS]!]!.line, t`A lesson can have at most ${MAX_STEPS} steps.`);
   const sections = [0, ...headings].map((at, index) => tokens.slice(at, headings[index]));

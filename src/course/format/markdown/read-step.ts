@@ -11,6 +11,7 @@ import { goalsSchema, hintsSchema, predictionSchema, stepSettingsSchema } from '
 
 type Reader = (block: Located<Tokens.Code>, hosts: KnownHosts) => Partial<Step>;
 
+/** Maps the name of a fenced block to its reader. `line + 1` skips the opening fence. */
 const readers: Readonly<Record<string, Reader>> = {
   step({ token, line }) {
     const { view, ...settings } = readYaml(stepSettingsSchema, token.text, line + 1);
@@ -20,6 +21,7 @@ const readers: Readonly<Record<string, Reader>> = {
   hints({ token, line }) {
     const all = readYaml(hintsSchema, token.text, line + 1);
     return {
+      // A hint has a condition (`when`), and a clue has none.
       hints: all.flatMap(({ say, when }) => (when ? [{ when, say }] : [])),
       clues: all.flatMap(({ say, when }) => (when ? [] : [say])),
     };

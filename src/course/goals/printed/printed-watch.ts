@@ -42,7 +42,7 @@ export class PrintedWatch {
   readonly #stepParts: readonly SimpleCommand[];
   /** The names of the files, functions and aliases that hold the student's own text, on any host. */
   readonly #forged = new Set<string>();
-  readonly #tails = new Map<string, string>();
+  readonly #outputTails = new Map<string, string>();
   /** The hosts whose latest command line does not count, and the reason. */
   readonly #ignored = new Map<string, string>();
   #wasPrinted = false;
@@ -68,7 +68,7 @@ export class PrintedWatch {
 
   noteCommand(host: string, command: string): void {
     const reason = this.#rejectionReason(command);
-    this.#tails.delete(host);
+    this.#outputTails.delete(host);
     if (reason) this.#ignored.set(host, reason);
     else this.#ignored.delete(host);
     if (this.#ignored.size === 0) this.#note = '';
@@ -76,8 +76,8 @@ export class PrintedWatch {
 
   noteOutput(host: string, output: string): void {
     const { printed, on = host } = this.#check;
-    const seen = (this.#tails.get(host) ?? '') + output.replace(ESCAPES, '');
-    this.#tails.set(host, seen.slice(-OUTPUT_TAIL));
+    const seen = (this.#outputTails.get(host) ?? '') + output.replace(ESCAPES, '');
+    this.#outputTails.set(host, seen.slice(-OUTPUT_TAIL));
     if (!seen.replace(/\s+/g, ' ').includes(printed)) return;
     const reason = this.#ignored.get(host);
     if (reason) this.#note = reason;
@@ -106,8 +106,8 @@ export class PrintedWatch {
     // Set while the data in the current pipeline may be forged. A pipe into `docker` clears it.
     let pipedReason: string | null = null;
     for (const [index, command] of commands.entries()) {
-      pipedReason =
-        this.#forgeryReason(command) ?? (command.isPiped && command.words[0] !== 'docker' ? pipedReason : null);
+      const passesInputOn = command.isPiped && command.words[0] !== 'docker';
+      pipedReason = this.#forgeryReason(command) ?? (passesInputOn ? pipedReason : null);
       for (const file of [...command.writes, ...filesWrittenBy(command.words)]) {
         if (pipedReason || writesText) this.#forged.add(file);
         else this.#forged.delete(file);
