@@ -37,7 +37,7 @@ function serviceGoals(service: ServiceView, before: Snapshot): Goal[] {
   if (previous && previous.image !== image)
     goals.push({ say: t`${name} uses the image ${image}`, check: { service: name, image } });
   // A count that held before is not a goal: the tasks have only moved or been replaced.
-  return goals.filter(({ check }) => !stateVerdict(check as Parameters<typeof stateVerdict>[0], before).holds);
+  return goals.filter(({ check }) => !stateVerdict(check as StateCheck, before).holds);
 }
 
 function swarmGoals(before: Snapshot, now: Snapshot): Goal[] {
@@ -133,7 +133,6 @@ function machineGoals(before: Snapshot, now: Snapshot): Goal[] {
 const readOnlyCommand =
   /\bdocker (?:(?:service|node|stack|container|image|network|volume|secret|config) )?(?:ls|ps|inspect|logs|info)\b/;
 
-/** Proposes running each read-only command as a goal. */
 function readOnlyGoals(commands: readonly string[]): Goal[] {
   const typed = new Set(commands.flatMap((command) => readOnlyCommand.exec(command.replace(/\s+/g, ' '))?.[0] ?? []));
   return [...typed].map((words) => ({ say: t`You have run ${words}`, check: { typed: words } satisfies Check }));

@@ -36,6 +36,7 @@ function hostVerdict(check: LogCheck, host: string, snapshot: Snapshot): Verdict
     check.lacks !== undefined && lagVerdict(check, member, leader),
     check.synced !== undefined && syncedVerdict(check.synced, member, leader),
   ].filter((verdict) => verdict !== false);
+  // The first field that fails is reported, else the last one. A check without fields always holds.
   return verdicts.find(({ holds }) => !holds) ?? verdicts.at(-1) ?? { holds: true, saw: logEndText(member) };
 }
 
@@ -106,8 +107,8 @@ function acknowledgedVerdict(check: LogCheck, { machine: { name, raft }, log }: 
 function behindVerdict(member: Member, host: string, snapshot: Snapshot): Verdict {
   const other = memberOf(host, snapshot);
   if (!other) return { holds: false, saw: t`${host} has no Raft log.` };
-  const lead = lastTerm(other.log) - lastTerm(member.log) || other.log.lastIndex - member.log.lastIndex;
-  return { holds: lead > 0, saw: `${logEndText(member)} ${logEndText(other)}` };
+  const otherIsAheadBy = lastTerm(other.log) - lastTerm(member.log) || other.log.lastIndex - member.log.lastIndex;
+  return { holds: otherIsAheadBy > 0, saw: `${logEndText(member)} ${logEndText(other)}` };
 }
 
 function lagVerdict({ lacks }: LogCheck, { machine: { name }, log }: Member, leader: Member | null): Verdict {

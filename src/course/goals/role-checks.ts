@@ -17,10 +17,12 @@ export function roleVerdict(check: RoleCheck, { machines, raftHold }: Snapshot):
   if (check.decided !== undefined) return { holds, saw: '' };
   // The feedback describes the first manager that fails the check, else those that match, else all.
   const firstMismatch = name === 'any' ? undefined : managers.find((one) => !matching.includes(one));
-  const shown = firstMismatch ? [firstMismatch] : matching.length > 0 ? matching : managers;
+  const matchingOrAll = matching.length > 0 ? matching : managers;
+  const shown = firstMismatch ? [firstMismatch] : matchingOrAll;
   return { holds, saw: shown.map((one) => stateText(check, one.name, one.raft)).join(' ') };
 }
 
+/** `decided` asks how the manager has answered a message that arrived at or after `since`. */
 function matches({ role, term, votedFor, decided }: RoleCheck, raft: RaftView, since: Micros): boolean {
   return (
     (role === undefined || role === raft.role) &&

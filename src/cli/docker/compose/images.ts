@@ -144,7 +144,9 @@ export async function buildImage(
     );
   const line = `Service ${name}`;
   progress.event({ id: line, status: 'working', statusText: 'Building' });
-  const buildContext = orFail(readBuildContext(process, context, dockerfile === '' ? '' : resolvePath(context, dockerfile)));
+  const buildContext = orFail(
+    readBuildContext(process, context, dockerfile === '' ? '' : resolvePath(context, dockerfile)),
+  );
   const argsFromFile = [...(build.args ?? [])].flatMap(([key, value]): [string, string][] => {
     const text = value ?? project.variable(key);
     return text === undefined ? [] : [[key, text]];

@@ -185,9 +185,7 @@ async function pauseOrUnpause(context: CommandContext, action: 'pause' | 'unpaus
   const containers = await containersOf(api, project.name, { services: args });
   const title = action === 'pause' ? 'Pausing' : 'Running';
   const done = action === 'pause' ? 'Paused' : 'Unpaused';
-  await forEachContainer(context, title, containers, { done }, ({ Id }) =>
-    api.post(`/containers/${Id}/${action}`),
-  );
+  await forEachContainer(context, title, containers, { done }, ({ Id }) => api.post(`/containers/${Id}/${action}`));
   return 0;
 }
 

@@ -163,20 +163,18 @@ export async function images(context: CommandContext): Promise<number> {
   const { name } = await projectOrName(context);
   const containers = await containersOf(api, name, { all: true, oneOff: 'too', services: args });
   const found = await Promise.all(
-    containers
-      .sort(byName)
-      .map(async (container) => {
-        const { Id, Size } = await api.get<{ Id: string; Size: number }>(`/images/${container.Image}/json`);
-        const reference = parseImageReference(withDefaultTag(container.Image));
-        const repository = reference ? familiarString({ ...reference, tag: null, digest: null }) : '<none>';
-        return {
-          ContainerName: nameOf(container),
-          Repository: repository,
-          Tag: reference?.tag ?? '<none>',
-          ID: Id,
-          Size,
-        };
-      }),
+    containers.sort(byName).map(async (container) => {
+      const { Id, Size } = await api.get<{ Id: string; Size: number }>(`/images/${container.Image}/json`);
+      const reference = parseImageReference(withDefaultTag(container.Image));
+      const repository = reference ? familiarString({ ...reference, tag: null, digest: null }) : '<none>';
+      return {
+        ContainerName: nameOf(container),
+        Repository: repository,
+        Tag: reference?.tag ?? '<none>',
+        ID: Id,
+        Size,
+      };
+    }),
   );
   if (flags.get(imagesFlags.quiet)) {
     for (const id of new Set(found.map(({ ID }) => ID))) out(`${id.slice(id.indexOf(':') + 1)}\n`);

@@ -189,7 +189,8 @@ export async function removeUnlessUsed({ api, progress }: Operation, id: string,
   } catch (error) {
     if (!(error instanceof ApiError)) throw error;
     if (error.status === 409) progress.event({ id, status: 'warning', statusText: 'Resource is still in use' });
-    else if (error.status === 404) progress.event({ id, status: 'done', statusText: 'Warning: No resource found to remove' });
+    else if (error.status === 404)
+      progress.event({ id, status: 'done', statusText: 'Warning: No resource found to remove' });
     else throw error;
   }
 }

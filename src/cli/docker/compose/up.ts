@@ -174,9 +174,7 @@ class Attached {
       all: true,
       services: [...this.#project.services.keys()],
     });
-    const shown = all
-      .filter((container) => this.#isShown(serviceOf(container)))
-      .sort(byServiceAndNumber);
+    const shown = all.filter((container) => this.#isShown(serviceOf(container))).sort(byServiceAndNumber);
     for (const container of shown) this.#printer.register(shortNameOf(container));
     context.out(`Attaching to ${shown.map(shortNameOf).join(', ')}\n`);
     let interrupt: () => void = () => undefined;

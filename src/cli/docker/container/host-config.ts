@@ -155,7 +155,8 @@ function sysctlFlag(): Flag<Readonly<Record<string, string>>> {
   };
 }
 
-const NAMESPACED_SYSCTLS = /^(kernel\.(msgmax|msgmnb|msgmni|sem|shmall|shmmax|shmmni|shm_rmid_forced)=|net\.|fs\.mqueue\.)/;
+const NAMESPACED_SYSCTLS =
+  /^(kernel\.(msgmax|msgmnb|msgmni|sem|shmall|shmmax|shmmni|shm_rmid_forced)=|net\.|fs\.mqueue\.)/;
 
 export const hostConfigFlags: readonly Flag<unknown>[] = [...Object.values(customFlags), ...plainFlags];
 

@@ -18,7 +18,7 @@ import { completeServices } from '../completion.ts';
 import { converge } from './create.ts';
 import { byTarget, findConfigs, findNetworkId, findSecrets } from './named-object.ts';
 import { updateService } from './send-service.ts';
-import { updateOnly, shared, updateFlags } from './service-flags.ts';
+import { shared, updateFlags, updateOnly } from './service-flags.ts';
 import { updateSpec } from './update-spec.ts';
 
 export const updateCommand: Command = {
@@ -100,7 +100,10 @@ async function withFiles({ flags, api }: CommandContext, spec: ContainerSpec): P
   const credentials = flags.changed(shared.credentialSpec) ? flags.get(shared.credentialSpec) : null;
   const credentialConfig = credentials?.Config || null;
   const addedConfigs = orFail(await findConfigs(api, flags.get(updateOnly.configAdd), credentialConfig));
-  const configs = [...keptConfigs(spec, flags.get(updateOnly.configRm), credentialConfig, credentials !== null), ...addedConfigs];
+  const configs = [
+    ...keptConfigs(spec, flags.get(updateOnly.configRm), credentialConfig, credentials !== null),
+    ...addedConfigs,
+  ];
   const next = { ...spec, Secrets: [...keptSecrets, ...addedSecrets], Configs: configs };
   if (credentials === null) return next;
   if (isNoCredentialSpec(credentials)) {
