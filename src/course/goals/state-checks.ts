@@ -13,7 +13,10 @@ import { roleVerdict } from './role-checks.ts';
 
 type CheckWith<Field extends string> = Extract<StateCheck, Record<Field, unknown>>;
 
-/** The result for one field of a check: whether it holds, and a description. False if the check lacks the field. */
+/**
+ * The result for one field of a check, such as `running` in `{ service: 'web', running: 3 }`: whether it holds, and a
+ * description. False if the check lacks the field.
+ */
 type FieldResult = false | readonly [holds: boolean, saw: () => string];
 
 /** These checks read the managers' store. */
@@ -90,7 +93,9 @@ function serviceResults(check: CheckWith<'service'>, snapshot: Snapshot): FieldR
   const service = snapshot.services.find((one) => one.name === name);
   if (!service) return [[check.desired === 0 && check.running === undefined, () => missingServiceText(name, snapshot)]];
   const { running, desired, mode, stack, completed = 0 } = service;
-  const [image, wanted, update] = [withoutDigest(service.image), check.image, service.updateStatus?.state];
+  const image = withoutDigest(service.image);
+  const wanted = check.image;
+  const update = service.updateStatus?.state;
   const hasImage = wanted !== undefined && matchesImage(wanted, service.image);
   const replicas = (): string => t`The managers count ${running} of ${desired} tasks of ${name} as running.`;
   return [
@@ -150,8 +155,11 @@ function mountResult({ mount, target }: CheckWith<'service'>, { name, mounts = [
     const list = shortList(mounts.map((one) => (one.source ? `${one.source}:${one.target}` : one.target)));
     return mounts.length > 0 ? t`${name} mounts ${list}.` : t`${name} mounts nothing.`;
   };
-  const folder = (path: string): string => path.replace(/(.)\/+$/, '$1');
-  return [mounts.some((one) => matchesIfGiven(mount, one.source) && matchesIfGiven(target, folder(one.target))), saw];
+  const withoutEndSlash = (path: string): string => path.replace(/(.)\/+$/, '$1');
+  return [
+    mounts.some((one) => matchesIfGiven(mount, one.source) && matchesIfGiven(target, withoutEndSlash(one.target))),
+    saw,
+  ];
 }
 
 function tasksOf(check: CheckWith<'tasks'>, { tasks }: Snapshot): TaskView[] {
@@ -232,7 +240,8 @@ function nodeTotalText(role: string | undefined, all: number): string {
 function nodeCountResult({ nodes: wanted, role, state }: CheckWith<'nodes'>, { nodes }: Snapshot): FieldResult {
   // A node that is changing its role has neither.
   const listed = nodes.filter((node) => matchesIfGiven(role, node.role) && (role === undefined || !node.becomes));
-  const [all, count] = [listed.length, listed.filter((node) => matchesIfGiven(state, node.state)).length];
+  const all = listed.length;
+  const count = listed.filter((node) => matchesIfGiven(state, node.state)).length;
   const saw = (): string => {
     const total = nodeTotalText(role, all);
     if (state === undefined || all === 0) return total;

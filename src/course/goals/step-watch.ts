@@ -199,7 +199,6 @@ export class StepWatch {
     for (const { when } of this.#step.hints ?? []) yield when;
   }
 
-  /** Computes the step's state from the current state of its checks. */
   #computeState(): StepState {
     const { goals = [], hints = [], puzzle } = this.#step;
     const { raftHold } = this.#snapshot;
@@ -236,7 +235,7 @@ export class StepWatch {
     else if ('failedRequests' in check)
       this.#checkStates.set(check, { kind: 'failures', requests: this.requests, missedChange: false });
     else if ('available' in check) {
-      const running = start.tasks.filter((task) => task.serviceName === check.available && isUp(task.state));
+      const running = start.tasks.filter((task) => task.serviceName === check.available && task.state === 'running');
       this.#checkStates.set(check, { kind: 'available', running: new Set(running.map(({ id }) => id)), broken: false });
     } else if ('held' in check) this.#checkStates.set(check, { kind: 'held', since: null });
     else if ('ever' in check) this.#checkStates.set(check, { kind: 'ever', was: false });
@@ -262,7 +261,6 @@ export class StepWatch {
     }
   }
 
-  /** Updates a check's state from the current snapshot. */
   #updateCheckState(check: Check, tracked: CheckState): void {
     if (tracked.kind === 'held' && 'held' in check) {
       const outcome = this.#evaluate(check.held);
@@ -289,10 +287,9 @@ export class StepWatch {
     }
     if ('any' in check) {
       const outcomes = check.any.map((part) => this.#evaluate(part));
-      return (
-        outcomes.find((one) => one?.holds) ??
-        (outcomes.includes(null) ? null : (outcomes[0] ?? verdictWithoutNote(false)))
-      );
+      const met = outcomes.find((one) => one?.holds);
+      if (met) return met;
+      return outcomes.includes(null) ? null : (outcomes[0] ?? verdictWithoutNote(false));
     }
     if ('not' in check) {
       const outcome = this.#evaluate(check.not);
@@ -347,7 +344,8 @@ export class StepWatch {
 
 function wasMet(tracked: CheckState): boolean {
   if (tracked.kind === 'printed') return tracked.watch.verdict.holds;
-  return tracked.kind === 'ever' ? tracked.was : tracked.kind === 'events' && tracked.count > 0;
+  if (tracked.kind === 'ever') return tracked.was;
+  return tracked.kind === 'events' && tracked.count > 0;
 }
 
 function markMet(tracked: CheckState): void {
@@ -421,8 +419,6 @@ function commandsOf(step: Step): string[] {
   return movesOf(step).flatMap((move) => (move.kind === 'command' ? [move.command] : []));
 }
 
-const isUp = (state: string): boolean => state === 'running';
-
 function countEvent(
   check: HistoryCheck,
   tracked: Extract<CheckState, { kind: 'events' }>,
@@ -464,7 +460,7 @@ function trackRunningTask(
   if (event.kind !== 'task.state' || event.data?.service !== check.available) return;
   const id = event.objects.find((ref) => ref.startsWith('task:'))?.slice('task:'.length);
   if (id === undefined) return;
-  if (isUp(String(event.data.state))) tracked.running.add(id);
+  if (String(event.data.state) === 'running') tracked.running.add(id);
   else tracked.running.delete(id);
   if (tracked.running.size < check.atLeast) tracked.broken = true;
 }

@@ -44,19 +44,20 @@ function change(subject: Pick<Change, 'kind' | 'name' | 'host'>, what: string, .
 const HOST_KINDS: readonly ItemKind[] = ['host', 'volume', 'directory'];
 
 function differencesOf(before: Inventory, after: Inventory): Change[] {
-  const [old, current] = [before, after].map(({ items }) => new Map(items.map((item) => [itemKey(item), item])));
+  const old = new Map(before.items.map((item) => [itemKey(item), item]));
+  const current = new Map(after.items.map((item) => [itemKey(item), item]));
   const isNew = ({ createdAt }: InventoryItem): boolean => createdAt >= before.now;
   const changed = after.items.flatMap((item): Change[] => {
     if (item.kind === 'swarm') return [];
-    const previous = old!.get(itemKey(item));
+    const previous = old.get(itemKey(item));
     if (previous) return [...(isNew(item) ? [change(item, 'recreated')] : []), ...settingChanges(previous, item)];
     // A task creates its volumes by itself, and an object from a backup is not new.
     return item.kind === 'host' || (item.kind !== 'volume' && isNew(item)) ? [change(item, 'created')] : [];
   });
   // Without a manager, nobody knows which objects the swarm has. A path is listed only while a container asks for it.
   const isKnown = ({ kind }: InventoryItem): boolean =>
-    HOST_KINDS.includes(kind) ? kind !== 'directory' : current!.has('swarm');
-  const gone = before.items.filter((item) => isKnown(item) && !current!.has(itemKey(item)));
+    HOST_KINDS.includes(kind) ? kind !== 'directory' : current.has('swarm');
+  const gone = before.items.filter((item) => isKnown(item) && !current.has(itemKey(item)));
   return [...changed, ...gone.map((item) => change(item, 'removed'))];
 }
 
@@ -70,7 +71,8 @@ const DEPENDENT_SETTINGS = [
 
 function settingChanges(previous: InventoryItem, item: InventoryItem): Change[] {
   const changes = Object.keys({ ...previous.settings, ...item.settings }).flatMap((setting): Change[] => {
-    const [old, current] = [previous.settings[setting] ?? [], item.settings[setting] ?? []];
+    const old = previous.settings[setting] ?? [];
+    const current = item.settings[setting] ?? [];
     const added = current.filter((value) => !old.includes(value));
     const removed = old.filter((value) => !current.includes(value));
     return added.length + removed.length > 0 ? [{ ...change(item, setting), added, removed }] : [];

@@ -51,6 +51,7 @@ const ADDRESS = /^(\w+:\/\/|\.{0,2}\/|[\w-]+(\.[\w-]+)+(:\d+)?\/)|\.(ya?ml|md|ma
 const INSPECT_OUTPUT = /["“](TaskTemplate|Availability|Replicas)["”]\s*:|^[ \t]*(Service Mode|Joined at):/m;
 /** Matches a docker command that changes something, which suggests a tutorial and not a listing. */
 const CHANGING_COMMAND = /\bdocker(-machine|-compose)? (?!(\w+ )?(ls|list|ps|inspect|info|version|services)\b)[a-z]/;
+const UNCOMMENTED_COMMAND = /^(?!#|\/\/)(.*[\s`$])?docker[ -][a-z]/m;
 const FENCE = /^ *(```|~~~)/m;
 
 export const isMarkdownName = (name: string): boolean => /\.(md|mdx|markdown)$/i.test(name);
@@ -69,12 +70,15 @@ export function recognise(given: string, name = ''): ContentKind[] {
   if (!isJson && linkIn(text)) return ['link'];
   if (!isJson && !name && trimmed.split(/\s+/).every((word) => ADDRESS.test(word))) return ['address'];
   const compose = composeText(text);
-  const data = compose ? 'stack' : describesSwarm(text) ? 'swarm' : null;
-  if (isJson) return data && !isOtherJson(text) ? [data] : [];
-  if (data) return dataOrSheet(data, text, compose?.rest ?? text, name);
+  if (compose || describesSwarm(text)) {
+    const data = compose ? 'stack' : 'swarm';
+    if (isJson) return isOtherJson(text) ? [] : [data];
+    return dataOrSheet(data, text, compose?.rest ?? text, name);
+  }
+  if (isJson) return [];
   if (/\.(lesson|scene)\.md$/i.test(name) && trimmed.startsWith('---')) return ['lesson'];
   if (/^<(!doctype|html|\?xml|svg)/i.test(trimmed)) return [];
-  if (FENCE.test(text) || /^(?!#|\/\/)(.*[\s`$])?docker[ -][a-z]/m.test(text) || isMarkdownName(name)) return ['sheet'];
+  if (FENCE.test(text) || UNCOMMENTED_COMMAND.test(text) || isMarkdownName(name)) return ['sheet'];
   if (isYamlName(name)) return ['stack'];
   return /^$|\.txt$/i.test(name) && /^#+ \S/m.test(text) ? ['sheet'] : [];
 }
@@ -112,8 +116,8 @@ function dataOrSheet(data: ContentKind, text: string, around: string, name: stri
   // Without fences, the prose after a stack file counts as part of it. Its own commands are indented or in comments.
   const instructions = Math.max(count(around.split('\n')), count(text.match(/^[^\s#].*/gm) ?? []));
   const hasHeading = /^#+ (?!docker )\S/m.test(around);
-  if (instructions === 0 && !hasHeading && !(isMarkdownName(name) && around.trim() && FENCE.test(around)))
-    return [data];
+  const isMarkdownWithCode = isMarkdownName(name) && FENCE.test(around);
+  if (instructions === 0 && !hasHeading && !isMarkdownWithCode) return [data];
   const maxInstructionsInData = hasHeading && FENCE.test(around) ? 0 : 4;
   if (isMarkdownName(name) || instructions > maxInstructionsInData) return ['sheet'];
   return isYamlName(name) && !FENCE.test(around) ? [data] : ['sheet', data];
@@ -151,19 +155,19 @@ const isProse = ({ path }: Recognised): boolean => isMarkdownName(path) || /\.tx
 /** Returns all that can be opened among several files. Stack files count as one, and so do the parts of a swarm. */
 export function recogniseFolder(files: Readonly<Record<string, string>>): Recognised[] {
   const all = recogniseEach(files);
-  const of = (...kinds: ContentKind[]): Recognised[] => all.filter(({ kind }) => kinds.includes(kind));
+  const ofKind = (...kinds: ContentKind[]): Recognised[] => all.filter(({ kind }) => kinds.includes(kind));
   // Source code and settings can look like any of these, so here the name counts too.
-  const stacks = of('stack').filter(
+  const stacks = ofKind('stack').filter(
     ({ path, text }) => /\.(ya?ml|json)$/i.test(path) && (composeText(text) || /compose|stack/i.test(path)),
   );
-  const swarm = of('swarm')
+  const swarm = ofKind('swarm')
     .filter(({ path }) => /\.(jsonl?|txt|log|out)$/i.test(path))
     .map(({ text }) => text)
     .join('\n');
-  const scenarios = of('sheet').filter(isScenarioIndex);
+  const scenarios = ofKind('sheet').filter(isScenarioIndex);
   // The other files of a Killercoda scenario are its steps and their assets.
   if (scenarios.length > 0) return scenarios;
-  const texts = of('sheet').filter(isProse);
+  const texts = ofKind('sheet').filter(isProse);
   const sheets = texts.filter(
     ({ path, text }) =>
       (texts.length === 1 && isMarkdownName(path)) || /^readme\./i.test(path) || CHANGING_COMMAND.test(text),

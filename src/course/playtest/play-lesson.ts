@@ -89,7 +89,9 @@ export async function solveStep(player: StepPlayer, step: Step, mode: PlayMode):
     if (step.goals && moves.some(({ kind }) => kind !== 'wait') && player.state.done)
       problems.push({ block: 'goals', text: t`The goals are met by waiting alone.` });
   }
-  problems.push(...(await playMoves(player, alternative ? 'alternative' : step.solution ? 'solution' : 'do', moves)));
+  // A step without a `solution` block is solved by its buttons, which are in `do` blocks.
+  const solutionBlock = step.solution ? 'solution' : 'do';
+  problems.push(...(await playMoves(player, alternative ? 'alternative' : solutionBlock, moves)));
   if (!step.goals || (await player.passUntilDone(STEP_TIMEOUT_SECONDS))) return problems;
   await player.runTrials('note');
   const { goals, seen = [] } = player.state;

@@ -14,12 +14,15 @@ export function commandsWithoutButton(
   const segments = listings.flatMap((listing) => listing.segments);
   const linesOf = (isReplaced: boolean): Set<string> =>
     new Set(segments.flatMap((segment) => (segment.isReplaced === isReplaced ? segment.text.split('\n') : [])));
-  const [replaced, typed] = [linesOf(true), linesOf(false)];
+  const replaced = linesOf(true);
+  const typed = linesOf(false);
   // A command that the reader must type is reported, and one that another button replaces is not.
+  const inOutputLine = (line: string): string[] => {
+    if (typed.has(line)) return [line];
+    return replaced.has(line) ? [] : commandIn(line, /* isProse */ false);
+  };
   const inPart = ({ kind, text }: SheetPart): string[] =>
-    kind === 'output'
-      ? text.split('\n').flatMap((line) => (typed.has(line) ? line : replaced.has(line) ? [] : commandIn(line, false)))
-      : [];
+    kind === 'output' ? text.split('\n').flatMap(inOutputLine) : [];
   const inBlock = (block: SheetBlock): string[] => {
     if (block.kind === 'code') return block.parts.flatMap(inPart);
     if (block.kind === 'quote') return block.blocks.flatMap(inBlock);

@@ -51,8 +51,9 @@ function choicesFor(kind: NameKind, word: WordInContext): NonNullable<Replacemen
   const { snapshot, before, written } = word;
   const machines = snapshot.machines.filter((machine) => !isLaptop(machine));
   if (kind === 'node') return machines.map(({ name }) => ({ value: name, label: name }));
-  const object = kind === 'variable' ? objectKindAfter(before, written) : kind === 'address' ? null : kind;
-  if (object) return candidatesOf(object, word).map(({ value, label }) => ({ value, label }));
+  const expected = kind === 'variable' ? objectKindAfter(before, written) : kind;
+  if (expected && expected !== 'address')
+    return candidatesOf(expected, word).map(({ value, label }) => ({ value, label }));
   if (kind === 'variable' && !BEFORE_TARGET.test(before)) return [];
   if (!IN_CONTAINER.test(before)) return machines.map(({ name, address }) => ({ value: address, label: name }));
   const services = snapshot.services.map(({ name }) => ({ value: name, label: name }));

@@ -29,6 +29,7 @@ export function isHereDocumentOf(command: string, body: string): boolean {
   return !scanner.isOpen;
 }
 
+/** Matches an escape, a here-document's opener, a placeholder such as `<ip>`, an operator, a quote, or a word. */
 const TOKEN =
   /\\.?|<<<|<<[\w -]{0,60}\w>>|<<-? ?['"\\]?[A-Za-z_][\w-]*['"]?|<\p{L}[^<>"]{0,60}[^\s<>"]>|&&|[;&|()'"`<]|[^\s\\;&|()'"`<]+/gu;
 const OPENERS = ['if', 'for', 'while', 'until', 'case', '{'];
@@ -37,15 +38,17 @@ const BEFORE_COMMAND = [';', '&', '&&', '|', '(', ')', '{', 'do', 'then', 'else'
 
 /** Reads one command line by line. */
 export class CommandScanner {
-  #quote = '';
-  #blocks = 0;
-  #parentheses = 0;
+  #openQuote = '';
+  #openBlocks = 0;
+  #openParentheses = 0;
   #lastToken = '';
   #delimiter = '';
 
   /** The next line belongs to this command. */
   get isOpen(): boolean {
-    return this.isLiteral || this.#blocks > 0 || this.#parentheses > 0 || ['\\', '|', '&&'].includes(this.#lastToken);
+    return (
+      this.isLiteral || this.#openBlocks > 0 || this.#openParentheses > 0 || ['\\', '|', '&&'].includes(this.#lastToken)
+    );
   }
 
   get isInHereDocument(): boolean {
@@ -54,7 +57,7 @@ export class CommandScanner {
 
   /** True if the next line is inside a here-document or a quoted string. */
   get isLiteral(): boolean {
-    return this.isInHereDocument || this.#quote !== '';
+    return this.isInHereDocument || this.#openQuote !== '';
   }
 
   read(line: string): void {
@@ -65,17 +68,17 @@ export class CommandScanner {
     let beginsCommand = this.#lastToken !== '\\';
     this.#lastToken = '';
     for (const { 0: token, index } of line.matchAll(TOKEN)) {
-      if (this.#quote) {
-        if (token === this.#quote || (this.#quote === "'" && token === "\\'")) this.#quote = '';
+      if (this.#openQuote) {
+        if (token === this.#openQuote || (this.#openQuote === "'" && token === "\\'")) this.#openQuote = '';
         continue;
       }
       if (token.startsWith('#') && /\s/.test(line[index - 1] ?? ' ')) return;
-      if (/^['"`]$/.test(token)) this.#quote = token;
+      if (/^['"`]$/.test(token)) this.#openQuote = token;
       else if (/^<<[^<>]+$/.test(token)) this.#delimiter = token.replace(/^<<-?|[ '"\\]/g, '');
-      else if (token === '(') this.#parentheses++;
-      else if (token === ')') this.#parentheses = Math.max(0, this.#parentheses - 1);
-      else if (beginsCommand && OPENERS.includes(token)) this.#blocks++;
-      else if (beginsCommand && CLOSERS.includes(token)) this.#blocks--;
+      else if (token === '(') this.#openParentheses++;
+      else if (token === ')') this.#openParentheses = Math.max(0, this.#openParentheses - 1);
+      else if (beginsCommand && OPENERS.includes(token)) this.#openBlocks++;
+      else if (beginsCommand && CLOSERS.includes(token)) this.#openBlocks--;
       beginsCommand = BEFORE_COMMAND.includes(token);
       this.#lastToken = token;
     }

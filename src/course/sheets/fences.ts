@@ -32,7 +32,7 @@ export function extractFences(body: string): { lines: string[]; fences: Fence[] 
       continue;
     }
     const [whole, prefix = '', fence, infoString, language, tag, attributes, comment] = opening;
-    const closer = fence ?? (tag ? `</${tag}>` : comment ? '-->' : '{% endhighlight %}');
+    const closer = fence ?? closerOf(tag, comment);
     const hasCommandOnFenceLine = /^ ?(\$|sudo|docker(-\w+)?) [a-z-]+( |$)/.test(infoString ?? '');
     // The loop collects the lines up to the closer, and `rest` gets what follows the closer on its line.
     const inner: string[] = [];
@@ -45,7 +45,8 @@ export function extractFences(body: string): { lines: string[]; fences: Fence[] 
       if (prefix.includes('>')) line = line.replace(/^\s*>/, '');
       const end = line.indexOf(closer);
       const after = line.slice(end + closer.length).replace(/^[`~]+/, '');
-      if (fence && inner.length > 0 && end >= 0 && end === line.search(/\S/) && /^[\w.]+$/.test(after)) {
+      const beginsWithCloser = end >= 0 && end === line.search(/\S/);
+      if (fence && inner.length > 0 && beginsWithCloser && /^[\w.]+$/.test(after)) {
         // The next block begins, so the author has forgotten to close this one.
         at--;
         break;
@@ -71,6 +72,11 @@ export function extractFences(body: string): { lines: string[]; fences: Fence[] 
     if (!fence && rest.trim()) lines.push(rest);
   }
   return { lines, fences };
+}
+
+function closerOf(tag: string | undefined, comment: string | undefined): string {
+  if (tag) return `</${tag}>`;
+  return comment ? '-->' : '{% endhighlight %}';
 }
 
 export function dedent(lines: readonly string[]): string[] {

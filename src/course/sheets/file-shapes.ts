@@ -15,6 +15,9 @@ interface FileType {
 export const COMPOSE_NAMES = ['compose.yaml', 'docker-compose.yml', 'compose.yml', 'docker-compose.yaml'];
 
 const YAML = /\.ya?ml$/;
+const SERVICE_KEY =
+  /^[ -]{0,20}(deploy|image|replicas|ports|placement|networks|volumes|secrets|environment|healthcheck):/m;
+const ELLIPSIS_LINE = /^[ #[(]{0,20}(\.\.\.|…)/m;
 
 /** Guesses a block's file type from its beginning and its fence's language. Null means that it looks like no file. */
 export function fileTypeOf(whole: string, language: string): FileType | null {
@@ -29,12 +32,9 @@ export function fileTypeOf(whole: string, language: string): FileType | null {
     return {
       names: YAML,
       defaultName: 'docker-compose.yml',
-      isExcerpt: !/(image|build):/.test(text) || /^[ #[(]{0,20}(\.\.\.|…)/m.test(whole),
+      isExcerpt: !/(image|build):/.test(text) || ELLIPSIS_LINE.test(whole),
     };
-  if (
-    /^[ -]{0,20}(deploy|image|replicas|ports|placement|networks|volumes|secrets|environment|healthcheck):/m.test(text)
-  )
-    return { names: YAML, isExcerpt: true };
+  if (SERVICE_KEY.test(text)) return { names: YAML, isExcerpt: true };
   if (/^ya?ml$/.test(language) && /^[\w-]+:/m.test(text)) return { names: YAML };
   if (text.includes('<?php') || language === 'php') return { names: /\.php$/ };
   if (/^(js|javascript)$/.test(language) || /^(const|var) \w+ = require/.test(text)) return { names: /\.m?js$/ };

@@ -26,7 +26,7 @@ import {
   type WordInContext,
 } from './swarm-values.ts';
 
-const BRACKETS =
+const BRACKETED_PLACEHOLDER =
   /\[\[HOST\d?_IP\]\]|<<[\w -]{0,60}\w>>|(?<!<)<\p{L}(?:[\p{L}\d _.:/'’#|-]{0,78}[\p{L}\d])?>|(?<=[ =/])(?:\[\p{L}[\p{L}\d _-]{1,40}\]|\{\p{L}[\p{L}\d_-]{1,40}\}|\(\p{L}[\p{L}\d_-]{0,40}(?:[Nn]ame|NAME|[_-]i[dp]|I[DP])\))/u;
 /** A join command that leaves out the address, or all of its arguments. */
 const SHORT_JOIN = /docker swarm join(?: --token [\w<>.…-]{1,120})?(?: ?(?:\.{3,9}|…))?(?= ?$)/;
@@ -36,7 +36,7 @@ const CANDIDATE = new RegExp(
   [
     SHORT_JOIN.source,
     TOKEN.source,
-    BRACKETS.source,
+    BRACKETED_PLACEHOLDER.source,
     LABSPACE_VARIABLE.source,
     ADDRESS.source,
     /\$\{\w+\}|\$?\w[\w.-]*|\*{3,}|\.{3,}/.source,
@@ -70,14 +70,16 @@ export function fillIn(text: string, context: FillContext): FilledPiece[] {
   const isScript = isLink || looksLikeCommand(lines.find((line) => !/^\s*(#|$)/.test(line)) ?? '');
   const hasMarkup = /<\\?\/\w|<\?|<(br|title|h1)>|#include/.test(text);
   const scanner = new CommandScanner();
-  let [offset, consumed] = [0, 0];
+  let offset = 0;
+  let consumed = 0;
   for (const line of lines) {
     const command = isScript && !scanner.isInHereDocument ? normalizeCommand(line) : '';
     const remote = sshHostOf(command) ?? context.sheet.author.daemons.get(command);
     const daemon = remote ? simulatedHostName(remote, context) : context.host;
-    const comment = line.search(/(^|\s)#(\s|$)|^#|$/);
-    for (const { 0: written, index } of line.slice(0, comment).matchAll(CANDIDATE)) {
-      if (written.startsWith('<') && hasMarkup && /^<\w+>$/.test(written) && !NAMES_ADDRESS.test(written)) continue;
+    const commentStart = line.search(/(^|\s)#(\s|$)|^#|$/);
+    for (const { 0: written, index } of line.slice(0, commentStart).matchAll(CANDIDATE)) {
+      const isHtmlTag = hasMarkup && /^<\w+>$/.test(written) && !NAMES_ADDRESS.test(written);
+      if (isHtmlTag) continue;
       const before = line.slice(Math.max(0, index - MAX_EXAMINED_LENGTH / 2), index).replace(/(?:\\\n|\s)+/g, ' ');
       const after = line.slice(index + written.length, index + written.length + 10);
       const word = { ...context, written, before, after, command, daemon };
@@ -164,11 +166,8 @@ function replacementFor(word: WordInContext): Replacement | null {
   if (isVariable) return (isAddress || isTarget) && NAMES_ADDRESS.test(written) ? placeholderAddress(word) : null;
   if (isBracketed && /token/i.test(written) && isJoin(command)) return tokenValue(word);
   if (isBracketed && (isAddress || isJoin(command) || NAMES_ADDRESS.test(written))) return placeholderAddress(word);
-  if (
-    isBare &&
-    (isAddress || isJoin(command) || (/^(curl|ping|nc|wget) [^|]*$/.test(before) && NAMES_ADDRESS.test(written)))
-  )
-    return placeholderAddress(word);
+  const isClientTarget = /^(curl|ping|nc|wget) [^|]*$/.test(before) && NAMES_ADDRESS.test(written);
+  if (isBare && (isAddress || isJoin(command) || isClientTarget)) return placeholderAddress(word);
   // Ids from the author's swarm, and placeholders where the command expects a container, node or service.
   const row = sheet.author.rows.get(written.slice(0, ID_PREFIX));
   const isPrinted = row?.[0]?.startsWith(written.slice(0, 12)) === true;

@@ -19,6 +19,7 @@ import { isHostName } from './sheet-scenario.ts';
 
 const DEFAULT_HOST_COUNT = 3;
 const COMMON_HOST_NAME = /(?<![\w-])(?:node|manager|worker|master)-?0?\d\b/g;
+/** Captures the host name in a row of `docker node ls`, and the columns after its status. */
 const NODE_ROW = /^ {0,8}[\w.…]{3,30}[ *\t]{1,40}([\w.-]{1,63})[ \t]{1,60}(?:Accepted +)?(?:Ready|Down)\b(.*)/gm;
 const NAMED_NODE =
   /(?:^docker node (?:update|promote|demote|inspect|rm|ps)(?: --(?:pretty|force)| --[\w-]+[ =]\S+)* |node\.hostname ?== ?|docker-machine (?:ssh|env|ip) )([a-z][a-z\d.-]*)(?=$|[ '")])/;
@@ -53,6 +54,7 @@ export function guessSetup(listings: readonly Listing[], terminals: number, hasF
   ]);
   const mentionedHosts = commands
     .map(({ command }) => NAMED_NODE.exec(command)?.[1] ?? (promptHosts.length > 1 ? undefined : loginHostOf(command)))
+    // `self`, ids, and placeholders such as `your-node` are no host names.
     .filter((name = '') => !/^self$|^[a-z\d]{20,}$|^your|(name|(\b|node)id|\bip)$/.test(name));
   const hasOtherNames =
     terminals > 0 || (promptHosts.length > 1 && !promptHosts.some((name) => listedHosts.includes(name)));
@@ -64,8 +66,8 @@ export function guessSetup(listings: readonly Listing[], terminals: number, hasF
   const others = listedHosts.filter((name) => !hasOtherNames && !(isLeaderRenamed && name === listedLeader));
   let hosts = distinctHostNames([...promptHosts, ...others, ...mentionedHosts]);
   // The prompt or row of a single host, such as node1, says nothing about the others.
-  const [shown, another] = distinctHostNames([...promptHosts, ...listedHosts]);
-  if (terminals === 0 && !another && (!shown || shown.match(COMMON_HOST_NAME))) {
+  const [firstShown, secondShown] = distinctHostNames([...promptHosts, ...listedHosts]);
+  if (terminals === 0 && !secondShown && (!firstShown || firstShown.match(COMMON_HOST_NAME))) {
     const urls = segments.flatMap(({ text }) => text.match(/http:\/\/[\w-]+/g) ?? []);
     const mentioned = [...listings.map(({ precedingText }) => precedingText), ...urls].flatMap(
       (text) => text.toLowerCase().match(COMMON_HOST_NAME) ?? [],
@@ -90,12 +92,12 @@ export function guessSetup(listings: readonly Listing[], terminals: number, hasF
     ...hosts.toSorted(),
   ]);
   // A token is printed for other hosts, unless the sheet shows that it has none.
-  const printsToken = !hasFormat1Parts && !shown && commands.some(({ command }) => command.includes('join-token'));
+  const printsToken = !hasFormat1Parts && !firstShown && commands.some(({ command }) => command.includes('join-token'));
   const joins = printsToken || commands.some(({ command }) => isJoin(command));
   // If the number of hosts is still unknown, they are filled up to the default.
-  const isKnown =
+  const isCountKnown =
     terminals > 0 || (hosts.length > 1 && promptHosts.length + listedHosts.length > 0) || (init && !joins);
-  if (!isKnown)
+  if (!isCountKnown)
     hosts = distinctHostNames([...hosts, ...numberedHosts(DEFAULT_HOST_COUNT).slice(1)]).slice(
       0,
       Math.max(DEFAULT_HOST_COUNT, hosts.length),
@@ -108,9 +110,10 @@ export function continuedSetup({ start, hosts: running }: SheetSetup, guessed: r
   const [leader, ...others] = running;
   const unused = others.filter((host) => !guessed.includes(host, 1));
   const substituteFor = (host: string): string => unused.shift() ?? (host === leader ? guessed[0]! : host);
-  const hosts = guessed.map((host, index) =>
-    index === 0 ? (leader ?? host) : others.includes(host) ? host : substituteFor(host),
-  );
+  const hosts = guessed.map((host, index) => {
+    if (index === 0) return leader ?? host;
+    return others.includes(host) ? host : substituteFor(host);
+  });
   return { start, hosts: [...hosts, ...unused].slice(0, maxMachines) };
 }
 

@@ -51,10 +51,13 @@ class SizeBudget {
   #characters = MAX_BODY - 1000;
   #lines = MAX_LINES - 20;
 
+  /** Deducts a text and the blank line after it. Returns false, and deducts nothing, if it does not fit. */
   take(text: string): boolean {
-    const [characters, lines] = [this.#characters - text.length - 2, this.#lines - lineCount(text) - 2];
+    const characters = this.#characters - text.length - 2;
+    const lines = this.#lines - lineCount(text) - 2;
     if (characters < 0 || lines < 0) return false;
-    [this.#characters, this.#lines] = [characters, lines];
+    this.#characters = characters;
+    this.#lines = lines;
     return true;
   }
 }

@@ -112,18 +112,19 @@ export function parseDockerCall(line: string): DockerCall | null {
       .slice(0, length)
       .map(([word]) => word)
       .join(' ');
+  // A command's name has one word (`run`) or two (`service create`).
   const length = [1, 2].find((count) => GRAMMAR.has(pathOf(count)));
   if (!length) return null;
   const { minOperands, maxOperands, switches } = GRAMMAR.get(pathOf(length))!;
   const call: DockerCall = { minOperands, maxOperands, operands: [], hasFlags: false };
-  let isValue = false;
+  let isFlagValue = false;
   for (const word of words.slice(length)) {
     const [text] = word;
     if (SHELL_OPERATOR.test(text) || text === '\\') break;
-    const isFlag: boolean = !isValue && /^--?\w/.test(text);
-    if (!isFlag && !isValue) call.operands.push(word);
+    const isFlag: boolean = !isFlagValue && /^--?\w/.test(text);
+    if (!isFlag && !isFlagValue) call.operands.push(word);
     call.hasFlags ||= isFlag;
-    isValue = isFlag && maxOperands !== Infinity && /^(--[\w-]+|-\w)$/.test(text) && !switches.includes(text);
+    isFlagValue = isFlag && maxOperands !== Infinity && /^(--[\w-]+|-\w)$/.test(text) && !switches.includes(text);
   }
   return call;
 }

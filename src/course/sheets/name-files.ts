@@ -25,7 +25,8 @@ export function nameFiles(segments: readonly Segment[]): void {
     // The next block is then a remark, or a line to add.
     if (!type && /\.ya?ml$|^\/etc\//.test(path)) continue;
     const onlyReads = !editedFile(segment.command);
-    if (type?.isExcerpt || (type && !type.names.test(path)) || (onlyReads && (!type || written.has(path)))) continue;
+    if (type && (type.isExcerpt || !type.names.test(path))) continue;
+    if (onlyReads && (!type || written.has(path))) continue;
     Object.assign(next, { kind: 'file', path, host: segment.host });
     removeRunButton(segment);
   }

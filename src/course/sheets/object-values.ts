@@ -15,9 +15,10 @@ interface Candidate {
 /** Captures the kind of object, the verb, and the words that follow it. */
 const COMMAND_ON_OBJECT =
   /.*\bdocker (?:(node|service|container|network|stack) )?(inspect|update|promote|demote|rm|ps|logs|scale|services|rollback|exec|kill|stop|start|restart|top|attach|pause|commit|cp|diff) ([^|;]* )?$/;
+/** Matches the flags that do not take the next word as their value. */
 const SWITCHES = /^(-[a-z]{2,}|-[fdqit]|--(force|pretty|detach|follow|no-trunc|rollback)|.*=.*)$/;
 
-/** Returns the kind of existing object that a command expects next, if any. */
+/** Returns the kind of existing object that a command expects next, such as `node` after `docker node rm `, or null. */
 export function objectKindAfter(before: string, written: string): ObjectKind | null {
   if (/node\.(id|hostname) ?[!=]= ?$/.test(before)) return 'node';
   const [, group, verb, rest = ''] = COMMAND_ON_OBJECT.exec(before) ?? [];
@@ -31,21 +32,18 @@ export function objectKindAfter(before: string, written: string): ObjectKind | n
 }
 
 /** Returns the replacement for an object's id or placeholder. `row` is what the sheet prints beside the author's id. */
-export function objectValue(occurrence: WordInContext, kind: ObjectKind, row: readonly string[]): Replacement {
-  const candidates = candidatesOf(kind, occurrence);
+export function objectValue(context: WordInContext, kind: ObjectKind, row: readonly string[]): Replacement {
+  const candidates = candidatesOf(kind, context);
   // A candidate matches if the row or the word has its name: the task (`web.1`), else the service, else the image.
-  const clues = [...row, occurrence.written].flatMap((word) => [
-    simulatedHostName(word, occurrence),
-    ...taskNames(word),
-  ]);
-  if (kind === 'node') clues.push(hostNamedIn(occurrence) ?? '');
+  const clues = [...row, context.written].flatMap((word) => [simulatedHostName(word, context), ...taskNames(word)]);
+  if (kind === 'node') clues.push(hostNamedIn(context) ?? '');
   const bestMatch = [0, 1, 2].map((rank) => candidates.find(({ names }) => clues.includes(names[rank]!))).find(Boolean);
-  const namesService = /^[\w-]+\.\w+\.[a-z\d]{25}$/.test(occurrence.written);
+  const namesService = /^[\w-]+\.\w+\.[a-z\d]{25}$/.test(context.written);
   const onlyCandidate = candidates.length === 1 && row.length === 0 && !namesService ? candidates[0] : undefined;
   // If the container does not run on this host, the user is told where tasks do run.
   const otherHosts = [
     ...new Set(
-      occurrence.snapshot.tasks
+      context.snapshot.tasks
         .filter(({ state, serviceName }) => state === 'running' && (row.length === 0 || clues.includes(serviceName)))
         .map(({ machine }) => machine),
     ),
@@ -58,9 +56,9 @@ export function objectValue(occurrence: WordInContext, kind: ObjectKind, row: re
       hosts: otherHosts,
     }),
     // Containers come and go, so the same placeholder means another one in another command.
-    ...(kind === 'container' && { key: `${occurrence.daemon} ${occurrence.before}${occurrence.written}` }),
-    value: candidates.some(({ value }) => value === occurrence.written)
-      ? occurrence.written
+    ...(kind === 'container' && { key: `${context.daemon} ${context.before}${context.written}` }),
+    value: candidates.some(({ value }) => value === context.written)
+      ? context.written
       : ((bestMatch ?? onlyCandidate)?.value ?? null),
     choices: candidates.map(({ value, label }) => ({ value, label })),
   };
@@ -69,12 +67,12 @@ export function objectValue(occurrence: WordInContext, kind: ObjectKind, row: re
 /** `web.1.ID` gives `web.1` and `web`. */
 const taskNames = (name: string): string[] => [2, 1].map((count) => name.split('.', count).join('.'));
 
-export function candidatesOf(kind: ObjectKind, occurrence: WordInContext): Candidate[] {
-  const { nodes, services, tasks, machines, networks = [] } = occurrence.snapshot;
+export function candidatesOf(kind: ObjectKind, context: WordInContext): Candidate[] {
+  const { nodes, services, tasks, machines, networks = [] } = context.snapshot;
   const named = (name: string, value = name): Candidate => ({ value, label: name, names: [name] });
   switch (kind) {
     case 'node':
-      return nodes.map(({ id, machine }) => named(machine, /node\.id\W+$/.test(occurrence.before) ? id : machine));
+      return nodes.map(({ id, machine }) => named(machine, /node\.id\W+$/.test(context.before) ? id : machine));
     case 'service':
       return services.map(({ name }) => named(name));
     case 'stack':
@@ -82,22 +80,22 @@ export function candidatesOf(kind: ObjectKind, occurrence: WordInContext): Candi
     case 'network':
       // Nothing can be attached to the ingress network.
       return networks
-        .filter(({ ingress }) => !ingress || !occurrence.before.includes('--net'))
+        .filter(({ ingress }) => !ingress || !context.before.includes('--net'))
         .map(({ name }) => named(name));
     case 'task':
       return tasks
         .filter(({ desiredState }) => desiredState === 'running')
         .map(({ id, serviceName, slot }) => named(`${serviceName}.${slot}`, id));
     case 'container':
-      return (machines.find(({ name }) => name === occurrence.daemon)?.containers ?? [])
-        .filter(({ state }) => state === 'running' || / (rm|start) $/.test(occurrence.before))
-        .filter(({ taskId }) => taskId !== null || !occurrence.command.includes('/run/secrets'))
+      return (machines.find(({ name }) => name === context.daemon)?.containers ?? [])
+        .filter(({ state }) => state === 'running' || / (rm|start) $/.test(context.before))
+        .filter(({ taskId }) => taskId !== null || !context.command.includes('/run/secrets'))
         .map(({ id, name, image }) => ({
           value: id.slice(0, 12),
           label: taskNames(name)[0]!,
           names: [...taskNames(name), image.replace(/:latest.*|@.*/, '')],
         }));
     case 'any':
-      return KINDS.slice(0, -1).flatMap((one) => candidatesOf(one, occurrence));
+      return KINDS.slice(0, -1).flatMap((one) => candidatesOf(one, context));
   }
 }

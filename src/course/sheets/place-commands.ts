@@ -93,12 +93,8 @@ export class HostAssignment {
         if (segment.kind !== 'command') return [segment];
         // "On each worker, run `docker swarm leave`" becomes one command per host.
         const isRepeated = named.isEach && named.hosts.length > 1 && !named.hosts.includes(this.#leader);
-        if (
-          isRepeated &&
-          LEAVES.test(segment.command) &&
-          !listing.inline &&
-          !(segment.host ?? this.#login ?? this.#dockerHost)
-        )
+        const hasHost = Boolean(segment.host ?? this.#login ?? this.#dockerHost);
+        if (isRepeated && LEAVES.test(segment.command) && !listing.inline && !hasHost)
           return named.hosts.flatMap((host) => this.#assignHost({ ...segment, host }, [], showsNotManagerError));
         return this.#assignHost(segment, named.hosts, showsNotManagerError);
       });
@@ -155,12 +151,8 @@ export class HostAssignment {
     if (needsManager(command) && !showsNotManagerError && this.#members.get(this.#login ?? '') !== 'Manager')
       this.#login = undefined;
     const given = this.#hostNamed(segment.host);
-    if (
-      !given &&
-      isJoin(command) &&
-      this.#prompted.size > 0 &&
-      this.hosts.every((host) => this.#members.has(host) || this.#prompted.has(host))
-    ) {
+    const isAccountedFor = (host: string): boolean => this.#members.has(host) || this.#prompted.has(host);
+    if (!given && isJoin(command) && this.#prompted.size > 0 && this.hosts.every(isAccountedFor)) {
       // The sheet only explains the command here.
       removeRunButton(segment);
       return [segment];
@@ -176,12 +168,8 @@ export class HostAssignment {
       this.#hostNamed(sshHostOf(command)) ??
       (segment.host === this.defaultHost ? this.#dockerHost : undefined) ??
       segment.host;
-    if (
-      daemon !== segment.host &&
-      needsManager(command) &&
-      this.#members.get(daemon) === 'Worker' &&
-      !showsNotManagerError
-    )
+    const targetsRemoteWorker = daemon !== segment.host && this.#members.get(daemon) === 'Worker';
+    if (targetsRemoteWorker && needsManager(command) && !showsNotManagerError)
       return this.#redirected(segment, this.#leader, t`Added, because the next command needs a manager.`);
     const advertised = this.#hostNamed(ADVERTISED_MACHINE.exec(command)?.[1]);
     if (advertised && isInit(command) && daemon === LAPTOP.name && !this.#hasFormat1Parts) {
@@ -272,12 +260,8 @@ export class HostAssignment {
       ({ segment }) => /swarm join\s/.test(segment.kind === 'command' ? segment.text : '') || isJoin(segment.command),
     );
     const after = joins[0] ?? all.find(({ segment }) => isInit(segment.command));
-    if (
-      !after ||
-      after.listing.inline ||
-      joins.some(({ segment }) => /^(for|while|ssh|docker -)/.test(segment.command))
-    )
-      return;
+    const joinsByScript = joins.some(({ segment }) => /^(for|while|ssh|docker -)/.test(segment.command));
+    if (!after || after.listing.inline || joinsByScript) return;
     const createdLater = new Set(
       all.slice(all.indexOf(after)).flatMap(({ segment }) => createdMachines(segment.command)),
     );
@@ -296,5 +280,8 @@ export class HostAssignment {
   }
 }
 
-export const roleNamed = (name: string): Role | undefined =>
-  isWorkerName(name) ? 'Worker' : isManagerName(name) ? 'Manager' : undefined;
+/** Returns the role that a name such as `worker1` suggests, if any. */
+export function roleNamed(name: string): Role | undefined {
+  if (isWorkerName(name)) return 'Worker';
+  return isManagerName(name) ? 'Manager' : undefined;
+}

@@ -101,8 +101,8 @@ export function readCode({ info, text }: Fence, lead: string, readsMarkers: bool
   const prompted = readsMarkers ? markersAsPrompts(lines) : lines;
   const first = prompted.find((line) => line.trim() && (!isComment(line) || /^# ?(cat|vim?|docker) /.test(line))) ?? '';
   const terminal = /(?:\.term|\bHOST)([1-9])\b/.exec(info)?.[1];
-  const isMarked = terminal !== undefined || /\{\{ ?exec/.test(info);
-  if (!isMarked && JOIN_ADVICE.test(lead) && first.trim().startsWith('docker swarm join '))
+  const isMarkedToRun = terminal !== undefined || /\{\{ ?exec/.test(info);
+  if (!isMarkedToRun && JOIN_ADVICE.test(lead) && first.trim().startsWith('docker swarm join '))
     return [{ kind: 'output', text, command: '' }];
   const names = [
     ...fileNamesIn(lead),
@@ -110,28 +110,26 @@ export function readCode({ info, text }: Fence, lead: string, readsMarkers: bool
     ...fileNamesIn(info.replace(/^dockerfile/i, '')),
   ];
   const beginsWithCommand = looksLikeCommand(first) || promptOf(first, true) !== null;
-  if (!isMarked && (!beginsWithCommand || text.startsWith('#!'))) {
+  if (!isMarkedToRun && (!beginsWithCommand || text.startsWith('#!'))) {
     const type = fileTypeOf(text, /^\w*/.exec(info)![0].toLowerCase());
     const name = names.findLast((one) => (type?.names ?? /requirements\.txt$|\.(conf|cfg)$/).test(one));
     if (name || (type && !type.mayBeOutput && !beginsWithCommand)) return file(type?.isExcerpt ? '' : name);
   }
   if (names.at(-1)?.endsWith('.env') && lines.every((line) => /^(\w+=|#|$)/.test(line))) return file(names.at(-1));
-  const segments = readTranscript(prompted, lines, isMarked, readsMarkers);
+  const segments = readTranscript(prompted, lines, isMarkedToRun, readsMarkers);
   return terminal ? segments.map((segment) => ({ ...segment, host: `node${terminal}`, isAtTerminal: true })) : segments;
 }
 
-/**
- * Reads a terminal transcript. Continuation lines come from `written`. `isMarked` means that it is marked to be run.
- */
+/** Reads a terminal transcript. `lines` have prompts in place of markers. Continuation lines come from `written`. */
 function readTranscript(
   lines: readonly string[],
   written: readonly string[],
-  isMarked: boolean,
+  isMarkedToRun: boolean,
   readsMarkers: boolean,
 ): Segment[] {
   const isOtherCommand = (line: string): boolean =>
     /^\$ /.test(line) || (/^\S/.test(line) && looksLikeCommand(line)) || (readsMarkers && !!promptOf(line)?.host);
-  const isHashPrompt = !isMarked && !lines.some(isOtherCommand);
+  const isHashPrompt = !isMarkedToRun && !lines.some(isOtherCommand);
   const isWhole = (line: string): boolean =>
     isWholeCommand(line.slice(0, MAX_EXAMINED_LENGTH)) || (readsMarkers && remoteCommand(line) !== undefined);
   const segments: Segment[] = [];
@@ -156,12 +154,12 @@ function readTranscript(
     hasPrompts ||= prompt !== null;
     const previous = segments.at(-1)?.command ?? '';
     // `swarm init` and `join-token` print a join command, which is output.
-    const isAnswer = hasPrompts && (isInit(previous) || previous.includes('join-token'));
+    const followsInitOrToken = hasPrompts && (isInit(previous) || previous.includes('join-token'));
     const isPrintedJoin =
       /swarm join\s/.test(typed) &&
       !(readsMarkers && remoteCommand(typed)) &&
-      (isAnswer || pending.slice(-3).some((above) => /To add a|following command/.test(above)));
-    const isUnpromptedCommand = isInOutput || hasPrompts ? isWhole(line) : isMarked || looksLikeCommand(line);
+      (followsInitOrToken || pending.slice(-3).some((above) => /To add a|following command/.test(above)));
+    const isUnpromptedCommand = isInOutput || hasPrompts ? isWhole(line) : isMarkedToRun || looksLikeCommand(line);
     if (typed === '' || isComment(typed)) pending.push(prompt ? typed : line);
     else if (isUsage(typed) || !(prompt || (isUnpromptedCommand && !isPrintedJoin))) {
       pending.push(line);
@@ -195,7 +193,7 @@ function withRemarkAsComment(line: string): string {
 function readCommand(first: string, lines: readonly string[], at: number): string[] {
   const scanner = new CommandScanner();
   const whole: string[] = [];
-  const hasSecondPrompt = /^\s*>( |$)/.test(lines[at + 1] ?? '');
+  const hasContinuationPrompt = /^\s*>( |$)/.test(lines[at + 1] ?? '');
   for (let line = first; ; ) {
     // Sheets explain a long command's options after the backslash, where a shell allows nothing.
     whole.push((scanner.isLiteral ? line : line.replace(/ \\\s+#.*/, ' \\')).trimEnd());
@@ -206,6 +204,6 @@ function readCommand(first: string, lines: readonly string[], at: number): strin
       whole[whole.length - 1] += ' \\';
     scanner.read(whole.at(-1)!);
     if (!scanner.isOpen || next === undefined || (!scanner.isLiteral && next.startsWith('$ '))) return whole;
-    line = hasSecondPrompt ? next.replace(/^\s*> ?/, '') : next;
+    line = hasContinuationPrompt ? next.replace(/^\s*> ?/, '') : next;
   }
 }

@@ -35,6 +35,7 @@ export interface PageContext {
   page: number;
   /** The address against which the page's pictures are resolved, unless it is the sheet's own. */
   location: string | undefined;
+  /** Whether a command may follow a marker such as `↳`. False for sheets saved by old releases. */
   readsMarkers: boolean;
 }
 
@@ -208,7 +209,8 @@ export class ProseReader {
       return inner.flatMap((one) => this.#inline(one as MarkedToken));
     const { kind, text: written } = inlineOf(token);
     const text = kind === 'code' ? written : decodeEntities(written);
-    const url = pageUrl(token.type === 'link' ? token.href : kind === 'text' ? '' : text);
+    const formattedText = kind === 'text' ? '' : text;
+    const url = pageUrl(token.type === 'link' ? token.href : formattedText);
     if (url) {
       this.clusterLinks.push({ kind: 'page', text, url, host: '' });
       return this.clusterLinks.slice(-1);

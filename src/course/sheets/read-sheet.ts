@@ -30,6 +30,7 @@ export function readSheet(document: SheetDocument): Sheet {
   );
   const steps = listings.filter(({ inline }) => !(inline && hasBlocks));
   const segments = steps.flatMap((listing) => listing.segments);
+  // `hasFormat1Parts` marks a sheet saved by an old release, which is read without the newer rules.
   if (!document.hasFormat1Parts) moveRemoteCommands(segments);
   rewriteContainerShells(segments);
   nameFiles(segments);

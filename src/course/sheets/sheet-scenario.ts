@@ -53,17 +53,19 @@ export function scenarioOfSheet(sheet: Sheet, document: SheetDocument): Start {
 export const isFolderNamed = (folder: string, name: string): boolean =>
   name === folder || name === folder.replace(/-(main|master)$/, '');
 
+const LEAVES_FOLDER = /^[/~]|(^|\/)\.\.(\/|$)/;
+
 /** Returns the files of the sheet's folder, under the directory in which its commands first look for them. */
 function filesOf({ parts }: Sheet, { folder, source }: SheetDocument): Start['files'] {
   if (!folder) return undefined;
-  const files = Object.entries(folder.files).filter(([path]) => !/^[/~]|(^|\/)\.\.(\/|$)/.test(path));
+  const files = Object.entries(folder.files).filter(([path]) => !LEAVES_FOLDER.test(path));
   const under = (directory: string): [string, string][] => files.map(([path, text]) => [`${directory}/${path}`, text]);
   const script = parts.flatMap(({ kind, text }) => (kind === 'command' ? text.replaceAll('\\\n', ' ') : [])).join('\n');
-  const cloned = [...script.matchAll(/\bgit (clone [^\n;&|#]+)/g)].flatMap(
+  const clonedNames = [...script.matchAll(/\bgit (clone [^\n;&|#]+)/g)].flatMap(
     ([, line]) => readClone(line!.trim().split(/\s+/))?.name ?? [],
   );
-  const entered = [...script.matchAll(/\bcd (?:[~.]\/)?(\w[\w./-]*)/g)].map(([, path]) => path!.split('/'));
-  const mentioned = script
+  const enteredPaths = [...script.matchAll(/\bcd (?:[~.]\/)?(\w[\w./-]*)/g)].map(([, path]) => path!.split('/'));
+  const mentionedPaths = script
     .split(/[\s=]+/)
     .map((word) => word.replace(/^\.\//, '').split('/'))
     .filter(
@@ -74,7 +76,7 @@ function filesOf({ parts }: Sheet, { folder, source }: SheetDocument): Start['fi
     );
   // `directory` is the path by which the commands first reach the folder: `labs/app` for `cd labs/app/web`.
   const isFolder = (name: string): boolean => isFolderNamed(folder.name, name);
-  const firstPath = [...entered, ...mentioned].find((path) => path.some(isFolder)) ?? [];
+  const firstPath = [...enteredPaths, ...mentionedPaths].find((path) => path.some(isFolder)) ?? [];
   const directory = firstPath.slice(0, firstPath.findIndex(isFolder) + 1).join('/');
   const sheetPath = files.find(([, text]) => text === source)?.[0] ?? '';
   const sheetDirectory = sheetPath.slice(0, sheetPath.lastIndexOf('/') + 1);
@@ -85,7 +87,7 @@ function filesOf({ parts }: Sheet, { folder, source }: SheetDocument): Start['fi
       .filter(([path]) => path.startsWith(sheetDirectory))
       .map(([path, text]) => [path.slice(sheetDirectory.length), text]),
   ];
-  if (cloned.length === 0)
+  if (clonedNames.length === 0)
     return Object.fromEntries(
       directory && !files.some(([path]) => path.startsWith(`${directory}/`)) ? under(directory) : inHome,
     );
@@ -98,7 +100,7 @@ function filesOf({ parts }: Sheet, { folder, source }: SheetDocument): Start['fi
   };
   // The sheet clones repositories. If the folder is one of them, it goes where the simulated `git clone` finds it.
   const repository =
-    cloned.find(isFolder) ?? (cloned.includes(firstPath[0]!) ? directory : cloned.find(mayBeRepository));
+    clonedNames.find(isFolder) ?? (clonedNames.includes(firstPath[0]!) ? directory : clonedNames.find(mayBeRepository));
   if (repository === undefined) return Object.fromEntries(inHome);
-  return Object.fromEntries([...under(`${REPOSITORIES}/${repository}`), ...(entered.length === 0 ? inHome : [])]);
+  return Object.fromEntries([...under(`${REPOSITORIES}/${repository}`), ...(enteredPaths.length === 0 ? inHome : [])]);
 }

@@ -31,6 +31,7 @@ export interface WordInContext extends FillContext {
 /** The replacement for a word. Without a `key`, the written word is the key. */
 export type Replacement = Omit<Exclude<FilledPiece, string>, 'key' | 'written'> & { key?: string };
 
+/** Translates a host name of the sheet's author to that of the simulated host in the same position. */
 export const simulatedHostName = (host: string, { sheet }: FillContext): string =>
   sheet.setup.hosts[sheet.author.hosts.indexOf(host)] ?? host;
 
@@ -42,12 +43,12 @@ export function tokenValue({
   snapshot,
 }: WordInContext): Replacement {
   const isPlaceholder = !/^SWMTKN-1-[a-z\d]{20}/.test(written) && !/from|du |del /i.test(written);
-  const remote = /^ssh (?:-\w \S+ )*(?:\S+@)?(\S+) /.exec(command)?.[1];
+  const sshTarget = /^ssh (?:-\w \S+ )*(?:\S+@)?(\S+) /.exec(command)?.[1];
   // The clues, the most reliable first: the sheet's output, the placeholder's name, and the host that joins.
   const role =
     author.tokens.get(written) ??
     (isPlaceholder ? roleNamed(written) : undefined) ??
-    (remote === undefined ? undefined : (roleNamed(remote) ?? author.roles.get(remote) ?? 'Worker')) ??
+    (sshTarget === undefined ? undefined : (roleNamed(sshTarget) ?? author.roles.get(sshTarget) ?? 'Worker')) ??
     author.roles.get(author.hosts[setup.hosts.indexOf(daemon)] ?? daemon) ??
     roleNamed(daemon) ??
     'Worker';

@@ -44,19 +44,19 @@ function namesIn(command: string): string[] {
 
 /** Returns the files that a stack file, a Dockerfile or a script refers to. */
 export function filesUsedIn(path: string, text: string): string[] {
-  const all = (pattern: RegExp): string[] => [...text.matchAll(pattern)].map(([, name]) => name!);
+  const captures = (pattern: RegExp): string[] => [...text.matchAll(pattern)].map(([, name]) => name!);
   let names: string[] = [];
   if (/\.ya?ml$/.test(path))
     names = [
       '.env',
-      ...all(/(?:\b(?:env_)?file|source): *["']?([\w.][^\s"']*)/g),
-      ...all(/^ *- *["']?(\.[^\s"':]+|\S+\.env\b)/gm),
-      ...all(/\b(?:build|context): *["']?([\w.][^\s"']*)/g).map((context) => `${context}/Dockerfile`),
+      ...captures(/(?:\b(?:env_)?file|source): *["']?([\w.][^\s"']*)/g),
+      ...captures(/^ *- *["']?(\.[^\s"':]+|\S+\.env\b)/gm),
+      ...captures(/\b(?:build|context): *["']?([\w.][^\s"']*)/g).map((context) => `${context}/Dockerfile`),
     ];
   else if (/Dockerfile[\w.]*$/.test(path))
     names = [
       ...fileNamesIn(text),
-      ...all(/^(?:COPY|ADD) +(.+) \S+ *$/gim).flatMap((sources) => sources.split(/ +/)),
+      ...captures(/^(?:COPY|ADD) +(.+) \S+ *$/gim).flatMap((sources) => sources.split(/ +/)),
       ...(/\b(npm|yarn) /.test(text) ? ['package.json'] : []),
     ];
   else if (/\.sh$|package\.json$/.test(path)) names = fileNamesIn(text);

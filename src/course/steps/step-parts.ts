@@ -1,7 +1,7 @@
 /**
  * Decides which parts of the page a step hides. A control is shown in the steps that need it. A layer appears in the
  * first step that needs it, and stays. A step needs what its text names, what its actions and goals are about, and the
- * controls for whatever the learner must do without a button.
+ * controls for whatever the learner must do without a button. A move is one action, and a `lens` is a view.
  */
 import { isRaftMove } from '../../protocol/faults.ts';
 import { type Check, leafChecksOf } from '../format/check.ts';

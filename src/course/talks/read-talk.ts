@@ -1,4 +1,7 @@
-/** Reads a talk or a scene from Markdown. `docs/presenting.md` describes both formats. */
+/**
+ * Reads a talk from Markdown (`docs/presenting.md`). A talk is a list of stops, like slides. A scene is a stop with a
+ * live cluster, and is written like a lesson.
+ */
 import { t } from '@lingui/core/macro';
 import type { Tokens } from 'marked';
 import * as v from 'valibot';
@@ -85,7 +88,8 @@ function readStop(heading: Located<Tokens.Heading>, tokens: readonly Located[], 
       misplaced.line,
       t`This block needs a cluster. Put it into a “scene” block of four backquotes.`,
     );
-  const [settings, inline] = [onlyBlock(tokens, 'stop'), onlyBlock(tokens, 'scene')];
+  const settings = onlyBlock(tokens, 'stop');
+  const inline = onlyBlock(tokens, 'scene');
   const given = readYaml(stopSchema, settings?.token.text ?? '', (settings ?? heading).line + 1);
   const rest = tokens.filter((located) => located !== settings && located !== inline);
   const { title, predict, blocks = [] } = readStep(heading, rest, null);

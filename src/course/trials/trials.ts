@@ -69,7 +69,8 @@ export class TrialPlayer extends MovePlayer {
     for (const move of moves) {
       const result = await this.play(move);
       if (!result || result.exit === 0) continue;
-      const [command, message] = [actionText(move), result.screen.findLast(isMessage) ?? ''];
+      const command = actionText(move);
+      const message = result.screen.findLast(isMessage) ?? '';
       throw new TrialFailure(t`Tried on a copy: ${command} fails. ${message}`);
     }
     const texts = moves.flatMap((move) => actionText(move) || []);
@@ -102,6 +103,7 @@ function actionText(move: Move): string {
 const triedOnCopyText = (actions: string, saw: string): string =>
   actions ? t`Tried on a copy: ${actions}. ${saw}` : t`Tried on a copy, a little later: ${saw}`;
 
+/** Plays the `after` actions on the copy, such as powering off a node, and then evaluates the `then` check there. */
 async function tryActions({ after, then }: Extract<TrialCheck, { then: unknown }>, sandbox: Sandbox): Promise<Verdict> {
   const player = new TrialPlayer(sandbox);
   player.watch({ title: '', text: [], goals: [{ say: '', check: then }], solution: after });

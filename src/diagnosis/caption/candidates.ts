@@ -31,7 +31,7 @@ export const SOURCES: readonly ((input: CaptionInput) => Candidate[])[] = [
 ];
 
 function pageCandidates({ now, raftHold, isFollowing, reportAt = NEVER }: CaptionInput): Candidate[] {
-  const offers: [unknown, Candidate][] = [
+  const offers: [holds: unknown, candidate: Candidate][] = [
     [raftHold, { tier: 'exploring', since: NEVER, topic: { is: 'held-messages' } }],
     [isFollowing, { tier: 'exploring', since: NEVER, topic: { is: 'followed-request' } }],
     [now >= reportAt, { tier: 'news', since: reportAt, topic: { is: 'report' } }],
@@ -47,8 +47,8 @@ function pageCandidates({ now, raftHold, isFollowing, reportAt = NEVER }: Captio
 function requestCandidates({ now, typedRequest: request, story }: CaptionInput): Candidate[] {
   if (!request) return [];
   // `run` is the series of repeated requests to which the latest one belongs.
-  const since =
-    now - request.endedAt > LOOP_GAP && request.run.answers.length > 0 ? request.endedAt : request.run.since;
+  const hasRunEnded = now - request.endedAt > LOOP_GAP;
+  const since = hasRunEnded && request.run.answers.length > 0 ? request.endedAt : request.run.since;
   const isAnswer = request.run.failed === 0 && now - request.run.since < ANSWER_FOR;
   const isOvertaken = endOf(story) > since;
   const candidate: Candidate = { tier: isAnswer ? 'answer' : 'news', since, topic: { is: 'request', request } };
@@ -124,6 +124,7 @@ const inPlaceOfRecap: Placer = (note, input) =>
 const isSuperseded = ({ since }: Finding, { typedRequest: request }: CaptionInput): boolean =>
   Boolean(request && request.run.answers.length > 0 && since <= request.endedAt);
 
+/** Places a note by its role in the caption (`CaptionRole`). */
 const PLACE_BY_ROLE: Record<CaptionRole, Placer> = {
   'as-answer': (note, input) => !isSuperseded(note, input) && { tier: 'answer' },
   'as-symptom': (note, input) => !isSuperseded(note, input) && { tier: 'news' },

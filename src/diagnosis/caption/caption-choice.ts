@@ -72,9 +72,13 @@ function mayFollow(surprise: Surprise, topic: CaptionTopic, { now, story, lastAc
       surprise.since >= Math.min(beginningOf(topic.story), topic.story.beganByItself ? actedAt : now);
     const isRecap = !isInProgress(story);
     // Each kind of surprise says what it may follow: any story or only the one in which it arose, or only the recap.
-    return { 'any-story': true, 'own-story': aroseInStory, 'any-recap': isRecap, 'own-recap': aroseInStory && isRecap }[
-      kind.follows
-    ];
+    const isAllowed = {
+      'any-story': true,
+      'own-story': aroseInStory,
+      'any-recap': isRecap,
+      'own-recap': aroseInStory && isRecap,
+    };
+    return isAllowed[kind.follows];
   }
   const isAboutCluster = topic.is === 'finding' ? topic.finding.severity !== 'note' : topic.is === 'healthy';
   return isAboutCluster && (kind.isPresent || surprise.since >= actedAt);

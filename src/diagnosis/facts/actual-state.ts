@@ -64,6 +64,7 @@ export function stopCause(task: TaskView, machine: MachineView | undefined): Sto
   if (state === 'running' || state === 'paused') return isRerun ? 'container-rerun' : null;
   if (task.nodeId !== null && hasLeft(machine, task.nodeId)) return 'left';
   if (machine.daemon !== 'running') return 'daemon-stopped';
+  // Without a container on the host, the task has ended only if it once had one.
   const hasEnded = state === undefined ? task.containerId !== null : state !== 'created' && state !== 'restarting';
   return hasEnded ? 'container-ended' : null;
 }

@@ -15,15 +15,16 @@ export class RootCauseTracker {
   /** The id of the part at the root of each one's problem. */
   readonly #roots = new Map<SheetPart, string>();
   /** The id of the root for each missing dependency or error message. */
-  readonly #seen = new Map<string, string>();
+  readonly #rootsBySymptom = new Map<string, string>();
 
   /** Returns the id of the root cause, unless that is this part. `index` is that of the part's failed command. */
   trace(part: SheetPart, index: number, { lack, error }: CommandOutcome): string | undefined {
+    // The root is that of the part that should have provided it, or else of an earlier part with the same symptom.
     const provider = causeOf(splitCommands(part.text)[index] ?? '', lack, [...this.#roots.keys()]);
     const symptom = lack?.name ? `${lack.kind} ${lack.name}` : LASTING_ERROR.exec(error ?? '')?.[0];
-    const root = provider ? this.#roots.get(provider) : this.#seen.get(symptom ?? '');
+    const root = provider ? this.#roots.get(provider) : this.#rootsBySymptom.get(symptom ?? '');
     this.#roots.set(part, root ?? part.id);
-    if (symptom) this.#seen.set(symptom, root ?? part.id);
+    if (symptom) this.#rootsBySymptom.set(symptom, root ?? part.id);
     return root;
   }
 }

@@ -49,18 +49,18 @@ export function unambiguousFiles(
   const found = inFolder(lack.name, folder);
   const isEntered = (prefix: string): boolean => prefix !== '' && `${directory}/`.endsWith(`/${prefix}`);
   // Killercoda keeps a scenario's files beside its index.
-  const scenario = (prefix: string): string => prefix.replace(/assets\/$/, '');
+  const scenarioDirectory = (prefix: string): string => prefix.replace(/assets\/$/, '');
   const isAssets = (prefix: string): boolean =>
-    pageDirectory.startsWith(scenario(prefix)) &&
-    Object.hasOwn(folder.files, `${scenario(prefix)}index.json`) &&
-    prefix !== scenario(prefix);
+    pageDirectory.startsWith(scenarioDirectory(prefix)) &&
+    Object.hasOwn(folder.files, `${scenarioDirectory(prefix)}index.json`) &&
+    prefix !== scenarioDirectory(prefix);
   // Of several matches, the one in the terminal's directory wins, then the assets, the page's directory and the root.
   return [isEntered, isAssets, (prefix: string) => prefix === pageDirectory, (prefix: string) => prefix === '']
     .map((isMeant) => found.find(({ prefix }) => isMeant(prefix)))
     .find(Boolean)?.files;
 }
 
-/** Finds the missing path, or its tail, in any directory of the folder. Each offer includes the files beside it. */
+/** Finds `app/db.env`, or else `db.env`, in any directory (`prefix`) of the folder, with the files beside it. */
 function inFolder(
   missing: string,
   { name: folderName, files }: NonNullable<SheetDocument['folder']>,

@@ -91,7 +91,9 @@ export function downloadOf(line: string): { url: string; path: string } | undefi
 /** The variables that a command reads and does not set. Those in single quotes are for another shell. */
 export function variablesOf(line: string): string[] {
   const text = line.replace(/"(?:\\.|[^"\\])*"|'[^']*'/g, (quoted) => (quoted.startsWith("'") ? '' : quoted));
-  const own = new Set(text.match(/\b\w+(?==)|(?<=\b(?:for|read) )\w+/g));
-  const names = [...text.matchAll(/(?<![\\$])\$(?:([A-Za-z_]\w*)|\{([A-Za-z_]\w*)\})/g)].map(([, a, b]) => a ?? b!);
-  return [...new Set(names)].filter((name) => !own.has(name) && !/^(RANDOM|SECONDS|E?UID)$/.test(name));
+  const assigned = new Set(text.match(/\b\w+(?==)|(?<=\b(?:for|read) )\w+/g));
+  const names = [...text.matchAll(/(?<![\\$])\$(?:([A-Za-z_]\w*)|\{([A-Za-z_]\w*)\})/g)].map(
+    ([, bare, braced]) => bare ?? braced!,
+  );
+  return [...new Set(names)].filter((name) => !assigned.has(name) && !/^(RANDOM|SECONDS|E?UID)$/.test(name));
 }

@@ -118,16 +118,16 @@ export function judgeCommand(
   if (lines.length === 0 && SHOWS_ANSWER.test(normalized))
     return inconclusive(t`${command} has printed nothing, so the request may have failed.`);
   if (trace.isUnsaved) return inconclusive(t`${command} was closed without saving.`);
-  const [joined, shown] = [lines.join('\n'), printed.text].map((text) => /joined a swarm as a (\w+)/.exec(text)?.[1]);
-  if (printed.isLastCommand && joined && shown && joined !== shown)
+  const [joinedRole, shownRole] = [lines.join('\n'), printed.text].map(
+    (text) => /joined a swarm as a (\w+)/.exec(text)?.[1],
+  );
+  if (printed.isLastCommand && joinedRole && shownRole && joinedRole !== shownRole)
     return {
       outcome: 'fails',
       reason: t`The host has joined in another role than the sheet shows. Undo that, and choose the other token.`,
     };
-  if (
-    printed.isLastCommand &&
-    [printed.text, printed.later ?? printed.text].every((text) => listsNothing(normalized, lines, text))
-  )
+  const shownOutputs = [printed.text, printed.later ?? printed.text];
+  if (printed.isLastCommand && shownOutputs.every((text) => listsNothing(normalized, lines, text)))
     return {
       outcome: 'fails',
       reason: t`${command} lists nothing here, but the sheet shows rows.`,
@@ -177,9 +177,8 @@ function listsNothing(command: string, lines: readonly string[], text: string): 
   if (lines.length === 0) return shown.length > (shownHead ? 1 : 0);
   // A narrow terminal wraps the head, so a row has something other than capitals.
   const hasRows = shown.slice(1).some((one) => /[a-z\d]/.test(one));
-  return (
-    lines.length === 1 && head !== undefined && (shownHead ? head === shownHead && hasRows : /^\w{12} /m.test(text))
-  );
+  const hasOnlyHead = lines.length === 1 && head !== undefined;
+  return hasOnlyHead && (shownHead ? head === shownHead && hasRows : /^\w{12} /m.test(text));
 }
 
 /** Returns the name of a service that a list shows without tasks, and that has some in the sheet's list. */

@@ -28,7 +28,7 @@ export interface FailureContext {
 const SECONDS_UNTIL_DOWN = 20;
 /** A removed service keeps its port until its tasks have stopped, for which they get 10 s. */
 const SECONDS_UNTIL_FREE = 15;
-const ID = /^[a-z\d]{12,}$/;
+const NODE_ID = /^[a-z\d]{12,}$/;
 
 const commandsOn = (host: string, ...commands: string[]): Preparation['steps'] =>
   commands.map((command) => ({ host, command }));
@@ -47,6 +47,7 @@ export function preparationFor({ kind, name }: Lack, context: FailureContext): P
     onManager(t`Remove the service ${service} first`, `docker service rm ${service}`);
   switch (kind) {
     case 'vacancy':
+      // The service `name` holds the name or port that the command wants.
       return removeService(name);
     case 'container-name': {
       const container = name;
@@ -92,7 +93,7 @@ export function preparationFor({ kind, name }: Lack, context: FailureContext): P
         return machine.power && machine.swarm === 'inactive'
           ? { label: t`Join ${node} to the swarm first`, steps: join }
           : undefined;
-      if (!isHostName(name) || ID.test(name) || machines.length >= maxMachines) return undefined;
+      if (!isHostName(name) || NODE_ID.test(name) || machines.length >= maxMachines) return undefined;
       return {
         label: t`Add the node ${node} first`,
         steps: [...commandsOn(host, `docker-machine create ${name}`), ...join],

@@ -104,8 +104,8 @@ function failedStart(tasks: readonly TaskView[], service: string): TaskView | un
     ({ serviceId, err, exitCode }) => serviceId === service && err !== '' && exitCode !== LOST_EXIT_CODE,
   );
   const latest = failed.toSorted((a, b) => b.createdAt - a.createdAt)[0];
-  if (!latest || SIGNAL_EXIT_CODES.includes(latest.exitCode ?? 0))
-    return latest?.err.includes('unhealthy') ? latest : undefined;
+  if (!latest) return undefined;
+  if (SIGNAL_EXIT_CODES.includes(latest.exitCode ?? 0)) return latest.err.includes('unhealthy') ? latest : undefined;
   return latest.state !== 'failed' || latest.since - latest.createdAt < STARTUP_WINDOW ? latest : undefined;
 }
 

@@ -117,6 +117,7 @@ export class History {
     if (waiting) waiting.unallocated = event.data.reasonCode;
     this.raft.note(event);
     if (this.raft.released?.id === event.id) this.quietUpTo = event.id;
+    // After `--force-new-cluster`, whatever was decided beyond the surviving manager's log is lost.
     if (event.kind === 'manager.leader.started' && this.raft.leaderships.at(-1)?.forced && event.data.knownUpTo)
       this.services.forgetDecisionsAfter(event.data.knownUpTo);
     this.services.note(event, input !== undefined);

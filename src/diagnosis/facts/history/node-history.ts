@@ -42,7 +42,7 @@ export class MachineRecord {
   hasDeparted: boolean = false;
   /** The first session that its agent opened after `repaired`. */
   firstSession: EventRef | null = null;
-  /** `isRetrying`: it has started again on the full disk, and has not failed since. */
+  /** Its manager's failure. `isRetrying`: it has started again on the full disk, and has not failed since. */
   managerFailed: (EventRef & { error: string; isRetrying: boolean }) | null = null;
   /** When its Raft log was lost, if it has not run a manager since. */
   logLost: EventRef | null = null;
@@ -199,6 +199,7 @@ export class NodeHistory {
       case 'node.silent': {
         const { waited, periods, afterElection } = event.data;
         this.#node(event).givenUp = ref;
+        // The last heartbeat came `waited` ago. The next counts as overdue one period and a second after it.
         this.#node(event).overdueAt = afterElection ? null : event.at - waited + waited / periods + SECOND;
         return;
       }
