@@ -57,6 +57,7 @@ export function unreadyNodes({ refused = [] }: Assignment): string[] {
   return refused.filter((node) => firstRejectionOf(node)?.code === 'not-ready').map(([name]) => name);
 }
 
+/** The fifth item of a rejected node lists its reasons, one for each filter that it failed. */
 const firstRejectionOf = ([, , , , [first]]: RejectedNode): NodeRejection | undefined => first;
 
 const stateOf = (rejection: NodeRejection | undefined): string =>
@@ -84,7 +85,6 @@ function unmetRequirement({ filters = {}, refused = [], requirements = [] }: Ass
       .map(firstRejectionOf)
       .flatMap((one) => (one?.code === 'constraint' ? one.key + one.operator + one.value : [])),
   );
-  return expression && others.length === 0 && refused.length < TRACED_REJECTIONS
-    ? [{ is: 'constraint', expression }]
-    : [];
+  const isSharedByAll = others.length === 0 && refused.length < TRACED_REJECTIONS;
+  return expression && isSharedByAll ? [{ is: 'constraint', expression }] : [];
 }

@@ -26,6 +26,7 @@ export function workingQuorum({ machines, quorum, links, nodes }: Topology): Wor
   return cached.result;
 }
 
+/** Replaces the reported reachability and leader with what the hosts' state and their links really allow. */
 function corrected(topology: Topology, quorum: QuorumView): WorkingQuorum {
   // The hosts of a real swarm cannot be examined, so its manager's opinion stands.
   if (topology.machines[0]?.known === 'node') return { ...quorum, staleLeader: null };

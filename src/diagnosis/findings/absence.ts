@@ -9,6 +9,7 @@ import { silencingClock } from './clock-wrong/rule.ts';
 import { hasBadLink } from './link-degraded/rule.ts';
 import type { FindingEntry, FindingSet } from './rule.ts';
 
+/** The repaired nodes that are not back in the swarm yet, and still may be, such as a host that has just booted. */
 export function rejoiningNodes({ returned, now, reach }: Situation, found: FindingSet): ReturnedMachine[] {
   // A node may work in the other swarm, and never return to this one.
   if (found.ofCluster('several-swarms')) return [];
@@ -74,7 +75,7 @@ export function absenceCauses(
   }
   // The host works, so the cause is a partition, a stopped manager, a slow clock, a firewall or a bad link.
   const isCutFromManager = reach.group.some((manager) => history.links.cutSince(name, manager.name));
-  const links = found.ofCluster('link-degraded');
+  const degradedLinks = found.ofCluster('link-degraded');
   const machine = situation.machineNamed(name);
   const hasBadLinkToManager = reach.group.some(
     (manager) => machine && hasBadLink([machine, manager], situation.snapshot.links),
@@ -98,7 +99,7 @@ export function absenceCauses(
     found.get(id, 'manager-stopped'),
     silencingClock(name, situation, found),
     isLockedOut ? firewalls.find((entry) => entry.figures.from && likelihood(entry) >= 0) : null,
-    hasBadLinkToManager && !reach.group.every(dropsRaft) ? links : null,
+    hasBadLinkToManager && !reach.group.every(dropsRaft) ? degradedLinks : null,
     ...firewalls,
   ];
 }

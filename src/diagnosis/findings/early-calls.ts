@@ -24,10 +24,10 @@ export function earlyCallOf(connection: ConnectionView, situation: Situation): E
   const runs = failures.filter(({ at }) => at === lastFailure.at || situation.now - at < FAILURE_COUNTS_FOR);
   if (!runs.every((run) => isTargetUnknown(run) || isBooting(run))) return null;
   const service = targetServiceOf(connection, situation);
-  if (!service || !canReach(connection, service, situation))
-    return mayBeDeployedYet(connection, situation)
-      ? { connection: key, target: connection.target.host, isWaiting: true }
-      : null;
+  if (!service || !canReach(connection, service, situation)) {
+    if (!mayBeDeployedYet(connection, situation)) return null;
+    return { connection: key, target: connection.target.host, isWaiting: true };
+  }
   const record = situation.historyOf(service);
   if (!record?.created || !runs.every((run) => isDuringFirstStart(run, record))) return null;
   const call = { connection: key, target: service.name };

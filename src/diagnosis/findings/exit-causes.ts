@@ -37,6 +37,7 @@ export function unreachedHostOf(service: ServiceView, at: Micros, situation: Sit
   const calls = failedCalls(service, at, situation, from)
     .filter(({ host }) => !isOwnName(host, service))
     .sort((a, b) => b.run.at - a.run.at);
+  // `{}` means that no host is to blame.
   const unanswered = calls.find(({ run, lastSuccessAt }) => lastSuccessAt <= run.at)?.host;
   if (unanswered !== undefined) {
     // The end of another service's task breaks its connections without a failed request, and may be the reason instead.

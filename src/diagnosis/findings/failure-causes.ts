@@ -68,13 +68,15 @@ export function loadBehind(
   return loads.findLast(unlessCaughtUp) ?? loads.find(({ since }) => situation.now - since.at < FAILURE_COUNTS_FOR);
 }
 
+/** Returns the called service: by published port for an outside client, else by its id, else by the dialled name. */
 export function targetServiceOf({ from, to, target }: ConnectionView, situation: Situation): ServiceView | undefined {
   const { services } = situation.snapshot;
   if (!from)
     return services.find(({ ports }) =>
       ports.some(({ published, protocol }) => published === target.port && protocol === target.protocol),
     );
-  const [caller, host] = [situation.serviceWithId(from.id), target.host.replace(/^tasks\./, '')];
+  const caller = situation.serviceWithId(from.id);
+  const host = target.host.replace(/^tasks\./, '');
   return (
     situation.serviceWithId(to?.id) ??
     services.find((service) => caller && resolves(caller, service, host)) ??
@@ -146,7 +148,7 @@ function causeOf(call: FailedCall, situation: Situation, found: FindingSet): Cau
 /** Looks up the finding of the fault that the network has named. Returns null if it has named none. */
 function networkFault({ run: { detail }, target }: FailedCall, { machineNamed }: Situation, found: FindingSet): Cause {
   const nodeId = detail && 'node' in detail ? machineNamed(detail.node)?.nodeId : undefined;
-  const links = found.ofCluster('link-degraded');
+  const degradedLinks = found.ofCluster('link-degraded');
   switch (detail?.code) {
     case 'powered-off':
     case 'daemon-down':
@@ -167,7 +169,7 @@ function networkFault({ run: { detail }, target }: FailedCall, { machineNamed }:
     case 'link-congested':
     case 'packet-loss':
     case 'backoff':
-      return links;
+      return degradedLinks;
     case 'mtu-exceeded':
       return found.get(nodeId, 'mtu-mismatch');
     case 'subnet-overlap':
@@ -177,10 +179,10 @@ function networkFault({ run: { detail }, target }: FailedCall, { machineNamed }:
       return undefined;
     case 'no-reply':
     case 'server-silent': {
-      if (!links) return null;
+      if (!degradedLinks) return null;
       // A paused task may also hang behind the service that was called.
-      const isLinkLikelier = links.severity === 'problem' || found.withCode('task-paused').length === 0;
-      return found.get(target?.id, 'task-paused') ?? (isLinkLikelier ? links : undefined);
+      const isLinkLikelier = degradedLinks.severity === 'problem' || found.withCode('task-paused').length === 0;
+      return found.get(target?.id, 'task-paused') ?? (isLinkLikelier ? degradedLinks : undefined);
     }
     default:
       return null;
@@ -223,6 +225,7 @@ function taskCause(service: ServiceView, run: FailureRun, situation: Situation, 
   const isUnlearnedName = (run.drop ?? run.reason) === 'name not found' && !hasNoRunningTask;
   const entry = situation.machineNamed(run.via);
   const isFrozen = (lacksTaskKnowledge(run) || run.detail?.code === 'no-reply') && entry?.troubles?.paused;
+  // In order: no task can start, the node is frozen, an update has lost a host, tasks fail, or all hosts are absent.
   return (
     (hasNoRunningTask ? found.get(service.id, ...WITHOUT_TASKS) : undefined) ??
     (isFrozen ? found.absenceOf(entry?.nodeId) : undefined) ??
@@ -262,14 +265,14 @@ export const isServerSilent = ({ detail }: FailureRun): boolean => detail?.code 
 
 /**
  * Returns the known cause of a service's own failed requests, or of those of the services that it waits for. With
- * `isFar`, the service itself still answers, so only its timeouts count.
+ * `onlyTimeouts`, the service itself still answers, so only its timeouts count.
  */
 function causeBehind(
   service: ServiceView,
   situation: Situation,
   found: FindingSet,
   seen = new Set<string>(),
-  isFar = false,
+  onlyTimeouts = false,
 ): FindingEntry | undefined {
   seen.add(service.id);
   const answering: ServiceView[] = [];
@@ -277,7 +280,7 @@ function causeBehind(
     if (connection.from?.id !== service.id) continue;
     const target = targetServiceOf(connection, situation);
     for (const run of connection.failures ?? []) {
-      if (situation.now - run.at >= FAILURE_COUNTS_FOR || (isFar && run.reason !== 'timed out')) continue;
+      if (situation.now - run.at >= FAILURE_COUNTS_FOR || (onlyTimeouts && run.reason !== 'timed out')) continue;
       const isFurther = target && isServerSilent(run) && !seen.has(target.id);
       const cause =
         causeOf({ run, port: connection.target.port, target }, situation, found) ??

@@ -45,6 +45,7 @@ export function findingTextOf(finding: Finding, findings: readonly Finding[]): S
   };
 }
 
+/** Uses the caption's `recovered` line as its second one (`rest`) if no current finding speaks against a recovery. */
 const captionNow = (
   { recovered, ...lines }: NonNullable<FindingText['caption']>,
   findings: readonly Finding[],

@@ -194,6 +194,7 @@ export class ServiceHistory {
     // A job that runs again removes all its old tasks. Those that their slot has forgotten must not return as its
     // newest.
     if (event.kind === 'task.desired' && event.data.from === 'shutdown' && !this.tasks.has(id)) return;
+    // A slot's key is its number, or the node's id for a global service, whose tasks have no number.
     const task =
       this.tasks.get(id) ??
       (service && namesSlot && this.#addTask(service, id, String(event.data.slot || (nodeId ?? 0))));
@@ -280,7 +281,8 @@ export class ServiceHistory {
     // A watched swarm may report the end of a task and the decision to replace it at the same time.
     if ((task.stopped && task.stopped.at < ref.at) || this.#wasLostWithNode(task)) return;
     const hasRun = state !== 'rejected' && !error.startsWith('starting container failed');
-    const kind = !hasRun ? 'rejected' : error.includes('unhealthy container') ? 'unhealthy' : 'exited';
+    const exitKind = error.includes('unhealthy container') ? 'unhealthy' : 'exited';
+    const kind = hasRun ? exitKind : 'rejected';
     const wasDiskFull =
       task.wasOnFullDisk && !hasRun && /No such image|no space left/.test(error) && !imageMeantIn(error);
     this.#fail(service, task, ref, {
@@ -321,7 +323,8 @@ export class ServiceHistory {
     const { drainAsked, givenUp, down } = this.#nodes.nodes.get(nodeId ?? '') ?? {};
     const wasStoppedBy = (change: EventRef | null | undefined): boolean =>
       isOfUpdate && isAfter(change, created) && isAfter(stopped, change);
-    return wasStoppedBy(drainAsked) ? 'drained' : wasStoppedBy(givenUp ?? down) ? 'down' : undefined;
+    if (wasStoppedBy(drainAsked)) return 'drained';
+    return wasStoppedBy(givenUp ?? down) ? 'down' : undefined;
   }
 
   /** Returns true if the task died with its node, which reports that only when it returns. */
@@ -404,6 +407,7 @@ function opensSlot(task: TaskRecord, reason: string | undefined): boolean {
   return before === undefined || before.stopped?.isRemoved === true || (before.ended !== null && !before.stopped);
 }
 
+/** Updates a service's record from a `service.*` event, as after `docker service scale` or `docker service update`. */
 function noteService(service: ServiceRecord, event: TraceEvent): void {
   const ref = refOf(event);
   switch (event.kind) {
@@ -460,11 +464,8 @@ function noteService(service: ServiceRecord, event: TraceEvent): void {
     case 'service.update-status': {
       const { state } = event.data;
       // A watched swarm shows only the status, and a short update can be over before it is read.
-      if (
-        state === 'updating' ||
-        (service.specChanged && isAfter(service.specChanged, service.update) && !state.startsWith('rollback'))
-      )
-        beginUpdate(service, ref);
+      const hasNewerTemplate = (): boolean => isAfter(service.specChanged, service.update);
+      if (state === 'updating' || (hasNewerTemplate() && !state.startsWith('rollback'))) beginUpdate(service, ref);
       const { update } = service;
       if (!update) return;
       if (state === 'rollback_started' && !update.isManualRollback) {

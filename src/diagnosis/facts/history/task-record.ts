@@ -109,13 +109,14 @@ export function failureOf(
   const previousFailure =
     before && !before.stopped?.isRemoved && hasCurrentSpec(before, specChanged) ? before.failure : null;
   const isRejected = details.kind === 'rejected';
+  const mayHaveLostDependency = followsStop && details.kind === 'exited' && lifetime > 2 * QUICK_FAILURE_WITHIN;
   // A task that lived much longer than the previous one has ended the streak too.
   const continuesStreak =
     previousFailure &&
     ((isRejected && !hasStartedSince) || !previousFailure.isNeverStarted) &&
     previousFailure.kind !== 'killed' &&
     details.kind !== 'killed' &&
-    !(followsStop && details.kind === 'exited' && lifetime > 2 * QUICK_FAILURE_WITHIN) &&
+    !mayHaveLostDependency &&
     lifetime <= Math.min(LONGEST_IN_STREAK, Math.max(OUTLIVES_STREAK, 3 * previousFailure.lifetime));
   // Two exits far apart are no loop, so a much quicker third one has nothing to do with the first.
   const isNewLoop =
@@ -123,12 +124,14 @@ export function failureOf(
     previousFailure.kind === 'exited' &&
     previousFailure.streak === 2 &&
     previousFailure.lifetime > 2 * Math.max(lifetime, QUICK_FAILURE_WITHIN);
+  const streak = continuesStreak ? previousFailure.streak + 1 : 1;
+  const streakSince = continuesStreak ? previousFailure.streakSince : ref;
   return {
     ...ref,
     ...details,
     lifetime,
-    streak: isNewLoop ? 2 : continuesStreak ? previousFailure.streak + 1 : 1,
-    streakSince: isNewLoop ? refOf(previousFailure) : continuesStreak ? previousFailure.streakSince : ref,
+    streak: isNewLoop ? 2 : streak,
+    streakSince: isNewLoop ? refOf(previousFailure) : streakSince,
     isNeverStarted: isRejected && (!continuesStreak || previousFailure.isNeverStarted),
   };
 }

@@ -44,6 +44,7 @@ export function absentNodes(situation: Situation): AbsentNode[] {
   // A node has no host name until its agent has connected once.
   for (const node of snapshot.nodes)
     if (node.machine !== '') add(node.machine, node.id, node.manager ? 'manager' : 'worker', node);
+  // While no manager runs, no node is listed, so the hosts' own identities stand in.
   if (!snapshot.quorum)
     for (const { name, nodeId, role } of snapshot.machines) if (nodeId && role) add(name, nodeId, role);
   for (const { name, id } of lostMembers(snapshot, history)) add(name, id, 'manager');
@@ -84,9 +85,9 @@ function outageSince(
   const isSameNode = machine !== undefined && machine.nodeId === id;
   const isLocked = machine?.swarm === 'locked' || machine?.startsLocked === true;
   const isSwarmStopped = isLocked || machine?.swarm === 'error';
-  const found = machine && outageOf(machine, reach, links);
+  const hostFault = machine && outageOf(machine, reach, links);
   // Nothing has happened to a node whose only manager is disconnected.
-  const outage = found === 'partition' && disconnectedManager(reach) ? null : found;
+  const outage = hostFault === 'partition' && disconnectedManager(reach) ? null : hostFault;
   const record = history.machine(name);
   // A power cut can undo a departure that had not reached the disk.
   const hasLeft = record?.hasDeparted && !(isSameNode && isAfter(record.started, record.departures.at(-1)));
@@ -151,9 +152,8 @@ export function unreachableLeader(
   { leader }: Reachability,
   { links }: History,
 ): string | null {
-  return machine?.raft && leader !== null && links.cutSince(machine.name, leader) && leader !== machine.name
-    ? leader
-    : null;
+  if (!machine?.raft || leader === null) return null;
+  return links.cutSince(machine.name, leader) && leader !== machine.name ? leader : null;
 }
 
 /** Returns true for the entry that a refused join has left behind. */

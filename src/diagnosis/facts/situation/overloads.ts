@@ -43,6 +43,7 @@ export interface Overload {
   stage: 'overloaded' | 'catching-up' | 'caught-up';
   /** When it fell behind, or caught up. */
   since: Micros;
+  /** Requests or items a second. */
   arriving: number;
   loads: TaskLoad[];
   job: WorkProfile;
@@ -54,6 +55,7 @@ export interface Overload {
   favoured: TaskLoad | undefined;
 }
 
+/** A backlog's `until` is null while it lasts. */
 const isRecent = ({ until }: Behind, now: Micros): boolean => until === null || now - until < RECOVERY_REPORTED_FOR;
 
 export function findOverloads(situation: Situation): Overload[] {
@@ -125,9 +127,8 @@ function overloadOf(service: ServiceView, queues: readonly Queue[], situation: S
     const since = Math.min(...ongoing.map((backlog) => backlog.since));
     return { ...overload, stage: lacksCapacity || favoured ? 'overloaded' : 'catching-up', since };
   }
-  return lacksCapacity
-    ? null
-    : { ...overload, stage: 'caught-up', since: Math.max(...significant.map(({ until }) => until ?? 0)) };
+  if (lacksCapacity) return null;
+  return { ...overload, stage: 'caught-up', since: Math.max(...significant.map(({ until }) => until ?? 0)) };
 }
 
 /**
@@ -136,7 +137,9 @@ function overloadOf(service: ServiceView, queues: readonly Queue[], situation: S
  * was short.
  */
 function isBurst({ since, until }: Behind, loads: readonly TaskLoad[], saturationRate: number, now: Micros): boolean {
-  const [age, span] = [Math.floor(now / SECOND) - Math.floor(since / SECOND), BEHIND_AFTER / SECOND];
+  // Both are in seconds, because `arrivals` has one count for each second, the newest first.
+  const age = Math.floor(now / SECOND) - Math.floor(since / SECOND);
+  const span = BEHIND_AFTER / SECOND;
   if (age + span > ARRIVAL_SECONDS) return (until ?? now) - since < (ARRIVAL_SECONDS - span - 1) * SECOND;
   const rateAt = (at: number): number =>
     sum(loads.flatMap(({ arrivals = [] }) => arrivals.slice(at, at + span))) / span;

@@ -44,8 +44,8 @@ export function returnedMachines(situation: Situation): ReturnedMachine[] {
   for (const [name, { repaired, reconnected }] of history.nodes.machines) {
     if (!repaired || !(isRelevant(repaired) || awaitsQuorum(name, repaired))) continue;
     // The only manager has led all along without its cable, so it is the others that return.
-    const [only, second] = repaired === reconnected ? managersAt(repaired, situation) : [];
-    const isOnlyManager = only === name && second === undefined;
+    const managers = repaired === reconnected ? managersAt(repaired, situation) : [];
+    const isOnlyManager = managers.length === 1 && managers[0] === name;
     if (!isOnlyManager) add(name, repaired, false);
     else for (const other of situation.snapshot.machines) if (other.name !== name) add(other.name, repaired, true);
   }
@@ -63,7 +63,8 @@ export function returnedMachines(situation: Situation): ReturnedMachine[] {
     const rejoined = rejoinedAt(machine, node, repair.repaired, situation);
     if (!rejoined && hasLostLeaderSince(machine, node, repair.repaired, situation)) return [];
     // A rotation of the root CA can refuse a working node for a moment.
-    return refused && !(rejoined && isAfter(refused, rejoined)) ? [] : { machine, node, ...repair, rejoined };
+    const isShutOut = refused && !(rejoined && isAfter(refused, rejoined));
+    return isShutOut ? [] : { machine, node, ...repair, rejoined };
   });
 }
 
@@ -78,7 +79,7 @@ function isKeptOut(machine: MachineView, { reach, snapshot, history }: Situation
   );
 }
 
-/** After a short outage, an agent goes on with its old session. */
+/** After a short outage, an agent goes on with its old session (its connection to a manager). */
 const hasKeptSession = (name: string, repaired: EventRef, { history, now }: Situation): boolean =>
   (history.nodes.sessionless.get(name)?.at ?? now) - repaired.at >= SESSION_PROVED_AFTER;
 
@@ -172,18 +173,21 @@ function rejoinedAt(
   if (now < repaired.at + BOOT_TIME || machine.daemon !== 'running') return null;
   const { firstSession = null, managerFailed } = history.machine(machine.name) ?? {};
   const { ready = null } = history.node(machine.nodeId) ?? {};
-  const after = (ref: EventRef | null | undefined): EventRef | null => (ref && isAfter(ref, repaired) ? ref : null);
+  const ifSinceRepair = (ref: EventRef | null | undefined): EventRef | null =>
+    ref && isAfter(ref, repaired) ? ref : null;
   // A registration that was on its way can make a node Ready long before its agent has a session.
-  const backAt = latest([{ id: repaired.id, at: repaired.at + BOOT_TIME }, after(ready) ?? after(firstSession)]);
+  const booted = { id: repaired.id, at: repaired.at + BOOT_TIME };
+  const backAt = latest([booted, ifSinceRepair(ready) ?? ifSinceRepair(firstSession)]);
   // No manager runs any more, so only the history knows.
-  if (!node) return after(firstSession) && backAt;
+  if (!node) return ifSinceRepair(firstSession) && backAt;
   // A session is all that a worker needs. A manager may still cause an election, but not one that follows a later
   // input.
-  const wasMember = machine.role === 'manager' && node.manager !== null && !after(history.raft.admitted.get(node.id));
+  const wasMember =
+    machine.role === 'manager' && node.manager !== null && !ifSinceRepair(history.raft.admitted.get(node.id));
   const needsNoLeader =
     !wasMember || Boolean(managerFailed && machine.troubles?.diskFull) || isAfter(history.lastInput, backAt);
   const hasSession =
-    Boolean(after(firstSession) || after(ready) || hasKeptSession(machine.name, repaired, situation)) &&
+    Boolean(ifSinceRepair(firstSession) || ifSinceRepair(ready) || hasKeptSession(machine.name, repaired, situation)) &&
     node.state !== 'down';
   if (hasSession && needsNoLeader) return backAt;
   // Its log proves that it has followed a leader since, even if a bad link makes it lose that one now and then.
@@ -196,5 +200,5 @@ function rejoinedAt(
     machine.raft === null || node.manager === null || (machine.raft.leader !== null && machine.raft.term === term);
   const isBack =
     reach.leader !== null && followsLeader && machine.sessionWith !== null && node.state === 'ready' && !node.silence;
-  return isBack ? latest([backAt, machine.raft && after(history.raft.lastLeadership)]) : null;
+  return isBack ? latest([backAt, machine.raft && ifSinceRepair(history.raft.lastLeadership)]) : null;
 }

@@ -169,6 +169,7 @@ export class Situation {
     return this.history.task(id);
   }
 
+  /** The nodes that have failed, are cut off or have left. */
   get absent(): AbsentNode[] {
     this.#absent ??= absentNodes(this);
     return this.#absent;
@@ -201,6 +202,7 @@ export class Situation {
     return container?.state === 'running' ? container.health : undefined;
   }
 
+  /** The hosts whose fault was repaired recently. */
   get returned(): ReturnedMachine[] {
     this.#returned ??= returnedMachines(this);
     return this.#returned;
@@ -217,6 +219,7 @@ export class Situation {
     return this.#overloads;
   }
 
+  /** The tasks that the managers count as running, although their containers no longer run. */
   get deadTasks(): DeadTask[] {
     this.#dead ??= this.isWatched ? [] : deadTasks(this, this.#caches);
     return this.#dead;
@@ -244,14 +247,11 @@ export class Situation {
    * reported as running, although they are unwanted or their node is Down.
    */
   get servicesWithStaleCount(): ReadonlySet<string | null> {
-    const staleTasksOn = ({ id, node }: AbsentNode): TaskView[] =>
-      this.tasks
-        .on(id)
-        .filter(
-          (task) =>
-            task.state === 'running' &&
-            (!isWanted(task) || (node?.state === 'down' && task.desiredState === 'running')),
-        );
+    const staleTasksOn = ({ id, node }: AbsentNode): TaskView[] => {
+      const isGivenUp = (task: TaskView): boolean =>
+        !isWanted(task) || (node?.state === 'down' && task.desiredState === 'running');
+      return this.tasks.on(id).filter((task) => task.state === 'running' && isGivenUp(task));
+    };
     this.#servicesWithStaleCount ??= new Set(this.absent.flatMap(staleTasksOn).map(({ serviceId }) => serviceId));
     return this.#servicesWithStaleCount;
   }

@@ -43,6 +43,7 @@ export function slotFailures(
     // `later` is the failed task and its successors. The failure no longer matters if the slot is unwanted, has a new
     // spec, or has got past it.
     const later = slot.slice(slot.indexOf(record));
+    const successors = later.slice(1);
     const current = later.map(({ id }) => tasks.get(id)).findLast((task) => task && isWanted(task));
     const isNewSpec =
       !hasCurrentSpec(record, history?.specChanged ?? null) && failure.id < (history?.specChanged?.id ?? 0);
@@ -51,21 +52,17 @@ export function slotFailures(
     if (failure.kind === 'rejected' && (tasks.get(record.id)?.image ?? current.image) !== current.image) continue;
     if (isJob(service) && current.state === 'complete' && current.id !== record.id) continue;
     // No event reports a start that one leader wrote and only its successor committed.
-    if (current.state === 'running' && later.slice(1).some(({ id, running }) => id === current.id && !running))
-      continue;
+    if (current.state === 'running' && successors.some(({ id, running }) => id === current.id && !running)) continue;
     if (hasPassedRejection(record, current, tasks)) continue;
-    const isRepeating =
-      failure.streak >= (failure.lifetime <= QUICK_FAILURE_WITHIN || failure.kind === 'unhealthy' ? 2 : 3);
+    const failuresForLoop = failure.lifetime <= QUICK_FAILURE_WITHIN || failure.kind === 'unhealthy' ? 2 : 3;
+    const isRepeating = failure.streak >= failuresForLoop;
     const recoveryTime = timeToRecover(failure, isRepeating);
     // The slot has recovered if a successor has run for long enough, or has ended without a failure of its own.
     // Once a replacement has been evicted, a single failure is no longer what keeps the slot empty.
-    const hasRecovered = later
-      .slice(1)
-      .some(({ running, stopped, ended, failure: rejection }) =>
-        running
-          ? (stopped?.at ?? now) - running.at >= recoveryTime
-          : ended && !rejection && (!stopped || (!isRepeating && ended.id < stopped.id)),
-      );
+    const hasRecovered = successors.some(({ running, stopped, ended, failure: rejection }) => {
+      if (running) return (stopped?.at ?? now) - running.at >= recoveryTime;
+      return ended && !rejection && (!stopped || (!isRepeating && ended.id < stopped.id));
+    });
     if (!hasRecovered) found.push({ record, failure, current, isRepeating });
   }
   return found.sort(

@@ -1,4 +1,4 @@
-/** The latest command does not fit its definition, failed with a well-known error, or had no effect. */
+/** Explains the user's latest command if it had wrong arguments, failed with a well-known error, or had no effect. */
 import type { Refusal } from '../../../protocol/finding.ts';
 import type { MachineView, ServiceView } from '../../../protocol/snapshot.ts';
 import { isLaptop } from '../../../protocol/start.ts';
@@ -9,7 +9,7 @@ import { type FindingSet, machineSubject, type Rule } from '../rule.ts';
 import { refusalOf, shortErrorOf } from './refusals.ts';
 import { similarName } from './similar-name.ts';
 
-/** A shorter name may be the beginning of an ID by chance. */
+/** A name with fewer characters may be the beginning of an ID by chance. */
 const SHORT_ID = 6;
 
 /** These reasons compare a manager with those of the swarm that is shown. */
@@ -90,6 +90,7 @@ function userOf(reason: Refusal, user: string, name: string, situation: Situatio
   return task ? nameOf(task) : user;
 }
 
+/** Returns a manager's name: the leader, else one that is in contact, else any, even a locked one. */
 const anyManager = ({ reach, snapshot }: Situation): string | undefined =>
   reach.leader ??
   (reach.group[0] ?? snapshot.machines.find(({ role, swarm }) => role === 'manager' || swarm === 'locked'))?.name;

@@ -1,4 +1,7 @@
-/** A command waits for something that cannot happen now. A wait that is merely slow is no finding. */
+/**
+ * Reports a command that waits for something that cannot happen now, such as `docker service logs` for a Down node. A
+ * wait that is merely slow is no finding.
+ */
 import type { CommandWait } from '../../../protocol/command-report.ts';
 import type { Obstacle } from '../../../protocol/finding.ts';
 import { electedManager } from '../../../protocol/reachability.ts';
@@ -40,7 +43,8 @@ function blockedBy(wait: CommandWait, machine: MachineView, situation: Situation
     if ((!machine.raft || machine.troubles?.diskFull) && reach.hasQuorum) return null;
     // The winner of the election is about to take over.
     if (isInMajority && electedManager(reach)) return null;
-    const is = !reach.hasQuorum ? 'quorum' : isInMajority ? 'election' : 'cut-off';
+    const despiteQuorum = isInMajority ? 'election' : 'cut-off';
+    const is = reach.hasQuorum ? despiteQuorum : 'quorum';
     return reachesLeader ? null : { obstacle: { is }, cause: found.leaderOutage };
   }
   const service =

@@ -15,8 +15,8 @@ export const noEligibleNode = serviceRule<'no-eligible-node'>((service, situatio
   const hasEnded = found.get(service.id, 'not-restarted', 'service-finished');
   if (!mode.startsWith('global') || desired > 0 || hasEnded || completed || !situation.hasLeader) return null;
   const { lastEvent: since, changed: serviceChanged } = situation.historyOf(service) ?? {};
-  const changed = Math.max(since?.at ?? 0, situation.history.nodes.markedUnknown?.at ?? 0);
-  if (situation.now - changed < RECONCILED_WITHIN || situation.tasks.waiting(service.id).length > 0) return null;
+  const lastActivityAt = Math.max(since?.at ?? 0, situation.history.nodes.markedUnknown?.at ?? 0);
+  if (situation.now - lastActivityAt < RECONCILED_WITHIN || situation.tasks.waiting(service.id).length > 0) return null;
   // It has its desired state, 0/0. If something needs it, the failing requests are the problem.
   const stoppedTasks = situation
     .slotsOf(service.id)

@@ -32,17 +32,16 @@ export const noLeader: Rule<'no-leader'> = (situation, found) => {
     ...[...members].map((name) => history.machine(name)?.portOpened),
   ]);
   // These faults between managers can make elections fail.
-  const obstacles = found.all.filter(
-    (entry) =>
-      (entry.code === 'port-blocked' &&
-        entry.figures.carries === 'management' &&
-        members.has(entry.subject.name) &&
-        (entry.figures.from?.some((name) => members.has(name)) ?? true)) ||
-      (entry.code === 'disk-slow' && entry.severity === 'problem' && members.has(entry.subject.name)) ||
-      (entry.code === 'link-degraded' &&
-        entry.severity === 'problem' &&
-        entry.figures.nodes.some((name) => members.has(name))),
-  );
+  const obstacles = found.all.filter((entry) => {
+    if (entry.code === 'port-blocked') {
+      if (entry.figures.carries !== 'management' || !members.has(entry.subject.name)) return false;
+      // Without `from`, the port is closed to everyone.
+      return entry.figures.from?.some((name) => members.has(name)) ?? true;
+    }
+    if (entry.severity !== 'problem') return false;
+    if (entry.code === 'disk-slow') return members.has(entry.subject.name);
+    return entry.code === 'link-degraded' && entry.figures.nodes.some((name) => members.has(name));
+  });
   const elected = electedManager(reach);
   const outdated = elected ? undefined : blockingOutdatedManager(reach);
   return [

@@ -23,10 +23,8 @@ export const nodeDown: Rule<'node-down'> = (situation, found) =>
     const isVoting = !outage && situation.reach.group.some((manager) => manager.name === name);
     // No event reports a decision that one leader made and only the next one committed.
     // A frozen leader that resumes gives up on nodes that have long been Down.
-    const since =
-      givenUp && isAfter(givenUp, down) && !isAfter(down, ready)
-        ? (situation.history.raft.after(givenUp) ?? givenUp)
-        : down;
+    const isDownUnreported = givenUp && isAfter(givenUp, down) && !isAfter(down, ready);
+    const since = isDownUnreported ? (situation.history.raft.after(givenUp) ?? givenUp) : down;
     const causes = [otherLeader ? severalSwarms : null, ...absenceCauses(absent, found, situation)];
     // A recent repair has left no known fault, so the node is probably on its way back.
     const repair = latest([situation.history.lastRepair, situation.history.machine(name)?.repaired]);

@@ -13,12 +13,13 @@ export const nodeLeft: Rule<'node-left'> = (situation) =>
     const hasRejoined = hasRejoinedAsNewNode(lost, situation);
     // Another entry with the same host name.
     const twin = situation.snapshot.nodes.find((other) => other.machine === name && other.id !== id);
-    const isUnwanted = role === 'manager' || (outage === 'state-lost' && !hasRejoined);
+    const isProblem = role === 'manager' || (outage === 'state-lost' && !hasRejoined);
+    const harmlessSeverity = isDown ? 'note' : 'progress';
     const hasManager = situation.snapshot.machines.some(
       (one) => (one !== machine || hasRejoined) && (one.role === 'manager' || one.swarm === 'locked'),
     );
     return {
-      severity: isUnwanted ? 'problem' : isDown ? 'note' : 'progress',
+      severity: isProblem ? 'problem' : harmlessSeverity,
       subject: nodeSubject(id, name),
       since,
       causes: [since],

@@ -14,7 +14,8 @@ export const nodeSilent: Rule<'node-silent'> = (situation, found) => {
     const { id, name, role, node, outage } = absent;
     if (node?.state === 'down') return [];
     const since = outage ? absent.since : overdueSince(absent, situation);
-    if (!outage && (!hasLeader || (since && since.at > now))) return [];
+    const isNotYetOverdue = since && since.at > now;
+    if (!outage && (!hasLeader || isNotYetOverdue)) return [];
     // While no manager runs, only the history knows of an earlier decision.
     const { down, ready } = situation.history.node(id) ?? {};
     const needsHelp = outage ? outage === 'locked' || outage === 'error' : isUnreachable(absent);
@@ -44,6 +45,7 @@ function overdueSince(absent: AbsentNode, { history, isWatched }: Situation): Ev
   const { id, name, node } = absent;
   const changed = node?.state === 'ready' ? null : history.node(id)?.changed;
   const heardAt = node?.silence?.heardAt ?? changed?.at;
+  // An `id` of 0 marks a mere time, for which no event exists.
   const unheard = heardAt === undefined ? null : { id: 0, at: heardAt };
   if (!isUnreachable(absent)) return unheard && { id: 0, at: unheard.at + FINDS_LEADER_WITHIN };
   if (isWatched) return unheard;
