@@ -61,6 +61,7 @@ export class OutageLog {
       .map(({ kind, from, to, seenAt, names }) => ({
         kind,
         from,
+        // A span that lasts past the fork is open again (null), except that an unobserved one ends there.
         to: to !== null && to <= at ? to : kind === 'unknown' ? at : null,
         seenAt: Math.min(seenAt, at),
         names: new Map([...names].filter(([, since]) => since < at)),

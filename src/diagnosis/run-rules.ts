@@ -30,6 +30,7 @@ function toEntry(code: FindingCode, report: RuleReport, firstSeen: (id: string) 
   // The first candidate that is a finding or a real event (an id of 0 is only a time), and began no later.
   const cause =
     causes.find((one) => one && (isFindingEntry(one) || one.id > 0) && originOf(one).at <= since.at) ?? null;
+  // The origin is where the whole chain of causes began.
   const origin = cause ? originOf(cause) : since;
   return {
     id,
@@ -54,14 +55,14 @@ const TRANSIENT_COUNTS_AFTER = 20 * SECOND;
 /** Returns the worst harm that these findings do now, as an index into `HARMS`. */
 export function worstHarm(entries: readonly FindingEntry[], now: Micros): number {
   // A root cause always counts, and an effect only if it is a problem that does not merely flicker.
-  const counts = ({ traits, cause, since, severity }: FindingEntry): boolean =>
+  const doesHarm = ({ traits, cause, since, severity }: FindingEntry): boolean =>
     !isFindingEntry(cause) ||
     (severity === 'problem' &&
       (!traits.isTransient || cause.traits.failure !== 'repeating' || now - since.at >= TRANSIENT_COUNTS_AFTER));
   // Unexplained failures of a service's outgoing calls come and go with its tasks, so the tasks' problem ranks first.
   const levelOf = ({ code, cause, figures, traits }: FindingEntry): number =>
     HARMS.indexOf(code === 'requests-failing' && !cause && figures.from ? 'latent' : traits.harm);
-  return entries.filter(counts).reduce((worst, entry) => Math.max(worst, levelOf(entry)), 0);
+  return entries.filter(doesHarm).reduce((worst, entry) => Math.max(worst, levelOf(entry)), 0);
 }
 
 /** Sorts the root causes by severity, then by harm, then newest first. Each is followed by its effects. */

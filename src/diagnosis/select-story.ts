@@ -99,7 +99,7 @@ export function selectStory(situation: Situation, found: FindingSet, countReques
   };
 }
 
-/** The latest action comes first, and of stories that began by themselves the oldest. */
+/** Stories with an action come first, the latest leading. Then come those without one, then resumed ones, by age. */
 function byUrgency(a: StoryBase, b: StoryBase): number {
   const rank = ({ action, isResumed }: StoryBase): number => (isResumed ? -1 : (action?.id ?? 0));
   return rank(b) - rank(a) || (rank(a) > 0 ? 0 : a.trigger.id - b.trigger.id);

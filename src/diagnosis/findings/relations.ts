@@ -1,4 +1,7 @@
-/** Queries on how findings (detected problems) cause each other, and which of them the caption should prefer. */
+/**
+ * Queries on how findings (detected problems) cause each other, and which of them the caption should prefer. A story is
+ * a change that the caption shows step by step, such as a scaling, and its recap is the closing summary.
+ */
 
 import type { Finding } from '../../protocol/finding.ts';
 import type { StoryView } from '../../protocol/story.ts';

@@ -30,6 +30,7 @@ export function requestEndOf(request: FailedRequest, situation: Situation): Requ
 /** Explains a failed DNS lookup. Returns null if the name should have resolved. */
 function unresolved({ target, caller }: FailedRequest, situation: Situation): RequestEnd | null {
   const { services, machines, networks = [], network } = situation.snapshot;
+  // `caller` is the calling container, and null for a client outside any container.
   const name = target.host.replace(/^tasks\./, '');
   const isShared = (service: ServiceView): boolean =>
     networks.some((one) => caller?.networks.includes(one.name) && service.networks?.some(({ id }) => id === one.id));
@@ -37,11 +38,11 @@ function unresolved({ target, caller }: FailedRequest, situation: Situation): Re
   const service = named.find(isShared) ?? named[0];
   const container = network?.endpoints.find((one) => one.name === name);
   if (!service && !container) {
-    const [similar = null, another] = suggestSpellings(
+    const [similar = null, runnerUp] = suggestSpellings(
       name,
       (caller ? services : machines).map((one) => one.name),
     );
-    return { is: 'name-unknown', similar: another || similar === name ? null : similar };
+    return { is: 'name-unknown', similar: runnerUp || similar === name ? null : similar };
   }
   if (!caller) return { is: 'name-outside', service: name };
   if (service && isShared(service))

@@ -30,7 +30,8 @@ export function unrestartedSlots(service: ServiceView, situation: Situation): Un
     const record = slot.at(-1);
     const row = record && situation.tasks.get(record.id);
     if (!record || !row || record.stopped?.isRemoved) return [];
-    if (hasSlot(row) ? filled.has(row.slot) : slot.some(({ id }) => isWantedRow(situation.tasks.get(id)))) return [];
+    const isFilled = hasSlot(row) ? filled.has(row.slot) : slot.some(({ id }) => isWantedRow(situation.tasks.get(id)));
+    if (isFilled) return [];
     // `left` records the policy's refusal. A real swarm does not report that, so there a failure is enough.
     if (!record.left && !(situation.isWatched && record.failure)) return [];
     const isFinished =

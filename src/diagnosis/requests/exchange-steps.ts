@@ -24,11 +24,8 @@ export function exchangeSteps(exchange: Exchange, snapshot: Snapshot): DraftStep
     : attempts.map((stepHops) => attemptSteps(exchange, stepHops, snapshot));
   const last = out.at(-1)!;
   if (exchange.kind === 'lookup' || last.at(-1)?.kind === 'drop') return out.flat();
-  const back = returnStep(
-    exchange,
-    last,
-    hops.filter(({ way }) => way === 'back'),
-  );
+  const hopsBack = hops.filter(({ way }) => way === 'back');
+  const back = returnStep(exchange, last, hopsBack);
   // The question of a handover or a poll was asked before, and is no part of this request.
   return exchange.kind === 'request' ? [...out.flat(), back] : [back];
 }
@@ -97,21 +94,15 @@ function attemptSteps(exchange: Exchange, hops: readonly TimedHop[], snapshot: S
   const ingress = via === 'mesh' ? (snapshot.network?.overlays.find((one) => one.ingress)?.name ?? null) : null;
   const network = ingress ?? hops.find((hop) => hop.room !== 'resolver' && hop.network)?.network ?? null;
   const steps: DraftStep[] = [];
-  let [position, nextHop] = [caller, 0];
+  let position = caller;
+  let nextHop = 0;
   // Turns the unused hops up to `index` into a step that moves the packet to `to`, or leaves it in place (null).
   const addStepUpTo = (index: number, kind: StepKind, to: Place | null, overrides: Partial<DraftStep>): void => {
     const stepHops = hops.slice(nextHop, index + 1);
-    steps.push(
-      draftStep(
-        kind,
-        caller,
-        to ? [position, to] : [position],
-        stepHops,
-        stepHops.at(-1) ?? steps.at(-1) ?? began,
-        overrides,
-      ),
-    );
-    [position, nextHop] = [to ?? position, index + 1];
+    const when = stepHops.at(-1) ?? steps.at(-1) ?? began;
+    steps.push(draftStep(kind, caller, to ? [position, to] : [position], stepHops, when, overrides));
+    position = to ?? position;
+    nextHop = index + 1;
   };
   const indexOfPassed = (room: Hop['room']): number =>
     hops.findIndex((hop) => hop.room === room && hop.result === 'passed');
@@ -184,12 +175,8 @@ function onOpenConnection(exchange: Exchange, hops: readonly TimedHop[]): DraftS
   }
   const drop = finalDrop(hops);
   const stepHops = drop ? hops.slice(0, hops.indexOf(drop) + 1) : hops;
-  return [
-    draftStep('drop', caller, way, stepHops, drop ?? exchange.ended ?? hops.at(-1) ?? began, {
-      ...overrides,
-      isLost: way.length > 1,
-    }),
-  ];
+  const when = drop ?? exchange.ended ?? hops.at(-1) ?? began;
+  return [draftStep('drop', caller, way, stepHops, when, { ...overrides, isLost: way.length > 1 })];
 }
 
 const swapped = ({ protocol, src, dst }: PacketHeader): PacketHeader => ({ protocol, src: dst, dst: src });
@@ -204,15 +191,8 @@ function returnStep(exchange: Exchange, out: readonly DraftStep[], hops: readonl
     network: arrival.network,
     ...(reused && { addresses: { before: swapped(reused.received), after: swapped(reused.sent) } }),
   };
-  if (ended && isAnswered(exchange))
-    return draftStep(
-      kind === 'handover' || kind === 'poll' ? kind : 'reply',
-      sender,
-      [sender, ...rest],
-      hops,
-      ended,
-      overrides,
-    );
+  const answerKind = kind === 'handover' || kind === 'poll' ? kind : 'reply';
+  if (ended && isAnswered(exchange)) return draftStep(answerKind, sender, [sender, ...rest], hops, ended, overrides);
   const drop = finalDrop(hops);
   if (drop) {
     const way: Way = drop.encapsulation ? [sender, ...rest.slice(0, 1)] : [sender, ...rest];

@@ -99,11 +99,10 @@ function withTimings(steps: readonly ShownStep[]): RequestStep[] {
     return isMechanism(step.kind) || step === firstTunnel ? STEP_MS.explained : null;
   });
   const left = STEP_MS.story - fixed.reduce((sum: number, ms) => sum + (ms ?? 0), 0);
-  const callMs = Math.max(
-    STEP_MS.briefest,
-    Math.min(STEP_MS.call, Math.floor(left / fixed.filter((ms) => ms === null).length)),
-  );
-  let [endMs, at] = [0, 0];
+  const callCount = fixed.filter((ms) => ms === null).length;
+  const callMs = Math.max(STEP_MS.briefest, Math.min(STEP_MS.call, Math.floor(left / callCount)));
+  let endMs = 0;
+  let at = 0;
   return steps.map((step, index) => {
     const startMs = endMs;
     endMs += fixed[index] ?? callMs;

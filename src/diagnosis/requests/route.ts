@@ -65,9 +65,10 @@ export function routeOf(snapshot: Snapshot, flow: FlowView): Route {
   // A held connection that is closed during a later request ends in the state `failed`, although it was answered.
   const wasClosed = flow.state === 'failed' && hasReturned && !dropped && !connectionError(flow);
   const isAnswered = flow.state === 'done' || flow.state === 'held' || wasClosed;
+  const unansweredStatus = flow.state === 'failed' ? 'failed' : 'pending';
   return {
     flow,
-    status: isAnswered ? 'answered' : flow.state === 'failed' ? 'failed' : 'pending',
+    status: isAnswered ? 'answered' : unansweredStatus,
     via,
     entry,
     task,
@@ -127,12 +128,8 @@ function viaOf(snapshot: Snapshot, flow: FlowView, attempt: readonly Hop[]): Via
   if (attempt.some(({ room }) => room === 'lb')) return 'vip';
   if (client.network !== undefined) return 'direct';
   const address = addressOf(client.after.dst);
-  if (
-    machineAt(snapshot, address) ||
-    attempt.some(isAnsweredByHost) ||
-    (flow.origin.kind === 'host' && address.startsWith('127.'))
-  )
-    return 'port';
+  const isHostLoopback = flow.origin.kind === 'host' && address.startsWith('127.');
+  if (machineAt(snapshot, address) || attempt.some(isAnsweredByHost) || isHostLoopback) return 'port';
   return attempt.some(({ room, machine }) => machine !== '' && (room === 'task' || room === 'app')) ? 'direct' : 'none';
 }
 

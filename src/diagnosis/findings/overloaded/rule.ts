@@ -23,8 +23,8 @@ export const overloaded: Rule<'overloaded'> = (situation, found) => {
     if (queue && callNeighbours(service.id, 'called', situation.snapshot).some(isOverloaded)) return [];
     const scaled = situation.historyOf(service)?.scaled;
     const isScaled = scaled && scaled.at > since && loads.length > (scaled.from ?? Infinity);
-    const fixed = scalingObstacleOf(overload, situation);
-    const relief = scalingAdviceOf(overload, fixed, situation);
+    const obstacle = scalingObstacleOf(overload, situation);
+    const relief = scalingAdviceOf(overload, obstacle, situation);
     const callers = callNeighbours((queue?.service ?? service).id, 'calling', situation.snapshot)
       .filter((id) => !isOverloaded(id))
       .flatMap((id) => situation.serviceWithId(id)?.name ?? []);
@@ -36,12 +36,12 @@ export const overloaded: Rule<'overloaded'> = (situation, found) => {
       figures: {
         ...ratesOf(overload),
         tasks: loads.length,
-        bound: !fixed && lacksNodes(overload, situation) ? 'cluster' : bottleneckOf(overload),
+        bound: !obstacle && lacksNodes(overload, situation) ? 'cluster' : bottleneckOf(overload),
         limit: loads[0]!.limit,
         callers,
         relief,
         via: scalingSteps(relief, overload, situation),
-        ...(fixed && { fixed }),
+        ...(obstacle && { fixed: obstacle }),
         ...(queue && { queue: queue.service.name }),
         ...(isScaled && { isScaled }),
       },
@@ -77,7 +77,7 @@ function ratesOf({ arriving, sites, job: work, loads, favoured }: Overload): Rat
 /** Returns what limits a task: uneven balancing, a crowded node, its CPU limit, or the one core that it can use. */
 function bottleneckOf({ sites, job: work, favoured }: Overload): OverloadFigures['bound'] {
   if (favoured) return 'uneven';
-  // A neighbour that takes a little is not what holds it back.
+  // `work.most` is the cores that a task may use. A neighbour that takes under a tenth is not what holds it back.
   if (coresPerTask(sites[0]!) < 0.9 * work.most) return 'node';
   return work.most < 1 ? 'limit' : 'core';
 }
@@ -88,7 +88,8 @@ function scalingObstacleOf({ service, loads }: Overload, { machineNamed }: Situa
     DATABASE.test(service.image) ||
     (service.desired === 1 && service.mounts?.some(({ type }) => type === 'volume')) ||
     loads.some(({ machine, container }) => machineNamed(machine)?.containers.find(({ id }) => id === container)?.holds);
-  return keepsData ? 'data' : service.mode === 'replicated' ? undefined : 'global';
+  if (keepsData) return 'data';
+  return service.mode === 'replicated' ? undefined : 'global';
 }
 
 /** Returns the finding of a node whose task the service lost just before it fell behind. */

@@ -18,7 +18,8 @@ import type { Overload } from '../../facts/situation/overloads.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
 
 /** Multiples of the demand. With the first, a queue drains at all, and with the second in a few seconds. */
-const [ENOUGH_FACTOR, AMPLE_FACTOR] = [1.1, 2];
+const ENOUGH_FACTOR = 1.1;
+const AMPLE_FACTOR = 2;
 /** New nodes have to join and pull the image, by which time the queues are longer. */
 const NEW_NODES_FACTOR = 1.6;
 /** A plan with this share of the best rate is as good as the best. */
@@ -60,11 +61,8 @@ export function scalingAdviceOf(
       return { is: 'spread' };
     // Tasks on crowded nodes stay slow, so that it would take many more to make their share small enough.
     const afresh = planScaling(planSpread(nodes) ?? nodes, work, ample);
-    if (
-      afresh.rate >= Math.max(enough, NEARLY_BEST * rate) &&
-      afresh.replicas > service.desired &&
-      afresh.replicas < replicas
-    )
+    const needsFewerNewTasks = afresh.replicas > service.desired && afresh.replicas < replicas;
+    if (afresh.rate >= Math.max(enough, NEARLY_BEST * rate) && needsFewerNewTasks)
       return { is: 'spread', replicas: afresh.replicas };
     // The missing tasks are on their way, or have a finding of their own.
     if (rate >= enough && replicas <= service.desired) return null;
@@ -98,12 +96,13 @@ function withNewNodes(nodes: readonly CandidateNode[], count: number, isGlobal: 
  * tasks, so nodes that lag by several tasks need a batch for each.
  */
 export function scalingSteps(advice: Relief | null, overload: Overload, situation: Situation): number[] {
-  const [newNodes, change] = advice?.is === 'nodes' ? [advice.count, advice.next] : [0, advice];
+  const newNodes = advice?.is === 'nodes' ? advice.count : 0;
+  const change = advice?.is === 'nodes' ? advice.next : advice;
   const target = change?.replicas ?? 0;
   const nodes = withNewNodes(candidateNodes(overload, situation), newNodes, false);
-  const levels = (): number[] => nodes.flatMap(({ tasks, room }) => (tasks < room ? tasks : []));
+  const taskCounts = (): number[] => nodes.flatMap(({ tasks, room }) => (tasks < room ? tasks : []));
   const steps: number[] = [];
-  for (let level = Math.min(...levels()); level + 1 < Math.max(...levels()); level++) {
+  for (let level = Math.min(...taskCounts()); level + 1 < Math.max(...taskCounts()); level++) {
     const lagging = nodes.filter(({ tasks, room }) => tasks === level && tasks < room);
     for (const candidate of lagging) candidate.tasks++;
     if (lagging.length > 1) steps.push(totalTasks(nodes));
@@ -112,10 +111,11 @@ export function scalingSteps(advice: Relief | null, overload: Overload, situatio
 }
 
 /** Returns true if no number of replicas is enough on the nodes that the service may use. */
-export const lacksNodes = (overload: Overload, situation: Situation): boolean =>
-  planScaling(candidateNodes(overload, situation), { ...overload.job, most: 1 }, AMPLE_FACTOR * overload.arriving)
-    .rate <
-  ENOUGH_FACTOR * overload.arriving;
+export const lacksNodes = (overload: Overload, situation: Situation): boolean => {
+  const unlimited = { ...overload.job, most: 1 };
+  const { rate } = planScaling(candidateNodes(overload, situation), unlimited, AMPLE_FACTOR * overload.arriving);
+  return rate < ENOUGH_FACTOR * overload.arriving;
+};
 
 function candidateNodes({ service, loads }: Overload, situation: Situation): CandidateNode[] {
   const { snapshot, tasks, absent } = situation;

@@ -14,7 +14,8 @@ export const words: FindingTextBuilder<'overloaded'> = ({ subject: { name: servi
   const { bound, fixed, isScaled, relief: advice, tasks } = figures;
   const node = loss?.subject.name;
   const lacksOnlyReplicas = bound === 'core' && !fixed;
-  const [bottleneck, aboutCallers] = [bottleneckText(figures), callersText(figures)];
+  const bottleneck = bottleneckText(figures);
+  const aboutCallers = callersText(figures);
   const [cause = '', ...details] = [
     node ? t`Without ${node}, the load is too much for the rest.` : '',
     lacksOnlyReplicas && isScaled ? t`${tasks} tasks are still not enough.` : '',
@@ -72,6 +73,7 @@ function callersText(figures: OverloadFigures): string {
     : t`It is the bottleneck, so scaling ${callers} does not help.`;
 }
 
+/** Builds the button that applies the advice. `via` has the replica counts to pass through on the way. */
 function fixOf(service: string, advice: Relief, { via }: OverloadFigures): QuickFix {
   const steps = via.map((replicas) => `docker service scale -d ${service}=${replicas}`);
   const inSteps = (change: ServiceRelief): string => [...steps, changeOf(service, change).command].join(PAUSE);

@@ -11,10 +11,10 @@ export const portBlocked = faultRule<'port-blocked'>((machine, { snapshot, tasks
     const carries = machine.nodeId && trafficOn(port, protocol, machine, snapshot.services, tasks);
     if (!carries) return [];
     const key = `${port}/${protocol}`;
-    const twin = dropped.find(
+    const otherProtocolRule = dropped.find(
       (one) => one.port === port && one.protocol !== protocol && one.from?.join() === from?.join(),
     );
-    const also = carries === 'gossip' && twin?.protocol;
+    const also = carries === 'gossip' && otherProtocolRule?.protocol;
     const isJoining = carries === 'management' && !machine.raft && nodeWithId(machine.nodeId)?.manager === null;
     const figures = {
       port,
@@ -29,6 +29,7 @@ export const portBlocked = faultRule<'port-blocked'>((machine, { snapshot, tasks
   }),
 );
 
+/** Returns the kind of traffic that this host needs the port for, or null if blocking it does no harm. */
 function trafficOn(
   port: number,
   protocol: 'tcp' | 'udp',

@@ -113,19 +113,19 @@ function lostSince(missing: readonly DatedMissingManager[], { reach, history }: 
     ];
     return { node: machine.name, out: earliest(ends) ?? NEVER };
   });
-  const last = majorityEndOf([...gone, ...present]);
+  const firstEstimate = majorityEndOf([...gone, ...present]);
   // A manager that has returned since then was missing too.
   const earlier = present.map(({ node, out }) => {
     const { failed, repaired } = history.machine(node) ?? {};
-    return { node, out: failed && last && isAfter(last, failed) && isAfter(repaired, last) ? failed : out };
+    const wasOutThen = failed && firstEstimate && isAfter(firstEstimate, failed) && isAfter(repaired, firstEstimate);
+    return { node, out: wasOutThen ? failed : out };
   });
   const losses = missing.map(({ since }) => since);
   const loss = majorityEndOf([...gone, ...earlier]) ?? latest(losses);
   // An election since then proves that there was a quorum, until a later fault or a change of the members.
   const elected = history.raft.lastLeadership;
-  return isAfter(elected, loss)
-    ? latest([...losses, elected, history.links.lastCut, history.raft.membersChanged])
-    : loss;
+  if (!isAfter(elected, loss)) return loss;
+  return latest([...losses, elected, history.links.lastCut, history.raft.membersChanged]);
 }
 
 /** Reports a real swarm's lost quorum, from a manager's error. The missing managers are the last known ones. */

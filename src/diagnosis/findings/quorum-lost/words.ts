@@ -80,8 +80,8 @@ function recovery(figures: FindingFigures['quorum-lost']): Remedy {
   const { quorum, missing, disconnected, firewalled, outdated, hasAutolock } = figures;
   if (!quorum) return [t`Bring back enough managers for a majority.`, forceNewClusterAdvice()];
   if (outdated) return [t`Bring back a manager that knows of the change.`, forceNewClusterAdvice(hasAutolock)];
-  const first = missing.find(canReturn);
-  const repair = first && repairOf(first);
+  const repairable = missing.find(canReturn);
+  const repair = repairable && repairOf(repairable);
   const unlock = hasAutolock && t`Autolock is on: if a manager starts locked, run \`docker swarm unlock\` there.`;
   if (quorum.total === 1 && repair) return [repair, unlock];
   const lacking = quorum.needed - quorum.reachable;
@@ -98,7 +98,7 @@ function recovery(figures: FindingFigures['quorum-lost']): Remedy {
         : t`Some have several faults, which this list names.`,
       missing.some(({ outage }) => outage !== 'locked') && [unlock, forceNewClusterAdvice(hasAutolock)],
     ];
-  if (quorum.reachable === 0 && !first) return restoreBackupAdvice();
+  if (quorum.reachable === 0 && !repairable) return restoreBackupAdvice();
   return [
     t`Too few managers can return for a majority.`,
     hasAutolock

@@ -27,10 +27,12 @@ type Figures = FindingFigures['request-failed'];
 
 const callerOf = ({ from, caller }: NonNullable<Figures['call']>): string => (caller ? containerTitle(caller) : from);
 
+/** `result` is an HTTP status or a network error, and `call` is a further request that failed behind the user's. */
 function symptomOf({ result, server, call, owners, relay, ...figures }: Figures): string {
   const status = String(result);
   if (relay) {
-    const [proxies, name] = [shortList(relay.proxies.map((one) => containerTitle(one))), containerTitle(relay.backend)];
+    const proxies = shortList(relay.proxies.map((one) => containerTitle(one)));
+    const name = containerTitle(relay.backend);
     return t`Your request went through ${proxies} to ${name}, which answered with HTTP ${status}.`;
   }
   if (call) {

@@ -46,12 +46,9 @@ export const requestsFailing: Rule<'requests-failing'> = (situation, found) =>
     const current = failures.filter(isRecent).flatMap((run) => {
       const failing = explainRun({ run, port: target.port, caller, target: service }, situation, found);
       const { cause } = failing;
-      const isCurrent = cause
-        ? run.at >= cause.origin.at
-        : cause === null &&
-          !mayWaitForNetwork(run, found, situation) &&
-          isUnexplained(run, connection, service, restart, situation);
-      return isCurrent ? failing : [];
+      if (cause) return run.at >= cause.origin.at ? failing : [];
+      if (cause === undefined || mayWaitForNetwork(run, found, situation)) return [];
+      return isUnexplained(run, connection, service, restart, situation) ? failing : [];
     });
     const removedAt = restart || !service ? removalOf(connection, caller, situation) : 0;
     const loopSince = restart?.loopSince && Math.max(restart.loopSince, removedAt);
@@ -150,8 +147,10 @@ const mayWaitForNetwork = (run: FailureRun, found: FindingSet, { now }: Situatio
 function runsToReport(current: readonly ExplainedRun[]): ExplainedRun[] {
   const runs = current.toSorted((a, b) => a.run.since - b.run.since);
   // A service without tasks fails every request, whatever else is wrong.
-  const total = runs.find(({ run, cause }) => cause?.subject.kind === 'service' && run.drop === 'port not published');
-  if (total) return [total];
+  const withoutTasks = runs.find(
+    ({ run, cause }) => cause?.subject.kind === 'service' && run.drop === 'port not published',
+  );
+  if (withoutTasks) return [withoutTasks];
   const known = runs.filter(
     ({ cause }, at) => cause && runs.findIndex((one) => one.cause && keyOf(one.cause) === keyOf(cause)) === at,
   );

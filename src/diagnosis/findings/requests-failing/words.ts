@@ -13,10 +13,8 @@ export const words: FindingTextBuilder<'requests-failing'> = ({ subject: { name:
   const { from, target, detail } = figures;
   const port = String(figures.port);
   // The node for the suggested `curl`: where the packet was dropped or entered, or else this host.
-  const entry =
-    detail && 'node' in detail
-      ? detail.node
-      : (figures.via ?? ((detail && 'from' in detail && detail.from) || 'localhost'));
+  const linkStart = detail && 'from' in detail && detail.from;
+  const entry = detail && 'node' in detail ? detail.node : (figures.via ?? (linkStart || 'localhost'));
   const address = addressName(figures.port > 0 ? `${target}:${port}` : target, figures.owners);
   const stale = cause || detail ? '' : staleAddressText(figures.owners, from);
   const isExplained =
@@ -26,6 +24,7 @@ export const words: FindingTextBuilder<'requests-failing'> = ({ subject: { name:
     figures.reason === 'overloaded' ||
     figures.reason === 'name not found' ||
     detail?.code === 'firewall';
+  const ownRemedy = (): string => (stale ? staleRemedy(service) : failureRemedy(service, figures));
   return {
     symptom:
       from === null
@@ -38,7 +37,7 @@ export const words: FindingTextBuilder<'requests-failing'> = ({ subject: { name:
     details: !isExplained && !figures.isRemoved && !figures.isPassedOn && t`The cause is unknown.`,
     command: from === null ? `curl -m 2 ${entry}:${port}` : `docker service logs ${from}`,
     ...(figures.tryFrom && { host: figures.tryFrom }),
-    remedy: cause ? '' : stale ? staleRemedy(service) : failureRemedy(service, figures),
+    remedy: cause ? '' : ownRemedy(),
   };
 };
 

@@ -15,11 +15,11 @@ export const severalSwarms: Rule<'several-swarms'> = ({ snapshot, managers, hist
   // A restart of the manager does not undo the forcing.
   const forcingOf = ({ name }: MachineView): EventRef | null | undefined =>
     history.raft.leaderships.findLast(({ leader, forced }) => leader === name && forced)?.forced;
-  const wasForcedOut = (a: MachineView, b: MachineView): boolean =>
+  const hasForcedOut = (a: MachineView, b: MachineView): boolean =>
     isAfter(forcingOf(a), history.raft.admitted.get(b.nodeId ?? ''));
   // A leader that was removed while it was cut off still lists its successor, and soon steps down.
   const hasDropped = (a: MachineView, b: MachineView): boolean =>
-    doesNotList(a, b) && (doesNotList(b, a) || wasForcedOut(a, b));
+    doesNotList(a, b) && (doesNotList(b, a) || hasForcedOut(a, b));
   const isInGroupOfSeveral = (one: MachineView): boolean =>
     !doesNotList(one, one) && (one.raft?.memberIds.length ?? 0) > 1;
   const isFounder = ({ name }: MachineView): boolean => history.raft.founder === name;
@@ -56,12 +56,13 @@ export const severalSwarms: Rule<'several-swarms'> = ({ snapshot, managers, hist
     representatives.some((b) => a !== b && (hasDropped(a, b) || hasDropped(b, a))),
   );
   if (separate.length < 2) return [];
+  const isStillListedAfterForcing = (a: MachineView): boolean =>
+    separate.some((b) => a !== b && hasForcedOut(a, b) && !doesNotList(b, a));
   const figures = {
     leaders: separate.map(({ name }) => name),
     ...(leaderlessManager && { isLeaderless: true as const }),
     shown: snapshot.quorum?.leader ?? null,
-    forced:
-      separate.find((a) => separate.some((b) => a !== b && wasForcedOut(a, b) && !doesNotList(b, a)))?.name ?? null,
+    forced: separate.find(isStillListedAfterForcing)?.name ?? null,
   };
   const split = latest([...separate.map(forcingOf), history.raft.founder ? history.raft.founded : null]);
   const since = split ?? latest(separate.map(leadershipOf));

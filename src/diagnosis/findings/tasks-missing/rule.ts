@@ -52,7 +52,9 @@ export const tasksMissing = serviceRule<'tasks-missing'>((service, situation, fo
   )?.machine;
   const isStarting = waiting.some((task) => !hasEnded(task));
   const step = waiting.every(situation.awaitsHealthCheck) ? 'health' : 'start';
-  const waitsFor = !situation.hasLeader ? 'leader' : needsNode ? 'node' : isStarting ? step : null;
+  const startWait = isStarting ? step : null;
+  const taskWait = needsNode ? 'node' : startWait;
+  const waitsFor = situation.hasLeader ? taskWait : 'leader';
   const isStopping = waiting.some((task) => waitsForPredecessor(task, situation, found));
   // These run, but have no leader to report to.
   const unreported = situation.hasLeader ? 0 : waiting.filter((task) => situation.hasContainer(task)).length;
@@ -62,7 +64,8 @@ export const tasksMissing = serviceRule<'tasks-missing'>((service, situation, fo
   const isOverdue = since && situation.now - Math.max(since.at, lastEvent?.at ?? 0) > STARTS_WITHIN;
   // Each task keeps the restart policy of its own spec.
   const isMixed = service.restarts && service.updateStatus?.state.endsWith('completed') === false;
-  const limit = service.mode === 'global' ? 'global' : isMixed ? 'limited' : service.restarts;
+  const restartLimit = isMixed ? 'limited' : service.restarts;
+  const limit = service.mode === 'global' ? 'global' : restartLimit;
   return {
     severity: !situation.reach.hasQuorum || isOverdue ? 'problem' : 'progress',
     since,
@@ -136,7 +139,8 @@ function gapBefore(task: TaskView, situation: Situation, found: FindingSet): Gap
   // The task has run, and the shown store is older than that.
   if (record.running && !hasEnded(task))
     return { since: record.exited ?? situation.history.lastInput, cause: found.absenceOf(record.nodeId) };
-  const before = hasEnded(task) ? record : record.opensSlot ? undefined : lastHolder(record);
+  const previousHolder = (): TaskRecord | undefined => (record.opensSlot ? undefined : lastHolder(record));
+  const before = hasEnded(task) ? record : previousHolder();
   if (!before) return { since: record.created, cause: undefined };
   const cause = found.absenceOf(before.nodeId) ?? found.get(before.nodeId, 'node-drained');
   const halted = situation.history.machine(before.node)?.halted;

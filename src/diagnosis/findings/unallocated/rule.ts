@@ -17,9 +17,10 @@ export const unallocated = serviceRule<'unallocated'>((service, situation) => {
   if (!task) return nodeAddressReport(service, situation);
   const record = situation.taskRecordOf(task);
   const taskReason = record?.unallocated?.reason;
-  const ofService = situation.historyOf(service)?.unallocated;
+  const serviceReason = situation.historyOf(service)?.unallocated;
   // A task that only waits for its service's allocation takes the service's reason.
-  const reason = (taskReason?.code === 'service-pending' ? (ofService ?? taskReason) : taskReason) ?? ofService ?? null;
+  const awaitsService = taskReason?.code === 'service-pending';
+  const reason = awaitsService ? (serviceReason ?? taskReason) : (taskReason ?? serviceReason ?? null);
   // Without the allocator's word, the task may only be waiting for a leader.
   if (!reason && !situation.isWatched) return null;
   const network =

@@ -45,8 +45,8 @@ export const unschedulable = serviceRule<'unschedulable'>((service, situation, f
     !isAfter(specChanged, situation.taskRecordOf(one)?.created ?? specChanged);
   const task = stuck.find(isCurrent) ?? stuck[0];
   if (!task) return null;
-  const update = service.updateStatus?.state ?? 'completed';
-  const isOutdated = !isCurrent(task) && !update.endsWith('completed');
+  const updateState = service.updateStatus?.state ?? 'completed';
+  const isOutdated = !isCurrent(task) && !updateState.endsWith('completed');
   const outdated = isCurrent(task) ? stuck.filter((one) => !isCurrent(one)).length : 0;
   const recent = waiting.filter(({ state, err }) => state === 'pending' && err).length - stuck.length;
   const unfit = situation.taskRecordOf(task)?.unfit;
@@ -91,7 +91,7 @@ export const unschedulable = serviceRule<'unschedulable'>((service, situation, f
       ...(isOutdated && { isOutdated }),
       ...(outdated > 0 && { outdated }),
       ...(recent > 0 && { recent }),
-      ...(isOutdated && update.endsWith('paused') && { isPaused: true }),
+      ...(isOutdated && updateState.endsWith('paused') && { isPaused: true }),
       ...(stuck.every((one) => isBlockedByPredecessor(one, service, filters, situation)) && { isBehindOld: true }),
       ...(rival && { portRival: rival.name }),
       ...(service.mode.startsWith('global') && { isGlobal: true }),
@@ -136,7 +136,8 @@ function isBlockedByPredecessor(
   const suitable = situation.snapshot.nodes.filter((node) => canTakeTask(constraints, node, situation));
   if (!suitable.some(({ id }) => id === before.nodeId)) return false;
   if (filters.includes('resources')) {
-    const [own, old] = [task.reservations, before.reservations];
+    const own = task.reservations;
+    const old = before.reservations;
     return Boolean(own && old && own.nanoCpus <= old.nanoCpus && own.memoryBytes <= old.memoryBytes);
   }
   const limit = record?.unfit?.detail?.requirements?.find((need) => need.code === 'max-replicas')?.limit;

@@ -38,7 +38,8 @@ const requirementTexts = ({ requirements }: Figures, ...codes: string[]): string
 
 /** Returns sentences, some empty, on what the task requires. Docker's message only counts the refused nodes. */
 function reasons(figures: Figures, filters: readonly SchedulerFilter[]): string[] {
-  const [count, crowded] = [figures.count, shortList(figures.crowded ?? [])];
+  const { count } = figures;
+  const crowded = shortList(figures.crowded ?? []);
   if (figures.isOutdated)
     return [plural(count, { one: 'It still has the previous spec.', other: 'They still have the previous spec.' })];
   if (figures.isBehindOld) return [t`With \`start-first\`, the old task keeps its place until the new one runs.`];

@@ -14,6 +14,7 @@ export const updateDropsRequests = serviceRule<'update-drops-requests'>((service
   // A task that fails refuses connections with or without a check.
   if (!record || !update || update.failure || service.healthCheck) return null;
   const endedAt = isUnderWay(update.state) ? situation.now : update.stateSet.at;
+  // Find a run (a series of failures) that a still-starting program refused during the update.
   const [run] = situation.connections
     .filter((connection) => connection.failures && leadsTo(service, connection))
     .flatMap(({ failures = [], lastSuccessAt }) =>

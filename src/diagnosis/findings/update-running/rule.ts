@@ -15,12 +15,12 @@ const RESUMES_WITHIN = 5 * SECOND;
 export const updateRunning = serviceRule<'update-running'>((service, situation, found) => {
   // No updater runs for a job, so the status of its rollback never changes.
   if (isJob(service)) return null;
-  const { update: since, changed } = situation.historyOf(service) ?? {};
+  const { update, changed } = situation.historyOf(service) ?? {};
   const isUnreported = hasLostStatus(service, situation);
-  const state = isUnreported ? since?.state : service.updateStatus?.state;
+  const state = isUnreported ? update?.state : service.updateStatus?.state;
   if (!isUnderWay(state)) return null;
   // A new leader and any change of the spec start the updater again, which forgets the task that it waited for.
-  const updaterStarted = latest([since, situation.history.raft.lastLeadership, isUnreported ? null : changed]);
+  const updaterStarted = latest([update, situation.history.raft.lastLeadership, isUnreported ? null : changed]);
   // A task of this update that has never run and is on an absent node. The updater waits for it.
   const awaited = situation.absent
     .filter(({ id }) => found.absenceOf(id))
@@ -29,20 +29,21 @@ export const updateRunning = serviceRule<'update-running'>((service, situation, 
     )
     .find(({ task }) => {
       if (task.serviceId !== service.id) return false;
-      const record = task.id === since?.outlived?.id ? since.outlived : situation.taskRecordOf(task);
+      const record = task.id === update?.outlived?.id ? update.outlived : situation.taskRecordOf(task);
       return record?.isOfUpdate && isAfter(record.created, updaterStarted) && !record.running && !hasEnded(task);
     });
   const isIdle = state === 'rollback_started' && hasNothingToReplace(service, situation);
+  const severityUnlessStuck = isUnreported || isIdle ? 'note' : 'progress';
   return {
-    severity: awaited?.isDown ? 'problem' : isUnreported || isIdle ? 'note' : 'progress',
+    severity: awaited?.isDown ? 'problem' : severityUnlessStuck,
     // An update that has come to a halt is dated by that.
     since: latest([
-      since,
-      state === 'rollback_started' && since?.state === state ? since.stateSet : null,
+      update,
+      state === 'rollback_started' && update?.state === state ? update.stateSet : null,
       awaited?.isDown ? found.absenceOf(awaited.id)?.since : null,
       situation.hasLeader ? null : earliest([situation.history.raft.lastLeadership?.ended, found.leaderOutage?.since]),
     ]),
-    causes: [since],
+    causes: [update],
     figures: {
       isRollback: state === 'rollback_started',
       hasLeader: situation.hasLeader,

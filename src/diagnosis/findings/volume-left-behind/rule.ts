@@ -51,14 +51,10 @@ export const volumeLeftBehind = serviceRule<'volume-left-behind'>((service, situ
     const isWiped = !situation.machineNamed(before.node) || isAfter(faults?.get('disk-lost'), before.running);
     // Find a local volume that is newer here than the data there, which still exists or was lost with its disk.
     const volume = names.find((name) => {
-      const [old, own] = [volumeOn(before.node, name), volumeOn(record.node, name)];
-      return (
-        mayHaveMounted(before, name) &&
-        own &&
-        isLocal(own) &&
-        own.createdAt > startedAt &&
-        (old ? isLocal(old) && !old.empty : isWiped)
-      );
+      const old = volumeOn(before.node, name);
+      const own = volumeOn(record.node, name);
+      const heldData = (): boolean => (old ? isLocal(old) && !old.empty : isWiped);
+      return mayHaveMounted(before, name) && own && isLocal(own) && own.createdAt > startedAt && heldData();
     });
     if (!volume) continue;
     // `from` is the node with the newest volume that was left behind, and `also` has those with older ones.
