@@ -73,14 +73,8 @@ export function votingStep(since: EventRef, situation: Situation): InProgress | 
 export function timerStep(since: EventRef, from: Micros, situation: Situation): InProgress | null {
   const { reach, now } = situation;
   const timeout = nextTimeout(reach);
-  if (
-    reach.leader !== null ||
-    !reach.hasQuorum ||
-    !timeout ||
-    now - since.at > STALLED_AFTER ||
-    blockingOutdatedManager(reach)
-  )
-    return null;
+  if (reach.leader !== null || !reach.hasQuorum || !timeout) return null;
+  if (now - since.at > STALLED_AFTER || blockingOutdatedManager(reach)) return null;
   const round = roundOf(since, situation);
   const began = Math.min(now, Math.max(from, round?.campaign.lastVoteAt ?? 0));
   const seconds = toSeconds(timeout.at - began);
@@ -136,14 +130,15 @@ export function takeoverStep(
 
 /** Sums up an election that followed `since`. The campaigns of managers that were cut off are no rounds of it. */
 export function electionOf(won: Leadership, since: EventRef, { history, reach }: Situation): Election {
-  const counts = ({ id, term, candidate }: Campaign): boolean =>
+  const isRound = ({ id, term, candidate }: Campaign): boolean =>
     id > since.id && id < won.id && term <= won.term && reach.group.some(({ name }) => name === candidate);
   const { campaigns } = history.raft;
   // Each term before the oldest campaign that is remembered was a round too.
-  const [first, lastTerm] = [campaigns[0], history.raft.before(since)?.term];
+  const first = campaigns[0];
+  const lastTerm = history.raft.before(since)?.term;
   const forgotten =
-    first && lastTerm && campaigns.length >= MAX_CAMPAIGNS && counts(first) ? first.term - lastTerm - 1 : 0;
-  const rounds = new Set(campaigns.filter(counts).map(({ term }) => term)).size + forgotten;
+    first && lastTerm && campaigns.length >= MAX_CAMPAIGNS && isRound(first) ? first.term - lastTerm - 1 : 0;
+  const rounds = new Set(campaigns.filter(isRound).map(({ term }) => term)).size + forgotten;
   return { leader: won.leader, term: won.term, rounds: Math.max(1, rounds), seconds: toSeconds(won.at - since.at) };
 }
 

@@ -47,9 +47,9 @@ export function visitorImpactOf(
   if (has('uncounted')) return { is: 'caught-up' };
   const isSettled = now - endedAt >= NOTICED_WITHIN;
   if (failures.length === 0) return { is: isSettled ? 'nothing' : 'nothing-yet' };
-  const isChecked = ({ id, tallies }: VisitedApplication): boolean =>
+  const hasCheckedData = ({ id, tallies }: VisitedApplication): boolean =>
     tallies.length > 0 && failures.some(({ application }) => application === id);
-  return { is: isSettled && applications.some(isChecked) ? 'intact' : 'works-again' };
+  return { is: isSettled && applications.some(hasCheckedData) ? 'intact' : 'works-again' };
 }
 
 const isFailing = ({ state }: { state: VisitState }): boolean => state === 'fails' || state === 'unreliable';

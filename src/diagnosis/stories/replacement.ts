@@ -32,6 +32,8 @@ export interface Replacement extends SlotProgress {
 
 /** A watched (real) swarm may report the end of a task before the change of its node. */
 const REPORTED_WITHIN: Micros = 5 * SECOND;
+/** The real time for reading the caption, and the simulated time that the step usually takes. */
+const RESCHEDULING = { readMs: 3200, seconds: 5.4 };
 
 /**
  * Reports how far the replacement has come for the tasks that the nodes had at `since`, or were given before `until`
@@ -59,15 +61,11 @@ export function replacementOf(
   const isReplicated = ({ serviceId }: TaskRecord): boolean =>
     situation.serviceWithId(serviceId)?.mode === 'replicated';
   const hasSlot = ({ slot }: TaskRecord): boolean => !slot.at(-1)?.stopped?.isRemoved;
-  // The map keeps one task per slot.
-  const replaced = [
-    ...new Map(
-      affected
-        .filter(isReplicated)
-        .filter(hasSlot)
-        .map((record) => [record.slot, record]),
-    ).values(),
-  ].sort((a, b) => a.serviceId.localeCompare(b.serviceId) || a.slotNumber - b.slotNumber);
+  const withSlot = affected.filter(isReplicated).filter(hasSlot);
+  const onePerSlot = new Map(withSlot.map((record) => [record.slot, record]));
+  const replaced = [...onePerSlot.values()].sort(
+    (a, b) => a.serviceId.localeCompare(b.serviceId) || a.slotNumber - b.slotNumber,
+  );
   const count = (mode: string): number =>
     affected.filter(({ serviceId }) => situation.serviceWithId(serviceId)?.mode === mode).length;
   return {
@@ -117,6 +115,6 @@ export function reschedulingStep(
     cause: first.lastEvent,
     since: reachedAt('assigned', starting, situation),
     phase: { is: 'rescheduling', ...placementFields(tasks), ...wait, ...(rejoined && { rejoined }) },
-    pacing: schedulingPacing(`rescheduling ${key}`, 3200, 5.4, true),
+    pacing: schedulingPacing(`rescheduling ${key}`, RESCHEDULING.readMs, RESCHEDULING.seconds, true),
   };
 }

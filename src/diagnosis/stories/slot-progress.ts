@@ -82,7 +82,8 @@ export function slotProgress(
     else if (task.state === 'running') {
       progress.started.push(task);
       progress.lastStart = latest([progress.lastStart, record.running]);
-    } else (task.state === 'new' || task.state === 'pending' ? progress.pending : progress.starting).push(task);
+    } else if (task.state === 'new' || task.state === 'pending') progress.pending.push(task);
+    else progress.starting.push(task);
   }
   return progress;
 }
@@ -113,7 +114,8 @@ function wasFilledMeanwhile(tasks: readonly TaskRecord[]): boolean {
 
 /** Returns true if the slot got its task only from a later update or rollback. */
 function hasNewSpec(tasks: readonly TaskRecord[], { history }: Situation): boolean {
-  const [first, last] = [tasks[0], tasks.at(-1)];
+  const first = tasks[0];
+  const last = tasks.at(-1);
   const change = history.service(first?.serviceId)?.specChanged;
   return isAfter(change, first?.created ?? change) && isAfter(last?.created, change);
 }
@@ -139,8 +141,8 @@ function obstacleTo(
   if (found.about(serviceId).length === 0) return undefined;
   // `left` means that the restart policy left the slot empty. The history is ahead of the store until that decision is
   // committed, so a task that is still listed must be unwanted too.
-  if (task ? (left || failure) && !isWanted(task) : left)
-    return found.get(serviceId, 'not-restarted', 'service-finished') ?? repeatedFailure();
+  const isLeftEmpty = task ? (left || failure) && !isWanted(task) : left;
+  if (isLeftEmpty) return found.get(serviceId, 'not-restarted', 'service-finished') ?? repeatedFailure();
   if (task?.state === 'pending' && task.err) return found.get(serviceId, 'unschedulable') ?? repeatedFailure();
   const unallocated = found.get(serviceId, 'unallocated');
   const lacksAddress =

@@ -50,7 +50,8 @@ function updateBounds(first: string, events: readonly TraceEvent[]): Bounds {
 const BOUNDS_BY_STEP: Partial<Record<StoryStep, BoundsFinder>> = {
   timers: (story, events) => isLoss(story) && [events[0], firstCampaign(story, events)],
   election: (story, events) => {
-    const [campaign, won] = [firstCampaign(story, events), events.find(isKind('raft.leader'))];
+    const campaign = firstCampaign(story, events);
+    const won = events.find(isKind('raft.leader'));
     // While managers return, earlier rounds may have had no majority to ask.
     return (isLoss(story) || campaign?.data.term === won?.data.term) && [campaign, won];
   },

@@ -18,11 +18,13 @@ import { hasTaskProblem, SEEN_WITHIN, UPDATES_WITHIN } from '../recent-changes.t
 export const acceptedStories: StoryDetector = (situation, found) => {
   const { history, hasLeader, isWatched, now } = situation;
   const all = history.changes.latest.filter((one) => canStartStory(one, situation));
-  const [trigger, action] = [all[0], all.at(-1)];
+  const trigger = all[0];
+  const action = all.at(-1);
   if (!trigger || !action || !hasLeader || isAfter(history.lastInput, action) || history.proposals.has(action.id))
     return [];
   // If the change may replace tasks, wait a moment to see whether an update begins.
-  const recapAt = action.at + (all.some(mayReplaceTasks) ? (isWatched ? SEEN_WITHIN : UPDATES_WITHIN) : 0);
+  const updateWait = isWatched ? SEEN_WITHIN : UPDATES_WITHIN;
+  const recapAt = action.at + (all.some(mayReplaceTasks) ? updateWait : 0);
   if (now < recapAt || all.some((one) => hasOwnStory(one, situation, found))) return [];
   const base = {
     trigger,
@@ -35,7 +37,8 @@ export const acceptedStories: StoryDetector = (situation, found) => {
   };
   const effective = all.filter(hasEffect);
   // A single change of a service gets a more detailed recap.
-  const [only] = all.length === 1 ? all : effective.length === 1 ? effective : [];
+  const candidates = all.length === 1 ? all : effective;
+  const only = candidates.length === 1 ? candidates[0] : undefined;
   if (only?.change.is === 'updated' && only.change.object === 'service')
     return [{ ...base, outcome: serviceOutcome(only, only.change.name, only.change.changes, recapAt, situation) }];
   // A finding that the change has raised says more.

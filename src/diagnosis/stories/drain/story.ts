@@ -55,10 +55,8 @@ function statusOf(
   situation: Situation,
   found: FindingSet,
 ): InProgress | Ended | null {
-  const {
-    since: trigger,
-    subject: { id, name: node },
-  } = drain;
+  const trigger = drain.since;
+  const { id, name: node } = drain.subject;
   // A drain leaves standalone containers alone, and lets the task of a job finish.
   const stopping = found.absenceOf(id)
     ? []
@@ -94,8 +92,7 @@ function statusOf(
         ),
       };
   }
-  const { obstacle } = replacement;
-  const { isInterrupted, isIncomplete, started, replaced } = replacement;
+  const { obstacle, isInterrupted, isIncomplete, started, replaced } = replacement;
   const isUnfinished = isInterrupted || isIncomplete || started.length < replaced.length || stopping.length > 0;
   if (isUnfinished && !obstacle) return null;
   return {

@@ -105,10 +105,8 @@ function killsOf(service: ServiceView, situation: Situation): Exit[] {
 }
 
 function loopStory(loop: FindingEntry<'crash-loop'>): DetectedStory {
-  const {
-    since,
-    figures: { task, exitCode },
-  } = loop;
+  const { since } = loop;
+  const { task, exitCode } = loop.figures;
   return {
     trigger: since,
     action: null,
@@ -155,7 +153,8 @@ function statusOf(
   const { exitCode } = failure;
   const progress = slotProgress([record], new Set([record]), situation, found);
   const { unfilled, pending, lastStart } = progress;
-  const [starting, started] = [progress.starting[0], progress.started[0]];
+  const [starting] = progress.starting;
+  const [started] = progress.started;
   const isUndecided = unfilled > 0 && failure.kind !== 'killed';
   const obstacle = progress.obstacle ?? (isUndecided ? found.get(service.id, 'not-restarted') : undefined);
   if (obstacle)

@@ -43,7 +43,7 @@ export function headlineOf(parts: readonly StoryPart[], isRecap: boolean): strin
   const all = parts.flatMap((part) =>
     part.actions.map(({ kind, name }) => ({
       name,
-      clause: (lossClause && isHandledLoss(part, name) && lossClause) || clauseOf(kind, part, isRecap),
+      clause: lossClause && isHandledLoss(part, name) ? lossClause : clauseOf(kind, part, isRecap),
     })),
   );
   const causes = all.filter(({ clause }) => clause !== 'no-quorum');
@@ -70,7 +70,9 @@ function clauseOf(kind: ActionKind, { state, progress }: StoryPart, isRecap: boo
     return kind === 'update' ? 'update-waits' : 'waits';
   }
   if (ofService) return state === 'stuck' ? 'held-up' : ofService[state];
-  return (state === 'done' && (MEMBER_CLAUSES[kind] ?? (isRecap && RECAP_CLAUSES[kind]))) || kind;
+  if (state !== 'done') return kind;
+  const recapClause = isRecap ? RECAP_CLAUSES[kind] : undefined;
+  return MEMBER_CLAUSES[kind] ?? recapClause ?? kind;
 }
 
 /** Returns true for a lost node that the swarm has dealt with, but not for one that has left or rejoined. */
@@ -86,7 +88,8 @@ function lossResult(parts: readonly StoryPart[]): ClauseKind {
 
 /** A name keeps its case at the start of the sentence. */
 function sentenceOf(clauses: readonly string[], names: readonly string[]): string {
-  const [earlier, last] = [clauses.slice(0, -1).join(', '), clauses.at(-1) ?? ''];
+  const earlier = clauses.slice(0, -1).join(', ');
+  const last = clauses.at(-1) ?? '';
   const text = earlier ? t`${earlier}, and ${last}` : last;
   const beginsWithName = names.includes(text.split(/,? /)[0] ?? '');
   return `${beginsWithName ? text : text.charAt(0).toUpperCase() + text.slice(1)}.`;

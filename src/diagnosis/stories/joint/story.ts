@@ -17,7 +17,7 @@ function endOf(story: DetectedStory): Micros {
 export function overlappingStories(selected: DetectedStory, stories: readonly DetectedStory[]): DetectedStory[] {
   const candidates = stories.filter(({ actions }) => actions.length > 0).sort((a, b) => a.trigger.id - b.trigger.id);
   let group: DetectedStory[] = [];
-  let end = -NEVER;
+  let end = Number.NEGATIVE_INFINITY;
   for (const story of candidates) {
     if (story.trigger.at >= end) {
       if (group.includes(selected)) break;
@@ -39,8 +39,10 @@ function stepBeganAt({ since, pacing, action, trigger }: StoryBase & InProgress,
 export function currentStoryIn(group: readonly DetectedStory[], now: Micros): (StoryBase & InProgress) | undefined {
   // A vote is worth nothing once the quorum is lost.
   const hasQuorum = !group.some(({ steps }) => steps.includes('quorum-lost'));
-  const rank = ({ pacing, isResumed }: StoryBase & InProgress): number =>
-    pacing?.isVote && hasQuorum ? 1 : isResumed ? -1 : 0;
+  const rank = ({ pacing, isResumed }: StoryBase & InProgress): number => {
+    if (pacing?.isVote && hasQuorum) return 1;
+    return isResumed ? -1 : 0;
+  };
   return group
     .filter(isInProgress)
     .sort((a, b) => rank(a) - rank(b) || stepBeganAt(a, now) - stepBeganAt(b, now))

@@ -28,7 +28,8 @@ export function stepText(phase: StoryPhase, text: CaptionText): string {
       });
     }
     case 'draining': {
-      const [tasks, node] = [taskList(phase), phase.node];
+      const tasks = taskList(phase);
+      const { node } = phase;
       if (!tasks && phase.delayed) return t`A task that waits to start on ${node} may stay until its wait is over.`;
       return tasks ? t`The leader stops ${tasks} on ${node}.` : t`The leader replaces the tasks of ${node}.`;
     }
@@ -86,7 +87,8 @@ export function resultText(parts: readonly StoryPart[]): string {
 function shortfallText(parts: readonly StoryPart[]): string {
   const job = outcomesOf('job', parts).find(({ unfinished }) => unfinished);
   const update = outcomesOf('update', parts).find(({ skipped, isAutomatic }) => skipped || isAutomatic);
-  return (job ? jobRecap(job, '') : update && updateRecap(update, ''))?.rest ?? '';
+  const recap = job ? jobRecap(job, '') : update && updateRecap(update, '');
+  return recap?.rest ?? '';
 }
 
 /**
@@ -110,10 +112,9 @@ function lossText(parts: readonly StoryPart[]): string {
     stillRunning: sum(({ stillRunning }) => stillRunning),
     globalTasks: sum(({ globalTasks }) => globalTasks),
   };
-  return lossRecap(
-    merged,
-    (withWaitingRequests.length > 0 ? withWaitingRequests : all).flatMap(({ down }) => down?.nodes ?? []),
-  ).rest;
+  const named = withWaitingRequests.length > 0 ? withWaitingRequests : all;
+  const lostNodes = named.flatMap(({ down }) => down?.nodes ?? []);
+  return lossRecap(merged, lostNodes).rest;
 }
 
 function drainText(parts: readonly StoryPart[]): string {

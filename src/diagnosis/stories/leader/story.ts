@@ -35,7 +35,8 @@ export const leaderStories: StoryDetector = (situation, found) => {
   if (!won?.forced && (hasLeaderGone || isManagerReturning)) return [];
 
   // `hasFailed` means that a full disk stopped its manager.
-  const firstStep: StoryStep = won?.forced ? 'new-cluster' : previous?.hasFailed ? 'leader-fails' : 'leader-steps-down';
+  const howLeaderWent = previous?.hasFailed ? 'leader-fails' : 'leader-steps-down';
+  const firstStep: StoryStep = won?.forced ? 'new-cluster' : howLeaderWent;
   const leader = previous?.leader ?? '';
   const timerWait = won ? null : timerStep(trigger, trigger.at, situation);
   // The user may have timed out a follower, whose higher term then unseated the leader.
@@ -75,17 +76,16 @@ export const leaderStories: StoryDetector = (situation, found) => {
   );
   // The first that applies wins: votes under way, the wait for a timeout, the new leader's first seconds, the recap.
   const status = votingStep(handover ?? trigger, situation) ?? leaderless ?? takeoverStep(won, situation) ?? recap;
-  return status
-    ? [
-        {
-          trigger,
-          action: trigger,
-          actions: [won?.forced ? { kind: 'new-cluster', name: won.leader } : { kind: 'step-down', name: leader }],
-          steps: [firstStep, 'election'],
-          nodes: firstStep === 'leader-fails' ? [leader] : [],
-          findings: [found.leaderOutage],
-          ...status,
-        },
-      ]
-    : [];
+  if (!status) return [];
+  return [
+    {
+      trigger,
+      action: trigger,
+      actions: [won?.forced ? { kind: 'new-cluster', name: won.leader } : { kind: 'step-down', name: leader }],
+      steps: [firstStep, 'election'],
+      nodes: firstStep === 'leader-fails' ? [leader] : [],
+      findings: [found.leaderOutage],
+      ...status,
+    },
+  ];
 };

@@ -56,6 +56,11 @@ const ASSIGNED_WITHIN = 3 * SECOND;
 /** Nodes that fall silent together are marked Down within this time, because each has its own heartbeat. */
 const DEADLINES_APART = 8 * SECOND;
 
+/** The real time, in milliseconds, for reading each caption. */
+const READ_MS = { failed: 3000, heartbeats: 3800, down: 3000 };
+/** The simulated time that placing the replacement tasks usually takes. */
+const PLACING_SECONDS = 0.055;
+
 interface LostNode extends AbsentNode {
   /** Its outage, or when it was marked Down if the outage is unknown. */
   began: EventRef;
@@ -112,18 +117,13 @@ function lossStory(loss: Loss, awaited: readonly LostNode[], situation: Situatio
   const { nodes, trigger, leaderLost, won } = loss;
   const action = latest(nodes.map(({ began }) => began)) ?? trigger;
   const down = latest(nodes.map((node) => node.down));
-  const tasks = replacementOf(
-    nodes.map(({ id }) => id),
-    trigger,
-    null,
-    situation,
-    found,
-  );
+  const nodeIds = nodes.map(({ id }) => id);
+  const tasks = replacementOf(nodeIds, trigger, null, situation, found);
   // An earlier leader that never learned of the lost one can lead on without an election.
   const hasElection = leaderLost !== null && (won ? !won.forced : !situation.hasLeader);
   const steps: StoryStep[] = [];
-  if (nodes[0].outage)
-    steps.push(firstStep(loss), ...(hasElection ? (['timers', 'election'] as const) : (['heartbeats'] as const)));
+  const waitSteps: StoryStep[] = hasElection ? ['timers', 'election'] : ['heartbeats'];
+  if (nodes[0].outage) steps.push(firstStep(loss), ...waitSteps);
   steps.push('down');
   if (tasks.replaced.length > 0) steps.push('rescheduled');
 
@@ -215,7 +215,7 @@ function failureStep(loss: Loss, action: EventRef, situation: Situation, found: 
       ...(hasBadLink(reach.group, situation.snapshot.links) && { isDoubtful: true }),
       ...(rejoining.length > 0 && reach.group.length - rejoining.length < reach.needed && { awaited: rejoining }),
     },
-    pacing: timedPacing(`failed ${action.id}`, action.at, until, 3000),
+    pacing: timedPacing(`failed ${action.id}`, action.at, until, READ_MS.failed),
   };
 }
 
@@ -270,8 +270,8 @@ function heartbeatStep(
     },
     pacing: {
       ...(seconds === null
-        ? { key, readMs: 3800, span: 12 * SECOND, change: 'elections' }
-        : timedPacing(key, since, until + COMMIT_TIME, 3800)),
+        ? { key, readMs: READ_MS.heartbeats, span: 12 * SECOND, change: 'elections' }
+        : timedPacing(key, since, until + COMMIT_TIME, READ_MS.heartbeats)),
       isWait: true,
     },
   };
@@ -336,7 +336,7 @@ function replacementStatus(
         ...(hasRejoinedAsNewNode(last, situation) && { isOldEntry: true }),
         ...(isHeldUp && { isHeldUp }),
       },
-      pacing: schedulingPacing(`down ${down.id}`, 3000, 0.055),
+      pacing: schedulingPacing(`down ${down.id}`, READ_MS.down, PLACING_SECONDS),
     };
   }
   const starting = isRecent ? reschedulingStep(tasks, 'rescheduled', down.id, situation) : null;
@@ -364,10 +364,8 @@ function outcomeOf(
   const machines = nodes.flatMap(({ machine, outage }) => (machine && !hasDeparted(outage) ? machine : []));
   const rejoined = nodes.filter((node) => hasRejoinedAsNewNode(node, situation)).map(({ name }) => name);
   const stillRunning = situation.countOldContainers(machines);
-  const watched = watchedLoss(
-    nodes.map(({ id }) => id),
-    situation,
-  );
+  const nodeIds = nodes.map(({ id }) => id);
+  const watched = watchedLoss(nodeIds, situation);
   const hasRecovered =
     stillRunning + tasks.jobTasks === 0 &&
     !watched.mayStillRun &&

@@ -60,19 +60,19 @@ function reactionText({ nodes, role, quorum, leader, isDoubtful, awaited }: Phas
 export function lossRecap(outcome: Outcome<'nodes'>, lost: readonly string[]): CaptionText {
   const { hasRecovered, rejoined = [] } = outcome;
   const nodes = shortList(lost.map((node) => (rejoined.includes(node) ? oldEntryOf(node) : node)));
-  return captionLines(
-    outcome.down?.left && rejoined.length === 0
-      ? plural(lost.length, { one: `${nodes} has left the swarm.`, other: `${nodes} have left the swarm.` })
-      : hasRecovered
-        ? t`The swarm has recovered from losing ${nodes}.`
-        : t`The swarm carries on without ${nodes}.`,
-    hasRecovered && outcome.hasWaitingRequests
-      ? t`Requests sent to ${nodes} earlier are still timing out.`
-      : outcome.leftAsManager
-        ? t`A manager that has left still counts for the quorum, until you demote it.`
-        : aftermathText(outcome) ||
-          (outcome.down?.left ? t`The entry stays in the list as Down until you remove it.` : ''),
-  );
+  const headline = (): string => {
+    if (outcome.down?.left && rejoined.length === 0)
+      return plural(lost.length, { one: `${nodes} has left the swarm.`, other: `${nodes} have left the swarm.` });
+    return hasRecovered ? t`The swarm has recovered from losing ${nodes}.` : t`The swarm carries on without ${nodes}.`;
+  };
+  const secondLine = (): string => {
+    if (hasRecovered && outcome.hasWaitingRequests) return t`Requests sent to ${nodes} earlier are still timing out.`;
+    if (outcome.leftAsManager) return t`A manager that has left still counts for the quorum, until you demote it.`;
+    return (
+      aftermathText(outcome) || (outcome.down?.left ? t`The entry stays in the list as Down until you remove it.` : '')
+    );
+  };
+  return captionLines(headline(), secondLine());
 }
 
 /** Returns the recap's second sentence. Anything unexpected takes priority over the good news. */

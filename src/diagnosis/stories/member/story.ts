@@ -67,10 +67,8 @@ function isInForce({ id, change, host, nodeId = '' }: MemberTransition, situatio
     return swarm === 'pending' || swarm === 'active';
   }
   const node = situation.nodeWithId(nodeId);
-  return (
-    situation.history.proposals.has(id) ||
-    (node?.becomes ?? node?.role) === (change === 'promote' ? 'manager' : 'worker')
-  );
+  const wantedRole = change === 'promote' ? 'manager' : 'worker';
+  return situation.history.proposals.has(id) || (node?.becomes ?? node?.role) === wantedRole;
 }
 
 /** Returns the steps in order, each with a value that is truthy once the step is done. */
@@ -79,7 +77,8 @@ function progressOf(
   situation: Situation,
   found: FindingSet,
 ): [MemberStep, unknown][] {
-  const [machine, node] = [situation.machineNamed(host), situation.nodeWithId(nodeId)];
+  const machine = situation.machineNamed(host);
+  const node = situation.nodeWithId(nodeId);
   const raft: [MemberStep, unknown][] = [
     ['joins-raft', reached.admitted],
     ['log-copied', reached.copied],
@@ -126,7 +125,8 @@ function currentStep(
     !machine?.power ||
     machine.daemon !== 'running' ||
     (transition.change === 'promote' && found.absenceOf(transition.nodeId));
-  if (step === 'leaves-raft' ? found.get(transition.nodeId ?? '', 'demotion-blocked') : isAway) return null;
+  const isHeldUp = step === 'leaves-raft' ? found.get(transition.nodeId ?? '', 'demotion-blocked') : isAway;
+  if (isHeldUp) return null;
   // Under overload the user waits for the new nodes.
   const isPaced = isFirst && found.withCode('overloaded').length === 0;
   const span = USUAL_MS[step] * 1000;

@@ -15,28 +15,26 @@ import {
   timedPacing,
 } from '../detected-story.ts';
 
+/** The real time, in milliseconds, for reading each caption. */
+const READ_MS = 4000;
+
 const lastStep = (containers: number): StoryStep => (containers > 0 ? 'still-serving' : 'nothing-runs');
 
 export const quorumStories: StoryDetector = (situation, found) => {
   const loss = found.ofCluster('quorum-lost');
   if (loss?.severity !== 'problem' || !canStartStory(loss.since, situation)) return [];
-  const {
-    since: trigger,
-    figures: { quorum, containers, missing, disconnected, firewalled },
-  } = loss;
+  const trigger = loss.since;
+  const { quorum, containers, missing, disconnected, firewalled } = loss.figures;
   // The counts of an outdated manager are not what it takes to recover.
   if (!quorum?.total || containers === null || loss.figures.outdated) return [];
   const isolated = disconnected ?? firewalled;
-  // `figures` is the finding's data. The caption names the managers without which the quorum is lost.
+  // The caption names the managers without which the quorum is lost.
+  const lostManagers = [...(quorum.total > 1 && isolated ? [isolated] : []), ...missing.map(({ node }) => node)];
+  // The name of a host that has joined again would point at a working manager.
+  const names = missing.some(({ hasRejoined }) => hasRejoined) ? [] : lostManagers;
   const status =
-    lossStep(
-      trigger,
-      // The name of a host that has joined again would point at a working manager.
-      missing.some(({ hasRejoined }) => hasRejoined)
-        ? []
-        : [...(quorum.total > 1 && isolated ? [isolated] : []), ...missing.map(({ node }) => node)],
-      situation,
-    ) ?? consequenceStatus(trigger, quorum, containers, isLostForGood(quorum, missing), situation);
+    lossStep(trigger, names, situation) ??
+    consequenceStatus(trigger, quorum, containers, isLostForGood(quorum, missing), situation);
   const managers = situation.absent.filter(({ role }) => role === 'manager').map(({ id }) => found.absenceOf(id));
   const steps: StoryStep[] = ['quorum-lost', 'no-leader', 'changes-refused', lastStep(containers)];
   const actions = missing.map(({ node }): StoryAction => ({ kind: 'no-quorum', name: node }));
@@ -54,7 +52,7 @@ function lossStep(trigger: EventRef, nodes: string[], { now, reach, quorum, hist
       step: 'quorum-lost',
       cause,
       phase: { is: 'quorum-lost', nodes, quorum },
-      pacing: timedPacing(`quorum-lost ${cause}`, at, at + EXPLANATION_SPAN, 4000),
+      pacing: timedPacing(`quorum-lost ${cause}`, at, at + EXPLANATION_SPAN, READ_MS),
     };
   const { leader, ended } = history.raft.before(trigger) ?? {};
   if (!reach.staleLeader || reach.staleLeader !== leader || ended || now - at > STALLED_AFTER) return null;
@@ -62,7 +60,7 @@ function lossStep(trigger: EventRef, nodes: string[], { now, reach, quorum, hist
     step: 'no-leader',
     cause,
     phase: { is: 'stepping-down', leader: reach.staleLeader },
-    pacing: { key: `stepping-down ${cause}`, readMs: 4000, span: 10 * SECOND, isWait: true, change: 'elections' },
+    pacing: { key: `stepping-down ${cause}`, readMs: READ_MS, span: 10 * SECOND, isWait: true, change: 'elections' },
   };
 }
 
@@ -94,7 +92,7 @@ function consequenceStatus(
   for (const [step, phase] of phases) {
     const until = since + EXPLANATION_SPAN;
     if (now < until)
-      return { step, cause: last.id, phase, pacing: timedPacing(`${step} ${trigger.id}`, since, until, 4000) };
+      return { step, cause: last.id, phase, pacing: timedPacing(`${step} ${trigger.id}`, since, until, READ_MS) };
     since = until;
   }
   // Without a manager the services are unknown, so no finding says this.

@@ -39,6 +39,9 @@ import {
 import { replacementOf } from '../replacement.ts';
 import { isDelayed, problemOf, repeatedFailureOf, sortTasks, taskNameFields } from '../slot-progress.ts';
 
+/** The real time, in milliseconds, for reading each caption. */
+const READ_MS = { returning: 3000, unseating: 5000, rejoined: 4000, recovering: 3000 };
+
 interface NodeReturn {
   nodes: [ReturnedMachine, ...ReturnedMachine[]];
   /** The first of the nodes' repairs. `action` is the last. */
@@ -69,7 +72,8 @@ function returnOf(nodes: NodeReturn['nodes'], situation: Situation): NodeReturn 
   const before = managers.size > 0 ? raft.before(trigger) : undefined;
   const unseated = before && wasUnseated(before, trigger, managers, situation) ? before : undefined;
   const isLeaderless = before && wasLeaderless(before, trigger, managers, situation);
-  const since = unseated ? unseated.ended : isLeaderless ? trigger : null;
+  const leaderlessSince = isLeaderless ? trigger : null;
+  const since = unseated ? unseated.ended : leaderlessSince;
   // A forced cluster has its own story.
   const election = since && !raft.after(since)?.forced ? since : null;
   return { nodes, trigger, action, unseated, election, won: election ? raft.after(election) : undefined };
@@ -122,16 +126,14 @@ function returnStory(story: NodeReturn, situation: Situation, found: FindingSet)
     now - action.at < REJOINS_WITHIN
       ? { ...returningStep(story, situation), step: isElecting ? 'rejoins' : (steps[0] ?? 'returns') }
       : null;
+  const underLeader = (): InProgress | Ended | null =>
+    rejoined ? statusAfterRejoin(story, rejoined, steps, hasTasks, situation, found) : arriving();
   // The first step that applies wins: the hosts boot, the managers elect a leader, and then, under a leader, the nodes
   // are on their way (`arriving`) or have rejoined. With none, the story has no caption, only `lastsUntil`.
   const status =
     (isBooting && !unseated ? { ...returningStep(story, situation), step: steps[0] ?? 'returns' } : null) ??
     electionStep() ??
-    (!situation.hasLeader
-      ? null
-      : rejoined
-        ? statusAfterRejoin(story, rejoined, steps, hasTasks, situation, found)
-        : arriving());
+    (situation.hasLeader ? underLeader() : null);
   const findings = nodes.flatMap(({ machine }) =>
     found.about(machine.nodeId).filter(({ code }) => code === 'node-rejoining' || code === 'node-idle'),
   );
@@ -175,7 +177,7 @@ function returningStep(
         : { is: 'returning', nodes: names, isManager, ...(isManager && reach.total === 1 && { isOnlyManager: true }) },
     pacing: {
       key: `returning ${action.id}`,
-      readMs: ahead ? 5000 : 3000,
+      readMs: ahead ? READ_MS.unseating : READ_MS.returning,
       span: BOOT_TIME,
       isWait: true,
       change: 'elections',
@@ -201,7 +203,7 @@ function leaderlessStep(
     ...wait,
     step: 'unseated',
     phase: steppedDownPhase(unseated.leader, rival),
-    ...(wait.pacing && { pacing: { ...wait.pacing, readMs: 5000 } }),
+    ...(wait.pacing && { pacing: { ...wait.pacing, readMs: READ_MS.unseating } }),
   };
 }
 
@@ -230,7 +232,7 @@ function statusAfterRejoin(
       step: 'rejoins',
       cause: action.id,
       phase: { is: 'rejoined', node },
-      pacing: timedPacing(`rejoined ${action.id}`, shownFrom, recapAt, 4000),
+      pacing: timedPacing(`rejoined ${action.id}`, shownFrom, recapAt, READ_MS.rejoined),
     };
 
   const { starting, obstacle } = recoveryOf(story, recapAt, situation, found);
@@ -246,16 +248,16 @@ function statusAfterRejoin(
         ...(isDelayed(starting) && { isHeld: true }),
         ...(starting.some(situation.awaitsRestartDelay) && { isDelayed: true }),
       },
-      pacing: schedulingPacing(`recovering ${action.id}`, 3000, 1, true),
+      pacing: schedulingPacing(`recovering ${action.id}`, READ_MS.recovering, 1, true),
     };
-  const isLeader = won && election && !won.ended && won.leader === reach.leader;
+  const winnerStillLeads = won && election && !won.ended && won.leader === reach.leader;
   return {
     ended: rejoined,
     toldAt: recapAt,
     outcome: {
       ...EMPTY_NODES_OUTCOME,
-      election: isLeader ? electionOf(won, election, situation) : null,
-      unseated: isLeader && unseated ? unseated.leader : null,
+      election: winnerStillLeads ? electionOf(won, election, situation) : null,
+      unseated: winnerStillLeads && unseated ? unseated.leader : null,
       problem: problemOf(obstacle),
       returned,
       ...(!hasTasks && { hasNoTasks: true }),

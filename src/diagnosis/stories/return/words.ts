@@ -22,7 +22,9 @@ export const returnPhases = {
     );
   },
   healed: ({ ahead, isPartial, ...phase }) => {
-    const [nodes, node] = [shortList(phase.nodes), ahead?.node];
+    const nodes = shortList(phase.nodes);
+    // `ahead` is a returning manager whose Raft term is higher than the leader's.
+    const node = ahead?.node;
     return captionLines(
       isPartial ? t`Some links to ${nodes} are restored.` : t`The links to ${nodes} are restored.`,
       node

@@ -46,6 +46,10 @@ const STORED_WITHIN = 10 * SECOND;
 /** A task is usually New for a few milliseconds. */
 const ALLOCATED_WITHIN = SECOND / 2;
 
+/** The real time for reading each phase's caption, and the simulated time that the phase usually takes. */
+const READ_MS = { stored: 2400, created: 2400, scheduled: 2800, verifying: 2200, stopping: 3000 };
+const USUAL_SECONDS = { stored: 0.002, created: 0.05, scheduled: 0.45, verifying: 3, stopping: 3 };
+
 interface Scaling {
   record: ServiceRecord;
   /** The replica counts. `from` is null for a new service, and `to` for a global one. */
@@ -194,7 +198,7 @@ function startingStep(rollout: Rollout, situation: Situation, found: FindingSet)
         ...taskNameFields(sortTasks(pending, [...starting, ...started].filter(isSameBatch))),
         ...(pending.some(staysNew) && { staysNew: true }),
       },
-      pacing: schedulingPacing(`created ${trigger.id}`, 2400, 0.05),
+      pacing: schedulingPacing(`created ${trigger.id}`, READ_MS.created, USUAL_SECONDS.created),
     };
   const [placed] = sortTasks(starting);
   if (!placed || group.some(({ record }) => found.get(record.id, 'unhealthy'))) return null;
@@ -206,7 +210,7 @@ function startingStep(rollout: Rollout, situation: Situation, found: FindingSet)
     cause: placed.lastEvent,
     since: reachedAt('assigned', starting, situation),
     phase: { is: 'scheduled', ...placementFields(rollout) },
-    pacing: schedulingPacing(`scheduled ${trigger.id}`, 2800, 0.45, true),
+    pacing: schedulingPacing(`scheduled ${trigger.id}`, READ_MS.scheduled, USUAL_SECONDS.scheduled, true),
   };
 }
 
@@ -221,7 +225,7 @@ function stoppingStep(
     step: shrinks ? 'stopped' : 'started',
     cause: trigger.id,
     phase: { is: 'stopping', tasks: tasks.map(nameOf), total: removed.length },
-    pacing: schedulingPacing(`stopping ${trigger.id}`, 3000, 3, true),
+    pacing: schedulingPacing(`stopping ${trigger.id}`, READ_MS.stopping, USUAL_SECONDS.stopping, true),
   };
 }
 
@@ -236,7 +240,7 @@ function idleStatus(rollout: Rollout, situation: Situation, found: FindingSet): 
   const isReconciling = (isAwaited && !isHandedOver && age < STORED_WITHIN) || (isUntouched && age < RECONCILED_WITHIN);
   if (!isReconciling) return finalStatus(rollout, situation, found);
   // Slow motion begins only after the commit, so that the command's answer is not held up.
-  const pacing = schedulingPacing(`stored ${trigger.id}`, 2400, 0.002);
+  const pacing = schedulingPacing(`stored ${trigger.id}`, READ_MS.stored, USUAL_SECONDS.stored);
   return { step: 'stored', cause: trigger.id, phase: { is: 'stored', services }, pacing };
 }
 
@@ -278,7 +282,10 @@ function finalStatus(rollout: Rollout, situation: Situation, found: FindingSet):
     cause: lastStart.id,
     since: lastStart.at,
     phase: { is: 'verifying', ...taskNameFields(sortTasks(started.filter(isYoung))) },
-    pacing: { ...schedulingPacing(`verifying ${trigger.id}`, 2200, 3), until: recapAt },
+    pacing: {
+      ...schedulingPacing(`verifying ${trigger.id}`, READ_MS.verifying, USUAL_SECONDS.verifying),
+      until: recapAt,
+    },
   };
 }
 
