@@ -75,6 +75,7 @@ export class Connections {
   }
 
   open(id: number, origin: CallOrigin, call: NetworkCall): void {
+    // Null means that the client is outside the cluster, such as a browser window.
     const machine = origin === 'outside' ? null : origin.machine;
     const isUp = machine === null || (this.host.machine(machine)?.hardwareState.power ?? false);
     if (!isUp) return this.refuse(id, call);
@@ -212,6 +213,7 @@ export function hostNetworkInfo(machine: Machine): HostNetworkInfo {
   };
 }
 
+/** Lists where the host forwards its published ports: to the routing mesh, or straight to a container (sandbox). */
 function forwardsOf({ network: { ingress, state } }: Machine): PortForward[] {
   const forwards: PortForward[] = [];
   for (const service of ingress ? (state.balancers.get(ingress.id)?.values() ?? []) : [])

@@ -49,6 +49,7 @@ function findTargets(store: Store, current: readonly FlowGoal[], only?: number, 
       if (web && !isWebPort(targetPort) && !web.some((route) => route.port === port)) continue;
       // The routing mesh answers on every node, and a host-mode port only where a task runs.
       const isMesh = publishMode === 'ingress';
+      // A mesh port that is in use stays a target even if its service has no running task.
       const needsTasks = !isMesh || !inUse.has(port);
       const tasks = needsTasks ? store.tasksOfService(service.id) : [];
       const serving = new Set(

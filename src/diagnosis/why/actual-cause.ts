@@ -103,17 +103,10 @@ export function actualCause(effect: TraceEvent, recorded: TraceEvent, log: reado
       const chosenNodeChange =
         isOfNode(recorded) === false && past.find((event) => event.kind === recorded.kind && isOfNode(event) === true);
       const unfit = past.of(task, 'scheduler.unfit');
-      if (
-        chosenNodeChange &&
-        unfit &&
-        isAfter(chosenNodeChange, unfit) &&
-        !(chosenNodeChange.kind === 'node.state' && chosenNodeChange.data.from === 'unknown')
-      )
+      if (chosenNodeChange && unfit && isAfter(chosenNodeChange, unfit) && !endsUnknownState(chosenNodeChange))
         return chosenNodeChange;
       // An election only postpones a placement.
-      const isPostponed =
-        recorded.kind === 'manager.leader.started' ||
-        (recorded.kind === 'node.state' && recorded.data.from === 'unknown');
+      const isPostponed = recorded.kind === 'manager.leader.started' || endsUnknownState(recorded);
       return (isPostponed && past.of(task, 'task.created')) || recorded;
     }
     case 'scheduler.unfit':
@@ -145,6 +138,9 @@ export function actualCause(effect: TraceEvent, recorded: TraceEvent, log: reado
   }
 }
 
+/** A new leader marks the nodes as Unknown, until each one reports or times out. */
+const endsUnknownState = (event: TraceEvent): boolean => event.kind === 'node.state' && event.data.from === 'unknown';
+
 export const HOST_STOPS: readonly EventKind[] = ['machine.power-off', 'daemon.stopped', 'swarm.leave'];
 /** Returns true if the recorded cause follows from the timeout's fault, which need not have begun the silence. */
 const followsFromFault = (timeout: TraceEvent, { cause }: TraceEvent): boolean => cause === faultOf(timeout);
@@ -175,7 +171,8 @@ function causeOnNode(effect: TraceEvent, recorded: TraceEvent, past: EarlierEven
   if (isRelated) return recorded;
   if (effect.kind === 'agent.task' && effect.data.state === 'failed') {
     // An agent that starts again finds that its containers have ended.
-    const [step, stop] = [past.of(task, 'agent.task', 'container.exited'), past.on(machine, ...HOST_STOPS)];
+    const step = past.of(task, 'agent.task', 'container.exited');
+    const stop = past.on(machine, ...HOST_STOPS);
     return isAfter(stop, step) ? stop : step;
   }
   const isShutdown = effect.kind === 'agent.task' && effect.data.state === 'shutdown';
@@ -187,14 +184,14 @@ function causeOnNode(effect: TraceEvent, recorded: TraceEvent, past: EarlierEven
 }
 
 /** 15 s, in microseconds. */
-const EXITS_AT_ONCE = 15_000_000;
+const QUICK_EXIT_WITHIN = 15_000_000;
 
 /** Returns true if a container's start explains its exit: it exited soon, and was not merely moved off a node. */
 function followsFromStart(exit: TraceEvent, start: TraceEvent, past: EarlierEvents): boolean {
   const created = past.of(taskOf(exit), 'task.created');
   const reason = created?.kind === 'task.created' ? created.data.reasonCode : undefined;
   const isMoved = reason && 'because' in reason && reason.because?.code.startsWith('node-');
-  return exit.at - start.at < EXITS_AT_ONCE && !isMoved;
+  return exit.at - start.at < QUICK_EXIT_WITHIN && !isMoved;
 }
 
 const REPAIRS: readonly FaultKind[] = ['cable-mend', 'links-mend', 'link-mend', 'link-unclog'];

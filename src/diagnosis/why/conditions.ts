@@ -34,7 +34,8 @@ const MAX_STEPS_TO_SILENCE = 24;
 function silenceBehind(effect: TraceEvent, events: Events, steps = MAX_STEPS_TO_SILENCE): Condition {
   const recorded = steps > 0 ? eventIn(events, effect.cause) : undefined;
   const cause = recorded && actualCause(effect, recorded, events);
-  return cause && cause.kind !== 'node.silent' ? silenceBehind(cause, events, steps - 1) : cause;
+  if (!cause || cause.kind === 'node.silent') return cause;
+  return silenceBehind(cause, events, steps - 1);
 }
 
 function conditionCandidates(event: TraceEvent, events: Events): Condition[] {

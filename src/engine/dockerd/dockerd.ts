@@ -93,7 +93,7 @@ export class Dockerd implements Daemon {
     else route.start(this, call);
   }
 
-  /** Handles a client's disconnect. */
+  /** Handles a client's disconnect. With `stdinOnce`, that also ends the input of the container it was attached to. */
   cancel(id: number): void {
     const attached = this.state.attachments.get(id);
     const container = attached?.stdin ? this.host.runtime.find(attached.container) : undefined;
@@ -234,6 +234,7 @@ export class Dockerd implements Daemon {
     for (const { id, name } of attachmentsOf(found)) {
       const local = this.state.disk.networks.find((network) => network.id === id || network.name === id);
       const ofSwarm = this.host.swarm.networks.find((network) => network.id === id);
+      // The network is one of this host, or else one of the swarm. One that neither knows is taken for an overlay.
       const type = local?.driver ?? ofSwarm?.spec.driver ?? 'overlay';
       const known = local?.name ?? ofSwarm?.spec.annotations.name ?? name;
       this.event({ type: 'network', action, id: local?.id ?? id, attributes: { container, name: known, type } });

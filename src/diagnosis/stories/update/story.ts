@@ -1,6 +1,7 @@
 /**
  * Detects the story (the caption's steps) of a rolling update or a rollback, which replaces a service's tasks slot by
- * slot, and then completes, pauses or rolls back.
+ * slot, and then completes, pauses or rolls back. A `row` is the service's present state, and a `record` its history.
+ * `found` has the findings (detected problems). `isWatched` means a real swarm in place of a simulated one.
  */
 
 import type { Micros } from '../../../protocol/events.ts';
@@ -65,18 +66,15 @@ function updateStory(
   // The history is ahead of the store until a change is committed. A new spec clears the status before its update
   // begins.
   const isUncommitted = (row.updateStatus?.state ?? 'updating') !== state && (row.updateStatus || !situation.isWatched);
-  const last: StoryStep = state.endsWith('paused')
-    ? 'paused'
-    : state.startsWith('rollback')
-      ? 'rolled-back'
-      : 'completed';
+  const result = state.startsWith('rollback') ? 'rolled-back' : 'completed';
+  const last: StoryStep = state.endsWith('paused') ? 'paused' : result;
   const shown = situation.hasLeader && !isUncommitted ? statusOf(row, record, update, situation, found) : null;
   const status =
     !shown || ('phase' in shown && isStalled(record, situation)) ? dormantStatus(row, record, update) : shown;
   const outcome = 'ended' in status && !status.stuck ? status.outcome : null;
-  const isIdle = isManualRollback && outcome?.is === 'update' && outcome.done === (outcome.added ?? 0);
+  const hasReplacedNothing = isManualRollback && outcome?.is === 'update' && outcome.done === (outcome.added ?? 0);
   const first = isManualRollback ? 'rollback-starts' : 'update-starts';
-  const steps: StoryStep[] = isIdle ? [first, last] : [first, 'slots', last];
+  const steps: StoryStep[] = hasReplacedNothing ? [first, last] : [first, 'slots', last];
   const findings = [found.get(row.id, 'update-running', 'update-paused')];
   return {
     trigger: update,
@@ -248,12 +246,12 @@ function statusOf(
       phase: { is: 'monitoring', service },
       pacing: schedulingPacing(`monitoring ${update.id}`, 3000, 5, true),
     };
-  if (
-    !update.failure &&
-    starting.length + started.length === 0 &&
-    !newTasks.some(({ ended }) => ended) &&
-    situation.now - update.at < SECOND
-  )
+  const hasJustBegun =
+  !update.failure &&
+  starting.length + started.length === 0 &&
+  !newTasks.some(({ ended }) => ended) &&
+  situation.now - update.at < SECOND;
+  if (hasJustBegun)
     return {
       step: 'update-starts',
       cause: update.id,

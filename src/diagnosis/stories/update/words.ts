@@ -40,13 +40,16 @@ export const updatePhases = {
 
 /** Says the most pressing thing: a hold-up, a failure, or else the current work. */
 function progressText(phase: Phase<'updating'>): string {
-  const [error, tasks] = [phase.unplaced, taskList(phase)];
+  const error = phase.unplaced;
+  const tasks = taskList(phase);
   if (error) return t`A new task finds no node: “${error}”.`;
   if (phase.awaitsUnplaced) return unplacedWaitText();
-  const work = tasks ? t`Now replacing ${tasks}.` : phase.isDelayed ? t`The updater waits for the update delay.` : '';
   // On a watched (real) swarm, the viewer has not typed the change and may have missed its beginning.
   const isWatched = typeof phase.changes.image === 'string';
-  return newTaskFailure(phase) || (isWatched && differenceText(phase.changes)) || work;
+  const news = newTaskFailure(phase) || (isWatched && differenceText(phase.changes));
+  if (news) return news;
+  if (tasks) return t`Now replacing ${tasks}.`;
+  return phase.isDelayed ? t`The updater waits for the update delay.` : '';
 }
 
 const unplacedWaitText = (): string => t`A new task waits up to a minute for an old one that never got a node.`;

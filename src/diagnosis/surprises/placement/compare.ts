@@ -48,8 +48,9 @@ function isComplete(batch: PlacementBatch, { now, history }: Situation): boolean
 function surpriseOf(batch: PlacementBatch, situation: Situation): PlacementSurprise | null {
   const { nodes } = situation.snapshot;
   const crowding = onOneNode(batch, nodes) ?? onReadyNodes(batch, nodes);
-  const services = crowding ? [...batch.serviceIds].flatMap((id) => situation.serviceWithId(id)?.name ?? []) : [];
-  if (!crowding || services.length === 0) return null;
+  if (!crowding) return null;
+  const services = [...batch.serviceIds].flatMap((id) => situation.serviceWithId(id)?.name ?? []);
+  if (services.length === 0) return null;
   const { support, ...counts } = crowding;
   return {
     is: 'placement',
@@ -84,7 +85,8 @@ function onOneNode(
 /** Finds that the tasks doubled up on all the eligible nodes, because others were not Ready then but are now. */
 function onReadyNodes(batch: PlacementBatch, nodes: readonly NodeView[]): Crowding | null {
   const { nodes: tallyByNode, whole, ranked, mostCandidates, unready } = batch;
-  if (unready.size === 0 || whole.count <= tallyByNode.size || mostCandidates > tallyByNode.size) return null;
+  const hasDoubledUp = whole.count > tallyByNode.size;
+  if (unready.size === 0 || !hasDoubledUp || mostCandidates > tallyByNode.size) return null;
   const support = commonCause(whole, whole.count);
   const wasAvoided = ({ machine, state, availability }: NodeView): boolean =>
     state === 'ready' && availability === 'active' && unready.has(machine) && !tallyByNode.has(machine);

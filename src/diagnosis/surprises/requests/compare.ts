@@ -32,7 +32,7 @@ function withObstacle(outage: UnansweredService, found: FindingSet): UnansweredS
   return { ...outage, is: 'no-node', suitable: isConstrained ? unavailable.map(({ node }) => node) : [] };
 }
 
-/** Returns the services that cannot answer, nearest to the clients first, but none that is behind another such. */
+/** Returns the first service on each path that cannot answer. If `web` and its `db` are both gone, that is `web`. */
 function unansweredServices(situation: Situation): UnansweredService[] {
   const connections = situation.connections.filter(({ to, succeeded }) => to?.kind === 'service' && succeeded > 0);
   const isCalled = ({ id }: Workload): boolean => connections.some(({ to, from }) => to?.id === id && from?.id !== id);
@@ -74,7 +74,8 @@ function isMissed(
   situation: Situation,
 ): boolean {
   // Nobody expects a removed service to answer its clients, and a new one may have taken its name.
-  if (is === 'removed' && (!from || situation.snapshot.services.some(({ name }) => name === to!.name))) return false;
+  const isNameTaken = (): boolean => situation.snapshot.services.some(({ name }) => name === to!.name);
+  if (is === 'removed' && (!from || isNameTaken())) return false;
   const failedAt = lastFailure?.at ?? 0;
   if (is === 'lost' || is === 'paused') return Math.max(lastSuccessAt ?? 0, failedAt) > since.at - FAILURE_COUNTS_FOR;
   return failedAt >= since.at && situation.now - failedAt < FAILURE_COUNTS_FOR;

@@ -68,7 +68,9 @@ export function lostNodeOf(task: TaskRecord, situation: Situation): LostNode | u
   const node =
     situation.absent.find(({ id, outage }) => id === task.nodeId && outage !== null) ?? unplugged(task, situation);
   const since = node?.since;
-  return since && !isAfter(since, earliest([task.exited, task.ended]) ?? since) ? { ...node, since } : undefined;
+  if (!since) return undefined;
+  const hadEndedBefore = isAfter(since, earliest([task.exited, task.ended]) ?? since);
+  return hadEndedBefore ? undefined : { ...node, since };
 }
 
 /** Returns the task's host if it is disconnected. A sole manager does not count as absent then, but is unreachable. */
@@ -90,6 +92,7 @@ function endOf(task: TaskRecord, situation: Situation): ServiceOutage {
   const { halted, faults } = situation.history.machine(task.node) ?? {};
   const pause = situation.containerOf(task.id, task.node)?.state === 'paused' && faults?.get('container-pause');
   if (pause) return { is: 'paused', tasks, since: pause };
+  // The most exact known end counts: the container's exit, the task's end, the host's halt, or else the task's start.
   return { is: 'no-task', tasks, since: task.exited ?? task.ended ?? halted ?? task.running! };
 }
 

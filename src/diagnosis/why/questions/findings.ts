@@ -80,11 +80,11 @@ function furtherRootCauses({ code, subject, since, figures }: Finding, context: 
   }
 }
 
-const CUTS: readonly FaultKind[] = ['cable-cut', 'partition', 'link-cut', 'daemon-pause'];
+const DISCONNECTING_FAULTS: readonly FaultKind[] = ['cable-cut', 'partition', 'link-cut', 'daemon-pause'];
 
 const disablesNode = ({ kind, data, machine, objects }: TraceEvent, node: string): boolean =>
   kind === 'input.fault'
-    ? CUTS.includes(data.kind) && objects.includes(`machine:${node}`)
+    ? DISCONNECTING_FAULTS.includes(data.kind) && objects.includes(`machine:${node}`)
     : machine === node && HOST_STOPS.includes(kind);
 
 /** Returns the roots of a node's absence, and of its findings with the codes in `also`. */
@@ -105,8 +105,8 @@ export function findingQuestions(findings: readonly Finding[], context: Question
   const questions = findings.flatMap((finding) => {
     const text = finding.subject.kind === 'node' ? nodeQuestion(finding) : serviceQuestion(finding);
     const ask = finding.severity === 'problem' ? askAsProblem : askQuestion;
-    const own = text ? ask(context, text, eventOf(context, finding.event)) : [];
-    return withChains(own, ...longestWait(finding, context), ...rootCausesOf([finding], context));
+    const asked = text ? ask(context, text, eventOf(context, finding.event)) : [];
+    return withChains(asked, ...longestWait(finding, context), ...rootCausesOf([finding], context));
   });
   return mergeQuestions(questions);
 }

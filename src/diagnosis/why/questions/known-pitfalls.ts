@@ -14,6 +14,9 @@ import {
 import { dropRemedy } from '../../words/network-remedies.ts';
 import { askQuestion, askWithAdvice, askWithFix, type Question, type QuestionContext } from './question.ts';
 
+/** 128 plus the number of SIGKILL. */
+const KILLED_EXIT_CODE = 137;
+
 const isContainerFailure = isKind('container.out-of-memory', 'container.wrong-platform', 'image.refused');
 
 /** Returns the sentences that explain an event, with the remedy last, or none if it is no known pitfall. */
@@ -49,7 +52,7 @@ export function taskPitfall({ id, state, exitCode }: TaskView, question: string,
   // A task survives the kill of an exec, and its script can outlive a command that the kernel has killed.
   const isFatal = (event: TraceEvent): boolean =>
     event.kind === 'container.out-of-memory'
-      ? !event.data.isExec && (exitCode === 137 || exitCode === 1)
+      ? !event.data.isExec && (exitCode === KILLED_EXIT_CODE || exitCode === 1)
       : event.kind === 'task.state' || isContainerFailure(event);
   const isCause = (event: TraceEvent): boolean =>
     event.objects.includes(`task:${id}`) && isFatal(event) && adviceFor(event).length > 0;
@@ -68,6 +71,7 @@ export function immutablePitfall(events: readonly TraceEvent[], context: Questio
   return event ? askWithAdvice(context, t`Why can a config or secret not be changed?`, event, ...adviceFor(event)) : [];
 }
 
+/** Explains what deleting /var/lib/docker/swarm, or restoring it from a backup, has done to a node. */
 export function backupPitfall({ name: node, swarm, raft }: MachineView, context: QuestionContext): Question[] {
   const event = context.own.findLast(isKind('disk.swarm-restored', 'disk.swarm-deleted', 'swarm.init', 'swarm.join'));
   if (event?.kind === 'disk.swarm-deleted')
@@ -82,7 +86,8 @@ export function backupPitfall({ name: node, swarm, raft }: MachineView, context:
   const hasRejoined = context.own.some(
     ({ id, kind, machine }) => id > event.id && kind === 'agent.session' && machine === node,
   );
-  if (raft && !raft.leader && raft.memberIds.length > 1 && !hasRejoined && !reachabilityOf(context.snapshot).hasQuorum)
+  const awaitsOtherManagers = raft && !raft.leader && raft.memberIds.length > 1 && !hasRejoined;
+  if (awaitsOtherManagers && !reachabilityOf(context.snapshot).hasQuorum)
     return askWithFix(
       context,
       t`Why has the restore not brought the swarm back?`,

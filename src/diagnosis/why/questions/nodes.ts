@@ -80,10 +80,9 @@ export function nodeQuestions(
 function latestChange(node: string, context: QuestionContext): TraceEvent | undefined {
   const latest = newestKeyEvent(context, ({ kind }) => nodeLanes.includes(laneOf(kind)));
   if (!latest?.kind.startsWith('manager.') || latest.kind.startsWith('manager.leader')) return latest;
-  return (
-    context.own.findLast(({ id, kind, machine }) => id > latest.id && kind === 'manager.started' && machine === node) ??
-    latest
-  );
+  const isRestart = ({ id, kind, machine }: TraceEvent): boolean =>
+  id > latest.id && kind === 'manager.started' && machine === node;
+  return context.own.findLast(isRestart) ?? latest;
 }
 
 const KEEPS_OUT: readonly EventKind[] = [...HOST_STOPS, 'daemon.paused', 'swarm.locked', 'swarm.expired'];
@@ -117,6 +116,7 @@ function closedPortQuestions({ name: node, closedPorts }: MachineView, context: 
   );
 }
 
+/** Asks about each notable state that the node is in, such as Down, locked, leader or drained. */
 function stateQuestions(
   machine: MachineView,
   nodeView: NodeView | undefined,

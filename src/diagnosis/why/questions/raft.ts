@@ -38,11 +38,8 @@ export function noLeaderQuestions(context: QuestionContext): Question[] {
     ({ code }) => code === 'quorum-lost' || code === 'no-leader' || code === 'raft-held',
   );
   // Each of these events ends one chain of causes. The newest is the main answer.
-  const ends = [
-    ...new Set([...rootCausesOf(findings, context), ...faults, steppedDown, election, ...refusals.slice(-3)]),
-  ]
-    .filter((end) => end !== undefined)
-    .sort((a, b) => a.id - b.id);
+  const candidates = [...rootCausesOf(findings, context), ...faults, steppedDown, election, ...refusals.slice(-3)];
+  const ends = [...new Set(candidates)].filter((end) => end !== undefined).sort((a, b) => a.id - b.id);
   const event = ends.pop();
   const question = quorum.staleLeader ? t`Why is there no working leader?` : t`Why is there no leader?`;
   return event ? [{ question, event, also: ends, facts: timerFacts(refusals.findLast(isKind('raft.vote'))) }] : [];
@@ -102,7 +99,8 @@ export function laggingLogQuestions(machine: MachineView, context: QuestionConte
   );
   const event = lost ?? obstaclesOf(node, context).at(-1);
   if (!event) return [];
-  const [index, leaderIndex] = [raft.commitIndex, leading.raft.commitIndex];
+  const index = raft.commitIndex;
+  const leaderIndex = leading.raft.commitIndex;
   const facts = [t`The commit index of ${node} is ${index}, and the leader's is ${leaderIndex}.`];
   if (lost) facts.push(t`It will catch up when the leader reaches it again.`);
   const also = [...conditionsOf(event, events), ...causesOfAbsence(node, context)];

@@ -104,12 +104,8 @@ function endQuestion(
 function unnoticedQuestion(row: TaskView, task: string, context: QuestionContext): Question[] {
   const { snapshot } = context;
   const { machine: node, state } = row;
-  const cause =
-    state === 'running' &&
-    stopCause(
-      row,
-      snapshot.machines.find(({ name }) => name === node),
-    );
+  const host = snapshot.machines.find(({ name }) => name === node);
+  const cause = state === 'running' && stopCause(row, host);
   if (!cause || !node) return [];
   const exit = context.own.findLast(isKind('container.exited'));
   const hasExited = cause === 'container-ended' || cause === 'container-rerun';
@@ -117,15 +113,14 @@ function unnoticedQuestion(row: TaskView, task: string, context: QuestionContext
   const service = snapshot.services.find(({ id }) => id === row.serviceId);
   // `restarts` is set only if the restart policy is limited.
   const willBeReplaced = service?.mode === 'replicated' && service.restarts === undefined;
-  const fact = !workingQuorum(snapshot)?.leader
-    ? t`Only a leader with a quorum can record that it has stopped, and there is none.`
-    : hasExited
-      ? t`The leader has not received the report of ${node} yet.`
-      : service?.mode.endsWith('job')
-        ? t`The leader does not give up the task of a job, even on a node that is Down.`
-        : t`The leader gives up the tasks of ${node} only after it marks that node as Down.`;
+  const whyUnnoticed = (): string => {
+  if (!workingQuorum(snapshot)?.leader) return t`Only a leader with a quorum can record that it has stopped, and there is none.`;
+  if (hasExited) return t`The leader has not received the report of ${node} yet.`;
+  if (service?.mode.endsWith('job')) return t`The leader does not give up the task of a job, even on a node that is Down.`;
+  return t`The leader gives up the tasks of ${node} only after it marks that node as Down.`;
+  };
   const question = willBeReplaced
     ? t`Why has ${task} not been replaced yet?`
     : t`Why is ${task} still listed as Running?`;
-  return withChains(askAsProblem(context, question, event, fact), ...also);
+  return withChains(askAsProblem(context, question, event, whyUnnoticed()), ...also);
 }

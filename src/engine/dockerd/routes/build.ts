@@ -33,9 +33,10 @@ interface Build {
   readonly files: readonly ArchiveEntry[];
   readonly tags: readonly string[];
   readonly isQuiet: boolean;
-  /** Cached steps are skipped. */
   readonly usesCache: boolean;
+  /** The index of the next instruction. */
   next: number;
+  /** The current stage's image so far, or null before the first `FROM`. */
   image: Image | null;
   /** Finished stages by name and number. */
   stages: Record<string, Image>;
@@ -317,6 +318,7 @@ function copied(
   const from = words.find((word) => word.startsWith('--from='))?.slice('--from='.length);
   const names = (list ?? words.filter((word) => !word.startsWith('--'))).map((word) => expand(word, build.variables));
   const stage = from === undefined ? null : build.stages[from];
+  // The files come from the named stage, or without `--from` from the build context. Any other `--from` gives none.
   const entries = stage
     ? Object.entries(stage.files ?? {})
         .filter(([, { gone }]) => !gone)

@@ -58,6 +58,7 @@ export const getArchive: Route = {
         message: `Could not find the file ${path} in container ${call.params.id}`,
       });
     const name = nameOf(files.resolve(path));
+    // A directory is stored as a file without text.
     const isFolder = node.text === null;
     const stat = {
       name,

@@ -10,7 +10,7 @@ import type { Flow } from './flow-state.ts';
 import { relayOf } from './relays.ts';
 
 const LOG_LINES = 5;
-/** A plain container's later requests are its own business. */
+/** After `docker run curl ...`, a request within 5 s counts as the user's. Later ones are the program's own. */
 const ONE_OFF_WITHIN: Micros = 5_000_000;
 
 interface Hosts {
@@ -19,8 +19,8 @@ interface Hosts {
 }
 
 /**
- * Takes a traced flow that has just got its result. A failure is kept as `failedRequest` if the user sent it, and as
- * `failedCall` if a program did. The user's next success clears the former.
+ * Takes a flow (a simulated connection) that has just got its result. A failure is kept as `failedRequest` if the user
+ * sent it, and as `failedCall` if a program did. The user's next success clears the former.
  */
 export function noteOutcome(
   failed: { failedRequest?: FailedRequest | undefined; failedCall?: FailedRequest | undefined },

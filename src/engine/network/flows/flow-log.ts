@@ -1,4 +1,4 @@
-/** Files the outcome of each flow in the connection log, the request traces and the list of recent requests. */
+/** Files the outcome of each flow (simulated connection) in the connection log, the traces and the recent requests. */
 import { isIpv4 } from '../../../lib/subnets.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { FlowOrigin } from '../../../protocol/network-view.ts';

@@ -163,6 +163,7 @@ export class LoadGenerators {
 
   /** Returns whether the request was a success. */
   ended(id: number, result: FlowResult, responder: Responder): boolean {
+    // A visitor's verdict on its own request comes first. Without one, the status decides.
     const isSuccess = this.visitors.judge(result) ?? (result.ok && result.response.status < 500);
     this.count(id, result, responder, isSuccess);
     return isSuccess;
@@ -257,6 +258,7 @@ export class LoadGenerators {
     }
     const sentAt = overdue.filter(({ load }) => load === id).map(({ askedAt }) => askedAt);
     const interval = (at = -1): number => Math.floor(at / NO_REQUESTS.interval);
+    // Only the first of the requests in each interval is listed.
     const waitingSentAt = sentAt.filter((at, index) => interval(at) !== interval(sentAt[index - 1]));
     const waiting = overdue.slice(-MAX_LISTED).map(({ askedAt, target }) => ({ sentAt: askedAt, host: target.host }));
     return {
