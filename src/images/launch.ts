@@ -192,6 +192,7 @@ export function launching(shell: Program, catalogue: Catalogue, isMain: boolean)
           const words = context.config.command.flatMap((text) => text.split(/\s+/));
           return startServer(context, launcher, standIn as Program, { words, env: context.config.env }, 'last');
         }
+        // If a script ends with a skipped command, as in `migrate && ./server`, a stand-in plays that command.
         const isServer =
           skipped &&
           isMain &&

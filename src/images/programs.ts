@@ -52,6 +52,7 @@ export function programFor(
     ...(keepsEntrypoint ? image.entrypoint : entrypoint),
     ...(command.length > 0 || !keepsEntrypoint ? command : image.command),
   ];
+  // A script that is mounted over the image's entry point is the user's own, so the shell runs it.
   const replacesWrapper = mounts.some(({ target }) => WRAPPERS.test(target) && `/${target}`.endsWith(`/${argv[0]}`));
   if (replacesWrapper || isBusyboxHttpd(image, argv)) return { program: mainShell(), argv, missing: null };
   unwrap(argv, image);

@@ -191,6 +191,7 @@ function refreshBalancers({ machine, state }: NodeNetwork, known: CachedRows): v
   const pointers: PointerView[] = [];
   for (const services of state.balancers.values())
     for (const service of services.values()) {
+      // A `mark` identifies a service on this node. Its old row is usually at the same index, so that is tried first.
       let at = balancers.length;
       if (known.balancers[at]?.mark !== service.mark)
         at = known.balancers.findIndex(({ mark }) => mark === service.mark);

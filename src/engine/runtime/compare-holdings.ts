@@ -36,6 +36,7 @@ export function lossBetween(old: Predecessor, next: Successor): Loss | null {
 function lostRecords(old: Predecessor, next: Successor): Loss | null {
   const { records } = old.holdings;
   if (!records) return null;
+  // `counts` is what the old server held, `saved` what it had written to its file, and `seeded` came from init scripts.
   const { counts, saved, seeded = {} } = records;
   const text = textAt(next.runtime, next.container, records.path);
   const found = next.runtime.library.recordsIn(text ?? '');

@@ -131,6 +131,7 @@ export class ContainerFiles {
     const full = this.resolve(path);
     if (this.isAllFromImage()) return full;
     const rest = full.split('/').slice(1);
+    // `real` is the part resolved so far. At a link, the walk starts again from the root with the link's target.
     let real = '';
     for (let links = 0; rest.length > 0; ) {
       const next = `${real}/${rest.shift()}`;
@@ -176,6 +177,7 @@ export class ContainerFiles {
     const { config } = this.container;
     const { user, group } = identityOf(config.user ?? '');
     const groups = [group, ...carriedList(config, 'GroupAdd').map(accountOf)];
+    // The read bit of the owner, the group or the others applies. Root may read everything.
     const bit = file.uid === user.number ? 0o400 : groups.some(({ number }) => number === file.gid) ? 0o040 : 0o004;
     return user.number !== '0' && (file.mode & bit) === 0;
   }

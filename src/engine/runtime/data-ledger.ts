@@ -50,6 +50,7 @@ export class DataLedger {
     const old = this.slots.get(slotOf(container))?.at(-1);
     if (!old) return null;
     const holder = this.watch(machine, container)!;
+    // With `start-first`, the previous container is still up, so its data is read now.
     const holdings = old.held ?? this.holdingsNow(old);
     if (!holdings || (old.serviceId !== holder.serviceId && old.repository !== holder.repository)) return null;
     const loss = lossBetween(

@@ -118,6 +118,7 @@ export class Processes {
         this.run(container, process, (program, context, state) => program.hungUp?.(context, state, message.connection));
       return;
     }
+    // Any other message replies to a process. It gets its own token back, which is the part after the first slash.
     const process = askerOf(container, message.token);
     const token = message.token.slice(message.token.indexOf('/') + 1);
     this.run(container, process, (program, context, state) => {
@@ -243,6 +244,7 @@ export class Processes {
     this.run(container, container.processes[0], (program, context, state) => {
       const number = fatalSignalNumber(signal);
       const isTaken = program.signal(context, state, signal);
+      // By convention, death by signal N gives the exit code 128 + N.
       if (!isTaken && container.config.init && number !== undefined) context.exit(128 + number);
     });
   }

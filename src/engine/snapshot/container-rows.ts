@@ -1,4 +1,7 @@
-/** The rows of a machine's containers and volumes. */
+/**
+ * Builds a snapshot's rows for a host's containers and volumes. A stand-in is the generic server that runs for an image
+ * which is not simulated. `keep` returns the old value if the new one equals it.
+ */
 
 import { strayOptionIn } from '../../docker/stray-option.ts';
 import { keep, keepList } from '../../lib/keep-rows.ts';

@@ -1,4 +1,4 @@
-/** The rows of the machines. A row is rebuilt only if something has happened on its machine. */
+/** Builds a snapshot's row for each host (machine). A row is rebuilt only if something has happened on its host. */
 
 import { keep, keepList } from '../../lib/keep-rows.ts';
 import type { MachineView, StoredService, TaskStateName } from '../../protocol/snapshot.ts';

@@ -169,6 +169,7 @@ export class Store implements StoreReader {
     const { object } = change;
     const table = this.state.tables[object.kind] as Map<string, StoreObject>;
     const old = table.get(object.id);
+    // A creation needs an unused id, and an update an existing object.
     if ((old === undefined) !== (change.action === 'create'))
       throw new Error(`store: ${change.action} of ${object.kind} ${object.id}`);
     table.set(object.id, object);
@@ -341,6 +342,7 @@ export class Transaction implements StoreReader {
     return tasks;
   }
 
+  /** Returns the tasks that pass `belongs` after this transaction's writes: those of `base`, then any others it wrote. */
   private tasksWhere(base: Task[], belongs: (task: Task) => boolean): Task[] {
     if (this.overlay.size === 0) return base;
     const tasks: Task[] = [];

@@ -136,6 +136,7 @@ function longLine(node: FileNode, name: string, { has }: ParsedOptions): string 
   );
   const owner = (id: string): string => ((!has('n') && accountOf(id).name) || id).padEnd(8);
   const bytes = node.text === null ? 4096 : byteLength(node.text);
+  // With `-h`, a `power` of 1, 2 or 3 gives the size in K, M or G.
   const power = has('h') && bytes >= 1024 ? Math.floor(Math.log2(bytes) / 10) : 0;
   const size = (power === 0 ? String(bytes) : (bytes / 1024 ** power).toFixed(1) + ' KMG'[power]).padStart(9);
   const type = node.link !== undefined ? 'l' : node.text === null ? 'd' : '-';
@@ -286,6 +287,7 @@ function copying(command: 'cp' | 'mv', short: string): Command {
       if (node.link === undefined && (keepsAttributes || isNew))
         files.change(to, keepsAttributes ? { mode, uid, gid } : { mode: mode & 0o755 });
       for (const child of children) copy(`${from}/${child}`, `${to}/${child}`);
+      // `mv` removes the source only if nothing has failed so far.
       const removed = isMove && result.code === 0 && (files.stat(from) || node.link) ? files.remove(from, true) : null;
       if (removed && !removed.ok) result.fail(`mv: can't remove '${from}': ${removed.message}`);
     };
@@ -329,6 +331,7 @@ function changing(changed: (text: string, node: FileNode) => Partial<FileNode> |
     declared({ short: 'Rf', long: { recursive: 'R' }, operands: 2 }, ({ files }, { has, operands }) => {
       const [text = '', ...names] = operands;
       const result = new Result();
+      // `change` is null for a missing file or an invalid mode, and then so is `done`.
       const visit = (path: string): void => {
         const node = files.stat(path);
         const change = node && changed(text, node);

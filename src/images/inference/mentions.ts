@@ -104,6 +104,7 @@ function argumentSettings(argv: readonly string[]): Setting[] {
   const words = argv.flatMap((text) => text.split(/[\s"']+/).map((word) => ({ word: word.replace(/;$/, ''), text })));
   return words.map(({ word, text }, at): Setting => {
     const before = words[at - 1]?.word ?? '';
+    // A word is named by itself (`--host=db`), or else by the flag before it (`--host db`).
     const [, own, rest] = /^([\w.-]+)=(.*)$/.exec(word) ?? [];
     const name = own ?? (/^--?[a-z][\w.-]*$/i.test(before) ? before : '');
     return { key: SHORT_FLAGS[name] ?? keyOf(name), value: rest ?? word, is: 'argument', name, text };

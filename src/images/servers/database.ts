@@ -132,6 +132,7 @@ function open(context: ProgramContext, kind: DatabaseImage, argv: readonly strin
   const directory = kind.dataDirectory(context, settings);
   const file = `${directory}/${SQL_FILE}`;
   const saved = readServerData(context, file);
+  // `foreign` means that the file is not in this simulator's format.
   if (saved === 'foreign') return foreignData(file);
   // An image outside the catalogue may have another entry point.
   const isKnown = !context.image || metadataOfImage(context.image) !== undefined;

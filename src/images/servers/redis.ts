@@ -260,6 +260,7 @@ function run(context: ProgramContext, state: RedisState, query: Query, connectio
       return integer(args.filter((one) => values[one] !== undefined).length);
     case 'KEYS': {
       if (/[[\\]/.test(key)) return notSimulated(words.join(' '));
+      // This turns a glob such as `user:*` into a regular expression.
       const source = key.replace(/\*+|\W/g, (sign) => (sign[0] === '*' ? '.*' : sign === '?' ? '.' : `\\${sign}`));
       const pattern = new RegExp(`^${source}$`, 's');
       return array(

@@ -67,6 +67,7 @@ export const standIn: Program<StandInState> = {
     const [connection = '', index] = token.split('/');
     const round = state.waiting[connection];
     const failure = guessedFailureOf(result);
+    // The page is answered at the first failed call, or else after the last one.
     if (!round || (failure === null && --round.left > 0)) return;
     delete state.waiting[connection];
     if (failure === null) return sendResponse(context, round.incoming, responseTo(context, round.incoming));

@@ -155,7 +155,7 @@ function initialState(io: ClientIo, options: ParsedOptions): AbState | string {
   };
 }
 
-/** A token is `request-SLOT`, to which a pool adds the number of its connection. */
+/** A slot is one of the concurrent clients. Its token is `request-SLOT`, to which a pool adds a connection number. */
 const slotOf = (token: string): number => Number(token.split('-')[1]);
 
 function sendNext(io: ClientIo, state: AbState, slot: number): void {

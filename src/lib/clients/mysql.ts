@@ -126,6 +126,7 @@ function ask(io: ClientIo, name: string, values: Readonly<Record<string, string>
     port: Number(values.P ?? io.env.MYSQL_TCP_PORT ?? 3306),
     user: values.u ?? 'root',
     hasPassword: password !== '',
+    // `-t` forces a table. `-B` (batch) and `-s` (silent) turn it off.
     batch: values.t === undefined && ((values.B ?? values.s) !== undefined || !io.isTerminal),
     headless: (values.N ?? values.s) !== undefined,
   };
@@ -170,6 +171,7 @@ function connectionError({ host, port }: MysqlState, reason: Extract<CallResult,
   if (reason === 'name not found') return `ERROR 2005 (HY000): Unknown MySQL server host '${host}' (-2)`;
   if (reason === 'connection refused' && host === 'localhost')
     return "ERROR 2002 (HY000): Can't connect to local MySQL server through socket '/var/run/mysqld/mysqld.sock' (2)";
+  // These are Linux's ECONNREFUSED, EHOSTUNREACH and ETIMEDOUT.
   const errno = reason === 'connection refused' ? 111 : reason.endsWith('unreachable') ? 113 : 110;
   return `ERROR 2003 (HY000): Can't connect to MySQL server on '${host}:${port}' (${errno})`;
 }

@@ -21,6 +21,7 @@ interface NcState {
   ports: number[];
   /** The index of the port that is being tried. */
   at: number;
+  /** `-z`: it only tests the ports, and sends nothing. */
   scan: boolean;
   verbose: boolean;
   udp: boolean;

@@ -154,6 +154,7 @@ function answered(io: ClientIo, state: PingState, sequence: number, result: Call
     const tookMs = Math.max(result.tookMs, LEAST_MS);
     state.times.push(tookMs);
     const time = `${tookMs.toFixed(3)} ms`;
+    // A reply is 8 bytes longer than the data, for its ICMP header. Busybox counts from 0, and iputils from 1.
     const from = busybox || isIpv4(host) ? address : `${host} (${address})`;
     if (!state.quiet)
       io.write(

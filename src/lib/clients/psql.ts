@@ -127,6 +127,7 @@ export const psql: Client<PsqlState> = {
     session.ended = line === null;
     if (line?.trim() === '\\q' || /^(exit|quit);?$/.test(text)) return io.exit(0);
     if (text === '') return nextLine(io, session);
+    // A statement ends with a semicolon outside quotes. A backslash command needs none.
     const isComplete = session.ended || text.startsWith('\\') || text.replace(/'[^']*('|$)/g, "''").endsWith(';');
     session.unfinished = isComplete ? '' : `${text}\n`;
     if (isComplete) ask(io, state, `${session.login}${text}`);

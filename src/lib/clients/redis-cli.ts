@@ -115,7 +115,7 @@ export type RespValue =
   | { kind: 'nil' }
   | { kind: 'list'; items: RespValue[] };
 
-/** Parses one RESP value. */
+/** Parses one value of RESP, Redis's wire protocol, in which the first character gives the type. */
 export function parseResp(text: string): RespValue {
   const lines = text.split('\r\n');
   let at = 0;

@@ -24,6 +24,7 @@ function socketTool(name: string, print: (shown: readonly Socket[], letters: str
       if (ports.some((port) => name !== 'ss' || Number.isNaN(port)))
         return exitWithError(io, `swarmscope: this filter is not simulated; try ss -tuln 'sport = :2377'`, 1);
       const shown = wanted(io.facts.listening, letters, ports);
+      // Only a host (the `debian` flavour) can name the process of a socket.
       const hasNames = io.flavour === 'debian';
       io.write('stdout', print(shown, hasNames ? letters : letters.replaceAll('p', '')));
       if (letters.includes('a')) io.write('stderr', 'swarmscope: established connections are not listed\n');

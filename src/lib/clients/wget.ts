@@ -128,6 +128,10 @@ function sendRequest(io: ClientIo, state: WgetState): void {
   io.connect(`request-${redirects}`, { ...call, firstAddressOnly: io.flavour === 'busybox' });
 }
 
+/**
+ * Checks the certificate, and then follows a redirect or saves the body.
+ * GNU wget exits with 4 (network), 5 (TLS) or 8 (server) after an error.
+ */
 function answered(io: ClientIo, state: WgetState, result: Extract<CallResult, { ok: true }>): void {
   const { response, remote } = result;
   const { url } = state;

@@ -40,7 +40,7 @@ export interface ExecuteOptions {
   missingKeyIsError?: boolean;
 }
 
-/** Runs the template named `options.name` with `dot`. */
+/** Runs the template named `options.name`. `dot` is the value that `{{.}}` stands for. */
 export function executeTemplate(options: ExecuteOptions, dot: MaybeValue): Execution {
   const executor = new Executor(options);
   try {
@@ -84,6 +84,7 @@ class Executor {
   #name: string;
   #variables: Variable[] = [];
   #depth = 0;
+  /** The part of the template that is being evaluated, which an error names. */
   #node: Operand | Command | TemplateNode | null = null;
 
   constructor(options: ExecuteOptions) {
@@ -137,6 +138,7 @@ class Executor {
   }
 
   #branch(dot: MaybeValue, node: Extract<TemplateNode, { body: TemplateNode[] }>): Jump {
+    // Cutting the stack back to `mark` ends the scope of the variables that the block declares.
     const mark = this.#variables.length;
     const value = this.#pipeline(dot, node.pipeline);
     const jump = isTrue(unwrapInterface(value))

@@ -209,6 +209,7 @@ function equalsAny(first: MaybeValue, rest: readonly MaybeValue[]): GoValue {
 const numeric = ['int', 'uint'];
 
 function equals(a: MaybeValue, b: MaybeValue): boolean {
+  // An untyped nil equals itself and any nil value, such as a nil pointer.
   if (!a || !b) return a === b || (a ?? b)!.value === null;
   if (isComposite(a)) return failCall(`non-comparable type ${printValue(a)}: ${typeName(a.type)}`);
   if (isComposite(b)) return failCall(`non-comparable type ${printValue(b)}: ${typeName(b.type)}`);

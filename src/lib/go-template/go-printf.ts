@@ -23,6 +23,7 @@ export function sprintf(format: string, args: readonly MaybeValue[]): string {
   const text = format.replace(
     /%([-+# 0]*)(\*|\d+)?(?:\.(\*|\d*))?(.?)/gsu,
     (_all, flags: string, width: string | undefined, precision: string | undefined, letter: string) => {
+      // In `%*d`, the star takes the size from the next argument. Null means that none is given.
       const size = (written: string | undefined): number | null =>
         written === undefined ? null : written === '*' ? Number(args[next++]?.value ?? 0) : Number(written);
       const [columns, places] = [size(width), size(precision)];

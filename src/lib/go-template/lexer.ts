@@ -57,6 +57,7 @@ export function tokenize(source: string): Token[] {
   return new Lexer(source).run();
 }
 
+/** The scanning methods return true after an error, which ends the scan. */
 class Lexer {
   readonly #source: string;
   readonly #tokens: Token[] = [];
@@ -127,7 +128,7 @@ class Lexer {
     if (right.length > 2) this.#at += /^[ \t\r\n]*/.exec(this.#source.slice(this.#at))![0].length;
   }
 
-  /** Scans one token inside an action. Returns true after an error. */
+  /** Scans one token inside an action. */
   #insideAction(): boolean {
     const rest = this.#source.slice(this.#at);
     const first = rest[0];

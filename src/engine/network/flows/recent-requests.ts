@@ -37,6 +37,7 @@ export function noteRequest(
   // `typed`: the user's request or one that it caused. `internal`: a program's own.
   const kind = flow.traced ? 'typed' : flow.load !== null ? 'load' : 'internal';
   const dropped = result.ok ? null : flow.dropped;
+  // A `room` is the place of a drop. A packet lost on the wire between two hosts counts as stopped at its destination.
   const wire = dropped?.room === 'wire' ? flow.legs.findLast((leg) => leg.wire)?.wire : null;
   const stoppedAt = wire ? wire.to : (dropped?.machine ?? '');
   const request: RequestView = {
@@ -57,6 +58,7 @@ export function noteRequest(
     failure: result.ok ? null : result.reason,
   };
   if (recent.list.length >= THIN_AT) recent.list = latestRequests(recent);
+  // For a request that timed out because of overload, this is the server to blame.
   const overloaded =
     dropped?.reason === 'overloaded' && request.failure === 'timed out' && (request.server ?? flow.turnedAwayBy);
   const blamed = overloaded ? extended(request, { overloaded }) : request;

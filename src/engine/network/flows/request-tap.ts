@@ -79,6 +79,7 @@ export class RequestTap {
     });
   }
 
+  /** Starts an exchange. `cause` is the index of the exchange that led to it, or null for the first one. */
   began(flow: Flow, { kind, request }: RequestHop, cause: number | null): void {
     flow.recorded = true;
     const began = this.instant();
@@ -203,6 +204,7 @@ export class RequestTap {
     const entrance = interfacesOf(server).find(({ networkName }) => networkName === network);
     const text = ({ address, port }: { address: string; port: number }): string => endText(protocol, address, port);
     const sent = { protocol, src: text(local), dst: text(remote) };
+    // The server sees its own address on that network, or else the packet's last destination, or else the dialled one.
     const address = entrance?.address ?? legs.at(-1)?.after.dst ?? remote.address;
     const received = server ? { protocol, src: text(server.peer), dst: text({ address, port: server.port }) } : sent;
     return { sent, received, network };

@@ -31,6 +31,7 @@ export function noteTyped(typed: TypedRequests, flow: Flow, outcome: AppResponse
   const run: Run =
     latest && continues(latest, flow) ? latest.run : { since: flow.askedAt, count: 0, failed: 0, answers: [] };
   const relay = isAnswered ? relayOf(flow, status) : undefined;
+  // If proxies relayed the request, the last container in `relay` has answered it.
   const server = hasFailed ? undefined : (relay?.at(-1) ?? flow.ends?.to);
   const ref = { flow: flow.id, sentAt: flow.askedAt };
   const skipsBalancer = isReused(flow) && flow.ipvs !== null;

@@ -156,6 +156,7 @@ function finishLoading(context: ProgramContext, state: HaproxyState): void {
   Object.assign(state, { config, servers, stuck: {}, generation: state.generation + 1 });
   logLine(context, 'NOTICE', 'Loading success.');
   for (const [index, { options }] of servers.entries())
+    // The first health checks start a millisecond apart.
     if (options.includes('check')) context.schedule(1 + index * 1000, `check/${state.generation}/${index}`);
   if (dynamicNames(state).length > 0) context.schedule(seconds(1), `resolve/${state.generation}`);
 }

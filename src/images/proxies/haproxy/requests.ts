@@ -141,6 +141,7 @@ function runRules(context: ProgramContext, balancer: Balancer, session: Session,
     session.incoming = { ...incoming, request: rewritten(incoming.request, words) };
   }
   const { request } = session.incoming;
+  // The statistics page is at `stats uri`. Any other `stats` line enables it at the default path.
   const statsPath = settingOf(section, 'stats', 'uri')?.[0] ?? (settingOf(section, 'stats') && '/haproxy?stats');
   if (statsPath !== undefined && request.path.startsWith(statsPath)) {
     const users = linesOf(section, 'stats', 'auth').map(([login = '']) => login.replace(':', ':{PLAIN}'));
@@ -298,6 +299,7 @@ function connect(context: ProgramContext, balancer: Balancer, session: Session):
   // Without a certificate of its own, it passes the client's TLS through.
   if (listener.certificate !== null || options.includes('ssl'))
     request = reencrypted(request, options.includes('ssl') ? server.hostName : null);
+  // One time limit covers the whole exchange, so the shorter of the two timeouts applies.
   const limits = ['connect', 'server'].map(
     (name) => durationOf(settingOf(backend, 'timeout', name)?.[0], 'ms') ?? seconds(60),
   );

@@ -75,7 +75,7 @@ export function checkDirectives(parent: Directive, hasModules: boolean, inStream
       throw new ConfigError(text, place);
     };
     const rule = MODELLED.get(name);
-    // A missing semicolon makes the next directive an argument.
+    // A missing semicolon makes the next directive an argument, as in `gzip on proxy_pass http://web;`.
     const takesAnyWord = /_param$|^(sub_filter|random)$/.test(name);
     if (!rule && !takesAnyWord && OTHERS.test(name) && args.some((word) => word.includes('_') && MODELLED.has(word)))
       fail(`invalid number of arguments in "${name}" directive`);

@@ -222,6 +222,7 @@ function portsOf({ servers }: NginxConfig): number[] {
   return [...new Set(servers.flatMap(({ listens }) => listens.map(({ port }) => port)))];
 }
 
+/** Puts a loaded configuration into service. Waiting requests and open tunnels survive a reload. */
 function apply(
   context: ProgramContext,
   state: NginxState,

@@ -63,6 +63,7 @@ export function logLine(context: ProgramContext, level: string, text: string): v
   context.log('stderr', `${logTime(context)} [${level}] 1#1: ${text}`);
 }
 
+/** Chooses the `server` block and handles TLS. A `stream` server then relays at once, and an HTTP request is routed. */
 export function serve(context: ProgramContext, site: Site, incoming: IncomingRequest): void {
   const { request, port } = incoming;
   const servers = serversOn(site.config.servers, port);
@@ -270,6 +271,7 @@ function tryNext(context: ProgramContext, site: Site, proxied: Proxied): boolean
   const byClient = inherited(upstream, 'ip_hash').length > 0 ? incoming.peer.address.replace(/\d+$/, '') : null;
   let peers = site.peers.filter((peer) => peer.group === group);
   if (inherited(upstream, 'least_conn').length > 0 && tried.length === 0) {
+    // Simplified: `least_conn` only prefers the peers that have no request in progress.
     const busy = Object.values(site.waiting).map((other) => other.tried.at(-1));
     const idle = peers.filter((peer) => !peer.isBackup && peer.fails === 0 && !busy.includes(addressOf(peer)));
     if (idle.length > 0 && busy.length > 0) peers = idle;

@@ -163,6 +163,7 @@ function holds(context: ProgramContext, visit: Visit, args: readonly string[]): 
       context,
       expand(context, visit, operator.replace('$request_filename', fileOf(visit, visit.uri))),
     );
+    // `-e` accepts anything that exists, `-d` only a directory, and `-f` only a file.
     const exists = node !== null && (left.endsWith('e') || left.endsWith('d') === (node.text === null));
     return exists !== left.startsWith('!');
   }
@@ -179,6 +180,7 @@ function content(context: ProgramContext, visit: Visit): Step {
   if (isDenied(visit)) return { kind: 'status', status: 403, error: 'access forbidden by rule' };
   const refusal = authenticate(context, visit);
   if (refusal) return refusal;
+  // `try_files` and the `_pass` directives are not inherited, so only the innermost block and its `if` blocks count.
   const own = visit.scope.slice(visit.scope.findLastIndex(({ name }) => name !== 'if'));
   const written = setting(own, 'try_files');
   const candidates = written.map((word) => expand(context, visit, word));

@@ -54,6 +54,7 @@ export interface TraefikState extends RelayState<Delivery> {
 export const OWN_ENTRY_POINT = 'traefik';
 const DIAL_TIMEOUT = seconds(30);
 
+/** Handles TLS and built-in pages, takes the first matching router, runs its middlewares, and forwards the request. */
 export function serve(context: ProgramContext, proxy: TraefikState, incoming: IncomingRequest): void {
   const { settings, routes } = proxy;
   const { request, peer } = incoming;
@@ -189,6 +190,7 @@ export function serverAnswered(
   delivery: Delivery,
   result: FlowResult,
 ): void {
+  // A timeout gives 504. Any other failure gives 502, and so does an answer that is not HTTP (status 0).
   const failure = plainStatus(!result.ok && result.reason === 'timed out' ? 504 : 502);
   finish(context, proxy, delivery, result.ok && result.response.status !== 0 ? result.response : failure);
 }

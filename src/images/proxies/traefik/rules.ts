@@ -20,6 +20,7 @@ const MAX_TOKENS = 1000;
 /** Returns the error's text if the rule is invalid. Since version 3, most matchers take one value. */
 export function parseRule(text: string, version: number): Rule | string {
   const tokens: string[] = text.match(/`[^`]*`|"[^"]*"|&&|\|\||\w+|\S/g) ?? [];
+  // This is a recursive descent over `tokens`, in which `!` binds tightest, then `&&`, then `||`.
   const take = (token: string): boolean => tokens[0] === token && tokens.shift() !== undefined;
   const expect = (token: string): void => {
     if (!take(token)) throw new RuleError(`expected '${token}', found '${tokens[0] ?? 'EOF'}'`);

@@ -49,6 +49,7 @@ export const traefik: Program<TraefikState> = {
       waiting: {},
       tunnels: {},
     };
+    // The first case below that applies wins: a subcommand, an error in the configuration, or else a normal start.
     const invalid =
       version >= 2 && skipped.length === 0 ? decodingError(settings, source === 'flags.' ? 'flags' : 'static') : null;
     if (argv[1] === 'version') {
