@@ -344,7 +344,7 @@ export class Cluster {
     return this.state.kernel.executed;
   }
 
-  /** Returns the machine with this name, if there is one. */
+  /** Counts as activity on the host, because the caller may change it. */
   machine(name: string): Machine | undefined {
     const machine = this.byName.get(name);
     if (machine) machine.activity++;
@@ -492,7 +492,6 @@ export class Cluster {
     return id;
   }
 
-  /** Closes a connection from the client's side. */
   closeConnection(id: number): void {
     this.connections.close(id);
   }
@@ -764,6 +763,7 @@ export class Cluster {
   /** Registers the handler of each event kind. */
   private register(): void {
     const { kernel, hardware } = this;
+    // `at` counts activity on the host, so the next snapshot rebuilds its row. `idle` does not.
     const at = (name: string): Machine => this.acting(name);
     // These events change no container, and they are most of what happens in a large swarm.
     const isRoutine = (kind: string): boolean => kind.startsWith('gossip.') || kind === 'dispatcher.heartbeat-reply';

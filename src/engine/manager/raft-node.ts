@@ -189,7 +189,6 @@ export class RaftNode {
     return Math.round(RAFT_TIMING[this.state.profile].tick / this.kernel.rateOf(this.machine));
   }
 
-  /** Starts ticking. */
   start(): void {
     this.state.lastTick = this.kernel.now;
     this.markMembership();
@@ -514,7 +513,6 @@ export class RaftNode {
     return this.state.ticksWithNoLeader > LOST_QUORUM_TICKS;
   }
 
-  /** Host name of a member. */
   machineOf(raftId: RaftId): string | null {
     if (raftId === this.state.raftId) return this.machine;
     const context = this.raft.state.configuration.members.get(raftId) as MemberContext | undefined;
@@ -749,6 +747,7 @@ export class RaftNode {
       });
     } else if (was !== 'follower') {
       const isMember = this.raft.state.configuration.members.has(this.raft.config.id);
+      // A leader that is still a member and steps down within its own term has lost contact with the majority.
       const reason = was === 'leader' &&
         !newTerm &&
         isMember && { lostMajority: true as const, fault: this.faultBehindMinority() };

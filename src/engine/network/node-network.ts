@@ -185,7 +185,6 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
     );
   }
 
-  /** The node leaves the swarm. */
   leaveSwarm(): void {
     this.db.leave();
     this.forget();
@@ -261,7 +260,6 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
     this.host.networkEvent('destroy', overlay);
   }
 
-  /** The ingress network of this node, if it has one. */
   get ingress(): HostOverlay | null {
     for (const overlay of this.state.present.values()) if (overlay.ingress) return overlay;
     return null;
@@ -517,6 +515,7 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
       (one) => one.kind !== 'gateway' && !networks.some((wanted) => has(one, wanted)),
     );
     this.host.released(sandbox, gone);
+    // Published ports need a bridge interface, so they are bound anew when the first comes or the last goes.
     const wasOut = sandbox.interfaces.some(({ kind }) => kind !== 'overlay');
     sandbox.interfaces = sandbox.interfaces.filter((one) => !gone.includes(one));
     for (const { kind, network, endpoint } of gone) {

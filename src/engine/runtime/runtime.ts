@@ -4,6 +4,7 @@
  * `ImageLibrary` has the programs that run inside containers.
  * A start has three steps with timers between them: `start`, `wire` (the network) and `started` (the process). Each
  * timer carries `Container.run`, which grows at every start and exit, so that a timer of an earlier run has no effect.
+ * Exit codes: 126 (cannot run), 127 (not found), 128 (the start failed) and 137 (killed).
  * Source: `moby: daemon/` (create, start, kill, stop, rm).
  *
  * Simplified: containers and images are written to disk instantly. A power loss only ends running containers, with exit
@@ -339,6 +340,7 @@ export class Runtime {
   /** Starts the main process, its companion if the library has one, and the health checks. */
   private launch(container: Container, image: Image, { program, argv }: Pick<MainProcess, 'program' | 'argv'>): void {
     const { id, run } = container;
+    // A server with records, or any container with a writable mount, may hold data that its successor will lack.
     if (program.records || container.config.mounts.some(({ readOnly }) => !readOnly)) this.watchData(container);
     const process = this.runsHere(container, image)
       ? this.processes.start(container, program, argv, null)

@@ -342,7 +342,7 @@ export class Transaction implements StoreReader {
     return tasks;
   }
 
-  /** Returns the tasks that pass `belongs` after this transaction's writes: those of `base`, then any others it wrote. */
+  /** Returns the tasks that pass `belongs` after this transaction's writes: those of `base`, then any others. */
   private tasksWhere(base: Task[], belongs: (task: Task) => boolean): Task[] {
     if (this.overlay.size === 0) return base;
     const tasks: Task[] = [];

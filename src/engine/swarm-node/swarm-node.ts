@@ -135,6 +135,7 @@ export class SwarmNode {
   // ---- API requests
 
   init(token: string, request: SwarmInit): void {
+    // On a node that is already in a swarm, an init means `--force-new-cluster`.
     if (this.state.identity) return this.forceNewCluster(token, request.advertiseAddress);
     if (this.io.isDiskFull)
       return this.host.swarmDone(token, { ok: false, status: 500, message: this.io.noSpaceText() });

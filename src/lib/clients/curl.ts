@@ -321,6 +321,7 @@ function nextUrl(io: ClientIo, state: CurlState): void {
   state.startedMs = io.nowMs;
   state.handshakes = [];
   const asQuery = settings.body !== null && settings.method === null && isGet(settings);
+  // `-X` wins, then `-I`. Data makes it a POST, unless `-G` moves the data into the query.
   state.method = settings.method ?? (settings.head ? 'HEAD' : settings.body !== null && !asQuery ? 'POST' : 'GET');
   state.body = settings.body ?? '';
   sendRequest(io, state);
@@ -419,6 +420,7 @@ function answered(io: ClientIo, state: CurlState, token: string, result: Answer,
     const target = parseUrl(follow(url, location));
     if (++state.redirects > MAX_REDIRECTS || !target)
       return transferFailed(io, state, 47, `Maximum (${MAX_REDIRECTS}) redirects followed`);
+    // After 301, 302 or 303, a POST is repeated as a GET. 307 and 308 keep the method.
     if (status <= 303 && state.method === 'POST') {
       state.method = 'GET';
       state.body = '';

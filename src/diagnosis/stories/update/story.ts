@@ -247,10 +247,10 @@ function statusOf(
       pacing: schedulingPacing(`monitoring ${update.id}`, 3000, 5, true),
     };
   const hasJustBegun =
-  !update.failure &&
-  starting.length + started.length === 0 &&
-  !newTasks.some(({ ended }) => ended) &&
-  situation.now - update.at < SECOND;
+    !update.failure &&
+    starting.length + started.length === 0 &&
+    !newTasks.some(({ ended }) => ended) &&
+    situation.now - update.at < SECOND;
   if (hasJustBegun)
     return {
       step: 'update-starts',

@@ -81,7 +81,7 @@ function latestChange(node: string, context: QuestionContext): TraceEvent | unde
   const latest = newestKeyEvent(context, ({ kind }) => nodeLanes.includes(laneOf(kind)));
   if (!latest?.kind.startsWith('manager.') || latest.kind.startsWith('manager.leader')) return latest;
   const isRestart = ({ id, kind, machine }: TraceEvent): boolean =>
-  id > latest.id && kind === 'manager.started' && machine === node;
+    id > latest.id && kind === 'manager.started' && machine === node;
   return context.own.findLast(isRestart) ?? latest;
 }
 

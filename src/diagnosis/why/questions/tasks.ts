@@ -114,10 +114,12 @@ function unnoticedQuestion(row: TaskView, task: string, context: QuestionContext
   // `restarts` is set only if the restart policy is limited.
   const willBeReplaced = service?.mode === 'replicated' && service.restarts === undefined;
   const whyUnnoticed = (): string => {
-  if (!workingQuorum(snapshot)?.leader) return t`Only a leader with a quorum can record that it has stopped, and there is none.`;
-  if (hasExited) return t`The leader has not received the report of ${node} yet.`;
-  if (service?.mode.endsWith('job')) return t`The leader does not give up the task of a job, even on a node that is Down.`;
-  return t`The leader gives up the tasks of ${node} only after it marks that node as Down.`;
+    if (!workingQuorum(snapshot)?.leader)
+      return t`Only a leader with a quorum can record that it has stopped, and there is none.`;
+    if (hasExited) return t`The leader has not received the report of ${node} yet.`;
+    if (service?.mode.endsWith('job'))
+      return t`The leader does not give up the task of a job, even on a node that is Down.`;
+    return t`The leader gives up the tasks of ${node} only after it marks that node as Down.`;
   };
   const question = willBeReplaced
     ? t`Why has ${task} not been replaced yet?`

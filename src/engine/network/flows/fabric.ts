@@ -440,6 +440,7 @@ export class Fabric implements FabricApi, RoutingContext {
       state.transits.delete(id);
       return;
     }
+    // `on` goes to the next stage, `wait` leaves the packet to a later event, and `end` is its last step.
     let go: StepResult;
     do go = transit.path ? routeStep(this, flow, transit, transit.path) : this.follow(flow, transit);
     while (go === 'on' && !flow.traced);
@@ -476,6 +477,7 @@ export class Fabric implements FabricApi, RoutingContext {
       if (!flow.dropped) noteDrop(flow, flow.ipvs!.choice.machine, 'ipvs', 'connection reset');
       return this.fail(flow, transit, 0, 'connection reset');
     }
+    // `transit.at` counts up through the legs on the way out, and down on the way back. Past either end it has arrived.
     const leg = transit.at < 0 ? undefined : flow.legs[transit.at];
     if (!leg) return transit.way === 'out' ? this.arrivedAgain(flow, transit) : this.arrivedBack(flow, transit);
     const wire = leg.wire && this.wires.directed(leg.wire, transit.way);
@@ -750,6 +752,7 @@ export class Fabric implements FabricApi, RoutingContext {
     if (!container || ends?.to?.workload.kind !== 'service') return { service: '', image: '', shortage: null };
     const service = ends.to.workload.id;
     const desired = this.host.updatingReplicas(service);
+    // During an update, the balancer's weights add up to the number of tasks that still get requests.
     const serving = desired > 0 && destinations ? destinations.reduce((sum, { weight }) => sum + weight, 0) : desired;
     return {
       service,

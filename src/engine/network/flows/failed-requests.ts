@@ -19,7 +19,7 @@ interface Hosts {
 }
 
 /**
- * Takes a flow (a simulated connection) that has just got its result. A failure is kept as `failedRequest` if the user
+ * Takes a traced flow (a connection) that has just got its result. A failure is kept as `failedRequest` if the user
  * sent it, and as `failedCall` if a program did. The user's next success clears the former.
  */
 export function noteOutcome(

@@ -155,8 +155,8 @@ function finishLoading(context: ProgramContext, state: HaproxyState): void {
   for (const port of new Set(config.listeners.map((listener) => listener.port))) context.sockets.listen(port);
   Object.assign(state, { config, servers, stuck: {}, generation: state.generation + 1 });
   logLine(context, 'NOTICE', 'Loading success.');
+  // The first health checks start a millisecond apart.
   for (const [index, { options }] of servers.entries())
-    // The first health checks start a millisecond apart.
     if (options.includes('check')) context.schedule(1 + index * 1000, `check/${state.generation}/${index}`);
   if (dynamicNames(state).length > 0) context.schedule(seconds(1), `resolve/${state.generation}`);
 }
