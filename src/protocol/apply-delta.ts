@@ -1,6 +1,7 @@
 /**
  * Applies a delta to a snapshot, as pure functions. Unchanged rows and tables keep their identity, so `===` shows what
- * to redraw. A changed row keeps its position, and a new one goes to the end.
+ * to redraw. A changed row keeps its position, and a new one goes to the end. A field that the delta leaves out is
+ * unchanged, whereas null clears it.
  */
 import type { LoadView, NetworkView } from './network-view.ts';
 import { positionsOf, reusePositions } from './row-positions.ts';

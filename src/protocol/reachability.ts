@@ -69,9 +69,8 @@ export function reachabilityOf({ machines, quorum, links, nodes }: ReachabilityI
 /** Returns the winner of the newest election until it has started its control loops, which sets `isLeader`. */
 export function electedManager({ group, hasQuorum, leader }: Reachability): string | undefined {
   const term = Math.max(...group.map(({ raft }) => raft?.term ?? 0));
-  return hasQuorum && !leader
-    ? group.find(({ raft, isLeader }) => raft?.role === 'leader' && raft.term === term && !isLeader)?.name
-    : undefined;
+  if (!hasQuorum || leader) return undefined;
+  return group.find(({ raft, isLeader }) => raft?.role === 'leader' && raft.term === term && !isLeader)?.name;
 }
 
 /** Returns true if the managers' port is closed. Replies use new connections too, so it then takes no part in Raft. */
@@ -124,7 +123,7 @@ export function outageOf(
   return reachability.hasQuorum ? 'partition' : null;
 }
 
-/** A message that takes longer than this is stuck, for example in a clogged link. */
+/** A message that takes longer than this many microseconds is stuck, for example in a clogged link. */
 const LONGEST_FLIGHT = 2_000_000;
 
 /** Vote requests and replies that are moving between managers that can reach each other. */

@@ -222,6 +222,7 @@ class Parser {
     }
   }
 
+  /** Reads `$x :=`, `$x =`, or a range's `$i, $x :=`. A variable that is only used is left unread. */
   #declarations(pipeline: Pipeline, context: string): void {
     for (;;) {
       const variable = this.#peekNonSpace();
@@ -262,6 +263,7 @@ class Parser {
     });
   }
 
+  /** Reads one stage of a pipeline, such as `json .Spec`, and the `|` after it. */
   #command(): Command {
     const command: Command = { kind: 'command', at: this.#peekNonSpace().at, words: [] };
     for (;;) {

@@ -265,6 +265,7 @@ class PerlReader {
   /** Returns the code point of `\n`, `\x41`, `\u0041` or `\012`. Any other character stands for itself. */
   #codeEscape(char: string): number {
     if (Object.hasOwn(escapeChars, char)) return escapeChars[char]!.charCodeAt(0);
+    // A hex escape is `\x{263A}`, `\x` with up to two digits, or `\u` with four.
     const hex =
       char === 'x'
         ? /^(?:\{([0-9A-Fa-f]{1,6})\}|([0-9A-Fa-f]{0,2}))/.exec(this.#peek(8))
@@ -283,6 +284,7 @@ class PerlReader {
     return char.codePointAt(0)!;
   }
 
+  /** Reads a set such as `[^a-z\d[:space:]]`, after its `[`. A `]` that comes first is a member. */
   #bracket(): CharacterSet {
     const negated = this.#take('^');
     const ranges: [number, number][] = [];
@@ -322,6 +324,7 @@ class PerlReader {
     }
   }
 
+  /** Returns the code point of one member of a set. There, `\b` is a backspace (8). */
   #memberCode(char: string): number {
     if (char !== '\\') return char.codePointAt(0)!;
     const escaped = this.#chars[this.#at++];

@@ -87,6 +87,7 @@ class SedParser {
     return this.#source[this.#at];
   }
 
+  /** Consumes and returns the text that the pattern matches here, or '' if it does not match. */
   #skip(pattern: RegExp): string {
     pattern.lastIndex = this.#at;
     const text = pattern.exec(this.#source)?.[0] ?? '';
@@ -275,8 +276,8 @@ function compileReplacement(text: string): SedSubstitution['replacement'] {
   const tokens = text.match(/\\[\s\S]|&|[^\\&]+|\\/g) ?? [];
   return (match, groups) => {
     let result = '';
-    let mode = '';
-    let once = '';
+    let mode = ''; // 'U' or 'L' sets the case of everything up to `\E`.
+    let once = ''; // 'u' or 'l' sets the case of the next character only.
     const add = (piece: string): void => {
       if (piece === '') return;
       let changed = mode === 'U' ? piece.toUpperCase() : mode === 'L' ? piece.toLowerCase() : piece;

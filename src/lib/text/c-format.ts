@@ -35,6 +35,7 @@ function signOf(isNegative: boolean, flags: string): string {
 function fixed(size: number, places: number): string {
   if (size >= 1e21) return BigInt(size).toString() + (places > 0 ? `.${'0'.repeat(places)}` : '');
   const scaled = size * 10 ** places;
+  // `toFixed` rounds an exact tie up. C rounds it down if that gives an even digit, so 2.5 becomes 2.
   if (places <= 15 && scaled % 1 === 0.5 && scaled / 10 ** places === size && Math.floor(scaled) % 2 === 0) {
     const digits = String(Math.floor(scaled)).padStart(places + 1, '0');
     return places === 0 ? digits : `${digits.slice(0, -places)}.${digits.slice(-places)}`;
@@ -47,6 +48,7 @@ export function exponential(size: number, places?: number): string {
   return size.toExponential(places).replace(/e([-+])(\d)$/, 'e$10$2');
 }
 
+/** `%g`: `places` counts significant digits, and a very small or large number gets an exponent. */
 function general(size: number, places: number, keepsZeros: boolean): string {
   if (size === 0) return keepsZeros ? `0.${'0'.repeat(places - 1)}` : '0';
   const exponent = Number(size.toExponential(places - 1).split('e')[1]);
@@ -69,5 +71,4 @@ export function pad(text: string, width: number, flags: string, isNumber: boolea
   return head + '0'.repeat(missing) + text.slice(head.length);
 }
 
-/** The limit on a field's width. */
 const MAX_WIDTH = 100_000;

@@ -66,15 +66,14 @@ function invalid(message: string): ReadOptions {
 
 /** Returns the scenario, or an error message. */
 function startOf(given: ReadonlyMap<string, string>): Start | string {
-  const [nodes, name, seed] = [given.get('nodes'), given.get('start'), given.get('seed')];
+  const { nodes, start: name, seed } = Object.fromEntries(given);
   if (nodes !== undefined && name !== undefined) return 'either --nodes or --start, not both';
   const found = nodes === undefined ? scenarioNamed(name ?? defaultScenario) : blankHosts(wholeNumber(nodes));
   if (!found) return nodes === undefined ? `there is no start named "${name}"` : `--nodes must be 1 to ${maxMachines}`;
   if (seed === undefined) return found;
   const number = wholeNumber(seed);
-  return number === null || number > 0xffff_ffff
-    ? '--seed must be a whole number below 2^32'
-    : { ...found, seed: number };
+  if (number === null || number >= 2 ** 32) return '--seed must be a whole number below 2^32';
+  return { ...found, seed: number };
 }
 
 function blankHosts(count: number | null): Start | null {

@@ -78,6 +78,7 @@ export function createPageServer(options: PageServerOptions): Server {
     }
     sockets.handleUpgrade(request, socket, head, (page) => {
       page.on('error', () => page.terminate());
+      // `?trial` only tests whether a WebSocket gets through, so it is closed normally (1000) at once.
       if (url.searchParams.has('trial')) page.close(1000);
       else guarded(page, () => connectPage(session, page));
     });

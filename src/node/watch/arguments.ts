@@ -44,7 +44,7 @@ the current context, then the local socket. DOCKER_TLS_VERIFY, DOCKER_CERT_PATH 
 
 In a checkout: npm run watch "--" [OPTION...]`;
 
-const VALUED = [
+const OPTIONS_WITH_VALUE = [
   ...['docker', 'context', 'config', 'tls', 'tlscacert', 'tlscert', 'tlskey'],
   ...['port', 'host', 'token', 'token-file', 'origin', 'base-path'],
 ];
@@ -66,7 +66,7 @@ export function readArguments(
     }
     const match = /^--([a-z-]+)(?:=(.*))?$/s.exec(word);
     const name = match?.[1] ?? '';
-    if (!VALUED.includes(name)) return invalid(`unknown argument: ${word.split('=')[0]}`);
+    if (!OPTIONS_WITH_VALUE.includes(name)) return invalid(`unknown argument: ${word.split('=')[0]}`);
     const value = match?.[2] ?? argv[++i];
     if (value === undefined || value === '') return invalid(`--${name} needs a value`);
     given.set(name, [...(given.get(name) ?? []), value]);
@@ -95,6 +95,7 @@ export function readArguments(
     const basePath = readBasePath(last('base-path') ?? env.SWARMSCOPE_BASE_PATH ?? '');
     const supplied =
       readToken(last('token'), last('token-file')) ?? readToken(env.SWARMSCOPE_TOKEN, env.SWARMSCOPE_TOKEN_FILE);
+    // A page that other machines can reach, directly or through a proxy, always needs a token.
     const isLocal = [host, ...origins.map((origin) => new URL(origin).hostname)].every(isLoopbackName);
     const isTokenGenerated = supplied === null && !isLocal;
     const token = isTokenGenerated ? randomToken() : supplied;

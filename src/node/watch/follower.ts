@@ -71,7 +71,7 @@ export class Follower {
   readonly #cancels = new Set<() => void>();
   /** Resolves `start`. */
   #onSettled: () => void = () => {};
-  /** Services that are read often. */
+  /** Services whose tasks are polled often, because they are changing. */
   readonly #changing = new Set<string>();
   #networksDue = false;
   #isPassScheduled = false;
@@ -99,6 +99,7 @@ export class Follower {
     this.#disconnect();
   }
 
+  /** Looks for a manager to connect to. `lost` is why the previous one was given up, or null at the start. */
   #search(lost: Outage | null): void {
     const cancel = this.#pool.search(lost, {
       isManager: (id) => this.#swarm.managerIds().includes(id),
@@ -164,7 +165,7 @@ export class Follower {
       // A task of a service that has just been removed goes with it.
       byService.get(service)?.push(task);
     }
-    for (const [id, those] of byService) this.#storeTasks(id, those);
+    for (const [id, serviceTasks] of byService) this.#storeTasks(id, serviceTasks);
     swarm.setStale(null);
     swarm.firstReadingDone();
     this.#reconnectPauseMs = FIRST_PAUSE_MS;
@@ -396,9 +397,9 @@ export class Follower {
     this.#swarm.setTime(this.#wall.now());
     // The service has just been removed. Reading it confirms that and removes its tasks.
     if (tasks === null) return void this.#servicesToRead.add(id);
-    const those = Array.isArray(tasks) ? tasks : [];
-    if (this.#isDoubtful(id, those)) return void this.#tasksDue.set(id, this.#wall.now() + DOUBT_MS);
-    this.#storeTasks(id, those);
+    const listed = Array.isArray(tasks) ? tasks : [];
+    if (this.#isDoubtful(id, listed)) return void this.#tasksDue.set(id, this.#wall.now() + DOUBT_MS);
+    this.#storeTasks(id, listed);
     // Only the service shows whether an update is still running, and its end has no event.
     if (this.#swarm.isChanging(id)) this.#servicesToRead.add(id);
   }

@@ -103,7 +103,7 @@ export class ManagerPool {
     const first = lost ? this.#managers.indexOf(this.#current) + 1 : 0;
     const waiting = [...this.#managers.slice(first), ...this.#managers.slice(0, first)];
     const outages = new Map<ManagerClient, Outage>(lost ? [[this.#current, lost]] : []);
-    /** Identifies each manager's newest probe. */
+    /** Identifies each manager's newest probe, by that probe's `fail` function. */
     const latest = new Map<ManagerClient, unknown>();
     const running = new Set<Cancel>();
     let isOver = false;
@@ -192,9 +192,9 @@ export class ManagerPool {
 
   /** Puts a manager in use unless it belongs to another swarm. A single address stands for whichever swarm is there. */
   #admit(manager: ManagerClient, clusterId: string | null): boolean {
-    const isFree = this.#verified.size === 0 || this.#managers.length === 1;
-    const isSame = clusterId === this.#clusterId && (clusterId !== null || manager === this.#current);
-    if (!isFree && !isSame) {
+    const acceptsAnySwarm = this.#verified.size === 0 || this.#managers.length === 1;
+    const isSameSwarm = clusterId === this.#clusterId && (clusterId !== null || manager === this.#current);
+    if (!acceptsAnySwarm && !isSameSwarm) {
       this.#foreign.add(manager);
       return false;
     }

@@ -175,10 +175,8 @@ export class SwarmState {
     );
   }
 
-  /** Replaces the list of the swarm's networks. */
   setNetworks(networks: readonly SwarmNetworkView[]): void {
-    if (isSame(this.#networks, networks)) return;
-    this.#networks = networks;
+    if (!isSame(this.#networks, networks)) this.#networks = networks;
   }
 
   /** Replaces all services. */
@@ -381,10 +379,10 @@ export class SwarmState {
     const known = this.#services.get(id);
     if (!known) return;
     const view = this.#serviceView(known.row, known.hueIndex);
-    if (isSame(view, known.view)) return;
-    known.view = view;
+    if (!isSame(view, known.view)) known.view = view;
   }
 
+  /** Adds the counts of its tasks to a service. For a job, only the tasks of its latest run count. */
   #serviceView(row: ServiceRow, hueIndex: number): ServiceView {
     const tasks = [...(this.#tasks.get(row.id)?.values() ?? [])].filter(
       (task) => !row.job || task.row.iteration === row.iteration,
@@ -392,16 +390,16 @@ export class SwarmState {
     const wanted = tasks.filter(
       ({ view }) => view.desiredState === 'running' || view.desiredState === 'complete',
     ).length;
-    const left = countUnrestartedSlots(tasks);
+    const unrestarted = countUnrestartedSlots(tasks);
     const failed = countFailedSlots(tasks);
     const running = tasks.filter(({ view }) => view.state === 'running');
-    const unfit = tasks.filter(({ view }) => isUnschedulable(view)).length;
+    const unschedulable = tasks.filter(({ view }) => isUnschedulable(view)).length;
     const starting = tasks.filter(({ view }) => isStarting(view)).length;
     return {
       ...row.view,
-      ...(left > 0 && { left }),
+      ...(unrestarted > 0 && { left: unrestarted }),
       ...(failed > 0 && { failed }),
-      ...(unfit > 0 && { unfit }),
+      ...(unschedulable > 0 && { unfit: unschedulable }),
       desired: row.replicas ?? wanted,
       // Counted as docker does, including tasks on nodes that are down and tasks that are being stopped.
       running: running.length,
@@ -507,8 +505,8 @@ export class SwarmState {
     const refs = taskRefs(view);
     const payload = { service: view.serviceName, slot: view.slot, hostname: view.machine };
     if (!old) {
-      const before = [...tasks.values()].filter(({ view: other }) => other.successor === view.id);
-      const cause = Math.max(0, service?.lastEvent ?? 0, ...before.map(({ lastEvent }) => lastEvent));
+      const predecessors = [...tasks.values()].filter(({ view: other }) => other.successor === view.id);
+      const cause = Math.max(0, service?.lastEvent ?? 0, ...predecessors.map(({ lastEvent }) => lastEvent));
       next.lastEvent = this.#emit('task.created', refs, cause, { ...payload, desired: view.desiredState });
     }
     if (old && old.view.desiredState !== view.desiredState) {

@@ -153,6 +153,7 @@ class WatchPage {
   #lastSent: Micros = 0;
   /** The time that is shown, or null for the present. */
   #shownAt: Micros | null = null;
+  /** The numbers of the last delta that was sent, and of the last that the page has drawn. */
   #sequence = 0;
   #drawn = 0;
   #events: TraceEvent[] = [];
@@ -297,8 +298,8 @@ class WatchPage {
 
   /** Sends the pending changes if the page has drawn the previous ones. */
   #send(): void {
-    const mayWait = this.#waiting.length < MOST_WAITING;
-    if ((this.#drawn < this.#sequence && mayWait) || this.#waiting.length === 0) return;
+    const waitsForPage = this.#drawn < this.#sequence && this.#waiting.length < MOST_WAITING;
+    if (waitsForPage || this.#waiting.length === 0) return;
     const delta = this.#waiting.length === 1 ? this.#waiting[0]! : mergeDeltas(this.#waiting);
     // A delta that brings only the time waits for 90 % of a clock tick, here in microseconds.
     if (this.#events.length === 0 && isTimeOnlyDelta(delta) && delta.now - this.#lastSent < CLOCK_MS * 900) return;
@@ -358,8 +359,8 @@ class WatchPage {
   #describe({ method, path, body }: ApiRequest): string {
     const [, kind = '', ref = ''] = path.split('/');
     const { services, nodes } = this.#options.swarm.snapshot();
-    const [known] = kind === 'services' ? services.filter(({ id }) => id === ref) : [];
-    const name = known?.name ?? nodes.find(({ id }) => id === ref)?.machine ?? ref;
+    const service = kind === 'services' ? services.find(({ id }) => id === ref) : undefined;
+    const name = service?.name ?? nodes.find(({ id }) => id === ref)?.machine ?? ref;
     const object = kind.slice(0, -1);
     if (ref === 'create') return `create ${object} ${text(fieldsOf(body), 'Name')}`;
     return `${method === 'DELETE' ? 'remove' : 'update'} ${object} ${name}`;

@@ -155,8 +155,8 @@ export class CommandRunner {
     const files = new FilesWithNamespaces(disk, () => clock.now(), driver, name);
     this.#bindSources.set(name, files.bindSources);
     if (!kept) this.#fillDisk(disk, clock.now());
-    const former = this.#hosts.has(name) ? this.#machines.findIndex((machine) => machine.name === name) : -1;
-    const index = former < 0 ? this.#machines.length : former;
+    const formerIndex = this.#hosts.has(name) ? this.#machines.findIndex((machine) => machine.name === name) : -1;
+    const index = formerIndex < 0 ? this.#machines.length : formerIndex;
     this.#machines[index] = this.#machine(name, address);
     for (const [route, list] of this.#routedMachines) list[index] = this.#machine(name, address, route);
     this.#shells.delete(name);
@@ -196,7 +196,7 @@ export class CommandRunner {
     };
   }
 
-  /** Adds the scenario's files, without telling the engine. */
+  /** Adds the scenario's files, without telling the engine. A path whose text is null is a directory. */
   #fillDisk(disk: MemoryFilesData, nowMs: number): void {
     const files = new MemoryFiles(disk, () => nowMs);
     for (const [file, text] of Object.entries(this.#homeFiles)) {
@@ -421,7 +421,7 @@ export class CommandRunner {
       return !timers.signal.aborted;
     };
     let timedOut = false;
-    const enforce = async (seconds: number): Promise<number> => {
+    const enforceLimit = async (seconds: number): Promise<number> => {
       timedOut = await lastsFor(seconds);
       if (timedOut) interrupt();
       // A command that ignores Ctrl-C keeps its shell, so later commands get a copy.
@@ -429,7 +429,7 @@ export class CommandRunner {
         this.#shells.set(host, new Shell(shell.host, programs, shell));
       return INTERRUPTED;
     };
-    const ended = (limitSeconds === undefined ? executed : Promise.race([executed, enforce(limitSeconds)]))
+    const ended = (limitSeconds === undefined ? executed : Promise.race([executed, enforceLimit(limitSeconds)]))
       .finally(() => timers.abort())
       .then((exit) => ({ exit, ...output.read(), timedOut }));
     return { ended, interrupt };

@@ -19,7 +19,7 @@ const NEVER = Number.POSITIVE_INFINITY;
 /** A story's phase can end without an event, so the cluster is sampled this often while one is in progress. */
 const SAMPLE_PERIOD = { usual: 1_000_000, large: 5_000_000 } as const;
 /** A sample costs a snapshot, so each kind of event gets only this many after an input: fewer in a larger cluster. */
-const SAMPLE_BUDGET = { least: 3, most: 60, timesSize: 4000 } as const;
+const SAMPLE_BUDGET = { least: 3, most: 60, timesClusterSize: 4000 } as const;
 /** A kind of event that has not occurred for this long gets a new budget of samples. */
 const BUDGET_RESET_TIME: Micros = 30_000_000;
 /** Beyond this number, the older half is forgotten. */
@@ -55,7 +55,7 @@ export class BeatLog implements Observer {
     if (!budget || at - budget.seenAt > BUDGET_RESET_TIME) {
       const samplesLeft = Math.max(
         SAMPLE_BUDGET.least,
-        Math.min(SAMPLE_BUDGET.most, SAMPLE_BUDGET.timesSize / this.#world.size),
+        Math.min(SAMPLE_BUDGET.most, SAMPLE_BUDGET.timesClusterSize / this.#world.size),
       );
       this.#budgets.set(kind, (budget = { samplesLeft, seenAt: at }));
     }
@@ -91,7 +91,8 @@ export class BeatLog implements Observer {
     const last = this.#beats.at(-1);
     const settled = last?.at === now ? this.#beats.slice(0, -1) : this.#beats;
     const next = beatAfter(settled.at(-1), now, story, highlights);
-    const lasted = next && story?.step !== settled.at(-1)?.story?.step && this.#lastStepDuration(settled, diagnosed);
+    const isNewStep = story?.step !== settled.at(-1)?.story?.step;
+    const lasted = next && isNewStep && this.#lastStepDuration(settled, diagnosed);
     const beat = lasted ? { ...next, lasted } : next;
     if (!beat) this.#beats = settled;
     else if (!deepEqual(beat, last))

@@ -33,21 +33,14 @@ export const unfinishedVerdict = (seconds: number): PreviewVerdict =>
 /** Names what the shown swarm's managers would not notice, because they do not run or it concerns another swarm. */
 export function stopVerdicts({ before, after }: Forecast, tasks: number): PreviewVerdict[] {
   const off = new Set(after.machines.filter(({ power }) => !power).map(({ name }) => name));
-  return [
-    ...before.machines
-      .filter(({ name, power }) => power && off.has(name))
-      .map(({ name }) => grave(t`${name} would be powered off.`)),
-    ...(tasks > 0
-      ? [
-          grave(
-            plural(tasks, {
-              one: 'The container of # task would stop.',
-              other: 'The containers of # tasks would stop.',
-            }),
-          ),
-        ]
-      : []),
-  ];
+  const texts = before.machines
+    .filter(({ name, power }) => power && off.has(name))
+    .map(({ name }) => t`${name} would be powered off.`);
+  if (tasks > 0)
+    texts.push(
+      plural(tasks, { one: 'The container of # task would stop.', other: 'The containers of # tasks would stop.' }),
+    );
+  return texts.map(grave);
 }
 
 /** Returns the grave verdicts first. */
@@ -209,7 +202,8 @@ function replicaVerdicts(
   if (was.image !== image && allRunImage && is.running >= is.desired)
     verdicts.push(calm(t`${name} would run ${image}.`));
   if (!least || is.running < is.desired || is.desired === 0) return verdicts;
-  const [fewest, downtime] = [least.running, Math.max(1, Math.round(least.noneFor))];
+  const fewest = least.running;
+  const downtime = Math.max(1, Math.round(least.noneFor));
   if (least.running === 0 && was.running > 0)
     verdicts.push(grave(t`${name} would be unavailable for about ${downtime} s.`));
   else if (least.running < Math.min(was.running, is.desired))
@@ -267,7 +261,7 @@ function volumeVerdicts(before: Snapshot, after: Snapshot): PreviewVerdict[] {
   return before.machines.flatMap(({ name: machine, volumes = [] }) =>
     volumes
       .filter(({ name }) => !afterByKey.get(machine)?.has(name))
-      .map(({ name, empty, mounts }) => ({ volume: short(name), empty: empty || mounts !== undefined }))
+      .map(({ name, empty, mounts }) => ({ volume: shortenId(name), empty: empty || mounts !== undefined }))
       .map(({ volume, empty }) =>
         empty
           ? calm(t`The volume ${volume} on ${machine} would be removed.`)
@@ -276,4 +270,4 @@ function volumeVerdicts(before: Snapshot, after: Snapshot): PreviewVerdict[] {
   );
 }
 
-const short = (name: string): string => (/^[0-9a-f]{64}$/.test(name) ? name.slice(0, 12) : name);
+const shortenId = (name: string): string => (/^[0-9a-f]{64}$/.test(name) ? name.slice(0, 12) : name);

@@ -12,7 +12,10 @@ import { whyNotWritable } from '../os/memory-files.ts';
 import { resolvePath } from '../os/paths.ts';
 import type { Process } from '../process.ts';
 
-/** Ends the command with its message and status 1. */
+const DEFAULT_DAYS = 30;
+const DAY_MS = 86_400_000;
+
+/** Ends the command with its message and status 1, or 2 for `verify`. */
 class OpensslError extends Error {}
 
 interface Call {
@@ -225,7 +228,7 @@ async function sign(call: Call, request: CertificateRequest, ownKey: string): Pr
   if (options.has('CA') && (await loadKey(call, options.has('CAkey') ? 'CAkey' : 'CA')) !== authority.key)
     throw new OpensslError('CA certificate and CA private key do not match');
   const notBefore = Math.floor(process.host.clock.now());
-  const notAfter = notBefore + Number(options.get('days') ?? 30) * 86_400_000;
+  const notAfter = notBefore + Number(options.get('days') ?? DEFAULT_DAYS) * DAY_MS;
   return { ...request, issuer: authority.subject, signedBy: authority.key, notBefore, notAfter };
 }
 

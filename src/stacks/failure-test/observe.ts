@@ -1,4 +1,4 @@
-/** Watches a copy until it has recovered, or until it is clear that it will not. */
+/** Watches a copy of the cluster during an experiment (`plan`), until it has recovered or clearly will not. */
 
 import type { Micros } from '../../protocol/events.ts';
 import type { Finding, FindingCode } from '../../protocol/finding.ts';
@@ -59,8 +59,13 @@ export function observer(trial: Trial, watch: Watch): (current: Snapshot) => Obs
   const measure = trafficMeter(watch.loads, criteria.countsRejections);
   /** A task in a slot that has had none so far is progress. A crash loop is not. */
   const filled = new Set<string>();
-  const [stopped, servedAt] = [new Map<string, Micros>(), new Map<string, Micros>()];
-  let [recoveredAt, unsettledAt, progressAt, diagnosedAt, openAt] = [began, began, began, began, began];
+  const stopped = new Map<string, Micros>();
+  const servedAt = new Map<string, Micros>();
+  let recoveredAt = began;
+  let unsettledAt = began; // The last time at which tasks were missing or the fault was still being injected.
+  let progressAt = began;
+  let diagnosedAt = began;
+  let undecidedAt = began; // The last time at which the plan's own service was not short of tasks for good.
   return (current) => {
     snapshot = withLastKnown(current, snapshot);
     const { now } = snapshot;
@@ -79,11 +84,10 @@ export function observer(trial: Trial, watch: Watch): (current: Snapshot) => Obs
         if (!before.has(task.id)) filled.add(slot);
         servedAt.set(service.id, now);
       }
-    for (const {
-      service: { id },
-      live,
-    } of short)
-      if (live.length === 0) stopped.set(id, Math.max(stopped.get(id) ?? 0, now - (servedAt.get(id) ?? began)));
+    for (const { service, live } of short) {
+      const outage = now - (servedAt.get(service.id) ?? began);
+      if (live.length === 0) stopped.set(service.id, Math.max(stopped.get(service.id) ?? 0, outage));
+    }
     if (short.length > 0) recoveredAt = now + STEP;
     if (short.length > 0 || isActing || plan.hasTakenEffect?.(snapshot) === false) unsettledAt = now;
     const observation = { snapshot, short, failing, traffic, stopped, recoveredAt };
@@ -94,8 +98,8 @@ export function observer(trial: Trial, watch: Watch): (current: Snapshot) => Obs
     }
     if (now - progressAt >= TASK_PATIENCE) return observation;
     if (plan.isFinal) {
-      if (!plan.isFinal(snapshot) || !short.some(({ service }) => service.id === plan.serviceId)) openAt = now;
-      return now - openAt >= QUIET ? observation : null;
+      if (!plan.isFinal(snapshot) || !short.some(({ service }) => service.id === plan.serviceId)) undecidedAt = now;
+      return now - undecidedAt >= QUIET ? observation : null;
     }
     if (short.length === 0 || now - began < STUCK_FOR || now - diagnosedAt < DIAGNOSE_EVERY) return null;
     diagnosedAt = now;

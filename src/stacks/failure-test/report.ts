@@ -15,7 +15,8 @@ import { startsFirst } from './subjects.ts';
 /** Returns a line such as "back in 12 s, no request lost". */
 export function summaryOf(experiment: Omit<Experiment, 'summary'>): string {
   const { kind, passed, recoverySeconds, interruptionSeconds, requests, isLeaderless, untested = [] } = experiment;
-  const unfinished = passed ? t`enough members are left` : kind === 'update' ? t`not finished` : t`does not recover`;
+  const failed = kind === 'update' ? t`not finished` : t`does not recover`;
+  const unfinished = passed ? t`enough members are left` : failed;
   const unharmed = kind === 'broken-release' ? t`keeps running` : t`no task to replace`;
   const [back, span] = [duration(recoverySeconds ?? 0), duration(interruptionSeconds)];
   const { sent, lost } = requests;
@@ -38,8 +39,9 @@ export function coverageOf({ snapshot, subjects, services, routes, markers, plac
     const tasks = services.some((one) => one.id === id);
     const volumes = snapshot.machines.find((one) => one.name === live[0]?.machine)?.volumes ?? [];
     const hasVolume = volumes.some(({ containers }) => containers.includes(live[0]!.container.id));
-    const mayKeepData =
-      behaviour?.data !== 'none' && (store ? !store.isCache : tasks ? hasVolume : mounts !== undefined);
+    const hasStorage = tasks ? hasVolume : mounts !== undefined;
+    const mayKeepData = behaviour?.data !== 'none' && (store ? !store.isCache : hasStorage);
+    // A marker is a piece of test data. False means that the service may keep data, but got no marker.
     const data = markers.some(({ serviceId }) => serviceId === id) || (mayKeepData ? false : null);
     return { name: places.nameOf(name), tasks, requests: tasks && isReached(id, routes), data };
   });
@@ -106,16 +108,12 @@ export function basisOf(baseline: Baseline): Pick<FailureReport, 'assumptions' |
   const supplied = start.imported?.assumptions ?? [];
   const { nodes, services, inferredCalls = [] } = snapshot;
   const managers = nodes.filter(({ role }) => role === 'manager').length;
-  const [managerCount, workerCount] = [
-    plural(managers, { one: '# manager', other: '# managers' }),
-    plural(nodes.length - managers, { one: '# worker', other: '# workers' }),
-  ];
+  const managerCount = plural(managers, { one: '# manager', other: '# managers' });
+  const workerCount = plural(nodes.length - managers, { one: '# worker', other: '# workers' });
   const calls = inferredCalls.filter(({ isOff }) => !isOff);
   const nameOfId = (id: string): string => nameOf(services.find((service) => service.id === id)?.name ?? id);
-  const answering = routes.filter(({ status }) => status !== null);
-  const [addresses, silent] = [answering, routes.filter(({ status }) => status === null)].map((some) =>
-    shortList(some.map(routeText)),
-  );
+  const addresses = shortList(routes.filter(({ status }) => status !== null).map(routeText));
+  const silent = shortList(routes.filter(({ status }) => status === null).map(routeText));
   const slow = shortList(runningServices.filter(startsAtOnce).map(({ name }) => name));
   const caches = shortList(
     runningServices.flatMap(({ id, name, store }) =>

@@ -10,6 +10,7 @@ export interface LiveTask {
   container: ContainerView;
 }
 
+/** A service's tasks that really serve, beside the number that it should have. */
 export interface Standing {
   service: ServiceView;
   live: LiveTask[];
@@ -25,7 +26,7 @@ export const taskInPlaceOf = (old: LiveTask, snapshot: Snapshot): LiveTask | und
     .get(old.task.serviceId!)
     ?.live.find((one) => placeOf(one) === placeOf(old));
 
-/** The experiments that share a copy all ask for the same snapshot. */
+/** The experiments that share a copy of the cluster all ask for the same snapshot. */
 const counted = new WeakMap<Snapshot, ReadonlyMap<string, Standing>>();
 
 /** By service id. Jobs are left out, because they are not meant to keep running. */

@@ -12,6 +12,7 @@ interface ComposeFile {
   services: Mapping;
 }
 
+/** Matches a top-level `services:` in YAML, or `"services": {` in JSON. Either may follow a byte order mark. */
 const HAS_SERVICES = /^\ufeff?(["']?)services\1\s*:|^\ufeff?\s*\{[\s\S]*"services"\s*:\s*\{/m;
 
 /** Returns each stack as its files in the order of `-c`, the likeliest stack first. */
@@ -59,12 +60,12 @@ function baseOf(override: ComposeFile, bases: readonly ComposeFile[]): ComposeFi
 function rank(file: ComposeFile): number {
   const name = nameOf(file.key).toLowerCase();
   const services = [...file.services.keys()];
-  return (
-    file.key.split('/').length * 2 +
-    (/(^|[/._-])(dev|development|tests?|ci|local|debug|examples?|samples?)[/._-]/i.test(file.key) ? 8 : 0) +
-    (services.some((service) => has(file, service, 'build') && !has(file, service, 'image')) ? 8 : 0) -
-    (/stack|swarm|prod/.test(name) ? 3 : 0) -
-    (services.some((service) => has(file, service, 'deploy')) ? 3 : 0) -
-    (/^(docker-)?(compose|stack)\.\w+$/.test(name) ? 1 : 0)
-  );
+  const depth = file.key.split('/').length;
+  const isForDevelopment = /(^|[/._-])(dev|development|tests?|ci|local|debug|examples?|samples?)[/._-]/i.test(file.key);
+  const needsBuild = services.some((service) => has(file, service, 'build') && !has(file, service, 'image'));
+  const hasSwarmName = /stack|swarm|prod/.test(name);
+  const hasDeployKey = services.some((service) => has(file, service, 'deploy'));
+  const hasDefaultName = /^(docker-)?(compose|stack)\.\w+$/.test(name);
+  const penalty = depth * 2 + (isForDevelopment ? 8 : 0) + (needsBuild ? 8 : 0);
+  return penalty - (hasSwarmName ? 3 : 0) - (hasDeployKey ? 3 : 0) - (hasDefaultName ? 1 : 0);
 }

@@ -57,7 +57,8 @@ function fromFiles(given: Files, request: ImportRequest): Omit<Project, 'swarm'>
   // A single file is the stack file whatever it holds, so that Docker says what is wrong with it.
   const yaml = [...files.keys()].filter((key) => isYaml(key) || files.size === 1);
   const likeliest = candidates[0]?.filter((key, index) => index === 0 || !(skipsOverride && isOverrideName(key)));
-  const stackFiles = keys.length > 0 ? keys : (likeliest ?? (yaml.length === 1 ? yaml : []));
+  const onlyYaml = yaml.length === 1 ? yaml : [];
+  const stackFiles = keys.length > 0 ? keys : (likeliest ?? onlyYaml);
   if (stackFiles.length === 0)
     throw new CallError(t`None of the files is a stack file: a YAML file with "services:" at its top level.`);
   // The folder's name does not tell its stacks apart.

@@ -23,7 +23,7 @@ import { refusalAt } from './refusal.ts';
 import { scenarioForStack } from './scenario-for-stack.ts';
 
 const DEPLOY_SECONDS = 60;
-const SETTLING_TIME = 15_000_000;
+const SETTLING_MICROS = 15_000_000;
 /** Wide enough that no message of the deployment is wrapped. */
 const COLUMNS = 2000;
 /** The lines that every deployment prints. */
@@ -57,6 +57,7 @@ export async function tryImport(request: ImportRequest, platform: Platform): Pro
   return maskingRefusals(privateSources, () => tryProject(project, request, platform));
 }
 
+/** Builds the swarm on a new cluster and deploys the stack there. Without a `project`, only the swarm is copied. */
 async function tryProject(project: Project | null, request: ImportRequest, platform: Platform): Promise<ImportTrial> {
   const notes: string[] = [];
   // The nodes come from pasted output of Docker, if there is any. With a stack, a chosen node count overrides it.
@@ -72,7 +73,7 @@ async function tryProject(project: Project | null, request: ImportRequest, platf
   const { command, leftOut, needsName } = stack;
   const { exit, messages } = await runDeployment(runner, start, command);
   if (exit !== 0) throw deploymentError(project, start.imported!.name, messages.at(-1) ?? '');
-  await runner.driver.advance(world.now + SETTLING_TIME);
+  await runner.driver.advance(world.now + SETTLING_MICROS);
   notes.push(...stack.notes, ...messages, ...problemsIn(world));
   const { candidates } = project;
   return {

@@ -100,14 +100,14 @@ function usesFullNames({ stack, specs }: LoadedStack): boolean {
 /** Returns the command that deploys a scenario's imported stack, with the files that the import has added for it. */
 export function deployCommand({ imported, files = {} }: Start): string {
   const { name, stackFiles, ownFiles } = imported!;
+  // If the user's files had its name, an added file has got underscores in front.
   const added = (ending: string): string[] =>
     Object.keys(files)
       .filter((key) => key.replace(/^_+/, '') === `${name}-${ending}` && !ownFiles.includes(key))
       .slice(-1);
   const options = [...stackFiles, ...added('overrides.yml')].map((file) => `-c ${quoted(file)} `).join('');
-  return [...added('variables.sh').map((file) => `source ~/${file}`), `docker stack deploy ${options}${name}`].join(
-    ' && ',
-  );
+  const loadVariables = added('variables.sh').map((file) => `source ~/${file}`);
+  return [...loadVariables, `docker stack deploy ${options}${name}`].join(' && ');
 }
 
 function noteOnOverrides(file: string, overrides: readonly Assumption[]): string {

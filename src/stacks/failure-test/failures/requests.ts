@@ -21,12 +21,14 @@ import { guessedLabels, guessedSettings, hasGuessedConfiguration } from './premi
 export function brokenRoute(route: Route, evidence: Evidence): Failure {
   const { snapshot, plan, baseline } = evidence;
   const { subjects } = baseline;
-  const [address, seconds] = [routeText(route), REQUEST_PATIENCE / SECOND];
+  const address = routeText(route);
+  const seconds = REQUEST_PATIENCE / SECOND;
   const symptom = plan.isBaseline
     ? t`Requests to ${address} fail.`
     : t`Requests to ${address} still fail ${seconds} s after every service is back.`;
   const entry = subjects.get(route.serviceId)!;
-  const [proxy, labels] = [entry.name, guessedLabels(entry, baseline)];
+  const proxy = entry.name;
+  const labels = guessedLabels(entry, baseline);
   // Traefik on a worker cannot list the services, so it knows no route.
   if (readsSwarmOnWorker(entry, snapshot) && evidence.traffic.some((one) => one.route === route && one.rejected > 0))
     return failure(entry, evidence, {
@@ -48,8 +50,10 @@ export function brokenRoute(route: Route, evidence: Evidence): Failure {
   // Blames the unreached service, else the one whose call fails, else the one that answers 5xx, else the entry.
   const subject = subjects.get(route.misses ?? '') ?? caller ?? subjects.get(errorConnection?.to?.id ?? '') ?? entry;
   const explanation = route.misses && route.status === 404 ? null : explainFinding(finding, evidence);
-  const [fullName, name] = [(route.misses ? entry : subject).service.name, subject.name];
-  const [target, status] = [finding?.figures.target ?? '', errorConnection?.lastStatus];
+  const fullName = (route.misses ? entry : subject).service.name;
+  const { name } = subject;
+  const target = finding?.figures.target ?? '';
+  const status = errorConnection?.lastStatus;
   const hasStaleAddress = !plan.isBaseline && caller !== undefined && finding?.figures.reason === 'no such address';
   const log = errorConnection && evidence.loggedError(subject.id);
   const selfCall = errorConnection && plan.isBaseline && !route.misses ? callToItself(subject, snapshot) : null;
@@ -64,9 +68,11 @@ export function brokenRoute(route: Route, evidence: Evidence): Failure {
   const isInDoubt =
     suspects.some((one) => hasGuessedConfiguration(one, baseline)) ||
     (route.misses && restsOn.some(({ option }) => option.includes('variable:')));
+  const otherProblem = isInDoubt ? 'unconfirmed' : 'dead-route';
+  const callSetting = caller || errorConnection ? (selfCall?.setting ?? []) : ['ports'];
   return failure(subject, evidence, {
     is: 'requests-failing',
-    problem: hasStaleAddress ? 'stale-address' : isInDoubt ? 'unconfirmed' : 'dead-route',
+    problem: hasStaleAddress ? 'stale-address' : otherProblem,
     finding: explanation?.finding ?? null,
     symptom,
     cause: hasStaleAddress
@@ -76,7 +82,7 @@ export function brokenRoute(route: Route, evidence: Evidence): Failure {
       ? t`Let ${name} look the name up again, or call the service by its own name, whose virtual IP outlives its tasks.`
       : (explanation ?? selfCall)?.remedy ||
         t`Check the settings of ${name}, and read \`docker service logs ${fullName}\`.`,
-    setting: route.misses ? ['deploy', 'labels'] : caller || errorConnection ? (selfCall?.setting ?? []) : ['ports'],
+    setting: route.misses ? ['deploy', 'labels'] : callSetting,
     restsOn,
     ...(route.misses &&
       route.status === 404 &&

@@ -1,6 +1,6 @@
 /**
  * The failures of data stores, such as databases, that follow from their settings, and that no experiment on a
- * simulated image would show.
+ * simulated image would show. A `Subject` is a service under test, and the `Baseline` the cluster before any fault.
  */
 import { t } from '@lingui/core/macro';
 import { shortList } from '../../../diagnosis/words/wording.ts';
@@ -24,9 +24,8 @@ export function versionAdvice(subject: Subject, baseline: Baseline): string | nu
   const hasVersionTag = /:([^/@]*pg|v)?\d[^/]*$/.test(writtenImage(subject).replace(/@.*/, ''));
   if (hasVersionTag && !isGuessed('image', subject, baseline)) return null;
   if (family === 'influxdb') return t`Name the version in the image's tag, because the data folder depends on it.`;
-  return family === 'postgres' && folder?.startsWith('/var/lib/postgresql/') && !setsVariable(subject, 'PGDATA')
-    ? postgresAdvice()
-    : null;
+  const usesPostgresFolder = family === 'postgres' && folder?.startsWith('/var/lib/postgresql/');
+  return usesPostgresFolder && !setsVariable(subject, 'PGDATA') ? postgresAdvice() : null;
 }
 
 /** The simulated `postgres:latest` is version 17, and so accepts a mount that the real one refuses. */

@@ -81,7 +81,9 @@ const SHORTAGES: readonly FindingCode[] = [
 function shortage({ service, live, wanted }: Standing, evidence: Evidence): Failure {
   const { plan, baseline, snapshot } = evidence;
   const subject = baseline.subjects.get(service.id)!;
-  const [name, running, desired] = [subject.name, live.length, Math.max(live.length + 1, wanted)];
+  const { name } = subject;
+  const running = live.length;
+  const desired = Math.max(running + 1, wanted);
   const isUpdate = plan.isUpdate === true && plan.serviceId === service.id;
   const affectedIds = running === 0 ? withCallers(service.id, snapshot) : new Set();
   const callers = snapshot.services.flatMap((one) =>
@@ -106,16 +108,13 @@ function shortage({ service, live, wanted }: Standing, evidence: Evidence): Fail
     finding: null,
     setting: ['deploy'],
   };
-  const symptom = isUpdate
-    ? t`The update of ${name} does not finish.`
-    : plan.isBaseline
-      ? t`${name} has ${running} of ${desired} tasks running.`
-      : t`${name} does not recover: ${running} of ${desired} tasks run.`;
-  const problem = plan.isBaseline
-    ? 'not-running'
-    : isUpdate && finding?.code !== 'crash-loop'
-      ? 'update-stuck'
-      : problemOf(subject, finding, evidence);
+  const shortfall = plan.isBaseline
+    ? t`${name} has ${running} of ${desired} tasks running.`
+    : t`${name} does not recover: ${running} of ${desired} tasks run.`;
+  const symptom = isUpdate ? t`The update of ${name} does not finish.` : shortfall;
+  const problemAfterFault = (): ProblemId =>
+    isUpdate && finding?.code !== 'crash-loop' ? 'update-stuck' : problemOf(subject, finding, evidence);
+  const problem = plan.isBaseline ? 'not-running' : problemAfterFault();
   return failure(subject, evidence, {
     is: 'tasks-missing',
     problem,

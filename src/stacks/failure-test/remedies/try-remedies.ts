@@ -73,10 +73,8 @@ export async function tryRemedies(
       const { changes, setback } = treatments[at]!;
       // This advice goes beyond the changes that have failed.
       const stillHolds = one.is === 'data-lost' || one.is === 'two-writers' || one.is === 'requests-lost';
-      return {
-        ...one,
-        remedy: changes[0]?.words ?? (setback && !stillHolds ? '' : one.remedy),
-      };
+      const generalAdvice = setback && !stillHolds ? '' : one.remedy;
+      return { ...one, remedy: changes[0]?.words ?? generalAdvice };
     });
     problems.push({ ...problem, cases, ...result });
   }
@@ -202,6 +200,7 @@ async function judgeChange(
   const paths = active.flatMap(({ changes }) => changes[0]!.edits.map(({ path }) => path));
   // Such a change could make two writers, who met only by chance before, meet for good.
   const movesData = paths.some((path) => path.includes('placement') || path.includes('volumes'));
+  const mayBeWorse = (one: Failure): boolean => movesData && one.problem === 'two-writers' && isTreated(one.service);
   const onlyUpdates = paths.every((path) => path.includes('update_config'));
   const plans = plansFor(changedBaseline).filter(
     (plan) => !onlyUpdates || showedProblem(plan) || plan.isUpdate || plan.kind === 'broken-release',
@@ -212,14 +211,12 @@ async function judgeChange(
     plans.filter(showedProblem),
     plans.filter((plan) => !showedProblem(plan) && mayBeAffected(plan)),
   ]) {
-    for (const failure of (await runExperiments(some, changedBaseline)).flatMap(
-      ({ experiment }) => experiment.failures,
-    )) {
+    const outcomes = await runExperiments(some, changedBaseline);
+    for (const failure of outcomes.flatMap(({ experiment }) => experiment.failures)) {
       const [title, name] = [titleOf(failure.problem), changedBaseline.places.nameOf(failure.service)];
       if (failure.problem === problem.id && isTreated(failure.service))
         result.objections.set(failure.service, t`The problem stays.`);
-      else if (!isNew(failure) && !(movesData && failure.problem === 'two-writers' && isTreated(failure.service)))
-        continue;
+      else if (!isNew(failure) && !mayBeWorse(failure)) continue;
       else if (SEVERITIES[failure.problem] === 'error')
         result.objections.set(failure.service, t`With that, ${name} has another error: ${title}.`);
       // A change that pins says so itself.
