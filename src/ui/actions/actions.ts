@@ -262,6 +262,10 @@ const nodeFaults: readonly Action[] = [
 const notRunningReason = ({ container }: Subject): string | null =>
   container?.state === 'running' ? null : t`The container is not running`;
 
+const notKillableReason = (subject: Subject): string | null =>
+  subject.container?.state === 'paused' ? null : notRunningReason(subject);
+
+/** Of the hosts of a real swarm (`swarmscope watch`), only the node objects are known. */
 const isRealSwarm = ({ snapshot }: Subject): boolean => snapshot.machines[0]?.known === 'node';
 
 /** Returns why no docker command can reach the container, running or not. */
@@ -313,8 +317,7 @@ const containerActions: readonly Action[] = [
     id: 'kill',
     key: 'K',
     label: () => t`Kill container`,
-    disabledReason: (subject) =>
-      (subject.container?.state === 'paused' ? null : notRunningReason(subject)) ?? daemonDownReason(subject),
+    disabledReason: (subject) => notKillableReason(subject) ?? daemonDownReason(subject),
     effects: ({ machine, container }) => (machine && container ? [killEffect(machine, container)] : []),
   },
   {
@@ -425,7 +428,8 @@ function machineSubject(snapshot: Snapshot, name: string): Subject | null {
 /** Returns the actions that an object offers, disabled ones included. */
 export function actionsFor(subject: Subject | null): readonly Action[] {
   if (!subject) return [];
-  const kind = subject.task || subject.container ? 'container' : subject.service ? 'service' : 'machine';
+  const otherKind = subject.service ? 'service' : 'machine';
+  const kind = subject.task || subject.container ? 'container' : otherKind;
   if (kind === 'machine' && !subject.machine) return [];
   return actions[kind].filter((action) => (action.isOffered?.(subject) ?? true) && isAllowed(action, subject));
 }

@@ -75,7 +75,8 @@ export function onClickerKey(event: KeyboardEvent): void {
   const direction = directionOf(event);
   if (direction === null || event.defaultPrevented) return;
   if (document.querySelector('dialog[open], [role=dialog], [role=menu]')) return;
-  if (!(router?.handle ?? dispatchClick)(direction)) {
+  const handle = router?.handle ?? dispatchClick;
+  if (!handle(direction)) {
     if (!fallbackHandler || usesPageKeys(event.target)) return;
     fallbackHandler(direction);
   }
@@ -108,7 +109,8 @@ function directionOf(event: KeyboardEvent): ClickerDirection | null {
   }
   const takesArrows = useSettings.getState().presentationMode || router?.takesArrows;
   if (!takesArrows || isIn(event, TEXT_FIELDS)) return null;
-  if (key === ' ') return isTabbing && isIn(event, SPACE_CONTROLS) ? null : shiftKey ? 'back' : 'next';
+  if (key === ' ' && isTabbing && isIn(event, SPACE_CONTROLS)) return null;
+  if (key === ' ') return shiftKey ? 'back' : 'next';
   if (isIn(event, ARROW_CONTROLS) || (isTabbing && isIn(event, LISTS))) return null;
   if (key === 'ArrowRight' || key === 'ArrowDown') return 'next';
   return key === 'ArrowLeft' || key === 'ArrowUp' ? 'back' : null;

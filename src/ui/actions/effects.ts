@@ -33,8 +33,8 @@ export type Effect =
 
 /** Returns the manager for a command: `preferred` if the leader reaches it, else the leader, else any that runs. */
 export function commandHost(snapshot: Snapshot, preferred: string | null): string | null {
-  const only = onlyShell();
-  if (only) return only;
+  const onlyHost = onlyShell(); // A real swarm has only one shell.
+  if (onlyHost) return onlyHost;
   const { machines, quorum } = snapshot;
   const usable = machines.filter(({ power, daemon, role }) => power && daemon === 'running' && role === 'manager');
   const isCutOff = quorum?.members.some(({ machine, reachable }) => machine === preferred && !reachable) ?? false;
@@ -104,6 +104,7 @@ export function reportRefusal(reason: string): ButtonResult {
   return { exit: 1, output: reason };
 }
 
+/** Returns the host whose terminal is shown: a real swarm's only one, else the chosen one, else the first. */
 export function shownTerminal(): string {
   const { snapshot } = useCluster.getState();
   return onlyShell() ?? useDock.getState().terminalHost ?? snapshot?.machines[0]?.name ?? '';

@@ -41,9 +41,8 @@ export function rawAddress({ host, origin, pathname, hash }: URL): URL | null {
     const [, gist, revision = '', file] = /^(\/[^/]+\/[\da-f]+)(?:\/raw)?(\/[\da-f]{40})?(\/.+)?$/.exec(path) ?? [];
     // `lab.md` has the anchor `#file-lab-md`, or `#file-lab-md-L3`. Without a name, a gist serves its first file.
     const named = /^#file-(.+?)(?:-([a-z]+))?(?:-L[\dC]+)*$/.exec(hash)?.slice(1).filter(Boolean).join('.');
-    return gist
-      ? new URL(`https://gist.githubusercontent.com${gist}/raw${revision}${file ?? (named ? `/${named}` : '')}`)
-      : null;
+    const filePath = file ?? (named ? `/${named}` : '');
+    return gist ? new URL(`https://gist.githubusercontent.com${gist}/raw${revision}${filePath}`) : null;
   }
   // Any host can run GitLab, so it is recognised by its paths.
   const [, project, view, rest] = /^(.+)\/-\/(blob|raw|tree)(\/.+)$/.exec(path) ?? [];

@@ -52,11 +52,9 @@ async function waitForLatestSnapshot(): Promise<void> {
     const state = useCluster.getState();
     // The wait also ends if the page has moved to another history or time, where that snapshot never comes.
     const isElsewhere = historyKey(state) !== historyKey(before) || (isPast(state) && !isFollowing(state));
-    return (
-      isElsewhere ||
-      (state.snapshot?.eventCount ?? 0) >= eventCount ||
-      (isFollowing(state) && state.snapshot !== before.snapshot)
-    );
+    const hasCaughtUp = (state.snapshot?.eventCount ?? 0) >= eventCount;
+    const hasStoryMovedOn = isFollowing(state) && state.snapshot !== before.snapshot;
+    return isElsewhere || hasCaughtUp || hasStoryMovedOn;
   });
 }
 

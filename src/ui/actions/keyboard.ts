@@ -101,9 +101,10 @@ function selectNeighbour(key: string, addsToSelection: boolean): boolean {
   const { snapshot, selection, picked, select, pick } = useCluster.getState();
   const next = neighbourMachine(snapshot, selection, key === 'ArrowLeft' || key === 'ArrowUp' ? -1 : 1);
   if (!next) return false;
-  if (addsToSelection && selection)
-    pick([...(picked.length > 0 ? picked : [selection]).filter((ref) => ref !== next), next]);
-  else select(next);
+  if (addsToSelection && selection) {
+    const selected = picked.length > 0 ? picked : [selection];
+    pick([...selected.filter((ref) => ref !== next), next]);
+  } else select(next);
   return true;
 }
 
@@ -208,7 +209,8 @@ export function listenToKeys(): () => void {
 }
 
 function keyOf({ key, shiftKey }: KeyboardEvent): string {
-  return key === 'F10' && shiftKey ? 'ContextMenu' : key.length === 1 ? key.toLowerCase() : key;
+  if (key === 'F10' && shiftKey) return 'ContextMenu';
+  return key.length === 1 ? key.toLowerCase() : key;
 }
 
 /** The characters of the punctuation keys that have shortcuts, without and with Shift. */

@@ -49,7 +49,7 @@ export function rushTargets({ services, visitors }: Snapshot, proxied: readonly 
   });
 }
 
-/** Returns the CPU time that a request to the service takes, or 0 if none is set. */
+/** Returns the milliseconds of CPU time that a request to the service takes, or 0 if none is set. */
 export const costMsOf = ({ taskLoads }: Snapshot, { id }: ServiceView): number =>
   (taskLoads?.find(({ service }) => service === id)?.cost ?? 0) / 1000;
 
@@ -95,7 +95,10 @@ export function planRushHour(snapshot: Snapshot, { service, route }: RushTarget)
 }
 
 function roundedUp(rate: number): number {
-  const step = rate <= 16 ? 1 : rate <= 30 ? 2 : rate <= 100 ? 5 : 10;
+  let step = 10;
+  if (rate <= 16) step = 1;
+  else if (rate <= 30) step = 2;
+  else if (rate <= 100) step = 5;
   // A round rate must not go up a step for a floating-point error.
   return step * Math.ceil(rate / step - 1e-9);
 }

@@ -42,6 +42,7 @@ function sheetOf(session: SharedSession): unknown {
 export function startSharing(): void {
   // The worker has tried to open a session. `outcome` is set if that was an autosave, and `marks` are bookmarks.
   onSession(({ failure, lens: view, marks, kept: outcome, replay, rescued = [], cancelled, keepsCluster }) => {
+    // `cancelled` is the link, file or autosave whose opening the user has cancelled.
     const source = cancelled && canReopenAlone(cancelled) ? cancelled : null;
     reportOpened({
       replay: replay?.match === 'different' || replay?.match === 'unverified' ? replay : null,
@@ -93,7 +94,7 @@ export function openSession(sessionSource: SessionSource): Promise<boolean> {
   return sheet && sheets ? sheets.open(sessionSource, sheet) : replaySession(sessionSource);
 }
 
-/** Opens only the cluster of a session. */
+/** Opens only the cluster of a session. The outcome `here` means that an autosave has opened in this tab. */
 export async function replaySession(sessionSource: SessionSource): Promise<boolean> {
   const { failure, kept: outcome } = await call({ call: 'open', moment: sessionSource });
   return failure === null && (outcome === undefined || outcome.is === 'here');

@@ -96,7 +96,8 @@ function holdKey(event: KeyboardEvent): boolean {
   if (!mustHoldText() || !isUnmodified(event)) return false;
   const { key } = event;
   if (isIn(event, KEY_CONSUMERS) && !isIn(event, '.xterm, dialog')) return false;
-  const text = beginsText(key) ? key : isHoldingText() ? CONTINUING_KEYS[key] : undefined;
+  if (!beginsText(key) && !isHoldingText()) return false;
+  const text = beginsText(key) ? key : CONTINUING_KEYS[key];
   if (text === undefined) return false;
   event.preventDefault();
   holdText(text, deliverHeld);
@@ -146,7 +147,8 @@ function redirectKey(event: KeyboardEvent): boolean {
   if (isOnChangingButton && key === ' ') blur();
   const isPaste = (ctrlKey || metaKey) && !altKey && key.toLowerCase() === 'v';
   const isInterrupt = ctrlKey && !shiftKey && !altKey && key === 'c' && !getSelection()?.toString();
-  const text = isInterrupt ? INTERRUPT : isUnmodified(event) ? textOf(key) : undefined;
+  const typedText = isUnmodified(event) ? textOf(key) : undefined;
+  const text = isInterrupt ? INTERRUPT : typedText;
   if (text === undefined && !isPaste) return false;
   // The browser delivers a character or a paste to the element that has the focus after this handler.
   if (isDialogOpen()) {

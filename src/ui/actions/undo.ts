@@ -39,6 +39,7 @@ export function undoTarget(
   // A served cluster has other users, and a real one has no undo.
   if (!hasOwnWorker() || phase !== 'ready') return null;
   const allowed = (one: Undoable | null): UserAction | null => (one && one.after >= floor ? one.action : null);
+  // Undo takes back the cluster's own actions first, and then returns to the cluster that it replaced.
   if (direction === 'undo') return allowed(cluster.actions.undo) ?? replaced.at(-1) ?? null;
   const last = undone.at(-1);
   return last?.actions === actionsKey(cluster) ? last : allowed(cluster.actions.redo);

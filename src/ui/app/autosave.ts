@@ -82,7 +82,8 @@ function storeClusterId(kind: string): void {
   if (lastStored === `${id} ${actedAt} ${kind}`) return;
   lastStored = `${id} ${actedAt} ${kind}`;
   // The home cluster is that of free play, to which leaving an activity returns.
-  const keys = kind === 'talk' ? [] : kind === 'free' ? [LAST_CLUSTER_KEY, HOME_CLUSTER_KEY] : [LAST_CLUSTER_KEY];
+  const keys: string[] = kind === 'talk' ? [] : [LAST_CLUSTER_KEY];
+  if (kind === 'free') keys.push(HOME_CLUSTER_KEY);
   try {
     sessionStorage.setItem(LAST_CLUSTER_KEY, id);
     for (const key of keys) if (actedAt > 0 || localStorage.getItem(key) === null) localStorage.setItem(key, id);

@@ -37,6 +37,7 @@ export function Phone() {
     [],
   );
   const tab = useDock((state) => state.tab);
+  // The dock's `sheet` is the bottom panel that the user has asked for, and `sheetUp` says that it is expanded.
   const terminalOpen = useDock((state) => !state.isYielding && (state.sheet === 'terminal' || tab !== 'terminal'));
   const isClusterHidden = useHiddenParts(({ hidden }) => hidden.includes('cluster'));
   const wantedPanel = useShownPanel(terminalOpen);
@@ -118,7 +119,8 @@ const RESERVED_HEIGHT = {
 function useGuideSize(isExpanded: boolean): keyof typeof RESERVED_HEIGHT {
   const hasLesson = useHasLessonColumn();
   const isComparing = useComparison((state) => state.active !== null);
-  return hasLesson ? (isExpanded ? 'text' : 'bar') : isComparing ? 'comparison' : 'none';
+  if (hasLesson) return isExpanded ? 'text' : 'bar';
+  return isComparing ? 'comparison' : 'none';
 }
 
 /** Scrolls the selected object out from under the inspector. The stage's scroll padding says how far that is. */

@@ -60,6 +60,7 @@ export function guardSecondClicks(): () => void {
   const onClick = (event: MouseEvent): void => {
     // A key or a script has pressed the control.
     if (!event.isTrusted || event.detail === 0 || !current) return;
+    // `detail` counts the clicks in a row, so this is the second half of a double click.
     isMisdirected ||= event.detail > 1 && first !== null && isReplaced(first, current);
     blockMisdirected(event);
     // A blocked click is passed on to the first control, if that has only moved.

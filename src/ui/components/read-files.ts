@@ -61,8 +61,11 @@ export async function readFiles(chosen: readonly ChosenFile[]): Promise<ReadFile
 const isEssential = (path: string): boolean => /(^|\/)\.(env|gitignore)$/.test(path);
 
 /** Orders files so that a limit cuts off the least needed: stack and env files first, then by depth, vendored last. */
-const rankOf = (path: string): number =>
-  (/(^|\/)vendor\//.test(path) ? 2000 : /\.(ya?ml|env)$/i.test(path) ? 0 : 1000) + path.split('/').length;
+function rankOf(path: string): number {
+  const depth = path.split('/').length;
+  if (/(^|\/)vendor\//.test(path)) return 2000 + depth;
+  return /\.(ya?ml|env)$/i.test(path) ? depth : 1000 + depth;
+}
 
 /** Rejects on failure: without `.env` a stack would run with other values, without `.gitignore` keep private files. */
 async function readEssential(path: string, file: Blob | null): Promise<string> {

@@ -175,5 +175,6 @@ function finishSwitch(view: SavedView | null): void {
   if (!view && useCluster.getState().start?.imported) noteUserWork();
   if (replacement) setReplacedClusters([...previous.replaced, replacement].slice(-MAX_REPLACED));
   markActivityReady();
-  enterHistory(isLink ? 'revisit' : wasFree ? 'replace' : 'push');
+  if (isLink) enterHistory('revisit');
+  else enterHistory(wasFree ? 'replace' : 'push');
 }

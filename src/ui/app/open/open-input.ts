@@ -204,10 +204,13 @@ async function openRecognised(
 /** Follows a Swarmscope link on this page, whichever host it names. */
 async function openLink(text: string, signal: AbortSignal): Promise<unknown> {
   const url = new URL(linkIn(text)!, location.href);
-  const [link, sheet, assignment] = [sessionInUrl(url.hash), sheetInUrl(url.hash), assignmentInUrl(url)];
+  const link = sessionInUrl(url.hash);
+  const sheet = sheetInUrl(url.hash);
+  const assignment = assignmentInUrl(url);
   if (link !== null) {
     const sheets = sheet && (await load(signal, () => import('../../player/sheet/shared-sheet.ts')));
-    return (await (sheets ? sheets.openSharedSheet({ link }, sheet) : replaySession({ link }))) && closeDialog();
+    const isOpen = await (sheets ? sheets.openSharedSheet({ link }, sheet) : replaySession({ link }));
+    return isOpen && closeDialog();
   }
   if (assignment && 'packed' in assignment)
     return (await load(signal, () => import('./open-course-file.ts'))).openPacked(assignment.packed);
