@@ -254,8 +254,8 @@ function withButton(paragraphs: readonly string[], text: string): string[] {
   const first = paragraphs.findLastIndex((paragraph) => !paragraph.startsWith('[!link-quality ')) + 1;
   const at = link ? paragraphs.findIndex((paragraph, index) => index >= first && paragraph.startsWith(`[${link}`)) : -1;
   if (at < 0) return [...paragraphs, `[${text}]`];
-  const before = readFault(paragraphs[at]!.slice(2, -1));
-  const merged = writeFault({ ...before, ...readFault(text.slice(1)) } as Fault);
+  const earlierFault = readFault(paragraphs[at]!.slice('[!'.length, -1));
+  const merged = writeFault({ ...earlierFault, ...readFault(text.slice(1)) } as Fault);
   return paragraphs.with(at, `[!${merged}]`);
 }
 

@@ -183,8 +183,8 @@ function describePlainContainer({ machines }: ClusterSnapshot): CaptionText | nu
     for (const one of power && nodeId ? containers : [])
       if (isRunningOrFailed(one) && (one.startedAt ?? -1) >= (newest?.startedAt ?? 0)) [node, newest] = [name, one];
   if (newest?.taskId !== null) return null;
-  const [container, command] = [newest.name, code(newest.compose ? 'docker stack deploy' : 'docker service create')];
-  const { state, exitCode } = newest;
+  const { name: container, state, exitCode } = newest;
+  const command = code(newest.compose ? 'docker stack deploy' : 'docker service create');
   if (state !== 'running')
     return captionLines(
       t`${container} on ${node} exited with code ${exitCode}.`,

@@ -49,7 +49,6 @@ export function differences(left: Snapshot, right: Snapshot): Difference[] {
   ].filter((one) => one.left !== one.right);
 }
 
-/** Returns everything to mark on one side. */
 export function markTargetsOf(rows: readonly Difference[], side: 'left' | 'right'): ReadonlySet<MarkTarget> {
   return new Set(rows.flatMap(({ refs, parts }) => [...(refs?.[side] ? [refs[side]] : []), ...(parts?.[side] ?? [])]));
 }
@@ -76,7 +75,8 @@ function quorumText(side: Snapshot): string {
   const quorum = workingQuorum(side);
   if (!quorum) return hasNoRunningManager(side) ? t`no manager is running` : t`no swarm`;
   const { members, needed } = quorum;
-  const [reachable, managers] = [members.filter((member) => member.reachable).length, members.length];
+  const reachable = members.filter((member) => member.reachable).length;
+  const managers = members.length;
   return t`${reachable} of ${managers} managers, ${needed} needed`;
 }
 
@@ -194,7 +194,8 @@ function machineDifferences(left: Snapshot, right: Snapshot): Difference[] {
     const refs = { left: machineRef(a?.name), right: machineRef(b?.name) };
     const roles =
       a?.raft && b?.raft ? [{ what: t`Raft role of ${name}`, left: a.raft.role, right: b.raft.role, refs }] : [];
-    const [leftText, rightText] = [a ? machineText(left, a) : t`absent`, b ? machineText(right, b) : t`absent`];
+    const leftText = a ? machineText(left, a) : t`absent`;
+    const rightText = b ? machineText(right, b) : t`absent`;
     return [{ what: name, left: leftText, right: rightText, refs }, ...roles];
   });
 }
@@ -245,6 +246,7 @@ function newestTaskPerSlot({ tasks }: Snapshot): TaskView[] {
 }
 
 function taskText(task: TaskView, side: Snapshot): string {
-  const [state, node] = [isStaleRunning(task, side) ? t`stopped` : task.state, task.machine];
+  const state = isStaleRunning(task, side) ? t`stopped` : task.state;
+  const node = task.machine;
   return node && task.slot > 0 ? t`${state} on ${node}` : state;
 }

@@ -374,11 +374,12 @@ function networkRows({ services, network: networkState }: Snapshot, network: Swa
 
 function containerRows(snapshot: Snapshot, machine: MachineView, container: ContainerView): DetailRows {
   const task = taskWithId(snapshot, container.taskId);
+  const withoutTask = container.taskId ? [] : [{ text: t`None; Swarm does not manage it` }];
   return {
     main: [
       monoRow(t`Image`, shortImageName(container.image)),
       linkRow(t`Node`, [nodeLink(machine.name)]),
-      linkRow(t`Task`, task ? [taskLink(task)] : container.taskId ? [] : [{ text: t`None; Swarm does not manage it` }]),
+      linkRow(t`Task`, task ? [taskLink(task)] : withoutTask),
       addressesRow(snapshot, container.id),
       ...loadRows(loadOf(snapshot, container.id)),
       textRow(t`Stored data`, machine.power && container.holds && heldDataText(container.holds)),

@@ -109,7 +109,8 @@ function unlistedSummary(snapshot: Snapshot, ref: ObjectRef): Summary {
     const status = t`Its host no longer exists, but the managers still list this node.`;
     return { type: t`Node`, title: node.machine, ...failing(status) };
   }
-  for (const { machine: host, interfaces } of (kind === 'network' && snapshot.network?.endpoints) || []) {
+  const endpoints = kind === 'network' ? (snapshot.network?.endpoints ?? []) : [];
+  for (const { machine: host, interfaces } of endpoints) {
     const bridge = interfaces.find((one) => one.network === id && one.kind === 'bridge');
     if (bridge) return { type: t`Network`, title: bridge.networkName, ...healthy(t`It exists only on ${host}.`) };
   }
@@ -156,9 +157,7 @@ const STALE_RUNNING_TEXTS: Record<StopCause, (node: string) => string> = {
 const isAbnormal = (look: TaskLook): boolean =>
   TASK_LOOKS[look].isAlarming === true || look === 'paused' || look === 'unconfirmed';
 
-/**
- * Says first where reality contradicts the managers' record of Running, then any other problem, else the plain state.
- */
+/** Says first where reality contradicts the managers' record of Running, then any other problem, else the state. */
 function taskStatus(task: TaskView, snapshot: Snapshot): Status {
   const condition = taskCondition(task, snapshot);
   const { look, belief } = condition;

@@ -106,10 +106,9 @@ export function Answer({ question, own }: { question: Question; own: readonly Tr
   const isAboutLeadership =
     question.event.kind !== 'node.state' &&
     explainedEvents.some(({ kind }) => kind.startsWith('raft.') || kind.startsWith('manager.leader.'));
+  const nearestFirst = [question.event, ...question.also.toReversed(), ...chain.toReversed()];
   const election = isAboutLeadership
-    ? [question.event, ...question.also.toReversed(), ...chain.toReversed()].find(
-        isKind('raft.vote', 'raft.leader', 'raft.election.started'),
-      )
+    ? nearestFirst.find(isKind('raft.vote', 'raft.leader', 'raft.election.started'))
     : undefined;
   return (
     <>

@@ -48,7 +48,8 @@ export function ScoringRules(): JSX.Element | null {
   const homework = useRunningHomework();
   const { lesson, stepIndex } = state;
   const challenge = challengeAt(state, stepIndex);
-  const [worth, cost, causePoints] = [POINTS.challenge, POINTS.hint.toLocaleString(i18n.locale), POINTS.question];
+  const { challenge: worth, question: causePoints } = POINTS;
+  const cost = POINTS.hint.toLocaleString(i18n.locale);
   const isRepair = lesson !== null && isIncident(lesson) && stepIndex === INCIDENT_STEPS.repair;
   // In an incident (a troubleshooting exercise), the diagnosis step belongs to the challenge of the repair step.
   const isDiagnosis = challenge !== null && challenge.step !== stepIndex;

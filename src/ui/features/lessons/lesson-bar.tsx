@@ -41,9 +41,10 @@ export default function LessonBar(): JSX.Element {
     Boolean(step?.predict ?? (lesson && carriedQuestion(lesson, stepIndex))),
   );
   const open = (): void => showGuide();
+  const calmBackground = mistakeHint ? 'bg-accent-soft' : 'bg-card';
   return (
     <div
-      className={`mx-2 flex min-h-11 flex-none items-stretch rounded-card shadow-card ${obstacle ? 'bg-danger-soft' : mistakeHint ? 'bg-accent-soft' : 'bg-card'}`}
+      className={`mx-2 flex min-h-11 flex-none items-stretch rounded-card shadow-card ${obstacle ? 'bg-danger-soft' : calmBackground}`}
     >
       <button type="button" onClick={open} className="flex min-w-0 flex-1 items-center gap-2 px-3.5 py-1 text-left">
         <ChevronUp size={16} aria-hidden="true" className="flex-none" />

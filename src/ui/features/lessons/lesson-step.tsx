@@ -140,10 +140,8 @@ function HintsAndFeedback({ step }: { step: Step }): JSX.Element {
   const isScored = useLesson(
     ({ lesson, assigned }) => lesson !== null && (assigned !== null || lesson.pass !== undefined || isIncident(lesson)),
   );
-  const hints =
-    isDone || isAwaitingAnswer
-      ? []
-      : [...(step.clues ?? []).slice(0, hintsShown), ...(mistakeHint ? [mistakeHint] : [])];
+  const requestedHints = (step.clues ?? []).slice(0, hintsShown);
+  const hints = isDone || isAwaitingAnswer ? [] : [...requestedHints, ...(mistakeHint ? [mistakeHint] : [])];
   return (
     <div role="status" className="space-y-1.5 text-lens">
       {hints.map((hint) => (

@@ -66,7 +66,9 @@ export function MoveButton({ move: writtenMove }: { move: Move }): JSX.Element {
   // Some steps ask for a command that Docker refuses. Once their goals are met, that is no cause for alarm.
   const failureColour = useLesson(isStepOver) ? 'text-t2' : 'text-danger';
   const failureId = useId();
-  const Icon = isDone ? Check : failure ? X : icons[move.kind];
+  const UnfinishedIcon = failure ? X : icons[move.kind];
+  const Icon = isDone ? Check : UnfinishedIcon;
+  const usualColour = isDone ? 'text-good' : 'text-accent';
   const host = hostOf(move);
   // A join token is long and means nothing to a reader. The button types the real one.
   const command = moveLabel(move).replace(/\{\{[a-z]+-token\}\}/, 'SWMTKN-1-…');
@@ -112,7 +114,7 @@ export function MoveButton({ move: writtenMove }: { move: Move }): JSX.Element {
         <Icon
           size={14}
           aria-hidden="true"
-          className={`mt-0.5 flex-none phone:mt-0 ${failure ? failureColour : isDone ? 'text-good' : 'text-accent'}`}
+          className={`mt-0.5 flex-none phone:mt-0 ${failure ? failureColour : usualColour}`}
         />
         <span className="grid min-w-0">
           {host === null ? (

@@ -48,9 +48,11 @@ export function QuestionCard({ label, predict, order, answer, phase, onAnswer }:
         <InlineText text={predict.question} />
       </p>
       {order.map((index) => {
-        const [isChosen, isCorrect] = [(answer ?? selected).includes(index), correctIndexes.includes(index)];
+        const isChosen = (answer ?? selected).includes(index);
+        const isCorrect = correctIndexes.includes(index);
         if (!isOpen && !isChosen && !(isJudged && isCorrect)) return null;
-        const [CheckboxIcon, VerdictIcon] = [isChosen ? SquareCheck : Square, isCorrect ? CircleCheck : CircleX];
+        const CheckboxIcon = isChosen ? SquareCheck : Square;
+        const VerdictIcon = isCorrect ? CircleCheck : CircleX;
         const background = isJudged && !isCorrect ? 'bg-danger-soft' : 'bg-accent-soft';
         const classes = isOpen && !isChosen ? choice : `w-full rounded-control text-left phone:min-h-11 ${background}`;
         return (

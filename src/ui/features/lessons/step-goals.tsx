@@ -29,6 +29,14 @@ function hidesGoals(state: LessonState): boolean {
   return visitOf(state).isDone || !(hint || broken.includes(true) || hasMissed);
 }
 
+type GoalLook = { Icon: typeof Circle; color: string; status: string };
+
+function lookOf(isFailed: boolean, isMet: boolean, isPending: boolean): GoalLook {
+  if (isFailed) return { Icon: CircleX, color: 'text-danger', status: t`failed` };
+  if (isMet) return { Icon: CircleCheck, color: 'text-good', status: t`done` };
+  return { Icon: isPending ? CircleDashed : Circle, color: 'text-t3', status: t`not done yet` };
+}
+
 export function Goals({ goals }: { goals: readonly Goal[] }): JSX.Element {
   const areGoalsHidden = useLesson(hidesGoals);
   const isChallenge = useLesson((state) => stepOf(state)?.kind === 'challenge');
@@ -65,14 +73,13 @@ export function Goals({ goals }: { goals: readonly Goal[] }): JSX.Element {
           const note = isChecking ? t`Checking…` : isFirstMention && seen[index];
           // A puzzle's goals are met in turn, so only the next one has a note. This leaves space for the view.
           const shownNote = !isDone && (!isPuzzle || index === watched.goals.indexOf(false)) && note;
-          const Icon = isFailed ? CircleX : isMet ? CircleCheck : isPending ? CircleDashed : Circle;
-          const color = isFailed ? 'text-danger' : isMet ? 'text-good' : 'text-t3';
+          const { Icon, color, status } = lookOf(isFailed, isMet, isPending);
           return (
             <li key={index} className="flex gap-2">
               <Icon size={18} aria-hidden="true" className={`mt-px flex-none ${color}`} />
               <span className="min-w-0 wrap-anywhere">
                 <InlineText text={say} />
-                <span className="sr-only">: {isFailed ? t`failed` : isMet ? t`done` : t`not done yet`}</span>
+                <span className="sr-only">: {status}</span>
                 {isMet && feedback && (
                   <span className="block text-small text-t2">
                     <InlineText text={feedback} />

@@ -284,13 +284,8 @@ function goTo(at: number, change: Partial<PresenterState> = {}, { isWatched = fa
   skip = new AbortController();
   stopTyping();
   closeTab();
-  set({
-    ...change,
-    ...(plays && { commandHosts: [] }),
-    at,
-    status: plays ? 'playing' : stop.kind === 'scene' ? 'loading' : 'waiting',
-    failure: null,
-  });
+  const unplayedStatus = stop.kind === 'scene' ? 'loading' : 'waiting';
+  set({ ...change, ...(plays && { commandHosts: [] }), at, status: plays ? 'playing' : unplayedStatus, failure: null });
   showOnStage(stop.kind === 'scene' ? 'scene' : 'slide');
   setPlaying(false);
   runQueue = runQueue.then(stopFollowingRequest);
@@ -376,7 +371,8 @@ function onCommand(host: string): void {
 /** The class sees a step's commands while it plays and beside its answer, but not beside the next question. */
 function showCommands({ talk, positions, at, status, commandHosts }: PresenterState): void {
   const hasBegun = status !== 'loading' && positions[at]?.phase === 'after';
-  const stepHosts = !talk || status === 'improvising' ? null : hasBegun ? commandHosts : [];
+  const scriptedHosts = hasBegun ? commandHosts : [];
+  const stepHosts = !talk || status === 'improvising' ? null : scriptedHosts;
   const highlightedOutput =
     talk && hasBegun && status === 'waiting' ? (sceneStepAt(talk, positions[at]!)?.mark ?? null) : null;
   projectStep(stepHosts, highlightedOutput);

@@ -74,9 +74,9 @@ export async function reachStep(scene: Scene, steps: number, playback: Playback)
   send({ type: 'time', playing: false });
   for (const text of scene.setup ?? []) {
     if (playback.abandon.aborted) return;
-    await performSilently(
-      text.includes('{{') ? resolveHostPlaceholders(parseMove(text), await latestSnapshot()) : parseMove(text),
-    );
+    const move = parseMove(text);
+    const hasPlaceholder = text.includes('{{');
+    await performSilently(hasPlaceholder ? resolveHostPlaceholders(move, await latestSnapshot()) : move);
   }
   lastReached = { scene, steps: 0, state: await clusterFingerprint() };
   for (let index = 0; index < steps && !playback.abandon.aborted; index++)

@@ -44,8 +44,9 @@ export function PartNotes({ part, trouble, onEdit }: Props): JSX.Element | null 
   const verdict = useSheet(({ verdicts }) => verdicts[id]);
   const result = usePartResult(id);
   // A command on its own can have a value that the whole block lacks, if another line has markup.
-  const waitingText =
-    run?.is === 'asking' ? (part.kind === 'file' ? part.text : splitCommands(part.text)[run.next]) : '';
+  const textAt = (index: number): string | undefined =>
+    part.kind === 'file' ? part.text : splitCommands(part.text)[index];
+  const waitingText = run?.is === 'asking' ? textAt(run.next) : '';
   const values = valuesIn(usePieces(waitingText ?? '', host));
   const askedValue = run?.is === 'asking' && values.find(({ key }) => key === run.key);
   // An earlier step may have supplied the value since. Only a run that is half done still needs the form to continue.
@@ -130,6 +131,7 @@ export function PartNotes({ part, trouble, onEdit }: Props): JSX.Element | null 
   );
 }
 
+/** Says how far a run has got. `next` is the index of the command at which it has stopped, if it has. */
 function progressText({ kind, text }: SheetPart, { next, isSkipped, note = '' }: PartResult): string {
   const commands = kind === 'file' ? [] : splitCommands(text);
   const command = next ? commandCode(commands[next] ?? '') : '';

@@ -82,6 +82,7 @@ class PartRunner {
   readonly #steps: readonly string[];
   readonly #whenBlocked: WhenBlocked;
   readonly #run: PartRun = { is: 'running' };
+  /** How often Undo and Redo had been used when the run began. */
   readonly #jumps = useCluster.getState().actions.jumps;
   readonly #signal = useActivity.getState().signal;
   /** The result of the part's previous run. */
@@ -132,10 +133,10 @@ class PartRunner {
   async execute(): Promise<void> {
     const { kind, host } = this.#part;
     // The user may have supplied what the command lacked.
-    const { lack, directory = '', next: failed } = this.#previousResult ?? {};
-    if (failed === this.next)
+    const { lack, directory = '', next: failedIndex } = this.#previousResult ?? {};
+    if (failedIndex === this.next)
       await this.#repair(
-        repairFor(lack, this.#steps[failed] ?? '', { directory, unset: [] }, this.#document, this.#part),
+        repairFor(lack, this.#steps[failedIndex] ?? '', { directory, unset: [] }, this.#document, this.#part),
       );
     while (this.next < this.#steps.length) {
       const snapshot = await latestSnapshot();

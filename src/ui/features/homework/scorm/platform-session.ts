@@ -1,4 +1,7 @@
-/** Maps one visit of a student to the SCORM data model (`cmi.*`). Source: SCORM 1.2 Run-Time Environment, 3.4. */
+/**
+ * Reports one visit of a student to a learning platform, such as Moodle, in the SCORM data model (`cmi.*`).
+ * Source: SCORM 1.2 Run-Time Environment, 3.4.
+ */
 
 import type { Platform } from './platform-api.ts';
 import { EXIT, PlatformWriter, SCORE, STATUS, SUSPEND_DATA, type Values } from './platform-writer.ts';
@@ -39,6 +42,7 @@ export class PlatformSession {
   /** While this is set, every report and the exit send all of this visit's values again. */
   mayHaveLostCommits = false;
   readonly #platform: Platform;
+  /** The pass mark in percent, or null if the platform sets none. */
   readonly #masteryScore: number | null;
   readonly #writer: PlatformWriter;
   readonly #elapsedMs: () => number;
@@ -103,7 +107,8 @@ export class PlatformSession {
 
   #valuesOf({ suspendData, percent, isFinished }: ProgressReport): Values {
     const mastery = this.#masteryScore;
-    const finalStatus = mastery === null ? 'completed' : percent >= mastery ? 'passed' : 'failed';
+    let finalStatus = 'completed';
+    if (mastery !== null) finalStatus = percent >= mastery ? 'passed' : 'failed';
     // With a pass mark, an unfinished attempt sends no score, which the platform would count as failed.
     const isWithheld = !isFinished && mastery !== null && this.#clearScore();
     return {

@@ -75,11 +75,12 @@ const scoredHelpCode: HelpCode = {
 const emptyHelpCode: HelpCode = { radix: 1, write: () => 0, read: () => ({}) };
 
 /** Returns the radix of the answer and the code of the help for each step. An answer is a bit mask of the choices. */
-function codesOf(lesson: Lesson, form: Form): { choices: number; help: HelpCode }[] {
+function codesOf(lesson: Lesson, form: Form): { answerRadix: number; help: HelpCode }[] {
   const graded = gradedSteps(lesson);
+  const briefHelpCode = (step: number): HelpCode => (graded.includes(step) ? scoredHelpCode : emptyHelpCode);
   return lesson.steps.map(({ predict }, step) => ({
-    choices: 2 ** (predict?.answers.length ?? 0),
-    help: form === FULL || isIncident(lesson) ? fullHelpCode : graded.includes(step) ? scoredHelpCode : emptyHelpCode,
+    answerRadix: 2 ** (predict?.answers.length ?? 0),
+    help: form === FULL || isIncident(lesson) ? fullHelpCode : briefHelpCode(step),
   }));
 }
 
@@ -136,7 +137,7 @@ function pack(scheme: MarkingScheme, { items, reached }: SuspendedWork, form: Fo
 }
 
 function writeItem(digits: MixedRadixNumber, lesson: Lesson, { work, guesses = [] }: ItemResult, form: Form): void {
-  for (const [step, { choices: answerRadix, help }] of codesOf(lesson, form).entries()) {
+  for (const [step, { answerRadix, help }] of codesOf(lesson, form).entries()) {
     const { answer = [], ...usedHelp } = work[step] ?? {};
     const mask = answer.reduce((bits, choice) => bits | (1 << choice), 0);
     digits.push(mask, answerRadix);
@@ -173,7 +174,7 @@ export function unpackWork(scheme: MarkingScheme, text: string): SuspendedWork {
 
 function readItem(digits: MixedRadixNumber, lesson: Lesson, form: Form): ItemResult {
   const work: Record<string, StepWork> = {};
-  for (const [step, { choices: answerRadix, help }] of codesOf(lesson, form).entries()) {
+  for (const [step, { answerRadix, help }] of codesOf(lesson, form).entries()) {
     const mask = digits.shift(answerRadix);
     const answer = [...(lesson.steps[step]!.predict?.answers.keys() ?? [])].filter((choice) => mask & (1 << choice));
     const stepWork = { ...(answer.length > 0 && { answer }), ...help.read(digits.shift(help.radix)) };

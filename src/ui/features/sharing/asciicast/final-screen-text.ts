@@ -5,11 +5,14 @@ const REDRAWS = /\x1b\[\d*[AD]|\r(?![\r\n])|[\b]/;
 export function finalScreenText(output: string, columns: number): string {
   if (!REDRAWS.test(output)) return output;
   const rows: { cells: string[]; wraps: boolean }[] = [];
-  let [y, x, modes] = [0, 0, ''];
+  let [y, x] = [0, 0];
+  let modes = ''; // Sequences that switch a mode, such as hiding the cursor, are passed on.
   const row = (): (typeof rows)[number] => {
     while (rows.length <= y) rows.push({ cells: [], wraps: false });
     return rows[y]!;
   };
+  // A token is one character, or `ESC [ argument command`. The commands A, B, C and D move the cursor up, down, right
+  // and left, and H moves it home. K erases the rest of the row, and J also the rows below. `\x07` is the bell.
   for (const [token, argument, command] of output.matchAll(/\x1b\[([?\d;]*)([A-Za-z])|[\s\S]/gu)) {
     const count = Math.min(Number(argument) || 1, 1000);
     if (argument?.startsWith('?')) modes += token;

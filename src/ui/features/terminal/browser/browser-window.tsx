@@ -186,6 +186,7 @@ function StatusLine() {
   const page = useBrowser((state) => state.page);
   const isPaused = useCluster((state) => !state.time.playing);
   const status = useCluster((state) => (page ? statusText(state.snapshot, page.result) : ''));
+  // A flow is a simulated connection. The id 0 means that there is none.
   const flow = page?.result.flow ?? 0;
   const isConnectionOpen = useCluster(
     ({ snapshot }) => snapshot?.network?.flows.some(({ id, state }) => id === flow && state === 'held') ?? false,
@@ -227,7 +228,8 @@ function statusText(snapshot: Snapshot | null, result: CallResult): string {
   const status = response.status > 0 ? String(response.status) : t`not HTTP`;
   if (!servedBy) return `${status} · ${took}`;
   const task = snapshot?.tasks.find(({ containerId }) => containerId === servedBy.container);
-  const [container, node] = [servedBy.container.slice(0, 12), servedBy.machine];
+  const container = servedBy.container.slice(0, 12);
+  const node = servedBy.machine;
   const server = t`container ${container} on ${node}`;
   return `${status} · ${task ? `${taskName(task)}, ` : ''}${server} · ${took}`;
 }

@@ -57,7 +57,8 @@ export function PageView({ page }: { page: ShownPage }) {
   const { result } = page;
   if (!result.ok) return null;
   const { body, headers, status } = result.response;
-  const isHtml = /html/.test(headerOf(headers, 'content-type') ?? (body.trimStart().startsWith('<') ? 'html' : ''));
+  const guessedType = body.trimStart().startsWith('<') ? 'html' : '';
+  const isHtml = /html/.test(headerOf(headers, 'content-type') ?? guessedType);
   if (isHtml) return <HtmlPage key={page.number} page={page} html={body} />;
   return (
     <CodeLines className="font-mono text-small break-words whitespace-pre-wrap">
