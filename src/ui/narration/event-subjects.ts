@@ -79,7 +79,8 @@ export function subjectsOf({ objects, machine, data }: TraceEvent, names: NameLo
   const slot = 'slot' in data ? data.slot : 0;
   const hostname = 'hostname' in data ? data.hostname : '';
   const node = hostname || names.node(nodeId) || objectId(objects, 'machine') || shortId(nodeId);
-  const task = names.task(taskId) ?? (service && slot ? `${service}.${slot}` : taskId && (service || shortId(taskId)));
+  const nameWithoutSlot = taskId && (service || shortId(taskId));
+  const task = names.task(taskId) ?? (service && slot ? `${service}.${slot}` : nameWithoutSlot);
   return {
     names,
     host: machine ?? objectId(objects, 'machine'),

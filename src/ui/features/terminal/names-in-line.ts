@@ -57,10 +57,12 @@ export function refInLine(line: string, snapshot: Snapshot): ObjectRef | null {
  */
 function isStandalone(line: string, from: number, to: number, ref: ObjectRef): boolean {
   const isPrefix = line[to] === ':' && /\S/.test(line[to + 1] ?? ' ');
-  if (isPrefix && !(ref.startsWith('machine:') && /^:\d+(?![\w.])/.test(line.slice(to)))) return false;
+  const isHostWithPort = isPrefix && ref.startsWith('machine:') && /^:\d+(?![\w.])/.test(line.slice(to));
+  if (isPrefix && !isHostWithPort) return false;
   return !/[-/_.]/.test(line[from - 1] ?? ' ') || line.slice(0, from).endsWith('//');
 }
 
+/** Returns the URL with `localhost` replaced by `host`, or null if it leads outside the cluster. */
 function clusterUrl(url: string, snapshot: Snapshot, host: string): string | null {
   const name = /^https?:\/\/([\w.-]+)/.exec(url)?.[1] ?? '';
   if (name === 'localhost' || name === '127.0.0.1') return url.replace(name, host);

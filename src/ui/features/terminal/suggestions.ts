@@ -39,8 +39,8 @@ export function suggestCommands(snapshot: Snapshot, hostName: string | null, sel
   const requestCommands = curlCommands(snapshot, [...(service ? [service] : []), ...snapshot.services]);
   if (host.role !== 'manager') return ['docker ps', ...requestCommands, 'docker info'];
   // While a change is narrated, the leader and the counts keep changing, so the suggestions ignore them.
-  if (isNarrating ? story.steps.includes('quorum-lost') : !snapshot.quorum?.leader)
-    return ['docker node ls', ...requestCommands, 'docker ps'];
+  const lacksQuorum = isNarrating ? story.steps.includes('quorum-lost') : !snapshot.quorum?.leader;
+  if (lacksQuorum) return ['docker node ls', ...requestCommands, 'docker ps'];
   if (hasDeadHost || (isNarrating && service)) {
     const isAboutNodes = hasDeadHost || lostHosts(snapshot).size > 0;
     return [isAboutNodes ? 'docker node ls' : 'docker service ls', listTasks, ...requestCommands];
@@ -51,7 +51,8 @@ export function suggestCommands(snapshot: Snapshot, hostName: string | null, sel
   // All is well, so the suggestions are a listing that fits the selection, a way to scale up, and a request.
   const node = selectedNode(snapshot, selection);
   const overview = snapshot.services.length > 1 ? 'docker service ls' : 'docker node ls';
-  const listCommand = node ? `docker node ps ${node.name}` : selection ? listTasks : overview;
+  const listWithoutNode = selection ? listTasks : overview;
+  const listCommand = node ? `docker node ps ${node.name}` : listWithoutNode;
   const scaled = selectedService(snapshot, selection) ?? serviceToScale(snapshot, service);
   const scale = isScalable(scaled) ? `docker service scale ${scaled.name}=${scaled.desired + 4}` : listTasks;
   return [...new Set([listCommand, scale, ...requestCommands])];

@@ -135,7 +135,8 @@ function handlePreviewKey(event: KeyboardEvent, host: string): boolean {
     sendInput(host, PREVIEW_KEY);
     return false;
   }
-  return !(clearPreview() && event.key === 'Escape');
+  const hasClosedPreview = clearPreview();
+  return !(hasClosedPreview && event.key === 'Escape');
 }
 
 /** Waits for the mono font, but not for long: a terminal in another font is better than none. */
@@ -143,12 +144,11 @@ async function fontLoaded(): Promise<void> {
   await Promise.race([loadFonts(), new Promise<void>((resolve) => setTimeout(resolve, 1500))]);
 }
 
-/**
- * Highlights in the view the object named by the row under the pointer. A name directly under the pointer takes
- * precedence.
- */
+const NO_ROW = -1;
+
+/** Highlights in the view the object whose name is under the pointer, or else the one that the row names. */
 function watchHover(terminal: Terminal, element: HTMLElement): (hoveredName: ObjectRef | null) => void {
-  let row = -1;
+  let row = NO_ROW;
   let hoveredName: ObjectRef | null = null;
   let reported: ObjectRef | null = null;
   const updateHover = () => {
@@ -167,7 +167,7 @@ function watchHover(terminal: Terminal, element: HTMLElement): (hoveredName: Obj
     updateHover();
   };
   const onLeave = () => {
-    row = -1;
+    row = NO_ROW;
     hoveredName = null;
     updateHover();
   };

@@ -53,11 +53,10 @@ export default memo(function ChapterList({ chapters, current }: Props): JSX.Elem
         }
         if (!story || width < MIN_SEGMENT_SHARE) return null;
         // After an election, the `down` chapter begins with the wait for heartbeats, and is named so until that ends.
-        const step =
-          item.isCurrent && awaitsHeartbeats && story.step === 'down'
-            ? 'heartbeats'
-            : (chapter.beats.at(-1)?.story?.namedAs ?? story.step);
-        const [labels, text] = [stepLabels(step, story.nodes, chapter.names), duration ? durationText(duration) : ''];
+        const isWaiting = item.isCurrent && awaitsHeartbeats && story.step === 'down';
+        const step = isWaiting ? 'heartbeats' : (chapter.beats.at(-1)?.story?.namedAs ?? story.step);
+        const labels = stepLabels(step, story.nodes, chapter.names);
+        const text = duration ? durationText(duration) : '';
         return <ChapterItem key={key} {...item} look={kind} labels={labels} duration={text} />;
       })}
     </ol>
@@ -120,7 +119,8 @@ interface ItemProps {
 /** Chooses the longest label that fits, and adds the duration if that fits too. `shift` keeps both within the row. */
 function fitLabel(props: ItemProps): { label: string; hasDuration: boolean; shift: number } {
   const { chapter, row, labels, duration, isCurrent } = props;
-  const space = row.isSolo ? (isCurrent ? row.width : 0) : chapter.width * row.width - LABEL_FONT.gap;
+  const soloSpace = isCurrent ? row.width : 0;
+  const space = row.isSolo ? soloSpace : chapter.width * row.width - LABEL_FONT.gap;
   const label = labels.find((one) => labelWidth(one, props) <= space) ?? '';
   const widthWithDuration =
     labelWidth(label, props) + row.measure(` · ${duration}`, LABEL_FONT.size, LABEL_FONT.regular);

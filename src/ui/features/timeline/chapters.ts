@@ -62,6 +62,8 @@ const STEP_WEIGHTS: Partial<Record<ChapterStep, number>> = {
 const GAP_WEIGHTS = { least: 0.35, perDoubling: 0.2, perHighlight: 0.15, most: 1.5 } as const;
 /** In pixels. A step's widths are for a weight of 1. `fold` is the width of the `earlier` or `later` chapter. */
 const WIDTHS = { step: 62, leastStep: 46, longestName: 150, fold: 72, padding: 16, leastStory: 240 } as const;
+/** On a wide track, a step keeps at least the space that this many steps would each get. */
+const STEPS_PER_TRACK = 13;
 const SHORT_GAP: Micros = 30_000_000;
 const NEVER = Number.POSITIVE_INFINITY;
 
@@ -72,10 +74,9 @@ export function storyAt(beats: readonly Beat[], { from, until }: ActionEntry, no
   const matching = beats.filter(
     ({ at, story }, index) => story && at < (until ?? NEVER) && (beats[index + 1]?.at ?? NEVER) > from,
   );
-  return (
-    (matching.findLast(({ at }) => at <= now && now >= from) ?? matching.find(({ at }) => at >= from))?.story
-      ?.trigger ?? null
-  );
+  const latestBegun = matching.findLast(({ at }) => at <= now && now >= from);
+  const beat = latestBegun ?? matching.find(({ at }) => at >= from);
+  return beat?.story?.trigger ?? null;
 }
 
 /** Counts how often `SHORT_GAP` doubles within the span: 0 below a minute, 1 from a minute, 2 from two minutes. */
@@ -134,7 +135,7 @@ export function layOutChapters(
     for (const one of [collapsed[0]!, ...open]) if (one.kind === 'action') one.kind = 'gap';
 
   // Further actions are named on both sides for as long as the steps keep their space.
-  const pixelsPerStep = Math.max(WIDTHS.step, width / 13);
+  const pixelsPerStep = Math.max(WIDTHS.step, width / STEPS_PER_TRACK);
   const stepsWidth = open.length > 1 ? pixelsPerStep * sum(open.map(weigh)) : 0;
   let [first, last] = [from, to];
   for (let previousSpan = -1; previousSpan < last - first; ) {
@@ -202,7 +203,8 @@ function expandedChapters(entry: ActionEntry, beats: readonly Beat[], open: Even
     // A story is identified by its trigger, the id of the event that began it.
     const trigger = beat.story?.trigger ?? NEVER;
     const isShown = isOpen(trigger) || (trigger < entry.after && beat.at > entry.from);
-    const [at, story] = [Math.max(beat.at, entry.from), isShown ? beat.story : null];
+    const at = Math.max(beat.at, entry.from);
+    const story = isShown ? beat.story : null;
     // Consecutive beats of one step share a chapter.
     if (chapters.at(-1)!.story?.step !== story?.step) {
       chapters.at(-1)!.until = at;

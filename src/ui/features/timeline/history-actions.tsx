@@ -58,7 +58,12 @@ export function HistoryActions(): JSX.Element {
   const { action, step } = chosen ?? { action: entries.slice(1).at(-1)?.key, step: null };
   const expand = (action: string | null, step: number | null): void => unfoldInHistory({ history, action, step });
   const joint = entries.find(({ key }) => key === action)?.joint ?? null;
-  const firstExpanded = entries.find((entry) => entry.key === action || (joint !== null && entry.joint === joint));
+  const isExpanded = (entry: ActionEntry): boolean => entry.key === action || (joint !== null && entry.joint === joint);
+  const firstExpanded = entries.find(isExpanded);
+  const scrollRefOf = (entry: ActionEntry) => {
+    if (chosen) return entry.key === action ? scrollToElement : null;
+    return entry === firstExpanded ? scrollListTo : null;
+  };
   const current = useCluster((state) =>
     // The last action that has happened at the playhead.
     entries.findLastIndex(({ after }, index) => index === 0 || !isPast(state) || after < state.snapshot!.eventCount),
@@ -67,11 +72,11 @@ export function HistoryActions(): JSX.Element {
     <ol className="text-small">
       {entries.map((entry, index) => {
         const { key, name } = entry;
-        const isOpen = key === action || (joint !== null && entry.joint === joint);
+        const isOpen = isExpanded(entry);
         return (
           <Fragment key={key}>
             <li
-              ref={chosen ? (key === action ? scrollToElement : null) : entry === firstExpanded ? scrollListTo : null}
+              ref={scrollRefOf(entry)}
               className="scroll-mb-7 border-t border-line"
             >
               <div className={`flex items-center gap-1 pr-4 ${index > current ? 'text-t3' : ''}`}>

@@ -20,6 +20,7 @@ export interface PlacedMilestone extends Milestone {
   side: 'left' | 'right' | null;
 }
 
+/** Null for an event that is no milestone. */
 type Description = Pick<Milestone, 'label' | 'isFailure'> | null;
 
 const step = (label: string): Description => ({ label, isFailure: false });
@@ -118,7 +119,8 @@ export function placeMilestones(
     const fitsRight = x + labelWidth <= Math.min(freeUntilX, width - DOT_WIDTH);
     // Only the newest label may hide older dots.
     const fitsLeft = x - labelWidth >= (older && labelCount > 0 ? xOf(older) : 0);
-    const side = labelCount >= MAX_LABELS ? null : fitsRight ? 'right' : fitsLeft ? 'left' : null;
+    let side: PlacedMilestone['side'] = null;
+    if (labelCount < MAX_LABELS && (fitsRight || fitsLeft)) side = fitsRight ? 'right' : 'left';
     if (side) labelCount += 1;
     freeUntilX = side === 'left' ? x - labelWidth : x;
     placed.push({ ...milestone, side });

@@ -72,7 +72,7 @@ export function Track(props: Props): JSX.Element {
   );
 }
 
-/** Where the pointer has put the playhead. The time is ambiguous, because an action's chapter can span no time. */
+/** Where the pointer has put the playhead. `share`, a fraction of the track, tells apart chapters of the same time. */
 type Pin = { current: { share: number; at: Micros } | null };
 
 function SessionTrack({ isLinear = false, className }: Props): JSX.Element {
@@ -147,8 +147,8 @@ function SessionTrack({ isLinear = false, className }: Props): JSX.Element {
           setFrozen(true);
         }}
         onPointerMove={(event) => {
-          event.currentTarget.title =
-            (!drag.current && isOnRail(event) && requestStrip.current?.textAt(event.clientX)) || '';
+          const hoversRail = !drag.current && isOnRail(event);
+          event.currentTarget.title = (hoversRail && requestStrip.current?.textAt(event.clientX)) || '';
           if (!drag.current) return;
           drag.current.hasMoved ||= Math.abs(event.clientX - drag.current.from) > DRAG_THRESHOLD;
           if (drag.current.hasMoved) scrub(event);
@@ -227,7 +227,8 @@ function followTime(slider: HTMLElement, chapters: readonly Chapter[], width: nu
     // A custom property on the track would restyle everything inside it.
     for (const mark of track.querySelectorAll<HTMLElement>('[data-at], .track-playhead, .track-future')) {
       const { at, until } = mark.dataset;
-      const [left, right] = [at ? xOf(Number(at)) : playheadX, until ? width - xOf(Number(until)) : 0];
+      const left = at ? xOf(Number(at)) : playheadX;
+      const right = until ? width - xOf(Number(until)) : 0;
       if (!hasChanged(mark, `${left} ${right}`)) continue;
       if (until) Object.assign(mark.style, { left: `${left}px`, right: `${right}px` });
       else mark.style.transform = `translateX(${left}px)`;
@@ -235,7 +236,8 @@ function followTime(slider: HTMLElement, chapters: readonly Chapter[], width: nu
     // Only the playhead asks for ticks of its own. The other marks merely drift as the axis grows.
     const drift = laterMap.shareOf(shown + lookahead) - map.shareOf(shown);
     if (drift * width > STEP_PIXELS) tickAfter((lookahead * STEP_PIXELS) / (drift * width));
-    const [max, now] = [String(Math.floor(end / SECOND)), String(Math.floor(shown / SECOND))];
+    const max = String(Math.floor(end / SECOND));
+    const now = String(Math.floor(shown / SECOND));
     if (hasChanged(slider, `${max} ${now}`))
       Object.assign(slider, { ariaValueMax: max, ariaValueNow: now, ariaValueText: timeText(shown, 0) });
   };

@@ -77,7 +77,8 @@ export function buildActionEntries(actions: readonly PastAction[], beats: readon
     entries.push(at === entries.at(-1)!.from ? { ...entry, before: { at, upTo: after } } : entry);
   }
   // Each step is listed under the last entry that began before it.
-  let [entryIndex, newestTrigger] = [0, 0];
+  let entryIndex = 0;
+  let newestTrigger = 0;
   let chapter: ActionChapter | undefined;
   let names: string[] = [];
   const joints = jointsOf(beats);
@@ -88,9 +89,10 @@ export function buildActionEntries(actions: readonly PastAction[], beats: readon
     if (!story) continue;
     const joint = joints.get(story.trigger)?.first ?? null;
     // A second action's step is listed under that action, even if the first action is at the same step.
+    const isBeforeNextEntry = (entries[entryIndex + 1]?.from ?? at + 1) > at;
     const isSameStory =
       story.trigger === previous?.trigger ||
-      (previous && storyIdOf(previous.trigger, joints) === joint && (entries[entryIndex + 1]?.from ?? at + 1) > at);
+      (previous && storyIdOf(previous.trigger, joints) === joint && isBeforeNextEntry);
     const isSameStep = isSameStory && story.step === previous?.step;
     names = [...new Set([...(isSameStep ? names : []), ...namesOf(story, joints)])];
     const [label] = stepLabels(story.namedAs ?? story.step, story.nodes, names);
@@ -108,7 +110,8 @@ export function buildActionEntries(actions: readonly PastAction[], beats: readon
     const originIndex = entries.findLastIndex((entry) => entry.after < story.trigger);
     if (joint !== null) for (const entry of [entries[originIndex], entries[entryIndex]]) if (entry) entry.joint = joint;
     const continues = originIndex < entryIndex && joint === null ? (entries[originIndex]?.briefName ?? null) : null;
-    entries[entryIndex]!.chapters.push((chapter = { step: story.step, label, from: at, duration: null, continues }));
+    chapter = { step: story.step, label, from: at, duration: null, continues };
+    entries[entryIndex]!.chapters.push(chapter);
   }
   return entries.map((one, row) => ({ ...one, key: `${row} ${one.from}`, until: entries[row + 1]?.from ?? null }));
 }

@@ -33,7 +33,8 @@ export const useCurrentChapter = (chapters: readonly Chapter[]): Chapter =>
  * `isLinear` gives a single chapter in which time is to scale. Without `hasNames`, actions get no chapters.
  */
 export function useChapters(width: number, { isHeld = false, isLinear = false, hasNames = true }): readonly Chapter[] {
-  const [allEntries, measure] = [useActionEntries(), useMeasure()];
+  const allEntries = useActionEntries();
+  const measure = useMeasure();
   const entries = useMemo(
     () => (hasNames && !isLinear ? allEntries : buildActionEntries([], NO_BEATS)),
     [allEntries, hasNames, isLinear],

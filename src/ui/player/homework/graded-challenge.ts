@@ -223,6 +223,7 @@ onCommandRun(() => {
   scheduleRecording();
 });
 
+// Completes a step that has just been solved, and records the challenge again when its hints or goals change.
 useLesson.subscribe(({ watched, work, assigned, reached, visits }, before) => {
   if (!assigned) return;
   if (work[reached]?.solved && !before.work[reached]?.solved && visits[reached]?.start) {

@@ -63,9 +63,7 @@ export function watchGoals(): void {
   if (start !== snapshot) observe();
 }
 
-/**
- * Publishes the step's request counts. A step without goals has none, because it usually discusses earlier requests.
- */
+/** Publishes the step's request counts. A step without goals has none, as it usually discusses earlier requests. */
 function publishRequests({ step, watch, start, shown }: WatchState): void {
   // An `ambient` load is that of the background clients.
   const hasClients = shown.snapshot.network?.loads.some(({ ambient }) => ambient);
@@ -82,9 +80,9 @@ function handleUndo(): void {
   const { lesson, reached } = useLesson.getState();
   if (!watching) return;
   forgetVerdict();
-  if (lesson?.steps[reached]?.goals && !wereGoalsMet())
-    updateVisit(reached, { isDone: false, solvedIn: undefined, hasRunSolution: false });
-  else if (lesson?.steps[reached]?.goals) updateVisit(reached, { isDone: true });
+  const goals = lesson?.steps[reached]?.goals;
+  if (goals && wereGoalsMet()) updateVisit(reached, { isDone: true });
+  else if (goals) updateVisit(reached, { isDone: false, solvedIn: undefined, hasRunSolution: false });
   watchGoals();
 }
 
@@ -110,8 +108,8 @@ function watchFor(current: WatchState, snapshot: Snapshot): WatchState {
   const cluster = useCluster.getState();
   const { step, start } = current;
   const shown = withMoment(snapshot);
-  const resumed =
-    !isPast(cluster) && suspended !== null && suspended.shown.branch === shown.branch ? suspended : current;
+  // Back in the present of the same branch, the suspended watch carries on.
+  const resumed = !isPast(cluster) && suspended && suspended.shown.branch === shown.branch ? suspended : current;
   suspended = isPast(cluster) ? (suspended ?? current) : null;
   const isInStep = precedes(start, shown);
   // A branch from before the step's start begins the step anew. A puzzle has only one starting position.
@@ -226,8 +224,8 @@ useLesson.subscribe(({ busy }, before) => busy === null && before.busy !== null 
 useLesson.subscribe((state) => restrictHelp({ areHidden: hidesRemedies(state), isGraded: hidesAnswers(state) }));
 
 useCluster.subscribe((state, before) => {
-  const hasEnded = state.actions.runningSince === null && before.actions.runningSince !== null;
-  if ((state.snapshot === before.snapshot && !hasEnded) || state.sessionNumber !== before.sessionNumber) return;
+  const hasActionEnded = state.actions.runningSince === null && before.actions.runningSince !== null;
+  if ((state.snapshot === before.snapshot && !hasActionEnded) || state.sessionNumber !== before.sessionNumber) return;
   // `jumps` counts the uses of Undo and Redo.
   if (state.actions.jumps !== before.actions.jumps) handleUndo();
   else observe();

@@ -105,7 +105,8 @@ export function resumeIncident(saved: unknown): void {
 }
 
 function elapsedSeconds(): number {
-  const began = useIncident.getState().before?.now ?? Object.values(useLesson.getState().visits)[0]?.start?.now ?? 0;
+  const firstStepStart = Object.values(useLesson.getState().visits)[0]?.start;
+  const began = useIncident.getState().before?.now ?? firstStepStart?.now ?? 0;
   return Math.max(0, (useCluster.getState().snapshot?.now ?? began) - began) / 1e6;
 }
 
@@ -145,6 +146,7 @@ function isRewound({ now, eventCount }: Inventory): boolean {
   return snapshot !== null && (snapshot.eventCount < eventCount || snapshot.now < now - RESTART_MARGIN);
 }
 
+/** Scores a repair. Homework, a shown solution, a rewind and an incident that was fixed before earn nothing. */
 function awardPoints({ id, formerId, level }: Incident): void {
   const { progress, assigned } = useLesson.getState();
   const { diagnosisSeconds, wrongGuesses, hints, wasShown, before } = useIncident.getState();

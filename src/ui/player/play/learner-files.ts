@@ -156,6 +156,10 @@ export function closeFileBackup(): void {
   current = null;
 }
 
+function backUpUnlessRestoring(): void {
+  if (!current?.pendingRestore) void backUpFiles();
+}
+
 let timer: ReturnType<typeof setInterval> | undefined;
 
 useLesson.subscribe(({ lesson, reached }, before) => {
@@ -163,5 +167,5 @@ useLesson.subscribe(({ lesson, reached }, before) => {
   if (current && lesson) current.step = reached;
   if (lesson === before.lesson) return;
   clearInterval(timer);
-  if (lesson) timer = setInterval(() => void (current?.pendingRestore || backUpFiles()), BACKUP_INTERVAL_MS);
+  if (lesson) timer = setInterval(backUpUnlessRestoring, BACKUP_INTERVAL_MS);
 });

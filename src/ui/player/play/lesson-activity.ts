@@ -65,9 +65,11 @@ async function resume(view: SavedView, signal: AbortSignal): Promise<void> {
   const step = typeof view.step === 'number' ? view.step : 0;
   const item = view.assigned ? itemToResume(view.assigned) : undefined;
   const lesson = typeof view.lesson === 'string' ? lessonToResume(view.lesson, attempt, step) : item?.lesson;
-  if (!lesson)
-    return void (await (useActivity.getState().resumed?.begin() ??
-      leaveActivity({ keepsCluster: true, isFailure: true })));
+  if (!lesson) {
+    const fallback = useActivity.getState().resumed?.begin();
+    await (fallback ?? leaveActivity({ keepsCluster: true, isFailure: true }));
+    return;
+  }
   if (item && view.isSettingUp) return beginLesson(lesson, { stepIndex: step, assigned: item.assigned });
   const position = {
     step,

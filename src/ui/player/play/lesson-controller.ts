@@ -253,9 +253,7 @@ async function playUpTo(lesson: Lesson, steps: number, signal: AbortSignal): Pro
   return stepStarts;
 }
 
-/**
- * Loads the lesson's saved session or scenario. If the session fails to open, the page says why and loads the scenario.
- */
+/** Loads the lesson's saved session. If it has none, or that fails to open, its scenario is loaded. */
 async function loadLessonCluster({ start, moment }: Lesson, signal: AbortSignal): Promise<void> {
   if (moment !== undefined) {
     if (await unlessAborted(signal, openSession({ link: moment }))) return;
@@ -299,6 +297,7 @@ export async function resumeLesson(
   signal: AbortSignal,
 ): Promise<void> {
   const { length } = lesson.steps;
+  // The closing screen counts as a step, one past the last.
   const index = saved.step === length ? length : Math.max(0, Math.min(Math.trunc(saved.step), length - 1));
   const visits = new Map(await unlessAborted(signal, savedVisits(saved.histories, index)));
   const furthestVisit = visits.get(index);
@@ -393,7 +392,8 @@ async function showStep(index: number): Promise<void> {
   if (!isNew) return;
   saveResumeStep(lesson, index);
   if (index === completingStep(lesson)) recordCompletion(lesson);
-  await (step.run ? runJob : duringActivity)(playOpening);
+  if (step.run) await runJob(playOpening);
+  else await duringActivity(playOpening);
 }
 
 /** Remembers the step at which the lesson continues: the first that was skipped, or else the furthest. */
@@ -402,8 +402,8 @@ function saveResumeStep({ id }: Lesson, index: number): void {
   // An optional puzzle must not change where the learner continues the course.
   if (isIncident(lesson!) || isPuzzle(id) || assigned) return;
   // The saved step moves back only if the learner starts over, or in graded work.
-  const earlier =
-    (index > 0 || !startsOver) && !isGraded(get()) ? stepToContinue(id, lesson!.steps.length, progress) : 0;
+  const keepsSavedStep = (index > 0 || !startsOver) && !isGraded(get());
+  const earlier = keepsSavedStep ? stepToContinue(id, lesson!.steps.length, progress) : 0;
   saveProgress({ steps: { ...progress.steps, [id]: Math.max(earlier, skipped[0] ?? index) }, last: id });
 }
 

@@ -51,8 +51,7 @@ export default function EditorPane({ document: opened }: { document: EditorDocum
     };
   }, [opened.id]);
 
-  // Writes the text to the file `to`, and resolves to true if that worked. `save` first makes sure that there is a
-  // name.
+  // Writes the text to the file `to`, and resolves to true if that worked. `save` first ensures that it has a name.
   const write = async (to: string): Promise<boolean> => {
     const text = editor.current?.text() ?? '';
     const request = askEditor<'save'>(opened.id, { ask: 'save', text, name: to });
@@ -260,11 +259,11 @@ function UnsavedPrompt({ onAnswer }: { onAnswer(answer: 'yes' | 'no' | 'cancel')
       className="flex flex-none flex-wrap items-center gap-2 border-t border-line2 bg-raise px-3 py-2"
       onKeyDown={(event) => {
         const key = event.key.toLowerCase();
-        const answer = key === 'y' ? 'yes' : key === 'n' ? 'no' : key === 'escape' ? 'cancel' : null;
-        const cancels = key === 'c' && event.ctrlKey;
-        if (!answer && !cancels) return;
+        const cancels = key === 'escape' || (key === 'c' && event.ctrlKey);
+        if (key !== 'y' && key !== 'n' && !cancels) return;
         event.preventDefault();
-        onAnswer(answer ?? 'cancel');
+        if (cancels) onAnswer('cancel');
+        else onAnswer(key === 'y' ? 'yes' : 'no');
       }}
     >
       <span className="mr-2 text-body font-[650]">Save modified buffer?</span>
