@@ -58,9 +58,7 @@ interface ClusterData {
   time: TimeState;
   /** True while a video export advances the paused time frame by frame. */
   isStepped: boolean;
-  /**
-   * Playback changes that the worker has not confirmed. Controls show them at once, so a second press builds on them.
-   */
+  /** Playback changes that the worker has not confirmed. Controls show them at once, so a new press builds on them. */
   requestedTime: TimeRequest;
   /** Counts the playback requests, which gives each its number. */
   timeRequests: number;
@@ -234,7 +232,8 @@ const actions = {
   /** Adds an object to the selection, or removes it. */
   togglePick: (ref: ObjectRef): void => {
     const { selection, picked } = get();
-    const before = picked.length > 0 ? picked : selection === null ? [] : [selection];
+    const single = selection === null ? [] : [selection];
+    const before = picked.length > 0 ? picked : single;
     get().pick(before.includes(ref) ? before.filter((one) => one !== ref) : [...before, ref]);
   },
   pick: (refs: readonly ObjectRef[]): void =>

@@ -51,7 +51,6 @@ export interface ComparisonState {
   both: boolean;
   /** Recent snapshots of both sides, read together. Null until the other side has one. */
   snapshots: { left: Snapshot; right: Snapshot } | null;
-  /** The other side's store. */
   rightStore: typeof useCluster | null;
   /** The right side's output of the latest mirrored command. */
   repeated: MirroredResult | null;
@@ -196,7 +195,8 @@ const READ_INTERVAL_MS = 200;
 
 /** Reads both snapshots. It also updates the branch names, because a side can switch or begin a branch. */
 function readSides(otherStore: typeof useCluster): void {
-  const [left, right] = [useCluster.getState(), otherStore.getState()];
+  const left = useCluster.getState();
+  const right = otherStore.getState();
   const { active } = useComparison.getState();
   if (!active || !left.snapshot || !right.snapshot) return;
   set({

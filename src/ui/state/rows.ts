@@ -6,6 +6,8 @@ import { rowWith } from '../../protocol/row-positions.ts';
 import type { ContainerView, MachineView, NodeView, ServiceView, Snapshot, TaskView } from '../../protocol/snapshot.ts';
 import { nameOf as slotName } from '../../protocol/task-slot.ts';
 
+const SHORT_ID_LENGTH = 12;
+
 const idOf = (row: { id: string }): string => row.id;
 const nameOf = (row: { name: string }): string => row.name;
 
@@ -63,7 +65,7 @@ export function splitRef(ref: ObjectRef): { kind: string; id: string } {
 
 /** `web.3`, or `web` on a node for a global service's task. */
 export function taskName(task: Pick<TaskView, 'serviceName' | 'slot' | 'isSlotZero' | 'id' | 'machine'>): string {
-  if (!task.serviceName) return task.id.slice(0, 12);
+  if (!task.serviceName) return task.id.slice(0, SHORT_ID_LENGTH);
   return task.slot > 0 || task.machine === null ? slotName(task) : t`${task.serviceName} on ${task.machine}`;
 }
 
@@ -71,11 +73,11 @@ export function refName(snapshot: Snapshot | null, ref: ObjectRef): string {
   const { kind, id } = splitRef(ref);
   if (kind === 'task') {
     const task = taskWithId(snapshot, id);
-    return task ? taskName(task) : id.slice(0, 12);
+    return task ? taskName(task) : id.slice(0, SHORT_ID_LENGTH);
   }
-  if (kind === 'service') return serviceWithId(snapshot, id)?.name ?? id.slice(0, 12);
-  if (kind === 'container') return containerWithId(snapshot, id)?.container.name ?? id.slice(0, 12);
-  return kind === 'node' ? (nodeWithId(snapshot, id)?.machine ?? id.slice(0, 12)) : id;
+  if (kind === 'service') return serviceWithId(snapshot, id)?.name ?? id.slice(0, SHORT_ID_LENGTH);
+  if (kind === 'container') return containerWithId(snapshot, id)?.container.name ?? id.slice(0, SHORT_ID_LENGTH);
+  return kind === 'node' ? (nodeWithId(snapshot, id)?.machine ?? id.slice(0, SHORT_ID_LENGTH)) : id;
 }
 
 export function hostOfRef(snapshot: Snapshot, ref: ObjectRef): string | null {

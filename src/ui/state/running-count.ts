@@ -108,13 +108,9 @@ function watchedCountsOf(snapshot: Snapshot): WatchedCounts {
 
 function tallyOf(snapshot: Snapshot): Tally {
   const { machines, nodes, tasks, links } = snapshot;
-  if (
-    latestTally.machines !== machines ||
-    latestTally.nodes !== nodes ||
-    latestTally.tasks !== tasks ||
-    latestTally.links !== links
-  )
-    latestTally = updateTally(latestTally, snapshot);
+  const last = latestTally;
+  const isCurrent = last.machines === machines && last.nodes === nodes && last.tasks === tasks && last.links === links;
+  if (!isCurrent) latestTally = updateTally(last, snapshot);
   return latestTally;
 }
 
@@ -127,19 +123,16 @@ function updateTally(before: Tally, snapshot: Snapshot): Tally {
   // The task of a removed node names no host, but may still have a container on any.
   const affectsAnyHost = changed.some(({ machine, nodeId }) => machine === null && nodeId !== null);
   const hosts = new Map<string, HostCount>();
-  const [total, old] = [new Map(before.total), new Map(before.old)];
+  const total = new Map(before.total);
+  const old = new Map(before.old);
   for (const machine of machines) {
     const { name, power, containers, nodeId } = machine;
     if (!power) continue;
     const isDown = (nodeWithId(snapshot, nodeId)?.state ?? 'down') === 'down';
     const isOutOfReach = isDown || isOutOfContact(machine, snapshot);
     const previous = before.hosts.get(name);
-    if (
-      previous?.containers === containers &&
-      previous.isOutOfReach === isOutOfReach &&
-      !affectsAnyHost &&
-      !changedHosts.has(name)
-    ) {
+    const hasChangedRows = affectsAnyHost || changedHosts.has(name);
+    if (previous?.containers === containers && previous.isOutOfReach === isOutOfReach && !hasChangedRows) {
       hosts.set(name, previous);
       continue;
     }
@@ -169,7 +162,8 @@ function countContainers(
   isOutOfReach: boolean,
   isDown: boolean,
 ): Pick<HostCount, 'counts' | 'old'> {
-  const [counts, old]: [Counts, Counts] = [new Map(), new Map()];
+  const counts: Counts = new Map();
+  const old: Counts = new Map();
   const endpoints = snapshot.network?.endpoints ?? [];
   for (const container of containers) {
     const { id, taskId, stopping } = container;
@@ -181,7 +175,8 @@ function countContainers(
     if (!service) continue;
     countOne(counts, service);
     // An unknown task may just be newer than the last manager's log, so it counts as old only on a Down node.
-    if (task ? isStopping(task) || nodeWithId(snapshot, task.nodeId)?.state === 'down' : isDown) countOne(old, service);
+    const isOld = task ? isStopping(task) || nodeWithId(snapshot, task.nodeId)?.state === 'down' : isDown;
+    if (isOld) countOne(old, service);
   }
   return { counts, old };
 }

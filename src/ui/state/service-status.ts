@@ -67,7 +67,8 @@ function withEmptySlots(
 /** Explains why `docker service ls` shows another count than the views. It is empty while they agree. */
 export function replicasMismatchText(snapshot: Snapshot, service: ServiceView): string {
   const { id, name, completed } = service;
-  const [figure, shown] = [dockerReplicas(snapshot, service), serviceStatusIn(snapshot, service).figure];
+  const figure = dockerReplicas(snapshot, service);
+  const shown = serviceStatusIn(snapshot, service).figure;
   if (completed !== undefined || figure === shown) return '';
   const listed = snapshot.tasks.filter(({ serviceId, state }) => serviceId === id && state === 'running');
   if (listed.some(({ nodeId }) => nodeWithId(snapshot, nodeId)?.state === 'down'))

@@ -141,9 +141,8 @@ export async function performMoves(moves: readonly Move[], signal: AbortSignal, 
     if (isHeld) await new Promise((resolve) => setTimeout(resolve, pauseMs));
     signal.throwIfAborted();
     const ended = performMove(move);
-    await (move.kind === 'command'
-      ? Promise.race([ended, new Promise((end) => setTimeout(end, PROMPT_TIMEOUT_MS))])
-      : ended);
+    if (move.kind === 'command') await Promise.race([ended, new Promise((end) => setTimeout(end, PROMPT_TIMEOUT_MS))]);
+    else await ended;
   }
 }
 

@@ -23,7 +23,7 @@ import { type LessonResult, missedAfter, savedWork } from '../store/results.ts';
 
 const get = useLesson.getState;
 
-/** Returns true if the results go into the course progress. Incidents and assignments store theirs elsewhere. */
+/** Returns true if the results go into the course progress. Incidents (with `causes`) and homework do not. */
 const tracksResults = (lesson: Lesson | null): lesson is Lesson =>
   lesson !== null && !('causes' in lesson) && !get().assigned;
 
@@ -104,7 +104,8 @@ function loadWork(lesson: Lesson, state: LessonState): void {
   const result = state.progress.results?.[lesson.id];
   const isNewAttempt = lesson.attempt !== undefined && state.busy === 'beginning' && state.stepIndex === 0;
   const startsOver = result !== undefined && (state.startsOver || isNewAttempt);
-  const attempt = lesson.attempt ?? (result?.attempt ?? 0) + (startsOver ? 1 : 0);
+  const savedAttempt = result?.attempt ?? 0;
+  const attempt = lesson.attempt ?? (startsOver ? savedAttempt + 1 : savedAttempt);
   loadAttempt(attempt, { ...savedWork(result, lesson, attempt) });
   // An empty change still saves the new attempt.
   if (startsOver) updateResult(() => ({}));

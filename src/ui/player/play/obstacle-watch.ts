@@ -119,6 +119,7 @@ useLesson.subscribe(publish);
 useCluster.subscribe((state, before) => {
   const hasChanged = state.snapshot !== before.snapshot || state.actions.runningSince !== before.actions.runningSince;
   if (!hasChanged || state.sessionNumber !== before.sessionNumber) return;
+  // `jumps` counts the uses of Undo and Redo.
   if (state.actions.jumps !== before.actions.jumps) handleUndo();
   observeSnapshot();
 });

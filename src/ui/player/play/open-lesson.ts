@@ -47,7 +47,8 @@ export function resumeOrBeginLesson(lesson: Lesson, options: { step?: number; re
     const isBehind =
       step === undefined && !autosaves.some(({ view }) => view.lesson === id && (view.step ?? 0) >= stepIndex);
     const finishedFrom = startsOver ? completingStep(lesson) : lesson.steps.length;
-    if (!autosave || isBehind || (options.repeats && (autosave.view.step ?? 0) >= finishedFrom)) return begin();
+    const repeatsFinished = options.repeats && (autosave?.view.step ?? 0) >= finishedFrom;
+    if (!autosave || isBehind || repeatsFinished) return begin();
     closeDialog();
     setEditingLesson(false);
     // The lesson's cluster may have gone on in free play, and got more files there.

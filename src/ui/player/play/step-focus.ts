@@ -50,7 +50,8 @@ function partsToHide(): PagePart[] {
 
 /** Compares a typed command with the lesson's. A placeholder, such as `{{leader}}`, matches any word. */
 function matchesCommand(typed: string, pattern: string): boolean {
-  const [words, expected] = [typed.trim().split(/\s+/), pattern.split(/\s+/)];
+  const words = typed.trim().split(/\s+/);
+  const expected = pattern.split(/\s+/);
   return words.length === expected.length && expected.every((word, at) => word.includes('{{') || word === words[at]);
 }
 
@@ -71,7 +72,8 @@ function isNewProblem({ code, severity, since }: Finding): boolean {
 
 function hideParts(): void {
   const state = useLesson.getState();
-  const [hidden, step] = [partsToHide(), stepOf(state)];
+  const hidden = partsToHide();
+  const step = stepOf(state);
   hidePageParts(hidden);
   limitTerms(state.lesson && termsInLesson(state.lesson, state.stepIndex, lessonSources));
   // Otherwise the caption is limited to what has happened since the step began.
@@ -109,6 +111,7 @@ function updateUndoFloor(): void {
   const state = useLesson.getState();
   const undoFloor = undoFloorOf(state);
   const first = Object.values(state.visits).find(({ history }) => history)?.history;
+  // The setup ends after the first step's `run`, or else where that step began.
   const setupEnd = first?.openedAfter ?? first?.start.eventCount ?? undoFloor;
   limitUndo(undoFloor, setupEnd);
 }

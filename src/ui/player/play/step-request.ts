@@ -81,7 +81,8 @@ function followIfAllowed(): void {
 
 /** Follows the pending request if its command has ended. It gives up if another command starts in the meantime. */
 async function followIfEnded(): Promise<void> {
-  const [scheduled, step] = [pending, stepOf(get())];
+  const scheduled = pending;
+  const step = stepOf(get());
   if (!scheduled || !step) return;
   const { host, since } = scheduled;
   if (host !== null && (await call({ call: 'running-command', host })).command !== null) return;

@@ -34,9 +34,7 @@ export interface FileSource {
   fetch(signal: AbortSignal): Promise<FetchedFiles>;
 }
 
-/**
- * Returns where to fetch a missing file, download or repository, or null. `directory` is the shell's working directory.
- */
+/** Returns where to fetch a missing file, download or repository, or null. `directory` is the shell's current one. */
 export function findFileSource(
   dependency: Lack,
   part: SheetPart,
@@ -153,12 +151,13 @@ class FileCrawler implements FetchedFiles {
     const directorySuffixes = suffixes(directory.replace(/^\/home\/docker\/?/, ''))
       .filter(Boolean)
       .map((tail) => `${tail}/`);
+    const placesOf = (name: string): [base: string, path: string][] => [
+      ...directorySuffixes.map((base): [string, string] => [base, name]),
+      ...suffixes(name).map((tail): [string, string] => ['', tail]),
+    ];
     for (const name of missing === COMPOSE_NAMES[0] ? COMPOSE_NAMES : [missing])
       for (const root of roots)
-        for (const [base, path] of [
-          ...directorySuffixes.map((one) => [one, name]),
-          ...suffixes(name).map((tail) => ['', tail]),
-        ] as [string, string][]) {
+        for (const [base, path] of placesOf(name)) {
           // A missing directory is there if the sheet's files are in it.
           const inside = pathsWithin(name, alsoWanted);
           const wanted = inside.length > 0 ? inside.map((one) => `${path}/${one}`) : [path];

@@ -48,13 +48,12 @@ export function sheetPageAt(link: string, saved: SavedSheet): string | null {
 /** Rejects with a message for the user. */
 export async function readPage(target: URL, { document }: SavedSheet, signal: AbortSignal): Promise<SheetPage> {
   if (target.protocol === 'file:') {
-    const [path, source] =
-      Object.entries(document.folder?.files ?? {}).find(
-        ([one]) => MARKDOWN_FILE.test(one) && isSamePage(locationInFolder(one), target.href),
-      ) ?? [];
+    const files = Object.entries(document.folder?.files ?? {});
+    const file = files.find(([one]) => MARKDOWN_FILE.test(one) && isSamePage(locationInFolder(one), target.href));
     const name = pathOf(target.href);
-    if (path === undefined) throw new PageNotIncludedError(t`${name} did not come with this sheet.`);
-    return { location: locationInFolder(path), source: source! };
+    if (!file) throw new PageNotIncludedError(t`${name} did not come with this sheet.`);
+    const [path, source] = file;
+    return { location: locationInFolder(path), source };
   }
   const path = target.origin + target.pathname.replace(/\.html?$|\/$/, '');
   const indexes = INDEX_PAGES.filter((name) => MARKDOWN_FILE.test(name));

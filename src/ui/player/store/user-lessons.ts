@@ -1,4 +1,4 @@
-/** Persists the user's own lessons in local storage: drafts of the form editor in format 1, others as Markdown. */
+/** Persists the user's own lessons in local storage: Markdown if they have a `source`, or else in format 1. */
 
 import { t } from '@lingui/core/macro';
 import * as v from 'valibot';
@@ -133,6 +133,7 @@ export function normalizeLesson(lesson: Lesson): Lesson {
 function withoutEmptyExtras({ hints = [], predict, ...step }: Step): Step {
   const filledHints = hints.filter(({ say }) => say.trim() !== '');
   const answers = predict?.answers.filter((answer) => answer.trim() !== '') ?? [];
+  // The index of the right answer once the empty ones are gone, or -1 if it was empty itself.
   const right = predict ? answers.indexOf(predict.answers[correctAnswers(predict)[0]!] ?? '') : -1;
   const isAsked = predict !== undefined && predict.question.trim() !== '' && answers.length > 1 && right >= 0;
   return {

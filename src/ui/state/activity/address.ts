@@ -66,9 +66,10 @@ export function urlWithActivity(activity: Activity, page: string, isOtherCluster
     .slice(1)
     .split('&')
     .filter((part) => part !== '' && !dropped.includes(part.split('=')[0]!));
-  const added = Object.entries(parametersOf(activity)).flatMap(([name, value]) =>
-    value === undefined ? [] : value === '' ? name : `${name}=${encodeURIComponent(value)}`,
-  );
+  const added = Object.entries(parametersOf(activity)).flatMap(([name, value]) => {
+    if (value === undefined) return [];
+    return value === '' ? name : `${name}=${encodeURIComponent(value)}`;
+  });
   url.search = [...added, ...kept].join('&');
   if (isOtherCluster && sessionInUrl(url.hash) !== null) url.hash = '';
   return url.href;

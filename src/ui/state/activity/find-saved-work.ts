@@ -40,4 +40,5 @@ function isSameSheet(query: SheetQuery, saved: ActivityOf<'sheet'>, { view, titl
   return shared >= MIN_SHARED_LINES * Math.max(lines.size, savedLines.size, 1);
 }
 
+/** Returns the distinct lines, without empty ones and code fences. */
 const linesOf = (text: string): Set<string> => new Set(text.split(/\s*\n\s*/).filter((line) => /^[^`~]/.test(line)));

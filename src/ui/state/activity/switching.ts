@@ -42,11 +42,11 @@ export function setRunner(runner: ActivityRunner): void {
 /** Cleans up after an activity. The cluster is not replaced until its promise has settled. */
 type Cleanup = (isClusterGone: boolean) => Promise<unknown> | undefined;
 
-let lifetime = { controller: new AbortController(), endings: [] as Cleanup[] };
+let lifetime = { controller: new AbortController(), cleanups: [] as Cleanup[] };
 
 /** Registers a cleanup, which runs once, after the current activity's signal has been aborted. */
 export function atActivityEnd(cleanup: Cleanup): void {
-  lifetime.endings.push(cleanup);
+  lifetime.cleanups.push(cleanup);
 }
 
 const PRESENTATION_MODE: Partial<Record<Activity['kind'], boolean>> = {
@@ -75,9 +75,9 @@ export function transition(
   { move, isClusterGone = false, ...state }: TransitionOptions,
 ): Transition {
   const previous = get().activity;
-  const { controller, endings: cleanups } = lifetime;
+  const { controller, cleanups } = lifetime;
   const { kind } = record.activity;
-  lifetime = { controller: new AbortController(), endings: [] };
+  lifetime = { controller: new AbortController(), cleanups: [] };
   const { signal } = lifetime.controller;
   controller.abort();
   replaceActivity({ ...record, ...INITIAL_ACTIVITY_STATE, ...state, signal });
@@ -109,7 +109,8 @@ export function enterActivity(activity: Activity, title: string, isRepeated = fa
   const before = get();
   const wasRequested = before.phase === 'requested' && before.activity.kind === activity.kind;
   const record = { ...FREE_PLAY, activity, home: isAutosaved() ? homeOf(before) : null };
-  const move = wasRequested ? 'revisit' : isRepeated ? 'replace' : 'push';
+  const newMove = isRepeated ? 'replace' : 'push';
+  const move = wasRequested ? 'revisit' : newMove;
   return transition(record, { move, title, phase: 'preparing', hidesCluster: wasRequested && before.hidesCluster });
 }
 

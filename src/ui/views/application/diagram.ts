@@ -121,15 +121,12 @@ export function diagramOf(snapshot: Snapshot, filter: string): Diagram {
     connection: ConnectionView,
   ): LinkStatus => {
     const rawStatus = statusOf(connection, snapshot.now, earlyCallOn(snapshot, connection.key));
-    if (
+    const isStaleFailure =
       rawStatus === 'failing' &&
-      (isSuperseded(connection, connections, snapshot.now) || isFailureOfReplacedTasks(connection, snapshot))
-    )
-      return 'idle';
-    return rawStatus === 'ok' &&
-      (from?.running === 0 || to?.running === 0 || isAbandonedByNewTasks(connection, snapshot))
-      ? 'idle'
-      : rawStatus;
+      (isSuperseded(connection, connections, snapshot.now) || isFailureOfReplacedTasks(connection, snapshot));
+    const isStaleSuccess =
+      rawStatus === 'ok' && (from?.running === 0 || to?.running === 0 || isAbandonedByNewTasks(connection, snapshot));
+    return isStaleFailure || isStaleSuccess ? 'idle' : rawStatus;
   };
   // Each published port gets a link from the clients.
   for (const workload of shown)
@@ -153,7 +150,8 @@ export function diagramOf(snapshot: Snapshot, filter: string): Diagram {
     if (!from || !to || from === to) continue;
     const connection = connections.find((one) => belongsToInferredCall(inferred, one)) ?? null;
     if (connection) unlinked.delete(connection);
-    const status = inferred.isOff ? 'off' : connection ? statusBetween(from, to, connection) : 'expected';
+    let status: LinkStatus = 'off';
+    if (!inferred.isOff) status = connection ? statusBetween(from, to, connection) : 'expected';
     builder.link(from, to, { target: { port: inferred.port, protocol: 'tcp' }, connection, status, inferred });
   }
   // The remaining connections between workloads get links of their own.
@@ -206,15 +204,18 @@ function connectionMatchesCall({ from, target }: ConnectionView, call: Call): bo
   return target.host === host && target.port === port && target.protocol === protocol;
 }
 
+const hasFailedLast = ({ lastFailure, lastSuccessAt }: ConnectionView): boolean =>
+  (lastFailure?.at ?? -1) >= (lastSuccessAt ?? 0);
+
 /** Returns true if the latest request succeeded over a swarm network, and its ends no longer share any. */
 function noLongerShareNetwork(
-  { network, lastSuccessAt, lastFailure }: ConnectionView,
+  connection: ConnectionView,
   from: WorkloadInfo,
   to: WorkloadInfo,
   networks: Diagram['networks'],
 ): boolean {
-  if ((lastFailure?.at ?? -1) >= (lastSuccessAt ?? 0) || shareNetwork(from, to)) return false;
-  return [...networks.values()].some(({ name, subnet }) => name === network && subnet !== '');
+  if (hasFailedLast(connection) || shareNetwork(from, to)) return false;
+  return [...networks.values()].some(({ name, subnet }) => name === connection.network && subnet !== '');
 }
 
 const belongsToInferredCall = ({ from, host, port }: InferredCall, { from: caller, target }: ConnectionView): boolean =>
@@ -231,13 +232,10 @@ function findWorkload(
  * Containers on different nodes can publish the same port; the requests count for the one that answered last. If that
  * is gone, only a later failure concerns the port's new owner.
  */
-function isServedBy(
-  { to, lastFailure, lastSuccessAt }: ConnectionView,
-  workload: WorkloadInfo,
-  all: readonly WorkloadInfo[],
-): boolean {
+function isServedBy(connection: ConnectionView, workload: WorkloadInfo, all: readonly WorkloadInfo[]): boolean {
+  const { to } = connection;
   const reached = to && findWorkload(all, to);
-  return reached ? reached === workload : !to || (lastFailure?.at ?? -1) >= (lastSuccessAt ?? 0);
+  return reached ? reached === workload : !to || hasFailedLast(connection);
 }
 
 /** Drops the failures on other hosts: a connection covers a port of all hosts, but a container has only one. */
@@ -259,7 +257,10 @@ class GroupBuilder {
     this.shown = new Set(shown);
     for (const { stack } of shown) this.groupOf(stack);
     // The layout begins with the first box if it has a choice, so the way into the application comes first.
-    const rank = (workload: WorkloadInfo): number => (takesVotes(workload) ? 0 : workload.ports.length > 0 ? 1 : 2);
+    const rank = (workload: WorkloadInfo): number => {
+      if (takesVotes(workload)) return 0;
+      return workload.ports.length > 0 ? 1 : 2;
+    };
     for (const workload of shown.toSorted((a, b) => rank(a) - rank(b)))
       this.groupOf(workload.stack).boxes.set(workload.ref, { id: workload.ref, kind: 'workload', workload });
   }

@@ -18,7 +18,8 @@ export function explainLink(link: Link): Explanation {
   const calls = inferredCallsOf(link);
   if (calls.length === 0) return explainTraffic(link);
   const { connection, status } = worstPort(link);
-  const [from, to] = [link.from!.name, link.to!.name];
+  const from = link.from!.name;
+  const to = link.to!.name;
   const sources = calls.map(describeSource).join('; ');
   const port = String(calls[0]!.port);
   const source = calls.every((call) => call.source.is === 'depends_on')
@@ -39,7 +40,9 @@ function explainTraffic(link: Link): Explanation {
   const { port } = target;
   const to = link.to?.name ?? connection?.target.host ?? '';
   // Each port has a last request of its own.
-  const called = link.ports.length > 1 ? (port > 0 ? `${to}:${port}` : `${to} (ping)`) : to;
+  const withPort = port > 0 ? `${to}:${port}` : `${to} (ping)`;
+  const called = link.ports.length > 1 ? withPort : to;
+  // A null caller stands for the clients outside the cluster, here and below.
   const from = link.from?.name ?? null;
   if (isConfigured && from !== null) return { headline: t`${from} is assumed to call ${to}.`, detail: '' };
   if (!connection)

@@ -24,6 +24,7 @@ const MAX_TASKS = 900;
 
 interface Entry {
   readonly tile: HostedTile;
+  /** Undefined for a container without a task. These are sorted last. */
   readonly task: TaskView | undefined;
 }
 
@@ -52,7 +53,8 @@ function bySlot(entries: readonly Entry[], snapshot: Snapshot): HostedTile[] {
   const sorted = entries.toSorted(({ task: a }, { task: b }) =>
     a && b ? a.slot - b.slot || a.createdAt - b.createdAt : Number(!a) - Number(!b),
   );
-  const slots = groupBy(sorted, ({ task, tile }) => (!task ? tile.ref : hasSlot(task) ? task.slot : task.nodeId));
+  const slotOf = (task: TaskView) => (hasSlot(task) ? task.slot : task.nodeId);
+  const slots = groupBy(sorted, ({ task, tile }) => (task ? slotOf(task) : tile.ref));
   return [...slots.values()].flatMap((slot) => {
     const service = serviceWithId(snapshot, slot[0]!.tile.serviceId);
     // The slot is wanted if the service keeps ended slots (not restarted, or a job), or a task in it should run.

@@ -47,6 +47,7 @@ const SEVERED: Stroke = { colour: 'var(--danger)', width: 1.5, dash: '3 5' };
 const HIT_WIDTH = 12;
 /** A straight arrow of this length has space for the note "via ingress". */
 const ROUTE_NOTE_WIDTH = 140;
+const ZIGZAG_REACH = 32;
 
 const hasDied = (end: WorkloadInfo | null): boolean =>
   end?.running === 0 && end.tiles.some(({ look }) => look === 'failed');
@@ -59,6 +60,7 @@ export function LinkArrows(props: { group: Group; placed: PlacedGroup; emphasis:
   const { active, testMarks, numberedHops } = emphasis;
   const arrows = placed.arrows.map((arrow) => {
     const link = group.links.get(arrow.id)!;
+    // The index of the numbered hop that takes this arrow, or -1 if none does.
     const step = numberedHops.findLastIndex(({ connection }) => carriesConnection(link, connection));
     return { arrow, link, step, status: worstPort(link).status };
   });
@@ -119,7 +121,7 @@ function BreakMark({ arrow, link }: { arrow: PlacedArrow; link: Link }): JSX.Ele
   if (!isBroken && !link.isSplit) return null;
   const { x, y } = middleOf(arrow.points);
   const isUpright = arrow.points.every((point) => point.x === x);
-  const across = [-32, 32].map((by) => (isUpright ? { x: x + by, y } : { x, y: y + by }));
+  const across = [-ZIGZAG_REACH, ZIGZAG_REACH].map((by) => (isUpright ? { x: x + by, y } : { x, y: y + by }));
   return (
     <path
       data-break={link.isSplit ? 'partition' : 'failure'}

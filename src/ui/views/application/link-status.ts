@@ -1,6 +1,4 @@
-/**
- * Derives the status of a connection from its latest successes and failures. The status decides how its arrow is drawn.
- */
+/** Derives a connection's status from its latest successes and failures. That decides how its arrow is drawn. */
 import { cached } from '../../../lib/cached.ts';
 import { groupBy } from '../../../lib/group-by.ts';
 import type { ConnectionView } from '../../../protocol/connection-view.ts';
@@ -37,7 +35,8 @@ export function statusOf(connection: ConnectionView, now: Micros, early?: EarlyC
   const sinceFailure = now - (lastFailure?.at ?? Number.NEGATIVE_INFINITY);
   if (Math.min(sinceSuccess, sinceFailure) > IDLE_AFTER) return 'idle';
   if (sinceFailure <= sinceSuccess) return sinceSuccess < RECENT_SUCCESS ? 'flaky' : 'failing';
-  if (lastStatus >= 500) return 'failing';
+  const isServerError = lastStatus >= 500;
+  if (isServerError) return 'failing';
   return sinceFailure < RECENT_FAILURE ? 'flaky' : 'ok';
 }
 

@@ -1,6 +1,4 @@
-/**
- * The boxes that are no member of their group: clients, references to other groups, unknown names and empty networks.
- */
+/** The boxes that are no member of their group: clients, references to other groups, unknown names, empty networks. */
 
 import { t } from '@lingui/core/macro';
 import { MonitorSmartphone } from 'lucide-react';
@@ -31,13 +29,15 @@ interface Note {
   isBad?: boolean;
 }
 
+const DASHED = 'border-dashed bg-stage';
+const FRAMES = { clients: 'bg-card', vacancy: 'border-transparent', reference: DASHED, address: DASHED };
+
 export function PlainBox({ box, group, rect, metrics: { density }, prominence, caller }: Props): JSX.Element {
   const [name, usual] = textsOf(box, group);
   const note = caller && box.kind === 'clients' ? callerNote(caller) : usual;
   const stack = group.stack ?? '';
   const hasVisitors = useIsVisited(stack) && box.kind === 'clients' && !caller;
-  const frame =
-    box.kind === 'clients' ? 'bg-card' : box.kind === 'vacancy' ? 'border-transparent' : 'border-dashed bg-stage';
+  const frame = FRAMES[box.kind];
   const props = {
     'data-hint': hintOf(box),
     'data-prominence': prominence,
@@ -76,7 +76,8 @@ export function textsOf(box: Props['box'], { links, stack }: Group): [string, No
       const rows = [...links.values()].flatMap(({ from, ports }) =>
         from === null ? ports.flatMap(({ connection }) => connection ?? []) : [],
       );
-      const status = rows.toSorted((a, b) => (a.lastSuccessAt ?? 0) - (b.lastSuccessAt ?? 0)).at(-1)?.lastStatus ?? 0;
+      const lastAnswered = rows.toSorted((a, b) => (a.lastSuccessAt ?? 0) - (b.lastSuccessAt ?? 0)).at(-1);
+      const status = lastAnswered?.lastStatus ?? 0;
       return [t`Clients`, status >= 500 ? { text: `HTTP ${status}`, isBad: true } : null];
     }
     case 'reference': {

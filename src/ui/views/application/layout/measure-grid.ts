@@ -109,10 +109,11 @@ export function measureGrid(group: GraphGroup, grid: Grid, style: LayoutStyle, s
     });
     const mayHoldArrows = grid.routes.length > 0 && (hasAreas || crossing.length > 0);
     const least = Math.max(areaMargins + MIN_GUTTER, mayHoldArrows && !isVertical ? DEFAULT_GUTTER : 0, ...forArrows);
-    return rangeOf(least, !mayHoldArrows ? 0 : isVertical ? DEFAULT_GUTTER : MAX_WIDTH.gutter);
+    if (!mayHoldArrows) return rangeOf(least, 0);
+    return rangeOf(least, isVertical ? DEFAULT_GUTTER : MAX_WIDTH.gutter);
   };
   // 3. The columns and gutters share the space along `u`.
-  const [lastColumn, lastRow] = [grid.columns.length - 1, grid.rows - 1];
+  const lastColumn = grid.columns.length - 1;
   const namedAt = (column: number): Run[] => runs.filter((run) => named(run) === column);
   const columnRanges = grid.columns.flatMap((boxes, column) => [
     isVertical ? heightRange(boxes) : widthRange(boxes, namedAt(column)),
@@ -129,7 +130,7 @@ export function measureGrid(group: GraphGroup, grid: Grid, style: LayoutStyle, s
   const rowRanges = Array.from({ length: grid.rows }, (_, row) => {
     const boxes = grid.columns.flat().filter(({ id }) => grid.cells.get(id)!.row === row);
     const gap =
-      row < lastRow
+      row < grid.rows - 1
         ? rangeOf(spaceForLanes(row) || padding, MAX_WIDTH.rowGap)
         : rangeOf(spaceForLanes(row) + areaPadding);
     return [isVertical ? widthRange(boxes, row === 0 ? runs : []) : heightRange(boxes), gap];
