@@ -75,10 +75,7 @@ export function HistoryActions(): JSX.Element {
         const isOpen = isExpanded(entry);
         return (
           <Fragment key={key}>
-            <li
-              ref={scrollRefOf(entry)}
-              className="scroll-mb-7 border-t border-line"
-            >
+            <li ref={scrollRefOf(entry)} className="scroll-mb-7 border-t border-line">
               <div className={`flex items-center gap-1 pr-4 ${index > current ? 'text-t3' : ''}`}>
                 <ExpandButton isOpen={isOpen} onClick={() => expand(isOpen ? null : key, null)}>
                   <time className="text-small text-t3">{timeText(entry.from, 0)}</time>

@@ -253,7 +253,7 @@ async function playUpTo(lesson: Lesson, steps: number, signal: AbortSignal): Pro
   return stepStarts;
 }
 
-/** Loads the lesson's saved session. If it has none, or that fails to open, its scenario is loaded. */
+/** Loads the lesson's saved session, or else its scenario. If the session fails to open, the page says why. */
 async function loadLessonCluster({ start, moment }: Lesson, signal: AbortSignal): Promise<void> {
   if (moment !== undefined) {
     if (await unlessAborted(signal, openSession({ link: moment }))) return;

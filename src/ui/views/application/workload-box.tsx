@@ -53,6 +53,7 @@ export function WorkloadBox(props: Props): JSX.Element {
   const headFits = (fontSize: number, iconWidth: number): boolean =>
     headWidth(workload, fontSize, measure) + marks.length * MARK_PITCH + iconWidth <= rect.w;
   const hasIcon = headFits(SMALL_FONT_SIZE, ICON_WIDTH);
+  const hasLargeName = density === 'large' && headFits(BOX.type, hasIcon ? ICON_WIDTH : 0);
   const hasInlineVolume = mounts.length > 0 && volumeHeight === 0;
   // A low box has its tasks beside its name.
   const head = headWidth(workload, SMALL_FONT_SIZE, measure) + marks.length * MARK_PITCH + ICON_WIDTH + BOX.gap;
@@ -91,14 +92,7 @@ export function WorkloadBox(props: Props): JSX.Element {
             }}
           >
             {hasIcon && <ServiceIcon {...workload} />}
-            <b
-              style={{
-                fontSize:
-                  density === 'large' && headFits(BOX.type, hasIcon ? ICON_WIDTH : 0) ? BOX.type : SMALL_FONT_SIZE,
-              }}
-            >
-              {withoutStack(workload)}
-            </b>
+            <b style={{ fontSize: hasLargeName ? BOX.type : SMALL_FONT_SIZE }}>{withoutStack(workload)}</b>
             {hasInlineVolume && <Database size={SMALL_FONT_SIZE} aria-hidden="true" className="flex-none" />}
             {marks.length > 0 && <NetworkMarks networks={marks} owner={ref} />}
             <span className={`font-bold ${replicas?.isFailing ? 'text-danger' : ''}`}>{replicas?.figure}</span>
@@ -121,6 +115,7 @@ const markText = (mark: TestMark): string =>
 
 /** The icon and the margins of the volumes' line. */
 const VOLUME_TEXT_MARGIN = 31;
+const MAX_NAMED_NODES = 8;
 
 function Volumes(props: { workload: WorkloadInfo; width: number; measure: Measure }): JSX.Element {
   const { mounts, stack } = props.workload;
@@ -128,7 +123,8 @@ function Volumes(props: { workload: WorkloadInfo; width: number; measure: Measur
   const more = mounts.length > 1 ? ` +${mounts.length - 1}` : '';
   const name = withoutStack({ name: source, stack });
   const Icon = type === 'bind' ? FolderOpen : Database;
-  const named = type === 'bind' ? [name] : name ? [t`Volume ${name}`, name] : [t`Anonymous volume`];
+  const volumeNames = name ? [t`Volume ${name}`, name] : [t`Anonymous volume`];
+  const named = type === 'bind' ? [name] : volumeNames;
   // A local volume does not follow its task, although it is drawn in the service's box.
   const node = useCluster(({ snapshot }) => {
     const leftBehind = (snapshot?.findings ?? []).flatMap((one) =>
@@ -149,11 +145,13 @@ function Volumes(props: { workload: WorkloadInfo; width: number; measure: Measur
 
 /** Lists all facts for the box's tooltip and accessible name, including those that it has no space to show. */
 function factsOf({ replicas, image, nodes, mounts, tiles }: WorkloadInfo, networks: readonly NetworkInfo[]): string[] {
-  const [names, count] = [nodes.join(', '), nodes.length];
-  const where = count > 8 ? plural(count, { one: 'on # node', other: 'on # nodes' }) : t`on ${names}`;
-  const stored = mounts.map(({ type, source }) =>
-    type === 'bind' ? t`Bind mount ${source}` : source ? t`Volume ${source}` : t`Anonymous volume`,
-  );
+  const names = nodes.join(', ');
+  const count = nodes.length;
+  const where = count > MAX_NAMED_NODES ? plural(count, { one: 'on # node', other: 'on # nodes' }) : t`on ${names}`;
+  const stored = mounts.map(({ type, source }) => {
+    if (type === 'bind') return t`Bind mount ${source}`;
+    return source ? t`Volume ${source}` : t`Anonymous volume`;
+  });
   return [
     replicas?.summary ?? t`Standalone container`,
     replicas?.note ?? '',

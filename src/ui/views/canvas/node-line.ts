@@ -63,8 +63,8 @@ export function statusLine({ role, tone, notes }: NodeStatus, hasBelief: boolean
   const [note, ...others] = byUrgency(notes, hasBelief);
   const isRaftOnly = ['leader', 'candidate', 'member'].includes(tone) && (!note || note.kind === 'raft');
   const roles = role === t`Powered off` ? [role, t({ message: 'Off', context: 'a node without power' })] : [role];
-  const roleTone = tone === 'failed' ? 'danger' : tone === 'leader' || tone === 'candidate' ? 'accent' : 'plain';
-  if (!note) return { wordings: roles, tone: roleTone, isRaftOnly, hint };
+  const workingTone = tone === 'leader' || tone === 'candidate' ? 'accent' : 'plain';
+  if (!note) return { wordings: roles, tone: tone === 'failed' ? 'danger' : workingTone, isRaftOnly, hint };
   const texts = note.countdown
     ? [countdownWith('election', TIME_PLACEHOLDER)]
     : [note.text, ...(note.short ? [note.short] : [])];

@@ -39,11 +39,10 @@ export function isOffOverlay(snapshot: Snapshot, machine: MachineView): boolean 
   const { name, power, daemon, cable, closedPorts, dataPathPort = VXLAN_PORT } = machine;
   const node = nodeOfMachine(snapshot, name);
   if (!power || daemon !== 'running' || !cable || (node && hasLeft(machine, node.id))) return true;
-  return (
-    closedPorts.some(
-      ({ port, protocol, exceptIpsec }) => port === dataPathPort && protocol === 'udp' && !exceptIpsec,
-    ) || isCutOff(snapshot, name)
+  const blocksVxlan = closedPorts.some(
+    (one) => one.port === dataPathPort && one.protocol === 'udp' && !one.exceptIpsec,
   );
+  return blocksVxlan || isCutOff(snapshot, name);
 }
 
 /** Leaves out the peers that are cut off, because they say so themselves. */

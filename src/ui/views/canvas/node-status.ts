@@ -155,7 +155,8 @@ function roleOf(machine: MachineView, node: NodeView | undefined): Pick<NodeStat
   if (!role) return { role: t`Joining`, tone: 'outside' };
   const isDown = node?.state === 'down' && !hasLeft(machine, node.id);
   const downTone = machine.known === 'node' ? 'failed' : 'down';
-  const tone = isDown ? downTone : isUnreachable(machine, node) ? 'unreachable' : 'member';
+  let tone: NodeTone = downTone;
+  if (!isDown) tone = isUnreachable(machine, node) ? 'unreachable' : 'member';
   // A host that has missed its demotion keeps a manager's certificate until a leader issues another.
   const isDemoted = !machine.raft && node?.id === machine.nodeId && node.role === 'worker';
   return { role: role === 'manager' && !isDemoted ? t`Manager` : t`Worker`, tone };
@@ -226,7 +227,8 @@ const rejoinedByNodes = new WeakMap<readonly NodeView[], Set<string>>();
 
 /** Returns the hosts that have more than one node. Callers cache it, because there can be a thousand nodes. */
 function rejoinedHosts(nodes: readonly NodeView[]): Set<string> {
-  const [seen, rejoined] = [new Set<string>(), new Set<string>()];
+  const seen = new Set<string>();
+  const rejoined = new Set<string>();
   for (const { machine } of nodes) (seen.has(machine) ? rejoined : seen).add(machine);
   return rejoined;
 }
@@ -279,7 +281,8 @@ function faultNotes({ troubles = {}, closedPorts, filteredPorts = [], dropsRepli
   const { paused, diskFull, diskSync, clockRate, clockOffset = 0 } = troubles;
   const listed = (all: readonly ClosedPort[]): string =>
     all.map(({ port, protocol }) => `${port}/${protocol}`).join(', ');
-  const [ports, filtered] = [listed(closedPorts), listed(filteredPorts.filter(({ hosts }) => hosts.length > 0))];
+  const ports = listed(closedPorts);
+  const filtered = listed(filteredPorts.filter(({ hosts }) => hosts.length > 0));
   const span = spanText(Math.abs(clockOffset) * 1e6);
   const faults = [
     paused && t`Daemon frozen`,

@@ -174,12 +174,14 @@ export function liveCondition(container: ContainerView | undefined): TaskConditi
   }
 }
 
+/** Success, and the codes of SIGKILL and SIGTERM, which are how `docker stop` ends a container. */
+const ORDERLY_EXITS = [0, 137, 143];
+
 /** The condition of a container that no known task accounts for. */
 export function containerCondition(container: ContainerView, { power, daemon }: MachineView): TaskCondition {
   const { state, exitCode, takenPort } = container;
   if (state === 'exited' || state === 'dead' || state === 'removing')
-    // SIGTERM and SIGKILL are how `docker stop` ends a container.
-    return makeCondition([0, 137, 143].includes(exitCode) ? 'ended' : 'failed', t`Exited (${exitCode})`, t`Exited`);
+    return makeCondition(ORDERLY_EXITS.includes(exitCode) ? 'ended' : 'failed', t`Exited (${exitCode})`, t`Exited`);
   if (!power || (state === 'restarting' && daemon === 'stopped')) return makeCondition('failed', t`Stopped`);
   if (takenPort) return makeCondition('failed', t`Port ${takenPort} taken`, t`Port taken`, t`Created`);
   if (state === 'created') return makeCondition('starting', t`Created`);

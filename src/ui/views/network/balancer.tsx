@@ -21,6 +21,7 @@ import { useViewContext } from './view-context.ts';
 
 /** The widths of the frame's padding, the icon, the pointer, and a backend's padding with the gap after it. */
 const WIDTH = { padding: 10, icon: 17, pointer: 9, backend: 12, count: 26 } as const;
+const LEAST_WIDTH_FOR_ICON = 90;
 
 interface Props {
   balancer: BalancerView;
@@ -41,7 +42,7 @@ export function Balancer({ balancer, box, network }: Props): JSX.Element {
     .map((row) => ({ ...row, isLast: picked === `task:${row.task}` }));
   const ruler = rulerOf(measure, SMALL_FONT_SIZE, 700);
   const hasTitle = box.h >= BALANCER.titled;
-  const hasIcon = hasTitle || box.w >= 90;
+  const hasIcon = hasTitle || box.w >= LEAST_WIDTH_FOR_ICON;
   const availableWidth = box.w - WIDTH.padding - WIDTH.pointer - (hasIcon && !hasTitle ? WIDTH.icon : 0);
   const widthOf = (label: string): number => ruler(label) + WIDTH.backend;
   const allFit = (labelOf: (row: Backend) => string): boolean =>

@@ -46,5 +46,6 @@ function reusedConnectionRoute({ network }: Snapshot, followed: Followed): Pick<
   const first = stepsSoFar(followed)[0]!;
   const port = first.way.find(({ is }) => is === 'port');
   const entry = (goesBack(first) ? first.tunnel?.to : first.tunnel?.from) ?? machineOf(port ?? server);
-  return { via: isMesh ? 'mesh' : entry === null ? 'none' : 'port', entry };
+  if (isMesh) return { via: 'mesh', entry };
+  return { via: entry === null ? 'none' : 'port', entry };
 }

@@ -19,15 +19,19 @@ export function HopTable({ route }: { route: Route }): JSX.Element {
   const onChoose = useCallback((index: number) => choose({ subject: requestKey, index }), [requestKey]);
   const marked = flow.hops.filter((hop) => followed?.step.hops.some(({ step }) => step === hop.step));
   const defaultHop = mostInformative(followed && followed.step.kind !== 'recap' ? marked : flow.hops);
-  // The user's choice holds only for the request and step in which it was made. Infinity is the last hop.
-  const wanted = chosen.subject === requestKey ? chosen.index : defaultHop ? flow.hops.indexOf(defaultHop) : Infinity;
+  const defaultIndex = defaultHop ? flow.hops.indexOf(defaultHop) : flow.hops.length - 1;
+  // The user's choice holds only for the request and step in which it was made.
+  const wanted = chosen.subject === requestKey ? chosen.index : defaultIndex;
   const index = Math.max(0, Math.min(flow.hops.length - 1, wanted));
   const isPartial =
     followed?.exchange.reused && flow.hops.every(({ room, result }) => room === 'wire' || result !== 'passed');
   const scroller = useScrollToCurrentRow(flow, index);
-  const [target, number, total] = [targetName(flow), index + 1, flow.hops.length];
+  const target = targetName(flow);
+  const number = index + 1;
+  const total = flow.hops.length;
   const onKeyDown = (event: KeyboardEvent): void => {
-    const [previous, next] = [index - 1, index + 1];
+    const previous = index - 1;
+    const next = index + 1;
     const moves = {
       ArrowUp: previous,
       ArrowLeft: previous,
@@ -151,9 +155,10 @@ const Row = memo(function Row({ flow, hop, isCurrent, isMarked, onChoose }: RowP
   const before = flow.hops[index - 1];
   const place = locationOf(flow, hop);
   const startsGroup = !before || locationOf(flow, before).machine !== place.machine || before.way !== hop.way;
-  const rowClasses = isCurrent
-    ? 'bg-inverse font-semibold text-on-inverse'
-    : `${isMarked ? 'bg-accent-soft' : 'hover:bg-raise'} ${hop.result === 'dropped' ? 'font-semibold text-danger' : hop.way === 'back' ? 'text-t2' : ''}`;
+  const background = isMarked ? 'bg-accent-soft' : 'hover:bg-raise';
+  const wayColour = hop.way === 'back' ? 'text-t2' : '';
+  const colour = hop.result === 'dropped' ? 'font-semibold text-danger' : wayColour;
+  const rowClasses = isCurrent ? 'bg-inverse font-semibold text-on-inverse' : `${background} ${colour}`;
   const cell = 'py-[3px] pr-3';
   const direction = hop.way === 'back' ? t`reply` : t`request`;
   return (

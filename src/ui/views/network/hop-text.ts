@@ -1,4 +1,4 @@
-/** Describes one hop: its title, its rule, what it changed, and the commands that show the same on a real host. */
+/** Describes a hop, a packet's stage (`room`): its title, rule and change, and the commands that show it on a host. */
 import { t } from '@lingui/core/macro';
 import { addressOf, nodeName, portOf, stageName } from '../../../diagnosis/requests/names.ts';
 import { routeOf, routeUpTo } from '../../../diagnosis/requests/route.ts';

@@ -65,7 +65,9 @@ function entry({ flow, via, entry: node, attempt, drop, service }: Route): Mecha
     };
   if (via === 'direct' || protocol === 'icmp') return null;
   const nat = attempt.find(({ room, result }) => room === 'nat' && result === 'passed');
-  const result = nat?.after.dst ?? (!drop ? node : isRefusal(drop.hop) ? t`refused` : t`no reply`);
+  const failure = drop && (isRefusal(drop.hop) ? t`refused` : t`no reply`);
+  // The port leads to the rewritten address. Without one, the packet has failed or stays on the node.
+  const result = nat?.after.dst ?? failure ?? node;
   return {
     id: 'entry',
     title: t`Published port`,
@@ -102,7 +104,8 @@ export function tunnel({ outer: { network, vni }, reached }: TunnelCrossing): Me
 
 export function server({ task, attempt }: Route): Mechanism {
   const snat = attempt.find(({ room }) => room === 'snat');
-  const [source, balancer] = [addressOf(snat?.after.src ?? ''), snat?.machine ?? ''];
+  const source = addressOf(snat?.after.src ?? '');
+  const balancer = snat?.machine ?? '';
   return {
     id: 'task',
     title: task?.ref.startsWith('task:') ? t`Task` : t`Container`,

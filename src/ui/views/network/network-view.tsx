@@ -1,4 +1,4 @@
-/** The Network view: one request at three levels of detail, under one row of controls. */
+/** The Network view: one request at three levels of detail (`depth`): its route, its steps and its hops. */
 import './network.css';
 import { t } from '@lingui/core/macro';
 import { Network } from 'lucide-react';
@@ -119,8 +119,8 @@ function useNetworksTable({ followed }: Subject): NetworksSwitch {
   const asked = useRequestedPanels((state) => state.panels);
   useEffect(() => {
     if (!asked) return;
-    const asksForPacketLevel = asked.includes('packet') || asked.includes('networks');
-    setDepth(asked.includes('hops') ? 'hops' : asksForPacketLevel ? 'steps' : 'route');
+    if (asked.includes('hops')) setDepth('hops');
+    else setDepth(asked.includes('packet') || asked.includes('networks') ? 'steps' : 'route');
     setShowsNetworks(asked.includes('networks'));
     return () => setDepth('route');
   }, [asked]);

@@ -91,9 +91,7 @@ function taskOfContainer(snapshot: Snapshot, container: string): Pick<Backend, '
   return { task, name: name.includes('.') ? name : (taskWithId(snapshot, task)?.machine ?? name) };
 }
 
-/**
- * Returns the tasks that the load balancer lacks. They are not ready, or are (`binding` enabled) unknown to its node.
- */
+/** Returns the tasks that the load balancer lacks: those not ready, and ready ones (`binding` enabled) unheard of. */
 function unlistedTasks(snapshot: Snapshot, id: BalancerId, known: ReadonlyMap<string, Backend>): Backend[] {
   return (snapshot.network?.endpoints ?? []).flatMap(({ service, task, name, machine, binding, interfaces }) => {
     if (service !== id.service || task === null || known.has(task) || binding === 'disabled') return [];

@@ -23,6 +23,7 @@ export function findBalancer(snapshot: Snapshot, subject: string): BalancerId | 
     (!machine || row.machine === machine) && (!network || row.network === network);
   const matches = balancers.filter((one) => (!name || one.name === name) && matchesLocation(one));
   const call = balancedRequestsOf(snapshot).findLast((one) => (name ? one.service === name : !one.isNested));
+  // The one that the latest request used comes first, then one with a published port.
   const found =
     matches.find(({ key }) => key === call?.balancer) ?? matches.find(({ ports }) => ports.length > 0) ?? matches[0];
   if (found) return { name: found.name, service: found.service, machine: found.machine, network: found.network };

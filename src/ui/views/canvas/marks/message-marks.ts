@@ -47,10 +47,11 @@ export function messageMarks(snapshot: Snapshot, speed: number, shown: Exclude<S
   const isCurrent = ({ until, isPending }: Mark): boolean => until > snapshot.now || isPending === true;
   const realTime = all.flatMap((one) => (one.isRoutine ? [] : realTimeMarks(one, speed))).filter(isCurrent);
   const trails = realTime.filter(({ phase }) => phase === 'trail');
+  const lastTrailPerLink = new Map(trails.map((one) => [`${one.kind} ${one.from} ${one.to}`, one]));
   return [
     ...realTime.filter(({ label }) => label),
     ...realTime.filter(({ label, phase }) => !label && phase !== 'trail').slice(0, MAX_UNLABELLED),
-    ...[...new Map(trails.map((one) => [`${one.kind} ${one.from} ${one.to}`, one])).values()].slice(-MAX_TRAILS),
+    ...[...lastTrailPerLink.values()].slice(-MAX_TRAILS),
     ...routine.flatMap((one) => routineMarks(one, speed, shown === 'raft')).filter(isCurrent),
   ];
 }
@@ -66,9 +67,9 @@ function visibleMessages(snapshot: Snapshot, speed: number, shown: Exclude<Shown
     .flatMap((message): VisibleMessage | [] => {
       const { id, from, to } = message;
       const style = messageStyle(message, snapshot, shown);
-      const leg =
-        style && (isSessionMessage(style.kind) ? leader && legOf(message, leader) : { from, to, start: 0, end: 1 });
-      if (!style || !leg || leg.from === leg.to) return [];
+      if (!style) return [];
+      const leg = isSessionMessage(style.kind) ? leader && legOf(message, leader) : { from, to, start: 0, end: 1 };
+      if (!leg || leg.from === leg.to) return [];
       const isHighlight = highlights.some((one) => one.id === id && one.topic !== 'decision');
       const label = isHighlight || style.kind === 'vote' || shown === 'raft' ? style.label : '';
       const isRoutine = style.kind in TRAVEL_MS && !label;

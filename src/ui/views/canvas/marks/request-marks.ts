@@ -42,6 +42,13 @@ function outcomeOf(request: RequestView, snapshot: Snapshot): Pick<RequestMark, 
   return early ? { hasFailed: false, waitsFor: early.target } : { hasFailed: hasFailed(request) };
 }
 
+/** Returns how long a request's mark stays at the end of its route. */
+function restMsOf({ kind }: RequestView, isFailure: boolean, isLabelled: boolean): number {
+  if (kind === 'typed') return REST_MS.typed;
+  if (isFailure) return REST_MS.failed;
+  return isLabelled ? REST_MS.answered : 0;
+}
+
 /** `hidesClientLabels` is set while something else needs the user's attention. */
 export function requestMarks(snapshot: Snapshot, speed: number, hidesClientLabels: boolean): RequestMark[] {
   const { now, recentRequests = [], taskLoads = [] } = snapshot;
@@ -79,10 +86,9 @@ export function requestMarks(snapshot: Snapshot, speed: number, hidesClientLabel
     const isLabelled =
       kind === 'typed' || (labelsSlow && kind === 'load' && slowAfter !== undefined) || labelled.includes(request);
     const outcome = outcomeOf(request, snapshot);
-    const restKind = kind === 'typed' ? 'typed' : outcome.hasFailed ? 'failed' : isLabelled ? 'answered' : null;
     // A container's call waits until the request that may have caused it has arrived.
     const since = kind === 'internal' ? endedAt + travelTime : endedAt;
-    return journeyMarks(`request ${id}`, since, speed, restKind ? REST_MS[restKind] : 0)
+    return journeyMarks(`request ${id}`, since, speed, restMsOf(request, outcome.hasFailed, isLabelled))
       .filter(({ until }) => until > now)
       .map((mark) => ({ ...mark, request, isLabelled, ...outcome }));
   });
@@ -90,8 +96,8 @@ export function requestMarks(snapshot: Snapshot, speed: number, hidesClientLabel
 
 /** Returns static marks for the requests that end exactly now, for a user who has jumped to one. */
 export function endingRequestMarks({ now, network }: Snapshot): RequestMark[] {
-  const restKind = { phase: 'rests', since: now, until: now + 1, start: 1, end: 1, isLabelled: true } as const;
+  const resting = { phase: 'rests', since: now, until: now + 1, start: 1, end: 1, isLabelled: true } as const;
   return (network?.requests ?? [])
     .filter(({ endedAt }) => endedAt === now)
-    .map((request) => ({ ...restKind, key: `request ${request.id}`, request, hasFailed: hasFailed(request) }));
+    .map((request) => ({ ...resting, key: `request ${request.id}`, request, hasFailed: hasFailed(request) }));
 }

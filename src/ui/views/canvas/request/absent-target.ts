@@ -54,20 +54,20 @@ export function unknownNameText(snapshot: Snapshot, flow: FlowView): string {
     return t`The name ${host} was not found, and no service has that name now. The name of a container or an alias resolves only on a shared user-defined network, and while the container runs.`;
   if (!sender || !owner)
     return t`The name ${host} was not found. A service's name resolves only on a shared network, and while one of its tasks runs.`;
-  const [client, service, node] = [
-    containerTitle({ container: sender.name, machine: sender.machine }),
-    owner.name,
-    origin.machine,
-  ];
+  const client = containerTitle({ container: sender.name, machine: sender.machine });
+  const service = owner.name;
+  const node = origin.machine;
   const servers = endpoints.filter((one) => one.service === owner.id);
   if (servers.length === 0) return t`No container of ${service} is running, and without one it has no DNS name.`;
-  const [clientOverlays, serviceOverlays] = [overlaysOf(snapshot, [sender]), overlaysOf(snapshot, servers)];
+  const clientOverlays = overlaysOf(snapshot, [sender]);
+  const serviceOverlays = overlaysOf(snapshot, servers);
   const network = clientOverlays.find((name) => serviceOverlays.includes(name));
   if (network && !servers.some(({ binding }) => binding === 'enabled'))
     return t`The tasks of ${service} are still starting or being stopped, so it has no DNS name.`;
   if (network)
     return t`The name ${host} was not found at that time. It resolves only while ${client} shares a network with ${service}, and ${node} knows a running task through gossip.`;
-  const [clientNetworks, serviceNetworks] = [clientOverlays.join(', '), serviceOverlays.join(', ')];
+  const clientNetworks = clientOverlays.join(', ');
+  const serviceNetworks = serviceOverlays.join(', ');
   if (serviceOverlays.length === 0)
     return t`The tasks of ${service} are on no network on which ${client} could look them up.`;
   return clientOverlays.length === 0

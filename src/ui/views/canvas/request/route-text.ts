@@ -51,8 +51,9 @@ export function routeText(snapshot: Snapshot, route: Route, caller: string | nul
     };
   const error = String(flow.serverError ?? '');
   const answered = answeredText(task?.machine ? onNode(task.name, task.machine) : server);
+  const leadWithoutError = flow.isBadAnswer ? badAnswerText(server) : answered;
   return {
-    lead: error ? t`${server} answered with the error ${error}.` : flow.isBadAnswer ? badAnswerText(server) : answered,
+    lead: error ? t`${server} answered with the error ${error}.` : leadWithoutError,
     explanation: retryText(route) ?? pathText(snapshot, route, caller),
   };
 }
@@ -109,7 +110,8 @@ function senderName(snapshot: Snapshot, { container, machine }: { container: str
 }
 
 function pathText(snapshot: Snapshot, { flow, via, entry, task }: Route, caller: string | null): string {
-  const [host, { port }] = [hostName(snapshot, flow), flow.target];
+  const host = hostName(snapshot, flow);
+  const { port } = flow.target;
   const node = task?.machine ?? '';
   const client = flow.origin.kind === 'container' ? (caller ?? senderName(snapshot, flow.origin)) : (entry ?? '');
   if (entry === null) return t`That address is outside the cluster.`;
@@ -164,11 +166,7 @@ export function dropText(snapshot: Snapshot, { flow, entry, task }: Route, hop: 
     case 'no backend':
       return t`The load balancer on ${node} knew no task that accepted new connections.`;
     case 'connection refused':
-      if (
-        code === 'not-listening' &&
-        (host === 'localhost' || host.startsWith('127.')) &&
-        flow.origin.kind === 'container'
-      )
+      if (code === 'not-listening' && isLoopback(host) && flow.origin.kind === 'container')
         return t`${host} is the client's own container, where no process listened on port ${port}.`;
       if (code === 'not-listening') return t`It reached the container, but no process there listened on port ${port}.`;
       if (code === 'no-ingress-port') return t`${server} was started before port ${port} was published, so it refused.`;
@@ -201,6 +199,8 @@ export function dropText(snapshot: Snapshot, { flow, entry, task }: Route, hop: 
       return cause || t`The connection ended on ${node}.`;
   }
 }
+
+const isLoopback = (host: string): boolean => host === 'localhost' || host.startsWith('127.');
 
 const noSharedNetworkText = (host: string): string => t`The client shared no network with ${host}.`;
 

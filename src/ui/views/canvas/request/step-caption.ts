@@ -1,7 +1,6 @@
 /**
  * Writes the caption for each step of a request that the user follows. `Followed` holds the current `step`, its
- * `exchange` (one call and its reply) and the `story`: all steps and exchanges, the user's own request being exchange
- * 0.
+ * `exchange` (one call and its reply) and the `story`: all steps and exchanges, of which 0 is the user's own request.
  */
 
 import { plural, t } from '@lingui/core/macro';
@@ -80,6 +79,7 @@ const endsOf = ({ step: { sender, receiver }, exchange }: Followed, snapshot: Sn
   receiver ? captionName(receiver, snapshot) : hostName(snapshot, exchange.flow),
 ];
 
+/** Formats a span to one decimal: in milliseconds below a second, and otherwise as a `duration`. */
 const spanText = (span: Micros): string =>
   span < 1e6
     ? `${numberText(Math.round(span / 100) / 10, i18n.locale)}\u00a0ms`
@@ -195,7 +195,8 @@ function hasOtherCaller({ caller, server }: Exchange, { network }: Snapshot): bo
 
 function cpuText({ cpu }: Exchange): string {
   if (!cpu?.isDone) return '';
-  const [waited, computed] = [spanText(cpu.waited), spanText(cpu.computed)];
+  const waited = spanText(cpu.waited);
+  const computed = spanText(cpu.computed);
   return cpu.waited > 0
     ? t`It waits ${waited} in the queue, and takes ${computed} to compute.`
     : t`It finds no queue, and takes ${computed} to compute.`;
@@ -215,7 +216,9 @@ function delayText(exchanges: readonly Exchange[], index: number, snapshot: Snap
   if (!cpu || !server) return '';
   const took = (ended?.at ?? flow.endedAt ?? Infinity) - began.at;
   if (cpu.isDone && involved.reduce((total, one) => total + cpuTimeOf(one), 0) < took / 2) return '';
-  const [name, waited, computed] = [captionName(server, snapshot), spanText(cpu.waited), spanText(cpu.computed)];
+  const name = captionName(server, snapshot);
+  const waited = spanText(cpu.waited);
+  const computed = spanText(cpu.computed);
   if (cpu.waited === 0) return t`${name} computed for ${computed}.`;
   return cpu.computed > 0
     ? t`It waited ${waited} in the queue of ${name}, which then computed for ${computed}.`
@@ -320,13 +323,10 @@ function recapText({ story }: Followed, snapshot: Snapshot): CaptionText {
   const name = relayed.at(-1) ?? first;
   if (failsHandshake(request) || request.isNotHttp || isProbe(request))
     return replyText(followedAt(story, 0), name, '');
-  const [took, answer] = [spanText(ended.at - began.at), answerText(request)];
-  const lead =
-    ended.status >= 400
-      ? t`${name} answered with ${answer} after ${took}.`
-      : flow.isBadAnswer
-        ? badAnswerText(name)
-        : t`${name} answered after ${took}.`;
+  const took = spanText(ended.at - began.at);
+  const answer = answerText(request);
+  const leadWithoutError = flow.isBadAnswer ? badAnswerText(name) : t`${name} answered after ${took}.`;
+  const lead = ended.status >= 400 ? t`${name} answered with ${answer} after ${took}.` : leadWithoutError;
   if (failure) {
     const hosts = shortList([
       ...new Set(steps.filter(isFailure).map(({ exchange }) => hostName(snapshot, exchanges[exchange]!.flow))),
@@ -363,7 +363,8 @@ function othersText(
   if (!relay) return others && t`The request also involved ${others}.`;
   const proxies = proxyList(relay.slice(0, -1), snapshot);
   if (ruleSource && relay.length === 2 && !others) {
-    const [proxy, rule] = [nameWithNode(relay[0]!, snapshot), asCode(ruleSource)];
+    const proxy = nameWithNode(relay[0]!, snapshot);
+    const rule = asCode(ruleSource);
     return t`The request went through the proxy ${proxy}, whose rule \`${rule}\` has matched.`;
   }
   return others ? t`The request went through ${proxies}, and also involved ${others}.` : relayText(relay, snapshot);

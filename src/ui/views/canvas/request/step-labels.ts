@@ -40,6 +40,7 @@ export function lookupOf(
 const truncated = (text: string): string =>
   text.length > MAX_CONTENT_LENGTH ? `${text.slice(0, MAX_CONTENT_LENGTH - 1).trimEnd()}…` : text;
 
+/** Returns true for a nested call that is simulated only because the service's definition suggests it. */
 export const isInferred = ({ cause, caller, flow: { target } }: Exchange, { inferredCalls = [] }: Snapshot): boolean =>
   cause !== null &&
   caller.is === 'container' &&

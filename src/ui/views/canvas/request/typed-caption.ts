@@ -35,8 +35,8 @@ export function typedCaption(
   if (ref.flow === LOOKUP_FLOW && hop?.answer)
     return lookupText(sender ? containerTitle(sender) : hop.machine, hop, snapshot);
   if (handshake && failsHandshake({ handshake })) return handshakeText(handshake, hostName(snapshot, flow));
-  if (run.count >= LOOP_FROM && run.answers.length > 0 && !isNotHttp && flow.target.protocol !== 'icmp')
-    return distributionText(run, snapshot);
+  const isAnsweredLoop = run.count >= LOOP_FROM && run.answers.length > 0;
+  if (isAnsweredLoop && !isNotHttp && flow.target.protocol !== 'icmp') return distributionText(run, snapshot);
   if (relay) return relayedText(relay, status, snapshot);
   const route = routeOf(snapshot, { ...flow, serverError: status >= 400 ? status : undefined });
   const task = route.task && { ...route.task, name: shorten(route.task.name) };
@@ -69,7 +69,8 @@ function otherSitesText({ delivery }: Route, { machines }: Snapshot): string {
 }
 
 function relayedText(relay: readonly HopEnd[], status: number, snapshot: Snapshot): CaptionText {
-  const [server, error] = [nameWithNode(relay.at(-1)!, snapshot), String(status)];
+  const server = nameWithNode(relay.at(-1)!, snapshot);
+  const error = String(status);
   const lead = status >= 400 ? t`${server} answered with the error ${error}.` : answeredText(server);
   return { ...captionLines(lead, relayText(relay, snapshot)), isAlarming: status >= 400 };
 }
@@ -102,7 +103,8 @@ function sharingText({ count, reused, relayed }: TypedRequest['run']): string {
 }
 
 function distributionHeadline({ count, failed, answers, relayed }: TypedRequest['run'], snapshot: Snapshot): string {
-  const [proxies, passed] = [proxyList(relayed?.proxies ?? [], snapshot), relayed?.count ?? 0];
+  const proxies = proxyList(relayed?.proxies ?? [], snapshot);
+  const passed = relayed?.count ?? 0;
   if (failed > 0)
     return relayed
       ? t`${failed} of ${count} requests failed, and ${passed} got an answer through ${proxies}.`

@@ -21,6 +21,8 @@ export interface Partition {
 /** Returns true if a pair counts as cut in both directions, in addition to the real cuts. */
 export type AlsoCut = (a: string, b: string) => boolean;
 
+const LETTERS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ';
+
 type Topology = Pick<Snapshot, 'machines' | 'links' | 'quorum'>;
 
 /** Returns the partitions in node order. Nodes that are off belong to none; a disconnected node is alone. */
@@ -51,7 +53,7 @@ export function partitionsOf(snapshot: Topology, alsoCut: AlsoCut = () => false)
     partitions.push(partition);
   }
   return partitions.map((partition, index) => ({
-    letter: String.fromCharCode(65 + (index % 26)),
+    letter: LETTERS.charAt(index % LETTERS.length),
     machines: snapshot.machines.map(({ name }) => name).filter((name) => partition.has(name)),
     ...verdictOf(snapshot, partition, areLinked),
   }));

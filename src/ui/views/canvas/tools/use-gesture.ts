@@ -1,6 +1,6 @@
 /**
- * Pointer input that works the same in every view: drawing with a tool (or with Alt or Shift held), Shift-click to select several
- * objects, dragging a task, and a long press for the context menu.
+ * Pointer input that works the same in every view: drawing with a tool (or with Alt or Shift held), Shift-click to
+ * select several objects, dragging a task, and a long press for the context menu.
  */
 
 import { useEffect, useState } from 'react';
@@ -35,7 +35,8 @@ const closest = ({ target }: Event, selector: string): Element | null =>
 
 function toolFor(event: PointerEvent): Tool | null {
   if (closest(event, '[data-tool-panel]')) return null;
-  const tool = useTools.getState().tool ?? (event.altKey ? 'scissors' : event.shiftKey ? 'lasso' : null);
+  const shiftTool = event.shiftKey ? 'lasso' : null;
+  const tool = useTools.getState().tool ?? (event.altKey ? 'scissors' : shiftTool);
   return tool === 'scissors' && !hasCapability('faults') ? null : tool;
 }
 

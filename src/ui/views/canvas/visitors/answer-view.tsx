@@ -45,7 +45,8 @@ export function AnswerView({ application, onOpen }: Props): JSX.Element {
 function Content({ answer, versions }: { answer: SeenAnswer; versions: SeenAnswer['bar'] | null }): JSX.Element {
   const { bar, count, version } = answer;
   // The result page draws equal halves before the first vote.
-  const parts = versions ?? (bar?.length ? (count?.value === 0 ? [] : bar) : null);
+  const pageParts = count?.value === 0 ? [] : bar;
+  const parts = versions ?? (bar?.length ? pageParts : null);
   const items = count && itemCount(count.value, count.items);
   // The database's count beside it can be newer.
   const footer = [items && (bar?.length ? t`${items} last seen` : items), !versions && version]
