@@ -17,6 +17,7 @@ import { TUNNEL_PARTS, type TunnelCrossing, tunnelCrossingOf } from './tunnel-cr
 
 export interface PacketModel {
   mechanisms: Mechanism[];
+  /** The packet's passage through the VXLAN tunnel, or null if it does not enter one. */
   crossing: TunnelCrossing | null;
   /** The packet goes from the server to the caller. */
   isBack: boolean;
@@ -32,7 +33,7 @@ export function packetModel(route: Route, followed: Followed | null): PacketMode
   const reused = followed?.exchange.reused;
   const step = followed?.step.kind === 'recap' ? undefined : followed?.step;
   const isBack = step !== undefined && goesBack(step);
-  // The route describes only the first packet of a connection.
+  // The route describes only a connection's first packet. A reply, or a packet on a reused one, has its step's hops.
   const laterPacketStep = isBack || reused ? (step ?? followed?.story.steps[0]) : undefined;
   const hops = laterPacketStep?.hops ?? route.attempt;
   const hasArrived = laterPacketStep !== undefined && laterPacketStep.kind !== 'drop';
@@ -47,7 +48,8 @@ export function packetModel(route: Route, followed: Followed | null): PacketMode
   const ids = mechanisms.map(({ id }) => id);
   // A failure is marked on the wire, or else at the last mechanism that the packet has reached.
   const lastReached = isBack ? 'entry' : ids.findLast((id) => id !== 'dns' || route.attempt.length === 0);
-  const failed = crossing?.loss ? 'wire' : route.drop || route.status === 'failed' ? lastReached : undefined;
+  const failedOffWire = route.drop || route.status === 'failed' ? lastReached : undefined;
+  const failed = crossing?.loss ? 'wire' : failedOffWire;
   const isOnNode = route.drop?.segment !== 'to-entry';
   const local = bridge ? { after: bridge.after } : (isOnNode && (laterPacketStep ?? step)?.addresses) || null;
   return { mechanisms, crossing, isBack, local, failed, current: step ? mechanismsPassedIn(step, ids, failed) : [] };

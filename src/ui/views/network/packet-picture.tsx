@@ -85,6 +85,7 @@ export function PacketPicture({ route }: { route: Route }): JSX.Element {
     </div>
   );
   const node = client ?? '';
+  const lookupPlace = (): string => (client ? t`on ${node}` : t`on the client`);
   // The name was looked up somewhere else than on the node that is drawn first.
   const isElsewhere = entry === null || client !== entry;
   const backends = balancing && !isCompact ? backendsAt(snapshot, balancing) : [];
@@ -100,7 +101,7 @@ export function PacketPicture({ route }: { route: Route }): JSX.Element {
         <div className="packet-host">
           <div className="packet-lookups">
             <div data-elsewhere={(entry !== null && isElsewhere && mechanismOf('dns') !== undefined) || undefined}>
-              {renderLabel('dns', isElsewhere ? (client ? t`on ${node}` : t`on the client`) : undefined)}
+              {renderLabel('dns', isElsewhere ? lookupPlace() : undefined)}
             </div>
             <div>
               {renderLabel('entry')}

@@ -52,8 +52,8 @@ function Step({ followed, note, hasDetails }: { followed: Followed; note?: strin
   const { snapshot } = useViewContext();
   const { step, index } = followed;
   const { content, tunnel } = packetLabel(followed, snapshot);
-  const means = step.kind === 'balance' ? placeName(step.way.at(-1)!, snapshot) : tunnel;
-  const details = [step.kind === 'lookup' || step.kind === 'drop' ? content.replace('✕ ', '') : means, note];
+  const balancerOrTunnel = step.kind === 'balance' ? placeName(step.way.at(-1)!, snapshot) : tunnel;
+  const details = [step.kind === 'lookup' || step.kind === 'drop' ? content.replace('✕ ', '') : balancerOrTunnel, note];
   return (
     <li className="flex gap-1.5">
       <span data-step-number={step.kind} className="static! flex-none translate-none! self-start">

@@ -41,14 +41,14 @@ export function sceneOf(
   const { balancers = [], endpoints = [] } = snapshot.network ?? {};
   const steps = drawn?.story.steps ?? [];
   const plan = columnPlan(snapshot, shown.machines, asked);
-  const looks = allServiceStyles(snapshot);
+  const styles = allServiceStyles(snapshot);
   const overlay = plan.networks.find(({ name }) => name === subject.network);
   const endpointOf = new Map(endpoints.map((one) => [one.container, one]));
   const isOfShownService = ({ serviceId: id, container }: Tile): boolean =>
     serviceId !== undefined && (id ?? endpointOf.get(container ?? '')?.service) === serviceId;
   // A client of a published port never meets the tasks' addresses.
   const hasAddresses = route ? route.via === 'vip' || route.via === 'direct' || route.via === 'none' : !subject.port;
-  const tiles = tilesByMachine(snapshot, shown, looks, {
+  const tiles = tilesByMachine(snapshot, shown, styles, {
     detailsOf(_host, tile) {
       const endpoint = hasAddresses && isOfShownService(tile) && tile.canBeKilled && endpointOf.get(tile.container!);
       const text = endpoint && addressOn(endpoint, subject.network);
@@ -61,7 +61,7 @@ export function sceneOf(
       ({ machine, service, network }) => machine === node.name && service === serviceId && network === overlay?.id,
     );
     return {
-      ...withRouteStops(node, steps, plan.networks, snapshot, looks),
+      ...withRouteStops(node, steps, plan.networks, snapshot, styles),
       balancer: node.power ? balancer : undefined,
     };
   });

@@ -116,7 +116,8 @@ function requestOf(snapshot: Snapshot, choices: SubjectInputs): Pick<Subject, 'r
     picked,
     (one) => routeOf(snapshot, one).service?.id === askedId,
   );
-  const flow = (isDetailOpen || selection?.startsWith('flow:') ? null : failure) ?? traced ?? sample;
+  const isUserInspecting = isDetailOpen || selection?.startsWith('flow:');
+  const flow = (isUserInspecting ? null : failure) ?? traced ?? sample;
   const yieldsToCaption = !traced && !picked && !isDetailOpen && isCaptionBusy(snapshot);
   if (!flow || yieldsToCaption) return { route: null, source: 'none' };
   return { route: routeOf(snapshot, flow), source: traced ? 'traced' : 'background' };
@@ -138,8 +139,10 @@ function isChosen(
   return source === 'followed' || source === 'copy' || Boolean(isDetailOpen || isAsked);
 }
 
-const outdatedReasonOf = (snapshot: Snapshot, route: Route): Subject['lapse'] =>
-  hasPathFailedSince(snapshot, route) ? 'failed' : isOutdated(snapshot, route) ? 'ended' : null;
+function outdatedReasonOf(snapshot: Snapshot, route: Route): Subject['lapse'] {
+  if (hasPathFailedSince(snapshot, route)) return 'failed';
+  return isOutdated(snapshot, route) ? 'ended' : null;
+}
 
 const balancerForPort = ({ network }: Snapshot, port: number | undefined): BalancerView | undefined =>
   network?.balancers.find(({ ports }) => ports.some(({ published }) => published === port));

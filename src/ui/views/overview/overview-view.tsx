@@ -75,6 +75,7 @@ export function Overview(): JSX.Element {
     </Suspense>
   );
 
+  // Without a layout, the cluster is too large for cards, and the map is shown.
   const picture = layout ? (
     <div className="relative" style={{ zoom }}>
       <ShownList value={list}>

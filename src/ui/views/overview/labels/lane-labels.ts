@@ -34,7 +34,7 @@ export function laneLabels(layout: Layout, measure: Measure): LabelRequest[] {
   return [...titles(layout, measure), ...restoreButton(layout, measure), ...crosses, ...messageNames(layout, measure)];
 }
 
-/** Yields boxes centred on a line: first at `fraction` of its length, then alternately after and before that. */
+/** Yields boxes centred on a line: first at `fraction` of its length, then 6, -6, 12, -12, … pixels from there. */
 export function* boxesAlong(line: Polyline, fraction: number, label: Omit<TextBox, 'x' | 'y'>): Generator<TextBox> {
   const length = lengthOf(line);
   for (let shift = 0; shift < length; shift = shift > 0 ? -shift : 6 - shift) {
@@ -78,15 +78,8 @@ function restoreButton(layout: Layout, measure: Measure): LabelRequest[] {
 /** Names the kinds of messages on the arcs. A low strip or a sideways diagram has no space for that. */
 function messageNames(layout: Layout, measure: Measure): LabelRequest[] {
   const { legend, leader, nodes, isSending } = layout.model;
-  if (
-    !leader ||
-    isSending ||
-    layout.openLeader ||
-    layout.isSideways ||
-    layout.arcTop < layout.title.h ||
-    nodes.some(({ rank }) => rank)
-  )
-    return [];
+  const lacksSpace = layout.openLeader || layout.isSideways || layout.arcTop < layout.title.h;
+  if (!leader || isSending || lacksSpace || nodes.some(({ rank }) => rank)) return [];
   return legend.flatMap(({ mark, text }): LabelRequest | [] => {
     const isOfRaft = mark !== 'node-heartbeat';
     const open = nodes.filter(({ session }) => session?.state === 'open');

@@ -81,7 +81,7 @@ export function footerItemsOf(
     candidates.push({ is: 'files', key: `${held.kind} ${held.isGone}`, files: held, text, h: LINE_HEIGHT });
   }
   for (const note of node.notes.filter(({ kind }) => kind === 'plate')) {
-    // A sentence wraps. A label may lose its key.
+    // A sentence wraps, which wastes about a quarter. A label may lose its key: "zone=east" becomes "east".
     const lines = note.icon || !note.text.includes(' ') ? 1 : Math.ceil((1.25 * plainWidthOf(note.text)) / w);
     const wordings = [note.text, note.text.replace(/^[^=]*=/, '')];
     const text = lines > 1 ? note.text : firstThatFits(wordings, w - (note.icon ? ICON.line : 0), plainWidthOf);
@@ -93,7 +93,9 @@ export function footerItemsOf(
   for (const one of candidates) {
     const words = space.isSideways ? inlineTextOf(one) : null;
     const itemWidth = words === null ? w : Math.min(w, Math.ceil(boldWidthOf(words)) + ICON.line + 8);
-    const [left, y] = x + itemWidth > w ? [0, h] : [x, top];
+    const opensLine = x + itemWidth > w;
+    const left = opensLine ? 0 : x;
+    const y = opensLine ? h : top;
     if (y + one.h > space.h) continue;
     fixtures.push({ ...one, w: itemWidth });
     x = left + itemWidth + FOOTER_ITEM_GAP;
@@ -118,10 +120,8 @@ function missedHeartbeatsItem(
   const heartsBesideText = heartsWithin(w - ruler(texts.at(-1) ?? '') - HEART_TEXT_GAP);
   const hearts = heartsBesideText >= MIN_HEARTS ? heartsBesideText : heartsWithin(w);
   const beside = firstThatFits(texts, w - hearts * HEART_WIDTH - HEART_TEXT_GAP, ruler);
-  const text =
-    beside ??
-    (mayWrap ? firstThatFits([...texts, ...(isCounting ? [TIME_PLACEHOLDER] : [])], w, ruler) : undefined) ??
-    '';
+  const textsBelow = isCounting ? [...texts, TIME_PLACEHOLDER] : texts;
+  const text = beside ?? (mayWrap ? firstThatFits(textsBelow, w, ruler) : undefined) ?? '';
   return { is: 'missed', key: 'missed', count, limit, hearts, text, h: LINE_HEIGHT * (text && !beside ? 2 : 1) };
 }
 
@@ -139,7 +139,8 @@ function inlineTextOf(item: UnsizedItem): string | null {
   if (item.h > LINE_HEIGHT || item.is === 'missed') return null;
   if (item.is === 'volume') return `${item.name} ${item.state}`;
   if (item.is === 'certificate') return item.lines.join('');
-  return item.is === 'detail' ? item.detail.text : 'text' in item ? item.text : null;
+  if (item.is === 'detail') return item.detail.text;
+  return 'text' in item ? item.text : null;
 }
 
 /** A volume loses its stack's prefix first, then its remark, and then its name. */

@@ -91,6 +91,7 @@ function continueOverNetwork(
   const lane = layout.lanes.get(network ?? '');
   if (!destination || lane === undefined) return routeWithoutTarget(start);
   const line = [...start, projectOnto(layout, start.at(-1)!, lane)];
+  // `share` is a position along the card's edge: 0 is its start, and 1 its end.
   const endingAt = (card: Card, share: number): RequestRoute =>
     routeWithoutTarget([...line, projectOnto(layout, pointOnPortEdge(layout, card, share), lane)]);
   const cards = [...layout.cards.values()];
@@ -130,6 +131,6 @@ function endpointOf(
   const placed = card && findPlacedTile(card, (one) => one.container === container);
   if (!card || !tile || !placed) return null;
   // Without a visible wire, only the path's last point is kept: the one on the lane.
-  const from = isTraced || card.rails.length > 0 ? 0 : -1;
-  return { card, placed, tile, wireTo: (network) => pathToNetwork(layout, card, placed, network)?.slice(from) ?? null };
+  const firstKept = isTraced || card.rails.length > 0 ? 0 : -1;
+  return { card, placed, tile, wireTo: (id) => pathToNetwork(layout, card, placed, id)?.slice(firstKept) ?? null };
 }

@@ -35,12 +35,13 @@ export interface CardPlan extends Head {
 const LARGE_CARD = { w: 100, h: 70 } as const;
 /** The room for a state beside a task's name. */
 const STATE_WIDTH = 80;
+const MIN_STATUS_WIDTH = 70;
 
 export function planCard(scene: Scene, node: MapNode, view: ViewTransform): CardPlan {
   const box = cardBox(scene, node.name, view);
   const { badge, name, status, body } = planHead(node, box, scene.measure);
-  const lines =
-    body.w >= LARGE_CARD.w ? Math.floor(Math.min(body.h - TILE_SIZES.large.height, body.h / 2) / LINE_HEIGHT) : 0;
+  const maxFootHeight = Math.min(body.h - TILE_SIZES.large.height, body.h / 2);
+  const lines = body.w >= LARGE_CARD.w ? Math.floor(maxFootHeight / LINE_HEIGHT) : 0;
   const noteTexts = lines > 0 ? node.notes.flatMap(({ kind, text }) => (kind === 'plate' ? text : [])) : [];
   const foot = lines > 0 ? [...node.meters.map(({ label }) => label), ...noteTexts].slice(0, lines) : [];
   const tileArea = { ...body, h: Math.max(1, body.h - foot.length * LINE_HEIGHT) };
@@ -56,7 +57,8 @@ function planHead({ name, isManager, tone, conditions, line }: MapNode, box: Box
   const isPlainWorker = !isManager && tone === 'member' && conditions.length === 0;
   const isLarge = box.w >= LARGE_CARD.w && box.h >= LARGE_CARD.h;
   const hasName = box.w >= 54 && box.h >= (isManager ? 25 : 30);
-  const pad = isLarge ? 6 : hasName ? 4 : Math.min(2, box.h / 5, box.w / 5);
+  const smallPad = hasName ? 4 : Math.min(2, box.h / 5, box.w / 5);
+  const pad = isLarge ? 6 : smallPad;
   const { x, y, w, h } = { x: box.x + pad, y: box.y + pad, w: box.w - 2 * pad, h: box.h - 2 * pad };
   const areaBelow = (used: number): Box => ({ x, y: y + used, w, h: h - used });
   if (!hasName) {
@@ -65,9 +67,10 @@ function planHead({ name, isManager, tone, conditions, line }: MapNode, box: Box
     return { badge: isPlainWorker || badgeSize < 12 ? undefined : badge, body: areaBelow(0) };
   }
   const isWide = w >= 170;
-  const badgeSize = isLarge ? CARD_FORMS.narrow.badge : isWide && h >= 48 ? 20 : LINE_HEIGHT;
-  const badge =
-    isLarge || !isPlainWorker || w >= 72 ? { x, y: y + Number(isLarge), w: badgeSize, h: badgeSize } : undefined;
+  const smallBadgeSize = isWide && h >= 48 ? 20 : LINE_HEIGHT;
+  const badgeSize = isLarge ? CARD_FORMS.narrow.badge : smallBadgeSize;
+  const hasBadge = isLarge || !isPlainWorker || w >= 72;
+  const badge = hasBadge ? { x, y: y + Number(isLarge), w: badgeSize, h: badgeSize } : undefined;
   const left = badge ? badgeSize + (badgeSize > LINE_HEIGHT ? 6 : 3) : 0;
   const type = isLarge || isWide ? CARD_FORMS.narrow.type : SMALL_FONT_SIZE;
   const first = { x: x + left, y: y - Number(isLarge), w: w - left, h: isLarge ? LINE_HEIGHT : badgeSize };
@@ -75,7 +78,7 @@ function planHead({ name, isManager, tone, conditions, line }: MapNode, box: Box
   if (isLarge)
     return { ...head, status: { ...first, y: y + LINE_HEIGHT - 2 }, body: areaBelow(CARD_FORMS.slim.head + 2) };
   const nameWidth = isWide ? measure(name, type, 700) + 8 : w;
-  if (first.w - nameWidth >= 70)
+  if (first.w - nameWidth >= MIN_STATUS_WIDTH)
     return {
       ...head,
       status: { ...first, x: first.x + nameWidth, w: first.w - nameWidth },

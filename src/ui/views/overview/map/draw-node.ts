@@ -18,8 +18,8 @@ export function cardStyle(
 ): { fill: string; edge: StrokeStyle } {
   const fill = tone === 'failed' ? palette.dangerSoft : palette.card;
   const isDashed = tone === 'failed' || tone === 'unreachable';
-  if (isDashed || (line.tone === 'danger' ? !plan?.status : tone === 'down'))
-    return { fill, edge: { color: palette.danger, width: 1.5, isDashed } };
+  const hasUnwrittenFault = line.tone === 'danger' ? !plan?.status : tone === 'down';
+  if (isDashed || hasUnwrittenFault) return { fill, edge: { color: palette.danger, width: 1.5, isDashed } };
   const color = !plan?.badge && (tone === 'leader' || tone === 'candidate') ? palette.accent : palette.nodeEdge;
   // A line of one pixel is several times cheaper to draw than a wider one.
   return { fill, edge: { color, width: plan?.status ? 1.25 : 1, isDashed: tone === 'outside' } };
@@ -46,7 +46,8 @@ function drawBadge(frame: PaintContext, node: MapNode, { badge, status }: CardPl
   const { accent, card, danger, nodeEdge, onInverse, t2 } = frame.palette;
   const role = roleOf(node);
   const condition = role === 'worker' && !status ? node.conditions[0] : undefined;
-  const usual = role === 'off' || role === 'failed' ? danger : role === 'leader' || node.isManager ? accent : t2;
+  const healthyColor = role === 'leader' || node.isManager ? accent : t2;
+  const usual = role === 'off' || role === 'failed' ? danger : healthyColor;
   const color = condition ? frame.palette[conditionNote(condition).tone] : usual;
   const edge = { color: color === t2 ? nodeEdge : color, width: role === 'candidate' ? 3 : 1 };
   drawBox(frame, badge, badge.h / 2, role === 'leader' ? accent : card, edge);

@@ -29,8 +29,8 @@ export function tileStyle(tile: MapTile, frame: PaintContext, size: TileSize): T
   const styles = cached(stylesByFrame, frame, () => new Map<string, TileStyle>());
   return cached(styles, `${tile.look} ${tile.hueIndex} ${tile.outdated} ${size}`, () => {
     const paint = taskPaint(tile, size === 'square', theme, (token) => palette[token]);
-    const speck =
-      tile.look === 'running' ? paint.surface : TASK_LOOKS[tile.look].isAlarming ? palette.danger : palette.line2;
+    const notRunningColor = TASK_LOOKS[tile.look].isAlarming ? palette.danger : palette.line2;
+    const speck = tile.look === 'running' ? paint.surface : notRunningColor;
     return { ...paint, size, speck, isMarked: serviceIdentity(tile.hueIndex, theme).striped };
   });
 }
@@ -68,10 +68,12 @@ function drawFace(frame: PaintContext, { kind, look }: Tile, box: Box, style: Ti
   const chip = size === 'square' ? box : { x: box.x + inset, y: box.y + (box.h - side) / 2, w: side, h: side };
   if (icon && size !== 'square') drawBox(frame, chip, side * 0.29, style.chip);
   if (icon) drawIcon(frame, icon === 'state' ? `state ${look}` : `kind ${kind}`, chip, 0.64, style.chipInk);
-  const left = size === 'square' ? 0 : icon ? inset + side + spacing : 6;
+  const textInset = icon ? inset + side + spacing : 6;
+  const left = size === 'square' ? 0 : textInset;
   const hasStateBelow = size === 'large' && state !== '';
-  const h = Math.min(15, box.h / (lines.length + Number(hasStateBelow)));
-  const row = { ...box, x: box.x + left, y: box.y + (box.h - h * (lines.length + Number(hasStateBelow))) / 2, h };
+  const rowCount = lines.length + Number(hasStateBelow);
+  const h = Math.min(15, box.h / rowCount);
+  const row = { ...box, x: box.x + left, y: box.y + (box.h - h * rowCount) / 2, h };
   const name = { color: style.ink, weight: 700, size: type, align: size === 'square' ? 0.5 : 0 } as const;
   const [nameWidth = 0] = lines.map((line, index) => drawText(frame, [line], { ...row, y: row.y + index * h }, name));
   const stateBox = hasStateBelow ? { ...row, y: row.y + lines.length * h } : { ...row, x: row.x + nameWidth };

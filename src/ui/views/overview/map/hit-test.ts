@@ -15,7 +15,8 @@ export const MIN_CLICKABLE_TILE = 8;
 export function objectAt(scene: Scene, view: ViewTransform, point: Point, tolerance: number): ObjectRef | null {
   const nearest = <Item>(items: readonly Item[], boxAt: (item: Item, index: number) => Box): Item | undefined => {
     const distances = items.map((item, index) => distanceTo(boxAt(item, index), point));
-    return items[distances.indexOf(distances.reduce((least, one) => Math.min(least, one), tolerance))];
+    const shortest = distances.reduce((least, one) => Math.min(least, one), tolerance);
+    return items[distances.indexOf(shortest)];
   };
 
   const pendingTile = nearest(scene.tray?.tiles ?? [], ({ box }) => box);

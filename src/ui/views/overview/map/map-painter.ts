@@ -44,7 +44,7 @@ const marksOf = ({ snapshot, time }: ClusterState): MessageMark[] =>
 export class MapPainter {
   width = 0;
   height = 0;
-  #density = 1;
+  #pixelRatio = 1;
   readonly #lower: CanvasRenderingContext2D;
   readonly #upper: CanvasRenderingContext2D;
   readonly #canvases: HTMLCanvasElement[];
@@ -92,8 +92,10 @@ export class MapPainter {
   }
 
   resize(width: number, height: number, pixelRatio: number): void {
-    if (width === this.width && height === this.height && pixelRatio === this.#density) return;
-    [this.width, this.height, this.#density] = [width, height, pixelRatio];
+    if (width === this.width && height === this.height && pixelRatio === this.#pixelRatio) return;
+    this.width = width;
+    this.height = height;
+    this.#pixelRatio = pixelRatio;
     for (const canvas of this.#canvases) {
       canvas.width = Math.round(width * pixelRatio);
       canvas.height = Math.round(height * pixelRatio);
@@ -129,7 +131,6 @@ export class MapPainter {
     this.#painting.request();
   }
 
-  /** Returns the object at a point of the map. */
   at(point: Point, tolerance: number): ObjectRef | null {
     return this.#scene && objectAt(this.#scene, this.#view, point, tolerance);
   }

@@ -240,12 +240,13 @@ export function keyAction(
   const goTo = (other: Line | undefined): KeyCommand => ({ kind: 'go', ref: other?.ref });
   const toggle: KeyCommand = { kind: 'toggle', open: !line.expanded };
   const activate: KeyCommand = line.ref.startsWith('outline:') ? toggle : { kind: 'menu' };
+  const openIfClosed = line.expanded === false ? toggle : null;
   const commands: Record<string, KeyCommand | null> = {
     ArrowDown: goTo(lines[index + 1]),
     ArrowUp: goTo(lines[index - 1]),
     Home: goTo(lines[0]),
     End: goTo(lines.at(-1)),
-    ArrowRight: line.expanded ? goTo(lines[index + 1]) : line.expanded === false ? toggle : null,
+    ArrowRight: line.expanded ? goTo(lines[index + 1]) : openIfClosed,
     ArrowLeft: line.expanded ? toggle : line.parent && { kind: 'go', ref: line.parent },
     Enter: activate,
     ' ': activate,

@@ -85,12 +85,12 @@ function drawRaftBand(frame: PaintContext, fill: string): void {
   }
 }
 
-/** Draws the session line, and one vertical line ("drop") from it to the lowest node of each column. */
+/** Draws the line of the nodes' sessions with the leader, and a vertical "drop" from it along each column of cards. */
 function drawSessions(frame: PaintContext): void {
   const { scene, view, palette } = frame;
   const { positions, leader, nodes } = scene;
   const edge = { color: palette.line2, width: 1, isDashed: leader === null };
-  const lowest = new Map<string, NodeBox>();
+  const lastOfColumn = new Map<string, NodeBox>();
   const cutOff = hostsCutOffFromLeader(scene);
   for (const { name, session } of nodes) {
     if ((!session && name !== leader) || cutOff.has(name)) continue;
@@ -98,13 +98,13 @@ function drawSessions(frame: PaintContext): void {
     const column = `${place.isManager} ${place.drop}`;
     // Between tiny cards a drop would fill the gap, so it ends at the first row.
     const hasGap = place.isManager || (place.x - place.drop) * view.k >= 2.5;
-    const lineEnd = lowest.get(column);
+    const lineEnd = lastOfColumn.get(column);
     const isLower = lineEnd !== undefined && place.y > lineEnd.y;
-    if (!lineEnd || (hasGap ? isLower : !isLower)) lowest.set(column, place);
+    if (!lineEnd || (hasGap ? isLower : !isLower)) lastOfColumn.set(column, place);
     if (hasGap)
       drawLine(frame, sessionDrop(positions, view, place).slice(0, 2), name === leader ? { ...edge, width: 3 } : edge);
   }
-  const drops = [...lowest.values()].map((place) => sessionDrop(positions, view, place));
+  const drops = [...lastOfColumn.values()].map((place) => sessionDrop(positions, view, place));
   for (const drop of drops) drawLine(frame, drop, edge);
   drawLine(
     frame,

@@ -177,10 +177,8 @@ function drawMessage(
   const { kind, hueIndex, phase } = flight;
   const label = flight.label && (at.leftwards ? `← ${flight.label}` : `${flight.label} →`);
   const isLost = phase === 'rests';
-  const box =
-    label && !isLost && labels.length < MAX_SHOWN.labels
-      ? reserveBox(frame, labels, at, scene.measure(label, SMALL_FONT_SIZE, 700) + 16, 22)
-      : null;
+  const wantsLabel = label && !isLost && labels.length < MAX_SHOWN.labels;
+  const box = wantsLabel ? reserveBox(frame, labels, at, scene.measure(label, SMALL_FONT_SIZE, 700) + 16, 22) : null;
   const mark = box ?? boxAround(at, label ? 14 : 10);
   if (!box && labels.some((other) => overlaps(other, mark))) return;
   if (isLost) {

@@ -75,8 +75,8 @@ export function markFrame(context: MarkContext, clock: FrameInput): MarkFrame {
   const isBusy =
     context.hasSubject || layout.model.islands.length > 0 || (isCrowded && !layout.model.drawings.includes('requests'));
   // The clients' requests get no labels while anything else needs attention. A story in its `recap` has ended.
-  const isCalmed =
-    layout.model.isCalmed || isBusy || fadesRoutineTraffic || (snapshot.story?.phase.is ?? 'recap') !== 'recap';
+  const isNarrating = (snapshot.story?.phase.is ?? 'recap') !== 'recap';
+  const isCalmed = layout.model.isCalmed || isBusy || fadesRoutineTraffic || isNarrating;
   const isCurrent = ({ request }: RequestMark): boolean => request.kind !== 'typed' || request.endedAt >= requestsFrom;
   const requests =
     chosenRequests.length > 0 ? chosenRequests : requestMarks(snapshot, speed, isCalmed).filter(isCurrent);
@@ -211,16 +211,7 @@ function leaderTaskParts(
   if (!at || sent.some(({ newTasks }) => newTasks?.includes(task))) return {};
   const data = { flight: 'passage', layer: 'managers', from: leader, to: leader };
   const style = coloursOf(hueIndex, theme);
-  return {
-    sprite: {
-      key: `passage ${task}`,
-      className: 'overview-flight',
-      data,
-      style,
-      text: label,
-      at,
-    },
-  };
+  return { sprite: { key: `passage ${task}`, className: 'overview-flight', data, style, text: label, at } };
 }
 
 /**
@@ -258,10 +249,11 @@ function requestParts(
   // Of several ports, only one may fail.
   const port =
     request.failure && (layout.cards.get(entry ?? '')?.node.ports.length ?? 0) > 1 ? `:${request.target.port} ` : '';
+  const routineClass = kind === 'typed' ? '' : ' routine';
   const sprite: MovingLabel = {
     key,
     isOptional: !hasArrived || !isLabelled || (kind !== 'typed' && request.endedAt !== clock.now),
-    className: `overview-flight${hasArrived && mark.hasFailed ? ' failed' : kind === 'typed' ? '' : ' routine'}`,
+    className: `overview-flight${hasArrived && mark.hasFailed ? ' failed' : routineClass}`,
     data: { flight, layer: 'network', from: entry ?? '', to: server?.container ?? '' },
     text: hasArrived && hasFailed ? `✕ ${port}${outcome}`.trim() : label,
     ...place,

@@ -67,16 +67,13 @@ export function cardDetails(requested: RequestedDrawings, machine: MachineView, 
   if (!node) return [...images, ...linesIf(requested.trust, 'ban', [t`refused`])];
   const { rootRotation, rootDigest, secrets } = snapshot.cluster;
   const ca = rootDigest.slice(-4);
+  const isSignedByThatCa = !rootRotation || rootRotation.waiting?.includes(node.id);
   // A manager that is cut off may lack the latest entries.
   const stored = node.manager?.reachability === 'reachable' ? secrets?.map((name) => t`Raft log: ${name}`) : [];
   return [
     ...images,
     ...linesIf(requested.store, 'lock', stored),
-    ...linesIf(
-      requested.trust,
-      'signature',
-      !rootRotation || rootRotation.waiting?.includes(node.id) ? [t`by CA ${ca}`] : [],
-    ),
+    ...linesIf(requested.trust, 'signature', isSignedByThatCa ? [t`by CA ${ca}`] : []),
     ...linesIf(requested.trust, 'lock', machine.sessionWith ? [t`mutual TLS`] : []),
     ...linesIf(requested.trust, 'key', node.manager ? [t`CA key`] : []),
   ];

@@ -75,23 +75,22 @@ function heldVolume(volume: VolumeView, host: string, { findings = [], services,
   const isNew = taskMoves.some(({ to, hadOwn }) => to === host && !hadOwn);
   const isLeftBehind = taskMoves.some(({ from, also }) => from === host || also?.includes(host));
   const hasData = (one: VolumeView): boolean => one.name === name && (one.contents?.count ?? 0) > 0;
-  const isEmpty = !contents || (!hasData(volume) && (isNew || machines.some(({ volumes }) => volumes?.some(hasData))));
+  const onAnyNode = (test: (one: VolumeView) => boolean): boolean => machines.some((one) => one.volumes?.some(test));
+  const isEmpty = !contents || (!hasData(volume) && (isNew || onAnyNode(hasData)));
   const hasRows = (one: VolumeView): boolean => one.name === name && one.contents?.unit === 'row';
   // Bare tables count as data only while no other node has rows in them.
-  const lacksRows = contents?.unit === 'table' && machines.some(({ volumes }) => volumes?.some(hasRows));
-  const isSmaller = machines.some(({ volumes }) =>
-    volumes?.some((one) => one.name === name && (one.contents?.count ?? 0) > (contents?.count ?? 0)),
-  );
+  const lacksRows = contents?.unit === 'table' && onAnyNode(hasRows);
+  const isSmaller = onAnyNode((one) => one.name === name && (one.contents?.count ?? 0) > (contents?.count ?? 0));
   const amount = isEmpty ? t`empty` : contentsText(lacksRows ? { unit: 'row', count: 0 } : contents);
   const remark = shared ? t`shared` : isLeftBehind ? t`left behind` : isNew ? t`new` : '';
   const owner = services.find(({ mounts }) => mounts?.some(({ source }) => source === name));
+  const fillIfUsed = hasData(volume) && !(isNew && isSmaller) ? 'full' : 'some';
+  const amountMattersMore = isEmpty || lacksRows || (hasRows(volume) && !shared);
   return {
     name,
-    fill: isEmpty || lacksRows ? 'none' : hasData(volume) && !(isNew && isSmaller) ? 'full' : 'some',
+    fill: isEmpty || lacksRows ? 'none' : fillIfUsed,
     isShared: shared === true,
-    states: remark
-      ? [`${remark}, ${amount}`, isEmpty || lacksRows || (hasRows(volume) && !shared) ? amount : remark, amount]
-      : [amount],
+    states: remark ? [`${remark}, ${amount}`, amountMattersMore ? amount : remark, amount] : [amount],
     isSeparated: isLeftBehind || isNew,
     hueIndex: owner?.hueIndex ?? NO_SERVICE,
   };

@@ -22,6 +22,7 @@ export function legendEntries(
 ): LegendEntry[] {
   const { now, story, nodes, quorum } = snapshot;
   const phase = story?.phase.is ?? 'recap';
+  // A kind is new for a while after the first such event, but only once the caption has finished (`recap`).
   const isNew = (first: TraceEvent['kind']): boolean =>
     phase === 'recap' && now < (events.find(({ kind }) => kind === first)?.at ?? -NAMED_DURATION) + NAMED_DURATION;
   const legend: LegendEntry[] = [];
@@ -31,7 +32,8 @@ export function legendEntries(
       legend.push({ mark: 'heartbeat', text: t`Raft heartbeat` });
   }
   const isSessionNew = nodes.length > 1 && isNew('node.joined') && isIntroduced('heartbeat');
-  if ((requested.session ?? requested['node-heartbeat']) !== undefined || isSessionNew)
+  const isSessionRequested = (requested.session ?? requested['node-heartbeat']) !== undefined;
+  if (isSessionRequested || isSessionNew)
     legend.push({ mark: 'node-heartbeat', text: t`heartbeats to the leader, tasks back` });
   return legend;
 }

@@ -30,6 +30,7 @@ export interface NodeModel extends WiredNode {
   session: Session | null;
   /** Another node will be marked Down first, so this one shows no countdown, unless a lesson is about heartbeats. */
   isDueLater: boolean;
+  /** The scheduler's verdict on this node, or null if none is shown. */
   rank: Rank | null;
   holdings: Holdings;
   details: Detail[];

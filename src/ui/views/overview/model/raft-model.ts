@@ -1,4 +1,4 @@
-/** The state of the Raft group, and the links between its members. */
+/** Words the managers' state, such as "Raft: 2 of 3 managers, quorum 2", and finds the links between them. */
 
 import { plural, t } from '@lingui/core/macro';
 import { hasNoRunningManager, workingQuorum } from '../../../../diagnosis/facts/working-quorum.ts';
@@ -31,6 +31,7 @@ export function raftOf(snapshot: Snapshot): RaftModel | null {
     if (!hasNoRunningManager(snapshot)) return null;
     return { titles: [t`Raft: no manager is running`], hasQuorum: false, links: [], isLone: false };
   }
+  // The managers do not tell the current state, so the snapshot's counts are outdated.
   if (stale) {
     const unknown = stale.cause === 'no-leader' ? t`Raft: no known leader` : t`Raft: state unknown`;
     const titles = [stale.cause === 'lost-quorum' && isIntroduced('quorum') ? t`Raft: quorum lost` : unknown];

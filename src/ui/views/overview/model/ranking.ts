@@ -33,13 +33,14 @@ export interface Rank {
 }
 
 const MAX_CHOSEN = 2;
+const USUAL_START_MICROS = 2e6;
 
 const isStartingUp = (task: TaskView): boolean =>
   task.state !== 'running' && !hasEnded(task.state) && !isWantedDown(task);
 
 /** A task that takes longer to start waits for its health check, which then is the thing to watch. */
 const awaitsHealthCheck = ({ state, since }: TaskView, { now }: Snapshot): boolean =>
-  state === 'starting' && now - since > 2e6;
+  state === 'starting' && now - since > USUAL_START_MICROS;
 
 /**
  * Returns the verdicts by host. The first few decisions are highlighted one by one. After that, a service's tasks that
@@ -99,19 +100,13 @@ export function ranksOf(
             task.nodeId === null &&
             isStartingUp(task),
         );
-      if (earlierPick) {
-        const gain = taskLabel(earlierPick.task, snapshot);
-        texts = gainTexts(1, gain);
-      }
+      if (earlierPick) texts = gainTexts(1, taskLabel(earlierPick.task, snapshot));
       const winsTie = given === 1 && rule === 'tie' && hasBeatenEqualNode(ranked, placement.ranking!);
       const metricText = texts[0]!;
       if (given > 0) texts = winsTie ? [t`wins the tie`] : choiceReasons(ranked, placement.ranking!, service);
       // The card still shows a task that is to be stopped, but the scheduler has not counted it.
-      if (
-        given > 0 &&
-        !winsTie &&
-        snapshot.tasks.some((one) => one.machine === host && one.state === 'running' && isWantedDown(one))
-      )
+      const isLeaving = (one: TaskView) => one.machine === host && one.state === 'running' && isWantedDown(one);
+      if (given > 0 && !winsTie && snapshot.tasks.some(isLeaving))
         texts = [plural(ranked[3], { one: 'keeps # task', other: 'keeps # tasks' })];
       ranks.set(host, {
         verdict: given > 0 ? 'chosen' : 'eligible',
@@ -190,8 +185,8 @@ export function gainTexts(given: number, gain?: string): string[] {
 }
 
 function rejection([, filter, text, , [reason]]: RejectedNode): Rank {
-  const state =
-    reason?.code === 'availability' ? reason.availability : reason?.code === 'not-ready' ? reason.state : null;
+  const unreadyState = reason?.code === 'not-ready' ? reason.state : null;
+  const state = reason?.code === 'availability' ? reason.availability : unreadyState;
   const texts = briefRejection(filter, reason);
   const condition = state === 'down' ? 'down' : state === 'drain' ? 'drained' : undefined;
   return { verdict: 'rejected', texts, condition, description: reason ? rejectionText(reason) : text, given: 0 };

@@ -12,7 +12,6 @@ export interface Session {
   state: 'open' | 'seeking' | 'broken';
   /** Present while the leader counts towards marking the node Down, and afterwards if the heartbeats are asked for. */
   missed?: { count: number; limit: number };
-
   /** The manager whose failure makes the node register again. */
   lostRelay?: string;
 }

@@ -28,6 +28,7 @@ const useDismissal = create(() => ({ sessionNumber: -1, flow: 0 }));
 
 /** Returns the list that a lesson or a click has asked for (`isAsked`), or else one that typed requests have opened. */
 export function useWantedList(): { list: BalancerId | null; isAsked: boolean } {
+  // Either overlay may name the balancer. '' turns an overlay on without naming one, and undefined means off.
   const subject = useDrawings(({ backends, gossip }) => backends || (gossip ?? backends));
   const isTyping = useDock(
     (state) => state.outputRows !== null || state.step?.holdsRows === true || isDockRaised(state),

@@ -62,12 +62,13 @@ function failureText(history: RequestHistory, loads: readonly LoadView[], now: M
   const recent = history.groups.filter(({ first }) => first.endedAt > now - window && first.endedAt <= now);
   const all = recent.reduce((sum, { count }) => sum + count, 0);
   const failed = recent.reduce((sum, { outcome, count }) => sum + (outcome === 'failed' ? count : 0), 0);
-  if (failed === 0 && !loads.some(({ failures }) => failures.some(({ lastAt }) => lastAt > now - window))) return null;
+  const hasJustFailed = ({ failures }: LoadView): boolean => failures.some(({ lastAt }) => lastAt > now - window);
+  if (failed === 0 && !loads.some(hasJustFailed)) return null;
   // A long run's intervals are too coarse for a share.
   return failed === 0 || 2 * history.interval > window ? t`Requests fail` : shareText(failed / all);
 }
 
-/** Rounds a share of failures to the nearest simple fraction. */
+/** Rounds a share of failures to the nearest simple fraction: 0.35 reads "1 in 3 requests fails". */
 export function shareText(share: number): string {
   if (share === 1) return t`Every request fails`;
   if (share > 0.85) return t`Most requests fail`;

@@ -140,13 +140,13 @@ const tallyText = (sent: number, failed: number): string =>
 
 function ConnectionTally({ sent, failed = 0, asDots }: Backend & { asDots: boolean }): JSX.Element | null {
   if (sent === undefined) return null;
-  const others = sent - failed;
+  const unfailed = sent - failed;
   return (
     <span role="img" aria-label={tallyText(sent, failed)}>
-      {(others > 0 || sent === 0) && (
-        <i className="backend-dots" style={{ width: 9 * (asDots ? Math.max(1, others) : 1) }} />
+      {(unfailed > 0 || sent === 0) && (
+        <i className="backend-dots" style={{ width: 9 * (asDots ? Math.max(1, unfailed) : 1) }} />
       )}
-      {((others > 0 && !asDots) || sent === 0) && others}
+      {((unfailed > 0 && !asDots) || sent === 0) && unfailed}
       {failed > 0 && (
         <span className="backend-mark" data-failed>
           <X aria-hidden="true" strokeWidth={4} />
