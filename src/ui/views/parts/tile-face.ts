@@ -112,12 +112,14 @@ function fitState(
 /** Returns the wordings of a tile's state, longest first. */
 function stateTextsOf({ look, states: all, isPlain, version, generation, holds, image }: Tile): string[] {
   // A replacement says that it is new, because a task never moves.
-  const states = !isPlain ? all : generation === 'new' ? [t`new`] : [];
+  const plainStates = isPlain && generation === 'new' ? [t`new`] : [];
+  const states = isPlain ? plainStates : all;
   // "Running" alone would not tell it from its replacement.
   if (look === 'stranded') return [all[0]!, t`old copy`, t`old`];
   if (look !== 'running') {
     // A task may have failed by its image's name, and not by its tag.
-    const versions = !version ? [] : look === 'failed' ? [image, image.replace(/^.*:/, ':'), version] : [version];
+    const imageNames = version && look === 'failed' ? [image, image.replace(/^.*:/, ':')] : [];
+    const versions = version ? [...imageNames, version] : [];
     return [...versions.flatMap((one) => states.map((state) => `${one} · ${state}`)), ...states];
   }
   const held = holds ? [heldDataText(holds)] : [];

@@ -128,7 +128,8 @@ const LONGEST_VERSION = 6;
 /** Returns the tag if it is short and has a digit, and else "old" or "new": both images may be tagged `latest`. */
 function versionOf(image: string, isOutdated: boolean): string {
   const tag = imageNames(image).at(-1)!;
-  return tag.length <= LONGEST_VERSION && /\d/.test(tag) ? tag : isOutdated ? t`old` : t`new`;
+  if (tag.length <= LONGEST_VERSION && /\d/.test(tag)) return tag;
+  return isOutdated ? t`old` : t`new`;
 }
 
 /**
@@ -147,7 +148,8 @@ export function containerTile(
   const known = service ? styleOf(service) : undefined;
   const initial = /^\d+$/.test(slot) ? slot : '';
   const withSlot = (prefix: string): string => (initial ? `${prefix}.${initial}` : prefix);
-  const name = service ? withSlot(service) : compose ? `${compose.service}-${compose.number}` : container.name;
+  const standaloneName = compose ? `${compose.service}-${compose.number}` : container.name;
+  const name = service ? withSlot(service) : standaloneName;
   const runs = machine.power && (container.state === 'running' || container.state === 'paused');
   return {
     ref: `container:${id}`,

@@ -44,6 +44,7 @@ export function LogTable({ managers, now, width }: Props): JSX.Element {
   const nextToCommit = leader?.raft.entries.find(
     ({ index, term }) => index > commit && (isRuleOff || term === leader.raft.term),
   );
+  // Managers may hold different entries ("versions") at one index, after a leader failed before replicating its own.
   const versions = columns.map(({ kind, to }) => (kind === 'entry' ? versionsAt(logs, to) : []));
   const conflict = columns.map(({ to }) => versionsAt(logs, to)).find(({ length }) => length > 1);
   return (
@@ -149,7 +150,8 @@ function RowHeader(props: { manager: Manager; leader: RaftView | null; now: Micr
   // While messages are held, time passes without heartbeats.
   const isSilent = peer && leader?.heldAt === undefined && now - peer.lastHeard > SILENT_AFTER;
   const role = useManagerSummary(name)?.role;
-  const status = isSilent ? t`No reply` : startsAtSnapshot(manager) ? t`Got a snapshot` : role;
+  const usualStatus = startsAtSnapshot(manager) ? t`Got a snapshot` : role;
+  const status = isSilent ? t`No reply` : usualStatus;
   return (
     <th
       scope="row"

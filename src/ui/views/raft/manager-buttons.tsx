@@ -24,6 +24,7 @@ interface Props {
 
 export function ManagerButtons({ manager, isOn, box, hasLabels }: Props): JSX.Element {
   const { name } = manager;
+  // Moves are offered while the user delivers Raft messages by hand (`raftHold`), or has selected this manager.
   const isManual = useCluster(
     ({ snapshot, selection }) => Boolean(snapshot?.raftHold) || selection === `machine:${name}`,
   );
@@ -31,14 +32,15 @@ export function ManagerButtons({ manager, isOn, box, hasLabels }: Props): JSX.El
   const hasLesson = useHasLesson();
   const isAllowed = useHiddenParts(({ hidden }) => !hidden.includes('moves'));
   // A square box has space for only the power button.
-  const hasMove = box.w !== box.h && isRunning(manager) && isAllowed && (isManual || hasLesson);
+  const isSquare = box.w === box.h;
+  const hasMove = !isSquare && isRunning(manager) && isAllowed && (isManual || hasLesson);
   const layout = box.w > 1.5 * box.h ? '*:h-full! *:w-[calc(50%-2px)]!' : 'flex-col *:h-[calc(50%-2px)]! *:w-full!';
   const action = isOn
     ? t({ message: 'Kill', context: 'node button' })
     : t({ message: 'Start', context: 'node button' });
   return (
     <div
-      className={`absolute flex justify-center gap-1 *:px-0.5! ${box.w === box.h ? '*:size-full!' : layout}`}
+      className={`absolute flex justify-center gap-1 *:px-0.5! ${isSquare ? '*:size-full!' : layout}`}
       style={boxStyle(box)}
     >
       {hasMove && <MoveButton manager={manager} hasLabel={hasLabels} />}

@@ -10,6 +10,7 @@ export function shortLabel({ kind, ok, raft = {} }: MessageView): string {
   const { previous, entries = [], commit = 0, index = 0 } = raft;
   if (type === 'vote-request') return t`Vote for me`;
   if (type === 'append-reply') return ok ? t`Stored ${index}` : t`Refused`;
+  // Only an AppendEntries names a previous entry. Without entries of its own, it announces a commit.
   if (!previous) return messageLabel(type, ok);
   const [first, last] = [previous.index + 1, entries.at(-1)?.index];
   const range = last === first ? `${first}` : `${first}–${last}`;
@@ -32,6 +33,7 @@ export function messageFields({ kind, from, term, ok, raft = {} }: MessageView):
   const { last, previous, entries, commit, index } = raft;
   const isSnapshot = kind === 'raft.snapshot';
   const listed = entries?.map((entry) => `${entry.index}: ${entry.label ?? entryText(entry.note)}`) ?? [];
+  // The dots stand for earlier entries of the message that are not listed.
   if (previous && entries?.[0] && entries[0].index > previous.index + 1) listed.unshift('…');
   const fields = {
     term,

@@ -106,7 +106,8 @@ function spriteOf(mark: MessageMark, line: Lane, input: FrameInput, text: string
     return { key, className, data, text, ...position };
   }
   if (isElectionMessage(message)) {
-    const sign = BALLOT_SIGNS[message.kind.endsWith('-reply') ? (message.ok ? 'granted' : 'denied') : 'request'];
+    const answer = message.ok ? 'granted' : 'denied';
+    const sign = BALLOT_SIGNS[message.kind.endsWith('-reply') ? answer : 'request'];
     const className = `${CENTRED_CLASSES} ${CLICKABLE_CLASSES} ${BALLOT_CLASSES} z-1 size-4.5 ${messageColors(message)}`;
     return { key, className, data, text: sign, ...position };
   }

@@ -1,4 +1,7 @@
-/** The labels on the ring: the messages on their links, and beside each manager its latest decision. */
+/**
+ * Draws the labels on the ring of managers: the messages on their links, and beside each manager its latest decision.
+ * During a `hold`, Raft messages wait until the user delivers them, and each is a button.
+ */
 import { plural, t } from '@lingui/core/macro';
 import { ArrowRight, Check, Heart, Hourglass, X } from 'lucide-react';
 import { type JSX, useEffect, useRef } from 'react';
@@ -142,11 +145,8 @@ function HeldMessageQueue({ queue, box, angle }: { queue: MessageView[]; box: Bo
     dropped ? t`from ${from} to ${to}, lost` : t`from ${from} to ${to}`,
     ...(more > 0 ? [plural(more, { one: '# more behind it', other: '# more behind it' })] : []),
   ].join(', ');
-  const colors = dropped
-    ? 'border-dashed border-danger bg-danger-soft text-danger'
-    : isHeartbeat(first)
-      ? 'border-line2 bg-card text-t2'
-      : messageColors(first);
+  const waitingColors = isHeartbeat(first) ? 'border-line2 bg-card text-t2' : messageColors(first);
+  const colors = dropped ? 'border-dashed border-danger bg-danger-soft text-danger' : waitingColors;
   return (
     <button
       type="button"

@@ -91,11 +91,8 @@ export function fitRing(
   for (const shape of shapes) {
     const { isFlat } = shape;
     const hasButtonLabels = shape.buttons === 'labelled';
-    for (
-      let radius = isFlat ? MIN_RADIUS : shape.minLink ? MAX_HELD_RADIUS : MAX_RADIUS;
-      radius >= MIN_RADIUS;
-      radius -= 2
-    ) {
+    const maxRadius = shape.minLink ? MAX_HELD_RADIUS : MAX_RADIUS;
+    for (let radius = isFlat ? MIN_RADIUS : maxRadius; radius >= MIN_RADIUS; radius -= 2) {
       for (const side of ['beside', 'below'] as const) {
         const positions = positionManagers(count, { width, height }, radius, side, buttonHeight, shape);
         if (positions && isClear(positions, radius, shape))
@@ -121,7 +118,8 @@ function positionManagers(
   const row = { w: buttons === 'power' ? w : 2 * w + PAIR_GAP, h };
   const pair = buttons === 'icon-row' || buttons === 'power' ? row : { w, h: 2 * h + PAIR_GAP };
   const flatAspect = count > 6 ? 3 : 2;
-  const aspect = isFlat && count > 3 ? flatAspect : width > height * 1.5 && count > 5 ? 1.35 : 1;
+  const roundAspect = width > height * 1.5 && count > 5 ? 1.35 : 1;
+  const aspect = isFlat && count > 3 ? flatAspect : roundAspect;
   // An even number of managers would put two above each other, for which a flat ring has no room.
   const rotation = isFlat && count > 2 && count % 2 === 0 ? -Math.PI / count / 2 : 0;
   const unitPoints = unitPositions(count, aspect, rotation);
@@ -143,7 +141,8 @@ function positionManagers(
   return unitPoints.map((unit) => {
     const center = { x: Math.round(width / 2 + unit.x * radiusX), y: Math.round(centerY + unit.y * radiusY) };
     // Where managers stand close, a button moves up or down, away from its neighbour.
-    const outwards = (isFlat ? Math.abs(unit.y) > 0.75 : count > 5 && unit.y < -0.99) ? Math.sign(unit.y) : 0;
+    const standsClose = isFlat ? Math.abs(unit.y) > 0.75 : count > 5 && unit.y < -0.99;
+    const outwards = standsClose ? Math.sign(unit.y) : 0;
     const { x, y } = center;
     const beside = {
       ...pair,
@@ -177,8 +176,7 @@ function unitPositions(count: number, aspect: number, rotation: number): Point[]
 
 /** Returns true if nothing overlaps and the links are long enough to watch a message travel. */
 function isClear(positions: readonly RingPosition[], radius: number, { isFlat, minLink }: RingShape): boolean {
-  const link =
-    minLink ?? radius * (positions.length <= 3 ? 2.2 : positions.length <= 5 ? 0.9 : 0.5) * (isFlat ? 0.5 : 1);
+  const link = minLink ?? radius * minLinkInRadii(positions.length) * (isFlat ? 0.5 : 1);
   return positions.every((a) =>
     positions.every((b) =>
       a === b
@@ -190,6 +188,11 @@ function isClear(positions: readonly RingPosition[], radius: number, { isFlat, m
           !overlaps(a.button, b.button),
     ),
   );
+}
+
+function minLinkInRadii(managerCount: number): number {
+  if (managerCount <= 3) return 2.2;
+  return managerCount <= 5 ? 0.9 : 0.5;
 }
 
 export function timerLabelOf({ x, y }: Point, radius: number): Box {

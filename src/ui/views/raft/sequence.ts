@@ -202,8 +202,8 @@ function itemsOf({ managers, events, messages, now }: SequenceInput): Item[] {
   for (const { kind, departs, arrives, dropped, from, to, term, ok, note, isPending } of messages) {
     const type = raftMessageType(kind);
     if (!type || departs > now) continue;
-    const delivery =
-      dropped && dropped.at <= now ? 'lost' : dropped || isPending || arrives > now ? 'in-flight' : 'delivered';
+    const unlessLost = dropped || isPending || arrives > now ? 'in-flight' : 'delivered';
+    const delivery = dropped && dropped.at <= now ? 'lost' : unlessLost;
     // Only the trace has the reason for a denied vote as a code.
     if (type === 'vote-reply' && !ok && delivery === 'delivered') continue;
     snapshotMessages.push({

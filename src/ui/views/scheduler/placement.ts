@@ -138,6 +138,7 @@ export function headingText({ isPreassigned, task, chosen }: Placement, isPendin
   return isPreassigned ? t`Why ${task} is Pending` : t`Why ${task} has no node`;
 }
 
+/** `node` is the host of the task that this one replaces, or null. `isOver` selects the past tense. */
 export function pendingText(placement: Placement, node: string | null, isOver: boolean): string {
   const { task, requirements, isPreassigned } = placement;
   const list = requirements.join(', ');

@@ -66,9 +66,9 @@ export function SchedulerDiagram({ snapshot, shown, state, stage, controlsWidth 
     'end',
   );
   const layout = { ...frame, model: scene };
-  const w = target ? Math.ceil(ruler(text)) + 2 * LABEL_PADDING : 0;
-  const { label, hasArrow } = placeLabel(layout, { ...line, x: frame.isSideways ? 2 : line.x, w }, target);
-  const tray = placeTray(scene.pending, { ...line, x: line.x + w, w: line.w - w }, measure);
+  const labelWidth = target ? Math.ceil(ruler(text)) + 2 * LABEL_PADDING : 0;
+  const { label, hasArrow } = placeLabel(layout, { ...line, x: frame.isSideways ? 2 : line.x, w: labelWidth }, target);
+  const tray = placeTray(scene.pending, { ...line, x: line.x + labelWidth, w: line.w - labelWidth }, measure);
   return (
     <div
       className="sched-picture"

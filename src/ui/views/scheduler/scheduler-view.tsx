@@ -52,6 +52,7 @@ function LoadedView({ snapshot }: { snapshot: Snapshot }): JSX.Element {
   const [failing] = useFailingServices();
   const [hasDetails, setHasDetails, isHistoryAlone] = useDetails();
   const withId = (wanted?: string | null) => services.find(({ id }) => id === wanted);
+  // The details need a service: the chosen one, or else the decision's, a failing one, or the first.
   const service = hasDetails
     ? (withId(state.serviceId) ?? withId(placement?.serviceId) ?? withId(failing) ?? services[0])
     : withId(placement?.serviceId);

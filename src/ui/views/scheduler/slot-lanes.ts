@@ -67,7 +67,7 @@ interface History {
   task: string;
   slot: number;
   machine: string | null;
-  why: string;
+  creationReason: string;
   createdAt: Micros;
   changes: { state: TaskStateName; at: Micros }[];
   /** `changes` holds only the snapshot's latest state, because no event for the task has been seen yet. */
@@ -140,9 +140,7 @@ export function slotLanes(
   };
 }
 
-/**
- * Follows the version of a service's tasks over time. A new task template begins one, and a rollback returns to one.
- */
+/** Follows a service's task version. A new template begins one (its event's id), a rollback restores one. */
 class Versions {
   readonly #changes: { at: Micros; version: number }[] = [];
   #current = 0;
@@ -150,8 +148,10 @@ class Versions {
   #previous: number | undefined;
 
   apply({ id, at, kind, data }: TraceEvent): void {
-    if (kind === 'service.update.rolled-back') this.#current = this.#previous ??= id;
-    else if (kind === 'service.updated' || kind === 'service.rolled-back') {
+    if (kind === 'service.update.rolled-back') {
+      this.#previous ??= id;
+      this.#current = this.#previous;
+    } else if (kind === 'service.updated' || kind === 'service.rolled-back') {
       const restored = kind === 'service.rolled-back' || data.rollback ? this.#previous : undefined;
       this.#previous = this.#current;
       if (imageChange(data) || data.forced || data.newTemplate) this.#current = restored ?? id;
@@ -171,7 +171,7 @@ function newHistory(task: string, slot: number, machine: string | null, createdA
     task,
     slot,
     machine,
-    why: '',
+    creationReason: '',
     createdAt,
     changes: [],
     isFromSnapshot: false,
@@ -192,8 +192,8 @@ function applyEvent(histories: Map<string, History>, event: TraceEvent): void {
   const known = histories.get(id);
   if (event.kind === 'task.created') {
     const { slot, reasonCode } = event.data;
-    const why = reasonCode ? taskReasonText(reasonCode) : '';
-    histories.set(id, { ...newHistory(id, slot, known?.machine ?? null, at), why });
+    const creationReason = reasonCode ? taskReasonText(reasonCode) : '';
+    histories.set(id, { ...newHistory(id, slot, known?.machine ?? null, at), creationReason });
     return;
   }
   if (!known) return;
@@ -219,7 +219,7 @@ function endOf({ changes, goneAt }: History): Bar['end'] {
 }
 
 function barOf(history: History, end: Bar['end'], isNew: boolean, before: readonly Bar[]): Bar {
-  const { task, machine, why: creationReason, createdAt, wantedDownAt } = history;
+  const { task, machine, creationReason, createdAt, wantedDownAt } = history;
   const segments: Segment[] = [];
   const add = (state: TaskStateName, from: Micros, to: Micros | null): void => {
     const phase = phaseOf(state);

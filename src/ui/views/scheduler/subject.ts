@@ -93,9 +93,8 @@ export function currentDecision(
       : undefined;
   const decision = (named && lastDecisionFor(new Set([named.id]))) ?? lastDecisionFor(stuck) ?? latest;
   const isStoryPlaying = snapshot.story && snapshot.story.phase.is !== 'recap';
-  return isOutdated(decision, snapshot, events) || (!isStoryPlaying && hasClusterGrownSince(decision, snapshot))
-    ? null
-    : decision;
+  if (isOutdated(decision, snapshot, events)) return null;
+  return !isStoryPlaying && hasClusterGrownSince(decision, snapshot) ? null : decision;
 }
 
 /** Returns true if nodes have joined since, or if a large batch went on beyond its traced decisions. */
@@ -133,11 +132,9 @@ export function isOutdated(decision: Decision, snapshot: Snapshot, events: reado
   const later = eventsAfter(events, decision.id);
   // The old tasks of an update stop after the decision, and its story accounts for that.
   const isPartOfStory = snapshot.story && decision.id > firstTriggerOf(snapshot.story);
-  if (
-    !isPartOfStory &&
-    later.some((event) => event.kind === 'task.desired' && (event.data.to === 'shutdown' || event.data.to === 'remove'))
-  )
-    return true;
+  const stopsTask = (event: TraceEvent): boolean =>
+    event.kind === 'task.desired' && (event.data.to === 'shutdown' || event.data.to === 'remove');
+  if (!isPartOfStory && later.some(stopsTask)) return true;
   // A later fault also outdates it while a node has failed but the managers still list it as available.
   const hasFailed = ({ machine: host }: { machine: string }): boolean => {
     const machine = machineNamed(snapshot, host);

@@ -76,15 +76,16 @@ export function squareTiles(
   for (const standsAlone of tiles.some(keepsName) ? [keepsName, () => false] : [keepsName]) {
     const keyOf = (tile: Tile): string =>
       standsAlone(tile) || !tile.initial ? tile.ref : `${serviceLabelOf(tile)} ${tile.hueIndex} ${isReplaced(tile)}`;
-    const runs = [...groupBy(tiles, keyOf).values()].sort(
+    // Lone tasks come before groups, and replicas before replaced tasks.
+    const groups = [...groupBy(tiles, keyOf).values()].sort(
       (a, b) =>
         Number(a.length > 1) - Number(b.length > 1) ||
         Number(isReplaced(a[0]!)) - Number(isReplaced(b[0]!)) ||
         a[0]!.hueIndex - b[0]!.hueIndex,
     );
     for (const arrangement of ARRANGEMENTS) {
-      const all = runs.flatMap((run) =>
-        run.length > 1 ? squaresWithHeading(run, arrangement, area) : arrangement.naming(run[0]!, area),
+      const all = groups.flatMap((group) =>
+        group.length > 1 ? squaresWithHeading(group, arrangement, area) : arrangement.naming(group[0]!, area),
       );
       const placed = flowIntoRows(all, area.box);
       if (placed.length === all.length)
@@ -96,23 +97,23 @@ export function squareTiles(
     tiles.map((tile) => squareTile(tile, area.measure)),
     area.box,
   );
-  const isOneRun = tiles.every((tile) => tile.initial && !isReplaced(tile) && tile.serviceId === tiles[0]!.serviceId);
-  return isOneRun && bare.length === tiles.length ? { tiles: bare, headings: [] } : null;
+  const isOneGroup = tiles.every((tile) => tile.initial && !isReplaced(tile) && tile.serviceId === tiles[0]!.serviceId);
+  return isOneGroup && bare.length === tiles.length ? { tiles: bare, headings: [] } : null;
 }
 
 /** Returns a group's heading and its squares. The heading is left out if even its shortest text is too wide. */
 function squaresWithHeading(
-  run: readonly Tile[],
+  group: readonly Tile[],
   { place, naming }: (typeof ARRANGEMENTS)[number],
   { box, measure }: Area,
 ): (Unplaced | UnplacedHeading)[] {
-  const tile = run[0]!;
-  const [name, states] = [serviceLabelOf(tile), sharedStateTexts(run)];
+  const tile = group[0]!;
+  const [name, states] = [serviceLabelOf(tile), sharedStateTexts(group)];
   const [isAbove, opensRow] = [place === 'above', place !== 'anywhere'];
   const both = (naming === nameOnlyTile && !isAbove ? [] : states).map((state) => `${name} · ${state}`);
   const ruler = rulerOf(measure, SMALL_FONT_SIZE, 700);
   const text = firstThatFits([...both, ...(isReplaced(tile) ? states : []), name], box.w, ruler);
-  const squares = run.map((one, index) => ({
+  const squares = group.map((one, index) => ({
     ...squareTile(one, measure),
     opensRow: opensRow && !text && index === 0,
   }));
@@ -166,7 +167,10 @@ const countGroupKey = (tile: Tile): string => `${serviceLabelOf(tile)} ${tile.hu
  * one total.
  */
 export function countedTiles(tiles: readonly Tile[], area: Area, keepsName: KeepsName): PlacedTile[] {
-  const rankOf = (tile: Tile): number => (keepsName(tile) ? 0 : tile.look === 'running' || isReplaced(tile) ? 2 : 1);
+  const rankOf = (tile: Tile): number => {
+    if (keepsName(tile)) return 0;
+    return tile.look === 'running' || isReplaced(tile) ? 2 : 1;
+  };
   const groups = [...groupBy(tiles, (tile) => (keepsName(tile) ? tile.ref : countGroupKey(tile))).values()].sort(
     (a, b) => rankOf(a[0]!) - rankOf(b[0]!) || b.length - a.length,
   );
@@ -212,16 +216,14 @@ const taskVariants = (tile: Tile, area: Area): Variants => ({
   bare: squareTile({ ...tile, initial: '' }, area.measure),
 });
 
-/**
- * Builds the variants of a count such as "web ×12". Each `??` chain goes from the most informative form to the least.
- */
+/** Builds the variants of a count such as "web ×12". Each `??` chain starts with the most informative form. */
 function countVariants(counted: Tile[], area: Area): Variants {
   const { box, measure } = area;
   const tile = counted[0]!;
   const [service, countText] = [serviceLabelOf(tile), `×${counted.length}`];
   const name = `${service} ${countText}`;
-  const states =
-    tile.version && !isReplaced(tile) ? [tile.version] : tile.look === 'pending' ? [] : sharedStateTexts(counted);
+  const statesUnlessPending = (): string[] => (tile.look === 'pending' ? [] : sharedStateTexts(counted));
+  const states = tile.version && !isReplaced(tile) ? [tile.version] : statesUnlessPending();
   const withState = states.map((state) => `${name} · ${state}`);
   const withIcon = (texts: readonly string[]): Unplaced | null => {
     const label = firstThatFits(texts, box.w, (label) => lineTileWidth({ label }, measure));

@@ -58,6 +58,7 @@ const COLUMN = { least: 48, wideFrom: 128, most: 340 } as const;
 const ROW = { least: 28, rowFrom: 64, most: 168 } as const;
 /** The heights of the title line, the leader's panel, a zone's bar and the registry. */
 export const EXTRA_HEIGHT = { title: 24, leader: 50, zone: 30, registry: 32 } as const;
+const PHONE_WIDTH = 520;
 /** The clients' line turns this far from the picture's edge. */
 const EDGE = 8;
 /** The clients' line runs this far below the cards. */
@@ -97,7 +98,7 @@ const clamp = (value: number, least: number, most: number): number => Math.max(l
 /** Returns the diagram's geometry, or null if the cluster is too large for columns. */
 export function frameOf(plan: ColumnPlan, space: Space): ColumnFrame | null {
   if (plan.nodes.length > MAX_COLUMN_NODES) return null;
-  return space.width < 520 || space.height > space.width ? sidewaysFrame(plan, space) : uprightFrame(plan, space);
+  return space.width < PHONE_WIDTH || space.height > space.width ? sidewaysFrame(plan, space) : uprightFrame(plan, space);
 }
 
 /** Swaps x with y and w with h if the diagram is sideways, so upright code serves both. It is its own inverse. */
@@ -137,7 +138,8 @@ function uprightFrame(
   const ruler = rulerOf(measure, SMALL_FONT_SIZE, 700);
   // Divide the width: the networks' names on the left, then equal cards with gaps between them.
   const widthPerNode = width / count;
-  const gap = widthPerNode >= 160 ? 12 : widthPerNode >= 90 ? 8 : 4;
+  const narrowGap = widthPerNode >= 90 ? 8 : 4;
+  const gap = widthPerNode >= 160 ? 12 : narrowGap;
   const gaps = bordersOf(plan).map(({ isWall, isZoneEdge }, index) => {
     const wall = isWall ? clamp(Math.round(widthPerNode / 5), 8, 36) : 0;
     return index === 0 ? 0 : gap + Math.max(wall, isZoneEdge ? 8 : 0);
@@ -155,16 +157,15 @@ function uprightFrame(
   const footer =
     (plan.zones.length > 0 ? EXTRA_HEIGHT.zone : 0) + (plan.hasRegistry ? EXTRA_HEIGHT.registry : 0) + inset;
   const isPartitioned = nodes.some(({ island }) => island >= 0);
-  const footnote = isLow ? 0 : isPartitioned ? MIN_TARGET_SIZE : footer > 0 ? 0 : LINE_HEIGHT + 2;
+  const requestTextHeight = footer > 0 ? 0 : LINE_HEIGHT + 2;
+  const wantedFootnote = isPartitioned ? MIN_TARGET_SIZE : requestTextHeight;
+  const footnote = isLow ? 0 : wantedFootnote;
   const bottomMargin = footer + (footnote > 0 ? CLIENT_LINE_OFFSET + 3 + footnote : 26);
   const minCardHeight = CARD_FORMS.narrow.head + 50 + networks.length * 4 + reservedHeight(plan, false);
   const minArcHeight = plan.isLeaderOpen ? EXTRA_HEIGHT.leader + 44 : 42;
   const height = Math.max(availableHeight, minArcHeight + minCardHeight + bottomMargin);
-  const usualArcHeight = clamp(
-    availableHeight * 0.23,
-    plan.isLeaderOpen ? minArcHeight + 24 : availableHeight < 260 ? 0 : 78,
-    150,
-  );
+  const plainArcHeight = availableHeight < 260 ? 0 : 78;
+  const usualArcHeight = clamp(availableHeight * 0.23, plan.isLeaderOpen ? minArcHeight + 24 : plainArcHeight, 150);
   const top = Math.round(Math.max(minArcHeight, Math.min(usualArcHeight, height - bottomMargin - minCardHeight)));
   const bottom = height - bottomMargin;
   const form = w >= COLUMN.wideFrom && bottom - top >= minCardHeight + 60 ? 'wide' : 'narrow';
@@ -177,6 +178,7 @@ function uprightFrame(
   const entry = clients === 'left' ? { x: 0, y: Math.max(clientLine, height - 60) } : { x: EDGE, y: height };
   const boxes = startOffsets(gaps, left, w).map((x) => ({ x, y: top, w, h: bottom - top }));
   const title = { x: left, y: 0, w: width - 44 - left, h: EXTRA_HEIGHT.title };
+  const plainArcTop = top >= 64 ? EXTRA_HEIGHT.title + 1 : 4;
   return {
     isSideways: false,
     width,
@@ -195,7 +197,7 @@ function uprightFrame(
         return { id, text, x: left - 15 - ruler(text), y, w: ruler(text), h: 14 };
       })
       .filter(({ y, text }) => y >= top && text.length > 0),
-    arcTop: plan.isLeaderOpen ? EXTRA_HEIGHT.leader + 4 : top >= 64 ? EXTRA_HEIGHT.title + 1 : 4,
+    arcTop: plan.isLeaderOpen ? EXTRA_HEIGHT.leader + 4 : plainArcTop,
     tasksEnd: Math.min(lastLane + pitch, ...lanes.values()) - (bodyHeight < 90 ? 5 : 10),
     lanes,
     clientLine,
@@ -231,11 +233,8 @@ function sidewaysFrame(
   });
   const reserved = reservedHeight(plan, true);
   const least = reserved > 0 ? ROW.rowFrom + reserved : ROW.least;
-  const h = clamp(
-    Math.floor((availableHeight - top - bottomMargin - sum(gaps)) / count),
-    least,
-    Math.max(least, ROW.most),
-  );
+  const heightPerCard = Math.floor((availableHeight - top - bottomMargin - sum(gaps)) / count);
+  const h = clamp(heightPerCard, least, Math.max(least, ROW.most));
   const height = Math.max(availableHeight, top + sum(gaps) + count * h + bottomMargin);
   // Divide the width: the arcs on the left, the cards with the lanes at their right end, and the ports.
   const [left, right] = [Math.round(clamp(width / 9, 36, 80)), width - PORT_STRIP];
@@ -268,7 +267,7 @@ function sidewaysFrame(
 function namesAbove({ networks }: ColumnPlan, width: number, measure: Measure): ColumnFrame['names'] {
   const ruler = rulerOf(measure, SMALL_FONT_SIZE, 700);
   // Except on a phone, the Tools button has the corner.
-  const [right, spacing] = [width - (width < 520 ? 12 : 46), 8];
+  const [right, spacing] = [width - (width < PHONE_WIDTH ? 12 : 46), 8];
   const texts = networks.map(({ id, label, isEncrypted }) => {
     const lock = isEncrypted ? ruler(t`encrypted`) + 20 : 0;
     const text = fitOrTruncate([label], right - EDGE - lock, ruler, 'end');

@@ -41,7 +41,8 @@ export function tilesByMachine(
     if (details.length > 0) tile.details = details;
     const load = loadOf(snapshot, tile.container);
     if (load) tile.load = load.isWorker ? 'worker' : 'server';
-    if (!tiles.get(machine)?.push(tile)) tiles.set(machine, [tile]);
+    if (!tiles.has(machine)) tiles.set(machine, []);
+    tiles.get(machine)!.push(tile);
   };
 
   const isKept = ({ successor, containerId }: TaskView): boolean =>
@@ -49,13 +50,12 @@ export function tilesByMachine(
   const current = currentTasks(shown.tasks, snapshot.now, isKept);
   const hidden = hiddenLostTasks(current, snapshot);
   const tasks = current.filter((task) => isKept(task) || !(isScaledAway(task, snapshot) || hidden.has(task)));
+  const mayStillRun = (task: TaskView): boolean =>
+    !isWantedDown(task) || (!hasEnded(task.state) && nodeWithId(snapshot, task.nodeId)?.state === 'ready');
   // While a service has live tasks of an older image, all its tiles show their versions.
   const updatingServices = new Set(
     tasks
-      .filter(
-        (task) =>
-          !isWantedDown(task) || (!hasEnded(task.state) && nodeWithId(snapshot, task.nodeId)?.state === 'ready'),
-      )
+      .filter(mayStillRun)
       .filter((task) => task.image !== (serviceWithId(snapshot, task.serviceId) ?? task).image)
       .map(({ serviceId }) => serviceId),
   );

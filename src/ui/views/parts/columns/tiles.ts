@@ -32,7 +32,7 @@ export interface TileArea {
 const SIZES = ['large', 'line'] as const;
 const MAX_TRACKS = 3;
 /** A narrower tile of two lines would be mostly empty. */
-const MIN_LARGE_WIDTH = 96;
+const MIN_WIDTH = { large: 96, line: 0 } as const;
 /** Narrower columns side by side would be a wall of text. */
 const MIN_SIDE_BY_SIDE_WIDTH = 116;
 const MAX_SIDEWAYS_WIDTH = 168;
@@ -60,7 +60,7 @@ function layOutInTracks(
   tracks: number,
   withExtras: boolean,
   { box, rails, isSideways, measure }: TileArea,
-  minWidth = tracks > 1 && !isSideways ? MIN_SIDE_BY_SIDE_WIDTH : size === 'large' ? MIN_LARGE_WIDTH : 0,
+  minWidth = tracks > 1 && !isSideways ? MIN_SIDE_BY_SIDE_WIDTH : MIN_WIDTH[size],
 ): PlacedTile[] | null {
   const { height, gap } = TILE_SIZES[size];
   const perTrack = Math.ceil(all.length / tracks);
@@ -81,20 +81,20 @@ function layOutInTracks(
   // The height that the rows leave is shared among the queues, each of which goes below its row.
   const freeHeight = gridRows.reduce((left, { h }) => left - h - rowGap, box.h + gap);
   const queueRowCount = gridRows.filter(({ hasQueue }) => hasQueue).length;
-  const queue = queueRowCount > 0 ? Math.min(QUEUE.most, Math.floor(freeHeight / queueRowCount) - 2) : 0;
-  if (freeHeight < 0 || (queueRowCount > 0 && queue < QUEUE.least)) return null;
+  const queueHeight = queueRowCount > 0 ? Math.min(QUEUE.most, Math.floor(freeHeight / queueRowCount) - 2) : 0;
+  if (freeHeight < 0 || (queueRowCount > 0 && queueHeight < QUEUE.least)) return null;
   const tops = [box.y];
-  for (const { h, hasQueue } of gridRows) tops.push(tops.at(-1)! + h + rowGap + (hasQueue ? queue + 2 : 0));
+  for (const { h, hasQueue } of gridRows) tops.push(tops.at(-1)! + h + rowGap + (hasQueue ? queueHeight + 2 : 0));
   const placed: PlacedTile[] = [];
   for (const { tile, row, column } of cells) {
     const face = tileFace(tile, size, w, measure);
     if (!face) return null;
+    const queue = { x: 0, y: gridRows[row]!.h + 2, w: w - (isSideways ? 20 : 0), h: queueHeight };
     placed.push({
       tile,
       face,
       box: { x: box.x + column * (w + columnGap), y: tops[row]!, w, h: gridRows[row]!.h },
-      ...(queue > 0 &&
-        tile.load === 'server' && { queue: { x: 0, y: gridRows[row]!.h + 2, w: w - (isSideways ? 20 : 0), h: queue } }),
+      ...(queueHeight > 0 && tile.load === 'server' && { queue }),
     });
   }
   return withEvenIcons(placed);

@@ -26,6 +26,7 @@ export interface StageSplit extends Size {
   barHeight: number;
   stickyHeight: number;
   hasServiceBar: boolean;
+  /** The first service stays visible there, so that its scale buttons can be reached. */
   keepsService: boolean;
 }
 
@@ -57,8 +58,8 @@ export function useStage(nodeCount: number): [RefObject<HTMLDivElement | null>, 
   const isTalk = useGuide((state) => state.stage !== null);
   const isSmall = nodeCount <= SMALL_CLUSTER.nodes;
   const usualBreakpoint = isSmall && !isPhone && !hasLesson && !isTalk ? SMALL_CLUSTER.stackedBelow : STACKED_BELOW;
-  const isStacked =
-    width < (isLow && isSmall && hasLesson && !isPhone && !showsFile ? SMALL_CLUSTER.lowStackedBelow : usualBreakpoint);
+  const isLowLesson = isLow && isSmall && hasLesson && !isPhone && !showsFile;
+  const isStacked = width < (isLowLesson ? SMALL_CLUSTER.lowStackedBelow : usualBreakpoint);
   // Nobody scrolls during a talk, so the services join the bar.
   const hasServiceBar = isTalk && isStacked && !isPhone;
   // In a low picture the bar would hide a quarter of it. A lesson's text points at the bar.
@@ -70,10 +71,8 @@ export function useStage(nodeCount: number): [RefObject<HTMLDivElement | null>, 
   const stickyHeight = barHeight + (keepsService ? serviceHeight : 0);
   const fileWidth = showsFile ? FILE_WIDTH : 0;
   const sidebar = isStacked ? 0 : fileWidth + sidebarWidth(width).width;
-  const zoom = Math.max(
-    1,
-    Math.floor(4 * Math.min((width - sidebar) / UNZOOMED_SIZE.width, visibleHeight / UNZOOMED_SIZE.height)) / 4,
-  );
+  const largestZoom = Math.min((width - sidebar) / UNZOOMED_SIZE.width, visibleHeight / UNZOOMED_SIZE.height);
+  const zoom = Math.max(1, Math.floor(4 * largestZoom) / 4);
   const picture = { width: Math.floor((width - sidebar) / zoom), height: Math.floor(visibleHeight / zoom) };
   return [
     root,

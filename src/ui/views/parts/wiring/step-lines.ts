@@ -101,7 +101,8 @@ function pathFromBalancer(layout: WiredLayout, box: Box, arrival: Point, destina
   const uprightArrival = swapIfSideways(layout, arrival);
   const margin = Math.min(3 * INSET, w / 2);
   const inlet = Math.max(x + margin, Math.min(x + w - margin, uprightArrival.x));
-  const along = !destination ? inlet : swapIfSideways(layout, destination).x < inlet ? x + INSET : x + w - INSET;
+  const outletTowards = (point: Point): number => (swapIfSideways(layout, point).x < inlet ? x + INSET : x + w - INSET);
+  const along = destination ? outletTowards(destination) : inlet;
   return [y + h, uprightArrival.y].map((across) => swapIfSideways(layout, { x: along, y: across }));
 }
 

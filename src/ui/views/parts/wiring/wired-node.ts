@@ -64,6 +64,7 @@ function isOnNetwork(
   return snapshot.network?.overlays.some(({ machine, network }) => machine === host.name && network === id) ?? false;
 }
 
+/** Returns the ports on which a node listens: those of the routing mesh, and those of its tasks in host mode. */
 function portsOf(machine: MachineView, snapshot: Snapshot): Ports {
   const { services, network, tasks } = snapshot;
   const isRealNode = machine.known === 'node';
