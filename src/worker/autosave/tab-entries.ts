@@ -80,7 +80,10 @@ export abstract class TabEntries {
     const entry = this.#taken;
     if (!entry) return;
     const { aside, ...original } = head;
-    if (!continuesEntry(match)) return void (aside !== undefined && this.#setAside(id, undefined));
+    if (!continuesEntry(match)) {
+      if (aside !== undefined) void this.#setAside(id, undefined);
+      return;
+    }
     // An adapted replay has another start and other inputs, which replace the stored ones.
     // So has work of an earlier engine, whose start has been marked.
     const isStored = !entry.isUnsaved && match === 'exact' && withLegacyFlags(session) === session.start;

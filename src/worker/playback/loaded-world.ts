@@ -37,7 +37,6 @@ export interface WorldHost {
   readonly pacer: Pacer;
   /** Called before an input. It may start a branch, which replaces the simulation (`WorldDriver.rebind`). */
   beforeInput(): void;
-  /** Sends a message to all pages. */
   post(message: WorkerMessage): void;
   /** Schedules a tick, because there is work to do or output to send. */
   wake(): void;
@@ -66,9 +65,9 @@ export class LoadedWorld {
   /** The other side of a comparison: running, or as it was autosaved until the page resumes it. */
   otherSide: LoadedWorld | SavedSide | null;
   readonly actions: ActionTracker;
-  /** A script's `deploy` adds its stack's files. */
+  /** The scenario from which the cluster was formed. A script's `deploy` adds its stack's files. */
   start: Start;
-  /** The simulation's history and branches. */
+  /** The history. Acting in the past starts a branch of it, and a branch's newest time is its "live end". */
   readonly travel: TimeTravel;
   /** Runs programs against the live end of the current branch. */
   readonly driver: WorldDriver;

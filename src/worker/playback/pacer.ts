@@ -162,7 +162,8 @@ export class Pacer {
     if (!this.isOn(pacing.change) || factor >= 1) return cappedRate;
     const isVote = pacing.isVote === true;
     const rate = this.#slowMotionRate(factor, isVote) ?? base;
-    const slowed = isVote ? REASONS.voting.words : pacing.change === 'scheduling' ? REASONS.deciding.words : t`step`;
+    const stepWords = pacing.change === 'scheduling' ? REASONS.deciding.words : t`step`;
+    const slowed = isVote ? REASONS.voting.words : stepWords;
     return rate < base ? { rate, slowed, skipping: null } : cappedRate;
   }
 
@@ -267,7 +268,6 @@ export class Pacer {
     this.#playState = 'paused';
   }
 
-  /** Plays or pauses, as a page has asked or as time did before. */
   playIf(shouldPlay: boolean): void {
     if (shouldPlay) this.play();
     else this.pause();
@@ -318,6 +318,7 @@ export class Pacer {
     const { elapsedMs, totalMs, rate } = this.#due;
     // Slow motion and skips are timed for the viewer, not against the wall clock.
     if (rate === this.#speed) this.#backlogMs = Math.min(MAX_BACKLOG_MS, Math.max(0, totalMs - doneMs));
+    // This is a moving average, in which the latest tick counts for a tenth.
     this.#achievedShare = this.#achievedShare * 0.9 + Math.min(1, doneMs / (elapsedMs || wantedMs)) * 0.1;
   }
 

@@ -45,8 +45,7 @@ export class PageView {
   #done: Branch['actions']['done'] | null = null;
   #requests = NO_REQUESTS.groups;
   #undo = { state: NOTHING_TO_UNDO, isSent: true };
-  /** Not sent yet. */
-  #events: TraceEvent[] = [];
+  #unsentEvents: TraceEvent[] = [];
 
   constructor(post: (message: WorkerMessage) => void) {
     this.post = post;
@@ -65,7 +64,7 @@ export class PageView {
     this.#done = null;
     this.#requests = NO_REQUESTS.groups;
     this.#publishedAt = { executed, wall };
-    this.#events = [];
+    this.#unsentEvents = [];
     this.#undo = { state: NOTHING_TO_UNDO, isSent: true };
   }
 
@@ -76,13 +75,13 @@ export class PageView {
 
   /** Queues events for the next snapshot. */
   note(events: readonly TraceEvent[]): void {
-    this.#events.push(...events);
-    if (this.#events.length > MAX_EVENTS) this.#events.splice(0, this.#events.length - MAX_EVENTS);
+    this.#unsentEvents.push(...events);
+    if (this.#unsentEvents.length > MAX_EVENTS) this.#unsentEvents.splice(0, this.#unsentEvents.length - MAX_EVENTS);
   }
 
   /** Drops the queued events, which are of a branch that was left. Returns the id up to which the page's own remain valid. */
   leaveBranch(lastCommon: EventId): EventId {
-    const [unsent] = this.#events.splice(0);
+    const [unsent] = this.#unsentEvents.splice(0);
     return unsent ? Math.min(lastCommon, unsent.id - 1) : lastCommon;
   }
 
@@ -118,8 +117,8 @@ export class PageView {
     // A command's report comes without an event, and a refusal may take no time.
     if (this.#isNews || world.commands !== (this.#published.commands ?? NO_COMMANDS)) return true;
     if (isPlaying && this.#isWithin('routineMs', wall, world.now)) return false;
-    const isSame = world.executed === this.#publishedAt.executed;
-    return !(isSame && (this.#canWait(wall, world.now, isPlaying) || world.now === this.#published.now));
+    if (world.executed !== this.#publishedAt.executed) return true;
+    return !this.#canWait(wall, world.now, isPlaying) && world.now !== this.#published.now;
   }
 
   /** Like `wantsSnapshot`, for a cluster that stands still. */
@@ -134,8 +133,8 @@ export class PageView {
     if (!this.#isNews && this.#canWait(wall, next.now, time.playing) && isTimeOnlyDelta(delta)) return;
     this.#publishedAt.wall = wall;
     this.#published = next;
-    const events = this.#events;
-    this.#events = [];
+    const events = this.#unsentEvents;
+    this.#unsentEvents = [];
     this.timeChanged = false;
     this.#isHurried = false;
     this.#sequence++;
@@ -145,7 +144,7 @@ export class PageView {
   }
 
   get #isNews(): boolean {
-    return this.#events.length > 0 || this.timeChanged || !this.#undo.isSent;
+    return this.#unsentEvents.length > 0 || this.timeChanged || !this.#undo.isSent;
   }
 
   /** Returns true if a delta in which only the time has changed may be put off. */

@@ -36,7 +36,7 @@ export interface PlaybackHost extends PublisherHost {
   syncFollower(): Promise<void>;
 }
 
-const PLAY_SLICE = 250_000;
+const PLAY_SLICE: Micros = 250_000;
 /** A story delays checkpoints for at most this long, or going back would have to replay all of it. */
 const MAX_CHECKPOINT_DELAY: Micros = 60_000_000;
 
@@ -47,13 +47,13 @@ const IDLE_CHECK_COST_FACTOR = 40;
 
 /** During a manual advance, pages are updated this often. */
 const ADVANCE_BUDGET_MS = 100;
-const ADVANCE_SLICE = 1_000_000;
+const ADVANCE_SLICE: Micros = 1_000_000;
 
 /** A long advance leaves a checkpoint this long before its end, so that going back a little is quick. */
-const LOOK_BACK = 35_000_000;
+const LOOK_BACK: Micros = 35_000_000;
 
 /** A quiet swarm emits no event for hours, so a step looks no further ahead than this. */
-const STEP_LIMIT = 10_000_000;
+const STEP_LIMIT: Micros = 10_000_000;
 
 /** The hosts' clocks are corrected when they differ from the wall clock by this much. */
 const CLOCK_TOLERANCE_MS = 500;
@@ -104,6 +104,7 @@ export class Playback {
     this.#publisher.forgetFrame();
     if (this.#followed) return this.#tickStory(this.#followed, pacer.tick(startedAt));
     this.alignClock();
+    // In a comparison of two clusters, the led side gets its time from the other.
     if (!isLed) this.#checkIdleWait();
     const wantedMs = isLed ? 0 : pacer.tick(startedAt);
     const doneMs = await this.#play(wantedMs, () => platform.wallNow() >= startedAt + budget || !pacer.playing);

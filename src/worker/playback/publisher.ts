@@ -43,7 +43,7 @@ const UNWATCHED_CHECK_MS = 1000;
 /** The most events sent for a branch. */
 const MAX_BRANCH_EVENTS = 20_000;
 
-/** The rate of virtual time during a followed request. Pages divide by it. */
+/** Time stands still while the user steps through a request. Pages divide by the rate, so it cannot be 0. */
 const STANDSTILL_RATE = 1e-9;
 
 export class Publisher {

@@ -28,9 +28,9 @@ import type { LoadedWorld } from '../playback/loaded-world.ts';
 import type { SessionContext } from './session-context.ts';
 
 const ALREADY_EXISTS = 409;
-const DAEMON_TIMEOUT = 120_000_000;
+const DAEMON_TIMEOUT_MICROS = 120_000_000;
 /** The managers create the tasks and begin the updates within this time. */
-const ORCHESTRATION_TIME = 1_000_000;
+const ORCHESTRATION_MICROS = 1_000_000;
 
 /** Must run in `context.exclusive`. `reload` replaces the cluster. */
 export async function deployStack(
@@ -78,7 +78,7 @@ export async function deployStack(
   // The failure test covers earlier stacks too, so it lists their assumptions as well.
   const all = new Map([...earlier, ...applied].map((assumption) => [assumption.id, assumption]));
   loaded.start = { ...loaded.start, files, imported: { ...stack.start.imported!, assumptions: [...all.values()] } };
-  await loaded.driver.advance(loaded.driver.world.now + ORCHESTRATION_TIME);
+  await loaded.driver.advance(loaded.driver.world.now + ORCHESTRATION_MICROS);
   return { name, assumptions: applied, notes };
 }
 
@@ -135,7 +135,7 @@ function planStack(
   return { ...stack, start: { ...stack.start, files: Object.fromEntries(written) } };
 }
 
-const nodesOf = ({ nodes }: Snapshot): Snapshot['nodes'] => [
+const managersFirst = ({ nodes }: Snapshot): Snapshot['nodes'] => [
   ...nodes.filter(({ role }) => role === 'manager'),
   ...nodes.filter(({ role }) => role === 'worker'),
 ];
@@ -146,7 +146,7 @@ function sizeOf({ nodes }: Snapshot): Pick<Start, 'managers' | 'workers'> {
 }
 
 function hostsOf(snapshot: Snapshot): StartHost[] {
-  return nodesOf(snapshot).map(({ machine: name, address, availability, labels, engineLabels }) => {
+  return managersFirst(snapshot).map(({ machine: name, address, availability, labels, engineLabels }) => {
     const machine = snapshot.machines.find((one) => one.name === name);
     const { cpus, memoryBytes, architecture } = machine ?? {};
     const hardware = {
@@ -170,7 +170,7 @@ async function supplyWhileRunning(
   const snapshot = driver.world.snapshot();
   const callApi = async (request: ApiRequest): Promise<ApiResponse> => {
     const answer = driver.client(host).request(request);
-    const isAnswered = await driver.settle(answer, driver.world.now + DAEMON_TIMEOUT);
+    const isAnswered = await driver.settle(answer, driver.world.now + DAEMON_TIMEOUT_MICROS);
     if (!isAnswered) throw new CallError(t`the daemon does not answer`);
     const response = await answer.catch((error: Error) => Promise.reject(new CallError(error.message)));
     if (response.status >= 400 && response.status !== ALREADY_EXISTS)
@@ -184,7 +184,7 @@ async function supplyWhileRunning(
     if ((await callApi({ method, path, body })).status === ALREADY_EXISTS)
       unneeded.add(`external:${path.split('/')[1]!.slice(0, -1)} ${(body as { Name: string }).Name}`);
   // Add the node labels that are missing.
-  for (const [index, { id, labels }] of nodesOf(snapshot).entries()) {
+  for (const [index, { id, labels }] of managersFirst(snapshot).entries()) {
     const added = Object.entries(wanted.hosts[index]?.labels ?? {}).filter(([key]) => !Object.hasOwn(labels, key));
     if (added.length === 0) continue;
     const { Spec, Version } = (await callApi({ method: 'GET', path: `/nodes/${id}` })).body as Node;
@@ -240,7 +240,7 @@ async function runDeployment(
   const source = new CancelSource();
   const io = { stdin: new TextInput(''), stdout: nowhere, stderr, signal: source.signal };
   const ended = runner.createShell(host)!.execute(command, io);
-  if (!(await driver.settle(ended, driver.world.now + DAEMON_TIMEOUT))) {
+  if (!(await driver.settle(ended, driver.world.now + DAEMON_TIMEOUT_MICROS))) {
     source.abort();
     throw new CallError(t`the daemon does not answer`);
   }

@@ -21,11 +21,9 @@ import type { SessionContext } from './session-context.ts';
 /** A script's command gets Ctrl-C after this much virtual time, unless it has a timeout of its own. */
 const RUN_SECONDS = 600;
 
-/**
- * The virtual time that a request may take while paused. A read is answered at once, but a write may need the leader.
- */
-const READ_LIMIT = 20_000;
-const WRITE_LIMIT = 30_000_000;
+/** The virtual time that a request may take while paused. A read is immediate, but a write may need the leader. */
+const READ_LIMIT: Micros = 20_000;
+const WRITE_LIMIT: Micros = 30_000_000;
 
 /** While time is paused, a button may take this much of it. A new node has to boot first. */
 const BUTTON_LIMIT: Record<ButtonRequest['kind'], Micros> = { command: 1_000_000, 'add-node': 10_000_000 };
@@ -157,7 +155,7 @@ export class SessionInputs {
     const { world } = driver;
     const answer = driver.client(host).request(request).catch(refuse);
     if (!this.#context.pacer.playing)
-      await this.#context.exclusive(() => driver.settle(answer, world.now + limitOf(request)));
+      await this.#context.exclusive(() => driver.settle(answer, world.now + pausedTimeLimitOf(request)));
     else this.#context.wake();
     return this.#withoutSlowMotion(answer);
   }
@@ -187,20 +185,20 @@ export class SessionInputs {
     const stream = driver.client(host).stream(request, onChunk);
     this.#context.pacer.notePoll(this.#context.platform.wallNow());
     void this.#withoutSlowMotion(stream.response);
-    const limit = world.now + limitOf(request);
+    const limit = world.now + pausedTimeLimitOf(request);
     if (this.#context.pacer.playing) this.#context.wake();
     else
       this.#context
         .exclusive(() => driver.settle(stream.response, limit))
         .catch((error: unknown) => this.#context.crash(error));
-    const touched =
+    const thenWake =
       <Args extends unknown[]>(act: (...args: Args) => void) =>
       (...args: Args): void => {
         act(...args);
         driver.touch();
         this.#context.wake();
       };
-    return { ...stream, cancel: touched(stream.cancel), send: touched(stream.send) };
+    return { ...stream, cancel: thenWake(stream.cancel), send: thenWake(stream.send) };
   }
 
   /** A browser request does not advance paused time. It continues when playback does. */
@@ -261,8 +259,7 @@ function actionOf(request: ButtonRequest): UserAction {
   return { kind: 'command', host: request.host, command: request.command };
 }
 
-/** Returns how much virtual time a request may take while paused. */
-function limitOf(request: ApiRequest): number {
+function pausedTimeLimitOf(request: ApiRequest): number {
   return isRead(request) ? READ_LIMIT : WRITE_LIMIT;
 }
 

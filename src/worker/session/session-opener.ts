@@ -1,4 +1,7 @@
-/** Opens saved work in a session: a share link, a session file or an autosave. */
+/**
+ * Opens saved work (a `moment`) by replaying its inputs. It comes from a share link, a session file or an autosave,
+ * which is either continued (`kept`) or opened as a `copy`.
+ */
 
 import { t } from '@lingui/core/macro';
 import { requiredCode } from '../../lib/required-code.ts';

@@ -1,8 +1,8 @@
 /**
  * Connects a simulation to the pages that show it. It dispatches their messages, serialises their calls, schedules
- * ticks and sets up comparisons. `Playback` drives time, and `SessionInputs` applies inputs.
- * A browser has one page; `npm run serve` has any number, and real docker clients too. The environment is reached only
- * through `SessionPlatform`, so tests need no worker or clock.
+ * ticks and sets up comparisons (two clusters on one clock). `Playback` drives time, and `SessionInputs` applies
+ * inputs. A browser has one page; `npm run serve` has any number, and real docker clients too. The environment is
+ * reached only through `SessionPlatform`, so tests need no worker or clock.
  */
 
 import { t } from '@lingui/core/macro';
@@ -87,6 +87,9 @@ const ACTING_CALLS: readonly CallKind[] = [
   'failure-test',
   'deploy',
 ];
+
+/** After a crash, only the calls that load another cluster or rescue work are answered. */
+const CALLS_AFTER_CRASH: readonly CallKind[] = ['load', 'open', 'mask', 'kept'];
 
 const FRAME_MS = 1000 / 60;
 
@@ -207,11 +210,10 @@ export class Session {
     return this.#inputs.openStream(host, request, onChunk);
   }
 
-  /** After a crash, only the calls that load another cluster or rescue work are answered. */
   #receive(page: PageView, message: Exclude<PageMessage, { type: 'open-stop' }>): void {
     if (message.type === 'scripted')
       return this.#context.autosave.open()?.setScripted(this.#playback?.loaded ?? null, message.isOn);
-    if (this.#crashed && !(message.type === 'call' && ['load', 'open', 'mask', 'kept'].includes(message.call.call))) {
+    if (this.#crashed && !(message.type === 'call' && CALLS_AFTER_CRASH.includes(message.call.call))) {
       if (message.type === 'call')
         page.post({ type: 'failed', id: message.id, message: t`the simulation has stopped` });
       return;
@@ -252,8 +254,10 @@ export class Session {
         this.#context.autosave.open()?.noteAction(this.#loaded, message.isChange);
     } else if (message.type === 'save-now') this.#saveNow();
     else if (message.type === 'failure-test-stop') this.#failureTest.stop();
-    else if (message.type === 'drawn') [page.drawn, page.pace] = [message.sequence, message.pace];
-    else if (message.type === 'channel-close') page.network?.closeChannel(message.channel);
+    else if (message.type === 'drawn') {
+      page.drawn = message.sequence;
+      page.pace = message.pace;
+    } else if (message.type === 'channel-close') page.network?.closeChannel(message.channel);
     else if (message.type === 'editor-close') this.#playback?.loaded.editors.close(message.editor, message.exit);
     else {
       if (message.type === 'terminal-input') this.#pacer.noteTyping(this.#platform.wallNow());
@@ -286,7 +290,6 @@ export class Session {
     this.#timeChanged();
   }
 
-  /** Marks the playback state as changed for all pages. */
   #timeChanged(): void {
     for (const page of this.#pages) page.timeChanged = true;
     if (!this.#follower) return;

@@ -73,13 +73,13 @@ export function fileContents(start: Start, material: Material): FileContents {
 /** Applies the replacements to every copy of a file in the work: on the hosts, in bind mounts and in configs (`Data`). */
 export function withContents<Saved extends SavedWork>(work: Saved, { replacements }: FileContents): Saved {
   const names = new Set(Object.keys(work.start.files ?? {}).map((path) => nameOf(`/${path}`)));
-  const encoded = (base64: string): string => {
+  const replacedBase64 = (base64: string): string => {
     const text = replacements.get(decodeBase64Text(base64));
     return text === undefined ? base64 : encodeBase64(utf8Bytes(text));
   };
   return JSON.parse(JSON.stringify(work), (key, value: unknown) => {
     if (typeof value !== 'string') return value;
-    if (key === 'Data') return encoded(value);
+    if (key === 'Data') return replacedBase64(value);
     // If a file contains only `web`, a service named `web` must stay. So a single line is replaced only under a file's key.
     const isContent = value.includes('\n') || CONTENT_KEY.test(key) || names.has(key);
     return (isContent && replacements.get(value)) || value;
@@ -96,6 +96,7 @@ export const configsIn = (requests: Material['requests'] = []): { name: string; 
     typeof Data === 'string' ? { name: String(Name), text: decodeBase64Text(Data) } : [],
   );
 
+/** Converts the body of a `docker run` request to the form that a service's container has. */
 function containerOf({ Image, Entrypoint, Cmd, Env, Healthcheck, HostConfig }: Body): ContainerSpec {
   const { Binds, Mounts } = fieldsOf(HostConfig);
   const binds = [Binds ?? []].flat().map((bind): Mount => {

@@ -94,6 +94,7 @@ export function maskForExport({ start, travel, files }: LoadedWorld, call: PageC
 
 /** A command such as `export` leaves its credentials in no file or request. */
 function terminalHolder(output: string): Holder {
+  // Colours vanish. Other escape sequences, backspaces and Ctrl-C end a line.
   const text = output.replace(/\x1b\[[\d;]*m|\r(?=\n)/g, '').replace(/\x1b\[[?\d;]*[A-Za-z]|[\r\b]|\^C/g, '\n');
   return { kind: 'text', name: '', value: text, credentials: credentialsIn(text).map(({ value }) => ({ value })) };
 }

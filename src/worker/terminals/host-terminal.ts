@@ -154,7 +154,7 @@ export class HostTerminal {
   #onOneLine(data: string): string {
     let text = '';
     for (const [index, line] of data.split('\r').map(printable).entries()) {
-      if (index > 0) this.#lastTyped &&= 'enter';
+      if (index > 0 && this.#lastTyped !== null) this.#lastTyped = 'enter';
       if (line === '') continue;
       text += this.#lastTyped === 'enter' ? `; ${line}` : line;
       this.#lastTyped = 'text';
@@ -339,6 +339,7 @@ export class HostTerminal {
     this.#session = new TerminalSession(shell, completers, write, this.#size.columns, this.#size.rows);
     this.#session.onCommand = (source) => {
       this.#lastLine = source;
+      // The queue is dropped up to this command. A line that the user typed is not in it, and drops nothing.
       const index = this.#queuedCommands.indexOf(source);
       this.#runningTypedCommand = this.#queuedCommands.splice(0, index + 1).at(-1);
       if (this.#runningTypedCommand !== undefined) this.#typedOutput = '';

@@ -1,8 +1,8 @@
 /**
- * Routes a shell's requests by the playhead. While time is paused or the past is shown, reads are answered from the
- * state that is shown, and are not recorded as inputs. Everything else goes to the live end (the branch's newest time),
- * and in the past that starts a branch. Each request is routed by itself, so this holds for any pipeline, loop or
- * remote shell.
+ * Routes a shell's requests by the playhead (the time that is shown). While time is paused or the past is shown, reads
+ * such as `docker node ls` are answered from that state, and are not recorded as inputs. Everything else goes to the
+ * live end (the newest time), and in the past that starts a branch of the history. Each request is routed by itself, so
+ * this holds for any pipeline, loop or remote shell.
  */
 import { t } from '@lingui/core/macro';
 import type { ApiChunk, ApiClient, ApiRequest, CancelSignal, Peeked, VirtualClock } from '../../protocol/api.ts';
@@ -39,7 +39,7 @@ export class PlayheadRoute implements ShellInterceptor {
   #typedAt: Micros | null = null;
   #liveReads: LiveReads | undefined;
   /** The signal of the current `docker` command if it writes. Its reads prepare that, so they wait for a leader. */
-  #writer: CancelSignal | null = null;
+  #writerSignal: CancelSignal | null = null;
   /** The command line was answered from a copy or a shortcut, so the caption must not explain its failure. */
   #isOffRecord = false;
   /** The time that the line's connections have taken on copies. Its clock includes that, for `time` and `ab`. */
@@ -93,7 +93,7 @@ export class PlayheadRoute implements ShellInterceptor {
   // --- the daemon ---------------------------------------------------------------------------------------------------------
 
   startClient(command: string, signal: CancelSignal, live: () => Promise<void> | null): Promise<void> | null {
-    this.#writer = writesSwarm(command) ? signal : null;
+    this.#writerSignal = writesSwarm(command) ? signal : null;
     // The last write of the live end has not happened yet in the past.
     const starting = this.#playhead.travel.isPast ? null : live();
     return starting && this.#waits.on('live end', starting);
@@ -118,7 +118,7 @@ export class PlayheadRoute implements ShellInterceptor {
     if (!this.#readsShownState || !isRead(request)) return false;
     const { isPast, shown } = this.#playhead.travel;
     // A change that fails before its write, as with a mistyped name, starts no branch.
-    return !this.#writer || this.#writer.aborted || (isPast && shown.peek(host, request) !== null);
+    return !this.#writerSignal || this.#writerSignal.aborted || (isPast && shown.peek(host, request) !== null);
   }
 
   /**
@@ -172,7 +172,7 @@ export class PlayheadRoute implements ShellInterceptor {
     return {
       ...live,
       ended: (command, line, error) => {
-        if (writesSwarm(command)) this.#writer = null;
+        if (writesSwarm(command)) this.#writerSignal = null;
         if (isReported()) live.ended(command, line, error);
       },
       beginLine: (line) => {

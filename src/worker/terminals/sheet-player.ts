@@ -34,6 +34,7 @@ import { traceOf } from './command-trace.ts';
 import type { HostTerminal } from './host-terminal.ts';
 import { TerminalSessions } from './terminal-sessions.ts';
 
+/** In virtual time, a user reads on after a part, watches an endless command, and waits for any other this long. */
 const READING_SECONDS = 15;
 const WATCHING_SECONDS = 20;
 const COMMAND_SECONDS = 300;
@@ -177,7 +178,6 @@ export class SheetPlayer {
     }
     if (this.#openedEditors > editors) return { outcome: 'needs-user', reason: t`${command} opens an editor.` };
     const end = terminal.typedEnd;
-
     return judgeCommand(line, end === 0 || end === 'power-off', trace, expected);
   }
 

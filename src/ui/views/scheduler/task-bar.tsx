@@ -77,7 +77,9 @@ export function TaskBar(props: { bar: Bar; lane: Lane; window: TimeWindow; hueIn
   const emphasis = useEmphasis(`task:${bar.task}`);
   const left = x(bar.segments[0]?.from ?? bar.end?.at ?? now);
   const isShared = lane.bars.some(({ overlapsPrevious }) => overlapsPrevious);
-  const position = !isShared ? 'inset-y-[18%]' : bar.overlapsPrevious ? 'top-1/2 bottom-px' : 'top-px bottom-1/2';
+  const halfOfRow = bar.overlapsPrevious ? 'top-1/2 bottom-px' : 'top-px bottom-1/2';
+  const position = isShared ? halfOfRow : 'inset-y-[18%]';
+  const outline = emphasis === 'selected' ? 'outline-2' : 'outline-1';
   const image = useCluster(({ snapshot }) => taskWithId(snapshot, bar.task)?.image);
   const names = [image && `${bar.machine}, ${shortImageName(image)}`, bar.machine];
   const summary = barSummary(bar);
@@ -85,15 +87,15 @@ export function TaskBar(props: { bar: Bar; lane: Lane; window: TimeWindow; hueIn
     <div
       {...objectProps(`task:${bar.task}`)}
       data-hint={bar.creationReason ? `${summary}. ${bar.creationReason}` : summary}
-      className={`absolute cursor-pointer outline-t1 ${position} ${emphasis === 'selected' ? 'outline-2' : emphasis ? 'outline-1' : ''}`}
+      className={`absolute cursor-pointer outline-t1 ${position} ${emphasis ? outline : ''}`}
       style={{ left, width: Math.max(2, x(bar.end?.at ?? now) - left) }}
     >
       {mergePhases(bar.segments)
         .filter(({ to }) => to === null || to > window.from)
         .map(({ phase, state, from, to }) => {
           const width = Math.max(2, x(to ?? now) - x(from));
-          const texts =
-            phase === 'running' ? names : state === 'pending' || state === 'starting' ? [taskStateText(state)] : [];
+          const stateTexts = state === 'pending' || state === 'starting' ? [taskStateText(state)] : [];
+          const texts = phase === 'running' ? names : stateTexts;
           const text = texts.find((one) => one && textWidth(one) + 16 < width);
           return (
             <PhaseBox

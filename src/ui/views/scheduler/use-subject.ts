@@ -123,5 +123,6 @@ export function useSubject(snapshot: Snapshot): DecisionState {
 function serviceOf(ref: ObjectRef, snapshot: Snapshot, decisions: readonly Decision[]): string | null {
   const { kind, id } = splitRef(ref);
   if (kind === 'event') return objectId(decisions.find((one) => one.id === Number(id))?.objects ?? [], 'service');
-  return kind === 'service' ? id : kind === 'task' ? (taskWithId(snapshot, id)?.serviceId ?? null) : null;
+  if (kind === 'service') return id;
+  return kind === 'task' ? (taskWithId(snapshot, id)?.serviceId ?? null) : null;
 }

@@ -107,16 +107,11 @@ function countWordings(
   isOver: boolean,
 ): string[] {
   const tasks = countText(total);
-  const wordings =
-    total === 0
-      ? [tasks]
-      : own === total
-        ? [plural(own, { one: `# ${service} task`, other: `# ${service} tasks` }), tasks]
-        : [
-            own === 0 ? t`${tasks}, none of ${service}` : t`${tasks}, ${own} of ${service}`,
-            t`${tasks}, ${own} of this service`,
-          ];
-  return isOver ? wordings.map((figures) => t`Had ${figures}`) : wordings;
+  const inTense = (wordings: string[]): string[] => (isOver ? wordings.map((figures) => t`Had ${figures}`) : wordings);
+  if (total === 0) return inTense([tasks]);
+  if (own === total) return inTense([plural(own, { one: `# ${service} task`, other: `# ${service} tasks` }), tasks]);
+  const named = own === 0 ? t`${tasks}, none of ${service}` : t`${tasks}, ${own} of ${service}`;
+  return inTense([named, t`${tasks}, ${own} of this service`]);
 }
 
 /** Names a node's group under the spread preferences. The list is empty if they played no part. */

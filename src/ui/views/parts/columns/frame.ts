@@ -98,7 +98,9 @@ const clamp = (value: number, least: number, most: number): number => Math.max(l
 /** Returns the diagram's geometry, or null if the cluster is too large for columns. */
 export function frameOf(plan: ColumnPlan, space: Space): ColumnFrame | null {
   if (plan.nodes.length > MAX_COLUMN_NODES) return null;
-  return space.width < PHONE_WIDTH || space.height > space.width ? sidewaysFrame(plan, space) : uprightFrame(plan, space);
+  return space.width < PHONE_WIDTH || space.height > space.width
+    ? sidewaysFrame(plan, space)
+    : uprightFrame(plan, space);
 }
 
 /** Swaps x with y and w with h if the diagram is sideways, so upright code serves both. It is its own inverse. */
