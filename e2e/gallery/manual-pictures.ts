@@ -1,4 +1,5 @@
 /** `npm run gallery [NAME...]` (after `npm run build`): takes the screenshots and the animation in docs/images. */
+import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import type { Moment, Step } from '../../src/testing/gallery/moments.ts';
 import { openCamera } from './camera.ts';
@@ -22,7 +23,9 @@ const PICTURES: Record<string, Moment> = {
     steps: [{ advance: 3 }, { click: 'Rush hour' }, { advance: 30 }],
   },
 };
-const ELECTION: Moment = { shows: ['election'], window: README_WINDOW, steps: [...LEADER_KILLED, { advance: 90 }] };
+const ELECTION: Moment = { shows: ['election'], window: README_WINDOW, steps: [...LEADER_KILLED, { advance: 20 }] };
+/** The eight seconds of the exported election, at 25 frames each, from the running timers to the new leader. */
+const ELECTION_FRAMES = '#120-319';
 const VOTE: Moment = {
   shows: ['views'],
   start: 'voting-app',
@@ -43,6 +46,13 @@ const isWanted = (name: string): boolean => named.length === 0 || named.includes
 function save(name: string, bytes: Buffer): void {
   writeFileSync(`docs/images/${name}`, bytes);
   console.log(`docs/images/${name}: ${Math.round(bytes.length / 1000)} kB`);
+}
+
+/** Cuts a GIF with gifsicle. Its frames hold only changes, and can be made whole once they share a palette. */
+function framesOf(gif: Buffer, frames: string): Buffer {
+  const gifsicle = (input: Buffer, ...args: string[]): Buffer =>
+    execFileSync('gifsicle', args, { input, maxBuffer: Number.POSITIVE_INFINITY });
+  return gifsicle(gifsicle(gif, '--colors=255'), '--unoptimize', '-', frames, '--optimize=2');
 }
 
 const camera = await openCamera();
@@ -78,6 +88,6 @@ if (isWanted('election'))
     for (const name of ['Share this moment', 'Save a video', 'Latest action'])
       await page.getByRole('button', { name }).click();
     const download = await page.waitForEvent('download', { timeout: 900_000 });
-    save('election.gif', readFileSync(await download.path()));
+    save('election.gif', framesOf(readFileSync(await download.path()), ELECTION_FRAMES));
   });
 await camera.close();
