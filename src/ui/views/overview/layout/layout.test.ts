@@ -86,8 +86,8 @@ test.each([3, 6])('a count of up to %i missed heartbeats costs the tasks no size
 });
 
 test('tasks give up their rails before their names', () => {
-  const { tiles, rails } = firstCard(testCluster(3, 7, [{ name: 'cache', replicas: 20, networks: ['a', 'b', 'c'] }]));
-  expect([tiles.map(({ face }) => face.lines[0]), rails]).toEqual([['cache.1', 'cache.11'], []]);
+  const { tiles, rails } = firstCard(testCluster(3, 7, [{ name: 'site', replicas: 20, networks: ['a', 'b', 'c'] }]));
+  expect([tiles.map(({ face }) => face.lines[0]), rails]).toEqual([['site.1', 'site.11'], []]);
 });
 
 test('the tiles of a node all have an icon, or none has', () => {
