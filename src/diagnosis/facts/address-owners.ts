@@ -10,8 +10,8 @@ export function ownersOf(snapshot: Snapshot, address: string, from: string | nul
   const keys = [addressKey(address, from), addressKey(address, null)];
   const rows = snapshot.network?.formerAddresses ?? [];
   const [former] = keys.flatMap((key) => rows.find((one) => one.key === key) ?? []);
-  const idleVipOwner = former && isIdleVip(former, snapshot) ? former.owner : null;
-  const now = currentOwner(snapshot, address, keys) ?? idleVipOwner;
+  const idleVipOwner = (): AddressOwner | null => (former && isIdleVip(former, snapshot) ? former.owner : null);
+  const now = currentOwner(snapshot, address, keys) ?? idleVipOwner();
   return now || former ? { now, before: former?.owner ?? null } : null;
 }
 

@@ -96,8 +96,8 @@ export function stillFailingHostOf(service: ServiceView, situation: Situation): 
 
 const hasJustEnded = (serviceId: string, at: Micros, situation: Situation): boolean =>
   situation
-    .taskRecordsOf(serviceId)
-    .some(({ exited }) => exited && exited.at <= at && at - exited.at < DEPENDENT_EXIT_WITHIN);
+    .slotsOf(serviceId)
+    .some((slot) => slot.some(({ exited }) => exited && exited.at <= at && at - exited.at < DEPENDENT_EXIT_WITHIN));
 
 const isOwnName = (host: string, service: ServiceView): boolean =>
   isNamed(service, host) || host === 'localhost' || host === '127.0.0.1';

@@ -98,11 +98,15 @@ function targetFigures(
   const caller = situation.serviceWithId(from?.id);
   const isRunning = situation.runningCount(service) > 0;
   // If a name should resolve and does not, the caller's node has not yet learned of the tasks by gossip.
-  const shouldResolve =
-    isRunning && caller && resolves(caller, service, target.host) && !mayLackNetwork(caller, run, situation, found);
+  const isUnlearned =
+    run.reason === 'name not found' &&
+    isRunning &&
+    caller &&
+    resolves(caller, service, target.host) &&
+    !mayLackNetwork(caller, run, situation, found);
   const isPublished = service.ports.some(({ published }) => published === target.port);
   return {
-    ...(run.reason === 'name not found' && shouldResolve && { isUnlearned: true }),
+    ...(isUnlearned && { isUnlearned: true }),
     ...(run.refusal && isNamed(service, target.host) && (isPublished ? { isByName: true } : { isUnpublished: true })),
     ...(situation.servicesWithStaleCount.has(service.id) && { hasStaleTasks: true }),
     ...(run.drop === 'port not published' && isRunning && { hasOnlyOldTasks: true }),
