@@ -71,5 +71,5 @@ function general(value: number, precision: number): string {
   const exponent = Number(value.toExponential(precision - 1).split('e')[1]);
   const needsExponent = exponent >= precision || exponent < -4;
   const text = needsExponent ? exponential(value, precision - 1) : value.toFixed(Math.max(0, precision - 1 - exponent));
-  return text.includes('.') ? text.replace(/\.?0+(?=e|$)/, '') : text;
+  return text.includes('.') ? text.replace(/\.?0*(?=e|$)/, '') : text;
 }

@@ -10,7 +10,7 @@ import type { Flow } from './flow-state.ts';
 import { relayOf } from './relays.ts';
 
 const LOG_LINES = 5;
-/** After `docker run curl ...`, a request within 5 s counts as the user's. Later ones are the program's own. */
+/** After `docker run curl ...` without `-t`, only a request within 5 s counts as the user's. */
 const ONE_OFF_WITHIN: Micros = 5_000_000;
 
 interface Hosts {
