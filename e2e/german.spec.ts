@@ -105,3 +105,21 @@ test.describe('a German browser', () => {
     swarm.errors.splice(0);
   });
 });
+
+test.describe('on a phone', () => {
+  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
+
+  test("the Clients bar holds its texts, and the caption's buttons keep clear of Tools", async ({ swarm }) => {
+    const { page } = swarm;
+    await swarm.open('./de/?start=voting-app');
+    await swarm.advance(10);
+    await page.evaluate(() => window.swarmscope.run('node2', 'curl -s -d vote=a node2'));
+    await swarm.advance(1);
+    await expect(page.getByRole('button', { name: /Anfrage verfolgen/ })).toBeVisible();
+    const bar = page.getByRole('region', { name: 'Clients' });
+    expect.soft(await bar.evaluate(({ scrollHeight, clientHeight }) => scrollHeight - clientHeight)).toBe(0);
+    const tools = await page.getByRole('button', { name: /^Werkzeuge/ }).boundingBox();
+    const faults = await page.getByRole('button', { name: 'Störungen' }).boundingBox();
+    expect(faults.x).toBeGreaterThanOrEqual(tools.x + tools.width);
+  });
+});

@@ -130,7 +130,7 @@ export function Overview(): JSX.Element {
             >
               <ClientsBar />
               {hasServiceBar && <ServicesBar />}
-              <AddMenu placement="top" className="h-auto! min-h-8" />
+              <AddMenu keeps="icon" placement="top" className="h-auto! min-h-8" />
             </div>
             {!hasServiceBar && (
               <div className={`flex flex-col px-2 ${hasLesson ? 'py-0.5' : 'py-2'}`}>

@@ -47,7 +47,7 @@ export function ServicesCard({ details, hasAddMenu, hasBelief, hasHeader = true 
         <h2 className={isFiltered ? 'sr-only' : 'mr-auto text-small font-semibold text-t2'}>{t`Services`}</h2>
         <FilterControl hasLabel={false} />
         {!isFiltered && <VipMenu />}
-        {hasAddMenu && <AddMenu variant="quiet" placement="right top" className="px-1.5! text-accent!" />}
+        {hasAddMenu && <AddMenu keeps="label" variant="quiet" placement="right top" className="px-1.5! text-accent!" />}
       </div>
       {services.length === 0 ? <NoServices /> : <ServiceList services={services} details={details} />}
       {hasBelief && <BeliefTag />}
@@ -86,25 +86,30 @@ export const ServicesBar = memo(function ServicesBar(): JSX.Element | null {
   );
 });
 
-type AddMenuProps = Pick<ComponentProps<typeof Menu>, 'variant' | 'placement' | 'className'>;
+interface AddMenuProps extends Pick<ComponentProps<typeof Menu>, 'variant' | 'placement' | 'className'> {
+  /** If the label is too long to have an icon beside it, only this one of the two is shown. */
+  keeps: 'label' | 'icon';
+}
 
-export function AddMenu(button: AddMenuProps): JSX.Element | null {
+export function AddMenu({ keeps, ...button }: AddMenuProps): JSX.Element | null {
   const sections = (): MenuSection[] => [
     { items: addMenuItems().map(({ effect, ...item }) => ({ ...item, onAction: () => void runEffect(effect) })) },
   ];
   const label = t`Add`;
+  const hasBoth = label.length <= MAX_LENGTH_WITH_ICON;
   const hidesAdd = useHiddenParts(({ hidden }) => hidden.includes('add'));
   if (!useCanChange() || hidesAdd) return null;
   return (
     <Menu
       {...button}
       size="small"
-      icon={label.length <= MAX_LENGTH_WITH_ICON ? Plus : undefined}
+      aria-label={label}
+      icon={hasBoth || keeps === 'icon' ? Plus : undefined}
       chevron={false}
       data-control="add"
       sections={sections}
     >
-      {label}
+      {hasBoth || keeps === 'label' ? label : undefined}
     </Menu>
   );
 }
