@@ -1,6 +1,7 @@
 /** The dialog of a long export, which saves its file. It is modal, so that no click can disturb the export. */
 import { t } from '@lingui/core/macro';
 import { type JSX, type ReactNode, useEffect, useState } from 'react';
+import { flushSync } from 'react-dom';
 import { shallow } from 'zustand/shallow';
 import { Alert } from './alert.tsx';
 import { Button } from './button.tsx';
@@ -54,7 +55,8 @@ export function ExportJobDialog({ title, intro, onClose, children }: Props): JSX
       const reason = error instanceof Error ? error.message : String(error);
       setStatus(signal.aborted ? { text: t`The export was cancelled.` } : { failure: t`The export failed. ${reason}` });
     }
-    setJob(null);
+    // An Escape right after the download must close the dialog, and not cancel the finished export.
+    flushSync(() => setJob(null));
   };
   const cancel = job && (() => job.abort());
   return (
