@@ -1,4 +1,4 @@
-/** Explains the user's latest command if it had wrong arguments, failed with a well-known error, or had no effect. */
+/** The latest command does not fit its definition, failed with a well-known error, or had no effect. */
 import type { Refusal } from '../../../protocol/finding.ts';
 import type { MachineView, ServiceView } from '../../../protocol/snapshot.ts';
 import { isLaptop } from '../../../protocol/start.ts';

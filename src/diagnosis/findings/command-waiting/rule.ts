@@ -1,5 +1,5 @@
 /**
- * Reports a command that waits for something that cannot happen now, such as `docker service logs` for a Down node. A
+ * A command waits for something that cannot happen now. An example is `docker service logs` for a Down node. A
  * wait that is merely slow is no finding.
  */
 import type { CommandWait } from '../../../protocol/command-report.ts';
