@@ -369,7 +369,7 @@ export type PageMessage =
 
 /** The longest that a delta without events may be held back while time plays, in both wall time and virtual time. */
 export interface SnapshotPace {
-  /** For changes such as heartbeats and steady traffic. */
+  /** For changes such as heartbeats and steady traffic, which are gathered for this long. */
   routineMs: number;
   /** For a delta that brings only the time. */
   clockMs: number;

@@ -24,6 +24,12 @@ const MAX_EVENTS = 2_000;
 /** A snapshot in which only the time changed is sent at most this often. The page's clock runs by itself in between. */
 const CLOCK_MS = 100;
 
+/** A wall time in milliseconds, and the virtual time that it showed. */
+interface Moment {
+  wall: number;
+  now: Micros;
+}
+
 export class PageView {
   readonly post: (message: WorkerMessage) => void;
   /** The page's browser requests and load generators. Null until a cluster is loaded. */
@@ -40,6 +46,10 @@ export class PageView {
   #published: Snapshot | null = null;
   /** The number of executed events and the wall time at the last publish. */
   #publishedAt = { executed: 0, wall: 0 };
+  /** True if the last look at the cluster found no change but that of its time. */
+  #wasCalm = false;
+  /** The moment from which the interval for routine changes counts: the last delta, or the first change after a calm. */
+  #routineSince: Moment = { wall: 0, now: 0 };
   #outages = NO_OUTAGES;
   #beats = NO_BEATS;
   #done: Branch['actions']['done'] | null = null;
@@ -64,6 +74,7 @@ export class PageView {
     this.#done = null;
     this.#requests = NO_REQUESTS.groups;
     this.#publishedAt = { executed, wall };
+    this.#routineSince = { wall, now: snapshot.now };
     this.#unsentEvents = [];
     this.#undo = { state: NOTHING_TO_UNDO, isSent: true };
   }
@@ -116,8 +127,9 @@ export class PageView {
     if (this.drawn < this.#sequence || !this.#published) return false;
     // A command's report comes without an event, and a refusal may take no time.
     if (this.#isNews || world.commands !== (this.#published.commands ?? NO_COMMANDS)) return true;
-    if (isPlaying && this.#isWithin('routineMs', wall, world.now)) return false;
+    if (isPlaying && this.#isWithin('routineMs', this.#routineSince, { wall, now: world.now })) return false;
     if (world.executed !== this.#publishedAt.executed) return true;
+    this.#wasCalm = true;
     return !this.#canWait(wall, world.now, isPlaying) && world.now !== this.#published.now;
   }
 
@@ -126,12 +138,26 @@ export class PageView {
     return this.drawn >= this.#sequence && this.#published !== null && this.#isNews;
   }
 
-  /** Sends a delta, unless only the time has changed and the last one is recent. */
-  publish(next: Snapshot, executed: number, wall: number, time: TimeState): void {
+  /**
+   * Sends the history and a delta, unless only the time has changed and the last one is recent. A routine change that
+   * ends a calm waits for those that follow it, since each delta costs the page a frame.
+   */
+  publish(next: Snapshot, branch: Branch, executed: number, wall: number, time: TimeState): void {
     const delta = diffSnapshots(this.#published!, next);
+    const moment = { wall, now: next.now };
+    const isRoutine = time.playing && !this.#isNews && !delta.commands;
+    const isCalm = isRoutine && isTimeOnlyDelta(delta);
+    const endsCalm = isRoutine && this.#wasCalm && !isCalm;
+    this.#wasCalm = isCalm;
+    if (endsCalm && this.pace && !this.#isHurried) {
+      this.#routineSince = moment;
+      return;
+    }
+    this.showHistory(branch);
     this.#publishedAt.executed = executed;
-    if (!this.#isNews && this.#canWait(wall, next.now, time.playing) && isTimeOnlyDelta(delta)) return;
+    if (isCalm && this.#canWait(wall, next.now, time.playing)) return;
     this.#publishedAt.wall = wall;
+    this.#routineSince = moment;
     this.#published = next;
     const events = this.#unsentEvents;
     this.#unsentEvents = [];
@@ -149,16 +175,17 @@ export class PageView {
 
   /** Returns true if a delta in which only the time has changed may be put off. */
   #canWait(wall: number, now: Micros, isPlaying: boolean): boolean {
-    return isPlaying && (wall - this.#publishedAt.wall < CLOCK_MS || this.#isWithin('clockMs', wall, now));
+    const last = { wall: this.#publishedAt.wall, now: this.#published!.now };
+    return isPlaying && (wall - last.wall < CLOCK_MS || this.#isWithin('clockMs', last, { wall, now }));
   }
 
   /**
-   * Returns true if the last delta is more recent than this interval of the page's `pace`. Virtual time counts too, so
+   * Returns true if two moments are closer than this interval of the page's `pace`. Virtual time counts too, so
    * that fast time and jumps are not held back.
    */
-  #isWithin(limit: keyof SnapshotPace, wall: number, now: Micros): boolean {
+  #isWithin(limit: keyof SnapshotPace, from: Moment, to: Moment): boolean {
     if (this.#isHurried) return false;
-    return Math.max(wall - this.#publishedAt.wall, (now - this.#published!.now) / 1000) < (this.pace?.[limit] ?? 0);
+    return Math.max(to.wall - from.wall, (to.now - from.now) / 1000) < (this.pace?.[limit] ?? 0);
   }
 }
 

@@ -168,8 +168,8 @@ export class Publisher {
     const snapshot =
       this.#shown.followed?.snapshot ??
       this.#withTraffic(this.#withInvariants(this.#withDiagnosis(this.frameSnapshot())));
-    for (const page of readyPages) page.showHistory(this.#loaded.travel.branch);
-    for (const page of readyPages) page.publish(snapshot, world.executed, wall, this.timeState);
+    for (const page of readyPages)
+      page.publish(snapshot, this.#loaded.travel.branch, world.executed, wall, this.timeState);
     this.#throttle.note(wall, platform.wallNow());
     this.#frame.clear();
   }

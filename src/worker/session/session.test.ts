@@ -361,6 +361,23 @@ describe('deltas', () => {
     expect(calm.snapshot!.now).toBe(calm.world!.now);
   });
 
+  test('gather a routine change with those that follow it, and deliver it within the pace', async () => {
+    const page = await Page.open();
+    page.pace = { routineMs: 100, clockMs: 600 };
+    await page.wall(10_000);
+    const before = page.of('delta').length;
+    await page.wall(20_000);
+    const withMessages = page
+      .of('delta')
+      .slice(before)
+      .flatMap(({ delta: { now, recentMessages } }) =>
+        recentMessages?.length ? now - Math.min(...recentMessages.map(({ departs }) => departs)) : [],
+      );
+    expect(withMessages.length).toBeGreaterThanOrEqual(20);
+    expect(withMessages.filter((age) => age >= 100_000).length).toBeGreaterThan(withMessages.length / 2);
+    expect(Math.max(...withMessages)).toBeLessThan(150_000);
+  });
+
   test('are not held back from a page that has made a call, even if it confirms an earlier one late', async () => {
     const page = await Page.open();
     await page.wall(3000);

@@ -18,6 +18,7 @@ import { drawBand, drawFailures, type StripState } from './draw-requests.ts';
 import {
   barAt,
   barText,
+  failedSpans,
   failureAt,
   isSlowOrFailed,
   type RequestBar,
@@ -69,6 +70,7 @@ export default function RequestStrip({ ref, width, chapters, showsCount }: Props
     let lastDraw = { inputs: [] as unknown[], end: 0, wallMs: 0, rate: 0 };
     const isLinear = chapters.length === 1 && chapters[0]!.beats.length === 1;
     let shrinking: Animation | null = null;
+    let isBlank = true;
     const draw = (): void => {
       const [state, history] = [useCluster.getState(), useRequestHistory.getState()];
       const { snapshot } = state;
@@ -91,10 +93,13 @@ export default function RequestStrip({ ref, width, chapters, showsCount }: Props
       const map = new TrackMap(chapters, end);
       bars.current = requestBars(history, map, width, updated?.id);
       const strip = { bars: bars.current, width, height: HEIGHT, since, now, updated, theme };
-      (isBand ? drawBand : drawFailures)(ctx, strip);
       updateAria(element, strip);
+      const wasBlank = isBlank;
+      isBlank = !isBand && failedSpans(strip.bars).length === 0;
+      if (isBlank && wasBlank) return;
+      (isBand ? drawBand : drawFailures)(ctx, strip);
       shrinking?.cancel();
-      shrinking = rate > 0 ? animateShrink(element, end / 1000 / rate) : null;
+      shrinking = rate > 0 && !isBlank ? animateShrink(element, end / 1000 / rate) : null;
     };
     draw();
     const stop = onTick(draw);

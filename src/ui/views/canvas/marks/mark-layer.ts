@@ -11,7 +11,7 @@ import { onTick, TICK_MS, tickWithin } from '../../../state/ui-tick.ts';
 import { VirtualAnimation } from '../../../state/virtual-animation.ts';
 import { virtualNow } from '../../../state/virtual-now.ts';
 import { lengthOf, pathOf, pointAlong } from '../geometry.ts';
-import { elapsedShare } from './mark.ts';
+import { departureOf, elapsedShare } from './mark.ts';
 import type { FrameInput, MarkFrame, Shape, Sprite, Trail } from './sprite.ts';
 
 type FrameBuilder = (moment: FrameInput) => MarkFrame;
@@ -36,6 +36,8 @@ interface DrawnElement {
   /** Summarises all that has been written to the element, so that unchanged writes are skipped. */
   signature: string;
   animation: VirtualAnimation | null;
+  /** When its dot left the start of its route on screen. */
+  departure?: Micros;
 }
 
 const OFF_SCREEN: Point = { x: 0, y: -10_000 };
@@ -94,7 +96,7 @@ class MarkLayer {
     const addSprite = (): HTMLElement => this.#sprites.appendChild(document.createElement('div'));
     const addTrail = (): SVGElement =>
       this.#trails!.appendChild(document.createElementNS('http://www.w3.org/2000/svg', 'path'));
-    for (const sprite of sprites) drawSprite(drawingOf(sprite.key, addSprite), sprite, isPlaying);
+    for (const sprite of sprites) drawSprite(drawingOf(sprite.key, addSprite), sprite, now, isPlaying);
     for (const trail of trails) drawTrail(drawingOf(`trail ${trail.key}`, addTrail), trail, now, isPlaying);
     for (const drawing of unused.values()) remove(drawing);
     if (!isPlaying) return;
@@ -103,14 +105,19 @@ class MarkLayer {
   };
 }
 
-function drawSprite(drawing: DrawnElement, sprite: Sprite, isPlaying: boolean): void {
+function drawSprite(drawing: DrawnElement, sprite: Sprite, now: Micros, isPlaying: boolean): void {
   const { element } = drawing;
   const { text = '', at } = sprite;
   const glide = isPlaying ? sprite.glide : undefined;
+  // A dot that has stood still goes on from its true place.
+  if (!isPlaying && sprite.glide) drawing.departure = sprite.glide.mark.since;
   if (restyle(drawing, sprite, `${text} ${glide?.mark.since} ${glide?.mark.until}`)) {
     element.textContent = text;
-    if (glide)
-      drawing.animation = new VirtualAnimation(element, keyframesOf(glide), glide.mark.since, glide.mark.until);
+    if (glide) {
+      const { mark } = glide;
+      drawing.departure ??= departureOf(mark, now);
+      drawing.animation = new VirtualAnimation(element, keyframesOf(glide), drawing.departure, mark.until);
+    }
   }
   if (!glide) element.style.transform = translation(at);
 }

@@ -37,6 +37,16 @@ export const marksAt = <One extends Mark>(marks: readonly One[], now: Micros): O
 export const elapsedShare = ({ since, until }: Pick<Mark, 'since' | 'until'>, now: Micros): number =>
   now >= until ? 1 : Math.max(0, (now - since) / (until - since));
 
+/** A dot that has covered less of its time than this has only just left. */
+const JUST_LEFT = 0.2;
+
+/**
+ * Returns when the dot of a mark that is first drawn at `now` leaves. Routine traffic reaches the page a little late,
+ * so a dot that has only just left still starts at its sender, and catches up. A message in flight keeps its true place.
+ */
+export const departureOf = (mark: Mark, now: Micros): Micros =>
+  !mark.isPending && elapsedShare(mark, now) < JUST_LEFT ? now : mark.since;
+
 export const routeShareAt = (mark: Mark, now: Micros): number =>
   mark.start + (mark.end - mark.start) * elapsedShare(mark, now);
 
