@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path';
 import { parseArgs } from 'node:util';
 import type { Roster } from '../../course/grading/roster.ts';
 import { checkedText, countsOf, rosterCsv } from '../../course/grading/roster-table.ts';
+import { alignedRows } from '../../lib/aligned-rows.ts';
 import { InputError } from '../library/read-stack-files.ts';
 import { readOptions, runReportCommand, showStatus } from '../serve/report-command.ts';
 import { gradeFolder } from './grade-folder.ts';
@@ -44,16 +45,7 @@ function table({ rows }: Roster): string {
     return [result.name, ...figures.map(String), check].map(printable);
   });
   const all = [['NAME', 'QUESTIONS', 'CHALLENGES', 'HINTS', 'SHOW ME', 'SCORE', 'CHECK'], ...body];
-  const width = (column: number): number => Math.max(...all.map((row) => row[column]!.length));
-  return all
-    .map(
-      (row) =>
-        `${row
-          .map((cell, column) => cell.padEnd(width(column)))
-          .join('   ')
-          .trimEnd()}\n`,
-    )
-    .join('');
+  return `${alignedRows(all, '   ').join('\n')}\n`;
 }
 
 await runReportCommand({ name: 'grade', usage: USAGE }, async () => {

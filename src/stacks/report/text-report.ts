@@ -1,6 +1,7 @@
 /** Writes the report of a failure test for a terminal: the problems first, and then what the verdict covers. */
 import { plural, t } from '@lingui/core/macro';
 import { shortList } from '../../diagnosis/words/wording.ts';
+import { alignedRows } from '../../lib/aligned-rows.ts';
 import type { Acceptance, Coverage, FailureReport, FilePlace, Premise, Problem } from '../../protocol/failure-test.ts';
 import { hasMaskedContext } from '../edit/hunks.ts';
 
@@ -83,8 +84,7 @@ function acceptanceLine({ problem, name, reason, applies, place }: Acceptance): 
 function passedLines({ experiments }: FailureReport, isVerbose: boolean): string[] {
   const passed = experiments.filter((one) => one.passed && !one.tolerated);
   if (passed.length === 0) return [];
-  const width = Math.max(...passed.map(({ title }) => title.length));
-  if (isVerbose) return passed.map(({ title, summary }) => `✓ ${title.padEnd(width)}  ${summary}`.trimEnd());
+  if (isVerbose) return alignedRows(passed.map(({ title, summary }) => [`✓ ${title}`, summary]));
   const count = plural(passed.filter(({ kind }) => kind !== 'start').length, {
     one: '# experiment',
     other: '# experiments',
@@ -95,15 +95,8 @@ function passedLines({ experiments }: FailureReport, isVerbose: boolean): string
 function coverageLines(coverage: readonly Coverage[]): string[] {
   const word = (isTested: boolean | null): string =>
     isTested === null ? t`none known` : isTested ? t`tested` : t`not tested`;
-  const rows = [
+  return alignedRows([
     [t`Service`, t`Tasks`, t`Requests`, t`Data`],
     ...coverage.map(({ name, tasks, requests, data }) => [name, ...[tasks, requests, data].map(word)]),
-  ];
-  const widths = rows[0]!.map((_, column) => Math.max(...rows.map((row) => row[column]!.length)));
-  return rows.map((row) =>
-    row
-      .map((cell, column) => cell.padEnd(widths[column]!))
-      .join('  ')
-      .trimEnd(),
-  );
+  ]);
 }

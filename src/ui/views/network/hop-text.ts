@@ -3,6 +3,7 @@ import { t } from '@lingui/core/macro';
 import { addressOf, nodeName, portOf, stageName } from '../../../diagnosis/requests/names.ts';
 import { routeOf, routeUpTo } from '../../../diagnosis/requests/route.ts';
 import { dropDetailText, dropReasonText } from '../../../diagnosis/words/reasons.ts';
+import { alignedRows } from '../../../lib/aligned-rows.ts';
 import type { FlowView, Hop, NetworkView } from '../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { VXLAN_PORT } from '../../../protocol/swarm-ports.ts';
@@ -166,13 +167,6 @@ export function hopTableText(snapshot: Snapshot, flow: FlowView): string {
     ruleText(hop),
     changeText(hop),
   ]);
-  const table = [header, ...rows];
-  const widths = header.map((_, column) => Math.max(...table.map((row) => row[column]!.length)));
-  const lines = table.map((row) =>
-    row
-      .map((cell, column) => cell.padEnd(widths[column]!))
-      .join('  ')
-      .trimEnd(),
-  );
+  const lines = alignedRows([header, ...rows]);
   return [`${requestTitle(snapshot, flow)}, ${outcomeText(routeOf(snapshot, flow))}`, ...lines].join('\n');
 }
