@@ -5,9 +5,8 @@
 import { encodeUtf8 } from './decode-text.ts';
 import { textOf } from './text/bytes.ts';
 
+declare function atob(base64: string): string;
 declare function btoa(bytes: string): string;
-
-const digits = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/';
 
 /** Encodes a string as UTF-8. A lone surrogate becomes U+FFFD. */
 export function utf8Bytes(text: string): number[] {
@@ -25,16 +24,7 @@ export function decodeBase64Text(base64: string): string {
 
 /** Decodes base64 to bytes, skipping characters outside the alphabet. */
 export function decodeBase64(base64: string): number[] {
-  const bytes: number[] = [];
-  let [bits, count] = [0, 0];
-  for (const digit of base64) {
-    const value = digits.indexOf(digit);
-    if (value < 0) continue;
-    bits = ((bits << 6) | value) & 0xffff;
-    count += 6;
-    if (count < 8) continue;
-    count -= 8;
-    bytes.push((bits >> count) & 0xff);
-  }
-  return bytes;
+  const digits = base64.replace(/[^A-Za-z\d+/]/g, '');
+  // A single digit at the end holds no whole byte.
+  return Array.from(atob(digits.length % 4 === 1 ? digits.slice(0, -1) : digits), (byte) => byte.charCodeAt(0));
 }
