@@ -70,7 +70,6 @@ beforeEach(async () => {
         return { response, done, cancel, send: (text) => void input.push(text) };
       },
     },
-    versions: { least: '1.24', most: '1.50' },
     access: createAccessControl(null),
   });
   server.listen(0, '127.0.0.1');

@@ -5,15 +5,15 @@
  * Source: `moby: daemon/server/router/container`, `docker: api/types/container`.
  */
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
-import type { Duplex } from 'node:stream';
+import type { Duplex, Writable } from 'node:stream';
 import { setTimeout as delay } from 'node:timers/promises';
 import { ARCHIVE_TYPE, isArchive } from '../../lib/archive.ts';
 import { tarText } from '../../lib/tar-text.ts';
-import type { ApiChunk, ApiClient, ApiResponse } from '../../protocol/api.ts';
+import type { ApiChunk, ApiClient, ApiRequest, ApiResponse } from '../../protocol/api.ts';
 import { ConnectionError, StreamError } from '../../protocol/api.ts';
 import type { AccessControl } from './access-control.ts';
-import { type ApiVersions, type RawRequest, readRequest } from './read-request.ts';
-import { encodeChunk, encodeFailure, type Framing, framingOf } from './stream-frames.ts';
+import { type RawRequest, readRequest } from './read-request.ts';
+import { encodeChunk, encodeFailure, framingOf } from './stream-frames.ts';
 
 /** The limit for a request body. Secrets and configs are at most 1 MB, and build contexts are read and discarded. */
 const MAX_BODY_BYTES = 64 * 1024 * 1024;
@@ -27,7 +27,6 @@ const OUTPUT_DELAY_MS = 100;
 export interface EngineServerOptions {
   /** The daemon. */
   client: Pick<ApiClient, 'stream'>;
-  versions: ApiVersions;
   access: AccessControl;
 }
 
@@ -54,24 +53,54 @@ async function serve(options: EngineServerOptions, request: IncomingMessage, res
   if (denial) return answer(response, errorResponse(denial.status, denial.message));
   const body = await wholeBody(request);
   if (!body) return answer(response, errorResponse(413, 'request body is too large'));
-  const reading = readRequest(request, body, options.versions);
+  const reading = readRequest(request, body);
   if (!reading.ok) return answer(response, errorResponse(reading.status, reading.message));
-  const sink = new ChunkSink((bytes) => void response.write(bytes));
-  const stream = options.client.stream(reading.request, (chunk) => sink.take(chunk));
+  await relay(options, reading.request, {
+    output: response,
+    answer: (whole) => answer(response, whole),
+    beginStream({ status, headers }) {
+      response.writeHead(status, headers);
+      response.flushHeaders();
+    },
+  });
+}
+
+/** The way back to a client: an HTTP response, or a hijacked connection. */
+interface Wire {
+  output: Writable;
+  /** Sends a response that is no stream, and ends the output. */
+  answer(whole: ApiResponse): void;
+  /** Sends the headers of a stream. `send` takes the client's input. */
+  beginStream(head: ApiResponse, send: (text: string | null) => void): Promise<void> | void;
+}
+
+/** Passes a request to the daemon, and its response to the client. */
+async function relay({ client }: EngineServerOptions, request: ApiRequest, wire: Wire): Promise<void> {
+  const { output } = wire;
+  // Chunks wait here until the response's headers have been written.
+  const early: ApiChunk[] = [];
+  let take = (chunk: ApiChunk): void => void early.push(chunk);
+  const stream = client.stream(request, (chunk) => take(chunk));
   // A failure is reported at the end of the stream, below.
   stream.done.catch(() => undefined);
-  response.on('close', stream.cancel);
+  output.on('close', stream.cancel);
   try {
     const head = await stream.response;
-    if (!head.streaming) return answer(response, head);
-    response.writeHead(head.status, head.headers);
-    response.flushHeaders();
-    await sink.relay(framingOf(head.headers['Content-Type']), stream.done);
-    response.end();
+    if (!head.streaming) return wire.answer(head);
+    await wire.beginStream(head, stream.send);
+    const framing = framingOf(head.headers['Content-Type']);
+    take = (chunk) => void output.write(encodeChunk(chunk, framing));
+    for (const chunk of early.splice(0)) take(chunk);
+    await stream.done.catch((error: unknown) => {
+      if (!(error instanceof StreamError)) throw error;
+      const bytes = encodeFailure(error.message, framing);
+      if (bytes) output.write(bytes);
+    });
+    output.end();
   } catch (error) {
     // No daemon answers, which looks to the client like a daemon that died with the connection open.
     if (!(error instanceof ConnectionError)) throw error;
-    response.destroy();
+    output.destroy();
   }
 }
 
@@ -106,33 +135,6 @@ function bodyBytes(body: unknown, status: number, headers: Readonly<Record<strin
   return Buffer.from(isText ? body : `${JSON.stringify(body)}\n`);
 }
 
-/** Buffers chunks until the response headers have been written. */
-class ChunkSink {
-  readonly #write: (bytes: Buffer) => void;
-  readonly #early: ApiChunk[] = [];
-  #framing: Framing | null = null;
-
-  constructor(write: (bytes: Buffer) => void) {
-    this.#write = write;
-  }
-
-  take(chunk: ApiChunk): void {
-    if (this.#framing === null) this.#early.push(chunk);
-    else this.#write(encodeChunk(chunk, this.#framing));
-  }
-
-  /** Writes the chunks until the stream is done, and then the daemon's error if there is one. */
-  async relay(framing: Framing, done: Promise<void>): Promise<void> {
-    this.#framing = framing;
-    for (const chunk of this.#early.splice(0)) this.take(chunk);
-    await done.catch((error: unknown) => {
-      if (!(error instanceof StreamError)) throw error;
-      const bytes = encodeFailure(error.message, framing);
-      if (bytes) this.#write(bytes);
-    });
-  }
-}
-
 // ---- connections that are taken over
 
 async function hijack(
@@ -149,24 +151,17 @@ async function hijack(
   const length = Number(request.headers['content-length'] ?? 0);
   const body = length <= MAX_BODY_BYTES ? await input.take(length) : null;
   if (!body) return endWith(socket, errorResponse(413, 'request body is too large'));
-  const reading = readRequest(withJson(request), body, options.versions);
+  const reading = readRequest(withJson(request), body);
   if (!reading.ok) return endWith(socket, errorResponse(reading.status, reading.message));
-  const sink = new ChunkSink((bytes) => void socket.write(bytes));
-  const stream = options.client.stream(reading.request, (chunk) => sink.take(chunk));
-  stream.done.catch(() => undefined);
-  socket.on('close', stream.cancel);
-  try {
-    const head = await stream.response;
-    if (!head.streaming) return endWith(socket, head);
-    socket.write(headText('101 UPGRADED', { ...head.headers, Connection: 'Upgrade', Upgrade: 'tcp' }));
-    input.follow((text) => stream.send(text));
-    await delay(OUTPUT_DELAY_MS);
-    await sink.relay(framingOf(head.headers['Content-Type']), stream.done);
-    socket.end();
-  } catch (error) {
-    if (!(error instanceof ConnectionError)) throw error;
-    socket.destroy();
-  }
+  await relay(options, reading.request, {
+    output: socket,
+    answer: (whole) => endWith(socket, whole),
+    beginStream({ headers }, send) {
+      socket.write(headText('101 UPGRADED', { ...headers, Connection: 'Upgrade', Upgrade: 'tcp' }));
+      input.follow(send);
+      return delay(OUTPUT_DELAY_MS);
+    },
+  });
 }
 
 /** `attach` has no body, and no content type. */

@@ -9,14 +9,12 @@ import type { WorkerMessage } from '../../protocol/worker-messages.ts';
 import type { Session } from '../../worker/session/session.ts';
 import type { AccessControl } from './access-control.ts';
 import { createEngineServer } from './engine-server.ts';
-import type { ApiVersions } from './read-request.ts';
 
 const MAX_PORT = 65_535;
 
 export interface HostListenersOptions {
   session: Session;
   access: AccessControl;
-  versions: ApiVersions;
   address: string;
   basePort: number;
   /** The port of a host that runs from the start is not available. */
@@ -68,11 +66,11 @@ export class HostListeners {
   }
 
   #listen(host: string): void {
-    const { session, access, versions, address, basePort, onFailure } = this.#options;
+    const { session, access, address, basePort, onFailure } = this.#options;
     const client: Pick<ApiClient, 'stream'> = {
       stream: (request, onChunk) => session.openStream(host, request, onChunk),
     };
-    const server = createEngineServer({ client, versions, access });
+    const server = createEngineServer({ client, access });
     this.#open.set(host, server);
     // Later hosts start at a page's request, and no request may end the server.
     const fail = this.#isStarting

@@ -10,7 +10,6 @@ import fc from 'fast-check';
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest';
 import { WebSocket } from 'ws';
 import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
-import { API_VERSION, MIN_API_VERSION } from '../../docker/docker-version.ts';
 import { createAccessControl, TOKEN_HEADER } from './access-control.ts';
 import { createEngineServer } from './engine-server.ts';
 import { HostListeners } from './host-listeners.ts';
@@ -28,7 +27,6 @@ const UPGRADE = [
   `Sec-WebSocket-Key: ${Buffer.alloc(16).toString('base64')}`,
 ];
 
-const versions = { least: MIN_API_VERSION, most: API_VERSION };
 const access = createAccessControl(TOKEN);
 const session = createSession();
 const dist = mkdtempSync(join(tmpdir(), 'dist-'));
@@ -36,7 +34,6 @@ const servers = {
   page: createPageServer({ session, access, dist }),
   engine: createEngineServer({
     client: { stream: (request, onChunk) => session.openStream('node1', request, onChunk) },
-    versions,
     access,
   }),
 };
@@ -215,7 +212,7 @@ test('a busy port of a host that starts later is reported, and does not end the 
     onFailure.mockImplementation(resolve);
   });
   const basePort = portOf(busy) - 1;
-  const listeners = new HostListeners({ session: other, access, versions, address: '127.0.0.1', basePort, onFailure });
+  const listeners = new HostListeners({ session: other, access, address: '127.0.0.1', basePort, onFailure });
   const start = scenarioNamed('1+2')!;
   await other.load({ ...start, hosts: start.hosts.slice(0, 1), workers: 0, services: [] }, true);
   expect(await logged).toMatch(/^serve: node1 has no Engine API: .*EADDRINUSE/);

@@ -5,18 +5,12 @@
  */
 
 import type { IncomingHttpHeaders } from 'node:http';
-import { compareVersions } from '../../docker/docker-version.ts';
+import { API_VERSION, compareVersions, MIN_API_VERSION } from '../../docker/docker-version.ts';
 import { syntaxError } from '../../docker/go-types/json-syntax.ts';
 import { parseJson } from '../../lib/parse-json.ts';
 import { decodeTar } from '../../lib/tar-text.ts';
 import type { ApiMethod, ApiRequest } from '../../protocol/api.ts';
 import { parseTarget } from './request-target.ts';
-
-/** Oldest and newest version that the simulated engine speaks (`src/docker/docker-version.ts`). */
-export interface ApiVersions {
-  readonly least: string;
-  readonly most: string;
-}
 
 export type Reading = { ok: true; request: ApiRequest } | { ok: false; status: number; message: string };
 
@@ -32,13 +26,13 @@ export interface RawRequest {
 }
 
 /** Converts a request whose body has been read in full. */
-export function readRequest({ method, url, headers }: RawRequest, body: Buffer, versions: ApiVersions): Reading {
+export function readRequest({ method, url, headers }: RawRequest, body: Buffer): Reading {
   const known = METHODS.find((one) => one === method);
   if (!known) return { ok: false, status: 405, message: `method ${method} is not allowed` };
   const address = parseTarget(url);
   if (!address) return { ok: false, status: 400, message: 'malformed request path' };
   const [path, version] = withoutVersion(address.pathname);
-  const complaint = version === null ? null : versionError(version, versions);
+  const complaint = version === null ? null : versionError(version);
   if (complaint !== null) return { ok: false, status: 400, message: complaint };
   const parsed = parseBody(path, headers['content-type'], body);
   if (!parsed.ok) return { ok: false, status: 400, message: parsed.message };
@@ -61,11 +55,11 @@ function withoutVersion(path: string): [path: string, version: string | null] {
   return match ? [match[2]!, match[1]!] : [path, null];
 }
 
-function versionError(version: string, { least, most }: ApiVersions): string | null {
-  if (compareVersions(version, least) < 0)
-    return `client version ${version} is too old. Minimum supported API version is ${least}, please upgrade your client to a newer version`;
-  if (compareVersions(version, most) > 0)
-    return `client version ${version} is too new. Maximum supported API version is ${most}`;
+function versionError(version: string): string | null {
+  if (compareVersions(version, MIN_API_VERSION) < 0)
+    return `client version ${version} is too old. Minimum supported API version is ${MIN_API_VERSION}, please upgrade your client to a newer version`;
+  if (compareVersions(version, API_VERSION) > 0)
+    return `client version ${version} is too new. Maximum supported API version is ${API_VERSION}`;
   return null;
 }
 
@@ -97,11 +91,8 @@ function jsonError(text: string): string {
 function firstValues(parameters: URLSearchParams): Record<string, string> {
   const values: Record<string, string> = {};
   for (const [key, value] of parameters) if (!Object.hasOwn(values, key)) values[key] = value;
-  // An image may get several names.
-  const names = parameters.getAll('t');
-  if (names.length > 1) values.t = names.join(',');
-  const saved = parameters.getAll('names');
-  if (saved.length > 1) values.names = saved.join(',');
+  // An image may get several names, and several images may be saved at once.
+  for (const key of ['t', 'names']) if (parameters.has(key)) values[key] = parameters.getAll(key).join(',');
   return values;
 }
 

@@ -1,7 +1,6 @@
 /** A served cluster: one session on the wall clock, the page's server, and an Engine API per host. */
 
 import { once } from 'node:events';
-import { API_VERSION, MIN_API_VERSION } from '../../docker/docker-version.ts';
 import { formingCluster } from '../../images/clusters.ts';
 import { Session } from '../../worker/session/session.ts';
 import { localPlatform } from '../library/local-session.ts';
@@ -33,8 +32,7 @@ export async function serveCluster(
   await once(page.listen(basePort, host), 'listening');
   let listeners: HostListeners | undefined;
   const failed = new Promise<never>((_, reject) => {
-    const versions = { least: MIN_API_VERSION, most: API_VERSION };
-    listeners = new HostListeners({ session, access, versions, address: host, basePort, onFailure: reject });
+    listeners = new HostListeners({ session, access, address: host, basePort, onFailure: reject });
   });
   return {
     session,

@@ -10,7 +10,6 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { performance } from 'node:perf_hooks';
-import { API_VERSION, MIN_API_VERSION } from '../../../docker/docker-version.ts';
 import { createAccessControl } from '../../../node/serve/access-control.ts';
 import { createEngineServer } from '../../../node/serve/engine-server.ts';
 import type { ApiClient, ApiRequest } from '../../../protocol/api.ts';
@@ -81,7 +80,6 @@ export class RealClient {
     for (const host of hosts) {
       const server = createEngineServer({
         client: { stream: (request, onChunk) => client.#stream(host, request, onChunk) },
-        versions: { least: MIN_API_VERSION, most: API_VERSION },
         access: createAccessControl(null),
       });
       client.#servers.set(host, server);
