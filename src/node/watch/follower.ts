@@ -77,7 +77,6 @@ export class Follower {
   #isPassScheduled = false;
   /** True from the end of this connection's full read until it is lost. Nothing is polled outside that time. */
   #isConnected = false;
-  #isClosed = false;
 
   constructor(pool: ManagerPool, swarm: SwarmState, wall: WallClock) {
     this.#pool = pool;
@@ -95,7 +94,6 @@ export class Follower {
   }
 
   close(): void {
-    this.#isClosed = true;
     this.#disconnect();
   }
 
@@ -120,7 +118,6 @@ export class Follower {
       this.#subscribe(connection);
       await this.#readAll(connection, nodeId);
     } catch (error) {
-      if (!(error instanceof DaemonError)) throw error;
       this.#lost(connection, outageOf(error));
     }
   }
@@ -232,7 +229,7 @@ export class Follower {
 
   /** Starts as many requests as are allowed, most urgent first, and sets a timer for the next one that is due. */
   #runPass(): void {
-    if (this.#isClosed || !this.#isConnected) return;
+    if (!this.#isConnected) return;
     this.#cancelTimer();
     const connection = this.#connection;
     const now = this.#wall.now();
@@ -291,10 +288,7 @@ export class Follower {
   #run(connection: number, name: string, ask: () => Promise<void>): void {
     this.#inFlight.add(name);
     ask()
-      .catch((error: unknown) => {
-        if (!(error instanceof DaemonError)) throw error;
-        this.#lost(connection, outageOf(error));
-      })
+      .catch((error: unknown) => this.#lost(connection, outageOf(error)))
       .finally(() => {
         if (connection !== this.#connection) return;
         this.#inFlight.delete(name);
@@ -441,7 +435,7 @@ export class Follower {
   }
 
   #lost(connection: number, outage: Outage): void {
-    if (connection !== this.#connection || this.#isClosed) return;
+    if (connection !== this.#connection) return;
     this.#disconnect();
     this.#markStale(outage, this.#pool.address);
     this.#cancelTimer = this.#wall.later(() => this.#search(outage), this.#reconnectPauseMs);

@@ -154,7 +154,7 @@ export class ManagerPool {
       };
       running.add(cancel);
       void nodes.body
-        .then((body) => lostQuorumIn(parseJson(body)), failureOf)
+        .then((body) => lostQuorumIn(parseJson(body)), outageOf)
         .then(async (outage) => {
           if (isOver) return;
           // Without a leader, a manager does not name its swarm, but it still names its node.
@@ -173,7 +173,7 @@ export class ManagerPool {
           stop();
           onFound(nodeId);
         })
-        .catch((error: unknown) => fail(failureOf(error)))
+        .catch((error: unknown) => fail(outageOf(error)))
         .finally(cancel);
     };
 
@@ -222,7 +222,7 @@ export class ManagerPool {
     const cancelHalf = this.#wall.later(() => {
       // The ping is never cancelled: that would end a login whose connection the next request can use.
       this.#ask(manager, '/_ping', {}).body.catch((error: unknown) => {
-        failure = failureOf(error);
+        failure = outageOf(error);
       });
     }, this.#hangTimeoutMs / 2);
     const cancelEnd = this.#wall.later(() => {
@@ -275,8 +275,3 @@ const rankOf = ({ cause }: Outage): number => CAUSES.indexOf(cause);
 const lacksLeader = ({ cause }: Outage): boolean => cause === 'lost-quorum' || cause === 'no-leader';
 /** Returns true if the daemon itself responds, and only the swarm behind it is in trouble. */
 const isAnswering = (outage: Outage): boolean => lacksLeader(outage) || outage.cause === 'stalled';
-
-function failureOf(error: unknown): Outage {
-  if (error instanceof DaemonError) return outageOf(error);
-  throw error;
-}

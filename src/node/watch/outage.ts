@@ -5,7 +5,7 @@
  */
 import type { StaleView } from '../../protocol/snapshot.ts';
 import { fieldsOf, inner, text } from '../../protocol/untrusted.ts';
-import type { DaemonError } from './daemon-client.ts';
+import { DaemonError } from './daemon-client.ts';
 
 export type Outage = Pick<StaleView, 'cause' | 'reason'>;
 
@@ -15,7 +15,10 @@ const TIMED_OUT = /deadline ?exceeded/i;
 /** Matches a manager's error while it still forwards requests to a leader that has gone. */
 const LEADER_CHANGING = /code = (Unavailable|Canceled)|lost leader status|no elected cluster leader/i;
 
-export function outageOf({ status, message: reason }: DaemonError): Outage {
+/** Rethrows anything but a `DaemonError`. */
+export function outageOf(error: unknown): Outage {
+  if (!(error instanceof DaemonError)) throw error;
+  const { status, message: reason } = error;
   if (status === null) return { cause: 'unreachable', reason };
   if (NO_LEADER.test(reason)) return { cause: 'no-leader', reason };
   return { cause: TIMED_OUT.test(reason) || LEADER_CHANGING.test(reason) ? 'stalled' : 'refused', reason };

@@ -7,6 +7,7 @@
 
 import { Diagnosis, type DiagnosisResult } from '../../diagnosis/diagnosis.ts';
 import { OutageLog } from '../../diagnosis/outage-log.ts';
+import { cached } from '../../lib/cached.ts';
 import { HuePicker } from '../../lib/hue-picker.ts';
 import { keep, keepList } from '../../lib/keep-rows.ts';
 import { entryChanges } from '../../protocol/entry-changes.ts';
@@ -30,9 +31,6 @@ import { diffSnapshots } from '../../worker/playback/snapshot-delta.ts';
 import { specChanges } from './spec-changes.ts';
 import type { NodeRow, ServiceRow, TaskRow } from './swarm-rows.ts';
 
-/** Tasks that belong to no service (containers attached to networks) are kept under this name. */
-const NO_SERVICE = '';
-
 /** A delta is taken every second, so a longer pause means that the watcher's own machine has been asleep. */
 const ASLEEP_AFTER: Micros = 30_000_000;
 
@@ -45,7 +43,6 @@ interface KnownNode {
 interface KnownService {
   row: ServiceRow;
   view: ServiceView;
-  hueIndex: number;
   /** The service's last event, which is the cause of its tasks' changes. */
   lastEvent: EventId;
 }
@@ -53,7 +50,6 @@ interface KnownService {
 interface KnownTask {
   row: TaskRow;
   view: TaskView;
-  lastEvent: EventId;
 }
 
 export class SwarmState {
@@ -113,10 +109,8 @@ export class SwarmState {
     // Tasks that already have an error report it now, because nothing else would until they change.
     for (const tasks of this.#tasks.values())
       for (const known of tasks.values())
-        if (known.view.err !== '' && !ENDED_STATES.has(known.view.desiredState)) {
-          this.#emitState(known, known.view.state);
-          known.view = { ...known.view, lastEvent: known.lastEvent };
-        }
+        if (known.view.err !== '' && !ENDED_STATES.has(known.view.desiredState))
+          known.view = { ...known.view, lastEvent: this.#emitState(known.view, known.view.state) };
   }
 
   /** Sets the node through which commands reach the swarm. */
@@ -191,7 +185,7 @@ export class SwarmState {
     if (known && isSame(known.row, row)) return;
     const hueIndex = this.#hues.hueOf(row.id, row.view.name, row.view.stack);
     const view = this.#serviceView(row, hueIndex);
-    const next: KnownService = { row, view, hueIndex, lastEvent: known?.lastEvent ?? 0 };
+    const next: KnownService = { row, view, lastEvent: known?.lastEvent ?? 0 };
     this.#services.set(row.id, next);
     this.#emitService(known, next);
     if (known && known.view.name !== view.name) this.#putTasks(row.id, [...this.#tasksOf(row.id).values()].map(rowOf));
@@ -202,7 +196,7 @@ export class SwarmState {
     if (!known) return;
     this.#services.delete(id);
     this.#hues.retainOnly((other) => other !== id);
-    known.lastEvent = this.#emit('service.removed', [`service:${id}`], 0, { name: known.view.name });
+    this.#emit('service.removed', [`service:${id}`], 0, { name: known.view.name });
     this.setTasks(id, []);
   }
 
@@ -233,24 +227,18 @@ export class SwarmState {
     return this.#tasks.get(serviceId)?.get(id)?.row;
   }
 
-  /** Replaces all tasks of a service. `''` stands for tasks without one. */
-  setTasks(serviceId: string | null, rows: readonly TaskRow[]): void {
-    const key = serviceId ?? NO_SERVICE;
-    const tasks = this.#tasksOf(key);
+  /** Replaces all tasks of a service. `''` stands for tasks without one (containers attached to networks). */
+  setTasks(serviceId: string, rows: readonly TaskRow[]): void {
+    const tasks = this.#tasksOf(serviceId);
     const seen = new Set(rows.map(({ id }) => id));
-    for (const [id, known] of tasks) {
+    for (const [id, { view }] of tasks) {
       if (seen.has(id)) continue;
       tasks.delete(id);
-      const { serviceName, slot, machine } = known.view;
-      this.#emit('task.removed', taskRefs(known.view), known.lastEvent, {
-        service: serviceName,
-        slot,
-        hostname: machine,
-      });
+      this.#emit('task.removed', taskRefs(view), view.lastEvent, taskPayload(view));
     }
-    this.#putTasks(key, rows);
-    if (tasks.size === 0) this.#tasks.delete(key);
-    this.#recountService(key);
+    this.#putTasks(serviceId, rows);
+    if (tasks.size === 0) this.#tasks.delete(serviceId);
+    this.#recountService(serviceId);
   }
 
   /** Returns true if a task has not reached its desired state, or an update is running. */
@@ -322,12 +310,7 @@ export class SwarmState {
   }
 
   #tasksOf(serviceId: string): Map<string, KnownTask> {
-    let tasks = this.#tasks.get(serviceId);
-    if (!tasks) {
-      tasks = new Map();
-      this.#tasks.set(serviceId, tasks);
-    }
-    return tasks;
+    return cached(this.#tasks, serviceId, () => new Map());
   }
 
   /** Adds or updates tasks of the service `key`, and emits their events. Unchanged tasks keep their views. */
@@ -350,14 +333,13 @@ export class SwarmState {
         continue;
       // Agents update a state's timestamp when they report it again.
       const since = known?.view.state === row.view.state ? known.view.since : row.view.since;
-      const view: TaskView = { ...row.view, since, serviceName, machine, successor, lastEvent: known?.lastEvent ?? 0 };
+      const lastEvent = known?.view.lastEvent ?? 0;
+      const view: TaskView = { ...row.view, since, serviceName, machine, successor, lastEvent };
       if (view.slot === 0 && service?.view.mode === 'replicated-job') view.isSlotZero = true;
       if (service?.row.job) view.jobIteration = row.iteration;
       if (known && isSame(known.view, view)) continue;
-      const next: KnownTask = { row, view, lastEvent: known?.lastEvent ?? 0 };
-      tasks.set(row.id, next);
-      this.#emitTask(known, next, tasks, service);
-      next.view.lastEvent = next.lastEvent;
+      tasks.set(row.id, { row, view });
+      this.#emitTask(known?.view, view, tasks, service?.lastEvent ?? 0);
     }
   }
 
@@ -378,7 +360,7 @@ export class SwarmState {
   #recountService(id: string): void {
     const known = this.#services.get(id);
     if (!known) return;
-    const view = this.#serviceView(known.row, known.hueIndex);
+    const view = this.#serviceView(known.row, known.view.hueIndex);
     if (!isSame(view, known.view)) known.view = view;
   }
 
@@ -495,50 +477,35 @@ export class SwarmState {
       });
   }
 
+  /** Emits the changes from `old` to the new `view`, and makes the last of them its `lastEvent`. */
   #emitTask(
-    old: KnownTask | undefined,
-    next: KnownTask,
+    old: TaskView | undefined,
+    view: TaskView,
     tasks: ReadonlyMap<string, KnownTask>,
-    service: KnownService | undefined,
+    serviceEvent: EventId,
   ): void {
-    const { view } = next;
     const refs = taskRefs(view);
-    const payload = { service: view.serviceName, slot: view.slot, hostname: view.machine };
+    const desired = view.desiredState;
+    const payload = { ...taskPayload(view), desired };
     if (!old) {
-      const predecessors = [...tasks.values()].filter(({ view: other }) => other.successor === view.id);
-      const cause = Math.max(0, service?.lastEvent ?? 0, ...predecessors.map(({ lastEvent }) => lastEvent));
-      next.lastEvent = this.#emit('task.created', refs, cause, { ...payload, desired: view.desiredState });
+      const predecessors = [...tasks.values()].filter((other) => other.view.successor === view.id);
+      const cause = Math.max(serviceEvent, ...predecessors.map((other) => other.view.lastEvent));
+      view.lastEvent = this.#emit('task.created', refs, cause, payload);
+    } else if (old.desiredState !== desired) {
+      const cause = Math.max(serviceEvent, view.lastEvent);
+      view.lastEvent = this.#emit('task.desired', refs, cause, { ...payload, to: desired, from: old.desiredState });
     }
-    if (old && old.view.desiredState !== view.desiredState) {
-      const cause = Math.max(service?.lastEvent ?? 0, next.lastEvent);
-      next.lastEvent = this.#emit('task.desired', refs, cause, {
-        ...payload,
-        desired: view.desiredState,
-        to: view.desiredState,
-        from: old.view.desiredState,
-      });
-    }
-    const from = old?.view.state ?? 'new';
+    const from = old?.state ?? 'new';
     // The reason why a task is pending arrives after it has become pending.
-    const isExplained = view.err !== '' && view.err !== old?.view.err;
-    if (view.state !== from || isExplained) this.#emitState(next, from, old?.view.since);
+    const isExplained = view.err !== '' && view.err !== old?.err;
+    if (view.state !== from || isExplained) view.lastEvent = this.#emitState(view, from, old?.since);
   }
 
   /** `since` is when the task entered the previous state. */
-  #emitState(known: KnownTask, from: TaskStateName, since?: Micros): void {
-    const { serviceName: service, slot, machine: hostname, state, message, err, exitCode } = known.view;
-    const data = {
-      service,
-      slot,
-      hostname,
-      state,
-      from,
-      ...(since !== undefined && { since }),
-      message,
-      err,
-      exitCode,
-    };
-    known.lastEvent = this.#emit('task.state', taskRefs(known.view), known.lastEvent, data);
+  #emitState(view: TaskView, from: TaskStateName, since?: Micros): EventId {
+    const { state, message, err, exitCode } = view;
+    const data = { ...taskPayload(view), state, from, ...(since !== undefined && { since }), message, err, exitCode };
+    return this.#emit('task.state', taskRefs(view), view.lastEvent, data);
   }
 }
 
@@ -588,6 +555,12 @@ function taskRefs({ id, serviceId, nodeId, machine }: TaskView): ObjectRef[] {
   if (machine) refs.push(`machine:${machine}`);
   return refs;
 }
+
+const taskPayload = ({ serviceName, slot, machine }: TaskView): EventPayloads['task.removed'] => ({
+  service: serviceName,
+  slot,
+  hostname: machine,
+});
 
 const isStarting = ({ state, desiredState }: TaskView): boolean =>
   state !== 'running' && !ENDED_STATES.has(state) && (desiredState === 'complete' || !ENDED_STATES.has(desiredState));

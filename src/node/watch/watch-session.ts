@@ -148,11 +148,9 @@ class WatchPage {
   #size = { columns: 120, rows: 30 };
   /** Deltas that have not been sent yet. Empty while the past is shown. */
   #waiting: SnapshotDelta[] = [];
-  /** The earlier snapshot that is shown. */
+  /** The earlier snapshot that is shown, or null for the present. */
   #past: Snapshot | null = null;
   #lastSent: Micros = 0;
-  /** The time that is shown, or null for the present. */
-  #shownAt: Micros | null = null;
   /** The numbers of the last delta that was sent, and of the last that the page has drawn. */
   #sequence = 0;
   #drawn = 0;
@@ -204,18 +202,18 @@ class WatchPage {
         this.#send();
         return;
       case 'time':
-        if (message.playing !== undefined) this.#showTime(message.playing ? null : (this.#shownAt ?? this.#record.now));
+        if (message.playing !== undefined) this.#showTime(message.playing ? null : this.#shownAt);
         return;
       case 'terminal-open':
       case 'terminal-resize':
         this.#size = { columns: message.columns, rows: message.rows };
-        this.#openTerminal()?.resize(message.columns, message.rows);
+        this.#openTerminal().resize(message.columns, message.rows);
         return;
       case 'terminal-input':
         this.#input(message.data);
         return;
       case 'terminal-type':
-        this.#openTerminal()?.type(message.command);
+        this.#openTerminal().type(message.command);
         return;
       default:
         // Notes of faults and the browser window belong to a simulation.
@@ -250,7 +248,7 @@ class WatchPage {
       case 'look':
         return { call: 'look', at: this.#seek(call.target) };
       case 'play-frame': {
-        const next = (this.#shownAt ?? this.#record.now) + call.ms * 1000;
+        const next = this.#shownAt + call.ms * 1000;
         return { call: 'play-frame', at: this.#seek({ at: Math.min(next, call.until ?? next) }) };
       }
       case 'stop-at':
@@ -268,7 +266,7 @@ class WatchPage {
   /** Shows the target, and returns its time. `back` and `command` both mean the previous event. */
   #seek(target: PageCall<'look'>['target']): Micros {
     const record = this.#record;
-    const moment = this.#shownAt ?? record.now;
+    const moment = this.#shownAt;
     const events = record.events({ limit: Number.POSITIVE_INFINITY });
     if (target === 'now') this.#showTime(null);
     else if (target === 'back' || target === 'command')
@@ -276,7 +274,7 @@ class WatchPage {
     else if ('at' in target) this.#showTime(target.at);
     else if ('event' in target) this.#showTime(record.event(target.event)?.at ?? moment);
     else this.#showTime((record.event(target.before)?.at ?? moment) - 1);
-    return this.#shownAt ?? record.now;
+    return this.#shownAt;
   }
 
   /** Shows the recorded swarm at this time, or with null the present. */
@@ -285,10 +283,12 @@ class WatchPage {
     if (this.#waiting.length > 0) this.#postDelta(mergeDeltas(this.#waiting));
     this.#waiting = [];
     const before = this.#snapshot();
-    const isPast = moment !== null && moment < record.now;
-    this.#shownAt = isPast ? Math.max(moment, record.from) : null;
-    this.#past = this.#shownAt === null ? null : record.at(this.#shownAt);
+    this.#past = moment !== null && moment < record.now ? record.at(moment) : null;
     this.#postDelta(diffSnapshots(before, this.#snapshot()));
+  }
+
+  get #shownAt(): Micros {
+    return (this.#past ?? this.#record).now;
   }
 
   /** Returns the snapshot that the page should show. */
@@ -316,10 +316,9 @@ class WatchPage {
   }
 
   #time(): TimeState {
-    const newest = this.#record.now;
-    const isLive = this.#shownAt === null;
+    const isLive = this.#past === null;
     return {
-      now: this.#shownAt ?? newest,
+      now: this.#shownAt,
       playing: isLive,
       speed: 1,
       rate: 1,
@@ -327,7 +326,7 @@ class WatchPage {
       skipping: null,
       autoSlow: false,
       pace: { elections: false, scheduling: false, waiting: false },
-      newest: isLive ? null : newest,
+      newest: isLive ? null : this.#record.now,
     };
   }
 
@@ -340,7 +339,7 @@ class WatchPage {
     this.#terminal?.note(`Commands now go to the manager ${manager}.`);
   }
 
-  #openTerminal(): TerminalSession | null {
+  #openTerminal(): TerminalSession {
     if (this.#terminal) return this.#terminal;
     const { daemon, allowWrite, wall } = this.#options;
     const write = (data: string) => this.#post({ type: 'terminal-output', host: this.#terminalName, data });
@@ -369,7 +368,7 @@ class WatchPage {
   #input(data: string): void {
     const question = this.#question;
     if (!question) {
-      this.#openTerminal()?.input(data);
+      this.#openTerminal().input(data);
       return;
     }
     this.#question = null;

@@ -4,6 +4,7 @@ import { completeDocker, docker } from '../../cli/docker/docker.ts';
 import { editors } from '../../cli/editor/lazy-editors.ts';
 import type { ApiClient, CancelSignal } from '../../protocol/api.ts';
 import type { NetworkClient } from '../../protocol/network-call.ts';
+import { whenWoken } from '../../shell/os/cancel.ts';
 import { createHostFiles, MemoryFiles } from '../../shell/os/memory-files.ts';
 import type { Completer, Program } from '../../shell/process.ts';
 import { Shell } from '../../shell/shell.ts';
@@ -18,17 +19,12 @@ export const completers: ReadonlyMap<string, Completer> = new Map([['docker', co
 export function watchShell(nameOf: () => string, api: ApiClient, wall: WallClock): Shell {
   const clock = {
     now: () => wall.now(),
-    sleep: (ms: number, signal?: CancelSignal) =>
-      new Promise<void>((resolve) => {
-        if (signal?.aborted) return resolve();
-        const forget = wall.later(done, ms);
-        function done(): void {
-          forget();
-          signal?.removeEventListener('abort', done);
-          resolve();
-        }
-        signal?.addEventListener('abort', done);
-      }),
+    async sleep(ms: number, signal?: CancelSignal): Promise<void> {
+      if (signal?.aborted) return;
+      let cancelTimer = (): void => {};
+      await whenWoken((wake) => (cancelTimer = wall.later(wake, ms)), signal);
+      cancelTimer();
+    },
   };
   const files = new MemoryFiles(createHostFiles(nameOf(), '127.0.0.1', wall.now()), () => wall.now());
   const host = {
