@@ -25,7 +25,6 @@ import { isNotable, waitedFor } from './idle-wait.ts';
 import { LiveInvariants } from './live-invariants.ts';
 import type { LoadedWorld } from './loaded-world.ts';
 import { limitsIn } from './pace-limit.ts';
-import type { PageView } from './page-view.ts';
 import { Publisher, type PublisherHost } from './publisher.ts';
 import { holdsNow } from './stop-conditions.ts';
 
@@ -61,7 +60,7 @@ const CLOCK_TOLERANCE_MS = 500;
 export class Playback {
   readonly #host: PlaybackHost;
   readonly loaded: LoadedWorld;
-  readonly #publisher: Publisher;
+  readonly publisher: Publisher;
   /** Playing pauses once at this time. */
   pauseAt: Micros | null = null;
   #followed: FollowedRequest | null = null;
@@ -77,7 +76,7 @@ export class Playback {
   constructor(host: PlaybackHost, loaded: LoadedWorld) {
     this.#host = host;
     this.loaded = loaded;
-    this.#publisher = new Publisher(host, loaded, this);
+    this.publisher = new Publisher(host, loaded, this);
   }
 
   /** Sends the first snapshot to all pages. `isOpened` says that it is of saved work. */
@@ -87,7 +86,7 @@ export class Playback {
     const events = this.loaded.driver.world.takeEvents();
     this.#resetPace();
     for (const page of this.#host.pages) {
-      this.show(page, isOpened);
+      this.publisher.show(page, isOpened);
       page.note(events);
     }
     // A large cluster gets its first checkpoint only now, while the pages draw it.
@@ -101,7 +100,7 @@ export class Playback {
   async tick(budget: number): Promise<void> {
     const { platform, pacer, isLed } = this.#host;
     const startedAt = platform.wallNow();
-    this.#publisher.forgetFrame();
+    this.publisher.forgetFrame();
     if (this.#followed) return this.#tickStory(this.#followed, pacer.tick(startedAt));
     this.alignClock();
     // In a comparison of two clusters, the led side gets its time from the other.
@@ -112,7 +111,7 @@ export class Playback {
     await this.#host.syncFollower();
     if (!this.#defersCheckpoint) this.loaded.travel.saveCheckpoint(() => platform.wallNow());
     if (pacer.playing || !this.loaded.travel.isPast) this.processEvents();
-    this.flushTerminals();
+    this.publisher.flushTerminals();
   }
 
   /** A checkpoint of a large cluster can take seconds, so it waits for the end of a story that is playing. */
@@ -152,7 +151,7 @@ export class Playback {
     pacer.played(await this.#play(ms, () => false, until, new Breakpoints()));
     await this.#host.syncFollower();
     travel.saveCheckpoint(() => platform.wallNow());
-    this.publish();
+    this.publisher.publish();
     return travel.shown.now;
   }
 
@@ -232,8 +231,8 @@ export class Playback {
       // The pages are updated only in the past, at the end, or once the wall-time budget is used up.
       if (!isStopped && !travel.isPast && travel.shown.now < until && platform.wallNow() < publishAt) continue;
       this.#updatePace(false);
-      this.publish();
-      this.flushTerminals();
+      this.publisher.publish();
+      this.publisher.flushTerminals();
       await this.#host.syncFollower();
       if (isStopped) break;
       if (travel.shown.now < until) await platform.turn();
@@ -290,8 +289,8 @@ export class Playback {
     if (!travel.isPast) await driver.advance(at, undefined, ADVANCE_SLICE);
     this.processEvents();
     travel.saveCheckpoint(() => this.#host.platform.wallNow());
-    this.flushTerminals();
-    this.publish();
+    this.publisher.flushTerminals();
+    this.publisher.publish();
   }
 
   /** Returns a predicate that stops at breakpoints, at the events of stories, and at the end of a wait. */
@@ -367,8 +366,8 @@ export class Playback {
       this.#host.pacer.playIf(plays);
       this.#host.timeChanged();
     }
-    this.publish();
-    return this.#publisher.timeState.now;
+    this.publisher.publish();
+    return this.publisher.timeState.now;
   }
 
   /** Shows the moment from which the request was followed. */
@@ -383,7 +382,7 @@ export class Playback {
   #tickStory(followed: FollowedRequest, wallMs: number): void {
     const { pacer } = this.#host;
     const { snapshot, isOver } = followed;
-    this.flushTerminals();
+    this.publisher.flushTerminals();
     if (!pacer.playing) return;
     if (isOver) return this.stopFollowing(true);
     if (followed.play(wallMs * storyRate(pacer.speed), pacer.stepByStep)) {
@@ -412,7 +411,7 @@ export class Playback {
     }
     this.#movedInTime();
     if (startsOver) this.branchFromHere({ isAnnounced: false });
-    this.publish();
+    this.publisher.publish();
     return travel.shown.now;
   }
 
@@ -438,7 +437,7 @@ export class Playback {
     terminals?.powerMayHaveChanged();
     if (isAnnounced) terminals?.noteAll(t`rewound to ${(world.now / 1e6).toFixed(1)} s; this is now branch ${id}`);
     this.#movedInTime();
-    this.#publisher.showBranch(lastEventId, !isAnnounced);
+    this.publisher.showBranch(lastEventId, !isAnnounced);
   }
 
   /** Shows the live end of another branch. Throws `CallError` if there is no such branch. */
@@ -453,7 +452,7 @@ export class Playback {
     terminals?.noteAll(t`back on branch ${id}, at ${(branch.world.now / 1e6).toFixed(1)} s`);
     this.#host.pacer.pause();
     this.#movedInTime();
-    this.#publisher.showBranch(travel.lastCommonEvent(before, branch));
+    this.publisher.showBranch(travel.lastCommonEvent(before, branch));
   }
 
   /** Begins a branch at a position of another, applies recorded inputs up to `until`, and plays on from there. */
@@ -468,8 +467,8 @@ export class Playback {
     terminals?.powerMayHaveChanged();
     this.#host.pacer.play();
     this.#movedInTime();
-    this.#publisher.showBranch(travel.lastCommonEvent(before, branch), true);
-    this.publish();
+    this.publisher.showBranch(travel.lastCommonEvent(before, branch), true);
+    this.publisher.publish();
   }
 
   /** Moves the programs and the pages to the branch with which `rewrite` has replaced the current one. */
@@ -486,13 +485,13 @@ export class Playback {
     // Agents and requests would time out while messages are held.
     if (world.snapshot().raftHold) this.#host.pacer.pause();
     this.#movedInTime();
-    this.#publisher.showBranch(resumedAfter);
+    this.publisher.showBranch(resumedAfter);
   }
 
   #movedInTime(): void {
     this.#followed = null;
     this.loaded.checks = new LiveInvariants();
-    this.#publisher.forgetFrame();
+    this.publisher.forgetFrame();
     this.#resetPace();
     for (const page of this.#host.pages) page.timeChanged = true;
     this.#host.wake();
@@ -510,7 +509,7 @@ export class Playback {
   /** Tells the pacer about the shown state. In step-by-step mode, a new caption pauses time if `mayPause` is set. */
   #updatePace(mayPause: boolean): void {
     const { pacer, isLed } = this.#host;
-    const snapshot = this.#publisher.frameSnapshot();
+    const snapshot = this.publisher.frameSnapshot();
     const { rate } = pacer;
     pacer.setLimits(limitsIn(snapshot, pacer), this.#host);
     if (pacer.rate !== rate) this.#host.timeChanged();
@@ -552,28 +551,6 @@ export class Playback {
 
   get #hasStory(): boolean {
     return this.#storySince !== null;
-  }
-
-  // --- the pages ------------------------------------------------------------------------------------------------------------
-
-  show(page: PageView, isOpened = false): void {
-    this.#publisher.show(page, isOpened);
-  }
-
-  snapshot(): Snapshot {
-    return this.#publisher.snapshot();
-  }
-
-  publish(): void {
-    this.#publisher.publish();
-  }
-
-  publishFrame(): void {
-    this.#publisher.publishFrame();
-  }
-
-  flushTerminals(): void {
-    this.#publisher.flushTerminals();
   }
 }
 

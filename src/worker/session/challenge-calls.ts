@@ -5,16 +5,13 @@ import { recordChallenge } from '../../course/challenges/record-challenge.ts';
 import type { Challenge } from '../../course/grading/challenge.ts';
 import { cached } from '../../lib/cached.ts';
 import { CallError } from '../../protocol/call-error.ts';
-import type { AnswerOf, CallKind, PageCall } from '../../protocol/worker-messages.ts';
 import { InvalidSessionError } from '../../sandbox/saved/saved-session.ts';
 import type { SessionPlatform } from '../platform.ts';
-import type { SessionContext } from './session-context.ts';
+import type { Handler } from './session-context.ts';
 
 const known = new WeakMap<SessionPlatform, Challenges>();
 
 const challengesOf = (platform: SessionPlatform): Challenges => cached(known, platform, () => new Challenges(platform));
-
-type Handler<Kind extends CallKind> = (session: SessionContext, call: PageCall<Kind>) => Promise<AnswerOf<Kind>>;
 
 export const record: Handler<'record-challenge'> = ({ current, exclusive }, { hints, metAt }) =>
   exclusive(async () => ({ recording: await recordChallenge(current().loaded, hints, metAt) }));

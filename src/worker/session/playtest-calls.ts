@@ -4,30 +4,23 @@ import type { SheetDocument } from '../../course/sheets/sheet.ts';
 import { CallError } from '../../protocol/call-error.ts';
 import type { AnswerOf, PageCall } from '../../protocol/worker-messages.ts';
 import { Cancelled } from '../../sandbox/copy/trial.ts';
-import type { SessionPlatform } from '../platform.ts';
 import { SheetPlayer } from '../terminals/sheet-player.ts';
-import type { SessionContext } from './session-context.ts';
+import type { Handler } from './session-context.ts';
 
 const running = new Set<string>();
 
-export async function play(
-  platform: SessionPlatform,
-  { run, file }: PageCall<'playtest'>,
-): Promise<AnswerOf<'playtest'>> {
-  return { problems: await unlessCancelled(run, (isCancelled) => playtest(file, platform, { isCancelled })) };
-}
+export const play: Handler<'playtest'> = async ({ platform }, { run, file }) => ({
+  problems: await unlessCancelled(run, (isCancelled) => playtest(file, platform, { isCancelled })),
+});
 
-export async function trySheet(
-  context: SessionContext,
-  { run, document }: PageCall<'try-sheet'>,
-): Promise<AnswerOf<'try-sheet'>> {
+export const trySheet: Handler<'try-sheet'> = async (context, { run, document }) => {
   const answer = await unlessCancelled(run, async (isCancelled) => {
     const player = new SheetPlayer(document as SheetDocument, context.platform, isCancelled);
     for await (const verdict of player.play()) context.post({ type: 'sheet-verdict', run, verdict });
     return { isComplete: true };
   });
   return answer ?? { isComplete: false };
-}
+};
 
 async function unlessCancelled<Result>(
   run: string,

@@ -1,7 +1,7 @@
 /** The view of a session that its helpers get. */
 
 import type { Start } from '../../protocol/start.ts';
-import type { OpeningClients } from '../../protocol/worker-messages.ts';
+import type { AnswerOf, CallKind, OpeningClients, PageCall } from '../../protocol/worker-messages.ts';
 import type { TimeTravel } from '../../sandbox/history/time-travel.ts';
 import type { LazyAutosave } from '../autosave/lazy-autosave.ts';
 import type { RestoredState } from '../playback/loaded-world.ts';
@@ -24,3 +24,6 @@ export interface SessionContext extends PlaybackHost {
   /** Serialises operations on the simulation. */
   exclusive<Result>(work: () => Promise<Result>): Promise<Result>;
 }
+
+/** Answers one kind of a page's calls. */
+export type Handler<Kind extends CallKind> = (session: SessionContext, call: PageCall<Kind>) => Promise<AnswerOf<Kind>>;

@@ -62,6 +62,12 @@ export function isUnused(from: SharedSource): Promise<boolean> {
   );
 }
 
+const replay = (
+  { replays, platform }: SessionContext,
+  from: 'session' | 'kept',
+  session: SavedSession,
+): Promise<OpenedSession> => replays.watch(from, (onProgress) => replaySavedSession(session, platform, onProgress));
+
 /** Replays a link or a file. If it is invalid, the result has the reason and the files that could be rescued. */
 async function openShared(context: SessionContext, from: SharedSource): Promise<OpenResult> {
   const { readSavedFiles, restoreActions } = await loadReaders();
@@ -69,9 +75,7 @@ async function openShared(context: SessionContext, from: SharedSource): Promise<
   try {
     const moment = await readShared(from);
     files = readSavedFiles(moment.files);
-    const opened = await context.replays.watch('session', (report) =>
-      replaySavedSession(moment, context.platform, report),
-    );
+    const opened = await replay(context, 'session', moment);
     restoreActions(opened, undefined);
     // With branches, a session also holds what came after the position that was shown.
     const end = moment.branches?.[opened.travel.branch.id - 1];
@@ -115,9 +119,7 @@ async function openAutosave(context: SessionContext, from: EntrySource): Promise
     restored = taken.restored;
     if (!restored) return autosaveResult({ is: 'none', elsewhere: taken.missed });
     const { session: moment, head } = restored;
-    const opened = await context.replays.watch('kept', (report) =>
-      replaySavedSession(moment, context.platform, report),
-    );
+    const opened = await replay(context, 'kept', moment);
     const { readPlayhead, restoreActions } = await loadReaders();
     restoreActions(opened, head.actions);
     const { match } = opened.report;
@@ -176,9 +178,7 @@ export async function replayOtherSide(context: SessionContext): Promise<OpenedSe
   const { readSavedShells, restoreActions, validateSession } = await loadReaders();
   try {
     const session = validateSession(otherSide.session);
-    const opened = await context.replays.watch('kept', (report) =>
-      replaySavedSession(session, context.platform, report),
-    );
+    const opened = await replay(context, 'kept', session);
     restoreActions(opened, otherSide.actions);
     opened.travel.branch.recording.apply(opened.world, { kind: 'abandon' });
     return { ...opened, restored: { shells: readSavedShells(otherSide.shells) } };

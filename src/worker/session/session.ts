@@ -172,7 +172,7 @@ export class Session {
   attach(post: (message: WorkerMessage) => void): PageConnection {
     const page = new PageView(post);
     this.#pages.add(page);
-    this.#playback?.show(page);
+    this.#playback?.publisher.show(page);
     if (this.#crashed) post(this.#crashed);
     return {
       receive: (message) => {
@@ -306,7 +306,7 @@ export class Session {
       const result = { call: call.call, ...(await side.#handlers[call.call](call, page)) } as PageCallResult;
       await alignSides((this.#leader ?? this).#context);
       await this.#context.saveInputs();
-      this.#playback?.flushTerminals();
+      this.#playback?.publisher.flushTerminals();
       page.post({ type: 'result', id, result });
       this.#wake();
     } catch (error) {
@@ -329,7 +329,7 @@ export class Session {
     'load-start': (call) => ({ id: this.#inputs.startLoad(call) }),
     'load-stop': ({ id, continues }) => this.#inputs.stopLoad(id, continues),
     editor: ({ editor, question }) => ({ answer: this.#loaded.editors.answer(editor, question) }),
-    snapshot: ({ of }) => ({ snapshot: of ? this.#loaded.travel.worldAt(of).snapshot() : this.#current.snapshot() }),
+    snapshot: ({ of }) => ({ snapshot: (of ? this.#loaded.travel.worldAt(of) : this.#current.publisher).snapshot() }),
     inventory: () => ({ inventory: this.#loaded.travel.shown.inventory() }),
     moment: () => {
       const { followed } = this.#current;
@@ -395,12 +395,12 @@ export class Session {
     'prepare-challenge': async (call) => (await loadChallenges()).prepare(this.#context, call),
     'record-challenge': async (call) => (await loadChallenges()).record(this.#context, call),
     'replay-challenge': async (call) => (await loadChallenges()).replay(this.#context, call),
-    playtest: async (call) => (await loadPlaytests()).play(this.#platform, call),
+    playtest: async (call) => (await loadPlaytests()).play(this.#context, call),
     'try-sheet': async (call) => (await loadPlaytests()).trySheet(this.#context, call),
-    'read-file': async (call) => (await loadSheetCalls()).readFile(this.#loaded, call),
-    'save-file': async (call) => (await loadSheetCalls()).saveFile(this.#loaded, call),
-    'supply-files': async (call) => (await loadSheetCalls()).supplyFiles(this.#loaded, call),
-    'trace-command': async (call) => (await loadSheetCalls()).traceCommand(this.#loaded, call),
+    'read-file': async (call) => (await loadSheetCalls()).readFile(this.#context, call),
+    'save-file': async (call) => (await loadSheetCalls()).saveFile(this.#context, call),
+    'supply-files': async (call) => (await loadSheetCalls()).supplyFiles(this.#context, call),
+    'trace-command': async (call) => (await loadSheetCalls()).traceCommand(this.#context, call),
     'cancel-playtest': async (call) => (await loadPlaytests()).cancel(call),
     'read-import': async (call) => {
       const { tryImport } = await requiredCode(() => import('../../stacks/import/read-import.ts'));
@@ -560,7 +560,7 @@ export class Session {
     if (playback.loaded.terminals?.isClientStarting) this.#pacer.noteCommand();
     await playback.tick(this.#follower ? TICK_BUDGET_MS / 2 : TICK_BUDGET_MS);
     this.#saveProgress(playback.loaded, startedAt);
-    playback.publishFrame();
+    playback.publisher.publishFrame();
     const spent = this.#platform.wallNow() - startedAt;
     // While paused, only a message from a page (`drawn` included) causes a tick.
     if (this.#pacer.playing && !this.#leader && !this.#isTickScheduled)
