@@ -3,6 +3,7 @@
 import { accessSync, closeSync, constants, openSync, readdirSync, readFileSync, readSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { basename, posix, resolve, sep } from 'node:path';
+import { isYaml } from '../../cli/compose/check-text.ts';
 import { dotEnvProblem, parseDotEnv, writeDotEnv } from '../../cli/compose/project/dot-env.ts';
 import { type NamedPath, namedPaths, namedVariables } from '../../cli/compose/stack-references.ts';
 import { TOO_LARGE } from '../../engine/manager/controlapi/secret.ts';
@@ -86,8 +87,6 @@ export function readStackFiles(paths: string | readonly string[], environment: E
 
 /** A network share of Windows keeps its first two backslashes, because two slashes would be merged into one. */
 const withSlashes = (path: string): string => (sep === '/' ? path : path.replaceAll(sep, '/').replace(/^\/\//, '\\\\'));
-
-const isYaml = (path: string): boolean => /\.ya?ml$/i.test(path);
 
 /** The stack files that are nearest to the top of the folder. */
 function stacksIn(folder: string): [string, string][] {

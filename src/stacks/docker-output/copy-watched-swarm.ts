@@ -2,19 +2,12 @@
 import { t } from '@lingui/core/macro';
 import type { ApiResponse } from '../../protocol/api.ts';
 import type { StaleCause } from '../../protocol/stale-cause.ts';
-import type { Start } from '../../protocol/start.ts';
 import { fieldsOf, inner, text } from '../../protocol/untrusted.ts';
 import { hasUnfinishedUpdate } from './imported-update.ts';
-import { scenarioFromDocker } from './scenario-from-docker.ts';
+import { type SwarmCopy, scenarioFromDocker } from './scenario-from-docker.ts';
 
 /** The watcher puts this in place of a credential. */
 const MASK = '••••••';
-
-export interface SwarmCopy {
-  start: Start;
-  /** How the copy differs from the original. */
-  notes: string[];
-}
 
 /** Rejects with a message for the user if the swarm cannot be read. */
 export async function copyWatchedSwarm(
@@ -36,9 +29,7 @@ export async function copyWatchedSwarm(
   const [nodes, services, networks] = await Promise.all([read('/nodes'), read('/services'), read('/networks')]);
   const isUpdating = services.map(fieldsOf).some(hasUnfinishedUpdate);
   const progress = isUpdating && { tasks: await read('/tasks'), info: (await get('/info')).body };
-  const result = scenarioFromDocker({ nodes, services, networks, ...progress });
-  if (!result.ok) throw new Error(result.message);
-  const { start, notes } = result;
+  const { start, notes } = scenarioFromDocker({ nodes, services, networks, ...progress });
   const masked = services
     .map((service) => inner(fieldsOf(service), 'Spec'))
     .filter((spec) => JSON.stringify(spec).includes(MASK))

@@ -5,6 +5,7 @@
  */
 
 import { plural, t } from '@lingui/core/macro';
+import { CallError } from '../../protocol/call-error.ts';
 import { COPIED_SWARM } from '../../protocol/import.ts';
 import type { Start } from '../../protocol/start.ts';
 import { type Fields, fieldsOf, flag, idOf, inner, time, word } from '../../protocol/untrusted.ts';
@@ -24,22 +25,26 @@ export interface DockerObjects {
   info?: unknown;
 }
 
-export type FromDocker = { ok: true; start: Start; notes: string[] } | { ok: false; message: string };
+export interface SwarmCopy {
+  start: Start;
+  /** How the copy differs from the original. */
+  notes: string[];
+}
 
 /** The limits of a simulated cluster. */
 const MOST_HOSTS = 50;
 const MOST_SERVICES = 200;
 
-export function scenarioFromDocker(objects: DockerObjects): FromDocker {
+/** Throws a `CallError` if the nodes make no swarm. */
+export function scenarioFromDocker(objects: DockerObjects): SwarmCopy {
   const notes: string[] = [];
   const hostnames = new Intl.Collator('en', { numeric: true });
   const nodes = rows(objects.nodes)
     .filter((node) => idOf(node) !== null || hostnameOf(node) !== '')
     .sort((a, b) => hostnames.compare(hostnameOf(a), hostnameOf(b)));
-  if (nodes.length === 0)
-    return { ok: false, message: t`No nodes were found. Include the output of docker node inspect.` };
+  if (nodes.length === 0) throw new CallError(t`No nodes were found. Include the output of docker node inspect.`);
   const managers = nodes.filter((node) => word(inner(node, 'Spec'), 'Role', ['worker', 'manager']) === 'manager');
-  if (managers.length === 0) return { ok: false, message: t`None of the nodes is a manager.` };
+  if (managers.length === 0) throw new CallError(t`None of the nodes is a manager.`);
   const leader =
     managers.find((node) => flag(inner(node, 'ManagerStatus'), 'Leader')) ??
     managers.find((node) => !isLost(node)) ??
@@ -65,7 +70,6 @@ export function scenarioFromDocker(objects: DockerObjects): FromDocker {
   const nodeCount = hosts.length;
   const managersKept = kept.filter((node) => managers.includes(node)).length;
   return {
-    ok: true,
     notes,
     start: {
       name: COPIED_SWARM,

@@ -1,6 +1,7 @@
 /** Writes a file wherever a task keeps data, and later looks for it in the task that has taken its place. */
 import { behaviourOf, MARKER_PREFIX } from '../../docker/behaviour/labels.ts';
 import type { ContainerInspect, MountPoint } from '../../docker/engine-api.ts';
+import type { ArchiveEntry } from '../../lib/archive.ts';
 import { isWithin } from '../../protocol/host-files.ts';
 import type { Trial } from '../../sandbox/copy/trial.ts';
 import type { Criteria } from './criteria.ts';
@@ -57,23 +58,20 @@ export function writeMarkers(trial: Trial, criteria: Criteria, isGiven: (path: s
   const tasks = [...standingsOf(trial.world.snapshot()).values()].flatMap(({ live }) => live);
   return tasks.flatMap((task) =>
     markersOf(trial, task, criteria, isGiven).map((marker) => {
-      const file = { path: fileOf(marker), text: '', mode: 0o644 };
-      const folder = marker.target.slice(1);
-      // A simulated image lacks most folders of the real one.
-      const [path, entries] =
-        marker.kind === 'container'
-          ? [
-              '/',
-              [
-                { path: folder, text: null, mode: 0o755 },
-                { ...file, path: `${folder}/${file.path}` },
-              ],
-            ]
-          : [marker.target, [file]];
-      trial.write(task.machine, 'PUT', `/containers/${task.container.id}/archive`, { path }, { entries });
+      writeMarker(trial, task, marker);
       return marker;
     }),
   );
+}
+
+function writeMarker(trial: Trial, { machine, container }: LiveTask, marker: Marker): void {
+  const copyTo = (path: string, entries: ArchiveEntry[]): void =>
+    void trial.write(machine, 'PUT', `/containers/${container.id}/archive`, { path }, { entries });
+  const file = { path: fileOf(marker), text: '', mode: 0o644 };
+  if (marker.kind !== 'container') return copyTo(marker.target, [file]);
+  // A simulated image lacks most folders of the real one.
+  const folder = { path: marker.target.slice(1), text: null, mode: 0o755 };
+  copyTo('/', [folder, { ...file, path: `${folder.path}/${file.path}` }]);
 }
 
 function markersOf(trial: Trial, task: LiveTask, criteria: Criteria, isGiven: (path: string) => boolean): Marker[] {
@@ -127,30 +125,12 @@ function markersOf(trial: Trial, task: LiveTask, criteria: Criteria, isGiven: (p
   });
   const isInMemory =
     home?.Type === 'tmpfs' || volumes.some(({ name, mounts: kind }) => name === home?.Name && kind === 'tmpfs');
+  const unmounted = { ...common, kind: 'container', source: '', isExclusive: false, isShared: false } as const;
   if (mustLast && (!home || isInMemory)) {
     const target = home?.Destination ?? store?.mountAt ?? folder;
-    candidates.push({
-      ...common,
-      kind: 'container',
-      source: '',
-      target,
-      isExclusive: false,
-      isShared: false,
-      folder,
-      ...hidingVolume(folder),
-    });
+    candidates.push({ ...unmounted, target, folder, ...hidingVolume(folder) });
   }
-  if (mustLast && log && !logHome)
-    candidates.push({
-      ...common,
-      kind: 'container',
-      source: '',
-      target: log,
-      isExclusive: false,
-      isShared: false,
-      isLog: true,
-      ...hidingVolume(log),
-    });
+  if (mustLast && log && !logHome) candidates.push({ ...unmounted, target: log, isLog: true, ...hidingVolume(log) });
   const declared = candidates.filter(({ kind }) => kind !== 'anonymous');
   // The image's own volumes hold nothing that the author wants to keep, if they lie outside those that the file names.
   return candidates.filter(
@@ -159,11 +139,16 @@ function markersOf(trial: Trial, task: LiveTask, criteria: Criteria, isGiven: (p
   );
 }
 
-/** Returns the host's folder that holds a marker, through a bind mount or a volume with `o: bind`. */
-export function hostFolderOf({ kind, source }: Marker, { spec }: Subject): string | undefined {
-  if (kind === 'bind') return source;
+/** Returns the driver's options for the volume that holds a marker. */
+export function volumeOptionsOf({ source }: Marker, { spec }: Subject): Readonly<Record<string, string>> {
   const mount = spec.TaskTemplate.ContainerSpec?.Mounts?.find(({ Source }) => Source === source);
-  const { o = '', device } = mount?.VolumeOptions?.DriverConfig?.Options ?? {};
+  return mount?.VolumeOptions?.DriverConfig?.Options ?? {};
+}
+
+/** Returns the host's folder that holds a marker, through a bind mount or a volume with `o: bind`. */
+export function hostFolderOf(marker: Marker, subject: Subject): string | undefined {
+  if (marker.kind === 'bind') return marker.source;
+  const { o = '', device } = volumeOptionsOf(marker, subject);
   return /\br?bind\b/.test(o) ? device : undefined;
 }
 

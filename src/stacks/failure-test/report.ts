@@ -50,13 +50,9 @@ export function coverageOf({ snapshot, subjects, services, routes, markers, plac
 
 export function verdictOf(
   name: string,
-  {
-    problems,
-    experiments,
-    coverage,
-    acceptances,
-  }: Pick<FailureReport, 'problems' | 'experiments' | 'coverage' | 'acceptances'>,
+  found: Pick<FailureReport, 'problems' | 'experiments' | 'coverage' | 'acceptances'>,
 ): Pick<FailureReport, 'headline' | 'lead'> {
+  const { problems, experiments, coverage, acceptances } = found;
   const [worst] = problems;
   if (worst) {
     const errorCount = problems.filter(({ severity }) => severity === 'error').length;
@@ -98,20 +94,14 @@ export function verdictOf(
 
 /** Lists what the test assumed: `assumptions` as sentences, and `assumed` as counts, such as "2 variables". */
 export function basisOf(baseline: Baseline): Pick<FailureReport, 'assumptions' | 'assumed' | 'caveat'> {
-  const {
-    snapshot,
-    probed: routes,
-    start,
-    places: { nameOf },
-    services: runningServices,
-  } = baseline;
+  const { snapshot, probed: routes, start, places, services: runningServices } = baseline;
   const supplied = start.imported?.assumptions ?? [];
   const { nodes, services, inferredCalls = [] } = snapshot;
   const managers = nodes.filter(({ role }) => role === 'manager').length;
   const managerCount = plural(managers, { one: '# manager', other: '# managers' });
   const workerCount = plural(nodes.length - managers, { one: '# worker', other: '# workers' });
   const calls = inferredCalls.filter(({ isOff }) => !isOff);
-  const nameOfId = (id: string): string => nameOf(services.find((service) => service.id === id)?.name ?? id);
+  const nameOfId = (id: string): string => places.nameOf(services.find((service) => service.id === id)?.name ?? id);
   const addresses = shortList(routes.filter(({ status }) => status !== null).map(routeText));
   const silent = shortList(routes.filter(({ status }) => status === null).map(routeText));
   const slow = shortList(runningServices.filter(startsAtOnce).map(({ name }) => name));

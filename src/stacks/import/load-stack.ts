@@ -37,18 +37,16 @@ export interface LoadedStack {
   overrides: SuppliedOverrides;
 }
 
-type LoadOptions = VariableSources & { asWritten: boolean; chosenName: string | undefined };
-
 /** Throws a `CallError` that names the file and line if Docker's client refuses the stack. */
 export function loadStack(project: Project, shell: Lookup, request: ImportRequest): LoadedStack {
-  const { choices = {}, asWritten = false, stackName: chosenName } = request;
+  const { choices = {} } = request;
   const sources = project.stackFiles.map((file) => parseStackFile(project, file));
   try {
-    return loadWith(project, sources, { shell, choices, asWritten, chosenName, usesExample: true });
+    return loadWith(project, sources, request, { shell, choices, usesExample: true });
   } catch (error) {
     if (!(error instanceof CallError)) throw error;
     // An example may hold instructions instead of values, such as `PORT=<your port>`.
-    return loadWith(project, sources, { shell, choices, asWritten, chosenName, usesExample: false });
+    return loadWith(project, sources, request, { shell, choices, usesExample: false });
   }
 }
 
@@ -68,35 +66,33 @@ function parseStackFile(project: Project, name: string): SourceFile {
   return { name, config: yaml.value };
 }
 
-function loadWith(project: Project, sources: readonly SourceFile[], loadOptions: LoadOptions): LoadedStack {
-  const variables = supplyVariables(
-    project,
-    sources.map(({ config }) => config),
-    loadOptions,
-  );
+function loadWith(
+  project: Project,
+  sources: readonly SourceFile[],
+  request: ImportRequest,
+  given: VariableSources,
+): LoadedStack {
+  const configs = sources.map(({ config }) => config);
+  const variables = supplyVariables(project, configs, given);
   const folder = folderOf(project.stackFiles[0]!);
   const load = (files: Files, more: readonly SourceFile[] = []): StackFile =>
     loadOrThrow(project, [...sources, ...more], {
       workingDirectory: folder,
-      lookup: (name) => loadOptions.shell(name) ?? variables.values.get(name),
+      lookup: (name) => given.shell(name) ?? variables.values.get(name),
       readFile: (path) => parsed(checkedEnvFile(keyOf(path), files.get(keyOf(path)) ?? '')),
       // The trial deployment prints the warnings.
       warn: () => {},
     });
-  const suppliedFiles = supplyFiles(load(project.files), project.files, folder, loadOptions.choices);
+  const suppliedFiles = supplyFiles(load(project.files), project.files, folder, given.choices);
   const files = new Map([...project.files, ...suppliedFiles.map(({ name, value }) => [name, value] as const)]);
   const written = load(files);
   const found = findOverrides(written, (path) => project.files.get(keyOf(resolvePath(folder, path))));
-  const overrides = supplyOverrides(found, written, loadOptions.choices, loadOptions.asWritten);
+  const overrides = supplyOverrides(found, written, given.choices, request.asWritten ?? false);
   const stack = overrides.text === null ? written : load(files, [overrideSource(project, overrides.text)]);
   if (stack.services.size === 0) throw refusal(project, project.stackFiles[0]!, t`The file defines no service.`);
   const keys = [stack.services, stack.networks, stack.secrets, stack.configs].flatMap((objects) => [...objects.keys()]);
-  const name =
-    loadOptions.chosenName ??
-    stackName(
-      project.source,
-      keys.reduce((longest, key) => Math.max(longest, key.length), 0),
-    );
+  const longestKey = keys.reduce((longest, key) => Math.max(longest, key.length), 0);
+  const name = request.stackName ?? stackName(project.source, longestKey);
   return { name, stack, written, specs: specsOf(project, name, stack), variables, suppliedFiles, overrides };
 }
 

@@ -9,10 +9,10 @@ import { CallError } from '../../protocol/call-error.ts';
 import { ASSUMPTION_KINDS, type ImportRequest } from '../../protocol/import.ts';
 import { MAX_HOSTS, type Start } from '../../protocol/start.ts';
 import type { ImportPlan } from '../../protocol/worker-messages.ts';
-import { CommandRunner } from '../../sandbox/commands/command-runner.ts';
+import type { CommandRunner } from '../../sandbox/commands/command-runner.ts';
+import { sandboxOf } from '../../sandbox/copy/sandbox.ts';
 import type { SandboxPlatform } from '../../sandbox/simulation/platform.ts';
 import type { World } from '../../sandbox/simulation/world.ts';
-import { WorldDriver } from '../../sandbox/simulation/world-driver.ts';
 import { problemsInCopy } from '../docker-output/problems-in-copy.ts';
 import { readDockerOutput } from '../docker-output/read-docker-output.ts';
 import { scenarioFromDocker } from '../docker-output/scenario-from-docker.ts';
@@ -29,8 +29,6 @@ const COLUMNS = 2000;
 /** The lines that every deployment prints. */
 export const PROGRESS_LINE = /^(Creating |Since --detach=false |In a future release|$)/;
 
-type Platform = Pick<SandboxPlatform, 'createWorld' | 'turn'>;
-
 /** A plan, and the cluster on which it was tried. A stack has been deployed there for 15 seconds. */
 export interface ImportTrial {
   plan: ImportPlan;
@@ -40,12 +38,7 @@ export interface ImportTrial {
 }
 
 /** Throws a `CallError` with the cause if the request cannot be imported. */
-export async function readImport(request: ImportRequest, platform: Platform): Promise<ImportPlan> {
-  return (await tryImport(request, platform)).plan;
-}
-
-/** As `readImport`, for callers that go on with the trial's cluster. */
-export async function tryImport(request: ImportRequest, platform: Platform): Promise<ImportTrial> {
+export async function tryImport(request: ImportRequest, platform: SandboxPlatform): Promise<ImportTrial> {
   checkChoices(request);
   checkName(request);
   const project = readProject(request);
@@ -58,7 +51,11 @@ export async function tryImport(request: ImportRequest, platform: Platform): Pro
 }
 
 /** Builds the swarm on a new cluster and deploys the stack there. Without a `project`, only the swarm is copied. */
-async function tryProject(project: Project | null, request: ImportRequest, platform: Platform): Promise<ImportTrial> {
+async function tryProject(
+  project: Project | null,
+  request: ImportRequest,
+  platform: SandboxPlatform,
+): Promise<ImportTrial> {
   const notes: string[] = [];
   // The nodes come from pasted output of Docker, if there is any. With a stack, a chosen node count overrides it.
   const description = project ? project.swarm : (request.text ?? '');
@@ -68,7 +65,7 @@ async function tryProject(project: Project | null, request: ImportRequest, platf
   const stack = project && scenarioForStack(swarm, project, request, usesDescription && describesNodes(description));
   const start = stack?.start ?? swarm;
   const world = platform.createWorld(start);
-  const runner = runnerFor(world, start, platform);
+  const { runner } = sandboxOf(world, start, {}, platform);
   if (!stack) return { plan: { start, notes: [...notes, ...problemsIn(world)] }, world, runner };
   const { command, leftOut, needsName } = stack;
   const { exit, messages } = await runDeployment(runner, start, command);
@@ -89,9 +86,6 @@ async function tryProject(project: Project | null, request: ImportRequest, platf
     runner,
   };
 }
-
-export const runnerFor = (world: World, { hosts, files }: Start, platform: Pick<Platform, 'turn'>): CommandRunner =>
-  new CommandRunner(new WorldDriver(world, { turn: () => platform.turn() }), hosts, files);
 
 export async function runDeployment(
   runner: CommandRunner,
@@ -159,7 +153,6 @@ function describedSwarm(text: string, notes: string[]): Start {
     }));
   }
   const result = scenarioFromDocker({ ...read.objects, nodes });
-  if (!result.ok) throw new CallError(result.message);
   notes.push(...result.notes);
   return result.start;
 }

@@ -2,13 +2,13 @@
 import { t } from '@lingui/core/macro';
 import { convertNetworks } from '../../cli/compose/convert-networks.ts';
 import { isUserDefined } from '../../cli/compose/convert-service.ts';
-import type { StackFile } from '../../cli/compose/stack-file.ts';
+import type { ServiceConfig, StackFile } from '../../cli/compose/stack-file.ts';
 import { CallError } from '../../protocol/call-error.ts';
 import type { Assumption } from '../../protocol/import.ts';
 import type { StartRequest } from '../../protocol/start.ts';
 import { resolvePath } from '../../shell/os/paths.ts';
 import { placeholders } from '../docker-output/imported-objects.ts';
-import { type Choices, chosen } from './hosts/needs.ts';
+import { assumed, type Choices, chosen } from './hosts/needs.ts';
 import { placeholderContent, placeholderEnvironment, type Reader, serverConfiguration } from './placeholder-content.ts';
 import { type Files, hasRoom, keyOf } from './project-files.ts';
 import { EXAMPLE_SUFFIXES } from './supply-variables.ts';
@@ -30,13 +30,7 @@ export function supplyFiles(stack: StackFile, given: Files, folder: string, choi
     const example = EXAMPLE_SUFFIXES.map((suffix) => given.get(name + suffix)).find(Boolean);
     const value = earlier?.value ?? choices[id] ?? example ?? content;
     files.set(name, value);
-    assumptions.set(id, {
-      id,
-      kind: 'file',
-      name,
-      value,
-      services: [...new Set([...(earlier?.services ?? []), ...services])],
-    });
+    assumptions.set(id, assumed('file', name, value, [...(earlier?.services ?? []), ...services]));
   };
   const envFiles = [...stack.services].flatMap(([name, service]) =>
     (service.env_file ?? []).map((path) => ({ name, service, path: resolvePath(folder, path) })),
@@ -81,20 +75,15 @@ export function supplyExternals(
     if (content === undefined && value !== '') throw new CallError(t`The external ${name} has no value to choose.`);
     if (content !== undefined && value === '') throw new CallError(t`Docker does not accept an empty ${name}.`);
     names[`${kind}s`].push(object);
-    assumptions.set(id, { id, kind: 'external', name, value, ...(content === undefined && { options: [] }), services });
+    assumptions.set(id, assumed('external', name, value, services, content === undefined ? [] : undefined));
   };
-  const services = [...stack.services];
-  for (const network of convertNetworks('', stack).external.filter(
-    (name) => isUserDefined(name) && name !== 'ingress',
-  )) {
-    const users = services.filter((entry) =>
-      convertNetworks('', { ...stack, services: new Map([entry]) }).external.includes(network),
-    );
-    supply(
-      'network',
-      network,
-      users.map(([name]) => name),
-    );
+  const externalNetworks = (services: StackFile['services']): readonly string[] =>
+    convertNetworks('', { ...stack, services }).external;
+  const servicesWhere = (holds: (service: ServiceConfig, name: string) => boolean | undefined): string[] =>
+    [...stack.services].flatMap(([name, service]) => (holds(service, name) ? name : []));
+  for (const network of externalNetworks(stack.services).filter((name) => isUserDefined(name) && name !== 'ingress')) {
+    const users = servicesWhere((service, name) => externalNetworks(new Map([[name, service]])).includes(network));
+    supply('network', network, users);
   }
   for (const kind of KINDS)
     for (const [key, { external, name }] of stack[`${kind}s`]) {
@@ -103,28 +92,21 @@ export function supplyExternals(
     }
   const sharedVolumes = new Set<string>();
   for (const [key, { external, name }] of stack.volumes) {
-    const users = services.filter(([, { volumes }]) => volumes?.some(({ source }) => source === key));
+    const users = servicesWhere(({ volumes }) => volumes?.some(({ source }) => source === key));
     if (!external.external || users.length === 0 || created.has(`/volumes/create ${name}`)) continue;
     // A node creates a volume that a task needs, so there is no request for it.
     const id = `external:volume ${name}`;
     // Saved work can have the empty value, which was the only one in release a6967708.
     const value = (choices[id] && chosen(choices, id, VOLUME_STATES)) || 'separate';
     if (value === 'shared') sharedVolumes.add(name);
-    const all = new Set([...(assumptions.get(id)?.services ?? []), ...users.map(([service]) => service)]);
-    assumptions.set(id, {
-      id,
-      kind: 'external',
-      name: `volume ${name}`,
-      value,
-      options: VOLUME_STATES,
-      services: [...all],
-    });
+    const all = [...(assumptions.get(id)?.services ?? []), ...users];
+    assumptions.set(id, assumed('external', `volume ${name}`, value, all, VOLUME_STATES));
   }
   const requests = placeholders(names, [], (kind, name) => assumptions.get(`external:${kind} ${name}`)!.value);
   return { requests, assumptions: [...assumptions.values()], sharedVolumes: [...sharedVolumes] };
 }
 
-const namesOf = (readers: readonly { name: string }[]): string[] => [...new Set(readers.map(({ name }) => name))];
+const namesOf = (readers: readonly { name: string }[]): string[] => readers.map(({ name }) => name);
 
 export function readersOf({ services }: StackFile, kind: 'secret' | 'config', key: string): NamedReader[] {
   return [...services].flatMap(([name, service]) =>

@@ -9,6 +9,7 @@ import { CallError } from '../../protocol/call-error.ts';
 import type { Assumption } from '../../protocol/import.ts';
 import { PASSWORD, type Surroundings, wordOf } from './guess-by-name.ts';
 import { guessVariable, isFreeText } from './guess-variable.ts';
+import { assumed } from './hosts/needs.ts';
 import { checkedEnvFile, checkStackSize, checkVariables } from './limits.ts';
 import type { Project } from './project.ts';
 import { folderOf, keyOf } from './project-files.ts';
@@ -76,8 +77,8 @@ export function supplyVariables(
     const value = choice ?? (needed.length > 0 ? example.get(name) || guess(needed, stack) : null);
     if (value === null) continue;
     if (value !== '' || choice !== undefined) values.set(name, value);
-    const services = [...new Set(uses.filter(({ section }) => section === 'services').map(({ owner }) => owner))];
-    assumptions.push({ id: `variable:${name}`, kind: 'variable', name, value, services });
+    const services = uses.filter(({ section }) => section === 'services').map(({ owner }) => owner);
+    assumptions.push(assumed('variable', name, value, services));
   }
   const files = new Map<string, Map<string, string>>();
   if (dotEnv !== null) files.set(dotEnv, own);

@@ -5,7 +5,7 @@ import { sentences } from '../../../diagnosis/words/findings/words.ts';
 import { isApartOnPurpose } from '../../../images/catalogue/separate-data.ts';
 import type { Failure } from '../../../protocol/failure-test.ts';
 import type { Baseline } from '../baseline.ts';
-import { hostFolderOf, type LostMarker } from '../data-markers.ts';
+import { hostFolderOf, type LostMarker, volumeOptionsOf } from '../data-markers.ts';
 import { type Evidence, failure, findingAbout } from '../evidence.ts';
 import type { Subject } from '../subjects.ts';
 import type { Writer } from '../writers.ts';
@@ -80,8 +80,7 @@ const MOUNT_POINT = /^\/(mnt|media|net|cluster|shared?|swarm|storage|exports?)\/
 /** Returns false if the folder may hold no data, or may well be the same on the user's nodes. */
 function isCertain(marker: LostMarker, baseline: Baseline): boolean {
   const subject = baseline.subjects.get(marker.serviceId)!;
-  const mount = subject.spec.TaskTemplate.ContainerSpec?.Mounts?.find(({ Source }) => Source === marker.source);
-  const path = mount?.VolumeOptions?.DriverConfig?.Options?.device ?? marker.source;
+  const path = volumeOptionsOf(marker, subject).device ?? marker.source;
   const mayBeShared = MOUNT_POINT.test(path) || isGuessedPath(path, subject, baseline);
   return holdsData(marker) && !(mayBeShared && guessedStorage(subject, baseline, marker).length > 0);
 }
@@ -124,34 +123,30 @@ function whyLost(
   evidence: Evidence,
 ): Pick<Failure, 'problem' | 'cause'> & Partial<Failure> {
   const { kind, source, target, folder, newFolder } = marker;
-  const { name, store, cluster, live, service, spec } = subject;
+  const { name, store, cluster, live, service } = subject;
   const { baseline } = evidence;
   const beside = baseline.markers.find((one) => one.serviceId === subject.id && one.kind === 'named')?.target;
-  const advice = isFleeting(marker) && versionAdvice(subject, baseline);
-  if (advice)
+  if (isFleeting(marker)) {
+    const advice = versionAdvice(subject, baseline);
     return {
       problem: 'data-outside-mount',
-      cause: t`No named volume holds its data folder, so every new task gets an empty one.`,
-      remedy: advice,
+      cause: advice
+        ? t`No named volume holds its data folder, so every new task gets an empty one.`
+        : sentences(
+            t`No volume is named for ${target}, so every new task gets an empty one.`,
+            beside && t`The volume at ${beside} does not hold it.`,
+            marker.onlyIn && t`The image declares a volume of its own there, which hides a mount of a parent folder.`,
+          ),
+      remedy: advice ?? (store ? serviceForEach() : t`Mount a named volume at ${target}.`),
     };
-  if (isFleeting(marker))
-    return {
-      problem: 'data-outside-mount',
-      cause: sentences(
-        t`No volume is named for ${target}, so every new task gets an empty one.`,
-        beside && t`The volume at ${beside} does not hold it.`,
-        marker.onlyIn && t`The image declares a volume of its own there, which hides a mount of a parent folder.`,
-      ),
-      remedy: store ? serviceForEach() : t`Mount a named volume at ${target}.`,
-    };
+  }
   if (folder && newFolder)
     return {
       problem: 'data-folder-changes',
       cause: t`The old task kept it in ${folder}, and the new one looks in ${newFolder}.`,
       remedy: serviceForEach(),
     };
-  const mount = spec.TaskTemplate.ContainerSpec?.Mounts?.find(({ Source }) => Source === source);
-  if (kind === 'named' && (marker.isShared || /nfs|cifs/.test(mount?.VolumeOptions?.DriverConfig?.Options?.type ?? '')))
+  if (kind === 'named' && (marker.isShared || /nfs|cifs/.test(volumeOptionsOf(marker, subject).type ?? '')))
     return {
       problem: 'volume-differs',
       cause: t`A node that already had a volume named ${source} keeps using it, and ignores the new options.`,

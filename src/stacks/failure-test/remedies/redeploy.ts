@@ -1,9 +1,10 @@
 /** Deploys an imported stack once more, on a new swarm like the one that it was imported for. */
 import type { Service } from '../../../docker/engine-api.ts';
 import { CallError } from '../../../protocol/call-error.ts';
+import { sandboxOf } from '../../../sandbox/copy/sandbox.ts';
 import { Trial } from '../../../sandbox/copy/trial.ts';
 import { formWorld } from '../../../sandbox/simulation/world.ts';
-import { runDeployment, runnerFor } from '../../import/read-import.ts';
+import { runDeployment } from '../../import/read-import.ts';
 import { deployCommand } from '../../import/scenario-for-stack.ts';
 import type { Baseline } from '../baseline.ts';
 import { managerOf } from '../standing.ts';
@@ -17,7 +18,8 @@ export async function deployAnew(
 ): Promise<Trial> {
   const start = { ...original, files: { ...original.files, ...places.texts, ...changed } };
   const world = formWorld(start);
-  const { exit, messages } = await runDeployment(runnerFor(world, start, platform), start, deployCommand(start));
+  const { runner } = sandboxOf(world, start, {}, platform);
+  const { exit, messages } = await runDeployment(runner, start, deployCommand(start));
   if (exit !== 0) throw new CallError(messages.at(-1) ?? '');
   return Trial.of(world, platform, isCancelled);
 }

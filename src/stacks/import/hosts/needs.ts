@@ -1,8 +1,9 @@
-/** The input of every part of `supplyHosts`, and the helpers with which the parts record their assumptions. */
+/** The input of every part of `supplyHosts`, and the helpers with which an import records its assumptions. */
 import { t } from '@lingui/core/macro';
 import type { ServiceSpec } from '../../../docker/engine-api.ts';
 import { CallError } from '../../../protocol/call-error.ts';
 import type { Assumption, AssumptionKind } from '../../../protocol/import.ts';
+import type { Start } from '../../../protocol/start.ts';
 
 export type Choices = Readonly<Record<string, string>>;
 
@@ -16,14 +17,21 @@ export interface HostNeeds {
   keepsCount?: boolean;
 }
 
+/** A scenario with what a stack needs, and the assumptions that were made for it. */
+export interface Supplied {
+  start: Start;
+  assumptions: Assumption[];
+}
+
+/** `users` are the services that rely on it, as their specs or as their names in the stack file. */
 export function assumed(
   kind: AssumptionKind,
   name: string,
   value: string,
-  specs: readonly ServiceSpec[],
+  users: readonly (ServiceSpec | string)[],
   options?: readonly string[],
 ): Assumption {
-  const services = [...new Set(specs.map(nameInFile))];
+  const services = [...new Set(users.map((user) => (typeof user === 'string' ? user : nameInFile(user))))];
   return { id: `${kind}:${name}`, kind, name, value, ...(options && { options }), services };
 }
 

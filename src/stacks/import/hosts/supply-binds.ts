@@ -10,7 +10,7 @@ import { createHostFiles, MemoryFiles } from '../../../shell/os/memory-files.ts'
 import { parentOf, resolvePath } from '../../../shell/os/paths.ts';
 import { HOME } from '../../../shell/shell.ts';
 import { placeholderContent, type Reader, wordsOf } from '../placeholder-content.ts';
-import { addTo, assumed, chosen, type HostNeeds } from './needs.ts';
+import { addTo, assumed, chosen, type HostNeeds, type Supplied } from './needs.ts';
 
 const STATES = ['separate', 'shared', 'missing'] as const;
 type State = (typeof STATES)[number];
@@ -32,7 +32,7 @@ interface Use {
   mount: Mount;
 }
 
-export function supplyBinds(start: Start, { specs, choices }: HostNeeds): { start: Start; assumptions: Assumption[] } {
+export function supplyBinds(start: Start, { specs, choices }: HostNeeds): Supplied {
   const uses = usesBySource(specs, start);
   const fresh = createHostFiles('', '', 0);
   const disk = new MemoryFiles(createHostFiles('', '', 0), () => 0);
@@ -63,13 +63,8 @@ export function supplyBinds(start: Start, { specs, choices }: HostNeeds): { star
     // The engine keeps the files of a shared folder, and it does not read `Start.files`.
     if (state === 'shared' && existing.has(source))
       Object.assign(paths, { [source]: null }, Object.fromEntries(given.filter(([path]) => isWithin(path, source))));
-    return assumed(
-      'bind',
-      source,
-      state,
-      own.map(({ spec }) => spec),
-      options,
-    );
+    const users = own.map(({ spec }) => spec);
+    return assumed('bind', source, state, users, options);
   });
   if (Object.keys(paths).length === 0) return { start, assumptions };
   // A made-up file gives way to a folder of the same name.

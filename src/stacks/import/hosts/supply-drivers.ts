@@ -6,7 +6,7 @@ import { remoteFolder } from '../../../engine/runtime/volume-options.ts';
 import type { Assumption } from '../../../protocol/import.ts';
 import type { Start } from '../../../protocol/start.ts';
 import { resolvePath } from '../../../shell/os/paths.ts';
-import { addTo, assumed, chosen, type HostNeeds } from './needs.ts';
+import { addTo, assumed, chosen, type HostNeeds, type Supplied } from './needs.ts';
 
 /** The plugins that keep a volume on the node's own disk. */
 const LOCAL_PLUGIN = /local|lvm|zfs|btrfs|loopback/i;
@@ -17,10 +17,7 @@ const OPTIONS = {
   log: ['installed', 'missing'],
 } as const;
 
-export function supplyDrivers(
-  start: Start,
-  { specs, choices }: HostNeeds,
-): { start: Start; assumptions: Assumption[] } {
+export function supplyDrivers(start: Start, { specs, choices }: HostNeeds): Supplied {
   const users = {
     plugin: new Map<string, ServiceSpec[]>(),
     server: new Map<string, ServiceSpec[]>(),

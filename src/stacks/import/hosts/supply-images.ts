@@ -4,13 +4,12 @@ import type { ServiceSpec } from '../../../docker/engine-api.ts';
 import { CLUSTER_REGISTRY, parseReference } from '../../../engine/runtime/registry.ts';
 import { denialOf } from '../../../engine/runtime/registry-access.ts';
 import { isPublished } from '../../../images/catalogue/published.ts';
-import type { Assumption } from '../../../protocol/import.ts';
 import type { Start } from '../../../protocol/start.ts';
-import { addTo, assumed, chosen, type HostNeeds } from './needs.ts';
+import { addTo, assumed, chosen, type HostNeeds, type Supplied } from './needs.ts';
 
 const OPTIONS = ['present', 'missing'] as const;
 
-export function supplyImages(start: Start, { specs, choices }: HostNeeds): { start: Start; assumptions: Assumption[] } {
+export function supplyImages(start: Start, { specs, choices }: HostNeeds): Supplied {
   const users = new Map<string, ServiceSpec[]>();
   for (const spec of specs) {
     const image = spec.TaskTemplate.ContainerSpec?.Image ?? '';
@@ -20,15 +19,10 @@ export function supplyImages(start: Start, { specs, choices }: HostNeeds): { sta
     const { repository } = reference;
     if (CLUSTER_REGISTRY.test(repository) || denialOf(repository, null, () => null)) addTo(users, image, spec);
   }
-  const assumptions = [...users].map(([image, services]) =>
-    assumed(
-      'external',
-      `image ${image}`,
-      chosen(choices, `external:image ${image}`, OPTIONS) ?? 'present',
-      services,
-      OPTIONS,
-    ),
-  );
+  const assumptions = [...users].map(([image, services]) => {
+    const value = chosen(choices, `external:image ${image}`, OPTIONS) ?? 'present';
+    return assumed('external', `image ${image}`, value, services, OPTIONS);
+  });
   const images = [...users.keys()].filter((_, index) => assumptions[index]!.value === 'present');
   return { start: images.length > 0 ? { ...start, provisions: { ...start.provisions, images } } : start, assumptions };
 }

@@ -9,7 +9,7 @@ import { platformsOf } from '../../../images/catalogue/platforms.ts';
 import { CallError } from '../../../protocol/call-error.ts';
 import type { Assumption } from '../../../protocol/import.ts';
 import type { Start, StartHost } from '../../../protocol/start.ts';
-import { assumed, type Choices, chosen, type HostNeeds } from './needs.ts';
+import { assumed, type Choices, chosen, type HostNeeds, type Supplied } from './needs.ts';
 import {
   type Demand,
   demandsOf,
@@ -40,7 +40,7 @@ interface Fact extends Constraint {
 
 const idOf = ({ key, value }: Constraint): string => (key === HOSTNAME ? `hostname:${value}` : `label:${key}=${value}`);
 
-export function supplyNodes(start: Start, needs: HostNeeds): { start: Start; assumptions: Assumption[] } {
+export function supplyNodes(start: Start, needs: HostNeeds): Supplied {
   const { specs, choices, keepsCount } = needs;
   const demands = demandsOf(specs);
   const size = keepsCount ? start : (chosenSize(choices) ?? sizeFor(start, demands));
@@ -57,20 +57,11 @@ export function supplyNodes(start: Start, needs: HostNeeds): { start: Start; ass
       if (SPREAD_VALUES[index % SPREAD_VALUES.length] === fact.value && !node.facts.has(fact.key)) give(node, fact);
 
   const assumptions: Assumption[] = [];
-  if (
-    size.managers !== start.managers ||
-    size.workers !== start.workers ||
-    (!keepsCount && choices['hardware:nodes'])
-  ) {
-    const short = demands.filter((demand) => shortfall(planned(start, demands), [demand]) > 0);
-    assumptions.push(
-      assumed(
-        'hardware',
-        'nodes',
-        `${size.managers}+${size.workers}`,
-        short.map(({ spec }) => spec),
-      ),
-    );
+  const { managers, workers } = size;
+  const isResized = managers !== start.managers || workers !== start.workers;
+  if (isResized || (!keepsCount && choices['hardware:nodes'])) {
+    const short = demands.filter((demand) => shortfall(planned(start, demands), [demand]) > 0).map(({ spec }) => spec);
+    assumptions.push(assumed('hardware', 'nodes', `${managers}+${workers}`, short));
   }
   for (const fact of facts) {
     const { key, value } = fact;
@@ -83,7 +74,6 @@ export function supplyNodes(start: Start, needs: HostNeeds): { start: Start; ass
     choices,
   );
   const hosts = hostsOf(nodes).map((host) => ({ ...host, ...hardware.host }));
-  const { managers, workers } = size;
   return { start: { ...start, hosts, managers, workers }, assumptions: [...assumptions, ...hardware.assumptions] };
 }
 

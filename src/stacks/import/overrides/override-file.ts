@@ -1,7 +1,7 @@
 /** Writes overrides into a further stack file, so that the user's own files stay as they are. */
 import type { StackFile } from '../../../cli/compose/stack-file.ts';
 import type { Assumption } from '../../../protocol/import.ts';
-import { type Choices, chosen } from '../hosts/needs.ts';
+import { assumed, type Choices, chosen } from '../hosts/needs.ts';
 import type { Override } from './find-overrides.ts';
 
 export interface SuppliedOverrides {
@@ -30,7 +30,7 @@ export function supplyOverrides(
     const choice = isSwitch ? chosen(choices, id, SWITCH) : choices[id];
     if (asWritten && choice === undefined) continue;
     const value = choice ?? usual;
-    assumptions.push({ id, kind: 'override', name, value, ...(isSwitch && { options: SWITCH }), services });
+    assumptions.push(assumed('override', name, value, services, isSwitch ? SWITCH : undefined));
     if (value === '') continue;
     const parent = path.slice(0, -1).reduce(branchOf, tree);
     parent.set(path.at(-1)!, isSwitch || value);

@@ -12,6 +12,7 @@ export async function whyNotRunning(request: ImportRequest): Promise<string | nu
   const { world, runner } = await tryImport(request, {
     createWorld: (start) => createCluster(start),
     turn: () => new Promise((resolve) => void setImmediate(resolve)),
+    wallNow: () => 0,
   });
   await runner.driver.advance(3 * MINUTE);
   const settled = world.now;

@@ -50,7 +50,6 @@ function stand(start: Start) {
 describe('importing a swarm', () => {
   it('reproduces it', async () => {
     const result = scenarioFromDocker(await original());
-    if (!result.ok) throw new Error(result.message);
     expect(result.notes).toEqual([
       'Docker does not reveal secrets, so these get placeholder values: pw.',
       'These configs were not described, so they get placeholder contents: site.',
@@ -83,8 +82,7 @@ describe('importing a swarm', () => {
       'No nodes were found',
     ],
   ])('from %s says what is missing', (_, objects, message) => {
-    const result = scenarioFromDocker({ nodes: undefined, ...objects });
-    expect(result.ok ? '' : result.message).toContain(message);
+    expect(() => scenarioFromDocker({ nodes: undefined, ...objects })).toThrow(message);
   });
 
   it('skips invalid objects and keeps the valid ones', () => {
@@ -104,7 +102,6 @@ describe('importing a swarm', () => {
       },
     ];
     const result = scenarioFromDocker({ nodes, services });
-    if (!result.ok) throw new Error(result.message);
     expect(result.start.hosts.map(({ name }) => name)).toEqual(['img-onerror-x', 'ip-10']);
     const world = stand(result.start);
     expect(world.services).toEqual([]);

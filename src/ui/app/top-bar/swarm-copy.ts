@@ -1,7 +1,7 @@
 /** Passes the copy of a real swarm, with notes on its differences, to the simulator's page in the same tab. */
 
 import type { Start } from '../../../protocol/start.ts';
-import type { SwarmCopy } from '../../../stacks/docker-output/copy-watched-swarm.ts';
+import type { SwarmCopy } from '../../../stacks/docker-output/scenario-from-docker.ts';
 import { IMPORTED_SCENARIO_KEY } from '../../state/requested-scenario.ts';
 
 const NOTES_KEY = 'swarmscope-copy-notes';
