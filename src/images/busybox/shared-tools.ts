@@ -1,6 +1,5 @@
 /** Runs the text tools of `lib` in a container, where all input is there from the start. */
 import type { ProgramContext } from '../../engine/runtime/program.ts';
-import { parseOptions } from '../../lib/text/getopt.ts';
 import { echo } from '../../lib/text-tools/echo.ts';
 import { expr } from '../../lib/text-tools/expr.ts';
 import { grep } from '../../lib/text-tools/grep.ts';
@@ -9,7 +8,14 @@ import { cut, nl, paste, rev, tac, uniq, wc } from '../../lib/text-tools/lines.t
 import { printf } from '../../lib/text-tools/printf.ts';
 import { sed } from '../../lib/text-tools/sed.ts';
 import { sort } from '../../lib/text-tools/sort.ts';
-import { finishNow, type Tool, type ToolInput, type ToolProcess } from '../../lib/text-tools/tool.ts';
+import {
+  finishNow,
+  type Tool,
+  ToolExit,
+  type ToolInput,
+  type ToolProcess,
+  toolProcess,
+} from '../../lib/text-tools/tool.ts';
 import { tr } from '../../lib/text-tools/tr.ts';
 import { unixMs } from '../servers/http-server.ts';
 import { type Command, type Output, Result } from './command.ts';
@@ -18,9 +24,9 @@ import { listFolder, readError, readFile } from './file-commands.ts';
 const TOOLS = { cut, echo, expr, grep, head, nl, paste, printf, rev, sed, sort, tac, tail, tr, uniq, wc };
 
 export const SHARED_TOOLS: Readonly<Record<string, Command>> = {
-  ...Object.fromEntries(Object.entries(TOOLS).map(([name, tool]) => [name, inContainer(tool)])),
-  egrep: inContainer(grep, '-E'),
-  fgrep: inContainer(grep, '-F'),
+  ...Object.fromEntries(Object.entries(TOOLS).map(([name, tool]) => [name, inContainer(name, tool)])),
+  egrep: inContainer('grep', grep, '-E'),
+  fgrep: inContainer('grep', grep, '-F'),
 };
 
 /** A tool cannot pause here, so an endless one (`sed :a;ba`) would stall the simulation. */
@@ -29,17 +35,19 @@ const MAX_OUTPUT = 2 ** 24;
 
 class TooLongError extends Error {}
 
-function inContainer(tool: Tool, ...options: string[]): Command {
-  return (context, args, stdin, name) => {
+function inContainer(name: string, tool: Tool, ...options: string[]): Command {
+  return (context, args, stdin) => {
     const result = new Result();
     try {
       const steps = tool(processOf(context, name, [...options, ...args], stdin, result));
       const status = typeof steps === 'number' ? steps : finishNow(steps);
       result.code ||= status;
     } catch (error) {
-      if (!(error instanceof TooLongError)) throw error;
-      result.code = 1;
-      result.notes += `swarmscope: ${name} was stopped, because so long a run is not simulated.\n`;
+      if (error instanceof ToolExit) result.code ||= error.status;
+      else if (error instanceof TooLongError) {
+        result.code = 1;
+        result.notes += `swarmscope: ${name} was stopped, because so long a run is not simulated.\n`;
+      } else throw error;
     }
     return result;
   };
@@ -55,8 +63,8 @@ function processOf(
   const { files } = context;
   const standard = textInput('-', stdin);
   let rounds = 0;
-  return {
-    ...{ args, stdin: {}, signal: { aborted: false }, nowMs: unixMs(context.now), isBusybox: true },
+  return toolProcess({
+    ...{ name: tool, args, stdin: {}, signal: { aborted: false }, nowMs: unixMs(context.now), isBusybox: true },
     stdout: { write: (text) => (result.out += text), closed: false, terminal: null },
     stderr: { write: (text) => (result.err += text) },
     files: {
@@ -69,8 +77,7 @@ function processOf(
         if (!written.ok) result.fail(`${tool}: ${path}: ${written.message}`);
       },
     },
-    parseOptions: (name, words, spec) =>
-      parseOptions(name, words, spec, { note: (line) => (result.notes += line), anyOption: true }),
+    leniency: { note: (line) => (result.notes += line), anyOption: true },
     *open(operands, onMissing) {
       for (const name of operands.length > 0 ? operands : ['-']) {
         const isStandard = name === '-' || name === '/dev/stdin';
@@ -86,7 +93,7 @@ function processOf(
     follow(names) {
       result.follows = names;
     },
-  };
+  });
 }
 
 function textInput(name: string, text: string): ToolInput {

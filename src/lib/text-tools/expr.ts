@@ -2,21 +2,19 @@
 
 import { posixPattern } from '../regex/compile.ts';
 import { TooCostlyError } from '../regex/pattern.ts';
-import { fail, type ToolProcess } from './tool.ts';
+import type { ToolProcess } from './tool.ts';
 
 class ExprError extends Error {}
 
 export function expr(process: ToolProcess): number {
-  const hint = "\nTry 'expr --help' for more information.";
-  if (process.args.length === 0) return fail(process, 'expr', `missing operand${hint}`, 2);
+  if (process.args.length === 0) return process.usageError('missing operand', 2);
   try {
     const value = new ExprReader(process.args[0] === '--' ? process.args.slice(1) : process.args).whole();
     process.stdout.write(`${value}\n`);
     return isNothing(value) ? 1 : 0;
   } catch (error) {
-    if (error instanceof TooCostlyError || error instanceof RangeError)
-      return fail(process, 'expr', 'memory exhausted', 3);
-    if (error instanceof ExprError) return fail(process, 'expr', error.message, 2);
+    if (error instanceof TooCostlyError || error instanceof RangeError) return process.complain('memory exhausted', 3);
+    if (error instanceof ExprError) return process.complain(error.message, 2);
     throw error;
   }
 }

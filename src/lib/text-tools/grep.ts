@@ -4,7 +4,7 @@ import { literalPattern, perlPattern, posixPattern } from '../regex/compile.ts';
 import { globPattern } from '../regex/glob.ts';
 import { type Pattern, TooCostlyError } from '../regex/pattern.ts';
 import { byteLength } from '../text/bytes.ts';
-import type { OptionSpec, ParsedOptions } from '../text/getopt.ts';
+import { type OptionSpec, type ParsedOptions, parseOptions } from '../text/getopt.ts';
 import { GrepPrinter } from './grep-printer.ts';
 import { INTERRUPTED, recordsOf, type Steps, splitLines, type ToolInput, type ToolProcess } from './tool.ts';
 
@@ -63,7 +63,7 @@ class GrepError extends Error {
 export function* grep(process: ToolProcess): Steps<number> {
   // `-3` is an old way to write `-C 3`.
   const words = process.args.map((word) => (/^-\d+$/.test(word) ? `-C${word.slice(1)}` : word));
-  const parsed = process.parseOptions('grep', words, spec);
+  const parsed = parseOptions('grep', words, spec, process.leniency);
   if (!parsed.ok) {
     const [first, hint] = parsed.error.message.split('\n');
     process.stderr.write(`grep: ${first}\n${USAGE}\n${hint}\n`);

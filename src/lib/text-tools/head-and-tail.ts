@@ -3,7 +3,6 @@
 import { byteLength, bytesOf, textOf } from '../text/bytes.ts';
 import type { ParsedOptions } from '../text/getopt.ts';
 import {
-  fail,
   INTERRUPTED,
   type Line,
   recordsOf,
@@ -34,14 +33,20 @@ interface Count {
   count: number;
 }
 
-/** Parses the count of `-n` or `-c`. A string result is the error. */
-function countFrom(options: ParsedOptions): Count | string {
+/** Parses the count of `-n` or `-c`. */
+function countFrom(process: ToolProcess, options: ParsedOptions): Count {
   const given = options.value('c') ?? options.value('n') ?? '10';
   const [, sign = '', digits = '', unit = ''] = /^([-+]?)(\d+)([A-Za-z]*)$/.exec(given) ?? [];
   const factor = Object.hasOwn(units, unit) ? units[unit] : undefined;
   if (digits === '' || factor === undefined)
-    return `invalid number of ${options.has('c') ? 'bytes' : 'lines'}: ‘${given}’`;
+    process.giveUp(`invalid number of ${options.has('c') ? 'bytes' : 'lines'}: ‘${given}’`);
   return { sign, count: Number(digits) * factor };
+}
+
+function cannotOpen(process: ToolProcess, name: string, reason: string): void {
+  const busybox = process.name === 'head' ? name : `can't open '${name}'`;
+  const gnu = reason === 'Is a directory' ? `error reading '${name}'` : `cannot open '${name}' for reading`;
+  process.complain(`${process.isBusybox ? busybox : gnu}: ${reason}`);
 }
 
 function partTool(
@@ -49,34 +54,24 @@ function partTool(
   print: (process: ToolProcess, input: ToolInput, count: Count, options: ParsedOptions) => Steps<void>,
 ): Tool {
   return function* (process) {
-    const parsed = process.parseOptions(tool, modernise(process.args, tool), {
-      short: tool === 'head' ? 'n:c:qvz' : 'n:c:qvzfFs:',
-      unsimulated: tool === 'tail' ? '--pid= --retry' : '',
-      long: {
-        lines: 'n',
-        bytes: 'c',
-        quiet: 'q',
-        silent: 'q',
-        verbose: 'v',
-        'zero-terminated': 'z',
-        ...(tool === 'tail' ? { follow: 'f', 'sleep-interval': 's' } : {}),
+    const options = process.parseOptions(
+      {
+        short: tool === 'head' ? 'n:c:qvz' : 'n:c:qvzfFs:',
+        unsimulated: tool === 'tail' ? '--pid= --retry' : '',
+        long: {
+          lines: 'n',
+          bytes: 'c',
+          quiet: 'q',
+          silent: 'q',
+          verbose: 'v',
+          'zero-terminated': 'z',
+          ...(tool === 'tail' ? { follow: 'f', 'sleep-interval': 's' } : {}),
+        },
       },
-    });
-    if (!parsed.ok) return fail(process, tool, parsed.error.message);
-    const { options } = parsed;
-    const count = countFrom(options);
-    if (typeof count === 'string') return fail(process, tool, count);
-    let status = 0;
-    const inputs = process.open(options.operands, (name, reason) => {
-      const isFolder = reason === 'Is a directory';
-      const busybox = tool === 'head' ? name : `can't open '${name}'`;
-      const problem = process.isBusybox
-        ? busybox
-        : isFolder
-          ? `error reading '${name}'`
-          : `cannot open '${name}' for reading`;
-      status = fail(process, tool, `${problem}: ${reason}`);
-    });
+      modernise(process.args, tool),
+    );
+    const count = countFrom(process, options);
+    const inputs = process.open(options.operands, (name, reason) => cannotOpen(process, name, reason));
     const hasHeadings = (options.operands.length > 1 || options.has('v')) && !options.has('q');
     const shown: ToolInput[] = [];
     for (const input of inputs) {
@@ -91,7 +86,7 @@ function partTool(
           (options.has('F') ? options.operands : shown.map(({ name }) => name)).filter((name) => name !== '-'),
         ),
       );
-    return process.signal.aborted ? INTERRUPTED : status;
+    return process.signal.aborted ? INTERRUPTED : process.status;
   };
 }
 

@@ -3,17 +3,15 @@
 import { posixPattern } from '../regex/compile.ts';
 import { byteLength } from '../text/bytes.ts';
 import type { ParsedOptions } from '../text/getopt.ts';
-import { fail, INTERRUPTED, type Steps, splitLines, standardInput, type ToolProcess, wait } from './tool.ts';
+import { INTERRUPTED, type Steps, splitLines, standardInput, type ToolProcess, wait } from './tool.ts';
 
 // --- wc -----------------------------------------------------------------------------------------------------------------
 
 export function* wc(process: ToolProcess): Steps<number> {
-  const parsed = process.parseOptions('wc', process.args, {
+  const options = process.parseOptions({
     short: 'lwcmL',
     long: { lines: 'l', words: 'w', bytes: 'c', chars: 'm', 'max-line-length': 'L' },
   });
-  if (!parsed.ok) return fail(process, 'wc', parsed.error.message);
-  const { options } = parsed;
   const { operands } = options;
   // A file redirected to stdin is read ahead, because its size decides the column width.
   const isRedirected = process.stdin.isFile && (operands.length === 0 || operands.includes('-'));
@@ -24,9 +22,8 @@ export function* wc(process: ToolProcess): Steps<number> {
     const numbers = counts.map((count) => String(count).padStart(width)).join(' ');
     process.stdout.write(`${numbers}${name === '' ? '' : ` ${name}`}\n`);
   };
-  let status = 0;
   const inputs = process.open(operands, (name, reason) => {
-    status = fail(process, 'wc', `${name}: ${reason}`);
+    process.complain(`${name}: ${reason}`);
     if (reason === 'Is a directory') print(countText('', options), name);
   });
   for (const input of inputs) {
@@ -39,7 +36,7 @@ export function* wc(process: ToolProcess): Steps<number> {
     print(counts, input.name === '-' && operands.length === 0 ? '' : input.name);
   }
   if (operands.length > 1) print(totals, 'total');
-  return status;
+  return process.status;
 }
 
 /**
@@ -81,7 +78,7 @@ function parseRanges(text: string): [number, number][] | null {
 }
 
 export function* cut(process: ToolProcess): Steps<number> {
-  const parsed = process.parseOptions('cut', process.args, {
+  const options = process.parseOptions({
     short: 'd:f:c:b:snO:C',
     unsimulated: '-z --zero-terminated',
     long: {
@@ -94,22 +91,16 @@ export function* cut(process: ToolProcess): Steps<number> {
       complement: 'C',
     },
   });
-  if (!parsed.ok) return fail(process, 'cut', parsed.error.message);
-  const { options } = parsed;
-  const hint = "\nTry 'cut --help' for more information.";
   const lists = ['f', 'c', 'b'].flatMap((letter) => options.values(letter));
-  if (lists.length > 1) return fail(process, 'cut', `only one list may be specified${hint}`);
+  if (lists.length > 1) return process.usageError('only one list may be specified');
   const [list = null] = lists;
-  if (list === null) return fail(process, 'cut', `you must specify a list of bytes, characters, or fields${hint}`);
+  if (list === null) return process.usageError('you must specify a list of bytes, characters, or fields');
   const ranges = parseRanges(list);
-  if (!ranges) return fail(process, 'cut', `invalid field value ‘${list}’${hint}`);
-  if (ranges.some(([from]) => from === 0)) return fail(process, 'cut', `fields are numbered from 1${hint}`);
+  if (!ranges) return process.usageError(`invalid field value ‘${list}’`);
+  if (ranges.some(([from]) => from === 0)) return process.usageError('fields are numbered from 1');
   const delimiter = options.value('d') ?? '\t';
-  if (delimiter.length > 1) return fail(process, 'cut', `the delimiter must be a single character${hint}`);
-  let status = 0;
-  const inputs = process.open(options.operands, (name, reason) => {
-    status = fail(process, 'cut', `${name}: ${reason}`);
-  });
+  if (delimiter.length > 1) return process.usageError('the delimiter must be a single character');
+  const inputs = process.inputs(options.operands);
   const isChosen = (position: number): boolean =>
     ranges.some(([from, to]) => position >= from && position <= to) !== options.has('C');
   for (const input of inputs)
@@ -123,7 +114,7 @@ export function* cut(process: ToolProcess): Steps<number> {
         : [...line.text].filter((_, i) => isChosen(i + 1)).join('');
       if (text !== null) process.stdout.write(`${text}\n`);
     }
-  return process.signal.aborted ? INTERRUPTED : status;
+  return process.signal.aborted ? INTERRUPTED : process.status;
 }
 
 function cutFields(
@@ -140,7 +131,7 @@ function cutFields(
 // --- uniq ---------------------------------------------------------------------------------------------------------------
 
 export function* uniq(process: ToolProcess): Steps<number> {
-  const parsed = process.parseOptions('uniq', process.args, {
+  const options = process.parseOptions({
     short: 'cduiD::f:s:w:g::',
     unsimulated: '-z --zero-terminated',
     long: {
@@ -155,12 +146,7 @@ export function* uniq(process: ToolProcess): Steps<number> {
       group: 'g',
     },
   });
-  if (!parsed.ok) return fail(process, 'uniq', parsed.error.message);
-  const { options } = parsed;
-  let status = 0;
-  const inputs = process.open(options.operands.slice(0, 1), (name, reason) => {
-    status = fail(process, 'uniq', `${name}: ${reason}`);
-  });
+  const inputs = process.inputs(options.operands.slice(0, 1));
   const target = options.operands[1];
   const pieces: string[] = [];
   const output = (piece: string): void => {
@@ -205,34 +191,28 @@ export function* uniq(process: ToolProcess): Steps<number> {
     }
     flush(current, count);
   }
-  if (target !== undefined && status === 0) process.files.write(target, pieces.join(''));
-  return process.signal.aborted ? INTERRUPTED : status;
+  if (target !== undefined && process.status === 0) process.files.write(target, pieces.join(''));
+  return process.signal.aborted ? INTERRUPTED : process.status;
 }
 
 // --- small ones ---------------------------------------------------------------------------------------------------------
 
 /** Prints lines (or records, with `-s`) in reverse order. Each keeps its terminator. */
 export function* tac(process: ToolProcess): Steps<number> {
-  const parsed = process.parseOptions('tac', process.args, {
+  const options = process.parseOptions({
     short: 'bs:',
     unsimulated: '-r --regex',
     long: { separator: 's', before: 'b' },
   });
-  if (!parsed.ok) return fail(process, 'tac', parsed.error.message);
-  const { options } = parsed;
   const separator = options.value('s') || '\n';
-  let status = 0;
-  const inputs = process.open(options.operands, (name, reason) => {
-    status = fail(process, 'tac', `failed to open '${name}' for reading: ${reason}`);
-  });
-  for (const input of inputs) {
+  for (const input of process.inputs(options.operands, (name) => `failed to open '${name}' for reading`)) {
     const parts = (yield* wait(input.text())).split(separator);
     const pieces = options.has('b')
       ? parts.map((part, index) => (index === 0 ? part : separator + part))
       : parts.map((part, index) => (index === parts.length - 1 ? part : part + separator));
     process.stdout.write(pieces.reverse().join(''));
   }
-  return process.signal.aborted ? INTERRUPTED : status;
+  return process.signal.aborted ? INTERRUPTED : process.status;
 }
 
 /** Which lines are numbered, by `-b`: all, those with text, none, or those that a pattern finds. */
@@ -245,7 +225,7 @@ function numberedLines(style: string): ((text: string) => boolean) | null {
 }
 
 export function* nl(process: ToolProcess): Steps<number> {
-  const parsed = process.parseOptions('nl', process.args, {
+  const options = process.parseOptions({
     short: 'b:w:s:v:i:n:p',
     unsimulated: '-l= -d= -f= -h=',
     long: {
@@ -257,42 +237,31 @@ export function* nl(process: ToolProcess): Steps<number> {
       'number-format': 'n',
     },
   });
-  if (!parsed.ok) return fail(process, 'nl', parsed.error.message);
-  const { options } = parsed;
   const isNumbered = numberedLines(options.value('b') ?? 't');
-  if (!isNumbered) return fail(process, 'nl', `invalid body numbering style: ‘${options.value('b')}’`);
+  if (!isNumbered) return process.complain(`invalid body numbering style: ‘${options.value('b')}’`);
   const [width, separator] = [Math.min(1000, Number(options.value('w') ?? 6)), options.value('s') ?? '\t'];
   const format = options.value('n') ?? 'rn';
   const label = (count: number): string =>
     format === 'ln' ? String(count).padEnd(width) : String(count).padStart(width, format === 'rz' ? '0' : ' ');
   let number = Number(options.value('v') ?? 1);
-  let status = 0;
-  const inputs = process.open(options.operands, (name, reason) => {
-    status = fail(process, 'nl', `${name}: ${reason}`);
-  });
-  for (const input of inputs)
+  for (const input of process.inputs(options.operands))
     for (let line = yield* wait(input.lines.next()); line; line = yield* wait(input.lines.next())) {
       const isCounted = isNumbered(line.text);
       const start = isCounted ? label(number) + separator : ' '.repeat(width + separator.length);
       process.stdout.write(`${start}${line.text}\n`);
       if (isCounted) number += Number(options.value('i') ?? 1);
     }
-  return process.signal.aborted ? INTERRUPTED : status;
+  return process.signal.aborted ? INTERRUPTED : process.status;
 }
 
 /** `paste -s -d,`: lines into one line; without `-s`, lines of several inputs side by side. Each `-` takes the next line of the same input. */
 export function* paste(process: ToolProcess): Steps<number> {
-  const parsed = process.parseOptions('paste', process.args, {
+  const options = process.parseOptions({
     short: 'sd:',
     unsimulated: '-z --zero-terminated',
     long: { serial: 's', delimiters: 'd' },
   });
-  if (!parsed.ok) return fail(process, 'paste', parsed.error.message);
-  const { options } = parsed;
-  let status = 0;
-  const inputs = process.open(options.operands, (name, reason) => {
-    status = fail(process, 'paste', `${name}: ${reason}`);
-  });
+  const inputs = process.inputs(options.operands);
   const delimiters = delimitersOf(options.value('d') ?? '\t');
   const shared = options.operands.filter((name) => name === '-' || name === '/dev/stdin').length || 1;
   const columns: string[][] = [];
@@ -314,7 +283,7 @@ export function* paste(process: ToolProcess): Steps<number> {
   const joined = (row: readonly string[]): string =>
     row.map((cell, index) => (index === 0 ? '' : delimiters[(index - 1) % delimiters.length]) + cell).join('');
   process.stdout.write(rows.map((row) => `${joined(row)}\n`).join(''));
-  return status;
+  return process.status;
 }
 
 /** Parses the delimiters, which are used in rotation. `\0` means none. */
@@ -328,17 +297,12 @@ function delimitersOf(text: string): string[] {
 
 /** `column`: lines side by side, or with `-t` a table with columns as wide as their widest cell. */
 export function* column(process: ToolProcess): Steps<number> {
-  const parsed = process.parseOptions('column', process.args, {
+  const options = process.parseOptions({
     short: 'ts:o:c:',
     unsimulated: '-x --fillrows -N= --table-columns= -J --json -R= -H= -n= -e -L',
     long: { table: 't', separator: 's', 'output-separator': 'o', 'output-width': 'c' },
   });
-  if (!parsed.ok) return fail(process, 'column', parsed.error.message);
-  const { options } = parsed;
-  const [input] = process.open(
-    options.operands.slice(0, 1),
-    (name, reason) => void fail(process, 'column', `cannot open ${name}: ${reason}`),
-  );
+  const [input] = process.inputs(options.operands.slice(0, 1), (name) => `cannot open ${name}`);
   if (!input) return 1;
   const lines = splitLines(yield* wait(input.text())).filter((line) => line.trim() !== '');
   const width = Number(options.value('c') ?? process.stdout.terminal?.columns ?? 80) || 80;
@@ -376,12 +340,8 @@ function sideBySide(lines: readonly string[], width: number): string {
 }
 
 export function* rev(process: ToolProcess): Steps<number> {
-  let status = 0;
-  const inputs = process.open(process.args, (name, reason) => {
-    status = fail(process, 'rev', `cannot open ${name}: ${reason}`);
-  });
-  for (const input of inputs)
+  for (const input of process.inputs(process.args, (name) => `cannot open ${name}`))
     for (let line = yield* wait(input.lines.next()); line; line = yield* wait(input.lines.next()))
       process.stdout.write(`${[...line.text].reverse().join('')}${line.terminated ? '\n' : ''}`);
-  return status;
+  return process.status;
 }

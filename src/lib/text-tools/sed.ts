@@ -10,7 +10,6 @@ import { controlEscapes } from '../text/escapes.ts';
 import type { ParsedOptions } from '../text/getopt.ts';
 import { compileSed, ScriptError, type SedAddress, type SedCommand } from './sed-script.ts';
 import {
-  fail,
   INTERRUPTED,
   type Line,
   recordsOf,
@@ -33,9 +32,9 @@ export function* sed(process: ToolProcess): Steps<number> {
   try {
     return yield* runSed(process);
   } catch (error) {
-    if (error instanceof ScriptError) return fail(process, 'sed', error.message);
+    if (error instanceof ScriptError) return process.complain(error.message);
     if (error instanceof SedMemoryError || error instanceof TooCostlyError)
-      return fail(process, 'sed', 'couldn’t allocate memory', 4);
+      return process.complain('couldn’t allocate memory', 4);
     throw error;
   }
 }
@@ -43,7 +42,7 @@ export function* sed(process: ToolProcess): Steps<number> {
 const VERSION = 'sed (GNU sed) 4.9\n';
 
 function* runSed(process: ToolProcess): Steps<number> {
-  const parsed = process.parseOptions('sed', process.args, {
+  const options = process.parseOptions({
     short: 'nEri::e:sf:zul:V',
     unsimulated: '--posix --debug --sandbox --follow-symlinks',
     long: {
@@ -61,22 +60,15 @@ function* runSed(process: ToolProcess): Steps<number> {
       version: 'V',
     },
   });
-  if (!parsed.ok) return fail(process, 'sed', parsed.error.message);
-  const { options } = parsed;
   if (options.has('V')) {
     process.stdout.write(VERSION);
     return 0;
   }
   const operands = [...options.operands];
-  const script = scriptOf(process, options, operands);
-  if (typeof script === 'number') return script;
-  const commands = compileSed(script, options.has('E') || options.has('r'));
+  const commands = compileSed(scriptOf(process, options, operands), options.has('E') || options.has('r'));
   for (const name of filesWritten(commands)) process.files.write(name, '');
   if (options.has('i')) return yield* editInPlace(process, commands, operands, options);
-  let status = 0;
-  const inputs = process.open(operands, (name, reason) => {
-    status = cannotRead(process, name, reason);
-  });
+  const inputs = process.open(operands, (name, reason) => cannotRead(process, name, reason));
   const run = (group: Iterable<ToolInput>): Steps<number | null> => {
     const machine = new SedMachine(process, commands, options, (text) => process.stdout.write(text));
     return machine.run(linesOf(sourcesOf(group, options.has('z'))));
@@ -88,31 +80,31 @@ function* runSed(process: ToolProcess): Steps<number> {
       code = yield* run([input]);
       if (code !== null || process.signal.aborted) break;
     }
-  return process.signal.aborted ? INTERRUPTED : code || status;
+  return process.signal.aborted ? INTERRUPTED : code || process.status;
 }
 
 function cannotRead(process: ToolProcess, name: string, reason: string): number {
-  if (process.isBusybox) return fail(process, 'sed', `${name}: ${reason}`);
-  return fail(process, 'sed', `${reason === 'Is a directory' ? 'read error on' : "can't read"} ${name}: ${reason}`, 2);
+  if (process.isBusybox) return process.complain(`${name}: ${reason}`);
+  return process.complain(`${reason === 'Is a directory' ? 'read error on' : "can't read"} ${name}: ${reason}`, 2);
 }
 
 function* sourcesOf(inputs: Iterable<ToolInput>, isZeroSeparated: boolean): Generator<Source> {
   for (const input of inputs) yield recordsOf(input, isZeroSeparated);
 }
 
-/** Returns the joined scripts, or the exit status if there are none. */
-function scriptOf(process: ToolProcess, options: ParsedOptions, operands: string[]): string | number {
+/** Returns the joined scripts, or else takes the first operand. */
+function scriptOf(process: ToolProcess, options: ParsedOptions, operands: string[]): string {
   const scripts = [...options.values('e')];
   for (const name of options.values('f')) {
     const text = process.files.read(name);
-    if (text === null) return fail(process, 'sed', `couldn't open file ${name}: No such file or directory`);
+    if (text === null) process.giveUp(`couldn't open file ${name}: No such file or directory`);
     scripts.push(text.replace(/\n$/, ''));
   }
   if (scripts.length > 0) return scripts.join('\n');
   const script = operands.shift();
   if (script !== undefined) return script;
   process.stderr.write('Usage: sed [OPTION]... {script-only-if-no-other-script} [input-file]...\n');
-  return 1;
+  return process.exit(1);
 }
 
 function filesWritten(commands: readonly SedCommand[]): string[] {
@@ -130,13 +122,11 @@ function* editInPlace(
   options: ParsedOptions,
 ): Steps<number> {
   const { files } = process;
-  let status = 0;
   for (const name of names) {
     const text = files.read(name);
     if (text === null) {
-      status = files.isDirectory(name)
-        ? fail(process, 'sed', `couldn't edit ${name}: not a regular file`, 4)
-        : cannotRead(process, name, 'No such file or directory');
+      if (files.isDirectory(name)) process.complain(`couldn't edit ${name}: not a regular file`, 4);
+      else cannotRead(process, name, 'No such file or directory');
       continue;
     }
     let output = '';
@@ -152,7 +142,7 @@ function* editInPlace(
     files.write(name, output);
     if (code !== null) return code;
   }
-  return status;
+  return process.status;
 }
 
 /** The pattern space holds no more than this. */

@@ -4,7 +4,7 @@
  */
 
 import type { ParsedOptions } from '../text/getopt.ts';
-import { fail, INTERRUPTED, type Steps, splitLines, type ToolProcess, wait } from './tool.ts';
+import { INTERRUPTED, type Steps, splitLines, type ToolProcess, wait } from './tool.ts';
 
 interface Key {
   fromField: number;
@@ -17,7 +17,7 @@ interface Key {
 type Compare = (a: string, b: string) => number;
 
 export function* sort(process: ToolProcess): Steps<number> {
-  const parsed = process.parseOptions('sort', process.args, {
+  const options = process.parseOptions({
     short: 'nrufbhVMgdk:t:o:cCsmzS:T:',
     unsimulated: '-i --ignore-nonprinting -R --random-sort --random-source= --sort= --files0-from= --debug',
     long: {
@@ -42,31 +42,18 @@ export function* sort(process: ToolProcess): Steps<number> {
       'temporary-directory': 'T',
       parallel: 'S',
     },
+    errorStatus: 2,
   });
-  if (!parsed.ok) return fail(process, 'sort', parsed.error.message, 2);
-  const { options } = parsed;
   const tab = options.value('t');
   if (tab !== null && [...tab].length !== 1 && tab !== '\\0')
-    return fail(process, 'sort', tab === '' ? 'empty tab' : `multi-character tab ‘${tab}’`, 2);
-  const keys: Key[] = [];
-  for (const text of options.values('k')) {
-    const key = parseKey(text);
-    if (!key) {
-      const isZero = /^0+(?!\d)/.test(text);
-      const problem = isZero
-        ? 'field number is zero: invalid field specification'
-        : 'invalid number at field start: invalid count at start of';
-      return fail(process, 'sort', `${problem} ‘${text}’`, 2);
-    }
-    keys.push(key);
-  }
-  let missing = 0;
-  const opened = process.open(options.operands, (name, reason) => {
-    missing = fail(process, 'sort', `${process.isBusybox ? '' : 'cannot read: '}${name}: ${reason}`, 2);
-  });
+    return process.complain(tab === '' ? 'empty tab' : `multi-character tab ‘${tab}’`, 2);
+  const keys = options.values('k').map((text) => parseKey(text) ?? process.giveUp(`${keyProblem(text)} ‘${text}’`, 2));
+  const opened = process.open(options.operands, (name, reason) =>
+    process.complain(`${process.isBusybox ? '' : 'cannot read: '}${name}: ${reason}`, 2),
+  );
   // Nothing is sorted if anything is missing.
   const inputs = [...opened];
-  if (missing) return missing;
+  if (process.status !== 0) return process.status;
   const lines: string[] = [];
   const end = options.has('z') ? '\0' : '\n';
   for (const input of inputs) {
@@ -80,9 +67,7 @@ export function* sort(process: ToolProcess): Steps<number> {
   if (options.has('c') || options.has('C')) {
     const at = lines.findIndex((line, i) => i > 0 && order(lines[i - 1]!, line) > 0);
     if (at < 0) return 0;
-    return options.has('C')
-      ? 1
-      : fail(process, 'sort', `${options.operands[0] ?? '-'}:${at + 1}: disorder: ${lines[at]}`);
+    return options.has('C') ? 1 : process.complain(`${options.operands[0] ?? '-'}:${at + 1}: disorder: ${lines[at]}`);
   }
   const result = lines
     .toSorted(order)
@@ -104,6 +89,12 @@ function parseKey(text: string): Key | null {
     toChar: Number(match[5] ?? 0),
     flags: match[3]! + (match[6] ?? ''),
   };
+}
+
+function keyProblem(text: string): string {
+  return /^0+(?!\d)/.test(text)
+    ? 'field number is zero: invalid field specification'
+    : 'invalid number at field start: invalid count at start of';
 }
 
 function globalFlags(options: ParsedOptions): string {

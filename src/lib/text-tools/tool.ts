@@ -4,14 +4,19 @@
  *
  * Simplified: whatever their image, containers get GNU's options, and busybox's messages for a file that is missing.
  */
-import type { OptionSpec, OptionsResult } from '../text/getopt.ts';
+import { type Leniency, type OptionSpec, type ParsedOptions, parseOptions } from '../text/getopt.ts';
 
 export type Later<T> = T | Promise<T>;
 export type Steps<T> = Generator<Promise<unknown>, T, unknown>;
 /** Returns the exit status. */
 export type Tool = (process: ToolProcess) => Steps<number> | number;
 
-export interface ToolProcess {
+export type ToolProcess = ToolEnvironment & ToolCall;
+
+/** A host or a container, as a tool sees it. */
+export interface ToolEnvironment {
+  /** The name in front of its messages. */
+  readonly name: string;
   readonly args: readonly string[];
   readonly stdin: { readonly isFile?: boolean };
   readonly stdout: ToolOutput;
@@ -22,7 +27,7 @@ export interface ToolProcess {
   /** Milliseconds since the Unix epoch. */
   readonly nowMs: number;
   readonly isBusybox: boolean;
-  parseOptions(tool: string, args: readonly string[], spec: OptionSpec): OptionsResult;
+  readonly leniency: Leniency;
   /** Opens the operands lazily, or else stdin. `onMissing` receives the `strerror` text. */
   open(operands: readonly string[], onMissing: (name: string, reason: string) => void): Iterable<ToolInput>;
   /** To be called in every round of a loop that may be long. */
@@ -108,6 +113,62 @@ export function splitLines(text: string): string[] {
 export function fail(process: Pick<ToolProcess, 'stderr'>, tool: string, message: string, status = 1): number {
   process.stderr.write(message.startsWith('swarmscope:') ? `${message}\n` : `${tool}: ${message}\n`);
   return status;
+}
+
+/** Ends a tool from within one of its helpers. Whoever runs the tool catches it. */
+export class ToolExit extends Error {
+  readonly status: number;
+
+  constructor(status: number) {
+    super(`exit ${status}`);
+    this.status = status;
+  }
+}
+
+/** Adds the steps that all tools share to an environment. */
+export function toolProcess<Environment extends ToolEnvironment>(environment: Environment): Environment & ToolCall {
+  return Object.assign(new ToolCall(environment), environment);
+}
+
+class ToolCall {
+  /** The status of the last error that the tool has reported, or 0. */
+  status = 0;
+  readonly #environment: ToolEnvironment;
+
+  constructor(environment: ToolEnvironment) {
+    this.#environment = environment;
+  }
+
+  /** Parses the tool's arguments. A wrong option ends the tool, with `errorStatus` or else 1. */
+  parseOptions(spec: OptionSpec & { errorStatus?: number }, args = this.#environment.args): ParsedOptions {
+    const parsed = parseOptions(this.#environment.name, args, spec, this.#environment.leniency);
+    return parsed.ok ? parsed.options : this.giveUp(parsed.error.message, spec.errorStatus);
+  }
+
+  /** Like `open`, but it complains of the operands that are missing, as `describe` calls them. */
+  inputs(operands: readonly string[], describe = (name: string): string => name): Iterable<ToolInput> {
+    return this.#environment.open(operands, (name, reason) => this.complain(`${describe(name)}: ${reason}`));
+  }
+
+  /** Reports an error under the tool's name, and returns the status. The tool may go on. */
+  complain(message: string, status = 1): number {
+    this.status = fail(this.#environment, this.#environment.name, message, status);
+    return status;
+  }
+
+  /** Complains, with GNU's hint at the help page. */
+  usageError(message: string, status = 1): number {
+    return this.complain(`${message}\nTry '${this.#environment.name} --help' for more information.`, status);
+  }
+
+  /** Complains, and ends the tool. */
+  giveUp(message: string, status = 1): never {
+    return this.exit(this.complain(message, status));
+  }
+
+  exit(status: number): never {
+    throw new ToolExit(status);
+  }
 }
 
 /** Exit status of a tool that Ctrl-C ended. */

@@ -4,14 +4,9 @@ import { ownValue } from '../go-template/own-value.ts';
 import { characterClasses, isInSet } from '../regex/syntax-tree.ts';
 import { controlCharacters } from '../text/escapes.ts';
 import type { ParsedOptions } from '../text/getopt.ts';
-import { fail, INTERRUPTED, type Steps, standardInput, type ToolProcess, wait } from './tool.ts';
+import { INTERRUPTED, type Steps, standardInput, type ToolProcess, wait } from './tool.ts';
 
 const escapes = controlCharacters('abfnrtv');
-
-/** An invalid set. */
-class SetError extends Error {
-  override name = 'SetError';
-}
 
 const ITEM =
   /\[:(?<named>\w+):\]|\[=(?<same>.)=\]|\[(?<repeated>\\?.)\*(?<times>\d*)\]|(?<from>\\[0-7]{1,3}|\\.|.)(?:-(?<to>\\[0-7]{1,3}|\\.|.))?/gsu;
@@ -19,20 +14,20 @@ const ITEM =
 const MAX_REPEATED = 10_000;
 
 /** Expands a set such as `a-z0-9`. `[x*]` pads it to `length`. */
-function expandSet(text: string, length = 0): string[] {
+function expandSet(process: ToolProcess, text: string, length = 0): string[] {
   const chars: string[] = [];
   for (const { groups = {} } of text.matchAll(ITEM)) {
     const { named, same, repeated, times, from, to } = groups;
     if (named !== undefined) {
       const ranges = ownValue(characterClasses, named);
-      if (!ranges || named === 'word') throw new SetError(`invalid character class ‘${named}’`);
+      if (!ranges || named === 'word') process.giveUp(`invalid character class ‘${named}’`);
       for (let code = 0; code < 128; code++)
         if (isInSet({ ranges, negated: false }, code, false)) chars.push(String.fromCharCode(code));
     } else if (same !== undefined) chars.push(same);
     else if (repeated !== undefined) {
       const count = Number(times) || length - chars.length;
       for (let i = 0; i < Math.min(count, MAX_REPEATED); i++) chars.push(charOf(repeated));
-    } else chars.push(...rangeOf(from!, to));
+    } else chars.push(...rangeOf(process, from!, to));
   }
   return chars;
 }
@@ -43,35 +38,27 @@ function charOf(written: string): string {
   return escapes[written[1]!] ?? written.slice(1);
 }
 
-function rangeOf(from: string, to: string | undefined): string[] {
+function rangeOf(process: ToolProcess, from: string, to: string | undefined): string[] {
   const [first, last] = [charOf(from).codePointAt(0)!, charOf(to ?? from).codePointAt(0)!];
-  if (last < first) throw new SetError(`range-endpoints of '${from}-${to}' are in reverse collating sequence order`);
+  if (last < first) process.giveUp(`range-endpoints of '${from}-${to}' are in reverse collating sequence order`);
   return Array.from({ length: last - first + 1 }, (_, index) => String.fromCodePoint(first + index));
 }
 
 type Translate = (char: string) => { text: string; squeezes: boolean };
 
 export function* tr(process: ToolProcess): Steps<number> {
-  const parsed = process.parseOptions('tr', process.args, {
+  const options = process.parseOptions({
     short: 'dscCt',
     long: { delete: 'd', 'squeeze-repeats': 's', complement: 'c', 'truncate-set1': 't' },
     stopAtOperand: true,
   });
-  if (!parsed.ok) return fail(process, 'tr', parsed.error.message);
-  const { options } = parsed;
   const [first, second] = options.operands;
-  const hint = "\nTry 'tr --help' for more information.";
-  if (first === undefined) return fail(process, 'tr', `missing operand${hint}`);
+  if (first === undefined) return process.usageError('missing operand');
   if (second === undefined && !options.has('d') && !options.has('s'))
-    return fail(process, 'tr', `missing operand after ‘${first}’\nTwo strings must be given when translating.${hint}`);
-  let translate: Translate;
-  try {
-    const from = expandSet(first);
-    translate = translation(options, from, second === undefined ? null : expandSet(second, from.length));
-  } catch (error) {
-    if (!(error instanceof SetError)) throw error;
-    return fail(process, 'tr', error.message);
-  }
+    return process.usageError(`missing operand after ‘${first}’\nTwo strings must be given when translating.`);
+  const from = expandSet(process, first);
+  const to = second === undefined ? null : expandSet(process, second, from.length);
+  const translate = translation(process, options, from, to);
   let last = '';
   const { lines } = standardInput(process);
   for (let piece = yield* wait(lines.piece()); piece !== null; piece = yield* wait(lines.piece())) {
@@ -87,10 +74,10 @@ export function* tr(process: ToolProcess): Steps<number> {
   return process.signal.aborted ? INTERRUPTED : 0;
 }
 
-function translation(options: ParsedOptions, given: string[], to: string[] | null): Translate {
+function translation(process: ToolProcess, options: ParsedOptions, given: string[], to: string[] | null): Translate {
   const isComplement = options.has('c') || options.has('C');
   const from = options.has('t') && to && !isComplement ? given.slice(0, to.length) : given;
-  if (to?.length === 0 && !options.has('d')) throw new SetError('when not truncating set1, string2 must be non-empty');
+  if (to?.length === 0 && !options.has('d')) process.giveUp('when not truncating set1, string2 must be non-empty');
   const isMeant = (char: string): boolean => from.includes(char) !== isComplement;
   return (char) => {
     if (isMeant(char) && options.has('d')) return { text: '', squeezes: false };

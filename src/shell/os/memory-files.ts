@@ -155,6 +155,10 @@ export class MemoryFiles implements FileSystem {
   }
 }
 
+export function exists(files: Pick<FileSystem, 'isDirectory' | 'read'>, path: string): boolean {
+  return files.isDirectory(path) || files.read(path) !== null;
+}
+
 /** Returns the `strerror` text if the path cannot be written, or null. */
 export function whyNotWritable(files: FileSystem, path: string): string | null {
   if (path === '/dev/null') return null;

@@ -4,11 +4,8 @@ import { md5 as md5Bytes, sha1 as sha1Bytes } from '@noble/hashes/legacy.js';
 import { sha256 as sha256Bytes, sha512 as sha512Bytes } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { bytesOf } from '../../lib/text/bytes.ts';
-import { parseOptions } from '../../lib/text/getopt.ts';
 import { splitLines } from '../../lib/text-tools/tool.ts';
-import { resolvePath } from '../os/paths.ts';
-import type { Program } from '../process.ts';
-import { fail, openInputs } from './tool-input.ts';
+import type { HostTool } from './tool-input.ts';
 
 /** Adapts a hash function to take a text and return hex digits. */
 function hexDigest(hash: (bytes: Uint8Array) => Uint8Array): (text: string) => string {
@@ -32,35 +29,26 @@ function crc(bytes: readonly number[]): number {
   return ~sum >>> 0;
 }
 
-export const cksum: Program = async (process) => {
-  let status = 0;
-  const inputs = openInputs(process, process.args, (name, reason) => {
-    status = fail(process, 'cksum', `${name}: ${reason}`);
-  });
-  for (const input of inputs) {
+export const cksum: HostTool = async (process) => {
+  for (const input of process.inputs(process.args)) {
     const bytes = bytesOf(await input.text());
     process.stdout.write(`${crc(bytes)} ${bytes.length}${input.name === '-' ? '' : ` ${input.name}`}\n`);
   }
-  return status;
+  return process.status;
 };
 
-function sumTool(tool: string, sum: (text: string) => string): Program {
+function sumTool(sum: (text: string) => string): HostTool {
   return async (process) => {
-    const parsed = parseOptions(tool, process.args, {
+    const options = process.parseOptions({
       short: 'cbtqswTz',
       long: { check: 'c', binary: 'b', text: 't', quiet: 'q', status: 's', warn: 'w', tag: 'T', zero: 'z' },
     });
-    if (!parsed.ok) return fail(process, tool, parsed.error.message);
-    const { options } = parsed;
-    let status = 0;
-    const inputs = openInputs(process, options.operands, (name, reason) => {
-      status = fail(process, tool, `${name}: ${reason}`);
-    });
+    const inputs = process.inputs(options.operands);
     let failures = 0;
     for (const input of inputs) {
       const text = await input.text();
       if (!options.has('c')) {
-        const label = tool.replace('sum', '').toUpperCase();
+        const label = process.name.replace('sum', '').toUpperCase();
         const line = options.has('T')
           ? `${label} (${input.name}) = ${sum(text)}`
           : `${sum(text)} ${options.has('b') ? '*' : ' '}${input.name}`;
@@ -72,10 +60,9 @@ function sumTool(tool: string, sum: (text: string) => string): Program {
         const [, wanted, name] = /^([0-9a-f]{32,}) [ *](.+)$/.exec(untagged) ?? [];
         return wanted === undefined || name === undefined ? [] : [{ wanted, name }];
       });
-      if (listed.length === 0)
-        status = fail(process, tool, `${input.name}: no properly formatted checksum lines found`);
+      if (listed.length === 0) process.complain(`${input.name}: no properly formatted checksum lines found`);
       for (const { wanted, name } of listed) {
-        const content = process.host.files.read(resolvePath(process.cwd, name));
+        const content = process.files.read(name);
         const isRight = content !== null && sum(content) === wanted;
         if (!isRight) failures++;
         if (!options.has('s') && !(isRight && options.has('q')))
@@ -83,12 +70,12 @@ function sumTool(tool: string, sum: (text: string) => string): Program {
       }
     }
     if (failures > 0)
-      process.stderr.write(`${tool}: WARNING: ${failures} computed checksum${failures > 1 ? 's' : ''} did NOT match\n`);
-    return failures > 0 ? 1 : status;
+      process.complain(`WARNING: ${failures} computed checksum${failures > 1 ? 's' : ''} did NOT match`);
+    return process.status;
   };
 }
 
-export const md5sum = sumTool('md5sum', md5);
-export const sha1sum = sumTool('sha1sum', sha1);
-export const sha256sum = sumTool('sha256sum', sha256);
-export const sha512sum = sumTool('sha512sum', sha512);
+export const md5sum = sumTool(md5);
+export const sha1sum = sumTool(sha1);
+export const sha256sum = sumTool(sha256);
+export const sha512sum = sumTool(sha512);

@@ -1,22 +1,21 @@
 /** Tools that compare two files: `diff`, `cmp`, `comm`, `join`. Source: their GNU manuals. */
 
-import { parseOptions } from '../../lib/text/getopt.ts';
+import { groupBy } from '../../lib/group-by.ts';
+import type { ParsedOptions } from '../../lib/text/getopt.ts';
 import { splitLines } from '../../lib/text-tools/tool.ts';
+import { exists } from '../os/memory-files.ts';
 import { resolvePath } from '../os/paths.ts';
-import type { Process, Program } from '../process.ts';
 import { type Change, changesBetween } from './line-changes.ts';
-import { fail, note, openInputs } from './tool-input.ts';
+import { type HostTool, type HostToolProcess, note } from './tool-input.ts';
 
 /** Reads an operand, or reports the error and returns null. */
-async function textOf(process: Process, tool: string, name: string, prefix = ''): Promise<string | null> {
-  const [input] = openInputs(process, [name], (each, reason) => {
-    process.stderr.write(`${tool}: ${prefix}${each}: ${reason}\n`);
-  });
+async function textOf(process: HostToolProcess, name: string): Promise<string | null> {
+  const [input] = process.inputs([name]);
   return input ? input.text() : null;
 }
 
-export const diff: Program = async (process) => {
-  const parsed = parseOptions('diff', process.args, {
+export const diff: HostTool = async (process) => {
+  const options = process.parseOptions({
     short: 'qsuU:iwbBrNay',
     long: {
       brief: 'q',
@@ -29,106 +28,88 @@ export const diff: Program = async (process) => {
       recursive: 'r',
       'new-file': 'N',
     },
+    errorStatus: 2,
   });
-  if (!parsed.ok) return fail(process, 'diff', parsed.error.message, 2);
-  const { options } = parsed;
   const [left, right] = options.operands;
   if (left === undefined || right === undefined)
-    return fail(
-      process,
-      'diff',
+    return process.complain(
       `missing operand after '${left ?? 'diff'}'\ndiff: Try 'diff --help' for more information.`,
       2,
     );
-  const plain = (line: string): string => {
-    const spaced = options.has('w')
-      ? line.replace(/\s+/g, '')
-      : options.has('b')
-        ? line.replace(/\s+/g, ' ').trimEnd()
-        : line;
-    return options.has('i') ? spaced.toLowerCase() : spaced;
-  };
-  const isFolder = (name: string): boolean => process.host.files.isDirectory(resolvePath(process.cwd, name));
-  if (isFolder(left) !== isFolder(right)) return note(process, 'diff compares two files or two directories here.', 2);
+  if (process.files.isDirectory(left) !== process.files.isDirectory(right))
+    return note(process, 'diff compares two files or two directories here.', 2);
   for (const letter of ['N', 'y'].filter(options.has))
     note(process, `diff -${letter} is not simulated, and is ignored.`);
-  const context = options.value('U') !== null ? Number(options.value('U')) : options.has('u') ? 3 : null;
-  const shown = ['q', 's', 'u', 'i', 'w', 'b', 'B', 'r', 'N'].filter((letter) => options.has(letter)).join('');
-  const run: DiffRun = {
-    process,
-    plain,
-    context,
-    brief: options.has('q'),
-    same: options.has('s'),
-    blankLines: !options.has('B'),
-    heading: shown === '' ? 'diff' : `diff -${shown}`,
-  };
-  return comparePaths(run, left, right, options.has('r'), false);
+  return comparePaths({ process, options }, left, right, false);
 };
 
 interface DiffRun {
-  process: Process;
-  plain: (line: string) => string;
-  context: number | null;
-  brief: boolean;
-  same: boolean;
-  blankLines: boolean;
-  heading: string;
+  process: HostToolProcess;
+  options: ParsedOptions;
 }
 
-async function comparePaths(
-  run: DiffRun,
-  left: string,
-  right: string,
-  recursive: boolean,
-  isInside: boolean,
-): Promise<number> {
-  const { process } = run;
+/** Removes from a line what `-w`, `-b` and `-i` ignore. */
+function plain(line: string, { has }: ParsedOptions): string {
+  const spaced = has('w') ? line.replace(/\s+/g, '') : has('b') ? line.replace(/\s+/g, ' ').trimEnd() : line;
+  return has('i') ? spaced.toLowerCase() : spaced;
+}
+
+/** Returns the command as it is repeated above each file of a directory. */
+function headingOf({ has }: ParsedOptions): string {
+  const shown = [...'qsuiwbBrN'].filter(has).join('');
+  return shown === '' ? 'diff' : `diff -${shown}`;
+}
+
+async function comparePaths(run: DiffRun, left: string, right: string, isInside: boolean): Promise<number> {
+  const { process, options } = run;
   const { files } = process.host;
   const [a, b] = [resolvePath(process.cwd, left), resolvePath(process.cwd, right)];
   if (!files.isDirectory(a) || !files.isDirectory(b)) return compareFiles(run, left, right, isInside);
   const names = [...new Set([...(files.list(a) ?? []), ...(files.list(b) ?? [])])].sort();
-  let status = 0;
+  let worst = 0;
   for (const name of names) {
-    const inA = files.isDirectory(`${a}/${name}`) || files.read(`${a}/${name}`) !== null;
-    const inB = files.isDirectory(`${b}/${name}`) || files.read(`${b}/${name}`) !== null;
+    const inA = exists(files, `${a}/${name}`);
+    const inB = exists(files, `${b}/${name}`);
     if (!inA || !inB) {
       process.stdout.write(`Only in ${inA ? left : right}: ${name}\n`);
-      status = Math.max(status, 1);
-    } else if (files.isDirectory(`${a}/${name}`) && !recursive)
+      worst = Math.max(worst, 1);
+    } else if (files.isDirectory(`${a}/${name}`) && !options.has('r'))
       process.stdout.write(`Common subdirectories: ${left}/${name} and ${right}/${name}\n`);
-    else status = Math.max(status, await comparePaths(run, `${left}/${name}`, `${right}/${name}`, recursive, true));
+    else worst = Math.max(worst, await comparePaths(run, `${left}/${name}`, `${right}/${name}`, true));
   }
-  return status;
+  return worst;
 }
 
 async function compareFiles(run: DiffRun, left: string, right: string, isInside: boolean): Promise<number> {
-  const { process, plain } = run;
-  const texts = [await textOf(process, 'diff', left), await textOf(process, 'diff', right)];
+  const { process, options } = run;
+  const texts = [await textOf(process, left), await textOf(process, right)];
   const [first, second] = texts;
   if (first === null || first === undefined || second === null || second === undefined) return 2;
   const lines = [splitLines(first), splitLines(second)] as const;
   // A missing newline at the end is a difference, too.
   const keys = lines.map((list, side) =>
-    list.map((line, index) => plain(line) + (index === list.length - 1 && !texts[side]!.endsWith('\n') ? '\0' : '')),
+    list.map(
+      (line, index) => plain(line, options) + (index === list.length - 1 && !texts[side]!.endsWith('\n') ? '\0' : ''),
+    ),
   );
   let changes = changesBetween(keys[0]!, keys[1]!);
-  if (!run.blankLines)
+  if (options.has('B'))
     changes = changes.filter(({ from, to, otherFrom, otherTo }) =>
       [...lines[0].slice(from, to), ...lines[1].slice(otherFrom, otherTo)].some((line) => line !== ''),
     );
   if (changes.length === 0) {
-    if (run.same) process.stdout.write(`Files ${left} and ${right} are identical\n`);
+    if (options.has('s')) process.stdout.write(`Files ${left} and ${right} are identical\n`);
     return 0;
   }
-  if (run.brief) process.stdout.write(`Files ${left} and ${right} differ\n`);
+  if (options.has('q')) process.stdout.write(`Files ${left} and ${right} differ\n`);
   else {
-    if (isInside) process.stdout.write(`${run.heading} ${left} ${right}\n`);
+    if (isInside) process.stdout.write(`${headingOf(options)} ${left} ${right}\n`);
     const ends = texts.map((text) => text!.endsWith('\n'));
     const print = (sign: string, side: 0 | 1, index: number): string =>
       `${sign}${lines[side][index]}\n${index === lines[side].length - 1 && !ends[side] ? '\\ No newline at end of file\n' : ''}`;
+    const context = options.value('U') ?? (options.has('u') ? '3' : null);
     process.stdout.write(
-      run.context === null ? normal(changes, print) : unified(changes, lines, run.context, print, left, right),
+      context === null ? normal(changes, print) : unified(changes, lines, Number(context), print, left, right),
     );
   }
   return 1;
@@ -184,11 +165,11 @@ function unified(
   return `--- ${left}\n+++ ${right}\n${body.join('')}`;
 }
 
-export const cmp: Program = async (process) => {
+export const cmp: HostTool = async (process) => {
   const names = process.args.filter((argument) => !argument.startsWith('-'));
   const [left = '-', right = '-', skip] = names;
   if (skip !== undefined) return note(process, 'cmp cannot skip bytes here.', 2);
-  const [a, b] = [await textOf(process, 'cmp', left), await textOf(process, 'cmp', right)];
+  const [a, b] = [await textOf(process, left), await textOf(process, right)];
   if (a === null || b === null) return 2;
   if (a === b) return 0;
   let at = 0;
@@ -204,33 +185,25 @@ export const cmp: Program = async (process) => {
   return 1;
 };
 
-function lacksOperand(process: Process, tool: string, first: string | undefined): number {
-  const after = first === undefined ? '' : ` after ‘${first}’`;
-  return fail(process, tool, `missing operand${after}\nTry '${tool} --help' for more information.`);
-}
-
 /** Reads two operands, or reports the first missing one and returns null. */
-async function bothTexts(
-  process: Process,
-  tool: string,
-  left: string,
-  right: string,
-): Promise<[string, string] | null> {
-  const first = await textOf(process, tool, left);
-  const second = first === null ? null : await textOf(process, tool, right);
+async function bothTexts(process: HostToolProcess, left: string, right: string): Promise<[string, string] | null> {
+  const first = await textOf(process, left);
+  const second = first === null ? null : await textOf(process, right);
   return first === null || second === null ? null : [first, second];
 }
 
-export const comm: Program = async (process) => {
-  const parsed = parseOptions('comm', process.args, {
+function lacksOperand(process: HostToolProcess, first: string | undefined): number {
+  return process.usageError(`missing operand${first === undefined ? '' : ` after ‘${first}’`}`);
+}
+
+export const comm: HostTool = async (process) => {
+  const options = process.parseOptions({
     short: '123o:t',
     long: { 'output-delimiter': 'o', total: 't' },
   });
-  if (!parsed.ok) return fail(process, 'comm', parsed.error.message);
-  const { options } = parsed;
   const [left, right] = options.operands;
-  if (left === undefined || right === undefined) return lacksOperand(process, 'comm', left);
-  const texts = await bothTexts(process, 'comm', left, right);
+  if (left === undefined || right === undefined) return lacksOperand(process, left);
+  const texts = await bothTexts(process, left, right);
   if (!texts) return 1;
   const [a, b] = [splitLines(texts[0]), splitLines(texts[1])];
   const tabs = (column: number): string =>
@@ -254,16 +227,14 @@ export const comm: Program = async (process) => {
   if (options.has('t')) pieces.push(`${[...totals, 'total'].join(options.value('o') ?? '\t')}\n`);
   process.stdout.write(pieces.join(''));
   if (!isMixed || unsorted < 0) return 0;
-  return fail(process, 'comm', `file ${unsorted + 1} is not in sorted order\ncomm: input is not in sorted order`);
+  return process.complain(`file ${unsorted + 1} is not in sorted order\ncomm: input is not in sorted order`);
 };
 
-export const join: Program = async (process) => {
-  const parsed = parseOptions('join', process.args, { short: 't:1:2:j:a:v:e:io:', long: { 'ignore-case': 'i' } });
-  if (!parsed.ok) return fail(process, 'join', parsed.error.message);
-  const { options } = parsed;
+export const join: HostTool = async (process) => {
+  const options = process.parseOptions({ short: 't:1:2:j:a:v:e:io:', long: { 'ignore-case': 'i' } });
   const [left, right] = options.operands;
-  if (left === undefined || right === undefined) return lacksOperand(process, 'join', left);
-  const texts = await bothTexts(process, 'join', left, right);
+  if (left === undefined || right === undefined) return lacksOperand(process, left);
+  const texts = await bothTexts(process, left, right);
   if (!texts) return 1;
   const separator = options.value('t');
   const split = (line: string): string[] => (separator === null ? line.trim().split(/\s+/) : line.split(separator));
@@ -296,8 +267,7 @@ export const join: Program = async (process) => {
     if (wanted) add(side === 0 ? row : null, side === 1 ? row : null);
   };
   const matched = new Set<string[]>();
-  const byKey = new Map<string, string[][]>();
-  for (const row of rows[1]!) byKey.set(key(row, 1), [...(byKey.get(key(row, 1)) ?? []), row]);
+  const byKey = groupBy(rows[1]!, (row) => key(row, 1));
   for (const row of rows[0]!) {
     const partners = byKey.get(key(row, 0)) ?? [];
     for (const partner of partners) {

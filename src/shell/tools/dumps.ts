@@ -1,9 +1,9 @@
 /** Byte dumps: `od`, `hexdump`, `xxd`. Source: GNU coreutils manual, "od invocation"; hexdump(1); xxd(1). */
 
 import { bytesOf, textOf } from '../../lib/text/bytes.ts';
-import { type ParsedOptions, parseOptions } from '../../lib/text/getopt.ts';
-import type { Process, Program } from '../process.ts';
-import { fail, openInputs } from './tool-input.ts';
+import { controlEscapes } from '../../lib/text/escapes.ts';
+import type { ParsedOptions } from '../../lib/text/getopt.ts';
+import type { HostTool, HostToolProcess } from './tool-input.ts';
 
 /** Longer input is truncated. */
 const MAX_BYTES = 4 * 1024 * 1024;
@@ -13,20 +13,14 @@ const printable = (byte: number): string => (byte >= 32 && byte < 127 ? String.f
 
 /** Reads the selected range of bytes from all operands, or reports the error and returns null. */
 async function bytesFrom(
-  process: Process,
-  tool: string,
+  process: HostToolProcess,
   operands: readonly string[],
   skip: string | null,
   limit: string | null,
 ): Promise<number[] | null> {
-  let hasFailed = false;
-  const inputs = openInputs(process, operands, (name, reason) => {
-    hasFailed = true;
-    fail(process, tool, `${name}: ${reason}`);
-  });
   const texts: string[] = [];
-  for (const input of inputs) texts.push(await input.text());
-  if (hasFailed) return null;
+  for (const input of process.inputs(operands)) texts.push(await input.text());
+  if (process.status !== 0) return null;
   const from = Number(skip ?? 0) || 0;
   return bytesOf(texts.join('').slice(0, MAX_BYTES)).slice(from, limit === null ? undefined : from + Number(limit));
 }
@@ -63,16 +57,7 @@ interface OdFormat {
   hasText?: boolean;
 }
 
-const escapes: Readonly<Record<number, string>> = {
-  0: '\\0',
-  7: '\\a',
-  8: '\\b',
-  9: '\\t',
-  10: '\\n',
-  11: '\\v',
-  12: '\\f',
-  13: '\\r',
-};
+const escapes: Readonly<Record<string, string>> = { ...controlEscapes('abtnvfr'), '\0': '\\0' };
 const controlNames =
   'nul soh stx etx eot enq ack bel bs ht nl vt ff cr so si dle dc1 dc2 dc3 dc4 nak syn etb can em sub esc fs gs rs us sp'.split(
     ' ',
@@ -88,7 +73,9 @@ function odFormat(text: string): OdFormat | null {
       size: 1,
       width: 4,
       show: (byte) =>
-        escapes[byte] ?? (byte >= 32 && byte < 127 ? String.fromCharCode(byte) : byte.toString(8).padStart(3, '0')),
+        byte >= 32 && byte < 127
+          ? String.fromCharCode(byte)
+          : (escapes[String.fromCharCode(byte)] ?? byte.toString(8).padStart(3, '0')),
     };
   if (letter === 'a')
     return {
@@ -122,25 +109,23 @@ const odShort: Readonly<Record<string, string>> = {
   i: 'd4',
 };
 
-function odFormats(options: ParsedOptions): OdFormat[] | string {
+function odFormats(process: HostToolProcess, options: ParsedOptions): OdFormat[] {
   const wanted = [
     ...options.values('t').flatMap((text) => text.match(/[acdoux](?:\d|[CSIL])?z?|.+/g) ?? []),
     ...Object.keys(odShort)
       .filter((letter) => options.has(letter))
       .map((letter) => odShort[letter]!),
   ];
-  const formats = (wanted.length > 0 ? wanted : ['o2']).map((text) => {
+  return (wanted.length > 0 ? wanted : ['o2']).map((text) => {
     const format = odFormat(text);
-    return format ? { ...format, hasText: text.endsWith('z') } : text;
+    if (format) return { ...format, hasText: text.endsWith('z') };
+    if (/^[acdfoux]/.test(text)) process.giveUp(`swarmscope: ${text} is not among the simulated types of od.`);
+    return process.giveUp(`invalid character '${text[0]}' in type string ‘${text}’`);
   });
-  const wrong = formats.find((format) => typeof format === 'string');
-  if (wrong === undefined) return formats as OdFormat[];
-  if (/^[acdfoux]/.test(wrong)) return `swarmscope: ${wrong} is not among the simulated types of od.`;
-  return `invalid character '${wrong[0]}' in type string ‘${wrong}’`;
 }
 
-export const od: Program = async (process) => {
-  const parsed = parseOptions('od', process.args, {
+export const od: HostTool = async (process) => {
+  const options = process.parseOptions({
     short: 'A:j:N:t:vw::abcdiosx',
     long: {
       'address-radix': 'A',
@@ -151,15 +136,12 @@ export const od: Program = async (process) => {
       width: 'w',
     },
   });
-  if (!parsed.ok) return fail(process, 'od', parsed.error.message);
-  const { options } = parsed;
-  const formats = odFormats(options);
-  if (typeof formats === 'string') return fail(process, 'od', formats);
-  const bytes = await bytesFrom(process, 'od', options.operands, options.value('j'), options.value('N'));
+  const formats = odFormats(process, options);
+  const bytes = await bytesFrom(process, options.operands, options.value('j'), options.value('N'));
   if (!bytes) return 1;
   const width = Number((options.value('w') ?? 16) || 32);
   if (!(width > 0) || formats.some(({ size }) => width % size !== 0))
-    return fail(process, 'od', 'swarmscope: od simulates only widths that are a multiple of the size of its types.');
+    return process.complain('swarmscope: od simulates only widths that are a multiple of the size of its types.');
   const start = Number(options.value('j') ?? 0) || 0;
   const address = addressIn(options.value('A') ?? 'o');
   const cell = Math.max(...formats.map((format) => format.width / format.size));
@@ -197,14 +179,12 @@ function valuesIn(row: readonly number[], { size, show }: OdFormat, cell: number
 
 // --- hexdump --------------------------------------------------------------------------------------------------------------
 
-export const hexdump: Program = async (process) => {
-  const parsed = parseOptions('hexdump', process.args, {
+export const hexdump: HostTool = async (process) => {
+  const options = process.parseOptions({
     short: 'Cvn:s:x',
     long: { canonical: 'C', 'no-squeezing': 'v', length: 'n', skip: 's' },
   });
-  if (!parsed.ok) return fail(process, 'hexdump', parsed.error.message);
-  const { options } = parsed;
-  const bytes = await bytesFrom(process, 'hexdump', options.operands, options.value('s'), options.value('n'));
+  const bytes = await bytesFrom(process, options.operands, options.value('s'), options.value('n'));
   if (!bytes) return 1;
   const start = Number(options.value('s') ?? 0) || 0;
   const isCanonical = options.has('C');
@@ -222,11 +202,9 @@ export const hexdump: Program = async (process) => {
 
 // --- xxd ------------------------------------------------------------------------------------------------------------------
 
-export const xxd: Program = async (process) => {
-  const parsed = parseOptions('xxd', process.args, { short: 'pruc:l:s:g:' });
-  if (!parsed.ok) return fail(process, 'xxd', parsed.error.message);
-  const { options } = parsed;
-  const bytes = await bytesFrom(process, 'xxd', options.operands.slice(0, 1), options.value('s'), options.value('l'));
+export const xxd: HostTool = async (process) => {
+  const options = process.parseOptions({ short: 'pruc:l:s:g:' });
+  const bytes = await bytesFrom(process, options.operands.slice(0, 1), options.value('s'), options.value('l'));
   if (!bytes) return 2;
   if (options.has('r')) {
     process.stdout.write(textOf(readBack(textOf(bytes), options.has('p'))));

@@ -1,40 +1,31 @@
 /** `base64`, and `openssl` with its related commands: `rand`, `base64`, `dgst`, `version`. */
 import { decodeBase64, encodeBase64 } from '../../lib/base64.ts';
 import { bytesOf, textOf } from '../../lib/text/bytes.ts';
-import { parseOptions } from '../../lib/text/getopt.ts';
-import type { HostContext, Process, Program } from '../process.ts';
+import type { HostContext } from '../process.ts';
 import { md5, sha1, sha256, sha512 } from './checksums.ts';
 import { certificateCommand } from './openssl-certificates.ts';
 import { sClient } from './openssl-client.ts';
 import { passwd } from './openssl-passwd.ts';
-import { fail, note, openInputs } from './tool-input.ts';
+import { type HostTool, type HostToolProcess, note } from './tool-input.ts';
 
-export const base64: Program = async (process) => {
-  const parsed = parseOptions('base64', process.args, {
+export const base64: HostTool = async (process) => {
+  const options = process.parseOptions({
     short: 'diw:',
     long: { decode: 'd', wrap: 'w', 'ignore-garbage': 'i' },
   });
-  if (!parsed.ok) return fail(process, 'base64', parsed.error.message);
-  const { options } = parsed;
-  if (options.operands.length > 1)
-    return fail(process, 'base64', `extra operand ‘${options.operands[1]}’\nTry 'base64 --help' for more information.`);
+  if (options.operands.length > 1) return process.usageError(`extra operand ‘${options.operands[1]}’`);
   const width = Number(options.value('w') ?? 76);
-  if (!Number.isInteger(width) || width < 0)
-    return fail(process, 'base64', `invalid wrap size: ‘${options.value('w')}’`);
-  let status = 0;
-  const inputs = openInputs(process, options.operands, (name, reason) => {
-    status = fail(process, 'base64', `${name}: ${reason}`);
-  });
-  for (const input of inputs) {
+  if (!Number.isInteger(width) || width < 0) return process.complain(`invalid wrap size: ‘${options.value('w')}’`);
+  for (const input of process.inputs(options.operands)) {
     const text = await input.text();
     if (!options.has('d')) process.stdout.write(wrapped(encodeBase64(bytesOf(text)), width));
     else {
       const decoded = decodeLikeGnu(text, options.has('i'));
       process.stdout.write(decoded.text);
-      if (!decoded.isWhole) status = fail(process, 'base64', 'invalid input');
+      if (!decoded.isWhole) process.complain('invalid input');
     }
   }
-  return status;
+  return process.status;
 };
 
 /**
@@ -70,7 +61,7 @@ const SIMPLE_OPTIONS = new Map<string | undefined, string>([
   ['version', 'v'],
 ]);
 
-export const openssl: Program = async (process) => {
+export const openssl: HostTool = async (process) => {
   const [command, ...args] = process.args;
   const known = SIMPLE_OPTIONS.get(Object.hasOwn(digests, command ?? '') ? 'dgst' : command);
   const other = known && args.find((word) => /^-./.test(word) && !known.split(' ').includes(word.slice(1)));
@@ -100,18 +91,15 @@ const digests: Readonly<Record<string, { label: string; sum(text: string): strin
 };
 
 /** `openssl dgst -sha256 [-r] [file...]`; SHA-256 unless another one is named. */
-async function digest(process: Process, args: readonly string[]): Promise<number> {
+async function digest(process: HostToolProcess, args: readonly string[]): Promise<number> {
   const flags = args.filter((word) => /^-./.test(word)).map((word) => word.slice(1));
   const { label, sum } = digests[flags.find((flag) => Object.hasOwn(digests, flag)) ?? 'sha256']!;
   let status = 0;
-  const inputs = openInputs(
-    process,
-    args.filter((word) => !/^-./.test(word)),
-    (name, reason) => {
-      process.stderr.write(`${name}: ${reason}\n`);
-      status = 1;
-    },
-  );
+  const operands = args.filter((word) => !/^-./.test(word));
+  const inputs = process.open(operands, (name, reason) => {
+    process.stderr.write(`${name}: ${reason}\n`);
+    status = 1;
+  });
   for (const input of inputs) {
     const name = input.name === '-' ? 'stdin' : input.name;
     const value = sum(await input.text());
@@ -120,9 +108,9 @@ async function digest(process: Process, args: readonly string[]): Promise<number
   return status;
 }
 
-async function enc(process: Process, args: readonly string[]): Promise<number> {
+async function enc(process: HostToolProcess, args: readonly string[]): Promise<number> {
   const at = args.indexOf('-in');
-  const [input] = openInputs(process, at < 0 ? [] : [args[at + 1] ?? ''], (name, reason) => {
+  const [input] = process.open(at < 0 ? [] : [args[at + 1] ?? ''], (name, reason) => {
     process.stderr.write(`Can't open "${name}" for reading, ${reason}\n`);
   });
   if (!input) return 1;
@@ -138,7 +126,7 @@ async function enc(process: Process, args: readonly string[]): Promise<number> {
 
 const MAX_BYTES = 1_000_000;
 
-function rand(process: Process, args: readonly string[]): number {
+function rand(process: HostToolProcess, args: readonly string[]): number {
   const count = Number(args.find((word) => /^\d+$/.test(word)) ?? Number.NaN);
   if (!(count > 0 && count <= MAX_BYTES)) {
     process.stderr.write('rand: Number of bytes must be given\nrand: Use -help for summary.\n');

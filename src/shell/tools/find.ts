@@ -9,9 +9,7 @@ import { byteLength } from '../../lib/text/bytes.ts';
 import { quoteForReading } from '../../lib/text/quoting.ts';
 import { nameOf, parentOf, resolvePath } from '../os/paths.ts';
 import { TextInput } from '../os/streams.ts';
-import type { Process, Program } from '../process.ts';
-import { createPacer } from './pacer.ts';
-import { fail, INTERRUPTED } from './tool-input.ts';
+import { type HostTool, type HostToolProcess, INTERRUPTED } from './tool-input.ts';
 
 interface Entry {
   shown: string;
@@ -25,21 +23,18 @@ type Test = (entry: Entry) => boolean | Promise<boolean>;
 
 /** The state of a search, which the expression can read and change. */
 interface Search {
-  process: Process;
+  process: HostToolProcess;
   least: number;
   most: number;
   depthFirst: boolean;
   hasAction: boolean;
   isOver: boolean;
   pruned: boolean;
-  status: number;
   /** The commands of `-exec ... +` with their collected arguments. */
   batches: { words: string[]; names: string[] }[];
 }
 
-class FindError extends Error {}
-
-export const find: Program = async (process) => {
+export const find: HostTool = async (process) => {
   const { args } = process;
   const first = args.findIndex((word) => /^[-!(]/.test(word));
   const starts = args.slice(0, first < 0 ? args.length : first);
@@ -51,32 +46,24 @@ export const find: Program = async (process) => {
     hasAction: false,
     isOver: false,
     pruned: false,
-    status: 0,
     batches: [],
   };
-  let test: Test;
-  try {
-    test = new ExpressionReader(first < 0 ? [] : args.slice(first), search).whole();
-  } catch (error) {
-    if (!(error instanceof FindError)) throw error;
-    return fail(process, 'find', error.message);
-  }
-  const pace = createPacer(process);
+  const test = new ExpressionReader(first < 0 ? [] : args.slice(first), search).whole();
   for (const start of starts.length > 0 ? starts : ['.']) {
     const path = resolvePath(process.cwd, start);
     const isDirectory = process.host.files.isDirectory(path);
     if (isDirectory || process.host.files.read(path) !== null)
-      await walk(search, test, { shown: start, path, start, depth: 0, isDirectory }, pace);
-    else search.status = fail(process, 'find', `‘${start}’: No such file or directory`);
+      await walk(search, test, { shown: start, path, start, depth: 0, isDirectory });
+    else process.complain(`‘${start}’: No such file or directory`);
   }
   for (const { words, names } of search.batches)
-    if (names.length > 0 && (await execute(process, [...words, ...names])) !== 0) search.status = 1;
-  return process.signal.aborted ? INTERRUPTED : search.status;
+    if (names.length > 0 && (await execute(process, [...words, ...names])) !== 0) process.status = 1;
+  return process.signal.aborted ? INTERRUPTED : process.status;
 };
 
-async function walk(search: Search, test: Test, entry: Entry, pace: () => Promise<void> | null): Promise<void> {
+async function walk(search: Search, test: Test, entry: Entry): Promise<void> {
   const { process } = search;
-  await pace();
+  await process.pace();
   if (search.isOver || process.signal.aborted || process.stdout.closed) return;
   search.pruned = false;
   const judge = async (): Promise<void> => {
@@ -88,18 +75,14 @@ async function walk(search: Search, test: Test, entry: Entry, pace: () => Promis
     for (const name of process.host.files.list(entry.path) ?? []) {
       const path = resolvePath(entry.path, name);
       const shown = `${entry.shown.replace(/\/$/, '')}/${name}`;
-      await walk(
-        search,
-        test,
-        { shown, path, start: entry.start, depth: entry.depth + 1, isDirectory: process.host.files.isDirectory(path) },
-        pace,
-      );
+      const isDirectory = process.host.files.isDirectory(path);
+      await walk(search, test, { shown, path, start: entry.start, depth: entry.depth + 1, isDirectory });
     }
   if (search.depthFirst) await judge();
 }
 
 /** Runs a command as the shell would with these words. */
-async function execute(process: Process, words: readonly string[]): Promise<number> {
+async function execute(process: HostToolProcess, words: readonly string[]): Promise<number> {
   const { stdout, stderr, signal } = process;
   return process.run
     ? process.run(words.map(quoteForReading).join(' '), { stdin: new TextInput(''), stdout, stderr, signal })
@@ -126,12 +109,12 @@ class ExpressionReader {
 
   whole(): Test {
     const test = this.#words.length === 0 ? () => true : this.#or();
-    if (this.#at < this.#words.length) throw new FindError("you have too many ')'");
+    if (this.#at < this.#words.length) this.#giveUp("you have too many ')'");
     return test;
   }
 
   #or(): Test {
-    if (++this.#depth > MAX_DEPTH) throw new FindError('the expression is too deeply nested');
+    if (++this.#depth > MAX_DEPTH) this.#giveUp('the expression is too deeply nested');
     let left = this.#and();
     while (this.#take('-o', '-or')) {
       const [before, after] = [left, this.#and()];
@@ -159,6 +142,10 @@ class ExpressionReader {
     return isNegated ? async (entry) => !(await test(entry)) : test;
   }
 
+  #giveUp(message: string): never {
+    return this.#search.process.giveUp(message);
+  }
+
   #take(...words: string[]): boolean {
     const word = this.#words[this.#at];
     if (word === undefined || !words.includes(word)) return false;
@@ -168,7 +155,7 @@ class ExpressionReader {
 
   #value(word: string): string {
     const value = this.#words[this.#at++];
-    if (value === undefined) throw new FindError(`missing argument to \`${word}'`);
+    if (value === undefined) this.#giveUp(`missing argument to \`${word}'`);
     return value;
   }
 
@@ -178,11 +165,11 @@ class ExpressionReader {
     const { files } = process.host;
     switch (word) {
       case undefined:
-        throw new FindError('expected an expression');
+        return this.#giveUp('expected an expression');
       case '(': {
         const test = this.#or();
         if (!this.#take(')'))
-          throw new FindError("invalid expression; I was expecting to find a ')' somewhere but did not see one.");
+          this.#giveUp("invalid expression; I was expecting to find a ')' somewhere but did not see one.");
         return test;
       }
       case '-true':
@@ -207,12 +194,12 @@ class ExpressionReader {
           ignoreCase: word === '-iregex',
           edges: 'line',
         });
-        if (!compiled.ok) throw new FindError(compiled.error.message);
+        if (!compiled.ok) this.#giveUp(compiled.error.message);
         return ({ shown }) => compiled.pattern.test(shown);
       }
       case '-type': {
         const kinds = this.#value(word);
-        if (!/^[bcdpflsD](,[bcdpflsD])*$/.test(kinds)) throw new FindError(`Unknown argument to -type: ${kinds[0]}`);
+        if (!/^[bcdpflsD](,[bcdpflsD])*$/.test(kinds)) this.#giveUp(`Unknown argument to -type: ${kinds[0]}`);
         return ({ isDirectory }) => kinds.includes(isDirectory ? 'd' : 'f');
       }
       case '-empty':
@@ -222,13 +209,13 @@ class ExpressionReader {
       case '-newer': {
         const name = this.#value(word);
         const other = files.modifiedAt?.(resolvePath(process.cwd, name)) ?? null;
-        if (other === null) throw new FindError(`‘${name}’: No such file or directory`);
+        if (other === null) this.#giveUp(`‘${name}’: No such file or directory`);
         return ({ path }) => (files.modifiedAt?.(path) ?? 0) > other;
       }
       case '-mmin':
       case '-mtime': {
         const given = /^([-+]?)(\d+)$/.exec(this.#value(word));
-        if (!given) throw new FindError(`invalid argument to \`${word}'`);
+        if (!given) this.#giveUp(`invalid argument to \`${word}'`);
         const unitMs = word === '-mmin' ? 60_000 : 86_400_000;
         return ({ path }) =>
           compares(
@@ -258,12 +245,12 @@ class ExpressionReader {
   #levels(word: string): number {
     const text = this.#value(word);
     if (/^\d+$/.test(text)) return Number(text);
-    throw new FindError(`Expected a positive decimal integer argument to ${word}, but got ‘${text}’`);
+    return this.#giveUp(`Expected a positive decimal integer argument to ${word}, but got ‘${text}’`);
   }
 
   #size(text: string): Test {
     const given = /^([-+]?)(\d+)([cwbkMG]?)$/.exec(text);
-    if (!given) throw new FindError(`invalid -size type \`${/[^-+\d]/.exec(text)?.[0] ?? ''}'`);
+    if (!given) this.#giveUp(`invalid -size type \`${/[^-+\d]/.exec(text)?.[0] ?? ''}'`);
     const unit = { c: 1, w: 2, b: 512, '': 512, k: 1024, M: 1024 ** 2, G: 1024 ** 3 }[given[3]!]!;
     const { files } = this.#search.process.host;
     return ({ path, isDirectory }) =>
@@ -292,7 +279,7 @@ class ExpressionReader {
       case '-printf': {
         const format = this.#value(word);
         const other = format.match(/%[^a-zA-Z%]*./g)?.find((one) => !/^%[pfhPHdysmug%]$/.test(one));
-        if (other !== undefined) throw new FindError(`swarmscope: ${other} is not simulated in find -printf.`);
+        if (other !== undefined) this.#giveUp(`swarmscope: ${other} is not simulated in find -printf.`);
         return print((entry) => formatted(format, entry, search.process));
       }
       case '-prune':
@@ -314,8 +301,8 @@ class ExpressionReader {
         search.hasAction = true;
         return this.#exec(word);
       default:
-        if (UNSIMULATED.test(word)) throw new FindError(`swarmscope: ${word} is not simulated in find.`);
-        throw new FindError(
+        if (UNSIMULATED.test(word)) this.#giveUp(`swarmscope: ${word} is not simulated in find.`);
+        return this.#giveUp(
           word.startsWith('-') ? `unknown predicate \`${word}'` : `paths must precede expression: \`${word}'`,
         );
     }
@@ -349,7 +336,7 @@ function compares(value: number, sign: string, wanted: number): boolean {
 function formatted(
   format: string,
   { shown, path, start, depth, isDirectory }: Entry,
-  { host: { files } }: Process,
+  { host: { files } }: HostToolProcess,
 ): string {
   const values: Readonly<Record<string, string>> = {
     p: shown,

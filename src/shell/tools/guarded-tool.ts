@@ -1,9 +1,11 @@
 /** The checks that every tool of a host shares, so that none answers wrongly about something that is not simulated. */
 import { parseOptions } from '../../lib/text/getopt.ts';
+import { finishLater, type Steps, type Tool, ToolExit } from '../../lib/text-tools/tool.ts';
 import { systemPathNote } from '../os/missing-commands.ts';
 import { resolvePath } from '../os/paths.ts';
-import type { Process, Program } from '../process.ts';
-import { fail } from './tool-input.ts';
+import type { Process } from '../process.ts';
+import { onHost } from './on-host.ts';
+import { fail, type HostTool } from './tool-input.ts';
 
 /** The options of the tools that do not use the option parser. Without this, they would ignore the others. */
 const OWN_OPTIONS: Readonly<Record<string, RegExp>> = {
@@ -21,7 +23,7 @@ const OWN_OPTIONS: Readonly<Record<string, RegExp>> = {
   ...Object.fromEntries('cksum dirname factor rev sleep tsort whoami yes'.split(' ').map((name) => [name, /^$/])),
 };
 
-export async function runGuarded(name: string, tool: Program, process: Process): Promise<number> {
+export async function runGuarded(name: string, tool: HostTool | Tool, process: Process): Promise<number> {
   const { args, cwd, host, stderr } = process;
   const own = OWN_OPTIONS[name];
   const options = args.slice(0, args.includes('--') ? args.indexOf('--') : undefined);
@@ -29,11 +31,22 @@ export async function runGuarded(name: string, tool: Program, process: Process):
   const other = own && options.find((word, index) => /^-./.test(word) && !own.test(word) && !isValue(index));
   const refusal = other ? parseOptions(name, [other], { short: '' }) : null;
   if (refusal?.ok === false) return fail(process, name, refusal.error.message);
-  const status = await tool(
-    own && options.length < args.length ? { ...process, args: args.toSpliced(options.length, 1) } : process,
-  );
+  const given = own && options.length < args.length ? args.toSpliced(options.length, 1) : args;
+  let status: number;
+  try {
+    const running = tool(onHost(name, { ...process, args: given }));
+    status = await (running instanceof Promise ? running : finish(running));
+  } catch (error) {
+    if (!(error instanceof ToolExit)) throw error;
+    status = error.status;
+  }
   if (status === 0) return 0;
   const notes = args.map((word) => systemPathNote(host.files, resolvePath(cwd, word)));
   stderr.write(notes.find((note) => note !== '') ?? '');
   return status;
+}
+
+/** Runs a text tool of `lib` to its end. */
+async function finish(steps: Steps<number> | number): Promise<number> {
+  return typeof steps === 'number' ? steps : await finishLater(steps);
 }

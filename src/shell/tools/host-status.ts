@@ -5,11 +5,9 @@
  */
 
 import { formatDate } from '../../lib/text/date-format.ts';
-import { parseOptions } from '../../lib/text/getopt.ts';
 import { resolvePath } from '../os/paths.ts';
-import type { Process, Program } from '../process.ts';
 import { hostProcesses } from './host-processes.ts';
-import { fail, note } from './tool-input.ts';
+import { type HostTool, type HostToolProcess, note } from './tool-input.ts';
 
 interface Row {
   pid: number;
@@ -19,7 +17,7 @@ interface Row {
 }
 
 /** Simplified: uptime counts from when the host's name was written to its disk, and the load is always low. */
-export const uptime: Program = async ({ args, host, stdout }) => {
+export const uptime: HostTool = async ({ args, host, stdout }) => {
   const now = host.clock.now();
   const startedAt = host.files.modifiedAt?.('/etc/hostname') ?? now;
   if (args.includes('-s') || args.includes('--since')) {
@@ -42,7 +40,7 @@ export const uptime: Program = async ({ args, host, stdout }) => {
 
 const SHELL_PID = 1042;
 
-export const ps: Program = async (process) => {
+export const ps: HostTool = async (process) => {
   const letters = process.args.join('').replaceAll('-', '');
   if (!/^[aAefuwx]*$/.test(letters)) return note(process, 'only ps, ps aux and ps -ef are simulated.', 1);
   const isWide = /[aAex]/.test(letters);
@@ -76,21 +74,18 @@ const KIB = 1024;
 const MIB = 1024 * KIB;
 const GIB = 1024 * MIB;
 
-export const free: Program = async (process) => {
-  const parsed = parseOptions('free', process.args, {
+export const free: HostTool = async (process) => {
+  const options = process.parseOptions({
     short: 'bkmgh',
     long: { human: 'h', mebi: 'm', gibi: 'g', bytes: 'b' },
   });
-  if (!parsed.ok) return fail(process, 'free', parsed.error.message);
-  const { options } = parsed;
   const total = (await systemInfo(process))?.MemTotal ?? 2 * GIB;
   const used = Math.round(total * 0.12);
   const cache = Math.round(total * 0.2);
   const unit = options.has('b') ? 1 : options.has('m') ? MIB : options.has('g') ? GIB : KIB;
   const cell = (bytes: number): string =>
     (options.has('h') ? human(bytes, 'i') : String(Math.floor(bytes / unit))).padStart(12);
-  const row = (label: string, cells: number[]): string =>
-    `${label.padEnd(8)}${cells.map(cell).join('')}\n`.replace(/^(.{8}) {0}/, '$1');
+  const row = (label: string, cells: number[]): string => `${label.padEnd(8)}${cells.map(cell).join('')}\n`;
   const head = `${' '.repeat(8)}${['total', 'used', 'free', 'shared', 'buff/cache', 'available'].map((word) => word.padStart(12)).join('')}\n`;
   process.stdout.write(
     head + row('Mem:', [total, used, total - used - cache, MIB, cache, total - used]) + row('Swap:', [0, 0, 0]),
@@ -99,7 +94,7 @@ export const free: Program = async (process) => {
 };
 
 /** Asks the daemon about the hardware. If it does not answer, a note says that the figures are guessed. */
-export async function systemInfo(process: Process): Promise<{ MemTotal: number; NCPU: number } | null> {
+export async function systemInfo(process: HostToolProcess): Promise<{ MemTotal: number; NCPU: number } | null> {
   const answer = await process.host.api.request({ method: 'GET', path: '/info' }).catch(() => null);
   if (!answer) note(process, 'the size of a host is known only while its daemon runs, so this is a guess.');
   return (answer?.body as { MemTotal: number; NCPU: number } | undefined) ?? null;
@@ -107,13 +102,11 @@ export async function systemInfo(process: Process): Promise<{ MemTotal: number; 
 
 const DISK = 20 * GIB;
 
-export const df: Program = async (process) => {
-  const parsed = parseOptions('df', process.args, { short: 'hkmaP', long: { 'human-readable': 'h' } });
-  if (!parsed.ok) return fail(process, 'df', parsed.error.message);
-  const { options } = parsed;
+export const df: HostTool = async (process) => {
+  const options = process.parseOptions({ short: 'hkmaP', long: { 'human-readable': 'h' } });
   const { files } = process.host;
   const missing = options.operands.find((name) => files.modifiedAt?.(resolvePath(process.cwd, name)) === null);
-  if (missing !== undefined) return fail(process, 'df', `${missing}: No such file or directory`);
+  if (missing !== undefined) return process.complain(`${missing}: No such file or directory`);
   const used = await layersBytes(process);
   const cell = (bytes: number): string =>
     options.has('h') ? human(bytes, '') : String(Math.ceil(bytes / (options.has('m') ? MIB : KIB)));
@@ -145,7 +138,7 @@ export const df: Program = async (process) => {
 };
 
 /** Image sizes are known. The rest of the used space is attributed to the operating system. */
-async function layersBytes({ host }: Process): Promise<number> {
+async function layersBytes({ host }: HostToolProcess): Promise<number> {
   const answer = await host.api.request({ method: 'GET', path: '/system/df' }).catch(() => null);
   return 2 * GIB + ((answer?.body as { LayersSize?: number } | null)?.LayersSize ?? 0);
 }
@@ -162,13 +155,11 @@ function human(bytes: number, suffix: string): string {
   return `${text}${units[unit]}${unit > 0 || suffix === '' ? suffix : 'B'}`;
 }
 
-export const id: Program = async (process) => {
-  const parsed = parseOptions('id', process.args, {
+export const id: HostTool = async (process) => {
+  const options = process.parseOptions({
     short: 'ugGnr',
     long: { user: 'u', group: 'g', groups: 'G', name: 'n' },
   });
-  if (!parsed.ok) return fail(process, 'id', parsed.error.message);
-  const { options } = parsed;
   const name = options.operands[0] ?? process.env.get('USER') ?? 'docker';
   if (name !== 'docker' && name !== 'root') return note(process, 'only the users docker and root are simulated.', 1);
   const number = name === 'root' ? 0 : 1000;

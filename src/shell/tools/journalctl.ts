@@ -1,12 +1,10 @@
 /** `journalctl` for docker, the only service of a host. Simplified: it has no pager. */
 
 import { formatDate } from '../../lib/text/date-format.ts';
-import { parseOptions } from '../../lib/text/getopt.ts';
-import type { Program } from '../process.ts';
 import { parseDateExpression } from '../text/date-parser.ts';
 import { type JournalEntry, journalLine, journalOf } from './daemon-log.ts';
 import { localMachine } from './local-machine.ts';
-import { fail, INTERRUPTED, note } from './tool-input.ts';
+import { type HostTool, INTERRUPTED, note } from './tool-input.ts';
 
 const FOLLOW_MS = 500;
 
@@ -35,11 +33,9 @@ const OPTIONS = {
   },
 };
 
-export const journalctl: Program = async (process) => {
+export const journalctl: HostTool = async (process) => {
   const { host, stdout, signal } = process;
-  const parsed = parseOptions('journalctl', process.args, OPTIONS);
-  if (!parsed.ok) return fail(process, 'journalctl', parsed.error.message);
-  const { options } = parsed;
+  const options = process.parseOptions(OPTIONS);
   const machine = localMachine(process, 'journalctl');
   if (!machine) return 1;
 
@@ -47,11 +43,11 @@ export const journalctl: Program = async (process) => {
   for (const letter of ['S', 'U'] as const) {
     const text = options.value(letter);
     const time = text === null ? limits[letter] : parseTime(text, host.clock.now());
-    if (time === null) return fail(process, 'journalctl', `Failed to parse timestamp: ${text}`);
+    if (time === null) return process.complain(`Failed to parse timestamp: ${text}`);
     limits[letter] = time;
   }
   const lines = options.value('n') ?? (options.has('f') ? '10' : 'all');
-  if (!/^(\d+|all)$/.test(lines)) return fail(process, 'journalctl', `Failed to parse lines '${lines}'`);
+  if (!/^(\d+|all)$/.test(lines)) return process.complain(`Failed to parse lines '${lines}'`);
   const format = options.value('o') ?? 'short';
   if (!/^(cat|short.*)$/.test(format)) return note(process, 'journalctl has only the formats short and cat here.', 1);
 

@@ -1,7 +1,6 @@
 /** The shell's tools by name. Their code loads when the first one is run. */
 import { LazyCode } from '../os/lazy-import.ts';
 import type { Program } from '../process.ts';
-import { runGuarded } from './guarded-tool.ts';
 
 const names = [
   'awk',
@@ -96,10 +95,8 @@ const names = [
   'yes',
 ] as const;
 
-export type ToolName = (typeof names)[number];
-
 export const toolsCode = new LazyCode(() => import('./registry.ts'));
 
 export const tools: ReadonlyMap<string, Program> = new Map(
-  names.map((name) => [name, toolsCode.program((code) => (process) => runGuarded(name, code.tools[name], process))]),
+  names.map((name) => [name, toolsCode.program((code) => (process) => code.runGuarded(name, code[name], process))]),
 );

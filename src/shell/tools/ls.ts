@@ -2,12 +2,11 @@
 
 import { byteLength } from '../../lib/text/bytes.ts';
 import { formatDate } from '../../lib/text/date-format.ts';
-import { type ParsedOptions, parseOptions } from '../../lib/text/getopt.ts';
+import type { ParsedOptions } from '../../lib/text/getopt.ts';
+import { exists } from '../os/memory-files.ts';
 import { parentOf, resolvePath } from '../os/paths.ts';
-import type { Process, Program } from '../process.ts';
 import { layOutColumns } from '../text/columns.ts';
-
-import { fail, note } from './tool-input.ts';
+import { type HostTool, type HostToolProcess, note } from './tool-input.ts';
 
 interface Entry {
   name: string;
@@ -15,8 +14,8 @@ interface Entry {
 }
 
 /** `--color` is accepted and ignored, because the page colours the names. */
-export const ls: Program = async (process) => {
-  const parsed = parseOptions('ls', process.args, {
+export const ls: HostTool = async (process) => {
+  const options = process.parseOptions({
     short: '1aAldrtRhFSpmQXUCxngoK::',
     long: {
       all: 'a',
@@ -29,24 +28,22 @@ export const ls: Program = async (process) => {
       'quote-name': 'Q',
       color: 'K',
     },
+    errorStatus: 2,
   });
-  if (!parsed.ok) return fail(process, 'ls', parsed.error.message, 2);
-  const { options } = parsed;
   if (options.has('x')) note(process, 'ls -x fills its columns downwards here, as -C does.');
   const operands = options.operands.length > 0 ? [...options.operands].sort() : ['.'];
   return list(process, operands, options);
 };
 
-function list(process: Process, operands: readonly string[], options: ParsedOptions): number {
+function list(process: HostToolProcess, operands: readonly string[], options: ParsedOptions): number {
   const { files } = process.host;
-  let status = 0;
   const plain: Entry[] = [];
   const directories: Entry[] = [];
   for (const name of operands) {
     const path = resolvePath(process.cwd, name);
     if (files.isDirectory(path) && !options.has('d')) directories.push({ name, path });
-    else if (files.isDirectory(path) || files.read(path) !== null) plain.push({ name, path });
-    else status = fail(process, 'ls', `cannot access '${name}': No such file or directory`, 2);
+    else if (exists(files, path)) plain.push({ name, path });
+    else process.complain(`cannot access '${name}': No such file or directory`, 2);
   }
   if (plain.length > 0) process.stdout.write(show(process, sorted(process, plain, options), options));
   let isFirst = plain.length === 0;
@@ -61,14 +58,14 @@ function list(process: Process, operands: readonly string[], options: ParsedOpti
     if (options.has('R'))
       directories.splice(i + 1, 0, ...inside.map((entry) => ({ ...entry, name: `${name}/${entry.name}` })));
   }
-  return status;
+  return process.status;
 }
 
 function isLong(options: ParsedOptions): boolean {
   return ['l', 'n', 'g', 'o'].some((letter) => options.has(letter));
 }
 
-function entriesOf(process: Process, path: string, options: ParsedOptions): Entry[] {
+function entriesOf(process: HostToolProcess, path: string, options: ParsedOptions): Entry[] {
   const showsHidden = options.has('A') || options.has('a');
   const names = (process.host.files.list(path) ?? []).filter((name) => showsHidden || !name.startsWith('.'));
   const entries = names.map((name) => ({ name, path: resolvePath(path, name) }));
@@ -81,7 +78,7 @@ function entriesOf(process: Process, path: string, options: ParsedOptions): Entr
   return [...dots, ...sorted(process, entries, options)];
 }
 
-function sorted(process: Process, entries: Entry[], options: ParsedOptions): Entry[] {
+function sorted(process: HostToolProcess, entries: Entry[], options: ParsedOptions): Entry[] {
   const age = ({ path }: Entry): number => process.host.files.modifiedAt?.(path) ?? 0;
   const ending = ({ name }: Entry): string => /.\.([^.]*)$/.exec(name)?.[1] ?? '';
   const result = options.has('t')
@@ -94,11 +91,11 @@ function sorted(process: Process, entries: Entry[], options: ParsedOptions): Ent
   return options.has('r') ? result.toReversed() : result;
 }
 
-function blocks(process: Process, entry: Entry): number {
+function blocks(process: HostToolProcess, entry: Entry): number {
   return Math.ceil(sizeOf(process, entry) / 4096) * 4;
 }
 
-function sizeOf(process: Process, entry: Entry): number {
+function sizeOf(process: HostToolProcess, entry: Entry): number {
   const text = process.host.files.read(entry.path);
   return text === null ? 4096 : byteLength(text);
 }
@@ -112,7 +109,7 @@ export function humanSize(bytes: number): string {
   return rounded + ' KMGT'[unit]!;
 }
 
-function show(process: Process, entries: Entry[], options: ParsedOptions): string {
+function show(process: HostToolProcess, entries: Entry[], options: ParsedOptions): string {
   if (entries.length === 0) return '';
   const { files } = process.host;
   const marksFolders = options.has('F') || options.has('p');
@@ -142,7 +139,7 @@ function inLines(names: readonly string[], width: number): string {
 
 /** Simplified: files have neither owners nor permissions; the usual ones of the user `docker` are shown. */
 function longListing(
-  process: Process,
+  process: HostToolProcess,
   entries: Entry[],
   label: (entry: Entry) => string,
   options: ParsedOptions,

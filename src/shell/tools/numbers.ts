@@ -1,28 +1,23 @@
 /** Tools about numbers: `factor`, `numfmt`, `getconf`. Source: GNU coreutils manual, "Numeric operations"; getconf(1). */
 
-import { parseOptions } from '../../lib/text/getopt.ts';
 import { readAll } from '../os/line-reader.ts';
-import type { Program } from '../process.ts';
-import { createPacer } from './pacer.ts';
-import { fail, INTERRUPTED, note } from './tool-input.ts';
+import { type HostTool, INTERRUPTED, note } from './tool-input.ts';
 
-export const factor: Program = async (process) => {
+export const factor: HostTool = async (process) => {
   const words = process.args.length > 0 ? process.args : (await readAll(process.stdin, process.signal)).split(/\s+/);
-  const pace = createPacer(process);
-  let status = 0;
   for (const word of words.filter((each) => each !== '')) {
     if (!/^\+?\d+$/.test(word)) {
-      status = fail(process, 'factor', `‘${word}’ is not a valid positive integer`);
+      process.complain(`‘${word}’ is not a valid positive integer`);
       continue;
     }
     let rest = Number(word);
     if (!Number.isSafeInteger(rest)) {
-      status = fail(process, 'factor', `‘${word}’ is too large`);
+      process.complain(`‘${word}’ is too large`);
       continue;
     }
     const found: number[] = [];
     for (let divisor = 2; divisor * divisor <= rest; divisor += divisor === 2 ? 1 : 2) {
-      const turn = pace();
+      const turn = process.pace();
       if (turn) await turn;
       if (process.signal.aborted) return INTERRUPTED;
       for (; rest % divisor === 0; rest /= divisor) found.push(divisor);
@@ -30,7 +25,7 @@ export const factor: Program = async (process) => {
     if (rest > 1) found.push(rest);
     process.stdout.write(`${[`${Number(word)}:`, ...found].join(' ')}\n`);
   }
-  return status;
+  return process.status;
 };
 
 const PREFIXES = 'KMGTPEZY';
@@ -55,17 +50,15 @@ function withPrefix(value: number, scale: string): string {
   return `${value < 0 ? '-' : ''}${shown}${PREFIXES[power - 1]}${scale === 'iec-i' ? 'i' : ''}`;
 }
 
-export const numfmt: Program = async (process) => {
-  const parsed = parseOptions('numfmt', process.args, {
+export const numfmt: HostTool = async (process) => {
+  const options = process.parseOptions({
     short: 'd:f:t:s:p:i:h::',
     long: { to: 't', from: 'f', suffix: 's', padding: 'p', field: 'i', delimiter: 'd', header: 'h' },
   });
-  if (!parsed.ok) return fail(process, 'numfmt', parsed.error.message);
-  const { options } = parsed;
   const [from, to] = [options.value('f') ?? 'none', options.value('t') ?? 'none'];
   for (const scale of [from, to])
     if (!['none', 'auto', 'si', 'iec', 'iec-i'].includes(scale))
-      return fail(process, 'numfmt', `invalid argument ‘${scale}’ for ‘--${scale === from ? 'from' : 'to'}’`);
+      return process.complain(`invalid argument ‘${scale}’ for ‘--${scale === from ? 'from' : 'to'}’`);
   const field = Number(options.value('i') ?? 1);
   const separator = options.value('d');
   const lines =
@@ -82,7 +75,7 @@ export const numfmt: Program = async (process) => {
     const word = parts[field - 1];
     if (word !== undefined) {
       const value = scaledNumber(word.trim(), from);
-      if (value === null) return fail(process, 'numfmt', wrongNumber(word.trim()), 2);
+      if (value === null) return process.complain(wrongNumber(word.trim()), 2);
       const text = withPrefix(value, to) + (options.value('s') ?? '');
       const shown = padding < 0 ? text.padEnd(-padding) : text.padStart(padding);
       parts[field - 1] = /^\s*/.exec(word)![0] + shown;
@@ -111,7 +104,7 @@ const systemVariables: Readonly<Record<string, string>> = {
   HOST_NAME_MAX: '64',
 };
 
-export const getconf: Program = async (process) => {
+export const getconf: HostTool = async (process) => {
   const [name] = process.args;
   if (name === '-a') {
     const rows = Object.entries(systemVariables).map(([each, value]) => `${each.padEnd(35)}${value}\n`);

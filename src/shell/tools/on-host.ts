@@ -1,31 +1,28 @@
-/** Runs the text tools of `lib` in a host's shell. */
-import { parseOptions } from '../../lib/text/getopt.ts';
-import { finishLater, type Tool } from '../../lib/text-tools/tool.ts';
+import { toolProcess } from '../../lib/text-tools/tool.ts';
 import { resolvePath } from '../os/paths.ts';
-import type { Process, Program } from '../process.ts';
+import type { Process } from '../process.ts';
 import { createPacer } from './pacer.ts';
-import { openInputs } from './tool-input.ts';
+import { type HostToolProcess, openInputs } from './tool-input.ts';
 
-export function onHost(tool: Tool): Program {
-  return async (process) => {
-    const { args, stdin, stdout, stderr, signal, cwd } = process;
-    const { files, clock } = process.host;
-    const steps = tool({
-      ...{ args, stdin, stdout, stderr, signal, nowMs: clock.now(), isBusybox: false },
-      files: {
-        read: (name) => files.read(resolvePath(cwd, name)),
-        write: (name, text) => files.write(resolvePath(cwd, name), text),
-        isDirectory: (name) => files.isDirectory(resolvePath(cwd, name)),
-        list: (name) => files.list(resolvePath(cwd, name)),
-      },
-      parseOptions: (name, words, spec) =>
-        parseOptions(name, words, spec, { note: (line) => stderr.write(line), anyOption: false }),
-      open: (operands, onMissing) => openInputs(process, operands, onMissing),
-      pace: createPacer(process),
-      follow: (names) => follow(process, names),
-    });
-    return typeof steps === 'number' ? steps : await finishLater(steps);
-  };
+export function onHost(tool: string, process: Process): HostToolProcess {
+  const { stderr, cwd } = process;
+  const { files, clock } = process.host;
+  return toolProcess({
+    ...process,
+    name: tool,
+    nowMs: clock.now(),
+    isBusybox: false,
+    files: {
+      read: (name) => files.read(resolvePath(cwd, name)),
+      write: (name, text) => files.write(resolvePath(cwd, name), text),
+      isDirectory: (name) => files.isDirectory(resolvePath(cwd, name)),
+      list: (name) => files.list(resolvePath(cwd, name)),
+    },
+    leniency: { note: (line) => stderr.write(line), anyOption: false },
+    open: (operands, onMissing) => openInputs(process, operands, onMissing),
+    pace: createPacer(process),
+    follow: (names) => follow(process, names),
+  });
 }
 
 const FOLLOW_MS = 1000;

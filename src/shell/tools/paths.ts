@@ -1,28 +1,24 @@
 /** Tools about paths and sizes: `mktemp`, `realpath`, `readlink`, `stat`, `du`, `truncate`; and small ones: `shuf`, `nproc`, `tty`, `sync`, `file`. */
 
 import { byteLength } from '../../lib/text/bytes.ts';
-import { parseOptions } from '../../lib/text/getopt.ts';
 import { splitLines } from '../../lib/text-tools/tool.ts';
-import { whyNotWritable } from '../os/memory-files.ts';
+import { exists, whyNotWritable } from '../os/memory-files.ts';
 import { parentOf, resolvePath } from '../os/paths.ts';
-import type { Process, Program } from '../process.ts';
 import { randomBytes } from './encoding.ts';
 import { systemInfo } from './host-status.ts';
 import { humanSize } from './ls.ts';
-import { fail, note, openInputs } from './tool-input.ts';
+import { type HostTool, type HostToolProcess, note } from './tool-input.ts';
 
 const LETTERS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789';
 
-export const mktemp: Program = async (process) => {
-  const parsed = parseOptions('mktemp', process.args, {
+export const mktemp: HostTool = async (process) => {
+  const options = process.parseOptions({
     short: 'duqtp:P::',
     long: { directory: 'd', 'dry-run': 'u', quiet: 'q', tmpdir: 'P' },
   });
-  if (!parsed.ok) return fail(process, 'mktemp', parsed.error.message);
-  const { options } = parsed;
   const template = options.operands[0] ?? 'tmp.XXXXXXXXXX';
   const run = /X{3,}(?!.*XXX)/.exec(template);
-  if (!run) return fail(process, 'mktemp', `too few X's in template ‘${template}’`);
+  if (!run) return process.complain(`too few X's in template ‘${template}’`);
   const chars = randomBytes(process.host, run[0].length).map((byte) => LETTERS[byte % LETTERS.length]);
   const name = template.slice(0, run.index) + chars.join('') + template.slice(run.index + run[0].length);
   const inTmp = options.operands.length === 0 || ['t', 'p', 'P'].some(options.has);
@@ -32,9 +28,7 @@ export const mktemp: Program = async (process) => {
   const path = resolvePath(process.cwd, shown);
   const reason = whyNotWritable(process.host.files, path);
   if (reason)
-    return fail(
-      process,
-      'mktemp',
+    return process.complain(
       `failed to create ${options.has('d') ? 'directory' : 'file'} via template ‘${template}’: ${reason}`,
     );
   if (!options.has('u')) {
@@ -45,55 +39,44 @@ export const mktemp: Program = async (process) => {
   return 0;
 };
 
-function exists(process: Process, path: string): boolean {
-  return process.host.files.isDirectory(path) || process.host.files.read(path) !== null;
-}
-
-export const realpath: Program = async (process) => {
-  const parsed = parseOptions('realpath', process.args, { short: 'emsqLP', long: {} });
-  if (!parsed.ok) return fail(process, 'realpath', parsed.error.message);
-  const { options } = parsed;
-  if (options.operands.length === 0)
-    return fail(process, 'realpath', "missing operand\nTry 'realpath --help' for more information.");
-  let status = 0;
+export const realpath: HostTool = async (process) => {
+  const options = process.parseOptions({ short: 'emsqLP' });
+  if (options.operands.length === 0) return process.usageError('missing operand');
   for (const name of options.operands) {
     const path = resolvePath(process.cwd, name);
     const isThere =
       options.has('m') ||
-      exists(process, path) ||
-      (!options.has('e') && process.host.files.isDirectory(parentOf(path)));
+      exists(process.files, path) ||
+      (!options.has('e') && process.files.isDirectory(parentOf(path)));
     if (isThere) process.stdout.write(`${path}\n`);
-    else status = options.has('q') ? 1 : fail(process, 'realpath', `${name}: No such file or directory`);
+    else if (options.has('q')) process.status = 1;
+    else process.complain(`${name}: No such file or directory`);
   }
-  return status;
+  return process.status;
 };
 
 /** Simplified: there are no links, so only `-f` and similar options print anything. */
-export const readlink: Program = async (process) => {
+export const readlink: HostTool = async (process) => {
   const name = process.args.find((argument) => !argument.startsWith('-'));
-  if (name === undefined)
-    return fail(process, 'readlink', "missing operand\nTry 'readlink --help' for more information.");
+  if (name === undefined) return process.usageError('missing operand');
   if (!process.args.some((argument) => /^-[fem]/.test(argument))) return 1;
   process.stdout.write(`${resolvePath(process.cwd, name)}\n`);
   return 0;
 };
 
-export const stat: Program = async (process) => {
-  const parsed = parseOptions('stat', process.args, { short: 'c:L', long: { format: 'c' } });
-  if (!parsed.ok) return fail(process, 'stat', parsed.error.message);
-  if (parsed.options.operands.length === 0)
-    return fail(process, 'stat', "missing operand\nTry 'stat --help' for more information.");
-  const other = parsed.options
+export const stat: HostTool = async (process) => {
+  const options = process.parseOptions({ short: 'c:L', long: { format: 'c' } });
+  if (options.operands.length === 0) return process.usageError('missing operand');
+  const other = options
     .value('c')
     ?.match(/%[^a-zA-Z%]*./g)
     ?.find((one) => !/^%[snNFaAUGugYXZh%]$/.test(one));
   if (other !== undefined) return note(process, `${other} is not among the simulated formats of stat.`, 1);
   const { files, clock } = process.host;
-  let status = 0;
-  for (const name of parsed.options.operands) {
+  for (const name of options.operands) {
     const path = resolvePath(process.cwd, name);
-    if (!exists(process, path)) {
-      status = fail(process, 'stat', `cannot statx '${name}': No such file or directory`);
+    if (!exists(process.host.files, path)) {
+      process.complain(`cannot statx '${name}': No such file or directory`);
       continue;
     }
     const isDirectory = files.isDirectory(path);
@@ -117,22 +100,20 @@ export const stat: Program = async (process) => {
       h: '1',
     };
     const format =
-      parsed.options.value('c') ??
+      options.value('c') ??
       `  File: %n\n  Size: %s\t%F\nAccess: (0%a/%A)  Uid: ( 1000/  docker)   Gid: ( 1000/  docker)`;
     process.stdout.write(
       `${format.replace(/%([a-zA-Z%])/g, (all, letter: string) => (letter === '%' ? '%' : (values[letter] ?? all)))}\n`,
     );
   }
-  return status;
+  return process.status;
 };
 
-export const du: Program = async (process) => {
-  const parsed = parseOptions('du', process.args, {
+export const du: HostTool = async (process) => {
+  const options = process.parseOptions({
     short: 'shabckmd:',
     long: { summarize: 's', 'human-readable': 'h', bytes: 'b', 'max-depth': 'd' },
   });
-  if (!parsed.ok) return fail(process, 'du', parsed.error.message);
-  const { options } = parsed;
   const { files } = process.host;
   const inBytes = options.has('b');
   const own = (path: string): number =>
@@ -159,52 +140,43 @@ export const du: Program = async (process) => {
     if (isListed) process.stdout.write(`${show(size)}\t${shown}\n`);
     return size;
   };
-  let [status, total] = [0, 0];
+  let total = 0;
   for (const name of options.operands.length > 0 ? options.operands : ['.']) {
     const path = resolvePath(process.cwd, name);
-    if (exists(process, path)) total += walk(path, name, 0);
-    else status = fail(process, 'du', `cannot access '${name}': No such file or directory`);
+    if (exists(process.host.files, path)) total += walk(path, name, 0);
+    else process.complain(`cannot access '${name}': No such file or directory`);
   }
   if (options.has('c')) process.stdout.write(`${show(total)}\ttotal\n`);
-  return status;
+  return process.status;
 };
 
 /** The limit on a file's size. */
 const MAX_FILE = 64 * 1024 * 1024;
 
-export const truncate: Program = async (process) => {
-  const parsed = parseOptions('truncate', process.args, { short: 's:c', long: { size: 's', 'no-create': 'c' } });
-  if (!parsed.ok) return fail(process, 'truncate', parsed.error.message);
-  const given = /^([-+]?)(\d+)([KM]?)$/.exec(parsed.options.value('s') ?? '');
-  if (!given && parsed.options.has('s')) return note(process, 'truncate reads only sizes such as 10, +4K or -1M.', 1);
-  if (!given)
-    return fail(
-      process,
-      'truncate',
-      "you must specify either ‘--size’ or ‘--reference’\nTry 'truncate --help' for more information.",
-    );
+export const truncate: HostTool = async (process) => {
+  const options = process.parseOptions({ short: 's:c', long: { size: 's', 'no-create': 'c' } });
+  const given = /^([-+]?)(\d+)([KM]?)$/.exec(options.value('s') ?? '');
+  if (!given && options.has('s')) return note(process, 'truncate reads only sizes such as 10, +4K or -1M.', 1);
+  if (!given) return process.usageError('you must specify either ‘--size’ or ‘--reference’');
   const amount = Number(given[2]) * { '': 1, K: 1024, M: 1024 ** 2 }[given[3] as '' | 'K' | 'M'];
-  for (const name of parsed.options.operands) {
+  for (const name of options.operands) {
     const path = resolvePath(process.cwd, name);
     const reason = whyNotWritable(process.host.files, path);
-    if (reason) return fail(process, 'truncate', `cannot open '${name}' for writing: ${reason}`);
+    if (reason) return process.complain(`cannot open '${name}' for writing: ${reason}`);
     const text = process.host.files.read(path) ?? '';
     const size = given[1] === '+' ? text.length + amount : given[1] === '-' ? text.length - amount : amount;
-    if (size > MAX_FILE)
-      return fail(process, 'truncate', `failed to truncate '${name}' at ${size} bytes: File too large`);
+    if (size > MAX_FILE) return process.complain(`failed to truncate '${name}' at ${size} bytes: File too large`);
     process.host.files.write(path, text.slice(0, Math.max(0, size)).padEnd(size, '\0'));
   }
   return 0;
 };
 
 /** Simplified: the order derives from the host and the time, so that a session replays identically. */
-export const shuf: Program = async (process) => {
-  const parsed = parseOptions('shuf', process.args, {
+export const shuf: HostTool = async (process) => {
+  const options = process.parseOptions({
     short: 'n:ei:',
     long: { 'head-count': 'n', echo: 'e', 'input-range': 'i' },
   });
-  if (!parsed.ok) return fail(process, 'shuf', parsed.error.message);
-  const { options } = parsed;
   const range = /^(\d{1,6})-(\d{1,6})$/.exec(options.value('i') ?? '');
   if (options.has('i') && !range) return note(process, 'shuf -i reads only LO-HI below a million.', 1);
   let items = range
@@ -213,11 +185,7 @@ export const shuf: Program = async (process) => {
       )
     : options.operands;
   if (!range && !options.has('e')) {
-    const [input] = openInputs(
-      process,
-      options.operands.slice(0, 1),
-      (name, reason) => void fail(process, 'shuf', `${name}: ${reason}`),
-    );
+    const [input] = process.inputs(options.operands.slice(0, 1));
     if (!input) return 1;
     items = splitLines(await input.text());
   }
@@ -237,35 +205,33 @@ export const shuf: Program = async (process) => {
   return 0;
 };
 
-export const nproc: Program = async (process) => {
+export const nproc: HostTool = async (process) => {
   const info = await systemInfo(process);
   process.stdout.write(`${info?.NCPU ?? 2}\n`);
   return 0;
 };
 
-export const tty: Program = async (process) => {
+export const tty: HostTool = async (process) => {
   const isTerminal = process.stdin.isTerminal;
   if (!process.args.includes('-s')) process.stdout.write(isTerminal ? '/dev/pts/0\n' : 'not a tty\n');
   return isTerminal ? 0 : 1;
 };
 
-export const sync: Program = async () => 0;
+export const sync: HostTool = async () => 0;
 
 /** Simplified: it distinguishes only directories, text and binary data. */
-export const file: Program = async (process) => {
-  const parsed = parseOptions('file', process.args, { short: 'bL', long: { brief: 'b' } });
-  if (!parsed.ok) return fail(process, 'file', parsed.error.message);
-  const { operands } = parsed.options;
-  if (operands.length === 0) return fail(process, 'file', 'missing operand');
+export const file: HostTool = async (process) => {
+  const { has, operands } = process.parseOptions({ short: 'bL', long: { brief: 'b' } });
+  if (operands.length === 0) return process.complain('missing operand');
   const width = Math.max(...operands.map((name) => name.length)) + 2;
   for (const name of operands) {
     const kind = kindOf(process, resolvePath(process.cwd, name), name);
-    process.stdout.write(`${parsed.options.has('b') ? '' : `${name}:`.padEnd(width)}${kind}\n`);
+    process.stdout.write(`${has('b') ? '' : `${name}:`.padEnd(width)}${kind}\n`);
   }
   return 0;
 };
 
-function kindOf({ host: { files } }: Process, path: string, name: string): string {
+function kindOf({ host: { files } }: HostToolProcess, path: string, name: string): string {
   if (files.isDirectory(path)) return 'directory';
   const text = files.read(path);
   if (text === null) return `cannot open \`${name}' (No such file or directory)`;

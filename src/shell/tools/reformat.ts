@@ -1,44 +1,33 @@
 /** Tools that reformat text: `expand`, `unexpand`, `fold`, `fmt`, `split`, `tsort`. Source: GNU coreutils manual. */
 
 import { byteLength, bytesOf, textOf } from '../../lib/text/bytes.ts';
-import { parseOptions } from '../../lib/text/getopt.ts';
 import { splitLines } from '../../lib/text-tools/tool.ts';
 import { whyNotWritable } from '../os/memory-files.ts';
 import { resolvePath } from '../os/paths.ts';
-import type { Process, Program } from '../process.ts';
-import { fail, INTERRUPTED, openInputs } from './tool-input.ts';
+import { type HostTool, type HostToolProcess, INTERRUPTED } from './tool-input.ts';
 
 /** Runs through the lines of all operands. */
 async function eachLine(
-  process: Process,
-  tool: string,
+  process: HostToolProcess,
   operands: readonly string[],
   write: (text: string) => string,
 ): Promise<number> {
-  let status = 0;
-  const inputs = openInputs(process, operands, (name, reason) => {
-    status = fail(process, tool, `${name}: ${reason}`);
-  });
-  for (const input of inputs)
+  for (const input of process.inputs(operands))
     for (let line = await input.lines.next(); line && !process.stdout.closed; line = await input.lines.next())
       process.stdout.write(write(line.text) + (line.terminated ? '\n' : ''));
-  return process.signal.aborted ? INTERRUPTED : status;
+  return process.signal.aborted ? INTERRUPTED : process.status;
 }
 
-/** Parses the tab width. A string result is the error. */
-function tabSize(given: string | null): number | string {
+function tabSize(process: HostToolProcess, given: string | null): number {
   if (given === null) return 8;
-  if (!/^\d+$/.test(given)) return `tab size contains invalid character(s): ‘${given}’`;
-  return Number(given) || 'tab size cannot be 0';
+  if (!/^\d+$/.test(given)) process.giveUp(`tab size contains invalid character(s): ‘${given}’`);
+  return Number(given) || process.giveUp('tab size cannot be 0');
 }
 
-export const expand: Program = async (process) => {
-  const parsed = parseOptions('expand', process.args, { short: 't:i', long: { tabs: 't', initial: 'i' } });
-  if (!parsed.ok) return fail(process, 'expand', parsed.error.message);
-  const { options } = parsed;
-  const size = tabSize(options.value('t'));
-  if (typeof size === 'string') return fail(process, 'expand', size);
-  return eachLine(process, 'expand', options.operands, (line) => {
+export const expand: HostTool = async (process) => {
+  const options = process.parseOptions({ short: 't:i', long: { tabs: 't', initial: 'i' } });
+  const size = tabSize(process, options.value('t'));
+  return eachLine(process, options.operands, (line) => {
     let text = '';
     for (const char of line) {
       const isKept = char !== '\t' || (options.has('i') && text.trim() !== '');
@@ -48,17 +37,14 @@ export const expand: Program = async (process) => {
   });
 };
 
-export const unexpand: Program = async (process) => {
-  const parsed = parseOptions('unexpand', process.args, {
+export const unexpand: HostTool = async (process) => {
+  const options = process.parseOptions({
     short: 'at:',
     long: { all: 'a', tabs: 't', 'first-only': 'f' },
   });
-  if (!parsed.ok) return fail(process, 'unexpand', parsed.error.message);
-  const { options } = parsed;
-  const size = tabSize(options.value('t'));
-  if (typeof size === 'string') return fail(process, 'unexpand', size);
+  const size = tabSize(process, options.value('t'));
   const isAll = options.has('a') || options.has('t');
-  return eachLine(process, 'unexpand', options.operands, (line) => {
+  return eachLine(process, options.operands, (line) => {
     let column = 0;
     return line.replace(/[ \t]+|[^ \t]+/g, (part, at: number) => {
       const start = column;
@@ -75,14 +61,12 @@ export const unexpand: Program = async (process) => {
   });
 };
 
-export const fold: Program = async (process) => {
+export const fold: HostTool = async (process) => {
   const words = process.args.map((word) => (/^-\d+$/.test(word) ? `-w${word.slice(1)}` : word));
-  const parsed = parseOptions('fold', words, { short: 'w:sb', long: { width: 'w', spaces: 's', bytes: 'b' } });
-  if (!parsed.ok) return fail(process, 'fold', parsed.error.message);
-  const { options } = parsed;
+  const options = process.parseOptions({ short: 'w:sb', long: { width: 'w', spaces: 's', bytes: 'b' } }, words);
   const width = Number(options.value('w') ?? 80);
-  if (!(width >= 1)) return fail(process, 'fold', `invalid number of columns: ‘${options.value('w')}’`);
-  return eachLine(process, 'fold', options.operands, (line) => {
+  if (!(width >= 1)) return process.complain(`invalid number of columns: ‘${options.value('w')}’`);
+  return eachLine(process, options.operands, (line) => {
     const advance = (column: number, char: string): number => {
       if (options.has('b') || !'\t\b\r'.includes(char)) return column + byteLength(char);
       return char === '\t' ? column + 8 - (column % 8) : char === '\b' ? Math.max(0, column - 1) : 0;
@@ -107,19 +91,13 @@ export const fold: Program = async (process) => {
 /** The target line length, as a fraction of the width. */
 const GOAL = 0.93;
 
-export const fmt: Program = async (process) => {
+export const fmt: HostTool = async (process) => {
   const words = process.args.map((word) => (/^-\d+$/.test(word) ? `-w${word.slice(1)}` : word));
-  const parsed = parseOptions('fmt', words, { short: 'w:su', long: { width: 'w', 'split-only': 's' } });
-  if (!parsed.ok) return fail(process, 'fmt', parsed.error.message);
-  const { options } = parsed;
+  const options = process.parseOptions({ short: 'w:su', long: { width: 'w', 'split-only': 's' } }, words);
   const width = Number(options.value('w') ?? 75);
-  if (!(width >= 1 && width <= 2500)) return fail(process, 'fmt', `invalid width: ‘${options.value('w')}’`);
-  let status = 0;
+  if (!(width >= 1 && width <= 2500)) return process.complain(`invalid width: ‘${options.value('w')}’`);
   let isApproximate = false;
-  const inputs = openInputs(process, options.operands, (name, reason) => {
-    status = fail(process, 'fmt', `cannot open '${name}' for reading: ${reason}`);
-  });
-  for (const input of inputs) {
+  for (const input of process.inputs(options.operands, (name) => `cannot open '${name}' for reading`)) {
     const lines = splitLines(await input.text());
     for (let at = 0; at < lines.length; ) {
       const indent = /^\s*/.exec(lines[at]!)![0];
@@ -138,7 +116,7 @@ export const fmt: Program = async (process) => {
     }
   }
   if (isApproximate) process.stderr.write('swarmscope: the real fmt may break and space these lines differently.\n');
-  return status;
+  return process.status;
 };
 
 /**
@@ -167,32 +145,28 @@ function filled(words: readonly string[], width: number, goal: number): string[]
 
 const MAX_PARTS = 676;
 
-export const split: Program = async (process) => {
-  const parsed = parseOptions('split', process.args, {
+export const split: HostTool = async (process) => {
+  const options = process.parseOptions({
     short: 'l:b:da:',
     long: { lines: 'l', bytes: 'b', 'numeric-suffixes': 'd', 'suffix-length': 'a' },
   });
-  if (!parsed.ok) return fail(process, 'split', parsed.error.message);
-  const { options } = parsed;
   const [name = '-', prefix = 'x'] = options.operands;
   const [, digits = '', unit = ''] = /^(\d+)([KM]?)$/.exec(options.value('b') ?? options.value('l') ?? '1000') ?? [];
   const size = Number(digits) * { '': 1, K: 1024, M: 1024 ** 2 }[unit as '' | 'K' | 'M'];
   if (!(size >= 1)) {
     const what = options.has('b') ? 'bytes' : 'lines';
-    return fail(process, 'split', `invalid number of ${what}: ‘${options.value('b') ?? options.value('l')}’`);
+    return process.complain(`invalid number of ${what}: ‘${options.value('b') ?? options.value('l')}’`);
   }
-  const [input] = openInputs(process, [name], (each, reason) => {
-    fail(process, 'split', `cannot open '${each}' for reading: ${reason}`);
-  });
+  const [input] = process.inputs([name], (each) => `cannot open '${each}' for reading`);
   if (!input) return 1;
   const text = await input.text();
   const parts = options.has('b') ? byBytes(text, size) : byLines(text, size);
-  if (parts.length > MAX_PARTS) return fail(process, 'split', 'output file suffixes exhausted');
+  if (parts.length > MAX_PARTS) return process.complain('output file suffixes exhausted');
   const length = Math.max(1, Math.min(9, Number(options.value('a') ?? 2) || 2));
   for (const [index, part] of parts.entries()) {
     const path = resolvePath(process.cwd, prefix + suffixOf(index, length, options.has('d')));
     const reason = whyNotWritable(process.host.files, path);
-    if (reason !== null) return fail(process, 'split', `${prefix}: ${reason}`);
+    if (reason !== null) return process.complain(`${prefix}: ${reason}`);
     process.host.files.write(path, part);
   }
   return 0;
@@ -221,13 +195,11 @@ function suffixOf(index: number, length: number, isNumeric: boolean): string {
 }
 
 /** Prints a topological order of the pairs in the input. */
-export const tsort: Program = async (process) => {
-  const [input] = openInputs(process, process.args.slice(0, 1), (name, reason) => {
-    fail(process, 'tsort', `${name}: ${reason}`);
-  });
+export const tsort: HostTool = async (process) => {
+  const [input] = process.inputs(process.args.slice(0, 1));
   if (!input) return 1;
   const words = (await input.text()).split(/\s+/).filter((word) => word !== '');
-  if (words.length % 2 === 1) return fail(process, 'tsort', `${input.name}: input contains an odd number of tokens`);
+  if (words.length % 2 === 1) return process.complain(`${input.name}: input contains an odd number of tokens`);
   const followers = new Map<string, string[]>(words.map((word) => [word, []]));
   const before = new Map<string, number>(words.map((word) => [word, 0]));
   for (let at = 0; at < words.length; at += 2) {
@@ -249,9 +221,5 @@ export const tsort: Program = async (process) => {
   if (count === followers.size) return 0;
   const rest = [...followers.keys()].filter((word) => before.get(word)! > 0);
   process.stdout.write(rest.map((word) => `${word}\n`).join(''));
-  return fail(
-    process,
-    'tsort',
-    `${input.name}: input contains a loop:\n${rest.map((word) => `tsort: ${word}`).join('\n')}`,
-  );
+  return process.complain(`${input.name}: input contains a loop:\n${rest.map((word) => `tsort: ${word}`).join('\n')}`);
 };

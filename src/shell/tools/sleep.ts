@@ -1,16 +1,13 @@
 /** `sleep`, in virtual time. */
 import { parseInterval } from '../../lib/sleep-interval.ts';
-import type { Program } from '../process.ts';
-import { fail, INTERRUPTED } from './tool-input.ts';
+import { type HostTool, INTERRUPTED } from './tool-input.ts';
 
-export const sleep: Program = async (process) => {
-  if (process.args.length === 0)
-    return fail(process, 'sleep', "missing operand\nTry 'sleep --help' for more information.");
+export const sleep: HostTool = async (process) => {
+  if (process.args.length === 0) return process.usageError('missing operand');
   let seconds = 0;
   for (const argument of process.args) {
     const interval = parseInterval(argument);
-    if (interval === null)
-      return fail(process, 'sleep', `invalid time interval ‘${argument}’\nTry 'sleep --help' for more information.`);
+    if (interval === null) return process.usageError(`invalid time interval ‘${argument}’`);
     seconds += interval;
   }
   await process.host.clock.sleep(seconds * 1000, process.signal);

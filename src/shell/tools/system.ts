@@ -2,22 +2,18 @@
 
 import { KERNEL_VERSION } from '../../docker/docker-version.ts';
 import { formatDate } from '../../lib/text/date-format.ts';
-import { parseOptions } from '../../lib/text/getopt.ts';
 import { formatArguments } from '../../lib/text-tools/printf.ts';
 import { resolvePath } from '../os/paths.ts';
 import { rest } from '../os/throttle.ts';
-import type { Process, Program } from '../process.ts';
 import { parseDateExpression } from '../text/date-parser.ts';
 import { localMachine } from './local-machine.ts';
-import { fail, INTERRUPTED, note } from './tool-input.ts';
+import { type HostTool, type HostToolProcess, INTERRUPTED, note } from './tool-input.ts';
 
-export const hostname: Program = async (process) => {
-  const parsed = parseOptions('hostname', process.args, {
+export const hostname: HostTool = async (process) => {
+  const options = process.parseOptions({
     short: 'iIsf',
     long: { 'ip-address': 'i', 'all-ip-addresses': 'I', short: 's', fqdn: 'f', long: 'f' },
   });
-  if (!parsed.ok) return fail(process, 'hostname', parsed.error.message);
-  const { options } = parsed;
   const { name, address } = process.host;
   if (options.operands.length > 0)
     return note(process, 'a host keeps its name. Use docker-machine create NAME for a new one.', 1);
@@ -27,7 +23,7 @@ export const hostname: Program = async (process) => {
   return 0;
 };
 
-export const whoami: Program = async (process) => {
+export const whoami: HostTool = async (process) => {
   process.stdout.write(`${process.env.get('USER') ?? 'docker'}\n`);
   return 0;
 };
@@ -60,65 +56,57 @@ Try 'date --help' for more information.`;
 }
 
 /** `date -s` skews the host's clock, or corrects it. */
-function setClock(process: Process, to: number | null, text: string): number {
+function setClock(process: HostToolProcess, to: number | null, text: string): number {
   const { clock, name } = process.host;
-  if (to === null) return fail(process, 'date', `invalid date ‘${text}’`);
+  if (to === null) return process.complain(`invalid date ‘${text}’`);
   const machine = localMachine(process, 'date: cannot set date');
   if (!machine) return 1;
   const why = machine.inject({ kind: 'clock-jump', machine: name, seconds: (to - clock.now()) / 1000 });
-  if (why !== null) return fail(process, 'date', `cannot set date: ${why}`);
+  if (why !== null) return process.complain(`cannot set date: ${why}`);
   process.stdout.write(`${formatDate(clock.now(), '%a %b %e %H:%M:%S %Z %Y')}\n`);
   return 0;
 }
 
-export const date: Program = async (process) => {
+export const date: HostTool = async (process) => {
   const { files, clock } = process.host;
-  const parsed = parseOptions(
-    'date',
-    process.args.filter((word) => !STYLE_FLAG.test(word)),
+  const options = process.parseOptions(
     { short: 'uRd:r:s:', long: { utc: 'u', universal: 'u', 'rfc-email': 'R', date: 'd', reference: 'r', set: 's' } },
+    process.args.filter((word) => !STYLE_FLAG.test(word)),
   );
-  if (!parsed.ok) return fail(process, 'date', parsed.error.message);
-  const { options } = parsed;
   if (!options.has('u') && !/^((Etc\/)?(UTC|GMT)0?)?$/.test(process.env.get('TZ') ?? ''))
     note(process, 'time zones are not simulated, so TZ has no effect.');
   const [format, extra] = options.operands;
-  if (extra !== undefined)
-    return fail(process, 'date', `extra operand ‘${extra}’\nTry 'date --help' for more information.`);
+  if (extra !== undefined) return process.usageError(`extra operand ‘${extra}’`);
   if (format !== undefined && !format.startsWith('+'))
-    return fail(process, 'date', options.has('d') || options.has('r') ? lacksPlus(format) : `invalid date ‘${format}’`);
+    return process.complain(options.has('d') || options.has('r') ? lacksPlus(format) : `invalid date ‘${format}’`);
   const [given, reference] = [options.value('d'), options.value('r')];
   const changed = reference === null ? null : (files.modifiedAt?.(resolvePath(process.cwd, reference)) ?? null);
-  if (reference !== null && changed === null) return fail(process, 'date', `${reference}: No such file or directory`);
+  if (reference !== null && changed === null) return process.complain(`${reference}: No such file or directory`);
   const at = given === null ? (changed ?? clock.now()) : parseDateExpression(given, clock.now());
-  if (at === null) return fail(process, 'date', `invalid date ‘${given}’`);
+  if (at === null) return process.complain(`invalid date ‘${given}’`);
   const wanted = options.value('s');
   if (wanted !== null) return setClock(process, parseDateExpression(wanted, clock.now()), wanted);
   const style = process.args.find((word) => STYLE_FLAG.test(word));
   const standard =
     style === undefined ? (options.has('R') ? '%a, %d %b %Y %T %z' : '%a %b %e %H:%M:%S %Z %Y') : styleOf(style);
   if (standard === null)
-    return fail(
-      process,
-      'date',
+    return process.complain(
       `invalid argument ‘${style!.replace(/^-I|^.*=/, '')}’ for ‘${style!.startsWith('--rfc') ? '--rfc-3339' : '--iso-8601'}’`,
     );
   process.stdout.write(`${formatDate(at, format?.slice(1) ?? standard)}\n`);
   return 0;
 };
 
-export const clear: Program = async (process) => {
+export const clear: HostTool = async (process) => {
   process.stdout.write('\x1b[H\x1b[2J\x1b[3J');
   return 0;
 };
 
-export const uname: Program = async (process) => {
-  const parsed = parseOptions('uname', process.args, {
+export const uname: HostTool = async (process) => {
+  const options = process.parseOptions({
     short: 'asnrvmo',
     long: { all: 'a', 'kernel-name': 's', nodename: 'n', 'kernel-release': 'r', machine: 'm', 'operating-system': 'o' },
   });
-  if (!parsed.ok) return fail(process, 'uname', parsed.error.message);
-  const { options } = parsed;
   const { host } = process;
   const parts = {
     s: 'Linux',
@@ -138,7 +126,7 @@ export const uname: Program = async (process) => {
 const MAX_NUMBERS = 1_000_000;
 
 /** `seq last`, `seq first last`, `seq first step last`; `-s` separator, `-w` equal width. */
-export const seq: Program = async (process) => {
+export const seq: HostTool = async (process) => {
   const args = [...process.args];
   let separator = '\n';
   let equalWidth = false;
@@ -149,16 +137,15 @@ export const seq: Program = async (process) => {
     else if (option.startsWith('-f')) format = option.length > 2 ? option.slice(2) : (args.shift() ?? '');
     else separator = option.length > 2 ? option.slice(2) : (args.shift() ?? '');
   }
-  const hint = "\nTry 'seq --help' for more information.";
-  if (args.length === 0) return fail(process, 'seq', `missing operand${hint}`);
-  if (args.length > 3) return fail(process, 'seq', `extra operand ‘${args[3]}’${hint}`);
+  if (args.length === 0) return process.usageError('missing operand');
+  if (args.length > 3) return process.usageError(`extra operand ‘${args[3]}’`);
   const wrong = args.find((argument) => !/^[-+]?(\d+\.?\d*|\.\d+)([eE][-+]?\d+)?$|^inf$/.test(argument));
-  if (wrong !== undefined) return fail(process, 'seq', `invalid floating point argument: ‘${wrong}’${hint}`);
+  if (wrong !== undefined) return process.usageError(`invalid floating point argument: ‘${wrong}’`);
   const numbers = args.map(Number);
   const last = numbers.at(-1)!;
   const first = numbers.length > 1 ? numbers[0]! : 1;
   const step = numbers.length > 2 ? numbers[1]! : 1;
-  if (step === 0) return fail(process, 'seq', `invalid Zero increment value: ‘${args[1]}’${hint}`);
+  if (step === 0) return process.usageError(`invalid Zero increment value: ‘${args[1]}’`);
   const decimals = Math.max(
     ...args.slice(0, Math.max(1, args.length - 1)).map((text) => text.split('.')[1]?.length ?? 0),
   );
@@ -179,7 +166,7 @@ export const seq: Program = async (process) => {
   return 0;
 };
 
-export const yes: Program = async (process) => {
+export const yes: HostTool = async (process) => {
   const { args, stdout, signal } = process;
   const lines = `${args.join(' ') || 'y'}\n`.repeat(100);
   while (!stdout.closed && !signal.aborted) {

@@ -4,15 +4,15 @@
  * Simplified: docker is the only unit, and it is always enabled. A change to another unit succeeds with a note.
  */
 
-import { parseOptions } from '../../lib/text/getopt.ts';
 import { installedPackages } from '../os/missing-commands.ts';
-import type { Machine, Process, Program } from '../process.ts';
+import type { Machine } from '../process.ts';
 import { DAEMON_JSON, readDaemonJson, unsimulatedKeys } from './daemon-json.ts';
 import { recordFailedStart, UNIT } from './daemon-log.ts';
 import { NO_RELOAD } from './daemon-signals.ts';
 import { actOnNfsUnit, NFS_UNIT, NFS_VERB } from './exportfs.ts';
 import { localMachine } from './local-machine.ts';
-import { fail, note } from './tool-input.ts';
+import { onHost } from './on-host.ts';
+import { fail, type HostTool, type HostToolProcess, note } from './tool-input.ts';
 
 const POLL_MS = 100;
 const NOT_RUNNING = 3;
@@ -33,13 +33,11 @@ const SYSTEM_UNITS =
   /^(containerd|sshd?|cron|r?syslog|networking|NetworkManager|systemd-.*|ufw|firewalld|iptables|nftables|apparmor|chronyd?|ntpd?|rpcbind|nfs.*)$/;
 
 /** `systemctl restart docker` */
-export const systemctl: Program = async (process) => {
-  const parsed = parseOptions('systemctl', process.args, {
+export const systemctl: HostTool = async (process) => {
+  const options = process.parseOptions({
     short: 'ql',
     long: { quiet: 'q', now: 'N', full: 'l', 'no-pager': 'l' },
   });
-  if (!parsed.ok) return fail(process, 'systemctl', parsed.error.message);
-  const { options } = parsed;
   const [verb = '', ...names] = options.operands;
   if (/^(reboot|poweroff|halt)$/.test(verb) && process.run) {
     const { stdin, stdout, stderr, signal } = process;
@@ -50,7 +48,7 @@ export const systemctl: Program = async (process) => {
   if (![...CHANGES, ...QUESTIONS].includes(verb))
     return OTHER_VERBS.test(verb)
       ? note(process, `systemctl ${verb || 'list-units'} is not simulated.`, 1)
-      : fail(process, 'systemctl', `Unknown command verb ${verb}.`);
+      : process.complain(`Unknown command verb ${verb}.`);
   if (names.length === 0) return note(process, `name a unit, as in: systemctl ${verb} docker`, 1);
   const second = options.has('N') ? { enable: 'start', disable: 'stop' }[verb] : undefined;
   let status = 0;
@@ -64,9 +62,10 @@ export const systemctl: Program = async (process) => {
 };
 
 /** `service docker restart` */
-export const service: Program = (process) => systemctl({ ...process, args: process.args.toReversed() });
+export const service: HostTool = (process) =>
+  systemctl(onHost('systemctl', { ...process, args: process.args.toReversed() }));
 
-function otherUnit(process: Process, verb: string, unit: string): number {
+function otherUnit(process: HostToolProcess, verb: string, unit: string): number {
   if (NFS_UNIT.test(unit) && NFS_VERB.test(verb)) return actOnNfsUnit(process, verb);
   const { files } = process.host;
   const mayExist =
@@ -79,7 +78,7 @@ function otherUnit(process: Process, verb: string, unit: string): number {
     : note(process, `${unit} has no state: only docker and the NFS server are simulated.`, 1);
 }
 
-async function docker(process: Process, verb: string, isQuiet: boolean): Promise<number> {
+async function docker(process: HostToolProcess, verb: string, isQuiet: boolean): Promise<number> {
   const machine = localMachine(process, 'systemctl');
   if (!machine) return 1;
   const { daemon } = machine.state();
@@ -112,7 +111,7 @@ async function docker(process: Process, verb: string, isQuiet: boolean): Promise
   }
 }
 
-async function start(process: Process, machine: Machine): Promise<number> {
+async function start(process: HostToolProcess, machine: Machine): Promise<number> {
   const { host } = process;
   const text = host.files.read(DAEMON_JSON);
   const settings = readDaemonJson(text, host.files.read(SWARM_STATE) !== null);
@@ -134,10 +133,10 @@ async function start(process: Process, machine: Machine): Promise<number> {
   return why === null ? untilStarted(process, machine) : reportResult(process, why);
 }
 
-async function untilStarted({ host, signal }: Process, machine: Machine): Promise<number> {
+async function untilStarted({ host, signal }: HostToolProcess, machine: Machine): Promise<number> {
   while (machine.state().daemon === 'starting' && !signal.aborted) await host.clock.sleep(POLL_MS, signal);
   return 0;
 }
 
-const reportResult = (process: Process, why: string | null): number =>
-  why === null ? 0 : fail(process, 'systemctl', why);
+const reportResult = (process: HostToolProcess, why: string | null): number =>
+  why === null ? 0 : process.complain(why);

@@ -1,5 +1,6 @@
 /** Input handling and error reporting for the text tools. An input is a file operand, `-` or standard input. */
 
+import type { ToolInput, ToolProcess } from '../../lib/text-tools/tool.ts';
 import { LineReader, readAll } from '../os/line-reader.ts';
 import { resolvePath } from '../os/paths.ts';
 import { TextInput } from '../os/streams.ts';
@@ -8,13 +9,11 @@ import { createPacer } from './pacer.ts';
 
 export { fail, INTERRUPTED } from '../../lib/text-tools/tool.ts';
 
-/** One input of a tool; `name` is what messages and prefixes call it. */
-export interface ToolInput {
-  name: string;
-  lines: LineReader;
-  /** The rest as one text. */
-  text(): Promise<string>;
-}
+/** A host's own tools get what the shared ones do, and the whole process. */
+export type HostToolProcess = Process & ToolProcess;
+
+/** Unlike a `Program`, it may end with a `ToolExit`. */
+export type HostTool = (process: HostToolProcess) => Promise<number>;
 
 /**
  * Opens the operands lazily, so that an error appears between the output for the other operands. `onMissing` receives

@@ -1,6 +1,8 @@
 /** Reads the inputs of a jq program from files or stdin, yielding each value as soon as it is complete. */
+
+import type { ToolInput } from '../../../lib/text-tools/tool.ts';
 import type { Process } from '../../process.ts';
-import { openInputs, type ToolInput } from '../tool-input.ts';
+import { openInputs } from '../tool-input.ts';
 import { JsonReader, JsonTextError } from './json-reader.ts';
 import { isArray, isObject, type Json } from './values.ts';
 
