@@ -12,7 +12,7 @@ import { accountOf, homeOf, identityOf } from '../../lib/accounts.ts';
 import { htpasswd } from '../../lib/htpasswd.ts';
 import { saysAbsent } from '../../lib/says-absent.ts';
 import { formatAddress, parseSubnet } from '../../lib/subnets.ts';
-import { formatDate } from '../../lib/text/date-format.ts';
+import { formatDate, ISO_FORMATS } from '../../lib/text/date-format.ts';
 import type { ParsedOptions } from '../../lib/text/getopt.ts';
 import { pathOfTool } from '../catalogue/image-tools.ts';
 import { serverTraces } from '../catalogue/server-traces.ts';
@@ -121,8 +121,6 @@ function hostname(context: ProgramContext, { has, operands }: ParsedOptions): Ou
     `${has('I') ? `${addresses.join(' ')} ` : has('s') ? context.hostname.split('.')[0] : context.hostname}\n`,
   );
 }
-
-const ISO_FORMATS = { date: '%F', hours: '%FT%H%:z', minutes: '%FT%R%:z', seconds: '%FT%T%:z', ns: '%FT%T,%N%:z' };
 
 function date(context: ProgramContext, { has, value, operands: [operand] }: ParsedOptions): Output {
   if (has('s') || (operand !== undefined && !operand.startsWith('+')))

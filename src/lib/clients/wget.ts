@@ -253,6 +253,6 @@ function addressOf({ scheme, authority, path }: Url): string {
 }
 
 /** Formats a time as `2026-01-02 03:04:05`. */
-export function formatTimestamp(ms: number): string {
+function formatTimestamp(ms: number): string {
   return formatDate(ms, '%F %T');
 }

@@ -111,102 +111,72 @@ function isoWeek({ unixMs, weekday }: Calendar): { year: number; week: number } 
   return { year: thursday.year, week: Math.ceil(thursday.yearDay / 7) };
 }
 
-function fieldOf(date: Calendar, letter: string): Field | null {
-  const number = (value: number, width = 2, fill: Field['fill'] = '0'): Field => ({ text: String(value), width, fill });
-  const word = (text: string): Field => ({ text, width: 0, fill: ' ' });
-  const nested = (format: string): Field => word(formatDate(date.unixMs, format));
-  const hour12 = date.hour % 12 || 12;
-  switch (letter) {
-    case 'Y':
-      return number(date.year, 1);
-    case 'y':
-      return number(date.year % 100);
-    case 'C':
-      return number(Math.floor(date.year / 100));
-    case 'G':
-      return number(isoWeek(date).year, 1);
-    case 'g':
-      return number(isoWeek(date).year % 100);
-    case 'V':
-      return number(isoWeek(date).week);
-    case 'q':
-      return number(Math.floor(date.month / 3) + 1, 1);
-    case 'm':
-      return number(date.month + 1);
-    case 'd':
-      return number(date.day);
-    case 'e':
-      return number(date.day, 2, ' ');
-    case 'H':
-      return number(date.hour);
-    case 'I':
-      return number(hour12);
-    case 'k':
-      return number(date.hour, 2, ' ');
-    case 'l':
-      return number(hour12, 2, ' ');
-    case 'U':
-      return number(Math.floor((date.yearDay + 6 - date.weekday) / 7));
-    case 'W':
-      return number(Math.floor((date.yearDay + 6 - ((date.weekday + 6) % 7)) / 7));
-    case 'M':
-      return number(date.minute);
-    case 'S':
-      return number(date.second);
-    case 'N':
-      return word(String(Math.floor((date.unixMs - Math.floor(date.unixMs / 1000) * 1000) * 1e6)).padStart(9, '0'));
-    case 'p':
-      return word(date.hour < 12 ? 'AM' : 'PM');
-    case 'P':
-      return word(date.hour < 12 ? 'am' : 'pm');
-    case 's':
-      return number(Math.floor(date.unixMs / 1000), 1);
-    case 'a':
-      return word(days[date.weekday]!.slice(0, 3));
-    case 'A':
-      return word(days[date.weekday]!);
-    case 'b':
-    case 'h':
-      return word(months[date.month]!.slice(0, 3));
-    case 'B':
-      return word(months[date.month]!);
-    case 'j':
-      return number(date.yearDay, 3);
-    case 'u':
-      return number(date.weekday || 7, 1);
-    case 'w':
-      return number(date.weekday, 1);
-    case 'F':
-      return nested('%Y-%m-%d');
-    case 'T':
-    case 'X':
-      return nested('%H:%M:%S');
-    case 'r':
-      return nested('%I:%M:%S %p');
-    case 'R':
-      return nested('%H:%M');
-    case 'D':
-    case 'x':
-      return nested('%m/%d/%y');
-    case 'c':
-      return nested('%a %b %e %H:%M:%S %Y');
-    case 'Z':
-      return word('UTC');
-    case 'z':
-      return word('+0000');
-    case ':z':
-      return word('+00:00');
-    case '::z':
-      return word('+00:00:00');
-    case ':::z':
-      return word('+00');
-    case 'n':
-      return word('\n');
-    case 't':
-      return word('\t');
-    case '%':
-      return word('%');
-    default:
-      return null;
-  }
+const number = (value: number, width = 2, fill: Field['fill'] = '0'): Field => ({ text: String(value), width, fill });
+const word = (text: string): Field => ({ text, width: 0, fill: ' ' });
+
+/** The letters that stand for several others. */
+export const COMPOSED_FORMATS: Readonly<Record<string, string>> = {
+  c: '%a %b %e %H:%M:%S %Y',
+  D: '%m/%d/%y',
+  F: '%Y-%m-%d',
+  R: '%H:%M',
+  r: '%I:%M:%S %p',
+  T: '%H:%M:%S',
+  X: '%H:%M:%S',
+  x: '%m/%d/%y',
+};
+
+const FIELDS: Readonly<Record<string, (date: Calendar) => Field>> = {
+  Y: ({ year }) => number(year, 1),
+  y: ({ year }) => number(year % 100),
+  C: ({ year }) => number(Math.floor(year / 100)),
+  G: (date) => number(isoWeek(date).year, 1),
+  g: (date) => number(isoWeek(date).year % 100),
+  V: (date) => number(isoWeek(date).week),
+  q: ({ month }) => number(Math.floor(month / 3) + 1, 1),
+  m: ({ month }) => number(month + 1),
+  d: ({ day }) => number(day),
+  e: ({ day }) => number(day, 2, ' '),
+  H: ({ hour }) => number(hour),
+  I: ({ hour }) => number(hour % 12 || 12),
+  k: ({ hour }) => number(hour, 2, ' '),
+  l: ({ hour }) => number(hour % 12 || 12, 2, ' '),
+  U: ({ yearDay, weekday }) => number(Math.floor((yearDay + 6 - weekday) / 7)),
+  W: ({ yearDay, weekday }) => number(Math.floor((yearDay + 6 - ((weekday + 6) % 7)) / 7)),
+  M: ({ minute }) => number(minute),
+  S: ({ second }) => number(second),
+  N: ({ unixMs }) => word(String(Math.floor((unixMs - Math.floor(unixMs / 1000) * 1000) * 1e6)).padStart(9, '0')),
+  p: ({ hour }) => word(hour < 12 ? 'AM' : 'PM'),
+  P: ({ hour }) => word(hour < 12 ? 'am' : 'pm'),
+  s: ({ unixMs }) => number(Math.floor(unixMs / 1000), 1),
+  a: ({ weekday }) => word(days[weekday]!.slice(0, 3)),
+  A: ({ weekday }) => word(days[weekday]!),
+  b: ({ month }) => word(months[month]!.slice(0, 3)),
+  h: ({ month }) => word(months[month]!.slice(0, 3)),
+  B: ({ month }) => word(months[month]!),
+  j: ({ yearDay }) => number(yearDay, 3),
+  u: ({ weekday }) => number(weekday || 7, 1),
+  w: ({ weekday }) => number(weekday, 1),
+  Z: () => word('UTC'),
+  z: () => word('+0000'),
+  ':z': () => word('+00:00'),
+  '::z': () => word('+00:00:00'),
+  ':::z': () => word('+00'),
+  n: () => word('\n'),
+  t: () => word('\t'),
+  '%': () => word('%'),
+};
+
+function fieldOf(date: Calendar, letter: string): Field | undefined {
+  const composed = COMPOSED_FORMATS[letter];
+  return composed ? word(formatDate(date.unixMs, composed)) : FIELDS[letter]?.(date);
 }
+
+/** The formats of `date -I`, by their precision. */
+export const ISO_FORMATS: Readonly<Record<string, string>> = {
+  date: '%F',
+  hours: '%FT%H%:z',
+  minutes: '%FT%R%:z',
+  seconds: '%FT%T%:z',
+  ns: '%FT%T,%N%:z',
+};

@@ -2,7 +2,7 @@
  * Parses dates, either by format like `strptime` or in the free form of `date -d` and `touch -d`.
  * Source: strptime(3); GNU coreutils manual, "Date input formats".
  */
-import { calendarOf, days, months, unixMsOf } from '../../lib/text/date-format.ts';
+import { COMPOSED_FORMATS, calendarOf, days, months, unixMsOf } from '../../lib/text/date-format.ts';
 
 // --- by a format ----------------------------------------------------------------------------------------------------------
 
@@ -32,15 +32,6 @@ const numberFields: Readonly<Record<string, { digits: number; put(reading: DateF
   s: { digits: 12, put: (reading, value) => void (reading.unixSeconds = value) },
 };
 
-const composed: Readonly<Record<string, string>> = {
-  T: '%H:%M:%S',
-  R: '%H:%M',
-  D: '%m/%d/%y',
-  F: '%Y-%m-%d',
-  r: '%I:%M:%S %p',
-  c: '%a %b %e %H:%M:%S %Y',
-};
-
 /**
  * Parses a date by format and returns it with the remaining text, or null if it does not match. Time zones are ignored.
  */
@@ -51,7 +42,7 @@ export function readDate(text: string, format: string): { unixMs: number; rest: 
   };
   const rest = readFields(
     text,
-    format.replace(/%([TRDFrc])/g, (_all, letter: string) => composed[letter]!),
+    format.replace(/%([TRDFrc])/g, (_all, letter: string) => COMPOSED_FORMATS[letter]!),
     reading,
   );
   if (rest === null) return null;

@@ -1,7 +1,7 @@
 /** Small system tools: `hostname`, `whoami`, `date`, `clear`, `uname`, `seq`, `yes`. */
 
 import { KERNEL_VERSION } from '../../docker/docker-version.ts';
-import { formatDate } from '../../lib/text/date-format.ts';
+import { formatDate, ISO_FORMATS } from '../../lib/text/date-format.ts';
 import { formatArguments } from '../../lib/text-tools/printf.ts';
 import { resolvePath } from '../os/paths.ts';
 import { rest } from '../os/throttle.ts';
@@ -31,21 +31,13 @@ export const whoami: HostTool = async (process) => {
 /** `-I`, `-Iseconds`, `--iso-8601=seconds`, `--rfc-3339=date`: the value is part of the word, and may be shortened. */
 const STYLE_FLAG = /^(?:-I|--iso-8601=?|(--rfc-3339=))([a-z]*)$/;
 
-const isoFormats: Readonly<Record<string, string>> = {
-  date: '%F',
-  hours: '%FT%H%:z',
-  minutes: '%FT%H:%M%:z',
-  seconds: '%FT%T%:z',
-  ns: '%FT%T,%N%:z',
-};
-
 /** Returns the format that the flag selects, or null if its value is invalid. */
 function styleOf(word: string): string | null {
   const [, isRfc, value = ''] = STYLE_FLAG.exec(word)!;
   const name =
-    value === '' && !isRfc ? 'date' : Object.keys(isoFormats).find((each) => value && each.startsWith(value));
+    value === '' && !isRfc ? 'date' : Object.keys(ISO_FORMATS).find((each) => value && each.startsWith(value));
   if (name === undefined) return null;
-  return isRfc ? isoFormats[name]!.replace('T', ' ').replace(',', '.') : isoFormats[name]!;
+  return isRfc ? ISO_FORMATS[name]!.replace('T', ' ').replace(',', '.') : ISO_FORMATS[name]!;
 }
 
 function lacksPlus(format: string): string {
