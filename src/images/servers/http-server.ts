@@ -177,3 +177,8 @@ export function page(title: string, body: readonly string[]): string {
   const lines = body.reduce((text, line) => `${text}${line}\n`, '');
   return `<!DOCTYPE html>\n<html>\n${head}\n<body>\n${lines}</body>\n</html>\n`;
 }
+
+export function htmlTable(rows: readonly (readonly string[])[]): string {
+  const lines = rows.map((row) => `<tr>${row.map((cell) => `<td>${escapeHtml(cell)}</td>`).join('')}</tr>\n`);
+  return `<table>\n${lines.join('')}</table>`;
+}

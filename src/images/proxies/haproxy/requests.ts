@@ -12,9 +12,8 @@ import {
   textResponse,
 } from '../../../engine/runtime/sockets.ts';
 import { statusText } from '../../../lib/clients/http.ts';
-import { escapeHtml } from '../../../lib/escape-html.ts';
 import { headerOf } from '../../../lib/header-of.ts';
-import { cookieOf, html, logDate } from '../../servers/http-server.ts';
+import { cookieOf, html, htmlTable, logDate } from '../../servers/http-server.ts';
 import { byHash, nextInTurn } from '../balancing.ts';
 import { isLoggedIn } from '../basic-auth.ts';
 import {
@@ -214,10 +213,9 @@ function statistics({ servers }: Balancer, asCsv: boolean): AppResponse {
     ]),
   ];
   if (asCsv) return httpResponse(200, `# ${rows.map((row) => `${row.join(',')}\n`).join('')}`);
-  const table = rows.map((row) => `<tr>${row.map((cell) => `<td>${escapeHtml(cell)}</td>`).join('')}</tr>\n`).join('');
   return html(
     200,
-    `<html><head><title>Statistics Report for HAProxy</title></head>\n<body><h1>Statistics Report for HAProxy</h1>\n<table>\n${table}</table></body></html>\n`,
+    `<html><head><title>Statistics Report for HAProxy</title></head>\n<body><h1>Statistics Report for HAProxy</h1>\n${htmlTable(rows)}</body></html>\n`,
   );
 }
 

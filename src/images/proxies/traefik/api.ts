@@ -1,8 +1,7 @@
 /** Traefik's API and dashboard. Simplified: they show the HTTP routers and services, and the dashboard is one table. */
 
 import { type AppResponse, httpResponse } from '../../../engine/runtime/sockets.ts';
-import { escapeHtml } from '../../../lib/escape-html.ts';
-import { html, json } from '../../servers/http-server.ts';
+import { html, htmlTable, json, page } from '../../servers/http-server.ts';
 import type { Routes } from './routes.ts';
 
 export const NOT_FOUND = httpResponse(404, '404 page not found\n', {
@@ -39,9 +38,5 @@ export function apiResponse(routes: Routes, path: string): AppResponse {
     ['Router', 'Rule', 'Service', 'Servers'],
     ...routers.map(({ name, rule, service }) => [name, rule, service, routes.services[service]?.urls.join(' ') ?? '']),
   ];
-  const table = rows.map((row) => `<tr>${row.map((cell) => `<td>${escapeHtml(cell)}</td>`).join('')}</tr>\n`).join('');
-  return html(
-    200,
-    `<!DOCTYPE html>\n<html>\n<head><title>Traefik</title></head>\n<body>\n<h1>Traefik dashboard</h1>\n<table>\n${table}</table>\n</body>\n</html>\n`,
-  );
+  return html(200, page('Traefik', ['<h1>Traefik dashboard</h1>', htmlTable(rows)]));
 }
