@@ -89,6 +89,7 @@ function processOf(
     },
     pace() {
       if (++rounds > MAX_ROUNDS || result.out.length > MAX_OUTPUT) throw new TooLongError();
+      return null;
     },
     follow(names) {
       result.follows = names;

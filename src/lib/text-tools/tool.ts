@@ -31,7 +31,7 @@ export interface ToolEnvironment {
   /** Opens the operands lazily, or else stdin. `onMissing` receives the `strerror` text. */
   open(operands: readonly string[], onMissing: (name: string, reason: string) => void): Iterable<ToolInput>;
   /** To be called in every round of a loop that may be long. */
-  pace(): Later<void> | null;
+  pace(): Promise<void> | null;
   /** Prints the data that is appended to these files, until the tool is interrupted. Some may not exist yet. */
   follow(names: readonly string[]): Later<void>;
 }

@@ -5,6 +5,7 @@
 
 import { signalNumber } from '../os/signals.ts';
 import type { HostContext, Process, Program } from '../process.ts';
+import { ownMachine } from './local-machine.ts';
 import { fail, note } from './tool-input.ts';
 
 export const DAEMON_PID = 871;
@@ -38,16 +39,16 @@ async function signalByName(process: Process, tool: string): Promise<number> {
   return why === null ? 0 : fail(process, tool, why);
 }
 
-function isRunning({ machines, name }: HostContext): boolean {
-  return machines?.find((machine) => machine.name === name)?.state().daemon === 'running';
+function isRunning(host: HostContext): boolean {
+  return ownMachine(host)?.state().daemon === 'running';
 }
 
 /** Sends a signal to the daemon. Returns the error, or null. */
-export function signalDaemon({ machines, name }: HostContext, signal: number): string | null {
-  const machine = machines?.find((one) => one.name === name);
-  if (!machine || !isRunning({ machines, name } as HostContext)) return `(${DAEMON_PID}) - No such process`;
+export function signalDaemon(host: HostContext, signal: number): string | null {
+  const machine = ownMachine(host);
+  if (!machine || !isRunning(host)) return `(${DAEMON_PID}) - No such process`;
   if (signal === 0) return null;
   if (signal === 1) return `swarmscope: ${NO_RELOAD}`;
   const kind = signal === 19 ? 'daemon-pause' : signal === 18 ? 'daemon-resume' : 'daemon-restart';
-  return machine.inject({ kind, machine: name });
+  return machine.inject({ kind, machine: host.name });
 }

@@ -3,6 +3,7 @@
 import { signalName } from '../os/signals.ts';
 import type { HostContext } from '../process.ts';
 import { DAEMON_PID, signalDaemon } from './daemon-signals.ts';
+import { ownMachine } from './local-machine.ts';
 
 interface HostProcess {
   pid: number;
@@ -47,7 +48,7 @@ export async function hostProcesses({ api }: HostContext): Promise<readonly Host
 export async function signalProcess(host: HostContext, pid: number, signal: number): Promise<string | null> {
   if (pid === DAEMON_PID) return signalDaemon(host, signal);
   const missing = `(${pid}) - No such process`;
-  const machine = host.machines?.find(({ name }) => name === host.name);
+  const machine = ownMachine(host);
   const target = machine && (await hostProcesses(host)).find((one) => one.pid === pid);
   if (!machine || !target) return missing;
   if (signal === 0) return null;

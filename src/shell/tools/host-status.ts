@@ -7,6 +7,7 @@
 import { formatDate } from '../../lib/text/date-format.ts';
 import { resolvePath } from '../os/paths.ts';
 import { hostProcesses } from './host-processes.ts';
+import { humanSize } from './ls.ts';
 import { type HostTool, type HostToolProcess, note } from './tool-input.ts';
 
 interface Row {
@@ -84,7 +85,7 @@ export const free: HostTool = async (process) => {
   const cache = Math.round(total * 0.2);
   const unit = options.has('b') ? 1 : options.has('m') ? MIB : options.has('g') ? GIB : KIB;
   const cell = (bytes: number): string =>
-    (options.has('h') ? human(bytes, 'i') : String(Math.floor(bytes / unit))).padStart(12);
+    (options.has('h') ? humanSize(bytes) + (bytes < KIB ? 'B' : 'i') : String(Math.floor(bytes / unit))).padStart(12);
   const row = (label: string, cells: number[]): string => `${label.padEnd(8)}${cells.map(cell).join('')}\n`;
   const head = `${' '.repeat(8)}${['total', 'used', 'free', 'shared', 'buff/cache', 'available'].map((word) => word.padStart(12)).join('')}\n`;
   process.stdout.write(
@@ -109,7 +110,7 @@ export const df: HostTool = async (process) => {
   if (missing !== undefined) return process.complain(`${missing}: No such file or directory`);
   const used = await layersBytes(process);
   const cell = (bytes: number): string =>
-    options.has('h') ? human(bytes, '') : String(Math.ceil(bytes / (options.has('m') ? MIB : KIB)));
+    options.has('h') ? humanSize(bytes) : String(Math.ceil(bytes / (options.has('m') ? MIB : KIB)));
   const disks: [string, number, number, string][] = [['/dev/sda1', DISK, used, '/']];
   if (options.operands.length === 0) disks.push(['tmpfs', 64 * MIB, 0, '/run']);
   const rows = disks.map(([name, size, taken, mount]) => [
@@ -141,18 +142,6 @@ export const df: HostTool = async (process) => {
 async function layersBytes({ host }: HostToolProcess): Promise<number> {
   const answer = await host.api.request({ method: 'GET', path: '/system/df' }).catch(() => null);
   return 2 * GIB + ((answer?.body as { LayersSize?: number } | null)?.LayersSize ?? 0);
-}
-
-function human(bytes: number, suffix: string): string {
-  const units = ['', 'K', 'M', 'G', 'T'];
-  let value = bytes;
-  let unit = 0;
-  while (value >= 1024 && unit < units.length - 1) {
-    value /= 1024;
-    unit++;
-  }
-  const text = value < 10 && unit > 0 ? (Math.ceil(value * 10) / 10).toFixed(1) : String(Math.ceil(value));
-  return `${text}${units[unit]}${unit > 0 || suffix === '' ? suffix : 'B'}`;
 }
 
 export const id: HostTool = async (process) => {

@@ -1,12 +1,16 @@
 /** Finds the machine that a shell runs on, or another machine by name or address. */
 import { addressInHostsFile } from '../os/hosts-file.ts';
-import type { Machine, Process } from '../process.ts';
+import type { HostContext, Machine, Process } from '../process.ts';
 import { fail } from './tool-input.ts';
+
+/** A standalone shell has none. */
+export function ownMachine(host: HostContext): Machine | undefined {
+  return host.machines?.find(({ name }) => name === host.name);
+}
 
 /** Returns the shell's own machine. For a standalone shell, it reports an error and returns null. */
 export function localMachine(process: Process, tool: string): Machine | null {
-  const { host } = process;
-  const machine = host.machines?.find(({ name }) => name === host.name);
+  const machine = ownMachine(process.host);
   if (!machine) fail(process, tool, 'Operation not permitted');
   return machine ?? null;
 }

@@ -1,10 +1,5 @@
-/**
- * The `openssl` commands that make and show keys and certificates. Messages follow OpenSSL 3.0.
- * Simplified: the files work only in the simulator (see `lib/tls/pem.ts`). Algorithms and key sizes have no effect, and
- * the only extension that counts is `subjectAltName`.
- */
-import { formatTimestamp } from '../../lib/clients/wget.ts';
 import { sha256 } from '../../lib/sha256.ts';
+import { formatDate } from '../../lib/text/date-format.ts';
 import { type Certificate, type CertificateRequest, readPem, writePem } from '../../lib/tls/pem.ts';
 import { whyUntrusted } from '../../lib/tls/verify.ts';
 import { LineReader, readAll } from '../os/line-reader.ts';
@@ -257,9 +252,7 @@ function show(call: Call, certificate: Certificate): void {
 
 /** `Jan  1 00:00:00 2026 GMT` */
 function dateOf(ms: number): string {
-  const [year, month, day, clock] = formatTimestamp(ms).split(/[- ]/);
-  const name = 'Jan Feb Mar Apr May Jun Jul Aug Sep Oct Nov Dec'.split(' ')[Number(month) - 1];
-  return `${name} ${day!.replace(/^0/, ' ')} ${clock} ${year} GMT`;
+  return formatDate(ms, '%b %e %T %Y GMT');
 }
 
 // ---- files and prompts

@@ -6,8 +6,8 @@
 
 import { TooCostlyError } from '../../../lib/regex/pattern.ts';
 import { type HostTool, type HostToolProcess, INTERRUPTED } from '../tool-input.ts';
-import { AwkMachine, AwkRunError } from './machine.ts';
-import { compileAwk } from './parser.ts';
+import { AwkMachine } from './machine.ts';
+import { AwkError, compileAwk } from './parser.ts';
 
 export const awk: HostTool = async (process) => {
   const options = process.parseOptions({
@@ -17,23 +17,21 @@ export const awk: HostTool = async (process) => {
     errorStatus: 2,
   });
   const operands = [...options.operands];
-  const source = sourceOf(process, options.values('f'), operands);
-  const compiled = compileAwk(source);
-  if (!compiled.ok) return process.complain(compiled.error.message, 2);
-  const machine = new AwkMachine(process, compiled.rules, compiled.functions, operands);
-  const separator = options.value('F');
-  if (separator !== null) machine.setVariable('FS', separator === 't' ? '\t' : unescapeText(separator));
-  for (const assignment of options.values('v')) {
-    const at = assignment.indexOf('=');
-    if (at < 1) return process.complain(`improper assignment: -v ${assignment}`, 2);
-    machine.setVariable(assignment.slice(0, at), unescapeText(assignment.slice(at + 1)));
-  }
   try {
+    const program = compileAwk(sourceOf(process, options.values('f'), operands));
+    const machine = new AwkMachine(process, program, operands);
+    const separator = options.value('F');
+    if (separator !== null) machine.setVariable('FS', separator === 't' ? '\t' : unescapeText(separator));
+    for (const assignment of options.values('v')) {
+      const at = assignment.indexOf('=');
+      if (at < 1) return process.complain(`improper assignment: -v ${assignment}`, 2);
+      machine.setVariable(assignment.slice(0, at), unescapeText(assignment.slice(at + 1)));
+    }
     const status = await machine.run();
     return process.signal.aborted ? INTERRUPTED : status;
   } catch (error) {
     if (error instanceof TooCostlyError) return process.complain('regular expression: memory exhausted', 2);
-    if (!(error instanceof AwkRunError)) throw error;
+    if (!(error instanceof AwkError)) throw error;
     return process.complain(error.message, 2);
   }
 };
@@ -51,7 +49,7 @@ function sourceOf(process: HostToolProcess, files: readonly string[], operands: 
   return files.map(read).join('\n');
 }
 
-export function unescapeText(text: string): string {
+function unescapeText(text: string): string {
   const escapes: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', '\\': '\\', '"': '"' };
   return text.replace(/\\(.)/gs, (all, char: string) => escapes[char] ?? all);
 }

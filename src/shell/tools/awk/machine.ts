@@ -7,9 +7,10 @@ import { whyNotWritable } from '../../os/memory-files.ts';
 import { resolvePath } from '../../os/paths.ts';
 import { Capture, FileOutput, TextInput } from '../../os/streams.ts';
 import type { InputStream, Process } from '../../process.ts';
-import { createPacer } from '../pacer.ts';
+import type { HostToolProcess } from '../tool-input.ts';
 import { callFunction } from './functions.ts';
-import type { AwkExpression, AwkFunction, AwkRedirection, AwkRule, AwkStatement } from './parser.ts';
+import type { AwkExpression, AwkFunction, AwkProgram, AwkRedirection, AwkRule, AwkStatement } from './parser.ts';
+import { AwkError } from './parser.ts';
 import {
   calculate,
   compareValues,
@@ -22,11 +23,6 @@ import {
   unset,
   type Value,
 } from './values.ts';
-
-/** A fatal runtime error. */
-export class AwkRunError extends Error {
-  override name = 'AwkRunError';
-}
 
 export type AwkArray = Map<string, Value>;
 
@@ -49,7 +45,7 @@ interface Frame {
 }
 
 export class AwkMachine {
-  readonly process: Process;
+  readonly process: HostToolProcess;
   readonly #rules: AwkRule[];
   readonly #functions: ReadonlyMap<string, AwkFunction>;
   readonly #variables = new Map<string, Value>([
@@ -68,7 +64,6 @@ export class AwkMachine {
     ['FILENAME', ''],
   ]);
   readonly #arrays = new Map<string, AwkArray>();
-  readonly #pace: () => Promise<void> | null;
   readonly #activeRanges = new Set<AwkRule>();
   readonly #outputs = new Map<string, Output>();
   readonly #inputs = new Map<string, LineReader>();
@@ -85,16 +80,10 @@ export class AwkMachine {
   /** `srand()` */
   seed = 1;
 
-  constructor(
-    process: Process,
-    rules: AwkRule[],
-    functions: ReadonlyMap<string, AwkFunction>,
-    operands: readonly string[],
-  ) {
+  constructor(process: HostToolProcess, { rules, functions }: AwkProgram, operands: readonly string[]) {
     this.process = process;
     this.#rules = rules;
     this.#functions = functions;
-    this.#pace = createPacer(process);
     this.#variables.set('ARGC', operands.length + 1);
     this.#arrays.set(
       'ARGV',
@@ -175,7 +164,7 @@ export class AwkMachine {
     for (;;) {
       this.#reader ??= this.#nextFile();
       if (!this.#reader) return null;
-      const record = await readRecord(this.#reader, this.text(this.#variables.get('RS')!));
+      const record = await readRecord(this.#reader, this.#setting('RS'));
       if (record !== null) return record;
       this.#reader = null;
     }
@@ -196,17 +185,17 @@ export class AwkMachine {
       const input = this.#openFile(name);
       this.#variables.set('FILENAME', name);
       this.#variables.set('FNR', 0);
-      if (input) return new LineReader(input, this.process.signal, this.#pace);
-      throw new AwkRunError(`cannot open ${name} (No such file or directory)`);
+      if (input) return new LineReader(input, this.process.signal, this.process.pace);
+      throw new AwkError(`cannot open ${name} (No such file or directory)`);
     }
     if (this.#readFile) return null;
     this.#readFile = true;
-    return new LineReader(this.process.stdin, this.process.signal, this.#pace);
+    return new LineReader(this.process.stdin, this.process.signal, this.process.pace);
   }
 
   #openFile(name: string): InputStream | null {
     if (name === '-' || name === '/dev/stdin') return this.process.stdin;
-    const text = this.process.host.files.read(resolvePath(this.process.cwd, name));
+    const text = this.process.files.read(name);
     return text === null ? null : new TextInput(text);
   }
 
@@ -230,10 +219,10 @@ export class AwkMachine {
     if (!reader) {
       const input = from === 'file' ? this.#openFile(name) : new TextInput(await this.#outputOf(name));
       if (!input) return undefined;
-      reader = new LineReader(input, this.process.signal, this.#pace);
+      reader = new LineReader(input, this.process.signal, this.process.pace);
       this.#inputs.set(key, reader);
     }
-    return readRecord(reader, this.text(this.#variables.get('RS')!));
+    return readRecord(reader, this.#setting('RS'));
   }
 
   /** Simplified: an input command runs to completion before its first line is read. */
@@ -253,13 +242,13 @@ export class AwkMachine {
 
   setRecord(text: string): void {
     this.#line = text;
-    this.#fields = this.split(text, this.text(this.#variables.get('FS')!));
+    this.#fields = this.split(text, this.#setting('FS'));
     this.#variables.set('NF', this.#fields.length);
   }
 
   /** Splits at whitespace, a character or a regular expression. */
   split(text: string, separator: string): string[] {
-    const byLines = this.text(this.#variables.get('RS')!) === '';
+    const byLines = this.#setting('RS') === '';
     if (separator === ' ') return text.match(/[^ \t\n]+/g) ?? [];
     if (text === '') return [];
     if (separator === '') return [...text];
@@ -271,8 +260,8 @@ export class AwkMachine {
 
   #setField(index: number, text: string): void {
     if (index === 0) return this.setRecord(text);
-    if (index < 0) throw new AwkRunError(`trying to access out of range field ${index}`);
-    if (index > MAX_FIELDS) throw new AwkRunError(`field ${index} exceeds implementation limit`);
+    if (index < 0) throw new AwkError(`trying to access out of range field ${index}`);
+    if (index > MAX_FIELDS) throw new AwkError(`field ${index} exceeds implementation limit`);
     while (this.#fields.length < index) this.#fields.push('');
     this.#fields[index - 1] = text;
     this.#join();
@@ -280,7 +269,7 @@ export class AwkMachine {
 
   #join(): void {
     this.#variables.set('NF', this.#fields.length);
-    this.#line = this.#fields.join(this.text(this.#variables.get('OFS')!));
+    this.#line = this.#fields.join(this.#setting('OFS'));
   }
 
   // --- statements -------------------------------------------------------------------------------------------------------
@@ -348,7 +337,7 @@ export class AwkMachine {
       if (flow === 'break') return null;
       if (flow && flow !== 'continue') return flow;
       if (next) await this.#execute(next);
-      await this.#pace();
+      await this.process.pace();
       if (this.process.signal.aborted || this.process.stdout.closed) return 'exit';
     }
     return null;
@@ -361,7 +350,7 @@ export class AwkMachine {
       const flow = await this.#execute(body);
       if (flow === 'break') return null;
       if (flow && flow !== 'continue') return flow;
-      await this.#pace();
+      await this.process.pace();
     }
     return null;
   }
@@ -376,7 +365,7 @@ export class AwkMachine {
     const text =
       statement.kind === 'printf'
         ? formatPrintf(textOf(values[0] ?? ''), values.slice(1))
-        : this.#printed(values) + this.text(this.#variables.get('ORS')!);
+        : this.#printed(values) + this.#setting('ORS');
     if (statement.to) (await this.#output(statement.to)).write(text);
     else this.process.stdout.write(text);
     return null;
@@ -384,9 +373,7 @@ export class AwkMachine {
 
   #printed(values: readonly Value[]): string {
     const format = textOf(this.#variables.get('OFMT')!);
-    return values.length === 0
-      ? this.#line
-      : values.map((value) => textOf(value, format)).join(this.text(this.#variables.get('OFS')!));
+    return values.length === 0 ? this.#line : values.map((value) => textOf(value, format)).join(this.#setting('OFS'));
   }
 
   async #output({ kind, target }: AwkRedirection): Promise<Output> {
@@ -413,7 +400,7 @@ export class AwkMachine {
     if (name === '/dev/stderr') return { write: (text) => stderr.write(text), close };
     const path = resolvePath(cwd, name);
     const reason = whyNotWritable(host.files, path);
-    if (reason) throw new AwkRunError(`cannot open "${name}" for output (${reason})`);
+    if (reason) throw new AwkError(`cannot open "${name}" for output (${reason})`);
     const output = new FileOutput(host.files, path, isAppending);
     return { write: (text) => output.write(text), close };
   }
@@ -431,6 +418,11 @@ export class AwkMachine {
 
   text(value: Value): string {
     return typeof value === 'number' ? textOf(value, textOf(this.#variables.get('CONVFMT')!)) : textOf(value);
+  }
+
+  /** Returns the text of a variable such as `FS`. */
+  #setting(name: string): string {
+    return this.text(this.#variables.get(name)!);
   }
 
   async #truth(expression: AwkExpression): Promise<boolean> {
@@ -463,7 +455,7 @@ export class AwkMachine {
   async #subscript(subscripts: AwkExpression[]): Promise<string> {
     const parts: string[] = [];
     for (const part of subscripts) parts.push(this.text(await this.evaluate(part)));
-    return parts.join(this.text(this.#variables.get('SUBSEP')!));
+    return parts.join(this.#setting('SUBSEP'));
   }
 
   async evaluate(expression: AwkExpression): Promise<Value> {
@@ -519,7 +511,7 @@ export class AwkMachine {
   }
 
   #field(index: number): Value {
-    if (index < 0) throw new AwkRunError(`trying to access out of range field ${index}`);
+    if (index < 0) throw new AwkError(`trying to access out of range field ${index}`);
     return index === 0
       ? fromInput(this.#line)
       : index <= this.#fields.length
@@ -551,11 +543,7 @@ export class AwkMachine {
       case ' ':
         return this.text(await this.evaluate(left)) + this.text(await this.evaluate(right));
       case 'SUBSEP':
-        return (
-          this.text(await this.evaluate(left)) +
-          this.text(this.#variables.get('SUBSEP')!) +
-          this.text(await this.evaluate(right))
-        );
+        return this.text(await this.evaluate(left)) + this.#setting('SUBSEP') + this.text(await this.evaluate(right));
       case '~':
       case '!~': {
         const text = this.text(await this.evaluate(left));
@@ -575,7 +563,7 @@ export class AwkMachine {
 
   #calculate(operator: string, a: number, b: number): number {
     if (b === 0 && (operator === '/' || operator === '%'))
-      throw new AwkRunError(operator === '/' ? 'division by zero' : 'division by zero in %');
+      throw new AwkError(operator === '/' ? 'division by zero' : 'division by zero in %');
     return calculate(operator, a, b);
   }
 
@@ -587,7 +575,7 @@ export class AwkMachine {
     const known = this.#regexes.get(source);
     if (known) return known;
     const result = posixPattern(source, { extended: true, escapes: true });
-    if (!result.ok) throw new AwkRunError(`regular expression compile failed (${result.error.message})\n${source}`);
+    if (!result.ok) throw new AwkError(`regular expression compile failed (${result.error.message})\n${source}`);
     if (this.#regexes.size > 100) this.#regexes.clear();
     this.#regexes.set(source, result.pattern);
     return result.pattern;
@@ -595,7 +583,7 @@ export class AwkMachine {
 
   /** Scalars are passed by value and arrays by reference. */
   async #callOwn(called: AwkFunction, name: string, args: readonly AwkExpression[]): Promise<Value> {
-    if (++this.#calls > MAX_CALLS) throw new AwkRunError(`function ${name}: call nesting too deep`);
+    if (++this.#calls > MAX_CALLS) throw new AwkError(`function ${name}: call nesting too deep`);
     const frame: Frame = { values: new Map(), arrays: new Map() };
     for (const [index, parameter] of called.parameters.entries()) {
       const argument = args[index];
@@ -609,7 +597,7 @@ export class AwkMachine {
     const outer = this.#frame;
     this.#frame = frame;
     this.#returned = unset;
-    await this.#pace();
+    await this.process.pace();
     const flow = await this.#block(called.body);
     this.#frame = outer;
     this.#calls--;
@@ -621,7 +609,7 @@ export class AwkMachine {
 }
 
 /** `exit` within a function. */
-class AwkExit extends AwkRunError {}
+class AwkExit extends AwkError {}
 
 /** Returns true if the function, or one that it calls, uses the parameter as an array. */
 function usesArray(called: AwkFunction, parameter: string, functions: ReadonlyMap<string, AwkFunction>): boolean {

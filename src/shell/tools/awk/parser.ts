@@ -1,6 +1,7 @@
 /** Reads an awk program into a tree. Source of the grammar: POSIX awk. */
 import { posixPattern } from '../../../lib/regex/compile.ts';
 import type { Pattern } from '../../../lib/regex/pattern.ts';
+import { controlCharacters } from '../../../lib/text/escapes.ts';
 
 export type AwkExpression =
   | { kind: 'number'; value: number }
@@ -55,16 +56,18 @@ export interface AwkRule {
   action: AwkStatement[] | null;
 }
 
-export type AwkProgram =
-  | { ok: true; rules: AwkRule[]; functions: ReadonlyMap<string, AwkFunction> }
-  | { ok: false; error: { kind: 'syntax'; message: string } };
+export interface AwkProgram {
+  rules: AwkRule[];
+  functions: ReadonlyMap<string, AwkFunction>;
+}
 
 interface Token {
   kind: 'number' | 'string' | 'regex' | 'name' | 'call' | 'keyword' | 'operator' | 'newline' | 'end';
   text: string;
 }
 
-class AwkSyntaxError extends Error {}
+/** A syntax error, or a fatal error of the running program. */
+export class AwkError extends Error {}
 
 /** The nesting limit for programs. */
 const MAX_DEPTH = 200;
@@ -83,27 +86,16 @@ const tokenPattern =
   /[ \t]+|\\\n|#[^\n]*|(\n)|(\d+\.?\d*(?:[eE][-+]?\d+)?|\.\d+)|"((?:\\[\s\S]|[^"\\])*)"|([A-Za-z_]\w*)|(&&|\|\||>>|\*\*=|[-+*/%^]=|[=!<>]=|\+\+|--|!~|\*\*|[-+*/%^!<>~?:=,;(){}[\]$|])/y;
 
 const stringEscapes: Readonly<Record<string, string>> = {
-  n: '\n',
-  t: '\t',
-  r: '\r',
+  ...controlCharacters('abfnrtv'),
   '"': '"',
   '\\': '\\',
   '/': '/',
-  a: '\x07',
-  b: '\b',
-  f: '\f',
-  v: '\v',
 };
 
-/** Compiles a program. */
+/** Compiles a program, or throws an `AwkError`. */
 export function compileAwk(source: string): AwkProgram {
-  try {
-    const parser = new AwkParser(tokenize(source));
-    return { ok: true, rules: parser.program(), functions: parser.functions };
-  } catch (error) {
-    if (!(error instanceof AwkSyntaxError)) throw error;
-    return { ok: false, error: { kind: 'syntax', message: error.message } };
-  }
+  const parser = new AwkParser(tokenize(source));
+  return { rules: parser.program(), functions: parser.functions };
 }
 
 function tokenize(source: string): Token[] {
@@ -116,14 +108,14 @@ function tokenize(source: string): Token[] {
     if (regex) {
       regex.lastIndex = at;
       const match = regex.exec(source);
-      if (!match) throw new AwkSyntaxError('unterminated regexp');
+      if (!match) throw new AwkError('unterminated regexp');
       tokens.push({ kind: 'regex', text: match[1]! });
       at = regex.lastIndex;
       continue;
     }
     tokenPattern.lastIndex = at;
     const match = tokenPattern.exec(source);
-    if (!match) throw new AwkSyntaxError(`syntax error near ${source.slice(at, at + 10)}`);
+    if (!match) throw new AwkError(`syntax error near ${source.slice(at, at + 10)}`);
     at = tokenPattern.lastIndex;
     const token = tokenOf(match, source[at]);
     if (token) tokens.push(token);
@@ -155,8 +147,7 @@ function expectsOperand(last: Token | undefined): boolean {
 class AwkParser {
   #tokens: Token[];
   #at = 0;
-  /** Inside `print a > b` and `for (x in a)`, some operators mean something else. */
-  #noIn = false;
+  /** Inside `print a > b`, the operator is a redirection. */
   #noGreater = false;
   #depth = 0;
   /** Functions that are called before they are defined. */
@@ -175,13 +166,18 @@ class AwkParser {
       else rules.push(this.#rule());
       this.#skipTerminators();
     }
-    for (const name of this.#called)
-      if (!this.functions.has(name)) throw new AwkSyntaxError(`function ${name} not defined`);
+    for (const name of this.#called) if (!this.functions.has(name)) throw new AwkError(`function ${name} not defined`);
     return rules;
   }
 
   #peek(ahead = 0): Token {
     return this.#tokens[Math.min(this.#at + ahead, this.#tokens.length - 1)]!;
+  }
+
+  #next(): Token {
+    const token = this.#peek();
+    this.#at++;
+    return token;
   }
 
   #is(text: string): boolean {
@@ -200,7 +196,7 @@ class AwkParser {
   }
 
   #fail(): never {
-    throw new AwkSyntaxError(`syntax error near ${this.#peek().text.trim() || 'end of line'}`);
+    throw new AwkError(`syntax error near ${this.#peek().text.trim() || 'end of line'}`);
   }
 
   #skipNewlines(): void {
@@ -220,8 +216,7 @@ class AwkParser {
     while (!this.#take(')')) {
       this.#skipNewlines();
       if (this.#peek().kind !== 'name') this.#fail();
-      parameters.push(this.#peek().text);
-      this.#at++;
+      parameters.push(this.#next().text);
       this.#take(',');
       this.#skipNewlines();
     }
@@ -238,7 +233,7 @@ class AwkParser {
     else if (this.#take('END')) pattern = 'END';
     else if (!this.#is('{')) {
       const from = this.#expression();
-      this.#skipNewlinesAfterComma();
+      if (this.#is(',') && this.#peek(1).kind === 'newline') this.#fail();
       const to = this.#take(',') ? this.#expression() : null;
       pattern = { from, to };
     }
@@ -247,10 +242,6 @@ class AwkParser {
       return { pattern, action: null };
     }
     return { pattern, action: this.#block() };
-  }
-
-  #skipNewlinesAfterComma(): void {
-    if (this.#is(',') && this.#peek(1).kind === 'newline') this.#fail();
   }
 
   #block(): AwkStatement[] {
@@ -265,37 +256,41 @@ class AwkParser {
     return body;
   }
 
-  #statement(): AwkStatement {
-    if (++this.#depth > MAX_DEPTH) throw new AwkSyntaxError('program too deeply nested');
-    const statement = this.#statementWithin();
+  /** Reads a part that may contain its own kind. */
+  #nested<Part>(read: () => Part): Part {
+    if (++this.#depth > MAX_DEPTH) throw new AwkError('program too deeply nested');
+    const part = read();
     this.#depth--;
-    return statement;
+    return part;
+  }
+
+  #statement(): AwkStatement {
+    return this.#nested(() => this.#statementWithin());
   }
 
   #statementWithin(): AwkStatement {
     this.#skipNewlines();
     if (this.#is('{')) return { kind: 'block', body: this.#block() };
     if (this.#take('if')) return this.#if();
-    if (this.#take('while')) {
-      this.#expect('(');
-      const test = this.#expression();
-      this.#expect(')');
-      return { kind: 'while', test, body: this.#body() };
-    }
+    if (this.#take('while')) return { kind: 'while', test: this.#test(), body: this.#body() };
     if (this.#take('for')) return this.#for();
     if (this.#take('do')) {
       const body = this.#body();
       this.#skipTerminators();
       this.#expect('while');
-      this.#expect('(');
-      const test = this.#expression();
-      this.#expect(')');
-      return { kind: 'do', test, body };
+      return { kind: 'do', test: this.#test(), body };
     }
     const simple = this.#simpleStatement();
-    if (!this.#is(';') && !this.#is('}') && this.#peek().kind !== 'newline' && this.#peek().kind !== 'end')
-      this.#fail();
+    if (!this.#atEndOfStatement()) this.#fail();
     return simple;
+  }
+
+  /** `(expression)` */
+  #test(): AwkExpression {
+    this.#expect('(');
+    const test = this.#expression();
+    this.#expect(')');
+    return test;
   }
 
   #body(): AwkStatement {
@@ -304,9 +299,7 @@ class AwkParser {
   }
 
   #if(): AwkStatement {
-    this.#expect('(');
-    const test = this.#expression();
-    this.#expect(')');
+    const test = this.#test();
     const yes = this.#body();
     const mark = this.#at;
     this.#skipTerminators();
@@ -339,8 +332,7 @@ class AwkParser {
       if (this.#take(kind)) return { kind, args: this.#printArguments(), to: this.#redirection() };
     if (this.#take('exit')) return { kind: 'exit', status: this.#atEndOfStatement() ? null : this.#expression() };
     if (this.#take('delete')) {
-      const array = this.#peek().text;
-      this.#at++;
+      const array = this.#next().text;
       return { kind: 'delete', array, subscripts: this.#take('[') ? this.#list(']') : null };
     }
     return { kind: 'expression', expression: this.#expression() };
@@ -408,10 +400,7 @@ class AwkParser {
   // Precedence, lowest first: assignment, ?:, ||, &&, in, ~, comparison, concatenation, sum, product, unary, power, ++, $, group.
 
   #expression(): AwkExpression {
-    if (++this.#depth > MAX_DEPTH) throw new AwkSyntaxError('program too deeply nested');
-    const expression = this.#assignment();
-    this.#depth--;
-    return expression;
+    return this.#nested(() => this.#assignment());
   }
 
   #assignment(): AwkExpression {
@@ -450,12 +439,7 @@ class AwkParser {
 
   #in(): AwkExpression {
     let left = this.#piped();
-    while (!this.#noIn && this.#is('in')) {
-      this.#at++;
-      const array = this.#peek().text;
-      this.#at++;
-      left = { kind: 'in', array, subscript: left };
-    }
+    while (this.#take('in')) left = { kind: 'in', array: this.#next().text, subscript: left };
     return left;
   }
 
@@ -498,7 +482,7 @@ class AwkParser {
   #startsOperand(): boolean {
     const token = this.#peek();
     if (['number', 'string', 'name', 'call', 'regex'].includes(token.kind)) return true;
-    return token.kind === 'operator' && ['$', '(', '!', '++', '--'].includes(token.text) && token.text !== '!';
+    return token.kind === 'operator' && ['$', '(', '++', '--'].includes(token.text);
   }
 
   #sum(): AwkExpression {
@@ -512,37 +496,33 @@ class AwkParser {
   }
 
   #nestedUnary(): AwkExpression {
-    if (++this.#depth > MAX_DEPTH) throw new AwkSyntaxError('program too deeply nested');
-    const operand = this.#unary();
-    this.#depth--;
-    return operand;
+    return this.#nested(() => this.#unary());
   }
 
   #power(): AwkExpression {
-    const left = this.#postfix();
+    const left = this.#preIncrement() ?? this.#postIncrement();
     if (!this.#take('^') && !this.#take('**')) return left;
     return { kind: 'binary', operator: '^', left, right: this.#nestedUnary() };
   }
 
-  #postfix(): AwkExpression {
-    for (const [text, by] of [
-      ['++', 1],
-      ['--', -1],
-    ] as const)
-      if (this.#take(text)) return { kind: 'increment', by, prefix: true, target: this.#primary() };
+  /** Takes `++` or `--`. */
+  #step(): 1 | -1 | null {
+    return this.#take('++') ? 1 : this.#take('--') ? -1 : null;
+  }
+
+  #preIncrement(): AwkExpression | null {
+    const by = this.#step();
+    return by && { kind: 'increment', by, prefix: true, target: this.#primary() };
+  }
+
+  #postIncrement(): AwkExpression {
     const target = this.#primary();
-    if (isAssignable(target))
-      for (const [text, by] of [
-        ['++', 1],
-        ['--', -1],
-      ] as const)
-        if (this.#take(text)) return { kind: 'increment', by, prefix: false, target };
-    return target;
+    const by = isAssignable(target) ? this.#step() : null;
+    return by ? { kind: 'increment', by, prefix: false, target } : target;
   }
 
   #primary(): AwkExpression {
-    const token = this.#peek();
-    this.#at++;
+    const token = this.#next();
     if (token.kind === 'keyword' && token.text === 'getline') {
       const target = this.#getlineTarget();
       if (!this.#take('<')) return { kind: 'getline', target, from: 'input', source: null };
@@ -563,17 +543,9 @@ class AwkParser {
   }
 
   #fieldIndex(): AwkExpression {
-    for (const [text, by] of [
-      ['++', 1],
-      ['--', -1],
-    ] as const)
-      if (this.#take(text)) return { kind: 'increment', by, prefix: true, target: this.#primary() };
     if (this.#take('-')) return { kind: 'unary', operator: '-', operand: this.#primary() };
-    if (this.#is('$')) {
-      this.#at++;
-      return { kind: 'field', index: this.#nestedUnary() };
-    }
-    return this.#primary();
+    if (this.#take('$')) return { kind: 'field', index: this.#nestedUnary() };
+    return this.#preIncrement() ?? this.#primary();
   }
 
   #group(): AwkExpression {
@@ -603,6 +575,6 @@ function isAssignable(expression: AwkExpression): boolean {
 
 function compileRegex(source: string): Pattern {
   const result = posixPattern(source.replaceAll('\\/', '/'), { extended: true, escapes: true });
-  if (!result.ok) throw new AwkSyntaxError(result.error.message);
+  if (!result.ok) throw new AwkError(result.error.message);
   return result.pattern;
 }

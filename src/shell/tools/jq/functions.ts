@@ -54,7 +54,7 @@ const conversions: ValueFunctions = {
   'tonumber/0': (value) => {
     if (typeof value === 'number') return value;
     const parsed = typeof value === 'string' ? parseJson(value) : null;
-    if (parsed && !parsed.ok) return raise(parsed.error.message);
+    if (parsed && !parsed.ok) return raise(parsed.message);
     return parsed && typeof parsed.value === 'number'
       ? parsed.value
       : raise(`${describe(value)} cannot be parsed as a number`);
@@ -62,7 +62,7 @@ const conversions: ValueFunctions = {
   'fromjson/0': (value) => {
     if (typeof value !== 'string') return raise(`${describe(value)} only strings can be parsed`);
     const parsed = parseJson(value);
-    return parsed.ok ? parsed.value : raise(parsed.error.message);
+    return parsed.ok ? parsed.value : raise(parsed.message);
   },
   'format/1': (value, name) =>
     typeof name === 'string' ? formatted(name, value) : raise(`${describe(name)} is not a valid format`),

@@ -1,4 +1,6 @@
 /** An incremental parser for a sequence of JSON texts, with jq's error messages. */
+
+import { type ParseResult, parsed, unparsable } from '../../../lib/go-template/parse-result.ts';
 import { JsonObject } from './json-object.ts';
 import type { Json } from './values.ts';
 
@@ -7,18 +9,13 @@ export class JsonTextError extends Error {
   override name = 'JsonTextError';
 }
 
-export type JsonParse = { ok: true; value: Json } | { ok: false; error: { kind: 'json'; message: string } };
-
-/** One value that is the whole text. */
-export function parseJson(text: string): JsonParse {
-  const fail = (message: string): JsonParse => ({
-    ok: false,
-    error: { kind: 'json', message: `${message} (while parsing '${text}')` },
-  });
+/** Reads one value that is the whole text. */
+export function parseJson(text: string): ParseResult<Json> {
+  const fail = (message: string): ParseResult<Json> => unparsable(`${message} (while parsing '${text}')`);
   try {
     const [value, ...more] = readAllJson(text);
     if (value === undefined) return fail('Expected JSON value');
-    return more.length > 0 ? fail('Unexpected extra JSON values') : { ok: true, value };
+    return more.length > 0 ? fail('Unexpected extra JSON values') : parsed(value);
   } catch (error) {
     if (!(error instanceof JsonTextError)) throw error;
     return fail(error.message);

@@ -55,8 +55,7 @@ export function textOf(value: Json): string {
 /** A value as the command prints it, without the line feed at its end. */
 export function writeJson(value: Json, options: WritingOptions): string {
   const pieces: string[] = [];
-  if (options.isColored) writeColored(value, options, pieces, 0);
-  else write(value, options, pieces, 0);
+  write(value, options, pieces, 0);
   return pieces.join('');
 }
 
@@ -71,23 +70,6 @@ function entriesOf(value: Json, { sortKeys }: WritingOptions): [string | null, J
   return sortKeys ? sortedNames(value).map((name) => [name, value.get(name)!]) : [...value];
 }
 
-function write(value: Json, options: WritingOptions, pieces: string[], depth: number): void {
-  if (!isArray(value) && !isObject(value)) return void pieces.push(simpleText(value, options));
-  if (depth > MAX_DEPTH) return void pieces.push(STRIPPED);
-  const [open, close] = isArray(value) ? '[]' : '{}';
-  const indent = options.indent ?? null;
-  const newline = indent === null ? '' : `\n${indent.repeat(depth + 1)}`;
-  let before = open! + newline;
-  for (const [name, each] of entriesOf(value, options)) {
-    pieces.push(before);
-    if (name !== null) pieces.push(stringText(name, options.asciiOnly), indent === null ? ':' : ': ');
-    write(each, options, pieces, depth + 1);
-    before = `,${newline}`;
-  }
-  if (before.startsWith(open!)) pieces.push(open! + close!);
-  else pieces.push(indent === null ? close! : `\n${indent.repeat(depth)}${close}`);
-}
-
 const RESET = '\x1b[0m';
 const NAME_COLOR = '\x1b[34;1m';
 const colors: Readonly<Record<string, string>> = {
@@ -99,13 +81,13 @@ const colors: Readonly<Record<string, string>> = {
   object: '\x1b[1;39m',
 };
 
-function writeColored(value: Json, options: WritingOptions, pieces: string[], depth: number): void {
-  const color = colors[typeOf(value)]!;
-  if (!isArray(value) && !isObject(value)) return void pieces.push(color, simpleText(value, options), RESET);
-  if (depth > MAX_DEPTH) return void pieces.push(color, STRIPPED, RESET);
+function write(value: Json, options: WritingOptions, pieces: string[], depth: number): void {
+  const [color, nameColor, reset] = options.isColored ? [colors[typeOf(value)]!, NAME_COLOR, RESET] : ['', '', ''];
+  if (!isArray(value) && !isObject(value)) return void pieces.push(color, simpleText(value, options), reset);
+  if (depth > MAX_DEPTH) return void pieces.push(color, STRIPPED, reset);
   const [open, close] = isArray(value) ? '[]' : '{}';
   const entries = entriesOf(value, options);
-  if (entries.length === 0) return void pieces.push(color, open! + close!, RESET);
+  if (entries.length === 0) return void pieces.push(color, open! + close!, reset);
   const indent = options.indent ?? null;
   const newline = indent === null ? '' : `\n${indent.repeat(depth + 1)}`;
   pieces.push(color, open!);
@@ -113,9 +95,9 @@ function writeColored(value: Json, options: WritingOptions, pieces: string[], de
     pieces.push(index === 0 ? newline : `${color},${newline}`);
     if (name !== null) {
       const colon = indent === null ? ':' : ': ';
-      pieces.push(RESET, NAME_COLOR, stringText(name, options.asciiOnly), RESET, color, colon, RESET);
+      pieces.push(reset, nameColor, stringText(name, options.asciiOnly), reset, color, colon, reset);
     }
-    writeColored(each, options, pieces, depth + 1);
+    write(each, options, pieces, depth + 1);
   });
-  pieces.push(color, indent === null ? '' : `\n${indent.repeat(depth)}`, color, close!, RESET);
+  pieces.push(color, indent === null ? '' : `\n${indent.repeat(depth)}`, color, close!, reset);
 }

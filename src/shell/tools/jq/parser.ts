@@ -546,7 +546,7 @@ class Parser {
     const quoted = `"${text.replaceAll('\n', '\\n').replaceAll('\t', '\\t')}"`;
     const parsed = parseJson(quoted);
     if (parsed.ok) return String(parsed.value);
-    this.#reportError(parsed.error.message, from);
+    this.#reportError(parsed.message, from);
     return '';
   }
 }
