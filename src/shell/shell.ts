@@ -13,7 +13,6 @@ import { runExitTrap, signalShell } from './interpreter/traps.ts';
 import { LineOutcome } from './line-outcome.ts';
 import { DeviceFiles } from './os/device-files.ts';
 import { signalNumbers } from './os/signals.ts';
-import { nowhere, TextInput } from './os/streams.ts';
 import { rest, Throttle } from './os/throttle.ts';
 import type { HostContext, InputStream, OutputStream, Program } from './process.ts';
 import { tools } from './tools/lazy-tools.ts';
@@ -139,7 +138,7 @@ export class Shell {
   /** Applies the redirections that `exec >file` made on earlier lines. */
   #applyExecRedirections(io: Io): void {
     for (const [number, descriptor] of this.#execRedirections)
-      Object.assign(io, withDescriptor(io, number, descriptor, { input: new TextInput(''), output: nowhere }));
+      Object.assign(io, withDescriptor(io, number, descriptor));
   }
 
   #saveExecRedirections(io: Io): void {

@@ -61,10 +61,7 @@ export const source: Builtin = async (call) => {
   const text = isInput
     ? await readAll(call.io.stdin, call.io.signal)
     : services.host.files.read(resolvePath(state.cwd, name));
-  if (text === null) {
-    call.io.stderr.write(`${call.shell.errorPrefix}: ${name}: No such file or directory\n`);
-    return 1;
-  }
+  if (text === null) return call.shell.complain(call.io, `${name}: No such file or directory`);
   const outer = state.parameters;
   if (parameters.length > 0) state.parameters = parameters;
   state.lastStatus = 0;

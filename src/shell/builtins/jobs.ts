@@ -4,21 +4,16 @@ import type { Builtin, BuiltinCall } from '../interpreter/builtin.ts';
 import { waitInForeground } from '../interpreter/job-control.ts';
 import { FIRST_PID, type Job, stateOf } from '../interpreter/jobs.ts';
 import { signalShell } from '../interpreter/traps.ts';
-import { INTERRUPTED } from '../os/exit-status.ts';
+import { INTERRUPTED, NOT_FOUND, STOPPED } from '../os/exit-status.ts';
 import { signalList, signalName, signalNumber } from '../os/signals.ts';
 import { signalProcess } from '../tools/host-processes.ts';
 import { builtinOptions, reportError } from './builtin-support.ts';
 
-const NOT_FOUND = 127;
-
 const tableOf = ({ shell }: BuiltinCall) => shell.services.jobs;
 
 /** Resolves a job specification. `fg 1` means `%1`. */
-function jobOf(call: BuiltinCall, spec: string | undefined): Job | null {
-  const found = tableOf(call).find(
-    spec === undefined ? '%%' : /^\d+$/.test(spec) ? `%${spec}` : spec.startsWith('%') ? spec : `%${spec}`,
-  );
-  return found ?? null;
+function jobOf(call: BuiltinCall, spec: string | undefined): Job | undefined {
+  return tableOf(call).find(spec?.startsWith('%') ? spec : `%${spec ?? '%'}`);
 }
 
 export const jobs: Builtin = (call) => {
@@ -118,7 +113,7 @@ async function waitFor(call: BuiltinCall, spec: string): Promise<number | null> 
   for (;;) {
     const event = await table.wait(job, call.io.signal);
     if (event.kind === 'interrupted') return null;
-    if (event.kind === 'stopped') return 148;
+    if (event.kind === 'stopped') return STOPPED;
     table.forget(job);
     return event.status;
   }

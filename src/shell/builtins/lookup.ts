@@ -3,24 +3,10 @@ import type { Builtin, BuiltinCall } from '../interpreter/builtin.ts';
 import { scriptOnPath } from '../interpreter/invocation.ts';
 import { builtinOptions, reportError } from './builtin-support.ts';
 
-/** Commands that are files on a real host; the other builtins exist only in the shell. */
-const files = new Set([
-  'bash',
-  'env',
-  'printenv',
-  'sh',
-  'sudo',
-  'timeout',
-  'watch',
-  'which',
-  'xargs',
-  'true',
-  'false',
-  'test',
-  '[',
-  'pwd',
-]);
+/** Our builtins that are not builtins of bash. */
 const onlyFiles = new Set(['bash', 'env', 'printenv', 'sh', 'sudo', 'timeout', 'watch', 'which', 'xargs']);
+/** Commands that are files on a real host; the other builtins exist only in the shell. */
+const files = new Set([...onlyFiles, 'true', 'false', 'test', '[', 'pwd']);
 /** Our tools that are builtins in bash. */
 const alsoBuiltIn = new Set(['echo', 'printf', 'kill', 'pwd', 'true', 'false', 'test', '[']);
 const keywords = new Set(

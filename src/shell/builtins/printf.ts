@@ -1,7 +1,7 @@
 /** `printf`: with `-v` into a variable, else to the output. */
 
 import { formatArguments } from '../../lib/text-tools/printf.ts';
-import { assignElement, assignText } from '../interpreter/assignments.ts';
+import { assignTo } from '../interpreter/assignments.ts';
 import type { Builtin } from '../interpreter/builtin.ts';
 import { reportError } from './builtin-support.ts';
 
@@ -22,11 +22,6 @@ export const printfBuiltin: Builtin = async (call) => {
   const { text, errors } = formatArguments(format, args, call.shell.services.host.clock.now());
   for (const error of errors) reportError(call, error);
   if (target === null) call.io.stdout.write(text);
-  else {
-    const element = /^(\w+)\[(.+)\]$/s.exec(target);
-    const scope = call.shell.scope(call.io);
-    if (element) await assignElement(element[1]!, element[2]!, text, false, scope);
-    else await assignText(target, text, false, scope);
-  }
+  else await assignTo(target, text, call.shell.scope(call.io));
   return errors.length > 0 ? 1 : 0;
 };

@@ -3,7 +3,7 @@
  * Source: bash(1), SHELL BUILTIN COMMANDS.
  */
 
-import { assignElement, assignText } from '../interpreter/assignments.ts';
+import { assignTo } from '../interpreter/assignments.ts';
 import type { Builtin, BuiltinCall } from '../interpreter/builtin.ts';
 import { descriptorOf } from '../interpreter/io.ts';
 import { CancelSource } from '../os/cancel.ts';
@@ -141,11 +141,8 @@ async function store(
   }
   const values =
     names.length === 0 || exact ? [chars.map(({ char }) => char).join('')] : splitInto(chars, names.length, separators);
-  for (const [index, name] of (names.length === 0 ? ['REPLY'] : names).entries()) {
-    const element = /^(\w+)\[(.+)\]$/.exec(name);
-    if (element) await assignElement(element[1]!, element[2]!, values[index] ?? '', false, scope);
-    else await assignText(name, values[index] ?? '', false, scope);
-  }
+  for (const [index, name] of (names.length === 0 ? ['REPLY'] : names).entries())
+    await assignTo(name, values[index] ?? '', scope);
 }
 
 interface ReadChar {

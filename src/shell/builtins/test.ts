@@ -5,14 +5,15 @@ import { binaryOperators, testBinary, testUnary, unaryOperators } from '../inter
 import { testScope } from '../interpreter/test-scope.ts';
 import { reportError } from './builtin-support.ts';
 
-type Answer = boolean | { message: string };
+/** A string is the error. */
+type Answer = boolean | string;
 
 export const test: Builtin = (call) => {
   const args = [...call.args];
   if (call.name === '[' && args.pop() !== ']') return reportError(call, "missing `]'", 2);
   const answer = ask(args, call);
   if (typeof answer === 'boolean') return answer ? 0 : 1;
-  return reportError(call, answer.message, 2);
+  return reportError(call, answer, 2);
 };
 
 function ask(args: string[], call: BuiltinCall): Answer {
@@ -22,11 +23,9 @@ function ask(args: string[], call: BuiltinCall): Answer {
   if (args.length === 1) return first !== '';
   if (args.length === 2) {
     if (first === '!') return second === '';
-    return unaryOperators.has(first)
-      ? testUnary(first, second, scope)
-      : { message: `${first}: unary operator expected` };
+    return unaryOperators.has(first) ? testUnary(first, second, scope) : `${first}: unary operator expected`;
   }
-  if (args.length === 3 && binaryOperators.has(second)) return binaryAnswer(first, second, third, scope);
+  if (args.length === 3 && binaryOperators.has(second)) return testBinary(first, second, third, scope);
   if (first === '!') return negate(ask(args.slice(1), call));
   const or = args.lastIndexOf('-o');
   if (or > 0 && or < args.length - 1)
@@ -35,12 +34,7 @@ function ask(args: string[], call: BuiltinCall): Answer {
   if (and > 0 && and < args.length - 1)
     return combine(ask(args.slice(0, and), call), ask(args.slice(and + 1), call), true);
   if (first === '(' && args.at(-1) === ')') return ask(args.slice(1, -1), call);
-  return { message: args.length === 3 ? `${second}: binary operator expected` : 'too many arguments' };
-}
-
-function binaryAnswer(left: string, operator: string, right: string, scope: Parameters<typeof testBinary>[3]): Answer {
-  const answer = testBinary(left, operator, right, scope);
-  return typeof answer === 'string' ? { message: answer } : answer;
+  return args.length === 3 ? `${second}: binary operator expected` : 'too many arguments';
 }
 
 function negate(answer: Answer): Answer {

@@ -7,7 +7,7 @@ import { assign, assignText } from '../interpreter/assignments.ts';
 import type { Builtin, BuiltinCall } from '../interpreter/builtin.ts';
 import { arithmeticValue, parameterScope } from '../interpreter/expansion.ts';
 import { declaration, keyFor } from '../interpreter/parameters.ts';
-import type { ShellOptions } from '../interpreter/shell-state.ts';
+import { optionLetters, type ShellOptions } from '../interpreter/shell-state.ts';
 import { createVariable, makeArray, type Variable } from '../interpreter/variables.ts';
 import { builtinOptions, printError, reportError } from './builtin-support.ts';
 
@@ -194,19 +194,6 @@ export const letBuiltin: Builtin = async (call) => {
   return value === 0n ? 1 : 0;
 };
 
-const optionLetters: Readonly<Record<string, keyof ShellOptions>> = {
-  a: 'allexport',
-  e: 'errexit',
-  f: 'noglob',
-  m: 'monitor',
-  n: 'noexec',
-  u: 'nounset',
-  v: 'verbose',
-  x: 'xtrace',
-  C: 'noclobber',
-  E: 'errtrace',
-  T: 'functrace',
-};
 /** Bash's options that have no effect here. */
 const idleLetters = 'bhkptBHP';
 const idleNames = new Set([

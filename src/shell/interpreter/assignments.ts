@@ -12,7 +12,7 @@ import {
   expandWords,
   parameterScope,
 } from './expansion.ts';
-import { keyFor } from './parameters.ts';
+import { elementAt, keyFor } from './parameters.ts';
 import { createVariable, makeArray, nextIndex } from './variables.ts';
 
 /** Performs an assignment and returns the assigned text for `set -x`. Fails if the variable is read-only. */
@@ -29,6 +29,12 @@ export async function assign(assignment: Assignment, scope: ExpansionScope): Pro
   return text;
 }
 
+/** Assigns to `name` or `name[subscript]`, as `read` and `printf -v` do. */
+export function assignTo(target: string, text: string, scope: ExpansionScope): Promise<void> {
+  const [, name, subscript = ''] = /^(\w+)\[(.+)\]$/.exec(target) ?? [];
+  return name ? assignElement(name, subscript, text, false, scope) : assignText(target, text, false, scope);
+}
+
 /** `name=text` or `name+=text`. */
 export async function assignText(name: string, text: string, isAdded: boolean, scope: ExpansionScope): Promise<void> {
   const { state } = scope;
@@ -43,7 +49,7 @@ export async function assignText(name: string, text: string, isAdded: boolean, s
 }
 
 /** `name[subscript]=text` */
-export async function assignElement(
+async function assignElement(
   name: string,
   subscript: string,
   text: string,
@@ -54,7 +60,7 @@ export async function assignElement(
   const variable = state.variable(name);
   if (subscript === '') return scope.fail(`${name}[]: bad array subscript`);
   const key = await keyFor(variable, name, subscript, parameterScope(scope));
-  const old = variable?.elements ? variable.elements.get(key) : key === '0' ? variable?.value : undefined;
+  const old = elementAt(variable, key);
   const value = variable?.integer
     ? String(await arithmeticValue(isAdded ? `${old || '0'} + (${text || '0'})` : text, scope))
     : isAdded

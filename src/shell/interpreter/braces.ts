@@ -5,19 +5,10 @@ import { parse } from 'unbash';
 /** The limit on the number of resulting words. Bash would run out of memory instead. */
 const MAX_WORDS = 200_000;
 
-export type Braces = { ok: true; words: Word[] } | { ok: false; error: { kind: 'too-many'; message: string } };
-
-/** Expands a word's braces. The results are printed and parsed again. */
-export function expandBraces(word: Word): Braces {
-  if (!word.parts?.some((part) => part.type === 'BraceExpansion')) return { ok: true, words: [word] };
-  const counter = { left: MAX_WORDS };
-  const texts = alternativesOf(word, counter);
-  if (texts === null)
-    return {
-      ok: false,
-      error: { kind: 'too-many', message: `brace expansion: cannot allocate memory for ${word.text.slice(0, 40)}` },
-    };
-  return { ok: true, words: texts.map(wordOf) };
+/** Expands a word's braces. The results are printed and parsed again. Returns null if there would be too many. */
+export function expandBraces(word: Word): Word[] | null {
+  if (!word.parts?.some((part) => part.type === 'BraceExpansion')) return [word];
+  return alternativesOf(word, { left: MAX_WORDS })?.map(wordOf) ?? null;
 }
 
 /** Most results are plain; those with quotes or expansions are parsed. */

@@ -62,8 +62,8 @@ export async function expandWords(words: readonly Word[], scope: ExpansionScope)
       continue;
     }
     const braces = expandBraces(word);
-    if (!braces.ok) return scope.fail(braces.error.message);
-    for (const single of braces.words) {
+    if (!braces) return scope.fail(`brace expansion: cannot allocate memory for ${word.text.slice(0, 40)}`);
+    for (const single of braces) {
       const fields = splitFields(await fragmentsOf(single, scope), scope.state.get('IFS') ?? ' \t\n');
       for (const field of fields) {
         checked(field.text, scope);
@@ -189,8 +189,7 @@ function withTilde(source: string, value: string, state: ShellState): Fragment[]
       found[1] ?? ''
     ];
   // A backslash in the source escapes the next character.
-  if (!found || home === undefined || home === null)
-    return value === source ? [{ kind: 'plain', text: value }] : escapedFragments(source, value);
+  if (!found || home === undefined || home === null) return literalFragments(source, value);
   return [
     { kind: 'quoted', text: home },
     { kind: 'plain', text: value.slice(found[0].length) },
@@ -198,14 +197,14 @@ function withTilde(source: string, value: string, state: ShellState): Fragment[]
 }
 
 /** Escaped characters count as quoted. */
-function escapedFragments(source: string, value: string): Fragment[] {
-  return [{ kind: source.includes('\\') ? 'quoted' : 'plain', text: value }];
+function literalFragments(source: string, value: string): Fragment[] {
+  return [{ kind: value !== source && source.includes('\\') ? 'quoted' : 'plain', text: value }];
 }
 
 async function fragmentsOfPart(part: WordPart, scope: ExpansionScope): Promise<Fragment[]> {
   switch (part.type) {
     case 'Literal':
-      return part.value === part.text ? [{ kind: 'plain', text: part.value }] : escapedFragments(part.text, part.value);
+      return literalFragments(part.text, part.value);
     case 'SingleQuoted':
     case 'AnsiCQuoted':
       return [{ kind: 'empty' }, { kind: 'quoted', text: part.value }];

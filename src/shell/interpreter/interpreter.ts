@@ -136,16 +136,10 @@ export class Interpreter {
   /** Runs source text: a line of the terminal, a script, what `eval` is given. */
   async runSource(source: string, io: Io): Promise<number> {
     const parsed = parseShell(source);
-    if (!parsed.ok) {
-      io.stderr.write(`${this.errorPrefix}: ${parsed.error.message}\n`);
-      return this.setStatus(2);
-    }
+    if (!parsed.ok) return this.setStatus(this.complain(io, parsed.error.message, 2));
     if (this.state.options.verbose) io.stderr.write(source.endsWith('\n') ? source : `${source}\n`);
-    if (this.at.nesting >= MAX_SOURCE_DEPTH) {
-      io.stderr.write(`${this.errorPrefix}: eval: maximum eval nesting level exceeded (${MAX_SOURCE_DEPTH})\n`);
-      this.unwind({ kind: 'interrupt' });
-      return this.setStatus(1);
-    }
+    if (this.at.nesting >= MAX_SOURCE_DEPTH)
+      return this.abandonLine(io, `eval: maximum eval nesting level exceeded (${MAX_SOURCE_DEPTH})`);
     const [outer, position] = [this.at.source, this.at.offset];
     this.at.source = source;
     this.at.nesting++;
@@ -260,13 +254,21 @@ export class Interpreter {
 
   get lineNumber(): number {
     let line = 1;
-    for (
-      let at = this.at.source.indexOf('\n');
-      at >= 0 && at < this.at.offset;
-      at = this.at.source.indexOf('\n', at + 1)
-    )
-      line++;
+    const { source, offset } = this.at;
+    for (let at = source.indexOf('\n'); at >= 0 && at < offset; at = source.indexOf('\n', at + 1)) line++;
     return line;
+  }
+
+  /** Writes one of the shell's own errors, and returns the status. */
+  complain(io: Io, message: string, status = 1): number {
+    io.stderr.write(`${this.errorPrefix}: ${message}\n`);
+    return status;
+  }
+
+  /** Complains, and skips the rest of the command line. */
+  abandonLine(io: Io, message: string, status = 1): number {
+    this.unwind({ kind: 'interrupt' });
+    return this.setStatus(this.complain(io, message, status));
   }
 
   /** Statements one after the other, until something unwinds. */
@@ -310,7 +312,7 @@ export class Interpreter {
     } catch (error) {
       if (!(error instanceof ExpansionError || error instanceof TooCostlyError || error instanceof RangeError))
         throw error;
-      io.stderr.write(`${this.errorPrefix}: ${reasonOf(error)}\n`);
+      this.complain(io, reasonOf(error));
       this.unwind(this.isMain || this.services.jobs.isInteractive ? { kind: 'interrupt' } : { kind: 'exit' });
       return this.setStatus(1);
     }

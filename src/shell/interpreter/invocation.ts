@@ -83,11 +83,8 @@ async function callFunction(
   args: string[],
   io: Io,
 ): Promise<number> {
-  if (shell.at.functionDepth >= MAX_FUNCTION_DEPTH) {
-    io.stderr.write(`${shell.errorPrefix}: ${name}: maximum function nesting level exceeded (${MAX_FUNCTION_DEPTH})\n`);
-    shell.unwind({ kind: 'interrupt' });
-    return shell.setStatus(1);
-  }
+  if (shell.at.functionDepth >= MAX_FUNCTION_DEPTH)
+    return shell.abandonLine(io, `${name}: maximum function nesting level exceeded (${MAX_FUNCTION_DEPTH})`);
   const { state } = shell;
   const caller = state.parameters;
   const [source, position, loops] = [shell.at.source, shell.at.offset, shell.at.loopDepth];
@@ -172,25 +169,23 @@ export function scriptOnPath({ state, services }: Interpreter, name: string): st
 
 /** Runs a script by its path, or reports that the command was not found. */
 async function runFile(shell: Interpreter, name: string, args: string[], io: Io): Promise<number> {
+  const { files } = shell.services.host;
   const path = name.includes('/') ? resolvePath(shell.state.cwd, name) : scriptOnPath(shell, name);
   if (path === null) {
     if (shell.state.functions.has('command_not_found_handle'))
       return shell.runArguments(['command_not_found_handle', name, ...args], io);
-    const note = missingCommandNote(shell.services.host.files, name);
+    const note = missingCommandNote(files, name);
     io.stderr.write(note ?? `${shell.errorPrefix}: ${name}: command not found\n`);
     return NOT_FOUND;
   }
   const installed = /^\/(usr\/)?(local\/)?s?bin\/([^/]+)$/.exec(path)?.[3];
   if (installed && (shell.services.programs.has(installed) || shell.services.builtins.has(installed)))
     return shell.runArguments([installed, ...args], io, true);
-  const text = shell.services.host.files.read(path);
-  if (text === null && installed && name.includes('/') && missingCommandNote(shell.services.host.files, installed))
+  const text = files.read(path);
+  if (text === null && installed && name.includes('/') && missingCommandNote(files, installed))
     return runFile(shell, installed, args, io);
-  if (text === null) {
-    const directory = shell.services.host.files.isDirectory(path);
-    io.stderr.write(`${shell.errorPrefix}: ${name}: ${directory ? 'Is a directory' : 'No such file or directory'}\n`);
-    return directory ? NOT_EXECUTABLE : NOT_FOUND;
-  }
+  if (text === null && files.isDirectory(path)) return shell.complain(io, `${name}: Is a directory`, NOT_EXECUTABLE);
+  if (text === null) return shell.complain(io, `${name}: No such file or directory`, NOT_FOUND);
   // Simplified: files have no permission bits, so every script may be run.
   return shell.runArguments([/^#!.*\bsh\b/.test(text) ? 'sh' : 'bash', path, ...args], io, true);
 }

@@ -1,5 +1,6 @@
 /** A command's streams and its interrupt signal. Redirections and pipes create a modified copy. */
 import type { CancelSignal } from '../../protocol/api.ts';
+import { nowhere, TextInput } from '../os/streams.ts';
 import type { InputStream, OutputStream } from '../process.ts';
 
 /** A file descriptor. `exec 3<file` gives it an input and `exec 3>file` an output. With neither, it is closed. */
@@ -31,10 +32,10 @@ export function descriptorOf(io: Io, number: number): Descriptor | undefined {
 }
 
 /** Returns a copy with one descriptor replaced. */
-export function withDescriptor(io: Io, number: number, descriptor: Descriptor, closed: Required<Descriptor>): Io {
-  if (number === 0) return { ...io, stdin: descriptor.input ?? closed.input };
-  if (number === 1) return { ...io, stdout: descriptor.output ?? closed.output };
-  if (number === 2) return { ...io, stderr: descriptor.output ?? closed.output };
+export function withDescriptor(io: Io, number: number, descriptor: Descriptor): Io {
+  if (number === 0) return { ...io, stdin: descriptor.input ?? new TextInput('') };
+  if (number === 1) return { ...io, stdout: descriptor.output ?? nowhere };
+  if (number === 2) return { ...io, stderr: descriptor.output ?? nowhere };
   const others = new Map(io.others);
   if (descriptor.input || descriptor.output) others.set(number, descriptor);
   else others.delete(number);

@@ -32,13 +32,13 @@ interface ResolvedParameter {
   /** The name to use in error messages. */
   label: string;
   values: string[];
-  list: '@' | '*' | null;
+  list?: '@' | '*';
   /** The setter for `:=`. */
-  assign: ((value: string) => Promise<boolean>) | null;
+  assign?: (value: string) => Promise<boolean>;
   /** Subscripts of the values, where it is an array. */
-  keys: string[] | null;
+  keys?: string[];
   /** The variable behind it, if there is one. */
-  variable: Variable | null;
+  variable?: Variable | null;
 }
 
 /** Expands a parameter to fragments. */
@@ -59,7 +59,7 @@ export async function expandParameter(
     part.prefix === '!' ? await indirect(part, scope) : await resolveParameter(part.parameter, part.index, scope);
   if (part.prefix === '#') return single(await lengthOf(resolved, scope), isQuoted);
   if (operation?.type === 'Default') return expandDefault(resolved, operation, isQuoted, scope);
-  if (resolved.values.length === 0 && resolved.list === null && scope.state.options.nounset)
+  if (resolved.values.length === 0 && !resolved.list && scope.state.options.nounset)
     return scope.fail(`${resolved.label}: unbound variable`);
   if (!operation) return fragmentsOfParameter(resolved, resolved.values, isQuoted, scope);
   return fragmentsOfParameter(resolved, await operate(resolved, operation, part, scope), isQuoted, scope);
@@ -115,16 +115,13 @@ async function resolveSubscript(
   scope: ParameterScope,
 ): Promise<ResolvedParameter> {
   const { state } = scope;
-  if (name === '@' || name === '*')
-    return { label: name, values: state.parameters, list: name, assign: null, keys: null, variable: null };
+  if (name === '@' || name === '*') return { label: name, values: state.parameters, list: name };
   if (subscript === undefined) {
     const value = parameterValue(name, state, scope.info);
     return {
       label: name,
       values: value === undefined ? [] : [value],
-      list: null,
       assign: async (text) => state.set(name, text),
-      keys: null,
       variable: state.variable(name) ?? null,
     };
   }
@@ -134,7 +131,6 @@ async function resolveSubscript(
       label: `${name}[${subscript}]`,
       values: variable ? valuesOf(variable) : [],
       list: subscript,
-      assign: null,
       keys: variable ? keysOf(variable) : [],
       variable,
     };
@@ -143,9 +139,7 @@ async function resolveSubscript(
   return {
     label: `${name}[${subscript}]`,
     values: value === undefined ? [] : [value],
-    list: null,
     assign: async (text) => state.setElement(name, key, text),
-    keys: null,
     variable,
   };
 }
@@ -159,7 +153,7 @@ function arrayVariable(name: string, state: ShellState): Variable | null {
   return { ...createVariable(), elements: new Map(own.map((value, index) => [String(index), value])) };
 }
 
-function elementAt(variable: Variable | null | undefined, key: string): string | undefined {
+export function elementAt(variable: Variable | null | undefined, key: string): string | undefined {
   if (!variable) return undefined;
   return variable.elements ? variable.elements.get(key) : key === '0' ? variable.value : undefined;
 }
@@ -198,14 +192,7 @@ export async function setElement(
 async function indirect(part: ParameterExpansionPart, scope: ParameterScope): Promise<ResolvedParameter> {
   const reference = scope.state.variables.get(part.parameter);
   if (reference?.isReference)
-    return {
-      label: part.parameter,
-      values: reference.value === undefined ? [] : [reference.value],
-      list: null,
-      assign: null,
-      keys: null,
-      variable: null,
-    };
+    return { label: part.parameter, values: reference.value === undefined ? [] : [reference.value] };
   const resolved = await resolveParameter(part.parameter, part.index, scope);
   const [name] = resolved.values;
   if (name === undefined || name === '') return scope.fail(`${part.parameter}: invalid indirect expansion`);
@@ -359,8 +346,7 @@ async function sliceOf(
   const length = operation.length
     ? Number(await scope.arithmetic(textOf(await scope.fragments(operation.length))))
     : undefined;
-  if (resolved.list === null)
-    return resolved.values.map((value) => sliceText(value, offset, length, resolved.label, scope));
+  if (!resolved.list) return resolved.values.map((value) => sliceText(value, offset, length, resolved.label, scope));
   if (length !== undefined && length < 0) return scope.fail(`${length}: substring expression < 0`);
   if (!resolved.keys) {
     // Positions count from `$0` on.

@@ -1,8 +1,7 @@
 /** Applies redirections to one command, or with `exec` to all later commands. */
 import type { Redirection } from 'unbash';
-import { nowhere, TextInput } from '../os/streams.ts';
 import type { Interpreter } from './interpreter.ts';
-import { type Descriptor, type Io, withDescriptor } from './io.ts';
+import { type Descriptor, descriptorOf, type Io, withDescriptor } from './io.ts';
 import { openRedirections } from './redirection.ts';
 
 /** Runs a command with these redirections. Returns 1 if one cannot be opened. */
@@ -14,10 +13,7 @@ export async function redirected(
 ): Promise<number> {
   if (redirects.length === 0) return run(io);
   const opened = await openRedirections(redirects, io, shell.scope(io));
-  if (!opened.ok) {
-    io.stderr.write(`${shell.errorPrefix}: ${opened.error.message}\n`);
-    return 1;
-  }
+  if (typeof opened === 'string') return shell.complain(io, opened);
   const before = shell.processes.length;
   const status = await run(opened.io);
   shell.endProcesses(before);
@@ -34,18 +30,13 @@ export async function redirectPermanently(
   io: Io,
 ): Promise<number> {
   const opened = await openRedirections(redirects, io, shell.scope(io));
-  if (!opened.ok) {
-    io.stderr.write(`${shell.errorPrefix}: ${opened.error.message}\n`);
-    return 1;
-  }
-  const { stdin, stdout, stderr, others } = opened.io;
-  const now: Record<number, Descriptor> = { 0: { input: stdin }, 1: { output: stdout }, 2: { output: stderr } };
-  for (const number of opened.numbers) keepDescriptor(io, number, now[number] ?? others?.get(number) ?? {});
+  if (typeof opened === 'string') return shell.complain(io, opened);
+  for (const number of opened.numbers) keepDescriptor(io, number, descriptorOf(opened.io, number) ?? {});
   shell.processes = [];
   return 0;
 }
 
 function keepDescriptor(io: Io, number: number, descriptor: Descriptor): void {
-  Object.assign(io, withDescriptor(io, number, descriptor, { input: new TextInput(''), output: nowhere }));
+  Object.assign(io, withDescriptor(io, number, descriptor));
   io.changed?.set(number, descriptor);
 }

@@ -9,40 +9,39 @@ import { FileOutput, nowhere, TextInput } from '../os/streams.ts';
 import { type ExpansionScope, expandQuoted, expandText, expandWords } from './expansion.ts';
 import { type Descriptor, descriptorOf, type Io, withDescriptor } from './io.ts';
 
-/** `numbers` are the descriptors that were redirected. */
-export type Opened =
-  { ok: true; io: Io; numbers: Set<number> } | { ok: false; error: { kind: 'redirection'; message: string } };
-
-type Stream = { ok: true; descriptor: Descriptor } | { ok: false; message: string };
+/** A descriptor, or why it could not be opened. */
+type Stream = Descriptor | string;
 
 const FIRST_FREE = 10;
 
-/** Applies redirections from left to right, which is why `2>&1 >file` differs from `>file 2>&1`. */
+/**
+ * Applies redirections from left to right, which is why `2>&1 >file` differs from `>file 2>&1`. `numbers` are the
+ * descriptors that were redirected. A string result is the error.
+ */
 export async function openRedirections(
   redirections: readonly Redirection[],
   io: Io,
   scope: ExpansionScope,
-): Promise<Opened> {
+): Promise<{ io: Io; numbers: Set<number> } | string> {
   let current: Io = { ...io, changed: new Map() };
   const numbers = new Set<number>();
   for (const redirection of redirections) {
     const isReading = redirection.type !== 'Redirect' || redirection.operator.startsWith('<');
     const number = numberOf(redirection, isReading, current, scope);
     const stream = await open(redirection, current, scope);
-    if (!stream.ok) return { ok: false, error: { kind: 'redirection', message: stream.message } };
-    const closed = { input: new TextInput(''), output: nowhere };
+    if (typeof stream === 'string') return stream;
     for (const each of affected(redirection, number)) {
-      current = withDescriptor(current, each, stream.descriptor, closed);
+      current = withDescriptor(current, each, stream);
       numbers.add(each);
     }
     // `{fd}>file` outlives the command.
     if (redirection.descriptor?.type === 'FileDescriptorVariable') {
-      io.changed?.set(number, stream.descriptor);
-      io.others = new Map(io.others).set(number, stream.descriptor);
-      if (!stream.descriptor.input && !stream.descriptor.output) (io.others as Map<number, Descriptor>).delete(number);
+      io.changed?.set(number, stream);
+      io.others = new Map(io.others).set(number, stream);
+      if (!stream.input && !stream.output) (io.others as Map<number, Descriptor>).delete(number);
     }
   }
-  return { ok: true, io: current, numbers };
+  return { io: current, numbers };
 }
 
 /** `&>` and `>&file` redirect two. */
@@ -86,11 +85,7 @@ async function open(redirection: Redirection, io: Io, scope: ExpansionScope): Pr
 }
 
 function reading(text: string, isFile = false): Stream {
-  return { ok: true, descriptor: { input: new TextInput(text, isFile) } };
-}
-
-function failed(message: string): Stream {
-  return { ok: false, message };
+  return { input: new TextInput(text, isFile) };
 }
 
 async function openFile(redirect: Redirect, io: Io, scope: ExpansionScope): Promise<Stream> {
@@ -98,13 +93,12 @@ async function openFile(redirect: Redirect, io: Io, scope: ExpansionScope): Prom
     redirect.target?.parts?.length === 1 && redirect.target.parts[0]!.type === 'ProcessSubstitution'
       ? redirect.target.parts[0]!
       : null;
-  if (process?.type === 'ProcessSubstitution') return { ok: true, descriptor: scope.openProcess(process) };
+  if (process?.type === 'ProcessSubstitution') return scope.openProcess(process);
   const target = redirect.target ? await expandWords([redirect.target], scope) : [];
-  if (target.length !== 1) return failed(`${redirect.target?.text ?? ''}: ambiguous redirect`);
+  if (target.length !== 1) return `${redirect.target?.text ?? ''}: ambiguous redirect`;
   const isDuplicate = redirect.operator === '>&' || redirect.operator === '<&';
   if (isDuplicate && /^(\d+-?|-)$/.test(target[0]!)) return duplicate(target[0]!, io);
-  if (isDuplicate && (redirect.operator === '<&' || redirect.descriptor))
-    return failed(`${target[0]}: ambiguous redirect`);
+  if (isDuplicate && (redirect.operator === '<&' || redirect.descriptor)) return `${target[0]}: ambiguous redirect`;
   if (redirect.operator === '<>') return openForBoth(target[0]!, io, scope);
   return redirect.operator === '<'
     ? openForReading(target[0]!, io, scope)
@@ -113,9 +107,9 @@ async function openFile(redirect: Redirect, io: Io, scope: ExpansionScope): Prom
 
 /** `>&3`, `3>&-`; `3>&4-` moves. */
 function duplicate(source: string, io: Io): Stream {
-  if (source === '-') return { ok: true, descriptor: {} };
+  if (source === '-') return {};
   const found = descriptorOf(io, Number.parseInt(source, 10));
-  return found ? { ok: true, descriptor: found } : failed(`${source}: Bad file descriptor`);
+  return found ?? `${source}: Bad file descriptor`;
 }
 
 /** Resolves a device path such as `/dev/fd/3`. */
@@ -128,35 +122,33 @@ function device(target: string, io: Io): Descriptor | undefined | null {
 
 function openForReading(target: string, io: Io, scope: ExpansionScope): Stream {
   const stream = device(target, io);
-  if (stream?.input) return { ok: true, descriptor: { input: stream.input } };
+  if (stream?.input) return { input: stream.input };
   const path = resolvePath(scope.state.cwd, target);
   const text = scope.files.read(path);
   if (text !== null) return reading(text, !path.startsWith('/dev/'));
-  return failed(
-    `${target}: ${target === '' || !scope.files.isDirectory(path) ? 'No such file or directory' : 'Is a directory'}`,
-  );
+  return `${target}: ${target === '' || !scope.files.isDirectory(path) ? 'No such file or directory' : 'Is a directory'}`;
 }
 
 function openForWriting(redirect: Redirect, target: string, io: Io, scope: ExpansionScope): Stream {
-  if (target === '/dev/null') return { ok: true, descriptor: { output: nowhere } };
+  if (target === '/dev/null') return { output: nowhere };
   const stream = device(target, io);
-  if (stream?.output) return { ok: true, descriptor: { output: stream.output } };
+  if (stream?.output) return { output: stream.output };
   const path = resolvePath(scope.state.cwd, target);
   const reason = target === '' ? 'No such file or directory' : whyNotWritable(scope.files, path);
-  if (reason) return failed(`${target}: ${reason}\n${systemPathNote(scope.files, path)}`.trimEnd());
+  if (reason) return `${target}: ${reason}\n${systemPathNote(scope.files, path)}`.trimEnd();
   const isAppending = redirect.operator.endsWith('>>');
   const overwrites = redirect.operator === '>' || redirect.operator === '&>';
   if (overwrites && scope.state.options.noclobber && scope.files.read(path) !== null)
-    return failed(`${target}: cannot overwrite existing file`);
-  return { ok: true, descriptor: { output: new FileOutput(scope.files, path, isAppending) } };
+    return `${target}: cannot overwrite existing file`;
+  return { output: new FileOutput(scope.files, path, isAppending) };
 }
 
 function openForBoth(target: string, io: Io, scope: ExpansionScope): Stream {
   const path = resolvePath(scope.state.cwd, target);
   const stream = device(target, io);
-  if (stream) return { ok: true, descriptor: stream };
+  if (stream) return stream;
   const reason = whyNotWritable(scope.files, path);
-  if (reason) return failed(`${target}: ${reason}`);
+  if (reason) return `${target}: ${reason}`;
   const output = new FileOutput(scope.files, path, true);
-  return { ok: true, descriptor: { input: new TextInput(scope.files.read(path) ?? '', true), output } };
+  return { input: new TextInput(scope.files.read(path) ?? '', true), output };
 }

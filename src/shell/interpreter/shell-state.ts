@@ -50,6 +50,23 @@ export function createOptions(): ShellOptions {
   };
 }
 
+/** The options by their letters, in the order of `$-`. `h` and `B` are always on. */
+export const optionLetters: Readonly<Record<string, keyof ShellOptions | null>> = {
+  a: 'allexport',
+  e: 'errexit',
+  f: 'noglob',
+  h: null,
+  m: 'monitor',
+  n: 'noexec',
+  u: 'nounset',
+  v: 'verbose',
+  x: 'xtrace',
+  B: null,
+  C: 'noclobber',
+  E: 'errtrace',
+  T: 'functrace',
+};
+
 /** The `shopt` options that have an effect here. */
 export const shoptNames = [
   'dotglob',
@@ -112,7 +129,7 @@ export class ShellState {
   /** The parent shell's traps, which a subshell lists until it sets one of its own. */
   outerTraps: ReadonlyMap<string, string> | null = null;
   /** Lines typed so far, oldest first; one list for the shell and its subshells. */
-  history: string[];
+  history: string[] = [];
   /** Innermost last. */
   calls: Call[] = [];
   /** `$BASH_SUBSHELL` */
@@ -127,27 +144,19 @@ export class ShellState {
   rng = 12345;
   umask = '0022';
 
-  constructor(cwd: string, history: string[] = []) {
+  constructor(cwd: string) {
     this.cwd = cwd;
-    this.history = history;
   }
 
+  /** Returns the state of a subshell. Whatever a shell changes in place is copied, apart from the history. */
   fork(): ShellState {
-    const copy = new ShellState(this.cwd, this.history);
+    const copy = Object.assign(new ShellState(this.cwd), this);
     copy.variables = new Map([...this.variables].map(([name, variable]) => [name, copyVariable(variable)]));
     copy.functions = new Map(this.functions);
     copy.aliases = new Map(this.aliases);
-    copy.shellPid = this.shellPid;
-    copy.isInteractive = this.isInteractive;
-    copy.isScript = this.isScript;
-    copy.name = this.name;
-    copy.sourced = this.sourced;
     copy.parameters = [...this.parameters];
     copy.directories = [...this.directories];
-    copy.lastStatus = this.lastStatus;
     copy.pipeStatuses = [...this.pipeStatuses];
-    copy.lastJobPid = this.lastJobPid;
-    copy.lastArgument = this.lastArgument;
     copy.options = { ...this.options };
     copy.shopt = new Set(this.shopt);
     copy.traps = this.#inheritedTraps();
@@ -155,10 +164,6 @@ export class ShellState {
     copy.calls = this.calls.map(({ name, hidden }) => ({ name, hidden: new Map(hidden) }));
     copy.depth = this.depth + 1;
     copy.descriptors = new Map(this.descriptors);
-    copy.getoptsOffset = this.getoptsOffset;
-    copy.getoptsIndex = this.getoptsIndex;
-    copy.rng = this.rng;
-    copy.umask = this.umask;
     return copy;
   }
 

@@ -2,7 +2,7 @@
  * The shell's special parameters, such as `$?`, `$#`, `$$`, `$RANDOM` and `$FUNCNAME`.
  * Source: bash(1), PARAMETERS.
  */
-import type { ShellState } from './shell-state.ts';
+import { optionLetters, type ShellState } from './shell-state.ts';
 
 /** Values that only the running interpreter knows. */
 export interface ShellInfo {
@@ -37,7 +37,7 @@ export function parameterValue(name: string, state: ShellState, info: ShellInfo)
     case '$':
       return String(state.shellPid);
     case '-':
-      return optionLetters(state);
+      return lettersOf(state);
     case '!':
       return state.lastJobPid === null ? undefined : String(state.lastJobPid);
     case '_':
@@ -120,20 +120,9 @@ export function arrayOf(name: string, state: ShellState): string[] | null {
   }
 }
 
-function optionLetters({ options }: ShellState): string {
-  const letters: [boolean, string][] = [
-    [options.allexport, 'a'],
-    [options.errexit, 'e'],
-    [options.noglob, 'f'],
-    [true, 'h'],
-    [options.monitor, 'm'],
-    [options.nounset, 'u'],
-    [options.verbose, 'v'],
-    [options.xtrace, 'x'],
-    [true, 'B'],
-    [options.noclobber, 'C'],
-    [options.errtrace, 'E'],
-    [options.functrace, 'T'],
-  ];
-  return letters.map(([on, letter]) => (on ? letter : '')).join('');
+function lettersOf({ options }: ShellState): string {
+  const shown = Object.entries(optionLetters).filter(
+    ([, name]) => name === null || (options[name] && name !== 'noexec'),
+  );
+  return shown.map(([letter]) => letter).join('');
 }

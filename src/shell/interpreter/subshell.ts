@@ -8,9 +8,7 @@ import { runExitTrap } from './traps.ts';
 
 /** Reports that no subshell can be started, and ends the line. */
 export function cannotFork(shell: Interpreter, io: Io): number {
-  io.stderr.write(`${shell.errorPrefix}: fork: retry: Resource temporarily unavailable\n`);
-  shell.unwind({ kind: 'interrupt' });
-  return shell.setStatus(NO_FORK);
+  return shell.abandonLine(io, 'fork: retry: Resource temporarily unavailable', NO_FORK);
 }
 
 /** Runs a subshell's body and then its EXIT trap. */

@@ -37,39 +37,37 @@ export async function substitute(shell: Interpreter, script: ParsedScript, io: I
 /** `<(...)` as an argument: its output gets a path. `>(...)`: what is written to the path is its input. */
 export async function startProcess(shell: Interpreter, part: ProcessSubstitutionPart, io: Io): Promise<string> {
   const { devices } = shell.services;
-  const script = part.script;
-  if (!script || script.errors?.[0]) throw new ExpansionError('process substitution: syntax error');
+  let path: string;
   if (part.operator === '<') {
     const stdout = new Capture();
-    await runProcess(shell, script, { ...io, stdin: new TextInput(''), stdout });
-    const path = devices.addText(stdout.text);
-    shell.processes.push({ end: () => devices.close(path) });
-    return path;
-  }
-  const { output } = openProcess(shell, part, io);
-  const path = devices.addOutput(output!);
+    await runProcess(shell, scriptOf(part), { ...io, stdin: new TextInput(''), stdout });
+    path = devices.addText(stdout.text);
+  } else path = devices.addOutput(openProcess(shell, part, io).output!);
   shell.processes.push({ end: () => devices.close(path) });
   return path;
 }
 
 /** `< <(...)` and `> >(...)` open a pipe to a concurrent subshell. */
 export function openProcess(shell: Interpreter, part: ProcessSubstitutionPart, io: Io): Descriptor {
-  const script = part.script;
-  if (!script || script.errors?.[0]) throw new ExpansionError('process substitution: syntax error');
+  const script = scriptOf(part);
   const source = new CancelSource(io.signal);
   const pipe = new Pipe(() => source.abort());
   const inner: Io =
     part.operator === '<'
       ? { ...io, stdin: new TextInput(''), stdout: pipe, signal: source.signal }
       : { ...io, stdin: pipe, signal: source.signal };
-  const ended = runProcess(shell, script, inner).then(() => {
+  void runProcess(shell, script, inner).then(() => {
     pipe.end();
     source.release();
   });
   const end = part.operator === '<' ? () => pipe.closeReader() : () => pipe.end();
   shell.processes.push({ end });
-  void ended;
   return part.operator === '<' ? { input: pipe } : { output: pipe };
+}
+
+function scriptOf({ script }: ProcessSubstitutionPart): ParsedScript {
+  if (!script || script.errors?.[0]) throw new ExpansionError('process substitution: syntax error');
+  return script;
 }
 
 function runProcess(shell: Interpreter, script: ParsedScript, io: Io): Promise<number> {

@@ -17,7 +17,7 @@ const MAX_FOUND = 100_000;
 /** Names of files that match, sorted; empty if none does. */
 export function matchFiles(files: FileSystem, cwd: string, pattern: string, options: FileNameOptions = {}): string[] {
   const absolute = pattern.startsWith('/');
-  const parts = splitPath(pattern);
+  const parts = pattern.split('/').filter((part) => part !== '');
   const directoriesOnly = pattern.endsWith('/');
   let found: string[] = [absolute ? '/' : ''];
   parts.forEach((part, index) => {
@@ -39,11 +39,6 @@ export function matchFiles(files: FileSystem, cwd: string, pattern: string, opti
   });
   if (parts.includes('**')) found = [...new Set(found)].filter((path) => path !== '').sort();
   return directoriesOnly ? found.map((path) => `${path}/`) : found;
-}
-
-/** Splits at slashes outside of `@(...)`. */
-function splitPath(pattern: string): string[] {
-  return pattern.split('/').filter((part) => part !== '');
 }
 
 function join(base: string, name: string): string {

@@ -91,17 +91,8 @@ export class Pipe implements ShellInput, OutputStream {
   }
 
   async read(signal?: CancelSignal): Promise<string | null> {
-    while (this.#text === '' && !this.#ended && !signal?.aborted) {
-      await new Promise<void>((resolve) => {
-        const wake = (): void => {
-          this.#wake = null;
-          signal?.removeEventListener('abort', wake);
-          resolve();
-        };
-        this.#wake = wake;
-        signal?.addEventListener('abort', wake);
-      });
-    }
+    while (this.#text === '' && !this.#ended && !signal?.aborted)
+      await whenWoken((wake) => (this.#wake = wake), signal);
     if (this.#text === '' || signal?.aborted) return null;
     const text = this.#text;
     this.#text = '';
