@@ -110,6 +110,8 @@ table('tools', [
   ['echo hello | grep -o l | wc -l', '2\n'],
   ["seq 9 | sed -n '/2/,/4/p' | head -2", '2\n3\n'],
   ["printf 'Address: 1\\nAddress: 127.0.0.11\\n' | awk '/^Address/ && !/127.0.0.11/ {print $NF}'", '1\n'],
+  [`seq 3 | awk 'function stop() {exit 3} $1 == 2 {stop()} {print} END {print "end"}'; echo $?`, '1\nend\n3\n'],
+  [`awk 'function stop() {exit} BEGIN {print 1; stop(); print 2}'; echo $?`, '1\n0\n'],
   ["printf 'a 1\\na 3\\n' | awk '{s[$1]+=$2} END {for (k in s) print k, s[k]}'", 'a 4\n'],
   ['echo a,b,c | cut -d, -f2-', 'b,c\n'],
   ["printf 'a 2\\nb 10\\n' | sort -k2,2nr", 'b 10\na 2\n'],

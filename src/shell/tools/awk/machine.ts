@@ -100,10 +100,10 @@ export class AwkMachine {
   }
 
   async run(): Promise<number> {
-    let flow = await this.#runSpecial('BEGIN');
+    const flow = await this.#runSpecial('BEGIN').catch(asExit);
     const readsInput = this.#rules.some((rule) => rule.pattern !== 'BEGIN');
-    if (flow !== 'exit' && readsInput) flow = await this.#runRecords();
-    if (!this.process.signal.aborted && !this.process.stdout.closed) await this.#runSpecial('END');
+    if (flow !== 'exit' && readsInput) await this.#runRecords().catch(asExit);
+    if (!this.process.signal.aborted && !this.process.stdout.closed) await this.#runSpecial('END').catch(asExit);
     for (const output of this.#outputs.values()) await output.close();
     return this.#status;
   }
@@ -608,8 +608,13 @@ export class AwkMachine {
   }
 }
 
-/** `exit` within a function. */
-class AwkExit extends AwkError {}
+/** Carries an `exit` within a function out of the expression that called it. */
+class AwkExit extends Error {}
+
+function asExit(error: unknown): Flow {
+  if (error instanceof AwkExit) return 'exit';
+  throw error;
+}
 
 /** Returns true if the function, or one that it calls, uses the parameter as an array. */
 function usesArray(called: AwkFunction, parameter: string, functions: ReadonlyMap<string, AwkFunction>): boolean {
