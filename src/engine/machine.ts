@@ -481,7 +481,7 @@ export class Machine {
       if (Object.keys(swarmEndpoints).length === 0) continue;
       const left = config.networks.filter(({ id, name }) => !((name || id) in swarmEndpoints));
       container.swarmEndpoints = {};
-      this.runtime.setNetworks(container.id, left);
+      this.runtime.setNetworks(container, left);
     }
     Object.assign(this.state.attachments, initialAttachments());
     this.network.leaveSwarm();
@@ -573,7 +573,6 @@ export class Machine {
       logs: this.logs,
       schedule: (delay, kind, data) =>
         kernel.schedule(delay, 'machine.dockerd-timer', state.name, { machine: state.name, kind, data }),
-      cancel: (handle) => kernel.cancel(handle),
     };
     return new Dockerd(host, state.dockerd);
   }

@@ -9,6 +9,7 @@ import { serviceSpec } from '../docker/go-types/swarm.ts';
 import type { StartUpdate } from '../protocol/start.ts';
 import type { Cluster } from './cluster.ts';
 import { type GivenServiceSpec, serviceSpecFrom } from './dockerd/convert/service-from.ts';
+import { attempt } from './dockerd/errors.ts';
 import { swarmId } from './kernel/ids.ts';
 import { checkFiles, checkNetworks, checkPorts } from './manager/controlapi/validate-references.ts';
 import { validateServiceSpec } from './manager/controlapi/validate-service.ts';
@@ -28,7 +29,7 @@ export interface PendingUpdate {
 export function storedSpec(store: StoreReader, body: unknown): ServiceSpec | string {
   const decoded = decode(serviceSpec, body);
   if (!decoded.ok) return decoded.message;
-  const converted = serviceSpecFrom((decoded.value ?? {}) as GivenServiceSpec, '');
+  const converted = attempt(() => serviceSpecFrom((decoded.value ?? {}) as GivenServiceSpec, ''));
   if (!converted.ok) return converted.message;
   const { task } = converted.value;
   const networks = task.networks.map((one) => ({

@@ -2,7 +2,6 @@
 import type { Micros } from '../../protocol/events.ts';
 import type { ControlRequest } from '../manager/controlapi/control-request.ts';
 import type { RuntimeResult } from '../runtime/runtime-host.ts';
-import type { Failure } from './errors.ts';
 import type { NewEvent } from './event-log.ts';
 import type { DockerdHost } from './host.ts';
 import type { Call, DockerdState } from './state.ts';
@@ -21,8 +20,6 @@ export interface Daemon {
   later(call: Call, stage: string, delay: Micros): void;
   /** Sends the final response and forgets the call. */
   reply(call: Call, body: unknown, status?: number, headers?: Readonly<Record<string, string>>): void;
-  /** Sends an error response and forgets the call. */
-  refuse(call: Call, failure: Failure): void;
   /** Sends the headers of a streamed response. The host's `chunk` and then `endStream` follow. */
   stream(call: Call, form?: StreamForm): void;
   endStream(call: Call, error?: string): void;

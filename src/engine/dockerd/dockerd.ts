@@ -24,14 +24,14 @@ import { handleAttachResult, startContainer } from './container-start.ts';
 import { attachmentsOf } from './convert/endpoint.ts';
 import { rfc3339 } from './convert/time.ts';
 import type { Daemon, StreamForm } from './daemon.ts';
-import { controlFailure, type Failure, noManager, runtimeFailure } from './errors.ts';
+import { attempt, controlFailure, type Failure, requireManager, runtimeFailure } from './errors.ts';
 import { eventMatches, eventMessage, MAX_EVENTS, type NewEvent } from './event-log.ts';
+import { isTrue } from './filters.ts';
 import type { DockerdHost, LogContext, Outcome } from './host.ts';
-import { bodyOf } from './request.ts';
 import { restartDelay, startsWithDaemon } from './restart-policy.ts';
 import type { Route } from './route.ts';
 import { findRoute, routeNamed } from './route-table.ts';
-import { logText, swarmLogText } from './routes/log-text.ts';
+import { logText } from './routes/log-text.ts';
 import { type Call, type DockerdState, gatewayBridge } from './state.ts';
 import { swarmEvents } from './store-events.ts';
 
@@ -79,18 +79,16 @@ export class Dockerd implements Daemon {
   /** Handles a client's request. The response goes to `host.reply(id, ...)`, now or later. */
   handle(id: number, request: ApiRequest): void {
     const found = findRoute(request.method, request.path);
-    if (!found) {
-      this.answer(id, 404, { message: 'page not found' });
-      return;
-    }
+    if (!found) return this.answer(id, 404, { message: 'page not found' });
     const { name, route, params } = found;
     const body = readBody(route, request);
     if (!body.ok) return this.answer(id, 400, { message: `invalid JSON: ${body.message}` });
     const call: Call = { id, route: name, request: { ...request, body: body.value }, params, partial: null };
     this.state.calls.set(id, call);
-    const rejection = route.needsManager ? noManager(this.host.swarm) : null;
-    if (rejection) this.refuse(call, rejection);
-    else route.start(this, call);
+    this.runHandler(call, () => {
+      if (route.needsManager) requireManager(this.host.swarm);
+      route.start(this, call);
+    });
   }
 
   /** Handles a client's disconnect. With `stdinOnce`, that also ends the input of the container it was attached to. */
@@ -175,12 +173,6 @@ export class Dockerd implements Daemon {
     this.answer(call.id, status, body, headers);
   }
 
-  refuse(call: Call, { status, message }: Failure): void {
-    const { method } = call.request;
-    if (method !== 'GET' && method !== 'HEAD') this.host.refused(call.request, status, message);
-    this.reply(call, { message }, status);
-  }
-
   stream(call: Call, form: StreamForm = 'json'): void {
     const headers = { ...HEADERS, 'Content-Type': STREAM_TYPES[form] };
     this.host.reply(call.id, { status: 200, headers, body: null, streaming: true });
@@ -191,8 +183,8 @@ export class Dockerd implements Daemon {
     this.host.end(call.id, error);
   }
 
-  body<T extends object>(call: Call): Partial<T> {
-    return bodyOf<T>(call.request);
+  body<T extends object>({ request: { body } }: Call): Partial<T> {
+    return typeof body === 'object' && body !== null && !Array.isArray(body) ? (body as Partial<T>) : {};
   }
 
   time(at: Micros): string {
@@ -266,7 +258,7 @@ export class Dockerd implements Daemon {
   private afterDeath(id: string): void {
     const container = this.host.runtime.state.containers.get(id);
     if (!container || container.taskId !== null) return;
-    if (container.config.autoRemove) return void this.host.schedule(0, 'auto-remove', id);
+    if (container.config.autoRemove) return this.host.schedule(0, 'auto-remove', id);
     const delay = restartDelay(container);
     if (delay === null) return;
     container.state = 'restarting';
@@ -319,8 +311,7 @@ export class Dockerd implements Daemon {
 
   /** Sends the output of an exec to its client. With a TTY, everything goes to stdout. */
   commandOutput(token: string, stream: 'stdout' | 'stderr', text: string, fact?: CommandFact): void {
-    const waiting = this.state.waiting.get(token);
-    const call = waiting && this.state.calls.get(waiting.call);
+    const call = this.callOf(token);
     if (!call) return;
     const { exec, isDetached } = call.partial as { exec: string; isDetached: boolean };
     const hasTerminal = this.state.execs.get(exec)?.tty ?? false;
@@ -329,21 +320,17 @@ export class Dockerd implements Daemon {
 
   /** Sends a service or task log line to the call that subscribed to it. */
   logLine(token: string, context: LogContext, line: LogLine): void {
-    const waiting = this.state.waiting.get(token);
-    const call = waiting && this.state.calls.get(waiting.call);
-    if (call)
-      this.host.chunk(call.id, {
-        stream: line.stream,
-        text: swarmLogText(line, context, call.request.query ?? {}, this.host.epochMs),
-      });
+    const call = this.callOf(token);
+    if (!call) return;
+    const { timestamps, details } = call.request.query ?? {};
+    const options = { timestamps: isTrue(timestamps), details: isTrue(details) };
+    this.host.chunk(call.id, { stream: line.stream, text: logText(line, options, this.host.epochMs, context) });
   }
 
   /** Ends a service or task log. `error` says why some lines are missing. */
   logsEnd(token: string, error: string | null): void {
-    const waiting = this.state.waiting.get(token);
-    const call = waiting && this.state.calls.get(waiting.call);
-    if (!call) return;
-    this.endStream(call, error === null ? undefined : `Error grabbing logs: ${error}`);
+    const call = this.callOf(token);
+    if (call) this.endStream(call, error === null ? undefined : `Error grabbing logs: ${error}`);
   }
 
   /** Schedules the creation of docker_gwbridge, which comes with the ingress sandbox after the host joins a swarm. */
@@ -366,20 +353,36 @@ export class Dockerd implements Daemon {
 
   private resume(token: string, outcome: Outcome): void {
     const waiting = this.state.waiting.get(token);
-    if (!waiting) return; // The client has disconnected.
+    const call = this.callOf(token);
     this.state.waiting.delete(token);
-    const call = this.state.calls.get(waiting.call);
-    if (!call) return;
+    if (!waiting || !call) return; // The client has disconnected.
     const route: Route = routeNamed(call.route);
     if (outcome.ok) {
       const stage = route.stages?.[waiting.stage];
       if (!stage) throw new Error(`dockerd: ${call.route} has no stage ${waiting.stage}`);
-      stage(this, call, outcome.value as never);
-      return;
+      return this.runHandler(call, () => stage(this, call, outcome.value as never));
     }
     const failed = route.failed?.[waiting.stage];
-    if (failed) failed(this, call, outcome);
+    if (failed) this.runHandler(call, () => failed(this, call, outcome));
     else this.refuse(call, outcome);
+  }
+
+  /** Returns the call that waits for this token. */
+  private callOf(token: string): Call | undefined {
+    const waiting = this.state.waiting.get(token);
+    return waiting && this.state.calls.get(waiting.call);
+  }
+
+  private runHandler(call: Call, handler: () => void): void {
+    const outcome = attempt(handler);
+    if (!outcome.ok) this.refuse(call, outcome);
+  }
+
+  /** Sends an error response and forgets the call. */
+  private refuse(call: Call, { status, message }: Failure): void {
+    const { method } = call.request;
+    if (method !== 'GET' && method !== 'HEAD') this.host.refused(call.request, status, message);
+    this.reply(call, { message }, status);
   }
 
   private answer(id: number, status: number, body: unknown, more: Readonly<Record<string, string>> = {}): void {

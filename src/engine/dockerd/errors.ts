@@ -4,12 +4,42 @@
  */
 import type { ControlCode, ControlError } from '../manager/controlapi/control-request.ts';
 import type { RuntimeError } from '../runtime/runtime-host.ts';
-import type { SwarmStatus } from './host.ts';
+import type { Outcome, SwarmStatus } from './host.ts';
 
 /** An error response for the client. */
 export interface Failure {
   readonly status: number;
   readonly message: string;
+}
+
+/** Ends a call with an error response. Any handler of a route may throw it. */
+export class ApiError extends Error {
+  readonly status: number;
+
+  constructor({ status, message }: Failure) {
+    super(message);
+    this.status = status;
+  }
+}
+
+// These are the classes of `moby: errdefs`.
+export const invalidParameter = (message: string): ApiError => new ApiError({ status: 400, message });
+export const unauthorized = (message: string): ApiError => new ApiError({ status: 401, message });
+export const forbidden = (message: string): ApiError => new ApiError({ status: 403, message });
+export const notFound = (message: string): ApiError => new ApiError({ status: 404, message });
+export const conflict = (message: string): ApiError => new ApiError({ status: 409, message });
+export const serverError = (message: string): ApiError => new ApiError({ status: 500, message });
+export const notImplemented = (message: string): ApiError => new ApiError({ status: 501, message });
+export const unavailable = (message: string): ApiError => new ApiError({ status: 503, message });
+
+/** Returns the value of `work`, or the `ApiError` that it throws as a failure. */
+export function attempt<T>(work: () => T): Outcome<T> {
+  try {
+    return { ok: true, value: work() };
+  } catch (error) {
+    if (!(error instanceof ApiError)) throw error;
+    return { ok: false, status: error.status, message: error.message };
+  }
 }
 
 const STATUS: Record<ControlCode, number> = {
@@ -56,10 +86,9 @@ export const LEAVE_LOCKED =
 const NOT_MANAGER = 'This node is not a swarm manager. ';
 export const WORKER_NODE = `${NOT_MANAGER}Worker nodes can't be used to view or modify cluster state. Please run this command on a manager node or promote the current node to a manager.`;
 
-/** Returns an error if the swarm cannot be managed from this node, or null. */
-export function noManager(swarm: SwarmStatus): Failure | null {
-  if (swarm.controlAvailable) return null;
-  return { status: 503, message: noManagerMessage(swarm) };
+/** Throws if the swarm cannot be managed from this node. */
+export function requireManager(swarm: SwarmStatus): void {
+  if (!swarm.controlAvailable) throw unavailable(noManagerMessage(swarm));
 }
 
 function noManagerMessage({ localState, isManager, error }: SwarmStatus): string {

@@ -25,9 +25,10 @@ export interface LoggedEvent {
   readonly micros: number;
 }
 
-/** Returns the attributes of a container's events. `moby: daemon/events.go` */
-export function containerAttributes({ config }: Container): Record<string, string> {
-  return { ...config.labels, image: config.image, name: config.name };
+/** Creates an event with a container's labels, image and name. `moby: daemon/events.go` */
+export function containerEvent({ id, config }: Container, action: string, more: NewEvent['attributes'] = {}): NewEvent {
+  const attributes = { ...config.labels, image: config.image, name: config.name, ...more };
+  return { type: 'container', action, id, attributes };
 }
 
 /** Creates the event for a prune, even if it removed nothing. `reclaimed` is in bytes. */

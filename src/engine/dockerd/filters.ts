@@ -4,25 +4,15 @@
  */
 import { parseJson } from '../../lib/parse-json.ts';
 import type { Filters } from '../manager/controlapi/control-request.ts';
-import type { Failure } from './errors.ts';
-
-export type ParsedFilters =
-  { readonly ok: true; readonly filters: Filters } | { readonly ok: false; readonly failure: Failure };
+import { invalidParameter } from './errors.ts';
 
 /** Parses filters and rejects keys that are not in the list. `any` accepts every key. */
-export function parseFilters(text: string | undefined, accepted: readonly string[] | 'any'): ParsedFilters {
-  const given = read(text);
-  if (!given) return refuse('invalid filter');
-  const filters: Record<string, readonly string[]> = {};
-  for (const [key, values] of Object.entries(given)) {
-    if (accepted !== 'any' && !accepted.includes(key)) return refuse(`invalid filter '${key}'`);
-    filters[key] = values;
-  }
-  return { ok: true, filters };
-}
-
-function refuse(message: string): ParsedFilters {
-  return { ok: false, failure: { status: 400, message } };
+export function parseFilters(text: string | undefined, accepted: readonly string[] | 'any'): Filters {
+  const filters = read(text);
+  if (!filters) throw invalidParameter('invalid filter');
+  const unknown = accepted === 'any' ? undefined : Object.keys(filters).find((key) => !accepted.includes(key));
+  if (unknown !== undefined) throw invalidParameter(`invalid filter '${unknown}'`);
+  return filters;
 }
 
 function read(text: string | undefined): Record<string, string[]> | null {
@@ -64,18 +54,15 @@ export function exactly(filters: Filters, key: string, value: string): boolean {
 }
 
 /** Parses a boolean filter (`true` and `1` are true). Gives null if it is unset. `filters.GetBoolOrDefault` */
-export function boolFilter(
-  filters: Filters,
-  key: string,
-): { readonly ok: true; readonly value: boolean | null } | { readonly ok: false; readonly failure: Failure } {
+export function boolFilter(filters: Filters, key: string): boolean | null {
   const values = filters[key] ?? [];
-  if (values.length === 0) return { ok: true, value: null };
+  if (values.length === 0) return null;
   const [isTrue, isFalse] = [
     ['1', 'true'],
     ['0', 'false'],
   ].map((words) => words.some((word) => values.includes(word)));
-  if (isTrue !== isFalse) return { ok: true, value: isTrue! };
-  return { ok: false, failure: { status: 400, message: `invalid filter '${key}=[${values.join(' ')}]'` } };
+  if (isTrue === isFalse) throw invalidParameter(`invalid filter '${key}=[${values.join(' ')}]'`);
+  return isTrue!;
 }
 
 /** Parses a query parameter like Go's `strconv.ParseBool`. Invalid values count as false. */

@@ -58,14 +58,14 @@ export interface DockerdHost {
   swarmLeave(token: string, force: boolean): void;
   swarmUnlock(token: string, key: string): void;
 
-  readonly runtime: RuntimeHost;
+  /** Containers, images and volumes of this host. Operations with a token are answered through `runtimeDone`. */
+  readonly runtime: Runtime;
   /** Attaches standalone containers to swarm networks. Results come through `attached`. */
   readonly attachments: Pick<Attachments, 'attach' | 'leave'>;
   readonly logs: LogBroker;
 
-  /** Calls the daemon's `timer(kind, data)`, unless it has stopped by then. Returns a handle for `cancel`. */
-  schedule(delay: Micros, kind: string, data: unknown): number;
-  cancel(handle: number): void;
+  /** Calls the daemon's `timer(kind, data)`, unless it has stopped by then. */
+  schedule(delay: Micros, kind: string, data: unknown): void;
 }
 
 /** The node's swarm status, as far as the daemon knows it locally. */
@@ -123,34 +123,6 @@ export interface SwarmJoin {
 /** The result of an operation of the machine. A failure has Docker's status code and message. */
 export type Outcome<T = unknown> =
   { readonly ok: true; readonly value: T } | { readonly ok: false; readonly status: number; readonly message: string };
-
-/** Containers, images and volumes of this host. Operations with a token are answered through `runtimeDone`. */
-export type RuntimeHost = Pick<
-  Runtime,
-  | 'state'
-  | 'library'
-  | 'images'
-  | 'volumes'
-  | 'find'
-  | 'create'
-  | 'createTime'
-  | 'start'
-  | 'stop'
-  | 'kill'
-  | 'remove'
-  | 'exec'
-  | 'execInput'
-  | 'filesOf'
-  | 'watchData'
-  | 'networkFileOf'
-  | 'writeHostFiles'
-  | 'update'
-  | 'containerInput'
-  | 'endExec'
-  | 'rename'
-  | 'pause'
-  | 'setNetworks'
->;
 
 /** Selects the log sources and the part of their logs. */
 export type LogSelection = LogSelector & LogOptions;

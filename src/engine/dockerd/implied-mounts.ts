@@ -1,23 +1,22 @@
-/** Adds the mounts of `--volumes-from` and `-v PATH` to a new container. `moby: daemon/volumes.go registerMountPoints` */
-import { type ParseResult, parsed, unparsable } from '../../lib/go-template/parse-result.ts';
 import { type ContainerConfig, type ContainerMount, carriedList } from '../runtime/container.ts';
 import type { Daemon } from './daemon.ts';
+import { invalidParameter } from './errors.ts';
 
 /** At the same path, the container's own mount wins over another container's, and that over an anonymous volume. */
-export function withImpliedMounts(config: ContainerConfig, daemon: Daemon): ParseResult<ContainerConfig> {
+export function withImpliedMounts(config: ContainerConfig, daemon: Daemon): ContainerConfig {
   const implied = new Map<string, ContainerMount>();
   for (const target of config.volumes ?? [])
     implied.set(target, { type: 'volume', source: '', target, readOnly: false });
   for (const text of carriedList(config, 'VolumesFrom')) {
     const [ref = '', mode = ''] = text.split(':');
-    if (!/^((ro|rw|z|Z)(,|$))*$/.test(mode)) return unparsable(`invalid mode: ${mode}`);
+    if (!/^((ro|rw|z|Z)(,|$))*$/.test(mode)) throw invalidParameter(`invalid mode: ${mode}`);
     const giver = daemon.host.runtime.find(ref);
-    if (!giver) return unparsable(`No such container: ${ref}`);
+    if (!giver) throw invalidParameter(`No such container: ${ref}`);
     const isReadOnly = mode.split(',').includes('ro');
     for (const mount of giver.config.mounts)
       if (mount.type !== 'tmpfs')
         implied.set(mount.target, { ...mount, readOnly: mount.readOnly || isReadOnly, noCopy: true });
   }
   for (const { target } of config.mounts) implied.delete(target);
-  return parsed({ ...config, mounts: [...config.mounts, ...implied.values()] });
+  return { ...config, mounts: [...config.mounts, ...implied.values()] };
 }

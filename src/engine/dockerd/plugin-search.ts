@@ -5,6 +5,7 @@
 import { seconds } from '../kernel/time.ts';
 import type { Daemon } from './daemon.ts';
 import type { Failure } from './errors.ts';
+import { ApiError } from './errors.ts';
 import type { Call } from './state.ts';
 
 const SEARCH_TIME = seconds(15);
@@ -16,5 +17,7 @@ export function seekPlugin(daemon: Daemon, call: Call, failure: Failure): void {
 }
 
 export const pluginStages = {
-  'no plugin': (daemon: Daemon, call: Call): void => daemon.refuse(call, call.partial as Failure),
+  'no plugin': (_daemon: Daemon, call: Call): never => {
+    throw new ApiError(call.partial as Failure);
+  },
 };

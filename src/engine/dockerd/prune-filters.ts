@@ -9,39 +9,28 @@ import { hasLabels } from '../manager/controlapi/list-filters.ts';
 import type { Labels } from '../store/objects.ts';
 import { parseTimestamp } from './convert/time.ts';
 import type { Daemon } from './daemon.ts';
-import type { Failure } from './errors.ts';
+import { invalidParameter } from './errors.ts';
 import { parseFilters } from './filters.ts';
+import type { Call } from './state.ts';
 
 /** Selects the objects that may be pruned. */
 export interface PruneFilter {
-  readonly ok: true;
   readonly filters: Filters;
   readonly passes: (labels: Labels, createdAt: Micros) => boolean;
 }
 
 /** Parses the filters. `more` lists the extra keys that this object type accepts. */
-export function pruneFilter(
-  text: string | undefined,
-  daemon: Daemon,
-  more: readonly string[] = [],
-): PruneFilter | { readonly ok: false; readonly failure: Failure } {
-  const parsed = parseFilters(text, ['label', 'label!', ...more]);
-  if (!parsed.ok) return parsed;
-  const { filters } = parsed;
-  if ((filters.until?.length ?? 0) > 1)
-    return { ok: false, failure: { status: 400, message: 'more than one until filter specified' } };
+export function pruneFilter({ request }: Call, daemon: Daemon, more: readonly string[]): PruneFilter {
+  const filters = parseFilters(request.query?.filters, ['label', 'label!', ...more]);
+  if ((filters.until?.length ?? 0) > 1) throw invalidParameter('more than one until filter specified');
   const until = filters.until?.[0];
   const latest = until === undefined ? Number.POSITIVE_INFINITY : parseUntil(until, daemon);
-  if (latest === null)
-    return {
-      ok: false,
-      failure: { status: 400, message: `failed to parse value as time or duration: ${JSON.stringify(until)}` },
-    };
+  if (latest === null) throw invalidParameter(`failed to parse value as time or duration: ${JSON.stringify(until)}`);
   const passes = (labels: Labels, createdAt: Micros): boolean => {
     const isExcluded = Boolean(filters['label!']?.length) && hasLabels(filters, 'label!', labels);
     return createdAt <= latest && !isExcluded && hasLabels(filters, 'label', labels);
   };
-  return { ok: true, filters, passes };
+  return { filters, passes };
 }
 
 /** Parses a duration ago (`10m`, `1h30m`), Unix seconds or a date. Returns null for anything else. */

@@ -1,4 +1,4 @@
-/** A route handler: `start` begins a call, and a stage continues it after each asynchronous result. */
+/** A route handler: `start` begins a call, and a stage continues it after each result. Each may throw an `ApiError`. */
 import type { GoType } from '../../lib/go-template/go-value.ts';
 import type { Daemon } from './daemon.ts';
 import type { Failure } from './errors.ts';

@@ -1,22 +1,18 @@
-/**
- * Checks the network mode `container:NAME`.
- * `moby: runconfig/hostconfig.go validateNetContainerMode`, `daemon/container_operations.go getNetworkedContainer`
- */
-import { type ParseResult, parsed, unparsable } from '../../lib/go-template/parse-result.ts';
 import { type Container, type ContainerConfig, carriedList, isUp, sharedNetworkOf } from '../runtime/container.ts';
 import type { RuntimeError } from '../runtime/runtime-host.ts';
 import type { GivenContainer } from './convert/container-from.ts';
 import type { Daemon } from './daemon.ts';
+import { invalidParameter } from './errors.ts';
 
 /** Rejects the options that belong to the other container, and replaces its name with its ID. */
 export function withSharedNetwork(
   config: ContainerConfig,
   { HostConfig: host }: GivenContainer,
   daemon: Daemon,
-): ParseResult<ContainerConfig> {
+): ContainerConfig {
   const ref = sharedNetworkOf(config);
-  if (ref === null) return parsed(config);
-  if (ref === '') return unparsable('Invalid network mode: invalid container format container:<name|id>');
+  if (ref === null) return config;
+  if (ref === '') throw invalidParameter('Invalid network mode: invalid container format container:<name|id>');
   const conflicts: [boolean, string][] = [
     [config.hostname !== '', 'hostname and the network mode'],
     [
@@ -30,9 +26,9 @@ export function withSharedNetwork(
     [config.exposed !== undefined, 'port exposing and the container type network mode'],
   ];
   const conflict = conflicts.find(([isGiven]) => isGiven);
-  if (conflict) return unparsable(`conflicting options: ${conflict[1]}`);
+  if (conflict) throw invalidParameter(`conflicting options: ${conflict[1]}`);
   const mode = `container:${daemon.host.runtime.find(ref)?.id ?? ref}`;
-  return parsed({ ...config, mode, networks: [], offline: true });
+  return { ...config, mode, networks: [], offline: true };
 }
 
 /** Returns why a container cannot join the other one's network now, or null. */
@@ -43,7 +39,7 @@ export function sharedNetworkError(daemon: Daemon, container: Container): Runtim
   if (!other)
     return { kind: 'not-found', message: `joining network namespace of container: No such container: ${ref}` };
   if (other === container) return { kind: 'invalid', message: 'cannot join own network namespace' };
-  if (other.state === 'running' || other.state === 'paused') return null;
+  if (isUp(other)) return null;
   const why =
     other.state === 'restarting'
       ? `container: Container ${other.id} is restarting, wait until the container is running`

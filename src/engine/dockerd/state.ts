@@ -8,6 +8,8 @@ import type { Micros } from '../../protocol/events.ts';
 import { extended } from '../kernel/extended.ts';
 import { hexId } from '../kernel/ids.ts';
 import type { Random } from '../kernel/random.ts';
+import type { LocalNetworkInfo } from '../network/local-bridges.ts';
+import type { ExecOptions } from '../runtime/runtime.ts';
 import type { LoggedEvent } from './event-log.ts';
 
 /** A request in progress. */
@@ -51,19 +53,8 @@ export interface Attachment {
 }
 
 /** A local-scope network. */
-export interface LocalNetwork {
-  readonly id: string;
-  readonly name: string;
-  readonly driver: string;
+export interface LocalNetwork extends LocalNetworkInfo {
   readonly createdAt: Micros;
-  readonly subnet: string;
-  readonly gateway: string;
-  /** True if the user specified the subnet, and possibly an IP range within it. */
-  readonly configured?: boolean;
-  readonly range?: string;
-  /** Addresses that no container gets, by name. */
-  readonly auxiliary?: Readonly<Record<string, string>>;
-  readonly internal: boolean;
   readonly attachable: boolean;
   readonly options: Readonly<Record<string, string>>;
   readonly labels: Readonly<Record<string, string>>;
@@ -74,15 +65,10 @@ export interface LocalNetwork {
 }
 
 /** An exec instance, from its creation until its container is removed. */
-export interface Exec {
+export interface Exec extends ExecOptions {
   readonly id: string;
   readonly container: string;
   readonly argv: readonly string[];
-  readonly env: readonly string[];
-  readonly user: string;
-  readonly workingDir: string;
-  readonly tty: boolean;
-  readonly stdin: boolean;
   exitCode: number | null;
 }
 

@@ -140,6 +140,11 @@ export function isUp({ state }: Container): boolean {
   return state === 'running' || state === 'paused';
 }
 
+/** Returns the configured networks. A container without any is on the default bridge. */
+export function networksOf({ networks, offline }: ContainerConfig): ContainerConfig['networks'] {
+  return networks.length > 0 || offline ? networks : [{ id: 'bridge', name: 'bridge', address: '', aliases: [] }];
+}
+
 /** A standalone container's endpoint on a swarm network, reserved by an attachment task. */
 export interface SwarmEndpoint {
   readonly network: string;

@@ -202,6 +202,14 @@ export class Runtime {
     return undefined;
   }
 
+  /** Returns Docker's error if a container has this name, or null. */
+  nameConflict(name: string): string | null {
+    for (const { id, config } of this.state.containers.values())
+      if (config.name === name)
+        return `Conflict. The container name "/${name}" is already in use by container "${id}". You have to remove (or rename) that container to be able to reuse that name.`;
+    return null;
+  }
+
   // ---- containers
 
   /** Creates a container from a local image. Its name must be unique. */
@@ -214,14 +222,8 @@ export class Runtime {
       const layer = hexId(this.kernel.random('container-ids'));
       return failed('no-space', `mkdir /var/lib/docker/overlay2/${layer}-init: no space left on device`);
     }
-    for (const other of this.state.containers.values()) {
-      if (other.config.name === config.name) {
-        return failed(
-          'conflict',
-          `Conflict. The container name "/${config.name}" is already in use by container "${other.id}". You have to remove (or rename) that container to be able to reuse that name.`,
-        );
-      }
-    }
+    const taken = this.nameConflict(config.name);
+    if (taken !== null) return failed('conflict', taken);
     const id = hexId(this.kernel.random('container-ids', subjectOf(config.name, taskId)));
     const container: Container = {
       id,
@@ -342,14 +344,10 @@ export class Runtime {
     const { id, run } = container;
     // A server with records, or any container with a writable mount, may hold data that its successor will lack.
     if (program.records || container.config.mounts.some(({ readOnly }) => !readOnly)) this.watchData(container);
+    const ofImage = container.config.entrypoint.length > 0 ? [] : image.entrypoint;
     const process = this.runsHere(container, image)
       ? this.processes.start(container, program, argv, null)
-      : this.processes.start(
-          container,
-          wrongPlatform as Program,
-          [...(container.config.entrypoint.length > 0 ? [] : image.entrypoint), ...argv],
-          null,
-        );
+      : this.processes.start(container, wrongPlatform as Program, [...ofImage, ...argv], null);
     if (this.unmetNeed(container) > 0) this.schedule(OUTGROW_TIME, 'runtime.timer', { id, run, kind: OUTGROWN });
     for (const text of container.early?.splice(0) ?? []) this.processes.input(container, process, text);
     const companion = this.library.companion(container.config);
@@ -417,9 +415,8 @@ export class Runtime {
   }
 
   /** Sends a stop signal, and KILL after the grace period. */
-  stop(id: string, grace: Micros | null, token: string): void {
-    const container = this.state.containers.get(id);
-    if (!container) return this.host.operationDone(token, failed('not-found', `No such container: ${id}`));
+  stop(container: Container, grace: Micros | null, token: string): void {
+    const { id } = container;
     if (!isUp(container)) {
       this.giveUpStart(container);
       return this.host.operationDone(token, done());
@@ -453,13 +450,17 @@ export class Runtime {
     if (container?.run === run && isUp(container)) this.signal(container, 'SIGKILL');
   }
 
-  /** Sends a signal to the main process. */
-  kill(id: string, signalName: string): RuntimeResult {
-    const container = this.state.containers.get(id);
-    if (!container) return failed('not-found', `No such container: ${id}`);
-    if (!isUp(container)) return failed('conflict', `container ${id} is not running`);
-    this.signal(container, signalName);
-    return done();
+  /** Signals the main process. A paused container is resumed to handle that. `moby: daemon/kill.go killWithSignal` */
+  signal(container: Container, name: string): void {
+    if (container.state === 'paused') this.pause(container, false);
+    const signal = signalName(name);
+    if (signal === 'KILL') {
+      this.event(container, 'kill', { signal: '9' });
+      this.schedule(KILL_TIME, 'runtime.exited', { id: container.id, run: container.run, code: 137 });
+      return;
+    }
+    this.event(container, 'kill', { signal: String(fatalSignalNumber(signal) ?? signal) });
+    this.processes.signal(container, signal);
   }
 
   /** Makes the main process exit now with this code, as if it had crashed. */
@@ -641,49 +642,37 @@ export class Runtime {
 
   /** Changes resource limits or the restart policy. */
   update(
-    id: string,
+    container: Container,
     change: Partial<Pick<ContainerConfig, 'memoryBytes' | 'nanoCpus' | 'restart' | 'restartTries'>>,
   ): void {
-    const container = this.state.containers.get(id);
-    if (!container) return;
     container.config = { ...container.config, ...change };
     this.event(container, 'update');
   }
 
-  rename(id: string, name: string): RuntimeResult {
-    const container = this.state.containers.get(id);
-    if (!container) return failed('not-found', `No such container: ${id}`);
+  rename(container: Container, name: string): void {
     container.config = { ...container.config, name };
     this.event(container, 'rename');
-    return done();
   }
 
   /**
-   * Replaces a container's networks, whether it runs or not. An empty list disconnects it. On error, nothing changes.
+   * Replaces a container's networks, whether it runs or not. An empty list disconnects it. Returns Docker's error
+   * if that fails, and nothing changes then.
    */
-  setNetworks(id: string, networks: ContainerConfig['networks']): RuntimeResult {
-    const container = this.state.containers.get(id);
-    if (!container) return failed('not-found', `No such container: ${id}`);
+  setNetworks(container: Container, networks: ContainerConfig['networks']): string | null {
     const { config } = container;
     container.config = { ...config, networks, offline: networks.length === 0 };
     const problem = isUp(container) ? (this.host.interfaces?.rewire(container) ?? null) : null;
-    if (problem === null) return done();
-    container.config = config;
-    return failed('conflict', problem);
+    if (problem !== null) container.config = config;
+    return problem;
   }
 
-  /** Pauses or unpauses a running container. Simplified: an answer that it was waiting for still reaches it. */
-  pause(id: string, paused: boolean): RuntimeResult {
-    const container = this.state.containers.get(id);
-    if (!container) return failed('not-found', `No such container: ${id}`);
-    const from = paused ? 'running' : 'paused';
-    if (container.state !== from) return failed('conflict', `Container ${id} is not ${from}`);
+  /** Pauses a running container, or unpauses a paused one. Simplified: an answer that it was waiting for still reaches it. */
+  pause(container: Container, paused: boolean): void {
     container.state = paused ? 'paused' : 'running';
     this.cpu.review(container);
     if (paused) this.health.paused(container);
     else this.processes.resume(container);
     this.event(container, paused ? 'pause' : 'unpause');
-    return done();
   }
 
   /** Returns a container's mounts, naming anonymous volumes and adding the image's `VOLUME`s. */
@@ -734,19 +723,6 @@ export class Runtime {
     });
     this.event(container, `health_status: ${container.health.status}`);
     this.host.healthChanged(container);
-  }
-
-  /** A paused container is resumed, so that it can handle the signal. `moby: daemon/kill.go killWithSignal` */
-  private signal(container: Container, name: string): void {
-    if (container.state === 'paused') this.pause(container.id, false);
-    const signal = signalName(name);
-    if (signal === 'KILL') {
-      this.event(container, 'kill', { signal: '9' });
-      this.schedule(KILL_TIME, 'runtime.exited', { id: container.id, run: container.run, code: 137 });
-      return;
-    }
-    this.event(container, 'kill', { signal: String(fatalSignalNumber(signal) ?? signal) });
-    this.processes.signal(container, signal);
   }
 
   /** Handles the exit of the main process. */

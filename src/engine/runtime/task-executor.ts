@@ -67,8 +67,8 @@ export class TaskExecutor implements Executor {
   private readonly machine: string;
   private readonly runtime: Runtime;
   private readonly agent: () => Agent | null;
-  private readonly network: TaskNetwork | null;
-  private readonly attachments: AttachmentController | null;
+  private readonly network: TaskNetwork;
+  private readonly attachments: AttachmentController;
 
   constructor(
     kernel: Kernel,
@@ -76,8 +76,8 @@ export class TaskExecutor implements Executor {
     state: TaskExecutorState,
     runtime: Runtime,
     agent: () => Agent | null,
-    network: TaskNetwork | null = null,
-    attachments: AttachmentController | null = null,
+    network: TaskNetwork,
+    attachments: AttachmentController,
   ) {
     this.kernel = kernel;
     this.machine = machine;
@@ -91,8 +91,8 @@ export class TaskExecutor implements Executor {
   prepare(task: Task): void {
     const token = this.begin(task, 'prepare');
     if (task.spec.attachment) return this.create(task.id, token);
-    if (this.runtime.ofTask(task.id)) return this.end(task.id, this.success(task.id));
-    this.network?.prepare(task);
+    if (this.runtime.ofTask(task.id)) return this.succeed(task.id);
+    this.network.prepare(task);
     const { images } = this.runtime;
     const { image, registryAuth } = task.spec.container;
     const refusal = images.isCurrent(image) ? null : images.refusal(image, readLogin(registryAuth));
@@ -100,14 +100,14 @@ export class TaskExecutor implements Executor {
     // A failed pull is only logged, and the task then fails for want of the image (moby #31534).
     const data = { image, reason: refusal.reason, platform: images.platform };
     this.kernel.begin('image.refused', this.machine, [`machine:${this.machine}`, `task:${task.id}`], data);
-    this.proceed(task.id, { operation: 'prepare', token, task });
+    this.proceed(task.id, { operation: 'prepare', token });
   }
 
   start(task: Task): void {
     const token = this.begin(task, 'start');
     if (task.spec.attachment) return this.updateAttachment(task);
     const container = this.runtime.ofTask(task.id);
-    if (!container) return this.end(task.id, noContainer(task));
+    if (!container) return this.fail(task.id, noContainer(task));
     if (isUp(container)) return this.startedOrWaiting(task.id, container);
     if (container.startedAt !== null) return this.exitedResult(task.id, container);
     this.startNow(task.id, token);
@@ -129,72 +129,63 @@ export class TaskExecutor implements Executor {
    * Returns true if the task's networks are still missing. The event is then rescheduled, or the operation has failed.
    */
   private awaitsNetworks(taskId: string, current: Operation, again: string): boolean {
-    if (!this.network || this.network.prepare(current.task)) return false;
-    const { machine } = this;
+    if (this.network.prepare(current.task)) return false;
     const conflict = this.network.nameConflict(current.task);
-    if (conflict !== null) this.end(taskId, failure(conflict, null));
-    else if (this.kernel.now - current.since >= ATTACHMENT_TIMEOUT) this.end(taskId, failure(NO_ATTACHMENT, null));
-    else this.kernel.schedule(ATTACHMENT_POLL, again, machine, { machine, taskId, token: current.token });
+    if (conflict !== null) this.fail(taskId, conflict);
+    else if (this.kernel.now - current.since >= ATTACHMENT_TIMEOUT) this.fail(taskId, NO_ATTACHMENT);
+    else this.later(ATTACHMENT_POLL, again, taskId, current.token);
     return true;
   }
 
   wait(task: Task): void {
     const token = this.begin(task, 'wait');
-    if (task.spec.attachment) return this.attachments?.hold(task);
+    if (task.spec.attachment) return this.attachments.hold(task);
     const container = this.runtime.ofTask(task.id);
-    if (!container) {
-      this.kernel.schedule(LOOK_TIME, 'executor.missed', this.machine, {
-        machine: this.machine,
-        taskId: task.id,
-        token,
-      });
-      return;
-    }
+    if (!container) return this.later(LOOK_TIME, 'executor.missed', task.id, token);
     if (!isUp(container) && container.state !== 'created') this.exitedResult(task.id, container);
   }
 
   /** Handles the removal of a container that was being waited for. */
   missed(taskId: string, token: string): void {
     const current = this.state.operations[taskId];
-    if (current?.token === token) this.end(taskId, noContainer(current.task));
+    if (current?.token === token) this.fail(taskId, noContainer(current.task));
   }
 
   shutdown(task: Task): void {
     const token = this.begin(task, 'shutdown');
     const container = this.runtime.ofTask(task.id);
-    if (!container || !isUp(container)) {
-      if (container) this.runtime.stop(container.id, null, token);
-      else this.end(task.id, this.success(task.id));
-      return;
-    }
-    this.network?.disable(task.id);
-    const drain = task.networks.length > 0 ? DRAIN_TIME : 0;
-    this.kernel.schedule(drain, 'executor.stop', this.machine, { machine: this.machine, taskId: task.id, token });
+    if (!container) this.succeed(task.id);
+    else if (isUp(container)) this.drain(task, token);
+    else this.runtime.stop(container, null, token);
   }
 
   remove(task: Task): void {
     const token = this.begin(task, 'remove');
     const container = this.runtime.ofTask(task.id);
-    if (!container) return this.end(task.id, this.success(task.id));
-    if (isUp(container)) {
-      this.network?.disable(task.id);
-      const drain = task.networks.length > 0 ? DRAIN_TIME : 0;
-      this.kernel.schedule(drain, 'executor.stop', this.machine, { machine: this.machine, taskId: task.id, token });
-    } else this.runtime.remove(container.id, true, token, true);
+    if (!container) this.succeed(task.id);
+    else if (isUp(container)) this.drain(task, token);
+    else this.runtime.remove(container.id, true, token, true);
+  }
+
+  /** Takes a running task out of the load balancers. `stopNow` follows. */
+  private drain(task: Task, token: string): void {
+    this.network.disable(task.id);
+    this.later(task.networks.length > 0 ? DRAIN_TIME : 0, 'executor.stop', task.id, token);
   }
 
   // ---- network attachments
 
   private updateAttachment(task: Task): void {
-    if (this.attachments?.update(task)) return this.end(task.id, this.success(task.id));
+    if (this.attachments.update(task)) return this.succeed(task.id);
     const message = `could not find attacher for container ${task.spec.attachment?.containerId} to network ${task.networks[0]?.networkId}`;
-    this.end(task.id, failure(message, null));
+    this.fail(task.id, message);
   }
 
   /** Handles the leader's response to releasing an attachment. The second argument is its error, if any. */
   attachmentReleased(taskId: string, problem: string | null): void {
     if (this.state.operations[taskId]?.operation !== 'wait') return;
-    this.end(taskId, problem === null ? this.success(taskId) : failure(problem, null));
+    if (problem === null) this.succeed(taskId);
+    else this.fail(taskId, problem);
   }
 
   // ---- stopping
@@ -204,8 +195,8 @@ export class TaskExecutor implements Executor {
     const current = this.state.operations[taskId];
     const container = this.runtime.ofTask(taskId);
     if (!current || current.token !== token) return;
-    if (container) this.runtime.stop(container.id, current.task.spec.container.stopGracePeriod, token);
-    else this.end(taskId, this.success(taskId));
+    if (container) this.runtime.stop(container, current.task.spec.container.stopGracePeriod, token);
+    else this.succeed(taskId);
   }
 
   /** Handles the result of a runtime operation. Returns true if the token belongs to this executor. */
@@ -220,7 +211,7 @@ export class TaskExecutor implements Executor {
       const isPull = current.operation === 'prepare' && kind === 'no-space';
       const said = isPull ? `No such image: ${current.task.spec.container.image}` : message;
       const told = current.operation === 'start' ? `starting container failed: ${said}` : said;
-      this.end(taskId, failure(told, this.statusOf(taskId)));
+      this.fail(taskId, told, this.statusOf(taskId));
       return true;
     }
     this.proceed(taskId, current);
@@ -228,20 +219,15 @@ export class TaskExecutor implements Executor {
   }
 
   /** Continues an operation after one of its steps succeeded. */
-  private proceed(taskId: string, current: { operation: TaskOperation; token: string; task: Task }): void {
-    const { operation, token, task } = current;
+  private proceed(taskId: string, { operation, token }: Pick<Operation, 'operation' | 'token'>): void {
     const container = this.runtime.ofTask(taskId);
     if (operation === 'prepare') {
-      this.kernel.schedule(this.runtime.createTime(), 'executor.create', this.machine, {
-        machine: this.machine,
-        taskId,
-        token,
-      });
+      this.later(this.runtime.createTime(), 'executor.create', taskId, token);
     } else if (operation === 'start') {
       if (container) this.startedOrWaiting(taskId, container);
     } else if (operation === 'remove' && container) {
       this.runtime.remove(container.id, true, token, true);
-    } else this.end(taskId, this.success(task.id));
+    } else this.succeed(taskId);
   }
 
   /** Creates the container once its image is present. */
@@ -249,15 +235,16 @@ export class TaskExecutor implements Executor {
     const current = this.state.operations[taskId];
     if (!current || current.token !== token) return;
     if (this.awaitsNetworks(taskId, current, 'executor.create')) return;
-    if (current.task.spec.attachment) return this.end(taskId, this.success(taskId));
+    if (current.task.spec.attachment) return this.succeed(taskId);
     const conflict = hostNetworkConflict(current.task);
-    if (conflict !== null) return this.end(taskId, failure(conflict, null));
+    if (conflict !== null) return this.fail(taskId, conflict);
     const config = this.configOf(current.task);
-    if (!config.ok) return this.end(taskId, failure(config.message, null));
+    if (!config.ok) return this.fail(taskId, config.message);
     const problem = validateTaskMounts(config.value.mounts) ?? validateCredentialSpec(current.task);
-    if (problem !== null) return this.end(taskId, failure(problem, null));
+    if (problem !== null) return this.fail(taskId, problem);
     const made = this.runtime.create(config.value, taskId);
-    this.end(taskId, made.ok ? this.success(taskId) : failure(made.error.message, null));
+    if (made.ok) this.succeed(taskId);
+    else this.fail(taskId, made.error.message);
   }
 
   /** Called for every container that has ended. */
@@ -274,12 +261,12 @@ export class TaskExecutor implements Executor {
     if (!taskId) return;
     const current = this.state.operations[taskId];
     if (!current) return;
-    if (container.health.status === 'healthy' && current.operation === 'start') this.end(taskId, this.success(taskId));
+    if (container.health.status === 'healthy' && current.operation === 'start') this.succeed(taskId);
     else if (
       container.health.status === 'unhealthy' &&
       (current.operation === 'start' || current.operation === 'wait')
     ) {
-      const drain = this.network?.disable(taskId) ? DRAIN_TIME : 0;
+      const drain = this.network.disable(taskId) ? DRAIN_TIME : 0;
       this.kernel.schedule(drain, 'executor.stop-unhealthy', this.machine, { machine: this.machine, taskId });
     }
   }
@@ -290,7 +277,7 @@ export class TaskExecutor implements Executor {
     const container = this.runtime.ofTask(taskId);
     if (container?.state !== 'running' || (current && current.operation !== 'start' && current.operation !== 'wait'))
       return;
-    this.runtime.stop(container.id, current?.task.spec.container.stopGracePeriod ?? null, `unhealthy/${taskId}`);
+    this.runtime.stop(container, current?.task.spec.container.stopGracePeriod ?? null, `unhealthy/${taskId}`);
   }
 
   /**
@@ -299,14 +286,14 @@ export class TaskExecutor implements Executor {
    */
   private startedOrWaiting(taskId: string, container: Container): void {
     if (container.config.health && container.health.status !== 'healthy') return;
-    this.end(taskId, this.success(taskId));
+    this.succeed(taskId);
   }
 
   private exitedResult(taskId: string, container: Container): void {
     const status = this.statusOf(taskId);
     const unhealthy = container.health.status === 'unhealthy' ? ': dockerexec: unhealthy container' : '';
-    if (container.exitCode === 0) this.end(taskId, this.success(taskId));
-    else this.end(taskId, failure(`task: non-zero exit (${container.exitCode})${unhealthy}`, status));
+    if (container.exitCode === 0) this.succeed(taskId);
+    else this.fail(taskId, `task: non-zero exit (${container.exitCode})${unhealthy}`, status);
   }
 
   private begin(task: Task, operation: TaskOperation): string {
@@ -320,13 +307,22 @@ export class TaskExecutor implements Executor {
     if (!current) return;
     delete this.state.operations[taskId];
     const { operation } = current;
-    if (operation === 'start' && result.ok) this.network?.enable(taskId);
-    if (operation === 'shutdown' || operation === 'remove' || !result.ok) this.network?.release(taskId);
+    if (operation === 'start' && result.ok) this.network.enable(taskId);
+    if (operation === 'shutdown' || operation === 'remove' || !result.ok) this.network.release(taskId);
     this.agent()?.done(taskId, operation, result);
   }
 
-  private success(taskId: string): OperationResult {
-    return { ok: true, container: this.statusOf(taskId), ports: this.network?.ports(taskId) ?? [] };
+  private succeed(taskId: string): void {
+    this.end(taskId, { ok: true, container: this.statusOf(taskId), ports: this.network.ports(taskId) });
+  }
+
+  private fail(taskId: string, message: string, container: TaskStatus['container'] = null): void {
+    this.end(taskId, { ok: false, temporary: false, message, container });
+  }
+
+  /** Schedules the next step of the operation with this token. */
+  private later(delay: Micros, kind: string, taskId: string, token: string): void {
+    this.kernel.schedule(delay, kind, this.machine, { machine: this.machine, taskId, token });
   }
 
   private statusOf(taskId: string): TaskStatus['container'] {
@@ -495,8 +491,4 @@ function mountOf({ options, ...mount }: Mount): ContainerMount {
   return { ...mount, ...volumeOptionsOf((options as api.Mount).VolumeOptions) };
 }
 
-const noContainer = (task: Task): OperationResult => failure(`No such container: ${taskName(task)}`, null);
-
-function failure(message: string, container: TaskStatus['container']): OperationResult {
-  return { ok: false, temporary: false, message, container };
-}
+const noContainer = (task: Task): string => `No such container: ${taskName(task)}`;

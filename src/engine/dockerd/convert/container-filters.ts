@@ -5,7 +5,7 @@ import type { Filters } from '../../manager/controlapi/control-request.ts';
 import { hasLabels } from '../../manager/controlapi/list-filters.ts';
 import type { Container } from '../../runtime/container.ts';
 import type { Daemon } from '../daemon.ts';
-import type { Failure } from '../errors.ts';
+import { invalidParameter } from '../errors.ts';
 import { boolFilter, exactly, isTrue, matches, parseFilters } from '../filters.ts';
 import { isImage, ports } from './container.ts';
 import { attachmentsOf } from './endpoint.ts';
@@ -32,46 +32,41 @@ const HEALTH = ['none', 'starting', 'healthy', 'unhealthy'];
 
 /** Selects containers, and says whether stopped ones may match. */
 export interface ContainerFilter {
-  readonly ok: true;
   readonly asksState: boolean;
   readonly passes: (container: Container) => boolean;
 }
 
 /** Parses the filters and rejects invalid values. */
-export function containerFilter(
-  text: string | undefined,
-  daemon: Daemon,
-): ContainerFilter | { readonly ok: false; readonly failure: Failure } {
-  const parsed = parseFilters(text, KEYS);
-  if (!parsed.ok) return parsed;
-  const { filters } = parsed;
+export function containerFilter(text: string | undefined, daemon: Daemon): ContainerFilter {
+  const filters = parseFilters(text, KEYS);
+  checkValues(filters, daemon);
   const [published, exposed] = [parsePortFilter(filters, 'publish'), parsePortFilter(filters, 'expose')];
-  const problem = invalidValue(filters, daemon) ?? [published, exposed].find((wanted) => typeof wanted === 'string');
-  if (typeof problem === 'string') return { ok: false, failure: { status: 400, message: problem } };
   const passes = (container: Container): boolean =>
     isOfState(container, filters) &&
     isNamed(container, filters, daemon) &&
     isOnNetwork(container, filters) &&
     hasVolume(container, filters) &&
     isBetween(container.createdAt, filters, daemon) &&
-    hasPort(container, published as PortRanges, ({ PublicPort }) => PublicPort, daemon) &&
-    hasPort(container, exposed as PortRanges, ({ PrivatePort }) => PrivatePort, daemon);
-  return { ok: true, asksState: Boolean(filters.status?.length), passes };
+    hasPort(container, published, ({ PublicPort }) => PublicPort, daemon) &&
+    hasPort(container, exposed, ({ PrivatePort }) => PrivatePort, daemon);
+  return { asksState: Boolean(filters.status?.length), passes };
 }
 
-function invalidValue(filters: Filters, daemon: Daemon): string | null {
+function checkValues(filters: Filters, daemon: Daemon): void {
   const code = filters.exited?.find((text) => !/^[-+]?\d+$/.test(text));
   if (code !== undefined)
-    return `invalid filter 'exited=${code}': strconv.Atoi: parsing ${JSON.stringify(code)}: invalid syntax`;
+    throw invalidValue('exited', code, `strconv.Atoi: parsing ${JSON.stringify(code)}: invalid syntax`);
   const state = filters.status?.find((status) => !STATES.includes(status));
-  if (state !== undefined) return `invalid filter 'status=${state}': ${notOneOf('state', state, STATES)}`;
-  const task = boolFilter(filters, 'is-task');
-  if (!task.ok) return task.failure.message;
+  if (state !== undefined) throw invalidValue('status', state, notOneOf('state', state, STATES));
+  boolFilter(filters, 'is-task');
   const health = filters.health?.find((text) => !HEALTH.includes(text));
-  if (health !== undefined) return `invalid filter 'health=${health}': ${notOneOf('health', health, HEALTH)}`;
+  if (health !== undefined) throw invalidValue('health', health, notOneOf('health', health, HEALTH));
   const unknown = [...(filters.before ?? []), ...(filters.since ?? [])].find((ref) => !daemon.host.runtime.find(ref));
-  return unknown === undefined ? null : `No such container: ${unknown}`;
+  if (unknown !== undefined) throw invalidParameter(`No such container: ${unknown}`);
 }
+
+const invalidValue = (key: string, value: string, why: string): Error =>
+  invalidParameter(`invalid filter '${key}=${value}': ${why}`);
 
 function notOneOf(what: string, value: string, known: readonly string[]): string {
   return `invalid value for ${what} (${value}): must be one of ${known.join(', ')}`;
@@ -118,18 +113,18 @@ function isBetween(createdAt: Micros, { since, before }: Filters, { host }: Daem
 /** Port ranges with their protocol. Null matches any port. */
 type PortRanges = readonly { first: number; last: number; protocol: string }[] | null;
 
-/** Parses `80`, `53/udp` or `8000-8010/tcp`, or returns an error. `go-connections: nat/parse.go` */
-function parsePortFilter(filters: Filters, key: 'publish' | 'expose'): PortRanges | string {
+/** Parses `80`, `53/udp` or `8000-8010/tcp`. `go-connections: nat/parse.go` */
+function parsePortFilter(filters: Filters, key: 'publish' | 'expose'): PortRanges {
   const wanted: { first: number; last: number; protocol: string }[] = [];
   for (const text of filters[key] ?? []) {
-    if (text.includes(':')) return `filter for '${key}' should not contain ':': ${text}`;
+    if (text.includes(':')) throw invalidParameter(`filter for '${key}' should not contain ':': ${text}`);
     const [range = '', protocol = 'tcp'] = text.split('/');
-    const complain = (why: string): string => `error while looking up for ${key} ${text}: ${why}`;
-    if (range === '') return complain('Empty string specified for ports.');
+    const complain = (why: string): Error => invalidParameter(`error while looking up for ${key} ${text}: ${why}`);
+    if (range === '') throw complain('Empty string specified for ports.');
     const [first = '', last = first] = range.split('-');
     const odd = [first, last].find((port) => !/^\d+$/.test(port));
-    if (odd !== undefined) return complain(`strconv.ParseUint: parsing ${JSON.stringify(odd)}: invalid syntax`);
-    if (Number(last) < Number(first)) return complain(`Invalid range specified for the Port: ${range}`);
+    if (odd !== undefined) throw complain(`strconv.ParseUint: parsing ${JSON.stringify(odd)}: invalid syntax`);
+    if (Number(last) < Number(first)) throw complain(`Invalid range specified for the Port: ${range}`);
     wanted.push({ first: Number(first), last: Number(last), protocol });
   }
   return wanted.length > 0 ? wanted : null;

@@ -8,9 +8,9 @@ import type { Given } from '../../../docker/go-types/decode.ts';
 import type { containerCreateRequest } from '../../../docker/go-types/requests.ts';
 import { parseImageReference } from '../../../docker/image-reference.ts';
 import type { HostFiles } from '../../../lib/archive.ts';
-import { type ParseResult, parsed, unparsable } from '../../../lib/go-template/parse-result.ts';
 import { seconds } from '../../kernel/time.ts';
 import { type ContainerConfig, type ContainerMount, volumeOptionsOf } from '../../runtime/container.ts';
+import { invalidParameter } from '../errors.ts';
 import { healthFrom } from './container-spec.ts';
 import { endpointFrom } from './endpoint.ts';
 
@@ -34,25 +34,29 @@ const CARRIED = [
   ...['OomKillDisable', 'OomScoreAdj', 'LogConfig', 'VolumeDriver', 'PublishAllPorts', 'Tmpfs', 'VolumesFrom'],
 ];
 
-export const RESTARTS = ['no', 'always', 'on-failure', 'unless-stopped'] as const;
+const RESTARTS = ['no', 'always', 'on-failure', 'unless-stopped'] as const;
 
-export function containerConfigFrom(given: GivenContainer, name: string): ParseResult<ContainerConfig> {
+export function restartPolicyNamed(name: string): ContainerConfig['restart'] {
+  const policy = RESTARTS.find((known) => known === name);
+  if (policy) return policy;
+  throw invalidParameter(
+    `invalid restart policy: unknown policy '${name}'; use one of 'no', 'always', 'on-failure', or 'unless-stopped'`,
+  );
+}
+
+export function containerConfigFrom(given: GivenContainer, name: string): ContainerConfig {
   const image = given.Image ?? '';
-  if (image === '') return unparsable('no command specified');
+  if (image === '') throw invalidParameter('no command specified');
   if (!parseImageReference(image) && !/^(sha256:)?[0-9a-f]{12,64}$/.test(image))
-    return unparsable('invalid reference format');
+    throw invalidParameter('invalid reference format');
   const host = given.HostConfig ?? {};
-  const restart = RESTARTS.find((policy) => policy === (host.RestartPolicy?.Name || 'no'));
-  if (!restart)
-    return unparsable(
-      `invalid restart policy: unknown policy '${host.RestartPolicy?.Name}'; use one of 'no', 'always', 'on-failure', or 'unless-stopped'`,
-    );
+  const restart = restartPolicyNamed(host.RestartPolicy?.Name || 'no');
   const tooShort = HEALTH_DURATIONS.find((field) => isBelowMinimum(given.Healthcheck?.[field] ?? 0));
-  if (tooShort) return unparsable(`${tooShort} in Healthcheck cannot be less than 1ms`);
+  if (tooShort) throw invalidParameter(`${tooShort} in Healthcheck cannot be less than 1ms`);
   const network = host.NetworkMode ?? 'default';
   const exposed = Object.keys(given.ExposedPorts ?? {});
   const volumes = Object.keys(given.Volumes ?? {});
-  return parsed({
+  return {
     name,
     image,
     entrypoint: words(given.Entrypoint),
@@ -86,7 +90,7 @@ export function containerConfigFrom(given: GivenContainer, name: string): ParseR
     memoryBytes: host.Memory ?? 0,
     nanoCpus: host.NanoCpus ?? 0,
     carried: Object.fromEntries(Object.entries(host).filter(([key, value]) => value && CARRIED.includes(key))),
-  });
+  };
 }
 
 /** The network of `NetworkMode` comes first. The default bridge has no DNS names, so it needs no entry. */

@@ -4,8 +4,8 @@
  */
 
 import type * as api from '../../../docker/engine-api.ts';
-import { type ParseResult, parsed, unparsable } from '../../../lib/go-template/parse-result.ts';
 import type { ContainerSpec, FileReference, HealthConfig, Mount } from '../../store/objects.ts';
+import { invalidParameter } from '../errors.ts';
 import { filled, list, sortedMap, struct } from '../go-json.ts';
 import { fromNanos, nanos } from './time.ts';
 
@@ -25,22 +25,22 @@ const MOUNT_OPTIONS = ['BindOptions', 'VolumeOptions', 'TmpfsOptions', 'ImageOpt
 
 const PROPAGATIONS: readonly string[] = ['rprivate', 'private', 'rshared', 'shared', 'rslave', 'slave'];
 
-export function containerSpecFrom(given: api.ContainerSpec): ParseResult<ContainerSpec> {
+export function containerSpecFrom(given: api.ContainerSpec): ContainerSpec {
   for (const { Type: type, BindOptions } of given.Mounts ?? []) {
     if (type && !MOUNT_TYPES.includes(type.toLowerCase()))
-      return unparsable(`invalid MountType: ${JSON.stringify(type)}`);
+      throw invalidParameter(`invalid MountType: ${JSON.stringify(type)}`);
     const propagation = BindOptions?.Propagation;
     if (propagation && !PROPAGATIONS.includes(propagation.toLowerCase()))
-      return unparsable(`invalid MountPropagation: ${JSON.stringify(propagation)}`);
+      throw invalidParameter(`invalid MountPropagation: ${JSON.stringify(propagation)}`);
   }
   const account = given.Privileges?.CredentialSpec;
   const problem = account && validateCredentialSpec(account);
-  if (problem) return unparsable(`invalid CredentialSpec: ${problem}`);
+  if (problem) throw invalidParameter(`invalid CredentialSpec: ${problem}`);
   for (const { File, Runtime } of given.Configs ?? []) {
-    if (!File && !Runtime) return unparsable('invalid Config: either File or Runtime should be set');
-    if (File && Runtime) return unparsable('invalid Config: cannot specify both File and Runtime');
+    if (!File && !Runtime) throw invalidParameter('invalid Config: either File or Runtime should be set');
+    if (File && Runtime) throw invalidParameter('invalid Config: cannot specify both File and Runtime');
   }
-  return parsed({
+  return {
     image: given.Image ?? '',
     labels: { ...given.Labels },
     command: [...(given.Command ?? [])],
@@ -63,7 +63,7 @@ export function containerSpecFrom(given: api.ContainerSpec): ParseResult<Contain
     configs: (given.Configs ?? []).map(({ ConfigID, ConfigName, File }) => fileFrom(ConfigID, ConfigName, File)),
     isolation: ['process', 'hyperv'].find((known) => known === given.Isolation?.toLowerCase()) ?? 'default',
     carried: carriedFrom(given),
-  });
+  };
 }
 
 /** A credential spec must name exactly one source. */

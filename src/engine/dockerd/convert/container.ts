@@ -3,8 +3,9 @@
 import type * as api from '../../../docker/engine-api.ts';
 import { isPrefixedAddress, parseSubnet } from '../../../lib/subnets.ts';
 import { humanDuration } from '../../../lib/text/human-duration.ts';
+import { volumePath } from '../../../protocol/host-files.ts';
 import type { Container, ContainerConfig, Image } from '../../runtime/container.ts';
-import { sharedNetworkOf } from '../../runtime/container.ts';
+import { isUp, sharedNetworkOf } from '../../runtime/container.ts';
 import { DEFAULT_PATH } from '../../runtime/copied-command.ts';
 import { hash64 } from '../../runtime/registry.ts';
 import type { Daemon } from '../daemon.ts';
@@ -82,12 +83,12 @@ function commandLine({ config }: Container, image: Image | undefined): string[] 
 
 /** Lists ports as `docker ps` does: published ones first, then those that are only exposed. */
 export function ports(container: Container, daemon: Daemon): api.ContainerPort[] {
-  if (container.state !== 'running' && container.state !== 'paused') return [];
-  const published = boundPorts(container).flatMap((port) => {
+  if (!isUp(container)) return [];
+  const published = container.attached.ports.flatMap((port) => {
     const both = { PrivatePort: port.target, PublicPort: port.published, Type: port.protocol };
     return addressesOf(port).map((IP) => ({ IP, ...both }));
   });
-  const taken = new Set(boundPorts(container).map(({ target, protocol }) => `${target}/${protocol}`));
+  const taken = new Set(container.attached.ports.map(({ target, protocol }) => `${target}/${protocol}`));
   const exposed = exposedPorts(container, daemon.host.runtime.images.ofContainer(container)).filter(
     (port) => !taken.has(port),
   );
@@ -103,11 +104,6 @@ export function ports(container: Container, daemon: Daemon): api.ContainerPort[]
 /** Returns the ports exposed by the image and by `--expose`, as `80/tcp`. */
 function exposedPorts({ config }: Container, image: Image | undefined): string[] {
   return [...new Set([...(image?.exposed ?? []), ...(config.exposed ?? [])])].sort();
-}
-
-/** Returns the host ports that are actually bound. */
-function boundPorts({ attached }: Container): ContainerConfig['ports'] {
-  return attached.ports;
 }
 
 /** A port without a host address is bound on all IPv4 and IPv6 addresses. */
@@ -133,8 +129,7 @@ function endpointSettings(
   daemon: Daemon,
 ): api.EndpointSettings {
   const { config, swarmEndpoints = {} } = container;
-  const isUp = container.state === 'running' || container.state === 'paused';
-  const cidr = isUp && isPrefixedAddress(address) ? parseSubnet(address) : null;
+  const cidr = isUp(container) && isPrefixedAddress(address) ? parseSubnet(address) : null;
   const own = config.networks.find((one) => one.name === name || one.id === id);
   const given = Object.values(swarmEndpoints).find(({ network }) => network === id)?.address ?? own?.address ?? '';
   const local = daemon.state.disk.networks.find((network) => network.id === id || network.name === name);
@@ -147,7 +142,7 @@ function endpointSettings(
     DriverOpts: driverOptions ? sortedMap(driverOptions) : null,
     GwPriority: 0,
     NetworkID: local?.id ?? id,
-    EndpointID: isUp ? hash64(`endpoint ${id} ${config.name}`) : '',
+    EndpointID: isUp(container) ? hash64(`endpoint ${id} ${config.name}`) : '',
     Gateway: cidr && !local?.internal ? (local?.gateway ?? '') : '',
     IPAddress: cidr ? address.split('/')[0]! : '',
     IPPrefixLen: cidr ? cidr.bits : 0,
@@ -180,7 +175,7 @@ function mounts({ config }: Container): api.MountPoint[] {
     struct({
       Type: type as api.MountType,
       Name: type === 'volume' ? source : undefined,
-      Source: type === 'volume' ? `/var/lib/docker/volumes/${source}/_data` : source,
+      Source: type === 'volume' ? volumePath(source) : source,
       Destination: target,
       Driver: type === 'volume' ? driver : undefined,
       Mode: type === 'volume' ? 'z' : '',
@@ -194,9 +189,8 @@ export function containerInspect(container: Container, daemon: Daemon): api.Cont
   const { config } = container;
   const image = daemon.host.runtime.images.ofContainer(container);
   const [path = '', ...args] = commandLine(container, image);
-  const isUp = container.state === 'running' || container.state === 'paused';
   const sandbox = hash64(`sandbox ${container.id}`);
-  const hasSandbox = isUp && sharedNetworkOf(container.config) === null;
+  const hasSandbox = isUp(container) && sharedNetworkOf(container.config) === null;
   return {
     Id: container.id,
     Created: daemon.time(container.createdAt),
@@ -224,7 +218,7 @@ export function containerInspect(container: Container, daemon: Daemon): api.Cont
       Bridge: '',
       SandboxID: hasSandbox ? sandbox : '',
       SandboxKey: hasSandbox ? `/var/run/docker/netns/${sandbox.slice(0, 12)}` : '',
-      Ports: isUp ? portBindings(boundPorts(container), image) : {},
+      Ports: isUp(container) ? portBindings(container.attached.ports, image) : {},
       HairpinMode: false,
       LinkLocalIPv6Address: '',
       LinkLocalIPv6PrefixLen: 0,

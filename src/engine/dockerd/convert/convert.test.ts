@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { humanDuration } from '../../../lib/text/human-duration.ts';
 import { seconds } from '../../kernel/time.ts';
+import { attempt } from '../errors.ts';
 import { parseFilters } from '../filters.ts';
 import { filled, sortedMap, struct } from '../go-json.ts';
 import { macAddress } from './endpoint.ts';
@@ -77,15 +78,15 @@ describe('Go', () => {
 
 describe('filters', () => {
   it.each([
-    [undefined, { ok: true, filters: {} }],
-    ['', { ok: true, filters: {} }],
-    ['{"name":["a","b"]}', { ok: true, filters: { name: ['a', 'b'] } }],
-    ['{"name":{"a":true,"b":false}}', { ok: true, filters: { name: ['a'] } }],
-    ['{"odd":["a"]}', { ok: false, failure: { status: 400, message: "invalid filter 'odd'" } }],
-    ['[1]', { ok: false, failure: { status: 400, message: 'invalid filter' } }],
-    ['{', { ok: false, failure: { status: 400, message: 'invalid filter' } }],
+    [undefined, { ok: true, value: {} }],
+    ['', { ok: true, value: {} }],
+    ['{"name":["a","b"]}', { ok: true, value: { name: ['a', 'b'] } }],
+    ['{"name":{"a":true,"b":false}}', { ok: true, value: { name: ['a'] } }],
+    ['{"odd":["a"]}', { ok: false, status: 400, message: "invalid filter 'odd'" }],
+    ['[1]', { ok: false, status: 400, message: 'invalid filter' }],
+    ['{', { ok: false, status: 400, message: 'invalid filter' }],
   ])('%s', (text, expected) => {
-    expect(parseFilters(text, ['name'])).toEqual(expected);
+    expect(attempt(() => parseFilters(text, ['name']))).toEqual(expected);
   });
 });
 

@@ -5,6 +5,7 @@ import type { endpointSettings } from '../../../docker/go-types/requests.ts';
 import { isIpv4, withoutPrefix } from '../../../lib/subnets.ts';
 import { macOf } from '../../network/ipv4.ts';
 import type { Container } from '../../runtime/container.ts';
+import { networksOf } from '../../runtime/container.ts';
 
 /** The settings that a client may choose for an endpoint. */
 type GivenEndpoint = Given<typeof endpointSettings>;
@@ -22,22 +23,14 @@ export function endpointFrom(
 
 /** Returns a container's networks and its addresses on them. A container without networks is on the default bridge. */
 export function attachmentsOf(container: Container): Container['config']['networks'] {
-  const { networks, offline } = container.config;
   const { interfaces } = container.attached;
-  return (networks.length > 0 || offline ? networks : [DEFAULT_BRIDGE]).map((one) => {
+  return networksOf(container.config).map((one) => {
     const endpoint = container.swarmEndpoints?.[one.name || one.id];
     const id = endpoint?.network ?? one.id;
     const given = interfaces.find(({ network, name }) => network === id || name === (one.name || one.id));
     return given ? { ...one, id: given.network, name: given.name, address: given.address } : one;
   });
 }
-
-const DEFAULT_BRIDGE: Container['config']['networks'][number] = {
-  id: 'bridge',
-  name: 'bridge',
-  address: '',
-  aliases: [],
-};
 
 /** Docker derives a MAC address from the IPv4 address. `moby: daemon/libnetwork/netutils GenerateMACFromIP` */
 export function macAddress(address: string): string {

@@ -2,13 +2,14 @@
 
 import type * as api from '../../../docker/engine-api.ts';
 import type { Image } from '../../runtime/container.ts';
+import { DEFAULT_PATH } from '../../runtime/copied-command.ts';
 import { architectureIn, platformOfImage } from '../../runtime/platforms.ts';
+import type { Runtime } from '../../runtime/runtime.ts';
 import { filled, list, struct } from '../go-json.ts';
-import type { RuntimeHost } from '../host.ts';
 import { healthJson } from './container-spec.ts';
 import { type EpochMs, rfc3339, unixSeconds } from './time.ts';
 
-export function imageSummary(image: NamedImage, runtime: RuntimeHost, epochMs: EpochMs): api.ImageSummary {
+export function imageSummary(image: NamedImage, runtime: Runtime, epochMs: EpochMs): api.ImageSummary {
   const users = [...runtime.state.containers.values()].filter(({ imageId }) => imageId === image.id);
   return {
     Id: image.id,
@@ -36,7 +37,7 @@ export function imageInspect(image: NamedImage, epochMs: EpochMs): Record<string
     Config: struct({
       User: filled(image.user ?? ''),
       ExposedPorts: filled(Object.fromEntries(image.exposed.map((port) => [port, {}]))),
-      Env: ['PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin', ...(image.env ?? [])],
+      Env: [`PATH=${DEFAULT_PATH}`, ...(image.env ?? [])],
       Cmd: image.command.length === 0 ? null : list(image.command),
       Healthcheck: image.health && healthJson(image.health),
       WorkingDir: image.workingDir || '/',
@@ -65,7 +66,7 @@ export interface NamedImage extends Image {
 }
 
 /** Lists each image of a host once, with all its tags. */
-export function namedImages({ state }: RuntimeHost): NamedImage[] {
+export function namedImages({ state }: Runtime): NamedImage[] {
   const byId = new Map<string, NamedImage>();
   for (const image of state.images.values()) {
     const known = byId.get(image.id);

@@ -5,6 +5,7 @@
 
 import type * as api from '../../../docker/engine-api.ts';
 import type { NetworkServiceInfo } from '../../network/network-inspect.ts';
+import { isUp } from '../../runtime/container.ts';
 import { hash64 } from '../../runtime/registry.ts';
 import type { Network } from '../../store/objects.ts';
 import type { Daemon } from '../daemon.ts';
@@ -100,7 +101,7 @@ function gatewaysOn(network: LocalNetwork, daemon: Daemon): Record<string, api.N
 function containersOn(id: string, name: string, daemon: Daemon): Record<string, api.NetworkContainer> {
   const attached: Record<string, api.NetworkContainer> = {};
   for (const container of daemon.host.runtime.state.containers.values()) {
-    if (container.state !== 'running' && container.state !== 'paused') continue;
+    if (!isUp(container)) continue;
     const attachment = attachmentsOf(container).find((one) => one.id === id || one.name === name);
     if (attachment)
       attached[container.id] = endpointJson(id, container.config.name, attachment.address, attachment.mac);

@@ -3,11 +3,11 @@
  */
 
 import type * as api from '../../../docker/engine-api.ts';
-import { type ParseResult, parsed, unparsable } from '../../../lib/go-template/parse-result.ts';
 import type { NodeWithStatus } from '../../manager/controlapi/control-request.ts';
 import type { Availability, GenericResource, NodeDescription, NodeRole, NodeSpec } from '../../store/objects.ts';
+import { invalidParameter } from '../errors.ts';
 import { filled, sortedMap, struct } from '../go-json.ts';
-import { head } from './meta.ts';
+import { annotationsFrom, head } from './meta.ts';
 import { tlsInfoJson } from './swarm.ts';
 import type { EpochMs } from './time.ts';
 
@@ -79,15 +79,18 @@ export function genericFrom(resource: api.GenericResource): GenericResource {
 const ROLES: readonly string[] = ['worker', 'manager'] satisfies NodeRole[];
 const AVAILABILITIES: readonly string[] = ['active', 'pause', 'drain'] satisfies Availability[];
 
-export function nodeSpecFrom(spec: Partial<api.NodeSpec>): ParseResult<NodeSpec> {
+export function nodeSpecFrom(spec: Partial<api.NodeSpec>): NodeSpec {
   const role: string = spec.Role ?? '';
-  const availability: string = spec.Availability ?? '';
-  if (!ROLES.includes(role.toLowerCase())) return unparsable(`invalid Role: ${JSON.stringify(role)}`);
-  if (!AVAILABILITIES.includes(availability.toLowerCase()))
-    return unparsable(`invalid Availability: ${JSON.stringify(availability)}`);
-  return parsed({
-    annotations: { name: spec.Name ?? '', labels: { ...spec.Labels } },
+  if (!ROLES.includes(role.toLowerCase())) throw invalidParameter(`invalid Role: ${JSON.stringify(role)}`);
+  return {
+    annotations: annotationsFrom(spec),
     desiredRole: role.toLowerCase() as NodeRole,
-    availability: availability.toLowerCase() as Availability,
-  });
+    availability: availabilityFrom(spec.Availability ?? ''),
+  };
+}
+
+export function availabilityFrom(given: string): Availability {
+  if (!AVAILABILITIES.includes(given.toLowerCase()))
+    throw invalidParameter(`invalid Availability: ${JSON.stringify(given)}`);
+  return given.toLowerCase() as Availability;
 }

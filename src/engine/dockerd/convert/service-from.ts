@@ -6,7 +6,6 @@
 
 import { validateBehaviourLabels } from '../../../docker/behaviour/labels.ts';
 import type * as api from '../../../docker/engine-api.ts';
-import { type ParseResult, parsed, unparsable } from '../../../lib/go-template/parse-result.ts';
 import { DEFAULT_RESTART, DEFAULT_UPDATE, NO_PLACEMENT, NO_RESOURCES } from '../../manager/controlapi/defaults.ts';
 import type {
   EndpointSpec,
@@ -19,6 +18,7 @@ import type {
   TaskSpec,
   UpdateConfig,
 } from '../../store/objects.ts';
+import { invalidParameter } from '../errors.ts';
 import { containerSpecFrom } from './container-spec.ts';
 import { genericFrom } from './node.ts';
 import { fromNanos } from './time.ts';
@@ -26,47 +26,40 @@ import { fromNanos } from './time.ts';
 /** A client may omit any field, because every Go field has a zero value. */
 export type GivenServiceSpec = Partial<api.ServiceSpec>;
 
-/** `name` is used if the spec has none. */
-export function serviceSpecFrom(given: GivenServiceSpec, name: string): ParseResult<ServiceSpec> {
+/** `name` is used if the spec has none. Throws an `ApiError` for an invalid value. */
+export function serviceSpecFrom(given: GivenServiceSpec, name: string): ServiceSpec {
   const task = taskSpecFrom(given.TaskTemplate ?? { ForceUpdate: 0 });
-  if (!task.ok) return task;
   const update = updateConfigFrom(given.UpdateConfig);
-  if (!update.ok) return update;
   const rollback = updateConfigFrom(given.RollbackConfig);
-  if (!rollback.ok) return rollback;
   const endpoint = endpointFrom(given.EndpointSpec);
-  if (!endpoint.ok) return endpoint;
   const mode = modeFrom(given.Mode ?? {});
-  if (!mode.ok) return mode;
-  const problem = validateBehaviourLabels(given.Labels ?? {}) ?? validateBehaviourLabels(task.value.container.labels);
-  if (problem !== null) return unparsable(problem);
-  return parsed({
+  const problem = validateBehaviourLabels(given.Labels ?? {}) ?? validateBehaviourLabels(task.container.labels);
+  if (problem !== null) throw invalidParameter(problem);
+  return {
     annotations: { name: given.Name || name, labels: { ...given.Labels } },
-    task: task.value,
-    mode: mode.value,
-    update: update.value,
-    rollback: rollback.value,
-    endpoint: endpoint.value,
-  });
+    task,
+    mode,
+    update,
+    rollback,
+    endpoint,
+  };
 }
 
 const MISMATCH = 'mismatched Runtime and *Spec fields';
 
-function taskSpecFrom(given: api.TaskSpec): ParseResult<TaskSpec> {
-  if (given.Runtime === 'plugin') return unparsable(MISMATCH);
-  if (given.Runtime && given.Runtime !== 'container') return unparsable('unsupported runtime');
-  if (!given.ContainerSpec) return unparsable(MISMATCH);
+function taskSpecFrom(given: api.TaskSpec): TaskSpec {
+  if (given.Runtime === 'plugin') throw invalidParameter(MISMATCH);
+  if (given.Runtime && given.Runtime !== 'container') throw invalidParameter('unsupported runtime');
+  if (!given.ContainerSpec) throw invalidParameter(MISMATCH);
   const container = containerSpecFrom(given.ContainerSpec);
-  if (!container.ok) return container;
   const restart = restartFrom(given.RestartPolicy);
-  if (!restart.ok) return restart;
   const { Limits: limits, Reservations: reservations } = given.Resources ?? {};
-  return parsed({
-    container: container.value,
+  return {
+    container,
     limits: resourcesFrom(limits),
     pidsLimit: limits?.Pids ?? 0,
     reservations: resourcesFrom(reservations),
-    restart: restart.value,
+    restart,
     placement: placementFrom(given.Placement),
     networks: (given.Networks ?? []).map((network) => ({
       target: network.Target ?? '',
@@ -76,7 +69,7 @@ function taskSpecFrom(given: api.TaskSpec): ParseResult<TaskSpec> {
     forceUpdate: given.ForceUpdate ?? 0,
     logDriver: given.LogDriver ? { name: given.LogDriver.Name ?? '', options: { ...given.LogDriver.Options } } : null,
     present: presentGroups(given),
-  });
+  };
 }
 
 function presentGroups(given: api.TaskSpec): string[] {
@@ -102,17 +95,17 @@ function resourcesFrom(given: api.ResourceRequirements['Reservations']): Resourc
   };
 }
 
-function restartFrom(given: api.RestartPolicy | undefined | null): ParseResult<RestartPolicy> {
-  if (!given) return parsed(DEFAULT_RESTART);
+function restartFrom(given: api.RestartPolicy | undefined | null): RestartPolicy {
+  if (!given) return DEFAULT_RESTART;
   const condition: string = given.Condition || 'any';
   if (condition !== 'none' && condition !== 'on-failure' && condition !== 'any')
-    return unparsable(`invalid RestartCondition: ${JSON.stringify(condition)}`);
-  return parsed({
+    throw invalidParameter(`invalid RestartCondition: ${JSON.stringify(condition)}`);
+  return {
     condition,
     delay: given.Delay === undefined || given.Delay === null ? DEFAULT_RESTART.delay : fromNanos(given.Delay),
     maxAttempts: given.MaxAttempts ?? 0,
     window: fromNanos(given.Window ?? 0),
-  });
+  };
 }
 
 function placementFrom(given: api.Placement | undefined | null): Placement {
@@ -126,28 +119,28 @@ function placementFrom(given: api.Placement | undefined | null): Placement {
 }
 
 /** Simplified: a monitor period of 0 is stored as the default it stands for, so responses always show it. */
-function updateConfigFrom(given: Partial<api.UpdateConfig> | undefined | null): ParseResult<UpdateConfig | null> {
-  if (!given) return parsed(null);
+function updateConfigFrom(given: Partial<api.UpdateConfig> | undefined | null): UpdateConfig | null {
+  if (!given) return null;
   const failureAction: string = given.FailureAction || 'pause';
   if (failureAction !== 'pause' && failureAction !== 'continue' && failureAction !== 'rollback')
-    return unparsable(`unrecognized update failure action ${failureAction}`);
+    throw invalidParameter(`unrecognized update failure action ${failureAction}`);
   const order: string = given.Order || 'stop-first';
-  if (order !== 'stop-first' && order !== 'start-first') return unparsable(`unrecognized update order ${order}`);
-  return parsed({
+  if (order !== 'stop-first' && order !== 'start-first') throw invalidParameter(`unrecognized update order ${order}`);
+  return {
     parallelism: given.Parallelism ?? 0,
     delay: fromNanos(given.Delay ?? 0),
     monitor: given.Monitor ? fromNanos(given.Monitor) : DEFAULT_UPDATE.monitor,
     failureAction,
     maxFailureRatio: given.MaxFailureRatio ?? 0,
     order,
-  });
+  };
 }
 
-function endpointFrom(given: api.EndpointSpec | undefined | null): ParseResult<EndpointSpec | null> {
-  if (!given) return parsed(null);
+function endpointFrom(given: api.EndpointSpec | undefined | null): EndpointSpec | null {
+  if (!given) return null;
   const mode: string = given.Mode || 'vip';
-  if (mode !== 'vip' && mode !== 'dnsrr') return unparsable(`invalid resolution mode: ${JSON.stringify(mode)}`);
-  return parsed({ mode, ports: (given.Ports ?? []).map(portFrom) });
+  if (mode !== 'vip' && mode !== 'dnsrr') throw invalidParameter(`invalid resolution mode: ${JSON.stringify(mode)}`);
+  return { mode, ports: (given.Ports ?? []).map(portFrom) };
 }
 
 /** Unknown enum values fall back to the first value, as in Go's enum tables. */
@@ -162,19 +155,19 @@ function portFrom(given: api.PortConfig): PortConfig {
   };
 }
 
-function modeFrom(given: api.ServiceMode): ParseResult<ServiceMode> {
+function modeFrom(given: api.ServiceMode): ServiceMode {
   const { Global, Replicated, ReplicatedJob, GlobalJob } = given;
   if ([Global, Replicated, ReplicatedJob, GlobalJob].filter(Boolean).length > 1)
-    return unparsable('must specify only one service mode');
-  if (Global) return parsed({ kind: 'global' });
-  if (GlobalJob) return parsed({ kind: 'global-job' });
+    throw invalidParameter('must specify only one service mode');
+  if (Global) return { kind: 'global' };
+  if (GlobalJob) return { kind: 'global-job' };
   if (ReplicatedJob) {
     const maxConcurrent = ReplicatedJob.MaxConcurrent ?? 1;
-    return parsed({
+    return {
       kind: 'replicated-job',
       maxConcurrent,
       totalCompletions: ReplicatedJob.TotalCompletions ?? maxConcurrent,
-    });
+    };
   }
-  return parsed({ kind: 'replicated', replicas: Replicated?.Replicas ?? 1 });
+  return { kind: 'replicated', replicas: Replicated?.Replicas ?? 1 };
 }

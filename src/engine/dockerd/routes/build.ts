@@ -6,7 +6,7 @@
  */
 
 import { validateBehaviourLabels } from '../../../docker/behaviour/labels.ts';
-import { familiarString, parseImageReference } from '../../../docker/image-reference.ts';
+import { parseImageReference } from '../../../docker/image-reference.ts';
 import { type ArchiveEntry, isArchive } from '../../../lib/archive.ts';
 import { parseJson } from '../../../lib/parse-json.ts';
 import { hexId } from '../../kernel/ids.ts';
@@ -19,11 +19,12 @@ import { hash64, parseReference } from '../../runtime/registry.ts';
 import { validateStopSignal } from '../../runtime/signals.ts';
 import type { Daemon } from '../daemon.ts';
 import { type Instruction, parseDockerfile } from '../dockerfile.ts';
+import { invalidParameter } from '../errors.ts';
 import { isTrue } from '../filters.ts';
 import type { Route } from '../route.ts';
 import type { Call } from '../state.ts';
 import { withCopied } from './copied-files.ts';
-import { emptyImage } from './image-archives.ts';
+import { emptyImage, taggedName } from './image-archives.ts';
 import { absent } from './images.ts';
 import { filesAfterRun, missingTool } from './run-step.ts';
 
@@ -63,15 +64,13 @@ export const buildImage: Route = {
     const entries = isArchive(body) ? body.entries : [];
     const path = query.dockerfile || 'Dockerfile';
     const text = entries.find((entry) => entry.path === path)?.text ?? null;
-    if (text === null)
-      return daemon.refuse(call, { status: 400, message: `Cannot locate specified Dockerfile: ${path}` });
+    if (text === null) throw invalidParameter(`Cannot locate specified Dockerfile: ${path}`);
     const parsed = parseDockerfile(text);
-    if (!parsed.ok) return daemon.refuse(call, { status: 400, message: parsed.message });
-    const tags = namesOf(query.t ?? '');
-    if (tags === null) return daemon.refuse(call, { status: 400, message: 'invalid reference format' });
+    if (!parsed.ok) throw invalidParameter(parsed.message);
+    // Several tags arrive in one parameter here.
+    const tags = (query.t ?? '').split(',').flatMap((tag) => (tag === '' ? [] : taggedName(tag)));
     const instructions = upToStage(parsed.value, query.target ?? '');
-    if (!instructions)
-      return daemon.refuse(call, { status: 400, message: `target stage "${query.target}" could not be found` });
+    if (!instructions) throw invalidParameter(`target stage "${query.target}" could not be found`);
     const build: Build = {
       instructions,
       files: entries,
@@ -93,23 +92,10 @@ export const buildImage: Route = {
   },
   stages: { step: nextStep, pulled: basePulled },
   failed: {
-    pulled(daemon, call) {
-      const reference = parseReference(currentBase(call.partial as Build));
-      daemon.endStream(call, reference ? absent(daemon, reference) : 'invalid reference format');
-    },
+    pulled: (daemon, call) =>
+      daemon.endStream(call, absent(daemon, parseReference(currentBase(call.partial as Build)))),
   },
 };
-
-/** Parses the comma-separated tags, which arrive in one parameter here. Returns null if one is invalid. */
-function namesOf(text: string): string[] | null {
-  const names: string[] = [];
-  for (const tag of text.split(',').filter((one) => one !== '')) {
-    const reference = parseImageReference(tag);
-    if (!reference) return null;
-    names.push(familiarString({ ...reference, tag: reference.tag || 'latest' }));
-  }
-  return names;
-}
 
 /** Drops the stages after `--target`. Returns null if no stage has that name. */
 function upToStage(instructions: readonly Instruction[], target: string): readonly Instruction[] | null {
@@ -185,18 +171,20 @@ function proceed(daemon: Daemon, call: Call, build: Build, after: number): void 
   daemon.later(call, 'step', after);
 }
 
+const withoutFlags = (words: readonly string[]): string[] => words.filter((word) => !word.startsWith('--'));
+
 // ---- stages
 
 /** Returns the base image of `FROM image [AS name]`, with variables expanded. */
 function currentBase(build: Build): string {
-  const words = (build.instructions[build.next]?.words ?? []).filter((word) => !word.startsWith('--'));
+  const words = withoutFlags(build.instructions[build.next]?.words ?? []);
   return expand(words[0] ?? '', build.variables);
 }
 
 /** Runs `FROM`. The base is an earlier stage, `scratch` or a local image, or else it is pulled first. */
 function from(daemon: Daemon, call: Call, build: Build): void {
   closeStage(build);
-  const words = (build.instructions[build.next]?.words ?? []).filter((word) => !word.startsWith('--'));
+  const words = withoutFlags(build.instructions[build.next]?.words ?? []);
   build.stageName = words[1]?.toLowerCase() === 'as' ? (words[2] ?? '') : '';
   const base = currentBase(build);
   const { runtime } = daemon.host;
@@ -205,13 +193,10 @@ function from(daemon: Daemon, call: Call, build: Build): void {
     : base === 'scratch'
       ? SCRATCH
       : runtime.images.find(base);
-  if (known) {
-    beginStage(daemon, call, build, known);
-    return;
-  }
+  if (known) return beginStage(daemon, call, build, known);
   const reference = parseImageReference(base);
   if (!reference) return daemon.endStream(call, `failed to parse stage name "${base}": invalid reference format`);
-  const named = familiarString({ ...reference, tag: reference.tag || 'latest' });
+  const named = taggedName(base);
   const tag = named.slice(named.lastIndexOf(':') + 1);
   if (!build.isQuiet) daemon.host.chunk(call.id, { json: { status: `Pulling from ${reference.path}`, id: tag } });
   runtime.images.pull(named, daemon.token(call, 'pulled'));
@@ -254,7 +239,7 @@ function closeStage(build: Build): void {
 function missingSource(build: Build, { name, words, list, documents }: Instruction): string | null {
   if (name !== 'COPY' && name !== 'ADD') return null;
   if (words.some((word) => word.startsWith('--from='))) return null;
-  const sources = (list ?? words.filter((word) => !word.startsWith('--'))).slice(0, -1);
+  const sources = (list ?? withoutFlags(words)).slice(0, -1);
   for (const source of sources.map((word) => expand(word, build.variables))) {
     if (documents.some(({ word }) => word === source)) continue;
     if (/^https?:/.test(source) || /[*?[]/.test(source)) continue;
@@ -316,7 +301,7 @@ function copied(
 ): Image['files'] {
   const image = build.image!;
   const from = words.find((word) => word.startsWith('--from='))?.slice('--from='.length);
-  const names = (list ?? words.filter((word) => !word.startsWith('--'))).map((word) => expand(word, build.variables));
+  const names = (list ?? withoutFlags(words)).map((word) => expand(word, build.variables));
   const stage = from === undefined ? null : build.stages[from];
   // The files come from the named stage, or without `--from` from the build context. Any other `--from` gives none.
   const entries = stage

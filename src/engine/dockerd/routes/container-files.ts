@@ -9,7 +9,8 @@ import type { Container } from '../../runtime/container.ts';
 import type { ContainerFiles } from '../../runtime/container-files.ts';
 import { parentOf } from '../../runtime/container-files.ts';
 import type { Daemon } from '../daemon.ts';
-import { containerAttributes } from '../event-log.ts';
+import { forbidden, invalidParameter, notFound } from '../errors.ts';
+import { containerEvent } from '../event-log.ts';
 import type { Route } from '../route.ts';
 import type { Call } from '../state.ts';
 import { findContainer } from './find-container.ts';
@@ -22,7 +23,7 @@ const DELETED = 2;
 export const containerChanges: Route = {
   start(daemon, call) {
     const container = findContainer(daemon, call);
-    if (container) daemon.reply(call, changesOf(container, daemon.host.runtime.filesOf(container)));
+    daemon.reply(call, changesOf(container, daemon.host.runtime.filesOf(container)));
   },
 };
 
@@ -44,19 +45,13 @@ function changesOf({ files, createdAt }: Container, seen: ContainerFiles): { Pat
 /** `HEAD` describes the path. `GET` returns it and everything below it as an archive. */
 export const getArchive: Route = {
   start(daemon, call) {
-    const found = findFiles(daemon, call);
-    if (!found) return;
-    const { files, path, container } = found;
+    const { files, path, container } = findFiles(daemon, call);
     const stored = files.stat(path);
     // A path that is no stored file may be a network file, such as /etc/hosts, whose `text` is generated.
     const text =
       typeof stored?.text === 'string' ? null : daemon.host.runtime.networkFileOf(container, files.resolve(path));
     const node = text === null ? stored : { text, mode: 0o644, writtenAt: container.createdAt };
-    if (!node)
-      return daemon.refuse(call, {
-        status: 404,
-        message: `Could not find the file ${path} in container ${call.params.id}`,
-      });
+    if (!node) throw notFound(`Could not find the file ${path} in container ${call.params.id}`);
     const name = nameOf(files.resolve(path));
     // A directory is stored as a file without text.
     const isFolder = node.text === null;
@@ -71,12 +66,7 @@ export const getArchive: Route = {
     if (call.request.method === 'HEAD') return daemon.reply(call, null, 200, headers);
     const entries =
       text === null ? entriesOf(files, files.resolve(path), name) : [{ path: name, text, mode: node.mode }];
-    daemon.event({
-      type: 'container',
-      action: 'archive-path',
-      id: container.id,
-      attributes: containerAttributes(container),
-    });
+    daemon.event(containerEvent(container, 'archive-path'));
     daemon.reply(call, { entries }, 200, { ...headers, 'Content-Type': ARCHIVE_TYPE });
   },
 };
@@ -100,35 +90,20 @@ function entriesOf(files: ContainerFiles, path: string, name: string): ArchiveEn
 export const putArchive: Route = {
   body: 'archive',
   start(daemon, call) {
-    const found = findFiles(daemon, call);
-    if (!found) return;
-    const { files, path, container } = found;
-    if (!files.stat(path))
-      return daemon.refuse(call, {
-        status: 404,
-        message: `Could not find the file ${path} in container ${call.params.id}`,
-      });
-    if (!files.isFolder(path))
-      return daemon.refuse(call, { status: 400, message: 'extraction point is not a directory' });
+    const { files, path, container } = findFiles(daemon, call);
+    if (!files.stat(path)) throw notFound(`Could not find the file ${path} in container ${call.params.id}`);
+    if (!files.isFolder(path)) throw invalidParameter('extraction point is not a directory');
     const { body } = call.request;
     const folder = files.asUser().resolve(path);
     daemon.host.runtime.watchData(container);
     for (const entry of isArchive(body) ? body.entries : []) {
       const target = files.resolve(`${folder === '/' ? '' : folder}/${entry.path}`);
       const written = entry.text === null ? files.makeFolder(target, true) : files.write(target, entry.text);
-      if (!written.ok)
-        return daemon.refuse(call, {
-          status: written.message === 'Read-only file system' ? 403 : 400,
-          message:
-            written.message === 'Read-only file system' ? 'container rootfs is marked read-only' : written.message,
-        });
+      if (written.ok) continue;
+      if (written.message === 'Read-only file system') throw forbidden('container rootfs is marked read-only');
+      throw invalidParameter(written.message);
     }
-    daemon.event({
-      type: 'container',
-      action: 'extract-to-dir',
-      id: container.id,
-      attributes: containerAttributes(container),
-    });
+    daemon.event(containerEvent(container, 'extract-to-dir'));
     daemon.reply(call, null);
   },
 };
@@ -136,23 +111,15 @@ export const putArchive: Route = {
 export const exportContainer: Route = {
   start(daemon, call) {
     const container = findContainer(daemon, call);
-    if (!container) return;
     const files = daemon.host.runtime.filesOf(container);
-    daemon.event({ type: 'container', action: 'export', id: container.id, attributes: containerAttributes(container) });
+    daemon.event(containerEvent(container, 'export'));
     daemon.reply(call, { entries: entriesOf(files, '/', '/') }, 200, { 'Content-Type': ARCHIVE_TYPE });
   },
 };
 
-function findFiles(
-  daemon: Daemon,
-  call: Call,
-): { container: Container; files: ContainerFiles; path: string } | undefined {
+function findFiles(daemon: Daemon, call: Call): { container: Container; files: ContainerFiles; path: string } {
   const container = findContainer(daemon, call);
-  if (!container) return undefined;
   const path = call.request.query?.path ?? '';
-  if (path === '') {
-    daemon.refuse(call, { status: 400, message: 'missing "path" parameter' });
-    return undefined;
-  }
+  if (path === '') throw invalidParameter('missing "path" parameter');
   return { container, files: daemon.host.runtime.filesOf(container), path };
 }

@@ -5,17 +5,17 @@ import type { Given } from '../../../docker/go-types/decode.ts';
 import { containerCreateRequest, containerUpdateRequest } from '../../../docker/go-types/requests.ts';
 import { isArchive } from '../../../lib/archive.ts';
 import { milliseconds, seconds } from '../../kernel/time.ts';
-import { type Container, type ContainerConfig, isUp } from '../../runtime/container.ts';
+import { type ContainerConfig, isUp } from '../../runtime/container.ts';
 import { cannotRemove } from '../../runtime/container-errors.ts';
 import { mismatchWarning, parsePlatform, platformOfImage } from '../../runtime/platforms.ts';
 import { isSignal, signalName } from '../../runtime/signals.ts';
 import { startContainer as begin } from '../container-start.ts';
 import { containerInspect, containerSummary, countsAsRunning, sizesOf } from '../convert/container.ts';
 import { containerFilter } from '../convert/container-filters.ts';
-import { containerConfigFrom, type GivenContainer, RESTARTS } from '../convert/container-from.ts';
+import { containerConfigFrom, type GivenContainer, restartPolicyNamed } from '../convert/container-from.ts';
 import type { Daemon } from '../daemon.ts';
-import { type Failure, runtimeFailure } from '../errors.ts';
-import { containerAttributes, pruneEvent } from '../event-log.ts';
+import { ApiError, conflict, type Failure, invalidParameter, runtimeFailure } from '../errors.ts';
+import { containerEvent, pruneEvent } from '../event-log.ts';
 import { isTrue } from '../filters.ts';
 import { withImpliedMounts } from '../implied-mounts.ts';
 import { pruneFilter } from '../prune-filters.ts';
@@ -28,11 +28,13 @@ import { withTag } from './images.ts';
 
 const NAME = /^\/?[a-zA-Z0-9][a-zA-Z0-9_.-]+$/;
 
+const invalidName = (name: string): string =>
+  `Invalid container name (${name}), only [a-zA-Z0-9][a-zA-Z0-9_.-] are allowed`;
+
 export const listContainers: Route = {
   start(daemon, call) {
     const { query = {} } = call.request;
     const filter = containerFilter(query.filters, daemon);
-    if (!filter.ok) return daemon.refuse(call, filter.failure);
     const limit = Number(query.limit ?? 0);
     const all = isTrue(query.all) || limit > 0 || filter.asksState;
     const newestFirst = [...daemon.host.runtime.state.containers.values()].sort((a, b) => b.createdAt - a.createdAt);
@@ -50,7 +52,6 @@ export const listContainers: Route = {
 export const inspectContainer: Route = {
   start(daemon, call) {
     const container = findContainer(daemon, call);
-    if (!container) return;
     const sizes = isTrue(call.request.query?.size) ? sizesOf(container, daemon) : {};
     daemon.reply(call, { ...containerInspect(container, daemon), ...sizes });
   },
@@ -61,31 +62,25 @@ export const createContainer: Route = {
   start(daemon, call) {
     const wanted = call.request.query?.name;
     const name = wanted?.replace(/^\//, '') || randomName(daemon.host.random('names'));
-    const config = containerConfigFrom(daemon.body<GivenContainer>(call), name);
-    if (!config.ok) return daemon.refuse(call, { status: 400, message: config.message });
-    const image = daemon.host.runtime.images.find(config.value.image);
+    const given = daemon.body<GivenContainer>(call);
+    const config = containerConfigFrom(given, name);
+    const image = daemon.host.runtime.images.find(config.image);
     // This is not recorded as a rejection, because the client pulls the image and retries.
-    if (!image) return daemon.reply(call, { message: `No such image: ${withTag(config.value.image)}` }, 404);
+    if (!image) return daemon.reply(call, { message: `No such image: ${withTag(config.image)}` }, 404);
     const platform = parsePlatform(call.request.query?.platform);
     if (platform && platform !== platformOfImage(image)) {
-      const message = `image with reference ${config.value.image} was found but its platform (${platformOfImage(image)}) does not match the specified platform (${platform})`;
+      const message = `image with reference ${config.image} was found but its platform (${platformOfImage(image)}) does not match the specified platform (${platform})`;
       return daemon.reply(call, { message }, 404);
     }
-    if (wanted && !NAME.test(wanted))
-      return daemon.refuse(call, {
-        status: 400,
-        message: `Invalid container name (${wanted}), only [a-zA-Z0-9][a-zA-Z0-9_.-] are allowed`,
-      });
-    const shared = withSharedNetwork(config.value, daemon.body<GivenContainer>(call), daemon);
-    const mounted = shared.ok ? withImpliedMounts(shared.value, daemon) : shared;
-    if (!mounted.ok) return daemon.refuse(call, { status: 400, message: mounted.message });
-    call.partial = withAllPorts(mounted.value, daemon.body<GivenContainer>(call), image.exposed);
+    if (wanted && !NAME.test(wanted)) throw invalidParameter(invalidName(wanted));
+    const mounted = withImpliedMounts(withSharedNetwork(config, given, daemon), daemon);
+    call.partial = withAllPorts(mounted, given, image.exposed);
     daemon.later(call, 'create', daemon.host.runtime.createTime());
   },
   stages: {
     create(daemon, call) {
       const created = daemon.host.runtime.create(call.partial as ContainerConfig, null);
-      if (!created.ok) return daemon.refuse(call, runtimeFailure(created.error));
+      if (!created.ok) throw new ApiError(runtimeFailure(created.error));
       for (const [source, entries] of Object.entries(daemon.body<GivenContainer>(call).HostFiles ?? {}))
         if (source.startsWith('/') && isArchive({ entries })) daemon.host.runtime.writeHostFiles(source, entries);
       const image = daemon.host.runtime.images.find(created.value.config.image)!;
@@ -155,7 +150,6 @@ function withAllPorts(config: ContainerConfig, given: GivenContainer, exposed: r
 export const startContainer: Route = {
   start(daemon, call) {
     const container = findContainer(daemon, call);
-    if (!container) return;
     if (container.state === 'running') return daemon.reply(call, null, 304);
     container.stoppedByUser = false;
     call.partial = container.id;
@@ -170,17 +164,16 @@ function notStarted(daemon: Daemon, call: Call, { status, message }: Failure): v
   const container = daemon.host.runtime.state.containers.get(call.partial as string);
   if (container?.config.autoRemove) daemon.host.runtime.remove(container.id, true, 'auto-remove', true);
   // A networking error is a server error, not a conflict.
-  daemon.refuse(call, { status: status === 409 ? 500 : status, message });
+  throw new ApiError({ status: status === 409 ? 500 : status, message });
 }
 
 export const stopContainer: Route = {
   start(daemon, call) {
     const container = findContainer(daemon, call);
-    if (!container) return;
     container.stoppedByUser = true;
     if (container.state === 'restarting') container.state = 'exited';
     if (!isUp(container)) return daemon.reply(call, null, 304);
-    daemon.host.runtime.stop(container.id, grace(call), daemon.token(call, 'stopped'));
+    daemon.host.runtime.stop(container, grace(call), daemon.token(call, 'stopped'));
   },
   stages: { stopped: (daemon, call) => daemon.reply(call, null, 204) },
 };
@@ -195,11 +188,10 @@ function grace({ request }: Call): number | null {
 export const restartContainer: Route = {
   start(daemon, call) {
     const container = findContainer(daemon, call);
-    if (!container) return;
     call.partial = container.id;
     // This stop must not trigger the restart policy.
     container.stoppedByUser = true;
-    if (isUp(container)) daemon.host.runtime.stop(container.id, grace(call), daemon.token(call, 'stopped'));
+    if (isUp(container)) daemon.host.runtime.stop(container, grace(call), daemon.token(call, 'stopped'));
     else begin(daemon, container, daemon.token(call, 'started'));
   },
   stages: {
@@ -222,20 +214,11 @@ export const killContainer: Route = {
   start(daemon, call) {
     const signal = signalName(call.request.query?.signal || 'SIGKILL');
     if (!isSignal(signal))
-      return daemon.refuse(call, {
-        status: 400,
-        message: `${KILL_PREFIX}${call.params.id}: invalid signal: ${call.request.query?.signal}`,
-      });
+      throw invalidParameter(`${KILL_PREFIX}${call.params.id}: invalid signal: ${call.request.query?.signal}`);
     const container = findContainer(daemon, call, `${KILL_PREFIX}${call.params.id}: `);
-    if (!container) return;
-    if (!isUp(container))
-      return daemon.refuse(call, {
-        status: 409,
-        message: `${KILL_PREFIX}${call.params.id}: container ${container.id} is not running`,
-      });
+    if (!isUp(container)) throw conflict(`${KILL_PREFIX}${call.params.id}: container ${container.id} is not running`);
     container.stoppedByUser = true;
-    const killed = daemon.host.runtime.kill(container.id, signal);
-    if (!killed.ok) return daemon.refuse(call, runtimeFailure(killed.error));
+    daemon.host.runtime.signal(container, signal);
     call.partial = container.id;
     if (signal === 'KILL' || signal === '9') waitForEnd(daemon, call);
     else daemon.reply(call, null, 204);
@@ -254,15 +237,9 @@ const KILL_LOOK = milliseconds(5);
 export const removeContainer: Route = {
   start(daemon, call) {
     const container = findContainer(daemon, call);
-    if (!container) return;
     const force = isTrue(call.request.query?.force);
-    if (container.state === 'removing')
-      return daemon.refuse(call, {
-        status: 409,
-        message: `removal of container ${call.params.id} is already in progress`,
-      });
-    if (countsAsRunning(container) && !force)
-      return daemon.refuse(call, { status: 409, message: cannotRemove(container, call.params.id!) });
+    if (container.state === 'removing') throw conflict(`removal of container ${call.params.id} is already in progress`);
+    if (countsAsRunning(container) && !force) throw conflict(cannotRemove(container, call.params.id!));
     daemon.host.runtime.remove(container.id, force, daemon.token(call, 'removed'), isTrue(call.request.query?.v));
   },
   stages: { removed: (daemon, call) => daemon.reply(call, null, 204) },
@@ -271,8 +248,7 @@ export const removeContainer: Route = {
 /** Removes stopped containers one at a time. */
 export const pruneContainers: Route = {
   start(daemon, call) {
-    const filter = pruneFilter(call.request.query?.filters, daemon, ['until']);
-    if (!filter.ok) return daemon.refuse(call, filter.failure);
+    const filter = pruneFilter(call, daemon, ['until']);
     const left = [...daemon.host.runtime.state.containers.values()]
       .filter(({ state }) => state === 'created' || state === 'exited' || state === 'dead')
       .filter(({ config, createdAt }) => filter.passes(config.labels, createdAt))
@@ -301,21 +277,14 @@ function pruneNext(daemon: Daemon, call: Call): void {
 export const renameContainer: Route = {
   start(daemon, call) {
     const container = findContainer(daemon, call);
-    if (!container) return;
     const name = (call.request.query?.name ?? '').replace(/^\//, '');
-    if (!NAME.test(name))
-      return daemon.refuse(call, {
-        status: name === '' ? 400 : 409,
-        message:
-          name === ''
-            ? 'Neither old nor new names may be empty'
-            : `Error when allocating new name: Invalid container name (${name}), only [a-zA-Z0-9][a-zA-Z0-9_.-] are allowed`,
-      });
-    const rejection = nameTaken(daemon, name, container);
-    if (rejection) return daemon.refuse(call, { status: 409, message: rejection });
-    const renamed = daemon.host.runtime.rename(container.id, name);
-    if (renamed.ok) daemon.reply(call, null, 204);
-    else daemon.refuse(call, runtimeFailure(renamed.error));
+    if (name === '') throw invalidParameter('Neither old nor new names may be empty');
+    if (!NAME.test(name)) throw conflict(`Error when allocating new name: ${invalidName(name)}`);
+    if (container.config.name === name) throw conflict('Renaming a container with the same name as its current name');
+    const taken = daemon.host.runtime.nameConflict(name);
+    if (taken !== null) throw conflict(`Error when allocating new name: ${taken}`);
+    daemon.host.runtime.rename(container, name);
+    daemon.reply(call, null, 204);
   },
 };
 
@@ -324,35 +293,23 @@ export const updateContainer: Route = {
   body: containerUpdateRequest,
   start(daemon, call) {
     const container = findContainer(daemon, call);
-    if (!container) return;
     const given = daemon.body<Given<typeof containerUpdateRequest>>(call);
     const policy = given.RestartPolicy?.Name;
     if (policy && container.config.autoRemove)
-      return daemon.refuse(call, {
-        status: 409,
-        message: `Cannot update container ${container.id}: restart policy cannot be updated because AutoRemove is enabled for the container`,
-      });
-    if (policy && !RESTARTS.some((known) => known === policy))
-      return daemon.refuse(call, {
-        status: 400,
-        message: `invalid restart policy: unknown policy '${policy}'; use one of ${RESTARTS.slice(0, -1)
-          .map((known) => `'${known}'`)
-          .join(', ')}, or '${RESTARTS.at(-1)}'`,
-      });
+      throw conflict(
+        `Cannot update container ${container.id}: restart policy cannot be updated because AutoRemove is enabled for the container`,
+      );
+    const restart = policy && restartPolicyNamed(policy);
     // A memory limit implies a memory-plus-swap limit of twice that. With no limit, the swap limit is unset and counts
     // as the smallest.
     if ((given.Memory ?? 0) > container.config.memoryBytes * 2 && !given.MemorySwap)
-      return daemon.refuse(call, {
-        status: 409,
-        message: `Cannot update container ${container.id}: Memory limit should be smaller than already set memoryswap limit, update the memoryswap at the same time`,
-      });
-    daemon.host.runtime.update(container.id, {
+      throw conflict(
+        `Cannot update container ${container.id}: Memory limit should be smaller than already set memoryswap limit, update the memoryswap at the same time`,
+      );
+    daemon.host.runtime.update(container, {
       ...(given.Memory && { memoryBytes: given.Memory }),
       ...(given.NanoCpus && { nanoCpus: given.NanoCpus }),
-      ...(policy && {
-        restart: policy as ContainerConfig['restart'],
-        restartTries: given.RestartPolicy?.MaximumRetryCount ?? 0,
-      }),
+      ...(restart && { restart, restartTries: given.RestartPolicy?.MaximumRetryCount ?? 0 }),
     });
     daemon.reply(call, { Warnings: null });
   },
@@ -363,27 +320,17 @@ export function pauseContainer(paused: boolean): Route {
   return {
     start(daemon, call) {
       const container = findContainer(daemon, call);
-      if (!container) return;
-      const done = daemon.host.runtime.pause(container.id, paused);
-      if (done.ok) daemon.reply(call, null, 204);
-      else daemon.refuse(call, runtimeFailure(done.error));
+      const from = paused ? 'running' : 'paused';
+      if (container.state !== from) throw conflict(`Container ${container.id} is not ${from}`);
+      daemon.host.runtime.pause(container, paused);
+      daemon.reply(call, null, 204);
     },
   };
-}
-
-function nameTaken(daemon: Daemon, name: string, container: Container): string | null {
-  if (container.config.name === name) return 'Renaming a container with the same name as its current name';
-  for (const other of daemon.host.runtime.state.containers.values()) {
-    if (other.config.name === name)
-      return `Error when allocating new name: Conflict. The container name "/${name}" is already in use by container "${other.id}". You have to remove (or rename) that container to be able to reuse that name.`;
-  }
-  return null;
 }
 
 export const waitContainer: Route = {
   start(daemon, call) {
     const container = findContainer(daemon, call);
-    if (!container) return;
     const condition = call.request.query?.condition || 'not-running';
     const isOver = container.state === 'exited' || container.state === 'dead' || container.state === 'created';
     // The headers are sent at once, because clients begin to wait before they start the container.
@@ -400,13 +347,9 @@ export const waitContainer: Route = {
 export const attachContainer: Route = {
   start(daemon, call) {
     const container = findContainer(daemon, call);
-    if (!container) return;
     const query = call.request.query ?? {};
     if (container.state === 'paused')
-      return daemon.refuse(call, {
-        status: 409,
-        message: `container ${container.id} is paused, unpause the container before attach`,
-      });
+      throw conflict(`container ${container.id} is paused, unpause the container before attach`);
     const [stdout, stderr] = [isTrue(query.stdout), isTrue(query.stderr)];
     daemon.stream(call, container.config.tty ? 'terminal' : 'streams');
     if (isTrue(query.logs))
@@ -416,16 +359,14 @@ export const attachContainer: Route = {
     if (!isTrue(query.stream)) return daemon.endStream(call);
     const stdin = isTrue(query.stdin) && container.config.openStdin;
     daemon.state.attachments.set(call.id, { container: container.id, stdin, stdout, stderr });
-    daemon.event({ type: 'container', action: 'attach', id: container.id, attributes: containerAttributes(container) });
+    daemon.event(containerEvent(container, 'attach'));
   },
 };
 
 export const topContainer: Route = {
   start(daemon, call) {
     const container = findContainer(daemon, call);
-    if (!container) return;
-    if (container.state !== 'running')
-      return daemon.refuse(call, { status: 409, message: `container ${container.id} is not running` });
+    if (container.state !== 'running') throw conflict(`container ${container.id} is not running`);
     const { Path, Args } = containerInspect(container, daemon) as api.ContainerInspect;
     const started = daemon.time(container.startedAt ?? 0).slice(11, 16);
     daemon.reply(call, {

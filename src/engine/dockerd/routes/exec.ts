@@ -5,7 +5,8 @@ import { execCreateRequest, execStartRequest } from '../../../docker/go-types/re
 import { hexId } from '../../kernel/ids.ts';
 import { execAction } from '../../runtime/container.ts';
 import type { Daemon } from '../daemon.ts';
-import { containerAttributes } from '../event-log.ts';
+import { conflict, invalidParameter, notFound } from '../errors.ts';
+import { containerEvent } from '../event-log.ts';
 import type { Route } from '../route.ts';
 import { findContainer } from './find-container.ts';
 
@@ -13,16 +14,11 @@ export const createExec: Route = {
   body: execCreateRequest,
   start(daemon, call) {
     const container = findContainer(daemon, call);
-    if (!container) return;
     const body = daemon.body<api.ExecCreateRequest>(call);
-    if (!body.Cmd?.length) return daemon.refuse(call, { status: 400, message: 'No exec command specified' });
+    if (!body.Cmd?.length) throw invalidParameter('No exec command specified');
     if (container.state === 'paused')
-      return daemon.refuse(call, {
-        status: 409,
-        message: `Container ${call.params.id} is paused, unpause the container before exec`,
-      });
-    if (container.state !== 'running')
-      return daemon.refuse(call, { status: 409, message: `container ${container.id} is not running` });
+      throw conflict(`Container ${call.params.id} is paused, unpause the container before exec`);
+    if (container.state !== 'running') throw conflict(`container ${container.id} is not running`);
     const id = hexId(daemon.host.random('ids'));
     daemon.state.execs.set(id, {
       id,
@@ -44,9 +40,8 @@ export const startExec: Route = {
   body: execStartRequest,
   start(daemon, call) {
     const exec = daemon.state.execs.get(call.params.id!);
-    if (!exec) return daemon.refuse(call, { status: 404, message: `No such exec instance: ${call.params.id}` });
-    if (exec.exitCode !== null)
-      return daemon.refuse(call, { status: 409, message: `exec command ${exec.id} has already run` });
+    if (!exec) throw notFound(`No such exec instance: ${call.params.id}`);
+    if (exec.exitCode !== null) throw conflict(`exec command ${exec.id} has already run`);
     const { Detach: isDetached = false, Tty: isRaw } = daemon.body<{ Detach: boolean; Tty: boolean }>(call);
     call.partial = { exec: exec.id, isDetached };
     emitExecEvent(daemon, exec.id, execAction('exec_start', exec.argv));
@@ -76,16 +71,14 @@ export const startExec: Route = {
 
 /** Logs an event for the exec's container, if that still exists. */
 function emitExecEvent(daemon: Daemon, execID: string, action: string, more: Record<string, string> = {}): void {
-  const id = daemon.state.execs.get(execID)?.container ?? '';
-  const container = daemon.host.runtime.state.containers.get(id);
-  if (container)
-    daemon.event({ type: 'container', action, id, attributes: { ...containerAttributes(container), execID, ...more } });
+  const container = daemon.host.runtime.state.containers.get(daemon.state.execs.get(execID)?.container ?? '');
+  if (container) daemon.event(containerEvent(container, action, { execID, ...more }));
 }
 
 export const inspectExec: Route = {
   start(daemon, call) {
     const exec = daemon.state.execs.get(call.params.id!);
-    if (!exec) return daemon.refuse(call, { status: 404, message: `No such exec instance: ${call.params.id}` });
+    if (!exec) throw notFound(`No such exec instance: ${call.params.id}`);
     daemon.reply(call, {
       ID: exec.id,
       Running: false,

@@ -12,6 +12,7 @@ import type { Image } from '../../runtime/container.ts';
 import type { FileNode } from '../../runtime/container-files.ts';
 import { hash64 } from '../../runtime/registry.ts';
 import type { Daemon } from '../daemon.ts';
+import { invalidParameter, notFound, serverError } from '../errors.ts';
 import type { Route } from '../route.ts';
 import type { Call } from '../state.ts';
 import { findContainer } from './find-container.ts';
@@ -23,10 +24,7 @@ export const saveImages: Route = {
     const images: { name: string; image: Image }[] = [];
     for (const name of names) {
       const image = daemon.host.runtime.images.find(name);
-      if (!image) {
-        const message = `reference does not exist: ${name.includes(':') ? name : `${name}:latest`}`;
-        return daemon.refuse(call, { status: 404, message });
-      }
+      if (!image) throw notFound(`reference does not exist: ${name.includes(':') ? name : `${name}:latest`}`);
       images.push({ name, image });
       daemon.event({ type: 'image', action: 'save', id: image.id, attributes: { name } });
     }
@@ -101,9 +99,7 @@ export const commitContainer: Route = {
   start(daemon, call) {
     const { container: name = '', repo = '', tag = '', comment = '', changes = '' } = call.request.query ?? {};
     const container = findContainer(daemon, { ...call, params: { id: name } });
-    if (!container) return;
-    const named = nameOf(repo, tag);
-    if (named === false) return daemon.refuse(call, { status: 400, message: 'invalid reference format' });
+    const named = repo === '' ? null : taggedName(repo, tag);
     const base = daemon.host.runtime.images.find(container.imageId);
     const { config } = container;
     const image: Image = {
@@ -132,12 +128,10 @@ export function importImage(daemon: Daemon, call: Call): void {
   const { repo = '', tag = '', fromSrc = '', message = '', changes = '' } = call.request.query ?? {};
   const { body } = call.request;
   if (fromSrc !== '-')
-    return daemon.refuse(call, {
-      status: 500,
-      message: `Get "${fromSrc}": dial tcp: lookup ${fromSrc.replace(/^\w+:\/\/([^/:]+).*/, '$1')}: no such host`,
-    });
-  const named = nameOf(repo, tag);
-  if (named === false) return daemon.refuse(call, { status: 400, message: 'invalid reference format' });
+    throw serverError(
+      `Get "${fromSrc}": dial tcp: lookup ${fromSrc.replace(/^\w+:\/\/([^/:]+).*/, '$1')}: no such host`,
+    );
+  const named = repo === '' ? null : taggedName(repo, tag);
   const files: Record<string, FileNode> = {};
   for (const { path, text, mode } of isArchive(body) ? body.entries : [])
     files[`/${path}`] = { text, mode, uid: '0', gid: '0', writtenAt: daemon.host.now };
@@ -169,11 +163,11 @@ export function emptyImage(): Image {
   };
 }
 
-/** Returns null if no name was given, and false if the name is invalid. */
-function nameOf(repo: string, tag: string): string | null | false {
-  if (repo === '') return null;
-  const reference = parseImageReference(tag === '' ? repo : `${repo}:${tag}`);
-  return reference ? familiarString({ ...reference, tag: reference.tag || 'latest' }) : false;
+/** Returns an image's short name with its tag, which `name` may include. The default is `latest`. */
+export function taggedName(name: string, tag = ''): string {
+  const reference = parseImageReference(tag === '' ? name : `${name}:${tag}`);
+  if (!reference) throw invalidParameter('invalid reference format');
+  return familiarString({ ...reference, tag: reference.tag || 'latest' });
 }
 
 function storeImage(daemon: Daemon, image: Image, name: string | null, what: string, createdBy: string): string {

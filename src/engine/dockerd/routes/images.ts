@@ -13,29 +13,26 @@ import { DENIAL_TEXT, type Login, readLogin, registryUrl } from '../../runtime/r
 import { imageInspect, imageSummary, type NamedImage, namedImages } from '../convert/image.ts';
 import { unixSeconds } from '../convert/time.ts';
 import type { Daemon } from '../daemon.ts';
+import { ApiError, conflict, invalidParameter, notFound, serverError, unauthorized } from '../errors.ts';
 import { pruneEvent } from '../event-log.ts';
 import { boolFilter, isTrue, parseFilters } from '../filters.ts';
 import { pruneFilter } from '../prune-filters.ts';
 import type { Route } from '../route.ts';
 import type { Call } from '../state.ts';
-import { importImage } from './image-archives.ts';
+import { importImage, taggedName } from './image-archives.ts';
 
 const FILTERS = ['before', 'dangling', 'label', 'reference', 'since'];
 
 export const listImages: Route = {
   start(daemon, call) {
-    const parsed = parseFilters(call.request.query?.filters, FILTERS);
-    if (!parsed.ok) return daemon.refuse(call, parsed.failure);
-    const { filters } = parsed;
+    const filters = parseFilters(call.request.query?.filters, FILTERS);
     const { runtime, epochMs } = daemon.host;
     const dangling = boolFilter(filters, 'dangling');
-    if (!dangling.ok) return daemon.refuse(call, dangling.failure);
     const unknown = [...(filters.before ?? []), ...(filters.since ?? [])].find((ref) => !runtime.images.find(ref));
-    if (unknown !== undefined)
-      return daemon.refuse(call, { status: 404, message: `No such image: ${withTag(unknown)}` });
+    if (unknown !== undefined) throw notFound(`No such image: ${withTag(unknown)}`);
     const made = (ref: string): Micros => runtime.images.find(ref)!.createdAt;
     const newestFirst = namedImages(runtime)
-      .filter(({ isTagged }) => dangling.value === null || dangling.value === !isTagged)
+      .filter(({ isTagged }) => dangling === null || dangling === !isTagged)
       .filter(({ createdAt }) => (filters.since ?? []).every((ref) => createdAt > made(ref)))
       .filter(({ createdAt }) => (filters.before ?? []).every((ref) => createdAt < made(ref)))
       .filter(({ labels = {} }) => hasLabels(filters, 'label', labels))
@@ -70,19 +67,17 @@ function matchesPath(pattern: string, name: string): boolean {
 
 export const inspectImage: Route = {
   start(daemon, call) {
-    const image = findImage(daemon, call);
-    if (image) daemon.reply(call, imageInspect(image, daemon.host.epochMs));
+    daemon.reply(call, imageInspect(findImage(daemon, call), daemon.host.epochMs));
   },
 };
 
-/** Finds an image by name, ID or ID prefix. Rejects the call if there is none. */
-function findImage(daemon: Daemon, call: Call): NamedImage | undefined {
+/** Finds an image by name, ID or ID prefix. */
+function findImage(daemon: Daemon, call: Call): NamedImage {
   const ref = call.params.name!;
   const { runtime } = daemon.host;
   const found = runtime.images.find(ref);
-  if (found) return namedImages(runtime).find(({ id }) => id === found.id);
-  daemon.refuse(call, { status: 404, message: `No such image: ${withTag(ref)}` });
-  return undefined;
+  if (!found) throw notFound(`No such image: ${withTag(ref)}`);
+  return namedImages(runtime).find(({ id }) => id === found.id)!;
 }
 
 export function withTag(ref: string): string {
@@ -97,17 +92,16 @@ export const pullImage: Route = {
     const separator = tag.startsWith('sha256:') ? '@' : ':';
     const text = tag === '' ? fromImage : `${fromImage}${separator}${tag}`;
     const reference = parseImageReference(text);
-    if (!reference) return daemon.refuse(call, { status: 400, message: 'invalid reference format' });
+    if (!reference) throw invalidParameter('invalid reference format');
     const named = familiarString({ ...reference, tag: reference.tag || (reference.digest ? null : 'latest') });
     const { runtime } = daemon.host;
     const platform = parsePlatform(call.request.query?.platform);
     const refusal = runtime.images.refusal(named, loginOf(call), platform);
-    if (refusal)
-      return daemon.refuse(call, { status: refusal.reason === 'platform' ? 404 : 500, message: refusal.message });
+    if (refusal) throw refusal.reason === 'platform' ? notFound(refusal.message) : serverError(refusal.message);
     const wanted = parseReference(named);
     const image = wanted && runtime.images.inRegistry(wanted);
     const isPresent = runtime.images.isCurrent(named);
-    if (wanted && isPresent && !image) return daemon.refuse(call, { status: 404, message: absent(daemon, wanted) });
+    if (wanted && isPresent && !image) throw notFound(absent(daemon, wanted));
     call.partial = {
       named,
       isPresent,
@@ -139,8 +133,7 @@ export const pullImage: Route = {
       const { named } = call.partial as Pulling;
       // A disk error comes after the registry has responded, so it goes into the stream.
       if (status === 500) return daemon.endStream(call, message);
-      const reference = parseReference(named);
-      daemon.refuse(call, { status, message: reference ? absent(daemon, reference) : 'invalid reference format' });
+      throw new ApiError({ status, message: absent(daemon, parseReference(named)) });
     },
   },
 };
@@ -161,8 +154,10 @@ function reportLayers(daemon: Daemon, call: Call, status: string): void {
     daemon.host.chunk(call.id, { json: { status, progressDetail: {}, id } });
 }
 
-/** Returns Docker Hub's error for a missing repository or tag. */
-export function absent(daemon: Daemon, { repository, tag, digest }: ImageReference): string {
+/** Returns Docker Hub's error for a missing repository or tag. A null `reference` could not be parsed. */
+export function absent(daemon: Daemon, reference: ImageReference | null): string {
+  if (!reference) return 'invalid reference format';
+  const { repository, tag, digest } = reference;
   if (!daemon.host.runtime.images.hasRepository(repository))
     return `pull access denied for ${repository}, repository does not exist or may require 'docker login': denied: requested access to the resource is denied`;
   const name = digest === null ? `${repository}:${tag}` : digestName(repository, digest);
@@ -173,7 +168,6 @@ export function absent(daemon: Daemon, { repository, tag, digest }: ImageReferen
 export const removeImage: Route = {
   start(daemon, call) {
     const image = findImage(daemon, call);
-    if (!image) return;
     const { runtime } = daemon.host;
     const isForced = isTrue(call.request.query?.force);
     const ref = parseReference(call.params.name!);
@@ -185,10 +179,9 @@ export const removeImage: Route = {
     }
     const short = image.id.slice(7, 19);
     if (name === null && image.tags.length > 1 && !isForced)
-      return daemon.refuse(call, {
-        status: 409,
-        message: `conflict: unable to delete ${short} (must be forced) - image is referenced in multiple repositories`,
-      });
+      throw conflict(
+        `conflict: unable to delete ${short} (must be forced) - image is referenced in multiple repositories`,
+      );
     for (const container of runtime.state.containers.values()) {
       if (container.imageId !== image.id || (isForced && container.state !== 'running')) continue;
       const what = name === null || isForced ? `delete ${short}` : `remove repository reference "${call.params.name}"`;
@@ -197,7 +190,7 @@ export const removeImage: Route = {
         name === null || isForced
           ? `image is being used by ${container.state === 'running' ? 'running' : 'stopped'} container ${container.id.slice(0, 12)}`
           : `container ${container.id.slice(0, 12)} is using its referenced image ${short}`;
-      return daemon.refuse(call, { status: 409, message: `conflict: unable to ${what} (${how}) - ${why}` });
+      throw conflict(`conflict: unable to ${what} (${how}) - ${why}`);
     }
     daemon.reply(call, deleteImage(daemon, image));
   },
@@ -222,11 +215,8 @@ type Removed = { Untagged: string } | { Deleted: string };
 export const tagImage: Route = {
   start(daemon, call) {
     const image = findImage(daemon, call);
-    if (!image) return;
     const { repo = '', tag = '' } = call.request.query ?? {};
-    const reference = parseImageReference(tag === '' ? repo : `${repo}:${tag}`);
-    if (!reference) return daemon.refuse(call, { status: 400, message: 'invalid reference format' });
-    const name = familiarString({ ...reference, tag: reference.tag || 'latest' });
+    const name = taggedName(repo, tag);
     daemon.host.runtime.images.tag(image, name);
     daemon.event({ type: 'image', action: 'tag', id: image.id, attributes: { name } });
     daemon.reply(call, null, 201);
@@ -237,7 +227,6 @@ export const tagImage: Route = {
 export const imageHistory: Route = {
   start(daemon, call) {
     const image = findImage(daemon, call);
-    if (!image) return;
     const words = (list: readonly string[]): string => `[${list.map((word) => JSON.stringify(word)).join(' ')}]`;
     const at = image.createdAt;
     const known = [
@@ -264,16 +253,14 @@ export const imageHistory: Route = {
 /** Removes unused untagged images, or all unused images with `dangling=false`. `moby: daemon/images/image_prune.go` */
 export const pruneImages: Route = {
   start(daemon, call) {
-    const filter = pruneFilter(call.request.query?.filters, daemon, ['dangling', 'until']);
-    if (!filter.ok) return daemon.refuse(call, filter.failure);
+    const filter = pruneFilter(call, daemon, ['dangling', 'until']);
     const dangling = boolFilter(filter.filters, 'dangling');
-    if (!dangling.ok) return daemon.refuse(call, dangling.failure);
     const { runtime } = daemon.host;
     const used = new Set([...runtime.state.containers.values()].map(({ imageId }) => imageId));
     const unused = namedImages(runtime).filter(
       (image) =>
         !used.has(image.id) &&
-        (dangling.value === false || !image.isTagged) &&
+        (dangling === false || !image.isTagged) &&
         filter.passes(image.labels ?? {}, image.createdAt),
     );
     const deleted = unused.flatMap((image) => deleteImage(daemon, image));
@@ -289,7 +276,7 @@ const PUSH_TIME = milliseconds(600);
 export const pushImage: Route = {
   start(daemon, call) {
     const reference = parseImageReference(`${call.params.name}:${call.request.query?.tag || 'latest'}`);
-    if (!reference) return daemon.refuse(call, { status: 400, message: 'invalid reference format' });
+    if (!reference) throw invalidParameter('invalid reference format');
     daemon.stream(call);
     const say = (status: string) => daemon.host.chunk(call.id, { json: { status } });
     say(`The push refers to repository [${reference.domain}/${reference.path}]`);
@@ -341,15 +328,12 @@ export const login: Route = {
   start(daemon, call) {
     const { username = '', password = '', serveraddress = '' } = daemon.body<Given<typeof authRequest>>(call);
     if (username === '' || password === '')
-      return daemon.refuse(call, {
-        status: 401,
-        message: `Get "https://${serveraddress.includes('docker.io') || serveraddress === '' ? 'registry-1.docker.io' : serveraddress}/v2/": unauthorized: incorrect username or password`,
-      });
+      throw unauthorized(
+        `Get "https://${serveraddress.includes('docker.io') || serveraddress === '' ? 'registry-1.docker.io' : serveraddress}/v2/": unauthorized: incorrect username or password`,
+      );
     const domain = serveraddress.replace(/^https?:\/\/|\/.*$/g, '');
-    if (daemon.host.runtime.images.denial(`${domain}/`, { username, password })) {
-      const message = `login attempt to ${registryUrl(domain)} failed with status: 401 Unauthorized`;
-      return daemon.refuse(call, { status: 401, message });
-    }
+    if (daemon.host.runtime.images.denial(`${domain}/`, { username, password }))
+      throw unauthorized(`login attempt to ${registryUrl(domain)} failed with status: 401 Unauthorized`);
     daemon.reply(call, { IdentityToken: '', Status: 'Login Succeeded' });
   },
 };
@@ -359,21 +343,14 @@ export const distribution: Route = {
   start(daemon, call) {
     const text = call.params.name!;
     if (!parseImageReference(text))
-      return daemon.refuse(call, {
-        status: 400,
-        message: /[A-Z]/.test(text)
-          ? 'invalid reference format: repository name must be lowercase'
-          : 'invalid reference format',
-      });
+      throw invalidParameter(
+        /[A-Z]/.test(text) ? 'invalid reference format: repository name must be lowercase' : 'invalid reference format',
+      );
     const reference = parseReference(text);
     const denial = reference && daemon.host.runtime.images.denial(reference.repository, loginOf(call));
-    if (denial) return daemon.refuse(call, { status: 401, message: DENIAL_TEXT[denial] });
+    if (denial) throw unauthorized(DENIAL_TEXT[denial]);
     const image = reference && daemon.host.runtime.images.inRegistry(reference);
-    if (!reference || !image)
-      return daemon.refuse(call, {
-        status: 404,
-        message: reference ? absent(daemon, reference) : 'invalid reference format',
-      });
+    if (!reference || !image) throw notFound(absent(daemon, reference));
     daemon.reply(call, {
       Descriptor: {
         mediaType: 'application/vnd.oci.image.index.v1+json',

@@ -6,36 +6,22 @@
  */
 import type { LogLine } from '../../runtime/container.ts';
 import { type EpochMs, rfc3339 } from '../convert/time.ts';
-import { isTrue } from '../filters.ts';
 import type { LogContext } from '../host.ts';
 
+/** Only the line of a service or task log has an `origin`. */
 export function logText(
   line: LogLine,
   options: { readonly timestamps: boolean; readonly details: boolean },
   epochMs: EpochMs,
+  origin?: LogContext,
 ): string {
-  const details = options.details ? detailsText(line, []) : '';
+  const details = options.details ? detailsText(line, origin) : '';
   return `${stamp(line, options.timestamps, epochMs)}${details}${line.text}\n`;
 }
 
-export function swarmLogText(
-  line: LogLine,
-  context: LogContext,
-  query: Readonly<Record<string, string>>,
-  epochMs: EpochMs,
-): string {
-  const origin = [`node.id=${context.nodeId}`, `service.id=${context.serviceId}`, `task.id=${context.taskId}`];
-  const details = isTrue(query.details)
-    ? detailsText(
-        line,
-        origin.map((pair) => `com.docker.swarm.${pair}`),
-      )
-    : '';
-  return `${stamp(line, isTrue(query.timestamps), epochMs)}${details}${line.text}\n`;
-}
-
-function detailsText({ details = [] }: LogLine, more: readonly string[]): string {
-  return `${[...details, ...more].sort().join(',')} `;
+function detailsText({ details = [] }: LogLine, origin: LogContext | undefined): string {
+  const ids = origin ? [`node.id=${origin.nodeId}`, `service.id=${origin.serviceId}`, `task.id=${origin.taskId}`] : [];
+  return `${[...details, ...ids.map((pair) => `com.docker.swarm.${pair}`)].sort().join(',')} `;
 }
 
 /** The fraction always has nine digits. */

@@ -1,23 +1,21 @@
 /** Logs of a container on this host, and of a swarm's services and tasks. `moby: daemon/logs.go`, `daemon/cluster/services.go ServiceLogs` */
 import type { ServiceWithCounts, TasksWithNetworks } from '../../manager/controlapi/control-request.ts';
+import type { LogOptions } from '../../manager/messages.ts';
 import { keepsLogs } from '../../runtime/container-log.ts';
 import { parseTimestamp } from '../convert/time.ts';
 import type { Daemon } from '../daemon.ts';
-import type { Failure } from '../errors.ts';
+import { invalidParameter, notImplemented, serverError } from '../errors.ts';
 import { isTrue } from '../filters.ts';
 import type { Route } from '../route.ts';
-import type { Call } from '../state.ts';
+import type { Call, LogStream } from '../state.ts';
 import { findContainer } from './find-container.ts';
 import { logText } from './log-text.ts';
 
 export const containerLogs: Route = {
   start(daemon, call) {
     const container = findContainer(daemon, call);
-    if (!container) return;
     const options = logOptions(daemon, call);
-    if ('message' in options) return daemon.refuse(call, options);
-    if (!keepsLogs(container))
-      return daemon.refuse(call, { status: 501, message: 'configured logging driver does not support reading' });
+    if (!keepsLogs(container)) throw notImplemented('configured logging driver does not support reading');
     const { epochMs, now } = daemon.host;
     const until = call.request.query?.until ? parseTimestamp(epochMs, call.request.query.until) : null;
     const lines = container.logs.filter(
@@ -35,10 +33,7 @@ export const containerLogs: Route = {
 export const serviceLogs: Route = {
   needsManager: true,
   start(daemon, call) {
-    const options = logOptions(daemon, call);
-    if ('message' in options) return daemon.refuse(call, options);
-    const wrongTail = checkTail(call);
-    if (wrongTail) return daemon.refuse(call, wrongTail);
+    checkSwarmLogOptions(daemon, call);
     daemon.control(call, 'service', { op: 'service.get', ref: call.params.id! });
   },
   stages: {
@@ -49,10 +44,7 @@ export const serviceLogs: Route = {
 export const taskLogs: Route = {
   needsManager: true,
   start(daemon, call) {
-    const options = logOptions(daemon, call);
-    if ('message' in options) return daemon.refuse(call, options);
-    const wrongTail = checkTail(call);
-    if (wrongTail) return daemon.refuse(call, wrongTail);
+    checkSwarmLogOptions(daemon, call);
     daemon.control(call, 'task', { op: 'task.get', ref: call.params.id! });
   },
   stages: {
@@ -62,51 +54,31 @@ export const taskLogs: Route = {
 
 /** Lines arrive through `Dockerd.logLine` as the nodes send them. */
 function subscribe(daemon: Daemon, call: Call, serviceIds: string[], taskIds: string[]): void {
-  const options = logOptions(daemon, call);
-  if ('message' in options) return daemon.refuse(call, options);
-  const { follow, stdout, stderr, tail, since } = options;
+  const { follow, stdout, stderr, tail, since } = logOptions(daemon, call);
   const asked = call.request.query?.since;
   if (since === null && asked && asked !== '0') {
     const why = `strconv.ParseInt: parsing ${JSON.stringify(asked)}: invalid syntax`;
-    return daemon.refuse(call, { status: 500, message: `could not parse since timestamp: ${why}` });
+    throw serverError(`could not parse since timestamp: ${why}`);
   }
   daemon.stream(call, 'streams');
-  daemon.host.logs.subscribe(daemon.token(call, 'lines'), {
-    serviceIds,
-    taskIds,
-    follow,
-    stdout,
-    stderr,
-    tail,
-    since,
-  });
+  const selection = { serviceIds, taskIds, follow, stdout, stderr, tail, since };
+  daemon.host.logs.subscribe(daemon.token(call, 'lines'), selection);
 }
 
 /** For services and tasks, `tail` must be a valid number. For containers, an invalid value means all lines. */
-function checkTail(call: Call): Failure | null {
+function checkSwarmLogOptions(daemon: Daemon, call: Call): void {
+  logOptions(daemon, call);
   const { tail } = call.request.query ?? {};
-  if (!tail || tail === 'all') return null;
-  if (!/^[+-]?\d+$/.test(tail)) return { status: 500, message: 'tail value must be a positive integer or "all"' };
-  return tail.startsWith('-') && Number(tail) < 0
-    ? { status: 500, message: 'negative tail values not supported' }
-    : null;
+  if (!tail || tail === 'all') return;
+  if (!/^[+-]?\d+$/.test(tail)) throw serverError('tail value must be a positive integer or "all"');
+  if (Number(tail) < 0) throw serverError('negative tail values not supported');
 }
 
-interface LogOptions {
-  readonly follow: boolean;
-  readonly stdout: boolean;
-  readonly stderr: boolean;
-  readonly timestamps: boolean;
-  readonly details: boolean;
-  readonly tail: number | null;
-  readonly since: number | null;
-}
-
-function logOptions(daemon: Daemon, call: Call): LogOptions | Failure {
+function logOptions(daemon: Daemon, call: Call): LogOptions & Pick<LogStream, 'timestamps' | 'details'> {
   const query = call.request.query ?? {};
   const stdout = isTrue(query.stdout);
   const stderr = isTrue(query.stderr);
-  if (!stdout && !stderr) return { status: 400, message: 'Bad parameters: you must choose at least one stream' };
+  if (!stdout && !stderr) throw invalidParameter('Bad parameters: you must choose at least one stream');
   const tail = query.tail && /^\d+$/.test(query.tail) ? Number(query.tail) : null;
   return {
     follow: isTrue(query.follow),

@@ -16,19 +16,19 @@ import type { Filters } from '../../manager/controlapi/control-request.ts';
 import { hasLabels } from '../../manager/controlapi/list-filters.ts';
 import { GATEWAY_BRIDGE } from '../../network/local-bridges.ts';
 import type { Container, ContainerConfig, SwarmEndpoint } from '../../runtime/container.ts';
-import { isUp, sharedNetworkOf } from '../../runtime/container.ts';
+import { isUp, networksOf, sharedNetworkOf } from '../../runtime/container.ts';
 import { CONNECT_TO_HOST, DISCONNECT_FROM_HOST } from '../../runtime/container-errors.ts';
 import type { Network } from '../../store/objects.ts';
 import { attachmentsOf, endpointFrom } from '../convert/endpoint.ts';
 import { localNetworkJson, presentNetworkJson } from '../convert/local-network.ts';
 import { networkJson, networkSpecFrom } from '../convert/network.ts';
 import type { Daemon } from '../daemon.ts';
-import { type Failure, noManager } from '../errors.ts';
+import { conflict, forbidden, invalidParameter, notFound, notImplemented, requireManager } from '../errors.ts';
 import { pruneEvent } from '../event-log.ts';
-import { exactly, isTrue, matches, type ParsedFilters, parseFilters } from '../filters.ts';
+import { exactly, isTrue, matches, parseFilters } from '../filters.ts';
 import { pluginStages, seekPlugin } from '../plugin-search.ts';
 import { pruneFilter } from '../prune-filters.ts';
-import { validateBool } from '../request.ts';
+import { checkBool } from '../request.ts';
 import type { Route } from '../route.ts';
 import type { Call, LocalNetwork } from '../state.ts';
 import { validateIpam } from '../validate-ipam.ts';
@@ -39,8 +39,7 @@ const LOCAL_DRIVERS = ['', 'default', 'bridge', 'host', 'null', 'ipvlan', 'macvl
 
 export const listNetworks: Route = {
   start(daemon, call) {
-    const parsed = listFilters(call);
-    if (!parsed.ok) return daemon.refuse(call, parsed.failure);
+    listFilters(call);
     if (daemon.host.swarm.controlAvailable) daemon.control(call, 'swarm', { op: 'network.list', filters: {} });
     else list(daemon, call, []);
   },
@@ -48,27 +47,19 @@ export const listNetworks: Route = {
   failed: { swarm: (daemon, call) => list(daemon, call, []) },
 };
 
-/** `moby: daemon/network/filter.go`. */
-function listFilters(call: Call): ParsedFilters {
-  const parsed = parseFilters(call.request.query?.filters, FILTERS);
-  if (!parsed.ok) return parsed;
-  const { dangling = [], type = [] } = parsed.filters;
+/** Parses the filters, and throws for an invalid one. `moby: daemon/network/filter.go`. */
+function listFilters(call: Call): Filters {
+  const filters = parseFilters(call.request.query?.filters, FILTERS);
+  const { dangling = [], type = [] } = filters;
   const odd = type.find((value) => value !== 'custom' && value !== 'builtin');
-  if (odd !== undefined) return { ok: false, failure: { status: 400, message: `invalid filter: 'type'='${odd}'` } };
+  if (odd !== undefined) throw invalidParameter(`invalid filter: 'type'='${odd}'`);
   if (dangling.length > 1 || dangling.some((value) => !/^(true|1|false|0)$/.test(value)))
-    return {
-      ok: false,
-      failure: {
-        status: 400,
-        message: `invalid value for filter 'dangling', must be "true" (or "1"), or "false" (or "0")`,
-      },
-    };
-  return parsed;
+    throw invalidParameter(`invalid value for filter 'dangling', must be "true" (or "1"), or "false" (or "0")`);
+  return filters;
 }
 
 function list(daemon: Daemon, call: Call, fromManager: readonly Network[]): void {
-  const parsed = listFilters(call);
-  const filters = parsed.ok ? parsed.filters : {};
+  const filters = listFilters(call);
   const here = new Set(daemon.host.swarm.networks.map(({ id }) => id));
   const networks = [
     ...fromManager
@@ -120,11 +111,8 @@ function passes(network: api.Network, filters: Filters): boolean {
 export const inspectNetwork: Route = {
   start(daemon, call) {
     const ref = call.params.id!;
-    const asked = call.request.query?.verbose;
-    const why = validateBool(asked);
-    if (why !== null)
-      return daemon.refuse(call, { status: 400, message: `invalid value for verbose: ${asked}: ${why}` });
-    const verbose = isTrue(asked);
+    checkBool(call, 'verbose');
+    const verbose = isTrue(call.request.query?.verbose);
     const scope = call.request.query?.scope ?? '';
     const networks = hostNetworks(daemon, verbose).filter(({ Scope }) => scope === '' || Scope === scope);
     const exact = networks.find(({ Id, Name }) => Id === ref || Name === ref);
@@ -148,13 +136,10 @@ function byPrefix(daemon: Daemon, call: Call, otherwise: string): void {
   const ref = call.params.id!;
   const scope = call.request.query?.scope ?? '';
   const found = hostNetworks(daemon).filter(({ Id, Scope }) => Id.startsWith(ref) && (scope === '' || Scope === scope));
-  if (found.length === 1) daemon.reply(call, found[0]);
-  else if (found.length > 1)
-    daemon.refuse(call, {
-      status: 400,
-      message: `network ${ref} is ambiguous (${found.length} matches found on ID prefix)`,
-    });
-  else daemon.refuse(call, { status: 404, message: otherwise });
+  if (found.length === 0) throw notFound(otherwise);
+  if (found.length > 1)
+    throw invalidParameter(`network ${ref} is ambiguous (${found.length} matches found on ID prefix)`);
+  daemon.reply(call, found[0]);
 }
 
 // ---- create and remove
@@ -167,24 +152,19 @@ export const createNetwork: Route = {
   start(daemon, call) {
     const body = daemon.body<api.NetworkCreateRequest>(call);
     const name = body.Name ?? '';
-    if (name.trim() === '') return daemon.refuse(call, { status: 400, message: 'invalid name: name is empty' });
-    if (daemon.host.swarm.controlAvailable && IN_EVERY_SWARM.includes(name)) return taken(daemon, call, name);
-    if (PREDEFINED.includes(name))
-      return daemon.refuse(call, {
-        status: 403,
-        message: `operation is not permitted on predefined ${name} network`,
-      });
+    if (name.trim() === '') throw invalidParameter('invalid name: name is empty');
+    if (daemon.host.swarm.controlAvailable && IN_EVERY_SWARM.includes(name)) throw taken(name);
+    if (PREDEFINED.includes(name)) throw forbidden(`operation is not permitted on predefined ${name} network`);
     const replaced = replacedNetwork(daemon, body);
-    if (hostNetworks(daemon).some(({ Id, Name }) => Name === name && Id !== replaced?.id))
-      return taken(daemon, call, name);
+    if (hostNetworks(daemon).some(({ Id, Name }) => Name === name && Id !== replaced?.id)) throw taken(name);
     if (daemon.host.swarm.controlAvailable) daemon.control(call, 'existing', { op: 'network.get', ref: name });
     else create(daemon, call);
   },
   stages: {
     existing(daemon, call, network: Network) {
       const name = daemon.body<api.NetworkCreateRequest>(call).Name ?? '';
-      if (network.spec.annotations.name === name) taken(daemon, call, name);
-      else create(daemon, call);
+      if (network.spec.annotations.name === name) throw taken(name);
+      create(daemon, call);
     },
     created: (daemon, call, { id }: { id: string }) =>
       daemon.reply(call, { Id: id, Warning: ipv6Warning(daemon, call) }, 201),
@@ -212,9 +192,7 @@ function ipv6Warning(daemon: Daemon, call: Call): string {
   return isAsked ? 'swarmscope: IPv6 is not modelled, so this network has only IPv4 addresses.' : '';
 }
 
-function taken(daemon: Daemon, call: Call, name: string): void {
-  daemon.refuse(call, { status: 409, message: `network with name ${name} already exists` });
-}
+const taken = (name: string): Error => conflict(`network with name ${name} already exists`);
 
 const FROM_WORKER =
   'Cannot create a multi-host network from a worker node. Please create the network from a manager node.';
@@ -226,16 +204,13 @@ function create(daemon: Daemon, call: Call): void {
   const body = daemon.body<api.NetworkCreateRequest>(call);
   const driver = body.Driver ?? '';
   const { controlAvailable, isManager, localState } = daemon.host.swarm;
-  if (driver === 'overlay' && !controlAvailable) return daemon.refuse(call, { status: 403, message: NO_MANAGER });
+  if (driver === 'overlay' && !controlAvailable) throw forbidden(NO_MANAGER);
   const invalid = validateIpam(body.IPAM?.Config ?? []);
-  if (invalid) return daemon.refuse(call, { status: 400, message: invalid });
+  if (invalid) throw invalidParameter(invalid);
   if (driver === 'overlay' || body.Scope === 'swarm') {
-    if (!controlAvailable && !isManager && localState === 'active')
-      return daemon.refuse(call, { status: 403, message: FROM_WORKER });
-    const rejection = controlAvailable ? null : noManager(daemon.host.swarm);
-    if (rejection) return daemon.refuse(call, rejection);
-    if (body.Scope === 'local')
-      return daemon.refuse(call, { status: 403, message: 'cannot downgrade network scope for overlay networks' });
+    if (!controlAvailable && !isManager && localState === 'active') throw forbidden(FROM_WORKER);
+    requireManager(daemon.host.swarm);
+    if (body.Scope === 'local') throw forbidden('cannot downgrade network scope for overlay networks');
     const ipam = body.IPAM?.Driver || 'default';
     if (ipam !== 'default')
       return seekPlugin(daemon, call, {
@@ -246,23 +221,14 @@ function create(daemon: Daemon, call: Call): void {
   }
   if (!LOCAL_DRIVERS.includes(driver))
     return seekPlugin(daemon, call, { status: 404, message: `plugin "${driver}" not found` });
-  if (driver === 'host' || driver === 'null')
-    return daemon.refuse(call, { status: 403, message: `only one instance of "${driver}" network is allowed` });
+  if (driver === 'host' || driver === 'null') throw forbidden(`only one instance of "${driver}" network is allowed`);
   const network = localNetwork(daemon, body);
   const replaced = replacedNetwork(daemon, body);
   if (usedSubnets(daemon, replaced).some((subnet) => overlaps(subnet, parseSubnet(network.subnet))))
-    return daemon.refuse(call, {
-      status: 403,
-      message: 'invalid pool request: Pool overlaps with other one on this address space',
-    });
+    throw forbidden('invalid pool request: Pool overlaps with other one on this address space');
   if (replaced) destroyLocal(daemon, replaced);
   daemon.state.disk.networks.push(network);
-  daemon.event({
-    type: 'network',
-    action: 'create',
-    id: network.id,
-    attributes: { name: network.name, type: network.driver },
-  });
+  emitNetworkEvent(daemon, 'create', network);
   daemon.reply(call, { Id: network.id, Warning: replaced ? REPLACED : ipv6Warning(daemon, call) }, 201);
 }
 
@@ -318,9 +284,8 @@ export const removeNetwork: Route = {
     const local = findLocal(daemon, ref);
     if (local) return removeLocal(daemon, call, local);
     if (daemon.host.swarm.controlAvailable) return daemon.control(call, 'removed', { op: 'network.remove', ref });
-    const isHere = daemon.host.swarm.networks.some((n) => n.id === ref || n.spec.annotations.name === ref);
-    const rejection = noManager(daemon.host.swarm);
-    daemon.refuse(call, isHere && rejection ? rejection : { status: 404, message: `network ${ref} not found` });
+    if (isHere(daemon, ref)) requireManager(daemon.host.swarm);
+    throw notFound(`network ${ref} not found`);
   },
   stages: { removed: (daemon, call) => daemon.reply(call, null, 204) },
 };
@@ -333,18 +298,11 @@ function findLocal(daemon: Daemon, ref: string): LocalNetwork | undefined {
 }
 
 function removeLocal(daemon: Daemon, call: Call, network: LocalNetwork): void {
-  if (network.predefined)
-    return daemon.refuse(call, {
-      status: 403,
-      message: `${network.name} is a pre-defined network and cannot be removed`,
-    });
+  if (network.predefined) throw forbidden(`${network.name} is a pre-defined network and cannot be removed`);
   const users = Object.values(localNetworkJson(network, daemon).Containers);
   if (users.length > 0) {
     const endpoints = users.map(({ Name, EndpointID }) => `name:"${Name}" id:"${EndpointID.slice(0, 12)}"`).join(', ');
-    return daemon.refuse(call, {
-      status: 403,
-      message: `error while removing network: network ${network.name} has active endpoints (${endpoints})`,
-    });
+    throw forbidden(`error while removing network: network ${network.name} has active endpoints (${endpoints})`);
   }
   destroyLocal(daemon, network);
   daemon.reply(call, null, 204);
@@ -352,19 +310,17 @@ function removeLocal(daemon: Daemon, call: Call, network: LocalNetwork): void {
 
 function destroyLocal(daemon: Daemon, network: LocalNetwork): void {
   daemon.state.disk.networks = daemon.state.disk.networks.filter(({ id }) => id !== network.id);
-  daemon.event({
-    type: 'network',
-    action: 'destroy',
-    id: network.id,
-    attributes: { name: network.name, type: network.driver },
-  });
+  emitNetworkEvent(daemon, 'destroy', network);
+}
+
+function emitNetworkEvent(daemon: Daemon, action: 'create' | 'destroy', { id, name, driver }: LocalNetwork): void {
+  daemon.event({ type: 'network', action, id, attributes: { name, type: driver } });
 }
 
 /** Removes unused local networks and then, on a manager, unused swarm networks. `moby: daemon/prune.go` */
 export const pruneNetworks: Route = {
   start(daemon, call) {
-    const filter = pruneFilter(call.request.query?.filters, daemon, ['until']);
-    if (!filter.ok) return daemon.refuse(call, filter.failure);
+    const filter = pruneFilter(call, daemon, ['until']);
     const unused = daemon.state.disk.networks.filter(
       (network) =>
         !network.predefined &&
@@ -378,10 +334,10 @@ export const pruneNetworks: Route = {
   },
   stages: {
     swarm(daemon, call, networks: readonly Network[]) {
-      const filter = pruneFilter(call.request.query?.filters, daemon, ['until']);
+      const filter = pruneFilter(call, daemon, ['until']);
       const left = networks.filter(
         ({ spec, predefined, meta }) =>
-          !predefined && !spec.ingress && filter.ok && filter.passes(spec.annotations.labels, meta.createdAt),
+          !predefined && !spec.ingress && filter.passes(spec.annotations.labels, meta.createdAt),
       );
       call.partial = {
         local: call.partial,
@@ -429,25 +385,18 @@ export const connectNetwork: Route = {
   body: networkConnectRequest,
   start(daemon, call) {
     const container = containerOf(daemon, call);
-    if (!container) return;
     const ref = call.params.id!;
     const local = findLocal(daemon, ref);
     const isKnown = local !== undefined || isHere(daemon, ref) || isUp(container);
-    const conflict = isKnown ? modeConflict(container, local?.name ?? ref) : null;
-    if (conflict) return daemon.refuse(call, conflict);
+    if (isKnown) checkMode(container, local?.name ?? ref);
     if (!isUp(container)) return connect(daemon, call, container, local?.name ?? ref);
     const name = local?.name ?? swarmName(daemon, ref);
     if (local && isConnected(container, local.id, name))
-      return refuseConnect(
-        daemon,
-        call,
-        `endpoint with name ${container.config.name} already exists in network ${name}`,
-      );
+      throw forbidden(`endpoint with name ${container.config.name} already exists in network ${name}`);
     if (local) return connect(daemon, call, container, name);
     if (isConnected(container, ref, name))
-      return refuseConnect(daemon, call, `${container.config.name} is already attached to network ${name}`);
-    if (daemon.host.swarm.localState !== 'active')
-      return daemon.refuse(call, { status: 404, message: `network ${ref} not found` });
+      throw forbidden(`${container.config.name} is already attached to network ${name}`);
+    if (daemon.host.swarm.localState !== 'active') throw notFound(`network ${ref} not found`);
     const { address } = endpointOf(daemon, call);
     const token = daemon.token(call, 'placed');
     daemon.host.attachments.attach(token, container.id, ref, address === '' ? [] : [address]);
@@ -455,7 +404,6 @@ export const connectNetwork: Route = {
   stages: {
     placed(daemon, call, endpoint: SwarmEndpoint) {
       const container = containerOf(daemon, call);
-      if (!container) return;
       container.swarmEndpoints = { ...container.swarmEndpoints, [endpoint.networkName]: endpoint };
       connect(daemon, call, container, endpoint.networkName);
     },
@@ -466,53 +414,42 @@ export const disconnectNetwork: Route = {
   body: networkDisconnectRequest,
   start(daemon, call) {
     const container = containerOf(daemon, call);
-    if (!container) return;
     const ref = call.params.id!;
     const local = findLocal(daemon, ref);
     const name = local?.name ?? swarmName(daemon, ref);
     if (!isUp(container)) {
       if (isConnected(container, local?.id ?? ref, name)) return disconnect(daemon, call, container, name);
-      const message = `container ${container.id} is not connected to the network ${ref}`;
-      return refuseConnect(daemon, call, message);
+      throw forbidden(`container ${container.id} is not connected to the network ${ref}`);
     }
-    if (!local && !isHere(daemon, ref))
-      return daemon.refuse(call, { status: 404, message: `network ${ref} not found` });
-    if (local?.driver === 'host') return refuseConnect(daemon, call, DISCONNECT_FROM_HOST);
+    if (!local && !isHere(daemon, ref)) throw notFound(`network ${ref} not found`);
+    if (local?.driver === 'host') throw forbidden(DISCONNECT_FROM_HOST);
     if (isConnected(container, local?.id ?? ref, name)) return disconnect(daemon, call, container, name);
-    refuseConnect(daemon, call, `container ${container.id} is not connected to network ${name}`);
+    throw forbidden(`container ${container.id} is not connected to network ${name}`);
   },
 };
 
-function refuseConnect(daemon: Daemon, call: Call, message: string): void {
-  daemon.refuse(call, { status: 403, message });
-}
-
-function containerOf(daemon: Daemon, call: Call): Container | null {
+function containerOf(daemon: Daemon, call: Call): Container {
   const ref = daemon.body<Given<typeof networkConnectRequest>>(call).Container ?? '';
   const container = daemon.host.runtime.find(ref);
-  if (container) return container;
-  daemon.refuse(call, { status: 404, message: `No such container: ${ref}` });
-  return null;
+  if (!container) throw notFound(`No such container: ${ref}`);
+  return container;
 }
 
 /**
  * `host` and `none` cannot be combined with other networks. `moby: daemon/container_operations.go
  * updateNetworkSettings`
  */
-function modeConflict(container: Container, name: string): Failure | null {
+function checkMode(container: Container, name: string): void {
   if (sharedNetworkOf(container.config) !== null)
-    return {
-      status: 400,
-      message:
-        'container sharing network namespace with another container or host cannot be connected to any other network',
-    };
+    throw invalidParameter(
+      'container sharing network namespace with another container or host cannot be connected to any other network',
+    );
   const others = attachmentsOf(container).map((one) => one.name);
-  if (name === 'host' || others.includes('host')) return { status: 400, message: CONNECT_TO_HOST };
-  if (!others.includes('none') && (name !== 'none' || others.length === 0)) return null;
-  return {
-    status: 403,
-    message: 'container cannot be connected to multiple networks with one of the networks in private (none) mode',
-  };
+  if (name === 'host' || others.includes('host')) throw invalidParameter(CONNECT_TO_HOST);
+  if (others.includes('none') || (name === 'none' && others.length > 0))
+    throw forbidden(
+      'container cannot be connected to multiple networks with one of the networks in private (none) mode',
+    );
 }
 
 function isConnected(container: Container, id: string, name: string): boolean {
@@ -533,18 +470,10 @@ function endpointOf(daemon: Daemon, call: Call): ReturnType<typeof endpointFrom>
   return endpointFrom(daemon.body<Given<typeof networkConnectRequest>>(call).EndpointConfig);
 }
 
-/** Returns the networks in a container's configuration, including the default bridge. */
-function networksOf({ config }: Container): ContainerConfig['networks'] {
-  if (config.networks.length > 0 || config.offline) return config.networks;
-  return [{ id: 'bridge', name: 'bridge', address: '', aliases: [] }];
-}
-
 function connect(daemon: Daemon, call: Call, container: Container, name: string): void {
   const id = findLocal(daemon, name)?.id ?? name;
-  change(daemon, call, container, [...networksOf(container), { id, name, ...endpointOf(daemon, call) }], {
-    action: 'connect',
-    name,
-  });
+  const networks = [...networksOf(container.config), { id, name, ...endpointOf(daemon, call) }];
+  change(daemon, call, container, networks, { action: 'connect', name });
 }
 
 /** Simplified: a task's container cannot be disconnected from the networks of its task. */
@@ -552,9 +481,9 @@ function disconnect(daemon: Daemon, call: Call, container: Container, name: stri
   if (container.taskId && !findLocal(daemon, name) && !container.swarmEndpoints?.[name]) {
     const message =
       "swarmscope: disconnecting a task's container is not modelled. Use docker service update --network-rm.";
-    return daemon.refuse(call, { status: 501, message });
+    throw notImplemented(message);
   }
-  const left = networksOf(container).filter((one) => (one.name || one.id) !== name && one.id !== call.params.id);
+  const left = networksOf(container.config).filter((one) => (one.name || one.id) !== name && one.id !== call.params.id);
   change(daemon, call, container, left, { action: 'disconnect', name });
 }
 
@@ -567,13 +496,13 @@ function change(
 ): void {
   const local = findLocal(daemon, name);
   const id = local?.id ?? container.swarmEndpoints?.[name]?.network ?? name;
-  const changed = daemon.host.runtime.setNetworks(container.id, networks);
-  if (!changed.ok || action === 'disconnect') {
+  const problem = daemon.host.runtime.setNetworks(container, networks);
+  if (problem !== null || action === 'disconnect') {
     daemon.host.attachments.leave(container.id, [name, id]);
     const { [name]: _gone, ...left } = container.swarmEndpoints ?? {};
     container.swarmEndpoints = left;
   }
-  if (!changed.ok) return refuseConnect(daemon, call, changed.error.message);
+  if (problem !== null) throw forbidden(problem);
   const type = local?.driver ?? 'overlay';
   if (isUp(container))
     daemon.event({ type: 'network', action, id, attributes: { container: container.id, name, type } });

@@ -4,8 +4,9 @@ import type * as api from '../../../docker/engine-api.ts';
 import { nodeSpec } from '../../../docker/go-types/swarm.ts';
 import type { NodeWithStatus } from '../../manager/controlapi/control-request.ts';
 import { nodeJson, nodeSpecFrom } from '../convert/node.ts';
+import { serverError } from '../errors.ts';
 import { isTrue, parseFilters } from '../filters.ts';
-import { badVersion, parseUint } from '../request.ts';
+import { versionOf } from '../request.ts';
 import type { Route } from '../route.ts';
 
 const FILTERS = ['id', 'label', 'membership', 'name', 'node.label', 'role'];
@@ -17,13 +18,10 @@ const VALUES: Readonly<Record<string, readonly string[]>> = {
 export const listNodes: Route = {
   needsManager: true,
   start(daemon, call) {
-    const parsed = parseFilters(call.request.query?.filters, FILTERS);
-    if (!parsed.ok) return daemon.refuse(call, parsed.failure);
-    const filters: Record<string, readonly string[]> = { ...parsed.filters };
+    const filters = { ...parseFilters(call.request.query?.filters, FILTERS) };
     for (const [key, known] of Object.entries(VALUES)) {
       const wrong = filters[key]?.find((value) => value !== '' && !known.includes(value.toLowerCase()));
-      if (wrong !== undefined)
-        return daemon.refuse(call, { status: 500, message: `Invalid ${key} filter: '${wrong}'` });
+      if (wrong !== undefined) throw serverError(`Invalid ${key} filter: '${wrong}'`);
       if (filters[key]) filters[key] = filters[key].filter(Boolean).map((value) => value.toLowerCase());
     }
     daemon.control(call, 'nodes', { op: 'node.list', filters });
@@ -54,12 +52,9 @@ export const updateNode: Route = {
   body: nodeSpec,
   needsManager: true,
   start(daemon, call) {
-    const version = parseUint(call.request.query?.version);
-    if (version === null)
-      return daemon.refuse(call, { status: 400, message: badVersion('node', call.request.query?.version) });
+    const version = versionOf(call, 'node');
     const spec = nodeSpecFrom(daemon.body<api.NodeSpec>(call));
-    if (!spec.ok) return daemon.refuse(call, { status: 400, message: spec.message });
-    daemon.control(call, 'updated', { op: 'node.update', ref: call.params.id!, version, spec: spec.value });
+    daemon.control(call, 'updated', { op: 'node.update', ref: call.params.id!, version, spec });
   },
   stages: { updated: (daemon, call) => daemon.reply(call, null) },
 };

@@ -6,6 +6,7 @@ import type { GoType } from '../../../lib/go-template/go-value.ts';
 import type { Config, Secret } from '../../store/objects.ts';
 import { configJson, configSpecFrom, secretJson, secretSpecFrom } from '../convert/secret.ts';
 import type { Daemon } from '../daemon.ts';
+import { invalidParameter } from '../errors.ts';
 import { parseFilters } from '../filters.ts';
 import { pluginStages, seekPlugin } from '../plugin-search.ts';
 import { parseUint } from '../request.ts';
@@ -24,9 +25,8 @@ export function listFiles(kind: Kind): Route {
   return {
     needsManager: true,
     start(daemon, call) {
-      const parsed = parseFilters(call.request.query?.filters, FILTERS[kind]);
-      if (!parsed.ok) return daemon.refuse(call, parsed.failure);
-      daemon.control(call, 'files', { op: `${kind}.list`, filters: parsed.filters });
+      const filters = parseFilters(call.request.query?.filters, FILTERS[kind]);
+      daemon.control(call, 'files', { op: `${kind}.list`, filters });
     },
     stages: {
       files: (daemon, call, files: readonly (Secret | Config)[]) =>
@@ -51,22 +51,15 @@ export function createFile(kind: Kind): Route {
     needsManager: true,
     body: BODY[kind],
     start(daemon, call) {
-      const driver = kind === 'secret' && daemon.body<api.SecretSpec>(call).Driver?.Name;
+      const given = daemon.body<api.SecretSpec & api.ConfigSpec>(call);
+      const driver = kind === 'secret' && given.Driver?.Name;
       if (driver)
         seekPlugin(daemon, call, {
           status: 500,
           message: `rpc error: code = Unknown desc = plugin "${driver}" not found`,
         });
-      else if (kind === 'secret')
-        daemon.control(call, 'created', {
-          op: 'secret.create',
-          spec: secretSpecFrom(daemon.body<api.SecretSpec>(call)),
-        });
-      else
-        daemon.control(call, 'created', {
-          op: 'config.create',
-          spec: configSpecFrom(daemon.body<api.ConfigSpec>(call)),
-        });
+      else if (kind === 'secret') daemon.control(call, 'created', { op: 'secret.create', spec: secretSpecFrom(given) });
+      else daemon.control(call, 'created', { op: 'config.create', spec: configSpecFrom(given) });
     },
     stages: { ...pluginStages, created: (daemon, call, { id }: { id: string }) => daemon.reply(call, { ID: id }, 201) },
   };
@@ -78,7 +71,7 @@ export function updateFile(kind: Kind): Route {
     body: BODY[kind],
     start(daemon, call) {
       const version = parseUint(call.request.query?.version);
-      if (version === null) return daemon.refuse(call, { status: 400, message: `invalid ${kind} version` });
+      if (version === null) throw invalidParameter(`invalid ${kind} version`);
       const ref = call.params.id!;
       if (kind === 'secret') {
         const spec = secretSpecFrom(daemon.body<api.SecretSpec>(call));

@@ -12,9 +12,10 @@ import { serviceJson } from '../convert/service.ts';
 import { type GivenServiceSpec, serviceSpecFrom } from '../convert/service-from.ts';
 import type { Daemon } from '../daemon.ts';
 import type { Failure } from '../errors.ts';
+import { ApiError, forbidden, notFound, serverError } from '../errors.ts';
 import { isTrue, parseFilters } from '../filters.ts';
 import { randomName } from '../random-name.ts';
-import { badVersion, parseUint, validateBool } from '../request.ts';
+import { checkBool, versionOf } from '../request.ts';
 import type { Route } from '../route.ts';
 import type { Call } from '../state.ts';
 
@@ -22,20 +23,12 @@ const FILTERS = ['id', 'label', 'mode', 'name', 'runtime'];
 
 const registryAuthOf = ({ request }: Call): string | undefined => request.headers?.['X-Registry-Auth'];
 
-function invalidBoolParam({ request }: Call, name: string): Failure | null {
-  const text = request.query?.[name];
-  const why = validateBool(text);
-  return why === null ? null : { status: 400, message: `invalid value for ${name}: ${text}: ${why}` };
-}
-
 export const listServices: Route = {
   needsManager: true,
   start(daemon, call) {
-    const parsed = parseFilters(call.request.query?.filters, FILTERS);
-    if (!parsed.ok) return daemon.refuse(call, parsed.failure);
-    const wrong = invalidBoolParam(call, 'status');
-    if (wrong) return daemon.refuse(call, wrong);
-    daemon.control(call, 'services', { op: 'service.list', filters: parsed.filters });
+    const filters = parseFilters(call.request.query?.filters, FILTERS);
+    checkBool(call, 'status');
+    daemon.control(call, 'services', { op: 'service.list', filters });
   },
   stages: {
     services(daemon, call, services: readonly ServiceWithCounts[]) {
@@ -51,8 +44,7 @@ export const listServices: Route = {
 export const inspectService: Route = {
   needsManager: true,
   start(daemon, call) {
-    const wrong = invalidBoolParam(call, 'insertDefaults');
-    if (wrong) return daemon.refuse(call, wrong);
+    checkBool(call, 'insertDefaults');
     daemon.control(call, 'service', { op: 'service.get', ref: call.params.id! });
   },
   stages: {
@@ -76,21 +68,20 @@ export const createService: Route = {
 
 function create(daemon: Daemon, call: Call, given: GivenServiceSpec): void {
   const spec = serviceSpecFrom(given, randomName(daemon.host.random('names')));
-  if (!spec.ok) return daemon.refuse(call, { status: 400, message: spec.message });
-  daemon.control(call, 'created', { op: 'service.create', spec: withRegistryAuth(spec.value, registryAuthOf(call)) });
+  daemon.control(call, 'created', { op: 'service.create', spec: withRegistryAuth(spec, registryAuthOf(call)) });
 }
 
 export const updateService: Route = {
   body: serviceSpec,
   needsManager: true,
   start(daemon, call) {
-    const { version, rollback, registryAuthFrom } = call.request.query ?? {};
-    if (parseUint(version) === null)
-      return daemon.refuse(call, { status: 400, message: badVersion('service', version) });
+    const { rollback, registryAuthFrom } = call.request.query ?? {};
+    // An invalid version is reported before the networks are looked up.
+    versionOf(call, 'service');
     if (rollback && rollback !== 'none' && rollback !== 'previous')
-      return daemon.refuse(call, { status: 500, message: `unrecognized rollback option ${rollback}` });
+      throw serverError(`unrecognized rollback option ${rollback}`);
     if (registryAuthFrom && registryAuthFrom !== 'spec' && registryAuthFrom !== 'previous-spec')
-      return daemon.refuse(call, { status: 500, message: 'unsupported registryAuthFrom value' });
+      throw serverError('unsupported registryAuthFrom value');
     resolveNetworks(daemon, call, update);
   },
   stages: {
@@ -102,15 +93,14 @@ export const updateService: Route = {
 
 function update(daemon: Daemon, call: Call, given: GivenServiceSpec): void {
   const spec = serviceSpecFrom(given, randomName(daemon.host.random('names')));
-  if (!spec.ok) return daemon.refuse(call, { status: 400, message: spec.message });
-  const { version, rollback } = call.request.query ?? {};
+  const { rollback, registryAuthFrom } = call.request.query ?? {};
   daemon.control(call, 'updated', {
     op: 'service.update',
     ref: call.params.id!,
-    version: parseUint(version)!,
-    spec: withRegistryAuth(spec.value, registryAuthOf(call)),
+    version: versionOf(call, 'service'),
+    spec: withRegistryAuth(spec, registryAuthOf(call)),
     rollback: rollback === 'previous',
-    ...(call.request.query?.registryAuthFrom === 'previous-spec' && { keepsPreviousAuth: true }),
+    ...(registryAuthFrom === 'previous-spec' && { keepsPreviousAuth: true }),
   });
 }
 
@@ -155,17 +145,13 @@ function networkMissing(daemon: Daemon, call: Call, failure: Failure): void {
   const found = (call.partial ?? []) as readonly string[];
   const target = wantedNetworks(call)[found.length]?.Target ?? '';
   const local = daemon.state.disk.networks.find(({ id, name }) => name === target || id === target);
-  if (!local || failure.status !== 404) return daemon.refuse(call, failure);
+  if (!local || failure.status !== 404) throw new ApiError(failure);
   // It was requested by its local ID, but the swarm has its own network of that name.
   if (local.predefined && target !== local.name && failure.message !== `network ${local.name} not found`)
     return daemon.control(call, 'network', { op: 'network.get', ref: local.name });
   if (local.predefined)
-    return daemon.refuse(call, {
-      status: 404,
-      message: `could not find the corresponding predefined swarm network: network ${local.name} not found`,
-    });
-  daemon.refuse(call, {
-    status: 403,
-    message: `The network ${local.name} cannot be used with services. Only networks scoped to the swarm can be used, such as those created with the overlay driver.`,
-  });
+    throw notFound(`could not find the corresponding predefined swarm network: network ${local.name} not found`);
+  throw forbidden(
+    `The network ${local.name} cannot be used with services. Only networks scoped to the swarm can be used, such as those created with the overlay driver.`,
+  );
 }

@@ -6,6 +6,7 @@
 
 import { seconds } from '../../kernel/time.ts';
 import type { Container } from '../../runtime/container.ts';
+import { isUp } from '../../runtime/container.ts';
 import { metered, secondAt } from '../../runtime/cpu.ts';
 import { ZERO_TIME } from '../convert/time.ts';
 import type { Daemon } from '../daemon.ts';
@@ -20,7 +21,6 @@ const PERIOD = seconds(1);
 export const containerStats: Route = {
   start(daemon, call) {
     const container = findContainer(daemon, call);
-    if (!container) return;
     const query = call.request.query ?? {};
     call.partial = container.id;
     daemon.stream(call);
@@ -51,12 +51,11 @@ function sendStats(daemon: Daemon, call: Call): boolean {
 }
 
 function reading(container: Container, daemon: Daemon): object {
-  const isUp = container.state === 'running' || container.state === 'paused';
   const { cpus, memoryBytes, now } = daemon.host;
   const usage = { cpu_usage: { total_usage: 0, usage_in_kernelmode: 0, usage_in_usermode: 0 } };
   const throttling = { throttling_data: { periods: 0, throttled_periods: 0, throttled_time: 0 } };
   const idle = { name: `/${container.config.name}`, id: container.id };
-  if (!isUp)
+  if (!isUp(container))
     return {
       ...idle,
       read: ZERO_TIME,

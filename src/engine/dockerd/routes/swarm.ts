@@ -3,20 +3,30 @@
 import type * as api from '../../../docker/engine-api.ts';
 import { initRequest, joinRequest, unlockRequest } from '../../../docker/go-types/requests.ts';
 import { swarmSpec } from '../../../docker/go-types/swarm.ts';
-import { type ParseResult, parsed, unparsable } from '../../../lib/go-template/parse-result.ts';
 import { LIVE_RESTORE_CONFLICT } from '../../../protocol/faults.ts';
 import { isUnlockKey } from '../../manager/ca/unlock-key.ts';
 import type { NodeWithStatus } from '../../manager/controlapi/control-request.ts';
 import { DEFAULT_CLUSTER_SPEC } from '../../manager/controlapi/defaults.ts';
-import type { Availability, Cluster } from '../../store/objects.ts';
+import type { Cluster } from '../../store/objects.ts';
+import { availabilityFrom } from '../convert/node.ts';
 import { BUILT_IN_POOL, mergeSwarmSpec, swarmJson } from '../convert/swarm.ts';
 import type { Daemon } from '../daemon.ts';
-import { LEAVE_LOCKED, NO_SWARM, NOT_LOCKED, noManager, SWARM_EXISTS } from '../errors.ts';
+import {
+  attempt,
+  conflict,
+  invalidParameter,
+  LEAVE_LOCKED,
+  NO_SWARM,
+  NOT_LOCKED,
+  requireManager,
+  SWARM_EXISTS,
+  serverError,
+  unavailable,
+} from '../errors.ts';
 import { isTrue } from '../filters.ts';
 import type { SwarmInit, SwarmJoin } from '../host.ts';
-import { badVersion, parseUint, validateBool } from '../request.ts';
+import { validateBool, versionOf } from '../request.ts';
 import type { Route } from '../route.ts';
-import type { Call } from '../state.ts';
 import {
   checkDataPathAddress,
   checkOwnAddress,
@@ -28,8 +38,6 @@ import {
 } from './swarm-addresses.ts';
 
 const JOIN_TOKEN = /^SWMTKN-(1|2-1)-[0-9a-z]{50}-[0-9a-z]{25}$/;
-const LIVE_RESTORE = { status: 500, message: LIVE_RESTORE_CONFLICT };
-const AVAILABILITIES: readonly string[] = ['active', 'pause', 'drain'];
 
 export const inspectSwarm: Route = {
   needsManager: true,
@@ -43,12 +51,10 @@ export const initSwarm: Route = {
   body: initRequest,
   start(daemon, call) {
     const body = daemon.body<api.SwarmInitRequest>(call);
-    if (daemon.host.swarm.localState !== 'inactive' && !body.ForceNewCluster)
-      return daemon.refuse(call, { status: 503, message: SWARM_EXISTS });
+    if (daemon.host.swarm.localState !== 'inactive' && !body.ForceNewCluster) throw unavailable(SWARM_EXISTS);
     const request = readInit(body, daemon);
-    if (!request.ok) return daemon.refuse(call, { status: 400, message: request.message });
-    if (daemon.host.settings()?.liveRestore) return daemon.refuse(call, LIVE_RESTORE);
-    daemon.host.swarmInit(daemon.token(call, 'ready'), request.value);
+    if (daemon.host.settings()?.liveRestore) throw serverError(LIVE_RESTORE_CONFLICT);
+    daemon.host.swarmInit(daemon.token(call, 'ready'), request);
   },
   stages: {
     ready(daemon, call, nodeId: string) {
@@ -71,96 +77,82 @@ export const initSwarm: Route = {
   },
 };
 
-/** Resolves the request's addresses, or returns the first error in the order that Docker checks. */
-function readInit(body: Partial<api.SwarmInitRequest>, daemon: Daemon): ParseResult<SwarmInit> {
-  const name = body.Spec?.Name;
-  if (name && name !== 'default') return unparsable('swarm spec must be named "default"');
-  const listen = resolveListenAddress(body.ListenAddr, daemon);
-  if (!listen.ok) return listen;
-  const advertise = resolveAdvertiseAddress(body.AdvertiseAddr, listen.value, daemon);
-  if (!advertise.ok) return advertise;
-  const wrongPath = checkDataPathAddress(body.DataPathAddr, daemon);
-  if (wrongPath !== null) return unparsable(wrongPath);
+/** Resolves the request's addresses. The checks come in Docker's order. */
+function readInit(body: Partial<api.SwarmInitRequest>, daemon: Daemon): SwarmInit {
+  checkName(body.Spec?.Name);
+  const listenAddress = resolveListenAddress(body.ListenAddr, daemon);
+  const advertiseAddress = resolveAdvertiseAddress(body.AdvertiseAddr, listenAddress, daemon);
+  checkDataPathAddress(body.DataPathAddr, daemon);
   const subnetSize = resolveSubnetSize(body.DefaultAddrPool, body.SubnetSize);
-  if (!subnetSize.ok) return subnetSize;
   const dataPathPort = resolveDataPathPort(body.DataPathPort);
-  if (!dataPathPort.ok) return dataPathPort;
-  if (!AVAILABILITIES.includes(availability(body.Availability)))
-    return unparsable(`invalid Availability: ${JSON.stringify(body.Availability)}`);
-  const foreign = checkOwnAddress(listen.value, advertise.value, daemon);
-  if (foreign !== null) return unparsable(foreign);
+  const availability = availabilityFrom(body.Availability || 'active');
+  checkOwnAddress(listenAddress, advertiseAddress, daemon);
   const spec = mergeSwarmSpec(body.Spec ?? {});
-  return parsed({
-    listenAddress: listen.value,
-    advertiseAddress: advertise.value,
-    dataPathPort: dataPathPort.value,
+  return {
+    listenAddress,
+    advertiseAddress,
+    dataPathPort,
     forceNewCluster: body.ForceNewCluster ?? false,
     spec: { ...spec, autoLock: spec.autoLock || (body.AutoLockManagers ?? false) },
-    availability: availability(body.Availability),
+    availability,
     defaultAddressPool: [...(body.DefaultAddrPool ?? [BUILT_IN_POOL])],
-    subnetSize: subnetSize.value,
-  });
+    subnetSize,
+  };
+}
+
+function checkName(name: string | undefined): void {
+  if (name && name !== 'default') throw invalidParameter('swarm spec must be named "default"');
 }
 
 export const joinSwarm: Route = {
   body: joinRequest,
   start(daemon, call) {
-    if (daemon.host.swarm.localState !== 'inactive') return daemon.refuse(call, { status: 503, message: SWARM_EXISTS });
+    if (daemon.host.swarm.localState !== 'inactive') throw unavailable(SWARM_EXISTS);
     const request = readJoin(daemon.body<api.SwarmJoinRequest>(call), daemon);
-    if (!request.ok) return daemon.refuse(call, { status: 400, message: request.message });
-    if (daemon.host.settings()?.liveRestore) return daemon.refuse(call, LIVE_RESTORE);
-    daemon.host.swarmJoin(daemon.token(call, 'joined'), request.value);
+    if (daemon.host.settings()?.liveRestore) throw serverError(LIVE_RESTORE_CONFLICT);
+    daemon.host.swarmJoin(daemon.token(call, 'joined'), request);
   },
   stages: { joined: (daemon, call) => daemon.reply(call, null) },
 };
 
-function readJoin(body: Partial<api.SwarmJoinRequest>, daemon: Daemon): ParseResult<SwarmJoin> {
+function readJoin(body: Partial<api.SwarmJoinRequest>, daemon: Daemon): SwarmJoin {
   const remotes = body.RemoteAddrs ?? [];
-  if (remotes.length === 0) return unparsable('at least 1 RemoteAddr is required to join');
-  const listen = resolveListenAddress(body.ListenAddr, daemon);
-  if (!listen.ok) return listen;
-  const wrongPath = checkDataPathAddress(body.DataPathAddr, daemon);
-  if (wrongPath !== null) return unparsable(wrongPath);
+  if (remotes.length === 0) throw invalidParameter('at least 1 RemoteAddr is required to join');
+  const listenAddress = resolveListenAddress(body.ListenAddr, daemon);
+  checkDataPathAddress(body.DataPathAddr, daemon);
   const token = body.JoinToken ?? '';
   // A missing token is left for the managers to reject.
-  if (token !== '' && !JOIN_TOKEN.test(token)) return unparsable('invalid join token');
-  if (!AVAILABILITIES.includes(availability(body.Availability)))
-    return unparsable(`invalid Availability: ${JSON.stringify(body.Availability)}`);
+  if (token !== '' && !JOIN_TOKEN.test(token)) throw invalidParameter('invalid join token');
+  const availability = availabilityFrom(body.Availability || 'active');
   // An unusable address is not an error, because the managers see the node's source address.
-  const advertise = resolveAdvertiseAddress(body.AdvertiseAddr, listen.value, daemon);
-  const own = resolveAdvertiseAddress(daemon.host.address, listen.value, daemon);
+  const advertise = attempt(() => resolveAdvertiseAddress(body.AdvertiseAddr, listenAddress, daemon));
+  const own = attempt(() => resolveAdvertiseAddress(daemon.host.address, listenAddress, daemon));
+  const advertiseAddress = advertise.ok ? advertise.value : own.ok ? own.value : '';
   // As in Docker, only the first address is tried.
-  const manager = resolveManagerAddress(remotes[0]!, daemon);
-  if (!manager.ok) return manager;
-  return parsed({
-    listenAddress: listen.value,
-    advertiseAddress: advertise.ok ? advertise.value : own.ok ? own.value : '',
-    remoteAddresses: [manager.value],
-    token,
-    availability: availability(body.Availability),
-  });
+  const remoteAddresses = [resolveManagerAddress(remotes[0]!, daemon)];
+  return { listenAddress, advertiseAddress, remoteAddresses, token, availability };
 }
 
 export const leaveSwarm: Route = {
   start(daemon, call) {
     const { localState, isManager, controlAvailable } = daemon.host.swarm;
     const force = isTrue(call.request.query?.force);
-    if (localState === 'inactive') return daemon.refuse(call, { status: 503, message: NO_SWARM });
-    if (localState === 'locked' && !force) return daemon.refuse(call, { status: 503, message: LEAVE_LOCKED });
-    if (!isManager || force) return leave(daemon, call);
+    if (localState === 'inactive') throw unavailable(NO_SWARM);
+    if (localState === 'locked' && !force) throw unavailable(LEAVE_LOCKED);
+    if (!isManager || force) return daemon.host.swarmLeave(daemon.token(call, 'left'), force);
     if (controlAvailable) return daemon.control(call, 'managers', { op: 'node.list', filters: {} });
-    daemon.refuse(call, {
-      status: 503,
-      message: `${AS_MANAGER}Doing so may lose the consensus of your cluster. ${ONLY_WAY}`,
-    });
+    throw unavailable(`${AS_MANAGER}Doing so may lose the consensus of your cluster. ${ONLY_WAY}`);
   },
   stages: {
-    managers: (daemon, call, nodes: readonly NodeWithStatus[]) =>
-      daemon.refuse(call, { status: 503, message: leavingManager(nodes, daemon.host.swarm.nodeId) }),
+    managers(daemon, _call, nodes: readonly NodeWithStatus[]) {
+      throw unavailable(leavingManager(nodes, daemon.host.swarm.nodeId));
+    },
     left: (daemon, call) => daemon.reply(call, null),
   },
   failed: {
-    managers: (daemon, call) => daemon.refuse(call, { status: 503, message: AS_MANAGER + ONLY_WAY }),
+    managers() {
+      throw unavailable(AS_MANAGER + ONLY_WAY);
+    },
   },
 };
 
@@ -181,23 +173,16 @@ export function leavingManager(nodes: readonly NodeWithStatus[], own: string): s
   return `${AS_MANAGER}Removing this node leaves ${reachable.length - 1} managers out of ${reachable.length + unreachable.length}. Without a Raft quorum your swarm will be inaccessible. ${ONLY_WAY}`;
 }
 
-function leave(daemon: Daemon, call: Call): void {
-  daemon.host.swarmLeave(daemon.token(call, 'left'), isTrue(call.request.query?.force));
-}
-
 export const updateSwarm: Route = {
   body: swarmSpec,
   needsManager: true,
   start(daemon, call) {
     const query = call.request.query ?? {};
-    const version = parseUint(query.version);
-    if (version === null) return daemon.refuse(call, { status: 400, message: badVersion('swarm', query.version) });
+    const version = versionOf(call, 'swarm');
     for (const name of ['rotateWorkerToken', 'rotateManagerToken', 'rotateManagerUnlockKey'])
-      if (validateBool(query[name]) !== null)
-        return daemon.refuse(call, { status: 400, message: `invalid value for ${name}: ${query[name]}` });
+      if (validateBool(query[name]) !== null) throw invalidParameter(`invalid value for ${name}: ${query[name]}`);
     const spec = daemon.body<api.SwarmSpec>(call);
-    if (spec.Name && spec.Name !== 'default')
-      return daemon.refuse(call, { status: 400, message: 'swarm spec must be named "default"' });
+    checkName(spec.Name);
     daemon.control(call, 'updated', {
       op: 'cluster.update',
       version,
@@ -229,15 +214,13 @@ export const unlockSwarm: Route = {
   body: unlockRequest,
   start(daemon, call) {
     const { swarm } = daemon.host;
-    if (swarm.localState !== 'locked')
-      return daemon.refuse(call, noManager(swarm) ?? { status: 409, message: NOT_LOCKED });
+    if (swarm.localState !== 'locked') {
+      requireManager(swarm);
+      throw conflict(NOT_LOCKED);
+    }
     const key = daemon.body<api.SwarmUnlockRequest>(call).UnlockKey ?? '';
-    if (!isUnlockKey(key)) return daemon.refuse(call, { status: 400, message: 'invalid key string' });
+    if (!isUnlockKey(key)) throw invalidParameter('invalid key string');
     daemon.host.swarmUnlock(daemon.token(call, 'unlocked'), key);
   },
   stages: { unlocked: (daemon, call) => daemon.reply(call, null) },
 };
-
-function availability(given: string | undefined): Availability {
-  return (given || 'active').toLowerCase() as Availability;
-}

@@ -3,6 +3,7 @@ import type { TasksWithNetworks } from '../../manager/controlapi/control-request
 import { TaskState } from '../../store/objects.ts';
 import { tasksJson } from '../convert/task.ts';
 import type { Daemon } from '../daemon.ts';
+import { serverError } from '../errors.ts';
 import { parseFilters } from '../filters.ts';
 import type { Route } from '../route.ts';
 
@@ -11,13 +12,10 @@ const FILTERS = ['_up-to-date', 'desired-state', 'id', 'label', 'name', 'node', 
 export const listTasks: Route = {
   needsManager: true,
   start(daemon, call) {
-    const parsed = parseFilters(call.request.query?.filters, FILTERS);
-    if (!parsed.ok) return daemon.refuse(call, parsed.failure);
-    const filters: Record<string, readonly string[]> = { ...parsed.filters };
+    const filters = { ...parseFilters(call.request.query?.filters, FILTERS) };
     const states = filters['desired-state']?.filter(Boolean).map((state) => state.toLowerCase());
     const wrong = states?.find((state) => !(state in TaskState));
-    if (wrong !== undefined)
-      return daemon.refuse(call, { status: 500, message: `Invalid desired-state filter: '${wrong}'` });
+    if (wrong !== undefined) throw serverError(`Invalid desired-state filter: '${wrong}'`);
     if (states) filters['desired-state'] = states;
     daemon.control(call, 'tasks', { op: 'task.list', filters });
   },

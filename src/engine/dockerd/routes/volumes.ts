@@ -9,6 +9,7 @@ import { volumeDrivers } from '../../runtime/outside-storage.ts';
 import { missingPlugin, validateVolume } from '../../runtime/validate-mounts.ts';
 import { ANONYMOUS_VOLUME } from '../../runtime/volumes.ts';
 import { volumeJson } from '../convert/volume.ts';
+import { conflict, invalidParameter, notFound } from '../errors.ts';
 import { pruneEvent } from '../event-log.ts';
 import { boolFilter, isTrue, matches, parseFilters } from '../filters.ts';
 import { sortedMap } from '../go-json.ts';
@@ -20,18 +21,15 @@ const FILTERS = ['dangling', 'driver', 'label', 'name'];
 
 export const listVolumes: Route = {
   start(daemon, call) {
-    const parsed = parseFilters(call.request.query?.filters, FILTERS);
-    if (!parsed.ok) return daemon.refuse(call, parsed.failure);
-    const { filters } = parsed;
+    const filters = parseFilters(call.request.query?.filters, FILTERS);
     const { containers, volumes } = daemon.host.runtime.state;
     const dangling = boolFilter(filters, 'dangling');
-    if (!dangling.ok) return daemon.refuse(call, dangling.failure);
     const shown = [...volumes.values()].filter(
       (volume) =>
         matches(filters, 'name', volume.name) &&
         matches(filters, 'driver', volume.driver) &&
         hasLabels(filters, 'label', volume.labels) &&
-        (dangling.value === null || dangling.value === !isUsed(volume.name, containers)),
+        (dangling === null || dangling === !isUsed(volume.name, containers)),
     );
     daemon.reply(call, { Volumes: shown.map((volume) => volumeJson(volume, daemon.host.epochMs)), Warnings: null });
   },
@@ -40,7 +38,7 @@ export const listVolumes: Route = {
 export const inspectVolume: Route = {
   start(daemon, call) {
     const volume = daemon.host.runtime.state.volumes.get(call.params.name!);
-    if (!volume) return daemon.refuse(call, { status: 404, message: `get ${call.params.name}: no such volume` });
+    if (!volume) throw notFound(`get ${call.params.name}: no such volume`);
     daemon.reply(call, volumeJson(volume, daemon.host.epochMs));
   },
 };
@@ -54,7 +52,7 @@ export const createVolume: Route = {
     if (!volumeDrivers(daemon.host.provisions).includes(driver))
       return seekPlugin(daemon, call, { status: 404, message: missingPlugin(name, driver) });
     const problem = driver === 'local' ? validateVolume(name, body.DriverOpts ?? {}) : null;
-    if (problem !== null) return daemon.refuse(call, { status: 400, message: problem });
+    if (problem !== null) throw invalidParameter(problem);
     const volume = daemon.host.runtime.volumes.ensure(name, {
       labels: sortedMap({ ...body.Labels, ...(!body.Name && { [ANONYMOUS_VOLUME]: '' }) }),
       options: sortedMap({ ...body.DriverOpts }),
@@ -72,14 +70,10 @@ export const removeVolume: Route = {
     const volume = volumes.get(name);
     if (!volume) {
       if (isTrue(call.request.query?.force)) return daemon.reply(call, null, 204);
-      return daemon.refuse(call, { status: 404, message: `get ${name}: no such volume` });
+      throw notFound(`get ${name}: no such volume`);
     }
     const users = [...containers.values()].filter((container) => uses(container, name)).map(({ id }) => id);
-    if (users.length > 0)
-      return daemon.refuse(call, {
-        status: 409,
-        message: `remove ${name}: volume is in use - [${users.join(', ')}]`,
-      });
+    if (users.length > 0) throw conflict(`remove ${name}: volume is in use - [${users.join(', ')}]`);
     daemon.host.runtime.volumes.remove(name);
     daemon.reply(call, null, 204);
   },
@@ -88,8 +82,7 @@ export const removeVolume: Route = {
 /** Named volumes are pruned only with `all`. */
 export const pruneVolumes: Route = {
   start(daemon, call) {
-    const filter = pruneFilter(call.request.query?.filters, daemon, ['all']);
-    if (!filter.ok) return daemon.refuse(call, filter.failure);
+    const filter = pruneFilter(call, daemon, ['all']);
     const { containers, volumes } = daemon.host.runtime.state;
     const all = isTrue(filter.filters.all?.[0]);
     const unused = [...volumes.values()].filter(

@@ -370,7 +370,7 @@ describe('failures', () => {
     const world = new NetworkWorld(2);
     world.service('web', { global: true, publish: ['80:80'] });
     const [victim] = world.containers('web');
-    world.cluster.machine(victim!.machine)!.runtime.pause(victim!.container.id, true);
+    world.cluster.machine(victim!.machine)!.runtime.pause(victim!.container, true);
     const answers = Array.from({ length: 4 }, () => world.who(outside, 'node1', 80, { timeout: 1 }));
     expect(answers.filter((answer) => answer === 'timed out: does not answer')).toHaveLength(2);
   });
