@@ -4,6 +4,7 @@
  * unchanged, whereas null clears it.
  */
 import type { LoadView, NetworkView } from './network-view.ts';
+import { NO_NETWORK } from './network-view.ts';
 import { positionsOf, reusePositions } from './row-positions.ts';
 import {
   type NetworkDelta,
@@ -61,24 +62,11 @@ export function applyDelta(before: Snapshot, delta: SnapshotDelta): Snapshot {
     ...(delta.visitors !== undefined && { visitors: delta.visitors }),
     ...(delta.taskLoads && { taskLoads: delta.taskLoads }),
     ...(delta.inferredCalls && { inferredCalls: delta.inferredCalls }),
-    network: delta.network ? mergeNetwork(before.network ?? noNetwork, delta.network) : before.network,
+    network: delta.network ? mergeNetwork(before.network ?? NO_NETWORK, delta.network) : before.network,
     ...(delta.stale !== undefined && { stale: delta.stale }),
     error: delta.error === undefined ? before.error : delta.error,
   };
 }
-
-const noNetwork: NetworkView = {
-  gossip: [],
-  overlays: [],
-  endpoints: [],
-  balancers: [],
-  pointers: [],
-  formerAddresses: [],
-  flows: [],
-  loads: [],
-  connections: [],
-  traces: [],
-};
 
 function mergeNetwork(
   before: NetworkView,

@@ -143,37 +143,38 @@ export type CallFailure =
 
 export type CallTries = readonly { readonly address: string; readonly reason: CallFailure; readonly tookMs: number }[];
 
+/** The fields that every result of an exchange has. */
+interface CallOutcome {
+  /** The id of the flow, for looking up its path. */
+  flow: number;
+  /** How long the handshake took, if it was completed. */
+  connectMs?: number;
+  tookMs: number;
+  /** Addresses of the name that were tried first and failed. */
+  tried?: CallTries;
+}
+
+export interface AnsweredCall extends CallOutcome {
+  ok: true;
+  response: CallAnswer;
+  remote: CallEnd;
+  local: CallEnd;
+  /** The container that answered. It is for display: a real client could not know it. */
+  servedBy: { machine: string; container: string } | null;
+  /** That container, or one that it called, spent CPU time on the request. This too is only for display. */
+  hadCost?: true;
+}
+
+export interface FailedCall extends CallOutcome {
+  ok: false;
+  reason: CallFailure;
+  remote: CallEnd | null;
+  /** True if the connection was established but no response came. */
+  connected: boolean;
+}
+
 /** How an exchange ended. */
-export type CallResult =
-  | {
-      ok: true;
-      response: CallAnswer;
-      remote: CallEnd;
-      local: CallEnd;
-      /** The container that answered. It is for display: a real client could not know it. */
-      servedBy: { machine: string; container: string } | null;
-      /** That container, or one that it called, spent CPU time on the request. This too is only for display. */
-      hadCost?: true;
-      /** The id of the flow, for looking up its path. */
-      flow: number;
-      /** How long the handshake took, if it was completed. */
-      connectMs?: number;
-      tookMs: number;
-      /** Addresses of the name that were tried first and failed. */
-      tried?: CallTries;
-    }
-  | {
-      ok: false;
-      reason: CallFailure;
-      remote: CallEnd | null;
-      /** True if the connection was established but no response came. */
-      connected: boolean;
-      flow: number;
-      /** How long the handshake took, if it was completed. */
-      connectMs?: number;
-      tookMs: number;
-      tried?: CallTries;
-    };
+export type CallResult = AnsweredCall | FailedCall;
 
 /** A resolver's answer. */
 export type LookUpResult =

@@ -290,6 +290,12 @@ export interface OverlayView {
   readonly balancer: string;
 }
 
+export interface PublishedPort {
+  readonly protocol: 'tcp' | 'udp' | 'sctp';
+  readonly published: number;
+  readonly target: number;
+}
+
 /** The network namespace of a running container. */
 export interface EndpointView {
   /** Container id. */
@@ -305,12 +311,7 @@ export interface EndpointView {
     readonly networkName: string;
     readonly address: string;
   }[];
-  readonly ports: readonly {
-    readonly protocol: 'tcp' | 'udp' | 'sctp';
-    readonly published: number;
-    readonly target: number;
-    readonly mode: 'ingress' | 'host';
-  }[];
+  readonly ports: readonly (PublishedPort & { readonly mode: 'ingress' | 'host' })[];
   /** Registered for names and load balancing: not (yet), yes, or being stopped (weight 0). */
   readonly binding: 'none' | 'enabled' | 'disabled';
 }
@@ -349,19 +350,9 @@ export interface BalancerView {
   readonly service: string;
   readonly name: string;
   readonly virtualIp: string;
-  readonly ports: readonly {
-    readonly protocol: 'tcp' | 'udp' | 'sctp';
-    readonly published: number;
-    readonly target: number;
-  }[];
+  readonly ports: readonly PublishedPort[];
   /** In round-robin order. */
-  readonly destinations: readonly {
-    readonly endpoint: string;
-    readonly name: string;
-    readonly address: string;
-    readonly weight: number;
-    readonly task: string | null;
-  }[];
+  readonly destinations: readonly (Candidate & { readonly task: string | null })[];
 }
 
 /** The position of a load balancer's round robin. */
@@ -400,3 +391,16 @@ export interface NetworkView {
   /** The last few client requests, oldest first. */
   readonly traces: readonly RequestTraceView[];
 }
+
+export const NO_NETWORK: NetworkView = {
+  gossip: [],
+  overlays: [],
+  endpoints: [],
+  balancers: [],
+  pointers: [],
+  formerAddresses: [],
+  flows: [],
+  loads: [],
+  connections: [],
+  traces: [],
+};

@@ -13,7 +13,7 @@ import type { ClosedPort, FilteredPort } from './firewall.ts';
 import type { Highlight } from './highlight.ts';
 import type { InferredCall } from './inferred-call.ts';
 import type { LastAction } from './last-action.ts';
-import type { FailedRequest, FlowView, LoadView, NetworkView, RequestView } from './network-view.ts';
+import type { FailedRequest, FlowView, LoadView, NetworkView, PublishedPort, RequestView } from './network-view.ts';
 import type { ProxyRoute, Upstream } from './proxy-route.ts';
 import type { LogEntryView, RaftArrival, RaftFields, RaftHold, UnsafeCommit } from './raft-messages.ts';
 import type { LinkFailure, VoteRefusal } from './reasons.ts';
@@ -429,11 +429,7 @@ export interface ResourcesView {
   memoryBytes: number;
 }
 
-export interface HostPortView {
-  published: number;
-  target: number;
-  protocol: 'tcp' | 'udp' | 'sctp';
-}
+export type HostPortView = PublishedPort;
 
 /** A message on its way between machines: the page moves it between `departs` and `arrives`. */
 export interface MessageView {

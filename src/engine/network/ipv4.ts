@@ -16,25 +16,15 @@ export function addressOfPointer(name: string): string | null {
 }
 
 /**
- * Returns the lowest free address of a block, or of `range` within it. The network and broadcast addresses are
- * excluded.
+ * Yields the free addresses of a block, or of `range` within it, in ascending order. The network and broadcast
+ * addresses are excluded.
  */
-export function lowestFree(block: string, taken: ReadonlySet<string>, range = ''): string | null {
-  if (block === '') return null;
+export function* freeAddresses(block: string, taken: ReadonlySet<string>, range = ''): Generator<string, undefined> {
+  if (block === '') return;
   const { base, bits } = parseSubnet(block);
   const part = range === '' ? { base, bits } : parseSubnet(range);
   const end = Math.min(base + 2 ** (32 - bits) - 1, part.base + 2 ** (32 - part.bits));
   for (let at = Math.max(base + 1, part.base); at < end; at++) {
-    const address = formatAddress(at);
-    if (!taken.has(address)) return address;
-  }
-  return null;
-}
-
-/** Yields the free addresses of a block in ascending order. */
-export function* freeAddresses(block: string, taken: ReadonlySet<string>): Generator<string, undefined> {
-  const { base, bits } = parseSubnet(block);
-  for (let at = base + 1; at < base + 2 ** (32 - bits) - 1; at++) {
     const address = formatAddress(at);
     if (!taken.has(address)) yield address;
   }

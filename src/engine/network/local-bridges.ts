@@ -2,7 +2,7 @@ import { isWithin, withoutPrefix } from '../../lib/subnets.ts';
 import type { Container } from '../runtime/container.ts';
 import type { EndpointRecord } from './gossip/messages.ts';
 import { addInterface } from './interfaces.ts';
-import { freeAddresses, lowestFree } from './ipv4.ts';
+import { freeAddresses } from './ipv4.ts';
 import type { NodeNetworkState, Sandbox } from './node-state.ts';
 import { type ServiceRecords, serviceRecords } from './service-records.ts';
 
@@ -65,7 +65,8 @@ export class LocalBridges {
 
   /** Returns the lowest free address on a bridge. */
   lease(bridge: string): string | null {
-    return lowestFree(this.subnetOf(bridge), this.takenOn(bridge), this.bridgeOf(bridge)?.range ?? '');
+    const free = freeAddresses(this.subnetOf(bridge), this.takenOn(bridge), this.bridgeOf(bridge)?.range);
+    return free.next().value ?? null;
   }
 
   /** A task may start before the daemon lists docker_gwbridge. */

@@ -22,7 +22,7 @@ import { ETHERNET_MTU, hasAddress, isOnLink } from '../hardware/host-interfaces.
 import { extended } from '../kernel/extended.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { primaryOf } from '../manager/keymanager/key-manager.ts';
-import { type Container, sharedNetworkOf } from '../runtime/container.ts';
+import { type Container, networksOf, sharedNetworkOf } from '../runtime/container.ts';
 import type { ContainerNetwork, TaskNetwork } from '../runtime/container-network.ts';
 import { extraHostsOf } from '../runtime/extra-hosts.ts';
 import type { Network, NetworkKey, Node, PortConfig, Task } from '../store/objects.ts';
@@ -624,12 +624,7 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
 
   /** Returns an overlay's DNS records, as this node knows them. */
   recordsOf(network: string): ServiceRecords {
-    let records = this.records.get(network);
-    if (!records) {
-      records = serviceRecords(endpointsAmong(this.db.rows(network)));
-      this.records.set(network, records);
-    }
-    return records;
+    return cached(this.records, network, () => serviceRecords(endpointsAmong(this.db.rows(network))));
   }
 
   /** Allocates an ephemeral port for an outgoing connection. */
@@ -735,9 +730,7 @@ function isSameKeys(keys: readonly NetworkKey[], others: readonly NetworkKey[]):
 
 /** Returns a container's networks with the addresses that the swarm allocated, or the default bridge if it has none. */
 function wantedNetworks({ config, swarmEndpoints }: Container): Container['config']['networks'] {
-  const { networks, offline } = config;
-  if (networks.length === 0 && !offline) return [{ id: 'bridge', name: 'bridge', address: '', aliases: [] }];
-  return networks.map((one) => {
+  return networksOf(config).map((one) => {
     const given = swarmEndpoints?.[one.name || one.id];
     return given ? { ...one, id: given.network, name: given.networkName, address: given.address } : one;
   });

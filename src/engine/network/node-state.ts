@@ -1,20 +1,14 @@
 /** One node's network state, as plain data. It lives in memory and is lost when the daemon stops. */
 
+import type { Candidate, OverlayView, PublishedPort } from '../../protocol/network-view.ts';
 import { VXLAN_PORT } from '../../protocol/swarm-ports.ts';
 import type { Network, NetworkKey } from '../store/objects.ts';
 import { initialNetworkDb, type NetworkDbState } from './gossip/network-db.ts';
 
 /** An overlay network as it is on one node. */
-export interface HostOverlay {
+export interface HostOverlay extends Omit<OverlayView, 'key' | 'machine' | 'network'> {
   id: string;
-  name: string;
-  vni: number;
-  subnet: string;
   gateway: string;
-  ingress: boolean;
-  internal: boolean;
-  encrypted: boolean;
-  mtu: number;
   /** This node's load-balancer address. */
   balancer: string;
   /** The network as last received from the managers. The swarm may remove it while its last local containers stop. */
@@ -34,10 +28,7 @@ export interface Interface {
   endpoint: string;
 }
 
-export interface PortMapping {
-  protocol: 'tcp' | 'udp' | 'sctp';
-  target: number;
-  published: number;
+export interface PortMapping extends PublishedPort {
   /** The host address. Absent means all addresses. */
   ip?: string;
 }
@@ -68,11 +59,7 @@ export interface Sandbox {
 }
 
 /** One destination of a virtual service. It is immutable, so that nodes can share it. */
-export interface Destination {
-  readonly endpoint: string;
-  readonly name: string;
-  readonly address: string;
-  readonly weight: number;
+export interface Destination extends Candidate {
   readonly container: string;
   readonly task: string | null;
   /** The published ports that it serves. */

@@ -15,38 +15,23 @@ import type {
   OverlayView,
   PointerView,
 } from '../../protocol/network-view.ts';
+import { NO_NETWORK } from '../../protocol/network-view.ts';
 import { networkKeys } from '../../protocol/snapshot.ts';
 import type { Fabric } from './flows/fabric.ts';
 import { latestRequests } from './flows/recent-requests.ts';
 import type { NodeNetwork, Revisions } from './node-network.ts';
 import type { Destination, VirtualService } from './node-state.ts';
 
-/** One node's cached rows and their revisions. */
-interface CachedRows {
-  revisions: Revisions;
-  gossip: readonly GossipView[];
-  overlays: readonly OverlayView[];
-  endpoints: readonly EndpointView[];
-  balancers: readonly BalancerView[];
-  pointers: readonly PointerView[];
-}
-
+/** The tables to which each node contributes its own rows. */
 const TABLES = ['gossip', 'overlays', 'endpoints', 'balancers', 'pointers'] as const;
+type Table = (typeof TABLES)[number];
+
+/** One node's cached rows and their revisions. */
+type CachedRows = { -readonly [Name in Table]: NetworkView[Name] } & { revisions: Revisions };
 
 export class NetworkViewBuilder {
   private readonly known = new Map<string, CachedRows>();
-  private view: NetworkView = {
-    gossip: [],
-    overlays: [],
-    endpoints: [],
-    balancers: [],
-    pointers: [],
-    formerAddresses: [],
-    flows: [],
-    loads: [],
-    connections: [],
-    traces: [],
-  };
+  private view: NetworkView = NO_NETWORK;
   /** The change counters as of the last build. */
   private flowsAt = -1;
   private connectionsAt = -1;
@@ -54,19 +39,15 @@ export class NetworkViewBuilder {
 
   /** Returns the previous object if nothing has changed. */
   build(nodes: readonly NodeNetwork[], fabric: Fabric): NetworkView {
-    const changed = new Set<keyof CachedRows & keyof NetworkView>();
+    const changed = new Set<Table>();
     for (const node of nodes) this.refresh(node, changed);
     const all = [...this.known.values()];
     const next: { -readonly [K in keyof NetworkView]: NetworkView[K] } = { ...this.view };
-    if (changed.has('gossip')) next.gossip = joined(all.map(({ gossip }) => gossip));
-    if (changed.has('overlays')) next.overlays = joined(all.map(({ overlays }) => overlays));
-    if (changed.has('endpoints')) next.endpoints = joined(all.map(({ endpoints }) => endpoints));
+    for (const table of changed) Object.assign(next, { [table]: joined<object>(all.map((rows) => rows[table])) });
     // A container can come and go between two snapshots, so the endpoints do not tell whether this list has changed.
     const former = [...fabric.state.formerAddresses.values()];
     const isReleased = former.at(-1) !== next.formerAddresses.at(-1);
     if (isReleased) next.formerAddresses = former;
-    if (changed.has('balancers')) next.balancers = joined(all.map(({ balancers }) => balancers));
-    if (changed.has('pointers')) next.pointers = joined(all.map(({ pointers }) => pointers));
     const isMoved = this.flowsAt !== fabric.moves;
     if (isMoved) next.flows = fabric.flows();
     const loads = fabric.loads();
@@ -86,20 +67,12 @@ export class NetworkViewBuilder {
     if (this.tracesAt !== traces.revision) next.traces = traces.views();
     this.connectionsAt = connections.revision;
     this.tracesAt = traces.revision;
-    if (
-      changed.size > 0 ||
-      isMoved ||
-      isCounted ||
-      isLogged ||
-      hasEnded ||
-      isReleased ||
-      next.sample !== this.view.sample
-    )
-      this.view = next;
+    const isSampled = next.sample !== this.view.sample;
+    if (changed.size > 0 || isMoved || isCounted || isLogged || hasEnded || isReleased || isSampled) this.view = next;
     return this.view;
   }
 
-  private refresh(node: NodeNetwork, changed: Set<keyof CachedRows & keyof NetworkView>): void {
+  private refresh(node: NodeNetwork, changed: Set<Table>): void {
     const { revisions } = node;
     let known = this.known.get(node.machine);
     if (!known) {

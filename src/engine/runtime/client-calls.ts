@@ -1,10 +1,6 @@
 /** Converts between the clients' calls (`protocol/network-call.ts`) and a container's sockets. */
-import type { CallResult, CallTries, LookUpResult, NetworkCall } from '../../protocol/network-call.ts';
-import type { AppRequest, FlowResult, ResolveResult } from './sockets.ts';
-
-export function callRequestOf({ request }: Extract<NetworkCall, { kind: 'connect' }>): AppRequest {
-  return request;
-}
+import type { CallResult, CallTries, LookUpResult } from '../../protocol/network-call.ts';
+import type { FlowResult, ResolveResult } from './sockets.ts';
 
 export function callResultOf(result: FlowResult): CallResult {
   const { took, connectedAfter = null } = result;

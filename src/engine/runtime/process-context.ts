@@ -5,12 +5,12 @@
 
 import type { CommandFact } from '../../protocol/command-report.ts';
 import type { Micros } from '../../protocol/events.ts';
-import type { Kernel } from '../kernel/kernel.ts';
 import { milliseconds } from '../kernel/time.ts';
 import type { Container, Image, ProcessState } from './container.ts';
 import type { ContainerFiles } from './container-files.ts';
 import type { Cpu } from './cpu.ts';
-import type { ProcessNetwork, Program, ProgramContext } from './program.ts';
+import type { Processes } from './processes.ts';
+import type { Program, ProgramContext } from './program.ts';
 import type { AppRequest, Sockets } from './sockets.ts';
 import type { Wiring, WiringSource } from './wiring.ts';
 
@@ -22,7 +22,7 @@ const COMMAND_EXIT_TIME = milliseconds(3);
 export const EXIT = 'exit';
 
 /** The runtime operations that processes need. */
-export interface ProcessesHost {
+export interface ProcessesHost extends Pick<ProgramContext, 'noOwnPages' | 'briefConnections'> {
   readonly cpu: Cpu;
   programNamed(name: string): Program;
   find(container: string): Container | undefined;
@@ -33,10 +33,6 @@ export interface ProcessesHost {
   swarmStore(): ProgramContext['swarmStore'];
   /** Infers the ports and calls of stand-ins, the generic servers that play images which are not simulated. */
   readonly inference: WiringSource | undefined;
-  /** For old saved work: a user's own web page is not served (`Start.noOwnPages`). */
-  readonly noOwnPages?: boolean | undefined;
-  /** For old saved work: every stop signal cuts a server's requests (`Start.briefConnections`). */
-  readonly briefConnections?: boolean | undefined;
   /** Returns true if the container's server finishes its requests before it acts on this signal. */
   finishesOn(container: Container, signal: string): boolean;
   allocate(container: Container, bytes: number, isExec: boolean): boolean;
@@ -51,27 +47,16 @@ export interface ProcessesHost {
   ended(container: Container, process: ProcessState, code: number): void;
 }
 
-/** The parts of a machine that the contexts of its processes share. */
-export interface ProcessServices {
-  readonly kernel: Kernel;
-  readonly machine: string;
-  readonly wires: ProcessNetwork;
-  readonly host: ProcessesHost;
-  begin(container: Container, process: ProcessState, program: Program, argv: readonly string[]): void;
-  stall(container: Container, process: ProcessState, error: Error): Micros;
-  signal(container: Container, signal: string): void;
-}
-
 export class ProcessContext implements ProgramContext {
   private readonly container: Container;
   private readonly process: ProcessState;
-  private readonly services: ProcessServices;
+  private readonly runner: Processes;
   private ownSockets: Sockets | null = null;
 
-  constructor(container: Container, process: ProcessState, services: ProcessServices) {
+  constructor(container: Container, process: ProcessState, runner: Processes) {
     this.container = container;
     this.process = process;
-    this.services = services;
+    this.runner = runner;
   }
 
   get containerId(): string {
@@ -83,11 +68,11 @@ export class ProcessContext implements ProgramContext {
   }
 
   get image(): Image | null {
-    return this.services.host.image(this.container);
+    return this.runner.host.image(this.container);
   }
 
   get now(): Micros {
-    return this.services.kernel.now;
+    return this.runner.kernel.now;
   }
 
   get tty(): boolean {
@@ -100,7 +85,7 @@ export class ProcessContext implements ProgramContext {
 
   /** A TTY translates newline to carriage return and newline. */
   readonly write: ProgramContext['write'] = (stream, text, fact) =>
-    this.services.host.written(
+    this.runner.host.written(
       this.container,
       this.process,
       stream,
@@ -109,13 +94,13 @@ export class ProcessContext implements ProgramContext {
     );
 
   readonly log: ProgramContext['log'] = (stream, line, fact) =>
-    this.services.host.written(this.container, this.process, stream, `${line}\n`, fact);
+    this.runner.host.written(this.container, this.process, stream, `${line}\n`, fact);
 
   readonly writeAsMain: ProgramContext['writeAsMain'] = (stream, text) =>
-    this.services.host.written(this.container, this.container.processes[0] ?? this.process, stream, text);
+    this.runner.host.written(this.container, this.container.processes[0] ?? this.process, stream, text);
 
   readonly schedule: ProgramContext['schedule'] = (delay, kind) => {
-    const { kernel, machine } = this.services;
+    const { kernel, machine } = this.runner;
     const { id, run } = this.container;
     kernel.schedule(delay, 'runtime.timer', machine, { machine, id, run, kind: `${this.process.number}/${kind}` });
   };
@@ -124,7 +109,7 @@ export class ProcessContext implements ProgramContext {
     const { process } = this;
     if (process.ending) return;
     process.ending = true;
-    const { kernel, machine } = this.services;
+    const { kernel, machine } = this.runner;
     const { least, most } = EXIT_TIME;
     const delay =
       process.token === null ? kernel.random('runtime', `${machine} exit`).between(least, most) : COMMAND_EXIT_TIME;
@@ -132,16 +117,16 @@ export class ProcessContext implements ProgramContext {
   };
 
   readonly exec: ProgramContext['exec'] = (program, argv) =>
-    this.services.begin(this.container, this.process, program, argv);
+    this.runner.begin(this.container, this.process, program, argv);
 
-  readonly random: ProgramContext['random'] = (purpose) => this.services.kernel.random(purpose);
+  readonly random: ProgramContext['random'] = (purpose) => this.runner.kernel.random(purpose);
 
-  readonly stall = (error: Error): Micros => this.services.stall(this.container, this.process, error);
+  readonly stall = (error: Error): Micros => this.runner.stall(this.container, this.process, error);
 
-  readonly signalMain: ProgramContext['signalMain'] = (signal) => this.services.signal(this.container, signal);
+  readonly signalMain: ProgramContext['signalMain'] = (signal) => this.runner.signal(this.container, signal);
 
   get sockets(): Sockets {
-    return (this.ownSockets ??= socketsOf(this.container, this.process, this.services));
+    return (this.ownSockets ??= socketsOf(this.container, this.process, this.runner));
   }
 
   get config(): ProgramContext['config'] {
@@ -152,53 +137,53 @@ export class ProcessContext implements ProgramContext {
   }
 
   get network(): ProgramContext['network'] {
-    return this.services.wires.info(this.container);
+    return this.runner.network.info(this.container);
   }
 
   compute(kind: string, connection: number | null): boolean {
-    return this.services.host.cpu.take(this.container, { timer: `${this.process.number}/${kind}` }, connection);
+    return this.runner.host.cpu.take(this.container, { timer: `${this.process.number}/${kind}` }, connection);
   }
 
   get architecture(): string {
-    return this.services.host.architecture();
+    return this.runner.host.architecture();
   }
 
   allocate(bytes: number): boolean {
-    return this.services.host.allocate(this.container, bytes, this.process.number !== 0);
+    return this.runner.host.allocate(this.container, bytes, this.process.number !== 0);
   }
 
   get pushed(): readonly string[] {
-    return this.services.host.pushed();
+    return this.runner.host.pushed();
   }
 
   get swarmStore(): ProgramContext['swarmStore'] {
-    return this.services.host.swarmStore();
+    return this.runner.host.swarmStore();
   }
 
   get wiring(): Wiring {
-    return this.services.host.inference?.state.wiring ?? {};
+    return this.runner.host.inference?.state.wiring ?? {};
   }
 
   /** Only the main process, whose `token` is null, counts as the container's server. */
   standsIn(): void {
-    if (this.process.token === null) this.services.host.inference?.serves(this.container, null);
+    if (this.process.token === null) this.runner.host.inference?.serves(this.container, null);
   }
 
   get noOwnPages(): boolean | undefined {
-    return this.services.host.noOwnPages;
+    return this.runner.host.noOwnPages;
   }
 
   get briefConnections(): boolean | undefined {
-    return this.services.host.briefConnections;
+    return this.runner.host.briefConnections;
   }
 
   servesOwnPage(): void {
-    if (this.process.token === null) this.services.host.inference?.servesOwnPage(this.container);
+    if (this.process.token === null) this.runner.host.inference?.servesOwnPage(this.container);
   }
 
   get files(): ContainerFiles {
     const { container, config } = this;
-    const files = this.services.host.files(config === container.config ? container : { ...container, config });
+    const files = this.runner.host.files(config === container.config ? container : { ...container, config });
     return this.process.isExec ? files.asUser() : files;
   }
 
@@ -208,7 +193,7 @@ export class ProcessContext implements ProgramContext {
 }
 
 /** Tokens carry the run and the process number, so that a response reaches the process that made the request. */
-function socketsOf(container: Container, process: ProcessState, { wires: network, host }: ProcessServices): Sockets {
+function socketsOf(container: Container, process: ProcessState, { network, host }: Processes): Sockets {
   const sockets = network.sockets(container);
   const own = (token: string): string => `${container.run}.${process.number}/${token}`;
   return {

@@ -10,7 +10,7 @@ import { milliseconds } from '../kernel/time.ts';
 import type { Container, ProcessState } from './container.ts';
 import type { Work } from './cpu.ts';
 import { MountStalled } from './mounts.ts';
-import { askerOf, EXIT, ProcessContext, type ProcessesHost, type ProcessServices } from './process-context.ts';
+import { askerOf, EXIT, ProcessContext, type ProcessesHost } from './process-context.ts';
 import type { ProcessMessage, ProcessNetwork, Program, ProgramContext } from './program.ts';
 import type { ExecOptions } from './runtime.ts';
 import { fatalSignalNumber } from './signals.ts';
@@ -23,11 +23,10 @@ const FINISH = 'finish-requests';
 const FINISH_TIME = milliseconds(50);
 
 export class Processes {
-  private readonly kernel: Kernel;
-  private readonly machine: string;
-  private readonly network: ProcessNetwork;
-  private readonly host: ProcessesHost;
-  private readonly services: ProcessServices;
+  readonly kernel: Kernel;
+  readonly machine: string;
+  readonly network: ProcessNetwork;
+  readonly host: ProcessesHost;
   /** Only a process that has had a request keeps its context, so that idle containers cost no memory. */
   private readonly contexts = new WeakMap<ProcessState, ProgramContext>();
 
@@ -36,15 +35,6 @@ export class Processes {
     this.machine = machine;
     this.network = network;
     this.host = host;
-    this.services = {
-      kernel,
-      machine,
-      wires: network,
-      host,
-      begin: (container, process, program, argv) => this.begin(container, process, program, argv),
-      stall: (container, process, error) => this.stall(container, process, error),
-      signal: (container, signal) => this.signal(container, signal),
-    };
   }
 
   /** Starts a program in a running container. A null `token` makes it the main process. */
@@ -75,7 +65,7 @@ export class Processes {
   }
 
   /** Simplified: a program that needs a lost NFS mount for its very first step fails, because it has no state to wait in. */
-  private begin(container: Container, process: ProcessState, program: Program, argv: readonly string[]): void {
+  begin(container: Container, process: ProcessState, program: Program, argv: readonly string[]): void {
     const context = this.context(container, process);
     process.program = { name: program.name, state: null };
     try {
@@ -174,7 +164,7 @@ export class Processes {
     }
   }
 
-  private stall(container: Container, process: ProcessState, { message }: Error): Micros {
+  stall(container: Container, process: ProcessState, { message }: Error): Micros {
     if (!process.stalled) this.host.written(container, process, 'stderr', `swarmscope: waiting, because ${message}.\n`);
     process.stalled = true;
     return STALL_TIME;
@@ -272,7 +262,7 @@ export class Processes {
   }
 
   private context(container: Container, process: ProcessState): ProgramContext {
-    return this.contexts.get(process) ?? new ProcessContext(container, process, this.services);
+    return this.contexts.get(process) ?? new ProcessContext(container, process, this);
   }
 }
 

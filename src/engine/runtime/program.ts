@@ -6,7 +6,7 @@
 
 import type { CommandFact } from '../../protocol/command-report.ts';
 import type { Micros } from '../../protocol/events.ts';
-import type { HostNetworkInfo } from '../../protocol/network-call.ts';
+import type { HostNetworkInfo, InterfaceInfo } from '../../protocol/network-call.ts';
 import type { ProxyRoute, Upstream } from '../../protocol/proxy-route.ts';
 import type { HeldData } from '../../protocol/snapshot.ts';
 import type { Random } from '../kernel/random.ts';
@@ -17,17 +17,9 @@ import type { FlowResult, IncomingRequest, ResolveResult, Sockets } from './sock
 import type { Wiring } from './wiring.ts';
 
 /** One interface of a container, as `ip addr` shows it. */
-export interface NetworkInterface {
-  /** `eth0` */
-  readonly name: string;
-  /** With prefix length: `10.0.1.3/24`. */
-  readonly address: string;
-  readonly mac: string;
-  readonly mtu: number;
+export interface NetworkInterface extends Readonly<InterfaceInfo> {
   /** Name of the docker network behind it. */
   readonly network: string;
-  /** Set if the default route uses this interface. */
-  readonly gateway: string | null;
 }
 
 /** The network configuration that a process can read locally. */

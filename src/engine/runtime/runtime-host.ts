@@ -9,7 +9,7 @@ import type { ContainerNetwork } from './container-network.ts';
 import type { DataLedger } from './data-ledger.ts';
 import type { ImageLibrary } from './image-library.ts';
 import type { OutsideStorage } from './outside-storage.ts';
-import type { ProcessNetwork } from './program.ts';
+import type { ProcessNetwork, ProgramContext } from './program.ts';
 import type { RegistryUsers } from './registry-access.ts';
 import type { WiringSource } from './wiring.ts';
 
@@ -34,7 +34,7 @@ export interface NfsMounts {
   diskOf(host: string): { bound: Record<string, FileTree> };
 }
 
-export interface RuntimeHost {
+export interface RuntimeHost extends Pick<ProgramContext, 'noOwnPages' | 'briefConnections'> {
   readonly library: ImageLibrary;
   /** The network that container processes use. */
   readonly network: ProcessNetwork;
@@ -46,10 +46,6 @@ export interface RuntimeHost {
   readonly inference?: WiringSource;
   /** Absent where there is no swarm. */
   readonly dataLedger?: DataLedger;
-  /** For old saved work: a user's own web page is not served (`Start.noOwnPages`). */
-  readonly noOwnPages?: boolean | undefined;
-  /** For old saved work: every stop signal cuts a server's requests (`Start.briefConnections`). */
-  readonly briefConnections?: boolean | undefined;
   readonly outside: OutsideStorage;
   /** Returns the store of this machine's manager, if it has one. */
   swarmStore?(): StoreReader | null;

@@ -4,11 +4,10 @@
  * chose.
  */
 
-import type { CommandFact } from '../../protocol/command-report.ts';
 import type { EventId, Micros } from '../../protocol/events.ts';
 import type { DropDetail } from '../../protocol/hop-rules.ts';
-import type { TlsHello } from '../../protocol/network-call.ts';
-import type { DropReason, FlowFailureReason, PacketStage } from '../../protocol/network-view.ts';
+import type { CallAnswer, CallEnd, CallRequest } from '../../protocol/network-call.ts';
+import type { DropReason, FlowFailureReason, FlowGoal, PacketStage } from '../../protocol/network-view.ts';
 
 export type Transport = 'tcp' | 'udp' | 'icmp';
 
@@ -16,18 +15,7 @@ export type Transport = 'tcp' | 'udp' | 'icmp';
  * A client's request. For protocols other than HTTP, `body` holds the whole message, and method, path and host are
  * empty.
  */
-export interface AppRequest {
-  readonly protocol: 'http' | 'text';
-  readonly method: string;
-  /** With its query. */
-  readonly path: string;
-  /** The `Host` header. */
-  readonly host: string;
-  readonly headers: Readonly<Record<string, string>>;
-  readonly body: string;
-  readonly tls?: TlsHello;
-  /** The connection is held only for further requests, so an HTTP proxy routes each of them. */
-  readonly keepAlive?: true;
+export interface AppRequest extends Readonly<CallRequest> {
   /** The listening program sees no request. The client tests the port, or makes a `guessed` call, which takes CPU time. */
   readonly connectOnly?: true | 'guessed';
   /** A container may be stopped if it fails, so no stand-in on its way makes a guessed call. Proxies pass this on. */
@@ -35,75 +23,60 @@ export interface AppRequest {
 }
 
 /** A server's response. Text protocols use status 0. */
-export interface AppResponse {
-  readonly status: number;
-  readonly headers: Readonly<Record<string, string>>;
-  readonly body: string;
-  /** The server's certificate chain as PEM, if it speaks TLS. */
-  readonly certificate?: string;
-  /** The real server would answer differently. */
-  readonly fact?: CommandFact;
-}
+export type AppResponse = Readonly<CallAnswer>;
 
 /** A connection target: a name or address, and a port (0 for ICMP). */
-export interface FlowTarget {
-  readonly host: string;
-  readonly port: number;
-  readonly protocol: Transport;
-}
+export type FlowTarget = FlowGoal;
 
 export type { FlowFailureReason };
 
-/**
- * The result of an exchange. `dropped` says where and why the last packet was lost, if it was. A real client cannot
- * know that; snapshots and explanations use it.
- */
-export type FlowResult =
-  | {
-      readonly ok: true;
-      readonly flow: number;
-      readonly response: AppResponse;
-      /** The resolved address that the client connected to. */
-      readonly remote: { readonly address: string; readonly port: number };
-      readonly local: { readonly address: string; readonly port: number };
-      /** Container that answered. */
-      readonly servedBy: { readonly machine: string; readonly container: string; readonly task: string | null } | null;
-      /** The server, or one that it called, spent CPU time on the request. */
-      readonly hadCost?: true;
-      readonly took: Micros;
-      /** How long the handshake took, if it was completed. */
-      readonly connectedAfter?: Micros | null;
-      readonly event: EventId;
-      /** The name's addresses that were tried first and failed. */
-      readonly tried?: readonly {
-        readonly address: string;
-        readonly reason: FlowFailureReason;
-        readonly took: Micros;
-      }[];
-    }
-  | {
-      readonly ok: false;
-      readonly flow: number;
-      readonly reason: FlowFailureReason;
-      readonly remote: { readonly address: string; readonly port: number } | null;
-      readonly dropped: {
-        readonly machine: string;
-        readonly room: PacketStage;
-        readonly reason: DropReason;
-        readonly detail: string;
-        readonly detailCode?: DropDetail;
-      } | null;
-      readonly took: Micros;
-      /** How long the handshake took, if it was completed. */
-      readonly connectedAfter?: Micros | null;
-      readonly event: EventId;
-      /** The name's addresses that were tried first and failed. */
-      readonly tried?: readonly {
-        readonly address: string;
-        readonly reason: FlowFailureReason;
-        readonly took: Micros;
-      }[];
-    };
+/** Where and why a packet was lost. A real client cannot know that; snapshots and explanations use it. */
+export interface PacketDrop {
+  readonly machine: string;
+  readonly room: PacketStage;
+  readonly reason: DropReason;
+  readonly detail: string;
+  readonly detailCode?: DropDetail;
+}
+
+export interface FailedAttempt {
+  readonly address: string;
+  readonly reason: FlowFailureReason;
+  readonly took: Micros;
+}
+
+/** The fields that every result of an exchange has. */
+interface FlowEnd {
+  readonly flow: number;
+  readonly took: Micros;
+  /** How long the handshake took, if it was completed. */
+  readonly connectedAfter?: Micros | null;
+  readonly event: EventId;
+  /** The name's addresses that were tried first and failed. */
+  readonly tried?: readonly FailedAttempt[];
+}
+
+interface FlowSuccess extends FlowEnd {
+  readonly ok: true;
+  readonly response: AppResponse;
+  /** The resolved address that the client connected to. */
+  readonly remote: CallEnd;
+  readonly local: CallEnd;
+  /** Container that answered. */
+  readonly servedBy: { readonly machine: string; readonly container: string; readonly task: string | null } | null;
+  /** The server, or one that it called, spent CPU time on the request. */
+  readonly hadCost?: true;
+}
+
+interface FlowFailure extends FlowEnd {
+  readonly ok: false;
+  readonly reason: FlowFailureReason;
+  readonly remote: CallEnd | null;
+  readonly dropped: PacketDrop | null;
+}
+
+/** The result of an exchange. */
+export type FlowResult = FlowSuccess | FlowFailure;
 
 /** An answer of the resolver. */
 export type ResolveResult =
@@ -141,10 +114,10 @@ export interface ConnectOptions {
   readonly timeout?: Micros;
   /** Keeps the connection, for `send` and for what the server pushes. */
   readonly hold?: boolean;
-  /** Disables the fallback to a name's next address. */
+  /** Tries only the first address of a name. By default the next one is tried if one is unreachable. */
   readonly firstAddressOnly?: boolean;
   /** A proxy names the connection whose request it passes on. Only the captions depend on it. */
-  readonly relays?: number;
+  readonly relays?: number | undefined;
   /** The part of that proxy's configuration which chose the target. */
   readonly rule?: string | undefined;
 }

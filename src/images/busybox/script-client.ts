@@ -1,7 +1,6 @@
 /** Runs a network client of `lib/clients` as a script's current command. */
 
 import { milliseconds } from '../../engine/kernel/time.ts';
-import { callRequestOf } from '../../engine/runtime/client-calls.ts';
 import type { ProgramContext } from '../../engine/runtime/program.ts';
 import { clientNamed } from '../../lib/clients/catalogue.ts';
 import type { Client, ClientIo } from '../../lib/clients/client.ts';
@@ -71,7 +70,7 @@ function clientIo(
     connect: (token, call) => {
       const { target, timeoutMs, hold = false, firstAddressOnly = false } = call;
       const options = { timeout: milliseconds(timeoutMs), hold, firstAddressOnly };
-      own.connections[token] = context.sockets.connect(token, target, callRequestOf(call), options);
+      own.connections[token] = context.sockets.connect(token, target, call.request, options);
     },
     send: (token, request) => {
       const connection = own.connections[token];

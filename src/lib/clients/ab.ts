@@ -3,7 +3,7 @@
  * Source of the report's layout: ApacheBench 2.3.
  * Simplified: there is no HTTPS and no table of connection times.
  */
-import type { CallRequest, CallResult } from '../../protocol/network-call.ts';
+import type { AnsweredCall, CallFailure, CallRequest } from '../../protocol/network-call.ts';
 import { type ParsedOptions, readOptions } from '../text/getopt.ts';
 import { type Client, type ClientIo, exitWithError, leniencyOf, tcpCall } from './client.ts';
 import { parseUrl } from './http.ts';
@@ -52,7 +52,7 @@ Give the service a cost first, as in: docker service update --label-add swarmsco
 const PERCENTILES = [50, 66, 75, 80, 90, 95, 98, 99, 100];
 
 /** The message and exit status for each reason that a request fails. */
-const FAILURES: Readonly<Record<Extract<CallResult, { ok: false }>['reason'], readonly [string, number]>> = {
+const FAILURES: Readonly<Record<CallFailure, readonly [string, number]>> = {
   'name not found': ['apr_sockaddr_info_get() for HOST: Name or service not known (670002)', 50],
   'connection refused': ['apr_socket_recv: Connection refused (111)', 111],
   'connection reset': ['apr_socket_recv: Connection reset by peer (104)', 104],
@@ -174,7 +174,7 @@ function closeConnections(io: ClientIo, { concurrency, pools }: AbState): void {
   else for (let slot = 0; slot < concurrency; slot++) io.close(`request-${slot}`);
 }
 
-function record(state: AbState, result: Extract<CallResult, { ok: true }>): void {
+function record(state: AbState, result: AnsweredCall): void {
   const { response, tookMs } = result;
   if (staysOpen(result)) state.kept++;
   if (result.hadCost) state.hadCost = true;

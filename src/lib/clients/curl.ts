@@ -5,7 +5,7 @@
  * URL of the command line, not for a redirect or a retry.
  */
 
-import type { CallRequest, CallResult, TlsHello } from '../../protocol/network-call.ts';
+import type { AnsweredCall, CallRequest, CallResult, FailedCall, TlsHello } from '../../protocol/network-call.ts';
 import { encodeBase64, utf8Bytes } from '../base64.ts';
 import { headerOf } from '../header-of.ts';
 import { isIpv4 } from '../subnets.ts';
@@ -386,11 +386,8 @@ function save(io: ClientIo, name: string, text: string): void {
 
 // ---- results
 
-type Answer = Extract<CallResult, { ok: true }>;
-type Failure = Extract<CallResult, { ok: false }>;
-
 /** Handles a response: checks the certificate, keeps cookies, and then retries, fails, redirects or prints it. */
-function answered(io: ClientIo, state: CurlState, token: string, result: Answer, isReused: boolean): void {
+function answered(io: ClientIo, state: CurlState, token: string, result: AnsweredCall, isReused: boolean): void {
   const { settings, url } = state;
   const { status, body } = result.response;
   // Servers on the internet are always trusted.
@@ -447,7 +444,7 @@ function output(io: ClientIo, settings: Settings, text: string, part: 'head' | '
   save(io, name || '-', isAppended ? (io.readFile(name) ?? '') + text : text);
 }
 
-function headText({ response }: Answer): string {
+function headText({ response }: AnsweredCall): string {
   const lines = [`HTTP/1.1 ${statusText(response.status)}`, ...headerLines(response.headers), '', ''];
   return lines.join('\r\n');
 }
@@ -456,7 +453,7 @@ function headerLines(headers: Readonly<Record<string, string>>): string[] {
   return Object.entries(headers).flatMap(([name, values]) => values.split('\n').map((value) => `${name}: ${value}`));
 }
 
-function connectLines({ url, settings }: CurlState, { response, remote, tried }: Answer): string[] {
+function connectLines({ url, settings }: CurlState, { response, remote, tried }: AnsweredCall): string[] {
   const lines: string[] = [];
   if (!isIpv4(url.host)) {
     lines.push(`* Host ${url.host}:${url.port} was resolved.`);
@@ -470,7 +467,7 @@ function connectLines({ url, settings }: CurlState, { response, remote, tried }:
   return lines;
 }
 
-function trace(io: ClientIo, state: CurlState, result: Answer, isReused: boolean): void {
+function trace(io: ClientIo, state: CurlState, result: AnsweredCall, isReused: boolean): void {
   const { url } = state;
   const { response } = result;
   const lines = isReused ? [`* Re-using existing connection with host ${url.host}`] : connectLines(state, result);
@@ -499,7 +496,7 @@ function printProgressMeter(io: ClientIo, size: number): void {
 const METER_HEAD =
   '  % Total    % Received % Xferd  Average Speed   Time    Time     Time  Current\n                                 Dload  Upload   Total   Spent    Left  Speed\n';
 
-function failed(io: ClientIo, state: CurlState, result: Failure): void {
+function failed(io: ClientIo, state: CurlState, result: FailedCall): void {
   const { url, settings } = state;
   const { code, text } = reasonOf(state, result);
   if (settings.verbose) traceFailure(io, state, result, text);
@@ -515,7 +512,7 @@ const EMPTY_METER_ROW = '  0     0    0     0    0     0      0      0 --:--:-- 
 
 function reasonOf(
   { url, settings }: CurlState,
-  { reason, connected, tookMs }: Failure,
+  { reason, connected, tookMs }: FailedCall,
 ): { code: number; text: string } {
   const ms = Math.round(tookMs);
   const to = `Failed to connect to ${url.host} port ${url.port} after ${ms} ms`;
@@ -540,7 +537,7 @@ function reasonOf(
   }
 }
 
-function traceFailure(io: ClientIo, { url }: CurlState, { reason, remote, tried }: Failure, text: string): void {
+function traceFailure(io: ClientIo, { url }: CurlState, { reason, remote, tried }: FailedCall, text: string): void {
   const lines = triedLines(tried, url.port);
   if (remote) lines.push(`*   Trying ${remote.address}:${remote.port}...`);
   if (reason === 'connection refused' && remote)
@@ -585,7 +582,7 @@ function transferFailed(io: ClientIo, state: CurlState, code: number, text: stri
 }
 
 /** Prints the format of `-w`, with its variables filled in. */
-function writeOut(io: ClientIo, state: CurlState, result: Answer | null, code: number, problem = ''): void {
+function writeOut(io: ClientIo, state: CurlState, result: AnsweredCall | null, code: number, problem = ''): void {
   const { writeOut: format } = state.settings;
   if (format === null) return;
   const { url } = state;

@@ -2,7 +2,7 @@
  * `mysql -e` sends a query to MySQL or MariaDB and prints the rows as a table. Source of the layout: mysql 8.0.
  * It uses the same protocol as `psql`. Simplified: it supports only `-e` and standard input.
  */
-import type { CallResult } from '../../protocol/network-call.ts';
+import type { CallFailure, CallResult } from '../../protocol/network-call.ts';
 import { type Client, type ClientIo, exitWithError, noteIgnored, tcpCall, textCall } from './client.ts';
 import { loginLine, outcomesOf, type SqlAnswer, type SqlResult } from './psql.ts';
 
@@ -167,7 +167,7 @@ function print(io: ClientIo, state: MysqlState, _token: string, result: CallResu
   io.exit(answer.ok ? 0 : 1);
 }
 
-function connectionError({ host, port }: MysqlState, reason: Extract<CallResult, { ok: false }>['reason']): string {
+function connectionError({ host, port }: MysqlState, reason: CallFailure): string {
   if (reason === 'name not found') return `ERROR 2005 (HY000): Unknown MySQL server host '${host}' (-2)`;
   if (reason === 'connection refused' && host === 'localhost')
     return "ERROR 2002 (HY000): Can't connect to local MySQL server through socket '/var/run/mysqld/mysqld.sock' (2)";

@@ -4,7 +4,7 @@
  * retry.
  */
 
-import type { CallRequest, CallResult, TlsHello } from '../../protocol/network-call.ts';
+import type { AnsweredCall, CallRequest, FailedCall, TlsHello } from '../../protocol/network-call.ts';
 import { isIpv4 } from '../subnets.ts';
 import { formatDate } from '../text/date-format.ts';
 import { readOptions } from '../text/getopt.ts';
@@ -132,7 +132,7 @@ function sendRequest(io: ClientIo, state: WgetState): void {
  * Checks the certificate, and then follows a redirect or saves the body.
  * GNU wget exits with 4 (network), 5 (TLS) or 8 (server) after an error.
  */
-function answered(io: ClientIo, state: WgetState, result: Extract<CallResult, { ok: true }>): void {
+function answered(io: ClientIo, state: WgetState, result: AnsweredCall): void {
   const { response, remote } = result;
   const { url } = state;
   const isBusybox = io.flavour === 'busybox';
@@ -212,7 +212,7 @@ function save(io: ClientIo, state: WgetState, body: string, type: string): void 
     );
 }
 
-function failed(io: ClientIo, state: WgetState, { reason, remote }: Extract<CallResult, { ok: false }>): void {
+function failed(io: ClientIo, state: WgetState, { reason, remote }: FailedCall): void {
   const { url } = state;
   if (io.flavour === 'busybox') {
     if (reason === 'name not found') return void exitWithError(io, `wget: bad address '${url.authority}'`, 1);

@@ -39,7 +39,7 @@ import type {
 } from '../../runtime/sockets.ts';
 import { Visitors } from '../../visitors/visitors.ts';
 import { countFailure, isInRotation, isRemoved } from '../balancer.ts';
-import type { FabricApi, FlowRequest, LoadRequest, ReplyHandler } from '../fabric-api.ts';
+import type { FlowRequest, LoadRequest, ReplyHandler } from '../fabric-api.ts';
 import { publicAddress } from '../internet.ts';
 import type { NodeNetwork } from '../node-network.ts';
 import type { Sandbox } from '../node-state.ts';
@@ -48,15 +48,7 @@ import { AddressFallback } from './address-fallback.ts';
 import { ConnectionLog, hopEndOf } from './connection-log.ts';
 import { noteOutcome } from './failed-requests.ts';
 import { FlowLog } from './flow-log.ts';
-import {
-  endText,
-  type FabricState,
-  type Flow,
-  type PacketContent,
-  type Path,
-  type Transit,
-  type Wire,
-} from './flow-state.ts';
+import { endText, type FabricState, type Flow, type PacketContent, type Path, type Transit } from './flow-state.ts';
 import { flowRefs, HopRecorder, noteDrop } from './hop-recorder.ts';
 import { refreshEntry } from './idle-timeout.ts';
 import { type ClientTargets, LoadGenerators, type Responder } from './load-generators.ts';
@@ -65,7 +57,7 @@ import { noteUpstream } from './relays.ts';
 import { RequestTap } from './request-tap.ts';
 import { RequestTraces } from './request-traces.ts';
 import { restartAtClient, scheduleRetransmission } from './retransmission.ts';
-import { type HopInfo, type RoutingContext, routeStep, type StepResult } from './routing.ts';
+import { type HopInfo, routeStep, type StepResult } from './routing.ts';
 import { Wires } from './wires.ts';
 
 /** Delay between two hops within one machine, for traced flows. */
@@ -94,7 +86,7 @@ export interface FabricHost {
   clientTargets: ClientTargets;
 }
 
-export class Fabric implements FabricApi, RoutingContext {
+export class Fabric {
   readonly state: FabricState;
   /** True while a traced flow is being handled. Flows opened meanwhile are traced too. */
   tracing = false;
@@ -109,12 +101,12 @@ export class Fabric implements FabricApi, RoutingContext {
   readonly visitors: Visitors;
   private readonly kernel: Kernel;
   private readonly hardware: Hardware;
-  private readonly host: FabricHost;
+  readonly host: FabricHost;
   private readonly handlers = new Map<string, ReplyHandler>();
   private readonly loadGenerators: LoadGenerators;
   private readonly hops: HopRecorder;
-  private readonly wires: Wires;
-  private readonly fallback: AddressFallback;
+  readonly wires: Wires;
+  readonly fallback: AddressFallback;
   readonly log: FlowLog;
   private readonly renewal = new Renewal();
   /** Caches machines by name and by address. `forgetMachines` clears it. */
@@ -149,14 +141,12 @@ export class Fabric implements FabricApi, RoutingContext {
     kernel.on<number>('flow.step', (id) => this.advance(id));
     kernel.on<number>('flow.timeout', (id) => this.timedOut(id));
     kernel.on<number>('flow.idle', (id) => this.closeIdle(id));
-    kernel.on('flow.fail', (data) => {
-      const { flow, reason } = data as { flow: number; reason: FlowFailureReason };
+    kernel.on<{ flow: number; reason: FlowFailureReason }>('flow.fail', ({ flow, reason }) => {
       const failing = this.state.flows.get(flow);
       if (failing) this.failed(failing, reason);
     });
     kernel.on<number>('flow.again', (id) => this.retransmit(id));
-    kernel.on('flow.next', (data) => {
-      const { flow, tried } = data as { flow: number; tried: number };
+    kernel.on<{ flow: number; tried: number }>('flow.next', ({ flow, tried }) => {
       const waiting = this.state.flows.get(flow);
       if (waiting?.choice?.tried.length === tried) this.fallback.tryNext(waiting, 'timed out');
     });
@@ -167,11 +157,13 @@ export class Fabric implements FabricApi, RoutingContext {
 
   // ---- operations for clients
 
+  /** Registers the one handler for a kind of reply. Called while the cluster is constructed. */
   onReply(kind: string, handler: ReplyHandler): void {
     if (this.handlers.has(kind)) throw new Error(`network: two handlers for ${kind}`);
     this.handlers.set(kind, handler);
   }
 
+  /** Opens a flow and returns its ID. The result goes to `reply`. */
   open(request: FlowRequest): number {
     const { state, kernel } = this;
     const { origin, target, payload, timeout, reply } = request;
@@ -246,6 +238,7 @@ export class Fabric implements FabricApi, RoutingContext {
     return id;
   }
 
+  /** Sends another request on a held flow. The response is reported under the new token. */
   send(id: number, payload: AppRequest, token: string): void {
     const flow = this.state.flows.get(id);
     if (!flow?.reply) return;
@@ -262,14 +255,10 @@ export class Fabric implements FabricApi, RoutingContext {
     this.kernel.cancel(flow.timer);
     flow.timer = this.kernel.schedule(flow.timeout, 'flow.timeout', 'world', id);
     flow.state = 'out';
-    this.kernel.schedule(
-      0,
-      'flow.step',
-      'world',
-      startTransit(this.state, this.kernel.cause, flow, 'out', { kind: 'question', payload }, null).id,
-    );
+    this.sendPacket(flow, 'out', { kind: 'question', payload });
   }
 
+  /** Closes a flow from the client's side. */
   close(id: number): void {
     const flow = this.state.flows.get(id);
     if (!flow) return;
@@ -286,6 +275,7 @@ export class Fabric implements FabricApi, RoutingContext {
     this.notifyClosed(flow, flow.event);
   }
 
+  /** Resolves a name at once and untraced. A null `container` means the host itself. */
   resolve(machine: string, container: string | null, name: string, options: { hosts?: boolean } = {}): ResolveResult {
     const node = this.host.node(machine);
     const sandbox = container === null ? null : (node.sandboxOf(container) ?? null);
@@ -308,6 +298,7 @@ export class Fabric implements FabricApi, RoutingContext {
     return this.loadGenerators.views();
   }
 
+  /** Flows in flight, then those that ended last (traced ones only). */
   flows(): readonly FlowView[] {
     const live: FlowView[] = [];
     for (const flow of this.state.flows.values())
@@ -341,7 +332,7 @@ export class Fabric implements FabricApi, RoutingContext {
     if (flow?.state !== 'serving') return;
     flow.state = 'back';
     this.traces.answering(flow, response, this.kernel.now);
-    this.sendBack(flow, { kind: 'answer', response });
+    this.sendPacket(flow, 'back', { kind: 'answer', response });
   }
 
   /** Continues the handling of a flow's message, which has waited for the CPU. */
@@ -370,7 +361,7 @@ export class Fabric implements FabricApi, RoutingContext {
   /** Pushes data to the client of a held connection. */
   push(id: number, body: string): void {
     const flow = this.state.flows.get(id);
-    if (flow?.hold && flow.server) this.sendBack(flow, { kind: 'push', body });
+    if (flow?.hold && flow.server) this.sendPacket(flow, 'back', { kind: 'push', body });
   }
 
   /** Closes the connection from the server's side. */
@@ -394,7 +385,7 @@ export class Fabric implements FabricApi, RoutingContext {
     flow.server = null;
     const waiting = flow.state === 'serving' || flow.state === 'out';
     if (waiting && server) noteDrop(flow, server.machine, 'app', 'connection reset', { code: 'server-closed' });
-    this.sendBack(flow, waiting ? { kind: 'refusal', reason: 'connection reset' } : { kind: 'close' });
+    this.sendPacket(flow, 'back', waiting ? { kind: 'refusal', reason: 'connection reset' } : { kind: 'close' });
   }
 
   /** Handles a power loss: drops the flows the machine opened and leaves those it served unanswered. */
@@ -422,13 +413,16 @@ export class Fabric implements FabricApi, RoutingContext {
     this.wires.refused(envelope);
   }
 
-  private sendBack(flow: Flow, content: PacketContent): void {
-    this.kernel.schedule(
-      0,
-      'flow.step',
-      'world',
-      startTransit(this.state, this.kernel.cause, flow, 'back', content, null).id,
-    );
+  /** Sends a later packet of a connection, which follows its established route. */
+  private sendPacket(flow: Flow, way: Transit['way'], content: PacketContent): void {
+    const { id } = startTransit(this.state, this.kernel.cause, flow, way, content, null);
+    this.kernel.schedule(0, 'flow.step', 'world', id);
+  }
+
+  /** Replies to a packet that has reached its end, which is the cause of the reply. */
+  private replyTo(flow: Flow, { cause }: Transit, content: PacketContent): StepResult {
+    this.kernel.because(cause, () => this.sendPacket(flow, 'back', content));
+    return 'end';
   }
 
   /** Advances a packet until it has to wait or reaches its end. */
@@ -482,7 +476,7 @@ export class Fabric implements FabricApi, RoutingContext {
     if (!leg) return transit.way === 'out' ? this.arrivedAgain(flow, transit) : this.arrivedBack(flow, transit);
     const wire = leg.wire && this.wires.directed(leg.wire, transit.way);
     this.hops.passedBy(flow, transit, leg, wire);
-    if (wire) return this.transmit(flow, transit, wire);
+    if (wire) return this.wires.transmit(flow, transit, wire);
     transit.at += transit.way === 'out' ? 1 : -1;
     return 'on';
   }
@@ -560,21 +554,19 @@ export class Fabric implements FabricApi, RoutingContext {
     return 'end';
   }
 
+  /** Responds at once for anything but a container: a pinged machine or load balancer, or a server on the internet. */
   answer(flow: Flow, transit: Transit, response: AppResponse): StepResult {
     transit.path = null;
     flow.connectedAfter = this.now - flow.openedAt;
     flow.state = 'back';
-    this.kernel.because(transit.cause, () => this.sendBack(flow, { kind: 'answer', response }));
-    return 'end';
+    return this.replyTo(flow, transit, { kind: 'answer', response });
   }
 
   /** Handles a later packet that has reached the server's end of an open connection. */
   private arrivedAgain(flow: Flow, transit: Transit): StepResult {
-    if (transit.content.kind === 'question') {
-      if (flow.server) this.ask(flow, transit);
-      else
-        this.kernel.because(transit.cause, () => this.sendBack(flow, { kind: 'refusal', reason: 'connection reset' }));
-    }
+    if (transit.content.kind !== 'question') return 'end';
+    if (!flow.server) return this.replyTo(flow, transit, { kind: 'refusal', reason: 'connection reset' });
+    this.ask(flow, transit);
     return 'end';
   }
 
@@ -824,6 +816,7 @@ export class Fabric implements FabricApi, RoutingContext {
     this.directory.clear();
   }
 
+  /** Finds a machine by name or main address, or by an extra address that the machine `from` can reach. */
   machineNamed(nameOrAddress: string, from?: string): { name: string; address: string } | null {
     if (this.directory.size === 0)
       for (const { name, address } of this.host.machines()) {
@@ -836,6 +829,7 @@ export class Fabric implements FabricApi, RoutingContext {
     return owner && owner.address !== nameOrAddress ? owner : null;
   }
 
+  /** Returns true if a process in the container listens on the port of this address. */
   isListening(machine: string, container: string, port: number, protocol: Transport, address: string): boolean {
     const { listening = [], processes } = this.host.container(machine, container) ?? {};
     if (processes?.[0]?.isFinishing) return false;
@@ -844,6 +838,7 @@ export class Fabric implements FabricApi, RoutingContext {
     );
   }
 
+  /** Returns why no process in the container listens on the port. */
   refusalBy(machine: string, container: string, port: number, protocol: Transport): ContainerRefusal {
     const { listening = [], startedAt, state, processes } = this.host.container(machine, container) ?? {};
     if (processes?.[0]?.isFinishing) return { is: 'idle' };
@@ -853,14 +848,11 @@ export class Fabric implements FabricApi, RoutingContext {
     return { is: state === 'running' && this.now - (startedAt ?? 0) > LISTENS_WITHIN ? 'idle' : 'starting' };
   }
 
-  hostProcess(machine: string, port: number, protocol: Transport): string | null {
-    return this.host.hostProcess(machine, port, protocol);
-  }
-
   isPaused(machine: string, container: string): boolean {
     return this.host.container(machine, container)?.state === 'paused';
   }
 
+  /** Returns false if the container's queue is full. */
   admits(flow: Flow, machine: string, container: string): boolean {
     const cpu = this.host.cpu(machine);
     if (cpu.state.accounts.has(container)) this.state.history.notesWaits = true;
@@ -875,18 +867,12 @@ export class Fabric implements FabricApi, RoutingContext {
     return port;
   }
 
-  resolved(flow: Flow, transit: Transit, addresses: readonly string[]): void {
-    this.fallback.resolved(flow, transit, addresses);
-  }
-
+  /** Records a hop. A flow that is not `recorded` needs only those that cross a wire or drop the packet. */
   hop(flow: Flow, transit: Transit, path: Path, facts: HopInfo): void {
     this.hops.hop(flow, transit, path, facts);
   }
 
-  transmit(flow: Flow, transit: Transit, wire: Wire): StepResult {
-    return this.wires.transmit(flow, transit, wire);
-  }
-
+  /** Drops the packet silently. Unless IPVS may choose another task for it, the client waits until it times out. */
   drop(
     flow: Flow,
     transit: Transit,
@@ -903,20 +889,13 @@ export class Fabric implements FabricApi, RoutingContext {
     return mayYetArrive && scheduleRetransmission(this.kernel, flow, transit) ? 'wait' : 'end';
   }
 
-  refuse(
-    flow: Flow,
-    transit: Transit,
-    path: Path,
-    room: PacketStage,
-    rule: HopRule,
-    reason: DropReason,
-    refusal: FlowFailureReason,
-  ): StepResult {
+  /** Rejects the packet. The refusal travels back along the same route. */
+  refuse(flow: Flow, transit: Transit, path: Path, room: PacketStage, rule: HopRule, reason: DropReason): StepResult {
     this.hop(flow, transit, path, { room, rule, result: 'dropped', reason });
-    this.kernel.because(transit.cause, () => this.sendBack(flow, { kind: 'refusal', reason: refusal }));
-    return 'end';
+    return this.replyTo(flow, transit, { kind: 'refusal', reason: 'connection refused' });
   }
 
+  /** Fails the flow at its client after a delay. */
   fail(flow: Flow, transit: Transit, after: Micros, reason: FlowFailureReason): StepResult {
     if (after === 0) this.kernel.because(transit.cause, () => this.failed(flow, reason));
     else this.kernel.schedule(after, 'flow.fail', 'world', { flow: flow.id, reason }, transit.cause);

@@ -6,12 +6,13 @@
  */
 import { blockOf, type FilterChain, type FilteredPacket, replyTo, ruleText } from '../../../docker/firewall.ts';
 import type { DropDetail, HopRule } from '../../../protocol/hop-rules.ts';
+import type { Fabric } from './fabric.ts';
 import type { Flow, Packet, Path, Transit } from './flow-state.ts';
-import type { RoutingContext, StepResult } from './routing.ts';
+import type { StepResult } from './routing.ts';
 
 /** A filter ends the packet if a rule blocks it, and returns null if it passes. */
 type Filter<Extra extends unknown[] = []> = (
-  context: RoutingContext,
+  fabric: Fabric,
   flow: Flow,
   transit: Transit,
   path: Path,
@@ -19,35 +20,35 @@ type Filter<Extra extends unknown[] = []> = (
 ) => StepResult | null;
 
 /** Filters a packet for one of the host's own sockets. */
-export const filterInput: Filter = (context, flow, transit, path) => {
-  const node = context.node(path.machine);
+export const filterInput: Filter = (fabric, flow, transit, path) => {
+  const node = fabric.node(path.machine);
   if (!node.firewall) return null;
   const device = node.isOwnAddress(path.packet.src) ? 'lo' : node.deviceTo(path.packet.src);
-  return filter(context, flow, transit, path, 'INPUT', { ...path.packet, in: device });
+  return filter(fabric, flow, transit, path, 'INPUT', { ...path.packet, in: device });
 };
 
 /** Filters the replies to a connection that the host itself opens. */
-export const filterHostReply: Filter<[isLocal: boolean]> = (context, flow, transit, path, isLocal) => {
-  const node = context.node(path.machine);
+export const filterHostReply: Filter<[isLocal: boolean]> = (fabric, flow, transit, path, isLocal) => {
+  const node = fabric.node(path.machine);
   if (!node.firewall) return null;
   const device = isLocal ? 'lo' : node.deviceTo(path.packet.dst);
-  return filter(context, flow, transit, path, 'INPUT', replyTo({ ...path.packet, in: device }));
+  return filter(fabric, flow, transit, path, 'INPUT', replyTo({ ...path.packet, in: device }));
 };
 
 /** Filters a connection to or from a container. The host's own packets are not forwarded, so they always pass. */
-export const filterForwarded: Filter<[original: Packet]> = (context, flow, transit, path, original) => {
-  const node = context.node(path.machine);
+export const filterForwarded: Filter<[original: Packet]> = (fabric, flow, transit, path, original) => {
+  const node = fabric.node(path.machine);
   const { src, dst } = path.packet;
   if (!node.firewall || node.isOwnAddress(src)) return null;
   const packet = { ...path.packet, in: node.deviceTo(src), out: node.deviceTo(dst), original };
   return (
-    filter(context, flow, transit, path, 'DOCKER-USER', packet) ??
-    filter(context, flow, transit, path, 'DOCKER-USER', replyTo(packet))
+    filter(fabric, flow, transit, path, 'DOCKER-USER', packet) ??
+    filter(fabric, flow, transit, path, 'DOCKER-USER', replyTo(packet))
   );
 };
 
 function filter(
-  context: RoutingContext,
+  fabric: Fabric,
   flow: Flow,
   transit: Transit,
   path: Path,
@@ -55,16 +56,16 @@ function filter(
   packet: FilteredPacket,
 ): StepResult | null {
   const node = path.machine;
-  const block = blockOf(context.node(node).firewall!, chain, packet);
+  const block = blockOf(fabric.node(node).firewall!, chain, packet);
   if (!block) return null;
   const text = block.rule ? ruleText(block.rule) : 'policy DROP';
   const rule: HopRule = { code: 'iptables', rule: `filter ${block.chain}: ${text}` };
   const { protocol, isReply } = packet;
   if (block.rule?.target === 'REJECT' && !isReply && protocol !== 'icmp')
-    return context.refuse(flow, transit, path, 'eth0', rule, 'connection refused', 'connection refused');
+    return fabric.refuse(flow, transit, path, 'eth0', rule, 'connection refused');
   const detail: DropDetail =
     !isReply && (protocol === 'tcp' || protocol === 'udp')
       ? { code: 'port-closed', node, port: (packet.original ?? packet).dstPort, protocol }
       : { code: 'firewall', node, traffic: isReply ? 'replies' : 'icmp' };
-  return context.drop(flow, transit, path, 'eth0', rule, 'port closed', detail);
+  return fabric.drop(flow, transit, path, 'eth0', rule, 'port closed', detail);
 }

@@ -2,10 +2,10 @@
 
 import type { ContainerRefusal, HopEnd } from '../../../protocol/connection-view.ts';
 import type { EventId, Micros } from '../../../protocol/events.ts';
-import type { DropDetail, HopRule } from '../../../protocol/hop-rules.ts';
+import type { HopRule } from '../../../protocol/hop-rules.ts';
+import type { CallEnd } from '../../../protocol/network-call.ts';
 import type {
   AmbientRequests,
-  DropReason,
   Encapsulation,
   FailedRequest,
   FlowOrigin,
@@ -16,7 +16,15 @@ import type {
   PacketStage,
 } from '../../../protocol/network-view.ts';
 import { NO_REQUESTS } from '../../../protocol/request-history.ts';
-import type { AppRequest, AppResponse, FlowFailureReason, FlowTarget, Transport } from '../../runtime/sockets.ts';
+import type {
+  AppRequest,
+  AppResponse,
+  FailedAttempt,
+  FlowFailureReason,
+  FlowTarget,
+  PacketDrop,
+  Transport,
+} from '../../runtime/sockets.ts';
 import type { VisitorState } from '../../visitors/visitor-state.ts';
 import type { Choice } from '../balancer.ts';
 import type { LoadRequest, ReplyTo } from '../fabric-api.ts';
@@ -175,15 +183,15 @@ export interface Flow {
   readonly timeout: Micros;
   /** The scheduled timeout of its request, or of its idle time. */
   timer: number;
-  remote: { address: string; port: number } | null;
-  local: { address: string; port: number } | null;
+  remote: CallEnd | null;
+  local: CallEnd | null;
   /** The fallback state for a name with several addresses. Null for other flows. */
   choice: {
     readonly question: AppRequest;
     left: readonly string[];
     /** When the current attempt began. */
     since: Micros;
-    tried: { readonly address: string; readonly reason: FlowFailureReason; readonly took: Micros }[];
+    tried: FailedAttempt[];
   } | null;
   /** The client tries only the first address of a name. */
   readonly firstAddressOnly: boolean;
@@ -193,19 +201,13 @@ export interface Flow {
   /** The backend that IPVS chose. It is cleared when a failure is counted against it, so that a connection counts once. */
   backend?: Choice | null;
   /** The container that accepted the connection, and the peer address it sees. */
-  server: {
-    machine: string;
-    container: string;
-    task: string | null;
-    port: number;
-    peer: { address: string; port: number };
-  } | null;
+  server: { machine: string; container: string; task: string | null; port: number; peer: CallEnd } | null;
   /** The destinations that IPVS chose from. Only the history of requests reads them. */
   destinations: readonly Destination[] | null;
   hops: Hop[];
   /** The number of hops so far, by which they are numbered. */
   steps: number;
-  dropped: { machine: string; room: PacketStage; reason: DropReason; detail: string; detailCode?: DropDetail } | null;
+  dropped: PacketDrop | null;
   /** Only the connection log reads it. */
   refusal?: ContainerRefusal;
   /** Its latest event in the trace. */

@@ -8,75 +8,23 @@
 
 import { memoized } from '../../../lib/memoized.ts';
 import { isIpv4, isWithin } from '../../../lib/subnets.ts';
-import type { ContainerRefusal } from '../../../protocol/connection-view.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { DropDetail, HopRule } from '../../../protocol/hop-rules.ts';
-import type { DropReason, Encapsulation, Hop, PacketStage } from '../../../protocol/network-view.ts';
-import type { Random } from '../../kernel/random.ts';
-import type { AppResponse, FlowFailureReason, ResolveResult, Transport } from '../../runtime/sockets.ts';
+import type { Encapsulation, Hop, PacketStage } from '../../../protocol/network-view.ts';
+import type { ResolveResult } from '../../runtime/sockets.ts';
 import { byAddress, byPublishedPort, choose } from '../balancer.ts';
 import { isBound } from '../host-ports.ts';
-import { answerFromOutside, isPublic, publicAddress } from '../internet.ts';
+import { answerFromOutside, isPublic } from '../internet.ts';
 import type { NodeNetwork } from '../node-network.ts';
 import type { HostOverlay, Sandbox, VirtualService } from '../node-state.ts';
-import { resolveName } from '../resolver.ts';
 import { espSpi } from './esp.ts';
+import type { Fabric } from './fabric.ts';
 import { filterForwarded, filterHostReply, filterInput } from './filtering.ts';
 import { endText, type Flow, type Packet, type Path, type Stage, type Transit, type Wire } from './flow-state.ts';
 import { setDestination, setSource } from './packets.ts';
 
 /** The result of a stage: continue with the next one, wait while the packet crosses a wire, or end this packet. */
 export type StepResult = 'on' | 'wait' | 'end';
-
-/** The operations that the packet engine provides to the routing stages. */
-export interface RoutingContext {
-  readonly now: Micros;
-  readonly rng: Random;
-  node(machine: string): NodeNetwork;
-  /** Finds a machine by name or main address, or by an extra address that the machine `from` can reach. */
-  machineNamed(nameOrAddress: string, from?: string): { name: string; address: string } | null;
-  /** Returns true if a process in the container listens on the port of this address. */
-  isListening(machine: string, container: string, port: number, protocol: Transport, address: string): boolean;
-  /** Returns why no process in the container listens on the port. */
-  refusalBy(machine: string, container: string, port: number, protocol: Transport): ContainerRefusal;
-  isPaused(machine: string, container: string): boolean;
-  /** Returns false if the container's queue is full. */
-  admits(flow: Flow, machine: string, container: string): boolean;
-  /** Returns the host process that listens on a port, such as `dockerd`, or null. */
-  hostProcess(machine: string, port: number, protocol: Transport): string | null;
-  outsidePort(): number;
-  /** Reports the addresses of the target's name. The first one is tried now. */
-  resolved(flow: Flow, transit: Transit, addresses: readonly string[]): void;
-  /** Records a hop. A flow that is not `recorded` needs only those that cross a wire or drop the packet. */
-  hop(flow: Flow, transit: Transit, path: Path, info: HopInfo): void;
-  /** Drops the packet silently. Unless IPVS may choose another task for it, the client waits until it times out. */
-  drop(
-    flow: Flow,
-    transit: Transit,
-    path: Path,
-    room: PacketStage,
-    rule: HopRule,
-    reason: DropReason,
-    detail?: DropDetail,
-  ): StepResult;
-  /** Rejects the packet. The refusal travels back along the same route. */
-  refuse(
-    flow: Flow,
-    transit: Transit,
-    path: Path,
-    room: PacketStage,
-    rule: HopRule,
-    reason: DropReason,
-    refusal: FlowFailureReason,
-  ): StepResult;
-  /** Fails the flow at its client after a delay. */
-  fail(flow: Flow, transit: Transit, after: Micros, refusal: FlowFailureReason): StepResult;
-  transmit(flow: Flow, transit: Transit, wire: Wire): StepResult;
-  /** Delivers the packet to its destination: an application, or whatever answers a ping. */
-  deliver(flow: Flow, transit: Transit, path: Path, sandbox: Sandbox | null): StepResult;
-  /** Responds at once for anything but a container: a pinged machine or load balancer, or a server on the internet. */
-  answer(flow: Flow, transit: Transit, response: AppResponse): StepResult;
-}
 
 export interface HopInfo
   extends Partial<
@@ -98,11 +46,11 @@ export interface HopInfo
 /** Linux gives up an ARP lookup after three tries. */
 const ARP_TIME: Micros = 3_000_000;
 
-export function routeStep(context: RoutingContext, flow: Flow, transit: Transit, path: Path): StepResult {
-  return handlerOf(path.stage)(context, flow, transit, path);
+export function routeStep(fabric: Fabric, flow: Flow, transit: Transit, path: Path): StepResult {
+  return handlerOf(path.stage)(fabric, flow, transit, path);
 }
 
-type StageHandler = (context: RoutingContext, flow: Flow, transit: Transit, path: Path) => StepResult;
+type StageHandler = (fabric: Fabric, flow: Flow, transit: Transit, path: Path) => StepResult;
 
 /** A table would cost a hash lookup for every stage of every packet. */
 function handlerOf(stage: Stage): StageHandler {
@@ -156,44 +104,40 @@ function next(path: Path, stage: Stage): StepResult {
 // ---- the client
 
 /** Finds the address of a name. */
-function resolve(context: RoutingContext, flow: Flow, transit: Transit, path: Path): StepResult {
+function resolve(fabric: Fabric, flow: Flow, transit: Transit, path: Path): StepResult {
   const { host } = flow.target;
-  const answer = lookUp(context, flow, host);
+  const answer = lookUp(fabric, flow, host);
   const failed = !answer.ok || answer.addresses.length === 0;
   if (flow.recorded && flow.origin.kind === 'container' && !isIpv4(host) && answer.ok && answer.source !== 'hosts')
-    context.hop(flow, transit, path, {
+    fabric.hop(flow, transit, path, {
       room: 'resolver',
       rule: resolverRule(host, answer),
       answer: answer.addresses,
       ...(answer.network !== null && { network: answer.network }),
     });
   if (failed) {
-    context.hop(flow, transit, path, {
+    fabric.hop(flow, transit, path, {
       room: 'resolver',
       rule: { code: 'dns-unknown', name: host },
       result: 'dropped',
       reason: 'name not found',
     });
-    return context.fail(flow, transit, 0, 'name not found');
+    return fabric.fail(flow, transit, 0, 'name not found');
   }
   flow.remote = { address: answer.addresses[0]!, port: flow.target.port };
-  context.resolved(flow, transit, answer.addresses);
+  fabric.fallback.resolved(flow, transit, answer.addresses);
   setDestination(path, answer.addresses[0]!);
   flow.ipvs = null;
   return next(path, 'leave');
 }
 
-function lookUp(context: RoutingContext, flow: Flow, host: string): ResolveResult {
-  if (flow.origin.kind === 'outside') {
-    const address = isIpv4(host) ? host : context.machineNamed(host)?.address;
-    return address
-      ? { ok: true, name: host, addresses: [address], source: 'outside', network: null, pointer: null }
-      : { ok: false, name: host, reason: 'name not found' };
-  }
-  const node = context.node(flow.origin.machine);
-  const sandbox = flow.origin.kind === 'container' ? node.sandboxOf(flow.origin.container) : null;
-  const outside = (name: string): string | null => context.machineNamed(name)?.address ?? publicAddress(name);
-  return resolveName(node, sandbox ?? null, host, { hosts: true, outside, rng: context.rng });
+function lookUp(fabric: Fabric, { origin }: Flow, host: string): ResolveResult {
+  if (origin.kind !== 'outside')
+    return fabric.resolve(origin.machine, origin.kind === 'container' ? origin.container : null, host, { hosts: true });
+  const address = isIpv4(host) ? host : fabric.machineNamed(host)?.address;
+  return address
+    ? { ok: true, name: host, addresses: [address], source: 'outside', network: null, pointer: null }
+    : { ok: false, name: host, reason: 'name not found' };
 }
 
 export function resolverRule(host: string, answer: ResolveResult & { ok: true }): HopRule {
@@ -203,20 +147,20 @@ export function resolverRule(host: string, answer: ResolveResult & { ok: true })
 }
 
 /** Routing in the client's own namespace. A retransmitted SYN already has its source port. */
-function leave(context: RoutingContext, flow: Flow, transit: Transit, path: Path): StepResult {
+function leave(fabric: Fabric, flow: Flow, transit: Transit, path: Path): StepResult {
   // Linux takes the wildcard address to mean the sender itself.
   if (path.packet.dst === '0.0.0.0') setDestination(path, '127.0.0.1');
-  if (flow.origin.kind === 'outside') return leaveOutside(context, flow, transit, path);
-  const node = context.node(path.machine);
+  if (flow.origin.kind === 'outside') return leaveOutside(fabric, flow, transit, path);
+  const node = fabric.node(path.machine);
   const { dst } = path.packet;
   const sandbox = flow.origin.kind === 'container' ? node.sandboxOf(flow.origin.container) : undefined;
-  if (flow.origin.kind === 'host' || sandbox?.host) return leaveHost(context, flow, transit, path, node);
-  if (!sandbox) return context.fail(flow, transit, 0, 'network unreachable');
+  if (flow.origin.kind === 'host' || sandbox?.host) return leaveHost(fabric, flow, transit, path, node);
+  if (!sandbox) return fabric.fail(flow, transit, 0, 'network unreachable');
   if (dst.startsWith('127.') || sandbox.interfaces.some(({ address }) => address === dst)) {
     bind(flow, path, node, dst);
     path.container = sandbox.container;
     if (flow.recorded)
-      context.hop(flow, transit, path, {
+      fabric.hop(flow, transit, path, {
         room: 'client',
         rule: { code: 'loopback', container: sandbox.name },
         back: { code: 'reply-arrives' },
@@ -228,7 +172,7 @@ function leave(context: RoutingContext, flow: Flow, transit: Transit, path: Path
     bind(flow, path, node, route.address);
     path.network = route.network;
     if (flow.recorded)
-      context.hop(flow, transit, path, {
+      fabric.hop(flow, transit, path, {
         room: 'client',
         rule: {
           code: 'route',
@@ -247,17 +191,17 @@ function leave(context: RoutingContext, flow: Flow, transit: Transit, path: Path
   }
   const way = sandbox.interfaces.find(({ kind }) => kind !== 'overlay');
   if (!way) {
-    context.hop(flow, transit, path, {
+    fabric.hop(flow, transit, path, {
       room: 'client',
       rule: { code: 'no-route', container: sandbox.name, address: dst, networks: namesOf(sandbox) },
       result: 'dropped',
       reason: 'not on this network',
     });
-    return context.fail(flow, transit, 0, 'network unreachable');
+    return fabric.fail(flow, transit, 0, 'network unreachable');
   }
   bind(flow, path, node, way.address);
   if (flow.recorded)
-    context.hop(flow, transit, path, {
+    fabric.hop(flow, transit, path, {
       room: 'client',
       rule: { code: 'default-route', address: dst, networks: namesOf(sandbox), device: way.device },
       back: { code: 'reply-at-container', container: sandbox.name },
@@ -278,41 +222,34 @@ function namesOf(sandbox: Sandbox): string {
     .join(', ');
 }
 
-function leaveHost(context: RoutingContext, flow: Flow, transit: Transit, path: Path, node: NodeNetwork): StepResult {
+function leaveHost(fabric: Fabric, flow: Flow, transit: Transit, path: Path, node: NodeNetwork): StepResult {
   const { dst } = path.packet;
   const isLocal = node.isOwnAddress(dst);
   bind(flow, path, node, isLocal ? dst : node.address);
   if (flow.recorded)
-    context.hop(flow, transit, path, {
+    fabric.hop(flow, transit, path, {
       room: 'client',
       rule: isLocal ? { code: 'host-local', node: path.machine } : { code: 'host-sends', node: path.machine },
       back: { code: 'reply-at-node', node: path.machine },
     });
-  const blocked = filterHostReply(context, flow, transit, path, isLocal);
-  return blocked ?? (isLocal ? next(path, 'nat') : routeFromHost(context, flow, transit, path));
+  const blocked = filterHostReply(fabric, flow, transit, path, isLocal);
+  return blocked ?? (isLocal ? next(path, 'nat') : routeFromHost(fabric, flow, transit, path));
 }
 
 /** Routes from a host to a local container, another machine or the internet, or drops the packet. */
-function routeFromHost(context: RoutingContext, flow: Flow, transit: Transit, path: Path): StepResult {
+function routeFromHost(fabric: Fabric, flow: Flow, transit: Transit, path: Path): StepResult {
   const { dst } = path.packet;
-  const node = context.node(path.machine);
+  const node = fabric.node(path.machine);
   for (const sandbox of node.state.sandboxes.values()) {
     if (!sandbox.interfaces.some(({ kind, address }) => kind !== 'overlay' && address === dst)) continue;
     path.container = sandbox.container;
     return next(path, 'published-bridge');
   }
   if (node.isOwnAddress(dst)) return next(path, 'nat');
-  if (context.machineNamed(dst, path.machine)) return next(path, 'send-plain');
-  if (isPublic(dst)) return sendOutside(context, flow, transit, path);
-  return context.drop(
-    flow,
-    transit,
-    path,
-    'eth0',
-    { code: 'unroutable', address: dst },
-    'not on this network',
-    isOverlayAddress(node, dst) ? { code: 'overlay-address' } : undefined,
-  );
+  if (fabric.machineNamed(dst, path.machine)) return next(path, 'send-plain');
+  if (isPublic(dst)) return sendOutside(fabric, flow, transit, path);
+  const detail: DropDetail | undefined = isOverlayAddress(node, dst) ? { code: 'overlay-address' } : undefined;
+  return fabric.drop(flow, transit, path, 'eth0', { code: 'unroutable', address: dst }, 'not on this network', detail);
 }
 
 function isOverlayAddress(node: NodeNetwork, address: string): boolean {
@@ -320,14 +257,14 @@ function isOverlayAddress(node: NodeNetwork, address: string): boolean {
   return address.startsWith('10.');
 }
 
-function leaveOutside(context: RoutingContext, flow: Flow, transit: Transit, path: Path): StepResult {
-  const machine = context.machineNamed(path.packet.dst);
-  if (!machine) return context.fail(flow, transit, ARP_TIME, 'host unreachable');
+function leaveOutside(fabric: Fabric, flow: Flow, transit: Transit, path: Path): StepResult {
+  const machine = fabric.machineNamed(path.packet.dst);
+  if (!machine) return fabric.fail(flow, transit, ARP_TIME, 'host unreachable');
   const src = outsideAddress(machine.address);
-  setSource(path, src, path.packet.srcPort || context.outsidePort());
+  setSource(path, src, path.packet.srcPort || fabric.outsidePort());
   flow.local = { address: src, port: path.packet.srcPort };
   if (flow.recorded)
-    context.hop(flow, transit, path, {
+    fabric.hop(flow, transit, path, {
       room: 'client',
       rule: { code: 'client-sends', node: machine.name },
       back: { code: 'reply-at-client' },
@@ -342,33 +279,18 @@ export const outsideAddress = memoized((machine): string => {
 });
 
 /** Leaves a container through docker_gwbridge or its own bridge. The source is masqueraded as the host's address. */
-function gateway(context: RoutingContext, flow: Flow, transit: Transit, path: Path): StepResult {
-  const node = context.node(path.machine);
+function gateway(fabric: Fabric, flow: Flow, transit: Transit, path: Path): StepResult {
+  const node = fabric.node(path.machine);
   const { src, dst } = path.packet;
   const own = bridgeNameOf(node, src);
   const isOwn = node.isOwnAddress(dst);
-  const other = isOwn ? null : bridgeNameOf(node, dst);
-  if (!isOwn && own !== null && node.bridges.bridgeOf(own)?.internal)
-    return context.drop(
-      flow,
-      transit,
-      path,
-      'docker_gwbridge',
-      { code: 'iptables', rule: `filter DOCKER-ISOLATION-STAGE-1: ${own} is internal: DROP` },
-      'not on this network',
-    );
-  if (other !== null) {
-    const rule: HopRule =
-      other === own
-        ? { code: 'icc-disabled', bridge: other }
-        : { code: 'iptables', rule: `filter DOCKER-ISOLATION-STAGE-2: from ${own} to ${other}: DROP` };
-    return context.drop(flow, transit, path, 'docker_gwbridge', rule, 'not on this network');
-  }
-  const blocked = isOwn ? null : filterForwarded(context, flow, transit, path, path.packet);
+  const isolation = isOwn ? null : isolationRule(node, own, bridgeNameOf(node, dst));
+  if (isolation) return fabric.drop(flow, transit, path, 'docker_gwbridge', isolation, 'not on this network');
+  const blocked = isOwn ? null : filterForwarded(fabric, flow, transit, path, path.packet);
   if (blocked) return blocked;
   const before = isOwn ? path.packet : setSource(path, node.address);
   if (flow.recorded)
-    context.hop(flow, transit, path, {
+    fabric.hop(flow, transit, path, {
       room: 'docker_gwbridge',
       rule: isOwn
         ? { code: 'bridge-host', bridge: String(own), address: dst }
@@ -376,7 +298,16 @@ function gateway(context: RoutingContext, flow: Flow, transit: Transit, path: Pa
       back: isOwn ? null : { code: 'nat-undone', target: 'MASQUERADE', from: node.address, to: src },
       before,
     });
-  return isOwn ? next(path, 'nat') : routeFromHost(context, flow, transit, path);
+  return isOwn ? next(path, 'nat') : routeFromHost(fabric, flow, transit, path);
+}
+
+/** Returns the rule that keeps a packet from leaving the bridge `from`, or null. `to` is its destination's bridge. */
+function isolationRule(node: NodeNetwork, from: string | null, to: string | null): HopRule | null {
+  if (from !== null && node.bridges.bridgeOf(from)?.internal)
+    return { code: 'iptables', rule: `filter DOCKER-ISOLATION-STAGE-1: ${from} is internal: DROP` };
+  if (to === null) return null;
+  if (to === from) return { code: 'icc-disabled', bridge: to };
+  return { code: 'iptables', rule: `filter DOCKER-ISOLATION-STAGE-2: from ${from} to ${to}: DROP` };
 }
 
 /** Returns the name of the local bridge on which a container has this address. */
@@ -388,9 +319,9 @@ function bridgeNameOf(node: NodeNetwork, address: string): string | null {
 
 // ---- between machines, without a tunnel
 
-function sendPlain(context: RoutingContext, flow: Flow, transit: Transit, path: Path): StepResult {
+function sendPlain(fabric: Fabric, flow: Flow, transit: Transit, path: Path): StepResult {
   const { dst, dstPort, protocol } = path.packet;
-  const to = context.machineNamed(dst, path.machine)!;
+  const to = fabric.machineNamed(dst, path.machine)!;
   const from = flow.origin.kind === 'outside' ? '' : path.machine;
   const wire: Wire = {
     from,
@@ -401,17 +332,17 @@ function sendPlain(context: RoutingContext, flow: Flow, transit: Transit, path: 
   };
   const rule: HopRule = { code: 'wire', from, to: to.name };
   const back: HopRule = { code: 'wire', from: to.name, to: from };
-  context.hop(flow, transit, path, { room: 'wire', rule, back, wire });
+  fabric.hop(flow, transit, path, { room: 'wire', rule, back, wire });
   path.machine = to.name;
   path.stage = 'eth0';
-  return context.transmit(flow, transit, wire);
+  return fabric.wires.transmit(flow, transit, wire);
 }
 
-function sendOutside(context: RoutingContext, flow: Flow, transit: Transit, path: Path): StepResult {
+function sendOutside(fabric: Fabric, flow: Flow, transit: Transit, path: Path): StepResult {
   const { dstPort, protocol } = path.packet;
   const from = path.machine;
   const wire: Wire = { from, to: '', port: dstPort, protocol: protocol === 'udp' ? 'udp' : 'tcp', encapsulation: null };
-  context.hop(flow, transit, path, {
+  fabric.hop(flow, transit, path, {
     room: 'wire',
     rule: { code: 'to-internet', node: from },
     back: { code: 'from-internet', node: from },
@@ -419,30 +350,25 @@ function sendOutside(context: RoutingContext, flow: Flow, transit: Transit, path
   });
   path.machine = '';
   path.stage = 'internet';
-  return context.transmit(flow, transit, wire);
+  return fabric.wires.transmit(flow, transit, wire);
 }
 
-function internet(context: RoutingContext, flow: Flow, transit: Transit, path: Path): StepResult {
+function internet(fabric: Fabric, flow: Flow, transit: Transit, path: Path): StepResult {
   const { protocol, dst, dstPort } = path.packet;
   const answer =
     transit.content.kind === 'question' ? answerFromOutside(transit.content.payload, protocol, dstPort) : null;
-  if (!answer)
-    return context.drop(
-      flow,
-      transit,
-      path,
-      'app',
-      { code: 'internet-closed', address: dst, port: dstPort },
-      'port closed',
-    );
+  if (!answer) {
+    const closed: HopRule = { code: 'internet-closed', address: dst, port: dstPort };
+    return fabric.drop(flow, transit, path, 'app', closed, 'port closed');
+  }
   const rule: HopRule = { code: 'internet-replies', host: flow.target.host };
-  context.hop(flow, transit, path, { room: 'app', rule, result: 'delivered' });
-  return context.answer(flow, transit, answer);
+  fabric.hop(flow, transit, path, { room: 'app', rule, result: 'delivered' });
+  return fabric.answer(flow, transit, answer);
 }
 
-function eth0(context: RoutingContext, flow: Flow, transit: Transit, path: Path): StepResult {
+function eth0(fabric: Fabric, flow: Flow, transit: Transit, path: Path): StepResult {
   if (flow.recorded)
-    context.hop(flow, transit, path, {
+    fabric.hop(flow, transit, path, {
       room: 'eth0',
       rule: { code: 'node-in', node: path.machine },
       back: { code: 'node-out', node: path.machine },
@@ -453,19 +379,18 @@ function eth0(context: RoutingContext, flow: Flow, transit: Transit, path: Path)
 // ---- published ports
 
 /** Chains DOCKER-INGRESS and DOCKER of the host's nat table. */
-function nat(context: RoutingContext, flow: Flow, transit: Transit, path: Path): StepResult {
-  const node = context.node(path.machine);
+function nat(fabric: Fabric, flow: Flow, transit: Transit, path: Path): StepResult {
+  const node = fabric.node(path.machine);
   const original = path.packet;
   const { dst, dstPort, protocol } = original;
-  if (protocol === 'icmp')
-    return filterInput(context, flow, transit, path) ?? context.deliver(flow, transit, path, null);
+  if (protocol === 'icmp') return filterInput(fabric, flow, transit, path) ?? fabric.deliver(flow, transit, path, null);
   const { ingress } = node;
   const service = ingress ? byPublishedPort(node.state, ingress.id, dstPort, protocol) : null;
   if (ingress && service && node.state.ingressGateway) {
     const to = node.state.ingressGateway;
     const before = setDestination(path, to);
     if (flow.recorded)
-      context.hop(flow, transit, path, {
+      fabric.hop(flow, transit, path, {
         room: 'nat',
         rule: {
           code: 'iptables',
@@ -476,68 +401,46 @@ function nat(context: RoutingContext, flow: Flow, transit: Transit, path: Path):
       });
     path.network = ingress.id;
     path.service = service.service;
-    return filterForwarded(context, flow, transit, path, original) ?? next(path, 'published-bridge');
+    return filterForwarded(fabric, flow, transit, path, original) ?? next(path, 'published-bridge');
   }
   const holder = node.hostPorts.holderOf(dstPort, protocol, dst);
   // DNAT skips the loopback address and Docker's own bridges. Their packets reach docker-proxy, a process of the host.
   const isProxied = dst.startsWith('127.') || bridgeNameOf(node, original.src) !== null;
-  const blocked = holder && !isProxied ? null : filterInput(context, flow, transit, path);
+  const blocked = holder && !isProxied ? null : filterInput(fabric, flow, transit, path);
   if (blocked) return blocked;
   if (holder) {
-    const result = natToContainer(context, flow, transit, path, holder);
-    return result === 'on' && !isProxied ? (filterForwarded(context, flow, transit, path, original) ?? result) : result;
+    const result = natToContainer(fabric, flow, transit, path, holder);
+    return result === 'on' && !isProxied ? (filterForwarded(fabric, flow, transit, path, original) ?? result) : result;
   }
   for (const sandbox of node.state.sandboxes.values()) {
-    if (!sandbox.host || !listenerIn(context, path, sandbox)) continue;
+    if (!sandbox.host || !listenerIn(fabric, path, sandbox)) continue;
     path.container = sandbox.container;
     return next(path, 'app');
   }
-  const process = context.hostProcess(path.machine, dstPort, protocol);
+  const process = fabric.host.hostProcess(path.machine, dstPort, protocol);
   if (process !== null) {
     // Simplified: the host process accepts the connection and sends an empty response.
     if (flow.recorded)
-      context.hop(flow, transit, path, {
+      fabric.hop(flow, transit, path, {
         room: 'app',
         rule: { code: 'host-process', process, port: dstPort },
         result: 'delivered',
       });
-    return context.answer(flow, transit, { status: 0, headers: {}, body: '' });
+    return fabric.answer(flow, transit, { status: 0, headers: {}, body: '' });
   }
-  return context.refuse(
-    flow,
-    transit,
-    path,
-    'nat',
-    { code: 'port-unpublished', protocol, port: dstPort },
-    'port not published',
-    'connection refused',
-  );
+  const rule: HopRule = { code: 'port-unpublished', protocol, port: dstPort };
+  return fabric.refuse(flow, transit, path, 'nat', rule, 'port not published');
 }
 
 /** A port published in host mode, or by `docker run -p`. */
-function natToContainer(
-  context: RoutingContext,
-  flow: Flow,
-  transit: Transit,
-  path: Path,
-  holder: Sandbox,
-): StepResult {
+function natToContainer(fabric: Fabric, flow: Flow, transit: Transit, path: Path, holder: Sandbox): StepResult {
   const { dst, dstPort, protocol } = path.packet;
   const mapping = holder.hostPorts.find((one) => isBound(one, dstPort, protocol, dst))!;
   const to = holder.interfaces.find(({ kind }) => kind !== 'overlay');
-  if (!to)
-    return context.refuse(
-      flow,
-      transit,
-      path,
-      'nat',
-      { code: 'no-interface' },
-      'port not published',
-      'connection refused',
-    );
+  if (!to) return fabric.refuse(flow, transit, path, 'nat', { code: 'no-interface' }, 'port not published');
   const before = setDestination(path, to.address, mapping.target);
   if (flow.recorded)
-    context.hop(flow, transit, path, {
+    fabric.hop(flow, transit, path, {
       room: 'nat',
       rule: {
         code: 'iptables',
@@ -550,11 +453,11 @@ function natToContainer(
   return next(path, 'published-bridge');
 }
 
-function publishedBridge(context: RoutingContext, flow: Flow, transit: Transit, path: Path): StepResult {
-  const sandbox = path.container ? context.node(path.machine).state.sandboxes.get(path.container) : undefined;
+function publishedBridge(fabric: Fabric, flow: Flow, transit: Transit, path: Path): StepResult {
+  const sandbox = path.container ? fabric.node(path.machine).state.sandboxes.get(path.container) : undefined;
   const name = sandbox?.interfaces.find(({ kind }) => kind !== 'overlay')?.networkName ?? 'docker_gwbridge';
   if (flow.recorded)
-    context.hop(flow, transit, path, {
+    fabric.hop(flow, transit, path, {
       room: 'docker_gwbridge',
       rule: { code: 'bridge-to', bridge: name, container: sandbox ? sandbox.name : 'ingress_sbox' },
       back: { code: 'bridge-from', bridge: name, container: sandbox ? sandbox.name : 'ingress_sbox' },
@@ -562,19 +465,19 @@ function publishedBridge(context: RoutingContext, flow: Flow, transit: Transit, 
   return next(path, path.container ? 'task' : 'ingress-sandbox');
 }
 
-function ingressSandbox(context: RoutingContext, flow: Flow, transit: Transit, path: Path): StepResult {
+function ingressSandbox(fabric: Fabric, flow: Flow, transit: Transit, path: Path): StepResult {
   path.mesh = true;
-  const node = context.node(path.machine);
+  const node = fabric.node(path.machine);
   const { ingress } = node;
   const { src } = path.packet;
   // The sandbox would send its replies into the overlay. The host's own packets are masqueraded, so they are spared.
   if (ingress && isWithin(src, ingress.subnet) && !node.isOwnAddress(src)) {
     const { name: network, subnet } = ingress;
     const detail: DropDetail = { code: 'subnet-overlap', network, subnet, address: src, ingress: true };
-    return context.drop(flow, transit, path, 'ingress_sbox', { code: 'discarded', detail }, 'subnets overlap', detail);
+    return fabric.drop(flow, transit, path, 'ingress_sbox', { code: 'discarded', detail }, 'subnets overlap', detail);
   }
   if (flow.recorded)
-    context.hop(flow, transit, path, {
+    fabric.hop(flow, transit, path, {
       room: 'ingress_sbox',
       rule: { code: 'ingress-in' },
       back: { code: 'ingress-out' },
@@ -585,29 +488,29 @@ function ingressSandbox(context: RoutingContext, flow: Flow, transit: Transit, p
 // ---- virtual IPs
 
 /** The virtual IP is in the load balancer's sandbox on the client's own node. */
-function balancer(context: RoutingContext, flow: Flow, transit: Transit, path: Path): StepResult {
-  const node = context.node(path.machine);
+function balancer(fabric: Fabric, flow: Flow, transit: Transit, path: Path): StepResult {
+  const node = fabric.node(path.machine);
   const overlay = node.state.present.get(path.network ?? '');
   const service = byAddress(node.state, path.network ?? '', path.packet.dst);
   if (!service || !overlay) return next(path, 'bridge');
   path.service = service.service;
   if (flow.recorded)
-    context.hop(flow, transit, path, {
+    fabric.hop(flow, transit, path, {
       room: 'lb',
       rule: { code: 'vip', network: overlay.name, address: path.packet.dst, service: service.name },
       back: { code: 'lb-out', network: overlay.name },
       network: overlay.name,
     });
-  return path.packet.protocol === 'icmp' ? context.deliver(flow, transit, path, null) : next(path, 'mark');
+  return path.packet.protocol === 'icmp' ? fabric.deliver(flow, transit, path, null) : next(path, 'mark');
 }
 
-function mark(context: RoutingContext, flow: Flow, transit: Transit, path: Path): StepResult {
+function mark(fabric: Fabric, flow: Flow, transit: Transit, path: Path): StepResult {
   if (!flow.recorded) return next(path, 'ipvs');
-  const service = serviceOf(context, path);
-  if (!service) return noBackend(context, flow, transit, path);
+  const service = serviceOf(fabric, path);
+  if (!service) return noBackend(fabric, flow, transit, path);
   const { dst, dstPort, protocol } = path.packet;
   const what = path.mesh ? `PREROUTING: ${protocol} dpt:${dstPort}` : `INPUT: destination ${dst}`;
-  context.hop(flow, transit, path, {
+  fabric.hop(flow, transit, path, {
     room: 'mark',
     rule: { code: 'iptables', rule: `mangle ${what} MARK set ${service.mark} (0x${service.mark.toString(16)})` },
     mark: service.mark,
@@ -615,14 +518,14 @@ function mark(context: RoutingContext, flow: Flow, transit: Transit, path: Path)
   return next(path, 'ipvs');
 }
 
-function ipvs(context: RoutingContext, flow: Flow, transit: Transit, path: Path): StepResult {
-  const service = serviceOf(context, path);
+function ipvs(fabric: Fabric, flow: Flow, transit: Transit, path: Path): StepResult {
+  const service = serviceOf(fabric, path);
   const candidates = flow.recorded
     ? service?.destinations.map(({ endpoint, name, address, weight }) => ({ endpoint, name, address, weight }))
     : undefined;
   const chosen = service ? choose(service) : null;
-  if (chosen) context.node(path.machine).revisions.pointers++;
-  if (!service || !chosen) return noBackend(context, flow, transit, path);
+  if (chosen) fabric.node(path.machine).revisions.pointers++;
+  if (!service || !chosen) return noBackend(fabric, flow, transit, path);
   const { dst, protocol } = path.packet;
   if (flow.load !== null) flow.destinations = service.destinations;
   flow.backend = {
@@ -631,10 +534,10 @@ function ipvs(context: RoutingContext, flow: Flow, transit: Transit, path: Path)
     service: service.service,
     endpoint: chosen.endpoint,
   };
-  if (protocol === 'tcp') flow.ipvs = { choice: flow.backend, service: service.name, lastPacketAt: context.now };
+  if (protocol === 'tcp') flow.ipvs = { choice: flow.backend, service: service.name, lastPacketAt: fabric.now };
   const before = setDestination(path, chosen.address);
   if (flow.recorded)
-    context.hop(flow, transit, path, {
+    fabric.hop(flow, transit, path, {
       room: 'ipvs',
       rule: {
         code: 'ipvs',
@@ -650,25 +553,21 @@ function ipvs(context: RoutingContext, flow: Flow, transit: Transit, path: Path)
   return next(path, 'snat');
 }
 
-function noBackend(context: RoutingContext, flow: Flow, transit: Transit, path: Path): StepResult {
-  return context.refuse(flow, transit, path, 'ipvs', { code: 'no-backend' }, 'no backend', 'connection refused');
+function noBackend(fabric: Fabric, flow: Flow, transit: Transit, path: Path): StepResult {
+  return fabric.refuse(flow, transit, path, 'ipvs', { code: 'no-backend' }, 'no backend');
 }
 
-function serviceOf(context: RoutingContext, path: Path): VirtualService | null {
-  return (
-    context
-      .node(path.machine)
-      .state.balancers.get(path.network ?? '')
-      ?.get(path.service ?? '') ?? null
-  );
+function serviceOf(fabric: Fabric, { machine, network, service }: Path): VirtualService | undefined {
+  const { balancers } = fabric.node(machine).state;
+  return balancers.get(network ?? '')?.get(service ?? '');
 }
 
-function snat(context: RoutingContext, flow: Flow, transit: Transit, path: Path): StepResult {
-  const node = context.node(path.machine);
+function snat(fabric: Fabric, flow: Flow, transit: Transit, path: Path): StepResult {
+  const node = fabric.node(path.machine);
   const to = node.state.present.get(path.network ?? '')?.balancer || path.packet.src;
   const before = setSource(path, to, node.nextPort());
   if (flow.recorded)
-    context.hop(flow, transit, path, {
+    fabric.hop(flow, transit, path, {
       room: 'snat',
       rule: { code: 'nat', target: 'SNAT', from: before.src, to },
       back: { code: 'nat-undone', target: 'SNAT', from: to, to: before.src },
@@ -680,8 +579,8 @@ function snat(context: RoutingContext, flow: Flow, transit: Transit, path: Path)
 // ---- overlays
 
 /** The overlay's bridge on this machine delivers locally or forwards to the VXLAN device. */
-function bridge(context: RoutingContext, flow: Flow, transit: Transit, path: Path): StepResult {
-  const node = context.node(path.machine);
+function bridge(fabric: Fabric, flow: Flow, transit: Transit, path: Path): StepResult {
+  const node = fabric.node(path.machine);
   const { dst } = path.packet;
   const network = path.network ?? '';
   const overlay = node.state.present.get(network);
@@ -689,7 +588,7 @@ function bridge(context: RoutingContext, flow: Flow, transit: Transit, path: Pat
   if (sandbox) {
     path.container = sandbox.container;
     if (flow.recorded)
-      context.hop(flow, transit, path, {
+      fabric.hop(flow, transit, path, {
         room: 'bridge',
         rule: { code: 'bridge-local', address: dst, container: sandbox.name },
         back: { code: 'bridge-back' },
@@ -698,35 +597,35 @@ function bridge(context: RoutingContext, flow: Flow, transit: Transit, path: Pat
     return next(path, 'task');
   }
   if (overlay && (dst === overlay.balancer || dst === overlay.gateway) && path.packet.protocol === 'icmp')
-    return context.deliver(flow, transit, path, null);
+    return fabric.deliver(flow, transit, path, null);
   if (!overlay || node.tunnelTo(network, dst) === null) {
     const local = overlay ?? node.bridges.bridgeOf(network);
-    const isOutside = node.isOnLan(dst) || context.machineNamed(dst) !== null;
+    const isOutside = node.isOnLan(dst) || fabric.machineNamed(dst) !== null;
     const detail: DropDetail | undefined =
       local && isOutside
         ? { code: 'subnet-overlap', network: local.name, subnet: local.subnet, address: dst, ingress: false }
         : undefined;
-    context.hop(flow, transit, path, {
+    fabric.hop(flow, transit, path, {
       room: 'bridge',
       rule: { code: 'address-unknown', address: dst },
       result: 'dropped',
       reason: detail ? 'subnets overlap' : 'no such address',
       detail,
     });
-    return context.fail(flow, transit, ARP_TIME, 'host unreachable');
+    return fabric.fail(flow, transit, ARP_TIME, 'host unreachable');
   }
   // Without a pause, the peer is still known.
   return next(path, flow.recorded ? 'encapsulate' : 'send-tunnel');
 }
 
-function encapsulate(context: RoutingContext, flow: Flow, transit: Transit, path: Path): StepResult {
-  const node = context.node(path.machine);
+function encapsulate(fabric: Fabric, flow: Flow, transit: Transit, path: Path): StepResult {
+  const node = fabric.node(path.machine);
   const overlay = node.state.present.get(path.network ?? '')!;
   const peer = node.tunnelTo(overlay.id, path.packet.dst);
   if (peer === null) return next(path, 'bridge');
   const encapsulation = encapsulationOf(node, overlay, peer);
   const { encrypted, port } = encapsulation;
-  context.hop(flow, transit, path, {
+  fabric.hop(flow, transit, path, {
     room: 'vxlan',
     rule: { code: 'encapsulate', address: path.packet.dst, peer, port, vni: overlay.vni, esp: encrypted },
     back: { code: 'decapsulate-reply' },
@@ -750,30 +649,30 @@ function encapsulationOf(node: NodeNetwork, overlay: HostOverlay, outerDst: stri
   };
 }
 
-function sendTunnel(context: RoutingContext, flow: Flow, transit: Transit, path: Path): StepResult {
-  const node = context.node(path.machine);
+function sendTunnel(fabric: Fabric, flow: Flow, transit: Transit, path: Path): StepResult {
+  const node = fabric.node(path.machine);
   const overlay = node.state.present.get(path.network ?? '');
   const peer = overlay ? node.tunnelTo(overlay.id, path.packet.dst) : null;
-  const to = peer === null ? null : context.machineNamed(peer);
+  const to = peer === null ? null : fabric.machineNamed(peer);
   if (!overlay || peer === null || !to)
-    return context.drop(flow, transit, path, 'vxlan', { code: 'peer-gone' }, 'no such address');
+    return fabric.drop(flow, transit, path, 'vxlan', { code: 'peer-gone' }, 'no such address');
   const encapsulation = encapsulationOf(node, overlay, peer);
   const { port, vni, encrypted } = encapsulation;
   const wire: Wire = { from: path.machine, to: to.name, port, protocol: 'udp', encapsulation };
   const rule: HopRule = { code: 'tunnel', from: wire.from, to: wire.to, port, vni, encrypted: encrypted !== null };
   const back: HopRule = { code: 'tunnel', from: wire.to, to: wire.from, port, vni, encrypted: encrypted !== null };
-  context.hop(flow, transit, path, { room: 'wire', rule, back, network: overlay.name, encapsulation, wire });
+  fabric.hop(flow, transit, path, { room: 'wire', rule, back, network: overlay.name, encapsulation, wire });
   path.machine = to.name;
   path.stage = 'decapsulate';
-  return context.transmit(flow, transit, wire);
+  return fabric.wires.transmit(flow, transit, wire);
 }
 
-function decapsulate(context: RoutingContext, flow: Flow, transit: Transit, path: Path): StepResult {
-  const node = context.node(path.machine);
+function decapsulate(fabric: Fabric, flow: Flow, transit: Transit, path: Path): StepResult {
+  const node = fabric.node(path.machine);
   const overlay = node.state.present.get(path.network ?? '');
-  if (!overlay) return context.drop(flow, transit, path, 'vxlan', { code: 'network-absent' }, 'network not here');
+  if (!overlay) return fabric.drop(flow, transit, path, 'vxlan', { code: 'network-absent' }, 'network not here');
   if (flow.recorded)
-    context.hop(flow, transit, path, {
+    fabric.hop(flow, transit, path, {
       room: 'vxlan',
       rule: { code: 'decapsulate', vni: overlay.vni, network: overlay.name },
       back: { code: 'encapsulate-reply', vni: overlay.vni },
@@ -787,19 +686,19 @@ function decapsulate(context: RoutingContext, flow: Flow, transit: Transit, path
     return next(path, 'task');
   }
   if (sandbox || path.packet.protocol === 'icmp') return next(path, 'bridge');
-  return context.drop(flow, transit, path, 'bridge', { code: 'address-gone', address: dst }, 'no such address');
+  return fabric.drop(flow, transit, path, 'bridge', { code: 'address-gone', address: dst }, 'no such address');
 }
 
 // ---- the task
 
 /** In the task's namespace, routing mesh traffic is redirected to the target port. */
-function task(context: RoutingContext, flow: Flow, transit: Transit, path: Path): StepResult {
-  const sandbox = context.node(path.machine).state.sandboxes.get(path.container ?? '');
-  if (!sandbox) return context.drop(flow, transit, path, 'task', { code: 'container-gone' }, 'no such address');
+function task(fabric: Fabric, flow: Flow, transit: Transit, path: Path): StepResult {
+  const sandbox = fabric.node(path.machine).state.sandboxes.get(path.container ?? '');
+  if (!sandbox) return fabric.drop(flow, transit, path, 'task', { code: 'container-gone' }, 'no such address');
   const { dst, dstPort, protocol } = path.packet;
   if (!path.mesh) {
     if (flow.recorded)
-      context.hop(flow, transit, path, {
+      fabric.hop(flow, transit, path, {
         room: 'task',
         rule: { code: 'container-in', container: sandbox.name },
         back: { code: 'container-out', container: sandbox.name },
@@ -811,11 +710,11 @@ function task(context: RoutingContext, flow: Flow, transit: Transit, path: Path)
   if (!port) {
     flow.refusal = { is: 'old-task' };
     const rule = { code: 'no-ingress-port', container: sandbox.name, port: dstPort } as const;
-    return context.refuse(flow, transit, path, 'task', rule, 'connection refused', 'connection refused');
+    return fabric.refuse(flow, transit, path, 'task', rule, 'connection refused');
   }
   const before = setDestination(path, dst, port.target);
   if (flow.recorded)
-    context.hop(flow, transit, path, {
+    fabric.hop(flow, transit, path, {
       room: 'task',
       rule: { code: 'nat', target: 'REDIRECT', from: String(dstPort), to: String(port.target) },
       back: { code: 'nat-undone', target: 'REDIRECT', from: String(port.target), to: String(dstPort) },
@@ -829,30 +728,30 @@ function refsOf({ container, task }: Sandbox): Pick<Hop, 'container' | 'task'> {
   return task === null ? { container } : { container, task };
 }
 
-function app(context: RoutingContext, flow: Flow, transit: Transit, path: Path): StepResult {
-  const sandbox = context.node(path.machine).state.sandboxes.get(path.container ?? '');
-  if (!sandbox) return context.drop(flow, transit, path, 'app', { code: 'container-gone' }, 'no such address');
+function app(fabric: Fabric, flow: Flow, transit: Transit, path: Path): StepResult {
+  const sandbox = fabric.node(path.machine).state.sandboxes.get(path.container ?? '');
+  if (!sandbox) return fabric.drop(flow, transit, path, 'app', { code: 'container-gone' }, 'no such address');
   const { dstPort, protocol, dst } = path.packet;
-  if (protocol === 'icmp') return context.deliver(flow, transit, path, sandbox);
-  const server = listenerIn(context, path, sandbox);
+  if (protocol === 'icmp') return fabric.deliver(flow, transit, path, sandbox);
+  const server = listenerIn(fabric, path, sandbox);
   if (!server) {
-    flow.refusal = context.refusalBy(path.machine, sandbox.container, dstPort, protocol);
+    flow.refusal = fabric.refusalBy(path.machine, sandbox.container, dstPort, protocol);
     const rule = { code: 'not-listening', address: endText(protocol, dst, dstPort) } as const;
-    return context.refuse(flow, transit, path, 'app', rule, 'connection refused', 'connection refused');
+    return fabric.refuse(flow, transit, path, 'app', rule, 'connection refused');
   }
-  if (context.isPaused(path.machine, server.container))
-    return context.drop(flow, transit, path, 'app', { code: 'paused', container: server.name }, 'does not answer');
-  if (!context.admits(flow, path.machine, server.container)) {
+  if (fabric.isPaused(path.machine, server.container))
+    return fabric.drop(flow, transit, path, 'app', { code: 'paused', container: server.name }, 'does not answer');
+  if (!fabric.admits(flow, path.machine, server.container)) {
     const rule = { code: 'queue-full', container: server.name } as const;
-    return context.drop(flow, transit, path, 'app', rule, 'overloaded', { code: 'queue-full' });
+    return fabric.drop(flow, transit, path, 'app', rule, 'overloaded', { code: 'queue-full' });
   }
-  return context.deliver(flow, transit, path, server);
+  return fabric.deliver(flow, transit, path, server);
 }
 
 /** Returns the namespace under the name of the container that listens on the packet's port, or null if none does. */
-function listenerIn(context: RoutingContext, { machine, packet }: Path, sandbox: Sandbox): Sandbox | null {
+function listenerIn(fabric: Fabric, { machine, packet }: Path, sandbox: Sandbox): Sandbox | null {
   const listens = ({ container }: { container: string }): boolean =>
-    context.isListening(machine, container, packet.dstPort, packet.protocol, packet.dst);
+    fabric.isListening(machine, container, packet.dstPort, packet.protocol, packet.dst);
   if (listens(sandbox)) return sandbox;
   const guest = sandbox.guests?.find(listens);
   return guest ? { ...sandbox, ...guest, task: null, service: null } : null;

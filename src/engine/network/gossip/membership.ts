@@ -6,6 +6,8 @@
  *
  * Simplified: there is no awareness score, so an unhealthy node does not slow its probes.
  */
+
+import { cached } from '../../../lib/cached.ts';
 import type { EventId, Micros } from '../../../protocol/events.ts';
 import type { Random } from '../../kernel/random.ts';
 import { type BroadcastQueue, emptyQueue, queueBroadcast, takeBroadcasts } from './broadcasts.ts';
@@ -49,13 +51,10 @@ const firstRecords = new WeakMap<AliveMessage, Member>();
 const recordsAfter = new WeakMap<NetworkMessage, { before: Member; after: Member }>();
 
 function firstRecord(alive: AliveMessage): Member {
-  let record = firstRecords.get(alive);
-  if (!record) {
+  return cached(firstRecords, alive, (): Member => {
     const { name, machine, address, incarnation } = alive;
-    record = { name, machine, address, incarnation, state: 'alive', position: -1, alive, networks: [] };
-    firstRecords.set(alive, record);
-  }
-  return record;
+    return { name, machine, address, incarnation, state: 'alive', position: -1, alive, networks: [] };
+  });
 }
 
 function recordAfter(before: Member, message: NetworkMessage): Member {
@@ -134,22 +133,16 @@ export class Membership {
 
   /** Returns the members believed present, excluding this node. Their network lists may be out of date. */
   peers(): readonly Member[] {
-    if (this.peerList) return this.peerList;
-    const peers: Member[] = [];
-    for (const member of allMembers(this.state.members))
-      if (member.name !== this.state.name && isPresent(member)) peers.push(member);
-    this.peerList = peers;
-    return peers;
+    const { members, name } = this.state;
+    this.peerList ??= allMembers(members).filter((member) => member.name !== name && isPresent(member));
+    return this.peerList;
   }
 
   /** Returns the peers that are in a network. */
   peersOf(network: string): readonly Member[] {
-    let peers = this.peerLists.get(network);
-    if (!peers) {
-      peers = this.peers().filter(({ name }) => isInNetwork(this.member(name)!, network) === true);
-      this.peerLists.set(network, peers);
-    }
-    return peers;
+    return cached(this.peerLists, network, () =>
+      this.peers().filter(({ name }) => isInNetwork(this.member(name)!, network) === true),
+    );
   }
 
   /** The number of peers, in one network or in all. */

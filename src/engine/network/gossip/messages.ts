@@ -4,6 +4,7 @@
  * Payloads are immutable and shared between machines.
  */
 import type { EventId, Micros } from '../../../protocol/events.ts';
+import type { PublishedPort } from '../../../protocol/network-view.ts';
 import type { Keyed, KeyedList } from './keyed-list.ts';
 
 /** `endpoint_table`: one endpoint of a service's task, or of a container with a name. Key: endpoint id. */
@@ -15,11 +16,7 @@ export interface EndpointRecord {
   /** Empty with dnsrr. */
   readonly virtualIp: string;
   readonly endpointIp: string;
-  readonly ingressPorts: readonly {
-    readonly protocol: 'tcp' | 'udp' | 'sctp';
-    readonly target: number;
-    readonly published: number;
-  }[];
+  readonly ingressPorts: readonly PublishedPort[];
   readonly aliases: readonly string[];
   readonly taskAliases: readonly string[];
   readonly serviceDisabled: boolean;

@@ -90,14 +90,8 @@ function syncAll(db: NetworkDb): void {
 
 export function bulkSync(db: NetworkDb, peers: readonly Member[], networks: readonly string[]): void {
   if (networks.length === 0) return;
-  for (const peer of peers)
-    send(
-      db,
-      peer.machine,
-      'gossip.bulk-sync',
-      { from: db.name, answer: false, networks: contents(db, networks) },
-      'tcp',
-    );
+  for (const { machine } of peers)
+    send(db, machine, 'gossip.bulk-sync', { from: db.name, answer: false, networks: contents(db, networks) }, 'tcp');
 }
 
 function contents(db: NetworkDb, networks: readonly string[]): GossipMessages['gossip.bulk-sync']['networks'] {

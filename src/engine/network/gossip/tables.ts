@@ -5,6 +5,8 @@
  * Rows are immutable and shared between nodes. A running digest shows whether two nodes hold the same rows. The nodes of
  * a prebuilt scenario also share the table that they start with, and store only their differences from it.
  */
+
+import { groupBy } from '../../../lib/group-by.ts';
 import { withoutPrefix } from '../../../lib/subnets.ts';
 import type { EventId, Micros } from '../../../protocol/events.ts';
 import { type BroadcastQueue, emptyQueue, queueBroadcast, takeBroadcasts } from './broadcasts.ts';
@@ -44,15 +46,13 @@ export function emptyTable(network: string, shared: SharedRows | null = null): N
 }
 
 export function sharedRowsOf(rows: readonly TableEntry[]): SharedRows {
-  const byOwner = new Map<string, TableEntry[]>();
   const peers = new Map<string, PeerEntry>();
   let digest = 0;
   for (const row of rows) {
-    if (!byOwner.get(row.node)?.push(row)) byOwner.set(row.node, [row]);
     if (row.table === 'overlay_peer_table') peers.set(withoutPrefix(row.value.endpointIp), row);
     digest = (digest + fingerprint(row)) >>> 0;
   }
-  return { byId: new Map(rows.map((row) => [row.id, row])), byOwner, peers, digest };
+  return { byId: new Map(rows.map((row) => [row.id, row])), byOwner: groupBy(rows, ({ node }) => node), peers, digest };
 }
 
 export function entryOf(table: TableContents, id: string): TableEntry | undefined {
