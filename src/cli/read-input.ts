@@ -1,5 +1,6 @@
 /** Reads a command's input from a file or from standard input. */
 import { type ParseResult, parsed, unparsable } from '../lib/go-template/parse-result.ts';
+import { readAll } from '../shell/os/line-reader.ts';
 import { resolvePath } from '../shell/os/paths.ts';
 import type { Process } from '../shell/process.ts';
 
@@ -12,12 +13,7 @@ export function readTextFile(process: Process, file: string): ParseResult<string
   return text === null ? unparsable(`open ${file}: no such file or directory`) : parsed(text);
 }
 
-/** Reads all of standard input. */
-export async function readToEnd(process: Process): Promise<string> {
-  let text = '';
-  for (;;) {
-    const piece = await process.stdin.read(process.signal);
-    if (piece === null) return text;
-    text += piece;
-  }
+/** Reads a file, or all of standard input for `-`. */
+export async function readInput(process: Process, file: string): Promise<ParseResult<string>> {
+  return file === '-' ? parsed(await readAll(process.stdin, process.signal)) : readTextFile(process, file);
 }

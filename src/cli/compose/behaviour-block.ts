@@ -11,7 +11,7 @@ import { PROBLEM_IDS } from '../../protocol/stack-problems.ts';
 import { closed, listOf, type } from './schema-builders.ts';
 import { SourcePositions } from './source-positions.ts';
 import type { Rule } from './validate.ts';
-import { goText, isMapping, isNonStringKeyMapping, type Mapping, type Value } from './value.ts';
+import { goText, isMapping, isNonStringKeyMapping, type Mapping, mappingAt, type Value, valueAt } from './value.ts';
 
 export const BEHAVIOUR_KEY = 'x-swarmscope';
 
@@ -34,8 +34,7 @@ export const blockRule: Rule = closed(
 
 /** Returns the container labels for the validated block among a service's `x-` fields. */
 export function blockLabels(extras: Mapping): Record<string, string> {
-  const block = extras.get(BEHAVIOUR_KEY);
-  const settings = [...(isMapping(block) ? block : [])].filter(([key]) => key !== 'visits');
+  const settings = [...mappingAt(extras, BEHAVIOUR_KEY)].filter(([key]) => key !== 'visits');
   return Object.fromEntries(settings.map(([key, value]) => [LABEL_PREFIX + key, textOf(value)]));
 }
 
@@ -47,7 +46,7 @@ export function visitLabels(extras: Mapping): Record<string, string> {
 
 /** Returns the visits of a validated block, or null if it has none. */
 function visitsIn(block: Value | undefined): Visit[] | null {
-  return jsonOf((isMapping(block) && block.get('visits')) || null) as Visit[] | null;
+  return jsonOf(valueAt(block, 'visits') || null) as Visit[] | null;
 }
 
 /**
@@ -55,8 +54,7 @@ function visitsIn(block: Value | undefined): Visit[] | null {
  * Visits have no names to search for, so with the file's `text`, an error in one names its line.
  */
 export function validateBlocks(file: Mapping, warn: (message: string) => void, text?: string): string | null {
-  const section = file.get('services');
-  const services = [...(isMapping(section) ? section : [])].flatMap(([name, service]) =>
+  const services = [...mappingAt(file, 'services')].flatMap(([name, service]) =>
     isMapping(service) && service.has(BEHAVIOUR_KEY) ? [{ name, block: service.get(BEHAVIOUR_KEY)! }] : [],
   );
   warnOfNearMisses(file, services.length > 0, warn);
@@ -108,8 +106,7 @@ function warnOfNearMisses(file: Mapping, hasBlocks: boolean, warn: (message: str
       else if (key !== BEHAVIOUR_KEY) warn(`${path}.${key} is ignored: did you mean "${BEHAVIOUR_KEY}"?`);
     }
   };
-  const section = file.get('services');
-  for (const [name, service] of isMapping(section) ? section : [])
+  for (const [name, service] of mappingAt(file, 'services'))
     if (isMapping(service)) visit(service, `services.${name}`, true);
   // In a file that has blocks, a similar field at the top level is probably their anchor.
   for (const key of hasBlocks ? [] : file.keys())
@@ -119,7 +116,7 @@ function warnOfNearMisses(file: Mapping, hasBlocks: boolean, warn: (message: str
 
 /** Returns the entries of `accept` as texts to compare, because a block that is used through an anchor is a copy. */
 function acceptedIn(block: Value | undefined): string[] {
-  const accept = isMapping(block) ? block.get('accept') : undefined;
+  const accept = valueAt(block, 'accept');
   if (accept === undefined) return [];
   return isMapping(accept) ? [...accept].map(textOf) : [textOf(accept)];
 }

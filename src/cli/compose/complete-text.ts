@@ -4,7 +4,7 @@
  */
 import type { EditorCompletion, EditorOption } from '../../protocol/editor.ts';
 import { newestVersion, rulesFor } from './schema.ts';
-import type { Rule, TypeName } from './validate.ts';
+import { type Rule, type TypeName, typeWord } from './validate.ts';
 
 /** Returns the completions at offset `at`, or null if there are none. */
 export function completeText(text: string, at: number): EditorCompletion | null {
@@ -14,11 +14,9 @@ export function completeText(text: string, at: number): EditorCompletion | null 
   const key = /^(\s*)((?:- +)*)([\w.-]*)$/.exec(before);
   if (key) {
     const typed = key[3]!;
-    const path = pathAt(text, lineStart, key[1]!.length + key[2]!.length, key[2] !== '');
-    return found(at - typed.length, [
-      ...itemOptions(path, file, key[2] !== ''),
-      ...keyOptions(text, path, lineStart, key[1]!.length + key[2]!.length),
-    ]);
+    const [column, isItem] = [before.length - typed.length, key[2] !== ''];
+    const path = pathAt(text, lineStart, column, isItem);
+    return found(at - typed.length, [...itemOptions(path, file, isItem), ...keyOptions(text, path, lineStart, column)]);
   }
   const value = /^(\s*)((?:- +)*)([\w.-]+): +(?:\[(?:[^\]]*, *)?)?["']?([\w.-]*)$/.exec(before);
   if (!value) return null;
@@ -58,9 +56,7 @@ function pathAt(text: string, lineStart: number, column: number, inItem: boolean
   const path: string[] = [];
   let limit = column;
   const above = text.slice(0, lineStart).split('\n').slice(0, -1).reverse();
-  const own = readLine(
-    `${text.slice(lineStart, text.indexOf('\n', lineStart) < 0 ? undefined : text.indexOf('\n', lineStart))} `,
-  );
+  const own = readLine(`${text.slice(lineStart).split('\n', 1)[0]} `);
   if (inItem) {
     path.unshift(ITEM);
     limit = own?.dashes[0] ?? limit;
@@ -156,8 +152,7 @@ function typesOf(rule: Rule): Set<TypeName> {
 function kindOf(rule: Rule): string {
   const types = [...typesOf(rule)].filter((type) => type !== 'null');
   if (rule.format === 'duration') return 'duration';
-  const names = types.map((type) => (type === 'object' ? 'mapping' : type === 'array' ? 'list' : type));
-  return names.join(' or ');
+  return types.map(typeWord).join(' or ');
 }
 
 function insertionOf(label: string, rule: Rule, indent: string): string {

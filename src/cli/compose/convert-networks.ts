@@ -3,7 +3,8 @@
  * Source: `cli: cli/compose/convert/compose.go` (`Networks`).
  */
 import type { NetworkCreateRequest } from '../../docker/engine-api.ts';
-import { recordOf, scoped, stackLabels } from './namespace.ts';
+import { sortedRecord } from '../opts/key-value.ts';
+import { scoped, stackLabels } from './namespace.ts';
 import type { NetworkConfig, StackFile } from './stack-file.ts';
 
 /** The request body. `stack deploy` omits more fields than `network create` does. */
@@ -47,7 +48,7 @@ function networkRequest(stack: string, name: string, network: NetworkConfig | un
     Ingress: false,
     ConfigOnly: false,
     ConfigFrom: null,
-    Options: network?.driver_opts ? recordOf(network.driver_opts) : null,
+    Options: network?.driver_opts ? sortedRecord(network.driver_opts) : null,
     Labels: stackLabels(stack, network?.labels ?? null),
   };
 }

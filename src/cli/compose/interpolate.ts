@@ -5,7 +5,7 @@
  */
 
 import { parseFloat64, quote } from '../../lib/go-template/go-strconv.ts';
-import { type ParseResult, parsed, unparsable } from '../flags/flag.ts';
+import { ParseError, type ParseResult, parsed, unparsable } from '../../lib/go-template/parse-result.ts';
 import { parseDecimalInt } from '../opts/go-number.ts';
 import { type Lookup, substitute } from './substitute.ts';
 import { isMapping, type Mapping, type Value } from './value.ts';
@@ -64,46 +64,25 @@ const ofStacks: Interpolation = {
     `invalid interpolation format for ${path}: ${quote(message)}; you may need to escape any $ with another $`,
 };
 
-/** Returns the interpolated file. An error names the path of the first value that fails. */
-export function interpolate(config: Mapping, lookup: Lookup, way: Interpolation = ofStacks): ParseResult<Mapping> {
-  const result = new Map<string, Value>();
-  for (const [key, value] of config) {
-    const filled = interpolateValue(value, key, lookup, way);
-    if (!filled.ok) return filled;
-    result.set(key, filled.value);
-  }
-  return parsed(result);
+/** Returns the interpolated file. Throws a `ParseError` that names the path of the first value that fails. */
+export function interpolate(config: Mapping, lookup: Lookup, way: Interpolation = ofStacks): Mapping {
+  const fillMapping = (mapping: Mapping, prefix: string): Mapping =>
+    new Map([...mapping].map(([key, value]) => [key, fill(value, prefix + key)]));
+  const fill = (value: Value, path: string): Value => {
+    if (typeof value === 'string') return interpolateText(value, path, lookup, way);
+    if (Array.isArray(value)) return value.map((item) => fill(item, `${path}.[]`));
+    return isMapping(value) ? fillMapping(value, `${path}.`) : value;
+  };
+  return fillMapping(config, '');
 }
 
-function interpolateValue(value: Value, path: string, lookup: Lookup, way: Interpolation): ParseResult<Value> {
-  if (typeof value === 'string') return interpolateText(value, path, lookup, way);
-  if (Array.isArray(value)) {
-    const items: Value[] = [];
-    for (const item of value) {
-      const filled = interpolateValue(item, `${path}.[]`, lookup, way);
-      if (!filled.ok) return filled;
-      items.push(filled.value);
-    }
-    return parsed(items);
-  }
-  if (!isMapping(value)) return parsed(value);
-  const entries = new Map<string, Value>();
-  for (const [key, item] of value) {
-    const filled = interpolateValue(item, `${path}.${key}`, lookup, way);
-    if (!filled.ok) return filled;
-    entries.set(key, filled.value);
-  }
-  return parsed(entries);
-}
-
-function interpolateText(text: string, path: string, lookup: Lookup, way: Interpolation): ParseResult<Value> {
+function interpolateText(text: string, path: string, lookup: Lookup, way: Interpolation): Value {
   const filled = way.substitute(text, lookup);
-  if (!filled.ok) return unparsable(way.diagnostic(path, filled.message));
+  if (!filled.ok) throw new ParseError(way.diagnostic(path, filled.message));
   const cast = way.castsAll || filled.value !== text ? castFor(path, way) : undefined;
-  if (!cast) return filled;
-  const value = cast(filled.value);
-  if (value.ok) return value;
-  return unparsable(`error while interpolating ${path}: failed to cast to expected type: ${value.message}`);
+  const result = cast ? cast(filled.value) : filled;
+  if (result.ok) return result.value;
+  throw new ParseError(`error while interpolating ${path}: failed to cast to expected type: ${result.message}`);
 }
 
 function castFor(path: string, way: Interpolation): Cast | undefined {

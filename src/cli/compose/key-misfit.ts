@@ -4,7 +4,7 @@ import { suggestSpellings } from '../../lib/spelling-suggestions.ts';
 import type { Misfit } from '../../protocol/command-report.ts';
 import { newestVersion, rulesFor } from './schema.ts';
 import type { Rule } from './validate.ts';
-import { isMapping, type Mapping, type Value } from './value.ts';
+import { type Mapping, valueAt } from './value.ts';
 
 /** Returns null if the loader's error is not about an unknown key or version. */
 export function keyMisfit(message: string, configs: readonly Mapping[]): Misfit | null {
@@ -21,7 +21,7 @@ export function keyMisfit(message: string, configs: readonly Mapping[]): Misfit 
   const [, owner = ''] = path;
   if (path.length === 2 && Object.hasOwn(root.properties ?? {}, owner))
     return { is: 'misplaced-key', word, form: `${owner}.${word}` };
-  const isService = configs.some((config) => valueAt(config, [...path, word, 'image']) !== undefined);
+  const isService = configs.some((config) => valueAt(config, ...path, word, 'image') !== undefined);
   if (isService) return { is: 'misplaced-key', word, form: `services.${word}` };
   const [meant] = suggestSpellings(word, keys);
   if (meant) return { is: 'key', word, form: meant, isSimilar: true };
@@ -33,9 +33,6 @@ export function keyMisfit(message: string, configs: readonly Mapping[]): Misfit 
 const NEWEST = `version: "${newestVersion}"`;
 const MAX_CHOICES = 10;
 const ANY_NAME = 'NAME';
-
-const valueAt = (config: Mapping, path: readonly string[]): Value | undefined =>
-  path.reduce<Value | undefined>((value, key) => (isMapping(value) ? value.get(key) : undefined), config);
 
 function rulesUnder({ properties = {}, patterns = [], items }: Rule, key: string): Rule[] {
   const rule = Object.hasOwn(properties, key)

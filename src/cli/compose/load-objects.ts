@@ -2,129 +2,79 @@
  * Loads networks, volumes, secrets and configs, resolving external names and file paths.
  * Source: `cli: cli/compose/loader/loader.go` (`LoadNetworks` and the following).
  */
-import { type ParseResult, parsed, unparsable } from '../flags/flag.ts';
+
+import { orThrow, ParseError } from '../../lib/go-template/parse-result.ts';
+import { sortedEntries } from '../../lib/sorted-by.ts';
 import { extrasOf, type LoadContext } from './load-context.ts';
 import { absolutePath } from './paths.ts';
-import { decode } from './shape.ts';
+import { decode, type Shape } from './shape.ts';
 import {
   type FileObjectConfig,
   fileObjectsShape,
   type NetworkConfig,
   networksShape,
+  type StackFile,
   type VolumeConfig,
   volumesShape,
 } from './stack-file.ts';
-import { isMapping, type Mapping } from './value.ts';
+import { type Mapping, mappingAt } from './value.ts';
 
-export function loadNetworks(
-  source: Mapping,
-  version: string,
-  context: LoadContext,
-): ParseResult<ReadonlyMap<string, NetworkConfig>> {
-  const networks = decode(networksShape, source);
-  if (!networks.ok) return networks;
-  return mapObjects(networks.value, (name, network) => {
-    if (!network.external.external) return parsed(network);
-    const named = nameExternal('network', name, network, isAtLeast(version, 5), context);
-    return named.ok ? parsed({ ...named.value, extras: extrasIn(source, name) }) : named;
-  });
+type ObjectKind = 'network' | 'volume' | 'secret' | 'config';
+
+/** Loads the sections in Docker's order. Throws `ParseError`. */
+export function loadObjects(config: Mapping, version: string, context: LoadContext): Pick<StackFile, `${ObjectKind}s`> {
+  /** Loads the objects in name order (Docker's order is random). */
+  function section<T extends NetworkConfig | VolumeConfig | FileObjectConfig>(
+    kind: ObjectKind,
+    shape: Shape<ReadonlyMap<string, T>>,
+    load: (key: string, object: T) => T = (_, object) => object,
+  ): ReadonlyMap<string, T> {
+    const source = mappingAt(config, `${kind}s`);
+    const objects = sortedEntries(orThrow(decode(shape, source))).map(([key, decoded]): [string, T] => {
+      const object = load(key, decoded);
+      const isExternal = object.external.external;
+      const named = isExternal ? nameExternal(kind, key, object, version, context) : object;
+      const keepsExtras = isExternal || kind === 'secret' || kind === 'config';
+      return [key, keepsExtras ? { ...named, extras: extrasOf(mappingAt(source, key)) } : named];
+    });
+    return new Map(objects);
+  }
+  return {
+    networks: section('network', networksShape),
+    volumes: section('volume', volumesShape, checkVolume),
+    secrets: section('secret', fileObjectsShape, (key, secret) => resolveFile('secret', key, secret, context)),
+    configs: section('config', fileObjectsShape, (key, object) => resolveFile('config', key, object, context)),
+  };
 }
 
-export function loadVolumes(
-  source: Mapping,
-  version: string,
-  context: LoadContext,
-): ParseResult<ReadonlyMap<string, VolumeConfig>> {
-  const volumes = decode(volumesShape, source);
-  if (!volumes.ok) return volumes;
-  return mapObjects(volumes.value, (name, volume) => {
-    if (!volume.external.external) return parsed(volume);
-    const conflict =
-      volume.driver !== ''
-        ? 'driver'
-        : volume.driver_opts?.size
-          ? 'driver_opts'
-          : volume.labels?.size
-            ? 'labels'
-            : null;
-    if (conflict !== null) {
-      return unparsable(`conflicting parameters "external" and "${conflict}" specified for volume "${name}"`);
-    }
-    const named = nameExternal('volume', name, volume, isAtLeast(version, 4), context);
-    return named.ok ? parsed({ ...named.value, extras: extrasIn(source, name) }) : named;
-  });
+function checkVolume(key: string, volume: VolumeConfig): VolumeConfig {
+  const { external, driver, driver_opts: options, labels } = volume;
+  const conflict = driver !== '' ? 'driver' : options?.size ? 'driver_opts' : labels?.size ? 'labels' : null;
+  if (!external.external || conflict === null) return volume;
+  throw new ParseError(`conflicting parameters "external" and "${conflict}" specified for volume "${key}"`);
 }
 
-/** Secrets or configs. */
-export function loadFileObjects(
-  kind: 'secret' | 'config',
-  source: Mapping,
-  version: string,
-  context: LoadContext,
-): ParseResult<ReadonlyMap<string, FileObjectConfig>> {
-  const objects = decode(fileObjectsShape, source);
-  if (!objects.ok) return objects;
-  return mapObjects(objects.value, (name, object) => {
-    const loaded = loadFileObject(kind, name, object, version, context);
-    return loaded.ok ? parsed({ ...loaded.value, extras: extrasIn(source, name) }) : loaded;
-  });
-}
-
-function loadFileObject(
-  kind: 'secret' | 'config',
-  name: string,
-  object: FileObjectConfig,
-  version: string,
-  context: LoadContext,
-): ParseResult<FileObjectConfig> {
-  if (object.external.external) return nameExternal(kind, name, object, isAtLeast(version, 5), context);
-  if (object.driver === '') return parsed({ ...object, file: absolutePath(context.workingDirectory, object.file) });
-  if (object.file === '') return parsed(object);
-  return unparsable(`${kind} ${name}: ${kind}.driver and ${kind}.file conflict; only use ${kind}.driver`);
-}
-
-interface External {
-  name: string;
-  external: NetworkConfig['external'];
+function resolveFile(kind: ObjectKind, key: string, object: FileObjectConfig, context: LoadContext): FileObjectConfig {
+  if (object.external.external) return object;
+  if (object.driver === '') return { ...object, file: absolutePath(context.workingDirectory, object.file) };
+  if (object.file === '') return object;
+  throw new ParseError(`${kind} ${key}: ${kind}.driver and ${kind}.file conflict; only use ${kind}.driver`);
 }
 
 /** An external object is named after its key unless it has a `name` (or the deprecated `external.name`). */
-function nameExternal<T extends External>(
-  kind: string,
+function nameExternal<T extends Pick<NetworkConfig, 'name' | 'external'>>(
+  kind: ObjectKind,
   key: string,
   object: T,
-  warns: boolean,
+  version: string,
   context: LoadContext,
-): ParseResult<T> {
+): T {
   const { external, name } = object;
-  if (external.name === '') return parsed({ ...object, name: name || key });
-  if (name !== '') {
-    return unparsable(`${kind} ${key}: ${kind}.external.name and ${kind}.name conflict; only use ${kind}.name`);
-  }
-  if (warns) context.warn(`${kind} ${key}: ${kind}.external.name is deprecated in favor of ${kind}.name`);
-  return parsed({ ...object, name: external.name, external: { ...external, name: '' } });
-}
-
-/** Maps the objects in name order (Docker's order is random). */
-function mapObjects<T>(
-  objects: ReadonlyMap<string, T> | null,
-  load: (name: string, object: T) => ParseResult<T>,
-): ParseResult<ReadonlyMap<string, T>> {
-  const loaded = new Map<string, T>();
-  for (const name of [...(objects?.keys() ?? [])].sort()) {
-    const object = load(name, objects!.get(name)!);
-    if (!object.ok) return object;
-    loaded.set(name, object.value);
-  }
-  return parsed(loaded);
-}
-
-function extrasIn(source: Mapping, name: string): Mapping {
-  const definition = source.get(name);
-  return isMapping(definition) ? extrasOf(definition) : new Map();
-}
-
-/** Returns true for version 3.`minor` or newer. */
-function isAtLeast(version: string, minor: number): boolean {
-  return Number(version.split('.')[1] ?? '0') >= minor;
+  if (external.name === '') return { ...object, name: name || key };
+  if (name !== '')
+    throw new ParseError(`${kind} ${key}: ${kind}.external.name and ${kind}.name conflict; only use ${kind}.name`);
+  // Volumes have `name` from version 3.4 on, and the others from 3.5.
+  const hasName = Number(version.split('.')[1]) >= (kind === 'volume' ? 4 : 5);
+  if (hasName) context.warn(`${kind} ${key}: ${kind}.external.name is deprecated in favor of ${kind}.name`);
+  return { ...object, name: external.name, external: { ...external, name: '' } };
 }

@@ -1,10 +1,12 @@
 /** Special merge rules for some properties of stack files. Source: `cli: cli/compose/loader/merge.go`. */
+
+import { sortedBy } from '../../lib/sorted-by.ts';
 import type { Shape } from './shape.ts';
 
 /** Items with the same key replace each other; the result is sorted by the key. */
 export function mergeByKey<T>(first: T[], second: T[] | null, keyOf: (item: T) => string | number): T[] {
   const items = new Map([...first, ...(second ?? [])].map((item) => [keyOf(item), item]));
-  return [...items].sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0)).map(([, item]) => item);
+  return sortedBy(items.values(), keyOf);
 }
 
 /** Merges a pointer to a number, where zero also overrides the earlier value. */

@@ -3,21 +3,21 @@
  * Source: `cli: cli/compose/loader/volume.go, windows_path.go`.
  */
 import { type ParseResult, parsed, unparsable } from '../flags/flag.ts';
-import type { Mapping, Value } from './value.ts';
+import { type Mapping, mappingOf, type Value } from './value.ts';
 
 const propagations = new Set(['private', 'rprivate', 'shared', 'rshared', 'slave', 'rslave']);
 
 /** Converts the short syntax to the long syntax. */
 export function parseMountSpec(spec: string): ParseResult<Mapping> {
   if (spec === '') return unparsable('invalid empty volume spec');
-  if (spec.length <= 2) return parsed(mount({ target: spec, type: 'volume' }));
+  if (spec.length <= 2) return parsed(mappingOf({ target: spec, type: 'volume' }));
   const fields = splitSpec(spec);
   const problem = problemWith(fields);
   if (problem !== null) return unparsable(`invalid spec: ${spec}: ${problem}`);
   const [source, target, ...options] = fields;
-  if (target === undefined) return parsed(mount({ type: 'volume', target: source! }));
+  if (target === undefined) return parsed(mappingOf({ type: 'volume', target: source! }));
   return parsed(
-    mount({ type: isFilePath(source!) ? 'bind' : 'volume', source: source!, target, ...optionsOf(options) }),
+    mappingOf({ type: isFilePath(source!) ? 'bind' : 'volume', source: source!, target, ...optionsOf(options) }),
   );
 }
 
@@ -59,14 +59,10 @@ function optionsOf(fields: readonly string[]): Record<string, Value> {
   for (const option of fields.join(',').split(',')) {
     if (option === 'ro') options.read_only = true;
     else if (option === 'rw') options.read_only = false;
-    else if (option === 'nocopy') options.volume = mount({ nocopy: true });
-    else if (propagations.has(option)) options.bind = mount({ propagation: option });
+    else if (option === 'nocopy') options.volume = mappingOf({ nocopy: true });
+    else if (propagations.has(option)) options.bind = mappingOf({ propagation: option });
   }
   return options;
-}
-
-function mount(fields: Readonly<Record<string, Value>>): Mapping {
-  return new Map(Object.entries(fields));
 }
 
 /** Returns true for an absolute Windows path: a drive or a share, then a slash. */

@@ -28,8 +28,3 @@ export function stackLabels(
 ): Record<string, string> {
   return sortedRecord(Object.entries({ ...Object.fromEntries(labels ?? []), [namespaceLabel]: stack, ...more }));
 }
-
-/** Converts a map to a record with sorted keys. */
-export function recordOf(map: ReadonlyMap<string, string>): Record<string, string> {
-  return sortedRecord(map);
-}

@@ -9,7 +9,7 @@ import { deprecatedProperties, unsupportedProperties } from './property-notes.ts
 import type { StackSource } from './source-files.ts';
 import type { StackFile } from './stack-file.ts';
 import { type Lookup, substitute } from './substitute.ts';
-import { isMapping, type Value } from './value.ts';
+import { isMapping, type Value, valueAt } from './value.ts';
 import { type VariableUse, variableUses } from './variable-uses.ts';
 
 /** Returns the omissions by the services' names in the files. */
@@ -20,10 +20,10 @@ export function omissionsOf(source: StackSource, { services }: StackFile): Map<s
   const warned = [...unsupportedProperties(configs), ...deprecatedProperties(configs).keys()];
   return new Map(
     [...services].map(([name, { depends_on }]) => {
-      const definitions = source.files.map(({ config }) => field(field(config, 'services'), name));
-      const ports = definitions.flatMap((definition) => textsIn(field(definition, 'ports'), false));
+      const definitions = source.files.map(({ config }) => valueAt(config, 'services', name));
+      const ports = definitions.flatMap((definition) => textsIn(valueAt(definition, 'ports'), false));
       const variables = unreadVariables([...definitions, ...objectsUsedBy(definitions, source)], lookup, dotEnv);
-      const ignored = warned.filter((key) => definitions.some((definition) => field(definition, key) !== undefined));
+      const ignored = warned.filter((key) => definitions.some((definition) => valueAt(definition, key) !== undefined));
       const addresses = addressesOf(ports, lookup);
       return [name, { dependsOn: depends_on ?? [], variables, addresses, ...(ignored.length > 0 && { ignored }) }];
     }),
@@ -42,12 +42,10 @@ export function unsetVariables({ files, context: { lookup } }: StackSource): Var
 function objectsUsedBy(definitions: readonly (Value | undefined)[], { files }: StackSource): (Value | undefined)[] {
   return ['volumes', 'networks', 'secrets', 'configs'].flatMap((kind) => {
     const names = definitions.flatMap((definition) => {
-      const uses = field(definition, kind);
-      return uses !== undefined && isMapping(uses)
-        ? [...uses.keys()]
-        : textsIn(uses, true).map((text) => text.replace(/:.*/, ''));
+      const uses = valueAt(definition, kind);
+      return isMapping(uses) ? [...uses.keys()] : textsIn(uses, true).map((text) => text.replace(/:.*/, ''));
     });
-    return files.flatMap(({ config }) => names.map((name) => field(field(config, kind), name)));
+    return files.flatMap(({ config }) => names.map((name) => valueAt(config, kind, name)));
   });
 }
 
@@ -95,11 +93,8 @@ function filled(text: string, lookup: Lookup): string | null {
   return result.ok ? result.value : null;
 }
 
-const field = (value: Value | undefined, key: string): Value | undefined =>
-  value !== undefined && isMapping(value) ? value.get(key) : undefined;
-
 function textsIn(value: Value | undefined, entersMappings: boolean): string[] {
   if (typeof value === 'string') return [value];
   if (Array.isArray(value)) return value.flatMap((item) => textsIn(item, entersMappings));
-  return entersMappings && value !== undefined && isMapping(value) ? textsIn([...value.values()], true) : [];
+  return entersMappings && isMapping(value) ? textsIn([...value.values()], true) : [];
 }

@@ -2,7 +2,7 @@
  * Service properties that stacks ignore, deprecate or forbid.
  * Source: `cli: cli/compose/types/types.go` (the lists), `cli/compose/loader/loader.go` (who has them).
  */
-import { isMapping, type Mapping } from './value.ts';
+import { isMapping, type Mapping, mappingAt } from './value.ts';
 
 const unsupported: readonly string[] = [
   'build',
@@ -75,12 +75,6 @@ function described(notes: Readonly<Record<string, string>>, files: readonly Mapp
 }
 
 function usedProperties(files: readonly Mapping[]): Set<string> {
-  const names = new Set<string>();
-  for (const file of files) {
-    const services = file.get('services');
-    for (const service of isMapping(services) ? services.values() : []) {
-      for (const name of isMapping(service) ? service.keys() : []) names.add(name);
-    }
-  }
-  return names;
+  const services = files.flatMap((file) => [...mappingAt(file, 'services').values()]);
+  return new Set(services.filter(isMapping).flatMap((service) => [...service.keys()]));
 }

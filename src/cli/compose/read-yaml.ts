@@ -21,7 +21,7 @@ import {
 } from 'yaml';
 import { decodeBase64Text } from '../../lib/base64.ts';
 import { quote } from '../../lib/go-template/go-strconv.ts';
-import { type ParseResult, parsed, unparsable } from '../flags/flag.ts';
+import { ParseError, type ParseResult, parsed, tryParse, unparsable } from '../../lib/go-template/parse-result.ts';
 import { deepestNesting } from './nesting.ts';
 import { resolveScalar } from './resolve-scalar.ts';
 import { firstScannerError } from './scanner-errors.ts';
@@ -77,8 +77,7 @@ function readIndented(source: string): ParseResult<Value> {
   // A carriage return alone is a line break too.
   const text = source.replace(/\r(?!\n)/g, '\n');
   const lines = new LineCounter();
-  const control = firstControlCharacter(text);
-  if (control !== null) return unparsable(`yaml: ${control}`);
+  if (controlCharacter.test(text)) return unparsable('yaml: control characters are not allowed');
   if (deepestNesting(text) > maxDepth) return unparsable(`yaml: ${tooDeep}`);
   const document = firstDocument(text, lines);
   if (!document) return parsed(null);
@@ -93,7 +92,8 @@ function readIndented(source: string): ParseResult<Value> {
     if (errors.every(({ pos }) => lineAt(rejected.offset) <= lineAt(pos[0])))
       return unparsable(`yaml: ${scanner(lineAt(rejected.offset), rejected.problem)}`);
   if (errors.length > 0) return unparsable(`yaml: ${yamlErrorText(text, errors)}`);
-  return new Decoder(document.contents as ParsedNode | null, lines).decode();
+  const decoded = tryParse(() => new Decoder(lines).decode(document.contents as ParsedNode | null));
+  return decoded.ok ? decoded : unparsable(`yaml: ${decoded.message}`);
 }
 
 /** Parses only the first document. `lines` records where lines begin. */
@@ -122,12 +122,8 @@ function endOfWhole(node: ParsedNode | null): number {
 const maxDepth = 500;
 const tooDeep = 'exceeded max depth of 10000';
 
-/** Raised where Go's decoder gives up at once. */
-class Failure extends Error {}
-
 /** Walks the nodes of one document. */
 class Decoder {
-  readonly #contents: ParsedNode | null;
   readonly #lines: LineCounter;
   readonly #anchors = new Map<string, ParsedNode>();
   readonly #targets = new Map<Alias.Parsed, ParsedNode>();
@@ -138,30 +134,25 @@ class Decoder {
   #nodes = 0;
   #nodesOfAliases = 0;
 
-  constructor(contents: ParsedNode | null, lines: LineCounter) {
-    this.#contents = contents;
+  constructor(lines: LineCounter) {
     this.#lines = lines;
   }
 
-  decode(): ParseResult<Value> {
-    try {
-      this.#findAnchors(this.#contents);
-      const value = this.#value(this.#contents);
-      if (this.#diagnostics.length === 0) return parsed(value);
-      return unparsable(`yaml: unmarshal errors:\n${this.#diagnostics.map((line) => `  ${line}`).join('\n')}`);
-    } catch (error) {
-      if (error instanceof Failure) return unparsable(`yaml: ${error.message}`);
-      throw error;
-    }
+  /** Throws `ParseError`. Duplicate keys are collected, and any other error ends the walk at once, as in Go. */
+  decode(contents: ParsedNode | null): Value {
+    this.#findAnchors(contents);
+    const value = this.#value(contents);
+    if (this.#diagnostics.length === 0) return value;
+    throw new ParseError(`unmarshal errors:\n${this.#diagnostics.map((line) => `  ${line}`).join('\n')}`);
   }
 
   /** An alias means the last node before it with that anchor. */
   #findAnchors(node: ParsedNode | null, level = 0): void {
     if (!node) return;
-    if (level > maxDepth) throw new Failure(tooDeep);
+    if (level > maxDepth) throw new ParseError(tooDeep);
     if (isAlias(node)) {
       const target = this.#anchors.get(node.source);
-      if (!target) throw new Failure(`unknown anchor '${node.source}' referenced`);
+      if (!target) throw new ParseError(`unknown anchor '${node.source}' referenced`);
       this.#targets.set(node as Alias.Parsed, target);
       return;
     }
@@ -177,7 +168,7 @@ class Decoder {
   #value(node: ParsedNode | null): Value {
     this.#count();
     this.#level++;
-    if (this.#level > maxDepth) throw new Failure(tooDeep);
+    if (this.#level > maxDepth) throw new ParseError(tooDeep);
     const value = this.#valueHere(node);
     this.#level--;
     return value;
@@ -197,12 +188,12 @@ class Decoder {
     if (this.#open.size > 0) this.#nodesOfAliases++;
     const share = this.#nodesOfAliases / this.#nodes;
     if (this.#nodesOfAliases > 100 && this.#nodes > 1000 && share > maxAliasRatio(this.#nodes)) {
-      throw new Failure('document contains excessive aliasing');
+      throw new ParseError('document contains excessive aliasing');
     }
   }
 
   #ofAlias(alias: Alias.Parsed): Value {
-    if (this.#open.has(alias)) throw new Failure(`anchor '${alias.source}' value contains itself`);
+    if (this.#open.has(alias)) throw new ParseError(`anchor '${alias.source}' value contains itself`);
     this.#open.add(alias);
     const value = this.#value(this.#targets.get(alias)!);
     this.#open.delete(alias);
@@ -220,7 +211,7 @@ class Decoder {
   #nonStringKeyMapping(node: YAMLMap.Parsed): Value {
     for (const pair of node.items) {
       const key = this.#value(pair.key as ParsedNode | null);
-      if (Array.isArray(key) || isMapping(key)) throw new Failure(`invalid map key: ${goSyntax(key)}`);
+      if (Array.isArray(key) || isMapping(key)) throw new ParseError(`invalid map key: ${goSyntax(key)}`);
       this.#value(pair.value as ParsedNode | null);
     }
     return { kind: 'odd-mapping' };
@@ -254,14 +245,14 @@ class Decoder {
     if (source && isAlias(source)) {
       const alias = source as Alias.Parsed;
       const target = this.#targets.get(alias)!;
-      if (!isMap(target)) throw new Failure(noMapToMerge);
-      if (this.#open.has(alias)) throw new Failure(`anchor '${alias.source}' value contains itself`);
+      if (!isMap(target)) throw new ParseError(noMapToMerge);
+      if (this.#open.has(alias)) throw new ParseError(`anchor '${alias.source}' value contains itself`);
       this.#open.add(alias);
       this.#mergeOne(mapping, target, taken);
       this.#open.delete(alias);
       return;
     }
-    if (!source || !isMap(source)) throw new Failure(noMapToMerge);
+    if (!source || !isMap(source)) throw new ParseError(noMapToMerge);
     const map = source as YAMLMap.Parsed;
     if (!this.#hasDuplicateKeys(map)) this.#fill(mapping, map, taken);
   }
@@ -332,23 +323,14 @@ function scalarValue(node: Scalar): Value {
   const resolved = resolveScalar(text);
   if (resolved.tag === tag) return resolved.value;
   if (tag === '!!float' && typeof resolved.value === 'bigint') return Number(resolved.value);
-  throw new Failure(`cannot decode ${resolved.tag} \`${text}\` as a ${tag}`);
+  throw new ParseError(`cannot decode ${resolved.tag} \`${text}\` as a ${tag}`);
 }
 
 function binaryText(base64: string): string {
   const plain = base64.replace(/[\r\n]/g, '');
   if (/^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$/.test(plain)) return decodeBase64Text(plain);
-  throw new Failure('!!binary value contains invalid base64 data');
+  throw new ParseError('!!binary value contains invalid base64 data');
 }
 
 /** Docker's parser rejects non-printable characters before it checks anything else. */
-function firstControlCharacter(text: string): string | null {
-  for (const character of text) {
-    const code = character.codePointAt(0)!;
-    const isAllowed =
-      code === 0x09 || code === 0x0a || code === 0x0d || code === 0x85 || (code >= 0x20 && code <= 0x7e);
-    if (isAllowed || (code >= 0xa0 && code !== 0xfffe && code !== 0xffff)) continue;
-    return 'control characters are not allowed';
-  }
-  return null;
-}
+const controlCharacter = /[^\t\n\r\x20-\x7e\x85\xa0-\ufffd\u{10000}-\u{10ffff}]/u;

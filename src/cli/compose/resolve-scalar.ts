@@ -2,6 +2,8 @@
  * Resolves the type of a plain scalar: `3` is a number, `true` a boolean, `~` null, and `yes` and `12:30` are strings.
  * Source: `gopkg.in/yaml.v3: resolve.go` (YAML 1.2's core schema with the octal numbers and times of 1.1).
  */
+
+import { partOutOfRange } from '../opts/api-times.ts';
 import type { Timestamp, Value } from './value.ts';
 
 /** Kinds of scalars, by the short form of their tags. */
@@ -12,19 +14,16 @@ export interface Scalar {
   value: Value;
 }
 
-const fixed = new Map<string, Scalar>([
-  ...['true', 'True', 'TRUE'].map((text): [string, Scalar] => [text, { tag: '!!bool', value: true }]),
-  ...['false', 'False', 'FALSE'].map((text): [string, Scalar] => [text, { tag: '!!bool', value: false }]),
-  ...['', '~', 'null', 'Null', 'NULL'].map((text): [string, Scalar] => [text, { tag: '!!null', value: null }]),
-  ...['.nan', '.NaN', '.NAN'].map((text): [string, Scalar] => [text, { tag: '!!float', value: Number.NaN }]),
-  ...['.inf', '.Inf', '.INF', '+.inf', '+.Inf', '+.INF'].map((text): [string, Scalar] => [
-    text,
-    { tag: '!!float', value: Number.POSITIVE_INFINITY },
-  ]),
-  ...['-.inf', '-.Inf', '-.INF'].map((text): [string, Scalar] => [
-    text,
-    { tag: '!!float', value: Number.NEGATIVE_INFINITY },
-  ]),
+const spellings = (tag: ScalarTag, value: Value, texts: readonly string[]): [string, Scalar][] =>
+  texts.map((text) => [text, { tag, value }]);
+
+const fixed = new Map([
+  ...spellings('!!bool', true, ['true', 'True', 'TRUE']),
+  ...spellings('!!bool', false, ['false', 'False', 'FALSE']),
+  ...spellings('!!null', null, ['', '~', 'null', 'Null', 'NULL']),
+  ...spellings('!!float', Number.NaN, ['.nan', '.NaN', '.NAN']),
+  ...spellings('!!float', Number.POSITIVE_INFINITY, ['.inf', '.Inf', '.INF', '+.inf', '+.Inf', '+.INF']),
+  ...spellings('!!float', Number.NEGATIVE_INFINITY, ['-.inf', '-.Inf', '-.INF']),
 ]);
 
 const float = /^[-+]?(\.[0-9]+|[0-9]+(\.[0-9]*)?)([eE][-+]?[0-9]+)?$/;
@@ -80,17 +79,10 @@ function timestamp(text: string): Timestamp | null {
     match[5] ?? match[10] ?? '0',
     match[6] ?? match[11] ?? '0',
   ];
-  const isDay =
-    Number(month) >= 1 && Number(month) <= 12 && Number(day) >= 1 && Number(day) <= daysIn(Number(year), Number(month));
-  if (!isDay || Number(hour) > 23 || Number(minute) > 59 || Number(second) > 59) return null;
   const date = [year, month.padStart(2, '0'), day.padStart(2, '0')].join('-');
   const clock = [hour, minute, second].map((part) => part.padStart(2, '0')).join(':');
+  if (partOutOfRange(`${date}T${clock}`) !== null) return null;
   const fraction = (match[7] ?? match[12] ?? '').slice(0, 10).replace(/\.?0*$/, '');
   const zone = match[8] === undefined || match[8] === '+00:00' ? 'Z' : match[8];
   return { kind: 'timestamp', text: `${date}T${clock}${fraction}${zone}` };
-}
-
-function daysIn(year: number, month: number): number {
-  if (month === 2) return (year % 4 === 0 && year % 100 !== 0) || year % 400 === 0 ? 29 : 28;
-  return month === 4 || month === 6 || month === 9 || month === 11 ? 30 : 31;
 }

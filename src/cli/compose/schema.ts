@@ -47,14 +47,15 @@ function extensions(minor: number, first: number): Partial<Rule> {
  * `keyed` one, the user chooses the keys.
  */
 function file(minor: number): Rule {
+  const secret = fileObject(minor, { driver: text, driver_opts: driverOptions });
   return closed(
     {
       version: text,
       services: keyed(name, service(minor), { closed: true }),
       networks: keyed(name, network(minor)),
       volumes: keyed(name, volume(minor), { closed: true }),
-      ...since(minor, 1, { secrets: keyed(name, secret(minor), { closed: true }) }),
-      ...since(minor, 3, { configs: keyed(name, config(minor), { closed: true }) }),
+      ...since(minor, 1, { secrets: keyed(name, secret, { closed: true }) }),
+      ...since(minor, 3, { configs: keyed(name, fileObject(minor, {}), { closed: true }) }),
     },
     { ...(minor < 10 && { required: ['version'] }), ...extensions(minor, 4) },
   );
@@ -281,27 +282,15 @@ const clusterSpec = open({
   availability: text,
 });
 
-function secret(minor: number): Rule {
+/** A secret or a config. Only a secret has the `driver` properties. */
+function fileObject(minor: number, driver: Properties): Rule {
   return closed(
     {
       ...since(minor, 5, { name: text }),
       file: text,
       external,
       labels: pairs,
-      ...since(minor, 8, { driver: text, driver_opts: driverOptions, template_driver: text }),
-    },
-    extensions(minor, 7),
-  );
-}
-
-function config(minor: number): Rule {
-  return closed(
-    {
-      ...since(minor, 5, { name: text }),
-      file: text,
-      external,
-      labels: pairs,
-      ...since(minor, 8, { template_driver: text }),
+      ...since(minor, 8, { ...driver, template_driver: text }),
     },
     extensions(minor, 7),
   );

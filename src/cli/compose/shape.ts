@@ -162,6 +162,22 @@ export function mapOf<T>(
   };
 }
 
+/** A top-level section, such as `networks`. It is empty, and not null, if it is absent. */
+export function sectionOf<T>(item: Shape<T>, mergeItems?: (first: T, second: T) => T): Shape<ReadonlyMap<string, T>> {
+  const map = mapOf(item, mergeItems);
+  return {
+    ...map,
+    read: (value, path, errors) => map.read(value, path, errors) ?? new Map(),
+    zero: () => new Map(),
+    merge: (first, second) => map.merge(first, second)!,
+  };
+}
+
+/** A field that is printed even when it is empty or false. */
+export function alwaysPrinted<T>(shape: Shape<T>): Shape<T> {
+  return { ...shape, isZero: () => false };
+}
+
 const noExtras: Mapping = new Map();
 
 type Fields = Readonly<Record<string, Shape<unknown>>>;

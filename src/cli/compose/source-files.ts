@@ -5,7 +5,7 @@ import { formatDate } from '../../lib/text/date-format.ts';
 import { parentOf, resolvePath } from '../../shell/os/paths.ts';
 import type { Process } from '../../shell/process.ts';
 import { type ParseResult, parsed, unparsable } from '../flags/flag.ts';
-import { readTextFile, readToEnd } from '../read-input.ts';
+import { readInput, readTextFile } from '../read-input.ts';
 import type { LoadContext, SourceFile } from './load-context.ts';
 import { readYaml } from './read-yaml.ts';
 import { isMapping } from './value.ts';
@@ -20,7 +20,7 @@ export async function readStackFiles(process: Process, names: readonly string[])
   if (names.length === 0) return unparsable('Specify a Compose file (with --compose-file)');
   const files: SourceFile[] = [];
   for (const name of names) {
-    const text = name === '-' ? parsed(await readToEnd(process)) : readTextFile(process, name);
+    const text = await readInput(process, name);
     if (!text.ok) return text;
     const config = readYaml(text.value);
     if (!config.ok) return config;

@@ -6,6 +6,7 @@
  */
 import { mergeByKey, mergeLogging, mergeNetworkAttachment, replaceByLatest } from './merge.ts';
 import {
+  alwaysPrinted,
   bool,
   bytes,
   duration,
@@ -17,6 +18,7 @@ import {
   optional,
   ratio,
   type Shape,
+  sectionOf,
   struct,
   text,
   transformed,
@@ -148,21 +150,18 @@ const networkAttachment = optional(
 const port = struct({ mode: text, target: unsigned, published: unsigned, protocol: text });
 
 const mount = transformed(
-  struct(
-    {
-      type: text,
-      source: text,
-      target: text,
-      read_only: bool,
-      consistency: text,
-      bind: optional(struct({ propagation: text })),
-      volume: optional(struct({ nocopy: bool, subpath: text }, { nocopy: 'nocopy', subpath: 'subpath' })),
-      image: optional(struct({ subpath: text }, { subpath: 'subpath' })),
-      tmpfs: optional(struct({ size: integer })),
-      cluster: optional(struct({})),
-    },
-    {},
-  ),
+  struct({
+    type: text,
+    source: text,
+    target: text,
+    read_only: bool,
+    consistency: text,
+    bind: optional(struct({ propagation: text })),
+    volume: optional(struct({ nocopy: bool, subpath: text }, { nocopy: 'nocopy', subpath: 'subpath' })),
+    image: optional(struct({ subpath: text }, { subpath: 'subpath' })),
+    tmpfs: optional(struct({ size: integer })),
+    cluster: optional(struct({})),
+  }),
   longMount,
 );
 
@@ -240,7 +239,7 @@ export const serviceShape = struct(
   },
 );
 
-const externalStruct = transformed(struct({ name: text, external: bool }), externalName);
+export const externalStruct = transformed(struct({ name: text, external: bool }), externalName);
 
 /** `external` is printed as a boolean unless it still carries a name. */
 const external: Shape<Infer<typeof externalStruct>> = {
@@ -300,9 +299,9 @@ const fileObject = struct({
   template_driver: text,
 });
 
-export const networksShape = mapOf(network);
-export const volumesShape = mapOf(volume);
-export const fileObjectsShape = mapOf(fileObject);
+export const networksShape = sectionOf(network);
+export const volumesShape = sectionOf(volume);
+export const fileObjectsShape = sectionOf(fileObject);
 
 export type ServiceConfig = Infer<typeof serviceShape>;
 export type NetworkConfig = Infer<typeof network>;
@@ -316,15 +315,14 @@ export type DeployConfig = Infer<typeof deploy>;
 export type HealthcheckConfig = Infer<typeof healthcheck>;
 export type UpdateConfig = Infer<typeof updateConfig>;
 
-/** The result of merging all files. */
-export interface StackFile {
-  version: string;
-  /** By name. */
-  services: ReadonlyMap<string, ServiceConfig>;
-  networks: ReadonlyMap<string, NetworkConfig>;
-  volumes: ReadonlyMap<string, VolumeConfig>;
-  secrets: ReadonlyMap<string, FileObjectConfig>;
-  configs: ReadonlyMap<string, FileObjectConfig>;
-  /** `x-` fields of the first file. */
-  extras: ReadonlyMap<string, import('./value.ts').Value>;
-}
+export const stackShape = struct({
+  version: text,
+  services: alwaysPrinted(sectionOf(serviceShape, serviceShape.merge)),
+  networks: networksShape,
+  volumes: volumesShape,
+  secrets: fileObjectsShape,
+  configs: fileObjectsShape,
+});
+
+/** The result of merging all files. Its `extras` are the `x-` fields of the first file. */
+export type StackFile = Infer<typeof stackShape>;

@@ -5,20 +5,17 @@
 
 import { parseDuration } from '../../lib/go-template/go-duration.ts';
 import { parseMemoryBytes } from '../../lib/memory-bytes.ts';
+import { sortedBy } from '../../lib/sorted-by.ts';
 import { type ParseResult, parsed, unparsable } from '../flags/flag.ts';
 import { cut } from '../opts/cut.ts';
 import { parsePortSpec } from '../opts/port.ts';
 import { splitWords } from '../opts/shell-words.ts';
 import { parseMountSpec } from './mount-spec.ts';
 import type { Transform } from './shape.ts';
-import { goText, goTypeName, isMapping, type Mapping, type Value } from './value.ts';
+import { goText, goTypeName, isMapping, type Mapping, mappingOf, type Value } from './value.ts';
 
 function invalidType(value: Value, what: string): ParseResult<Value> {
   return unparsable(`invalid type ${goTypeName(value)} for ${what}`);
-}
-
-function mapping(entries: Iterable<readonly [string, Value]>): Mapping {
-  return new Map(entries);
 }
 
 /** `30s` as nanoseconds. */
@@ -50,7 +47,7 @@ export const healthcheckTest: Transform = (value) => parsed(typeof value === 'st
 /** Converts values to strings. Null becomes the empty string. */
 export const textValues: Transform = (value) => {
   if (!isMapping(value)) return invalidType(value, 'map[string]string');
-  return parsed(mapping([...value].map(([key, item]) => [key, item === null ? '' : goText(item)] as const)));
+  return parsed(new Map([...value].map(([key, item]) => [key, item === null ? '' : goText(item)] as const)));
 };
 
 /** `KEY=value` lists or mappings; a key alone has an empty value. */
@@ -60,9 +57,9 @@ export const pairs: Transform = (value) => parsed(keyValues(value, ''));
 export const variables: Transform = (value) => parsed(keyValues(value, null));
 
 function keyValues(value: Value, missing: '' | null): Mapping {
-  if (isMapping(value)) return mapping([...value].map(([key, item]) => [key, item === null ? missing : goText(item)]));
+  if (isMapping(value)) return new Map([...value].map(([key, item]) => [key, item === null ? missing : goText(item)]));
   const items = Array.isArray(value) ? value : [];
-  return mapping(
+  return new Map(
     items.map((item) => {
       const { head, rest } = cut(goText(item), '=');
       return [head, rest ?? missing] as const;
@@ -97,31 +94,26 @@ function withoutBrackets(entry: string): string {
 
 /** Expands a `build` given as just its context. */
 export const withContext: Transform = (value) =>
-  parsed(typeof value === 'string' ? mapping([['context', value]]) : value);
+  parsed(typeof value === 'string' ? mappingOf({ context: value }) : value);
 
 /** Expands a secret or config given as just its name. */
 export const sourceOnly: Transform = (value) =>
-  parsed(typeof value === 'string' ? mapping([['source', value]]) : value);
+  parsed(typeof value === 'string' ? mappingOf({ source: value }) : value);
 
 /** Accepts a list of network names, or a mapping of attachment options. */
 export const networkMap: Transform = (value) =>
-  parsed(Array.isArray(value) ? mapping(value.map((name) => [goText(name), null])) : value);
+  parsed(Array.isArray(value) ? new Map(value.map((name) => [goText(name), null])) : value);
 
 /** `external: true`, or the old form with a name. */
 export const externalName: Transform = (value) => {
-  if (typeof value === 'boolean') return parsed(mapping([['external', value]]));
+  if (typeof value === 'boolean') return parsed(mappingOf({ external: value }));
   if (!isMapping(value)) return invalidType(value, 'external');
-  return parsed(
-    mapping([
-      ['external', true],
-      ['name', value.get('name') ?? null],
-    ]),
-  );
+  return parsed(mappingOf({ external: true, name: value.get('name') ?? null }));
 };
 
 /** One limit for both, or a pair. */
 export const ulimitPair: Transform = (value) => {
-  if (typeof value === 'bigint') return parsed(mapping([['single', value]]));
+  if (typeof value === 'bigint') return parsed(mappingOf({ single: value }));
   return isMapping(value) ? parsed(value) : invalidType(value, 'ulimits');
 };
 
@@ -140,24 +132,10 @@ export const longPorts: Transform = (value) => {
     if (typeof entry !== 'string' && typeof entry !== 'bigint') return invalidType(entry, 'port');
     const spec = parsePortSpec(String(entry));
     if (!spec.ok) return spec;
-    const inOrder = spec.value.ports.toSorted((a, b) =>
-      portName(a) < portName(b) ? -1 : portName(a) > portName(b) ? 1 : 0,
-    );
-    for (const { PublishMode, TargetPort = 0, PublishedPort = 0, Protocol } of inOrder) {
-      ports.push(
-        mapping([
-          ['mode', PublishMode ?? ''],
-          ['target', BigInt(TargetPort)],
-          ['published', BigInt(PublishedPort)],
-          ['protocol', Protocol ?? ''],
-        ]),
-      );
-    }
+    // Docker sorts the ports of a range as strings.
+    const inOrder = sortedBy(spec.value.ports, ({ TargetPort, Protocol }) => `${TargetPort}/${Protocol}`);
+    for (const { PublishMode: mode = '', TargetPort = 0, PublishedPort = 0, Protocol: protocol = '' } of inOrder)
+      ports.push(mappingOf({ mode, target: BigInt(TargetPort), published: BigInt(PublishedPort), protocol }));
   }
   return parsed(ports);
 };
-
-/** Docker sorts the ports of a range as strings. */
-function portName({ TargetPort, Protocol }: { TargetPort?: number; Protocol?: string }): string {
-  return `${TargetPort}/${Protocol}`;
-}

@@ -36,6 +36,8 @@ interface Diagnostic {
   kind: 'type' | 'oneOf' | 'other';
   field: string;
   text: string;
+  /** The types that a `type` error asks for. */
+  expected?: readonly TypeName[];
 }
 
 interface Result {
@@ -54,27 +56,21 @@ export function validate(rule: Rule, value: Value): string | null {
     const wins = diagnostic.kind === 'type' && diagnostics[chosen]!.kind !== 'type';
     if (difference > 0 || (difference === 0 && wins)) chosen = at;
   }
-  const { kind, field, text } = diagnostics[chosen]!;
-  const description = kind === 'oneOf' ? (diagnostics[chosen + 1]?.text ?? text) : text;
+  const { kind, field, text, expected } = diagnostics[chosen]!;
   // Docker rewords only the chosen error. The error of an alternative keeps the library's wording.
-  return `${field} ${kind === 'oneOf' ? description : friendly(diagnostics[chosen]!)}`;
+  if (kind === 'oneOf') return `${field} ${diagnostics[chosen + 1]?.text ?? text}`;
+  return `${field} ${expected ? `must be a ${humanTypes(expected)}` : text}`;
 }
 
 function depth({ field }: Diagnostic): number {
   return field.split('.').length;
 }
 
-function friendly({ kind, text }: Diagnostic): string {
-  const expected = /^Invalid type\. Expected: (.*), given: /.exec(text)?.[1];
-  return kind === 'type' && expected !== undefined ? `must be a ${humanTypes(expected)}` : text;
-}
+export const typeWord = (type: TypeName): string => (type === 'object' ? 'mapping' : type === 'array' ? 'list' : type);
 
-/** `[string,null]` as `string or null`. */
-function humanTypes(types: string): string {
-  const names = types
-    .replace(/^\[|\]$/g, '')
-    .split(',')
-    .map((name) => (name === 'object' ? 'mapping' : name === 'array' ? 'list' : name));
+/** Lists types as in `string, number or null`. */
+function humanTypes(types: readonly TypeName[]): string {
+  const names = types.map(typeWord);
   return names.length === 1 ? names[0]! : `${names.slice(0, -1).join(', ')} or ${names.at(-1)}`;
 }
 
@@ -82,7 +78,7 @@ function check(rule: Rule, value: Value, field: string): Result {
   const result: Result = { diagnostics: [], score: 0 };
   const given = typeOf(value);
   if (rule.types && !fits(rule.types, given)) {
-    reportError(result, 'type', field, `Invalid type. Expected: ${typesText(rule.types)}, given: ${given}`);
+    reportError(result, 'type', field, `Invalid type. Expected: ${typesText(rule.types)}, given: ${given}`, rule.types);
     return result;
   }
   checkAlternatives(rule, value, field, result);
@@ -112,8 +108,14 @@ function typesText(types: readonly TypeName[]): string {
   return types.length === 1 ? types[0]! : `[${types.join(',')}]`;
 }
 
-function reportError(result: Result, kind: Diagnostic['kind'], field: string, text: string): void {
-  result.diagnostics.push({ kind, field: field.replace(/^\(root\)\./, ''), text });
+function reportError(
+  result: Result,
+  kind: Diagnostic['kind'],
+  field: string,
+  text: string,
+  expected?: Diagnostic['expected'],
+): void {
+  result.diagnostics.push({ kind, field: field.replace(/^\(root\)\./, ''), text, expected });
   result.score -= 2;
 }
 
@@ -198,11 +200,10 @@ function checkScalar(rule: Rule, value: Value, field: string, result: Result): v
   if (isNumber && rule.minimum !== undefined && value < rule.minimum) {
     reportError(result, 'other', field, `Must be greater than or equal to ${rule.minimum}`);
   }
-  const hasFormat = rule.format && (isNumber || typeof value === 'string' || isTimestamp(value));
-  if (hasFormat && !isFormat(rule.format!, value)) {
+  if (!isNumber && typeof value !== 'string' && !isTimestamp(value)) return;
+  if (rule.format && !isFormat(rule.format, value))
     reportError(result, 'other', field, `Does not match format '${rule.format}'`);
-  }
-  if (isNumber || typeof value === 'string' || isTimestamp(value)) result.score++;
+  result.score++;
 }
 
 function isFormat(format: 'duration' | 'ports', value: Value): boolean {

@@ -28,6 +28,21 @@ export function isMapping(value: Value | undefined): value is Mapping {
   return value instanceof Map;
 }
 
+export function mappingOf(fields: Readonly<Record<string, Value>>): Mapping {
+  return new Map(Object.entries(fields));
+}
+
+/** Follows the keys through nested mappings. Returns undefined if one is missing. */
+export function valueAt(root: Value | undefined, ...keys: readonly string[]): Value | undefined {
+  return keys.reduce<Value | undefined>((value, key) => (isMapping(value) ? value.get(key) : undefined), root);
+}
+
+/** Returns the mapping under a key, or an empty one if there is none. */
+export function mappingAt(parent: Value | undefined, key: string): Mapping {
+  const value = valueAt(parent, key);
+  return isMapping(value) ? value : new Map();
+}
+
 export function isTimestamp(value: Value | undefined): value is Timestamp {
   return typeof value === 'object' && value !== null && 'kind' in value && value.kind === 'timestamp';
 }

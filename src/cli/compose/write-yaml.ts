@@ -121,12 +121,6 @@ function hasIndicators(text: string): boolean {
   return /^(?:---|\.\.\.|[#,[\]{}&*!|>'"%@`]|[?:-](?:[ \t]|$))/.test(text) || /:(?:[ \t]|$)|[ \t]#/.test(text);
 }
 
-function isPrintable(character: string): boolean {
-  const code = character.codePointAt(0)!;
-  if (code === 0x0a || (code >= 0x20 && code <= 0x7e)) return true;
-  return (code >= 0xa0 && code < 0xd800) || (code >= 0xe000 && code < 0xfffe && code !== 0xfeff);
-}
-
 /** Formats a `|` block scalar with its indentation and chomping indicators. */
 function literal(text: string, indent: number): string {
   const hint = /^[ \n\u2028\u2029]/.test(text) ? '2' : '';
@@ -163,7 +157,7 @@ function escaped(character: string): string {
   const code = character.codePointAt(0)!;
   const name = escapes.get(code);
   if (name !== undefined) return `\\${name}`;
-  if (isPrintable(character)) return character;
+  if (!notPrintable.test(character)) return character;
   const [letter, width] = code <= 0xff ? ['x', 2] : code <= 0xffff ? ['u', 4] : ['U', 8];
   return `\\${letter}${code.toString(16).toUpperCase().padStart(Number(width), '0')}`;
 }

@@ -50,19 +50,14 @@ function missing(locator: ErrorLocator, error: YAMLError): string {
     const start = locator.openQuote(from);
     return scanner(start > 1 ? start : locator.lastLine(), 'found unexpected end of stream');
   }
-  const bracket = locator.openBracket(from);
-  if (bracket) return locator.flow(bracket, from);
-  return scanner(locator.line(from), "could not find expected ':'");
+  return locator.flow(from) ?? scanner(locator.line(from), "could not find expected ':'");
 }
 
 function unexpected(locator: ErrorLocator, error: YAMLError): string {
   const [from] = error.pos;
-  if (/^Unexpected , in flow/.test(error.message)) {
-    const line = locator.line(from) - 1;
-    return line > 0 ? `line ${line}: did not find expected node content` : 'did not find expected node content';
-  }
-  const bracket = locator.openBracket(from);
-  if (bracket) return locator.flow(bracket, from);
+  if (/^Unexpected , in flow/.test(error.message)) return locator.parser(from, 'did not find expected node content', 1);
+  const inFlow = locator.flow(from);
+  if (inFlow !== null) return inFlow;
   if (!locator.isInSequence(from)) return locator.parser(from, 'did not find expected key');
   // A word in key position must be a key.
   return locator.isWord(from)
@@ -107,7 +102,7 @@ class ErrorLocator {
   tabIndent(to: number): string | null {
     const last = this.line(to);
     const at = this.#lines.slice(0, last).findIndex((line) => /^ *\t\s*[^\s#]/.test(line));
-    if (at < 0 || this.openBracket(this.#offset(at)) !== null) return null;
+    if (at < 0 || this.#scan(this.#offset(at)).brackets.length > 0) return null;
     // A plain scalar in the line before could go on here.
     const before = this.#lines.slice(0, at).findLastIndex((line) => line.trim() !== '');
     const goesOn = /(?:^|: +|- +)[^\s#"'[\]{}|>&*!%@`][^#]*[^:\s]$/.test(this.#lines[before]?.trimEnd() ?? '');
@@ -115,54 +110,45 @@ class ErrorLocator {
     return scanner(at + 1, 'found character that cannot start any token');
   }
 
-  /** A parser error names the line before the start of the collection, or else the line before the problem. */
-  parser(at: number, problem: string): string {
-    const context = this.#startOfBlock(at) - 1;
-    const line = context > 0 ? context : this.line(at) - 1;
+  /** A parser error names the line before the one on which its collection starts, or else the line before the problem. */
+  parser(at: number, problem: string, start = this.#startOfBlock(at)): string {
+    const line = (start > 1 ? start : this.line(at)) - 1;
     return line > 0 ? `line ${line}: ${problem}` : problem;
   }
 
-  flow(bracket: { sign: string; at: number }, at: number): string {
-    const context = this.line(bracket.at) - 1;
-    const line = context > 0 ? context : this.line(at) - 1;
-    const problem = `did not find expected ',' or '${bracket.sign === '[' ? ']' : '}'}'`;
-    return line > 0 ? `line ${line}: ${problem}` : problem;
-  }
-
-  /** The bracket that is open at a position, quotes and comments aside. */
-  openBracket(at: number): { sign: string; at: number } | null {
-    const open: { sign: string; at: number }[] = [];
-    let quoteSign = '';
-    for (let index = 0; index < Math.min(at, this.#text.length); index++) {
-      const sign = this.#text[index]!;
-      if (quoteSign !== '') {
-        if (quoteSign === '"' && sign === '\\') index++;
-        else if (sign === quoteSign) quoteSign = '';
-      } else if ((sign === '"' || sign === "'") && /[\s[{,]/.test(this.#text[index - 1] ?? ' ')) quoteSign = sign;
-      else if (sign === '#' && /\s/.test(this.#text[index - 1] ?? ' ')) index = this.#endOfLine(index);
-      else if ((sign === '[' || sign === '{') && (open.length > 0 || /[\s]/.test(this.#text[index - 1] ?? ' ')))
-        open.push({ sign, at: index });
-      else if ((sign === ']' || sign === '}') && open.length > 0) open.pop();
-    }
-    return open.at(-1) ?? null;
+  /** Returns the error for the flow collection that is open at a position, or null if none is. */
+  flow(at: number): string | null {
+    const bracket = this.#scan(at).brackets.at(-1);
+    if (bracket === undefined) return null;
+    return this.parser(
+      at,
+      `did not find expected ',' or '${this.#text[bracket] === '[' ? ']' : '}'}'`,
+      this.line(bracket),
+    );
   }
 
   /** The line of the quote that is open at a position. */
   openQuote(at: number): number {
-    let start = 1;
+    return this.line(this.#scan(at).lastQuote);
+  }
+
+  /** Finds where the brackets that are open at a position and the last quoted text before it begin, comments aside. */
+  #scan(at: number): { brackets: number[]; lastQuote: number } {
+    const brackets: number[] = [];
+    let lastQuote = 0;
     let quoteSign = '';
     for (let index = 0; index < Math.min(at, this.#text.length); index++) {
       const sign = this.#text[index]!;
+      const before = this.#text[index - 1] ?? ' ';
       if (quoteSign !== '') {
         if (quoteSign === '"' && sign === '\\') index++;
         else if (sign === quoteSign) quoteSign = '';
-      } else if (sign === '#' && /\s/.test(this.#text[index - 1] ?? ' ')) index = this.#endOfLine(index);
-      else if ((sign === '"' || sign === "'") && /[\s[{,]/.test(this.#text[index - 1] ?? ' ')) {
-        quoteSign = sign;
-        start = this.line(index);
-      }
+      } else if ((sign === '"' || sign === "'") && /[\s[{,]/.test(before)) [quoteSign, lastQuote] = [sign, index];
+      else if (sign === '#' && /\s/.test(before)) index = this.#endOfLine(index);
+      else if ((sign === '[' || sign === '{') && (brackets.length > 0 || /\s/.test(before))) brackets.push(index);
+      else if (sign === ']' || sign === '}') brackets.pop();
     }
-    return start;
+    return { brackets, lastQuote };
   }
 
   /** Returns true if this is the first line of its block. */

@@ -11,7 +11,7 @@ import { whyNotWritable } from '../../shell/os/memory-files.ts';
 import { parentOf, resolvePath } from '../../shell/os/paths.ts';
 import type { FileSystem } from '../../shell/process.ts';
 import { type ParseResult, parsed, unparsable } from '../flags/flag.ts';
-import { readTextFile, readToEnd } from '../read-input.ts';
+import { readInput } from '../read-input.ts';
 import type { CommandContext } from './command.ts';
 
 /** Checks the output path before any request is sent. Returns the error, or null. */
@@ -35,7 +35,7 @@ export function writeArchive(context: CommandContext, output: string, body: unkn
 
 /** Reads from a file, or from standard input for `-` and ''. Returns null if the content is not an archive. */
 export async function readArchive({ process }: CommandContext, source: string): Promise<ParseResult<Archive | null>> {
-  const text = source === '' || source === '-' ? parsed(await readToEnd(process)) : readTextFile(process, source);
+  const text = await readInput(process, source || '-');
   return text.ok ? parsed(archiveOfText(text.value)) : unparsable(text.message);
 }
 

@@ -26,9 +26,22 @@ export function ageMilliseconds(time: string | undefined, now: number): number {
 export function compareTimes(a: string, b: string): number {
   const [first, second] = [epochMilliseconds(a), epochMilliseconds(b)];
   if (Number.isNaN(first) || Number.isNaN(second)) return Number(Number.isNaN(second)) - Number(Number.isNaN(first));
-  return first - second || nanosecondsOf(a) - nanosecondsOf(b);
+  return first - second || Number(nanosecondDigits(a)) - Number(nanosecondDigits(b));
 }
 
-function nanosecondsOf(time: string): number {
-  return Number((/\.(\d+)/.exec(time)?.[1] ?? '').padEnd(9, '0').slice(0, 9));
+/** Returns the fraction of a time's seconds as nine digits. */
+export function nanosecondDigits(time: string): string {
+  return (/\.(\d+)/.exec(time)?.[1] ?? '').padEnd(9, '0').slice(0, 9);
+}
+
+/** Returns the name of the date's part that is out of range, or null. */
+export function partOutOfRange(date: string): string | null {
+  const [year = 0, month = 0, day = 0, hour = 0, minute = 0, second = 0] = date.match(/\d+/g)!.map(Number);
+  if (month < 1 || month > 12) return 'month';
+  const isLeap = (year % 4 === 0 && year % 100 !== 0) || year % 400 === 0;
+  const days = [31, isLeap ? 29 : 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31][month - 1]!;
+  if (day < 1 || day > days) return 'day';
+  if (hour > 23) return 'hour';
+  if (minute > 59) return 'minute';
+  return second > 59 ? 'second' : null;
 }

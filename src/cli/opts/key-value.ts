@@ -3,6 +3,8 @@
  * Source: `cli: opts/env.go`, `opts.go` (`ValidateLabel`), `parse.go`, `pkg/kvfile`.
  */
 import { type ParseResult, parsed, unparsable } from '../../lib/go-template/parse-result.ts';
+import { sortedEntries } from '../../lib/sorted-by.ts';
+import type { Process } from '../../shell/process.ts';
 import { cut } from './cut.ts';
 
 /** An environment variable: only its name must not be empty. */
@@ -34,12 +36,12 @@ export function toRecord(pairs: readonly string[]): Record<string, string> {
 }
 
 /** A record whose keys are in byte order, as Go's JSON writes maps. */
-export function sortedRecord(entries: Iterable<[string, string]>): Record<string, string> {
-  return Object.fromEntries([...entries].sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0)));
+export function sortedRecord<Value>(entries: Iterable<[string, Value]>): Record<string, Value> {
+  return Object.fromEntries(sortedEntries(entries));
 }
 
 /** Lines of an `--env-file`: comments and empty lines skipped, bare names looked up in `env`. */
-export function parseEnvFile(name: string, text: string, env: ReadonlyMap<string, string>): ParseResult<string[]> {
+export function parseEnvFile(name: string, text: string, env: Pick<Process['env'], 'get'>): ParseResult<string[]> {
   const variables: string[] = [];
   for (const raw of text.replace(/^\uFEFF/, '').split('\n')) {
     const line = raw.replace(/\r$/, '').replace(/^\s+/, '');
@@ -47,7 +49,7 @@ export function parseEnvFile(name: string, text: string, env: ReadonlyMap<string
     const { head, rest } = cut(line, '=');
     if (head === '') return unparsable(`invalid env file (${name}): no variable name on line '${line}'`);
     if (/\s/.test(head)) return unparsable(`invalid env file (${name}): variable '${head}' contains whitespaces`);
-    const inherited = env.get(head);
+    const inherited = rest === null ? env.get(head) : undefined;
     if (rest !== null) variables.push(line);
     else if (inherited !== undefined) variables.push(`${head}=${inherited}`);
   }

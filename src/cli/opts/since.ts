@@ -8,7 +8,7 @@
 import { parseDuration } from '../../lib/go-template/go-duration.ts';
 import { quote } from '../../lib/go-template/go-strconv.ts';
 import { type ParseResult, parsed, unparsable } from '../../lib/go-template/parse-result.ts';
-import { epochMilliseconds } from './api-times.ts';
+import { epochMilliseconds, nanosecondDigits, partOutOfRange } from './api-times.ts';
 
 /** The time as the API takes it: seconds since the epoch, with nanoseconds where the text has a date. */
 export function parseSince(text: string, now: number): ParseResult<string> {
@@ -19,24 +19,11 @@ export function parseSince(text: string, now: number): ParseResult<string> {
   if (part !== null) return unparsable(`parsing time ${quote(text)}: ${part} out of range`);
   if (date !== null) {
     const seconds = Math.floor(epochMilliseconds(date) / 1000);
-    const fraction = (/\.(\d+)/.exec(date)?.[1] ?? '').padEnd(9, '0').slice(0, 9);
-    return parsed(`${seconds}.${fraction}`);
+    return parsed(`${seconds}.${nanosecondDigits(date)}`);
   }
   if (text.includes('-')) return unparsable(`parsing time ${quote(text)} as "2006-01-02": cannot parse ${quote(text)}`);
   if (/^[+-]?\d+(\.[+-]?\d+)?$/.test(text)) return parsed(text);
   return unparsable(`failed to parse value as time or duration: ${quote(text)}`);
-}
-
-/** Returns the name of the date's part that is out of range, or null. */
-function partOutOfRange(date: string): string | null {
-  const [year = 0, month = 0, day = 0, hour = 0, minute = 0, second = 0] = date.match(/\d+/g)!.map(Number);
-  if (month < 1 || month > 12) return 'month';
-  const isLeap = (year % 4 === 0 && year % 100 !== 0) || year % 400 === 0;
-  const days = [31, isLeap ? 29 : 28, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31][month - 1]!;
-  if (day < 1 || day > days) return 'day';
-  if (hour > 23) return 'hour';
-  if (minute > 59) return 'minute';
-  return second > 59 ? 'second' : null;
 }
 
 /**

@@ -12,3 +12,26 @@ export function parsed<T>(value: T): ParseResult<T> {
 export function unparsable(message: string): { ok: false; message: string } {
   return { ok: false, message };
 }
+
+/** A parser that has many steps throws this at its first error. Its entry point returns it as a failed result. */
+export class ParseError extends Error {}
+
+export function orThrow<T>(result: ParseResult<T>): T {
+  if (!result.ok) throw new ParseError(result.message);
+  return result.value;
+}
+
+/** Runs a parser that throws `ParseError`. */
+export function tryParse<T>(parse: () => T): ParseResult<T> {
+  try {
+    return parsed(parse());
+  } catch (error) {
+    return failureOf(error);
+  }
+}
+
+/** Converts a `ParseError` to a failed result, and rethrows any other error. */
+export function failureOf(error: unknown): { ok: false; message: string } {
+  if (error instanceof ParseError) return unparsable(error.message);
+  throw error;
+}

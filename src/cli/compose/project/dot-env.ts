@@ -32,9 +32,9 @@ export function parseDotEnv(
   for (;;) {
     rest = rest.replace(/^(?:\s+|#[^\n]*)+/, '').replace(/^export\s+/, '');
     if (rest === '') return parsed(variables);
-    const [integer = '', name = '', sign = ''] = /^([\w.[\]-]+)[^\S\n]*(=|:|\n|$)/.exec(rest) ?? [];
-    if (integer === '') return unparsable(`line ${line()}: ${invalidName(rest)}`);
-    rest = rest.slice(integer.length);
+    const [head = '', name = '', sign = ''] = /^([\w.[\]-]+)[^\S\n]*(=|:|\n|$)/.exec(rest) ?? [];
+    if (head === '') return unparsable(`line ${line()}: ${invalidName(rest)}`);
+    rest = rest.slice(head.length);
     if (sign === '\n' || sign === '') {
       const inherited = lookup(name);
       if (inherited !== undefined) variables.set(name, inherited);

@@ -4,9 +4,9 @@
  * Source: `compose-go: cli/options.go`.
  */
 
+import { ParseError } from '../../../lib/go-template/parse-result.ts';
 import { parentOf, resolvePath } from '../../../shell/os/paths.ts';
 import type { Process } from '../../../shell/process.ts';
-import { type ParseResult, parsed, unparsable } from '../../flags/flag.ts';
 import type { Lookup } from '../substitute.ts';
 import { parseDotEnv } from './dot-env.ts';
 
@@ -38,22 +38,20 @@ export interface ProjectLocation {
   lookup: Lookup;
 }
 
-type Warn = (message: string) => void;
+export type Warn = (message: string) => void;
 
-export function findProject(process: Process, options: ProjectOptions, warn: Warn): ParseResult<ProjectLocation> {
+/** Throws `ParseError`. */
+export function findProject(process: Process, options: ProjectOptions, warn: Warn): ProjectLocation {
   const start = options.directory === '' ? process.cwd : resolvePath(process.cwd, options.directory);
   const here = readEnvFiles(process, options, start, warn);
-  if (!here.ok) return here;
-  const wanted = options.files.length > 0 ? options.files : namedByVariable(here.value);
+  const wanted = options.files.length > 0 ? options.files : namedByVariable(here);
   const named = wanted.map((file) => (file === '-' ? file : resolvePath(process.cwd, file)));
   const files = named.length > 0 ? named : findDefaults(process, start, warn);
   const first = files.find((file) => file !== '-');
   const directory = options.directory !== '' || first === undefined ? start : parentOf(first);
-  if (directory === start) return parsed({ files, directory, lookup: here.value });
-  const existing = readEnvFiles(process, options, directory, warn);
-  return existing.ok
-    ? parsed({ files, directory, lookup: (name) => here.value(name) ?? existing.value(name) })
-    : existing;
+  if (directory === start) return { files, directory, lookup: here };
+  const there = readEnvFiles(process, options, directory, warn);
+  return { files, directory, lookup: (name) => here(name) ?? there(name) };
 }
 
 function namedByVariable(lookup: Lookup): string[] {
@@ -78,7 +76,7 @@ function findDefaults({ host }: Process, start: string, warn: Warn): string[] {
 }
 
 /** Shell variables override those from files, and later files override earlier ones. */
-function readEnvFiles(process: Process, { envFiles }: ProjectOptions, folder: string, warn: Warn): ParseResult<Lookup> {
+function readEnvFiles(process: Process, { envFiles }: ProjectOptions, folder: string, warn: Warn): Lookup {
   const { files } = process.host;
   const own: Lookup = (name) => (name === 'PWD' ? process.cwd : process.env.get(name));
   const variables = new Map<string, string>();
@@ -86,12 +84,12 @@ function readEnvFiles(process: Process, { envFiles }: ProjectOptions, folder: st
   for (const path of paths) {
     const text = files.read(path);
     if (text === null) {
-      if (envFiles.length > 0) return unparsable(`couldn't find env file: ${path}`);
+      if (envFiles.length > 0) throw new ParseError(`couldn't find env file: ${path}`);
       continue;
     }
     const read = parseDotEnv(text, own, warn);
-    if (!read.ok) return unparsable(`failed to read ${path}: ${read.message}`);
+    if (!read.ok) throw new ParseError(`failed to read ${path}: ${read.message}`);
     for (const [name, value] of read.value) variables.set(name, value);
   }
-  return parsed((name) => own(name) ?? variables.get(name));
+  return (name) => own(name) ?? variables.get(name);
 }

@@ -6,8 +6,9 @@
 
 import { type ParseResult, parsed } from '../../flags/flag.ts';
 import { parsePortBindings } from '../../opts/port-binding.ts';
-import { mergeByKey, mergeLogging } from '../merge.ts';
+import { mergeByKey, mergeLogging, replaceByLatest } from '../merge.ts';
 import {
+  alwaysPrinted,
   anything,
   bool,
   type Infer,
@@ -18,6 +19,7 @@ import {
   optional,
   ratio,
   type Shape,
+  sectionOf,
   struct,
   text,
   transformed,
@@ -27,6 +29,7 @@ import {
   command,
   count,
   environment,
+  externalStruct,
   fileReferences,
   healthcheck,
   hostList,
@@ -40,21 +43,14 @@ import {
   ulimit,
   updateConfig,
 } from '../stack-file.ts';
-import { externalName, longMount, networkMap, texts, withContext } from '../transforms.ts';
-import { goText, isMapping, type Mapping, type Value } from '../value.ts';
-
-function mapping(entries: Readonly<Record<string, Value>>): Mapping {
-  return new Map(Object.entries(entries));
-}
+import { longMount, networkMap, texts, withContext } from '../transforms.ts';
+import { goText, isMapping, type Mapping, mappingOf, type Value } from '../value.ts';
 
 /** `db:10.0.0.9`, printed with an equals sign. */
 const extraHosts: typeof hostList = {
   ...hostList,
   print: (value) => (value ?? []).map((entry) => entry.replace(':', '=')),
 };
-
-/** A boolean that is printed even when false. */
-const explicitBool: Shape<boolean> = { ...bool, isZero: () => false };
 
 const build = transformed(
   struct({
@@ -79,12 +75,12 @@ const build = transformed(
   withContext,
 );
 
-const dependency = struct({ condition: text, restart: bool, required: explicitBool });
+const dependency = struct({ condition: text, restart: bool, required: alwaysPrinted(bool) });
 
 /** Expands `depends_on` (service names, or a condition for each) to the long syntax. */
 function longDependencies(value: Value): ParseResult<Value> {
   if (Array.isArray(value)) {
-    const started = mapping({ condition: 'service_started', required: true });
+    const started = mappingOf({ condition: 'service_started', required: true });
     return parsed(new Map(value.map((name) => [goText(name), started])));
   }
   if (!isMapping(value)) return parsed(value);
@@ -95,14 +91,14 @@ function longDependencies(value: Value): ParseResult<Value> {
   return parsed(new Map(withRequired));
 }
 
-const envFile = struct({ path: text, required: explicitBool, format: text });
+const envFile = struct({ path: text, required: alwaysPrinted(bool), format: text });
 
 /** Expands `env_file` (one path, a list, or the long syntax) to the long syntax. */
 function longEnvFiles(value: Value): ParseResult<Value> {
   const files = Array.isArray(value) ? value : [value];
   return parsed(
     files.map((file) =>
-      isMapping(file) ? new Map([['required', true], ...file]) : mapping({ path: file, required: true }),
+      isMapping(file) ? new Map([['required', true], ...file]) : mappingOf({ path: file, required: true }),
     ),
   );
 }
@@ -139,7 +135,7 @@ function longPorts(value: Value): ParseResult<Value> {
       const [target = '', protocol = 'tcp'] = key.split('/');
       for (const { HostIp, HostPort } of hosts)
         ports.push(
-          mapping({ mode: 'ingress', host_ip: HostIp, target: BigInt(target), published: HostPort, protocol }),
+          mappingOf({ mode: 'ingress', host_ip: HostIp, target: BigInt(target), published: HostPort, protocol }),
         );
     }
   }
@@ -208,7 +204,7 @@ const networkUse = optional(
 );
 
 /** A value that a later file replaces instead of merging. */
-const latest: Shape<Value> = { ...anything, merge: (first, second) => second ?? first };
+const latest = replaceByLatest(anything);
 
 export const serviceShape = struct({
   profiles: listOf(text),
@@ -303,8 +299,6 @@ export const serviceShape = struct({
   pre_stop: anything,
 });
 
-const externalStruct = transformed(struct({ name: text, external: bool }), externalName);
-
 /** `external` is printed as a boolean. */
 const external: Shape<Infer<typeof externalStruct>> = {
   ...externalStruct,
@@ -342,11 +336,22 @@ const fileObject = struct({
   template_driver: text,
 });
 
-export const servicesShape = mapOf(serviceShape, serviceShape.merge);
-export const networksShape = mapOf(network, network.merge);
-export const volumesShape = mapOf(volume, volume.merge);
-export const fileObjectsShape = mapOf(fileObject, fileObject.merge);
+export const servicesShape = sectionOf(serviceShape, serviceShape.merge);
+export const networksShape = sectionOf(network, network.merge);
+export const volumesShape = sectionOf(volume, volume.merge);
+export const fileObjectsShape = sectionOf(fileObject, fileObject.merge);
 
+export const projectShape = struct({
+  name: text,
+  services: alwaysPrinted(servicesShape),
+  networks: networksShape,
+  volumes: volumesShape,
+  secrets: fileObjectsShape,
+  configs: fileObjectsShape,
+});
+
+/** The top-level sections of one file, or of several that are merged. */
+export type Sections = Infer<typeof projectShape>;
 export type ServiceConfig = Infer<typeof serviceShape>;
 export type NetworkConfig = Infer<typeof network>;
 export type VolumeConfig = Infer<typeof volume>;
@@ -357,20 +362,13 @@ export type PortConfig = NonNullable<ServiceConfig['ports']>[number];
 export type DependencyConfig = Infer<typeof dependency>;
 
 /** A loaded project. Services that have an inactive profile or were not selected are disabled. */
-export interface Project {
-  name: string;
+export interface Project extends Sections {
   /** Absolute. */
   workingDirectory: string;
   /** Absolute paths of its files. */
   files: readonly string[];
-  /** The enabled services, by name. */
-  services: ReadonlyMap<string, ServiceConfig>;
+  /** `services` has only the enabled ones. */
   disabled: ReadonlyMap<string, ServiceConfig>;
-  networks: ReadonlyMap<string, NetworkConfig>;
-  volumes: ReadonlyMap<string, VolumeConfig>;
-  secrets: ReadonlyMap<string, FileObjectConfig>;
-  configs: ReadonlyMap<string, FileObjectConfig>;
-  extras: Mapping;
   /** Variables of the shell and of `.env`. */
   variable(name: string): string | undefined;
 }

@@ -3,6 +3,8 @@
  * Source: `compose-go: types/project.go` (`WithProfiles`, `WithSelectedServices`), `graph/services.go`; `compose:
  * pkg/compose/dependencies.go`.
  */
+
+import { sortedEntries } from '../../../lib/sorted-by.ts';
 import { type ParseResult, parsed, unparsable } from '../../flags/flag.ts';
 import type { Project, ServiceConfig } from './project.ts';
 
@@ -10,10 +12,9 @@ type Services = ReadonlyMap<string, ServiceConfig>;
 
 /** Enables the services that have one of these profiles or no profile. `*` matches every profile. */
 export function withProfiles(project: Project, profiles: readonly string[]): Project {
-  const all = allServices(project);
   const isOn = ({ profiles: own }: ServiceConfig): boolean =>
     !own?.length || own.some((profile) => profiles.includes(profile) || profiles.includes('*'));
-  return withServices(project, (_, service) => isOn(service), all);
+  return withServices(project, (_, service) => isOn(service));
 }
 
 /** Selects these services with their profiles and dependencies. Selects all services if none is named. */
@@ -41,21 +42,18 @@ export function withSelected(
     const missing = choose(name);
     if (missing !== null) return unparsable(`no such service: ${missing}`);
   }
-  return parsed(withServices(project, (name) => chosen.has(name), all));
+  return parsed(withServices(project, (name) => chosen.has(name)));
 }
 
 function allServices({ services, disabled }: Project): Services {
-  return new Map([...services, ...disabled].sort(([a], [b]) => (a < b ? -1 : 1)));
+  return new Map(sortedEntries([...services, ...disabled]));
 }
 
 /** Keeps the services that pass the filter and drops their dependencies on the others. */
-function withServices(
-  project: Project,
-  passes: (name: string, service: ServiceConfig) => boolean,
-  all: Services,
-): Project {
-  const enabled = [...all].filter(([name, service]) => passes(name, service));
-  const disabled = [...all].filter(([name, service]) => !passes(name, service));
+function withServices(project: Project, passes: (name: string, service: ServiceConfig) => boolean): Project {
+  const all = [...allServices(project)];
+  const enabled = all.filter(([name, service]) => passes(name, service));
+  const disabled = all.filter(([name, service]) => !passes(name, service));
   return { ...project, services: new Map(enabled), disabled: new Map(disabled) };
 }
 

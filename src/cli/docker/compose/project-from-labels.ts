@@ -7,7 +7,7 @@
 import type { Network, VolumeList } from '../../../docker/engine-api.ts';
 import { networksShape, type Project, servicesShape, volumesShape } from '../../compose/project/project.ts';
 import { decode } from '../../compose/shape.ts';
-import type { Mapping, Value } from '../../compose/value.ts';
+import { type Mapping, mappingOf, type Value } from '../../compose/value.ts';
 import { type DockerClient, filtersQuery, orFail } from '../client.ts';
 import { containersOf, serviceOf } from './containers.ts';
 import { composeLabels } from './labels.ts';
@@ -18,9 +18,9 @@ export async function projectFromLabels(api: DockerClient, name: string): Promis
     const dependencies = (container.Labels[composeLabels.dependencies] ?? '').split(',').filter((one) => one !== '');
     const dependsOn = dependencies.map((text): [string, Value] => {
       const [other = '', condition = 'service_started', restart = 'true'] = text.split(':');
-      return [other, mapping({ condition, restart: restart === 'true', required: false })];
+      return [other, mappingOf({ condition, restart: restart === 'true', required: false })];
     });
-    services.set(serviceOf(container), mapping({ image: container.Image, depends_on: new Map(dependsOn) }));
+    services.set(serviceOf(container), mappingOf({ image: container.Image, depends_on: new Map(dependsOn) }));
   }
   const filters = filtersQuery({ label: [`${composeLabels.project}=${name}`] });
   const networks = await api.get<Network[]>('/networks', { filters });
@@ -28,22 +28,18 @@ export async function projectFromLabels(api: DockerClient, name: string): Promis
   const byKey = (
     objects: readonly { Name: string; Labels?: Record<string, string> | null }[],
     label: string,
-  ): Mapping => new Map(objects.map(({ Name, Labels }) => [Labels?.[label] ?? Name, mapping({ name: Name })]));
+  ): Mapping => new Map(objects.map(({ Name, Labels }) => [Labels?.[label] ?? Name, mappingOf({ name: Name })]));
   return {
     name,
     workingDirectory: '/',
     files: [],
-    services: orFail(decode(servicesShape, services)) ?? new Map(),
+    services: orFail(decode(servicesShape, services)),
     disabled: new Map(),
-    networks: orFail(decode(networksShape, byKey(networks, composeLabels.network))) ?? new Map(),
-    volumes: orFail(decode(volumesShape, byKey(Volumes ?? [], composeLabels.volume))) ?? new Map(),
+    networks: orFail(decode(networksShape, byKey(networks, composeLabels.network))),
+    volumes: orFail(decode(volumesShape, byKey(Volumes ?? [], composeLabels.volume))),
     secrets: new Map(),
     configs: new Map(),
     extras: new Map(),
     variable: () => undefined,
   };
-}
-
-function mapping(entries: Readonly<Record<string, Value>>): Mapping {
-  return new Map(Object.entries(entries));
 }

@@ -1,8 +1,8 @@
 /** `docker login`, `docker logout`. Source: `cli: cli/command/registry/login.go, logout.go`. */
 
+import { readAll } from '../../../shell/os/line-reader.ts';
 import type { Process } from '../../../shell/process.ts';
 import { boolFlag, stringFlag } from '../../flags/flag-types.ts';
-import { readToEnd } from '../../read-input.ts';
 import { type Command, type CommandContext, requiresMaxArgs } from '../command.ts';
 import {
   type Credentials,
@@ -74,7 +74,8 @@ function otherAccount({ stderr }: Process): string {
 /** Returns null if there is no terminal to prompt on. */
 async function credentialsGiven({ flags, process, out }: CommandContext): Promise<Credentials | null> {
   const given = { username: flags.get(username), password: flags.get(password) };
-  if (flags.get(passwordStdin)) return { ...given, password: (await readToEnd(process)).replace(/[\r\n]+$/, '') };
+  if (flags.get(passwordStdin))
+    return { ...given, password: (await readAll(process.stdin, process.signal)).replace(/[\r\n]+$/, '') };
   if (given.username !== '' && given.password !== '') return given;
   if (!process.stdin.isTerminal) return null;
   const ask = async (question: string): Promise<string> => {

@@ -6,7 +6,7 @@
 
 import type { Config, Info, Network, Secret, Service, ServiceSpec } from '../../../docker/engine-api.ts';
 import type { DeployedService } from '../../../protocol/command-report.ts';
-import { convertConfigs, convertSecrets } from '../../compose/convert-file-objects.ts';
+import { convertFileObjects } from '../../compose/convert-file-objects.ts';
 import { convertNetworks, type StackNetworks } from '../../compose/convert-networks.ts';
 import { isUserDefined } from '../../compose/convert-service.ts';
 import { descoped, imageLabel, scoped } from '../../compose/namespace.ts';
@@ -59,8 +59,8 @@ async function deploy(
   const networks = convertNetworks(stack, file);
   await checkExternalNetworks(api, networks.external);
   await createNetworks(context, stack, networks);
-  await createFileObjects(context, 'secret', orFail(convertSecrets(stack, file.secrets, loadContext)));
-  await createFileObjects(context, 'config', orFail(convertConfigs(stack, file.configs, loadContext)));
+  await createFileObjects(context, 'secret', orFail(convertFileObjects(stack, file.secrets, loadContext)));
+  await createFileObjects(context, 'config', orFail(convertFileObjects(stack, file.configs, loadContext)));
   return deployServices(context, stack, orFail(await serviceSpecs(api, stack, file)), notes, resolve);
 }
 

@@ -1,5 +1,6 @@
 /** Specs of all services of a stack, with the IDs of what they refer to. Source: `cli: cli/compose/convert/service.go` (`Services`). */
 import type { ServiceSpec } from '../../../docker/engine-api.ts';
+import { sortedBy } from '../../../lib/sorted-by.ts';
 import { convertService, type ServiceFiles } from '../../compose/convert-service.ts';
 import { scoped } from '../../compose/namespace.ts';
 import type { FileObjectConfig, FileReferenceConfig, ServiceConfig, StackFile } from '../../compose/stack-file.ts';
@@ -44,8 +45,8 @@ async function findFiles(
   const foundConfigs = await findConfigs(api, wantedConfigs.value, runtime);
   if (!foundConfigs.ok) return foundConfigs;
   return parsed({
-    secrets: foundSecrets.value.toSorted((a, b) => compare(a.SecretName, b.SecretName)),
-    configs: foundConfigs.value.toSorted((a, b) => compare(a.ConfigName, b.ConfigName)),
+    secrets: sortedBy(foundSecrets.value, ({ SecretName }) => SecretName),
+    configs: sortedBy(foundConfigs.value, ({ ConfigName }) => ConfigName),
   });
 }
 
@@ -63,8 +64,4 @@ function references(
     wanted.push({ source: object.name || scoped(stack, source), file });
   }
   return parsed(wanted);
-}
-
-function compare(a: string, b: string): number {
-  return a < b ? -1 : a > b ? 1 : 0;
 }
