@@ -4,7 +4,7 @@ import type { Step } from '../format/lesson.ts';
 const HISTORY_FIELDS = ['happened', 'asked', 'typed', 'printed', 'answerers', 'ever'];
 
 /**
- * Returns the checks that a rehearsal (`trials/rehearsal.ts`) must meet, less the history that has happened already.
+ * Returns the checks that a rehearsal (`playtest/rehearsal.ts`) must meet, less the history that has happened already.
  */
 export function remainingChecks({ goals = [] }: Step, met: readonly boolean[]): Check[] {
   return goals.flatMap(({ check }, index) => (met[index] ? withoutHistory(check) : [check]));

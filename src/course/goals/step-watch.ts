@@ -1,24 +1,15 @@
-/**
- * Evaluates the goals and hints of one step as snapshots and events arrive, for the page, the grader and the tests. It
- * keeps the state of checks that span time, so going back in time needs a new watch. A trial is a check that runs on a
- * copy of the cluster (`course/trials`).
- */
-import { plural, t } from '@lingui/core/macro';
-import type { EventId, Micros, TraceEvent } from '../../protocol/events.ts';
+import { sortedBy } from '../../lib/sorted-by.ts';
+import type { EventId, TraceEvent } from '../../protocol/events.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
-import type { Verdict } from '../../protocol/verdict.ts';
 import {
   type Check,
-  type HistoryCheck,
   isTrial,
-  matchesCount,
   operandsOf,
   type StateCheck,
   staysTrueOnceMet,
-  type TimeCheck,
   type TrialCheck,
 } from '../format/check.ts';
-import { type Hint, movesOf, type Step } from '../format/lesson.ts';
+import type { Hint, Step } from '../format/lesson.ts';
 import {
   forbidsRaftMoves,
   isRaftMoveEvent,
@@ -26,9 +17,9 @@ import {
   violationOf,
   violationText,
 } from '../format/puzzle-rules.ts';
-import { PrintedWatch } from './printed/printed-watch.ts';
 import { stateVerdict } from './state-checks.ts';
 import { StepRequests } from './step-requests.ts';
+import { type TrackedStep, type Tracker, trackerFor, verdictWithoutNote } from './trackers.ts';
 import { type Freshness, type RunTrial, TrialSchedule, type TrialVerdict } from './trial-schedule.ts';
 
 export interface StepState {
@@ -63,22 +54,11 @@ interface StepHistory {
 /** Null means unknown, and so does its negation: a trial has yet to run, or a hint's check cannot be answered. */
 type CheckResult = TrialVerdict | null;
 
-const verdictWithoutNote = (holds: boolean): Verdict => ({ holds, saw: '' });
-
 const withNestedChecks = (check: Check): Check[] => [check, ...operandsOf(check).flatMap(withNestedChecks)];
-
-/** The state of one check that spans time. */
-type CheckState =
-  | { kind: 'events'; count: number; seen: Set<string>; flows: Set<number> }
-  | { kind: 'available'; running: Set<string>; broken: boolean }
-  | { kind: 'printed'; watch: PrintedWatch }
-  | { kind: 'failures'; requests: StepRequests; missedChange: boolean }
-  | { kind: 'held'; since: Micros | null }
-  | { kind: 'ever'; was: boolean };
 
 export class StepWatch {
   readonly #step: Step;
-  readonly #checkStates = new Map<Check, CheckState>();
+  readonly #trackers = new Map<Check, Tracker>();
   /** The checks of the hints, with all their parts. */
   readonly #hintChecks: ReadonlySet<Check>;
   /** The step began after this event. */
@@ -98,13 +78,21 @@ export class StepWatch {
     this.since = snapshot.eventCount;
     this.#snapshot = snapshot;
     this.#trials = new TrialSchedule(snapshot.now);
-    this.requests = new StepRequests(earlier?.start ?? snapshot);
+    const start = earlier?.start ?? snapshot;
+    this.requests = new StepRequests(start);
     this.requests.observe(snapshot);
-    for (const check of this.#checks()) this.#initCheckState(check, earlier?.start ?? snapshot);
-    this.#movesBefore = (earlier?.start ?? snapshot).raftHold?.moves ?? 0;
-    for (const event of earlier?.events ?? []) this.#applyEvent(event);
-    for (const [index, tracked] of this.#unrecoverableStates.entries()) if (earlier?.sighted?.[index]) markMet(tracked);
-    for (const [check, tracked] of this.#checkStates) this.#updateCheckState(check, tracked);
+    const tracked: TrackedStep = {
+      step,
+      start,
+      requests: this.requests,
+      latest: () => this.#snapshot,
+      evaluate: (check) => this.#evaluate(check),
+    };
+    for (const check of this.#checks()) this.#track(check, tracked);
+    this.#movesBefore = start.raftHold?.moves ?? 0;
+    for (const event of earlier?.events ?? []) this.#noteEvent(event, false);
+    for (const [index, tracker] of this.#savedTrackers.entries()) if (earlier?.sighted?.[index]) tracker.wasMet = true;
+    for (const tracker of this.#trackers.values()) tracker.update?.();
     this.#state = this.#computeState();
   }
 
@@ -114,22 +102,21 @@ export class StepWatch {
 
   /** For each check that cannot be recomputed from events, whether it has been met. The page saves these flags. */
   get sighted(): boolean[] {
-    return this.#unrecoverableStates.map(wasMet);
+    return this.#savedTrackers.map(({ wasMet }) => wasMet === true);
   }
 
-  /** The states behind `sighted`. The `ever` checks come first, because earlier releases saved only theirs. */
-  get #unrecoverableStates(): CheckState[] {
-    const where = (has: (check: Check) => boolean): CheckState[] =>
-      [...this.#checkStates].flatMap(([check, tracked]) => (has(check) ? [tracked] : []));
-    return [...where((check) => 'ever' in check), ...where((check) => 'typed' in check || 'printed' in check)];
+  /** The trackers behind `sighted`. The `ever` checks come first, because earlier releases saved only theirs. */
+  get #savedTrackers(): Tracker[] {
+    const saved = [...this.#trackers].filter(([, { wasMet }]) => wasMet !== undefined);
+    return sortedBy(saved, ([check]) => ('ever' in check ? 0 : 1)).map(([, tracker]) => tracker);
   }
 
   /** Takes a new snapshot and the events since the previous one. */
   observe(snapshot: Snapshot, events: readonly TraceEvent[]): StepState {
     this.#snapshot = snapshot;
     this.requests.observe(snapshot);
-    for (const event of events) if (event.id > this.since) this.#noteLiveEvent(event);
-    for (const [check, tracked] of this.#checkStates) this.#updateCheckState(check, tracked);
+    for (const event of events) if (event.id > this.since) this.#noteEvent(event, true);
+    for (const tracker of this.#trackers.values()) tracker.update?.();
     this.#state = this.#computeState();
     return this.#state;
   }
@@ -137,19 +124,13 @@ export class StepWatch {
   /** Records a command line that was run on a host. */
   noteCommand(host: string, command: string): void {
     this.#trials.noteAction(this.#snapshot.now);
-    for (const [check, tracked] of this.#checkStates) {
-      if (tracked.kind === 'printed') tracked.watch.noteCommand(host, command);
-      if (tracked.kind !== 'events' || !('typed' in check)) continue;
-      const isMatch = new RegExp(check.typed.replaceAll(' ', '\\s+')).test(command);
-      if (isMatch && (check.on === undefined || check.on === host)) tracked.count++;
-    }
+    for (const tracker of this.#trackers.values()) tracker.noteCommand?.(host, command);
     this.#state = this.#computeState();
   }
 
   /** Records a piece of a host's terminal output. */
   noteOutput(host: string, output: string): void {
-    for (const tracked of this.#checkStates.values())
-      if (tracked.kind === 'printed') tracked.watch.noteOutput(host, output);
+    for (const tracker of this.#trackers.values()) tracker.noteOutput?.(host, output);
     this.#state = this.#computeState();
   }
 
@@ -215,8 +196,7 @@ export class StepWatch {
       seen: outcomes.map((outcome) => (outcome?.holds === false ? outcome.saw : '')),
       checking: outcomes.map((outcome) => outcome === null || outcome.isOutdated === true),
       broken: goals.map(({ check }) => this.#isBroken(check)),
-      failedRequests:
-        [...this.#checkStates.values()].find((tracked) => tracked.kind === 'failures')?.requests.failed ?? 0,
+      failedRequests: [...this.#trackers.keys()].some((check) => 'failedRequests' in check) ? this.requests.failed : 0,
       hasActed: this.#trials.hasActed,
       ...(puzzle && { foul, moves: raftHold ? raftHold.moves - this.#movesBefore : 0 }),
       done,
@@ -224,55 +204,21 @@ export class StepWatch {
     };
   }
 
-  /** Creates the state of a check that spans time, and of those nested in it. */
-  #initCheckState(check: Check, start: Snapshot): void {
-    for (const part of operandsOf(check)) this.#initCheckState(part, start);
-    if (isTrial(check)) this.#hasTrials = true;
-    else if ('happened' in check || 'asked' in check || 'answerers' in check || 'typed' in check)
-      this.#checkStates.set(check, { kind: 'events', count: 0, seen: new Set(), flows: new Set() });
-    else if ('printed' in check)
-      this.#checkStates.set(check, { kind: 'printed', watch: new PrintedWatch(check, commandsOf(this.#step)) });
-    else if ('failedRequests' in check)
-      this.#checkStates.set(check, { kind: 'failures', requests: this.requests, missedChange: false });
-    else if ('available' in check) {
-      const running = start.tasks.filter((task) => task.serviceName === check.available && task.state === 'running');
-      this.#checkStates.set(check, { kind: 'available', running: new Set(running.map(({ id }) => id)), broken: false });
-    } else if ('held' in check) this.#checkStates.set(check, { kind: 'held', since: null });
-    else if ('ever' in check) this.#checkStates.set(check, { kind: 'ever', was: false });
-  }
-
-  #noteLiveEvent(event: TraceEvent): void {
-    this.#trials.noteEvent(event);
-    this.#applyEvent(event);
-    if (event.kind !== 'task.state') return;
-    // Without clients, nobody would notice the requests that this change makes fail.
-    for (const tracked of this.#checkStates.values())
-      if (tracked.kind === 'failures') tracked.missedChange ||= !areClientsRunning(this.#snapshot);
+  /** Creates the tracker of a check that spans time, after those of the checks that are nested in it. */
+  #track(check: Check, tracked: TrackedStep): void {
+    for (const part of operandsOf(check)) this.#track(part, tracked);
+    this.#hasTrials ||= isTrial(check);
+    const tracker = trackerFor(check, tracked);
+    if (tracker) this.#trackers.set(check, tracker);
   }
 
   /** Updates the broken rule and the checks' counts. Events from before a reload pass through here too. */
-  #applyEvent(event: TraceEvent): void {
+  #noteEvent(event: TraceEvent, isLive: boolean): void {
+    if (isLive) this.#trials.noteEvent(event);
     if (this.#step.puzzle) {
       if (this.#foul !== 'released') this.#foul = violationOf(event) ?? this.#foul;
     } else if (isRaftMoveEvent(event) && forbidsRaftMoves(this.#step)) this.#foul = 'by-hand';
-    for (const [check, tracked] of this.#checkStates) {
-      if (tracked.kind === 'events') countEvent(check as HistoryCheck, tracked, event, this.#snapshot);
-      else if (tracked.kind === 'available') trackRunningTask(check as AvailableCheck, tracked, event);
-    }
-  }
-
-  #updateCheckState(check: Check, tracked: CheckState): void {
-    if (tracked.kind === 'held' && 'held' in check) {
-      const outcome = this.#evaluate(check.held);
-      // Held messages freeze the store, so that anything would last.
-      if (this.#snapshot.raftHold) tracked.since = null;
-      else if (outcome) tracked.since = outcome.holds ? (tracked.since ?? this.#snapshot.now) : null;
-    } else if (tracked.kind === 'available' && 'available' in check) {
-      // The tasks of a removed service report nothing more. Without a manager, a snapshot lists no services either.
-      const { services, quorum } = this.#snapshot;
-      const isRemoved = Boolean(quorum?.leader) && !services.some(({ name }) => name === check.available);
-      tracked.broken ||= isRemoved && tracked.running.size > 0 && check.atLeast > 0;
-    } else if (tracked.kind === 'ever' && 'ever' in check) tracked.was ||= this.#holds(check.ever);
+    for (const tracker of this.#trackers.values()) tracker.noteEvent?.(event, isLive);
   }
 
   #holds(check: Check): boolean {
@@ -295,8 +241,8 @@ export class StepWatch {
       const outcome = this.#evaluate(check.not);
       return outcome && { ...outcome, holds: !outcome.holds };
     }
-    const tracked = this.#checkStates.get(check);
-    if (tracked) return this.#evaluateTracked(check, tracked);
+    const tracker = this.#trackers.get(check);
+    if (tracker) return tracker.verdict();
     const verdict: CheckResult = isTrial(check)
       ? this.#trials.verdictOf(check)
       : stateVerdict(check as StateCheck, this.#snapshot);
@@ -304,163 +250,10 @@ export class StepWatch {
     return this.#hintChecks.has(check) && (verdict?.isUnknown || verdict?.isOutdated) ? null : verdict;
   }
 
-  /** Evaluates a check that spans time from its state. */
-  #evaluateTracked(check: Check, tracked: CheckState): CheckResult {
-    switch (tracked.kind) {
-      case 'events':
-        return 'answerers' in check
-          ? answerersVerdict(check, tracked.seen.size)
-          : verdictWithoutNote(matchesCount(('times' in check ? check.times : undefined) ?? { min: 1 }, tracked.count));
-      case 'available':
-        return availableVerdict(check as AvailableCheck, tracked.broken);
-      case 'held': {
-        const { held, seconds } = check as HeldCheck;
-        const outcome = this.#evaluate(held);
-        if (!outcome?.holds) return outcome;
-        const holds = tracked.since !== null && this.#snapshot.now - tracked.since >= seconds * 1e6;
-        return { holds, saw: holds ? outcome.saw : t`This is true now, and has to stay true for ${seconds} s.` };
-      }
-      case 'failures':
-        return failuresVerdict(check as FailuresCheck, tracked, this.#snapshot);
-      case 'printed':
-        return tracked.watch.verdict;
-      case 'ever':
-        return tracked.was ? verdictWithoutNote(true) : this.#evaluate(operandsOf(check)[0]!);
-    }
-  }
-
   /** Returns true if the check can never hold again, for example because too many requests have failed. */
   #isBroken(check: Check): boolean {
     if ('all' in check) return check.all.some((part) => this.#isBroken(part));
     if ('not' in check) return staysTrueOnceMet(check.not) && this.#holds(check.not);
-    const tracked = this.#checkStates.get(check);
-    if (tracked?.kind === 'failures' && 'failedRequests' in check) {
-      const limit = failureLimit(check);
-      return limit !== undefined && (tracked.missedChange || tracked.requests.failed > limit);
-    }
-    return tracked?.kind === 'available' && tracked.broken;
+    return this.#trackers.get(check)?.isBroken?.() ?? false;
   }
-}
-
-function wasMet(tracked: CheckState): boolean {
-  if (tracked.kind === 'printed') return tracked.watch.verdict.holds;
-  if (tracked.kind === 'ever') return tracked.was;
-  return tracked.kind === 'events' && tracked.count > 0;
-}
-
-function markMet(tracked: CheckState): void {
-  if (tracked.kind === 'printed') tracked.watch.notePrinted();
-  else if (tracked.kind === 'ever') tracked.was = true;
-  else if (tracked.kind === 'events') tracked.count ||= 1;
-}
-
-type AvailableCheck = Extract<TimeCheck, { available: string }>;
-type HeldCheck = Extract<TimeCheck, { held: Check }>;
-type FailuresCheck = Extract<TimeCheck, { failedRequests: unknown }>;
-
-/** Returns true if the background clients send requests, for which they need a published port. */
-const areClientsRunning = ({ network, services }: Snapshot): boolean =>
-  (network?.loads.some(({ ambient, running }) => ambient && running) ?? false) &&
-  (services.length === 0 || services.some(({ ports }) => ports.length > 0));
-
-const failureLimit = ({ failedRequests: allowed }: FailuresCheck): number | undefined =>
-  typeof allowed === 'number' ? allowed : allowed.max;
-
-function failuresVerdict(
-  check: FailuresCheck,
-  { requests: { failed: count, waiting }, missedChange }: Extract<CheckState, { kind: 'failures' }>,
-  snapshot: Snapshot,
-): Verdict {
-  const saw = plural(count, {
-    one: '# request has failed in this step.',
-    other: '# requests have failed in this step.',
-  });
-  if (!matchesCount(check.failedRequests, count)) return { holds: false, saw };
-  if (failureLimit(check) === undefined) return { holds: true, saw };
-  if (!areClientsRunning(snapshot)) return { holds: false, saw: t`The clients are not sending requests.` };
-  if (!missedChange && !matchesCount(check.failedRequests, count + waiting))
-    return { holds: false, saw: t`Some requests are still waiting for an answer.` };
-  return { holds: !missedChange, saw: missedChange ? t`Tasks changed while the clients sent no requests.` : saw };
-}
-
-function answerersVerdict(
-  { answerers, of, network }: Extract<HistoryCheck, { answerers: unknown }>,
-  count: number,
-): Verdict {
-  if (network !== undefined && count === 0)
-    return {
-      holds: matchesCount(answerers, count),
-      saw: t`No request over the network ${network} has been answered yet.`,
-    };
-  const saw =
-    of === undefined
-      ? plural(count, {
-          one: '# container has answered without an error.',
-          other: '# containers have answered without an error.',
-        })
-      : plural(count, {
-          one: `# task of ${of} has answered without an error.`,
-          other: `# tasks of ${of} have answered without an error.`,
-        });
-  return { holds: matchesCount(answerers, count), saw };
-}
-
-function availableVerdict({ available: name, atLeast }: AvailableCheck, isBroken: boolean): Verdict {
-  if (!isBroken) return verdictWithoutNote(true);
-  const saw = plural(atLeast, {
-    one: `For a moment, no task of ${name} was running.`,
-    other: `For a moment, fewer than # tasks of ${name} were running.`,
-  });
-  return { holds: false, saw };
-}
-
-/** Returns the command lines that the step offers or runs. */
-function commandsOf(step: Step): string[] {
-  return movesOf(step).flatMap((move) => (move.kind === 'command' ? [move.command] : []));
-}
-
-function countEvent(
-  check: HistoryCheck,
-  tracked: Extract<CheckState, { kind: 'events' }>,
-  event: TraceEvent,
-  snapshot: Snapshot,
-): void {
-  const { kind, machine, data } = event;
-  if ('answerers' in check) {
-    // A name can be resolved on one network while the request takes another.
-    if (kind === 'packet.hop' && check.network && data.network === check.network && data.ruleCode.code !== 'dns-answer')
-      tracked.flows.add(data.flow);
-    if (kind !== 'packet.answered' || data.status >= 500) return;
-    if (check.network !== undefined && !tracked.flows.has(data.flow)) return;
-    if (check.of === undefined || serviceOf(data.by, snapshot) === check.of) tracked.seen.add(data.by);
-    return;
-  }
-  if ('typed' in check || 'printed' in check || (check.on !== undefined && check.on !== machine)) return;
-  if ('asked' in check) {
-    if (kind === 'input.request' && `${data.method} ${data.path}`.startsWith(check.asked)) tracked.count++;
-    return;
-  }
-  if (kind !== check.happened) return;
-  const fields: Readonly<Record<string, unknown>> = data;
-  if (Object.entries(check.where ?? {}).every(([name, value]) => fields[name] === value)) tracked.count++;
-}
-
-/** Returns the name of the service that a container belongs to. The id may be abbreviated. */
-function serviceOf(containerId: string, { machines, tasks }: Snapshot): string | undefined {
-  if (containerId === '') return undefined;
-  const container = machines.flatMap(({ containers }) => containers).find(({ id }) => id.startsWith(containerId));
-  return tasks.find(({ id }) => id === container?.taskId)?.serviceName;
-}
-
-function trackRunningTask(
-  check: AvailableCheck,
-  tracked: Extract<CheckState, { kind: 'available' }>,
-  event: TraceEvent,
-): void {
-  if (event.kind !== 'task.state' || event.data?.service !== check.available) return;
-  const id = event.objects.find((ref) => ref.startsWith('task:'))?.slice('task:'.length);
-  if (id === undefined) return;
-  if (String(event.data.state) === 'running') tracked.running.add(id);
-  else tracked.running.delete(id);
-  if (tracked.running.size < check.atLeast) tracked.broken = true;
 }

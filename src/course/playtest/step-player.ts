@@ -1,6 +1,5 @@
 /** Plays a lesson's steps without a page, as "Show me" does, and runs the trials of their goals as the page does. */
 import { copySandbox, type Sandbox } from '../../sandbox/copy/sandbox.ts';
-import { createYield } from '../../sandbox/copy/trial.ts';
 import type { World } from '../../sandbox/simulation/world.ts';
 import type { Step } from '../format/lesson.ts';
 import type { StepState } from '../goals/step-watch.ts';
@@ -11,16 +10,10 @@ import { runTrial } from '../trials/trials.ts';
 export class StepPlayer<Simulation extends World = World> extends MovePlayer<Simulation> {
   /** The goals have all been met at some moment of the step, which completes it in the page. */
   wasDone = false;
-  readonly #yieldIfDue: () => Promise<void>;
-
-  constructor(sandbox: Sandbox<Simulation>, yieldIfDue = createYield(sandbox.platform)) {
-    super(sandbox);
-    this.#yieldIfDue = yieldIfDue;
-  }
 
   /** Returns a player on a copy of the cluster as it is now. It watches no step yet. */
   fork(): StepPlayer<Simulation> {
-    return new StepPlayer(copySandbox(this.sandbox, { keepsShells: true }) as Sandbox<Simulation>, this.#yieldIfDue);
+    return new StepPlayer(copySandbox(this.sandbox, { keepsShells: true }) as Sandbox<Simulation>, this.yieldIfDue);
   }
 
   override watch(step: Step): StepState {
@@ -47,7 +40,7 @@ export class StepPlayer<Simulation extends World = World> extends MovePlayer<Sim
 
   protected override async betweenSlices(): Promise<void> {
     await this.runTrials();
-    await this.#yieldIfDue();
+    await this.yieldIfDue();
   }
 
   protected override observe(): void {

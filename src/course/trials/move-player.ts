@@ -6,6 +6,7 @@ import { ambientOrder, CLIENT_TIMEOUT_MS } from '../../protocol/network-call.ts'
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { CommandResult } from '../../sandbox/commands/command-runner.ts';
 import type { Sandbox } from '../../sandbox/copy/sandbox.ts';
+import { createYield } from '../../sandbox/copy/trial.ts';
 import type { World } from '../../sandbox/simulation/world.ts';
 import { resolveFault } from '../format/fault-text.ts';
 import type { Step } from '../format/lesson.ts';
@@ -28,11 +29,13 @@ export class MovePlayer<Simulation extends World = World> {
   readonly log: string[] = [];
   clientTimeoutMs = CLIENT_TIMEOUT_MS;
   protected stepWatch: StepWatch | null = null;
+  protected readonly yieldIfDue: () => Promise<void>;
   #stepBegan: Snapshot | null = null;
 
-  constructor(sandbox: Sandbox<Simulation>) {
+  constructor(sandbox: Sandbox<Simulation>, yieldIfDue = createYield(sandbox.platform)) {
     this.sandbox = sandbox;
     this.world = sandbox.world;
+    this.yieldIfDue = yieldIfDue;
   }
 
   watch(step: Step): StepState {
@@ -59,6 +62,13 @@ export class MovePlayer<Simulation extends World = World> {
     return null;
   }
 
+  /** Plays a move. Like the page, it ignores one that is not possible. */
+  async playIfPossible(move: Move): Promise<void> {
+    await this.play(move).catch((error: unknown) => {
+      if (!(error instanceof ImpossibleMove)) throw error;
+    });
+  }
+
   async pass(seconds: number): Promise<void> {
     const until = this.world.now + Math.round(seconds * 1e6);
     while (this.world.now < until) {
@@ -78,7 +88,7 @@ export class MovePlayer<Simulation extends World = World> {
 
   /** A hook that is called whenever time stands still and no command runs. */
   protected betweenSlices(): Promise<void> {
-    return Promise.resolve();
+    return this.yieldIfDue();
   }
 
   protected observe(): void {

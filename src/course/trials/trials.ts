@@ -7,7 +7,6 @@ import * as v from 'valibot';
 import { CallError } from '../../protocol/call-error.ts';
 import type { Verdict } from '../../protocol/verdict.ts';
 import { copySandbox, type Sandbox } from '../../sandbox/copy/sandbox.ts';
-import { createYield } from '../../sandbox/copy/trial.ts';
 import { isTrial, type TrialCheck } from '../format/check.ts';
 import { faultLabel } from '../format/fault-text.ts';
 import { checkSchema } from '../format/lesson-schema.ts';
@@ -52,15 +51,6 @@ export async function runTrial(check: TrialCheck, original: Sandbox): Promise<Ve
 }
 
 export class TrialPlayer extends MovePlayer {
-  readonly #yieldIfDue = createYield(this.sandbox.platform);
-
-  /** Plays a move. Like the page, it ignores one that is not possible. */
-  async playIfPossible(move: Move): Promise<void> {
-    await this.play(move).catch((error: unknown) => {
-      if (!(error instanceof ImpossibleMove)) throw error;
-    });
-  }
-
   /** Plays the actions, and returns a description of them. Throws `TrialFailure` if a command fails. */
   async playAll(actions: readonly string[]): Promise<string> {
     const start = this.world.snapshot();
@@ -80,10 +70,6 @@ export class TrialPlayer extends MovePlayer {
   async evaluateGoals(): Promise<StepState> {
     this.observe();
     return this.stepWatch!.runTrials((check) => runTrial(check, this.sandbox));
-  }
-
-  protected override betweenSlices(): Promise<void> {
-    return this.#yieldIfDue();
   }
 }
 

@@ -381,7 +381,7 @@ export class Session {
     },
     rehearse: async ({ actions, checks }) => {
       const loaded = this.#loaded;
-      const { rehearse } = await requiredCode(() => import('../../course/trials/rehearsal.ts'));
+      const { rehearse } = await requiredCode(() => import('../../course/playtest/rehearsal.ts'));
       const runner = await loaded.unlessReplaced(loaded.commands());
       return { completes: await rehearse(actions, checks, loaded.sandbox(runner)) };
     },

@@ -45,7 +45,8 @@ export class PrintedWatch {
   readonly #outputTails = new Map<string, string>();
   /** The hosts whose latest command line does not count, and the reason. */
   readonly #ignored = new Map<string, string>();
-  #wasPrinted = false;
+  /** The text has been printed, perhaps before this watch began. */
+  wasMet = false;
   #note = '';
 
   /**
@@ -57,13 +58,8 @@ export class PrintedWatch {
     this.#stepParts = stepCommands.flatMap(simpleCommands);
   }
 
-  get verdict(): Verdict {
-    return { holds: this.#wasPrinted, saw: this.#wasPrinted ? '' : this.#note };
-  }
-
-  /** Records that the text was printed before this watch began. */
-  notePrinted(): void {
-    this.#wasPrinted = true;
+  verdict(): Verdict {
+    return { holds: this.wasMet, saw: this.wasMet ? '' : this.#note };
   }
 
   noteCommand(host: string, command: string): void {
@@ -81,7 +77,7 @@ export class PrintedWatch {
     if (!seen.replace(/\s+/g, ' ').includes(printed)) return;
     const reason = this.#ignored.get(host);
     if (reason) this.#note = reason;
-    else this.#wasPrinted ||= on === host;
+    else this.wasMet ||= on === host;
   }
 
   /** Returns why the output of this line does not count, or null if it does. */
