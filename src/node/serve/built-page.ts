@@ -3,11 +3,14 @@ import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 
+/** `run.mjs` receives the path of a command's main file within the project. */
+const ownRoot = (): string => join(process.argv[1] ?? '', '../../../..');
+
 /**
  * Returns the folder of the page of the project in `root`, building it first if it is missing or outdated. Throws if
  * the build fails.
  */
-export function builtPage(root: string): string {
+export function builtPage(root = ownRoot()): string {
   const build = join(root, 'src/tooling/build.mjs');
   // An installed package has no source.
   if (existsSync(build)) {

@@ -3,7 +3,6 @@
  * Source of the idea: `docker -H tcp://127.0.0.1:23751 node ls` against a simulated host.
  */
 import { randomBytes } from 'node:crypto';
-import { join } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { TOKEN_HEADER } from './access-control.ts';
 import { readArguments, type ServeOptions, USAGE } from './arguments.ts';
@@ -19,9 +18,7 @@ async function main(): Promise<void> {
     process.exitCode = 2;
     return;
   }
-  // `run.mjs` receives the path of this file within the project.
-  const dist = builtPage(join(process.argv[1] ?? '', '../../../..'));
-  const running = await serveCluster(read.options, dist);
+  const running = await serveCluster(read.options, builtPage());
   // A host's port that is taken is reported a moment later; no address is printed before that.
   await Promise.race([running.failed, setImmediate()]);
   print(read.options);

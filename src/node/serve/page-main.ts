@@ -1,7 +1,6 @@
 /** `npx swarmscope` without a command: serves the built page as static hosting would. Each tab simulates its own cluster. */
 import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
-import { join } from 'node:path';
 import { createAdaptorServer } from '@hono/node-server';
 import { serveStatic } from '@hono/node-server/serve-static';
 import { Hono } from 'hono';
@@ -49,7 +48,7 @@ async function main(): Promise<void> {
     context.header('Cache-Control', 'no-cache');
     await next();
   });
-  app.get('*', serveStatic({ root: builtPage(join(process.argv[1] ?? '', '../../../..')) }));
+  app.get('*', serveStatic({ root: builtPage() }));
   const server = createAdaptorServer({ fetch: app.fetch }).listen(port, HOST);
   await once(server, 'listening');
   const address = `http://${HOST}:${(server.address() as AddressInfo).port}/`;

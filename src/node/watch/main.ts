@@ -4,7 +4,6 @@
  */
 import { randomBytes } from 'node:crypto';
 import { homedir } from 'node:os';
-import { join } from 'node:path';
 import { builtPage } from '../serve/built-page.ts';
 import { closeOnSignal, runCommand } from '../serve/command.ts';
 import { hostInUrl, pageLink } from '../serve/page-link.ts';
@@ -19,9 +18,7 @@ async function main(): Promise<void> {
     process.exitCode = 2;
     return;
   }
-  // `run.mjs` receives the path of this file within the project.
-  const dist = builtPage(join(process.argv[1] ?? '', '../../../..'));
-  const running = await watchSwarm(read.options, dist);
+  const running = await watchSwarm(read.options, builtPage());
   const { nodes, services, tasks, stale } = running.swarm.snapshot();
   print(read.options);
   if (stale) console.log(`  ${stale.reason}; the page shows the swarm as soon as the daemon answers.\n`);
