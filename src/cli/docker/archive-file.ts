@@ -7,11 +7,11 @@ import type { ArchiveEntry } from '../../lib/archive.ts';
 import { type Archive, isArchive } from '../../lib/archive.ts';
 import { utf8Bytes } from '../../lib/base64.ts';
 import { archiveOfText, tarText } from '../../lib/tar-text.ts';
-import { whyNotWritable } from '../../shell/os/memory-files.ts';
 import { parentOf, resolvePath } from '../../shell/os/paths.ts';
 import type { FileSystem } from '../../shell/process.ts';
 import { type ParseResult, parsed, unparsable } from '../flags/flag.ts';
 import { readInput } from '../read-input.ts';
+import { writeTextFile } from '../write-file.ts';
 import type { CommandContext } from './command.ts';
 
 /** Checks the output path before any request is sent. Returns the error, or null. */
@@ -29,8 +29,7 @@ export function validateOutputPath({ process }: CommandContext, output: string):
 export function writeArchive(context: CommandContext, output: string, body: unknown): void {
   const text = tarText(isArchive(body) ? body : { entries: [] });
   if (output === '') return context.out(text);
-  const path = resolvePath(context.process.cwd, output);
-  if (whyNotWritable(context.process.host.files, path) === null) context.process.host.files.write(path, text);
+  writeTextFile(context.process, output, text);
 }
 
 /** Reads from a file, or from standard input for `-` and ''. Returns null if the content is not an archive. */

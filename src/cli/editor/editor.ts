@@ -7,7 +7,6 @@
 
 import { parseOptions } from '../../lib/text/getopt.ts';
 import type { EditorAnswer, EditorProgram, EditorQuestion } from '../../protocol/editor.ts';
-import { whyNotWritable } from '../../shell/os/memory-files.ts';
 import { parentOf, resolvePath } from '../../shell/os/paths.ts';
 import type { EditedText, Process, Program } from '../../shell/process.ts';
 import { fail } from '../../shell/tools/tool-input.ts';
@@ -15,6 +14,7 @@ import { checkText, isStackFile } from '../compose/check-text.ts';
 import { completeText } from '../compose/complete-text.ts';
 import type { LoadContext } from '../compose/load-context.ts';
 import { parsed, unparsable } from '../flags/flag.ts';
+import { writeTextFile } from '../write-file.ts';
 
 /** The size limit for edited files. Nobody writes longer ones by hand. */
 const MAX_CHARACTERS = 2_000_000;
@@ -101,13 +101,10 @@ function answer(process: Process, opened: string, question: EditorQuestion): Edi
   }
 }
 
-function save({ cwd, host: { files } }: Process, name: string, text: string): string | null {
+function save(process: Process, name: string, text: string): string | null {
   if (name === '') return 'A name is needed to write it to';
-  const path = resolvePath(cwd, name);
-  const why = whyNotWritable(files, path);
-  if (why !== null) return `Error writing ${name}: ${why}`;
-  files.write(path, text);
-  return null;
+  const why = writeTextFile(process, name, text);
+  return why === null ? null : `Error writing ${name}: ${why}`;
 }
 
 function contextIn({ cwd, env, host: { files } }: Process, name: string): LoadContext {

@@ -6,6 +6,7 @@
  */
 
 import { quote } from '../../lib/go-template/go-strconv.ts';
+import { cut } from '../opts/cut.ts';
 import { isNote } from '../opts/newer-options.ts';
 import type { Flag } from './flag.ts';
 
@@ -66,27 +67,6 @@ export function readingOf(flags: readonly Flag<unknown>[], words: readonly strin
   return { args: reader.args, options: reader.options, unknown: reader.unknown, isComplete };
 }
 
-class Values implements ParsedFlags {
-  readonly #given: ReadonlyMap<string, unknown>;
-
-  constructor(given: ReadonlyMap<string, unknown>) {
-    this.#given = given;
-  }
-
-  get<T>(flag: Flag<T>): T {
-    // The map holds, under a flag's name, only what that flag's `accept` returned.
-    return this.#given.has(flag.name) ? (this.#given.get(flag.name) as T) : flag.default;
-  }
-
-  changed(flag: string | Flag<unknown>): boolean {
-    return this.#given.has(typeof flag === 'string' ? flag : flag.name);
-  }
-
-  get count(): number {
-    return this.#given.size;
-  }
-}
-
 class CommandLineReader {
   readonly args: string[] = [];
   readonly options: Reading['options'][number][] = [];
@@ -105,7 +85,13 @@ class CommandLineReader {
   }
 
   values(): ParsedFlags {
-    return new Values(this.#given);
+    const given = this.#given;
+    return {
+      // The map holds, under a flag's name, only what that flag's `accept` returned.
+      get: <T>(flag: Flag<T>) => (given.has(flag.name) ? (given.get(flag.name) as T) : flag.default),
+      changed: (flag) => given.has(typeof flag === 'string' ? flag : flag.name),
+      count: given.size,
+    };
   }
 
   /** Reads everything; returns the error line, or null. */
@@ -132,15 +118,14 @@ class CommandLineReader {
   #long(word: string): string | null {
     const body = word.slice(2);
     if (body.startsWith('-') || body.startsWith('=')) return `bad flag syntax: ${word}`;
-    const at = body.indexOf('=');
-    const name = at < 0 ? body : body.slice(0, at);
+    const { head: name, rest: attached } = cut(body, '=');
     if (name === 'help') {
       this.help = true;
       return null;
     }
     const flag = this.#flags.find((candidate) => candidate.name === name);
     if (!flag) return `unknown flag: --${name}`;
-    const text = at >= 0 ? body.slice(at + 1) : (flag.noValueText ?? this.#rest.shift());
+    const text = attached ?? flag.noValueText ?? this.#rest.shift();
     this.options.push({ flag, text });
     return text === undefined ? `flag needs an argument: --${name}` : this.#set(flag, text);
   }

@@ -7,53 +7,37 @@
 
 import { formatDuration, parseDuration } from '../../lib/go-template/go-duration.ts';
 import { parseBool, parseInteger, parseUint, quote } from '../../lib/go-template/go-strconv.ts';
-import { type Flag, type FlagOptions, listFlag, parsed, unparsable, valueFlag } from './flag.ts';
+import { cut } from '../opts/cut.ts';
+import { type Flag, type FlagOptions, listFlag, type Parse, parsed, unparsable, valueFlag } from './flag.ts';
 
 /** A switch: `--quiet`, `--quiet=false`. */
 export function boolFlag(options: FlagOptions<boolean>): Flag<boolean> {
-  const standard = options.default ?? false;
-  return {
-    noValueText: 'true',
-    ...valueFlag({
-      defaultText: standard ? 'true' : '',
-      ...options,
-      default: standard,
-      valueWord: '',
-      parse: parseBool,
-    }),
-  };
+  return { noValueText: 'true', ...scalarFlag(options, '', false, parseBool) };
 }
 
 /** A string. */
 export function stringFlag(options: FlagOptions<string>): Flag<string> {
-  const standard = options.default ?? '';
-  const defaultText = standard === '' ? '' : quote(standard);
-  return valueFlag({ defaultText, ...options, default: standard, valueWord: 'string', parse: parsed });
+  return scalarFlag<string>(options, 'string', '', parsed, quote);
 }
 
 /** A signed 64-bit integer. */
 export function intFlag(options: FlagOptions<number>): Flag<number> {
-  return numberFlag('int', parseInteger, options);
+  return scalarFlag(options, 'int', 0, parseInteger);
 }
 
 /** An unsigned 64-bit integer. */
 export function uintFlag(options: FlagOptions<number>): Flag<number> {
-  return numberFlag('uint', parseUint, options);
+  return scalarFlag(options, 'uint', 0, parseUint);
 }
 
 /** An unsigned 32-bit integer. */
 export function uint32Flag(options: FlagOptions<number>): Flag<number> {
-  return numberFlag('uint32', (text) => parseUint(text, 32), options);
+  return scalarFlag(options, 'uint32', 0, (text) => parseUint(text, 32));
 }
 
 /** An unsigned integer that is null instead of 0 when absent (`--replicas`). */
 export function optionalUintFlag(options: FlagOptions<number | null>): Flag<number | null> {
-  return valueFlag<number | null>({
-    ...options,
-    default: options.default ?? null,
-    valueWord: 'uint',
-    parse: (text) => parseUint(text),
-  });
+  return valueFlag<number | null>({ default: null, ...options, valueWord: 'uint', parse: parseUint });
 }
 
 /** A list with one string per occurrence. Commas are not separators. */
@@ -84,8 +68,8 @@ export function mapFlag(
     default: {},
     ...options,
     accept(text, previous) {
-      const { name, value } = splitPair(text);
-      return parsed({ ...previous, [name]: value });
+      const { head: name, rest: value } = cut(text, '=');
+      return parsed({ ...previous, [name]: value ?? '' });
     },
   };
 }
@@ -105,8 +89,8 @@ export function filterFlag(options: Partial<FlagOptions<Filters>> = {}): Flag<Fi
     ...options,
     accept(text, previous) {
       if (text === '') return parsed(previous ?? {});
-      if (!text.includes('=')) return unparsable('bad format of filter (expected name=value)');
-      const { name, value } = splitPair(text);
+      const { head: name, rest: value } = cut(text, '=');
+      if (value === null) return unparsable('bad format of filter (expected name=value)');
       const key = name.trim().toLowerCase();
       const values = previous?.[key] ?? [];
       return parsed({ ...previous, [key]: values.includes(value.trim()) ? values : [...values, value.trim()] });
@@ -114,30 +98,25 @@ export function filterFlag(options: Partial<FlagOptions<Filters>> = {}): Flag<Fi
   };
 }
 
-/** The parts of `name=value` around the first `=`. */
-function splitPair(text: string): { name: string; value: string } {
-  const at = text.indexOf('=');
-  return at < 0 ? { name: text, value: '' } : { name: text.slice(0, at), value: text.slice(at + 1) };
-}
-
 /** A duration, in nanoseconds. */
 export function durationFlag(options: FlagOptions<number>): Flag<number> {
-  const standard = options.default ?? 0;
-  const defaultText = standard === 0 ? '' : formatDuration(standard);
-  return valueFlag({ defaultText, ...options, default: standard, valueWord: 'duration', parse: parseDuration });
+  return scalarFlag(options, 'duration', 0, parseDuration, formatDuration);
 }
 
-function numberFlag(
+/** A flag whose default is its type's `zero` unless the options give another. The help shows only another. */
+function scalarFlag<T>(
+  options: FlagOptions<T>,
   valueWord: string,
-  parse: (text: string) => ReturnType<typeof parseUint>,
-  options: FlagOptions<number>,
-): Flag<number> {
-  const standard = options.default ?? 0;
+  zero: T,
+  parse: Parse<T>,
+  show: (value: T) => string = String,
+): Flag<T> {
+  const standard = options.default ?? zero;
   return valueFlag({
-    defaultText: standard === 0 ? '' : String(standard),
+    defaultText: standard === zero ? '' : show(standard),
     ...options,
     default: standard,
     valueWord,
-    parse: (text) => parse(text),
+    parse,
   });
 }

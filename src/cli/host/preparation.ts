@@ -7,11 +7,11 @@
 import { OPERATING_SYSTEM } from '../../docker/docker-version.ts';
 import { parseOptions } from '../../lib/text/getopt.ts';
 import { readAll } from '../../shell/os/line-reader.ts';
-import { OS_RELEASE, whyNotWritable } from '../../shell/os/memory-files.ts';
-import { resolvePath } from '../../shell/os/paths.ts';
+import { OS_RELEASE } from '../../shell/os/memory-files.ts';
 import type { Process, Program } from '../../shell/process.ts';
 import { HOME } from '../../shell/shell.ts';
 import { fail, note, ROOT_NOTE } from '../../shell/tools/tool-input.ts';
+import { writeTextFile } from '../write-file.ts';
 
 const ALWAYS = /^/;
 const NO_PACKAGES = 'package sources, keys and versions are not simulated.';
@@ -96,7 +96,7 @@ const gpg: Program = async (process) => {
   if (key === '') return fail(process, 'gpg', 'no valid OpenPGP data found.', 2);
   const name = parsed.options.value('o') ?? '-';
   if (name === '-') process.stdout.write(key);
-  const reason = name === '-' ? null : save(process, name, key);
+  const reason = name === '-' ? null : writeTextFile(process, name, key);
   if (reason !== null) return fail(process, 'gpg', `can't create '${name}': ${reason}`, 2);
   return note(process, `gpg copied the key unchanged: ${NO_PACKAGES}`);
 };
@@ -109,19 +109,11 @@ const sshKeygen: Program = async (process) => {
   const comment = parsed.options.value('C') ?? `docker@${process.host.name}`;
   if (name.startsWith(`${HOME}/.ssh/`)) process.host.files.makeDirectory(`${HOME}/.ssh`);
   const reason =
-    save(process, name, 'simulated private key\n') ??
-    save(process, `${name}.pub`, `ssh-${type} simulated ${comment}\n`);
+    writeTextFile(process, name, 'simulated private key\n') ??
+    writeTextFile(process, `${name}.pub`, `ssh-${type} simulated ${comment}\n`);
   if (reason !== null) return fail(process, `Saving key "${name}" failed`, reason);
   return note(process, `${name} and ${name}.pub are placeholders: ${NO_KEYS}`);
 };
-
-/** Returns the `strerror` text, or null. */
-function save({ cwd, host: { files } }: Process, name: string, text: string): string | null {
-  const path = resolvePath(cwd, name);
-  const reason = whyNotWritable(files, path);
-  if (reason === null) files.write(path, text);
-  return reason;
-}
 
 /** `su`, `sg` and `newgrp` run their command or their input as the same user. */
 const changeUser: Program = async (process) => {

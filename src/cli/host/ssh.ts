@@ -6,7 +6,7 @@
 
 import { parseOptions } from '../../lib/text/getopt.ts';
 import { TextInput } from '../../shell/os/streams.ts';
-import type { Machine, Process, Program } from '../../shell/process.ts';
+import type { Program } from '../../shell/process.ts';
 import { machineAt } from '../../shell/tools/local-machine.ts';
 import { fail } from '../../shell/tools/tool-input.ts';
 import { runRemoteShell, SSH_ERROR } from '../machine/remote-shell.ts';
@@ -22,9 +22,6 @@ export const ssh: Program = async (process) => {
   const port = parsed.options.value('p') ?? '22';
   if (port !== '22') return fail(process, 'ssh', `connect to host ${host} port ${port}: Connection refused`, SSH_ERROR);
   const remote = parsed.options.has('n') ? { ...process, stdin: new TextInput('') } : process;
-  return (await runRemoteShell(remote, machine, command)) ?? noRoute(process, machine);
+  const status = await runRemoteShell(remote, machine, command);
+  return status ?? fail(process, 'ssh', `connect to host ${machine.name} port 22: No route to host`, SSH_ERROR);
 };
-
-function noRoute(process: Process, { name }: Machine): number {
-  return fail(process, 'ssh', `connect to host ${name} port 22: No route to host`, SSH_ERROR);
-}

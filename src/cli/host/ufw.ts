@@ -2,6 +2,8 @@
  * `ufw`, which keeps a list of rules and loads it into the `INPUT` chain. The output follows ufw 0.36.
  * Simplified: it loads three of the real chains, with only their essential rules, and logs nothing.
  */
+
+import { formatDate } from '../../lib/text/date-format.ts';
 import { type Firewall, type FirewallRule, NO_FIREWALL, UFW_ACTIONS, type UfwRule } from '../../protocol/firewall.ts';
 import type { Machine, Process, Program } from '../../shell/process.ts';
 import { localMachine } from '../../shell/tools/local-machine.ts';
@@ -50,11 +52,7 @@ async function perform(process: Process, settings: Settings): Promise<Outcome> {
       return /^(verbose|numbered|)$/.test(first) ? { lines: status(settings, first) } : { error: 'Invalid syntax' };
     case 'reset': {
       if (!(await agrees('Resetting all rules to installed defaults. '))) return ABORTED;
-      const stamp = new Date(process.host.clock.now())
-        .toISOString()
-        .slice(0, 19)
-        .replace(/[-:]/g, '')
-        .replace('T', '_');
+      const stamp = formatDate(process.host.clock.now(), '%Y%m%d_%H%M%S');
       const lines = RULE_FILES.map((name) => `Backing up '${name}.rules' to '/etc/ufw/${name}.rules.${stamp}'`);
       return { lines: [...lines, ''], settings: NO_FIREWALL.ufw };
     }

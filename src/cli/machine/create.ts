@@ -83,21 +83,20 @@ async function make(call: MachineCall, order: MachineRequest): Promise<number> {
       return call.fail('Error creating machine: Error checking the host: Error checking and/or regenerating the certs');
     await process.host.clock.sleep(POLL_MS, process.signal);
   }
-  call.note('Docker is up and running!');
-  call.note(
+  call.out('Docker is up and running!');
+  return call.out(
     `To see how to connect your Docker Client to the Docker Engine running on this virtual machine, run: docker-machine env ${name}`,
   );
-  return 0;
 }
 
 /** Returns false if interrupted. */
 async function printStep(
-  { note, process }: MachineCall,
+  { out, process }: MachineCall,
   name: string,
   lines: readonly [string, number][],
 ): Promise<boolean> {
   for (const [line, seconds] of lines) {
-    note(line.replaceAll('NAME', name).replaceAll('HOME', process.env.get('HOME') ?? ''));
+    out(line.replaceAll('NAME', name).replaceAll('HOME', process.env.get('HOME') ?? ''));
     await process.host.clock.sleep(seconds * 1000, process.signal);
     if (process.signal.aborted) return false;
   }

@@ -6,13 +6,23 @@
  */
 
 import { parseOptions } from '../../lib/text/getopt.ts';
-import type { Completer, Process, Program } from '../../shell/process.ts';
+import type { Completer, Machine, Process, Program } from '../../shell/process.ts';
 import { completeDocker } from '../docker/docker.ts';
 import { create, withoutDriverFlags } from './create.ts';
 import { environment } from './environment.ts';
 import { inspect } from './inspect.ts';
 import { list } from './list.ts';
-import { describeMissing, findMachine, type MachineCall, machinesOf, urlOf } from './machine-call.ts';
+import {
+  describeMissing,
+  findMachine,
+  type MachineCall,
+  type MachineCommand,
+  machinesOf,
+  NO_NAME,
+  onFirstMachine,
+  onOnlyMachine,
+  urlOf,
+} from './machine-call.ts';
 import { kill, restart, start, stop } from './power.ts';
 import { ssh } from './ssh.ts';
 
@@ -31,31 +41,23 @@ interface Subcommand {
 const VERSION = '0.16.2, build bd45ab13';
 
 const ip = forEach(({ address }) => address);
-const url = forEach((machine) => urlOf(machine));
+const url = forEach(urlOf);
 
-const status = (call: MachineCall): Promise<number> =>
-  one(call, async ({ state }) => {
-    call.out(state().power ? 'Running' : 'Stopped');
-    return 0;
-  });
+const status: MachineCommand = ({ state }, call) => call.out(state().power ? 'Running' : 'Stopped');
 
 const active = async (call: MachineCall): Promise<number> => {
   const endpoint = call.process.env.get('DOCKER_HOST') ?? '';
   const machine = machinesOf(call.process).find((each) => each.state().power && urlOf(each) === endpoint);
-  if (!machine) return call.fail('No active host found');
-  call.out(machine.name);
-  return 0;
+  return machine ? call.out(machine.name) : call.fail('No active host found');
 };
 
-const config = (call: MachineCall): Promise<number> =>
-  one(call, async (machine) => {
-    if (!machine.state().power) return call.fail('Error running connection boilerplate: Host is not running');
-    const folder = `${call.process.env.get('HOME') ?? ''}/.docker/machine/machines/${machine.name}`;
-    call.out(
-      `--tlsverify\n--tlscacert="${folder}/ca.pem"\n--tlscert="${folder}/cert.pem"\n--tlskey="${folder}/key.pem"\n-H=${urlOf(machine)}`,
-    );
-    return 0;
-  });
+const config: MachineCommand = (machine, call) => {
+  if (!machine.state().power) return call.fail('Error running connection boilerplate: Host is not running');
+  const folder = `${call.process.env.get('HOME') ?? ''}/.docker/machine/machines/${machine.name}`;
+  return call.out(
+    `--tlsverify\n--tlscacert="${folder}/ca.pem"\n--tlscert="${folder}/cert.pem"\n--tlskey="${folder}/key.pem"\n-H=${urlOf(machine)}`,
+  );
+};
 
 const remove = async (call: MachineCall): Promise<number> => {
   const { options, process } = call;
@@ -77,66 +79,48 @@ const remove = async (call: MachineCall): Promise<number> => {
   return status;
 };
 
-const version = async (call: MachineCall): Promise<number> => {
-  call.out(`docker-machine version ${VERSION}`);
-  return 0;
-};
+const version = async (call: MachineCall): Promise<number> => call.out(`docker-machine version ${VERSION}`);
 
 export const MACHINE_HELP = {
   description: 'Create and manage machines running Docker',
   usage: '[OPTIONS] COMMAND [arg...]',
 } as const;
 
-const NAMES = '[arg...]';
+function define(description: string, run: Subcommand['run'], options: Partial<Subcommand> = {}): Subcommand {
+  return { description, usage: '[arg...]', short: '', run, ...options };
+}
 
-export const subcommands: ReadonlyMap<string, Subcommand> = new Map<string, Subcommand>([
-  ['active', { description: 'Print which machine docker talks to', usage: NAMES, short: 't:', run: active }],
-  ['config', { description: "Print docker's flags for a machine", usage: NAMES, short: '', run: config }],
-  ['create', { description: 'Create a machine', usage: NAMES, short: 'd:', long: { driver: 'd' }, run: create }],
-  [
-    'env',
-    {
-      description: 'Print the commands that turn docker to a machine',
-      usage: NAMES,
+export const subcommands: ReadonlyMap<string, Subcommand> = new Map(
+  Object.entries({
+    active: define('Print which machine docker talks to', active, { short: 't:' }),
+    config: define("Print docker's flags for a machine", (call) => onOnlyMachine(call, config)),
+    create: define('Create a machine', create, { short: 'd:', long: { driver: 'd' } }),
+    env: define('Print the commands that turn docker to a machine', environment, {
       short: 'us:Sp',
       long: { unset: 'u', shell: 's', swarm: 'S', 'no-proxy': 'p' },
-      run: environment,
-    },
-  ],
-  [
-    'inspect',
-    { description: 'Print what is known of a machine', usage: NAMES, short: 'f:', long: { format: 'f' }, run: inspect },
-  ],
-  ['ip', { description: "Print machines' addresses", usage: NAMES, short: '', run: ip }],
-  ['kill', { description: 'Take the power from machines', usage: NAMES, short: '', run: kill }],
-  [
-    'ls',
-    {
-      description: 'List machines',
-      usage: NAMES,
+    }),
+    inspect: define('Print what is known of a machine', (call) => onFirstMachine(call, inspect), {
+      short: 'f:',
+      long: { format: 'f' },
+    }),
+    ip: define("Print machines' addresses", ip),
+    kill: define('Take the power from machines', kill),
+    ls: define('List machines', list, {
       short: 'qf:t:F:',
       long: { quiet: 'q', filter: 'F', timeout: 't', format: 'f' },
-      run: list,
-    },
-  ],
-  ['restart', { description: 'Stop machines and start them again', usage: NAMES, short: '', run: restart }],
-  ['rm', { description: 'Remove machines', usage: NAMES, short: 'fy', long: { force: 'f' }, run: remove }],
-  [
-    'ssh',
-    {
-      description: 'Log in to a machine, or run a command there',
-      usage: NAMES,
-      short: '',
+    }),
+    restart: define('Stop machines and start them again', restart),
+    rm: define('Remove machines', remove, { short: 'fy', long: { force: 'f' } }),
+    ssh: define('Log in to a machine, or run a command there', (call) => onFirstMachine(call, ssh), {
       stopAtOperand: true,
-      run: ssh,
-    },
-  ],
-  ['start', { description: 'Give machines power', usage: NAMES, short: '', run: start }],
-  ['status', { description: 'Print whether a machine runs', usage: NAMES, short: '', run: status }],
-  ['stop', { description: 'Shut machines down', usage: NAMES, short: '', run: stop }],
-  ['url', { description: "Print machines' endpoints", usage: NAMES, short: '', run: url }],
-  ['version', { description: "Print docker-machine's version", usage: NAMES, short: '', run: version }],
-]);
+    }),
+    start: define('Give machines power', start),
+    status: define('Print whether a machine runs', (call) => onOnlyMachine(call, status)),
+    stop: define('Shut machines down', stop),
+    url: define("Print machines' endpoints", url),
+    version: define("Print docker-machine's version", version),
+  }),
+);
 
 export const dockerMachine: Program = async (process) => {
   const [name, ...args] = process.args;
@@ -160,8 +144,10 @@ export const dockerMachine: Program = async (process) => {
   const call: MachineCall = {
     process,
     options: parsed.options,
-    out: (line) => process.stdout.write(`${line}\n`),
-    note: (line) => process.stdout.write(`${line}\n`),
+    out: (line) => {
+      process.stdout.write(`${line}\n`);
+      return 0;
+    },
     fail: (line) => {
       process.stderr.write(`${line}\n`);
       return 1;
@@ -190,10 +176,10 @@ function usageOf(name: string, { description, usage, long }: Subcommand): string
 }
 
 /** A command that prints a line for each machine that is named and runs. */
-function forEach(line: (machine: ReturnType<typeof machinesOf>[number]) => string) {
+function forEach(line: (machine: Machine) => string) {
   return async (call: MachineCall): Promise<number> => {
     const names = call.options.operands;
-    if (names.length === 0) return call.fail('Error: No machine name(s) specified and no "default" machine exists');
+    if (names.length === 0) return call.fail(NO_NAME);
     let result = 0;
     for (const name of names) {
       const machine = findMachine(call.process, name);
@@ -203,17 +189,6 @@ function forEach(line: (machine: ReturnType<typeof machinesOf>[number]) => strin
     }
     return result;
   };
-}
-
-async function one(
-  call: MachineCall,
-  run: (machine: ReturnType<typeof machinesOf>[number]) => Promise<number>,
-): Promise<number> {
-  const [name, more] = call.options.operands;
-  if (name === undefined) return call.fail('Error: No machine name(s) specified and no "default" machine exists');
-  if (more !== undefined) return call.fail('Error: Expected one machine name as an argument');
-  const machine = findMachine(call.process, name);
-  return machine ? run(machine) : call.fail(describeMissing(name));
 }
 
 /** Completes commands, then machine names. After `ssh NAME` it completes that machine's docker command. */

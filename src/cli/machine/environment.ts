@@ -4,7 +4,7 @@
  */
 import { ownValue } from '../../lib/go-template/own-value.ts';
 import type { Machine } from '../../shell/process.ts';
-import { describeMissing, findMachine, type MachineCall, urlOf } from './machine-call.ts';
+import { type MachineCall, onOnlyMachine, urlOf } from './machine-call.ts';
 
 /** A shell's syntax for setting and unsetting a variable, and for evaluating a command's output. */
 interface Dialect {
@@ -37,21 +37,15 @@ export async function environment(call: MachineCall): Promise<number> {
   const dialect = ownValue(dialects, options.value('s') ?? 'bash') ?? posix;
   const command = ['docker-machine', ...process.args].join(' ');
   const end = ['# Run this command to configure your shell: ', dialect.hint(command)];
-  const print = (lines: string[]): number => {
-    call.out([...lines, ...end].join('\n'));
-    return 0;
-  };
+  const print = (lines: string[]): number => call.out([...lines, ...end].join('\n'));
   const names = ['DOCKER_TLS_VERIFY', 'DOCKER_HOST', 'DOCKER_CERT_PATH', 'DOCKER_MACHINE_NAME'];
   if (options.has('u')) return print(names.map(dialect.unset));
-  const [name, more] = options.operands;
-  if (name === undefined) return call.fail('Error: No machine name(s) specified and no "default" machine exists');
-  if (more !== undefined) return call.fail('Error: Expected one machine name as an argument');
-  const machine = findMachine(process, name);
-  if (!machine) return call.fail(describeMissing(name));
-  if (!machine.state().power) return call.fail('Error checking TLS connection: Host is not running');
-  const variables = variablesOf(machine, process.env.get('HOME') ?? '');
-  if (options.has('p')) variables.push(['NO_PROXY', machine.address]);
-  return print(variables.map(([variable, value]) => dialect.set(variable, value)));
+  return onOnlyMachine(call, (machine) => {
+    if (!machine.state().power) return call.fail('Error checking TLS connection: Host is not running');
+    const variables = variablesOf(machine, process.env.get('HOME') ?? '');
+    if (options.has('p')) variables.push(['NO_PROXY', machine.address]);
+    return print(variables.map(([variable, value]) => dialect.set(variable, value)));
+  });
 }
 
 function variablesOf(machine: Machine, home: string): [string, string][] {

@@ -2,26 +2,17 @@
 import { fromJson } from '../../lib/go-template/go-value.ts';
 import { createTemplate } from '../../lib/go-template/template.ts';
 import type { Machine } from '../../shell/process.ts';
-import { describeMissing, findMachine, type MachineCall } from './machine-call.ts';
+import type { MachineCall } from './machine-call.ts';
 
-export async function inspect(call: MachineCall): Promise<number> {
+export function inspect(machine: Machine, call: MachineCall): number {
   const { options, process } = call;
-  const [name] = options.operands;
-  if (name === undefined) return call.fail('Error: No machine name(s) specified and no "default" machine exists');
-  const machine = findMachine(process, name);
-  if (!machine) return call.fail(describeMissing(name));
   const info = machineInfo(machine, `${process.env.get('HOME') ?? ''}/.docker/machine`);
   const format = options.value('f');
-  if (format === null) {
-    call.out(JSON.stringify(info, null, 4));
-    return 0;
-  }
+  if (format === null) return call.out(JSON.stringify(info, null, 4));
   const parsed = createTemplate(format);
   if (!parsed.ok) return call.fail(`Template parsing error: ${parsed.message}`);
   const done = parsed.template.execute(fromJson(info));
-  if (!done.ok) return call.fail(done.message);
-  call.out(done.text);
-  return 0;
+  return done.ok ? call.out(done.text) : call.fail(done.message);
 }
 
 function machineInfo({ name, address }: Machine, store: string) {

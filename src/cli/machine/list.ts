@@ -2,6 +2,7 @@
 import { fromJson } from '../../lib/go-template/go-value.ts';
 import { createTemplate } from '../../lib/go-template/template.ts';
 import type { Machine, Process } from '../../shell/process.ts';
+import { withControls } from '../table/listing.ts';
 import { alignTabs } from '../table/tab-writer.ts';
 import { type MachineCall, machinesOf, urlOf } from './machine-call.ts';
 
@@ -34,8 +35,7 @@ export async function list(call: MachineCall): Promise<number> {
   const format = options.value('f');
   if (format !== null) return printFormatted(call, format, rows);
   const lines = [Object.values<string>(COLUMNS), ...rows.map((row) => fields.map((field) => row[field]))];
-  call.out(alignTabs(lines.map((cells) => cells.join('\t')).join('\n'), { minimum: 5, padding: 3 }));
-  return 0;
+  return call.out(alignTabs(lines.map((cells) => cells.join('\t')).join('\n'), { minimum: 5, padding: 3 }));
 }
 
 const fields = Object.keys(COLUMNS) as (keyof Row)[];
@@ -78,7 +78,7 @@ async function versionOf(machine: Machine): Promise<string | null> {
 
 function printFormatted(call: MachineCall, format: string, rows: readonly Row[]): number {
   const isTable = format.startsWith('table ');
-  const source = (isTable ? format.slice(6) : format).replaceAll('\\t', '\t').replaceAll('\\n', '\n');
+  const source = withControls(isTable ? format.slice(6) : format);
   const parsed = createTemplate(source);
   if (!parsed.ok) return call.fail(`Template parsing error: ${parsed.message}`);
   const lines: string[] = [];

@@ -8,10 +8,8 @@ import { compareNaturally } from '../table/natural-order.ts';
 export interface MachineCall {
   process: Process;
   options: ParsedOptions;
-  /** Writes a line of the answer. */
-  out(line: string): void;
-  /** Writes a line about what is being done. */
-  note(line: string): void;
+  /** Writes a line, and returns the exit status of success. */
+  out(line: string): number;
   /** Writes an error and returns the exit status. */
   fail(line: string): number;
 }
@@ -29,6 +27,24 @@ export function findMachine(process: Process, name: string): Machine | undefined
 
 export function describeMissing(name: string): string {
   return `Docker machine "${name}" does not exist. Use "docker-machine ls" to list machines. Use "docker-machine create" to add a new one.`;
+}
+
+export const NO_NAME = 'Error: No machine name(s) specified and no "default" machine exists';
+
+export type MachineCommand = (machine: Machine, call: MachineCall) => number | Promise<number>;
+
+/** Runs a command on the machine that the first operand names. */
+export async function onFirstMachine(call: MachineCall, run: MachineCommand): Promise<number> {
+  const [name] = call.options.operands;
+  if (name === undefined) return call.fail(NO_NAME);
+  const machine = findMachine(call.process, name);
+  return machine ? run(machine, call) : call.fail(describeMissing(name));
+}
+
+/** Like `onFirstMachine`, for a command that takes no further operand. */
+export async function onOnlyMachine(call: MachineCall, run: MachineCommand): Promise<number> {
+  if (call.options.operands.length > 1) return call.fail('Error: Expected one machine name as an argument');
+  return onFirstMachine(call, run);
 }
 
 /** Returns the URL of the machine's daemon. */

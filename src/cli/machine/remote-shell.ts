@@ -1,4 +1,6 @@
 /** The SSH session that `ssh` and `docker-machine ssh` share. */
+
+import { readAll } from '../../shell/os/line-reader.ts';
 import type { Machine, Process } from '../../shell/process.ts';
 import { machineAt } from '../../shell/tools/local-machine.ts';
 
@@ -23,7 +25,7 @@ export async function runRemoteShell(
   if (command.length > 0) return machine.run(command.join(' '), process);
   const size = process.stdout.terminal;
   // Without a terminal, the remote shell reads its commands from stdin.
-  if (!size || !process.stdin.isTerminal) return machine.run(await readScript(process), process);
+  if (!size || !process.stdin.isTerminal) return machine.run(await readAll(process.stdin), process);
   process.stdin.setRaw?.(true);
   const terminal = machine.logIn((bytes) => process.stdout.write(bytes), size, process.stdin.edit);
   const left = terminal.left.then((status) => ({ status }));
@@ -42,10 +44,4 @@ export async function runRemoteShell(
     terminal.close();
     process.stdin.setRaw?.(false);
   }
-}
-
-async function readScript({ stdin }: Process): Promise<string> {
-  let text = '';
-  for (let next = await stdin.read(); next !== null; next = await stdin.read()) text += next;
-  return text;
 }

@@ -2,7 +2,15 @@
  * `ip addr`, `ip link` and `ip route`. The output follows iproute2.
  */
 
-import { addressNumber, formatAddress, isIpv4, isPrefixedAddress, isWithin, withoutPrefix } from '../../lib/subnets.ts';
+import {
+  addressNumber,
+  formatAddress,
+  isIpv4,
+  isPrefixedAddress,
+  isWithin,
+  parseSubnet,
+  withoutPrefix,
+} from '../../lib/subnets.ts';
 import type { InterfaceInfo } from '../../protocol/network-call.ts';
 import type { Process, Program } from '../../shell/process.ts';
 import { fail, note } from '../../shell/tools/tool-input.ts';
@@ -175,29 +183,21 @@ function getRoute(process: Process, given: string, style: Style): number {
   const uid = `uid ${process.env.get('USER') === 'root' ? 0 : 1000} `;
   const own = scopeOf(address) === 'host' ? '127.0.0.1' : routes.find(({ source }) => source === address)?.source;
   if (own) return print(process, [`local ${address} dev lo src ${own} ${uid}`, '    cache <local> '], style);
-  const [best] = routes
-    .filter(({ device }) => device !== 'lo')
-    .sort((a, b) => blockOf(a.subnet).size - blockOf(b.subnet).size);
+  const [best] = routes.filter(({ device }) => device !== 'lo').sort((a, b) => sizeOf(a.subnet) - sizeOf(b.subnet));
   if (!best) return refuse(process, 'RTNETLINK answers: Network is unreachable', 2);
   return print(process, [`${address} ${best.via}dev ${best.device} src ${best.source} ${uid}`, '    cache '], style);
 }
 
-function blockOf(cidr: string): { first: number; size: number; bits: string } {
-  const bits = cidr.split('/')[1] ?? '32';
-  const size = 2 ** (32 - Number(bits));
-  return { first: Math.floor(addressNumber(cidr) / size) * size, size, bits };
+export function subnetOf(cidr: string): string {
+  return `${formatAddress(parseSubnet(cidr).base)}/${cidr.split('/')[1] ?? '32'}`;
 }
 
-export function subnetOf(cidr: string): string {
-  const { first, bits } = blockOf(cidr);
-  return `${formatAddress(first)}/${bits}`;
-}
+const sizeOf = (cidr: string): number => 2 ** (32 - parseSubnet(cidr).bits);
 
 export function netmaskOf(cidr: string): string {
-  return formatAddress(2 ** 32 - blockOf(cidr).size);
+  return formatAddress(2 ** 32 - sizeOf(cidr));
 }
 
 export function broadcastOf(cidr: string): string {
-  const { first, size } = blockOf(cidr);
-  return formatAddress(first + size - 1);
+  return formatAddress(parseSubnet(cidr).base + sizeOf(cidr) - 1);
 }

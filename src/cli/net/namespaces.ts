@@ -1,4 +1,7 @@
 /** `nsenter` for Docker's network namespaces, and `ipvsadm`, which lists the load balancers in them. */
+
+import { sortedBy } from '../../lib/sorted-by.ts';
+import { addressNumber } from '../../lib/subnets.ts';
 import type { NetworkNamespace } from '../../protocol/network-call.ts';
 import { resolvePath } from '../../shell/os/paths.ts';
 import type { Process, Program } from '../../shell/process.ts';
@@ -39,9 +42,8 @@ function listServices(process: Process, services: NetworkNamespace['services']):
     'Prot LocalAddress:Port Scheduler Flags',
     row('RemoteAddress:Port', 'Forward', 'Weight', 'ActiveConn', 'InActConn'),
   ];
-  const sortKey = (address: string): string => address.replace(/\d+/g, (byte) => byte.padStart(3, '0'));
   for (const { mark, destinations } of services.toSorted((a, b) => a.mark - b.mark)) {
-    const sorted = destinations.toSorted((a, b) => (sortKey(a.address) < sortKey(b.address) ? -1 : 1));
+    const sorted = sortedBy(destinations, ({ address }) => addressNumber(address));
     lines.push(
       `FWM  ${mark} rr`,
       ...sorted.map(({ address, weight }) => row(`${address}:0`, 'Masq', `${weight}`, '0', '0')),

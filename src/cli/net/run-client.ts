@@ -6,6 +6,7 @@
 import type { Client, ClientIo } from '../../lib/clients/client.ts';
 import type { ClientConnection } from '../../protocol/network-call.ts';
 import { addressInHostsFile } from '../../shell/os/hosts-file.ts';
+import { readAll } from '../../shell/os/line-reader.ts';
 import { resolvePath } from '../../shell/os/paths.ts';
 import type { Process, Program } from '../../shell/process.ts';
 
@@ -19,10 +20,7 @@ export function clientAsProgram(client: Client): Program {
 /** Reads stdin only if the client uses it, so that `curl` in a `while read` loop does not consume the lines. */
 async function readStdinFor({ name }: Client, { args, stdin }: Process): Promise<string> {
   const reads = name === 'curl' ? args.some((word) => word.endsWith('@-')) : ['nc', 'psql', 'redis-cli'].includes(name);
-  if (!reads || stdin.isTerminal) return '';
-  let text = '';
-  for (let piece = await stdin.read(); piece !== null; piece = await stdin.read()) text += piece;
-  return text;
+  return reads && !stdin.isTerminal ? await readAll(stdin) : '';
 }
 
 class ClientRun {

@@ -5,7 +5,7 @@
 
 import type { FileTarget } from '../../docker/engine-api.ts';
 import { parseUint } from '../../lib/go-template/go-strconv.ts';
-import { type ParseResult, parsed, unparsable } from '../../lib/go-template/parse-result.ts';
+import { orThrow, ParseError, type ParseResult, tryParse } from '../../lib/go-template/parse-result.ts';
 import { parseCsv } from './csv.ts';
 import { cut } from './cut.ts';
 
@@ -17,46 +17,29 @@ export interface FileReference {
 
 /** Reads one `--secret` or `--config`. */
 export function parseFileReference(text: string, kind: 'secret' | 'config'): ParseResult<FileReference> {
-  const fields = parseCsv(text);
-  if (!fields.ok) return fields;
-  const reference: FileReference = { source: '', file: { Name: '', UID: '0', GID: '0', Mode: 0o444 } };
-  const first = fields.value[0]!;
-  if (fields.value.length === 1 && !first.includes('=')) {
-    return parsed({ source: first, file: { ...reference.file, Name: first } });
-  }
-  for (const field of fields.value) {
-    const problem = setField(reference, field, kind);
-    if (problem !== null) return unparsable(problem);
-  }
-  if (reference.source === '') return unparsable('source is required');
-  if (reference.file.Name === '') reference.file.Name = reference.source;
-  return parsed(reference);
+  return tryParse(() => {
+    const fields = orThrow(parseCsv(text));
+    const reference: FileReference = { source: '', file: { Name: '', UID: '0', GID: '0', Mode: 0o444 } };
+    const first = fields[0]!;
+    if (fields.length === 1 && !first.includes('=')) return { source: first, file: { ...reference.file, Name: first } };
+    for (const field of fields) setField(reference, field, kind);
+    if (reference.source === '') throw new ParseError('source is required');
+    reference.file.Name ||= reference.source;
+    return reference;
+  });
 }
 
-function setField(reference: FileReference, field: string, kind: string): string | null {
-  const { head: key, rest: value } = cut(field, '=');
-  if (value === null || key === '') return `invalid field '${field}' must be a key=value pair`;
-  switch (key.toLowerCase()) {
-    case 'source':
-    case 'src':
-      reference.source = value;
-      return null;
-    case 'target':
-      reference.file.Name = value;
-      return null;
-    case 'uid':
-      reference.file.UID = value;
-      return null;
-    case 'gid':
-      reference.file.GID = value;
-      return null;
-    case 'mode': {
-      const mode = parseUint(value, 32);
-      if (!mode.ok) return `invalid mode specified: ${mode.message}`;
-      reference.file.Mode = mode.value;
-      return null;
-    }
-    default:
-      return `invalid field in ${kind} request: ${key}`;
-  }
+function setField(reference: FileReference, field: string, kind: string): void {
+  const { head, rest: value } = cut(field, '=');
+  if (value === null || head === '') throw new ParseError(`invalid field '${field}' must be a key=value pair`);
+  const key = head.toLowerCase();
+  if (key === 'source' || key === 'src') reference.source = value;
+  else if (key === 'target') reference.file.Name = value;
+  else if (key === 'uid') reference.file.UID = value;
+  else if (key === 'gid') reference.file.GID = value;
+  else if (key === 'mode') {
+    const mode = parseUint(value, 32);
+    if (!mode.ok) throw new ParseError(`invalid mode specified: ${mode.message}`);
+    reference.file.Mode = mode.value;
+  } else throw new ParseError(`invalid field in ${kind} request: ${head}`);
 }

@@ -4,7 +4,7 @@
  */
 
 import type { GenericResource } from '../../docker/engine-api.ts';
-import { type ParseResult, parsed, unparsable } from '../../lib/go-template/parse-result.ts';
+import { orThrow, type ParseResult, parsed, tryParse, unparsable } from '../../lib/go-template/parse-result.ts';
 import { cut } from './cut.ts';
 import { parseDecimalInt } from './go-number.ts';
 
@@ -25,13 +25,7 @@ export function parseGenericResources(texts: string[]): ParseResult<GenericResou
       return unparsable(`${MALFORMED} incorrect term ${text}, missing '=' or malformed expression`);
     valuesOf.set(kind.trim(), [...(valuesOf.get(kind.trim()) ?? []), rest.trim()]);
   }
-  const resources: GenericResource[] = [];
-  for (const [kind, values] of valuesOf) {
-    const resource = resourceOf(kind, values);
-    if (!resource.ok) return resource;
-    resources.push(resource.value);
-  }
-  return parsed(resources);
+  return tryParse(() => [...valuesOf].map(([kind, values]) => orThrow(resourceOf(kind, values))));
 }
 
 function resourceOf(kind: string, values: readonly string[]): ParseResult<GenericResource> {

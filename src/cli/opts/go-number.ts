@@ -4,15 +4,8 @@
  * Source: Go `strconv`: `ParseUint`, `ParseInt`, `ParseFloat`; checked against the real client.
  */
 
-import { parseFloat64, quote } from '../../lib/go-template/go-strconv.ts';
-import { type ParseResult, parsed, unparsable } from '../../lib/go-template/parse-result.ts';
-
-/** The reasons for which Go rejects a number. */
-export type NumberFault = 'invalid syntax' | 'value out of range';
-
-function numberError(operation: string, text: string, fault: NumberFault): { ok: false; message: string } {
-  return unparsable(`strconv.${operation}: parsing ${quote(text)}: ${fault}`);
-}
+import { type NumberFault, numberError, parseFloat64 } from '../../lib/go-template/go-strconv.ts';
+import { type ParseResult, parsed } from '../../lib/go-template/parse-result.ts';
 
 /** Parses an unsigned decimal of this bit size, or returns the bare reason why it is invalid. */
 export function decimalOrFault(text: string, bits: 16 | 64): number | NumberFault {

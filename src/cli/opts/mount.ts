@@ -5,8 +5,7 @@
 
 import type { Mount, MountType } from '../../docker/engine-api.ts';
 import { parseBool } from '../../lib/go-template/go-strconv.ts';
-import { ownValue } from '../../lib/go-template/own-value.ts';
-import { type ParseResult, parsed, unparsable } from '../../lib/go-template/parse-result.ts';
+import { orThrow, ParseError, type ParseResult, tryParse } from '../../lib/go-template/parse-result.ts';
 import { parseMemoryBytes } from '../../lib/memory-bytes.ts';
 import { resolvePath } from '../../shell/os/paths.ts';
 import { parseCsv } from './csv.ts';
@@ -16,136 +15,62 @@ import { newerOptionNote } from './newer-options.ts';
 
 /** Reads one `--mount`; `Source` stays as typed, see `withAbsoluteSource`. */
 export function parseMount(text: string): ParseResult<Mount> {
-  const fields = parseCsv(text);
-  if (!fields.ok) return fields;
-  const mount: Mount = { Type: 'volume' };
-  for (const field of fields.value) {
-    const problem = setField(mount, field);
-    if (problem !== null) return unparsable(problem);
-  }
-  const problem = validateRequiredFields(mount) ?? validateOptionTypes(mount);
-  return problem === null ? parsed(mount) : unparsable(problem);
+  return tryParse(() => {
+    const mount: Mount = { Type: 'volume' };
+    for (const field of orThrow(parseCsv(text))) setField(mount, field);
+    const problem = validateRequiredFields(mount) ?? validateOptionTypes(mount);
+    if (problem !== null) throw new ParseError(problem);
+    return mount;
+  });
 }
 
-/** Applies one field. Returns the error, or null. */
-function setField(mount: Mount, field: string): string | null {
-  const { head, rest: value } = cut(field, '=');
+/** The keys that mean `true` if they stand alone. */
+const SWITCHES = ['readonly', 'ro', 'volume-nocopy', 'bind-nonrecursive'];
+
+function setField(mount: Mount, field: string): void {
+  const { head, rest } = cut(field, '=');
   const key = head.toLowerCase();
   if (key === 'bind-create-src')
-    return newerOptionNote(key, 'Create the directory on the node first, and leave the option out.');
-  if (value === null) return setSwitch(mount, key) ? null : `invalid field '${field}' must be a key=value pair`;
-  const setter = ownValue(SETTERS, key);
-  if (setter === undefined) return `unexpected key '${key}' in '${field}'`;
-  return setter(mount, value, key);
-}
-
-function setSwitch(mount: Mount, key: string): boolean {
-  if (key === 'readonly' || key === 'ro') mount.ReadOnly = true;
-  else if (key === 'volume-nocopy') volumeOptions(mount).NoCopy = true;
-  else if (key === 'bind-nonrecursive') bindOptions(mount).NonRecursive = true;
-  else return false;
-  return true;
-}
-
-type Setter = (mount: Mount, value: string, key: string) => string | null;
-
-const setSource: Setter = (mount, value) => {
-  mount.Source = value;
-  return null;
-};
-
-const setTarget: Setter = (mount, value) => {
-  mount.Target = value;
-  return null;
-};
-
-const setReadOnly: Setter = (mount, value, key) =>
-  setBoolean(value, key, (on) => {
-    if (on) mount.ReadOnly = true;
+    throw new ParseError(newerOptionNote(key, 'Create the directory on the node first, and leave the option out.'));
+  if (rest === null && !SWITCHES.includes(key))
+    throw new ParseError(`invalid field '${field}' must be a key=value pair`);
+  const value = rest ?? 'true';
+  /** Parses the value. False and zero are left out of the request. */
+  const read = <T>(parse: (text: string) => ParseResult<T>): T | undefined => {
+    const result = parse(value);
+    if (!result.ok) throw new ParseError(`invalid value for ${key}: ${value}`);
+    return result.value || undefined;
+  };
+  if (key === 'type') mount.Type = value.toLowerCase() as MountType;
+  else if (key === 'source' || key === 'src') mount.Source = value;
+  else if (key === 'target' || key === 'dst' || key === 'destination') mount.Target = value;
+  else if (key === 'readonly' || key === 'ro') {
+    if (read(parseBool)) mount.ReadOnly = true;
     else delete mount.ReadOnly;
-  });
+  } else if (key === 'consistency') mount.Consistency = value.toLowerCase();
+  else if (key === 'bind-propagation') bindOptions(mount).Propagation = value.toLowerCase();
+  else if (key === 'bind-nonrecursive') bindOptions(mount).NonRecursive = read(parseBool);
+  else if (key === 'bind-recursive') setBindRecursive(mount, value);
+  else if (key === 'volume-subpath') volumeOptions(mount).Subpath = value;
+  else if (key === 'volume-nocopy') volumeOptions(mount).NoCopy = read(parseBool);
+  else if (key === 'volume-label') volumeOptions(mount).Labels = withPair(volumeOptions(mount).Labels, value);
+  else if (key === 'volume-driver') driverConfig(mount).Name = value;
+  else if (key === 'volume-opt') driverConfig(mount).Options = withPair(driverConfig(mount).Options, value);
+  else if (key === 'image-subpath') mount.ImageOptions = { Subpath: value };
+  else if (key === 'tmpfs-size') tmpfsOptions(mount).SizeBytes = read(parseMemoryBytes);
+  else if (key === 'tmpfs-mode') tmpfsOptions(mount).Mode = read(parseOctal);
+  else throw new ParseError(`unexpected key '${key}' in '${field}'`);
+}
 
-const SETTERS: Record<string, Setter> = {
-  type: (mount, value) => {
-    mount.Type = value.toLowerCase() as MountType;
-    return null;
-  },
-  source: setSource,
-  src: setSource,
-  target: setTarget,
-  dst: setTarget,
-  destination: setTarget,
-  readonly: setReadOnly,
-  ro: setReadOnly,
-  consistency: (mount, value) => {
-    mount.Consistency = value.toLowerCase();
-    return null;
-  },
-  'bind-propagation': (mount, value) => {
-    bindOptions(mount).Propagation = value.toLowerCase();
-    return null;
-  },
-  'bind-nonrecursive': (mount, value, key) =>
-    setBoolean(value, key, (on) => {
-      bindOptions(mount).NonRecursive = on || undefined;
-    }),
-  'bind-recursive': setBindRecursive,
-  'volume-subpath': (mount, value) => {
-    volumeOptions(mount).Subpath = value;
-    return null;
-  },
-  'volume-nocopy': (mount, value, key) =>
-    setBoolean(value, key, (on) => {
-      volumeOptions(mount).NoCopy = on || undefined;
-    }),
-  'volume-label': (mount, value) => {
-    const options = volumeOptions(mount);
-    options.Labels = withPair(options.Labels, value);
-    return null;
-  },
-  'volume-driver': (mount, value) => {
-    volumeOptions(mount).DriverConfig!.Name = value;
-    return null;
-  },
-  'volume-opt': (mount, value) => {
-    const driver = volumeOptions(mount).DriverConfig!;
-    driver.Options = withPair(driver.Options, value);
-    return null;
-  },
-  'image-subpath': (mount, value) => {
-    mount.ImageOptions = { Subpath: value };
-    return null;
-  },
-  'tmpfs-size': (mount, value, key) => {
-    const size = parseMemoryBytes(value);
-    if (!size.ok) return `invalid value for ${key}: ${value}`;
-    tmpfsOptions(mount).SizeBytes = size.value || undefined;
-    return null;
-  },
-  'tmpfs-mode': (mount, value, key) => {
-    const mode = parseOctal(value);
-    if (!mode.ok) return `invalid value for ${key}: ${value}`;
-    tmpfsOptions(mount).Mode = mode.value || undefined;
-    return null;
-  },
-};
-
-function setBindRecursive(mount: Mount, value: string, key: string): string | null {
+function setBindRecursive(mount: Mount, value: string): void {
   const options = bindOptions(mount);
   if (value === 'disabled') options.NonRecursive = true;
   else if (value === 'writable') options.ReadOnlyNonRecursive = true;
   else if (value === 'readonly') options.ReadOnlyForceRecursive = true;
-  else if (value !== 'enabled') {
-    return `invalid value for ${key}: ${value} (must be "enabled", "disabled", "writable", or "readonly")`;
-  }
-  return null;
-}
-
-function setBoolean(value: string, key: string, assign: (on: boolean) => void): string | null {
-  const on = parseBool(value);
-  if (!on.ok) return `invalid value for ${key}: ${value}`;
-  assign(on.value);
-  return null;
+  else if (value !== 'enabled')
+    throw new ParseError(
+      `invalid value for bind-recursive: ${value} (must be "enabled", "disabled", "writable", or "readonly")`,
+    );
 }
 
 function withPair(pairs: Record<string, string> | undefined, text: string): Record<string, string> | undefined {
@@ -157,6 +82,8 @@ function volumeOptions(mount: Mount): NonNullable<Mount['VolumeOptions']> {
   mount.VolumeOptions ??= { DriverConfig: {} };
   return mount.VolumeOptions;
 }
+
+const driverConfig = (mount: Mount) => volumeOptions(mount).DriverConfig!;
 
 function bindOptions(mount: Mount): NonNullable<Mount['BindOptions']> {
   mount.BindOptions ??= {};

@@ -3,12 +3,12 @@
  * Source: `cli: cli/command/container/opts.go`, `go-connections: nat/nat.go`.
  */
 
-import type { PortConfig } from '../../docker/engine-api.ts';
 import { type ParseResult, parsed, unparsable } from '../../lib/go-template/parse-result.ts';
 import { parseCsv } from './csv.ts';
 import { cut } from './cut.ts';
 import { decimalOrFault } from './go-number.ts';
 import { canonicalIp } from './ip-address.ts';
+import { sortedRecord } from './key-value.ts';
 import { parsePorts } from './port.ts';
 
 /** Bindings by `80/tcp`. An empty port lets the host choose. */
@@ -24,10 +24,12 @@ export function parsePortBindings(texts: readonly string[]): ParseResult<PortBin
     const ports = parsePorts(rest);
     if (!ports.ok) return ports;
     const range = anyOf(rest);
-    if (range) addRange(bindings, ip, ports.value[0]!, range);
-    else for (const port of ports.value) add(bindings, ip, port);
+    for (const { TargetPort, Protocol, PublishedPort } of range ? ports.value.slice(0, 1) : ports.value) {
+      const key = `${TargetPort}/${Protocol}`;
+      bindings[key] = [...(bindings[key] ?? []), { HostIp: ip, HostPort: range ?? String(PublishedPort ?? '') }];
+    }
   }
-  return parsed(Object.fromEntries(Object.entries(bindings).sort(([a], [b]) => (a < b ? -1 : 1))));
+  return parsed(sortedRecord(Object.entries(bindings)));
 }
 
 /** Parses `8000-8010:80`, which means any free host port in the range. Returns null for any other form. */
@@ -35,16 +37,6 @@ function anyOf(text: string): string | null {
   const [, range = ''] = /^(\d+-\d+):\d+(?:\/\w+)?$/.exec(text) ?? [];
   const [first, last] = range.split('-');
   return first === last ? null : range || null;
-}
-
-function addRange(bindings: PortBindings, ip: string, { TargetPort, Protocol }: PortConfig, range: string): void {
-  const key = `${TargetPort}/${Protocol}`;
-  bindings[key] = [...(bindings[key] ?? []), { HostIp: ip, HostPort: range }];
-}
-
-function add(bindings: PortBindings, ip: string, { TargetPort, Protocol, PublishedPort }: PortConfig): void {
-  const key = `${TargetPort}/${Protocol}`;
-  bindings[key] = [...(bindings[key] ?? []), { HostIp: ip, HostPort: PublishedPort ? String(PublishedPort) : '' }];
 }
 
 function splitAddress(text: string): { ip: string; rest: string } {

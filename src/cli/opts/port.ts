@@ -3,8 +3,15 @@
  * Source: `cli: opts/swarmopts/port.go`, `go-connections: nat/nat.go`; errors checked against the real client.
  */
 
-import type { PortConfig, PortProtocol, PublishMode } from '../../docker/engine-api.ts';
-import { type ParseResult, parsed, unparsable } from '../../lib/go-template/parse-result.ts';
+import type { PortConfig, PortProtocol } from '../../docker/engine-api.ts';
+import {
+  orThrow,
+  ParseError,
+  type ParseResult,
+  parsed,
+  tryParse,
+  unparsable,
+} from '../../lib/go-template/parse-result.ts';
 import { parseCsv } from './csv.ts';
 import { cut } from './cut.ts';
 import { decimalOrFault } from './go-number.ts';
@@ -12,7 +19,7 @@ import { canonicalIp } from './ip-address.ts';
 
 /** Ports that one `--publish` stands for. */
 export function parsePorts(text: string): ParseResult<PortConfig[]> {
-  return /\w+=\w+/.test(text) ? parseLong(text) : parseShort(text);
+  return /\w+=\w+/.test(text) ? tryParse(() => [readLong(text)]) : parseShort(text);
 }
 
 /** `--publish-rm` and the listing name a port like this: `8080:80/tcp/ingress`. */
@@ -20,16 +27,11 @@ export function portKey(port: PortConfig): string {
   return `${port.PublishedPort ?? 0}:${port.TargetPort ?? 0}/${port.Protocol ?? ''}/${port.PublishMode ?? ''}`;
 }
 
-function parseLong(text: string): ParseResult<PortConfig[]> {
-  const fields = parseCsv(text);
-  if (!fields.ok) return fields;
+function readLong(text: string): PortConfig {
   const port: PortConfig = {};
-  for (const field of fields.value) {
-    const problem = setField(port, field);
-    if (problem !== null) return unparsable(problem);
-  }
-  if (!port.TargetPort) return unparsable("missing mandatory field 'target'");
-  return parsed([complete(port)]);
+  for (const field of orThrow(parseCsv(text))) setField(port, field);
+  if (!port.TargetPort) throw new ParseError("missing mandatory field 'target'");
+  return complete(port);
 }
 
 /** Docker's order of fields; `PublishedPort` 0 is left out, as the daemon then picks one. */
@@ -42,45 +44,26 @@ function complete(port: PortConfig): PortConfig {
   };
 }
 
-/** Returns what is wrong with the field, or null. */
-function setField(port: PortConfig, field: string): string | null {
+function setField(port: PortConfig, field: string): void {
   const { head: key, rest: value } = cut(field.toLowerCase(), '=');
-  if (value === null || key === '') return `invalid field: ${field}`;
-  switch (key) {
-    case 'protocol':
-      if (!isProtocol(value)) return `invalid protocol value '${value}'`;
-      port.Protocol = value;
-      return null;
-    case 'mode':
-      if (!isMode(value)) return `invalid publish mode value (${value}): must be either 'ingress' or 'host'`;
-      port.PublishMode = value;
-      return null;
-    case 'target':
-      return setPort(value, 'target', (number) => {
-        port.TargetPort = number;
-      });
-    case 'published':
-      return setPort(value, 'published', (number) => {
-        port.PublishedPort = number;
-      });
-    default:
-      return `invalid field key: ${key}`;
-  }
-}
-
-function setPort(value: string, which: string, assign: (number: number) => void): string | null {
-  const number = decimalOrFault(value, 16);
-  if (typeof number === 'string') return `invalid ${which} port (${value}): value must be an integer: ${number}`;
-  assign(number);
-  return null;
+  if (value === null || key === '') throw new ParseError(`invalid field: ${field}`);
+  if (key === 'protocol') {
+    if (!isProtocol(value)) throw new ParseError(`invalid protocol value '${value}'`);
+    port.Protocol = value;
+  } else if (key === 'mode') {
+    if (value !== 'ingress' && value !== 'host')
+      throw new ParseError(`invalid publish mode value (${value}): must be either 'ingress' or 'host'`);
+    port.PublishMode = value;
+  } else if (key === 'target' || key === 'published') {
+    const number = decimalOrFault(value, 16);
+    if (typeof number === 'string')
+      throw new ParseError(`invalid ${key} port (${value}): value must be an integer: ${number}`);
+    port[key === 'target' ? 'TargetPort' : 'PublishedPort'] = number;
+  } else throw new ParseError(`invalid field key: ${key}`);
 }
 
 function isProtocol(value: string): value is PortProtocol {
   return value === 'tcp' || value === 'udp' || value === 'sctp';
-}
-
-function isMode(value: string): value is PublishMode {
-  return value === 'ingress' || value === 'host';
 }
 
 interface Range {
@@ -96,12 +79,6 @@ function parseRange(text: string): Range | null {
   return typeof start === 'string' || typeof end === 'string' || end < start ? null : { start, end };
 }
 
-function splitProtocol(text: string): { protocol: string; port: string } {
-  const [port, protocol] = text.split('/');
-  if (!port) return { protocol: '', port: '' };
-  return { protocol: protocol || 'tcp', port };
-}
-
 function parseShort(text: string): ParseResult<PortConfig[]> {
   const spec = parsePortSpec(text);
   if (!spec.ok) return spec;
@@ -111,7 +88,7 @@ function parseShort(text: string): ParseResult<PortConfig[]> {
 /** The short form with the address that stack files may name: `127.0.0.1:8080-8081:80/udp`. */
 export function parsePortSpec(text: string): ParseResult<{ ip: string; ports: PortConfig[] }> {
   const parts = text.split(':');
-  const { protocol, port } = splitProtocol(parts[parts.length - 1]!);
+  const [port = '', protocol] = parts.at(-1)!.split('/');
   const hostPort = parts[parts.length - 2] ?? '';
   const ip = bareIp(parts.slice(0, -2).join(':'));
   if (!ip.ok) return ip;
@@ -124,7 +101,7 @@ export function parsePortSpec(text: string): ParseResult<{ ip: string; ports: Po
   if (hostPort !== '' && targets !== hosts && targets !== 0) {
     return unparsable(`invalid ranges specified for container and host Ports: ${port} and ${hostPort}`);
   }
-  const lower = protocol.toLowerCase();
+  const lower = protocol?.toLowerCase() || 'tcp';
   if (!isProtocol(lower)) return unparsable(`invalid proto: ${protocol}`);
   return parsed({ ip: ip.value, ports: expand(target, hostPort === '' ? null : published, lower) });
 }

@@ -8,8 +8,8 @@ import { type ParseResult, parsed, unparsable } from './parse-result.ts';
 /** `strconv.ParseUint(text, 0, bits)`: decimal, or with Go's prefixes 0x, 0o, 0b; above 2^53 values lose their last digits. */
 export function parseUint(text: string, bits: 16 | 32 | 64 = 64): ParseResult<number> {
   const magnitude = parseMagnitude(text);
-  if (magnitude === null) return syntaxError('ParseUint', text);
-  if (magnitude > 2n ** BigInt(bits) - 1n) return rangeError('ParseUint', text);
+  if (magnitude === null) return numberError('ParseUint', text, 'invalid syntax');
+  if (magnitude > 2n ** BigInt(bits) - 1n) return numberError('ParseUint', text, 'value out of range');
   return parsed(Number(magnitude));
 }
 
@@ -17,8 +17,9 @@ export function parseUint(text: string, bits: 16 | 32 | 64 = 64): ParseResult<nu
 export function parseInteger(text: string, bits: 32 | 64 = 64): ParseResult<number> {
   const negative = text.startsWith('-');
   const magnitude = parseMagnitude(/^[+-]/.test(text) ? text.slice(1) : text);
-  if (magnitude === null) return syntaxError('ParseInt', text);
-  if (magnitude > 2n ** BigInt(bits - 1) - (negative ? 0n : 1n)) return rangeError('ParseInt', text);
+  if (magnitude === null) return numberError('ParseInt', text, 'invalid syntax');
+  if (magnitude > 2n ** BigInt(bits - 1) - (negative ? 0n : 1n))
+    return numberError('ParseInt', text, 'value out of range');
   return parsed(negative ? -Number(magnitude) : Number(magnitude));
 }
 
@@ -26,12 +27,12 @@ export function parseInteger(text: string, bits: 32 | 64 = 64): ParseResult<numb
 export function parseBool(text: string): ParseResult<boolean> {
   if (['1', 't', 'T', 'TRUE', 'true', 'True'].includes(text)) return parsed(true);
   if (['0', 'f', 'F', 'FALSE', 'false', 'False'].includes(text)) return parsed(false);
-  return syntaxError('ParseBool', text);
+  return numberError('ParseBool', text, 'invalid syntax');
 }
 
 /** `strconv.ParseFloat(text, 64)`, decimal only. */
 export function parseFloat64(text: string): ParseResult<number> {
-  if (!/^[+-]?(\d+\.?\d*|\.\d+)([eE][+-]?\d+)?$/.test(text)) return syntaxError('ParseFloat', text);
+  if (!/^[+-]?(\d+\.?\d*|\.\d+)([eE][+-]?\d+)?$/.test(text)) return numberError('ParseFloat', text, 'invalid syntax');
   return parsed(Number(text));
 }
 
@@ -58,10 +59,9 @@ function parseMagnitude(text: string): bigint | null {
   return BigInt(digits.toLowerCase());
 }
 
-function syntaxError(operation: string, text: string): { ok: false; message: string } {
-  return unparsable(`strconv.${operation}: parsing ${quote(text)}: invalid syntax`);
-}
+/** The reasons for which Go rejects a number. */
+export type NumberFault = 'invalid syntax' | 'value out of range';
 
-function rangeError(operation: string, text: string): { ok: false; message: string } {
-  return unparsable(`strconv.${operation}: parsing ${quote(text)}: value out of range`);
+export function numberError(operation: string, text: string, fault: NumberFault): { ok: false; message: string } {
+  return unparsable(`strconv.${operation}: parsing ${quote(text)}: ${fault}`);
 }
