@@ -61,12 +61,9 @@ export class Inference implements WiringSource {
 
   /** Takes the changes that the leader has applied. */
   storeChanged(events: readonly StoreEvent[]): void {
-    const changesSpec = ({ action, object, old }: StoreEvent): boolean =>
-      object.kind === 'service' && (action !== 'update' || object.spec !== (old as Service).spec);
-    const changesPorts = ({ object, old }: StoreEvent): boolean =>
-      object.kind === 'service' && object.endpoint !== (old as Service).endpoint;
-    if (events.some(changesSpec)) this.refresh();
-    else if (events.some(changesPorts)) this.planVisits();
+    const changes = events.filter((event) => event.kind === 'service');
+    if (changes.some(({ action, object, old }) => action !== 'update' || object.spec !== old?.spec)) this.refresh();
+    else if (changes.some(({ object, old }) => object.endpoint !== old?.endpoint)) this.planVisits();
   }
 
   serves({ config, listening }: Container, port: number | null): void {

@@ -10,7 +10,7 @@ import type { DockerdHost } from './dockerd/host.ts';
 import type { Hardware } from './hardware/hardware.ts';
 import type { Kernel } from './kernel/kernel.ts';
 import { ANSWER_TIME, type Machine } from './machine.ts';
-import { type ControlApi, isRead } from './manager/controlapi/control-api.ts';
+import { isRead } from './manager/controlapi/control-api.ts';
 import { DEADLINE, NO_LEADER } from './manager/controlapi/control-errors.ts';
 import type { ControlError, ControlRequest, ControlResult } from './manager/controlapi/control-request.ts';
 
@@ -93,7 +93,7 @@ function askLeader(
   const name = manager.isLeading ? asker.name : manager.raftNode.leaderMachine();
   if (name === null) return failure(NO_LEADER, manager.raftNode.lostQuorum);
   const leader = machines.find((machine) => machine.name === name)?.swarm.manager;
-  const api = leader?.isLeading ? leader.subsystem<ControlApi>('controlapi') : undefined;
+  const api = leader?.isLeading ? leader.subsystem('controlapi') : undefined;
   if (!api) return failure(NO_LEADER);
   if (kernel.isFrozen(name)) return failure(DEADLINE);
   if (name === asker.name) return { result: api.read(request), takes: 0 };

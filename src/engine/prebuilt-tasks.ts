@@ -14,7 +14,6 @@ import { hexId, swarmId } from './kernel/ids.ts';
 import type { Random } from './kernel/random.ts';
 import { StateHistory } from './kernel/state-history.ts';
 import type { Machine } from './machine.ts';
-import type { Allocator } from './manager/allocator/allocator.ts';
 import type { Manager } from './manager/manager.ts';
 import { addInterface } from './network/interfaces.ts';
 import type { Sandbox } from './network/node-state.ts';
@@ -144,7 +143,7 @@ function copyTask(original: Original, target: Target, slot: number, leader: Mana
 function attachmentsOf({ networks }: Task, taskId: string, leader: Manager): Task['networks'] | null {
   if (networks.length === 0) return networks;
   const attachments = networks.flatMap((attachment) => {
-    const address = leader.subsystem<Allocator>('allocator')!.reserve(attachment.networkId, taskId);
+    const address = leader.subsystem('allocator')!.reserve(attachment.networkId, taskId);
     return address === null ? [] : { ...attachment, addresses: [address] };
   });
   return attachments.length === networks.length ? attachments : null;

@@ -2,6 +2,7 @@
 import type { Machine } from './machine.ts';
 import type { Manager } from './manager/manager.ts';
 import { lastTerm } from './raft/log.ts';
+import { theCluster } from './store/store.ts';
 
 /** Returns the leader, else the manager with the highest term that answers; null if there is none. Saved runs depend on this order. */
 export function referenceManager(machines: readonly Machine[]): Manager | null {
@@ -31,7 +32,7 @@ export function shownManager(machines: readonly Machine[]): Manager | null {
   if (swarms.size < 2) return bestInformedManager(running);
   const sizeOf = (id: string | undefined): number => {
     const manager = bestInformedManager(running.filter((machine) => swarmOf(machine) === id));
-    return [...(manager?.store.all('node') ?? [])].length;
+    return manager?.store.count('node') ?? 0;
   };
   const most = Math.max(...[...swarms].map(sizeOf));
   return bestInformedManager(running.filter((machine) => sizeOf(swarmOf(machine)) === most));
@@ -48,8 +49,10 @@ function isSuperseded(machine: Machine, others: readonly Machine[]): boolean {
 }
 
 /** Returns the id of the swarm that the machine manages. */
-export const swarmOf = (machine?: Machine): string | undefined =>
-  [...(machine?.swarm.manager?.store.all('cluster') ?? [])][0]?.id;
+export function swarmOf(machine?: Machine): string | undefined {
+  const store = machine?.swarm.manager?.store;
+  return store && theCluster(store)?.id;
+}
 
 function highest(machines: readonly Machine[], rank: (manager: Manager) => number): Manager | null {
   let best: Manager | null = null;

@@ -55,6 +55,15 @@ export class Random {
   chance(probability: number): boolean {
     return probability > 0 && this.float() < probability;
   }
+
+  /** Puts the items in random order (Fisher-Yates), and returns the same list. */
+  shuffle<Item>(items: Item[]): Item[] {
+    for (let i = items.length - 1; i > 0; i--) {
+      const j = this.int(i + 1);
+      [items[i], items[j]] = [items[j]!, items[i]!];
+    }
+    return items;
+  }
 }
 
 /** Returns the initial state of the stream called `name` for this seed. */

@@ -6,6 +6,7 @@
 import { swarmId } from '../kernel/ids.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { Availability, Cluster, ClusterSpec, Network, Node, RootCertificate } from '../store/objects.ts';
+import { NO_META } from '../store/objects.ts';
 import type { Transaction } from '../store/store.ts';
 import { newJoinToken } from './ca/root-certificate.ts';
 import { newUnlockKey } from './ca/unlock-key.ts';
@@ -25,8 +26,6 @@ export interface BootstrapOptions {
   readonly rootCa: RootCertificate;
 }
 
-const META = { version: 0, createdAt: 0, updatedAt: 0 } as const;
-
 export function bootstrapCluster(transaction: Transaction, options: BootstrapOptions, kernel: Kernel): void {
   const newId = (subject: string): string => swarmId(kernel.random('ids', subject));
   const rng = kernel.random('certificates', 'tokens');
@@ -34,7 +33,7 @@ export function bootstrapCluster(transaction: Transaction, options: BootstrapOpt
   const cluster: Cluster = {
     kind: 'cluster',
     id: newId('swarm'),
-    meta: META,
+    meta: NO_META,
     spec: options.spec,
     joinTokens: { worker: newJoinToken(rootCa.digest, rng), manager: newJoinToken(rootCa.digest, rng) },
     rootCa,
@@ -50,7 +49,7 @@ export function bootstrapCluster(transaction: Transaction, options: BootstrapOpt
   const node: Node = {
     kind: 'node',
     id: options.nodeId,
-    meta: META,
+    meta: NO_META,
     spec: { annotations: { name: '', labels: {} }, desiredRole: 'manager', availability: options.availability },
     description: null,
     status: { state: 'unknown', message: '', address: options.address },
@@ -68,7 +67,7 @@ function network(id: string, name: string, driver: string, ingress: boolean): Ne
   return {
     kind: 'network',
     id,
-    meta: META,
+    meta: NO_META,
     predefined: !ingress,
     spec: {
       annotations: { name, labels: {} },

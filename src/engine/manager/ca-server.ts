@@ -8,9 +8,12 @@
 
 import { byId } from '../kernel/by-id.ts';
 import type { Cluster, Node, NodeCertificate, NodeRole } from '../store/objects.ts';
-import type { StoreEvent, Transaction } from '../store/store.ts';
+import { NO_META } from '../store/objects.ts';
+import type { StoreEvent, StoreReader, Transaction } from '../store/store.ts';
+import { theCluster } from '../store/store.ts';
 import { tokenDigestHex } from './ca/root-certificate.ts';
 import { issuerOf, ROTATION_INTERVAL, reconcileRotation } from './ca/root-rotation.ts';
+import { LOST_LEADERSHIP } from './controlapi/control-errors.ts';
 import { DEFAULT_CLUSTER_SPEC } from './controlapi/defaults.ts';
 import type { ManagerContext } from './manager-context.ts';
 import type { CertificateOutcome, CertificateRequest } from './messages.ts';
@@ -27,10 +30,7 @@ const BAD_TOKEN = 'A valid join token is necessary to join this cluster';
 /** The TLS error that a client with an expired certificate gets. */
 const EXPIRED = 'remote error: tls: expired certificate';
 
-const LOST: CertificateOutcome = {
-  ok: false,
-  message: 'raft: failed to process the request: node lost leader status',
-};
+const LOST: CertificateOutcome = { ok: false, message: LOST_LEADERSHIP.message };
 
 /** The write turn for one step of a root rotation. */
 const ROTATE = 'rotate';
@@ -51,9 +51,9 @@ export class CaServer implements Subsystem<CaState> {
   readonly state: CaState;
   private readonly context: ManagerContext;
 
-  constructor(context: ManagerContext, state?: unknown) {
+  constructor(context: ManagerContext, state?: CaState) {
     this.context = context;
-    this.state = (state as CaState | undefined) ?? { answers: byId(), rotating: false };
+    this.state = state ?? { answers: byId(), rotating: false };
   }
 
   start(): void {
@@ -72,14 +72,10 @@ export class CaServer implements Subsystem<CaState> {
   write(transaction: Transaction, data: unknown): void {
     if (data === ROTATE) return this.takeRotationStep(transaction);
     if (data === LEFT_OVER) return this.signLeftOver(transaction);
-    if (isSigning(data)) {
-      this.state.answers[keyOf(data.request)] = this.sign(transaction, data);
-      return;
-    }
-    const request = data as CertificateRequest;
-    this.state.answers[keyOf(request)] = request.nodeId
-      ? this.renew(transaction, request)
-      : this.admit(transaction, request);
+    const request = isSigning(data) ? data.request : (data as CertificateRequest);
+    const { answers } = this.state;
+    if (isSigning(data)) answers[keyOf(request)] = this.sign(transaction, data);
+    else answers[keyOf(request)] = request.nodeId ? this.renew(transaction, request) : this.admit(transaction, request);
   }
 
   written(data: unknown, ok: boolean): void {
@@ -122,7 +118,7 @@ export class CaServer implements Subsystem<CaState> {
     const node: Node = {
       kind: 'node',
       id,
-      meta: { version: 0, createdAt: 0, updatedAt: 0 },
+      meta: NO_META,
       spec: { annotations: { name: '', labels: {} }, desiredRole: role, availability: request.availability },
       description: null,
       status: { state: 'unknown', message: '', address: '' },
@@ -187,9 +183,10 @@ export class CaServer implements Subsystem<CaState> {
     };
   }
 
-  private cluster(reader: Pick<Transaction, 'all'> = this.context.store): Cluster {
-    for (const cluster of reader.all('cluster')) return cluster;
-    throw new Error('ca: no cluster object');
+  private cluster(reader: StoreReader = this.context.store): Cluster {
+    const cluster = theCluster(reader);
+    if (!cluster) throw new Error('ca: no cluster object');
+    return cluster;
   }
 }
 

@@ -6,11 +6,10 @@ import type { Micros } from '../../protocol/events.ts';
 import type { Envelope } from '../hardware/hardware.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { seconds } from '../kernel/time.ts';
-import type { ControlApi } from './controlapi/control-api.ts';
 import { isRead } from './controlapi/control-api.ts';
-import { DEADLINE, NO_LEADER } from './controlapi/control-errors.ts';
+import { DEADLINE, LOST_LEADERSHIP, NO_LEADER } from './controlapi/control-errors.ts';
 import type { ControlError, ControlRequest, ControlResult } from './controlapi/control-request.ts';
-import type { ManagerView } from './manager-context.ts';
+import type { Manager } from './manager.ts';
 import type { ManagerState } from './manager-state.ts';
 import type { ManagerTransport } from './manager-transport.ts';
 import type { ManagerMessages } from './messages.ts';
@@ -19,11 +18,6 @@ import type { ManagerMessages } from './messages.ts';
 const REQUEST_TIMEOUT: Micros = seconds(20);
 /** How often a call looks for a leader while there is none. `swarmkit: raft.go LeaderConn` */
 const LEADER_POLL: Micros = seconds(1);
-const LOST_LEADERSHIP: ControlError = {
-  code: 'Unknown',
-  message: 'raft: failed to process the request: node lost leader status',
-  wrapped: true,
-};
 /** The node closes its daemon's connection to a manager that stops. `swarmkit: node/node.go setControlSocket` */
 const CLOSED: ControlError = { code: 'Canceled', message: 'grpc: the client connection is closing', wrapped: true };
 
@@ -34,7 +28,7 @@ export class ControlCalls {
   private readonly kernel: Kernel;
   private readonly machine: string;
   private readonly state: ManagerState;
-  private readonly manager: ManagerView;
+  private readonly manager: Manager;
   private readonly transport: ManagerTransport;
   private readonly done: OnDone;
 
@@ -42,7 +36,7 @@ export class ControlCalls {
     kernel: Kernel,
     machine: string,
     state: ManagerState,
-    manager: ManagerView,
+    manager: Manager,
     transport: ManagerTransport,
     done: OnDone,
   ) {
@@ -131,7 +125,7 @@ export class ControlCalls {
     const replyTo = this.state.answerTo[token];
     if (replyTo === undefined) return;
     delete this.state.answerTo[token];
-    const result = this.manager.subsystem<ControlApi>('controlapi')?.takeResult(token);
+    const result = this.manager.subsystem('controlapi')?.takeResult(token);
     this.reply(token, replyTo, ok && result ? result : { ok: false, error: LOST_LEADERSHIP });
   }
 
@@ -162,7 +156,7 @@ export class ControlCalls {
    * deposed leader serves stale data until CheckQuorum makes it step down, within two election timeouts.
    */
   private serve(token: string, request: ControlRequest, replyTo: string | null): void {
-    const api = this.manager.subsystem<ControlApi>('controlapi');
+    const api = this.manager.subsystem('controlapi');
     if (!api) return this.reply(token, replyTo, { ok: false, error: LOST_LEADERSHIP });
     if (isRead(request)) return this.reply(token, replyTo, api.read(request));
     this.state.answerTo[token] = replyTo;

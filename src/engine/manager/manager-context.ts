@@ -1,10 +1,8 @@
 /** The interfaces between a manager and the leader subsystems that talk to agents or change the Raft membership. */
 import type { EventId, Micros, ObjectRef } from '../../protocol/events.ts';
 import type { MessageLabel } from '../hardware/hardware.ts';
-import type { Store } from '../store/store.ts';
 import type { ManagerMessageKind, ManagerMessages, Relayed } from './messages.ts';
-import type { RaftNode } from './raft-node.ts';
-import type { LeaderContext, Subsystem } from './subsystem.ts';
+import type { LeaderContext } from './subsystem.ts';
 
 /** Extends `LeaderContext` with sending messages and changing the Raft membership. */
 export interface ManagerContext extends LeaderContext {
@@ -32,29 +30,9 @@ export interface ManagerContext extends LeaderContext {
   attribute(object: ObjectRef, event: EventId): void;
 }
 
-/** A subsystem that receives messages from agents. */
-export interface MessageReceiver {
-  receive(kind: ManagerMessageKind, payload: unknown): void;
-}
-
-/** A subsystem that knows where agents are. */
-export interface AgentDirectory {
-  agentOf(nodeId: string): Relayed | null;
-  silenceOf(nodeId: string): Silence | null;
-}
-
 /** An overdue node: its last heartbeat, and when it will be marked Down, `periods` heartbeat periods later. */
 export interface Silence {
   heardAt: Micros;
   downAt: Micros;
   periods: number;
-}
-
-/** The parts of a manager that `ControlCalls` and `RequestRouter` use. */
-export interface ManagerView {
-  readonly store: Store;
-  readonly raftNode: RaftNode;
-  readonly isLeading: boolean;
-  subsystem<T extends Subsystem>(name: string): T | undefined;
-  requestWrite(writer: string, data?: unknown): void;
 }

@@ -15,15 +15,16 @@ import { swarmId } from '../kernel/ids.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { Random } from '../kernel/random.ts';
 import type { ConfEntry, Entry, Snapshot } from '../raft/types.ts';
-import type { Cluster, StoreObject } from '../store/objects.ts';
-import { Store, type StoreChange, type StoreEvent, type StoreState, Transaction } from '../store/store.ts';
+import type { StoreObject } from '../store/objects.ts';
+import { Store, type StoreChange, type StoreEvent, type StoreState, Transaction, theCluster } from '../store/store.ts';
 import { bootstrapCluster } from './bootstrap.ts';
 import { ContextClock } from './context-clock.ts';
 import { ControlCalls } from './control-calls.ts';
 import type { ControlResult } from './controlapi/control-request.ts';
 import { describeChanges, labelSetBy } from './describe-entry.ts';
-import { leaderSubsystems } from './leader-subsystems.ts';
-import type { AgentDirectory, ManagerContext, ManagerView, Silence } from './manager-context.ts';
+import type { LeaderSubsystems } from './leader-subsystems.ts';
+import { createSubsystems, LEADER_SUBSYSTEMS } from './leader-subsystems.ts';
+import type { ManagerContext, Silence } from './manager-context.ts';
 import type { ManagerState, StoreEntry, Turn } from './manager-state.ts';
 import { ManagerTransport } from './manager-transport.ts';
 import { MembershipChanges } from './membership.ts';
@@ -57,7 +58,7 @@ export interface ManagerHost {
   storeChanged(events: readonly StoreEvent[]): void;
 }
 
-export class Manager implements ManagerView {
+export class Manager {
   readonly state: ManagerState;
   readonly store: Store;
   readonly raftNode: RaftNode;
@@ -107,7 +108,7 @@ export class Manager implements ManagerView {
     this.membership = new MembershipChanges(kernel, machine, this.raftNode, state.membership, (to, outcome) =>
       this.transport.answerJoin(to, outcome),
     );
-    if (state.leading?.started) this.createSubsystems(state.leading.subsystems);
+    if (state.leading?.started) this.assemble(state.leading.subsystems);
   }
 
   start(): void {
@@ -124,8 +125,8 @@ export class Manager implements ManagerView {
   }
 
   /** Returns a subsystem (dispatcher, scheduler ...) by name while this manager leads. */
-  subsystem<T extends Subsystem>(name: string): T | undefined {
-    return this.byName.get(name) as T | undefined;
+  subsystem<Name extends keyof LeaderSubsystems>(name: Name): InstanceType<LeaderSubsystems[Name]> | undefined {
+    return this.byName.get(name) as InstanceType<LeaderSubsystems[Name]> | undefined;
   }
 
   /**
@@ -133,7 +134,7 @@ export class Manager implements ManagerView {
    * manager is not the leader.
    */
   silenceOf(nodeId: string): Silence | null {
-    const silence = this.subsystem<Subsystem & AgentDirectory>('dispatcher')?.silenceOf(nodeId);
+    const silence = this.subsystem('dispatcher')?.silenceOf(nodeId);
     if (!silence) return null;
     const ahead = this.hardware.monotonicClock(this.machine) - this.kernel.now;
     return { ...silence, heardAt: silence.heardAt - ahead, downAt: silence.downAt - ahead };
@@ -175,7 +176,7 @@ export class Manager implements ManagerView {
     if (this.appliedChanges.length === 0) return;
     for (const entry of this.appliedChanges.splice(0)) this.membership.applied(entry);
     if (!this.isLeading) return;
-    for (const subsystem of this.subsystems) (subsystem as Subsystem & { membersChanged?(): void }).membersChanged?.();
+    for (const subsystem of this.subsystems) subsystem.membersChanged?.();
   }
 
   private startLeading(term: number): void {
@@ -204,9 +205,9 @@ export class Manager implements ManagerView {
   private startSubsystems(): void {
     const leading = this.state.leading!;
     leading.started = true;
-    this.createSubsystems({});
+    this.assemble({});
     for (const subsystem of this.subsystems) leading.subsystems[subsystem.name] = subsystem.state;
-    for (const subsystem of this.subsystems) subsystem.start();
+    for (const subsystem of this.subsystems) subsystem.start?.();
   }
 
   private stopLeading(): void {
@@ -223,9 +224,8 @@ export class Manager implements ManagerView {
     this.calls.leadershipLost();
   }
 
-  private createSubsystems(states: Record<string, unknown>): void {
-    const context = this.context();
-    this.subsystems = leaderSubsystems.map(({ name, create }) => create(context, states[name]));
+  private assemble(states: Record<string, unknown>): void {
+    this.subsystems = createSubsystems(LEADER_SUBSYSTEMS, this.context(), states);
     for (const subsystem of this.subsystems) this.byName.set(subsystem.name, subsystem);
   }
 
@@ -264,7 +264,7 @@ export class Manager implements ManagerView {
     const transaction = new Transaction(this.store, this.hardware.wallClock(this.machine));
     if (turn.writer === 'bootstrap') bootstrapCluster(transaction, this.state.bootstrap!, this.kernel);
     else if (turn.writer === PREBUILT_WRITER) putAll(transaction, turn.data as readonly StoreObject[]);
-    else this.subsystem(turn.writer)?.write(transaction, turn.data);
+    else this.byName.get(turn.writer)?.write(transaction, turn.data);
     if (transaction.size === 0) {
       this.wrote(turn, true);
       return;
@@ -306,7 +306,7 @@ export class Manager implements ManagerView {
   }
 
   private wrote(turn: Turn, ok: boolean): void {
-    this.subsystem(turn.writer)?.written?.(turn.data, ok);
+    this.byName.get(turn.writer)?.written?.(turn.data, ok);
     if (turn.writer === 'controlapi') this.calls.writeDone((turn.data as { token: string }).token, ok);
   }
 
@@ -352,7 +352,7 @@ export class Manager implements ManagerView {
     for (const subsystem of this.subsystems)
       for (const group of groups) {
         this.kernel.cause = group[0]!.cause ?? commit;
-        subsystem.onCommit(group);
+        subsystem.onCommit?.(group);
       }
     this.kernel.cause = commit;
   }
@@ -368,20 +368,15 @@ export class Manager implements ManagerView {
     this.kernel.emit('raft.snapshot.restored', this.machine, [`machine:${this.machine}`], { index: snapshot.index });
   }
 
-  /** The cluster object, which is the only one of its kind; undefined until it is applied here. */
-  get cluster(): Cluster | undefined {
-    return this.state.store.tables.cluster.values().next().value;
-  }
-
   private logSettings(): LogSettings {
-    return this.cluster?.spec.raft ?? DEFAULT_LOG_SETTINGS;
+    return theCluster(this.store)?.spec.raft ?? DEFAULT_LOG_SETTINGS;
   }
 
   // ---- context of subsystems
 
   /** Dispatches a subsystem's timer. */
   timer(name: string, kind: string, data: unknown): void {
-    this.subsystem(name)?.timer?.(kind, data);
+    this.byName.get(name)?.timer?.(kind, data);
   }
 
   private context(): ManagerContext {
@@ -411,7 +406,7 @@ export class Manager implements ManagerView {
       members: (): RaftMember[] => raftNode.members(),
       canRemoveMember: (raftId) => raftNode.canRemoveMember(raftId),
       answer: (to, kind, payload, label) => this.transport.answer(to, kind, payload, label),
-      agentOf: (nodeId) => this.subsystem<Subsystem & AgentDirectory>('dispatcher')?.agentOf(nodeId) ?? null,
+      agentOf: (nodeId) => this.subsystem('dispatcher')?.agentOf(nodeId) ?? null,
       answersArp: (host) => this.hardware.answersArp(machine, host),
       removeMember: (raftId) => membership.remove(raftId),
       isJoining: (nodeId) => membership.isJoining(nodeId),

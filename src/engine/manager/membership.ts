@@ -11,6 +11,7 @@
 import { swarmId } from '../kernel/ids.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { ConfChange, ConfEntry } from '../raft/types.ts';
+import { LOST_LEADERSHIP } from './controlapi/control-errors.ts';
 import type { RaftJoinOutcome, RaftJoinRequest, Relayed } from './messages.ts';
 import type { RaftNode } from './raft-node.ts';
 import type { MemberContext } from './raft-node-state.ts';
@@ -18,7 +19,6 @@ import type { MemberContext } from './raft-node-state.ts';
 /** `swarmkit: manager/state/raft/raft.go ErrCannotRemoveMember` */
 const WOULD_LOSE_QUORUM = 'raft: member cannot be removed, because removing it may result in loss of quorum';
 
-const LOST_LEADERSHIP = 'raft: failed to process the request: node lost leader status';
 export const UNREACHABLE = 'could not connect to prospective new cluster member using its advertised address';
 const EARLIER_JOIN = 'raft: this node is being added since an earlier request';
 
@@ -72,7 +72,7 @@ export class MembershipChanges {
   add({ nodeId, address, incarnation, origin, via }: RaftJoinRequest, answers: boolean): void {
     const requester: JoinRequester = via === undefined ? { origin, incarnation } : { origin, incarnation, via };
     if (!answers) return this.answer(requester, { ok: false, message: UNREACHABLE });
-    if (!this.node.isLeader) return this.answer(requester, { ok: false, message: LOST_LEADERSHIP });
+    if (!this.node.isLeader) return this.answer(requester, { ok: false, message: LOST_LEADERSHIP.message });
     const { queue, current } = this.state;
     const waiting = [...(current ? [current] : []), ...queue].find(({ change }) => joins(change, nodeId, incarnation));
     if (waiting) {
@@ -165,6 +165,7 @@ export class MembershipChanges {
     const waiting = this.state.current ? [this.state.current, ...this.state.queue] : this.state.queue;
     this.state.queue = [];
     this.state.current = null;
-    for (const { requester } of waiting) if (requester) this.answer(requester, { ok: false, message: LOST_LEADERSHIP });
+    for (const { requester } of waiting)
+      if (requester) this.answer(requester, { ok: false, message: LOST_LEADERSHIP.message });
   }
 }

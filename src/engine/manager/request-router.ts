@@ -10,11 +10,10 @@ import { extended } from '../kernel/extended.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { seconds } from '../kernel/time.ts';
 import { NO_LEADER } from './controlapi/control-errors.ts';
-import type { ManagerView, MessageReceiver } from './manager-context.ts';
+import type { Manager } from './manager.ts';
 import type { ManagerState } from './manager-state.ts';
 import type { ManagerTransport } from './manager-transport.ts';
 import type { ManagerMessageKind, ManagerMessages, Relayed } from './messages.ts';
-import type { Subsystem } from './subsystem.ts';
 
 /** The longest gap between two heartbeats of an agent, including delays. `swarmkit: dispatcher.go` */
 const MAX_HEARTBEAT_GAP: Micros = seconds(6);
@@ -28,7 +27,7 @@ export class RequestRouter {
   private readonly hardware: Hardware;
   private readonly machine: string;
   private readonly state: ManagerState;
-  private readonly manager: ManagerView;
+  private readonly manager: Manager;
   private readonly transport: ManagerTransport;
 
   constructor(
@@ -36,7 +35,7 @@ export class RequestRouter {
     hardware: Hardware,
     machine: string,
     state: ManagerState,
-    manager: ManagerView,
+    manager: Manager,
     transport: ManagerTransport,
   ) {
     this.kernel = kernel;
@@ -75,12 +74,9 @@ export class RequestRouter {
         this.manager.raftNode.checkJoiner(join);
       else this.transport.answerJoin(join, { ok: false, message: `node ${join.nodeId} is not a manager` });
     } else if (kind === 'ca.request') this.manager.requestWrite('ca', request);
-    else if (kind.startsWith('dispatcher.'))
-      this.manager.subsystem<Subsystem & MessageReceiver>('dispatcher')?.receive(kind, request);
-    else if (kind.startsWith('resource.'))
-      this.manager.subsystem<Subsystem & MessageReceiver>('resourceapi')?.receive(kind, request);
-    else if (kind.startsWith('logs.'))
-      this.manager.subsystem<Subsystem & MessageReceiver>('logbroker')?.receive(kind, request);
+    else if (kind.startsWith('dispatcher.')) this.manager.subsystem('dispatcher')?.receive(kind, request);
+    else if (kind.startsWith('resource.')) this.manager.subsystem('resourceapi')?.receive(kind, request);
+    else if (kind.startsWith('logs.')) this.manager.subsystem('logbroker')?.receive(kind, request);
   }
 
   /**

@@ -28,9 +28,9 @@ export class RoleManager implements Subsystem<RoleManagerState> {
   readonly state: RoleManagerState;
   private readonly context: ManagerContext;
 
-  constructor(context: ManagerContext, state?: unknown) {
+  constructor(context: ManagerContext, state?: RoleManagerState) {
     this.context = context;
-    this.state = (state as RoleManagerState | undefined) ?? { pending: [], retry: false };
+    this.state = state ?? { pending: [], retry: false };
   }
 
   start(): void {
@@ -44,7 +44,7 @@ export class RoleManager implements Subsystem<RoleManagerState> {
     for (const event of events) {
       if (event.kind !== 'node') continue;
       if (event.action === 'remove') changed = this.isMember(event.id) || changed;
-      else changed = this.consider(event.object as Node) || changed;
+      else changed = this.consider(event.object) || changed;
     }
     if (changed) this.reconcile();
   }

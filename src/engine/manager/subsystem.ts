@@ -82,20 +82,19 @@ export interface Subsystem<State = unknown> {
   readonly name: string;
   readonly state: State;
   /** Called when leadership begins. The subsystem scans the store, requests turns and sets timers. */
-  start(): void;
+  start?(): void;
   /**
    * Called for every applied entry, including this subsystem's own, in the order in which the subsystems were started.
    */
-  onCommit(events: readonly StoreEvent[]): void;
+  onCommit?(events: readonly StoreEvent[]): void;
   /** Runs the subsystem's write turn. If it changes nothing, nothing is proposed. */
   write(transaction: Transaction, data: unknown): void;
   /** Called when the entry of the turn with this `data` was applied, or abandoned because leadership was lost. */
   written?(data: unknown, ok: boolean): void;
   /** Called when leadership is lost while the manager keeps running. The subsystem may only send final messages. */
   stop?(): void;
+  /** Called when a change of the Raft membership has been applied. */
+  membersChanged?(): void;
   /** Handles a timer that the subsystem set. */
   timer?(kind: string, data: unknown): void;
 }
-
-/** Creates a subsystem. `state` is given when a checkpoint is restored. */
-export type SubsystemFactory = (context: LeaderContext, state?: unknown) => Subsystem;

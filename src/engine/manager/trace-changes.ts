@@ -5,7 +5,7 @@
 
 import type { EventId, ObjectRef } from '../../protocol/events.ts';
 import { failedTaskOf } from '../../protocol/update-message.ts';
-import { type Node, type Service, type Task, taskStateName } from '../store/objects.ts';
+import { taskStateName } from '../store/objects.ts';
 import type { Store, StoreEvent } from '../store/store.ts';
 import { taskRefs } from './orchestrator/task.ts';
 import type { Emit } from './subsystem.ts';
@@ -34,10 +34,8 @@ export function traceChanges(
   }
 }
 
-function traceTask(event: StoreEvent, store: Store, emit: Emit): void {
-  const task = event.object as Task;
-  const old = event.old as Task | undefined;
-  const isRemoved = event.action === 'remove';
+function traceTask({ action, object: task, old }: StoreEvent<'task'>, store: Store, emit: Emit): void {
+  const isRemoved = action === 'remove';
   if (!isRemoved && (!old || old.status.state === task.status.state)) return;
   const hostname = store.get('node', task.nodeId)?.description?.hostname ?? null;
   const objects = taskRefs(task);
@@ -60,13 +58,11 @@ function traceTask(event: StoreEvent, store: Store, emit: Emit): void {
   }
 }
 
-function traceNode(event: StoreEvent, emit: Emit): void {
-  const node = event.object as Node;
-  const old = event.old as Node | undefined;
+function traceNode({ action, object: node, old }: StoreEvent<'node'>, emit: Emit): void {
   const hostname = node.description?.hostname ?? null;
   const objects: ObjectRef[] = [`node:${node.id}`];
   if (hostname !== null) objects.push(`machine:${hostname}`);
-  if (event.action === 'remove') emit('node.removed', objects, { hostname });
+  if (action === 'remove') emit('node.removed', objects, { hostname });
   else if (old && old.status.state !== node.status.state) {
     emit('node.state', objects, {
       hostname,
@@ -79,12 +75,9 @@ function traceNode(event: StoreEvent, emit: Emit): void {
   }
 }
 
-function traceService(event: StoreEvent, emit: Emit): void {
-  const service = event.object as Service;
-  const old = event.old as Service | undefined;
+function traceService({ action, object: service, old }: StoreEvent<'service'>, emit: Emit): void {
   const { updateStatus } = service;
-  if (!old || event.action === 'remove' || updateStatus === null || old.updateStatus?.state === updateStatus.state)
-    return;
+  if (!old || action === 'remove' || updateStatus === null || old.updateStatus?.state === updateStatus.state) return;
   const name = service.spec.annotations.name;
   emit('service.update-status', [`service:${service.id}`], {
     service: name,

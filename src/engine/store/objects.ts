@@ -50,6 +50,9 @@ export interface Meta {
   readonly updatedAt: Micros;
 }
 
+/** For an object that is about to be created. The transaction fills in the values. */
+export const NO_META: Meta = { version: 0, createdAt: 0, updatedAt: 0 };
+
 interface ObjectBase {
   readonly id: string;
   readonly meta: Meta;

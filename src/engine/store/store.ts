@@ -8,26 +8,31 @@
  * The tables and the task indexes (by service, node and slot) are rebuilt from the objects, which are immutable and
  * shared. A task never changes its service or slot.
  */
+
+import { cached } from '../../lib/cached.ts';
 import type { Micros } from '../../protocol/events.ts';
-import type { Meta, ObjectKind, Service, StoreObject, StoreObjects, Task } from './objects.ts';
+import type { Cluster, Meta, ObjectKind, Service, StoreObject, StoreObjects, Task } from './objects.ts';
 
 /** One change of one object; a raft entry carries a list of them. */
 export type StoreChange =
   | { readonly action: 'create' | 'update'; readonly object: StoreObject }
   | { readonly action: 'remove'; readonly kind: ObjectKind; readonly id: string };
 
-/** A change as watchers see it, including the previous object. */
-export interface StoreEvent {
+/** A change as watchers see it, including the previous object. Its `kind` tells the type of both objects. */
+export type StoreEvent<Kind extends ObjectKind = ObjectKind> = { [K in Kind]: ObjectEvent<K> }[Kind];
+
+interface ObjectEvent<Kind extends ObjectKind> {
   readonly action: 'create' | 'update' | 'remove';
-  readonly kind: ObjectKind;
+  readonly kind: Kind;
   readonly id: string;
   /** The new object; on removal the last one. */
-  readonly object: StoreObject;
-  readonly old: StoreObject | undefined;
+  readonly object: StoreObjects[Kind];
+  readonly old: StoreObjects[Kind] | undefined;
   /** The trace event that reports this change. The leader sets it before watchers are notified. */
   cause?: number;
 }
 
+type NamedKind = Exclude<ObjectKind, 'node' | 'task'>;
 type Tables = { [K in ObjectKind]: Map<string, StoreObjects[K]> };
 
 /** The contents of a store snapshot. Plain data. */
@@ -43,18 +48,7 @@ export interface StoreState {
 }
 
 export function initialStore(): StoreState {
-  return {
-    tables: {
-      node: new Map(),
-      service: new Map(),
-      task: new Map(),
-      network: new Map(),
-      cluster: new Map(),
-      secret: new Map(),
-      config: new Map(),
-    },
-    version: 0,
-  };
+  return { tables: cloneTables({}), version: 0 };
 }
 
 /** The read interface of both the store and a transaction. Lists are in order of creation. */
@@ -63,13 +57,16 @@ export interface StoreReader {
   all<K extends ObjectKind>(kind: K): Iterable<StoreObjects[K]>;
   count(kind: ObjectKind): number;
   /** By spec name, ignoring case (not for nodes and tasks). */
-  byName<K extends 'service' | 'network' | 'secret' | 'config' | 'cluster'>(
-    kind: K,
-    name: string,
-  ): StoreObjects[K] | undefined;
+  byName<K extends NamedKind>(kind: K, name: string): StoreObjects[K] | undefined;
   tasksOfService(serviceId: string): Task[];
   tasksOfNode(nodeId: string): Task[];
   tasksOfSlot(serviceId: string, slot: number): Task[];
+}
+
+/** Returns the cluster object, which is the only one of its kind, or undefined before it exists. */
+export function theCluster(reader: StoreReader): Cluster | undefined {
+  const [cluster] = reader.all('cluster');
+  return cluster;
 }
 
 type TaskIndex = Map<string, Map<string, Task>>;
@@ -98,10 +95,7 @@ export class Store implements StoreReader {
     return this.state.tables[kind].size;
   }
 
-  byName<K extends 'service' | 'network' | 'secret' | 'config' | 'cluster'>(
-    kind: K,
-    name: string,
-  ): StoreObjects[K] | undefined {
+  byName<K extends NamedKind>(kind: K, name: string): StoreObjects[K] | undefined {
     return findByName(this.all(kind), name);
   }
 
@@ -134,8 +128,7 @@ export class Store implements StoreReader {
    * object is a bug.
    */
   apply(changes: readonly StoreChange[], index: number): readonly StoreEvent[] {
-    const events: StoreEvent[] = [];
-    for (const change of changes) events.push(this.applyOne(change));
+    const events = changes.map((change) => this.applyOne(change) as StoreEvent);
     this.state.version = index;
     for (const listener of this.listeners) listener(events);
     return events;
@@ -155,7 +148,7 @@ export class Store implements StoreReader {
     return { tables: cloneTables(this.state.tables), version: this.state.version };
   }
 
-  private applyOne(change: StoreChange): StoreEvent {
+  private applyOne(change: StoreChange): ObjectEvent<ObjectKind> {
     // The lists by node are in order of assignment, so they must exist before a task changes.
     if ((change.action === 'remove' ? change.kind : change.object.kind) === 'task') this.indexed();
     if (change.action === 'remove') {
@@ -267,10 +260,7 @@ export class Transaction implements StoreReader {
     return n;
   }
 
-  byName<K extends 'service' | 'network' | 'secret' | 'config' | 'cluster'>(
-    kind: K,
-    name: string,
-  ): StoreObjects[K] | undefined {
+  byName<K extends NamedKind>(kind: K, name: string): StoreObjects[K] | undefined {
     return findByName(this.all(kind), name);
   }
 
@@ -396,9 +386,7 @@ function findByName<T extends StoreObject>(objects: Iterable<T>, name: string): 
 }
 
 function into(index: TaskIndex, key: string, task: Task): void {
-  let tasks = index.get(key);
-  if (!tasks) index.set(key, (tasks = new Map()));
-  tasks.set(task.id, task);
+  cached(index, key, () => new Map()).set(task.id, task);
 }
 
 function addToSlot(slots: Map<number, string[]>, { slot, id }: Task): void {
@@ -413,7 +401,7 @@ function removeFromSlot(slots: Map<number, string[]>, { slot, id }: Task): void 
   else slots.delete(slot);
 }
 
-function cloneTables(tables: Tables): Tables {
+function cloneTables(tables: Partial<Tables>): Tables {
   return {
     node: new Map(tables.node),
     service: new Map(tables.service),

@@ -42,7 +42,7 @@ import {
   rewriteAsOnlyMember,
 } from '../manager/raft-node-state.ts';
 import type { NodeDescription, RootCertificate, TlsInfo } from '../store/objects.ts';
-import { initialStore, type StoreEvent, type StoreState } from '../store/store.ts';
+import { initialStore, type StoreEvent, type StoreState, theCluster } from '../store/store.ts';
 import { CertificateClient } from './certificate-client.ts';
 import type { OwnCertificate } from './node-certificate.ts';
 import { NodeIo, RETRY } from './node-io.ts';
@@ -371,7 +371,7 @@ export class SwarmNode {
   /** Locks this manager's disk with the key in the cluster object. `swarmkit: manager/manager.go updateKEK` */
   private persistUnlockKey(): void {
     const { identity } = this.state;
-    const cluster = this.manager?.cluster;
+    const cluster = this.manager && theCluster(this.manager.store);
     if (!cluster || !identity || identity.role !== 'manager' || identity.unlockKey === cluster.unlockKey) return;
     this.io.saveIdentity({ ...identity, unlockKey: cluster.unlockKey });
     this.kernel.emit('manager.unlock-key', this.machine, [`machine:${this.machine}`, `node:${identity.nodeId}`], {

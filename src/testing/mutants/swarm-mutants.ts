@@ -129,7 +129,7 @@ export const swarmMutants: readonly Mutant[] = [
     name: 'global services ignore node updates',
     source: 'SwarmKit dc1167216, 5ba2a5f93; moby #33218',
     file: 'src/engine/manager/orchestrator/global/global.ts',
-    find: '|| affectsPlacement(old as Node, node)',
+    find: '|| affectsPlacement(old, node)',
     replace: '',
     invariants: ['S5', 'S6', 'S13'],
     profile: 'services',

@@ -26,8 +26,10 @@ import type {
 } from '../../store/objects.ts';
 import { TaskState } from '../../store/objects.ts';
 import type { StoreEvent, StoreReader, Transaction } from '../../store/store.ts';
+import { theCluster } from '../../store/store.ts';
+import { DEFAULT_ENDPOINT } from '../controlapi/defaults.ts';
 import { CHANGES_PER_TURN } from '../orchestrator/service.ts';
-import { DEFAULT_ENDPOINT, isTerminal, taskRefs } from '../orchestrator/task.ts';
+import { isTerminal, taskRefs } from '../orchestrator/task.ts';
 import type { LeaderContext, Subsystem } from '../subsystem.ts';
 import { type Blocked, blocked, networkPending, subnetFull } from './blocked.ts';
 import { type Cursors, freeSubnet, Ipam } from './ipam.ts';
@@ -140,14 +142,14 @@ export class Allocator implements Subsystem<AllocatorState> {
       }
       if (kind === 'network') this.removeAttachments(id);
     } else if (kind === 'network') {
-      if ((object as Network).allocated === null) dirty.network.set(id, cause);
-      else if (old === undefined || (old as Network).allocated === null) this.networkReady(object as Network);
+      if (object.allocated === null) dirty.network.set(id, cause);
+      else if (old === undefined || old.allocated === null) this.networkReady(object);
     } else if (kind === 'service') {
-      if (!this.isServiceAllocated(this.context.store, object as Service)) dirty.service.set(id, cause);
+      if (!this.isServiceAllocated(this.context.store, object)) dirty.service.set(id, cause);
     } else if (kind === 'node') {
-      if (!this.attachmentsFit(object as Node)) dirty.node.set(id, cause);
+      if (!this.attachmentsFit(object)) dirty.node.set(id, cause);
     }
-    if (kind === 'task') this.markTask(object as Task, old as Task | undefined, action === 'remove');
+    if (kind === 'task') this.markTask(object, old, action === 'remove');
   }
 
   private markTask(task: Task, old: Task | undefined, removed: boolean): void {
@@ -270,7 +272,7 @@ export class Allocator implements Subsystem<AllocatorState> {
   }
 
   private nextSubnet(transaction: Transaction, used: readonly Subnet[]): Subnet | null {
-    const [cluster] = transaction.all('cluster');
+    const cluster = theCluster(transaction);
     const pools = cluster?.defaultAddressPool?.length ? cluster.defaultAddressPool : DEFAULT_POOLS;
     return freeSubnet(pools, cluster?.subnetSize || DEFAULT_SUBNET_SIZE, used);
   }

@@ -7,7 +7,7 @@
  * derived from that text, and those in a user's saved files must stay valid.
  */
 import { sha256 } from '../../../lib/sha256.ts';
-import { letters } from '../../kernel/ids.ts';
+import { BASE36, letters } from '../../kernel/ids.ts';
 import type { Random } from '../../kernel/random.ts';
 import { type Micros, SIMULATION_EPOCH_MS, seconds } from '../../kernel/time.ts';
 import type { RootCertificate } from '../../store/objects.ts';
@@ -19,19 +19,11 @@ const ROOT_DAYS = 20 * 365;
 const BACKDATE_MINUTES = 5;
 const MINUTE: Micros = seconds(60);
 const WRITTEN_BACKDATE_MS = 3_600_000;
-const BASE36 = '0123456789abcdefghijklmnopqrstuvwxyz';
 
 /** Creates a root certificate. `unixMs` is the true time, and `wallClock` the time on its manager. */
 export function newRootCertificate(rng: Random, unixMs: number, wallClock: Micros): RootCertificate {
   const point = bytes(rng, 64);
-  const certificate = writeCertificate({
-    commonName: ROOT_NAME,
-    issuer: ROOT_NAME,
-    ...validity(unixMs),
-    point,
-    serial: bytes(rng, 20),
-    signature: bytes(rng, 64),
-  });
+  const certificate = writeRoot(point, rng, unixMs);
   const notBefore = (Math.round(wallClock / MINUTE) - BACKDATE_MINUTES) * MINUTE;
   return {
     certificate,
@@ -62,11 +54,16 @@ export function givenRootCertificate(
  * Simplified: its key is random bytes.
  */
 export function crossSigned(rng: Random, unixMs: number): string {
+  return writeRoot(bytes(rng, 64), rng, unixMs);
+}
+
+function writeRoot(point: readonly number[], rng: Random, unixMs: number): string {
   return writeCertificate({
     commonName: ROOT_NAME,
     issuer: ROOT_NAME,
-    ...validity(unixMs),
-    point: bytes(rng, 64),
+    notBefore: unixMs - WRITTEN_BACKDATE_MS,
+    notAfter: unixMs + ROOT_DAYS * 86_400_000,
+    point,
     serial: bytes(rng, 20),
     signature: bytes(rng, 64),
   });
@@ -88,10 +85,6 @@ function digestOf(certificate: string): string {
   return BigInt(`0x${sha256(certificate)}`)
     .toString(36)
     .padStart(50, '0');
-}
-
-function validity(unixMs: number): { notBefore: number; notAfter: number } {
-  return { notBefore: unixMs - WRITTEN_BACKDATE_MS, notAfter: unixMs + ROOT_DAYS * 86_400_000 };
 }
 
 function bytes(rng: Random, count: number): number[] {

@@ -4,7 +4,8 @@
  *
  * Simplified: the signature is random bytes and is never verified.
  */
-import { decodeBase64, encodeBase64 } from '../../../lib/base64.ts';
+import { decodeBase64, encodeBase64, utf8Bytes } from '../../../lib/base64.ts';
+import { calendarOf, unixMsOf } from '../../../lib/text/date-format.ts';
 
 /** The fields of a certificate that the swarm uses. */
 export interface ParsedCertificate {
@@ -151,16 +152,9 @@ function readTime({ tag, content }: Element): number {
   const digits = String.fromCharCode(...content);
   const match = /^(\d{2}|\d{4})(\d{2})(\d{2})(\d{2})(\d{2})(\d{2})Z$/.exec(digits);
   if (!match || (tag !== TAG.utcTime && tag !== TAG.generalizedTime)) return Number.NaN;
-  const [year, month, day, hour, minute, second] = match.slice(1).map(Number) as [
-    number,
-    number,
-    number,
-    number,
-    number,
-    number,
-  ];
-  const full = year >= 100 ? year : year < 50 ? 2000 + year : 1900 + year;
-  return daysSinceEpoch(full, month, day) * 86_400_000 + ((hour * 60 + minute) * 60 + second) * 1000;
+  const [written = 0, month = 0, day = 0, hour = 0, minute = 0, second = 0] = match.slice(1).map(Number);
+  const year = written >= 100 ? written : written < 50 ? 2000 + written : 1900 + written;
+  return unixMsOf({ year, month: month - 1, day, hour, minute, second });
 }
 
 // ---- writing
@@ -180,18 +174,13 @@ function sequence(...parts: readonly Bytes[]): number[] {
 
 /** Encodes a positive integer. A leading zero keeps its first bit from being read as a sign. */
 function integer(bytes: Bytes): number[] {
-  const significant = bytes.slice(
-    Math.max(
-      0,
-      bytes.findIndex((byte) => byte !== 0),
-    ),
-  );
+  const firstDigit = bytes.findIndex((byte) => byte !== 0);
+  const significant = bytes.slice(Math.max(0, firstDigit));
   return tlv(TAG.integer, significant[0]! >= 0x80 ? [0, ...significant] : significant);
 }
 
 function name(commonName: string): number[] {
-  const text = [...commonName].map((char) => char.charCodeAt(0));
-  return sequence(tlv(TAG.set, sequence(tlv(TAG.oid, COMMON_NAME), tlv(TAG.printable, text))));
+  return sequence(tlv(TAG.set, sequence(tlv(TAG.oid, COMMON_NAME), tlv(TAG.printable, utf8Bytes(commonName)))));
 }
 
 function keyInfo(point: Bytes): number[] {
@@ -210,39 +199,9 @@ function basicConstraints(): number[] {
 }
 
 function utcTime(unixMs: number): number[] {
-  const day = Math.floor(unixMs / 86_400_000);
-  const { year, month, date } = civilDate(day);
-  const second = Math.floor(unixMs / 1000) % 86_400;
-  const parts = [year % 100, month, date, Math.floor(second / 3600), Math.floor(second / 60) % 60, second % 60];
-  const text = `${parts.map((part) => String(part).padStart(2, '0')).join('')}Z`;
-  return tlv(
-    TAG.utcTime,
-    [...text].map((char) => char.charCodeAt(0)),
-  );
-}
-
-/** Year, month and day of a number of days since 1970. Howard Hinnant, "chrono-Compatible Low-Level Date Algorithms". */
-function civilDate(days: number): { year: number; month: number; date: number } {
-  const shifted = days + 719_468;
-  const era = Math.floor(shifted / 146_097);
-  const dayOfEra = shifted - era * 146_097;
-  const yearOfEra = Math.floor(
-    (dayOfEra - Math.floor(dayOfEra / 1460) + Math.floor(dayOfEra / 36_524) - Math.floor(dayOfEra / 146_096)) / 365,
-  );
-  const dayOfYear = dayOfEra - (365 * yearOfEra + Math.floor(yearOfEra / 4) - Math.floor(yearOfEra / 100));
-  const shiftedMonth = Math.floor((5 * dayOfYear + 2) / 153);
-  const date = dayOfYear - Math.floor((153 * shiftedMonth + 2) / 5) + 1;
-  const month = shiftedMonth < 10 ? shiftedMonth + 3 : shiftedMonth - 9;
-  return { year: yearOfEra + era * 400 + (month <= 2 ? 1 : 0), month, date };
-}
-
-function daysSinceEpoch(year: number, month: number, date: number): number {
-  const shiftedYear = month <= 2 ? year - 1 : year;
-  const era = Math.floor(shiftedYear / 400);
-  const yearOfEra = shiftedYear - era * 400;
-  const dayOfYear = Math.floor((153 * (month > 2 ? month - 3 : month + 9) + 2) / 5) + date - 1;
-  const dayOfEra = yearOfEra * 365 + Math.floor(yearOfEra / 4) - Math.floor(yearOfEra / 100) + dayOfYear;
-  return era * 146_097 + dayOfEra - 719_468;
+  const { year, month, day, hour, minute, second } = calendarOf(unixMs);
+  const digits = [year % 100, month + 1, day, hour, minute, second].map((part) => String(part).padStart(2, '0'));
+  return tlv(TAG.utcTime, utf8Bytes(`${digits.join('')}Z`));
 }
 
 // ---- text

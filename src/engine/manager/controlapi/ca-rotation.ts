@@ -16,8 +16,6 @@ type Root = Pick<Cluster, 'rootRotation' | 'lastForcedRotation'>;
 type RootResult = { readonly ok: true; readonly value: Root } | ControlFailure;
 
 const YEAR_MS = 365 * 86_400_000;
-const NO_EXTERNAL_CA = (which: string): ControlFailure =>
-  invalid(`there must be at least one valid, reachable external CA corresponding to the ${which} CA certificate`);
 
 /** Returns the cluster's root under this spec. A rotation in progress is replaced by a newer one or abandoned. */
 export function validateCaConfig(cluster: Cluster, spec: ClusterSpec, leader: LeaderContext): RootResult {
@@ -35,11 +33,8 @@ export function validateCaConfig(cluster: Cluster, spec: ClusterSpec, leader: Le
 }
 
 function forced(spec: ClusterSpec, leader: LeaderContext): Root {
-  return rotationTo(
-    newRootCertificate(leader.random('certificates', 'rotation'), unixMs(leader), leader.wallClock),
-    spec,
-    leader,
-  );
+  const root = newRootCertificate(leader.random('certificates', 'rotation'), unixMs(leader), leader.wallClock);
+  return rotationTo(root, spec, leader);
 }
 
 function rotationTo(to: RootCertificate, { forceRotate }: ClusterSpec, leader: LeaderContext): Root {
@@ -54,7 +49,10 @@ function readGiven(certificate: string, spec: ClusterSpec, leader: LeaderContext
     return invalid('malformed private key: failed to parse private key PEM data');
   if (read.length !== 1) return invalid('the desired CA certificate cannot contain multiple certificates');
   if (read[0]!.notAfter < unixMs(leader) + YEAR_MS) return invalid('CA certificate expires too soon');
-  if (spec.signingCaKey === '') return NO_EXTERNAL_CA('desired');
+  if (spec.signingCaKey === '')
+    return invalid(
+      'there must be at least one valid, reachable external CA corresponding to the desired CA certificate',
+    );
   return givenRootCertificate(certificate, read[0]!);
 }
 

@@ -8,6 +8,7 @@ import type { Random } from '../../kernel/random.ts';
 import { seconds } from '../../kernel/time.ts';
 import { CLUSTER_NAME, type Cluster, type ClusterSpec } from '../../store/objects.ts';
 import type { StoreReader } from '../../store/store.ts';
+import { theCluster } from '../../store/store.ts';
 import { newJoinToken } from '../ca/root-certificate.ts';
 import { newUnlockKey } from '../ca/unlock-key.ts';
 import type { LeaderContext } from '../subsystem.ts';
@@ -21,11 +22,6 @@ import type { WriteContext } from './write-context.ts';
 type Update = Extract<ControlRequest, { op: 'cluster.update' }>;
 
 const LEAST_CERT_EXPIRY = seconds(3600);
-
-/** Returns the cluster object, or undefined before it exists. */
-export function theCluster(reader: StoreReader): Cluster | undefined {
-  return reader.byName('cluster', CLUSTER_NAME);
-}
 
 export function getCluster(reader: StoreReader): ControlResult<Cluster> {
   const cluster = theCluster(reader);

@@ -5,18 +5,21 @@
  * The manager calls `requestWrite('controlapi', { token, request })` and takes the result by token when the turn is
  * over: at once if nothing was proposed, otherwise on commit.
  */
+
+import type { StoreObjects } from '../../store/objects.ts';
 import type { Transaction } from '../../store/store.ts';
 import type { LeaderContext, Subsystem } from '../subsystem.ts';
 import { clusterInfo, getCluster, updateCluster } from './cluster.ts';
-import { refuse } from './control-errors.ts';
-import type { ControlRequest, ControlResult } from './control-request.ts';
+import { LOST_LEADERSHIP } from './control-errors.ts';
+import type { ControlRequest, ControlResult, ControlValue, Reference } from './control-request.ts';
 import { checkSize } from './limits.ts';
+import type { ReferredKind } from './lookup.ts';
 import { find } from './lookup.ts';
 import { createNetwork, listNetworks, removeNetwork } from './network.ts';
-import { getNode, listNodes, removeNode, updateNode } from './node.ts';
-import { createFile, getFile, listFiles, removeFile, updateFile } from './secret.ts';
+import { listNodes, removeNode, updateNode, withStatus } from './node.ts';
+import { createFile, listFiles, readable, removeFile, updateFile } from './secret.ts';
 import { createService, listServices, removeService, updateService, withCounts } from './service.ts';
-import { getTask, listTasks } from './task.ts';
+import { listTasks, withNetworks } from './task.ts';
 import type { WriteContext } from './write-context.ts';
 
 /** The results of writes that have not been collected yet. Plain data. */
@@ -30,9 +33,48 @@ export interface ControlWrite {
   readonly request: ControlRequest;
 }
 
+type Operation = ControlRequest['op'];
+type ReadOperation = Extract<Operation, 'info' | `${string}.${'list' | 'get'}`>;
+type Handler<Context, Request = ControlRequest> = (context: Context, request: Request) => ControlResult;
+type Handlers<Context, Op extends Operation> = { readonly [O in Op]: Handler<Context, ControlRequest & { op: O }> };
+
+const READS: Handlers<LeaderContext, ReadOperation> = {
+  'node.list': (leader, { filters }) => ok(listNodes(leader, filters)),
+  'node.get': inspecting('node', (node, leader) => withStatus(node, leader.members())),
+  'service.list': ({ store }, { filters }) => ok(listServices(store, filters)),
+  'service.get': inspecting('service', (service, { store }) => withCounts(store, service)),
+  'task.list': ({ store }, { filters }) => listTasks(store, filters),
+  'task.get': inspecting('task', (task, { store }) => withNetworks(store, [task])),
+  'network.list': ({ store }, { filters }) => ok(listNetworks(store, filters)),
+  'network.get': inspecting('network', (network) => network),
+  'secret.list': ({ store }, { filters }) => ok(listFiles(store, 'secret', filters)),
+  'secret.get': inspecting('secret', readable),
+  'config.list': ({ store }, { filters }) => ok(listFiles(store, 'config', filters)),
+  'config.get': inspecting('config', readable),
+  'cluster.get': ({ store }) => getCluster(store),
+  info: clusterInfo,
+};
+
+const WRITES: Handlers<WriteContext, Exclude<Operation, ReadOperation>> = {
+  'node.update': changing('node', updateNode),
+  'node.remove': changing('node', removeNode),
+  'service.create': (context, { spec }) => createService(context, spec),
+  'service.update': changing('service', updateService),
+  'service.remove': changing('service', removeService),
+  'network.create': (context, { spec }) => createNetwork(context, spec),
+  'network.remove': changing('network', removeNetwork),
+  'secret.create': (context, { spec }) => createFile(context, 'secret', spec),
+  'secret.update': changing('secret', updateFile),
+  'secret.remove': changing('secret', removeFile),
+  'config.create': (context, { spec }) => createFile(context, 'config', spec),
+  'config.update': changing('config', updateFile),
+  'config.remove': changing('config', removeFile),
+  'cluster.update': updateCluster,
+};
+
 /** Returns true if the operation is read-only. */
 export function isRead(request: ControlRequest): boolean {
-  return request.op === 'info' || request.op.endsWith('.list') || request.op.endsWith('.get');
+  return request.op in READS;
 }
 
 export class ControlApi implements Subsystem<ControlApiState> {
@@ -45,61 +87,25 @@ export class ControlApi implements Subsystem<ControlApiState> {
     this.state = state;
   }
 
-  start(): void {}
-
-  onCommit(): void {}
-
   /** Answers a request that only reads. */
   read(request: ControlRequest): ControlResult {
-    const { store } = this.context;
-    switch (request.op) {
-      case 'node.list':
-        return ok(listNodes(this.context, request.filters));
-      case 'node.get':
-        return getNode(this.context, request.ref);
-      case 'service.list':
-        return ok(listServices(store, request.filters));
-      case 'service.get': {
-        const found = find(store, 'service', request.ref);
-        return found.ok ? ok(withCounts(store, found.object)) : found;
-      }
-      case 'task.list':
-        return listTasks(store, request.filters);
-      case 'task.get':
-        return getTask(store, request.ref);
-      case 'network.list':
-        return ok(listNetworks(store, request.filters));
-      case 'network.get': {
-        const found = find(store, 'network', request.ref);
-        return found.ok ? ok(found.object) : found;
-      }
-      case 'secret.list':
-        return ok(listFiles(store, 'secret', request.filters) as ControlValueOf);
-      case 'config.list':
-        return ok(listFiles(store, 'config', request.filters) as ControlValueOf);
-      case 'secret.get':
-        return getFile(store, 'secret', request.ref);
-      case 'config.get':
-        return getFile(store, 'config', request.ref);
-      case 'cluster.get':
-        return getCluster(store);
-      case 'info':
-        return clusterInfo(this.context);
-      default:
-        throw new Error(`controlapi: ${request.op} is no read`);
-    }
+    if (!isRead(request)) throw new Error(`controlapi: ${request.op} is no read`);
+    const handle = READS[request.op as ReadOperation] as Handler<LeaderContext>;
+    return handle(this.context, request);
   }
 
   write(tx: Transaction, data: unknown): void {
     const { token, request } = data as ControlWrite;
-    this.state.results[token] = checkSize(request) ?? perform({ tx, leader: this.context }, request);
+    if (isRead(request)) throw new Error(`controlapi: ${request.op} is no write`);
+    const handle = WRITES[request.op as keyof typeof WRITES] as Handler<WriteContext>;
+    this.state.results[token] = checkSize(request) ?? handle({ tx, leader: this.context }, request);
   }
 
   /** If the entry was lost with the leadership, it may or may not be committed later, and the user gets an error. */
   written(data: unknown, committed: boolean): void {
     if (committed) return;
     const { token } = data as ControlWrite;
-    this.state.results[token] = refuse('Unknown', 'raft: failed to process the request: node lost leader status');
+    this.state.results[token] = { ok: false, error: LOST_LEADERSHIP };
   }
 
   /** Removes and returns the result of the write with this token. */
@@ -111,43 +117,28 @@ export class ControlApi implements Subsystem<ControlApiState> {
   }
 }
 
-type ControlValueOf = Extract<ControlResult, { ok: true }>['value'];
-
-function ok(value: ControlValueOf): ControlResult {
+function ok(value: ControlValue): ControlResult {
   return { ok: true, value };
 }
 
-function perform(context: WriteContext, request: ControlRequest): ControlResult {
-  switch (request.op) {
-    case 'node.update':
-      return updateNode(context, request);
-    case 'node.remove':
-      return removeNode(context, request);
-    case 'service.create':
-      return createService(context, request.spec);
-    case 'service.update':
-      return updateService(context, request);
-    case 'service.remove':
-      return removeService(context, request.ref);
-    case 'network.create':
-      return createNetwork(context, request.spec);
-    case 'network.remove':
-      return removeNetwork(context, request.ref);
-    case 'secret.create':
-      return createFile(context, 'secret', request.spec);
-    case 'config.create':
-      return createFile(context, 'config', request.spec);
-    case 'secret.update':
-      return updateFile(context, 'secret', request);
-    case 'config.update':
-      return updateFile(context, 'config', request);
-    case 'secret.remove':
-      return removeFile(context, 'secret', request.ref);
-    case 'config.remove':
-      return removeFile(context, 'config', request.ref);
-    case 'cluster.update':
-      return updateCluster(context, request);
-    default:
-      throw new Error(`controlapi: ${request.op} is no write`);
-  }
+/** Makes a read of the one object that the request refers to. */
+function inspecting<Kind extends ReferredKind>(
+  kind: Kind,
+  view: (object: StoreObjects[Kind], leader: LeaderContext) => ControlValue,
+): Handler<LeaderContext, { ref: Reference }> {
+  return (leader, { ref }) => {
+    const found = find(leader.store, kind, ref);
+    return found.ok ? ok(view(found.object, leader)) : found;
+  };
+}
+
+/** Makes a write to the one object that the request refers to. */
+function changing<Kind extends ReferredKind, Request extends { ref: Reference }>(
+  kind: Kind,
+  change: (context: WriteContext, object: StoreObjects[Kind], request: Request) => ControlResult,
+): Handler<WriteContext, Request> {
+  return (context, request) => {
+    const found = find(context.tx, kind, request.ref);
+    return found.ok ? change(context, found.object, request) : found;
+  };
 }

@@ -36,4 +36,10 @@ export const NO_LEADER: ControlError = {
   wrapped: true,
 };
 
+export const LOST_LEADERSHIP: ControlError = {
+  code: 'Unknown',
+  message: 'raft: failed to process the request: node lost leader status',
+  wrapped: true,
+};
+
 export const DEADLINE: ControlError = { code: 'DeadlineExceeded', message: 'context deadline exceeded', wrapped: true };

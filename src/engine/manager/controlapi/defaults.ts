@@ -32,6 +32,7 @@ export const NO_RESOURCES: Resources = { nanoCpus: 0, memoryBytes: 0, generic: [
 
 export const NO_PLACEMENT: Placement = { constraints: [], preferences: [], maxReplicas: 0, platforms: [] };
 
+/** The endpoint spec of a service that sets none. */
 export const DEFAULT_ENDPOINT: EndpointSpec = { mode: 'vip', ports: [] };
 
 /** Returns a container spec with only the image set. */

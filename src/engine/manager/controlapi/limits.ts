@@ -65,7 +65,7 @@ export function checkEndpointLimit(
 
 /** Every node is on the ingress network. Another overlay reaches only the nodes that run one of its tasks. */
 function endpointCopies(reader: StoreReader, specs: readonly ServiceSpec[], shared: number): number {
-  const nodes = [...reader.all('node')].length;
+  const nodes = reader.count('node');
   const overlays = new Map<string, number>();
   let copies = -nodes * shared;
   for (const spec of specs) {

@@ -18,8 +18,9 @@ export function find<K extends ReferredKind>(reader: StoreReader, kind: K, ref: 
   const byId = reader.get(kind, ref);
   if (byId) return { ok: true, object: byId };
   const isCalled = NAMED[kind];
-  let matches = select(reader, kind, (object) => isCalled(object, ref));
-  if (matches.length === 0) matches = select(reader, kind, (object) => object.id.startsWith(ref));
+  const all = [...reader.all(kind)];
+  let matches = all.filter((object) => isCalled(object, ref));
+  if (matches.length === 0) matches = all.filter((object) => object.id.startsWith(ref));
   if (matches.length > 1)
     return refuseBare('InvalidArgument', `${kind} ${ref} is ambiguous (${matches.length} matches found)`);
   const object = matches[0];
@@ -35,13 +36,3 @@ const NAMED: { [K in ReferredKind]: (object: StoreObjects[K], name: string) => b
   secret: (secret, name) => secret.spec.annotations.name.toLowerCase() === name.toLowerCase(),
   config: (config, name) => config.spec.annotations.name.toLowerCase() === name.toLowerCase(),
 };
-
-function select<K extends ReferredKind>(
-  reader: StoreReader,
-  kind: K,
-  wanted: (object: StoreObjects[K]) => boolean,
-): StoreObjects[K][] {
-  const objects: StoreObjects[K][] = [];
-  for (const object of reader.all(kind)) if (wanted(object)) objects.push(object);
-  return objects;
-}

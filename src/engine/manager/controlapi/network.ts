@@ -1,26 +1,18 @@
 /** Networks of the swarm: create, list, remove. `swarmkit: manager/controlapi/network.go` */
-import { type Network, type NetworkSpec, TaskState } from '../../store/objects.ts';
+import { type Network, type NetworkSpec, NO_META, TaskState } from '../../store/objects.ts';
 import type { StoreReader } from '../../store/store.ts';
 import { type ControlFailure, refuse } from './control-errors.ts';
 import type { ControlResult, Filters } from './control-request.ts';
 import { hasLabels, startsWith } from './list-filters.ts';
-import { find } from './lookup.ts';
 import { validateNetworkSpec } from './validate-network.ts';
 import { needsIngress } from './validate-references.ts';
 import type { WriteContext } from './write-context.ts';
 
 export function listNetworks(reader: StoreReader, filters: Filters): Network[] {
-  const networks: Network[] = [];
-  for (const network of reader.all('network')) {
-    const { name, labels } = network.spec.annotations;
-    if (
-      startsWith(filters, 'name', name) &&
-      startsWith(filters, 'id', network.id) &&
-      hasLabels(filters, 'label', labels)
-    )
-      networks.push(network);
-  }
-  return networks;
+  return [...reader.all('network')].filter(({ id, spec }) => {
+    const { name, labels } = spec.annotations;
+    return startsWith(filters, 'name', name) && startsWith(filters, 'id', id) && hasLabels(filters, 'label', labels);
+  });
 }
 
 export function createNetwork({ tx, leader }: WriteContext, spec: NetworkSpec): ControlResult {
@@ -34,14 +26,7 @@ export function createNetwork({ tx, leader }: WriteContext, spec: NetworkSpec): 
     driver: spec.driver,
     ...(spec.ingress && { isIngress: true }),
   });
-  tx.create({
-    kind: 'network',
-    id,
-    meta: { version: 0, createdAt: 0, updatedAt: 0 },
-    spec,
-    allocated: null,
-    predefined: false,
-  });
+  tx.create({ kind: 'network', id, meta: NO_META, spec, allocated: null, predefined: false });
   return { ok: true, value: { id } };
 }
 
@@ -53,10 +38,7 @@ function checkIngressIsOne(reader: StoreReader, spec: NetworkSpec): ControlFailu
   return null;
 }
 
-export function removeNetwork({ tx, leader }: WriteContext, ref: string): ControlResult {
-  const found = find(tx, 'network', ref);
-  if (!found.ok) return found;
-  const network = found.object;
+export function removeNetwork({ tx, leader }: WriteContext, network: Network): ControlResult {
   const { id } = network;
   const { name } = network.spec.annotations;
   if (network.predefined)

@@ -8,21 +8,21 @@ import type { NodeChanges } from '../../../protocol/event-payloads.ts';
 import { extended } from '../../kernel/extended.ts';
 import { type Node, type NodeSpec, type Task, TaskState } from '../../store/objects.ts';
 import type { StoreReader } from '../../store/store.ts';
-import type { LeaderContext } from '../subsystem.ts';
+import { plainStatus } from '../orchestrator/task.ts';
+import type { LeaderContext, RaftMember } from '../subsystem.ts';
 import { type ControlFailure, outOfSequence, refuse } from './control-errors.ts';
 import type { ControlRequest, ControlResult, Filters, NodeWithStatus } from './control-request.ts';
 import { among, hasLabels, startsWith } from './list-filters.ts';
-import { find } from './lookup.ts';
 import type { WriteContext } from './write-context.ts';
 
 type Update = Extract<ControlRequest, { op: 'node.update' }>;
 type Remove = Extract<ControlRequest, { op: 'node.remove' }>;
 
 export function listNodes(leader: LeaderContext, filters: Filters): NodeWithStatus[] {
-  const nodes: Node[] = [];
-  for (const node of leader.store.all('node')) if (matches(node, filters)) nodes.push(node);
-  const members = memberStatuses(leader);
-  return nodes.map((node) => ({ node, manager: members.get(node.id) ?? null }));
+  const members = leader.members();
+  return [...leader.store.all('node')]
+    .filter((node) => matches(node, filters))
+    .map((node) => withStatus(node, members));
 }
 
 function matches(node: Node, filters: Filters): boolean {
@@ -37,31 +37,16 @@ function matches(node: Node, filters: Filters): boolean {
   );
 }
 
-export function getNode(leader: LeaderContext, ref: string): ControlResult<NodeWithStatus> {
-  const found = find(leader.store, 'node', ref);
-  if (!found.ok) return found;
-  return { ok: true, value: { node: found.object, manager: memberStatuses(leader).get(found.object.id) ?? null } };
+/** Adds the node's status in the Raft group, if it is one of these members. */
+export function withStatus(node: Node, members: readonly RaftMember[]): NodeWithStatus {
+  const member = members.findLast(({ nodeId }) => nodeId === node.id);
+  if (!member) return { node, manager: null };
+  const { leader, reachable, address, raftId } = member;
+  return { node, manager: { leader, reachability: reachable ? 'reachable' : 'unreachable', address, raftId } };
 }
 
-function memberStatuses(leader: LeaderContext): Map<string, NonNullable<NodeWithStatus['manager']>> {
-  return new Map(
-    leader.members().map((member) => [
-      member.nodeId,
-      {
-        leader: member.leader,
-        reachability: member.reachable ? 'reachable' : 'unreachable',
-        address: member.address,
-        raftId: member.raftId,
-      },
-    ]),
-  );
-}
-
-export function updateNode(context: WriteContext, { ref, version, spec }: Update): ControlResult {
+export function updateNode(context: WriteContext, node: Node, { version, spec }: Update): ControlResult {
   const { tx, leader } = context;
-  const found = find(tx, 'node', ref);
-  if (!found.ok) return found;
-  const node = found.object;
   if (node.spec.desiredRole === 'manager' && spec.desiredRole === 'worker') {
     const error = checkDemotion(context, node);
     if (error) return error;
@@ -98,10 +83,7 @@ function changes(old: NodeSpec, spec: NodeSpec): NodeChanges {
 }
 
 /** Simplified: the removed node's certificate is not black-listed; a node that is gone from the store gets no session anyway. */
-export function removeNode({ tx, leader }: WriteContext, { ref, force }: Remove): ControlResult {
-  const found = find(tx, 'node', ref);
-  if (!found.ok) return found;
-  const node = found.object;
+export function removeNode({ tx, leader }: WriteContext, node: Node, { force }: Remove): ControlResult {
   const { id } = node;
   const isMember = leader.members().some(({ nodeId }) => nodeId === id);
   if (node.spec.desiredRole === 'manager' && isMember)
@@ -118,19 +100,8 @@ export function removeNode({ tx, leader }: WriteContext, { ref, force }: Remove)
 
 /** No agent will report on these tasks again, so they are marked as orphaned at once. */
 function orphaned(task: Task, leader: LeaderContext): Task {
-  return {
-    ...task,
-    status: {
-      timestamp: leader.wallClock,
-      state: TaskState.orphaned,
-      message: 'Task belonged to a node that has been deleted',
-      err: '',
-      container: null,
-      ports: [],
-      appliedBy: '',
-      appliedAt: null,
-    },
-  };
+  const message = 'Task belonged to a node that has been deleted';
+  return { ...task, status: plainStatus(leader.wallClock, TaskState.orphaned, message) };
 }
 
 /** How many nodes and managers there are, for `/info`. */

@@ -3,11 +3,11 @@
  * Their data is immutable; changing it takes a new object. `swarmkit: manager/controlapi/secret.go`, `config.go`
  */
 import type { Config, Secret, Service } from '../../store/objects.ts';
+import { NO_META } from '../../store/objects.ts';
 import type { StoreReader } from '../../store/store.ts';
 import { type ControlFailure, invalid, outOfSequence, refuse } from './control-errors.ts';
 import type { ControlRequest, ControlResult, Filters } from './control-request.ts';
 import { hasLabels, startsWith } from './list-filters.ts';
-import { find } from './lookup.ts';
 import { validateFileAnnotations } from './validate-annotations.ts';
 import type { WriteContext } from './write-context.ts';
 
@@ -18,10 +18,9 @@ type Update = Extract<ControlRequest, { op: 'secret.update' | 'config.update' }>
 /** The size in bytes at which the data is too large. */
 export const TOO_LARGE: Record<FileKind, number> = { secret: 512_000, config: 1_024_000 };
 
-export function listFiles<K extends FileKind>(reader: StoreReader, kind: K, filters: Filters): FileObject[] {
-  const files: FileObject[] = [];
-  for (const file of reader.all(kind) as Iterable<FileObject>) if (matches(file, filters)) files.push(readable(file));
-  return files;
+export function listFiles(reader: StoreReader, kind: FileKind, filters: Filters): Secret[] | Config[] {
+  const files = [...reader.all(kind)].filter((file) => matches(file, filters));
+  return files.map(readable) as Secret[] | Config[];
 }
 
 /** Names, name prefixes and id prefixes are alternatives here, unlike in other lists. */
@@ -36,13 +35,8 @@ function matches(file: FileObject, filters: Filters): boolean {
   return isAsked && hasLabels(filters, 'label', labels);
 }
 
-export function getFile(reader: StoreReader, kind: FileKind, ref: string): ControlResult {
-  const found = find(reader, kind, ref);
-  return found.ok ? { ok: true, value: readable(found.object) } : found;
-}
-
 /** Returns the object as clients may see it, without a secret's data. */
-function readable(file: FileObject): FileObject {
+export function readable(file: FileObject): FileObject {
   return file.kind === 'secret' ? { ...file, spec: { ...file.spec, data: '' } } : file;
 }
 
@@ -57,7 +51,7 @@ export function createFile(
   if (tx.byName(kind, name)) return refuse('AlreadyExists', `${kind} ${name} already exists`);
   const id = leader.newId(`${kind} ${name}`);
   leader.begin(`${kind}.created`, [`${kind}:${id}`], { name });
-  tx.create({ kind, id, meta: { version: 0, createdAt: 0, updatedAt: 0 }, spec } as FileObject);
+  tx.create({ kind, id, meta: NO_META, spec } as FileObject);
   return { ok: true, value: { id } };
 }
 
@@ -75,14 +69,8 @@ function base64Size(text: string): number {
   return Math.floor((text.length * 3) / 4) - padding;
 }
 
-export function updateFile(
-  { tx, leader }: WriteContext,
-  kind: FileKind,
-  { ref, version, spec }: Update,
-): ControlResult {
-  const found = find(tx, kind, ref);
-  if (!found.ok) return found;
-  const old = found.object;
+export function updateFile({ tx, leader }: WriteContext, old: FileObject, { version, spec }: Update): ControlResult {
+  const { kind } = old;
   const isChanged =
     spec.annotations.name !== old.spec.annotations.name || (spec.data !== '' && spec.data !== old.spec.data);
   if (isChanged) return invalid('only updates to Labels are allowed');
@@ -93,10 +81,7 @@ export function updateFile(
   return { ok: true, value: null };
 }
 
-export function removeFile({ tx, leader }: WriteContext, kind: FileKind, ref: string): ControlResult {
-  const found = find(tx, kind, ref);
-  if (!found.ok) return found;
-  const { id, spec } = found.object;
+export function removeFile({ tx, leader }: WriteContext, { kind, id, spec }: FileObject): ControlResult {
   const { name } = spec.annotations;
   const users = [...tx.all('service')].filter((service) => references(service, kind, id));
   if (users.length > 0) {

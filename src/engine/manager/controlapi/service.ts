@@ -6,14 +6,13 @@
  */
 
 import { deepEqual } from '../../../lib/deep-equal.ts';
-import { type Service, type ServiceSpec, type Task, TaskState } from '../../store/objects.ts';
+import { NO_META, type Service, type ServiceSpec, type Task, TaskState } from '../../store/objects.ts';
 import { withRegistryAuth } from '../../store/registry-auth.ts';
 import type { StoreReader } from '../../store/store.ts';
 import { type ControlFailure, outOfSequence, refuse } from './control-errors.ts';
 import type { ControlRequest, ControlResult, Filters, ServiceWithCounts } from './control-request.ts';
 import { checkEndpointLimit, checkTaskLimit } from './limits.ts';
 import { among, hasLabels, startsWith } from './list-filters.ts';
-import { find } from './lookup.ts';
 import { specChanges } from './spec-changes.ts';
 import { checkFiles, checkIngress, checkNetworks, checkPorts } from './validate-references.ts';
 import { isJob, validateServiceSpec } from './validate-service.ts';
@@ -22,19 +21,15 @@ import type { WriteContext } from './write-context.ts';
 type Update = Extract<ControlRequest, { op: 'service.update' }>;
 
 export function listServices(reader: StoreReader, filters: Filters): ServiceWithCounts[] {
-  const services: ServiceWithCounts[] = [];
-  for (const service of reader.all('service')) {
-    const { annotations, mode } = service.spec;
-    if (
+  const services = [...reader.all('service')].filter(
+    ({ id, spec: { annotations, mode } }) =>
       startsWith(filters, 'name', annotations.name) &&
-      startsWith(filters, 'id', service.id) &&
+      startsWith(filters, 'id', id) &&
       hasLabels(filters, 'label', annotations.labels) &&
       among(filters, 'mode', mode.kind) &&
-      among(filters, 'runtime', 'container')
-    )
-      services.push(withCounts(reader, service));
-  }
-  return services;
+      among(filters, 'runtime', 'container'),
+  );
+  return services.map((service) => withCounts(reader, service));
 }
 
 /** The service with its running, desired and completed tasks. `ListServiceStatuses` */
@@ -84,7 +79,7 @@ export function createService({ tx, leader }: WriteContext, spec: ServiceSpec): 
   tx.create({
     kind: 'service',
     id,
-    meta: { version: 0, createdAt: 0, updatedAt: 0 },
+    meta: NO_META,
     spec,
     specVersion: 0,
     previousSpec: null,
@@ -97,12 +92,9 @@ export function createService({ tx, leader }: WriteContext, spec: ServiceSpec): 
   return { ok: true, value: { id } };
 }
 
-export function updateService(context: WriteContext, request: Update): ControlResult {
+export function updateService(context: WriteContext, old: Service, request: Update): ControlResult {
   const { tx, leader } = context;
   const { spec } = request;
-  const found = find(tx, 'service', request.ref);
-  if (!found.ok) return found;
-  const old = found.object;
   const error =
     validateServiceSpec(spec) ??
     checkNetworks(tx, spec) ??
@@ -172,10 +164,7 @@ function nextIteration(service: Service, now: number): Service {
   return { ...service, jobIteration: service.jobIteration + 1, lastExecution: now };
 }
 
-export function removeService({ tx, leader }: WriteContext, ref: string): ControlResult {
-  const found = find(tx, 'service', ref);
-  if (!found.ok) return found;
-  const { id, spec } = found.object;
+export function removeService({ tx, leader }: WriteContext, { id, spec }: Service): ControlResult {
   leader.begin('service.removed', [`service:${id}`], { name: spec.annotations.name });
   tx.remove('service', id);
   return { ok: true, value: null };

@@ -2,7 +2,7 @@
  * Task operations of the control API, which are read-only. `swarmkit: manager/controlapi/task.go`, `moby:
  * daemon/cluster/tasks.go`
  */
-import { type Network, type Task, taskStateName } from '../../store/objects.ts';
+import { type Task, taskStateName } from '../../store/objects.ts';
 import type { StoreReader } from '../../store/store.ts';
 import { taskName } from '../../store/task-name.ts';
 import { isTaskDirty } from '../orchestrator/task.ts';
@@ -18,13 +18,7 @@ export function listTasks(reader: StoreReader, filters: Filters): ControlResult<
   if ('error' in node) return node;
   const wanted = { ...filters, service: service.ids, node: node.ids };
   const tasks = candidates(reader, service.ids, node.ids).filter((task) => matches(reader, task, wanted));
-  return { ok: true, value: { tasks, networks: networksOf(reader, tasks) } };
-}
-
-export function getTask(reader: StoreReader, ref: string): ControlResult<TasksWithNetworks> {
-  const found = find(reader, 'task', ref);
-  if (!found.ok) return found;
-  return { ok: true, value: { tasks: [found.object], networks: networksOf(reader, [found.object]) } };
+  return { ok: true, value: withNetworks(reader, tasks) };
 }
 
 /** Resolves the service and node references in filters to the ids that tasks store. */
@@ -70,13 +64,8 @@ function isUpToDate(reader: StoreReader, task: Task): boolean {
   return service !== undefined && !isTaskDirty(service, task, reader.get('node', task.nodeId));
 }
 
-function networksOf(reader: StoreReader, tasks: readonly Task[]): Network[] {
-  const networks = new Map<string, Network>();
-  for (const task of tasks) {
-    for (const { networkId } of task.networks) {
-      const network = networks.has(networkId) ? undefined : reader.get('network', networkId);
-      if (network) networks.set(networkId, network);
-    }
-  }
-  return [...networks.values()];
+export function withNetworks(reader: StoreReader, tasks: readonly Task[]): TasksWithNetworks {
+  const ids = new Set<string>();
+  for (const task of tasks) for (const { networkId } of task.networks) ids.add(networkId);
+  return { tasks, networks: [...ids].flatMap((id) => reader.get('network', id) ?? []) };
 }

@@ -7,19 +7,19 @@ import { parseConstraints } from '../../../docker/constraints.ts';
 import type { Privileges } from '../../../docker/engine-api.ts';
 import { parseImageReference } from '../../../docker/image-reference.ts';
 import { milliseconds } from '../../kernel/time.ts';
-import {
-  type EndpointSpec,
-  type FileReference,
-  type HealthConfig,
-  type Mount,
-  type Resources,
-  type ServiceMode,
-  type ServiceSpec,
-  type Task,
-  type TaskSpec,
-  TaskState,
-  type UpdateConfig,
+import type {
+  EndpointSpec,
+  FileReference,
+  HealthConfig,
+  Mount,
+  Resources,
+  ServiceMode,
+  ServiceSpec,
+  Task,
+  TaskSpec,
+  UpdateConfig,
 } from '../../store/objects.ts';
+import { bareTask } from '../orchestrator/task.ts';
 import { expandContainerSpec } from '../template/expand.ts';
 import { type ControlFailure, invalid, refuse } from './control-errors.ts';
 import { validateAnnotations } from './validate-annotations.ts';
@@ -124,32 +124,12 @@ const MADE_UP_NODE = { hostname: 'nodeHostname', platform: { architecture: 'arch
 function placeholderTask(spec: TaskSpec): Task {
   const named = (name: string) => ({ name, labels: {} });
   return {
-    kind: 'task',
-    id: '',
-    meta: { version: 0, createdAt: 0, updatedAt: 0 },
-    spec,
-    specVersion: 0,
+    ...bareTask('', spec, 0),
     serviceId: 'serviceid',
     serviceAnnotations: named('servicename'),
     slot: 1,
     nodeId: 'nodeid',
     annotations: named('taskname'),
-    status: {
-      timestamp: 0,
-      state: TaskState.new,
-      message: '',
-      err: '',
-      container: null,
-      ports: [],
-      appliedBy: '',
-      appliedAt: null,
-    },
-    desiredState: TaskState.new,
-    networks: [],
-    endpoint: null,
-    logDriver: spec.logDriver,
-    assignedGeneric: [],
-    jobIteration: null,
   };
 }
 

@@ -11,20 +11,21 @@
 import type { EventId, Micros } from '../../../protocol/events.ts';
 import { milliseconds, seconds } from '../../kernel/time.ts';
 import {
-  type Cluster,
   type Config,
   type Network,
   type Node,
-  type NodeState,
   type Secret,
   type Task,
   TaskState,
   type TaskStatus,
 } from '../../store/objects.ts';
 import type { StoreEvent, Transaction } from '../../store/store.ts';
-import type { ManagerContext, MessageReceiver, Silence } from '../manager-context.ts';
+import { theCluster } from '../../store/store.ts';
+import { DEFAULT_CLUSTER_SPEC } from '../controlapi/defaults.ts';
+import type { ManagerContext, Silence } from '../manager-context.ts';
 import type {
   Assignment,
+  Assignments,
   HeartbeatRequest,
   ManagerMessageKind,
   Relayed,
@@ -35,8 +36,6 @@ import type { Subsystem } from '../subsystem.ts';
 
 /** `swarmkit: dispatcher.go, nodes.go` */
 const HEARTBEAT_EPSILON: Micros = milliseconds(500);
-/** `dispatcher.go DefaultHeartBeatPeriod`: used if the cluster spec sets none. */
-const DEFAULT_HEARTBEAT: Micros = seconds(5);
 const GRACE_PERIODS = 3;
 const GRACE_PERIODS_UNKNOWN = 6;
 /** Reports are written on a fixed ticker, so a report waits half this interval on average. */
@@ -87,19 +86,19 @@ interface DispatcherState {
 
 type DispatcherWrite =
   | { type: 'register'; nodeId: string; session: string; request: SessionRequest }
-  | { type: 'state'; nodeId: string; state: NodeState; message: string; ifUnknown: boolean }
+  | { type: 'down'; nodeId: string; ifUnknown: boolean }
   | { type: 'unknown' }
   | { type: 'orphan'; nodeId: string }
   | { type: 'reports' };
 
-export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
+export class Dispatcher implements Subsystem<DispatcherState> {
   readonly name = 'dispatcher';
   readonly state: DispatcherState;
   private readonly context: ManagerContext;
 
-  constructor(context: ManagerContext, state?: unknown) {
+  constructor(context: ManagerContext, state?: DispatcherState) {
     this.context = context;
-    this.state = (state as DispatcherState | undefined) ?? {
+    this.state = state ?? {
       sessions: {},
       reports: [],
       flushing: false,
@@ -126,8 +125,7 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
 
   /** `dispatcher.go Stop`: sessions end, and agents look for the next leader's dispatcher. */
   stop(): void {
-    for (const { id, agent } of Object.values(this.state.sessions))
-      this.context.answer(agent, 'dispatcher.refusal', { sessionId: id, message: 'dispatcher is stopped' });
+    for (const { id, agent } of Object.values(this.state.sessions)) this.refuse(agent, 'dispatcher is stopped', id);
   }
 
   receive(kind: ManagerMessageKind, payload: unknown): void {
@@ -138,8 +136,7 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
 
   onCommit(events: readonly StoreEvent[]): void {
     for (const event of events) {
-      if (event.kind === 'task')
-        this.taskChanged(event.object as Task, event.old as Task | undefined, event.action === 'remove');
+      if (event.kind === 'task') this.taskChanged(event.object, event.old, event.action === 'remove');
       else if (event.kind === 'node') this.nodeChanged(event);
       else if (event.kind === 'cluster') this.clusterChanged(event);
     }
@@ -170,8 +167,7 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
   }
 
   /** Notifies the agents of a new root certificate or new network keys. */
-  private clusterChanged({ object, old }: StoreEvent): void {
-    const [before, now] = [old as Cluster | undefined, object as Cluster];
+  private clusterChanged({ object: now, old: before }: StoreEvent<'cluster'>): void {
     if (!before) return;
     if (before.rootCa !== now.rootCa || before.networkBootstrapKeys !== now.networkBootstrapKeys) this.notifyAll();
   }
@@ -189,17 +185,9 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
       case 'expire':
         return this.expire(nodeId);
       case 'unknown-expired':
-        if (!this.state.sessions[nodeId]) {
-          this.traceNotRegistered(nodeId);
-          this.requestWrite({
-            type: 'state',
-            nodeId,
-            state: 'down',
-            message: 'heartbeat failure for node in "unknown" state',
-            ifUnknown: true,
-          });
-        }
-        return;
+        if (this.state.sessions[nodeId]) return;
+        this.traceNotRegistered(nodeId);
+        return this.requestWrite({ type: 'down', nodeId, ifUnknown: true });
       case 'assign':
         return this.sendIncremental(nodeId);
       case 'flush':
@@ -218,8 +206,8 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
     switch (write.type) {
       case 'register':
         return this.writeRegistration(transaction, write.nodeId, write.request);
-      case 'state':
-        return this.writeState(transaction, write.nodeId, write.state, write.message, write.ifUnknown);
+      case 'down':
+        return this.writeDown(transaction, write.nodeId, write.ifUnknown);
       case 'unknown':
         for (const node of transaction.all('node')) {
           if (node.status.state === 'down' || node.description === null || this.state.sessions[node.id]) continue;
@@ -252,18 +240,11 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
     const node = this.context.store.get('node', nodeId);
     const agent: Relayed =
       request.via === undefined ? { origin: request.origin } : { origin: request.origin, via: request.via };
-    if (!node)
-      return this.context.answer(agent, 'dispatcher.refusal', { sessionId: '', message: 'node not registered' });
-    if (node.certificate.expiresAt <= this.context.wallClock) {
-      const message = 'remote error: tls: expired certificate';
-      return this.context.answer(agent, 'dispatcher.refusal', { sessionId: '', message });
-    }
-    if (this.isRateLimited(nodeId)) {
-      return this.context.answer(agent, 'dispatcher.refusal', {
-        sessionId: '',
-        message: `node ${nodeId} exceeded rate limit count of registrations`,
-      });
-    }
+    if (!node) return this.refuse(agent, 'node not registered');
+    if (node.certificate.expiresAt <= this.context.wallClock)
+      return this.refuse(agent, 'remote error: tls: expired certificate');
+    if (this.isRateLimited(nodeId))
+      return this.refuse(agent, `node ${nodeId} exceeded rate limit count of registrations`);
     const session: Session = {
       id: this.context.newId(),
       agent,
@@ -298,13 +279,10 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
 
   private heartbeat(request: HeartbeatRequest): void {
     const session = this.state.sessions[request.nodeId];
-    if (!session || session.id !== request.sessionId) return this.refuse(request, request.sessionId);
+    if (!session || session.id !== request.sessionId) return this.refuse(request, 'session invalid', request.sessionId);
     if (!this.context.store.get('node', request.nodeId)) {
       delete this.state.sessions[request.nodeId];
-      return this.context.answer(session.agent, 'dispatcher.refusal', {
-        sessionId: session.id,
-        message: 'node removed',
-      });
+      return this.refuse(session.agent, 'node removed', session.id);
     }
     const period = this.drawPeriod();
     session.heardAt = this.context.now;
@@ -313,8 +291,8 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
     this.context.answer(session.agent, 'dispatcher.heartbeat-reply', { sessionId: session.id, period });
   }
 
-  private refuse(to: Relayed, sessionId: string): void {
-    this.context.answer(to, 'dispatcher.refusal', { sessionId, message: 'session invalid' });
+  private refuse(to: Relayed, message: string, sessionId = ''): void {
+    this.context.answer(to, 'dispatcher.refusal', { sessionId, message });
   }
 
   /** One timer serves several heartbeats. It is reset only if the period has become shorter. */
@@ -341,7 +319,7 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
     delete this.state.sessions[nodeId];
     if (!this.context.store.get('node', nodeId)) return;
     this.traceSilence(nodeId, session.agent.origin, session.heardAt, false);
-    this.requestWrite({ type: 'state', nodeId, state: 'down', message: 'heartbeat failure', ifUnknown: false });
+    this.requestWrite({ type: 'down', nodeId, ifUnknown: false });
   }
 
   /** Traces that a node known to the previous leader has not registered in time. */
@@ -379,19 +357,14 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
   }
 
   private period(): Micros {
-    return this.cluster()?.spec.dispatcherHeartbeat || DEFAULT_HEARTBEAT;
-  }
-
-  private cluster(): Cluster | undefined {
-    for (const cluster of this.context.store.all('cluster')) return cluster;
-    return undefined;
+    return theCluster(this.context.store)?.spec.dispatcherHeartbeat || DEFAULT_CLUSTER_SPEC.dispatcherHeartbeat;
   }
 
   // ---- messages to agents
 
   private sendSessionMessage(nodeId: string, node: Node, first: boolean): void {
     const session = this.state.sessions[nodeId];
-    const cluster = this.cluster();
+    const cluster = theCluster(this.context.store);
     if (!session || !cluster) return;
     const managers = this.context.members().map(({ nodeId: id, address }) => ({ nodeId: id, address }));
     this.context.answer(session.agent, 'dispatcher.session-message', {
@@ -407,13 +380,11 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
     });
   }
 
-  private nodeChanged(event: StoreEvent): void {
-    const session = this.state.sessions[event.id];
-    const node = event.object as Node;
+  private nodeChanged({ action, object: node, old }: StoreEvent<'node'>): void {
+    const session = this.state.sessions[node.id];
     // The streams to the agent stay open until its next heartbeat, so it still learns that its tasks are to be shut
     // down.
-    if (event.action === 'remove') return;
-    const old = event.old as Node | undefined;
+    if (action === 'remove') return;
     if (old && old.status.state !== 'down' && node.status.state === 'down') this.countDownToOrphans(node.id);
     const matters =
       old &&
@@ -421,7 +392,7 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
         old.role !== node.role ||
         old.attachments !== node.attachments ||
         old.certificate.state !== node.certificate.state);
-    if (session?.registered && matters) this.sendSessionMessage(event.id, node, false);
+    if (session?.registered && matters) this.sendSessionMessage(node.id, node, false);
   }
 
   /** The ingress network, and those that the node has an address on. */
@@ -447,13 +418,7 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
     session.tasks.clear();
     session.secrets.clear();
     session.configs.clear();
-    const changes = this.difference(nodeId, session);
-    this.context.answer(
-      session.agent,
-      'dispatcher.assignments',
-      { sessionId: session.id, type: 'complete', changes },
-      { note: String(changes.length) },
-    );
+    this.sendAssignments(session, 'complete', this.difference(nodeId, session));
   }
 
   private sendIncremental(nodeId: string): void {
@@ -463,13 +428,12 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
     if (!session.registered) return;
     const all = this.difference(nodeId, session);
     const changes = this.context.store.get('node', nodeId) ? all : all.filter(isEnding);
-    if (changes.length === 0) return;
-    this.context.answer(
-      session.agent,
-      'dispatcher.assignments',
-      { sessionId: session.id, type: 'incremental', changes },
-      { note: String(changes.length) },
-    );
+    if (changes.length > 0) this.sendAssignments(session, 'incremental', changes);
+  }
+
+  private sendAssignments({ id, agent }: Session, type: Assignments['type'], changes: readonly Assignment[]): void {
+    const label = { note: String(changes.length) };
+    this.context.answer(agent, 'dispatcher.assignments', { sessionId: id, type, changes }, label);
   }
 
   /** Returns the assignment changes that bring the agent up to date with the store, and records them as sent. */
@@ -516,7 +480,7 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
 
   private status(request: StatusRequest): void {
     const session = this.state.sessions[request.nodeId];
-    if (!session || session.id !== request.sessionId) return this.refuse(request, request.sessionId);
+    if (!session || session.id !== request.sessionId) return this.refuse(request, 'session invalid', request.sessionId);
     for (const update of request.updates) this.state.reports.push({ nodeId: request.nodeId, ...update });
     if (this.state.flushing) return;
     this.state.flushing = true;
@@ -548,18 +512,13 @@ export class Dispatcher implements Subsystem<DispatcherState>, MessageReceiver {
     });
   }
 
-  private writeState(
-    transaction: Transaction,
-    nodeId: string,
-    state: NodeState,
-    message: string,
-    ifUnknown: boolean,
-  ): void {
+  private writeDown(transaction: Transaction, nodeId: string, ifUnknown: boolean): void {
     const node = transaction.get('node', nodeId);
-    if (!node || node.status.state === state || this.state.sessions[nodeId]) return;
+    if (!node || node.status.state === 'down' || this.state.sessions[nodeId]) return;
     if (ifUnknown && node.status.state !== 'unknown') return;
     this.context.attribute(`node:${nodeId}`, this.context.cause);
-    transaction.update({ ...node, status: { ...node.status, state, message } });
+    const message = ifUnknown ? 'heartbeat failure for node in "unknown" state' : 'heartbeat failure';
+    transaction.update({ ...node, status: { ...node.status, state: 'down', message } });
   }
 
   private writeOrphans(transaction: Transaction, nodeId: string): void {

@@ -12,8 +12,9 @@
 import type { Micros } from '../../../protocol/events.ts';
 import { hexId } from '../../kernel/ids.ts';
 import { seconds } from '../../kernel/time.ts';
-import type { Cluster, NetworkKey } from '../../store/objects.ts';
-import type { StoreReader, Transaction } from '../../store/store.ts';
+import type { NetworkKey } from '../../store/objects.ts';
+import type { Transaction } from '../../store/store.ts';
+import { theCluster } from '../../store/store.ts';
 import type { LeaderContext, Subsystem } from '../subsystem.ts';
 
 /** `DefaultKeyRotationInterval` */
@@ -35,11 +36,9 @@ export class KeyManager implements Subsystem<object> {
   }
 
   start(): void {
-    if (!clusterOf(this.context.store)?.networkBootstrapKeys?.length) this.context.requestWrite(this.name);
+    if (!theCluster(this.context.store)?.networkBootstrapKeys?.length) this.context.requestWrite(this.name);
     this.context.schedule(this.name, KEY_ROTATION_INTERVAL, 'rotate');
   }
-
-  onCommit(): void {}
 
   timer(): void {
     this.context.schedule(this.name, KEY_ROTATION_INTERVAL, 'rotate');
@@ -47,7 +46,7 @@ export class KeyManager implements Subsystem<object> {
   }
 
   write(transaction: Transaction): void {
-    const cluster = clusterOf(transaction);
+    const cluster = theCluster(transaction);
     if (!cluster) return;
     const old = cluster.networkBootstrapKeys ?? [];
     let clock = cluster.encryptionKeyLamportClock ?? this.context.random('keys').int(SKEW);
@@ -77,9 +76,4 @@ export function primaryOf(keys: readonly NetworkKey[], subsystem: NetworkKey['su
     .filter((key) => key.subsystem === subsystem)
     .sort((a, b) => a.lamportTime - b.lamportTime)
     .at(1);
-}
-
-function clusterOf(reader: StoreReader): Cluster | undefined {
-  for (const cluster of reader.all('cluster')) return cluster;
-  return undefined;
 }

@@ -10,7 +10,7 @@ import { seconds } from '../../kernel/time.ts';
 import type { Node, Task } from '../../store/objects.ts';
 import { TaskState } from '../../store/objects.ts';
 import type { StoreEvent } from '../../store/store.ts';
-import type { ManagerContext, MessageReceiver } from '../manager-context.ts';
+import type { ManagerContext } from '../manager-context.ts';
 import type {
   CancelLogsRequest,
   LogSubscription,
@@ -41,17 +41,15 @@ interface LogBrokerState {
   closesAt: Record<string, Micros>;
 }
 
-export class LogBroker implements Subsystem<LogBrokerState>, MessageReceiver {
+export class LogBroker implements Subsystem<LogBrokerState> {
   readonly name = 'logbroker';
   readonly state: LogBrokerState;
   private readonly context: ManagerContext;
 
-  constructor(context: ManagerContext, state?: unknown) {
+  constructor(context: ManagerContext, state?: LogBrokerState) {
     this.context = context;
-    this.state = (state as LogBrokerState | undefined) ?? { subscriptions: {}, closesAt: {} };
+    this.state = state ?? { subscriptions: {}, closesAt: {} };
   }
-
-  start(): void {}
 
   write(): void {}
 
@@ -69,14 +67,13 @@ export class LogBroker implements Subsystem<LogBrokerState>, MessageReceiver {
   }
 
   onCommit(events: readonly StoreEvent[]): void {
-    for (const { kind, object, old } of events)
-      if (kind === 'node' && old) this.trackConnection(object as Node, old as Node);
+    for (const { kind, object, old } of events) if (kind === 'node' && old) this.trackConnection(object, old);
     for (const id in this.state.subscriptions) {
       const subscription = this.state.subscriptions[id]!;
       for (const event of events) {
-        if (event.kind === 'node') this.nodeChanged(subscription, event.object as Node, event.old as Node | undefined);
+        if (event.kind === 'node') this.nodeChanged(subscription, event.object, event.old);
         else if (event.kind === 'task' && event.action !== 'remove' && subscription.request.options.follow)
-          this.taskChanged(subscription, event.object as Task);
+          this.taskChanged(subscription, event.object);
       }
     }
   }

@@ -3,6 +3,8 @@
  * one live task (two during an update) and any number of finished ones as history. Source: `swarmkit:
  * manager/orchestrator/slot.go`.
  */
+
+import { groupBy } from '../../../lib/group-by.ts';
 import type { Service, Task } from '../../store/objects.ts';
 import type { StoreReader } from '../../store/store.ts';
 import { isPerNode } from './service.ts';
@@ -22,14 +24,7 @@ export function slotTasks(reader: StoreReader, service: Service, key: string): T
 
 /** A service's tasks by slot, in order of first appearance. */
 export function bySlot(service: Service, tasks: readonly Task[]): Map<string, Task[]> {
-  const slots = new Map<string, Task[]>();
-  for (const task of tasks) {
-    const key = slotKey(service, task);
-    const slot = slots.get(key);
-    if (slot) slot.push(task);
-    else slots.set(key, [task]);
-  }
-  return slots;
+  return groupBy(tasks, (task) => slotKey(service, task));
 }
 
 /** Like `bySlot` for a replicated service, without building a key for each task. */

@@ -5,18 +5,47 @@
  */
 
 import { acceptedConstraints, nodeMatches } from '../../../docker/constraints.ts';
+import { cached } from '../../../lib/cached.ts';
 import { deepEqual } from '../../../lib/deep-equal.ts';
 import type { EventId, Micros, ObjectRef } from '../../../protocol/events.ts';
 import type { TaskReason } from '../../../protocol/reasons.ts';
-import type { EndpointSpec, Node, Service, Task, TaskSpec, TaskStateValue } from '../../store/objects.ts';
+import type { Annotations, Node, Service, Task, TaskSpec, TaskStateValue, TaskStatus } from '../../store/objects.ts';
 import { TaskState, taskStateName } from '../../store/objects.ts';
 import { taskWithRegistryAuth } from '../../store/registry-auth.ts';
 import type { Transaction } from '../../store/store.ts';
+import { DEFAULT_ENDPOINT } from '../controlapi/defaults.ts';
 import type { LeaderContext } from '../subsystem.ts';
 import { reasonFields } from './task-reason.ts';
 
-/** The endpoint spec of a service that sets none. */
-export const DEFAULT_ENDPOINT: EndpointSpec = { mode: 'vip', ports: [] };
+/** Returns a status that a manager sets, without any of the details that only an agent reports. */
+export function plainStatus(timestamp: Micros, state: TaskStateValue, message: string): TaskStatus {
+  return { timestamp, state, message, err: '', container: null, ports: [], appliedBy: '', appliedAt: null };
+}
+
+const NO_ANNOTATIONS: Annotations = { name: '', labels: {} };
+
+/** Returns a NEW task with desired state RUNNING that belongs to no service and no node. */
+export function bareTask(id: string, spec: TaskSpec, now: Micros): Task {
+  return {
+    kind: 'task',
+    id,
+    meta: { version: 0, createdAt: now, updatedAt: now },
+    spec,
+    specVersion: 0,
+    serviceId: '',
+    serviceAnnotations: NO_ANNOTATIONS,
+    slot: 0,
+    nodeId: '',
+    annotations: NO_ANNOTATIONS,
+    status: plainStatus(now, TaskState.new, 'created'),
+    desiredState: TaskState.running,
+    networks: [],
+    endpoint: null,
+    logDriver: spec.logDriver,
+    assignedGeneric: [],
+    jobIteration: null,
+  };
+}
 
 /**
  * Returns a task for the service's current spec: NEW, with desired state RUNNING, and without a node unless `nodeId` is
@@ -28,35 +57,16 @@ export function newTask(
   slot: number,
   nodeId: string,
 ): Task {
-  const { wallClock: now } = context;
   const { spec } = service;
+  const id = context.newId(`${spec.annotations.name}.${slot || nodeId.slice(0, 4)}`);
   return {
-    kind: 'task',
-    id: context.newId(`${spec.annotations.name}.${slot || nodeId.slice(0, 4)}`),
-    meta: { version: 0, createdAt: now, updatedAt: now },
-    spec: spec.task,
+    ...bareTask(id, spec.task, context.wallClock),
     specVersion: service.specVersion,
     serviceId: service.id,
     serviceAnnotations: spec.annotations,
     slot,
     nodeId,
-    annotations: { name: '', labels: {} },
-    status: {
-      timestamp: now,
-      state: TaskState.new,
-      message: 'created',
-      err: '',
-      container: null,
-      ports: [],
-      appliedBy: '',
-      appliedAt: null,
-    },
-    desiredState: TaskState.running,
-    networks: [],
     endpoint: { spec: spec.endpoint ?? DEFAULT_ENDPOINT, ports: [], virtualIps: [] },
-    logDriver: spec.task.logDriver,
-    assignedGeneric: [],
-    jobIteration: null,
   };
 }
 
@@ -163,18 +173,12 @@ interface SpecDifference {
 const differences = new WeakMap<TaskSpec, WeakMap<TaskSpec, SpecDifference>>();
 
 function specDifference(wanted: TaskSpec, actual: TaskSpec): SpecDifference {
-  let ofWanted = differences.get(wanted);
-  if (!ofWanted) differences.set(wanted, (ofWanted = new WeakMap()));
-  let difference = ofWanted.get(actual);
-  if (!difference) {
-    difference = {
-      any: !sameTaskSpec(wanted, actual),
-      besidesLogin: !sameTaskSpec(taskWithRegistryAuth(wanted, actual.container.registryAuth), actual),
-      placementAlone: placementAloneChanged(wanted, actual),
-    };
-    ofWanted.set(actual, difference);
-  }
-  return difference;
+  const ofWanted = cached(differences, wanted, () => new WeakMap<TaskSpec, SpecDifference>());
+  return cached(ofWanted, actual, () => ({
+    any: !sameTaskSpec(wanted, actual),
+    besidesLogin: !sameTaskSpec(taskWithRegistryAuth(wanted, actual.container.registryAuth), actual),
+    placementAlone: placementAloneChanged(wanted, actual),
+  }));
 }
 
 function placementAloneChanged(wanted: TaskSpec, actual: TaskSpec): boolean {

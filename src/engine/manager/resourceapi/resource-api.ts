@@ -3,12 +3,14 @@
  * An attachment is a task without a service that is assigned to the node from the start: the allocator gives it an
  * address, and the scheduler only checks the node. Source: `swarmkit: manager/resourceapi/allocator.go`.
  */
-import { type Network, type Task, TaskState } from '../../store/objects.ts';
+import type { Network, Task, TaskSpec } from '../../store/objects.ts';
 import type { StoreReader, Transaction } from '../../store/store.ts';
-import type { ControlError } from '../controlapi/control-request.ts';
+import type { ControlFailure } from '../controlapi/control-errors.ts';
+import { LOST_LEADERSHIP, refuse } from '../controlapi/control-errors.ts';
 import { DEFAULT_RESTART, emptyContainerSpec, NO_PLACEMENT, NO_RESOURCES } from '../controlapi/defaults.ts';
-import type { ManagerContext, MessageReceiver } from '../manager-context.ts';
+import type { ManagerContext } from '../manager-context.ts';
 import type { AttachNetworkRequest, DetachNetworkRequest, ManagerMessageKind, ResourceReply } from '../messages.ts';
+import { bareTask } from '../orchestrator/task.ts';
 import type { Subsystem } from '../subsystem.ts';
 
 type Request =
@@ -20,19 +22,15 @@ interface ResourceApiState {
   answers: Record<string, ResourceReply['result']>;
 }
 
-export class ResourceApi implements Subsystem<ResourceApiState>, MessageReceiver {
+export class ResourceApi implements Subsystem<ResourceApiState> {
   readonly name = 'resourceapi';
   readonly state: ResourceApiState;
   private readonly context: ManagerContext;
 
-  constructor(context: ManagerContext, state?: unknown) {
+  constructor(context: ManagerContext, state?: ResourceApiState) {
     this.context = context;
-    this.state = (state as ResourceApiState | undefined) ?? { answers: {} };
+    this.state = state ?? { answers: {} };
   }
-
-  start(): void {}
-
-  onCommit(): void {}
 
   receive(kind: ManagerMessageKind, request: unknown): void {
     this.context.requestWrite(this.name, { kind, request });
@@ -57,8 +55,8 @@ export class ResourceApi implements Subsystem<ResourceApiState>, MessageReceiver
   private attach(transaction: Transaction, request: AttachNetworkRequest): ResourceReply['result'] {
     const { target } = request;
     const network = transaction.get('network', target) ?? transaction.byName('network', target);
-    if (!network) return refused('NotFound', `network ${target} not found`);
-    if (!network.spec.attachable) return refused('PermissionDenied', `network ${target} not manually attachable`);
+    if (!network) return refuse('NotFound', `network ${target} not found`);
+    if (!network.spec.attachable) return refuse('PermissionDenied', `network ${target} not manually attachable`);
     const task = this.attachment(network, request);
     transaction.create(task);
     this.context.begin('attachment.created', [`task:${task.id}`, `network:${network.id}`, `node:${task.nodeId}`], {
@@ -70,56 +68,28 @@ export class ResourceApi implements Subsystem<ResourceApiState>, MessageReceiver
   }
 
   private attachment(network: Network, { nodeId, containerId, addresses }: AttachNetworkRequest): Task {
-    const { wallClock: now } = this.context;
-    const none = { name: '', labels: {} };
-    return {
-      kind: 'task',
-      id: this.context.newId(),
-      meta: { version: 0, createdAt: now, updatedAt: now },
-      spec: {
-        container: emptyContainerSpec(''),
-        limits: NO_RESOURCES,
-        pidsLimit: 0,
-        reservations: NO_RESOURCES,
-        restart: DEFAULT_RESTART,
-        placement: NO_PLACEMENT,
-        networks: [{ target: network.id, aliases: [], driverOptions: {}, addresses }],
-        forceUpdate: 0,
-        logDriver: null,
-        present: [],
-        attachment: { containerId },
-      },
-      specVersion: 0,
-      serviceId: '',
-      serviceAnnotations: none,
-      slot: 0,
-      nodeId,
-      annotations: none,
-      status: {
-        timestamp: now,
-        state: TaskState.new,
-        message: 'created',
-        err: '',
-        container: null,
-        ports: [],
-        appliedBy: '',
-        appliedAt: null,
-      },
-      desiredState: TaskState.running,
-      networks: [],
-      endpoint: null,
+    const spec: TaskSpec = {
+      container: emptyContainerSpec(''),
+      limits: NO_RESOURCES,
+      pidsLimit: 0,
+      reservations: NO_RESOURCES,
+      restart: DEFAULT_RESTART,
+      placement: NO_PLACEMENT,
+      networks: [{ target: network.id, aliases: [], driverOptions: {}, addresses }],
+      forceUpdate: 0,
       logDriver: null,
-      assignedGeneric: [],
-      jobIteration: null,
+      present: [],
+      attachment: { containerId },
     };
+    return { ...bareTask(this.context.newId(), spec, this.context.wallClock), nodeId };
   }
 
   private detach(transaction: Transaction, request: DetachNetworkRequest): ResourceReply['result'] {
     const { attachmentId, nodeId } = request;
     const task = transaction.get('task', attachmentId);
-    if (!task) return refused('NotFound', `attachment ${attachmentId} not found`);
+    if (!task) return refuse('NotFound', `attachment ${attachmentId} not found`);
     if (task.nodeId !== nodeId)
-      return refused('PermissionDenied', `attachment ${attachmentId} doesn't belong to this node`);
+      return refuse('PermissionDenied', `attachment ${attachmentId} doesn't belong to this node`);
     transaction.remove('task', attachmentId);
     this.context.begin('attachment.removed', [`task:${attachmentId}`, `node:${nodeId}`], {
       container: task.spec.attachment?.containerId ?? '',
@@ -129,11 +99,7 @@ export class ResourceApi implements Subsystem<ResourceApiState>, MessageReceiver
   }
 }
 
-function refused(code: ControlError['code'], message: string): ResourceReply['result'] {
-  return { ok: false, error: { code, message, wrapped: true } };
-}
-
-const LOST = refused('Unknown', 'raft: failed to process the request: node lost leader status');
+const LOST: ControlFailure = { ok: false, error: LOST_LEADERSHIP };
 
 function hostnameOf(reader: StoreReader, nodeId: string): string {
   return reader.get('node', nodeId)?.description?.hostname ?? '';

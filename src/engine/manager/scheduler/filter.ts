@@ -5,21 +5,12 @@
  */
 
 import { nodeMatches, parseConstraints } from '../../../docker/constraints.ts';
+import type { SchedulerFilter } from '../../../protocol/reasons.ts';
 import type { Mount, StoreObjects, Task } from '../../store/objects.ts';
 import { hasEnough } from '../genericresource/generic-resource.ts';
 import { hostPorts, type NodeInfo } from './node-info.ts';
 
-export const FILTER_NAMES = [
-  'ready',
-  'resources',
-  'plugins',
-  'constraints',
-  'platform',
-  'host-ports',
-  'max-replicas',
-  'volumes',
-] as const;
-export type FilterName = (typeof FILTER_NAMES)[number];
+export type FilterName = SchedulerFilter;
 
 /** Returns true if the task can be scheduled on this node. */
 export type Check = (node: NodeInfo) => boolean;
@@ -84,6 +75,8 @@ export const FILTERS: Readonly<Record<FilterName, Filter>> = {
   volumes: ({ spec }) => (spec.container.mounts.some((mount) => mount.type === 'cluster') ? () => false : null),
 };
 
+export const FILTER_NAMES = Object.keys(FILTERS) as FilterName[];
+
 /**
  * Returns everything that the filters read from a task, as a key: tasks with the same key pass on the same nodes.
  * Returns null if the result also depends on the task's service.
@@ -105,24 +98,17 @@ export function filterKey(task: Task, sources: FilterSources): string | null {
 /** Returns the explanation for this filter rejecting `nodes` nodes. */
 export function explainFilter(filter: FilterName, nodes: number): string {
   const count = nodes === 1 ? '1 node' : `${nodes} nodes`;
-  switch (filter) {
-    case 'ready':
-      return `${count} not available for new tasks`;
-    case 'resources':
-      return `insufficient resources on ${count}`;
-    case 'plugins':
-      return `missing plugin on ${count}`;
-    case 'constraints':
-      return `scheduling constraints not satisfied on ${count}`;
-    case 'platform':
-      return `unsupported platform on ${count}`;
-    case 'host-ports':
-      return `host-mode port already in use on ${count}`;
-    case 'max-replicas':
-      return 'max replicas per node limit exceed';
-    case 'volumes':
-      return `cannot fulfill requested CSI volume mounts on ${count}`;
-  }
+  const explanations: Record<FilterName, string> = {
+    ready: `${count} not available for new tasks`,
+    resources: `insufficient resources on ${count}`,
+    plugins: `missing plugin on ${count}`,
+    constraints: `scheduling constraints not satisfied on ${count}`,
+    platform: `unsupported platform on ${count}`,
+    'host-ports': `host-mode port already in use on ${count}`,
+    'max-replicas': 'max replicas per node limit exceed',
+    volumes: `cannot fulfill requested CSI volume mounts on ${count}`,
+  };
+  return explanations[filter];
 }
 
 interface Plugin {

@@ -10,7 +10,6 @@ import { claim, consume } from '../genericresource/generic-resource.ts';
 interface CountedTask {
   readonly task: Task;
   active: boolean;
-  readonly generic: readonly GenericResource[];
 }
 
 export class NodeInfo {
@@ -39,7 +38,7 @@ export class NodeInfo {
     this.freeCpus = resources?.nanoCpus ?? 0;
     this.freeMemory = resources?.memoryBytes ?? 0;
     this.freeGeneric = resources?.generic ?? [];
-    for (const counted of this.tasks.values()) this.reserve(counted);
+    for (const { task } of this.tasks.values()) this.reserve(task);
   }
 
   /** Counts a new task, or updates whether a known one is active. */
@@ -51,9 +50,8 @@ export class NodeInfo {
       known.active = active;
       return;
     }
-    const counted = { task, active, generic: task.assignedGeneric };
-    this.tasks.set(task.id, counted);
-    this.reserve(counted);
+    this.tasks.set(task.id, { task, active });
+    this.reserve(task);
     for (const port of hostPorts(task)) count(this.hostPorts, port, 1);
     if (active) this.countActive(task.serviceId, 1);
   }
@@ -68,7 +66,7 @@ export class NodeInfo {
     for (const port of hostPorts(task)) count(this.hostPorts, port, -1);
     this.freeCpus += task.spec.reservations.nanoCpus;
     this.freeMemory += task.spec.reservations.memoryBytes;
-    if (counted.generic.length > 0) this.setNode(this.node);
+    if (task.assignedGeneric.length > 0) this.setNode(this.node);
     return true;
   }
 
@@ -92,8 +90,7 @@ export class NodeInfo {
     return generic.length === 0 ? generic : claim(this.freeGeneric, generic);
   }
 
-  private reserve({ task, generic }: CountedTask): void {
-    const { reservations } = task.spec;
+  private reserve({ spec: { reservations }, assignedGeneric: generic }: Task): void {
     this.freeCpus -= reservations.nanoCpus;
     this.freeMemory -= reservations.memoryBytes;
     if (generic.length > 0) this.freeGeneric = consume(this.freeGeneric, generic);

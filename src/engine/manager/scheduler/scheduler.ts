@@ -9,12 +9,14 @@
  * The state holds only the waiting tasks and the failures. Per-node counts are derived from the store on first use.
  */
 
+import { cached } from '../../../lib/cached.ts';
+import { groupBy } from '../../../lib/group-by.ts';
 import type { EventPayloads, RankedNode } from '../../../protocol/event-payloads.ts';
 import type { EventId, Micros, ObjectRef } from '../../../protocol/events.ts';
 import { MAX_FAILURES, TRACED_NODES, TRACED_REJECTIONS } from '../../../protocol/scheduler-limits.ts';
 import { PLACEMENT } from '../../kernel/decisions.ts';
 import { milliseconds, seconds } from '../../kernel/time.ts';
-import type { Node, Task } from '../../store/objects.ts';
+import type { Task } from '../../store/objects.ts';
 import { TaskState } from '../../store/objects.ts';
 import type { StoreEvent, Transaction } from '../../store/store.ts';
 import { taskRefs } from '../orchestrator/task.ts';
@@ -122,9 +124,7 @@ export class Scheduler implements Subsystem<SchedulerState> {
 
   // ---- following the store
 
-  private taskChanged({ action, object, old: before }: StoreEvent): void {
-    const task = object as Task;
-    const old = before as Task | undefined;
+  private taskChanged({ action, object: task, old }: StoreEvent<'task'>): void {
     if (action === 'remove') {
       if (this.forget(task)) this.retry();
       return;
@@ -150,8 +150,7 @@ export class Scheduler implements Subsystem<SchedulerState> {
     this.state.tickRequired = true;
   }
 
-  private nodeChanged({ action, object }: StoreEvent): void {
-    const node = object as Node;
+  private nodeChanged({ action, object: node }: StoreEvent<'node'>): void {
     if (action === 'remove') {
       this.nodes.get(node.id)?.leave();
       this.nodes.delete(node.id);
@@ -228,8 +227,7 @@ export class Scheduler implements Subsystem<SchedulerState> {
     const { failures, preassigned } = this.state;
     if (preassigned.has(task.id) || !this.nodes.has(task.nodeId)) return;
     const { now } = this.context;
-    let ofNode = failures.get(task.nodeId);
-    if (!ofNode) failures.set(task.nodeId, (ofNode = new Map()));
+    const ofNode = cached(failures, task.nodeId, () => new Map<string, Micros[]>());
     for (const [key, times] of ofNode) if (times.every((at) => now - at >= MONITOR_FAILURES)) ofNode.delete(key);
     const key = failureKey(task);
     ofNode.set(key, [...(ofNode.get(key) ?? []).filter((at) => now - at < MONITOR_FAILURES), now]);
@@ -271,19 +269,13 @@ export class Scheduler implements Subsystem<SchedulerState> {
   // ---- tasks that need a node
 
   private tick(transaction: Transaction): void {
-    const groups = new Map<string, Task[]>();
+    const waiting: Task[] = [];
     for (const id of this.state.unassigned.keys()) {
       const task = transaction.get('task', id);
-      if (task?.nodeId !== '' || task.status.state !== TaskState.pending) {
-        this.state.unassigned.delete(id);
-        continue;
-      }
-      const key = failureKey(task);
-      const group = groups.get(key);
-      if (group) group.push(task);
-      else groups.set(key, [task]);
+      if (task?.nodeId === '' && task.status.state === TaskState.pending) waiting.push(task);
+      else this.state.unassigned.delete(id);
     }
-    for (const tasks of groups.values()) this.scheduleGroup(transaction, tasks);
+    for (const tasks of groupBy(waiting, failureKey).values()) this.scheduleGroup(transaction, tasks);
   }
 
   private scheduleGroup(transaction: Transaction, tasks: Task[]): void {
@@ -365,15 +357,7 @@ export class Scheduler implements Subsystem<SchedulerState> {
 
   /** Returns all nodes in random order, which breaks ties. */
   private shuffledNodes(): NodeInfo[] {
-    const rng = this.context.random('scheduler.ties');
-    const nodes = [...this.nodes.values()];
-    for (let i = nodes.length - 1; i > 0; i--) {
-      const j = rng.int(i + 1);
-      const swapped = nodes[i]!;
-      nodes[i] = nodes[j]!;
-      nodes[j] = swapped;
-    }
-    return nodes;
+    return this.context.random('scheduler.ties').shuffle([...this.nodes.values()]);
   }
 
   /** Places a single task without preferences, which needs no sorting. */
@@ -476,7 +460,8 @@ export class Scheduler implements Subsystem<SchedulerState> {
   /** Writes the explanation into the tasks that found no node. They are retried when nodes or tasks change. */
   private noSuitableNode(transaction: Transaction, { tasks, pipeline }: Group): void {
     const { state, context } = this;
-    const explanation = pipeline.explain();
+    const reasons = pipeline.explain();
+    const explanation = reasons ? `no suitable node (${reasons})` : 'no suitable node';
     for (const task of tasks.toReversed()) {
       const cause = state.unassigned.get(task.id) || state.retryCause || context.cause;
       const service = transaction.get('service', task.serviceId);
@@ -489,13 +474,7 @@ export class Scheduler implements Subsystem<SchedulerState> {
       // Simplified: waiting tasks of older spec versions are tried again. SwarmKit drops them here, which leaves those
       // that are not dirty waiting forever.
       state.unassigned.set(task.id, 0);
-      this.unfit(
-        transaction,
-        task,
-        pipeline,
-        explanation ? `no suitable node (${explanation})` : 'no suitable node',
-        cause,
-      );
+      this.unfit(transaction, task, pipeline, explanation, cause);
     }
   }
 

@@ -13,6 +13,8 @@ import { milliseconds } from '../../kernel/time.ts';
 import type { Service, Task } from '../../store/objects.ts';
 import { TaskState } from '../../store/objects.ts';
 import type { StoreEvent, StoreReader, Transaction } from '../../store/store.ts';
+import { theCluster } from '../../store/store.ts';
+import { DEFAULT_CLUSTER_SPEC } from '../controlapi/defaults.ts';
 import { CHANGES_PER_TURN, isJob } from '../orchestrator/service.ts';
 import { slotKey, slotTasks } from '../orchestrator/slot.ts';
 import { isTerminal, taskRefs, taskTimestamp } from '../orchestrator/task.ts';
@@ -21,8 +23,6 @@ import type { LeaderContext, Subsystem } from '../subsystem.ts';
 
 const MAX_DIRTY = 1000;
 const BATCHING_INTERVAL: Micros = milliseconds(250);
-/** `swarmkit: manager.defaultTaskHistoryRetentionLimit`, used if the cluster spec sets none. */
-const DEFAULT_HISTORY_LIMIT = 5;
 
 interface DirtySlot {
   readonly serviceId: string;
@@ -55,9 +55,8 @@ export class TaskReaper implements Subsystem<TaskReaperState> {
 
   onCommit(events: readonly StoreEvent[]): void {
     const { state, context } = this;
-    for (const { kind, action, object } of events) {
+    for (const { kind, action, object: task } of events) {
       if (kind !== 'task') continue;
-      const task = object as Task;
       if (action === 'create') {
         const { serviceId, slot, nodeId } = task;
         state.dirty.set(`${serviceId}/${slot}/${nodeId}`, { serviceId, slot, nodeId });
@@ -136,8 +135,7 @@ export class TaskReaper implements Subsystem<TaskReaperState> {
 function historyLimit(reader: StoreReader, service: Service): number {
   const { maxAttempts } = service.spec.task.restart;
   if (maxAttempts > 0) return maxAttempts + 1;
-  const [cluster] = reader.all('cluster');
-  return cluster?.spec.taskHistoryLimit ?? DEFAULT_HISTORY_LIMIT;
+  return (theCluster(reader)?.spec ?? DEFAULT_CLUSTER_SPEC).taskHistoryLimit;
 }
 
 /** The tasks of a slot, oldest report first. Those of jobs are never pruned. */

@@ -34,9 +34,8 @@ export class ConstraintEnforcer implements Subsystem<ConstraintEnforcerState> {
 
   onCommit(events: readonly StoreEvent[]): void {
     for (const { kind, action, object } of events) {
-      if (kind !== 'node' || action !== 'update' || (object as Node).spec.availability !== 'active') continue;
-      if (noncompliantTasks(this.context.store, object as Node).length > 0)
-        this.state.nodes.set(object.id, this.context.cause);
+      if (kind !== 'node' || action !== 'update' || object.spec.availability !== 'active') continue;
+      if (noncompliantTasks(this.context.store, object).length > 0) this.state.nodes.set(object.id, this.context.cause);
     }
     if (this.state.nodes.size > 0) this.context.requestWrite(this.name);
   }

@@ -10,8 +10,9 @@ import type { TaskReason } from '../../../../protocol/reasons.ts';
 import type { Node, Service, Task } from '../../../store/objects.ts';
 import { TaskState } from '../../../store/objects.ts';
 import type { StoreEvent, Transaction } from '../../../store/store.ts';
-import type { LeaderContext, Subsystem } from '../../subsystem.ts';
-import { initialRestarts, type RestartState, RestartSupervisor } from '../restart/restart.ts';
+import type { LeaderContext } from '../../subsystem.ts';
+import type { OrchestratorState } from '../orchestrator.ts';
+import { initialOrchestrator, Orchestrator, workOffInTurn } from '../orchestrator.ts';
 import { CHANGES_PER_TURN, isGlobal, removeServiceTasks } from '../service.ts';
 import { bySlot, slotKey } from '../slot.ts';
 import {
@@ -22,106 +23,48 @@ import {
   isTaskDirty,
   isTerminal,
   newTask,
-  setDesiredState,
   taskRefs,
 } from '../task.ts';
 import { endedReason, reasonFields } from '../task-reason.ts';
-import { takeOverTasks } from '../taskinit/task-init.ts';
-import { initialUpdates, UpdateSupervisor, type UpdateSupervisorState } from '../update/updater.ts';
 
-export interface GlobalState {
-  initialized: boolean;
+interface GlobalState extends OrchestratorState {
   restart: Map<string, EventId>;
-  reconcile: Map<string, EventId>;
   /** The nodes to check, and those that were removed. */
   nodes: Map<string, EventId>;
   removedNodes: Map<string, EventId>;
-  removed: Map<string, EventId>;
-  restarts: RestartState;
-  updates: UpdateSupervisorState;
 }
 
-export class GlobalOrchestrator implements Subsystem<GlobalState> {
-  readonly name = 'global';
-  readonly state: GlobalState;
-  private readonly context: LeaderContext;
-  private readonly restarts: RestartSupervisor;
-  private readonly updates: UpdateSupervisor;
+export class GlobalOrchestrator extends Orchestrator<GlobalState> {
+  readonly isRelated = isGlobal;
 
   constructor(context: LeaderContext, state?: GlobalState) {
-    this.context = context;
-    this.state = state ?? {
-      initialized: false,
-      restart: new Map(),
-      reconcile: new Map(),
-      nodes: new Map(),
-      removedNodes: new Map(),
-      removed: new Map(),
-      restarts: initialRestarts(),
-      updates: initialUpdates(),
-    };
-    this.restarts = new RestartSupervisor(context, this.name, this.state.restarts);
-    this.updates = new UpdateSupervisor(context, this.name, this.restarts, this.state.updates);
+    const lists = { restart: new Map(), nodes: new Map(), removedNodes: new Map() };
+    super('global', context, state ?? { ...initialOrchestrator(), ...lists });
   }
 
-  start(): void {
-    for (const service of this.context.store.all('service'))
-      if (isGlobal(service)) this.state.reconcile.set(service.id, this.context.cause);
-    this.context.requestWrite(this.name);
+  protected override hasWork(): boolean {
+    const { restart, nodes, removedNodes } = this.state;
+    return super.hasWork() || restart.size + nodes.size + removedNodes.size > 0;
   }
 
-  onCommit(events: readonly StoreEvent[]): void {
-    for (const event of events) {
-      if (event.kind === 'task' && event.action === 'update') this.checkTask(event.object as Task);
-      else if (event.kind === 'service') this.serviceChanged(event);
-      else if (event.kind === 'node') this.nodeChanged(event);
-    }
-    this.restarts.onCommit(events);
-    this.updates.onCommit(events);
-    const { restart, reconcile, nodes, removedNodes, removed } = this.state;
-    if (restart.size + reconcile.size + nodes.size + removedNodes.size + removed.size > 0)
-      this.context.requestWrite(this.name);
-  }
-
-  timer(kind: string, data: unknown): void {
-    if (!this.restarts.timer(kind, data)) this.updates.timer(kind, data);
-  }
-
-  write(transaction: Transaction): void {
-    if (!this.state.initialized) {
-      this.state.initialized = true;
-      const handler = {
-        isRelated: isGlobal,
-        fixTask: (tx: Transaction, task: Task) => this.fixTask(tx, task),
-      };
-      takeOverTasks(this.context, transaction, handler, this.restarts);
-    }
-    this.restarts.write(transaction);
-    const { state } = this;
-    const done =
-      this.each(transaction, state.removedNodes, (id) => this.deleteTasksOfNode(transaction, id)) &&
-      this.each(transaction, state.nodes, (id, cause) => this.reconcileNode(transaction, id, cause)) &&
-      this.each(transaction, state.restart, (id, cause) => this.restartTask(transaction, id, cause)) &&
+  protected work(transaction: Transaction): boolean {
+    const { removedNodes, nodes, restart, reconcile, removed } = this.state;
+    return (
+      workOffInTurn(transaction, removedNodes, (id) => this.deleteTasksOfNode(transaction, id)) &&
+      workOffInTurn(transaction, nodes, (id, cause) => this.reconcileNode(transaction, id, cause)) &&
+      workOffInTurn(transaction, restart, (id, cause) => this.restartTask(transaction, id, cause)) &&
       this.updates.write(transaction) &&
-      this.each(transaction, state.reconcile, (id, cause) => this.reconcileService(transaction, id, cause)) &&
-      this.each(transaction, state.removed, (id, cause) => removeServiceTasks(this.context, transaction, id, cause));
-    if (!done) this.context.requestWrite(this.name);
-  }
-
-  /** Processes a list until the turn is full. `work` returns false if its item needs another turn. */
-  private each(
-    transaction: Transaction,
-    list: Map<string, EventId>,
-    work: (id: string, cause: EventId) => boolean,
-  ): boolean {
-    for (const [id, cause] of list) {
-      if (transaction.size >= CHANGES_PER_TURN || !work(id, cause)) return false;
-      list.delete(id);
-    }
-    return true;
+      workOffInTurn(transaction, reconcile, (id, cause) => this.reconcileService(transaction, id, cause)) &&
+      workOffInTurn(transaction, removed, (id, cause) => removeServiceTasks(this.context, transaction, id, cause))
+    );
   }
 
   // ---- store events
+
+  protected follow(event: StoreEvent): void {
+    if (event.kind === 'task' && event.action === 'update') this.checkTask(event.object);
+    else if (event.kind === 'node') this.nodeChanged(event);
+  }
 
   private checkTask(task: Task): void {
     if (task.desiredState > TaskState.running || !isTerminal(task)) return;
@@ -129,39 +72,18 @@ export class GlobalOrchestrator implements Subsystem<GlobalState> {
       this.state.restart.set(task.id, this.context.cause);
   }
 
-  private serviceChanged({ action, object }: StoreEvent): void {
-    const service = object as Service;
-    if (!isGlobal(service)) return;
-    if (action !== 'remove') {
-      this.state.reconcile.set(service.id, this.context.cause);
-      return;
-    }
-    this.state.reconcile.delete(service.id);
-    this.state.removed.set(service.id, this.context.cause);
-    this.restarts.forgetService(service.id);
-    this.updates.cancel(service.id);
-  }
-
-  private nodeChanged({ action, object, old }: StoreEvent): void {
-    const node = object as Node;
+  private nodeChanged({ action, object: node, old }: StoreEvent<'node'>): void {
     if (action === 'remove') {
       this.state.nodes.delete(node.id);
       this.state.removedNodes.set(node.id, this.context.cause);
-    } else if (!old || affectsPlacement(old as Node, node)) this.state.nodes.set(node.id, this.context.cause);
+    } else if (!old || affectsPlacement(old, node)) this.state.nodes.set(node.id, this.context.cause);
   }
 
   /** Catches up on the task events that the previous leader would have handled. */
-  private fixTask(transaction: Transaction, task: Task): void {
+  fixTask(task: Task, transaction: Transaction): void {
     if (task.desiredState > TaskState.running) return;
     if (isInvalidNode(transaction.get('node', task.nodeId)))
-      setDesiredState(
-        this.context,
-        transaction,
-        task,
-        TaskState.shutdown,
-        { code: 'node-unavailable' },
-        this.context.cause,
-      );
+      this.shutDown(transaction, [task], { code: 'node-unavailable' }, this.context.cause);
     else this.checkTask(task);
   }
 
@@ -172,14 +94,10 @@ export class GlobalOrchestrator implements Subsystem<GlobalState> {
     const service = task && transaction.get('service', task.serviceId);
     const node = task && transaction.get('node', task.nodeId);
     if (!task || task.desiredState > TaskState.running || !service || !node || isInvalidNode(node)) return true;
-    if (node.spec.availability === 'pause' || !fitsNode(service, node)) {
-      const why: TaskReason =
-        node.spec.availability === 'pause' ? { code: 'stopped-on-paused-node' } : { code: 'node-ineligible' };
-      setDesiredState(this.context, transaction, task, TaskState.shutdown, why, cause);
-    } else {
-      const why = endedReason(task);
-      this.restarts.restart(transaction, service, task, why, cause);
-    }
+    if (node.spec.availability === 'pause')
+      this.shutDown(transaction, [task], { code: 'stopped-on-paused-node' }, cause);
+    else if (!fitsNode(service, node)) this.shutDown(transaction, [task], { code: 'node-ineligible' }, cause);
+    else this.restarts.restart(transaction, service, task, endedReason(task), cause);
     return true;
   }
 
@@ -214,10 +132,6 @@ export class GlobalOrchestrator implements Subsystem<GlobalState> {
     createTask(this.context, transaction, newTask(this.context, service, 0, node.id), why, cause);
   }
 
-  private shutDown(transaction: Transaction, tasks: readonly Task[], why: TaskReason, cause: EventId): void {
-    for (const task of tasks) setDesiredState(this.context, transaction, task, TaskState.shutdown, why, cause);
-  }
-
   // ---- nodes
 
   private reconcileNode(transaction: Transaction, id: string, cause: EventId): boolean {
@@ -234,13 +148,8 @@ export class GlobalOrchestrator implements Subsystem<GlobalState> {
     for (const service of transaction.all('service')) {
       if (!isGlobal(service) || !fitsNode(service, node)) continue;
       if (transaction.size >= CHANGES_PER_TURN) return false;
-      this.reconcileOne(
-        transaction,
-        service,
-        node,
-        tasks.filter((task) => task.serviceId === service.id),
-        cause,
-      );
+      const own = tasks.filter((task) => task.serviceId === service.id);
+      this.reconcileOne(transaction, service, node, own, cause);
     }
     return true;
   }

@@ -11,118 +11,48 @@ import type { TaskReason } from '../../../../protocol/reasons.ts';
 import type { Node, Service, Task } from '../../../store/objects.ts';
 import { TaskState } from '../../../store/objects.ts';
 import type { StoreEvent, Transaction } from '../../../store/store.ts';
-import type { LeaderContext, Subsystem } from '../../subsystem.ts';
-import { initialRestarts, type RestartState, RestartSupervisor } from '../restart/restart.ts';
+import type { LeaderContext } from '../../subsystem.ts';
+import type { OrchestratorState } from '../orchestrator.ts';
+import { initialOrchestrator, Orchestrator, workOff } from '../orchestrator.ts';
 import { CHANGES_PER_TURN, isGlobalJob, isJob, removeServiceTasks } from '../service.ts';
 import { createTask, fitsNode, isInvalidNode, isTerminal, newTask, setDesiredState } from '../task.ts';
 import { endedReason } from '../task-reason.ts';
-import { takeOverTasks } from '../taskinit/task-init.ts';
 
-export interface JobsState {
-  initialized: boolean;
-  reconcile: Map<string, EventId>;
-  removed: Map<string, EventId>;
-  restarts: RestartState;
-}
+export class JobsOrchestrator extends Orchestrator<OrchestratorState> {
+  readonly isRelated = isJob;
 
-export class JobsOrchestrator implements Subsystem<JobsState> {
-  readonly name = 'jobs';
-  readonly state: JobsState;
-  private readonly context: LeaderContext;
-  private readonly restarts: RestartSupervisor;
-
-  constructor(context: LeaderContext, state?: JobsState) {
-    this.context = context;
-    this.state = state ?? {
-      initialized: false,
-      reconcile: new Map(),
-      removed: new Map(),
-      restarts: initialRestarts(),
-    };
-    this.restarts = new RestartSupervisor(context, this.name, this.state.restarts);
+  constructor(context: LeaderContext, state: OrchestratorState = initialOrchestrator()) {
+    super('jobs', context, state);
   }
 
-  start(): void {
-    for (const service of this.context.store.all('service'))
-      if (isJob(service)) this.state.reconcile.set(service.id, this.context.cause);
-    this.context.requestWrite(this.name);
-  }
-
-  onCommit(events: readonly StoreEvent[]): void {
-    for (const event of events) {
-      if (event.kind === 'service') this.serviceChanged(event);
-      else if (event.kind === 'task' && event.action === 'update') this.taskChanged(event.object as Task);
-    }
-    this.restarts.onCommit(events);
-    if (this.state.reconcile.size + this.state.removed.size > 0) this.context.requestWrite(this.name);
-  }
-
-  timer(kind: string, data: unknown): void {
-    this.restarts.timer(kind, data);
-  }
-
-  write(transaction: Transaction): void {
-    const { state } = this;
-    if (!state.initialized) {
-      state.initialized = true;
-      const handler = {
-        isRelated: isJob,
-        fixTask: (tx: Transaction, task: Task) => this.fixTask(tx, task),
-      };
-      takeOverTasks(this.context, transaction, handler, this.restarts);
-    }
-    this.restarts.write(transaction);
-    if (!this.reconcileJobs(transaction) || !this.removeJobs(transaction)) this.context.requestWrite(this.name);
+  protected work(transaction: Transaction): boolean {
+    return (
+      workOff(this.state.reconcile, (id, cause) => this.reconcile(transaction, id, cause)) &&
+      workOff(this.state.removed, (id, cause) => removeServiceTasks(this.context, transaction, id, cause))
+    );
   }
 
   // ---- store events
 
-  private serviceChanged({ action, object }: StoreEvent): void {
-    const service = object as Service;
-    if (!isJob(service)) return;
-    if (action !== 'remove') {
-      this.state.reconcile.set(service.id, this.context.cause);
-      return;
-    }
-    this.state.reconcile.delete(service.id);
-    this.state.removed.set(service.id, this.context.cause);
-    this.restarts.forgetService(service.id);
-  }
-
-  private taskChanged(task: Task): void {
+  protected follow({ kind, action, object: task }: StoreEvent): void {
+    if (kind !== 'task' || action !== 'update') return;
     if (!isTerminal(task) || task.desiredState > TaskState.complete) return;
-    if (isJob(this.context.store.get('service', task.serviceId)))
-      this.state.reconcile.set(task.serviceId, this.context.cause);
+    if (isJob(this.context.store.get('service', task.serviceId))) this.reconcileSoon(task.serviceId);
   }
 
   /** Stops a global job's task on a lost node. Failed tasks are restarted when the job is reconciled. */
-  private fixTask(transaction: Transaction, task: Task): void {
+  fixTask(task: Task, transaction: Transaction): void {
     if (task.desiredState > TaskState.complete) return;
     if (!isGlobalJob(transaction.get('service', task.serviceId))) return;
     if (isInvalidNode(transaction.get('node', task.nodeId)))
-      setDesiredState(
-        this.context,
-        transaction,
-        task,
-        TaskState.shutdown,
-        { code: 'node-unavailable' },
-        this.context.cause,
-      );
+      this.shutDown(transaction, [task], { code: 'node-unavailable' }, this.context.cause);
   }
 
   // ---- jobs
 
-  private reconcileJobs(transaction: Transaction): boolean {
-    const { reconcile } = this.state;
-    for (const [id, cause] of reconcile) {
-      const service = transaction.get('service', id);
-      if (service && !this.reconcile(transaction, service, cause)) return false;
-      reconcile.delete(id);
-    }
-    return true;
-  }
-
-  private reconcile(transaction: Transaction, service: Service, cause: EventId): boolean {
+  private reconcile(transaction: Transaction, id: string, cause: EventId): boolean {
+    const service = transaction.get('service', id);
+    if (!service) return true;
     const tasks = transaction.tasksOfService(service.id);
     const current = tasks.filter((task) => task.jobIteration === service.jobIteration);
     const older = tasks.filter((task) => task.jobIteration !== null && task.jobIteration !== service.jobIteration);
@@ -173,8 +103,7 @@ export class JobsOrchestrator implements Subsystem<JobsState> {
       if (transaction.size >= CHANGES_PER_TURN) return false;
       const task = byNode.get(node.id);
       if (isInvalidNode(node)) {
-        if (task && !isTerminal(task))
-          setDesiredState(this.context, transaction, task, TaskState.shutdown, { code: 'node-unavailable' }, cause);
+        if (task && !isTerminal(task)) this.shutDown(transaction, [task], { code: 'node-unavailable' }, cause);
       } else if (!task && isCandidate(node)) {
         this.addTask(transaction, service, 0, node.id, { code: 'job-not-run-on-node' }, cause);
       }
@@ -200,13 +129,8 @@ export class JobsOrchestrator implements Subsystem<JobsState> {
       const task = transaction.get('task', id)!;
       if (task.status.state <= TaskState.complete || task.desiredState > TaskState.complete) continue;
       if (transaction.size >= CHANGES_PER_TURN) return false;
-      this.restarts.restart(
-        transaction,
-        service,
-        task,
-        task.status.err ? endedReason(task) : { code: 'failed' },
-        cause,
-      );
+      const why: TaskReason = task.status.err ? endedReason(task) : { code: 'failed' };
+      this.restarts.restart(transaction, service, task, why, cause);
     }
     return true;
   }
@@ -217,15 +141,6 @@ export class JobsOrchestrator implements Subsystem<JobsState> {
       if (!isGlobalJob(service) && isTerminal(task)) continue;
       if (transaction.size >= CHANGES_PER_TURN) return false;
       setDesiredState(this.context, transaction, task, TaskState.remove, { code: 'job-rerun' }, cause);
-    }
-    return true;
-  }
-
-  private removeJobs(transaction: Transaction): boolean {
-    const { removed } = this.state;
-    for (const [id, cause] of removed) {
-      if (!removeServiceTasks(this.context, transaction, id, cause)) return false;
-      removed.delete(id);
     }
     return true;
   }

@@ -9,8 +9,9 @@ import type { TaskReason } from '../../../../protocol/reasons.ts';
 import type { Node, Service, Task } from '../../../store/objects.ts';
 import { TaskState } from '../../../store/objects.ts';
 import type { StoreEvent, Transaction } from '../../../store/store.ts';
-import type { LeaderContext, Subsystem } from '../../subsystem.ts';
-import { initialRestarts, type RestartState, RestartSupervisor } from '../restart/restart.ts';
+import type { LeaderContext } from '../../subsystem.ts';
+import type { OrchestratorState } from '../orchestrator.ts';
+import { initialOrchestrator, Orchestrator, workOff, workOffInTurn } from '../orchestrator.ts';
 import { CHANGES_PER_TURN, isReplicated, removeServiceTasks } from '../service.ts';
 import { numberedSlots } from '../slot.ts';
 import {
@@ -23,20 +24,11 @@ import {
   taskRefs,
 } from '../task.ts';
 import { endedReason, reasonFields } from '../task-reason.ts';
-import { takeOverTasks } from '../taskinit/task-init.ts';
-import { initialUpdates, UpdateSupervisor, type UpdateSupervisorState } from '../update/updater.ts';
 import { slotsToKeepFirst } from './scale-down.ts';
 
-export interface ReplicatedState {
-  /** True once the previous leader's tasks have been taken over. */
-  initialized: boolean;
-  /** The tasks to restart and the services to reconcile, each with its cause. */
+interface ReplicatedState extends OrchestratorState {
+  /** The tasks to restart. */
   restart: Map<string, { cause: EventId; why: TaskReason }>;
-  reconcile: Map<string, EventId>;
-  /** Services that were removed. */
-  removed: Map<string, EventId>;
-  restarts: RestartState;
-  updates: UpdateSupervisorState;
 }
 
 /** A service whose missing replicas take several turns. */
@@ -49,12 +41,8 @@ interface Filling {
   from: number;
 }
 
-export class ReplicatedOrchestrator implements Subsystem<ReplicatedState> {
-  readonly name = 'replicated';
-  readonly state: ReplicatedState;
-  private readonly context: LeaderContext;
-  private readonly restarts: RestartSupervisor;
-  private readonly updates: UpdateSupervisor;
+export class ReplicatedOrchestrator extends Orchestrator<ReplicatedState> {
+  readonly isRelated = isReplicated;
   /**
    * A cache that saves each turn of a large scale-up from rescanning all tasks. It is cleared whenever a rescan could
    * differ, so it is not state: the result is the same without it.
@@ -62,54 +50,19 @@ export class ReplicatedOrchestrator implements Subsystem<ReplicatedState> {
   private filling: Filling | null = null;
 
   constructor(context: LeaderContext, state?: ReplicatedState) {
-    this.context = context;
-    this.state = state ?? {
-      initialized: false,
-      restart: new Map(),
-      reconcile: new Map(),
-      removed: new Map(),
-      restarts: initialRestarts(),
-      updates: initialUpdates(),
-    };
-    this.restarts = new RestartSupervisor(context, this.name, this.state.restarts);
-    this.updates = new UpdateSupervisor(context, this.name, this.restarts, this.state.updates);
+    super('replicated', context, state ?? { ...initialOrchestrator(), restart: new Map() });
   }
 
-  start(): void {
-    for (const service of this.context.store.all('service'))
-      if (isReplicated(service)) this.state.reconcile.set(service.id, this.context.cause);
-    this.context.requestWrite(this.name);
+  protected override hasWork(): boolean {
+    return super.hasWork() || this.state.restart.size > 0;
   }
 
-  onCommit(events: readonly StoreEvent[]): void {
-    const { state } = this;
-    for (const event of events) {
-      if (event.kind === 'task') this.taskChanged(event);
-      else if (event.kind === 'service') this.serviceChanged(event);
-      else if (event.kind === 'node') this.nodeChanged(event);
-    }
-    this.restarts.onCommit(events);
-    this.updates.onCommit(events);
-    if (state.restart.size + state.reconcile.size + state.removed.size > 0) this.context.requestWrite(this.name);
-  }
-
-  timer(kind: string, data: unknown): void {
-    if (!this.restarts.timer(kind, data)) this.updates.timer(kind, data);
-  }
-
-  write(transaction: Transaction): void {
-    if (!this.state.initialized) {
-      this.state.initialized = true;
-      const handler = {
-        isRelated: isReplicated,
-        fixTask: (_: Transaction, task: Task) => this.checkTask(task),
-      };
-      takeOverTasks(this.context, transaction, handler, this.restarts);
-    }
-    this.restarts.write(transaction);
-    const done =
-      this.updateAndRestart(transaction) && this.reconcileServices(transaction) && this.removeServices(transaction);
-    if (!done) this.context.requestWrite(this.name);
+  protected work(transaction: Transaction): boolean {
+    return (
+      this.updateAndRestart(transaction) &&
+      workOffInTurn(transaction, this.state.reconcile, (id, cause) => this.reconcile(transaction, id, cause)) &&
+      workOff(this.state.removed, (id, cause) => removeServiceTasks(this.context, transaction, id, cause))
+    );
   }
 
   /**
@@ -127,35 +80,22 @@ export class ReplicatedOrchestrator implements Subsystem<ReplicatedState> {
 
   // ---- store events
 
-  private taskChanged({ action, object }: StoreEvent): void {
-    const task = object as Task;
+  protected follow(event: StoreEvent): void {
+    if (event.kind === 'task') this.taskChanged(event);
+    else if (event.kind === 'node') this.nodeChanged(event);
+    else if (event.kind === 'service' && this.filling?.serviceId === event.id) this.filling = null;
+  }
+
+  private taskChanged({ action, object: task }: StoreEvent<'task'>): void {
     if (this.filling?.serviceId === task.serviceId && (action === 'remove' || task.desiredState > TaskState.running))
       this.filling = null;
-    if (action !== 'remove') {
-      this.checkTask(task);
-      return;
-    }
+    if (action !== 'remove') return this.fixTask(task);
     this.state.restart.delete(task.id);
     if (task.desiredState > TaskState.running) return;
     if (isReplicated(this.context.store.get('service', task.serviceId))) this.reconcileSoon(task.serviceId);
   }
 
-  private serviceChanged({ action, object }: StoreEvent): void {
-    const service = object as Service;
-    if (this.filling?.serviceId === service.id) this.filling = null;
-    if (!isReplicated(service)) return;
-    if (action !== 'remove') {
-      this.reconcileSoon(service.id);
-      return;
-    }
-    this.state.reconcile.delete(service.id);
-    this.state.removed.set(service.id, this.context.cause);
-    this.restarts.forgetService(service.id);
-    this.updates.cancel(service.id);
-  }
-
-  private nodeChanged({ action, object }: StoreEvent): void {
-    const node = object as Node;
+  private nodeChanged({ action, object: node }: StoreEvent<'node'>): void {
     // Whether a task is out of date depends on its node, too.
     this.filling = null;
     if (action !== 'remove' && !isInvalidNode(node)) return;
@@ -164,7 +104,7 @@ export class ReplicatedOrchestrator implements Subsystem<ReplicatedState> {
   }
 
   /** Queues a restart for a task that should be running but has stopped or lost its node. */
-  private checkTask(task: Task): void {
+  fixTask(task: Task): void {
     if (!isTerminal(task) && task.nodeId === '') return;
     if (!this.mayRestart(task)) return;
     if (isTerminal(task) || isInvalidNode(this.context.store.get('node', task.nodeId))) this.restartSoon(task);
@@ -180,41 +120,24 @@ export class ReplicatedOrchestrator implements Subsystem<ReplicatedState> {
     return task.desiredState <= TaskState.running && isReplicated(this.context.store.get('service', task.serviceId));
   }
 
-  private reconcileSoon(serviceId: string): void {
-    this.state.reconcile.set(serviceId, this.context.cause);
-  }
-
   // ---- tasks
 
   private restartTasks(transaction: Transaction): boolean {
-    const { restart } = this.state;
-    for (const [id, { cause, why }] of restart) {
-      if (transaction.size >= CHANGES_PER_TURN) return false;
-      restart.delete(id);
+    return workOffInTurn(transaction, this.state.restart, (id, { cause, why }) => {
       const task = transaction.get('task', id);
-      if (!task || task.desiredState > TaskState.running) continue;
+      if (!task || task.desiredState > TaskState.running) return true;
       const service = transaction.get('service', task.serviceId);
       if (service && isReplicated(service)) this.restarts.restart(transaction, service, task, why, cause);
-    }
-    return true;
+      return true;
+    });
   }
 
   // ---- services
 
-  private reconcileServices(transaction: Transaction): boolean {
-    const { reconcile } = this.state;
-    for (const [id, cause] of reconcile) {
-      if (transaction.size >= CHANGES_PER_TURN) return false;
-      const service = transaction.get('service', id);
-      if (service && !this.reconcile(transaction, service, cause)) return false;
-      reconcile.delete(id);
-    }
-    return true;
-  }
-
   /** Returns false if the turn was not enough. */
-  private reconcile(transaction: Transaction, service: Service, cause: EventId): boolean {
-    if (service.spec.mode.kind !== 'replicated') return true;
+  private reconcile(transaction: Transaction, id: string, cause: EventId): boolean {
+    const service = transaction.get('service', id);
+    if (service?.spec.mode.kind !== 'replicated') return true;
     const { filling } = this;
     this.filling = null;
     if (filling?.serviceId === service.id && transaction.size === 0)
@@ -258,13 +181,8 @@ export class ReplicatedOrchestrator implements Subsystem<ReplicatedState> {
         return false;
       }
       added.add(slot);
-      createTask(
-        this.context,
-        transaction,
-        newTask(this.context, service, slot, ''),
-        { code: 'replica-missing' },
-        cause,
-      );
+      const task = newTask(this.context, service, slot, '');
+      createTask(this.context, transaction, task, { code: 'replica-missing' }, cause);
     }
     return true;
   }
@@ -284,15 +202,6 @@ export class ReplicatedOrchestrator implements Subsystem<ReplicatedState> {
       if (transaction.size >= CHANGES_PER_TURN) return false;
       transaction.remove('task', task.id);
       this.context.emit('task.reaped', taskRefs(task), reasonFields({ code: 'slot-unused' }));
-    }
-    return true;
-  }
-
-  private removeServices(transaction: Transaction): boolean {
-    const { removed } = this.state;
-    for (const [id, cause] of removed) {
-      if (!removeServiceTasks(this.context, transaction, id, cause)) return false;
-      removed.delete(id);
     }
     return true;
   }

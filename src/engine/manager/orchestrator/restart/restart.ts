@@ -8,10 +8,11 @@
  * due (`isDue`), and the owning orchestrator's next write turn carries it out.
  */
 
+import { cached } from '../../../../lib/cached.ts';
 import type { EventId, Micros } from '../../../../protocol/events.ts';
 import type { TaskReason } from '../../../../protocol/reasons.ts';
 import { seconds } from '../../../kernel/time.ts';
-import type { Node, Service, Task } from '../../../store/objects.ts';
+import type { Service, Task } from '../../../store/objects.ts';
 import { TaskState, taskStateName } from '../../../store/objects.ts';
 import type { StoreEvent, StoreReader, Transaction } from '../../../store/store.ts';
 import type { LeaderContext } from '../../subsystem.ts';
@@ -141,9 +142,7 @@ export class RestartSupervisor {
   recordRestart(service: Service, replacement: Task): void {
     const { maxAttempts, window } = replacement.spec.restart;
     if (maxAttempts === 0) return;
-    const { history } = this.state;
-    let ofService = history.get(service.id);
-    if (!ofService) history.set(service.id, (ofService = new Map()));
+    const ofService = cached(this.state.history, service.id, () => new Map<string, SlotHistory>());
     const key = slotKey(service, replacement);
     let ofSlot = ofService.get(key);
     if (ofSlot?.specVersion !== replacement.specVersion)
@@ -199,8 +198,8 @@ export class RestartSupervisor {
     if (delays.size === 0) return;
     const gone = new Set<string>();
     for (const event of events) {
-      if (event.kind === 'task' && (event.action === 'remove' || isTerminal(event.object as Task))) gone.add(event.id);
-      if (event.kind === 'node' && (event.action === 'remove' || (event.object as Node).status.state === 'down'))
+      if (event.kind === 'task' && (event.action === 'remove' || isTerminal(event.object))) gone.add(event.id);
+      if (event.kind === 'node' && (event.action === 'remove' || event.object.status.state === 'down'))
         gone.add(event.id);
       if (event.kind === 'task' && event.action === 'remove') this.cancel(event.id);
     }

@@ -4,6 +4,7 @@
  * Source: `swarmkit: manager/orchestrator/taskinit/init.go`.
  */
 
+import { cached } from '../../../../lib/cached.ts';
 import type { Service, Task } from '../../../store/objects.ts';
 import { TaskState } from '../../../store/objects.ts';
 import type { Transaction } from '../../../store/store.ts';
@@ -18,7 +19,7 @@ export interface InitHandler {
   /** Returns true if this orchestrator handles the service's mode. */
   isRelated(service: Service): boolean;
   /** Catches up on the events of this task that the orchestrator missed. */
-  fixTask(transaction: Transaction, task: Task): void;
+  fixTask(task: Task, transaction: Transaction): void;
 }
 
 export function takeOverTasks(
@@ -35,10 +36,8 @@ export function takeOverTasks(
       continue;
     }
     if (!handler.isRelated(service)) continue;
-    const tasks = tasksByService.get(service);
-    if (tasks) tasks.push(task);
-    else tasksByService.set(service, [task]);
-    handler.fixTask(transaction, task);
+    cached(tasksByService, service, (): Task[] => []).push(task);
+    handler.fixTask(task, transaction);
     if (task.desiredState === TaskState.ready && task.status.state <= TaskState.complete)
       resumeDelay(context, transaction, task, restarts);
   }

@@ -13,9 +13,10 @@ import { seconds } from '../../../kernel/time.ts';
 import type { Service, ServiceSpec, Task, UpdateConfig, UpdateState, UpdateStatus } from '../../../store/objects.ts';
 import { TaskState } from '../../../store/objects.ts';
 import type { StoreEvent, StoreReader, Transaction } from '../../../store/store.ts';
+import { DEFAULT_UPDATE } from '../../controlapi/defaults.ts';
 import type { LeaderContext } from '../../subsystem.ts';
 import type { RestartSupervisor } from '../restart/restart.ts';
-import { CHANGES_PER_TURN, DEFAULT_UPDATE, isPerNode } from '../service.ts';
+import { CHANGES_PER_TURN, isPerNode } from '../service.ts';
 import { slotKey, slotTasks } from '../slot.ts';
 import { createTask, isTaskDirty, isTerminal, newTask, setDesiredState } from '../task.ts';
 
@@ -115,7 +116,8 @@ export class UpdateSupervisor {
       rollback,
       config,
       dirtySlots: dirty.length,
-      queue: this.shuffled(dirty.map(keyOf), service.spec.annotations.name),
+      // Slots are updated in random order, because SwarmKit iterates over an unordered map.
+      queue: this.context.random('updater.order', service.spec.annotations.name).shuffle(dirty.map(keyOf)),
       begun: new Set(begun.map(keyOf)),
       workers: new Array<null>(workers).fill(null),
       phase: 'slots',
@@ -142,9 +144,8 @@ export class UpdateSupervisor {
   onCommit(events: readonly StoreEvent[]): void {
     if (this.state.updates.size === 0) return;
     const awaited = this.awaitedTasks();
-    for (const { kind, action, object } of events) {
+    for (const { kind, action, object: task } of events) {
       if (kind !== 'task') continue;
-      const task = object as Task;
       const update = this.state.updates.get(task.serviceId);
       if (update) this.taskChanged(update, task, action === 'remove', awaited.has(task.id));
     }
@@ -352,12 +353,8 @@ export class UpdateSupervisor {
     // them all.
     const kept = startFirst ? (tasks.find((task) => task.status.state === TaskState.running) ?? first) : undefined;
     const others = tasks.filter((task) => task !== kept);
-    const stopped = this.stopOld(
-      transaction,
-      others,
-      { code: 'replaced-by', task: made.id, because: why },
-      update.cause,
-    );
+    const replaced: TaskReason = { code: 'replaced-by', task: made.id, because: why };
+    const stopped = this.stopOld(transaction, others, replaced, update.cause);
     this.restarts.delayStart(transaction, startFirst ? null : stopped, made.id, 0);
     return { step: 'starting', slot, taskId: made.id, andRun: true };
   }
@@ -394,15 +391,11 @@ export class UpdateSupervisor {
     else this.rollBack(transaction, update, `update rolled back ${reason}`);
   }
 
-  private pause(transaction: Transaction, update: Update, message: string): void {
-    this.setStatus(
-      transaction,
-      update.serviceId,
-      'service.update.paused',
-      update.cause,
-      (status) =>
-        status && { ...status, state: status.state === 'rollback_started' ? 'rollback_paused' : 'paused', message },
-    );
+  private pause(transaction: Transaction, { serviceId, cause }: Update, message: string): void {
+    this.setStatus(transaction, serviceId, 'service.update.paused', cause, (status) => {
+      const state = status?.state === 'rollback_started' ? 'rollback_paused' : 'paused';
+      return status && { ...status, state, message };
+    });
   }
 
   private rollBack(transaction: Transaction, { serviceId, cause }: Update, message: string): void {
@@ -458,17 +451,5 @@ export class UpdateSupervisor {
 
   private isDirty(reader: StoreReader, service: Service, task: Task): boolean {
     return isTaskDirty(service, task, task.nodeId ? reader.get('node', task.nodeId) : undefined);
-  }
-
-  /** Slots are updated in random order, because SwarmKit iterates over an unordered map. */
-  private shuffled(slots: string[], service: string): string[] {
-    const rng = this.context.random('updater.order', service);
-    for (let i = slots.length - 1; i > 0; i--) {
-      const j = rng.int(i + 1);
-      const swapped = slots[i]!;
-      slots[i] = slots[j]!;
-      slots[j] = swapped;
-    }
-    return slots;
   }
 }
