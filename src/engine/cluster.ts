@@ -47,19 +47,17 @@ import { initialKernel, Kernel, type KernelState } from './kernel/kernel.ts';
 import { milliseconds, SIMULATION_EPOCH_MS } from './kernel/time.ts';
 import { findEvent, retainedEvents } from './kernel/trace.ts';
 import { listeningPortsOf } from './listening-ports.ts';
-import { initialMachine, Machine, type MachineEvent, type MachineState } from './machine.ts';
+import { initialMachine, Machine, type MachineState } from './machine.ts';
+import { routeMachineEvents } from './machine-events.ts';
 import { judgeNode } from './manager/scheduler/judge-node.ts';
-import { ATTACH_TIMER } from './network/attachments.ts';
 import { Fabric } from './network/flows/fabric.ts';
 import { type FabricState, initialFabric } from './network/flows/flow-state.ts';
 import { loadPayload } from './network/flows/load-generators.ts';
 import { requestsBetween } from './network/flows/request-tally.ts';
 import type { RequestTap } from './network/flows/request-tap.ts';
-import { GOSSIP_EVENTS, type GossipTimer } from './network/gossip/network-db.ts';
 import { ProbePause } from './network/gossip/probe-pause.ts';
 import { registerContainerReplies } from './network/process-sockets.ts';
 import { type PeekOptions, peek } from './peek.ts';
-import { sharedEndpointsOf } from './prebuilt-gossip.ts';
 import { complete, type Progress } from './progress.ts';
 import { countMove, finishMove } from './raft-moves.ts';
 import { referenceManager, shownManager } from './reference-manager.ts';
@@ -172,7 +170,8 @@ export class Cluster {
     this.builder = new SnapshotBuilder(this);
     for (const event of retainedEvents(state.kernel.trace)) this.builder.noteEvent(event);
     this.recentMessages = new RecentMessages(state.recentMessages);
-    this.register();
+    const idle = (name: string): Machine => this.byName.get(name)!;
+    routeMachineEvents(this.kernel, this.hardware, (name) => this.acting(name), idle);
     this.kernel.onEvent((event) => {
       this.fresh.push(event);
       if (this.fresh.length > FRESH_EVENTS) this.fresh.splice(0, FRESH_EVENTS / 2);
@@ -227,19 +226,17 @@ export class Cluster {
     };
     const kernel = new Kernel(kernelState);
     if (decisions) kernel.steer(decisions);
-    for (const { name } of start.hosts) state.machines.push(initialMachine(name, start.profile, kernel));
+    for (const { name } of start.hosts) state.machines.push(initialMachine(name, kernel));
     const registry = { ...initialRegistry(), ...(start.standIns && { standIns: start.standIns }) };
     for (const { runtime } of state.machines) runtime.registry = registry;
     for (const reference of (start.provisions?.images ?? []).flatMap((image) => parseReference(image) ?? []))
       for (const { runtime } of state.machines)
         runtime.images.set(familiarName(reference), imageOf(library, reference));
     const hardware = new Hardware(new Kernel(kernelState), state.hardware);
-    for (const { name, address, cpus, memoryBytes } of start.hosts)
-      hardware.addMachine(name, address, cpus, memoryBytes);
-    for (const { name, architecture, engineLabels, resources, nodeId } of start.hosts) {
-      if (architecture) hardware.machine(name).architecture = architecture;
-      if (engineLabels || resources)
-        hardware.machine(name).engine = { labels: engineLabels ?? {}, resources: resources ?? [] };
+    for (const { name, address, cpus, memoryBytes, architecture, engineLabels, resources, nodeId } of start.hosts) {
+      const host = hardware.addMachine(name, address, cpus, memoryBytes);
+      if (architecture) host.architecture = architecture;
+      if (engineLabels || resources) host.engine = { labels: engineLabels ?? {}, resources: resources ?? [] };
       if (nodeId) (kernelState.chosenIds ??= new Map()).set(`node ${name}`, nodeId);
     }
     const cluster = new Cluster(state, library);
@@ -289,7 +286,7 @@ export class Cluster {
   set epochMs(epochMs: number) {
     const byMs = epochMs - this.state.epochMs;
     this.state.epochMs = epochMs;
-    for (const machine of this.machines) machine.clockSet(byMs);
+    for (const machine of this.machines) machine.dockerd.clockSet(byMs);
   }
 
   get now(): Micros {
@@ -460,7 +457,7 @@ export class Cluster {
     this.kernel.cause = 0;
     for (const machine of this.machines) {
       machine.activity++;
-      machine.requestInput(id, text);
+      machine.dockerd.input(id, text);
     }
   }
 
@@ -468,7 +465,7 @@ export class Cluster {
   cancelRequest(id: number): void {
     for (const machine of this.machines) {
       machine.activity++;
-      machine.cancelRequest(id);
+      machine.dockerd.cancel(id);
     }
   }
 
@@ -580,7 +577,7 @@ export class Cluster {
 
   /** Adds a machine with an empty disk, in no swarm, and powers it on. */
   addMachine(name: string, address: string, cpus: number, memoryBytes: number): void {
-    const state = initialMachine(name, this.state.start.profile, this.kernel);
+    const state = initialMachine(name, this.kernel);
     state.runtime.registry = this.state.machines[0]?.runtime.registry ?? initialRegistry();
     this.hardware.addMachine(name, address, cpus, memoryBytes);
     this.state.machines.push(state);
@@ -737,12 +734,7 @@ export class Cluster {
       get epochMs() {
         return world.epochMs;
       },
-      preVote: world.start.preVote ?? false,
-      noOwnPages: world.start.noOwnPages,
-      briefConnections: world.start.briefConnections,
-      lenientJoins: world.start.lenientJoins ?? false,
-      endlessJoins: world.start.endlessJoins ?? false,
-      sharedEndpoints: sharedEndpointsOf(world.start),
+      start: world.start,
       outside: new OutsideStorage(world.start.provisions, world.outside),
       registryUsers: (port) => registryUsers(this.machines, port),
       gossipPeer: (name) => this.byName.get(name)!.network.db,
@@ -758,119 +750,5 @@ export class Cluster {
     });
     this.byName.set(state.name, machine);
     return machine;
-  }
-
-  /** Registers the handler of each event kind. */
-  private register(): void {
-    const { kernel, hardware } = this;
-    // `at` counts activity on the host, so the next snapshot rebuilds its row. `idle` does not.
-    const at = (name: string): Machine => this.acting(name);
-    // These events change no container, and they are most of what happens in a large swarm.
-    const isRoutine = (kind: string): boolean => kind.startsWith('gossip.') || kind === 'dispatcher.heartbeat-reply';
-    const idle = (name: string): Machine => this.byName.get(name)!;
-    hardware.onMessage = (envelope) => (isRoutine(envelope.kind) ? idle : at)(envelope.to).receive(envelope);
-    hardware.onRefused = (envelope) => at(envelope.from).refused(envelope);
-    const packetDropped = hardware.onDropped;
-    hardware.onDropped = (envelope) => {
-      packetDropped(envelope);
-      at(envelope.from).dropped(envelope);
-    };
-    hardware.onSynced('raft', (name, token) => at(name).swarm.manager?.raftNode.synced(token as number));
-    kernel.on<string>('manager.tick', (name) => at(name).swarm.manager?.raftNode.tick());
-    kernel.on<string>('manager.extra-tick', (name) => at(name).swarm.manager?.raftNode.extraTick());
-    kernel.on<string>('manager.turn', (name) => at(name).swarm.manager?.runTurns());
-    kernel.on<{ machine: string; name: string; kind: string; data: unknown }>(
-      'manager.timer',
-      ({ machine, name, kind, data }) => at(machine).swarm.manager?.timer(name, kind, data),
-    );
-    kernel.on<{ machine: string; token: string }>('manager.control-timeout', ({ machine, token }) =>
-      at(machine).swarm.manager?.calls.timeout(token),
-    );
-    kernel.on<{ machine: string; token: string }>('manager.control-poll', ({ machine, token }) =>
-      at(machine).swarm.manager?.calls.forward(token),
-    );
-    kernel.on<string>('agent.connect', (name) => at(name).swarm.agent?.connect());
-    kernel.on<string>('agent.report', (name) => at(name).swarm.agent?.report());
-    kernel.on<string>('agent.save', (name) => at(name).swarm.agent?.saveNow());
-    kernel.on<{ machine: string; attempt: number }>('agent.heartbeat', ({ machine, attempt }) =>
-      idle(machine).swarm.agent?.heartbeat(attempt),
-    );
-    kernel.on<{ machine: string; attempt: number }>('agent.session-timeout', ({ machine, attempt }) =>
-      at(machine).swarm.agent?.sessionTimeout(attempt),
-    );
-    kernel.on<{ machine: string; attempt: number }>('agent.heartbeat-timeout', ({ machine, attempt }) =>
-      at(machine).swarm.agent?.heartbeatTimedOut(attempt),
-    );
-    kernel.on<{ machine: string; id: string }>('agent.step', ({ machine, id }) => at(machine).swarm.agent?.runStep(id));
-    for (const kind of [
-      'swarm.certificate',
-      'swarm.join-raft',
-      'swarm.certificate-timeout',
-      'swarm.raft-timeout',
-      'swarm.control-ready',
-      'swarm.removed',
-      'swarm.left',
-      'swarm.join-timeout',
-      'swarm.raft-failed',
-      'swarm.force-renewal',
-      'swarm.start-manager',
-      'swarm.join-refused',
-      'swarm.raft-refused',
-    ])
-      kernel.on<{ machine: string; token?: string; attempt?: number }>(kind, (data) =>
-        at(data.machine).swarm.event(kind, data),
-      );
-    for (const kind of [
-      'machine.booted',
-      'machine.swarm-done',
-      'machine.control-done',
-      'machine.runtime-done',
-      'machine.dockerd-timer',
-      'machine.request',
-      'machine.logged',
-    ])
-      kernel.on<MachineEvent>(kind, (data) => at(data.machine).event(kind, data));
-    for (const kind of GOSSIP_EVENTS)
-      kernel.on<GossipTimer>(kind, (data) => idle(data.machine).network.db.event(kind, data));
-    kernel.on<{ machine: string; key: string }>(ATTACH_TIMER, ({ machine, key }) =>
-      at(machine).attachments.timedOut(key),
-    );
-    this.registerRuntime(at);
-  }
-
-  private registerRuntime(at: (name: string) => Machine): void {
-    const { kernel } = this;
-    type OfContainer = {
-      machine: string;
-      id: string;
-      run: number;
-      token: string;
-      code: number;
-      kind: string;
-      volumes: boolean;
-    };
-    kernel.on<OfContainer>('runtime.started', ({ machine, id, run, token }) =>
-      at(machine).runtime.started(id, run, token),
-    );
-    kernel.on<OfContainer>('runtime.exited', ({ machine, id, run, code }) => at(machine).runtime.exited(id, run, code));
-    kernel.on<OfContainer>('runtime.grace-over', ({ machine, id, run }) => at(machine).runtime.graceOver(id, run));
-    kernel.on<OfContainer>('runtime.removed', ({ machine, id, token, volumes }) =>
-      at(machine).runtime.removed(id, token, volumes),
-    );
-    kernel.on<OfContainer>('runtime.timer', ({ machine, id, run, kind }) => at(machine).runtime.timer(id, run, kind));
-    kernel.on<OfContainer>('runtime.probe', ({ machine, id, run }) => at(machine).runtime.health.probe(id, run));
-    kernel.on<{ machine: string; name: string; reference: Parameters<Machine['runtime']['images']['pulled']>[1] }>(
-      'runtime.pulled',
-      ({ machine, name, reference }) => at(machine).runtime.images.pulled(name, reference),
-    );
-    type OfTask = { machine: string; taskId: string; token: string };
-    kernel.on<OfTask>('executor.start', ({ machine, taskId, token }) => at(machine).executor.startNow(taskId, token));
-    kernel.on<OfTask>('executor.create', ({ machine, taskId, token }) => at(machine).executor.create(taskId, token));
-    kernel.on<OfTask>('executor.missed', ({ machine, taskId, token }) => at(machine).executor.missed(taskId, token));
-    kernel.on<OfTask>('executor.stop-unhealthy', ({ machine, taskId }) => at(machine).executor.stopUnhealthy(taskId));
-    kernel.on<OfTask>('executor.stop', ({ machine, taskId, token }) => at(machine).executor.stopNow(taskId, token));
-    kernel.on<{ machine: string; token: string }>('logs.timeout', ({ machine, token }) =>
-      at(machine).logs.timeout(token),
-    );
   }
 }

@@ -7,13 +7,14 @@
 import { DOCKER_VERSION } from '../docker/docker-version.ts';
 import type { ApiChunk, ApiRequest, ApiResponse } from '../protocol/api.ts';
 import type { Micros } from '../protocol/events.ts';
-import type { TimingProfile } from '../protocol/start.ts';
+import type { Start } from '../protocol/start.ts';
 import { GOSSIP_PORT, MANAGER_PORT } from '../protocol/swarm-ports.ts';
 import { hostNetworkInfo } from './client-connections.ts';
 import { recreateBridgeDevices } from './dockerd/bridge-devices.ts';
 import { Dockerd } from './dockerd/dockerd.ts';
-import type { DockerdHost, Outcome, SwarmStatus } from './dockerd/host.ts';
+import type { DockerdHost, SwarmStatus } from './dockerd/host.ts';
 import { type DockerdState, newDockerdDisk, startedDockerd } from './dockerd/state.ts';
+import type { DaemonEnvironment } from './hardware/daemon-part.ts';
 import { diskFlush } from './hardware/disk.ts';
 import { noteFaults } from './hardware/fault-origins.ts';
 import { type Envelope, type Hardware, type MachineHardware, PROGRAM_EVENTS } from './hardware/hardware.ts';
@@ -21,7 +22,7 @@ import type { Inference } from './inference.ts';
 import type { Kernel } from './kernel/kernel.ts';
 import type { Random } from './kernel/random.ts';
 import { milliseconds } from './kernel/time.ts';
-import type { ControlError, ControlRequest, ControlResult } from './manager/controlapi/control-request.ts';
+import type { ControlError, ControlRequest } from './manager/controlapi/control-request.ts';
 import { initialLogClient, LogClient, type LogClientState } from './manager/logbroker/log-client.ts';
 import type { LogSubscription } from './manager/messages.ts';
 import { hostOf } from './manager/raft-node.ts';
@@ -29,13 +30,13 @@ import { Attachments, type AttachmentsState, initialAttachments } from './networ
 import type { Fabric } from './network/flows/fabric.ts';
 import { noteReleased } from './network/former-addresses.ts';
 import type { NetworkDb } from './network/gossip/network-db.ts';
-import type { LocalNetworkInfo } from './network/local-bridges.ts';
 import { peersOf, servicesOn } from './network/network-inspect.ts';
 import { NodeNetwork } from './network/node-network.ts';
 import { initialNodeNetwork, type NodeNetworkState } from './network/node-state.ts';
 import { processNetwork } from './network/process-sockets.ts';
 import { addressOfHost } from './network/resolver.ts';
 import { NfsClient } from './nfs-client.ts';
+import { sharedEndpointsOf } from './prebuilt-gossip.ts';
 import type { Image } from './runtime/container.ts';
 import { type Container, isUp, type LogLine } from './runtime/container.ts';
 import type { DataLedger } from './runtime/data-ledger.ts';
@@ -55,7 +56,6 @@ import { initialSwarmNode, type SwarmNodeState } from './swarm-node/swarm-node-s
 export interface MachineState {
   name: string;
   daemon: 'running' | 'starting' | 'stopped';
-  profile: TimingProfile;
   swarm: SwarmNodeState;
   swarmDirectory: SwarmDirectoryState;
   runtime: RuntimeState;
@@ -72,14 +72,8 @@ export interface MachineOutlet {
   readonly inference: Inference;
   readonly dataLedger: DataLedger;
   readonly epochMs: number;
-  readonly preVote: boolean;
-  /** This and the next three restore the behaviour of earlier versions, for saved work. `Start` describes each. */
-  readonly lenientJoins: boolean;
-  readonly endlessJoins: boolean;
-  readonly noOwnPages?: boolean | undefined;
-  readonly briefConnections?: boolean | undefined;
-  /** In a prebuilt scenario, the number of endpoints that its nodes share. */
-  readonly sharedEndpoints?: number | undefined;
+  /** The scenario. Some of its flags restore the behaviour of earlier versions, for saved work. */
+  readonly start: Start;
   readonly outside: OutsideStorage;
   registryUsers: RegistryUsers;
   runsRegistry(domain: string): boolean;
@@ -104,11 +98,10 @@ const PLUGINS: NodeDescription['plugins'] = [
 
 const NOT_A_MANAGER: ControlError = { code: 'Unavailable', message: 'the manager has stopped', wrapped: true };
 
-export function initialMachine(name: string, profile: TimingProfile, kernel: Kernel): MachineState {
+export function initialMachine(name: string, kernel: Kernel): MachineState {
   return {
     name,
     daemon: 'stopped',
-    profile,
     swarm: initialSwarmNode(),
     swarmDirectory: initialSwarmDirectory(),
     runtime: initialRuntime(),
@@ -148,8 +141,11 @@ export class Machine {
     this.outlet = outlet;
     this.fabric = fabric;
     const { name } = state;
+    const { start } = outlet;
+    const settings = { ...start, sharedEndpoints: sharedEndpointsOf(start) };
+    const environment: DaemonEnvironment = { kernel, hardware, machine: name, settings };
     this.network = new NodeNetwork(kernel, hardware, name, state.network, {
-      localNetworks: () => this.localNetworks(),
+      localNetworks: () => state.dockerd.disk.networks,
       managers: () => (state.swarm.agent?.managers ?? []).map(({ address }) => hostOf(address)),
       gossipPeer: (other) => outlet.gossipPeer(other),
       listensOn: (port, protocol) => this.listensOn(port, protocol),
@@ -157,7 +153,7 @@ export class Machine {
       task: (id) => state.swarm.agent?.tasks.get(id)?.task ?? state.executor.operations[id]?.task ?? null,
       released: (sandbox, interfaces) => noteReleased(fabric.state.formerAddresses, name, sandbox, interfaces),
       networkEvent: (action, network) => this.dockerd.overlayEvent(action, network),
-      lenientJoins: outlet.lenientJoins,
+      lenientJoins: start.lenientJoins ?? false,
     });
     this.runtime = new Runtime(kernel, name, state.runtime, {
       library: outlet.library,
@@ -192,8 +188,8 @@ export class Machine {
       isDiskFull: () => hardware.machine(name).disk.full,
       inference: outlet.inference,
       dataLedger: outlet.dataLedger,
-      noOwnPages: outlet.noOwnPages,
-      briefConnections: outlet.briefConnections,
+      noOwnPages: start.noOwnPages,
+      briefConnections: start.briefConnections,
       swarmStore: () => this.swarm.manager?.store ?? null,
       operationDone: (token, result) => this.operationDone(token, result),
       containerExited: (container) => this.executor.containerExited(container),
@@ -222,7 +218,7 @@ export class Machine {
       this.network,
       this.attachments,
     );
-    this.swarm = new SwarmNode(kernel, hardware, name, state.swarm, {
+    this.swarm = new SwarmNode(environment, state.swarm, {
       describe: () => this.describe(),
       swarmDone: (token, outcome) => this.later('machine.swarm-done', { token, outcome }),
       controlDone: (token, result) => this.later('machine.control-done', { token, result }),
@@ -238,14 +234,9 @@ export class Machine {
       },
       removeTaskContainers: () => this.removeTaskContainers(),
       executor: this.executor,
-      profile: state.profile,
-      preVote: outlet.preVote,
-      endlessJoins: outlet.endlessJoins,
-      lenientJoins: outlet.lenientJoins,
-      sharedEndpoints: outlet.sharedEndpoints,
     });
     this.publisher = new LogPublisher(hardware, name, state.logs.publisher, this.runtime, () => this.swarm.agent);
-    this.logs = new LogClient(kernel, hardware, name, state.logs.client, () => this.leaderMachine(), {
+    this.logs = new LogClient(environment, state.logs.client, () => this.leaderMachine(), {
       line: (token, message) => this.dockerd.logLine(token, message, message),
       end: (token, error) => this.dockerd.logsEnd(token, error),
     });
@@ -364,14 +355,9 @@ export class Machine {
     this.swarm.halt();
     this.network.halt();
     this.runtime.dropPendingWork();
-    for (const id of this.state.dockerd.calls.keys()) this.outlet.end(id, 'connection closed');
-    for (const id of [
-      ...this.state.dockerd.eventStreams.keys(),
-      ...this.state.dockerd.logStreams.keys(),
-      ...this.state.dockerd.attachments.keys(),
-      ...this.state.dockerd.waits.keys(),
-    ])
-      this.outlet.end(id, 'connection closed');
+    const { calls, eventStreams, logStreams, attachments, waits } = this.state.dockerd;
+    const open = [calls, eventStreams, logStreams, attachments, waits].flatMap((requests) => [...requests.keys()]);
+    for (const id of open) this.outlet.end(id, 'connection closed');
     this.state.dockerd = startedDockerd(this.state.dockerd.disk, this.state.dockerd.nextToken);
     Object.assign(this.state.executor, initialTaskExecutor());
     Object.assign(this.state.logs.client, initialLogClient());
@@ -387,19 +373,6 @@ export class Machine {
     if (this.kernel.isFrozen(this.name))
       this.kernel.schedule(0, 'machine.request', this.name, { machine: this.name, id, request });
     else this.dockerd.handle(id, request);
-  }
-
-  requestInput(id: number, text: string | null): void {
-    this.dockerd.input(id, text);
-  }
-
-  /** Called when the host's clock has jumped forward by `byMs`. */
-  clockSet(byMs: number): void {
-    this.dockerd.clockSet(byMs);
-  }
-
-  cancelRequest(id: number): void {
-    this.dockerd.cancel(id);
   }
 
   receive(envelope: Envelope): void {
@@ -421,36 +394,12 @@ export class Machine {
     else if (this.answers) this.swarm.refused(envelope);
   }
 
-  /** Dispatches the machine's scheduled events that have no handler of their own. */
-  event(kind: string, data: MachineEvent): void {
-    switch (kind) {
-      case 'machine.booted':
-        return this.booted();
-      case 'machine.swarm-done':
-        return this.dockerd.swarmDone(data.token!, data.outcome!);
-      case 'machine.control-done':
-        return this.dockerd.controlDone(data.token!, data.result!);
-      case 'machine.runtime-done':
-        return this.dockerd.runtimeDone(data.token!, data.ended!);
-      case 'machine.dockerd-timer':
-        return this.dockerd.timer(data.kind!, data.data);
-      case 'machine.request':
-        return this.dockerd.handle(data.id as number, data.request!);
-      case 'machine.logged': {
-        const container = this.runtime.find(data.id as string);
-        if (container) this.logged(container, data.line!);
-        return;
-      }
-      default:
-        throw new Error(`machine: unknown event ${kind}`);
-    }
-  }
-
-  private later(kind: string, data: Omit<MachineEvent, 'machine'>): void {
+  private later(kind: string, data: object): void {
     this.kernel.schedule(ANSWER_TIME, kind, this.name, { machine: this.name, ...data });
   }
 
-  private logged(container: Container, line: LogLine): void {
+  /** Passes a container's line on to those who follow its logs. */
+  logged(container: Container, line: LogLine): void {
     this.publisher.logged(container, line);
     this.dockerd.containerOutput(container.id, line);
   }
@@ -501,10 +450,6 @@ export class Machine {
     return port === GOSSIP_PORT || (port === MANAGER_PORT && protocol === 'tcp' && this.swarm.manager !== null);
   }
 
-  private localNetworks(): readonly LocalNetworkInfo[] {
-    return this.state.dockerd.disk.networks;
-  }
-
   private describe(): NodeDescription {
     const { cpus, memoryBytes, engine } = this.hardwareState;
     const { volumePlugins = [], logPlugins = [] } = this.outlet.outside.provisions;
@@ -539,7 +484,7 @@ export class Machine {
       },
       // Work saved with `endlessJoins` joined `localhost` at the host's own address, which refused it.
       lookUp: (name) =>
-        name === 'localhost' && !outlet.endlessJoins ? '127.0.0.1' : addressOfHost(hardware, state.name, name),
+        name === 'localhost' && !outlet.start.endlessJoins ? '127.0.0.1' : addressOfHost(hardware, state.name, name),
       get cpus(): number {
         return hardware.machine(state.name).cpus;
       },
@@ -628,18 +573,4 @@ export class Machine {
   containers(): Iterable<Container> {
     return this.runtime.state.containers.values();
   }
-}
-
-/** Payload of the machine's own events. */
-export interface MachineEvent {
-  machine: string;
-  token?: string;
-  outcome?: Outcome;
-  result?: ControlResult;
-  ended?: RuntimeResult<number | null>;
-  kind?: string;
-  data?: unknown;
-  id?: number | string;
-  request?: ApiRequest;
-  line?: LogLine;
 }

@@ -10,13 +10,12 @@
 
 import type { EventId, Micros } from '../../protocol/events.ts';
 import type { SessionEnd } from '../../protocol/reasons.ts';
-import { MANAGER_PORT } from '../../protocol/swarm-ports.ts';
 import { NEW_CONNECTION, OPEN_CONNECTION } from '../hardware/channel.ts';
+import { type DaemonEnvironment, DaemonPart } from '../hardware/daemon-part.ts';
 import { diskSet } from '../hardware/disk.ts';
 import { faultBetween } from '../hardware/fault-origins.ts';
 import type { Envelope, Hardware } from '../hardware/hardware.ts';
 import { byId } from '../kernel/by-id.ts';
-import type { Kernel } from '../kernel/kernel.ts';
 import { milliseconds, seconds } from '../kernel/time.ts';
 import type {
   Assignment,
@@ -27,7 +26,6 @@ import type {
   RemoteManager,
   ResourceReply,
   SessionMessage,
-  StatusRequest,
 } from '../manager/messages.ts';
 import {
   type Config,
@@ -163,33 +161,19 @@ interface SavedTask {
   readonly status: TaskStatus;
 }
 
-export class Agent {
+export class Agent extends DaemonPart {
   readonly state: AgentState;
-  private readonly kernel: Kernel;
-  private readonly hardware: Hardware;
-  private readonly machine: string;
-  private readonly owner: string;
   private readonly executor: Executor;
   private readonly host: AgentHost;
   /** Network attachments for standalone containers. */
   readonly resources: ResourceClient;
 
-  constructor(
-    kernel: Kernel,
-    hardware: Hardware,
-    machine: string,
-    state: AgentState,
-    executor: Executor,
-    host: AgentHost,
-  ) {
-    this.kernel = kernel;
-    this.hardware = hardware;
-    this.machine = machine;
-    this.owner = `${machine}/agent`;
+  constructor(environment: DaemonEnvironment, state: AgentState, executor: Executor, host: AgentHost) {
+    super(environment, 'agent');
     this.state = state;
     this.executor = executor;
     this.host = host;
-    this.resources = new ResourceClient(kernel, state.resources, {
+    this.resources = new ResourceClient(this.kernel, state.resources, {
       send: (call, token) => this.sendResourceCall(call, token),
       done: (token, result) => host.resourceDone(token, result),
     });
@@ -197,7 +181,7 @@ export class Agent {
 
   /** Restores the tasks from the database and looks for a manager. */
   start(): void {
-    const saved = this.hardware.machine(this.machine).disk.durable[DISK_KEY] as readonly SavedTask[] | undefined;
+    const saved = this.disk.durable[DISK_KEY] as readonly SavedTask[] | undefined;
     for (const { task, status } of saved ?? []) {
       const { id } = task;
       this.state.tasks.set(id, { task, status, operation: null, stepping: false, removing: false });
@@ -205,7 +189,7 @@ export class Agent {
     }
     // Tasks that died in a power cut are noticed before a manager replies, so they fail whatever their desired state is
     // now.
-    this.kernel.schedule(DIAL_TIME, 'agent.connect', this.owner, this.machine);
+    this.schedule(DIAL_TIME, 'agent.connect');
   }
 
   /** Hostname of the manager that holds the open session. */
@@ -231,7 +215,7 @@ export class Agent {
       asked,
     };
     this.send('dispatcher.session', request, true);
-    this.kernel.schedule(RPC_TIMEOUT, 'agent.session-timeout', this.owner, { machine: this.machine, attempt });
+    this.schedule(RPC_TIMEOUT, 'agent.session-timeout', { attempt });
   }
 
   sessionTimeout(attempt: number): void {
@@ -245,10 +229,7 @@ export class Agent {
     if (!session?.id || session.attempt !== attempt) return;
     if (session.broken) return this.closeSession({ code: 'connection-lost' });
     this.send('dispatcher.heartbeat', { origin: this.machine, nodeId: this.state.nodeId, sessionId: session.id });
-    this.state.heartbeatTimeout = this.kernel.schedule(RPC_TIMEOUT, 'agent.heartbeat-timeout', this.owner, {
-      machine: this.machine,
-      attempt: session.attempt,
-    });
+    this.state.heartbeatTimeout = this.schedule(RPC_TIMEOUT, 'agent.heartbeat-timeout', { attempt: session.attempt });
   }
 
   heartbeatTimedOut(attempt: number): void {
@@ -268,10 +249,7 @@ export class Agent {
       this.closeSession({ code: 'refused', message: (envelope.payload as { message: string }).message });
     else if (kind === 'dispatcher.heartbeat-reply') {
       this.kernel.cancel(this.state.heartbeatTimeout);
-      this.kernel.schedule((envelope.payload as HeartbeatReply).period, 'agent.heartbeat', this.owner, {
-        machine: this.machine,
-        attempt: session.attempt,
-      });
+      this.schedule((envelope.payload as HeartbeatReply).period, 'agent.heartbeat', { attempt: session.attempt });
     } else if (kind === 'dispatcher.assignments') this.assign(envelope.payload as Assignments);
   }
 
@@ -287,18 +265,11 @@ export class Agent {
   dropped({ kind, payload, to }: Envelope): void {
     const { session } = this.state;
     const { sessionId, via } = payload as { sessionId?: string; via?: string };
-    if (
-      kind === 'dispatcher.session' &&
-      via === undefined &&
-      session?.with === to &&
-      !this.hardware.answersArp(this.machine, to)
-    ) {
+    const isOwnDial = kind === 'dispatcher.session' && via === undefined && session?.with === to;
+    if (isOwnDial && !this.hardware.answersArp(this.machine, to)) {
       const silentFor = this.kernel.now - (this.state.silent[to] ??= this.kernel.now);
       const wait = Math.max(untilNoRoute(this.kernel.now - session.dialled), ARP_KNOWN_TIME - silentFor);
-      this.kernel.schedule(wait, 'agent.session-timeout', this.owner, {
-        machine: this.machine,
-        attempt: session.attempt,
-      });
+      this.schedule(wait, 'agent.session-timeout', { attempt: session.attempt });
     }
     if (kind === 'dispatcher.status' && via === undefined && session?.id && sessionId === session.id)
       session.broken = true;
@@ -319,7 +290,7 @@ export class Agent {
     // A session that is still being opened has already sent the outdated description.
     if (!this.state.session) return;
     this.endSession(reason);
-    this.kernel.schedule(DIAL_TIME, 'agent.connect', this.owner, this.machine);
+    this.schedule(DIAL_TIME, 'agent.connect');
   }
 
   private sessionMessage(message: SessionMessage): void {
@@ -338,9 +309,7 @@ export class Agent {
       session.id = message.sessionId;
       delete this.state.silent[session.with];
       this.state.backoff = 0;
-      this.kernel.emit('agent.session', this.machine, [`machine:${this.machine}`, `node:${this.state.nodeId}`], {
-        manager: session.with,
-      });
+      this.emit('agent.session', { manager: session.with }, this.state.nodeId);
       for (const [id, { status }] of this.state.tasks)
         if (!this.state.unreported.has(id)) this.state.unreported.set(id, { status, cause: this.kernel.cause });
       this.heartbeat(session.attempt);
@@ -375,20 +344,14 @@ export class Agent {
     this.observe(session.with, -KNOWN);
     this.resources.sessionClosed();
     this.kernel.cancel(this.state.heartbeatTimeout);
-    const why = this.hardware.silenceBetween(session.with, this.machine) || this.kernel.cause;
-    this.kernel.begin(
-      'agent.session.closed',
-      this.machine,
-      [`machine:${this.machine}`],
-      {
-        manager: session.with,
-        reason: sessionEndText(reason),
-        reasonCode: reason,
-        fault: faultBetween(this.hardware, this.machine, session.with, 'agent'),
-        ...(session.id === '' && { isAttempt: true }),
-      },
-      why,
-    );
+    this.kernel.cause = this.hardware.silenceBetween(session.with, this.machine) || this.kernel.cause;
+    this.begin('agent.session.closed', {
+      manager: session.with,
+      reason: sessionEndText(reason),
+      reasonCode: reason,
+      fault: faultBetween(this.hardware, this.machine, session.with, 'agent'),
+      ...(session.id === '' && { isAttempt: true }),
+    });
   }
 
   /** `swarmkit: agent.go`: b' = min(100 ms + 2b, 8 s), then a wait of rand(0, b'). */
@@ -396,7 +359,7 @@ export class Agent {
     this.state.backoff = Math.min(BACKOFF_BASE + 2 * this.state.backoff, BACKOFF_MAX);
     const wait = this.kernel.random('agents').int(this.state.backoff);
     this.state.next = this.choose();
-    this.kernel.schedule(wait, 'agent.connect', this.owner, this.machine);
+    this.schedule(wait, 'agent.connect');
   }
 
   private choose(): { with: string | null; dialled: Micros } {
@@ -437,14 +400,7 @@ export class Agent {
 
   private send<K extends ManagerMessageKind>(kind: K, payload: ManagerMessages[K], dials = false): void {
     const to = this.state.session?.with;
-    if (to)
-      this.hardware.send(dials ? NEW_CONNECTION : OPEN_CONNECTION, {
-        from: this.machine,
-        to,
-        port: MANAGER_PORT,
-        kind,
-        payload,
-      });
+    if (to) this.transmit(dials ? NEW_CONNECTION : OPEN_CONNECTION, { to, kind, payload });
   }
 
   // ---- assignments
@@ -536,14 +492,13 @@ export class Agent {
     const run = this.state.tasks.get(id);
     if (!run || run.stepping) return;
     run.stepping = true;
-    this.kernel.schedule(STEP_TIME, 'agent.step', this.owner, { machine: this.machine, id });
+    this.schedule(STEP_TIME, 'agent.step', { id });
   }
 
   /** Schedules the next step after a pause. */
   private stepLater(run: TaskRun): void {
     run.stepping = true;
-    const { id } = run.task;
-    this.kernel.schedule(RETRY_DELAY, 'agent.step', this.owner, { machine: this.machine, id });
+    this.schedule(RETRY_DELAY, 'agent.step', { id: run.task.id });
   }
 
   /** Runs one step of a task. `swarmkit: agent/exec/controller.go Do` */
@@ -576,10 +531,7 @@ export class Agent {
 
   private operate(run: TaskRun, operation: TaskOperation): void {
     run.operation = operation;
-    const { task } = run;
-    if (operation === 'prepare') {
-      this.executor.prepare(task);
-    } else this.executor[operation](task);
+    this.executor[operation](run.task);
   }
 
   /** Handles the result of an executor operation. */
@@ -592,9 +544,7 @@ export class Agent {
       this.state.unreported.delete(id);
       return this.save();
     }
-    if (!result.ok && result.temporary) {
-      return this.stepLater(run);
-    }
+    if (!result.ok && result.temporary) return this.stepLater(run);
     if (operation === 'shutdown') return this.enter(run, TaskState.shutdown, 'shutdown', result);
     if (!result.ok) {
       const state = run.status.state < TaskState.starting ? TaskState.rejected : TaskState.failed;
@@ -608,7 +558,7 @@ export class Agent {
   private enter(run: TaskRun, state: TaskStateValue, message: string, result?: OperationResult, err = ''): void {
     const { status, task } = run;
     run.status = {
-      timestamp: this.hardware.wallClock(this.machine),
+      timestamp: this.wallClock,
       state,
       message,
       err,
@@ -635,16 +585,14 @@ export class Agent {
   private scheduleReport(): void {
     if (this.state.reporting) return;
     this.state.reporting = true;
-    this.kernel.schedule(milliseconds(1), 'agent.report', this.owner, this.machine);
+    this.schedule(milliseconds(1), 'agent.report');
   }
 
   report(): void {
     this.state.reporting = false;
     const { session, unreported } = this.state;
-    if (!session?.id) return;
-    if (unreported.size === 0) return;
-    const updates: StatusRequest['updates'][number][] = [];
-    for (const [taskId, { status, cause }] of unreported) updates.push({ taskId, status, cause });
+    if (!session?.id || unreported.size === 0) return;
+    const updates = [...unreported].map(([taskId, { status, cause }]) => ({ taskId, status, cause }));
     unreported.clear();
     this.send('dispatcher.status', { origin: this.machine, nodeId: this.state.nodeId, sessionId: session.id, updates });
   }
@@ -653,14 +601,13 @@ export class Agent {
   private save(): void {
     if (this.state.saving) return;
     this.state.saving = true;
-    this.kernel.schedule(milliseconds(1), 'agent.save', this.owner, this.machine);
+    this.schedule(milliseconds(1), 'agent.save');
   }
 
   saveNow(): void {
     this.state.saving = false;
-    const saved: SavedTask[] = [];
-    for (const { task, status } of this.state.tasks.values()) saved.push({ task, status });
-    diskSet(this.hardware.machine(this.machine).disk, DISK_KEY, saved);
+    const saved = [...this.state.tasks.values()].map(({ task, status }): SavedTask => ({ task, status }));
+    diskSet(this.disk, DISK_KEY, saved);
     this.hardware.sync(this.machine, 'agent', null);
   }
 }

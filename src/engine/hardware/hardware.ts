@@ -32,10 +32,10 @@ import { inputFailure } from './input-filter.ts';
 import { linkFailureText } from './link-failure.ts';
 import { endConnections, isStalled, restoreLink, type Stalls, stall } from './tcp-stalls.ts';
 
-/** A machine's hardware and its current state. */
 export const DEFAULT_CPUS = 2;
 export const DEFAULT_MEMORY_BYTES = 25_275_801_600;
 
+/** A machine's hardware and its current state. */
 export interface MachineHardware {
   name: string;
   address: string;
@@ -112,7 +112,7 @@ export interface Envelope {
 
 /** The details of a message that its sender supplies for the snapshot. */
 export type MessageLabel = Pick<MessageView, 'term' | 'note' | 'ok'>;
-const NO_LABEL: MessageLabel = {};
+export const NO_LABEL: MessageLabel = {};
 
 /** A message as its sender supplies it. */
 export interface Outgoing {
@@ -567,20 +567,10 @@ export class Hardware {
     // The user may have dropped or delivered it since it was scheduled.
     if (!envelope.quiet && (envelope.dropped || !this.state.inFlight.has(envelope.id))) return;
     if (holdBack(this.state, envelope)) return;
-    const { from, to } = envelope;
+    const { from, to, port, protocol } = envelope;
     const receiver = this.machine(to);
-    const reason = obstacle(
-      this.machine(from),
-      this.link(from, to),
-      receiver,
-      envelope.port,
-      envelope.protocol,
-      envelope,
-    );
-    if (reason) {
-      this.drop(envelope, reason, this.kernel.now);
-      return;
-    }
+    const reason = obstacle(this.machine(from), this.link(from, to), receiver, port, protocol, envelope);
+    if (reason) return this.drop(envelope, reason, this.kernel.now);
     if (!envelope.quiet) this.state.inFlight.delete(envelope.id);
     if (this.renewal.isDue(this.state.inFlight)) this.state.inFlight = new Map(this.state.inFlight);
     if (from !== to && !envelope.quiet) this.onEnded(envelope);

@@ -5,8 +5,15 @@
  */
 import { swarmId } from '../kernel/ids.ts';
 import type { Kernel } from '../kernel/kernel.ts';
-import type { Availability, Cluster, ClusterSpec, Network, Node, RootCertificate } from '../store/objects.ts';
-import { NO_META } from '../store/objects.ts';
+import {
+  type Availability,
+  type Cluster,
+  type ClusterSpec,
+  type Network,
+  NO_META,
+  type Node,
+  type RootCertificate,
+} from '../store/objects.ts';
 import type { Transaction } from '../store/store.ts';
 import { newJoinToken } from './ca/root-certificate.ts';
 import { newUnlockKey } from './ca/unlock-key.ts';
@@ -15,7 +22,6 @@ import { DEFAULT_CLUSTER_SPEC } from './controlapi/defaults.ts';
 /** The options of `docker swarm init`. */
 export interface BootstrapOptions {
   readonly nodeId: string;
-  readonly hostname: string;
   readonly address: string;
   readonly availability: Availability;
   readonly spec: ClusterSpec;

@@ -7,10 +7,8 @@
  */
 
 import { byId } from '../kernel/by-id.ts';
-import type { Cluster, Node, NodeCertificate, NodeRole } from '../store/objects.ts';
-import { NO_META } from '../store/objects.ts';
-import type { StoreEvent, StoreReader, Transaction } from '../store/store.ts';
-import { theCluster } from '../store/store.ts';
+import { type Cluster, NO_META, type Node, type NodeCertificate, type NodeRole } from '../store/objects.ts';
+import { type StoreEvent, type StoreReader, type Transaction, theCluster } from '../store/store.ts';
 import { tokenDigestHex } from './ca/root-certificate.ts';
 import { issuerOf, ROTATION_INTERVAL, reconcileRotation } from './ca/root-rotation.ts';
 import { LOST_LEADERSHIP } from './controlapi/control-errors.ts';

@@ -3,15 +3,14 @@
  * Source: `swarmkit: protobuf/plugin/raftproxy`, `manager/state/raft/raft.go LeaderConn`.
  */
 import type { Micros } from '../../protocol/events.ts';
+import { DaemonPart } from '../hardware/daemon-part.ts';
 import type { Envelope } from '../hardware/hardware.ts';
-import type { Kernel } from '../kernel/kernel.ts';
 import { seconds } from '../kernel/time.ts';
 import { isRead } from './controlapi/control-api.ts';
 import { DEADLINE, LOST_LEADERSHIP, NO_LEADER } from './controlapi/control-errors.ts';
 import type { ControlError, ControlRequest, ControlResult } from './controlapi/control-request.ts';
 import type { Manager } from './manager.ts';
 import type { ManagerState } from './manager-state.ts';
-import type { ManagerTransport } from './manager-transport.ts';
 import type { ManagerMessages } from './messages.ts';
 
 /** The daemon's timeout for a swarm request. `moby: daemon/cluster/cluster.go swarmRequestTimeout` */
@@ -24,27 +23,15 @@ const CLOSED: ControlError = { code: 'Canceled', message: 'grpc: the client conn
 /** Receives the result of a call that this machine's daemon made. */
 type OnDone = (token: string, result: ControlResult) => void;
 
-export class ControlCalls {
-  private readonly kernel: Kernel;
-  private readonly machine: string;
-  private readonly state: ManagerState;
+export class ControlCalls extends DaemonPart {
   private readonly manager: Manager;
-  private readonly transport: ManagerTransport;
+  private readonly state: ManagerState;
   private readonly done: OnDone;
 
-  constructor(
-    kernel: Kernel,
-    machine: string,
-    state: ManagerState,
-    manager: Manager,
-    transport: ManagerTransport,
-    done: OnDone,
-  ) {
-    this.kernel = kernel;
-    this.machine = machine;
-    this.state = state;
+  constructor(manager: Manager, done: OnDone) {
+    super(manager, 'manager');
     this.manager = manager;
-    this.transport = transport;
+    this.state = manager.state;
     this.done = done;
   }
 
@@ -53,11 +40,8 @@ export class ControlCalls {
    * While no leader is known the call waits, or fails at once if there has been none for more than ten ticks.
    */
   call(token: string, request: ControlRequest): void {
-    this.state.waiting[token] = { request, deadline: this.kernel.now + REQUEST_TIMEOUT, sentTo: null, waits: false };
-    this.kernel.schedule(REQUEST_TIMEOUT, 'manager.control-timeout', `${this.machine}/manager`, {
-      machine: this.machine,
-      token,
-    });
+    this.state.waiting[token] = { request, sentTo: null, waits: false };
+    this.schedule(REQUEST_TIMEOUT, 'manager.control-timeout', { token });
     this.forward(token);
   }
 
@@ -73,12 +57,9 @@ export class ControlCalls {
     const leader = this.manager.raftNode.leaderMachine();
     if (leader !== null && leader !== this.machine) {
       call.sentTo = leader;
-      this.transport.send(
-        leader,
-        'control.request',
-        { token, request: call.request, origin: this.machine },
-        { note: call.request.op },
-      );
+      const { request } = call;
+      const forwarded = { token, request, origin: this.machine };
+      this.manager.transport.send(leader, 'control.request', forwarded, { note: request.op });
       return;
     }
     // The quorum is checked only once: a call that has started waiting waits until the daemon's timeout. `swarmkit:
@@ -86,10 +67,7 @@ export class ControlCalls {
     if (leader === null && !call.waits && this.manager.raftNode.lostQuorum)
       return this.settle(token, { ok: false, error: NO_LEADER });
     call.waits = true;
-    this.kernel.schedule(LEADER_POLL, 'manager.control-poll', `${this.machine}/manager`, {
-      machine: this.machine,
-      token,
-    });
+    this.schedule(LEADER_POLL, 'manager.control-poll', { token });
   }
 
   timeout(token: string): void {
@@ -103,10 +81,7 @@ export class ControlCalls {
     const call = this.state.waiting[token];
     if (!call) return;
     call.sentTo = null;
-    this.kernel.schedule(LEADER_POLL, 'manager.control-poll', `${this.machine}/manager`, {
-      machine: this.machine,
-      token,
-    });
+    this.schedule(LEADER_POLL, 'manager.control-poll', { token });
   }
 
   /** Handles a call that another manager has forwarded. */
@@ -165,6 +140,6 @@ export class ControlCalls {
 
   private reply(token: string, replyTo: string | null, result: ControlResult): void {
     if (replyTo === null) this.settle(token, result);
-    else this.transport.sendBack(replyTo, 'control.reply', { token, result }, { ok: result.ok });
+    else this.manager.transport.answer({ origin: replyTo }, 'control.reply', { token, result }, { ok: result.ok });
   }
 }

@@ -52,7 +52,6 @@ export interface Turn {
 /** An unanswered control call from this machine's daemon. */
 interface WaitingCall {
   request: ControlRequest;
-  deadline: Micros;
   /** The manager it was sent to, which is this machine if it is served locally. Null while no leader is known. */
   sentTo: string | null;
   /** True once it has found no leader and retries every second. */

@@ -8,11 +8,11 @@
  */
 
 import type { EventId, Micros, ObjectRef } from '../../protocol/events.ts';
+import { type DaemonEnvironment, DaemonPart } from '../hardware/daemon-part.ts';
 import { faultBetween } from '../hardware/fault-origins.ts';
-import type { Envelope, Hardware } from '../hardware/hardware.ts';
+import type { Envelope } from '../hardware/hardware.ts';
 import { byId } from '../kernel/by-id.ts';
 import { swarmId } from '../kernel/ids.ts';
-import type { Kernel } from '../kernel/kernel.ts';
 import type { Random } from '../kernel/random.ts';
 import type { ConfEntry, Entry, Snapshot } from '../raft/types.ts';
 import type { StoreObject } from '../store/objects.ts';
@@ -22,8 +22,7 @@ import { ContextClock } from './context-clock.ts';
 import { ControlCalls } from './control-calls.ts';
 import type { ControlResult } from './controlapi/control-request.ts';
 import { describeChanges, labelSetBy } from './describe-entry.ts';
-import type { LeaderSubsystems } from './leader-subsystems.ts';
-import { createSubsystems, LEADER_SUBSYSTEMS } from './leader-subsystems.ts';
+import { createSubsystems, LEADER_SUBSYSTEMS, type LeaderSubsystems } from './leader-subsystems.ts';
 import type { ManagerContext, Silence } from './manager-context.ts';
 import type { ManagerState, StoreEntry, Turn } from './manager-state.ts';
 import { ManagerTransport } from './manager-transport.ts';
@@ -48,27 +47,19 @@ export interface ManagerHost {
   raftFailed(error: string): void;
   /** Called when the Raft member lost contact before it learned of its own membership. */
   raftForgotten(): void;
-  /** The value of `Start.preVote`. */
-  readonly preVote: boolean;
-  /** In a prebuilt scenario, the number of endpoints that its nodes share. */
-  readonly sharedEndpoints?: number | undefined;
   /** Called when an entry was applied or leadership changed. */
   progressed(): void;
   /** Called with the store events of each entry applied here. */
   storeChanged(events: readonly StoreEvent[]): void;
 }
 
-export class Manager {
+export class Manager extends DaemonPart {
   readonly state: ManagerState;
   readonly store: Store;
   readonly raftNode: RaftNode;
   readonly transport: ManagerTransport;
   readonly calls: ControlCalls;
   readonly router: RequestRouter;
-  private readonly kernel: Kernel;
-  private readonly hardware: Hardware;
-  private readonly machine: string;
-  private readonly leaderOwner: string;
   private readonly host: ManagerHost;
   private readonly membership: MembershipChanges;
   private subsystems: readonly Subsystem[] = [];
@@ -78,26 +69,20 @@ export class Manager {
   /** Membership changes applied in the event that is being handled; empty between events. */
   private readonly appliedChanges: ConfEntry[] = [];
 
-  constructor(kernel: Kernel, hardware: Hardware, machine: string, state: ManagerState, host: ManagerHost) {
-    this.kernel = kernel;
-    this.hardware = hardware;
-    this.machine = machine;
-    this.leaderOwner = `${machine}/leader`;
+  constructor(environment: DaemonEnvironment, state: ManagerState, host: ManagerHost) {
+    super(environment, 'leader');
     this.state = state;
     this.host = host;
     this.store = new Store(state.store);
-    this.transport = new ManagerTransport(hardware, machine);
-    this.calls = new ControlCalls(kernel, machine, state, this, this.transport, (token, result) =>
-      host.controlDone(token, result),
-    );
-    this.router = new RequestRouter(kernel, hardware, machine, state, this, this.transport);
-    this.raftNode = new RaftNode(kernel, hardware, machine, state.raftNode, {
+    this.transport = new ManagerTransport(this);
+    this.calls = new ControlCalls(this, (token, result) => host.controlDone(token, result));
+    this.router = new RequestRouter(this);
+    this.raftNode = new RaftNode(this, state.raftNode, {
       applyEntry: (entry) => this.applyEntry(entry),
       applySnapshot: (snapshot) => this.applySnapshot(snapshot),
       saveState: () => this.store.save(),
       sizeOf: (saved) => sizeOfStore(saved as StoreState),
       logSettings: () => this.logSettings(),
-      preVote: host.preVote,
       raftChanged: () => this.followRaft(),
       removed: () => this.host.removedFromRaft(),
       isRevoked: (nodeId) => this.store.count('cluster') > 0 && !this.store.get('node', nodeId),
@@ -105,7 +90,7 @@ export class Manager {
       forgotten: () => this.host.raftForgotten(),
       joinerChecked: (request, answers) => this.membership.add(request, answers),
     });
-    this.membership = new MembershipChanges(kernel, machine, this.raftNode, state.membership, (to, outcome) =>
+    this.membership = new MembershipChanges(this.kernel, this.machine, this.raftNode, state.membership, (to, outcome) =>
       this.transport.answerJoin(to, outcome),
     );
     if (state.leading?.started) this.assemble(state.leading.subsystems);
@@ -181,10 +166,7 @@ export class Manager {
 
   private startLeading(term: number): void {
     this.state.leading = { term, started: false, subsystems: {} };
-    this.kernel.begin('manager.leader.started', this.machine, [`machine:${this.machine}`], {
-      term,
-      ...this.inheritance(),
-    });
+    this.begin('manager.leader.started', { term, ...this.inheritance() });
     if (this.store.count('cluster') > 0) this.startSubsystems();
     else this.requestWrite('bootstrap');
   }
@@ -217,10 +199,10 @@ export class Manager {
     this.byName.clear();
     this.state.turns = [];
     this.state.inFlight = null;
-    this.kernel.endIncarnation(this.leaderOwner);
+    this.kernel.endIncarnation(this.owner);
     this.state.turnScheduled = false;
     this.membership.abandon();
-    this.kernel.emit('manager.leader.stopped', this.machine, [`machine:${this.machine}`], {});
+    this.emit('manager.leader.stopped', {});
     this.calls.leadershipLost();
   }
 
@@ -246,7 +228,7 @@ export class Manager {
   private scheduleTurn(): void {
     if (this.state.turnScheduled || this.state.inFlight !== null || this.state.turns.length === 0) return;
     this.state.turnScheduled = true;
-    this.kernel.schedule(0, 'manager.turn', this.leaderOwner, this.machine);
+    this.schedule(0, 'manager.turn');
   }
 
   /** Runs turns until one has something to propose. */
@@ -261,14 +243,11 @@ export class Manager {
 
   private runTurn(turn: Turn): void {
     if (this.turnCauses.size > 0) this.turnCauses.clear();
-    const transaction = new Transaction(this.store, this.hardware.wallClock(this.machine));
+    const transaction = new Transaction(this.store, this.wallClock);
     if (turn.writer === 'bootstrap') bootstrapCluster(transaction, this.state.bootstrap!, this.kernel);
     else if (turn.writer === PREBUILT_WRITER) putAll(transaction, turn.data as readonly StoreObject[]);
     else this.byName.get(turn.writer)?.write(transaction, turn.data);
-    if (transaction.size === 0) {
-      this.wrote(turn, true);
-      return;
-    }
+    if (transaction.size === 0) return this.wrote(turn, true);
     const changes = transaction.changes();
     const entry: StoreEntry = {
       note: describeChanges(changes, this.store),
@@ -330,7 +309,8 @@ export class Manager {
           writer,
           changes: changes.length,
         });
-      const events = this.applyToStore(changes, entry.index);
+      const events = this.store.apply(changes, entry.index);
+      this.host.storeChanged(events);
       if (this.isLeading) {
         traceChanges(events, this.store, causes, (kind, objects, payload, why) =>
           this.kernel.emit(kind, this.machine, objects, payload, why ?? this.kernel.cause),
@@ -357,15 +337,9 @@ export class Manager {
     this.kernel.cause = commit;
   }
 
-  private applyToStore(changes: readonly StoreChange[], index: number): readonly StoreEvent[] {
-    const events = this.store.apply(changes, index);
-    this.host.storeChanged(events);
-    return events;
-  }
-
   private applySnapshot(snapshot: Snapshot): void {
     this.store.restore(snapshot.data as StoreState);
-    this.kernel.emit('raft.snapshot.restored', this.machine, [`machine:${this.machine}`], { index: snapshot.index });
+    this.emit('raft.snapshot.restored', { index: snapshot.index });
   }
 
   private logSettings(): LogSettings {
@@ -380,19 +354,19 @@ export class Manager {
   }
 
   private context(): ManagerContext {
-    const { kernel, hardware, machine, raftNode, membership, leaderOwner } = this;
+    const { kernel, hardware, machine, raftNode, membership } = this;
     return Object.assign(new ContextClock(kernel, hardware, machine), {
       store: this.store,
       machine,
       nodeId: this.nodeId,
       raftId: raftNode.state.raftId,
       tickLength: raftNode.tickLength,
-      sharedEndpoints: this.host.sharedEndpoints,
+      sharedEndpoints: this.settings.sharedEndpoints,
       silenceOf: (host) => this.hardware.silenceBetween(host, machine),
       faultOf: (host, traffic, since) => faultBetween(this.hardware, host, machine, traffic, since),
       requestWrite: (name, data) => this.requestWrite(name, data),
       schedule: (name: string, delay: Micros, kind: string, data?: unknown): number =>
-        kernel.schedule(delay, 'manager.timer', leaderOwner, { machine, name, kind, data }),
+        this.schedule(delay, 'manager.timer', { name, kind, data }),
       cancel: (handle) => kernel.cancel(handle),
       random: (purpose: string, subject?: string): Random => kernel.random(purpose, subject),
       newId: (subject?: string) => kernel.chosenId(subject ?? '', swarmId(kernel.random('ids', subject))),
@@ -410,9 +384,7 @@ export class Manager {
       answersArp: (host) => this.hardware.answersArp(machine, host),
       removeMember: (raftId) => membership.remove(raftId),
       isJoining: (nodeId) => membership.isJoining(nodeId),
-      transferLeadership: () => {
-        raftNode.transferLeadership();
-      },
+      transferLeadership: () => raftNode.transferLeadership(),
     } satisfies Omit<ManagerContext, keyof ContextClock>);
   }
 }

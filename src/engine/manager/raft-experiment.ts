@@ -3,22 +3,20 @@
  * against the rule, and when that is lost. The record is kept outside the managers, because a crash can make a leader
  * forget its commit index.
  */
+
+import { type DaemonEnvironment, DaemonPart } from '../hardware/daemon-part.ts';
 import type { HardwareState } from '../hardware/hardware.ts';
-import type { Kernel } from '../kernel/kernel.ts';
 import { entriesBetween } from '../raft/log.ts';
 import type { CommitExperiment, Entry } from '../raft/types.ts';
 import type { RaftNodeState } from './raft-node-state.ts';
 
-export class RaftExperiment implements CommitExperiment {
-  private readonly kernel: Kernel;
+export class RaftExperiment extends DaemonPart implements CommitExperiment {
   private readonly shared: HardwareState;
-  private readonly machine: string;
   private readonly node: RaftNodeState;
 
-  constructor(kernel: Kernel, shared: HardwareState, machine: string, node: RaftNodeState) {
-    this.kernel = kernel;
-    this.shared = shared;
-    this.machine = machine;
+  constructor(environment: DaemonEnvironment, node: RaftNodeState) {
+    super(environment);
+    this.shared = environment.hardware.state;
     this.node = node;
   }
 
@@ -33,7 +31,7 @@ export class RaftExperiment implements CommitExperiment {
     const memberIds = [...configuration.members.keys()];
     for (const { index, term } of entriesBetween(log, log.commit + 1, upTo)) {
       shared.unsafeCommits = [...(shared.unsafeCommits ?? []), { index, term, leader, leaderTerm, memberIds }];
-      this.kernel.emit('raft.experiment.committed', leader, [`machine:${leader}`], { index, term });
+      this.emit('raft.experiment.committed', { index, term });
     }
     return true;
   }
@@ -48,7 +46,7 @@ export class RaftExperiment implements CommitExperiment {
       if (commit.replacedBy || commit.leaderTerm >= raft.term || !commit.memberIds.includes(raftId)) continue;
       if (!entries.some((entry) => entry.index === index && entry.term !== term)) continue;
       shared.unsafeCommits = shared.unsafeCommits.with(position, { ...commit, replacedBy: machine });
-      this.kernel.emit('raft.experiment.lost', machine, [`machine:${machine}`], { index, term, leader });
+      this.emit('raft.experiment.lost', { index, term, leader });
     }
   }
 }

@@ -13,7 +13,7 @@ import type { Hardware } from '../hardware/hardware.ts';
 import { forceNewCluster } from '../raft/force-new-cluster.ts';
 import { lastIndex } from '../raft/log.ts';
 import { type Durable, initialState, type RaftState, restoredState } from '../raft/state.ts';
-import type { Entry, HardState, Message, RaftId, Ready, Role, Snapshot } from '../raft/types.ts';
+import type { Entry, HardState, Member, Message, RaftId, Ready, Role, Snapshot } from '../raft/types.ts';
 import type { RaftJoinRequest } from './messages.ts';
 
 /** The transport state that a member keeps for each peer, beside Raft's own. */
@@ -25,10 +25,14 @@ export interface Peer {
   refused: boolean;
 }
 
-export interface RaftNodeState {
-  raftId: RaftId;
-  nodeId: string;
-  address: string;
+/** Who a member is. */
+export interface MemberIdentity {
+  readonly raftId: RaftId;
+  readonly nodeId: string;
+  readonly address: string;
+}
+
+export interface RaftNodeState extends MemberIdentity {
   profile: TimingProfile;
   raft: RaftState;
   /** The `Ready` whose writes the disk is syncing. The token distinguishes incarnations. */
@@ -87,9 +91,8 @@ export interface MemberContext {
 export const DISK = { log: 'raft.log', hard: 'raft.hard-state', snapshot: 'raft.snapshot' } as const;
 
 /** A sole founding member. */
-export function foundingMember(raftId: RaftId, nodeId: string, address: string, profile: TimingProfile): RaftNodeState {
-  const context: MemberContext = { nodeId, address };
-  return { ...memberState(raftId, nodeId, address, profile, initialState([{ raftId, context }]), 1), isNew: true };
+export function foundingMember(identity: MemberIdentity, profile: TimingProfile): RaftNodeState {
+  return { ...memberState(identity, profile, initialState([memberOf(identity)]), 1), isNew: true };
 }
 
 /**
@@ -110,20 +113,15 @@ export function durableRaft(durable: Readonly<Record<string, unknown>>): Durable
 }
 
 /** A member that the leader has just added: it waits to be contacted. */
-export function joiningMember(
-  raftId: RaftId,
-  nodeId: string,
-  address: string,
-  profile: TimingProfile,
-  bootstrap: readonly RaftId[],
-): RaftNodeState {
-  return { ...memberState(raftId, nodeId, address, profile, initialState(), 1), isNew: true, bootstrap };
+export function joiningMember(identity: MemberIdentity, profile: TimingProfile, bootstrap: RaftId[]): RaftNodeState {
+  return { ...memberState(identity, profile, initialState(), 1), isNew: true, bootstrap };
 }
 
 /** A member that restarts from disk. The owner first restores its state machine from `snapshot`. */
 export function returningMember(
   durable: Readonly<Record<string, unknown>>,
-  identity: { raftId: RaftId; nodeId: string; address: string; profile: TimingProfile },
+  identity: MemberIdentity,
+  profile: TimingProfile,
 ): { state: RaftNodeState; snapshot: Snapshot | null } {
   const stored = durableRaft(durable);
   const { entries, snapshot } = stored;
@@ -131,29 +129,14 @@ export function returningMember(
   // A power cut between saving a received snapshot and deleting the old log leaves both, and that log is obsolete.
   const isOld = entries.length > 0 && lastIndex(raft.log) !== entries[entries.length - 1]!.index;
   const first = entries[0]?.index ?? (snapshot?.index ?? 0) + 1;
-  return {
-    state: memberState(
-      identity.raftId,
-      identity.nodeId,
-      identity.address,
-      identity.profile,
-      raft,
-      isOld ? null : first,
-    ),
-    snapshot,
-  };
+  return { state: memberState(identity, profile, raft, isOld ? null : first), snapshot };
 }
 
 /** Rewrites the disk so that this member restarts as the only one. `swarmkit: storage.go loadAndStart` */
-export function rewriteAsOnlyMember(
-  hardware: Hardware,
-  machine: string,
-  { raftId, nodeId, address }: { raftId: RaftId; nodeId: string; address: string },
-): void {
+export function rewriteAsOnlyMember(hardware: Hardware, machine: string, identity: MemberIdentity): void {
   hardware.flush(machine);
   const { disk } = hardware.machine(machine);
-  const context: MemberContext = { nodeId, address };
-  const after = forceNewCluster(durableRaft(disk.durable), { raftId, context });
+  const after = forceNewCluster(durableRaft(disk.durable), memberOf(identity));
   diskSet(disk, DISK.log, [...after.entries]);
   diskSet(disk, DISK.hard, after.hardState);
   hardware.flush(machine);
@@ -165,10 +148,12 @@ export function forgetRaft(hardware: Hardware, machine: string): void {
   for (const key of Object.values(DISK)) diskSet(disk, key, undefined);
 }
 
+function memberOf({ raftId, nodeId, address }: MemberIdentity): Member {
+  return { raftId, context: { nodeId, address } satisfies MemberContext };
+}
+
 function memberState(
-  raftId: RaftId,
-  nodeId: string,
-  address: string,
+  { raftId, nodeId, address }: MemberIdentity,
   profile: TimingProfile,
   raft: RaftState,
   /** Null means that any log on disk is obsolete. */

@@ -19,14 +19,13 @@ import type { RaftDecision } from '../../protocol/raft-messages.ts';
 import { majorityOf } from '../../protocol/reachability.ts';
 import type { VoteRefusal } from '../../protocol/reasons.ts';
 import type { TimingProfile } from '../../protocol/start.ts';
-import { MANAGER_PORT } from '../../protocol/swarm-ports.ts';
 import { channel } from '../hardware/channel.ts';
+import { type DaemonEnvironment, DaemonPart } from '../hardware/daemon-part.ts';
 import { diskAppend, diskSet } from '../hardware/disk.ts';
 import { faultBetween } from '../hardware/fault-origins.ts';
-import type { Envelope, Hardware, MessageLabel } from '../hardware/hardware.ts';
+import type { Envelope, MessageLabel } from '../hardware/hardware.ts';
 import { LEADER } from '../kernel/decisions.ts';
 import { extended } from '../kernel/extended.ts';
-import type { Kernel } from '../kernel/kernel.ts';
 import { milliseconds, seconds } from '../kernel/time.ts';
 import { lastIndex } from '../raft/log.ts';
 import { Raft, SWARMKIT_RAFT_DEFAULTS } from '../raft/raft.ts';
@@ -88,8 +87,8 @@ interface HealthCheck {
 }
 
 /** The callbacks through which the Raft node reaches its manager. */
-export interface RaftNodeOwner {
-  /** Applies a committed entry, in log order. The owner recognises its own proposals by index and term. */
+export interface RaftNodeHost {
+  /** Applies a committed entry, in log order. The host recognises its own proposals by index and term. */
   applyEntry(entry: Entry): void;
   /** Replaces the state machine by a snapshot's. */
   applySnapshot(snapshot: Snapshot): void;
@@ -98,8 +97,6 @@ export interface RaftNodeOwner {
   /** Returns the size in bytes of a saved state when it is sent. */
   sizeOf(savedState: unknown): number;
   logSettings(): LogSettings;
-  /** Enables pre-vote (thesis 9.6). It is off in SwarmKit. */
-  readonly preVote: boolean;
   /** Role, leader or commit index may have changed. */
   raftChanged(): void;
   /** This member has been removed from the group. */
@@ -137,33 +134,27 @@ const KINDS: Readonly<Record<Message['type'], string>> = {
   'member-removed': 'raft.member-removed',
 };
 
-export class RaftNode {
+export class RaftNode extends DaemonPart {
   readonly state: RaftNodeState;
   readonly raft: Raft;
-  private readonly kernel: Kernel;
-  private readonly hardware: Hardware;
-  private readonly machine: string;
-  private readonly owner: RaftNodeOwner;
+  private readonly host: RaftNodeHost;
   private readonly experiment: RaftExperiment;
-  /** The kernel process that owns its ticks. */
-  private readonly process: string;
 
-  constructor(kernel: Kernel, hardware: Hardware, machine: string, state: RaftNodeState, owner: RaftNodeOwner) {
-    this.kernel = kernel;
-    this.hardware = hardware;
-    this.machine = machine;
+  constructor(environment: DaemonEnvironment, state: RaftNodeState, host: RaftNodeHost) {
+    super(environment, 'manager');
     this.state = state;
-    this.owner = owner;
-    this.process = `${machine}/manager`;
+    this.host = host;
+    const { kernel, machine, settings } = this;
     const elections = `election.${machine}`;
     const timing = RAFT_TIMING[state.profile];
-    this.experiment = new RaftExperiment(kernel, hardware.state, machine, state);
+    this.experiment = new RaftExperiment(this, state);
     this.raft = new Raft(
       extended(SWARMKIT_RAFT_DEFAULTS, {
         id: state.raftId,
         electionTicks: timing.electionTicks,
         heartbeatTicks: timing.heartbeatTicks,
-        preVote: owner.preVote,
+        // Pre-vote (thesis 9.6) is off in SwarmKit.
+        preVote: settings.preVote ?? false,
         experiment: this.experiment,
         random: (n: number) => kernel.random(elections, String(state.raft.term)).int(n),
       }),
@@ -199,7 +190,7 @@ export class RaftNode {
   /** Records on disk from the start that there is a member here, and discards what was there before. */
   private markMembership(): void {
     const { state, raft } = this;
-    const { disk } = this.hardware.machine(this.machine);
+    const { disk } = this;
     // `diskFirst` is the Raft index of the first log entry on disk. Null means that the log there is obsolete.
     if (state.isNew || state.diskFirst === null) diskSet(disk, DISK.log, undefined);
     state.diskFirst ??= (raft.state.log.snapshot?.index ?? 0) + 1;
@@ -234,7 +225,7 @@ export class RaftNode {
   }
 
   scheduleExtraTick(): void {
-    this.kernel.schedule(0, 'manager.extra-tick', this.process, this.machine);
+    this.schedule(0, 'manager.extra-tick');
   }
 
   /** One tick of `raft-tick`. */
@@ -269,7 +260,7 @@ export class RaftNode {
     const isMember = configuration.members.has(this.state.raftId);
     // This counts the ticks since the last message from a leader: nothing else resets it on a member that does not
     // campaign.
-    if (!isMember && electionElapsed > 0 && electionElapsed % REJOIN_TICKS === 0) this.owner.forgotten();
+    if (!isMember && electionElapsed > 0 && electionElapsed % REJOIN_TICKS === 0) this.host.forgotten();
   }
 
   get isLeader(): boolean {
@@ -303,13 +294,12 @@ export class RaftNode {
    * Transfers leadership to a reachable member. `swarmkit: raft.go TransferLeadership` intends to pick the longest
    * active one, but never updates the value it compares with, so it takes whichever a Go map yields last.
    */
-  transferLeadership(): boolean {
+  transferLeadership(): void {
     const others = this.members().filter((member) => member.raftId !== this.state.raftId && member.reachable);
-    if (others.length === 0) return false;
+    if (others.length === 0) return;
     const target = others[this.kernel.random('transfers').int(others.length)]!;
-    const result = this.raft.transferLeadership(target.raftId);
+    this.raft.transferLeadership(target.raftId);
     this.drive();
-    return result.ok;
   }
 
   /** Handles a Raft message or health check from another machine. */
@@ -321,7 +311,7 @@ export class RaftNode {
     const { message, parts, nodeId } = envelope.payload as { message: Message; parts?: number; nodeId: string };
     // The sender's certificate is revoked, so it does not even learn that it is no longer a member. `swarmkit:
     // ca/auth.go`
-    if (this.raft.state.configuration.removed.has(message.from) && this.owner.isRevoked(nodeId)) return;
+    if (this.raft.state.configuration.removed.has(message.from) && this.host.isRevoked(nodeId)) return;
     const peer = this.peer(message.from, envelope.from);
     peer.lastHeard = this.kernel.now;
     if (this.isAnswer(message)) {
@@ -370,7 +360,7 @@ export class RaftNode {
       this.state.handoverTerm = this.raft.state.term;
     this.drive();
     // A removal notice leaves nothing to write or send, so it produces no `Ready`.
-    if (this.raft.state.notifiedRemoved) this.owner.removed();
+    if (this.raft.state.notifiedRemoved) this.host.removed();
   }
 
   private noteArrival(
@@ -411,7 +401,7 @@ export class RaftNode {
    */
   checkJoiner(join: RaftJoinRequest): void {
     const to = this.hardware.hostAt(join.address, this.machine);
-    if (to === null) return this.owner.joinerChecked(join, false);
+    if (to === null) return this.host.joinerChecked(join, false);
     const check = this.state.nextCheck++;
     this.state.unchecked[check] = { of: to, message: null, join, until: this.kernel.now + JOIN_CHECK_TIMEOUT };
     this.sendHealth(HEALTH.ask, to, { check });
@@ -425,7 +415,7 @@ export class RaftNode {
     delete this.state.unchecked[check];
     if (this.kernel.now >= waiting.until) return;
     if (waiting.message) this.step(waiting.message, { ...envelope, id: waiting.id ?? envelope.id });
-    if (waiting.join) this.owner.joinerChecked(waiting.join, true);
+    if (waiting.join) this.host.joinerChecked(waiting.join, true);
   }
 
   /** Gives up the health checks that have timed out. */
@@ -437,12 +427,12 @@ export class RaftNode {
   private forget(check: number): void {
     const waiting = this.state.unchecked[check];
     delete this.state.unchecked[check];
-    if (waiting?.join) this.owner.joinerChecked(waiting.join, false);
+    if (waiting?.join) this.host.joinerChecked(waiting.join, false);
   }
 
   private sendHealth(kind: string, to: string, payload: HealthCheck): void {
     const by = kind === HEALTH.ask ? HEALTH_QUESTIONS : HEALTH_ANSWERS;
-    this.hardware.send(by, { from: this.machine, to, port: MANAGER_PORT, kind, payload });
+    this.transmit(by, { to, kind, payload });
   }
 
   /**
@@ -482,18 +472,11 @@ export class RaftNode {
   /** Returns the members in the configuration that this member has applied. */
   members(): RaftMember[] {
     const { leader } = this.raft.state;
-    const result: RaftMember[] = [];
-    for (const [raftId, context] of this.raft.state.configuration.members) {
+    return [...this.raft.state.configuration.members].map(([raftId, context]) => {
       const { nodeId, address } = context as MemberContext;
-      result.push({
-        raftId,
-        nodeId,
-        address,
-        leader: raftId === leader,
-        reachable: raftId === this.state.raftId || this.isReachable(raftId),
-      });
-    }
-    return result;
+      const reachable = raftId === this.state.raftId || this.isReachable(raftId);
+      return { raftId, nodeId, address, leader: raftId === leader, reachable };
+    });
   }
 
   contextOf(raftId: RaftId): MemberContext | undefined {
@@ -505,7 +488,7 @@ export class RaftNode {
     const members = this.members();
     if (members.length <= 1) return false;
     const reachable = members.filter((member) => member.raftId !== raftId && member.reachable).length;
-    return reachable >= Math.floor((members.length - 1) / 2) + 1;
+    return reachable >= majorityOf(members.length - 1);
   }
 
   /** Leaderless for more than ten ticks. */
@@ -515,7 +498,7 @@ export class RaftNode {
 
   machineOf(raftId: RaftId): string | null {
     if (raftId === this.state.raftId) return this.machine;
-    const context = this.raft.state.configuration.members.get(raftId) as MemberContext | undefined;
+    const context = this.contextOf(raftId);
     if (context) return this.hardware.hostAt(context.address, this.machine);
     return this.state.peers[raftId]?.machine ?? null;
   }
@@ -532,14 +515,13 @@ export class RaftNode {
 
   private isReachable(raftId: RaftId): boolean {
     const peer = this.state.peers[raftId];
-    if (!peer) return false;
-    if (peer.refused) return false;
+    if (!peer || peer.refused) return false;
     return peer.unansweredSince === null || this.kernel.now - peer.unansweredSince < SEND_TIMEOUT;
   }
 
   private scheduleTick(): void {
     const { tick } = RAFT_TIMING[this.state.profile];
-    this.kernel.schedule(tick, 'manager.tick', this.process, this.machine);
+    this.schedule(tick, 'manager.tick');
   }
 
   /** Handles each `Ready` until there is none left or the disk is syncing. */
@@ -561,7 +543,7 @@ export class RaftNode {
 
   /** Returns whether the disk had space. */
   private write({ snapshot, entries, hardState }: Ready): boolean {
-    const { disk } = this.hardware.machine(this.machine);
+    const { disk } = this;
     let hasSpace = true;
     if (snapshot) {
       hasSpace = diskSet(disk, DISK.snapshot, snapshot) && diskSet(disk, DISK.log, []);
@@ -577,27 +559,27 @@ export class RaftNode {
   /** Stops the member: it can make no more promises, so it sends nothing more. */
   private fail(): void {
     this.state.failed = true;
-    this.owner.failed('failed to save entries to storage: no space left on device');
+    this.host.failed('failed to save entries to storage: no space left on device');
   }
 
   private finish(ready: Ready): void {
-    for (const message of ready.messages) this.transmit(message);
+    for (const message of ready.messages) this.send(message);
     if (ready.snapshot) {
-      this.owner.applySnapshot(ready.snapshot);
+      this.host.applySnapshot(ready.snapshot);
       this.state.restored = { index: ready.snapshot.index, at: this.kernel.now };
     }
-    for (const entry of ready.committed) this.owner.applyEntry(entry);
+    for (const entry of ready.committed) this.host.applyEntry(entry);
     this.experiment.noteApplied(ready.committed);
     this.state.open = null;
     this.raft.advance(ready);
-    // Snapshots now, while the store matches the applied index. The owner may propose next, which opens another
+    // Snapshots now, while the store matches the applied index. The host may propose next, which opens another
     // `Ready`.
     this.maybeSnapshot();
     this.campaignIfAlone();
     this.noteLeader();
-    this.owner.raftChanged();
+    this.host.raftChanged();
     const { notifiedRemoved, configuration } = this.raft.state;
-    if (notifiedRemoved || configuration.removed.has(this.state.raftId)) this.owner.removed();
+    if (notifiedRemoved || configuration.removed.has(this.state.raftId)) this.host.removed();
   }
 
   /** A sole member campaigns without waiting for a timeout. `swarmkit: raft.go Run` */
@@ -615,64 +597,43 @@ export class RaftNode {
   /** `swarmkit: storage.go triggerSnapshot`. A snapshot that cannot be saved is skipped, and the log keeps growing. */
   private maybeSnapshot(): void {
     const { log } = this.raft.state;
-    const { snapshotInterval, logEntriesForSlowFollowers } = this.owner.logSettings();
+    const { snapshotInterval, logEntriesForSlowFollowers } = this.host.logSettings();
     const sinceLast = log.applied - (log.snapshot?.index ?? 0);
     if (snapshotInterval === 0 || sinceLast < snapshotInterval || log.pendingSnapshot !== null) return;
-    const { disk } = this.hardware.machine(this.machine);
+    const { disk } = this;
     if (disk.full) return;
-    const snapshot = this.raft.createSnapshot(this.owner.saveState());
+    const snapshot = this.raft.createSnapshot(this.host.saveState());
     this.raft.compact(snapshot, logEntriesForSlowFollowers);
-    const { entries, stable } = log;
+    const written = log.entries.filter(({ index }) => index <= log.stable);
     diskSet(disk, DISK.snapshot, snapshot);
-    diskSet(
-      disk,
-      DISK.log,
-      entries.filter(({ index }) => index <= stable),
-    );
+    diskSet(disk, DISK.log, written);
     this.state.diskFirst = log.offset + 1;
     this.hardware.sync(this.machine, 'raft', 0);
-    this.kernel.emit('raft.snapshot', this.machine, [`machine:${this.machine}`], {
-      index: snapshot.index,
-      first: log.offset + 1,
-    });
+    this.emit('raft.snapshot', { index: snapshot.index, first: log.offset + 1 });
   }
 
-  private transmit(message: Message): void {
+  private send(message: Message): void {
     const to = this.machineOf(message.to);
     if (to === null) return;
     const peer = this.peer(message.to, to);
     // A reply gets no reply of its own, so it never counts as unanswered.
     if (!isReply(message)) peer.unansweredSince ??= this.kernel.now;
     const kind = KINDS[message.type];
-    const bytes = message.type === 'snapshot' ? this.owner.sizeOf(message.snapshot.data) : 0;
-    if (bytes <= MAX_MESSAGE_BYTES) {
-      this.hardware.send(CALLS, {
-        from: this.machine,
-        to,
-        port: MANAGER_PORT,
-        kind,
-        payload: { message, nodeId: this.state.nodeId },
-        label: labelOf(message),
-      });
-      return;
-    }
+    const bytes = message.type === 'snapshot' ? this.host.sizeOf(message.snapshot.data) : 0;
+    const { nodeId } = this.state;
+    const label = labelOf(message);
+    if (bytes <= MAX_MESSAGE_BYTES) return this.transmit(CALLS, { to, kind, payload: { message, nodeId }, label });
     // The chunks travel on one stream, so they keep their order.
     const parts = Math.ceil(bytes / MAX_MESSAGE_BYTES);
     for (let part = 1; part <= parts; part++) {
-      const label = { ...labelOf(message), note: `${labelOf(message).note}, part ${part} of ${parts}` };
-      const payload = { message, parts, nodeId: this.state.nodeId };
-      this.hardware.send(STREAM, { from: this.machine, to, port: MANAGER_PORT, kind, payload, label });
+      const note = `${label.note}, part ${part} of ${parts}`;
+      this.transmit(STREAM, { to, kind, payload: { message, parts, nodeId }, label: { ...label, note } });
     }
   }
 
   private peer(raftId: RaftId, machine: string): Peer {
-    const known = this.state.peers[raftId];
-    if (known) {
-      known.machine = machine;
-      return known;
-    }
-    const peer: Peer = { machine, lastHeard: 0, unansweredSince: null, refused: false };
-    this.state.peers[raftId] = peer;
+    const peer = (this.state.peers[raftId] ??= { machine, lastHeard: 0, unansweredSince: null, refused: false });
+    peer.machine = machine;
     return peer;
   }
 
@@ -717,7 +678,6 @@ export class RaftNode {
     const was = traced.role;
     const newTerm = traced.term !== term;
     this.state.traced = { role, term };
-    const objects = [`machine:${this.machine}` as const];
     if (role === 'candidate') {
       this.state.grantedBy = [this.machine];
       this.state.refusals = [];
@@ -735,11 +695,12 @@ export class RaftNode {
             ? { isForced: true as const }
             : { fault: this.faultBehindElection() }),
       };
-      this.kernel.begin('raft.election.started', this.machine, objects, payload, why || this.kernel.cause);
+      if (why) this.kernel.cause = why;
+      this.begin('raft.election.started', payload);
     } else if (role === 'leader') {
       if (!this.state.grantedBy.includes(this.machine)) this.state.grantedBy = [this.machine];
       this.kernel.decisions.note(LEADER, this.machine, Math.floor(this.kernel.now / 1000));
-      this.kernel.begin('raft.leader', this.machine, objects, {
+      this.begin('raft.leader', {
         term,
         // Late votes are still added to the list, and must not change the event.
         votes: [...this.state.grantedBy],
@@ -751,9 +712,9 @@ export class RaftNode {
       const reason = was === 'leader' &&
         !newTerm &&
         isMember && { lostMajority: true as const, fault: this.faultBehindMinority() };
-      this.kernel.begin('raft.stepped-down', this.machine, objects, { term, was, ...reason });
+      this.begin('raft.stepped-down', { term, was, ...reason });
     } else if (newTerm) {
-      this.kernel.emit('raft.term', this.machine, objects, { term });
+      this.emit('raft.term', { term });
     }
   }
 

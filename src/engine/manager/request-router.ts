@@ -3,11 +3,10 @@
  * forwards it to the leader, or rejects it if there is none.
  */
 import type { Micros } from '../../protocol/events.ts';
-import { MANAGER_PORT } from '../../protocol/swarm-ports.ts';
 import { OPEN_CONNECTION } from '../hardware/channel.ts';
-import type { Envelope, Hardware } from '../hardware/hardware.ts';
+import { DaemonPart } from '../hardware/daemon-part.ts';
+import type { Envelope } from '../hardware/hardware.ts';
 import { extended } from '../kernel/extended.ts';
-import type { Kernel } from '../kernel/kernel.ts';
 import { seconds } from '../kernel/time.ts';
 import { NO_LEADER } from './controlapi/control-errors.ts';
 import type { Manager } from './manager.ts';
@@ -22,28 +21,16 @@ const STREAMED = /^(relay\.)?dispatcher\.(assignments|session-message|status)$/;
 /** The most broken sessions remembered. An agent whose session is older than that has long since opened another. */
 const MAX_BROKEN_SESSIONS = 1000;
 
-export class RequestRouter {
-  private readonly kernel: Kernel;
-  private readonly hardware: Hardware;
-  private readonly machine: string;
-  private readonly state: ManagerState;
+export class RequestRouter extends DaemonPart {
   private readonly manager: Manager;
+  private readonly state: ManagerState;
   private readonly transport: ManagerTransport;
 
-  constructor(
-    kernel: Kernel,
-    hardware: Hardware,
-    machine: string,
-    state: ManagerState,
-    manager: Manager,
-    transport: ManagerTransport,
-  ) {
-    this.kernel = kernel;
-    this.hardware = hardware;
-    this.machine = machine;
-    this.state = state;
+  constructor(manager: Manager) {
+    super(manager);
     this.manager = manager;
-    this.transport = transport;
+    this.state = manager.state;
+    this.transport = manager.transport;
   }
 
   /** Serves a request from an agent or joining host on the leader, and otherwise forwards it. */
@@ -56,15 +43,9 @@ export class RequestRouter {
     }
     if (!this.manager.isLeading) {
       const leader = this.manager.raftNode.leaderMachine();
-      if (leader !== null && leader !== this.machine && request.via === undefined) {
-        this.hardware.send(OPEN_CONNECTION, {
-          from: this.machine,
-          to: leader,
-          port: MANAGER_PORT,
-          kind,
-          payload: extended(request, { via: this.machine }),
-        });
-      } else this.refuse(kind, request, from);
+      if (leader !== null && leader !== this.machine && request.via === undefined)
+        this.transmit(OPEN_CONNECTION, { to: leader, kind, payload: extended(request, { via: this.machine }) });
+      else this.refuse(kind, request, from);
       return;
     }
     if (kind === 'raft.join') {

@@ -3,8 +3,7 @@ import type { ClusterView, SwarmNetworkView } from '../../protocol/snapshot.ts';
 import { DEFAULT_POOLS } from '../manager/allocator/allocator.ts';
 import { unconvergedNodes } from '../manager/ca/root-rotation.ts';
 import { settingsOf } from '../manager/controlapi/cluster.ts';
-import type { Store } from '../store/store.ts';
-import { theCluster } from '../store/store.ts';
+import { type Store, theCluster } from '../store/store.ts';
 
 export function clusterView(store: Store): ClusterView | null {
   const cluster = theCluster(store);

@@ -5,16 +5,16 @@
 import type { Micros } from '../../protocol/events.ts';
 import type { SessionEnd } from '../../protocol/reasons.ts';
 import { MANAGER_PORT } from '../../protocol/swarm-ports.ts';
-import type { Envelope, Hardware } from '../hardware/hardware.ts';
+import type { DaemonEnvironment } from '../hardware/daemon-part.ts';
+import type { Envelope } from '../hardware/hardware.ts';
 import { swarmId } from '../kernel/ids.ts';
-import type { Kernel } from '../kernel/kernel.ts';
 import { milliseconds, seconds } from '../kernel/time.ts';
 import type { CertificateReply, CertificateRequest } from '../manager/messages.ts';
 import { hostOf, portOf } from '../manager/raft-node.ts';
 import type { Node, RootCertificate } from '../store/objects.ts';
 import { grantError, managerError } from './certificate-dates.ts';
 import { backoff, certificateOf, renewalDelay } from './node-certificate.ts';
-import { type NodeIo, REQUEST_TIMEOUT, RETRY } from './node-io.ts';
+import { REQUEST_TIMEOUT, RETRY, SwarmNodePart } from './swarm-node-part.ts';
 import type { Identity, SwarmNodeState } from './swarm-node-state.ts';
 
 /** `swarmkit: ca/certificates.go DownloadRootCA, RequestAndSaveNewCertificates`: five tries, each followed by a pause. */
@@ -27,10 +27,6 @@ const RENEWAL_PAUSE: Micros = milliseconds(500);
 
 /** The swarm node, as its certificate client sees it. */
 export interface CertificateOwner {
-  /** The value of `Start.lenientJoins`. */
-  readonly lenientJoins: boolean;
-  /** The value of `Start.endlessJoins`. */
-  readonly endlessJoins: boolean;
   controlAvailable(): boolean;
   /** Called when a joining node has received and saved its first certificate. */
   admitted(identity: Identity): void;
@@ -41,39 +37,23 @@ export interface CertificateOwner {
   reregister(reason: SessionEnd): void;
 }
 
-export class CertificateClient {
-  private readonly kernel: Kernel;
-  private readonly hardware: Hardware;
-  private readonly machine: string;
-  private readonly state: SwarmNodeState;
-  private readonly io: NodeIo;
+export class CertificateClient extends SwarmNodePart {
   private readonly node: CertificateOwner;
 
-  constructor(
-    kernel: Kernel,
-    hardware: Hardware,
-    machine: string,
-    state: SwarmNodeState,
-    io: NodeIo,
-    node: CertificateOwner,
-  ) {
-    this.kernel = kernel;
-    this.hardware = hardware;
-    this.machine = machine;
-    this.state = state;
-    this.io = io;
+  constructor(environment: DaemonEnvironment, state: SwarmNodeState, node: CertificateOwner) {
+    super(environment, state);
     this.node = node;
   }
 
   request(): void {
     const { joining, identity } = this.state;
     const attempt = ++this.state.certificateAttempt;
-    const address = joining && this.io.pick(joining.addresses);
+    const address = joining && this.pickAddress(joining.addresses);
     const to = joining ? this.joinTarget(address) : this.authority();
     const port = address ? portOf(address) : MANAGER_PORT;
     if (joining) joining.request = swarmId(this.kernel.random('join-requests'));
-    const manager = joining && to && this.io.loadIdentity(to.name);
-    const distrust = manager && managerError(manager, this.hardware.wallClock(this.machine));
+    const manager = joining && to && this.loadIdentity(to.name);
+    const distrust = manager && managerError(manager, this.wallClock);
     const request: CertificateRequest = {
       origin: this.machine,
       joinRequest: joining?.request ?? '',
@@ -83,14 +63,14 @@ export class CertificateClient {
       availability: joining?.availability ?? 'active',
       ...(distrust && { distrust }),
     };
-    if (to) this.io.dial(to.name, 'ca.request', request, port);
-    this.io.schedule(REQUEST_TIMEOUT, 'swarm.certificate-timeout', { attempt });
+    if (to) this.dial(to.name, 'ca.request', request, port);
+    this.schedule(REQUEST_TIMEOUT, 'swarm.certificate-timeout', { attempt });
   }
 
   /** A loopback address is the joining host itself, where no manager listens. */
   private joinTarget(address: string | null): { name: string } | undefined {
-    const isOwn = /^(127\.|0\.0\.0\.0:)/.test(address ?? '') && !this.node.endlessJoins;
-    return isOwn ? { name: this.machine } : this.io.at(address);
+    const isOwn = /^(127\.|0\.0\.0\.0:)/.test(address ?? '') && !this.settings.endlessJoins;
+    return isOwn ? { name: this.machine } : this.machineAt(address);
   }
 
   /** Chooses the manager to ask for a new certificate: the local one, or else one of the others. */
@@ -99,7 +79,7 @@ export class CertificateClient {
     if (!identity) return undefined;
     if (this.node.controlAvailable()) return { name: this.machine };
     const others = identity.managers.filter(({ nodeId }) => nodeId !== identity.nodeId);
-    return this.io.at(this.io.pick(others.map(({ address }) => address)));
+    return this.machineAt(this.pickAddress(others.map(({ address }) => address)));
   }
 
   /** Handles a request that found nobody listening. */
@@ -109,7 +89,7 @@ export class CertificateClient {
       this.joinRefused(
         `rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: dial tcp ${at}: connect: connection refused"`,
       );
-    } else this.io.schedule(RETRY, 'swarm.certificate', {});
+    } else this.schedule(RETRY, 'swarm.certificate');
   }
 
   /** Ignores the reply to an earlier join or identity. In SwarmKit it would have ended with its connection. */
@@ -126,16 +106,16 @@ export class CertificateClient {
     const { joining } = this.state;
     if (!joining) return;
     if (!reply.ok) {
-      if (reply.final && !(reply.final === 'Unknown' && this.node.lenientJoins))
+      if (reply.final && !(reply.final === 'Unknown' && this.settings.lenientJoins))
         this.joinRefused(
           reply.final === 'plain' ? reply.message : `rpc error: code = ${reply.final} desc = ${reply.message}`,
         );
-      else this.io.schedule(RETRY, 'swarm.certificate', {});
+      else this.schedule(RETRY, 'swarm.certificate');
       return;
     }
-    const invalid = grantError(reply.nodeId, reply, this.hardware.wallClock(this.machine));
+    const invalid = grantError(reply.nodeId, reply, this.wallClock);
     if (invalid) return this.node.failJoin(invalid);
-    if (this.io.isDiskFull) return this.node.failJoin(this.io.noSpaceText());
+    if (this.isDiskFull) return this.node.failJoin(this.noSpaceText());
     this.state.joining = null;
     const identity: Identity = {
       nodeId: reply.nodeId,
@@ -147,15 +127,15 @@ export class CertificateClient {
       certificate: certificateOf(reply),
       unlockKey: '',
     };
-    this.io.saveIdentity(identity);
+    this.saveIdentity(identity);
     this.scheduleRenewal();
     this.node.admitted(identity);
   }
 
   /** Retries a rejected join a few times before giving up. */
   private joinRefused(message: string): void {
-    if (++this.state.joining!.refusals >= JOIN_TRIES) this.io.schedule(JOIN_RETRY, 'swarm.join-refused', { message });
-    else this.io.schedule(JOIN_RETRY, 'swarm.certificate', {});
+    if (++this.state.joining!.refusals >= JOIN_TRIES) this.schedule(JOIN_RETRY, 'swarm.join-refused', { message });
+    else this.schedule(JOIN_RETRY, 'swarm.certificate');
   }
 
   /**
@@ -170,18 +150,14 @@ export class CertificateClient {
     if (!isNewRole && node.certificate.state !== 'rotate') return;
     this.state.renewing = true;
     this.state.certificateAttempt++;
-    this.io.schedule(RENEWAL_PAUSE, 'swarm.certificate', {});
+    this.schedule(RENEWAL_PAUSE, 'swarm.certificate');
   }
 
   /** Schedules the renewal at a random time between half and four fifths of the certificate's lifetime. */
   scheduleRenewal(): void {
     const { certificate } = this.state.identity!;
-    const delay = renewalDelay(
-      certificate,
-      this.hardware.wallClock(this.machine),
-      this.kernel.random(`renewals.${this.machine}`),
-    );
-    this.io.schedule(delay, 'swarm.certificate', { renews: certificate.issuedAt });
+    const delay = renewalDelay(certificate, this.wallClock, this.kernel.random(`renewals.${this.machine}`));
+    this.schedule(delay, 'swarm.certificate', { renews: certificate.issuedAt });
   }
 
   /** Renews the certificate, unless there is already a newer one. */
@@ -189,9 +165,7 @@ export class CertificateClient {
     const { identity, renewing } = this.state;
     if (!identity || renewing || identity.certificate.issuedAt !== issuedAt) return;
     this.state.renewing = true;
-    this.kernel.begin('certificate.due', this.machine, [`machine:${this.machine}`, `node:${identity.nodeId}`], {
-      expiresAt: identity.certificate.expiresAt,
-    });
+    this.begin('certificate.due', { expiresAt: identity.certificate.expiresAt }, identity.nodeId);
     this.request();
   }
 
@@ -199,17 +173,17 @@ export class CertificateClient {
     const { identity } = this.state;
     if (!identity) return;
     // A certificate that cannot be saved is not used. `swarmkit: ca/certificates.go RequestAndSaveNewCertificates`
-    if (!reply.ok || this.io.isDiskFull) {
+    if (!reply.ok || this.isDiskFull) {
       const rng = this.kernel.random(`renewals.${this.machine}`);
       const attempt = (this.state.failedRenewal = this.state.certificateAttempt);
       const wait = backoff(RENEWAL_BACKOFF, ++this.state.renewalFailures, rng);
-      return this.io.schedule(wait, 'swarm.certificate-timeout', { attempt });
+      return void this.schedule(wait, 'swarm.certificate-timeout', { attempt });
     }
     this.state.renewing = false;
     this.state.renewalFailures = 0;
     const certificate = certificateOf(reply);
     const isNewIssuer = certificate.issuer.publicKey !== identity.certificate.issuer.publicKey;
-    this.io.saveIdentity({ ...identity, certificate });
+    this.saveIdentity({ ...identity, certificate });
     this.scheduleRenewal();
     if (reply.role !== identity.role) this.node.roleChanged(reply);
     if (isNewIssuer) this.node.reregister({ code: 'certificate-changed' });
@@ -219,10 +193,8 @@ export class CertificateClient {
   rootCaChanged(rootCa: RootCertificate): void {
     const { identity } = this.state;
     if (!identity || identity.rootCa.publicKey === rootCa.publicKey) return;
-    this.io.saveIdentity({ ...identity, rootCa });
-    this.kernel.begin('certificate.root', this.machine, [`machine:${this.machine}`, `node:${identity.nodeId}`], {
-      digest: rootCa.digest,
-    });
+    this.saveIdentity({ ...identity, rootCa });
+    this.begin('certificate.root', { digest: rootCa.digest }, identity.nodeId);
     this.node.reregister({ code: 'root-changed' });
   }
 }

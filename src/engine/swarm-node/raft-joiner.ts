@@ -3,11 +3,9 @@
  * manager until one admits it, and then starts its own manager with an empty store.
  */
 import type { Micros } from '../../protocol/events.ts';
-import type { TimingProfile } from '../../protocol/start.ts';
-import { MANAGER_PORT } from '../../protocol/swarm-ports.ts';
-import type { Envelope, Hardware } from '../hardware/hardware.ts';
+import type { DaemonEnvironment } from '../hardware/daemon-part.ts';
+import type { Envelope } from '../hardware/hardware.ts';
 import { swarmId } from '../kernel/ids.ts';
-import type { Kernel } from '../kernel/kernel.ts';
 import { milliseconds } from '../kernel/time.ts';
 import type { Manager } from '../manager/manager.ts';
 import { initialManager, type ManagerState } from '../manager/manager-state.ts';
@@ -16,7 +14,7 @@ import type { ManagerMessages, RaftJoinReply } from '../manager/messages.ts';
 import { HEALTH, HEALTH_ANSWERS } from '../manager/raft-node.ts';
 import { joiningMember } from '../manager/raft-node-state.ts';
 import { initialStore } from '../store/store.ts';
-import { type NodeIo, REQUEST_TIMEOUT, RETRY } from './node-io.ts';
+import { REQUEST_TIMEOUT, RETRY, SwarmNodePart } from './swarm-node-part.ts';
 import type { SwarmNodeState } from './swarm-node-state.ts';
 
 /** The time for a refused manager to stop. The reply to a repeated request can still admit it meanwhile. */
@@ -26,35 +24,16 @@ const UNREACHABLE_TEXT = `manager stopped: can't initialize raft node: rpc error
 
 /** The swarm node, as its Raft joiner sees it. */
 export interface RaftJoinerOwner {
-  readonly profile: TimingProfile;
-  /** For old saved work: a join that the leader cannot reach retries for ever (`Start.endlessJoins`). */
-  readonly endlessJoins: boolean;
   manager(): Manager | null;
   startManager(state: ManagerState): void;
   stopManager(): void;
 }
 
-export class RaftJoiner {
-  private readonly kernel: Kernel;
-  private readonly hardware: Hardware;
-  private readonly machine: string;
-  private readonly state: SwarmNodeState;
-  private readonly io: NodeIo;
+export class RaftJoiner extends SwarmNodePart {
   private readonly node: RaftJoinerOwner;
 
-  constructor(
-    kernel: Kernel,
-    hardware: Hardware,
-    machine: string,
-    state: SwarmNodeState,
-    io: NodeIo,
-    node: RaftJoinerOwner,
-  ) {
-    this.kernel = kernel;
-    this.hardware = hardware;
-    this.machine = machine;
-    this.state = state;
-    this.io = io;
+  constructor(environment: DaemonEnvironment, state: SwarmNodeState, node: RaftJoinerOwner) {
+    super(environment, state);
     this.node = node;
   }
 
@@ -63,10 +42,10 @@ export class RaftJoiner {
     const { identity } = this.state;
     if (identity?.role !== 'manager' || (this.node.manager() && !this.isForgotten())) return;
     // A node that cannot write its manager certificate never gets as far as asking.
-    if (this.io.isDiskFull) return this.io.schedule(RETRY, 'swarm.join-raft', {});
+    if (this.isDiskFull) return void this.schedule(RETRY, 'swarm.join-raft');
     const known = this.state.agent?.managers.length ? this.state.agent.managers : identity.managers;
     const others = known.filter((manager) => manager.nodeId !== identity.nodeId);
-    const to = this.io.at(this.io.pick(others.map(({ address }) => address)));
+    const to = this.machineAt(this.pickAddress(others.map(({ address }) => address)));
     const attempt = ++this.state.attempt;
     const payload: ManagerMessages['raft.join'] = {
       origin: this.machine,
@@ -74,8 +53,8 @@ export class RaftJoiner {
       address: identity.advertise,
       incarnation: (this.state.joinIncarnation ||= swarmId(this.kernel.random('raft-joins'))),
     };
-    if (to) this.io.dial(to.name, 'raft.join', payload);
-    this.io.schedule(REQUEST_TIMEOUT, 'swarm.raft-timeout', { attempt });
+    if (to) this.dial(to.name, 'raft.join', payload);
+    this.schedule(REQUEST_TIMEOUT, 'swarm.raft-timeout', { attempt });
   }
 
   /** Returns true if the manager runs but has not learned that it is a Raft member. */
@@ -93,38 +72,23 @@ export class RaftJoiner {
     if (reply.incarnation !== this.state.joinIncarnation) return;
     // This disarms the timeout of the request.
     this.state.attempt++;
+    const isUnreachable = !reply.ok && reply.message === UNREACHABLE;
     // Only `docker swarm join` gives up. The daemon keeps restarting the manager of a promoted node.
-    if (!reply.ok && reply.message === UNREACHABLE && this.state.pending?.kind === 'join' && !this.node.endlessJoins)
-      return this.io.schedule(STOP_TIME, 'swarm.raft-refused', { message: UNREACHABLE_TEXT });
-    const isUnreachable = !reply.ok && reply.message === UNREACHABLE && this.state.localState === 'active';
-    this.state.promotionError = isUnreachable ? UNREACHABLE_TEXT : '';
-    if (!reply.ok) return this.io.schedule(RETRY, 'swarm.join-raft', {});
+    if (isUnreachable && this.state.pending?.kind === 'join' && !this.settings.endlessJoins)
+      return void this.schedule(STOP_TIME, 'swarm.raft-refused', { message: UNREACHABLE_TEXT });
+    this.state.promotionError = isUnreachable && this.state.localState === 'active' ? UNREACHABLE_TEXT : '';
+    if (!reply.ok) return void this.schedule(RETRY, 'swarm.join-raft');
     this.node.stopManager();
     this.state.joinIncarnation = '';
-    this.io.saveIdentity({ ...identity, raftId: reply.raftId, managers: reply.members });
-    this.node.startManager(
-      initialManager(
-        joiningMember(
-          reply.raftId,
-          identity.nodeId,
-          identity.advertise,
-          this.node.profile,
-          reply.members.map(({ raftId }) => raftId),
-        ),
-        initialStore(),
-        null,
-      ),
-    );
+    this.saveIdentity({ ...identity, raftId: reply.raftId, managers: reply.members });
+    const member = { raftId: reply.raftId, nodeId: identity.nodeId, address: identity.advertise };
+    const memberIds = reply.members.map(({ raftId }) => raftId);
+    const raft = joiningMember(member, this.settings.profile, memberIds);
+    this.node.startManager(initialManager(raft, initialStore(), null));
   }
 
   /** A manager that is waiting to become a member already answers health checks. `swarmkit: manager/manager.go Run` */
   answerHealth({ from, payload }: Envelope): void {
-    this.hardware.send(HEALTH_ANSWERS, {
-      from: this.machine,
-      to: from,
-      port: MANAGER_PORT,
-      kind: HEALTH.answer,
-      payload,
-    });
+    this.transmit(HEALTH_ANSWERS, { to: from, kind: HEALTH.answer, payload });
   }
 }

@@ -8,18 +8,17 @@
  */
 
 import type { Micros } from '../../protocol/events.ts';
-import type { TimingProfile } from '../../protocol/start.ts';
 import { MANAGER_PORT } from '../../protocol/swarm-ports.ts';
 import { Agent, type AgentState, forgetAgent, initialAgent } from '../agent/agent.ts';
 import type { Executor } from '../agent/executor.ts';
 import { CERTIFICATES_EXPIRED, SWARM_LOCKED, WORKER_NODE } from '../dockerd/errors.ts';
 import type { Outcome, SwarmInit, SwarmJoin } from '../dockerd/host.ts';
+import type { DaemonEnvironment } from '../hardware/daemon-part.ts';
 import { diskFlush } from '../hardware/disk.ts';
 import { originOf } from '../hardware/fault-origins.ts';
-import type { Envelope, Hardware } from '../hardware/hardware.ts';
+import type { Envelope } from '../hardware/hardware.ts';
 import { extended } from '../kernel/extended.ts';
 import { swarmId } from '../kernel/ids.ts';
-import type { Kernel } from '../kernel/kernel.ts';
 import { milliseconds, SIMULATION_EPOCH_MS, seconds } from '../kernel/time.ts';
 import { newRootCertificate } from '../manager/ca/root-certificate.ts';
 import type { ControlResult } from '../manager/controlapi/control-request.ts';
@@ -45,8 +44,8 @@ import type { NodeDescription, RootCertificate, TlsInfo } from '../store/objects
 import { initialStore, type StoreEvent, type StoreState, theCluster } from '../store/store.ts';
 import { CertificateClient } from './certificate-client.ts';
 import type { OwnCertificate } from './node-certificate.ts';
-import { NodeIo, RETRY } from './node-io.ts';
 import { RaftJoiner } from './raft-joiner.ts';
+import { RETRY, SwarmNodePart } from './swarm-node-part.ts';
 import { type Identity, initialSwarmNode, type SwarmNodeState } from './swarm-node-state.ts';
 
 export interface SwarmNodeHost {
@@ -65,15 +64,6 @@ export interface SwarmNodeHost {
   /** Removes the task containers when the node leaves. */
   removeTaskContainers(): void;
   readonly executor: Executor;
-  readonly profile: TimingProfile;
-  /** Managers ask before an election whether it can be won (`Start.preVote`). */
-  readonly preVote: boolean;
-  /** For old saved work: a join without a quorum retries for ever (`Start.lenientJoins`). */
-  readonly lenientJoins: boolean;
-  /** For old saved work: so does one at a loopback address, or of an unreachable manager (`Start.endlessJoins`). */
-  readonly endlessJoins: boolean;
-  /** In a prebuilt scenario, the number of endpoints that its nodes share. */
-  readonly sharedEndpoints?: number | undefined;
 }
 
 /** `moby: daemon/cluster/cluster.go swarmConnectTimeout` */
@@ -93,37 +83,27 @@ const CONTROL_START = { least: milliseconds(550), most: milliseconds(800) };
 const JOIN_TIMEOUT_TEXT =
   'Timeout was reached before node joined. The attempt to join the swarm will continue in the background. Use the "docker info" command to see the current swarm status of your node.';
 
-export class SwarmNode {
-  readonly state: SwarmNodeState;
+/** Each timer has only the fields that its handler reads. */
+export type TimerData = { token: string; attempt: number; message: string; renews?: Micros };
+
+export class SwarmNode extends SwarmNodePart {
   manager: Manager | null = null;
   agent: Agent | null = null;
-  private readonly kernel: Kernel;
-  private readonly hardware: Hardware;
-  private readonly machine: string;
   private readonly host: SwarmNodeHost;
-  private readonly io: NodeIo;
   private readonly certificates: CertificateClient;
   private readonly raftJoiner: RaftJoiner;
 
-  constructor(kernel: Kernel, hardware: Hardware, machine: string, state: SwarmNodeState, host: SwarmNodeHost) {
-    this.kernel = kernel;
-    this.hardware = hardware;
-    this.machine = machine;
-    this.state = state;
+  constructor(environment: DaemonEnvironment, state: SwarmNodeState, host: SwarmNodeHost) {
+    super(environment, state);
     this.host = host;
-    this.io = new NodeIo(kernel, hardware, machine, state);
-    this.certificates = new CertificateClient(kernel, hardware, machine, state, this.io, {
-      lenientJoins: host.lenientJoins,
-      endlessJoins: host.endlessJoins,
+    this.certificates = new CertificateClient(this, state, {
       controlAvailable: () => this.controlAvailable,
       admitted: (identity) => this.admitted(identity),
       failJoin: (message) => this.failJoin(message),
       roleChanged: (reply) => this.roleChanged(reply),
       reregister: (reason) => this.agent?.reregister(reason),
     });
-    this.raftJoiner = new RaftJoiner(kernel, hardware, machine, state, this.io, {
-      profile: host.profile,
-      endlessJoins: host.endlessJoins,
+    this.raftJoiner = new RaftJoiner(this, state, {
       manager: () => this.manager,
       startManager: (manager) => this.startManager(manager),
       stopManager: () => this.stopManager(),
@@ -137,34 +117,29 @@ export class SwarmNode {
   init(token: string, request: SwarmInit): void {
     // On a node that is already in a swarm, an init means `--force-new-cluster`.
     if (this.state.identity) return this.forceNewCluster(token, request.advertiseAddress);
-    if (this.io.isDiskFull)
-      return this.host.swarmDone(token, { ok: false, status: 500, message: this.io.noSpaceText() });
+    if (this.isDiskFull) return this.fail(token, 500, this.noSpaceText());
     const nodeId = this.kernel.chosenId(`node ${this.machine}`, swarmId(this.kernel.random('ids', this.machine)));
     const raftId = swarmId(this.kernel.random('raft-ids'));
     const address = request.advertiseAddress;
     const managers = [{ nodeId, address }];
     this.state.localState = 'pending';
     this.state.pending = { kind: 'init', token };
-    const rootCa = newRootCertificate(
-      this.kernel.random('certificates', 'root'),
-      SIMULATION_EPOCH_MS + this.kernel.now / 1000,
-      this.hardware.wallClock(this.machine),
-    );
-    this.io.saveIdentity({
+    const unixMs = SIMULATION_EPOCH_MS + this.kernel.now / 1000;
+    const rootCa = newRootCertificate(this.kernel.random('certificates', 'root'), unixMs, this.wallClock);
+    this.saveIdentity({
       nodeId,
       role: 'manager',
       advertise: address,
       raftId,
       managers,
       rootCa,
-      certificate: foundersCertificate(rootCa, this.hardware.wallClock(this.machine)),
+      certificate: foundersCertificate(rootCa, this.wallClock),
       unlockKey: '',
     });
     this.certificates.scheduleRenewal();
-    this.kernel.begin('swarm.init', this.machine, [`machine:${this.machine}`, `node:${nodeId}`], { address });
+    this.begin('swarm.init', { address }, nodeId);
     const bootstrap = {
       nodeId,
-      hostname: this.machine,
       address: hostOf(address),
       availability: request.availability,
       spec: request.spec,
@@ -173,7 +148,7 @@ export class SwarmNode {
       dataPathPort: request.dataPathPort,
       rootCa,
     };
-    const raft = foundingMember(raftId, nodeId, address, this.host.profile);
+    const raft = foundingMember({ raftId, nodeId, address }, this.settings.profile);
     this.startManager(initialManager(raft, initialStore(), bootstrap));
   }
 
@@ -185,21 +160,19 @@ export class SwarmNode {
    */
   private forceNewCluster(token: string, advertise: string): void {
     const { identity } = this.state;
-    if (!identity || !this.manager) return this.host.swarmDone(token, { ok: false, status: 503, message: WORKER_NODE });
+    if (!identity || !this.manager) return this.fail(token, 503, WORKER_NODE);
     if (identity.unlockKey !== '') return this.lockOut(token);
     const { nodeId, raftId } = identity;
-    this.kernel.begin('swarm.force-new-cluster', this.machine, [`machine:${this.machine}`, `node:${nodeId}`], {
-      raftId,
-    });
+    this.begin('swarm.force-new-cluster', { raftId }, nodeId);
     const stopTime = this.stopTime();
     this.endManager();
     this.agent?.saveNow();
     this.stopAgent();
     rewriteAsOnlyMember(this.hardware, this.machine, { raftId, nodeId, address: advertise });
-    this.io.saveIdentity({ ...identity, advertise, managers: [{ nodeId, address: advertise }] });
+    this.saveIdentity({ ...identity, advertise, managers: [{ nodeId, address: advertise }] });
     this.state.localState = 'pending';
     this.state.pending = { kind: 'init', token };
-    this.io.schedule(stopTime, 'swarm.start-manager', {});
+    this.schedule(stopTime, 'swarm.start-manager');
   }
 
   /**
@@ -209,11 +182,11 @@ export class SwarmNode {
    */
   private lockOut(token: string): void {
     this.agent?.saveNow();
-    diskFlush(this.hardware.machine(this.machine).disk);
+    diskFlush(this.disk);
     this.endManager();
     this.halt();
     this.resume();
-    this.host.swarmDone(token, { ok: false, status: 503, message: SWARM_LOCKED });
+    this.fail(token, 503, SWARM_LOCKED);
   }
 
   join(token: string, request: SwarmJoin): void {
@@ -226,18 +199,19 @@ export class SwarmNode {
       advertise: request.advertiseAddress,
       refusals: 0,
     };
-    this.io.schedule(JOIN_TIMEOUT, 'swarm.join-timeout', { token });
-    this.kernel.begin('swarm.join', this.machine, [`machine:${this.machine}`], { remotes: request.remoteAddresses });
-    if (this.io.isDiskFull) return this.failJoin(this.io.noSpaceText());
+    this.schedule(JOIN_TIMEOUT, 'swarm.join-timeout', { token });
+    this.begin('swarm.join', { remotes: request.remoteAddresses });
+    if (this.isDiskFull) return this.failJoin(this.noSpaceText());
     this.certificates.request();
   }
 
   leave(token: string): void {
-    this.kernel.begin('swarm.leave', this.machine, [`machine:${this.machine}`], {});
+    this.begin('swarm.leave', {});
     const stopTime = this.stopTime();
     this.forget();
     this.host.removeTaskContainers();
-    this.io.schedule(stopTime, 'swarm.left', { token });
+    // This timer belongs to the daemon, so it outlasts the node.
+    this.kernel.schedule(stopTime, 'swarm.left', this.machine, { machine: this.machine, token });
   }
 
   /**
@@ -250,25 +224,24 @@ export class SwarmNode {
   /** Unlocks the disk with this key and starts the node. `moby: daemon/cluster/swarm.go UnlockSwarm` */
   unlock(token: string, key: string): void {
     const identity = this.state.identity!;
-    if (key !== identity.unlockKey)
-      return this.host.swarmDone(token, {
-        ok: false,
-        status: 401,
-        message: 'swarm could not be unlocked: invalid key provided',
-      });
-    this.kernel.begin('swarm.unlock', this.machine, [`machine:${this.machine}`, `node:${identity.nodeId}`], {});
+    if (key !== identity.unlockKey) return this.fail(token, 401, 'swarm could not be unlocked: invalid key provided');
+    this.begin('swarm.unlock', {}, identity.nodeId);
     this.state.localState = 'pending';
     this.state.pending = { kind: 'unlock', token };
     this.startFromDisk(identity);
+  }
+
+  private fail(token: string, status: number, message: string): void {
+    this.host.swarmDone(token, { ok: false, status, message });
   }
 
   /** Discards all swarm state, including what is on disk. */
   private forget(): void {
     this.stopManager();
     this.stopAgent();
-    this.kernel.endIncarnation(`${this.machine}/swarm`);
+    this.kernel.endIncarnation(this.owner);
     forgetAgent(this.hardware, this.machine);
-    this.io.saveIdentity(null);
+    this.saveIdentity(null);
     Object.assign(this.state, initialSwarmNode());
     this.host.membershipChanged(false);
   }
@@ -277,19 +250,19 @@ export class SwarmNode {
 
   /** True if the keys on its disk need the unlock key. */
   get hasLockedKeys(): boolean {
-    return Boolean(this.io.loadIdentity()?.unlockKey);
+    return Boolean(this.loadIdentity()?.unlockKey);
   }
 
   /** Resumes from the identity on disk when the daemon starts. */
   resume(): void {
-    const identity = this.io.loadIdentity();
+    const identity = this.loadIdentity();
     Object.assign(this.state, initialSwarmNode());
     if (!identity) return;
     this.state.identity = identity;
     if (identity.unlockKey !== '') {
       this.state.localState = 'locked';
       this.state.error = SWARM_LOCKED;
-      this.kernel.begin('swarm.locked', this.machine, [`machine:${this.machine}`, `node:${identity.nodeId}`], {});
+      this.begin('swarm.locked', {}, identity.nodeId);
       return;
     }
     // `docker info` reports `pending` until the agent has a session.
@@ -300,7 +273,7 @@ export class SwarmNode {
   /** Starts the manager and the agent from the unlocked disk. */
   private startFromDisk(identity: Identity): void {
     this.state.error = '';
-    if (identity.certificate.expiresAt <= this.hardware.wallClock(this.machine)) return this.expired(identity);
+    if (identity.certificate.expiresAt <= this.wallClock) return this.expired(identity);
     this.certificates.scheduleRenewal();
     this.startManagerFromDisk();
     this.startAgent(identity);
@@ -310,15 +283,15 @@ export class SwarmNode {
   private startManagerFromDisk(): void {
     const { identity } = this.state;
     if (identity?.role !== 'manager' || this.manager) return;
-    const { durable } = this.hardware.machine(this.machine).disk;
+    const { durable } = this.disk;
     if (!identity.raftId) return this.raftJoiner.join();
     if (!hasRaftLog(durable)) {
-      this.kernel.begin('raft.log-lost', this.machine, [`machine:${this.machine}`, `node:${identity.nodeId}`], {});
-      this.io.saveIdentity({ ...identity, raftId: '' });
+      this.begin('raft.log-lost', {}, identity.nodeId);
+      this.saveIdentity({ ...identity, raftId: '' });
       return this.raftJoiner.join();
     }
     const { raftId, nodeId, advertise: address } = identity;
-    const { state, snapshot } = returningMember(durable, { raftId, nodeId, address, profile: this.host.profile });
+    const { state, snapshot } = returningMember(durable, { raftId, nodeId, address }, this.settings.profile);
     this.startManager(initialManager(state, initialStore(), null), snapshot?.data as StoreState | undefined);
   }
 
@@ -331,9 +304,9 @@ export class SwarmNode {
     this.state.localState = 'error';
     this.state.error = CERTIFICATES_EXPIRED;
     this.state.pending = null;
-    this.kernel.begin('swarm.expired', this.machine, [`machine:${this.machine}`, `node:${identity.nodeId}`], {});
+    this.begin('swarm.expired', {}, identity.nodeId);
     const message = `swarm component could not be started: ${CERTIFICATES_EXPIRED}`;
-    if (pending) this.host.swarmDone(pending.token, { ok: false, status: 500, message });
+    if (pending) this.fail(pending.token, 500, message);
   }
 
   /** Stops everything, because the power is off or the daemon has stopped. */
@@ -355,13 +328,13 @@ export class SwarmNode {
   private failJoin(message: string): void {
     const { pending } = this.state;
     this.forget();
-    if (pending) this.host.swarmDone(pending.token, { ok: false, status: 500, message });
+    if (pending) this.fail(pending.token, 500, message);
   }
 
   /** The node already has a certificate and a session, so its entry stays in the managers' list, as after any leave. */
   private refusedByRaft(message: string): void {
     if (this.manager) return;
-    this.kernel.begin('swarm.leave', this.machine, [`machine:${this.machine}`], { isRefused: true });
+    this.begin('swarm.leave', { isRefused: true });
     this.failJoin(message);
     this.host.removeTaskContainers();
   }
@@ -373,22 +346,18 @@ export class SwarmNode {
     const { identity } = this.state;
     const cluster = this.manager && theCluster(this.manager.store);
     if (!cluster || !identity || identity.role !== 'manager' || identity.unlockKey === cluster.unlockKey) return;
-    this.io.saveIdentity({ ...identity, unlockKey: cluster.unlockKey });
-    this.kernel.emit('manager.unlock-key', this.machine, [`machine:${this.machine}`, `node:${identity.nodeId}`], {
-      locks: cluster.unlockKey !== '',
-    });
+    this.saveIdentity({ ...identity, unlockKey: cluster.unlockKey });
+    this.emit('manager.unlock-key', { locks: cluster.unlockKey !== '' }, identity.nodeId);
   }
 
   private roleChanged(reply: Extract<CertificateReply, { ok: true }>): void {
     const identity = this.state.identity!;
-    this.kernel.begin('node.role.changed', this.machine, [`machine:${this.machine}`, `node:${identity.nodeId}`], {
-      role: reply.role,
-    });
+    this.begin('node.role.changed', { role: reply.role }, identity.nodeId);
     this.state.joinIncarnation = '';
     this.state.promotionError = '';
     // This comes first, so that the log is deleted by the time the new role is on disk.
     if (reply.role === 'worker') this.stopManager();
-    this.io.saveIdentity({
+    this.saveIdentity({
       ...identity,
       role: reply.role,
       managers: reply.managers,
@@ -407,11 +376,11 @@ export class SwarmNode {
    */
   removedFromRaft(): void {
     if (!this.manager || !this.state.identity) return;
-    this.kernel.begin('manager.removed', this.machine, [`machine:${this.machine}`], {});
-    this.io.saveIdentity({ ...this.state.identity, raftId: '' });
+    this.begin('manager.removed', {});
+    this.saveIdentity({ ...this.state.identity, raftId: '' });
     this.stopManager();
     this.agent?.reconnect();
-    this.io.schedule(ROLE_CHANGE_TIMEOUT, 'swarm.force-renewal', {});
+    this.schedule(ROLE_CHANGE_TIMEOUT, 'swarm.force-renewal');
   }
 
   /**
@@ -425,17 +394,17 @@ export class SwarmNode {
       this.state.renewing = true;
       this.certificates.request();
     }
-    this.io.schedule(ROLE_CHANGE_TIMEOUT, 'swarm.start-manager', {});
+    this.schedule(ROLE_CHANGE_TIMEOUT, 'swarm.start-manager');
   }
 
   /** Stops the manager because the disk is full, and retries later. `swarmkit: manager/manager.go Run, node/node.go` */
   private raftFailed(error: string): void {
     if (!this.manager) return;
     const fault = originOf(this.hardware, this.machine, 'disk-full');
-    this.kernel.begin('manager.failed', this.machine, [`machine:${this.machine}`], { error, fault });
+    this.begin('manager.failed', { error, fault });
     this.endManager();
     this.agent?.reconnect();
-    this.io.schedule(ROLE_CHANGE_TIMEOUT, 'swarm.start-manager', {});
+    this.schedule(ROLE_CHANGE_TIMEOUT, 'swarm.start-manager');
   }
 
   // ---- messages and events
@@ -472,48 +441,42 @@ export class SwarmNode {
     this.manager?.router.dropped(envelope);
     if (kind === 'ca.request' && (envelope.payload as CertificateRequest).via === undefined) {
       this.certificates.refused(envelope);
-    } else if (kind === 'raft.join') this.io.schedule(RETRY, 'swarm.join-raft', {});
+    } else if (kind === 'raft.join') this.schedule(RETRY, 'swarm.join-raft');
     else if (kind.startsWith('dispatcher.') || kind.startsWith('resource.')) this.agent?.refused(envelope);
     else if (kind.startsWith('raft.')) this.manager?.raftNode.refused(envelope);
     else this.manager?.calls.refused(envelope);
   }
 
-  /** Handles a `swarm.*` timer. */
-  event(kind: string, data: { token?: string; attempt?: number; renews?: Micros; message?: string }): void {
-    switch (kind) {
-      case 'swarm.certificate':
-        return data.renews === undefined ? this.certificates.request() : this.certificates.renewalDue(data.renews);
-      case 'swarm.join-raft':
-        return this.raftJoiner.join();
-      case 'swarm.certificate-timeout':
-        if (data.attempt === this.state.certificateAttempt) this.certificates.request();
-        return;
-      case 'swarm.join-refused':
-        return this.state.joining ? this.failJoin(data.message!) : undefined;
-      case 'swarm.raft-refused':
-        return this.refusedByRaft(data.message!);
-      case 'swarm.raft-timeout':
-        if (data.attempt === this.state.attempt) this.raftJoiner.join();
-        return;
-      case 'swarm.control-ready':
-        this.state.control = 'ready';
-        return this.progressed();
-      case 'swarm.removed':
-        return this.removedFromRaft();
-      case 'swarm.raft-failed':
-        return this.raftFailed(data.message!);
-      case 'swarm.force-renewal':
-        return this.forceRenewal();
-      case 'swarm.start-manager':
-        return this.startManagerFromDisk();
-      case 'swarm.left':
-        return this.host.swarmDone(data.token!, { ok: true, value: null });
-      case 'swarm.join-timeout':
-        if (this.state.pending?.token !== data.token) return;
-        this.state.pending = null;
-        return this.host.swarmDone(data.token!, { ok: false, status: 500, message: JOIN_TIMEOUT_TEXT });
-    }
-  }
+  /** The handlers of the node's timers, by kind. */
+  static readonly timers: Record<string, (node: SwarmNode, data: TimerData) => void> = {
+    'swarm.certificate': ({ certificates }, { renews }) =>
+      renews === undefined ? certificates.request() : certificates.renewalDue(renews),
+    'swarm.certificate-timeout': ({ state, certificates }, { attempt }) => {
+      if (attempt === state.certificateAttempt) certificates.request();
+    },
+    'swarm.join-refused': (node, { message }) => {
+      if (node.state.joining) node.failJoin(message);
+    },
+    'swarm.join-timeout': (node, { token }) => {
+      if (node.state.pending?.token !== token) return;
+      node.state.pending = null;
+      node.fail(token, 500, JOIN_TIMEOUT_TEXT);
+    },
+    'swarm.join-raft': (node) => node.raftJoiner.join(),
+    'swarm.raft-timeout': ({ state, raftJoiner }, { attempt }) => {
+      if (attempt === state.attempt) raftJoiner.join();
+    },
+    'swarm.raft-refused': (node, { message }) => node.refusedByRaft(message),
+    'swarm.raft-failed': (node, { message }) => node.raftFailed(message),
+    'swarm.control-ready': (node) => {
+      node.state.control = 'ready';
+      node.progressed();
+    },
+    'swarm.removed': (node) => node.removedFromRaft(),
+    'swarm.force-renewal': (node) => node.forceRenewal(),
+    'swarm.start-manager': (node) => node.startManagerFromDisk(),
+    'swarm.left': (node, { token }) => node.host.swarmDone(token, { ok: true, value: null }),
+  };
 
   /** Returns the node's trusted root and certificate issuer, which its agent reports to the managers. */
   tls(): TlsInfo | undefined {
@@ -558,7 +521,7 @@ export class SwarmNode {
     this.state.manager = state;
     this.manager = this.makeManager(state);
     if (restored) this.manager.store.restore(restored);
-    this.kernel.begin('manager.started', this.machine, [`machine:${this.machine}`], {});
+    this.begin('manager.started', {});
     this.manager.start();
   }
 
@@ -579,7 +542,7 @@ export class SwarmNode {
     this.state.control = 'absent';
     this.kernel.endIncarnation(`${this.machine}/manager`);
     this.kernel.endIncarnation(`${this.machine}/leader`);
-    this.kernel.emit('manager.stopped', this.machine, [`machine:${this.machine}`], {});
+    this.emit('manager.stopped', {});
   }
 
   private startAgent(identity: Identity): void {
@@ -596,20 +559,18 @@ export class SwarmNode {
   }
 
   private makeManager(state: ManagerState): Manager {
-    return new Manager(this.kernel, this.hardware, this.machine, state, {
+    return new Manager(this, state, {
       controlDone: (token, result) => this.host.controlDone(token, result),
-      removedFromRaft: () => this.io.schedule(0, 'swarm.removed', {}),
-      raftFailed: (message) => this.io.schedule(0, 'swarm.raft-failed', { message }),
-      raftForgotten: () => this.io.schedule(0, 'swarm.join-raft', {}),
-      preVote: this.host.preVote,
-      sharedEndpoints: this.host.sharedEndpoints,
+      removedFromRaft: () => this.schedule(0, 'swarm.removed'),
+      raftFailed: (message) => this.schedule(0, 'swarm.raft-failed', { message }),
+      raftForgotten: () => this.schedule(0, 'swarm.join-raft'),
       progressed: () => this.progressed(),
       storeChanged: (events) => this.host.storeChanged(events),
     });
   }
 
   private makeAgent(state: AgentState): Agent {
-    return new Agent(this.kernel, this.hardware, this.machine, state, this.host.executor, {
+    return new Agent(this, state, this.host.executor, {
       describe: () => extended(this.host.describe(), this.state.identity ? { tls: this.tls()! } : {}),
       localManager: () => (this.controlAvailable ? this.machine : null),
       nodeChanged: (node) => {
@@ -623,7 +584,7 @@ export class SwarmNode {
       },
       managersChanged: (managers) => {
         const { identity } = this.state;
-        if (identity && !sameManagers(identity.managers, managers)) this.io.saveIdentity({ ...identity, managers });
+        if (identity && !sameManagers(identity.managers, managers)) this.saveIdentity({ ...identity, managers });
       },
       resourceDone: (token, result) => this.host.resourceDone(token, result),
     });

@@ -25,8 +25,7 @@ import type {
   Task,
 } from '../../store/objects.ts';
 import { TaskState } from '../../store/objects.ts';
-import type { StoreEvent, StoreReader, Transaction } from '../../store/store.ts';
-import { theCluster } from '../../store/store.ts';
+import { type StoreEvent, type StoreReader, type Transaction, theCluster } from '../../store/store.ts';
 import { DEFAULT_ENDPOINT } from '../controlapi/defaults.ts';
 import { CHANGES_PER_TURN } from '../orchestrator/service.ts';
 import { isTerminal, taskRefs } from '../orchestrator/task.ts';

@@ -2,8 +2,7 @@
  * Secrets and configs differ only in their size limit and in that a secret's data is never returned.
  * Their data is immutable; changing it takes a new object. `swarmkit: manager/controlapi/secret.go`, `config.go`
  */
-import type { Config, Secret, Service } from '../../store/objects.ts';
-import { NO_META } from '../../store/objects.ts';
+import { type Config, NO_META, type Secret, type Service } from '../../store/objects.ts';
 import type { StoreReader } from '../../store/store.ts';
 import { type ControlFailure, invalid, outOfSequence, refuse } from './control-errors.ts';
 import type { ControlRequest, ControlResult, Filters } from './control-request.ts';

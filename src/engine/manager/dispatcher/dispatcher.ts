@@ -19,8 +19,7 @@ import {
   TaskState,
   type TaskStatus,
 } from '../../store/objects.ts';
-import type { StoreEvent, Transaction } from '../../store/store.ts';
-import { theCluster } from '../../store/store.ts';
+import { type StoreEvent, type Transaction, theCluster } from '../../store/store.ts';
 import { DEFAULT_CLUSTER_SPEC } from '../controlapi/defaults.ts';
 import type { ManagerContext, Silence } from '../manager-context.ts';
 import type {

@@ -13,8 +13,7 @@ import type { Micros } from '../../../protocol/events.ts';
 import { hexId } from '../../kernel/ids.ts';
 import { seconds } from '../../kernel/time.ts';
 import type { NetworkKey } from '../../store/objects.ts';
-import type { Transaction } from '../../store/store.ts';
-import { theCluster } from '../../store/store.ts';
+import { type Transaction, theCluster } from '../../store/store.ts';
 import type { LeaderContext, Subsystem } from '../subsystem.ts';
 
 /** `DefaultKeyRotationInterval` */

@@ -3,10 +3,9 @@
  */
 
 import type { Micros } from '../../../protocol/events.ts';
-import { MANAGER_PORT } from '../../../protocol/swarm-ports.ts';
 import { OPEN_CONNECTION } from '../../hardware/channel.ts';
-import type { Envelope, Hardware } from '../../hardware/hardware.ts';
-import type { Kernel } from '../../kernel/kernel.ts';
+import { type DaemonEnvironment, DaemonPart } from '../../hardware/daemon-part.ts';
+import type { Envelope } from '../../hardware/hardware.ts';
 import { seconds } from '../../kernel/time.ts';
 import { NO_LEADER } from '../controlapi/control-errors.ts';
 import type { LogMessage, LogMessages, LogOptions, LogSelector, LogsEnd } from '../messages.ts';
@@ -26,11 +25,8 @@ export function initialLogClient(): LogClientState {
   return { asked: {} };
 }
 
-export class LogClient {
+export class LogClient extends DaemonPart {
   readonly state: LogClientState;
-  private readonly kernel: Kernel;
-  private readonly hardware: Hardware;
-  private readonly machine: string;
   private readonly leader: () => string | null;
   private readonly out: {
     line(token: string, message: LogMessage): void;
@@ -39,16 +35,12 @@ export class LogClient {
   };
 
   constructor(
-    kernel: Kernel,
-    hardware: Hardware,
-    machine: string,
+    environment: DaemonEnvironment,
     state: LogClientState,
     leader: () => string | null,
     out: LogClient['out'],
   ) {
-    this.kernel = kernel;
-    this.hardware = hardware;
-    this.machine = machine;
+    super(environment);
     this.state = state;
     this.leader = leader;
     this.out = out;
@@ -92,17 +84,10 @@ export class LogClient {
   }
 
   private check(token: string): void {
-    this.kernel.schedule(LEADER_CHECK, 'logs.timeout', this.machine, { machine: this.machine, token });
+    this.schedule(LEADER_CHECK, 'logs.timeout', { token });
   }
 
   private send(to: string, kind: string, payload: Readonly<Record<string, unknown>>): void {
-    const { machine } = this;
-    this.hardware.send(OPEN_CONNECTION, {
-      from: machine,
-      to,
-      port: MANAGER_PORT,
-      kind,
-      payload: { origin: machine, ...payload },
-    });
+    this.transmit(OPEN_CONNECTION, { to, kind, payload: { origin: this.machine, ...payload } });
   }
 }

@@ -5,18 +5,14 @@
 
 import type { EventId } from '../../../protocol/events.ts';
 import type { TaskReason } from '../../../protocol/reasons.ts';
-import type { Service, Task } from '../../store/objects.ts';
-import { TaskState } from '../../store/objects.ts';
+import { type Service, type Task, TaskState } from '../../store/objects.ts';
 import type { StoreEvent, Transaction } from '../../store/store.ts';
 import type { LeaderContext, Subsystem } from '../subsystem.ts';
-import type { RestartState } from './restart/restart.ts';
-import { initialRestarts, RestartSupervisor } from './restart/restart.ts';
+import { initialRestarts, type RestartState, RestartSupervisor } from './restart/restart.ts';
 import { CHANGES_PER_TURN } from './service.ts';
 import { setDesiredState } from './task.ts';
-import type { InitHandler } from './taskinit/task-init.ts';
-import { takeOverTasks } from './taskinit/task-init.ts';
-import type { UpdateSupervisorState } from './update/updater.ts';
-import { initialUpdates, UpdateSupervisor } from './update/updater.ts';
+import { type InitHandler, takeOverTasks } from './taskinit/task-init.ts';
+import { initialUpdates, UpdateSupervisor, type UpdateSupervisorState } from './update/updater.ts';
 
 export interface OrchestratorState {
   /** True once the previous leader's tasks have been taken over. */

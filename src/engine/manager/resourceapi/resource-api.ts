@@ -5,8 +5,7 @@
  */
 import type { Network, Task, TaskSpec } from '../../store/objects.ts';
 import type { StoreReader, Transaction } from '../../store/store.ts';
-import type { ControlFailure } from '../controlapi/control-errors.ts';
-import { LOST_LEADERSHIP, refuse } from '../controlapi/control-errors.ts';
+import { type ControlFailure, LOST_LEADERSHIP, refuse } from '../controlapi/control-errors.ts';
 import { DEFAULT_RESTART, emptyContainerSpec, NO_PLACEMENT, NO_RESOURCES } from '../controlapi/defaults.ts';
 import type { ManagerContext } from '../manager-context.ts';
 import type { AttachNetworkRequest, DetachNetworkRequest, ManagerMessageKind, ResourceReply } from '../messages.ts';

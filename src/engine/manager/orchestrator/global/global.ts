@@ -11,8 +11,7 @@ import type { Node, Service, Task } from '../../../store/objects.ts';
 import { TaskState } from '../../../store/objects.ts';
 import type { StoreEvent, Transaction } from '../../../store/store.ts';
 import type { LeaderContext } from '../../subsystem.ts';
-import type { OrchestratorState } from '../orchestrator.ts';
-import { initialOrchestrator, Orchestrator, workOffInTurn } from '../orchestrator.ts';
+import { initialOrchestrator, Orchestrator, type OrchestratorState, workOffInTurn } from '../orchestrator.ts';
 import { CHANGES_PER_TURN, isGlobal, removeServiceTasks } from '../service.ts';
 import { bySlot, slotKey } from '../slot.ts';
 import {

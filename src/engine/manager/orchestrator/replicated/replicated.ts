@@ -10,8 +10,7 @@ import type { Node, Service, Task } from '../../../store/objects.ts';
 import { TaskState } from '../../../store/objects.ts';
 import type { StoreEvent, Transaction } from '../../../store/store.ts';
 import type { LeaderContext } from '../../subsystem.ts';
-import type { OrchestratorState } from '../orchestrator.ts';
-import { initialOrchestrator, Orchestrator, workOff, workOffInTurn } from '../orchestrator.ts';
+import { initialOrchestrator, Orchestrator, type OrchestratorState, workOff, workOffInTurn } from '../orchestrator.ts';
 import { CHANGES_PER_TURN, isReplicated, removeServiceTasks } from '../service.ts';
 import { numberedSlots } from '../slot.ts';
 import {
