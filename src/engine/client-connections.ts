@@ -5,6 +5,7 @@
  * opened.
  */
 
+import type { ObjectRef } from '../protocol/events.ts';
 import type {
   CallOrigin,
   CallResult,
@@ -16,6 +17,7 @@ import type {
   PortForward,
 } from '../protocol/network-call.ts';
 import type { FlowOrigin } from '../protocol/network-view.ts';
+import { GOSSIP_PORT, MANAGER_PORT } from '../protocol/swarm-ports.ts';
 import { ETHERNET_MTU } from './hardware/host-interfaces.ts';
 import type { Kernel } from './kernel/kernel.ts';
 import { milliseconds } from './kernel/time.ts';
@@ -28,7 +30,6 @@ import { socketsIn } from './network/process-sockets.ts';
 import { namespacesOf } from './network-namespaces.ts';
 import { NFS_PORT } from './nfs-client.ts';
 import { callResultOf, lookUpResultOf } from './runtime/client-calls.ts';
-import type { ResolveResult } from './runtime/sockets.ts';
 
 /** The kind of the replies that this module handles. */
 const KIND = 'connection';
@@ -68,7 +69,7 @@ export class Connections {
     });
     kernel.on(LOOK_UP, (data) => {
       const { id, machine, name } = data as { id: number; machine: string; name: string };
-      const answer = this.lookUp(machine, name);
+      const answer = fabric.resolve(machine, null, name, { hosts: true });
       fabric.log.lookedUp({ kind: 'host', machine }, answer, kernel.now);
       host.reply({ type: 'looked-up', id, result: lookUpResultOf(answer) });
     });
@@ -92,13 +93,8 @@ export class Connections {
       method: request.method,
       path: request.path,
     };
-    this.kernel.begin(
-      'input.connection',
-      machine ?? undefined,
-      machine === null ? [] : [`machine:${machine}`],
-      info,
-      0,
-    );
+    const objects: ObjectRef[] = machine === null ? [] : [`machine:${machine}`];
+    this.kernel.begin('input.connection', machine ?? undefined, objects, info, 0);
     const flow =
       this.sendOnHeld(id, call) ??
       this.fabric.open({
@@ -160,10 +156,6 @@ export class Connections {
       tookMs: 0,
     };
     this.host.reply({ type: 'answered', id, result });
-  }
-
-  private lookUp(machine: string, name: string): ResolveResult {
-    return this.fabric.resolve(machine, null, name, { hosts: true });
   }
 }
 
@@ -243,20 +235,12 @@ function ownSockets(machine: Machine): HostSocket[] {
   const nfs = machine.runtime.state.nfs?.running ? [{ ...ssh, port: NFS_PORT, process: 'nfsd' }] : [];
   const { localState } = machine.swarm.state;
   if (!machine.answers || localState !== 'active') return [ssh, ...nfs];
-  const own = (protocol: 'tcp' | 'udp', port: number): HostSocket => ({
-    protocol,
-    address: '*',
-    port,
-    process: 'dockerd',
-  });
+  const daemon: HostSocket = { protocol: 'tcp', address: '*', port: GOSSIP_PORT, process: 'dockerd' };
+  const manager = machine.swarm.manager ? [{ ...daemon, port: MANAGER_PORT }] : [];
+  const { dataPathPort } = machine.network.state;
   // The kernel's own socket has no process.
-  const vxlan: HostSocket = {
-    protocol: 'udp',
-    address: '0.0.0.0',
-    port: machine.network.state.dataPathPort,
-    process: '',
-  };
-  return [ssh, ...nfs, ...(machine.swarm.manager ? [own('tcp', 2377)] : []), own('tcp', 7946), own('udp', 7946), vxlan];
+  const vxlan: HostSocket = { protocol: 'udp', address: '0.0.0.0', port: dataPathPort, process: '' };
+  return [ssh, ...nfs, ...manager, daemon, { ...daemon, protocol: 'udp' }, vxlan];
 }
 
 /** Returns the host process that listens on a port, or null if there is none. */
@@ -269,14 +253,13 @@ export function hostProcess(machine: Machine, port: number, protocol: string): s
 function listening(machine: Machine): HostSocket[] {
   const all = ownSockets(machine);
   if (!machine.answers) return all;
-  const { ingress, state } = machine.network;
-  for (const service of ingress ? (state.balancers.get(ingress.id)?.values() ?? []) : [])
-    for (const { protocol, published } of service.ports)
-      if (protocol !== 'sctp' && !all.some((one) => one.protocol === protocol && one.port === published))
-        all.push({ protocol, address: '*', port: published, process: 'dockerd' });
-  for (const { hostPorts } of state.sandboxes.values())
-    for (const { protocol, published } of hostPorts)
-      if (protocol !== 'sctp') all.push({ protocol, address: '0.0.0.0', port: published, process: 'docker-proxy' });
+  for (const { mode, protocol, port } of forwardsOf(machine)) {
+    if (protocol !== 'tcp' && protocol !== 'udp') continue;
+    if (mode === 'host') all.push({ protocol, address: '0.0.0.0', port, process: 'docker-proxy' });
+    else if (!all.some((one) => one.protocol === protocol && one.port === port))
+      all.push({ protocol, address: '*', port, process: 'dockerd' });
+  }
+  const { state } = machine.network;
   for (const sandbox of state.sandboxes.values()) if (sandbox.host) all.push(...socketsIn(machine.network, sandbox));
   return all.sort((a, b) => a.port - b.port);
 }

@@ -4,6 +4,7 @@
  * node until that node is marked Down, and it takes up a port once the service behind it has a running task.
  */
 import { isWebPort } from '../docker/web-port.ts';
+import { cached } from '../lib/cached.ts';
 import type { FlowGoal } from '../protocol/network-view.ts';
 import type { WebRoute } from '../protocol/web-route.ts';
 import { TaskState } from './store/objects.ts';
@@ -29,8 +30,7 @@ export function clientTargets(
   only?: number,
   web?: readonly WebRoute[],
 ): readonly FlowGoal[] {
-  let byPort = answers.get(store);
-  if (!byPort) answers.set(store, (byPort = new Map()));
+  const byPort = cached(answers, store, () => new Map<number | undefined, Answer>());
   const { version } = store.state;
   const known = byPort.get(only);
   if (known?.version === version && known.current === current && known.web === web) return known.targets;
@@ -58,8 +58,7 @@ function findTargets(store: Store, current: readonly FlowGoal[], only?: number, 
       if (needsTasks && serving.size === 0) continue;
       for (const { id, description } of nodes) {
         const host = description?.hostname;
-        if (host && (isMesh || serving.has(id)))
-          portsByHost.set(host, (portsByHost.get(host) ?? new Set<number>()).add(port));
+        if (host && (isMesh || serving.has(id))) cached(portsByHost, host, () => new Set<number>()).add(port);
       }
     }
   }

@@ -19,7 +19,7 @@ import type { Cluster } from './cluster.ts';
 import { isClockTrue, jumpClock, resetClock, setClockRate } from './hardware/clock.ts';
 import { SYNC_TIME } from './hardware/disk.ts';
 import { noteFaults } from './hardware/fault-origins.ts';
-import { PROGRAM_EVENTS } from './hardware/hardware.ts';
+import { DEFAULT_CPUS, DEFAULT_MEMORY_BYTES, PROGRAM_EVENTS } from './hardware/hardware.ts';
 import { applyAddressFault, checkAddressFault, ETHERNET_MTU } from './hardware/host-interfaces.ts';
 import { milliseconds, seconds } from './kernel/time.ts';
 import type { Machine } from './machine.ts';
@@ -250,7 +250,7 @@ function whyNotCreate(cluster: Cluster, { machine: name, address }: FaultOf<'mac
 }
 
 function createMachine(cluster: Cluster, order: FaultOf<'machine-create'>): void {
-  const { machine: name, address, cpus = 2, memoryBytes = 25_275_801_600, engine } = order;
+  const { machine: name, address, cpus = DEFAULT_CPUS, memoryBytes = DEFAULT_MEMORY_BYTES, engine } = order;
   const former = cluster.machine(name);
   if (former) {
     Object.assign(former.hardwareState, { cpus, memoryBytes, removed: false });

@@ -5,7 +5,7 @@
  */
 
 import type { Node, ServiceSpec } from '../docker/engine-api.ts';
-import type { ApiResponse } from '../protocol/api.ts';
+import type { ApiRequest, ApiResponse } from '../protocol/api.ts';
 import type { Micros } from '../protocol/events.ts';
 import type { Start, StartHost, StartRequest, StartService } from '../protocol/start.ts';
 import type { Cluster } from './cluster.ts';
@@ -37,13 +37,7 @@ const MAX_SERIAL_JOINS = 50;
 const MANY_AT_ONCE = 100;
 
 /** A request to a host's daemon. */
-interface DaemonRequest {
-  readonly host: string;
-  readonly method: 'GET' | 'POST';
-  readonly path: string;
-  readonly body?: unknown;
-  readonly query?: Record<string, string>;
-}
+type DaemonRequest = ApiRequest & { readonly host: string };
 
 /** Joined machines and running tasks count equally towards the progress. */
 export function* formCluster(cluster: Cluster, start: Start): Progress {
@@ -144,14 +138,8 @@ function describeNode(
   const node = nodes.find(({ Description }) => Description.Hostname === name);
   if (!node) return;
   const query = { version: String(node.Version?.Index ?? 0) };
-  must(
-    cluster,
-    manager,
-    'POST',
-    `/nodes/${node.ID}/update`,
-    { ...node.Spec, Labels: labels, Availability: availability },
-    query,
-  );
+  const body = { ...node.Spec, Labels: labels, Availability: availability };
+  mustAll(cluster, [{ host: manager, method: 'POST', path: `/nodes/${node.ID}/update`, body, query }]);
 }
 
 /**
@@ -167,7 +155,7 @@ function makeObjects(cluster: Cluster, manager: string, requests: readonly Start
     const pending = isService ? pendingUpdate(cluster, request, ids) : null;
     if (pending) defineFailure(cluster, pending);
     const sent = isService ? withIds(pending?.update.outdated?.spec ?? body, ids) : body;
-    const { status, body: answer } = ask(cluster, manager, method, path, sent);
+    const { status, body: answer } = askAll(cluster, [{ host: manager, method, path, body: sent }])[0]!;
     const made = answer as { ID?: string; message?: string } | null;
     const name = (body as { Name?: unknown } | null)?.Name;
     if (status >= 400) reportRefusal(cluster, path, typeof name === 'string' ? name : '', made?.message ?? '');
@@ -291,15 +279,8 @@ function serviceBody(service: StartService): unknown {
 }
 
 /** Sends a request and lets time pass until it is answered. Returns the body. */
-function must(
-  cluster: Cluster,
-  host: string,
-  method: 'GET' | 'POST',
-  path: string,
-  body?: unknown,
-  query?: Record<string, string>,
-): unknown {
-  return mustAll(cluster, [{ host, method, path, body, ...(query && { query }) }])[0];
+function must(cluster: Cluster, host: string, method: 'GET' | 'POST', path: string, body?: unknown): unknown {
+  return mustAll(cluster, [{ host, method, path, body }])[0];
 }
 
 /** Like `must`, for several requests at once. */
@@ -311,11 +292,7 @@ function mustAll(cluster: Cluster, asks: readonly DaemonRequest[]): unknown[] {
   });
 }
 
-/** Sends a request and lets time pass until it is answered. */
-function ask(cluster: Cluster, host: string, method: 'GET' | 'POST', path: string, body?: unknown): ApiResponse {
-  return askAll(cluster, [{ host, method, path, body }])[0]!;
-}
-
+/** Sends requests and lets time pass until they are answered. */
 function askAll(cluster: Cluster, asks: readonly DaemonRequest[]): ApiResponse[] {
   const ids = asks.map(({ host, ...request }) => cluster.request(host, request));
   const answers = new Map<number, ApiResponse>();

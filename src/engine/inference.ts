@@ -6,32 +6,18 @@
  */
 
 import { decodeBase64Text } from '../lib/base64.ts';
+import { cached } from '../lib/cached.ts';
 import { keep } from '../lib/keep-rows.ts';
 import type { InferredCall } from '../protocol/inferred-call.ts';
-import type { Start } from '../protocol/start.ts';
-import type { Kernel } from './kernel/kernel.ts';
-import type { Machine } from './machine.ts';
+import type { Cluster } from './cluster.ts';
 import { bestInformedManager } from './reference-manager.ts';
 import { type Container, type Image, SERVICE_ID } from './runtime/container.ts';
 import { type ServiceCosts, serviceCosts } from './runtime/cpu-cost.ts';
-import type { ImageLibrary } from './runtime/image-library.ts';
 import { findInRegistry, parseReference } from './runtime/registry.ts';
 import type { SeenServer, ServiceFacts, Wiring, WiringSource } from './runtime/wiring.ts';
 import type { Config, Service } from './store/objects.ts';
 import type { StoreEvent, StoreReader } from './store/store.ts';
 import { planVisits } from './visitors/visit-plan.ts';
-import type { Visitors } from './visitors/visitors.ts';
-
-/** The parts of a cluster that the inference reads. */
-interface Cluster {
-  readonly kernel: Kernel;
-  readonly start: Start;
-  readonly library: ImageLibrary;
-  readonly commands: { readonly deployed: readonly { id: string; dependsOn?: readonly string[] }[] };
-  readonly machines: readonly Machine[];
-  readonly fabric: { readonly visitors: Visitors };
-  machine(name: string): Machine | undefined;
-}
 
 export interface InferenceState {
   wiring: Wiring;
@@ -176,8 +162,7 @@ export class Inference implements WiringSource {
 }
 
 function textOf(config: Config): string {
-  if (!configTexts.has(config)) configTexts.set(config, decodeBase64Text(config.spec.data));
-  return configTexts.get(config)!;
+  return cached(configTexts, config, ({ spec }) => decodeBase64Text(spec.data));
 }
 
 /** A call to a service that has been removed is still made, but has no arrow. */

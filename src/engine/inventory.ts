@@ -2,9 +2,10 @@
 import { closingRule, ruleText } from '../docker/firewall.ts';
 import { formatDuration } from '../lib/go-template/go-duration.ts';
 import { formatBinarySize } from '../lib/memory-bytes.ts';
-import type { EventId, Micros } from '../protocol/events.ts';
+import type { Micros } from '../protocol/events.ts';
 import type { HostFilesView } from '../protocol/host-files.ts';
 import type { Inventory, InventoryItem } from '../protocol/inventory.ts';
+import type { Cluster } from './cluster.ts';
 import { blockedPortsOf } from './host-firewall.ts';
 import type { Machine } from './machine.ts';
 import { shownManager } from './reference-manager.ts';
@@ -12,14 +13,7 @@ import { volumeViews } from './snapshot/container-rows.ts';
 import type { Labels, ServiceSpec } from './store/objects.ts';
 import type { StoreReader } from './store/store.ts';
 
-interface ListedCluster {
-  readonly now: Micros;
-  readonly lastEventId: EventId;
-  readonly machines: readonly Machine[];
-  hostFiles(host: string): HostFilesView | undefined;
-}
-
-export function inventoryOf(cluster: ListedCluster): Inventory {
+export function inventoryOf(cluster: Cluster): Inventory {
   const { now, lastEventId, machines } = cluster;
   const store = shownManager(machines)?.store;
   const hosts = machines.flatMap((machine) => hostItems(machine, cluster.hostFiles(machine.name)));

@@ -5,20 +5,13 @@
 import type { ApiRequest, ApiResponse, Peeked } from '../protocol/api.ts';
 import type { Micros } from '../protocol/events.ts';
 import { MANAGER_PORT } from '../protocol/swarm-ports.ts';
+import type { Cluster } from './cluster.ts';
 import { Dockerd } from './dockerd/dockerd.ts';
 import type { DockerdHost } from './dockerd/host.ts';
-import type { Hardware } from './hardware/hardware.ts';
-import type { Kernel } from './kernel/kernel.ts';
 import { ANSWER_TIME, type Machine } from './machine.ts';
 import { isRead } from './manager/controlapi/control-api.ts';
 import { DEADLINE, NO_LEADER } from './manager/controlapi/control-errors.ts';
 import type { ControlError, ControlRequest, ControlResult } from './manager/controlapi/control-request.ts';
-
-interface PeekedCluster {
-  readonly kernel: Kernel;
-  readonly hardware: Hardware;
-  readonly machines: readonly Machine[];
-}
 
 export interface PeekOptions {
   /** A read that would have to wait for a leader or a link fails at once instead. */
@@ -29,12 +22,7 @@ export interface PeekOptions {
  * Returns null if only running the request can tell its answer: it writes, streams, or has to wait for a leader or a link.
  * Simplified: the answer takes the links' delay, without jitter, loss or simulated messages.
  */
-export function peek(
-  cluster: PeekedCluster,
-  host: string,
-  request: ApiRequest,
-  options: PeekOptions = {},
-): Peeked | null {
+export function peek(cluster: Cluster, host: string, request: ApiRequest, options: PeekOptions = {}): Peeked | null {
   if (request.method !== 'GET' && request.method !== 'HEAD') return null;
   const machine = cluster.machines.find(({ name }) => name === host);
   if (!machine?.answers) return { response: null, takes: 0 };
@@ -81,7 +69,7 @@ export function peek(
 
 /** Mirrors `ControlCalls.forward`: the leader that this manager knows answers from its own store. */
 function askLeader(
-  { kernel, hardware, machines }: PeekedCluster,
+  { kernel, hardware, machines }: Cluster,
   asker: Machine,
   request: ControlRequest,
   { failsWithoutLeader }: PeekOptions,

@@ -8,23 +8,18 @@
  */
 
 import { keep, keepRows } from '../lib/keep-rows.ts';
-import type { CommandsView } from '../protocol/command-report.ts';
 import type { EventId, Micros, TraceEvent } from '../protocol/events.ts';
 import type { Highlight } from '../protocol/highlight.ts';
 import type { ImageView, LinkView, NodeView, QuorumView, Snapshot } from '../protocol/snapshot.ts';
 import type { TaskLoad } from '../protocol/task-load.ts';
 import type { VisitorsView } from '../protocol/visitors.ts';
-import type { Hardware } from './hardware/hardware.ts';
-import type { InferenceState } from './inference.ts';
-import type { Kernel } from './kernel/kernel.ts';
+import type { Cluster } from './cluster.ts';
 import { retainedEvents } from './kernel/trace.ts';
 import type { Machine } from './machine.ts';
 import type { Manager } from './manager/manager.ts';
-import type { Fabric } from './network/flows/fabric.ts';
 import type { NodeNetwork } from './network/node-network.ts';
 import { NetworkViewBuilder } from './network/view-builder.ts';
 import { shownManager } from './reference-manager.ts';
-import type { ImageLibrary } from './runtime/image-library.ts';
 import { clusterView, networkViews } from './snapshot/cluster-rows.ts';
 import { builtImageViews } from './snapshot/image-rows.ts';
 import { taskLoads } from './snapshot/load-rows.ts';
@@ -37,19 +32,6 @@ import { ServiceRows } from './snapshot/service-rows.ts';
 import { TaskRows } from './snapshot/task-rows.ts';
 import type { Store } from './store/store.ts';
 import { visitorsView } from './visitors/visitors-view.ts';
-
-/** The parts of the simulation that the builder reads. */
-interface SnapshotSource {
-  readonly epochMs: number;
-  readonly kernel: Kernel;
-  readonly hardware: Hardware;
-  readonly machines: readonly Machine[];
-  readonly fabric: Fabric;
-  readonly library: ImageLibrary;
-  readonly commands: CommandsView;
-  readonly highlights: Highlight[];
-  readonly inference: { readonly state: Pick<InferenceState, 'calls'> };
-}
 
 /** The rows that follow from a manager's store alone. */
 type StoreRows = Required<Pick<Snapshot, 'services' | 'cluster' | 'networks'>>;
@@ -66,7 +48,7 @@ interface Roll {
 const NO_SWARM: SwarmRows = { nodes: [], services: [], tasks: [], cluster: null, networks: [] };
 
 export class SnapshotBuilder {
-  private readonly source: SnapshotSource;
+  private readonly source: Cluster;
   private readonly machines: MachineRows;
   private readonly nodes = new NodeRows((nodeId) => this.hostOf(nodeId));
   private readonly services = new ServiceRows();
@@ -85,7 +67,7 @@ export class SnapshotBuilder {
   private taskLoads: TaskLoad[] = [];
   private links: readonly LinkView[] = [];
 
-  constructor(source: SnapshotSource) {
+  constructor(source: Cluster) {
     this.source = source;
     this.machines = new MachineRows(source.kernel, new RaftRows((nodeId) => this.hostOf(nodeId)));
   }

@@ -1,5 +1,6 @@
 /** The base of the parts of a host's daemon, such as its agent or its Raft member: their timers, trace events and messages. */
 
+import type { EventPayloads } from '../../protocol/event-payloads.ts';
 import type { EventId, EventKind, Micros, ObjectRef } from '../../protocol/events.ts';
 import type { Start } from '../../protocol/start.ts';
 import { MANAGER_PORT } from '../../protocol/swarm-ports.ts';

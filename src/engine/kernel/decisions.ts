@@ -5,6 +5,8 @@
  * Steering stays within the rules: a task goes to its saved node only if that node passes the filters, and an election
  * is steered by losing votes for other candidates. It ends at the saved moment.
  */
+
+import { cached } from '../../lib/cached.ts';
 import type { Micros } from '../../protocol/events.ts';
 import { type Decisions, MAX_DECISIONS, MAX_DRAW_POSITION } from '../../protocol/replay.ts';
 
@@ -92,10 +94,8 @@ export class DecisionLog {
     const topics = new Map<string, Map<string, Value[]>>();
     for (let i = 0; i < log.length; i += 3) {
       const [topic, subject, value] = log.slice(i, i + 3) as [string, string, Value];
-      const subjects = topics.get(topic) ?? new Map<string, Value[]>();
-      const values = subjects.get(subject) ?? [];
-      values.push(value);
-      topics.set(topic, subjects.set(subject, values));
+      const subjects = cached(topics, topic, () => new Map<string, Value[]>());
+      cached(subjects, subject, (): Value[] => []).push(value);
     }
     return Object.fromEntries([...topics].map(([topic, subjects]) => [topic, Object.fromEntries(subjects)]));
   }

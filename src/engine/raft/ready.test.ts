@@ -138,18 +138,6 @@ describe('while a Ready is open', () => {
   });
 });
 
-describe('hasCaughtUpAsLeader', () => {
-  test('only once an entry of the own term is applied', () => {
-    const network = new TestNetwork(THREE).elect('n1').crash('n2', 'n3');
-    const { raft } = network.node('n1');
-    expect([raft.hasCaughtUpAsLeader(), network.raft('n2').hasCaughtUpAsLeader()]).toEqual([true, false]);
-    network.tick(25).elect('n1');
-    expect(raft.hasCaughtUpAsLeader()).toBe(false);
-    network.restart('n2').elect('n1').tick(2);
-    expect(raft.hasCaughtUpAsLeader()).toBe(true);
-  });
-});
-
 describe('forceNewCluster', () => {
   test('the last one left becomes the sole member, keeps all that was committed, drops the rest', () => {
     const network = new TestNetwork(THREE).elect('n1').propose('n1', 'a').crash('n2', 'n3');

@@ -2,9 +2,8 @@
 import { keep, keepList } from '../../lib/keep-rows.ts';
 import type { NodeView } from '../../protocol/snapshot.ts';
 import type { Manager } from '../manager/manager.ts';
+import type { RaftMember } from '../manager/subsystem.ts';
 import type { Node } from '../store/objects.ts';
-
-type Member = ReturnType<Manager['raftNode']['members']>[number];
 
 export class NodeRows {
   private readonly hostOf: (nodeId: string) => string | null;
@@ -38,7 +37,7 @@ export class NodeRows {
   private nodeView(
     node: Node,
     silence: NodeView['silence'] | null,
-    member: Member | undefined,
+    member: RaftMember | undefined,
     isLeading: boolean,
   ): NodeView {
     return {

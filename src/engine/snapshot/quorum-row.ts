@@ -1,6 +1,7 @@
 /** The quorum from one manager's point of view. */
 
 import type { EventKind, Micros, TraceEvent } from '../../protocol/events.ts';
+import { majorityOf } from '../../protocol/reachability.ts';
 import type { QuorumView } from '../../protocol/snapshot.ts';
 import { MANAGER_PORT } from '../../protocol/swarm-ports.ts';
 import type { Hardware } from '../hardware/hardware.ts';
@@ -38,7 +39,7 @@ export function quorumView(
   const leader = leaders.includes(speaker) ? speaker : (leaders[0] ?? null);
   return {
     members,
-    needed: Math.floor(members.length / 2) + 1,
+    needed: majorityOf(members.length),
     leader,
     term: raftNode.raft.state.term,
     leaderlessSince: leader === null ? leaderlessSince() : null,

@@ -2,6 +2,7 @@
 
 import { soleArgumentIn, strayOptionIn } from '../../docker/stray-option.ts';
 import { decodeBase64Text } from '../../lib/base64.ts';
+import { cached } from '../../lib/cached.ts';
 import { HuePicker } from '../../lib/hue-picker.ts';
 import { keepRows } from '../../lib/keep-rows.ts';
 import { labelFields, policyFields, type ServiceView } from '../../protocol/snapshot.ts';
@@ -68,8 +69,7 @@ export class ServiceRows {
       const config = store.get('config', id);
       return config ? decodeBase64Text(config.spec.data) : null;
     };
-    if (!this.dataFolders.has(spec)) this.dataFolders.set(spec, library.unreplicatedData(spec, configText));
-    return this.dataFolders.get(spec) ?? null;
+    return cached(this.dataFolders, spec, () => library.unreplicatedData(spec, configText));
   }
 }
 

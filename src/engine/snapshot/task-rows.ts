@@ -2,6 +2,8 @@
  * The rows of the tasks. Stored tasks are immutable and shared between managers, so only those that are other objects
  * than last time are read, also after a change of leader.
  */
+
+import { cached } from '../../lib/cached.ts';
 import { changedRows, splicesBetween } from '../../lib/row-changes.ts';
 import type { EventId, TraceEvent } from '../../protocol/events.ts';
 import type { NodeView, TaskView } from '../../protocol/snapshot.ts';
@@ -152,16 +154,11 @@ export class TaskRows {
   }
 
   private tasksOf({ serviceId }: Task): ServiceTasks {
-    let tasks = this.byService.get(serviceId);
-    if (!tasks) this.byService.set(serviceId, (tasks = { slots: new Map(), counts: new Map() }));
-    return tasks;
+    return cached(this.byService, serviceId, () => ({ slots: new Map(), counts: new Map() }));
   }
 
   private countsFor(task: Task): TaskCounts {
-    const { counts } = this.tasksOf(task);
-    let found = counts.get(task.jobIteration);
-    if (!found) counts.set(task.jobIteration, (found = new TaskCounts()));
-    return found;
+    return cached(this.tasksOf(task).counts, task.jobIteration, () => new TaskCounts());
   }
 
   private refresh(row: TaskRow, store: Store): void {

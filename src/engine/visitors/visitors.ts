@@ -6,6 +6,7 @@
  * balancer's health check would. Without a quorum, nobody else would take it off their list.
  */
 import type { Visit } from '../../docker/behaviour/visits.ts';
+import { cached } from '../../lib/cached.ts';
 import { parseDuration } from '../../lib/go-template/go-duration.ts';
 import { memoized } from '../../lib/memoized.ts';
 import { LONG_WAIT } from '../../protocol/request-history.ts';
@@ -86,8 +87,7 @@ export class Visitors {
     const rng = this.kernel.random('visitors');
     const choice = choose(choices, memory, rng);
     const { planned } = choice;
-    const record = memory.records.get(planned.key) ?? emptyRecord();
-    memory.records.set(planned.key, record);
+    const record = cached(memory.records, planned.key, emptyRecord);
     record.turn = ++memory.turn;
     const usable = this.withoutDead(memory, choice.targets, targets);
     const index = usable[record.sent++ % usable.length]!;
@@ -96,12 +96,8 @@ export class Visitors {
     const request = visit ? requestOf(visit, record.sent, rng) : PLAIN;
     const url = `http://${host}${port === 80 ? '' : `:${port}`}${request.method === 'GET' ? request.path : '/'}`;
     if (visit?.adds) tallyOf(memory, planned, visit.adds).underWay++;
-    memory.underWay.set(send(index, { host, port, protocol }, request), {
-      planned,
-      sentAt: this.kernel.now,
-      host,
-      url,
-    });
+    const flow = send(index, { host, port, protocol }, request);
+    memory.underWay.set(flow, { planned, sentAt: now, host, url });
     return true;
   }
 
@@ -193,9 +189,7 @@ const lagOf = memoized((text) => {
 });
 
 function tallyOf({ tallies }: VisitorMemory, { application }: PlannedVisit, items: string): Tally {
-  const key = tallyKey(application, items);
-  if (!tallies.has(key)) tallies.set(key, emptyTally());
-  return tallies.get(key)!;
+  return cached(tallies, tallyKey(application, items), emptyTally);
 }
 
 function choose(choices: readonly Choice[], { records, turn }: VisitorMemory, rng: Random): Choice {
