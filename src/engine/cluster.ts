@@ -58,6 +58,7 @@ import type { RequestTap } from './network/flows/request-tap.ts';
 import { ProbePause } from './network/gossip/probe-pause.ts';
 import { registerContainerReplies } from './network/process-sockets.ts';
 import { type PeekOptions, peek } from './peek.ts';
+import { sharedEndpointsOf } from './prebuilt-gossip.ts';
 import { complete, type Progress } from './progress.ts';
 import { countMove, finishMove } from './raft-moves.ts';
 import { referenceManager, shownManager } from './reference-manager.ts';
@@ -735,6 +736,7 @@ export class Cluster {
         return world.epochMs;
       },
       start: world.start,
+      sharedEndpoints: sharedEndpointsOf(world.start),
       outside: new OutsideStorage(world.start.provisions, world.outside),
       registryUsers: (port) => registryUsers(this.machines, port),
       gossipPeer: (name) => this.byName.get(name)!.network.db,

@@ -9,15 +9,30 @@ import { decodeBase64Text } from '../lib/base64.ts';
 import { cached } from '../lib/cached.ts';
 import { keep } from '../lib/keep-rows.ts';
 import type { InferredCall } from '../protocol/inferred-call.ts';
-import type { Cluster } from './cluster.ts';
+import type { Start } from '../protocol/start.ts';
+import type { Kernel } from './kernel/kernel.ts';
+import type { Machine } from './machine.ts';
 import { bestInformedManager } from './reference-manager.ts';
 import { type Container, type Image, SERVICE_ID } from './runtime/container.ts';
 import { type ServiceCosts, serviceCosts } from './runtime/cpu-cost.ts';
+import type { ImageLibrary } from './runtime/image-library.ts';
 import { findInRegistry, parseReference } from './runtime/registry.ts';
 import type { SeenServer, ServiceFacts, Wiring, WiringSource } from './runtime/wiring.ts';
 import type { Config, Service } from './store/objects.ts';
 import type { StoreEvent, StoreReader } from './store/store.ts';
 import { planVisits } from './visitors/visit-plan.ts';
+import type { Visitors } from './visitors/visitors.ts';
+
+/** The parts of a cluster that the inference reads. */
+interface Cluster {
+  readonly kernel: Kernel;
+  readonly start: Start;
+  readonly library: ImageLibrary;
+  readonly commands: { readonly deployed: readonly { id: string; dependsOn?: readonly string[] }[] };
+  readonly machines: readonly Machine[];
+  readonly fabric: { readonly visitors: Visitors };
+  machine(name: string): Machine | undefined;
+}
 
 export interface InferenceState {
   wiring: Wiring;

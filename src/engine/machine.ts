@@ -14,7 +14,7 @@ import { recreateBridgeDevices } from './dockerd/bridge-devices.ts';
 import { Dockerd } from './dockerd/dockerd.ts';
 import type { DockerdHost, SwarmStatus } from './dockerd/host.ts';
 import { type DockerdState, newDockerdDisk, startedDockerd } from './dockerd/state.ts';
-import type { DaemonEnvironment } from './hardware/daemon-part.ts';
+import type { DaemonEnvironment, DaemonSettings } from './hardware/daemon-part.ts';
 import { diskFlush } from './hardware/disk.ts';
 import { noteFaults } from './hardware/fault-origins.ts';
 import { type Envelope, type Hardware, type MachineHardware, PROGRAM_EVENTS } from './hardware/hardware.ts';
@@ -36,7 +36,6 @@ import { initialNodeNetwork, type NodeNetworkState } from './network/node-state.
 import { processNetwork } from './network/process-sockets.ts';
 import { addressOfHost } from './network/resolver.ts';
 import { NfsClient } from './nfs-client.ts';
-import { sharedEndpointsOf } from './prebuilt-gossip.ts';
 import type { Image } from './runtime/container.ts';
 import { type Container, isUp, type LogLine } from './runtime/container.ts';
 import type { DataLedger } from './runtime/data-ledger.ts';
@@ -74,6 +73,7 @@ export interface MachineOutlet {
   readonly epochMs: number;
   /** The scenario. Some of its flags restore the behaviour of earlier versions, for saved work. */
   readonly start: Start;
+  readonly sharedEndpoints: DaemonSettings['sharedEndpoints'];
   readonly outside: OutsideStorage;
   registryUsers: RegistryUsers;
   runsRegistry(domain: string): boolean;
@@ -142,7 +142,7 @@ export class Machine {
     this.fabric = fabric;
     const { name } = state;
     const { start } = outlet;
-    const settings = { ...start, sharedEndpoints: sharedEndpointsOf(start) };
+    const settings = { ...start, sharedEndpoints: outlet.sharedEndpoints };
     const environment: DaemonEnvironment = { kernel, hardware, machine: name, settings };
     this.network = new NodeNetwork(kernel, hardware, name, state.network, {
       localNetworks: () => state.dockerd.disk.networks,

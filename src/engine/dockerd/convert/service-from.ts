@@ -7,7 +7,8 @@
 import { validateBehaviourLabels } from '../../../docker/behaviour/labels.ts';
 import type * as api from '../../../docker/engine-api.ts';
 import { type ParseResult, parsed, unparsable } from '../../../lib/go-template/parse-result.ts';
-import { DEFAULT_RESTART, DEFAULT_UPDATE, NO_PLACEMENT, NO_RESOURCES } from '../../manager/controlapi/defaults.ts';
+import { DEFAULT_RESTART, NO_PLACEMENT, NO_RESOURCES } from '../../manager/controlapi/defaults.ts';
+import { DEFAULT_UPDATE } from '../../manager/orchestrator/service.ts';
 import type {
   EndpointSpec,
   Placement,

@@ -26,9 +26,8 @@ import type {
 } from '../../store/objects.ts';
 import { TaskState } from '../../store/objects.ts';
 import { type StoreEvent, type StoreReader, type Transaction, theCluster } from '../../store/store.ts';
-import { DEFAULT_ENDPOINT } from '../controlapi/defaults.ts';
 import { CHANGES_PER_TURN } from '../orchestrator/service.ts';
-import { isTerminal, taskRefs } from '../orchestrator/task.ts';
+import { DEFAULT_ENDPOINT, isTerminal, taskRefs } from '../orchestrator/task.ts';
 import type { LeaderContext, Subsystem } from '../subsystem.ts';
 import { type Blocked, blocked, networkPending, subnetFull } from './blocked.ts';
 import { type Cursors, freeSubnet, Ipam } from './ipam.ts';

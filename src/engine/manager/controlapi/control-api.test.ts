@@ -4,8 +4,9 @@ import { familiarString, parseImageReference } from '../../../docker/image-refer
 import { serviceSpec, TestLeader, words } from '../../../testing/fixtures/manager/control-api-leader.ts';
 import { seconds } from '../../kernel/time.ts';
 import { type Cluster, type PortConfig, type ServiceSpec, TaskState } from '../../store/objects.ts';
+import { DEFAULT_UPDATE } from '../orchestrator/service.ts';
 import type { NodeWithStatus, ServiceWithCounts, TasksWithNetworks } from './control-request.ts';
-import { DEFAULT_CLUSTER_SPEC, DEFAULT_UPDATE, emptyContainerSpec, NO_PLACEMENT, NO_RESOURCES } from './defaults.ts';
+import { DEFAULT_CLUSTER_SPEC, emptyContainerSpec, NO_PLACEMENT, NO_RESOURCES } from './defaults.ts';
 
 let leader: TestLeader;
 beforeEach(() => {

@@ -3,37 +3,16 @@
  * `manager/manager.go`.
  */
 import { seconds } from '../../kernel/time.ts';
-import type {
-  ClusterSpec,
-  ContainerSpec,
-  EndpointSpec,
-  Placement,
-  Resources,
-  RestartPolicy,
-  UpdateConfig,
-} from '../../store/objects.ts';
+import type { ClusterSpec, ContainerSpec, Placement, Resources, RestartPolicy } from '../../store/objects.ts';
 import { CLUSTER_NAME } from '../../store/objects.ts';
 
 export const DEFAULT_RESTART: RestartPolicy = { condition: 'any', delay: seconds(5), maxAttempts: 0, window: 0 };
-
-/** For updates and for rollbacks. */
-export const DEFAULT_UPDATE: UpdateConfig = {
-  parallelism: 1,
-  delay: 0,
-  monitor: seconds(5),
-  failureAction: 'pause',
-  maxFailureRatio: 0,
-  order: 'stop-first',
-};
 
 export const DEFAULT_STOP_GRACE = seconds(10);
 
 export const NO_RESOURCES: Resources = { nanoCpus: 0, memoryBytes: 0, generic: [] };
 
 export const NO_PLACEMENT: Placement = { constraints: [], preferences: [], maxReplicas: 0, platforms: [] };
-
-/** The endpoint spec of a service that sets none. */
-export const DEFAULT_ENDPOINT: EndpointSpec = { mode: 'vip', ports: [] };
 
 /** Returns a container spec with only the image set. */
 export function emptyContainerSpec(image: string): ContainerSpec {

@@ -1,9 +1,10 @@
 /**
  * Service functions that all orchestrators share: checking the mode, and removing the tasks of a deleted service.
- * Source: `swarmkit: manager/orchestrator/service.go`.
+ * Source: `swarmkit: manager/orchestrator/service.go`, `api/defaults/service.go`.
  */
 import type { EventId } from '../../../protocol/events.ts';
-import type { Service } from '../../store/objects.ts';
+import { seconds } from '../../kernel/time.ts';
+import type { Service, UpdateConfig } from '../../store/objects.ts';
 import { TaskState } from '../../store/objects.ts';
 import type { Transaction } from '../../store/store.ts';
 import type { LeaderContext } from '../subsystem.ts';
@@ -21,6 +22,16 @@ export const isGlobalJob = (service: Service | undefined): boolean => service?.s
 export const isJob = (service: Service | undefined): boolean => isReplicatedJob(service) || isGlobalJob(service);
 /** Returns true if the service's slots are nodes rather than numbers. */
 export const isPerNode = (service: Service | undefined): boolean => isGlobal(service) || isGlobalJob(service);
+
+/** The default update and rollback configuration. */
+export const DEFAULT_UPDATE: UpdateConfig = {
+  parallelism: 1,
+  delay: 0,
+  monitor: seconds(5),
+  failureAction: 'pause',
+  maxFailureRatio: 0,
+  order: 'stop-first',
+};
 
 /**
  * Sets the tasks of a removed service to REMOVE: the agents shut them down, the task reaper deletes them.

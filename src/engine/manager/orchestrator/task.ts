@@ -9,13 +9,24 @@ import { cached } from '../../../lib/cached.ts';
 import { deepEqual } from '../../../lib/deep-equal.ts';
 import type { EventId, Micros, ObjectRef } from '../../../protocol/events.ts';
 import type { TaskReason } from '../../../protocol/reasons.ts';
-import type { Annotations, Node, Service, Task, TaskSpec, TaskStateValue, TaskStatus } from '../../store/objects.ts';
+import type {
+  Annotations,
+  EndpointSpec,
+  Node,
+  Service,
+  Task,
+  TaskSpec,
+  TaskStateValue,
+  TaskStatus,
+} from '../../store/objects.ts';
 import { TaskState, taskStateName } from '../../store/objects.ts';
 import { taskWithRegistryAuth } from '../../store/registry-auth.ts';
 import type { Transaction } from '../../store/store.ts';
-import { DEFAULT_ENDPOINT } from '../controlapi/defaults.ts';
 import type { LeaderContext } from '../subsystem.ts';
 import { reasonFields } from './task-reason.ts';
+
+/** The endpoint spec of a service that sets none. */
+export const DEFAULT_ENDPOINT: EndpointSpec = { mode: 'vip', ports: [] };
 
 /** Returns a status that a manager sets, without any of the details that only an agent reports. */
 export function plainStatus(timestamp: Micros, state: TaskStateValue, message: string): TaskStatus {

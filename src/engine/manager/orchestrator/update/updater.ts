@@ -13,10 +13,9 @@ import { seconds } from '../../../kernel/time.ts';
 import type { Service, ServiceSpec, Task, UpdateConfig, UpdateState, UpdateStatus } from '../../../store/objects.ts';
 import { TaskState } from '../../../store/objects.ts';
 import type { StoreEvent, StoreReader, Transaction } from '../../../store/store.ts';
-import { DEFAULT_UPDATE } from '../../controlapi/defaults.ts';
 import type { LeaderContext } from '../../subsystem.ts';
 import type { RestartSupervisor } from '../restart/restart.ts';
-import { CHANGES_PER_TURN, isPerNode } from '../service.ts';
+import { CHANGES_PER_TURN, DEFAULT_UPDATE, isPerNode } from '../service.ts';
 import { slotKey, slotTasks } from '../slot.ts';
 import { createTask, isTaskDirty, isTerminal, newTask, setDesiredState } from '../task.ts';
 
