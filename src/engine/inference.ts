@@ -6,6 +6,7 @@
  */
 
 import { decodeBase64Text } from '../lib/base64.ts';
+import { cached } from '../lib/cached.ts';
 import { keep } from '../lib/keep-rows.ts';
 import type { InferredCall } from '../protocol/inferred-call.ts';
 import type { Start } from '../protocol/start.ts';
@@ -61,12 +62,9 @@ export class Inference implements WiringSource {
 
   /** Takes the changes that the leader has applied. */
   storeChanged(events: readonly StoreEvent[]): void {
-    const changesSpec = ({ action, object, old }: StoreEvent): boolean =>
-      object.kind === 'service' && (action !== 'update' || object.spec !== (old as Service).spec);
-    const changesPorts = ({ object, old }: StoreEvent): boolean =>
-      object.kind === 'service' && object.endpoint !== (old as Service).endpoint;
-    if (events.some(changesSpec)) this.refresh();
-    else if (events.some(changesPorts)) this.planVisits();
+    const changes = events.filter((event) => event.kind === 'service');
+    if (changes.some(({ action, object, old }) => action !== 'update' || object.spec !== old?.spec)) this.refresh();
+    else if (changes.some(({ object, old }) => object.endpoint !== old?.endpoint)) this.planVisits();
   }
 
   serves({ config, listening }: Container, port: number | null): void {
@@ -179,8 +177,7 @@ export class Inference implements WiringSource {
 }
 
 function textOf(config: Config): string {
-  if (!configTexts.has(config)) configTexts.set(config, decodeBase64Text(config.spec.data));
-  return configTexts.get(config)!;
+  return cached(configTexts, config, ({ spec }) => decodeBase64Text(spec.data));
 }
 
 /** A call to a service that has been removed is still made, but has no arrow. */

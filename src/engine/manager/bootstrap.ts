@@ -5,7 +5,15 @@
  */
 import { swarmId } from '../kernel/ids.ts';
 import type { Kernel } from '../kernel/kernel.ts';
-import type { Availability, Cluster, ClusterSpec, Network, Node, RootCertificate } from '../store/objects.ts';
+import {
+  type Availability,
+  type Cluster,
+  type ClusterSpec,
+  type Network,
+  NO_META,
+  type Node,
+  type RootCertificate,
+} from '../store/objects.ts';
 import type { Transaction } from '../store/store.ts';
 import { newJoinToken } from './ca/root-certificate.ts';
 import { newUnlockKey } from './ca/unlock-key.ts';
@@ -14,7 +22,6 @@ import { DEFAULT_CLUSTER_SPEC } from './controlapi/defaults.ts';
 /** The options of `docker swarm init`. */
 export interface BootstrapOptions {
   readonly nodeId: string;
-  readonly hostname: string;
   readonly address: string;
   readonly availability: Availability;
   readonly spec: ClusterSpec;
@@ -25,8 +32,6 @@ export interface BootstrapOptions {
   readonly rootCa: RootCertificate;
 }
 
-const META = { version: 0, createdAt: 0, updatedAt: 0 } as const;
-
 export function bootstrapCluster(transaction: Transaction, options: BootstrapOptions, kernel: Kernel): void {
   const newId = (subject: string): string => swarmId(kernel.random('ids', subject));
   const rng = kernel.random('certificates', 'tokens');
@@ -34,7 +39,7 @@ export function bootstrapCluster(transaction: Transaction, options: BootstrapOpt
   const cluster: Cluster = {
     kind: 'cluster',
     id: newId('swarm'),
-    meta: META,
+    meta: NO_META,
     spec: options.spec,
     joinTokens: { worker: newJoinToken(rootCa.digest, rng), manager: newJoinToken(rootCa.digest, rng) },
     rootCa,
@@ -50,7 +55,7 @@ export function bootstrapCluster(transaction: Transaction, options: BootstrapOpt
   const node: Node = {
     kind: 'node',
     id: options.nodeId,
-    meta: META,
+    meta: NO_META,
     spec: { annotations: { name: '', labels: {} }, desiredRole: 'manager', availability: options.availability },
     description: null,
     status: { state: 'unknown', message: '', address: options.address },
@@ -68,7 +73,7 @@ function network(id: string, name: string, driver: string, ingress: boolean): Ne
   return {
     kind: 'network',
     id,
-    meta: META,
+    meta: NO_META,
     predefined: !ingress,
     spec: {
       annotations: { name, labels: {} },

@@ -8,22 +8,22 @@
  */
 
 import type { EventId, Micros, ObjectRef } from '../../protocol/events.ts';
+import { type DaemonEnvironment, DaemonPart } from '../hardware/daemon-part.ts';
 import { faultBetween } from '../hardware/fault-origins.ts';
-import type { Envelope, Hardware } from '../hardware/hardware.ts';
+import type { Envelope } from '../hardware/hardware.ts';
 import { byId } from '../kernel/by-id.ts';
 import { swarmId } from '../kernel/ids.ts';
-import type { Kernel } from '../kernel/kernel.ts';
 import type { Random } from '../kernel/random.ts';
 import type { ConfEntry, Entry, Snapshot } from '../raft/types.ts';
-import type { Cluster, StoreObject } from '../store/objects.ts';
-import { Store, type StoreChange, type StoreEvent, type StoreState, Transaction } from '../store/store.ts';
+import type { StoreObject } from '../store/objects.ts';
+import { Store, type StoreChange, type StoreEvent, type StoreState, Transaction, theCluster } from '../store/store.ts';
 import { bootstrapCluster } from './bootstrap.ts';
 import { ContextClock } from './context-clock.ts';
 import { ControlCalls } from './control-calls.ts';
 import type { ControlResult } from './controlapi/control-request.ts';
 import { describeChanges, labelSetBy } from './describe-entry.ts';
-import { leaderSubsystems } from './leader-subsystems.ts';
-import type { AgentDirectory, ManagerContext, ManagerView, Silence } from './manager-context.ts';
+import { createSubsystems, LEADER_SUBSYSTEMS, type LeaderSubsystems } from './leader-subsystems.ts';
+import type { ManagerContext, Silence } from './manager-context.ts';
 import type { ManagerState, StoreEntry, Turn } from './manager-state.ts';
 import { ManagerTransport } from './manager-transport.ts';
 import { MembershipChanges } from './membership.ts';
@@ -47,27 +47,19 @@ export interface ManagerHost {
   raftFailed(error: string): void;
   /** Called when the Raft member lost contact before it learned of its own membership. */
   raftForgotten(): void;
-  /** The value of `Start.preVote`. */
-  readonly preVote: boolean;
-  /** In a prebuilt scenario, the number of endpoints that its nodes share. */
-  readonly sharedEndpoints?: number | undefined;
   /** Called when an entry was applied or leadership changed. */
   progressed(): void;
   /** Called with the store events of each entry applied here. */
   storeChanged(events: readonly StoreEvent[]): void;
 }
 
-export class Manager implements ManagerView {
+export class Manager extends DaemonPart {
   readonly state: ManagerState;
   readonly store: Store;
   readonly raftNode: RaftNode;
   readonly transport: ManagerTransport;
   readonly calls: ControlCalls;
   readonly router: RequestRouter;
-  private readonly kernel: Kernel;
-  private readonly hardware: Hardware;
-  private readonly machine: string;
-  private readonly leaderOwner: string;
   private readonly host: ManagerHost;
   private readonly membership: MembershipChanges;
   private subsystems: readonly Subsystem[] = [];
@@ -77,26 +69,20 @@ export class Manager implements ManagerView {
   /** Membership changes applied in the event that is being handled; empty between events. */
   private readonly appliedChanges: ConfEntry[] = [];
 
-  constructor(kernel: Kernel, hardware: Hardware, machine: string, state: ManagerState, host: ManagerHost) {
-    this.kernel = kernel;
-    this.hardware = hardware;
-    this.machine = machine;
-    this.leaderOwner = `${machine}/leader`;
+  constructor(environment: DaemonEnvironment, state: ManagerState, host: ManagerHost) {
+    super(environment, 'leader');
     this.state = state;
     this.host = host;
     this.store = new Store(state.store);
-    this.transport = new ManagerTransport(hardware, machine);
-    this.calls = new ControlCalls(kernel, machine, state, this, this.transport, (token, result) =>
-      host.controlDone(token, result),
-    );
-    this.router = new RequestRouter(kernel, hardware, machine, state, this, this.transport);
-    this.raftNode = new RaftNode(kernel, hardware, machine, state.raftNode, {
+    this.transport = new ManagerTransport(this);
+    this.calls = new ControlCalls(this, (token, result) => host.controlDone(token, result));
+    this.router = new RequestRouter(this);
+    this.raftNode = new RaftNode(this, state.raftNode, {
       applyEntry: (entry) => this.applyEntry(entry),
       applySnapshot: (snapshot) => this.applySnapshot(snapshot),
       saveState: () => this.store.save(),
       sizeOf: (saved) => sizeOfStore(saved as StoreState),
       logSettings: () => this.logSettings(),
-      preVote: host.preVote,
       raftChanged: () => this.followRaft(),
       removed: () => this.host.removedFromRaft(),
       isRevoked: (nodeId) => this.store.count('cluster') > 0 && !this.store.get('node', nodeId),
@@ -104,10 +90,10 @@ export class Manager implements ManagerView {
       forgotten: () => this.host.raftForgotten(),
       joinerChecked: (request, answers) => this.membership.add(request, answers),
     });
-    this.membership = new MembershipChanges(kernel, machine, this.raftNode, state.membership, (to, outcome) =>
+    this.membership = new MembershipChanges(this.kernel, this.machine, this.raftNode, state.membership, (to, outcome) =>
       this.transport.answerJoin(to, outcome),
     );
-    if (state.leading?.started) this.createSubsystems(state.leading.subsystems);
+    if (state.leading?.started) this.assemble(state.leading.subsystems);
   }
 
   start(): void {
@@ -124,8 +110,8 @@ export class Manager implements ManagerView {
   }
 
   /** Returns a subsystem (dispatcher, scheduler ...) by name while this manager leads. */
-  subsystem<T extends Subsystem>(name: string): T | undefined {
-    return this.byName.get(name) as T | undefined;
+  subsystem<Name extends keyof LeaderSubsystems>(name: Name): InstanceType<LeaderSubsystems[Name]> | undefined {
+    return this.byName.get(name) as InstanceType<LeaderSubsystems[Name]> | undefined;
   }
 
   /**
@@ -133,7 +119,7 @@ export class Manager implements ManagerView {
    * manager is not the leader.
    */
   silenceOf(nodeId: string): Silence | null {
-    const silence = this.subsystem<Subsystem & AgentDirectory>('dispatcher')?.silenceOf(nodeId);
+    const silence = this.subsystem('dispatcher')?.silenceOf(nodeId);
     if (!silence) return null;
     const ahead = this.hardware.monotonicClock(this.machine) - this.kernel.now;
     return { ...silence, heardAt: silence.heardAt - ahead, downAt: silence.downAt - ahead };
@@ -175,15 +161,12 @@ export class Manager implements ManagerView {
     if (this.appliedChanges.length === 0) return;
     for (const entry of this.appliedChanges.splice(0)) this.membership.applied(entry);
     if (!this.isLeading) return;
-    for (const subsystem of this.subsystems) (subsystem as Subsystem & { membersChanged?(): void }).membersChanged?.();
+    for (const subsystem of this.subsystems) subsystem.membersChanged?.();
   }
 
   private startLeading(term: number): void {
     this.state.leading = { term, started: false, subsystems: {} };
-    this.kernel.begin('manager.leader.started', this.machine, [`machine:${this.machine}`], {
-      term,
-      ...this.inheritance(),
-    });
+    this.begin('manager.leader.started', { term, ...this.inheritance() });
     if (this.store.count('cluster') > 0) this.startSubsystems();
     else this.requestWrite('bootstrap');
   }
@@ -204,9 +187,9 @@ export class Manager implements ManagerView {
   private startSubsystems(): void {
     const leading = this.state.leading!;
     leading.started = true;
-    this.createSubsystems({});
+    this.assemble({});
     for (const subsystem of this.subsystems) leading.subsystems[subsystem.name] = subsystem.state;
-    for (const subsystem of this.subsystems) subsystem.start();
+    for (const subsystem of this.subsystems) subsystem.start?.();
   }
 
   private stopLeading(): void {
@@ -216,16 +199,15 @@ export class Manager implements ManagerView {
     this.byName.clear();
     this.state.turns = [];
     this.state.inFlight = null;
-    this.kernel.endIncarnation(this.leaderOwner);
+    this.kernel.endIncarnation(this.owner);
     this.state.turnScheduled = false;
     this.membership.abandon();
-    this.kernel.emit('manager.leader.stopped', this.machine, [`machine:${this.machine}`], {});
+    this.emit('manager.leader.stopped', {});
     this.calls.leadershipLost();
   }
 
-  private createSubsystems(states: Record<string, unknown>): void {
-    const context = this.context();
-    this.subsystems = leaderSubsystems.map(({ name, create }) => create(context, states[name]));
+  private assemble(states: Record<string, unknown>): void {
+    this.subsystems = createSubsystems(LEADER_SUBSYSTEMS, this.context(), states);
     for (const subsystem of this.subsystems) this.byName.set(subsystem.name, subsystem);
   }
 
@@ -246,7 +228,7 @@ export class Manager implements ManagerView {
   private scheduleTurn(): void {
     if (this.state.turnScheduled || this.state.inFlight !== null || this.state.turns.length === 0) return;
     this.state.turnScheduled = true;
-    this.kernel.schedule(0, 'manager.turn', this.leaderOwner, this.machine);
+    this.schedule(0, 'manager.turn');
   }
 
   /** Runs turns until one has something to propose. */
@@ -261,14 +243,11 @@ export class Manager implements ManagerView {
 
   private runTurn(turn: Turn): void {
     if (this.turnCauses.size > 0) this.turnCauses.clear();
-    const transaction = new Transaction(this.store, this.hardware.wallClock(this.machine));
+    const transaction = new Transaction(this.store, this.wallClock);
     if (turn.writer === 'bootstrap') bootstrapCluster(transaction, this.state.bootstrap!, this.kernel);
     else if (turn.writer === PREBUILT_WRITER) putAll(transaction, turn.data as readonly StoreObject[]);
-    else this.subsystem(turn.writer)?.write(transaction, turn.data);
-    if (transaction.size === 0) {
-      this.wrote(turn, true);
-      return;
-    }
+    else this.byName.get(turn.writer)?.write(transaction, turn.data);
+    if (transaction.size === 0) return this.wrote(turn, true);
     const changes = transaction.changes();
     const entry: StoreEntry = {
       note: describeChanges(changes, this.store),
@@ -306,7 +285,7 @@ export class Manager implements ManagerView {
   }
 
   private wrote(turn: Turn, ok: boolean): void {
-    this.subsystem(turn.writer)?.written?.(turn.data, ok);
+    this.byName.get(turn.writer)?.written?.(turn.data, ok);
     if (turn.writer === 'controlapi') this.calls.writeDone((turn.data as { token: string }).token, ok);
   }
 
@@ -330,7 +309,8 @@ export class Manager implements ManagerView {
           writer,
           changes: changes.length,
         });
-      const events = this.applyToStore(changes, entry.index);
+      const events = this.store.apply(changes, entry.index);
+      this.host.storeChanged(events);
       if (this.isLeading) {
         traceChanges(events, this.store, causes, (kind, objects, payload, why) =>
           this.kernel.emit(kind, this.machine, objects, payload, why ?? this.kernel.cause),
@@ -352,52 +332,41 @@ export class Manager implements ManagerView {
     for (const subsystem of this.subsystems)
       for (const group of groups) {
         this.kernel.cause = group[0]!.cause ?? commit;
-        subsystem.onCommit(group);
+        subsystem.onCommit?.(group);
       }
     this.kernel.cause = commit;
   }
 
-  private applyToStore(changes: readonly StoreChange[], index: number): readonly StoreEvent[] {
-    const events = this.store.apply(changes, index);
-    this.host.storeChanged(events);
-    return events;
-  }
-
   private applySnapshot(snapshot: Snapshot): void {
     this.store.restore(snapshot.data as StoreState);
-    this.kernel.emit('raft.snapshot.restored', this.machine, [`machine:${this.machine}`], { index: snapshot.index });
-  }
-
-  /** The cluster object, which is the only one of its kind; undefined until it is applied here. */
-  get cluster(): Cluster | undefined {
-    return this.state.store.tables.cluster.values().next().value;
+    this.emit('raft.snapshot.restored', { index: snapshot.index });
   }
 
   private logSettings(): LogSettings {
-    return this.cluster?.spec.raft ?? DEFAULT_LOG_SETTINGS;
+    return theCluster(this.store)?.spec.raft ?? DEFAULT_LOG_SETTINGS;
   }
 
   // ---- context of subsystems
 
   /** Dispatches a subsystem's timer. */
   timer(name: string, kind: string, data: unknown): void {
-    this.subsystem(name)?.timer?.(kind, data);
+    this.byName.get(name)?.timer?.(kind, data);
   }
 
   private context(): ManagerContext {
-    const { kernel, hardware, machine, raftNode, membership, leaderOwner } = this;
+    const { kernel, hardware, machine, raftNode, membership } = this;
     return Object.assign(new ContextClock(kernel, hardware, machine), {
       store: this.store,
       machine,
       nodeId: this.nodeId,
       raftId: raftNode.state.raftId,
       tickLength: raftNode.tickLength,
-      sharedEndpoints: this.host.sharedEndpoints,
+      sharedEndpoints: this.settings.sharedEndpoints,
       silenceOf: (host) => this.hardware.silenceBetween(host, machine),
       faultOf: (host, traffic, since) => faultBetween(this.hardware, host, machine, traffic, since),
       requestWrite: (name, data) => this.requestWrite(name, data),
       schedule: (name: string, delay: Micros, kind: string, data?: unknown): number =>
-        kernel.schedule(delay, 'manager.timer', leaderOwner, { machine, name, kind, data }),
+        this.schedule(delay, 'manager.timer', { name, kind, data }),
       cancel: (handle) => kernel.cancel(handle),
       random: (purpose: string, subject?: string): Random => kernel.random(purpose, subject),
       newId: (subject?: string) => kernel.chosenId(subject ?? '', swarmId(kernel.random('ids', subject))),
@@ -411,13 +380,11 @@ export class Manager implements ManagerView {
       members: (): RaftMember[] => raftNode.members(),
       canRemoveMember: (raftId) => raftNode.canRemoveMember(raftId),
       answer: (to, kind, payload, label) => this.transport.answer(to, kind, payload, label),
-      agentOf: (nodeId) => this.subsystem<Subsystem & AgentDirectory>('dispatcher')?.agentOf(nodeId) ?? null,
+      agentOf: (nodeId) => this.subsystem('dispatcher')?.agentOf(nodeId) ?? null,
       answersArp: (host) => this.hardware.answersArp(machine, host),
       removeMember: (raftId) => membership.remove(raftId),
       isJoining: (nodeId) => membership.isJoining(nodeId),
-      transferLeadership: () => {
-        raftNode.transferLeadership();
-      },
+      transferLeadership: () => raftNode.transferLeadership(),
     } satisfies Omit<ManagerContext, keyof ContextClock>);
   }
 }

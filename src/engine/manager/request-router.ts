@@ -3,18 +3,16 @@
  * forwards it to the leader, or rejects it if there is none.
  */
 import type { Micros } from '../../protocol/events.ts';
-import { MANAGER_PORT } from '../../protocol/swarm-ports.ts';
 import { OPEN_CONNECTION } from '../hardware/channel.ts';
-import type { Envelope, Hardware } from '../hardware/hardware.ts';
+import { DaemonPart } from '../hardware/daemon-part.ts';
+import type { Envelope } from '../hardware/hardware.ts';
 import { extended } from '../kernel/extended.ts';
-import type { Kernel } from '../kernel/kernel.ts';
 import { seconds } from '../kernel/time.ts';
 import { NO_LEADER } from './controlapi/control-errors.ts';
-import type { ManagerView, MessageReceiver } from './manager-context.ts';
+import type { Manager } from './manager.ts';
 import type { ManagerState } from './manager-state.ts';
 import type { ManagerTransport } from './manager-transport.ts';
 import type { ManagerMessageKind, ManagerMessages, Relayed } from './messages.ts';
-import type { Subsystem } from './subsystem.ts';
 
 /** The longest gap between two heartbeats of an agent, including delays. `swarmkit: dispatcher.go` */
 const MAX_HEARTBEAT_GAP: Micros = seconds(6);
@@ -23,28 +21,16 @@ const STREAMED = /^(relay\.)?dispatcher\.(assignments|session-message|status)$/;
 /** The most broken sessions remembered. An agent whose session is older than that has long since opened another. */
 const MAX_BROKEN_SESSIONS = 1000;
 
-export class RequestRouter {
-  private readonly kernel: Kernel;
-  private readonly hardware: Hardware;
-  private readonly machine: string;
+export class RequestRouter extends DaemonPart {
+  private readonly manager: Manager;
   private readonly state: ManagerState;
-  private readonly manager: ManagerView;
   private readonly transport: ManagerTransport;
 
-  constructor(
-    kernel: Kernel,
-    hardware: Hardware,
-    machine: string,
-    state: ManagerState,
-    manager: ManagerView,
-    transport: ManagerTransport,
-  ) {
-    this.kernel = kernel;
-    this.hardware = hardware;
-    this.machine = machine;
-    this.state = state;
+  constructor(manager: Manager) {
+    super(manager);
     this.manager = manager;
-    this.transport = transport;
+    this.state = manager.state;
+    this.transport = manager.transport;
   }
 
   /** Serves a request from an agent or joining host on the leader, and otherwise forwards it. */
@@ -57,15 +43,9 @@ export class RequestRouter {
     }
     if (!this.manager.isLeading) {
       const leader = this.manager.raftNode.leaderMachine();
-      if (leader !== null && leader !== this.machine && request.via === undefined) {
-        this.hardware.send(OPEN_CONNECTION, {
-          from: this.machine,
-          to: leader,
-          port: MANAGER_PORT,
-          kind,
-          payload: extended(request, { via: this.machine }),
-        });
-      } else this.refuse(kind, request, from);
+      if (leader !== null && leader !== this.machine && request.via === undefined)
+        this.transmit(OPEN_CONNECTION, { to: leader, kind, payload: extended(request, { via: this.machine }) });
+      else this.refuse(kind, request, from);
       return;
     }
     if (kind === 'raft.join') {
@@ -75,12 +55,9 @@ export class RequestRouter {
         this.manager.raftNode.checkJoiner(join);
       else this.transport.answerJoin(join, { ok: false, message: `node ${join.nodeId} is not a manager` });
     } else if (kind === 'ca.request') this.manager.requestWrite('ca', request);
-    else if (kind.startsWith('dispatcher.'))
-      this.manager.subsystem<Subsystem & MessageReceiver>('dispatcher')?.receive(kind, request);
-    else if (kind.startsWith('resource.'))
-      this.manager.subsystem<Subsystem & MessageReceiver>('resourceapi')?.receive(kind, request);
-    else if (kind.startsWith('logs.'))
-      this.manager.subsystem<Subsystem & MessageReceiver>('logbroker')?.receive(kind, request);
+    else if (kind.startsWith('dispatcher.')) this.manager.subsystem('dispatcher')?.receive(kind, request);
+    else if (kind.startsWith('resource.')) this.manager.subsystem('resourceapi')?.receive(kind, request);
+    else if (kind.startsWith('logs.')) this.manager.subsystem('logbroker')?.receive(kind, request);
   }
 
   /**
