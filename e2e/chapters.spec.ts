@@ -14,6 +14,10 @@ test('an election can be dragged and stepped through in both directions', async 
   await expect(steps.locator('[aria-current]')).toHaveText('Leader fails');
   await swarm.advance(70);
   const election = steps.getByRole('listitem').filter({ hasText: /^Election \d+ ms$/ });
+  const failure = steps.getByRole('listitem').filter({ hasText: 'Leader fails' });
+  await expect(failure, 'a label far from the playhead waits').toHaveCSS('opacity', '0');
+  await track.hover();
+  await expect(failure).toHaveCSS('opacity', '1');
   const box = await election.boundingBox();
   expect(box.width).toBeGreaterThanOrEqual(100);
 

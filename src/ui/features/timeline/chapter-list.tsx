@@ -10,7 +10,7 @@ import { useElementSize } from '../../views/canvas/element-size.ts';
 import type { Measure } from '../../views/canvas/geometry.ts';
 import { useMeasure } from '../../views/canvas/measure.ts';
 import { durationText, stepLabels } from './chapter-text.ts';
-import type { Chapter } from './chapters.ts';
+import { type Chapter, labelledChapters } from './chapters.ts';
 import { MIN_SEGMENT_SHARE, type TrackSpan } from './rail.tsx';
 import { LABEL_FONT } from './track-axis.ts';
 import { stuckStepOf } from './use-chapters.ts';
@@ -38,6 +38,7 @@ export default memo(function ChapterList({ chapters, current }: Props): JSX.Elem
   const [list, { width }] = useElementSize<HTMLOListElement>();
   const isInStory = current.story !== null || (current.kind === 'gap' && stuckStep !== undefined);
   const row = { width, measure: useMeasure(), isSolo: width < NARROW_TRACK_WIDTH && isInStory };
+  const labelled = labelledChapters(chapters, current);
   return (
     <ol ref={list} aria-label={t`Steps`} className="track-chapters">
       {chapters.map((chapter, index) => {
@@ -45,15 +46,16 @@ export default memo(function ChapterList({ chapters, current }: Props): JSX.Elem
         const key = `${kind} ${entries[0]?.key ?? index}`;
         // A chapter without a story (a narrated change) is an action or a gap. A gap has a label only if the story
         // before it is stuck.
-        const item = { chapter, row, isCurrent: chapter === current };
+        const isCurrent = chapter === current;
+        const item = { chapter, row, isCurrent, waits: !isCurrent && !labelled.includes(chapter) };
         if (!story && kind !== 'gap') return row.isSolo ? null : <ActionItem key={key} {...item} />;
-        if (!story && stuckStep && item.isCurrent) {
+        if (!story && stuckStep && isCurrent) {
           const [step] = stepLabels(stuckStep, []);
           return <ChapterItem key={key} {...item} look="stuck" labels={[t`Stuck at: ${step}`, t`Stuck`]} />;
         }
         if (!story || width < MIN_SEGMENT_SHARE) return null;
         // After an election, the `down` chapter begins with the wait for heartbeats, and is named so until that ends.
-        const isWaiting = item.isCurrent && awaitsHeartbeats && story.step === 'down';
+        const isWaiting = isCurrent && awaitsHeartbeats && story.step === 'down';
         const step = isWaiting ? 'heartbeats' : (chapter.beats.at(-1)?.story?.namedAs ?? story.step);
         const labels = stepLabels(step, story.nodes, chapter.names);
         const text = duration ? durationText(duration) : '';
@@ -71,8 +73,8 @@ const positionStyle = ({ left, width }: TrackSpan): CSSProperties => ({
 const labelWidth = (text: string, { row, isCurrent }: Pick<ItemProps, 'row' | 'isCurrent'>): number =>
   row.measure(text, LABEL_FONT.size, isCurrent ? LABEL_FONT.bold : LABEL_FONT.regular);
 
-function ActionItem(props: Pick<ItemProps, 'row' | 'isCurrent'> & { chapter: Chapter }): JSX.Element {
-  const { chapter, row, isCurrent } = props;
+function ActionItem(props: Pick<ItemProps, 'row' | 'isCurrent' | 'waits'> & { chapter: Chapter }): JSX.Element {
+  const { chapter, row, isCurrent, waits } = props;
   const { kind, entries } = chapter;
   const { name, briefName, before } = entries[0]!;
   const count = entries.filter((entry) => entry.kind !== 'setup').length;
@@ -83,7 +85,12 @@ function ActionItem(props: Pick<ItemProps, 'row' | 'isCurrent'> & { chapter: Cha
   const abbreviations = [2, 1].map((kept) => `${words.slice(0, kept).join(' ')} … ${words.at(-1)}`);
   const label = [briefName, ...abbreviations, words[0]!].find(fits);
   return (
-    <li data-chapter={kind} aria-current={isCurrent || undefined} style={positionStyle(chapter)}>
+    <li
+      data-chapter={kind}
+      data-waits={waits || undefined}
+      aria-current={isCurrent || undefined}
+      style={positionStyle(chapter)}
+    >
       <p>
         {kind === 'action' ? (
           // biome-ignore lint/a11y/useSemanticElements: A time has no address, and a button "kill node1" would promise to kill.
@@ -114,6 +121,8 @@ interface ItemProps {
   labels: readonly [whole: string, ...short: string[]];
   duration?: string;
   isCurrent: boolean;
+  /** The label shows only while the user points at the track, or has the focus in it. */
+  waits?: boolean;
 }
 
 /** Chooses the longest label that fits, and adds the duration if that fits too. `shift` keeps both within the row. */
@@ -130,12 +139,13 @@ function fitLabel(props: ItemProps): { label: string; hasDuration: boolean; shif
 }
 
 export function ChapterItem(props: ItemProps): JSX.Element {
-  const { chapter, look, labels, duration, isCurrent } = props;
+  const { chapter, look, labels, duration, isCurrent, waits } = props;
   const [label] = labels;
   const shown = fitLabel(props);
   return (
     <li
       data-chapter={look}
+      data-waits={waits || undefined}
       // A lesson that hides the caption wants the learner to find these out.
       data-control={look === 'coming' || look === 'stuck' ? 'caption' : undefined}
       aria-current={isCurrent ? 'step' : undefined}

@@ -15,9 +15,13 @@ export function stepLabels(step: ChapterStep, nodes: readonly string[], names: r
   if (names.length === 0 || UNNAMED_STEPS.includes(step)) return plainLabels(step, nodes);
   const [full, ...short] = plainLabels(step, []);
   const subjects = subjectsText(names);
-  if (step === 'rescheduled') return [t`Tasks of ${subjects} rescheduled`, t`Tasks of ${subjects}`, ...short];
   const named = (label: string): string => namedLabel(label, names);
-  return [named(full), ...short.map(named), ...(short.length > 0 ? short : [full])];
+  const [whole, ...brief]: Labels =
+    step === 'rescheduled'
+      ? [t`Tasks of ${subjects} rescheduled`, t`Tasks of ${subjects}`]
+      : [named(full), ...short.map(named)];
+  // Several names would take the space of the words that say what happens.
+  return [whole, ...(names.length === 1 ? brief : []), full, ...short];
 }
 
 const subjectsText = (names: readonly string[]): string =>

@@ -64,6 +64,8 @@ const GAP_WEIGHTS = { least: 0.35, perDoubling: 0.2, perHighlight: 0.15, most: 1
 const WIDTHS = { step: 62, leastStep: 46, longestName: 150, fold: 72, padding: 16, leastStory: 240 } as const;
 /** On a wide track, a step keeps at least the space that this many steps would each get. */
 const STEPS_PER_TRACK = 13;
+/** More labels than this would compete with the caption. */
+const MAX_LABELS = 6;
 const SHORT_GAP: Micros = 30_000_000;
 const NEVER = Number.POSITIVE_INFINITY;
 
@@ -90,6 +92,22 @@ export function lastGapGrowth(beats: readonly Beat[], end: Micros): number {
 
 export const chapterAt = (chapters: readonly Chapter[], at: Micros): Chapter =>
   chapters.findLast(({ from }) => from <= at) ?? chapters[0]!;
+
+const withLabels = (chapters: readonly Chapter[]): Chapter[] => chapters.filter(({ kind }) => kind !== 'gap');
+
+/** Returns the chapters whose labels show unasked: the current one, the user's actions, and then the nearest. */
+export function labelledChapters(chapters: readonly Chapter[], current: Chapter): Chapter[] {
+  const rankOf = (chapter: Chapter): number => {
+    const distance = Math.abs(chapters.indexOf(chapter) - chapters.indexOf(current));
+    const isUserAction = chapter.kind === 'action' && chapter.entries[0]!.kind !== 'setup';
+    return isUserAction ? distance / chapters.length : distance;
+  };
+  // Of two that are equally near, the later one wins.
+  return withLabels(chapters)
+    .reverse()
+    .sort((a, b) => rankOf(a) - rankOf(b))
+    .slice(0, MAX_LABELS);
+}
 
 const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0);
 
@@ -134,14 +152,17 @@ export function layOutChapters(
   else if (isCramped || entries.length === 1)
     for (const one of [collapsed[0]!, ...open]) if (one.kind === 'action') one.kind = 'gap';
 
-  // Further actions are named on both sides for as long as the steps keep their space.
+  // Further actions are named on both sides for as long as the steps keep their space, and the labels stay few.
   const pixelsPerStep = Math.max(WIDTHS.step, width / STEPS_PER_TRACK);
   const stepsWidth = open.length > 1 ? pixelsPerStep * sum(open.map(weigh)) : 0;
+  const mostLabels = Math.max(MAX_LABELS, withLabels(chaptersBetween(from, to)).length);
+  const fits = (list: readonly Chapter[]): boolean =>
+    flexibleWidth(list) >= stepsWidth && withLabels(list).length <= mostLabels;
   let [first, last] = [from, to];
   for (let previousSpan = -1; previousSpan < last - first; ) {
     previousSpan = last - first;
-    if (first > 0 && flexibleWidth(chaptersBetween(first - 1, last)) >= stepsWidth) first--;
-    if (last + 1 < entries.length && flexibleWidth(chaptersBetween(first, last + 1)) >= stepsWidth) last++;
+    if (first > 0 && fits(chaptersBetween(first - 1, last))) first--;
+    if (last + 1 < entries.length && fits(chaptersBetween(first, last + 1))) last++;
   }
   // The pixels that the names leave are shared out by weight, and all widths become fractions of the track.
   const chapters = chaptersBetween(first, last);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { lastGapGrowth, layOutChapters, storyAt } from './chapters.ts';
+import { labelledChapters, lastGapGrowth, layOutChapters, storyAt } from './chapters.ts';
 import { requestBars } from './request-bars.ts';
 import { TrackMap } from './track-map.ts';
 import { buildActionEntries } from './use-actions.ts';
@@ -102,6 +102,21 @@ test.each([360, 500, 800])('each of 60 actions is legible or folded in %i px', (
     expect(chapters.flatMap(({ entries }) => entries)).toHaveLength(61);
     expect(chapters.filter((one) => one.kind === 'action' && one.width * width < 85)).toEqual([]);
   }
+});
+
+test('the actions before a long story are folded', () => {
+  const beats = [...scaling(SECOND), ...scaling(60 * SECOND), ...failover(HOUR)];
+  expect(names(track(beats, 2 * HOUR, HOUR, 1400))).toMatch(/^earlier action leader-fails /);
+});
+
+test("the action and the steps around the playhead have labels, and the others' labels wait", () => {
+  const { chapters } = track(failover(SECOND), HOUR);
+  const labelledAt = (index) => {
+    const labelled = labelledChapters(chapters, chapters.at(index));
+    return names({ chapters: chapters.filter((one) => labelled.includes(one)) });
+  };
+  expect(labelledAt(3)).toBe('action leader-fails timers election takeover down');
+  expect(labelledAt(-1)).toBe('action timers election takeover down rescheduled');
 });
 
 test('while a story plays, its chapters hold still and the playhead only advances', () => {
