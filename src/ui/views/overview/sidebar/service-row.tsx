@@ -83,7 +83,7 @@ export const ServiceRow = memo(function ServiceRow(props: Props): JSX.Element {
           />
         )}
         <b
-          className={`min-w-8 flex-none px-0.5 text-center text-small whitespace-nowrap phone:min-w-12 ${isFailing ? 'text-danger' : ''}`}
+          className={`flex-none text-center text-small whitespace-nowrap phone:min-w-12 ${isTight ? 'min-w-6' : 'min-w-8 px-0.5'} ${isFailing ? 'text-danger' : ''}`}
         >
           {status.figure}
         </b>
