@@ -19,7 +19,7 @@ test('without a manager, tasks keep their looks after a change of view, and the 
   await swarm.view('Overview').click();
   await expect(tile).toHaveCSS('background-color', colour);
   const clients = swarm.stage.getByRole('region', { name: 'Clients' });
-  await expect(clients).toContainText(/\d{3} OK, \d+ failed/);
+  await expect(clients).toContainText(/\d+ failed/);
   await expectCleanLayout(clients, 'the counts');
 });
 

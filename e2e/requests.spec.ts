@@ -122,7 +122,9 @@ test('Clients and the bar keep one count when the rate changes, and Docker’s f
   expect(failed).toBeGreaterThan(0);
   await page.getByRole('slider', { name: 'Request rate' }).press('ArrowRight');
   await expect.poll(async () => (await swarm.snapshot()).network.loads[0].perSecond).toBe(3);
-  await expect(page.getByRole('region', { name: 'Clients' })).toContainText(` ${failed} failed so far`);
+  await expect(
+    page.getByRole('region', { name: 'Clients' }).getByText(`${failed} failed so far`, { exact: true }),
+  ).toBeVisible();
   await expect(strip(swarm)).toHaveAccessibleName(`Requests: ${failed} failed since the start`);
 
   await swarm.terminal('node1').enter('docker service ls');
@@ -140,10 +142,10 @@ test('a step with goals counts its own requests, in every place @long', async ({
   await lesson.answer([2]);
   await run(swarm, 'docker service update -d --image nginx:1.27 web');
   await lesson.advanceUntilDone();
-  await expect(clients).toContainText(/ [1-9]\d* failed in this step/);
+  await expect(clients.getByText(/^[1-9]\d* failed in this step$/)).toBeVisible();
   await expect(strip(swarm)).toHaveAccessibleName(/ [1-9]\d* failed in this step/);
   await lesson.next.click();
   await expect(lesson.goals).toContainText('0 failed requests so far in this step');
-  await expect(clients).toContainText(' 0 failed in this step');
+  await expect(clients.getByText('0 failed in this step', { exact: true })).toBeVisible();
   await expect.poll(() => failures(swarm)).toEqual([]);
 });

@@ -22,8 +22,9 @@ test('Rush hour overloads web, and one Undo takes back the cost and the rate', a
   await button(page, 'More room for the picture').click();
   await expect(clients(page)).toContainText('Requests wait 3 s');
   await expect(clients(page).getByRole('img', { name: /^Waiting time/ })).toBeVisible();
-  await expect(clients(page)).toContainText(/\d OK, 0 failed, \d+ waiting/);
-  await expect(clients(page)).toContainText(` ${(await queues(swarm)).reduce((sum, one) => sum + one)} waiting`);
+  await expect(clients(page)).toContainText(/Requests wait \d s\s*\d+ waiting/);
+  const waiting = (await queues(swarm)).reduce((sum, one) => sum + one);
+  await expect(clients(page).getByText(`${waiting} waiting`, { exact: true })).toBeVisible();
   expect(await slider(page).boundingBox()).toEqual(place);
 
   await button(page, 'Undo: rush hour for web').click();

@@ -42,7 +42,7 @@ test('a dead node shows in the replica count and in failed requests until the sw
   const { page } = swarm;
   await swarm.open();
   await swarm.advance(5);
-  await expect(clients(page)).toContainText(/\d\d OK, 0 failed/);
+  await expect(clients(page)).toContainText(/No request fails\s*\d\d OK so far/);
   await button(page, 'Kill node1').click();
   await swarm.terminal('node2').expectText('docker-machine kill node1');
   const web = services(page).getByRole('listitem');
@@ -52,6 +52,10 @@ test('a dead node shows in the replica count and in failed requests until the sw
   const [failed] = /[1-9]\d* failed/.exec(await clients(page).innerText())!;
   await swarm.advance(10);
   await expect(clients(page)).toContainText(failed);
+  await expect(clients(page), 'no ratio stands below the verdict').not.toContainText('OK');
+  await button(page, 'Clients: totals').click();
+  await expect(page.getByRole('dialog')).toContainText(new RegExp(`\\d+ OK, ${failed} so far`));
+  await page.keyboard.press('Escape');
 
   await page.getByRole('slider', { name: 'Request rate' }).press('Home');
   await expect(button(page, 'Undo: stop the clients')).toBeVisible();
@@ -158,7 +162,7 @@ test('replies with status 404 are not called OK @long', async ({ swarm }) => {
   expect((await swarm.run('node1', 'curl -s localhost/missing')).stdout).toContain('404 Not Found');
   await swarm.page.evaluate(() => window.swarmscope.traffic(5, 'http://node1:80/missing'));
   await swarm.advance(5);
-  await expect(clients(swarm.page)).toContainText(/\d\d replies, 0 failed/);
+  await expect(clients(swarm.page)).toContainText(/\d\d replies so far/);
 });
 
 for (const [place, opener, name] of [

@@ -46,7 +46,7 @@ export function ClientsCard({ details, hasCurve }: { details: ClientsDetails; ha
       {!application ? (
         <>
           <CurrentStatus />
-          <RequestCounters />
+          <RequestCounters isBrief />
         </>
       ) : hasVisitors ? (
         <>
@@ -54,7 +54,7 @@ export function ClientsCard({ details, hasCurve }: { details: ClientsDetails; ha
             <AnswerView application={application} />
           </div>
           {/* The box is a little taller than two lines, which a zoom may round up. */}
-          <RemarkLines application={application} className="-mb-0.5 h-9.5" filler={<RequestCounters />} />
+          <RemarkLines application={application} className="-mb-0.5 h-9.5" filler={<RequestCounters isBrief />} />
         </>
       ) : (
         <BriefRemark application={application} hasShares />
@@ -97,7 +97,7 @@ function Bar(): JSX.Element {
         ) : (
           <>
             <CurrentStatus />
-            <RequestCounters />
+            <RequestCounters isBrief />
           </>
         )}
       </div>

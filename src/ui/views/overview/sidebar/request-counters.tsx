@@ -7,8 +7,11 @@ import { useRequestCount, useStepCount } from '../../../state/request-count.ts';
 import { LONG_QUEUE, totalOf } from '../../../state/task-loads.ts';
 import { useClientTimeout } from '../../canvas/controls/client-controls.tsx';
 
-/** The text after the two counts wraps out of sight if it does not fit. */
-export function RequestCounters(): JSX.Element | null {
+/**
+ * The text after the counts wraps out of sight if it does not fit. A brief line stands below a verdict on the last
+ * seconds. It never has both counts, whose ratio since the start would seem to contradict that verdict.
+ */
+export function RequestCounters({ isBrief = false }: { isBrief?: boolean }): JSX.Element | null {
   const [answered, failed] = [useRequestCount('answered'), useRequestCount('failed')];
   const isInStep = useStepCount(({ step }) => step !== null);
   const overdue = useRequestCount('waiting');
@@ -24,17 +27,21 @@ export function RequestCounters(): JSX.Element | null {
   );
   // Typed requests are not counted here, so zeros would contradict them.
   if (answered + failed + waiting === 0 && !isSending) return null;
+  // A lesson's goal may be that none fails, so a step shows its failures even at zero.
+  const showsFailed = !isBrief || failed > 0 || isInStep;
+  const showsAnswered = !isBrief || (!showsFailed && waiting === 0);
+  const counts = [
+    showsAnswered && (hasClientErrors ? t`${answered} replies` : t`${answered} OK`),
+    showsFailed && t`${failed} failed`,
+    waiting > 0 && t`${waiting} waiting`,
+  ];
+  const period = isInStep ? t`in this step` : isSending ? t`so far` : t`earlier`;
   return (
     <p
       className="h-lh w-full overflow-clip text-small text-t3"
       data-hint={t`A request fails if it has no answer after ${timeout}.`}
     >
-      {hasClientErrors ? t`${answered} replies` : t`${answered} OK`},{' '}
-      <span className={`whitespace-nowrap ${failed > 0 ? 'font-semibold text-t1' : ''}`}>{t`${failed} failed`}</span>
-      {waiting > 0 ? ', ' : ' '}
-      <span className="whitespace-nowrap">
-        {waiting > 0 ? t`${waiting} waiting` : isInStep ? t`in this step` : isSending ? t`so far` : t`earlier`}
-      </span>
+      {counts.filter(Boolean).join(', ')} {waiting === 0 && <span className="whitespace-nowrap">{period}</span>}
     </p>
   );
 }
