@@ -106,18 +106,14 @@ export function footerItemsOf(
 }
 
 /** The text goes beside the hearts if it fits there, even with fewer of them, and else below them. */
-function missedHeartbeatsItem(
-  { session, notes, isDueLater }: NodeModel,
-  w: number,
-  mayWrap: boolean,
-  ruler: Ruler,
-): UnsizedItem {
+function missedHeartbeatsItem({ session, notes }: NodeModel, w: number, mayWrap: boolean, ruler: Ruler): UnsizedItem {
   const { count, limit } = session!.missed!;
-  const isCounting = !isDueLater && notes.some(({ countdown }) => countdown === 'down');
-  const counted = isDueLater ? [] : [t`${count} missed`];
-  const texts = isCounting ? [countdownWith('down', TIME_PLACEHOLDER), t`Down in ${TIME_PLACEHOLDER}`] : counted;
+  const isCounting = notes.some(({ countdown }) => countdown === 'down');
+  const texts = isCounting
+    ? [countdownWith('down', TIME_PLACEHOLDER), t`Down in ${TIME_PLACEHOLDER}`]
+    : [t`${count} missed`];
   const heartsWithin = (width: number): number => Math.min(limit, Math.floor(width / HEART_WIDTH));
-  const heartsBesideText = heartsWithin(w - ruler(texts.at(-1) ?? '') - HEART_TEXT_GAP);
+  const heartsBesideText = heartsWithin(w - ruler(texts.at(-1)!) - HEART_TEXT_GAP);
   const hearts = heartsBesideText >= MIN_HEARTS ? heartsBesideText : heartsWithin(w);
   const beside = firstThatFits(texts, w - hearts * HEART_WIDTH - HEART_TEXT_GAP, ruler);
   const textsBelow = isCounting ? [...texts, TIME_PLACEHOLDER] : texts;

@@ -197,13 +197,13 @@ test('a named task among many gives up its icon before its Kill button', () => {
   ]);
 });
 
-test('of several silent nodes, only the next to be marked Down counts the seconds', () => {
+test('of several silent nodes, only the next to be marked Down shows its missed heartbeats', () => {
   const silent = (cluster, name, left) =>
     withNode(withMachine(cluster, name, { power: false }), name, {
       silence: { heardAt: 0, downAt: cluster.now + left, periods: 3 },
     });
   const { cards } = layoutOf(silent(silent(testCluster(3, 2, web(5)), 'node4', 9e6), 'node5', 7e6), LAPTOP);
-  expect(['node4', 'node5'].map((name) => cards.get(name).fixtures[0].text)).toEqual(['', 'Down in 00 s']);
+  expect(['node4', 'node5'].map((name) => cards.get(name).fixtures)).toMatchObject([[], [{ text: 'Down in 00 s' }]]);
 });
 
 test("on its side, the ports stand clear of their card, on the clients' line", () => {

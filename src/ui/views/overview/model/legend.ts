@@ -21,10 +21,12 @@ export function legendEntries(
   requested: RequestedDrawings,
 ): LegendEntry[] {
   const { now, story, nodes, quorum } = snapshot;
-  const phase = story?.phase.is ?? 'recap';
-  // A kind is new for a while after the first such event, but only once the caption has finished (`recap`).
+  const isAboutJoin = story?.steps.some((step) => step === 'registers' || step === 'joins-raft');
+  // The names wait while the caption speaks of anything but a finished join (`recap`).
+  const isFree = !story || (story.phase.is === 'recap' && isAboutJoin === true);
+  // A kind is new for a while after the first such event.
   const isNew = (first: TraceEvent['kind']): boolean =>
-    phase === 'recap' && now < (events.find(({ kind }) => kind === first)?.at ?? -NAMED_DURATION) + NAMED_DURATION;
+    isFree && now < (events.find(({ kind }) => kind === first)?.at ?? -NAMED_DURATION) + NAMED_DURATION;
   const legend: LegendEntry[] = [];
   if ((quorum?.members.length ?? 0) > 1) {
     if (story && 'services' in story.phase) legend.push({ mark: 'entries', text: entryText(story.phase.services) });

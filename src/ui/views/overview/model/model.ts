@@ -23,13 +23,11 @@ import { type ReconcileLoop, reconcileLoopOf } from './loop.ts';
 import { type RaftModel, raftOf } from './raft-model.ts';
 import { type Rank, ranksOf } from './ranking.ts';
 import { imageText, transferOf } from './registry.ts';
-import { fatalMissedHeartbeats, isDueLater, lostRelay, type Session, sessionOf } from './sessions.ts';
+import { fatalMissedHeartbeats, lostRelay, nextMarkedDown, type Session, sessionOf } from './sessions.ts';
 import { type TaskProgress, taskProgressOf } from './task-progress.ts';
 
 export interface NodeModel extends WiredNode {
   session: Session | null;
-  /** Another node will be marked Down first, so this one shows no countdown, unless a lesson is about heartbeats. */
-  isDueLater: boolean;
   /** The scheduler's verdict on this node, or null if none is shown. */
   rank: Rank | null;
   holdings: Holdings;
@@ -128,14 +126,14 @@ export function overviewModel(
     const { name } = machine;
     const transfer = requested.registry === undefined ? '' : transferOf(machine, snapshot, pastEvents());
     const session = sessionOf(machine, column, leader, snapshot);
+    // One node at a time shows its missed heartbeats, unless a lesson is about them.
     if (session && requested['node-heartbeat'] !== undefined)
       session.missed ??= fatalMissedHeartbeats(name, snapshot, pastEvents());
-
+    else if (session?.missed && name !== nextMarkedDown(plan.nodes, snapshot)) delete session.missed;
     if (session && isSending) session.lostRelay = lostRelay(name, snapshot, recent);
     return {
       ...wiredNode(column, tiles.get(name) ?? [], plan, snapshot),
       session,
-      isDueLater: requested['node-heartbeat'] === undefined && isDueLater(name, snapshot),
       rank: ranks.get(name) ?? null,
       holdings: holdingsOf(machine, snapshot, recent, requested.certificate !== undefined),
       details: [

@@ -38,10 +38,14 @@ export function fatalMissedHeartbeats(
   return event?.kind === 'node.silent' ? { count: event.data.periods, limit: event.data.periods } : undefined;
 }
 
-/** Tells whether the leader will mark another node Down first. */
-export function isDueLater(host: string, snapshot: Snapshot): boolean {
-  const ownDownAt = nodeOfMachine(snapshot, host)?.silence?.downAt ?? 0;
-  return snapshot.nodes.some(({ silence, state }) => silence && state !== 'down' && silence.downAt < ownDownAt);
+/** Returns the host that the leader will mark Down first. */
+export function nextMarkedDown(
+  hosts: readonly (NodeStatus & { name: string })[],
+  snapshot: Snapshot,
+): string | undefined {
+  const downAt = (host: string): number => nodeOfMachine(snapshot, host)?.silence?.downAt ?? 0;
+  const silent = hosts.filter(({ notes }) => notes.some(({ countdown }) => countdown === 'down'));
+  return silent.map(({ name }) => name).sort((a, b) => downAt(a) - downAt(b))[0];
 }
 
 /** Returns null for a host outside this swarm, and where the managers do not tell. */

@@ -19,3 +19,8 @@ test('a service, or nearly everything, gets none', () => {
     ),
   ).toEqual([]);
 });
+
+test('the first names of a long list get none', () => {
+  expect(subjectOf(model, 'web.1 web.2 web.3 and 2 more have started'.split(' '))).toEqual([]);
+  expect(subjectOf(model, 'node2 needs 1 more vote'.split(' '))).toEqual(['machine:node2']);
+});

@@ -1,4 +1,5 @@
 /** Chooses the objects to highlight because the caption's headline mentions them (its "subject"). */
+import { plural } from '@lingui/core/macro';
 import type { ObjectRef } from '../../../../protocol/events.ts';
 import type { Tile } from '../../parts/tile.ts';
 import type { OverviewModel } from './model.ts';
@@ -21,5 +22,12 @@ export function subjectOf({ nodes, pending, following }: OverviewModel, words: r
     tasks.length > 0
       ? tasks.map(({ ref }) => ref)
       : nodes.flatMap(({ name }): ObjectRef | [] => (words.includes(name) ? `machine:${name}` : []));
-  return refs.length > MAX_HIGHLIGHTED ? [] : refs;
+  return refs.length + unnamedCount(words) > MAX_HIGHLIGHTED ? [] : refs;
+}
+
+/** Returns how many objects a list leaves unnamed, as in "web.1, web.2, web.3 and 27 more". */
+function unnamedCount(words: readonly string[]): number {
+  const text = words.join(' ');
+  const numbers = words.map(Number).filter(Number.isInteger);
+  return numbers.find((others) => text.includes(plural(others, { one: '# more', other: '# more' }))) ?? 0;
 }
