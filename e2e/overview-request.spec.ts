@@ -41,7 +41,7 @@ test('a followed vote fades the control plane and hides the Browser, and brings 
 
   await stepUntil(swarm, '[data-followed-packet="send"]:has-text("redis.1")');
   await expect(swarm.stage.locator('[data-highlight="subject"] b')).toHaveText([/vote|redis/, /vote|redis/]);
-  await expect(swarm.stage.locator('.overview-network[data-involved]')).toHaveText('frontend');
+  await expect(swarm.stage.locator('.wired-network[data-involved]')).toHaveText('frontend');
   expect(await seriousFindings(swarm, '#stage')).toEqual([]);
   await packet(swarm).click();
   await expect(page.getByRole('dialog')).toContainText('After this step');

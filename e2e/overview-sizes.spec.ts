@@ -9,7 +9,7 @@ const WINDOWS = [{ width: 1920, height: 950 }, { width: 1024, height: 768 }, pho
 
 test.use({ viewport: LAPTOP });
 
-const picture = (swarm: SwarmPage): Locator => swarm.stage.locator('.overview');
+const picture = (swarm: SwarmPage): Locator => swarm.stage.locator('.wired');
 const services = (swarm: SwarmPage): Locator => swarm.stage.getByRole('region', { name: 'Services' });
 
 /** Asserts that the picture needs no scrolling in any window. The list of services may. */

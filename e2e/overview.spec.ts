@@ -4,7 +4,7 @@ import { expect } from '@playwright/test';
 import { expectCleanLayout, laptopSizes, phoneSize } from './support/layout-checks.ts';
 import { type SwarmPage, test } from './support/swarm-page.ts';
 
-const picture = (swarm: SwarmPage) => swarm.stage.locator('.overview');
+const picture = (swarm: SwarmPage) => swarm.stage.locator('.wired');
 const button = (swarm: SwarmPage, name: string) => swarm.stage.getByRole('button', { name, exact: true });
 const flights = (swarm: SwarmPage, kind: string) => swarm.stage.locator(`[data-flight="${kind}"]`);
 
@@ -59,7 +59,7 @@ test('ten nodes with forty tasks fit the smallest laptop while their leader is r
     await expectCleanLayout(picture(swarm), `after ${seconds} s more`);
   }
   await expect(picture(swarm).getByRole('button', { name: /^Kill web/ })).toHaveCount(40);
-  const { violations } = await new AxeBuilder({ page: swarm.page }).include('.overview').analyze();
+  const { violations } = await new AxeBuilder({ page: swarm.page }).include('.wired').analyze();
   expect(violations.map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`)).toEqual([]);
 });
 

@@ -14,7 +14,7 @@ test('the selection shows in the picture and the inspector @long', async ({ swar
   await swarm.open();
   await swarm.openHistory();
   const task = await taskOn(swarm, 'node4');
-  const marked = swarm.stage.locator('.overview [data-highlight]');
+  const marked = swarm.stage.locator('.wired [data-highlight]');
   await swarm.painted();
 
   await swarm.clickOn('machine:node2');

@@ -43,7 +43,7 @@ export function NetworkDiagram({ layout }: { layout: Layout }): JSX.Element {
     <div
       data-sideways={isSideways || undefined}
       data-following={followed ? true : undefined}
-      className="overview"
+      className="wired"
       style={{ width, height, zoom: stage.zoom }}
       {...diagramHandlers}
     >
@@ -52,7 +52,7 @@ export function NetworkDiagram({ layout }: { layout: Layout }): JSX.Element {
       {cards.map((card) => (
         <NetworkCard key={card.node.name} {...{ card, layout, calls }} hasAddress={passed.has(card.node.name)} />
       ))}
-      <svg role="presentation" width={width} height={height} fill="none" className="overview-lines">
+      <svg role="presentation" width={width} height={height} fill="none" className="wired-lines">
         <ClientLines layout={layout} />
         {scene.networks.map((network) => (
           <NetworkLine key={network.id} layout={layout} network={network} />

@@ -79,7 +79,7 @@ export function ClusterDiagram(props: { layout: Layout; measure: Measure; subjec
       data-calmed={model.isCalmed || undefined}
       data-has-subject={hasSubject || undefined}
       data-following={model.following && true}
-      className="overview"
+      className="wired"
       style={{ width, height }}
       {...diagramHandlers}
     >
@@ -91,7 +91,7 @@ export function ClusterDiagram(props: { layout: Layout; measure: Measure; subjec
       {cards.map((card) => (
         <OverviewCard key={card.node.name} card={card} layout={layout} canKill={canKill} subject={subject} />
       ))}
-      <svg role="presentation" width={width} height={height} fill="none" className="overview-lines">
+      <svg role="presentation" width={width} height={height} fill="none" className="wired-lines">
         <Arcs layout={layout} />
         {hasTraffic && <ClientLines layout={layout} />}
         {model.networks.map((network) => (

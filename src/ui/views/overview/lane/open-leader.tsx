@@ -58,7 +58,7 @@ export function OpenLeader({ layout, measure }: { layout: Layout; measure: Measu
         })}
       </ol>
       {!layout.isSideways && (
-        <svg aria-hidden="true" width={layout.width} height={badgePoint.y} className="overview-lines">
+        <svg aria-hidden="true" width={layout.width} height={badgePoint.y} className="wired-lines">
           <path
             d={`M${pointerX - 14} ${box.y + box.h}h28L${badgePoint.x} ${badgePoint.y}z`}
             fill="var(--accent)"

@@ -16,6 +16,7 @@ import { restoreLinks } from '../../canvas/tools/cut-strip.tsx';
 import { namesText, partitionsAfter } from '../../canvas/tools/partitions.ts';
 import { cablesOf, type Gap, gapsOf } from '../layout/cut-boxes.ts';
 import type { Layout } from '../layout/layout.ts';
+import './cut-targets.css';
 
 export const CutTargets = memo(function CutTargets({ layout }: { layout: Layout }): JSX.Element {
   const [menu, setMenu] = useState<{ at: Point; items: MenuItem[] } | null>(null);

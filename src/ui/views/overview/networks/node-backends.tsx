@@ -60,7 +60,7 @@ export default function NodeBackends({ list, layout, left, width, inset }: Props
           data-layer="network"
           width={layout.width}
           height={layout.height}
-          className="overview-lines"
+          className="wired-lines"
         >
           <path
             d={`M${x} ${y}H${stem}V${layout.height - height + 2}`}

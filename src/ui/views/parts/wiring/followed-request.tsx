@@ -35,7 +35,7 @@ export default function FollowedRequest({ layout, obstacles, inset = 0, atRest }
   return (
     <>
       {internet && (
-        <span className="overview-internet" style={boxStyle(placeBoxOf(layout, internet)!)}>{t`Internet`}</span>
+        <span className="wired-internet" style={boxStyle(placeBoxOf(layout, internet)!)}>{t`Internet`}</span>
       )}
       {[step.sender, step.receiver].map((place, index) => {
         if (place?.is !== 'node' && place?.is !== 'client') return null;

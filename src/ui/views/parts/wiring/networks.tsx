@@ -116,7 +116,7 @@ export function NetworkNames({ layout: { names, model, isSideways } }: { layout:
           data-involved={followed?.includes(name) || undefined}
           data-receded={followed?.includes(name) === false || undefined}
           tabIndex={isIngress ? undefined : 0}
-          className="overview-network"
+          className="wired-network"
           style={{ left: Math.round(x), top: Math.round(y), color: networkColour(position, theme) }}
         >
           {isIngress ? <Term explanation={networkHint(network)}>{text}</Term> : text}

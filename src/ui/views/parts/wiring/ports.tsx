@@ -51,7 +51,7 @@ export function PortLabel({ card, port, action, isPassed }: Props): JSX.Element 
   const { mode, numbers, label } = port;
   const { hint, ...button } = action ?? {};
   const shared = {
-    className: 'overview-port',
+    className: 'wired-port',
     style: boxStyle(portBox(port)),
     'data-layer': 'network',
     'data-ports': name,
