@@ -73,7 +73,10 @@ it.each<[line: string, ...names: [text: string, target: string][]]>([
 describe('the object that a line refers to', () => {
   const snapshot = {
     machines: [
-      { name: 'node1', containers: [{ id: 'a1b2c3d4e5f6'.padEnd(64, '0'), taskId: 't2aaaaaaaaaaaaaaaaaaaaaaa' }] },
+      {
+        name: 'node1',
+        containers: [{ id: 'a1b2c3d4e5f6'.padEnd(64, '0'), name: '/web.1.t2', taskId: 't2aaaaaaaaaaaaaaaaaaaaaaa' }],
+      },
       { name: 'node2', containers: [] },
     ],
     nodes: [{ id: 'n1zzzzzzzzzzzzzzzzzzzzzzz', machine: 'node2' }],
@@ -96,4 +99,27 @@ describe('the object that a line refers to', () => {
   ])('%s', (line, ref) => {
     expect(refInLine(line, snapshot)).toBe(ref);
   });
+});
+
+it('does not read every container and task again for each word of a screen', () => {
+  let reads = 0;
+  const counted = <Row extends object>(row: Row): Row =>
+    new Proxy(row, {
+      get: (target, field) => {
+        reads++;
+        return Reflect.get(target, field);
+      },
+    });
+  const slots = [...Array(100).keys()];
+  const large = {
+    machines: [{ name: 'node1', containers: slots.map((slot) => counted({ id: `c${slot}`, name: `/db${slot}` })) }],
+    nodes: [],
+    services: [],
+    tasks: slots.map((slot) => counted(task(`t${slot}-`, slot, 'running'))),
+  } as unknown as Snapshot;
+  const line = '10.0.0.2 - - "GET /index.html HTTP/1.1" 200 615 "-" "curl/8.5.0"';
+  refInLine(line, large);
+  reads = 0;
+  expect(refInLine(line, large)).toBeNull();
+  expect(reads).toBe(0);
 });

@@ -2,9 +2,12 @@
  * Finds the names in a terminal line, so that they can become links: nodes, services, tasks and containers (by name, id
  * or address), URLs, and the prefix of the simulator's own notes.
  */
+import { cached } from '../../../lib/cached.ts';
+import { groupBy } from '../../../lib/group-by.ts';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import type { Snapshot, TaskView } from '../../../protocol/snapshot.ts';
 import { MANUAL_PAGES, type ManualPage } from '../../state/manual.ts';
+import { taskWithId } from '../../state/rows.ts';
 
 /** A name at the offsets `from` to `to` of the line. */
 export interface NameInLine {
@@ -71,37 +74,47 @@ function clusterUrl(url: string, snapshot: Snapshot, host: string): string | nul
 
 const SHORT_ID_LENGTH = 12;
 
-/**
- * Returns the object with this name, id or address, or null. It searches linearly, because indexing a large cluster's
- * names costs far more than the few words of a line.
- */
-function objectNamed({ machines, nodes, services, tasks }: Snapshot, word: string): ObjectRef | null {
-  const hasId = ({ id }: { id: string }): boolean =>
-    word.length === SHORT_ID_LENGTH ? id.startsWith(word) : id === word;
-  const host = machines.findLast(({ name, address }) => name === word || address === word);
-  if (host) return `machine:${host.name}`;
-  const withSlash = `/${word}`;
-  for (const { containers } of machines.toReversed()) {
-    const container = containers.findLast((one) => one.name === word || one.name === withSlash || hasId(one));
-    if (container) return container.taskId ? `task:${container.taskId}` : `container:${container.id}`;
-  }
+/** Returns the object with this name, id or address, or null. It is called for every word of every visible row. */
+function objectNamed(snapshot: Snapshot, word: string): ObjectRef | null {
+  const { machines, nodes, services, tasks } = snapshot;
+  const isShortId = word.length === SHORT_ID_LENGTH;
+  const hasId = ({ id }: { id: string }): boolean => (isShortId ? id.startsWith(word) : id === word);
+  const indexed = cached(hostIndexes, machines, indexHosts).get(word);
+  if (indexed) return indexed;
   const node = nodes.findLast(hasId);
   if (node) return `machine:${node.machine}`;
   const service = services.findLast((one) => one.name === word || hasId(one));
   if (service) return `service:${service.id}`;
-  const task = word.includes('.') ? taskNamed(tasks, word) : tasks.findLast(hasId);
+  const taskById = (): TaskView | undefined => (isShortId ? tasks.findLast(hasId) : taskWithId(snapshot, word));
+  const task = word.includes('.') ? taskNamed(snapshot, word) : taskById();
   return task ? `task:${task.id}` : null;
 }
 
+const hostIndexes = new WeakMap<Snapshot['machines'], Map<string, ObjectRef>>();
+
+/** Indexes the hosts by name and address, and their containers by name, id and short id. A host's name wins. */
+function indexHosts(machines: Snapshot['machines']): Map<string, ObjectRef> {
+  const index = new Map<string, ObjectRef>();
+  for (const { containers } of machines)
+    for (const { id, name, taskId } of containers) {
+      const ref: ObjectRef = taskId ? `task:${taskId}` : `container:${id}`;
+      for (const word of [name.replace(/^\//, ''), id, id.slice(0, SHORT_ID_LENGTH)]) index.set(word, ref);
+    }
+  for (const { name, address } of machines) for (const word of [name, address]) index.set(word, `machine:${name}`);
+  return index;
+}
+
+const tasksByService = new WeakMap<Snapshot['tasks'], Map<string, TaskView[]>>();
+
 /** `web.1.ID` names one task. `web.1` names the slot's task that should be running, or else its first. */
-function taskNamed(tasks: Snapshot['tasks'], word: string): TaskView | undefined {
+function taskNamed(snapshot: Snapshot, word: string): TaskView | undefined {
   const [prefix, last] = splitAtLastDot(word);
   const isInSlot = ({ serviceName, slot, nodeId }: TaskView, [service, slotOrNode]: [string, string]): boolean =>
     serviceName === service && (slot > 0 ? String(slot) : nodeId) === slotOrNode;
-  const exact = tasks.find(({ id }) => id === last);
+  const exact = taskWithId(snapshot, last);
   if (exact && isInSlot(exact, splitAtLastDot(prefix))) return exact;
-  const slot: [string, string] = [prefix, last];
-  const inSlot = tasks.filter((task) => isInSlot(task, slot));
+  const byService = cached(tasksByService, snapshot.tasks, (tasks) => groupBy(tasks, ({ serviceName }) => serviceName));
+  const inSlot = byService.get(prefix)?.filter((task) => isInSlot(task, [prefix, last])) ?? [];
   return inSlot.findLast(({ desiredState }) => desiredState === 'running') ?? inSlot[0];
 }
 
