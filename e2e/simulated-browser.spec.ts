@@ -38,6 +38,8 @@ test('any node serves the page, the request can be followed, and it is refused w
 });
 
 test('a reload stays with its task, and a new connection reaches another @long', async ({ swarm }) => {
+  // At this size the Browser covers the label in the picture.
+  await swarm.page.setViewportSize({ width: 1366, height: 650 });
   await swarm.open();
   const browser = await openBrowser(swarm);
   await browser.visit('http://node2/');
@@ -46,9 +48,11 @@ test('a reload stays with its task, and a new connection reaches another @long',
   await browser.press('Reload');
   await expect(swarm.page.getByText('Swarm balances connections, not requests').first()).toBeVisible();
   await expect(browser.answer).toContainText(task);
+  await expect(browser.answer.getByText('same connection')).toBeInViewport({ ratio: 1 });
   await browser.press('New connection');
   await expect(browser.answer).toContainText(/200 · web\.\d/);
   await expect(browser.answer).not.toContainText(task);
+  await expect(browser.answer).not.toContainText('same connection');
 });
 
 test('the installer of Drupal asks for a database host and continues once it reaches one @long', async ({ swarm }) => {

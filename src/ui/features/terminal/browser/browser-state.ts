@@ -23,6 +23,8 @@ export interface ShownPage {
   result: CallResult;
   /** A virtual time at or before the one at which the request was sent. */
   sentAt: Micros;
+  /** The page and any redirects before it came over a connection that was open already. */
+  isReused: boolean;
 }
 
 /** The values pushed over the page's open connection, by field. */
@@ -147,6 +149,7 @@ async function load(url: HttpUrl, post: FormPost, history: Pick<BrowserState, 'b
   const sentAt = useCluster.getState().snapshot?.now ?? 0;
   let currentUrl = url;
   let currentPost = post;
+  let isReused = true;
   for (let count = 0; ; count++) {
     const request = sendWithKeepAlive(buildCall(currentUrl, currentPost));
     activeRequest = request;
@@ -159,20 +162,21 @@ async function load(url: HttpUrl, post: FormPost, history: Pick<BrowserState, 'b
       return;
     }
     storeCookies(currentUrl, result);
+    isReused &&= request.isReused();
     const next = count < MAX_REDIRECTS ? redirectOf(currentUrl, result) : null;
-    if (!next) return showPage(currentUrl, result, sentAt);
+    if (!next) return showPage({ url: currentUrl, result, sentAt, isReused });
     currentUrl = next;
     currentPost = null;
   }
 }
 
-function showPage(url: HttpUrl, result: CallResult, sentAt: Micros): void {
+function showPage(page: Omit<ShownPage, 'number'>): void {
   activeRequest = null;
   pageCount += 1;
   set({
     loading: null,
-    address: formatUrl(url),
-    page: { number: pageCount, url, result, sentAt },
+    address: formatUrl(page.url),
+    page: { number: pageCount, ...page },
     live: null,
   });
 }

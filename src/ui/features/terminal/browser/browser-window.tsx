@@ -193,6 +193,8 @@ function StatusLine() {
   );
   const address = loading ? `${loading.host}:${loading.port}` : '';
   const waitingText = isPaused ? t`Waiting for ${address}. Time is paused.` : t`Waiting for ${address}…`;
+  // The picture labels a reused connection too, but in a low window the Browser covers that label.
+  const connection = page?.isReused ? t`same connection` : isConnectionOpen && t`connection open`;
   const canFollow = useCanFollow();
   return (
     <p
@@ -200,7 +202,7 @@ function StatusLine() {
       aria-label={t`Response`}
       className="flex min-h-7 flex-none flex-wrap items-center gap-x-3 border-t border-line px-5 py-0.5 text-small text-t2 phone:px-[14px]"
     >
-      {loading ? waitingText : <span>{isConnectionOpen ? `${status} · ${t`connection open`}` : status}</span>}
+      {loading ? waitingText : <span>{connection ? `${status} · ${connection}` : status}</span>}
       {!loading && page && flow > 0 && canFollow && (
         <Button size="small" onClick={() => void followRequest(requestOf(page))}>
           {t`Follow the request`}

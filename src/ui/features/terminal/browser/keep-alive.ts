@@ -12,12 +12,15 @@ const IDLE_MS = 300_000;
 
 type Target = Pick<ConnectCall['target'], 'host' | 'port'>;
 
-/** The last request of each idle connection. Its server may have closed it since. */
-const idleConnections = new Map<string, OpenRequest>();
+/** The last request of each idle connection, and the connection's id. Its server may have closed it since. */
+const idleConnections = new Map<string, { request: OpenRequest; flow: number }>();
 
 const keyOf = ({ host, port }: Target): string => `${host}:${port}`;
 
-export type PageRequest = Pick<OpenRequest, 'result' | 'close'>;
+export interface PageRequest extends Pick<OpenRequest, 'result' | 'close'> {
+  /** Returns true once the request has been answered on a connection that an earlier one has opened. */
+  isReused(): boolean;
+}
 
 /** Sends a request on the target's connection, or on a new one. */
 export function sendWithKeepAlive(call: ConnectCall): PageRequest {
@@ -30,16 +33,17 @@ export function sendWithKeepAlive(call: ConnectCall): PageRequest {
   };
   const reused = idleConnections.get(key);
   idleConnections.delete(key);
-  let request = reused?.send(keepAliveCall) ?? openRequest(keepAliveCall);
+  let request = reused?.request.send(keepAliveCall) ?? openRequest(keepAliveCall);
   let isStopped = false;
+  let isReused = false;
   const answer = async (): Promise<CallResult | null> => {
     let result = await request.result;
     if (reused && !isStopped && wasClosed(result)) {
       request = openRequest(keepAliveCall);
       result = await request.result;
-    }
+    } else isReused = result?.ok === true && result.flow === reused?.flow;
     if (isStopped) return null;
-    if (result && staysOpen(result)) idleConnections.set(key, request);
+    if (result && staysOpen(result)) idleConnections.set(key, { request, flow: result.flow });
     else request.close();
     return result;
   };
@@ -47,7 +51,7 @@ export function sendWithKeepAlive(call: ConnectCall): PageRequest {
     isStopped = true;
     request.close();
   };
-  return { result: answer(), close };
+  return { result: answer(), close, isReused: () => isReused };
 }
 
 /** Returns true if a reused connection has ended, so the request is repeated. After a rewind, the result is null. */
@@ -55,7 +59,7 @@ const wasClosed = (result: CallResult | null): boolean =>
   result === null || (!result.ok && result.reason === 'connection reset' && result.flow > 0);
 
 export function closeConnection(target: Target): void {
-  idleConnections.get(keyOf(target))?.close();
+  idleConnections.get(keyOf(target))?.request.close();
   idleConnections.delete(keyOf(target));
 }
 
