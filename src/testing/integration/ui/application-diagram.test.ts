@@ -3,7 +3,8 @@
 
 import { describe, expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
-import { diagramOf, linksOf, worstPort } from '../../../ui/views/application/diagram.ts';
+import { diagramOf, isInferred, linksOf, worstPort } from '../../../ui/views/application/diagram.ts';
+import { entryPortsOf } from '../../../ui/views/application/entry-ports.ts';
 import { explainLink } from '../../../ui/views/application/explain-link.ts';
 import { ShellWorld } from '../../fixtures/shell-world.ts';
 import { CaptionReader } from '../../fixtures/ui/caption-reader.ts';
@@ -45,9 +46,42 @@ describe('arrows', () => {
       'docker service update -q --config-add source=site,target=/etc/nginx/conf.d/default.conf web',
     );
     await world.pass(5);
-    expect(said(world, 'web', 'api')).toContain('expected: web is assumed to call api.');
+    expect(said(world, 'web', 'api')).toBe(
+      'expected: web is assumed to call api. Its nginx configuration forwards to api. No request has been seen.',
+    );
     await world.run('node1', 'docker exec $(docker ps -q --filter name=web.) curl -s localhost');
     expect(said(world, 'web', 'api')).toContain('ok: web has connected to api on port 80');
+  });
+
+  test('from an nginx keep their order and turn solid with the first request, even one that fails', async () => {
+    const { world } = await threeServices();
+    const site = 'location /a { proxy_pass http://api; } location /d { proxy_pass http://db:81; }';
+    await world.all(
+      'node1',
+      `echo 'server { listen 80; ${site} }' | docker config create site -`,
+      'docker service update -q --network-add back --config-add source=site,target=/etc/nginx/conf.d/default.conf web',
+    );
+    await world.pass(5);
+    const arrows = () =>
+      linksOf(diagram(world)).flatMap((link) =>
+        link.from ? `${link.to?.name} ${isInferred(link) ? 'dashed' : 'solid'}` : [],
+      );
+    expect(arrows()).toEqual(['api dashed', 'db dashed']);
+    await world.run('node1', 'curl -s localhost/d');
+    expect(arrows()).toEqual(['api dashed', 'db solid']);
+  });
+
+  test('lead from an nginx that runs as a standalone container too', async () => {
+    const world = new ShellWorld({ machines: 1 });
+    await world.all(
+      'node1',
+      'docker network create app',
+      'docker run -d --name api --network app nginx',
+      `echo 'server { listen 80; location / { proxy_pass http://api; } }' > site.conf`,
+      'docker run -d --name proxy --network app -v $PWD/site.conf:/etc/nginx/conf.d/default.conf nginx',
+    );
+    await world.pass(5);
+    expect(said(world, 'proxy', 'api')).toContain('expected: proxy is assumed to call api.');
   });
 
   test('say that their port is assumed if only depends_on names the target', async () => {
@@ -196,4 +230,20 @@ test('a failure of tasks that have been replaced is no longer drawn', async () =
   await world.all('node1', 'docker service update -q --force web');
   await world.pass(15);
   expect(said(world, 'web', 'address:typo')).toBe('no arrow');
+});
+
+test('a vote is offered for the voting app under any name, and not for a stand-in of that name', async () => {
+  const world = new ShellWorld({ machines: 1 });
+  await world.all(
+    'node1',
+    'docker service create -q --name real -p 5000:80 bretfisher/examplevotingapp_vote',
+    'docker pull -q bretfisher/examplevotingapp_vote',
+    'docker tag bretfisher/examplevotingapp_vote my-vote',
+    'docker run -d --name retagged -p 5001:80 my-vote',
+    'docker service create -q --name other -p 5002:80 acme/vote',
+    'docker run -d --name lone -p 5003:80 acme/vote',
+  );
+  await world.pass(5);
+  const offers = entryPortsOf(diagram(world).shown).map(({ workload, takesVotes }) => [workload.name, takesVotes]);
+  expect(Object.fromEntries(offers)).toEqual({ real: true, retagged: true, other: false, lone: false });
 });

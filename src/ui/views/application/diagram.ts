@@ -12,9 +12,9 @@ import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { earlyCallOn } from '../../state/early-calls.ts';
 import { matchingServices, termsOf } from '../../state/filter.ts';
 import { cutPeers } from '../canvas/cut-off.ts';
+import { configuredCallsOf } from './configured-calls.ts';
 import {
   byStatus,
-  containersOf,
   isAbandonedByNewTasks,
   isFailureOfReplacedTasks,
   isSuperseded,
@@ -27,7 +27,6 @@ import {
   networksOf,
   resolveDialledHost,
   shareNetwork,
-  takesVotes,
   type WorkloadInfo,
   workloadsOf,
 } from './workloads.ts';
@@ -52,7 +51,7 @@ export interface LinkPort {
   readonly early?: EarlyCall | undefined;
   /** Present if the call was inferred from the service's definition, and is simulated only for that reason. */
   readonly inferred?: InferredCall;
-  /** The caller is a proxy whose configuration names the target, and no request has passed yet. */
+  /** The caller is a proxy whose configuration names the target, and the link has no other kind of port. */
   readonly isConfigured?: true;
 }
 
@@ -68,7 +67,7 @@ export interface Link {
   /** A partition lies between all tasks of its two ends. */
   readonly isSplit: boolean;
   /** The ports that are called, worst status first. There is at least one. */
-  readonly ports: LinkPort[];
+  readonly ports: readonly LinkPort[];
 }
 
 export interface Group {
@@ -154,6 +153,14 @@ export function diagramOf(snapshot: Snapshot, filter: string): Diagram {
     if (!inferred.isOff) status = connection ? statusBetween(from, to, connection) : 'expected';
     builder.link(from, to, { target: { port: inferred.port, protocol: 'tcp' }, connection, status, inferred });
   }
+  // The same holds for the targets in a proxy's configuration.
+  for (const { from, to, port } of configuredCallsOf(all, snapshot))
+    builder.link(from, to, {
+      target: { port, protocol: 'tcp' },
+      connection: null,
+      status: 'expected',
+      isConfigured: true,
+    });
   // The remaining connections between workloads get links of their own.
   for (const connection of unlinked) {
     const from = connection.from && findWorkload(all, connection.from);
@@ -165,23 +172,6 @@ export function diagramOf(snapshot: Snapshot, filter: string): Diagram {
     if (to && noLongerShareNetwork(connection, from, to, networks)) continue;
     if (to !== from && (to || status !== 'idle'))
       builder.link(from, to, { target: connection.target, connection, status });
-  }
-  // A proxy's configuration names its targets before any request has passed.
-  for (const { id } of snapshot.services) {
-    const upstreams = containersOf(id, snapshot).findLast(({ state }) => state === 'running')?.upstreams;
-    const from = upstreams && findWorkload(all, { kind: 'service', id });
-    if (!from) continue;
-    for (const { host, port } of upstreams) {
-      const to = resolveDialledHost(from, host, all, snapshot);
-      const isSeen = connections.some((one) => one.from?.id === id && one.to && findWorkload(all, one.to) === to);
-      if (to && to !== from && !isSeen)
-        builder.link(from, to, {
-          target: { port, protocol: 'tcp' },
-          connection: null,
-          status: 'expected',
-          isConfigured: true,
-        });
-    }
   }
   // A followed request's calls are linked in the same order at each step, whether or not they have been made, so
   // nothing moves.
@@ -258,7 +248,7 @@ class GroupBuilder {
     for (const { stack } of shown) this.groupOf(stack);
     // The layout begins with the first box if it has a choice, so the way into the application comes first.
     const rank = (workload: WorkloadInfo): number => {
-      if (takesVotes(workload)) return 0;
+      if (workload.takesVotes) return 0;
       return workload.ports.length > 0 ? 1 : 2;
     };
     for (const workload of shown.toSorted((a, b) => rank(a) - rank(b)))
@@ -319,12 +309,19 @@ class GroupBuilder {
         : { id: `address:${host}`, kind: 'address', host, isExternal },
     );
     const id = `${groupId} ${fromBox}>${toBox}`;
-    const link = links.get(id) ?? { id, from, to, fromBox, toBox, isSplit: this.isSplit(from, to), ports: [] };
+    const known = links.get(id) ?? { id, from, to, fromBox, toBox, isSplit: this.isSplit(from, to), ports: [] };
+    const early = port.connection ? earlyCallOn(this.snapshot, port.connection.key) : undefined;
+    const link = { ...known, ports: withPort(known.ports, { ...port, early }) };
     links.set(id, link);
-    link.ports.push({ ...port, early: port.connection ? earlyCallOn(this.snapshot, port.connection.key) : undefined });
-    link.ports.sort(byStatus);
     return link;
   }
+}
+
+/** Adds a port in the order of status. Ports that are only configured give way to any other. */
+function withPort(known: readonly LinkPort[], port: LinkPort): LinkPort[] {
+  const ports = [...known, port].sort(byStatus);
+  const others = ports.filter(({ isConfigured }) => !isConfigured);
+  return others.length > 0 ? others : ports;
 }
 
 /** A diagram with more workloads can be zoomed, and its stacks can be collapsed. */

@@ -1,7 +1,7 @@
 /** Finds the published ports to which the view's "Follow a request" buttons can send a request. */
 import { NOT_HTTP } from '../../../docker/behaviour/settings.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
-import { takesVotes, type WorkloadInfo } from './workloads.ts';
+import type { WorkloadInfo } from './workloads.ts';
 
 /** A published TCP port through which a request can enter the application. */
 export interface EntryPort {
@@ -24,7 +24,7 @@ export function entryPortsOf(workloads: readonly WorkloadInfo[]): EntryPort[] {
         workload,
         port: published,
         isHostMode: mode === 'host',
-        takesVotes: takesVotes(workload),
+        takesVotes: workload.takesVotes,
       })),
   );
 }

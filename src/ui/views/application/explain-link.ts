@@ -44,7 +44,11 @@ function explainTraffic(link: Link): Explanation {
   const called = link.ports.length > 1 ? withPort : to;
   // A null caller stands for the clients outside the cluster, here and below.
   const from = link.from?.name ?? null;
-  if (isConfigured && from !== null) return { headline: t`${from} is assumed to call ${to}.`, detail: '' };
+  if (isConfigured && from !== null)
+    return {
+      headline: t`${from} is assumed to call ${to}.`,
+      detail: t`Its nginx configuration forwards to ${to}. No request has been seen.`,
+    };
   if (!connection)
     return { headline: t`${to} publishes port ${port}.`, detail: t`No client request to it has been seen.` };
   const { lastFailure, lastSuccessAt, lastStatus } = connection;

@@ -82,6 +82,7 @@ export function withAbsentWorkloads(
       dnsNames: [],
       mounts: [],
       ports: [],
+      takesVotes: false,
     });
   }
   return all;

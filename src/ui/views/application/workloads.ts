@@ -3,12 +3,13 @@ import { t } from '@lingui/core/macro';
 import { hasNoRunningManager } from '../../../diagnosis/facts/working-quorum.ts';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import type { EndpointView } from '../../../protocol/network-view.ts';
-import type { ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
+import type { ContainerView, ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
 import { NO_SERVICE } from '../../look/identity.ts';
 import { machineNamed } from '../../state/rows.ts';
 import { hostsRunning } from '../../state/running-count.ts';
 import { type ServiceStatus, serviceStatusIn } from '../../state/service-status.ts';
 import { type HostedTile, tilesByWorkload } from './hosted-tiles.ts';
+import { containersOf } from './link-status.ts';
 
 /** A service or a standalone container. */
 export interface WorkloadInfo {
@@ -31,6 +32,8 @@ export interface WorkloadInfo {
   /** Volumes and bind mounts. */
   readonly mounts: NonNullable<ServiceView['mounts']>;
   readonly ports: EndpointView['ports'];
+  /** It is the front end of the example voting app. */
+  readonly takesVotes: boolean;
 }
 
 export interface NetworkInfo {
@@ -85,6 +88,7 @@ export function workloadsOf(snapshot: Snapshot, networks: ReadonlyMap<string, Ne
       dnsNames: [name, ...attached.flatMap(({ aliases }) => aliases)].map((one) => one.toLowerCase()),
       mounts: mounts.filter(({ type }) => type === 'volume' || type === 'bind'),
       ports: ports.filter(({ published }) => published > 0),
+      takesVotes: isVotingApp(image, () => containersOf(id, snapshot)),
     };
   });
   const containers = (snapshot.network?.endpoints.filter(isStandalone) ?? []).flatMap((endpoint): WorkloadInfo[] => {
@@ -108,6 +112,7 @@ export function workloadsOf(snapshot: Snapshot, networks: ReadonlyMap<string, Ne
         dnsNames: [name, container.compose?.service ?? name].map((one) => one.toLowerCase()),
         mounts: volumes.map((volume) => ({ type: 'volume', source: volume.name, target: '' })),
         ports,
+        takesVotes: isVotingApp(container.image, () => [container]),
       },
     ];
   });
@@ -128,8 +133,15 @@ function statusWithoutManager(service: ServiceView, running: number): ServiceSta
 
 const isStandalone = ({ service }: EndpointView): boolean => service === null;
 
-/** Returns true for the front end of the example voting app, by the same rule as the engine's catalogue of images. */
-export const takesVotes = ({ image }: WorkloadInfo): boolean => /(^|[/_-])vote([:@]|$)/.test(image);
+/**
+ * The voting app's own images are known by name. Another image that is named vote may be a retagged copy, or one that
+ * gets a stand-in or serves the user's own page. Only a running container tells which.
+ */
+function isVotingApp(image: string, containers: () => readonly ContainerView[]): boolean {
+  if (/(^|\/)(bretfisher|dockersamples)\/examplevotingapp_vote([:@]|$)/.test(image)) return true;
+  if (!/(^|[/_-])vote([:@]|$)/.test(image)) return false;
+  return containers().some(({ state, standIn, ownPage }) => state === 'running' && !standIn && !ownPage);
+}
 
 export const shareNetwork = (a: WorkloadInfo, b: WorkloadInfo): boolean =>
   a.networks.some((network) => b.networks.includes(network));
