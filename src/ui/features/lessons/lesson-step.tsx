@@ -3,7 +3,6 @@
 import { t } from '@lingui/core/macro';
 import { Globe } from 'lucide-react';
 import { type JSX, type ReactNode, useEffect, useRef, useState } from 'react';
-import type { Block } from '../../../course/format/blocks.ts';
 import { blocksOf, type Goal, type Step } from '../../../course/format/lesson.ts';
 import { isIncident } from '../../../course/incidents/incident.ts';
 import { carriedQuestion } from '../../../course/steps/prediction-timing.ts';
@@ -57,9 +56,10 @@ export function LessonStep({ step }: { step: Step }): JSX.Element {
   const blocks = blocksOf(step);
   // The blocks after a prediction question stay hidden until it is answered.
   const questionEnd = blocks.findIndex(({ kind }) => kind === 'question') + 1 || blocks.length;
-  const render = (some: readonly Block[]): JSX.Element[] =>
-    [...some.entries()].map(([index, block]) => <StepBlock key={index} block={block} step={step} />);
-  const afterQuestion = isAwaitingAnswer ? [] : render(blocks.slice(questionEnd));
+  const rendered = [...blocks.entries()].map(([index, block]) => (
+    <StepBlock key={index} block={block} position={index} step={step} />
+  ));
+  const afterQuestion = isAwaitingAnswer ? [] : rendered.slice(questionEnd);
   const goals = isAwaitingAnswer ? undefined : step.goals;
   // On a phone, several goals with their notes would leave no space for the text.
   const isCrowded = useMedia(PHONE) && (step.kind === 'challenge' || (goals?.length ?? 0) > 1);
@@ -80,7 +80,7 @@ export function LessonStep({ step }: { step: Step }): JSX.Element {
               : t`The picture shows the cluster as it is now, not as it was in this step.`}
           </p>
         )}
-        {render(blocks.slice(0, questionEnd))}
+        {rendered.slice(0, questionEnd)}
         {wasAwaitingAnswer && afterQuestion.length > 0 ? (
           <ScrollIntoView className="space-y-2.5">{afterQuestion}</ScrollIntoView>
         ) : (

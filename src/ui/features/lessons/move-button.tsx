@@ -4,7 +4,7 @@
  */
 
 import { t } from '@lingui/core/macro';
-import { Check, Clock3, CornerDownLeft, Users, X, Zap } from 'lucide-react';
+import { Check, Clock3, CornerDownLeft, Send, Users, X, Zap } from 'lucide-react';
 import { type JSX, useEffect, useId, useMemo, useRef, useState } from 'react';
 import { type Move, moveLabel, resolveHostPlaceholders } from '../../../course/format/move.ts';
 import { commandFormOf, fadedCommand } from '../../../course/steps/fading.ts';
@@ -16,7 +16,7 @@ import { singlePress } from '../../components/single-press.ts';
 import { type ActionOutcome, failureText, interruptHosts, performMove } from '../../player/play/lesson-moves.ts';
 import { releaseTime } from '../../player/play/step-presentation.ts';
 import { afterLeavingStory } from '../../player/play/step-request.ts';
-import { type LessonState, stepOf, useLesson, visitOf } from '../../player/store/lesson-store.ts';
+import { type LessonState, stepOf, updateVisit, useLesson, visitOf } from '../../player/store/lesson-store.ts';
 import { Words } from '../../player/text/lesson-text.tsx';
 import { PHONE } from '../../state/breakpoints.ts';
 import { isUndone, useCluster } from '../../state/cluster-store.ts';
@@ -25,12 +25,17 @@ import { call, onCommandRun } from '../../state/worker-client.ts';
 import { GapCommand, TypeItPrompt } from './faded-move.tsx';
 import { commandsSeenBefore } from './seen-commands.ts';
 
-const icons = { command: CornerDownLeft, fault: Zap, wait: Clock3, clients: Users };
+const icons = { command: CornerDownLeft, fault: Zap, wait: Clock3, request: Send, clients: Users };
 
-export function MoveButton({ move: writtenMove }: { move: Move }): JSX.Element {
+/** `position` tells the button from the others of its step. */
+export function MoveButton({ move: writtenMove, position }: { move: Move; position: string }): JSX.Element {
   const startSnapshot = useLesson((state) => visitOf(state).start) ?? useCluster.getState().snapshot;
   const isBusy = useLesson((state) => state.busy !== null);
-  const [outcome, setOutcome] = useState<'new' | 'running' | ActionOutcome>('new');
+  // These two states pass. Any other outcome belongs to the step's visit.
+  const [attempt, setAttempt] = useState<'running' | 'refused' | null>(null);
+  const ended = useLesson((state) => visitOf(state).outcomes[position]);
+  const wasUndone = useCluster((state) => ended !== undefined && isUndone(state, ended.serial));
+  const phase = attempt ?? (ended && !wasUndone ? ended.outcome : 'new');
   const move = startSnapshot ? resolveHostPlaceholders(writtenMove, startSnapshot) : writtenMove;
   const faded = useMemo(
     () => (writtenMove.kind === 'command' ? fadedCommand(writtenMove.command) : null),
@@ -51,15 +56,11 @@ export function MoveButton({ move: writtenMove }: { move: Move }): JSX.Element {
   // A move that was refused for lack of a Raft message may work after the next manual Raft move.
   const lastMove = useCluster(({ snapshot }) => snapshot?.raftHold?.lastMove);
   useEffect(() => {
-    if (lastMove) setOutcome((before) => (before === 'refused' ? 'new' : before));
+    if (lastMove) setAttempt((before) => (before === 'refused' ? null : before));
   }, [lastMove]);
   const [blockingCommand, setBlockingCommand] = useState<string | null>(null);
   const pendingOutcome = useRef<Promise<ActionOutcome> | null>(null);
   useEffect(() => onCommandRun((on) => on === hostOf(move) && setBlockingCommand(null)));
-  // The serial number of the move's action. If Undo takes that back, the button looks new again.
-  const [endSerial, setEndSerial] = useState<number | null>(null);
-  const wasUndone = useCluster((state) => endSerial !== null && isUndone(state, endSerial));
-  const phase = wasUndone && outcome !== 'running' ? 'new' : outcome;
   // A command's outcome is its exit code.
   const isDone = phase === 'done' || phase === 0;
   const failure = failureText(phase);
@@ -73,13 +74,12 @@ export function MoveButton({ move: writtenMove }: { move: Move }): JSX.Element {
   // A join token is long and means nothing to a reader. The button types the real one.
   const command = moveLabel(move).replace(/\{\{[a-z]+-token\}\}/, 'SWMTKN-1-…');
   const runMove = async (): Promise<void> => {
-    setOutcome('running');
+    setAttempt('running');
     releaseTime();
     if (host !== null) void call({ call: 'running-command', host }).then(({ command }) => setBlockingCommand(command));
-    const ending = performMove(move);
+    const ending = performAndRecord(move, position);
     pendingOutcome.current = ending;
-    setOutcome(await ending);
-    setEndSerial(useCluster.getState().actions.serial);
+    setAttempt((await ending) === 'refused' ? 'refused' : null);
   };
   const press = (): Promise<void> => afterLeavingStory(runMove);
   // Ctrl+C also discards the queued command, so it is typed again.
@@ -87,7 +87,7 @@ export function MoveButton({ move: writtenMove }: { move: Move }): JSX.Element {
     interruptHosts([move]);
     if ((await pendingOutcome.current) === 'refused') await press();
   };
-  if (faded && host !== null && form !== 'button' && !isRevealed) {
+  if (faded && host !== null && form !== 'button' && !isRevealed && !ended) {
     const props = { host, command: faded, isBusy, onReveal: () => setRevealed(true) };
     const run = (): void => {
       setRevealed(true);
@@ -143,6 +143,19 @@ export function MoveButton({ move: writtenMove }: { move: Move }): JSX.Element {
       )}
     </>
   );
+}
+
+/** Performs a move, and records its outcome unless the step has begun again in the meantime. */
+async function performAndRecord(move: Move, position: string): Promise<ActionOutcome> {
+  const { stepIndex } = useLesson.getState();
+  const { start } = visitOf(useLesson.getState());
+  const outcome = await performMove(move);
+  const visit = visitOf(useLesson.getState(), stepIndex);
+  if (outcome !== 'refused' && visit.start === start) {
+    const { serial } = useCluster.getState().actions;
+    updateVisit(stepIndex, { outcomes: { ...visit.outcomes, [position]: { outcome, serial } } });
+  }
+  return outcome;
 }
 
 const hostOf = (move: Move): string | null => (move.kind === 'command' ? move.host : null);

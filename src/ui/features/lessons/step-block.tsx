@@ -12,13 +12,22 @@ import { ContentBlock } from '../../player/text/content-block.tsx';
 import { MoveButton } from './move-button.tsx';
 import { QuestionCard } from './question-card.tsx';
 
-export function StepBlock({ block, step }: { block: Block; step: Step }): JSX.Element | null {
+/** `position` is the block's index in its step. */
+export function StepBlock({
+  block,
+  position,
+  step,
+}: {
+  block: Block;
+  position: number;
+  step: Step;
+}): JSX.Element | null {
   switch (block.kind) {
     case 'buttons':
       return (
         <div className="space-y-1.5">
           {[...block.moves.entries()].map(([index, move]) => (
-            <MoveButton key={index} move={move} />
+            <MoveButton key={index} move={move} position={`${position}.${index}`} />
           ))}
         </div>
       );

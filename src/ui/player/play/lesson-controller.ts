@@ -59,6 +59,7 @@ import {
   visitOf,
   workOf,
 } from '../store/lesson-store.ts';
+import { readOutcomes } from '../store/move-outcomes.ts';
 import { historyFrom, readHistory } from '../store/step-history.ts';
 import { stopWatchingGoals, watchGoals, wereGoalsMet } from './goal-watch.ts';
 import { hideFault, isDiagnosing } from './incident-state.ts';
@@ -163,7 +164,8 @@ function recordStepStarts(stepStarts: readonly Snapshot[]): void {
   noteLessonFiles();
   // Any cluster but the lesson's first carries on the learner's work.
   if (useActivity.getState().cluster !== null) noteUserWork();
-  for (const [index, start] of stepStarts.entries()) updateVisit(index, { start, history: historyFrom(start) });
+  for (const [index, start] of stepStarts.entries())
+    updateVisit(index, { start, history: historyFrom(start), outcomes: {} });
 }
 
 /** Goes to any step, except in graded work. For an unvisited one, the earlier steps' solutions build the cluster. */
@@ -269,11 +271,12 @@ export interface SavedPosition extends Pick<LessonState, 'review' | 'skipped'> {
   shownStep: number;
   drift: unknown;
   histories: Readonly<Record<number, unknown>>;
+  outcomes: Readonly<Record<number, unknown>>;
 }
 
 /** Restores the saved visits, except those whose start is not in this cluster's history, as after an engine change. */
 async function savedVisits(
-  histories: SavedPosition['histories'],
+  { histories, outcomes }: SavedPosition,
   reached: number,
 ): Promise<[number, Partial<StepVisit>][]> {
   const visits = stepsBetween(0, reached + 1).map(async (index): Promise<[number, Partial<StepVisit>][]> => {
@@ -281,7 +284,9 @@ async function savedVisits(
     if (!history) return [];
     const { now, eventCount, branch } = history.start;
     const { snapshot: start } = await call({ call: 'snapshot', of: { now, eventCount, branch } });
-    return start.eventCount === eventCount ? [[index, { start, history }]] : [];
+    return start.eventCount === eventCount
+      ? [[index, { start, history, outcomes: readOutcomes(outcomes[index]) }]]
+      : [];
   });
   return (await Promise.all(visits)).flat();
 }
@@ -299,7 +304,7 @@ export async function resumeLesson(
   const { length } = lesson.steps;
   // The closing screen counts as a step, one past the last.
   const index = saved.step === length ? length : Math.max(0, Math.min(Math.trunc(saved.step), length - 1));
-  const visits = new Map(await unlessAborted(signal, savedVisits(saved.histories, index)));
+  const visits = new Map(await unlessAborted(signal, savedVisits(saved, index)));
   const furthestVisit = visits.get(index);
   if (furthestVisit?.start) await unlessAborted(signal, fetchEventsSince(furthestVisit.start.eventCount));
   const { snapshot, view } = useCluster.getState();
@@ -414,10 +419,10 @@ function startVisit(index: number, saved?: Partial<StepVisit>): void {
   const { snapshot } = useCluster.getState();
   if (!lesson || !snapshot) return;
   const step = lesson.steps[index];
-  const { start = snapshot, history = historyFrom(snapshot) } = saved ?? {};
+  const { start = snapshot, history = historyFrom(snapshot), outcomes = {} } = saved ?? {};
   watchObstacles(lesson, index, snapshot);
   if (!isResumed) advanceToStep(index);
-  updateVisit(index, { start, history, solvedIn: undefined, hasRunSolution: false });
+  updateVisit(index, { start, history, outcomes, solvedIn: undefined, hasRunSolution: false });
   // A lesson may have been saved between meeting its goals and the end of its story.
   updateVisit(index, { isStoryPlaying: isResumed && mustWatchToEnd(lesson, index), story: undefined });
   updateVisit(index, { isDone: step?.goals ? isResumed && wereGoalsMet() : !isDiagnosing(get()) });

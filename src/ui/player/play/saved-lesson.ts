@@ -34,6 +34,7 @@ function savedLessonState(
     skipped,
     drift: useObstacle.getState().drifts[reached],
     histories: Object.fromEntries(Object.entries(visits).map(([index, { history }]) => [index, history])),
+    outcomes: Object.fromEntries(Object.entries(visits).map(([index, { outcomes }]) => [index, outcomes])),
     ...(incident.before && { incident }),
   };
 }

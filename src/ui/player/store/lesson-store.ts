@@ -8,6 +8,7 @@ import { isIncident } from '../../../course/incidents/incident.ts';
 import { judgingStep } from '../../../course/steps/prediction-timing.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import type { StoryView } from '../../../protocol/story.ts';
+import type { MoveOutcomes } from './move-outcomes.ts';
 import { onProgressFromOtherTab, type Progress, readProgress, writeProgress } from './progress.ts';
 import type { StepHistory } from './step-history.ts';
 
@@ -24,6 +25,8 @@ export interface StepVisit {
   /** The moves that a puzzle took. */
   solvedIn?: number | undefined;
   history?: StepHistory | undefined;
+  /** How the step's buttons have ended since it began. */
+  outcomes: MoveOutcomes;
   hintsShown: number;
   /** Show me has run the solution since the step began, so its commands must not run again. */
   hasRunSolution: boolean;
@@ -118,7 +121,7 @@ export const setGoalState = (watched: StepState): void => set({ watched });
 export const markSolutionShown = (): void => set({ wasSolutionShown: true });
 export const requestBrowserPage = (url: string): void => set({ browserRequest: { url } });
 
-const unvisited: StepVisit = { start: null, isDone: false, hintsShown: 0, hasRunSolution: false };
+const unvisited: StepVisit = { start: null, isDone: false, outcomes: {}, hintsShown: 0, hasRunSolution: false };
 /** The visit of any step before the one at which a saved lesson was resumed. */
 const finishedEarlier: StepVisit = { ...unvisited, isDone: true };
 

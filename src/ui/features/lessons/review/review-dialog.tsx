@@ -9,9 +9,9 @@ import { accentNote } from '../../../components/surfaces.ts';
 import { updateMissedQuestions } from '../../../player/play/lesson-record.ts';
 import { shownAnswerOrder } from '../../../player/store/lesson-lookup.ts';
 import { useLesson } from '../../../player/store/lesson-store.ts';
+import { ContentBlock } from '../../../player/text/content-block.tsx';
 import { closeDialog } from '../../../state/dialog.ts';
 import { AnswerFeedback, QuestionCard } from '../question-card.tsx';
-import { StepBlock } from '../step-block.tsx';
 import { type MissedQuestion, questionsToReview } from './missed-questions.ts';
 
 function nextRound(): MissedQuestion[] {
@@ -81,7 +81,7 @@ function ReviewQuestion({ question, label, onNext }: ReviewQuestionProps): JSX.E
         <span className="block text-small font-normal text-t2">{t`From the lesson “${title}”`}</span> {step.title}
       </h3>
       {[...introBlocks.entries()].map(([index, block]) => (
-        <StepBlock key={index} block={block} step={step} />
+        <ContentBlock key={index} block={block} />
       ))}
       <QuestionCard {...{ label, predict, order, answer }} phase={answer ? 'judged' : 'open'} onAnswer={choose} />
       <div role="status" className="text-lens">
