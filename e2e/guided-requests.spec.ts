@@ -38,6 +38,27 @@ test('a step retells the request of the one before, and Next and Back leave its 
   await expect(captionOf(page)).toContainText('spread over 2');
 });
 
+for (const [id, step, answer] of [
+  ['routing-mesh', 2, [2]],
+  ['ten-minutes', 8, []],
+] as const)
+  test(`Show me in ${id} sends the request from outside, as the button does @long`, async ({ swarm, page }) => {
+    const lesson = await openStep(swarm, id, step);
+    await lesson.answer(answer);
+    await lesson.button('Show me').click();
+    await expect(captionOf(page)).toContainText('The request enters at node1');
+    await expect(swarm.stage).toContainText('node1:80 from outside');
+    await wayBack(page).click();
+    await lesson.advanceUntilDone();
+  });
+
+test('the step that retells a request has one from outside, even if the learner jumps to it @long', async ({
+  swarm,
+}) => {
+  await openStep(swarm, 'routing-mesh', 3);
+  await expect(swarm.stage).toContainText('node1:80 from outside');
+});
+
 test('a step without a caption shows the story of the call that failed in its loop @long', async ({ swarm, page }) => {
   test.slow();
   const lesson = await openStep(swarm, 'ports', 6);

@@ -104,7 +104,7 @@ const COMMAND_CHANGES: readonly [RegExp, 'named' | 'own host' | 'any', Changes][
 
 /** Returns the changes that a move asks for. A script in the lesson's `files` counts as part of its command. */
 export function changesRequestedBy(move: Move, files: Readonly<Record<string, string>>): RequestedChange[] {
-  if (move.kind === 'wait') return [];
+  if (move.kind === 'wait' || move.kind === 'request') return [];
   if (move.kind === 'clients') return toRequestedChanges({ clients: move.perSecond > 0 ? YES : NO }, () => true);
   if (move.kind === 'fault') {
     const hosts = hostsOfFault(move.fault);

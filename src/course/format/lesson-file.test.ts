@@ -4,7 +4,8 @@ import type { Snapshot } from '../../protocol/snapshot.ts';
 import { resolveFault, toLessonFault } from './fault-text.ts';
 import type { Lesson } from './lesson.ts';
 import { readCheckText, readLesson, writeLesson } from './lesson-file.ts';
-import { parseMove } from './move.ts';
+import { writeMove } from './markdown/write-markdown.ts';
+import { isMove, parseMove } from './move.ts';
 
 const step = { title: 'One', text: ['Look: [node1: docker node ls]'] };
 const file = (change: object) =>
@@ -127,5 +128,15 @@ describe('faults in a lesson', () => {
     const told = toLessonFault(fault, snapshot);
     expect(writeFault(told)).toBe('container-crash node1 web 1');
     expect(resolveFault(told, snapshot)).toEqual(fault);
+  });
+});
+
+describe('a request from outside', () => {
+  it.each(['request node1:80', 'request {{host:web}}:65535'])('%s is read and written again', (text) => {
+    expect(isMove(text) && writeMove(parseMove(text))).toBe(text);
+  });
+
+  it.each(['request node1', 'request node1:0', 'request node1:65536', 'request :80'])('%s is no action', (text) => {
+    expect(isMove(text)).toBe(false);
   });
 });

@@ -1,4 +1,7 @@
-/** A move is one action of a lesson's buttons, setup or solution: a command, a fault, a wait or a new request rate. */
+/**
+ * A move is one action of a lesson's buttons, setup or solution: a command, a fault, a wait, a request or a new request
+ * rate.
+ */
 
 import { plural, t } from '@lingui/core/macro';
 import { readFault } from '../../protocol/fault-syntax.ts';
@@ -10,28 +13,41 @@ import { faultLabel } from './fault-text.ts';
 export const joinTokens = { '{{worker-token}}': 'Worker', '{{manager-token}}': 'Manager' } as const;
 
 const MAX_WAIT_SECONDS = 3600;
+const MAX_PORT = 65_535;
 export const MAX_CLIENT_RATE = 100;
 
 export type Move =
   | { kind: 'command'; host: string; command: string }
   | { kind: 'fault'; fault: Fault; words: string }
   | { kind: 'wait'; seconds: number }
+  /** A client outside the cluster sends one HTTP request, as the views' buttons do. */
+  | { kind: 'request'; host: string; port: number }
   /** Sets the requests per second of the background clients. With `visitors`, they use the application as people do. */
   | { kind: 'clients'; perSecond: number; visitors?: true };
 
 export type ClientsMove = Extract<Move, { kind: 'clients' }>;
 
-/** Parses `node1: docker node ls`, `!power-off node1`, `wait 30`, `clients 2` or `visitors 2`, or else throws. */
+/** Matches a host's name, or a placeholder for one. */
+const HOST = /[\w-]+|\{\{(?:leader|follower|host:[\w.-]+)\}\}/.source;
+const REQUEST = new RegExp(`^request (${HOST}):([1-9]\\d*)$`);
+const COMMAND = new RegExp(`^(${HOST}): (.+)$`, 's');
+
+/**
+ * Parses `node1: docker node ls`, `!power-off node1`, `wait 30`, `request node1:80`, `clients 2` or `visitors 2`, or
+ * else throws.
+ */
 export function parseMove(text: string): Move {
   const seconds = /^wait (\d+(?:\.\d{1,6})?)$/.exec(text)?.[1];
   if (seconds) return { kind: 'wait', seconds: Number(seconds) };
   const [, who, rate] = /^(clients|visitors) (\d+)$/.exec(text) ?? [];
   if (rate) return { kind: 'clients', perSecond: Number(rate), ...(who === 'visitors' && { visitors: true }) };
+  const [, host, port] = REQUEST.exec(text) ?? [];
+  if (host) return { kind: 'request', host, port: Number(port) };
   if (text.startsWith('!')) {
     const fault = readFault(text.slice(1));
     return { kind: 'fault', fault, words: faultLabel(fault) };
   }
-  const command = /^([\w-]+|\{\{(?:leader|follower|host:[\w.-]+)\}\}): (.+)$/s.exec(text);
+  const command = COMMAND.exec(text);
   if (!command) throw new Error(`not an action: ${text}`);
   return { kind: 'command', host: command[1]!, command: command[2]! };
 }
@@ -42,6 +58,10 @@ export const isVisitorsMove = (move: Move): move is ClientsMove & { visitors: tr
 export function moveLabel(move: Move): string {
   if (isVisitorsMove(move)) return t`Set the visitors' requests per second to ${move.perSecond}`;
   if (move.kind === 'clients') return t`Set the clients' requests per second to ${move.perSecond}`;
+  if (move.kind === 'request') {
+    const { host: node, port } = move;
+    return t`Send a request to ${node}:${port}`;
+  }
   if (move.kind !== 'wait') return move.kind === 'fault' ? faultLabel(move.fault) : move.command;
   const { seconds } = move;
   return plural(seconds, { one: 'Wait # second', other: 'Wait # seconds' });
@@ -52,6 +72,7 @@ export function isMove(text: string): boolean {
   try {
     const move = parseMove(text);
     if (move.kind === 'clients') return move.perSecond <= MAX_CLIENT_RATE;
+    if (move.kind === 'request') return move.port <= MAX_PORT;
     return move.kind !== 'wait' || move.seconds <= MAX_WAIT_SECONDS;
   } catch {
     // Callers report the invalid text themselves, with its line.

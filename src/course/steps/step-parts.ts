@@ -98,6 +98,8 @@ function moveLayers(move: Move): PagePart[] {
   switch (move.kind) {
     case 'wait':
       return [];
+    case 'request':
+      return ['tasks', 'network'];
     case 'clients':
       return ['network'];
     case 'fault':
@@ -116,6 +118,8 @@ function moveControls(move: Move): PagePart[] {
   switch (move.kind) {
     case 'wait':
       return [];
+    case 'request':
+      return ['send'];
     case 'clients':
       return ['clients'];
     case 'fault':

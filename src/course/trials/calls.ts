@@ -22,12 +22,12 @@ export class TrialFailure extends Error {}
 export async function connect(
   { runner: { driver } }: Sandbox,
   origin: CallOrigin,
-  call: Pick<ConnectCall, 'target' | 'request'>,
+  { target, request, timeoutMs = TIMEOUT_MS }: Pick<ConnectCall, 'target' | 'request'> & { timeoutMs?: number },
 ): Promise<CallResult> {
-  const { result } = driver.network(origin).connect({ kind: 'connect', timeoutMs: TIMEOUT_MS, ...call });
-  if (await driver.settle(result, driver.world.now + TIMEOUT_MS * 1000 + SECOND)) return result;
+  const { result } = driver.network(origin).connect({ kind: 'connect', timeoutMs, target, request });
+  if (await driver.settle(result, driver.world.now + timeoutMs * 1000 + SECOND)) return result;
   // A call gets no reply at all if its container exits meanwhile.
-  return { ok: false, reason: 'timed out', remote: null, connected: false, flow: 0, tookMs: TIMEOUT_MS };
+  return { ok: false, reason: 'timed out', remote: null, connected: false, flow: 0, tookMs: timeoutMs };
 }
 
 /** Throws `TrialError` if the daemon does not answer. */

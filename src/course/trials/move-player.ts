@@ -2,6 +2,8 @@
  * Plays a lesson's moves without a page, and evaluates a step's goals meanwhile. Trials, grading and tests extend it.
  */
 
+import { routesAt } from '../../diagnosis/requests/proxy-routes.ts';
+import { outsideCall } from '../../lib/clients/outside-call.ts';
 import { ambientOrder, CLIENT_TIMEOUT_MS } from '../../protocol/network-call.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { CommandResult } from '../../sandbox/commands/command-runner.ts';
@@ -11,6 +13,7 @@ import { resolveFault } from '../format/fault-text.ts';
 import type { Step } from '../format/lesson.ts';
 import { joinTokens, type Move, resolveHostPlaceholders } from '../format/move.ts';
 import { type StepState, StepWatch } from '../goals/step-watch.ts';
+import { connect } from './calls.ts';
 
 /** A command gets Ctrl-C after this many virtual seconds. */
 const COMMAND_SECONDS = 90;
@@ -47,6 +50,7 @@ export class MovePlayer<Simulation extends World = World> {
     const move = await this.resolve(written);
     if (move.kind === 'wait') await this.pass(move.seconds);
     else if (move.kind === 'clients') this.setClientRate(move.perSecond, move.visitors);
+    else if (move.kind === 'request') await this.#request(move);
     else {
       const result = move.kind === 'fault' ? this.#cause(move) : await this.#type(move);
       // As in the page, no time passes between moves while Raft messages are held.
@@ -93,6 +97,11 @@ export class MovePlayer<Simulation extends World = World> {
       driver.apply({ kind: 'load-start', order: ambientOrder(perSecond, this.clientTimeoutMs, visitors) });
     else if (load) driver.apply({ kind: 'load-stop', id: load.id });
     driver.touch();
+  }
+
+  async #request({ host, port }: Extract<Move, { kind: 'request' }>): Promise<void> {
+    await connect(this.sandbox, 'outside', outsideCall(host, port, '', routesAt(this.world.snapshot(), port)[0]));
+    this.observe();
   }
 
   #cause({ fault, words }: Extract<Move, { kind: 'fault' }>): null {

@@ -3,6 +3,7 @@
 import { resolveFault } from '../../course/format/fault-text.ts';
 import { type ClientsMove, joinTokens, type Move, resolveHostPlaceholders } from '../../course/format/move.ts';
 import type { Challenge } from '../../course/grading/challenge.ts';
+import { outsideCall } from '../../lib/clients/outside-call.ts';
 import type { ChallengeRecording, ChallengeReplay } from '../../protocol/challenge.ts';
 import { ambientOrder } from '../../protocol/network-call.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
@@ -37,6 +38,8 @@ export class Student {
       const move = resolveHostPlaceholders(written, this.#start!);
       if (move.kind === 'wait') await this.wait(move.seconds);
       else if (move.kind === 'clients') await this.#setClients(move);
+      else if (move.kind === 'request')
+        void this.call({ call: 'browse', channel: 1, connect: outsideCall(move.host, move.port) });
       else if (move.kind === 'fault')
         await this.call({ call: 'fault', fault: resolveFault(move.fault, await this.snapshot()) });
       else

@@ -4,6 +4,7 @@ import { resolveFault } from '../../course/format/fault-text.ts';
 import { type Move, parseMove, resolveHostPlaceholders } from '../../course/format/move.ts';
 import { type Scene, sceneMoves } from '../../course/talks/scene.ts';
 import { createCluster } from '../../images/clusters.ts';
+import { outsideCall } from '../../lib/clients/outside-call.ts';
 import type { TraceEvent } from '../../protocol/events.ts';
 import { ambientOrder } from '../../protocol/network-call.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
@@ -35,6 +36,7 @@ export async function playScene(scene: Scene): Promise<PlayedStep[]> {
   const play = async (move: Move): Promise<void> => {
     if (move.kind === 'fault') expect(driver.fault(resolveFault(move.fault, world.snapshot()))).toEqual({ ok: true });
     else if (move.kind === 'clients') world.startLoad(ambientOrder(move.perSecond, undefined, move.visitors));
+    else if (move.kind === 'request') driver.network('outside').connect(outsideCall(move.host, move.port));
     else if (move.kind === 'command') {
       const index = steps.length;
       command = undefined;

@@ -2,7 +2,8 @@
 
 import { t } from '@lingui/core/macro';
 import { routesAt } from '../../diagnosis/requests/proxy-routes.ts';
-import type { ConnectCall } from '../../protocol/network-call.ts';
+import { outsideCall } from '../../lib/clients/outside-call.ts';
+import type { CallResult } from '../../protocol/network-call.ts';
 import type { ProxyRoute } from '../../protocol/proxy-route.ts';
 import type { RequestRef } from '../../protocol/request-story.ts';
 import { type OpenRequest, openRequest } from '../state/client-requests.ts';
@@ -16,8 +17,6 @@ import { printNote } from '../state/terminal-sessions.ts';
 import { call } from '../state/worker-client.ts';
 import { shownTerminal } from './effects.ts';
 
-/** The timeout leaves time for the retransmission after 7 s, which usually gets past a dead task. */
-const TIMEOUT_MS = 8000;
 /** Time advances in these steps until the response arrives. After a POST, more passes for the work it causes. */
 const STEP_SECONDS = 0.25;
 export const AFTER_POST_SECONDS = 1.25;
@@ -60,18 +59,23 @@ async function waitForLatestSnapshot(): Promise<void> {
 
 /** Sends a request from outside the cluster, advances time until it ends, and follows it. A `form` is posted. */
 export function sendAndFollow(host: string, port: number, form = '', route = firstRoute(port)): Promise<boolean> {
-  const options = [route?.isSecure && '-k', route?.host && `-H 'Host: ${route.host}'`, form && `-d ${form}`];
-  const url = `${route?.isSecure ? 'https' : 'http'}://${host}:${port}${route?.path ?? '/'}`;
-  const command = ['curl', ...options.filter(Boolean), url].join(' ');
-  printNote(shownTerminal(), t`A client outside the cluster runs: ${command}`);
+  printRequest(host, port, form, route);
   return withFollowErrorReport(async () => {
     await stopFollowing();
     const { now: sentAt } = await call({ call: 'moment' });
-    const result = await advanceUntilSettled(sendFromOutside(host, port, form, route).result);
+    const result = await sendAndWait(host, port, form, route);
     if (!result) return false;
     if (form) await call({ call: 'advance', seconds: AFTER_POST_SECONDS });
     return followRequest({ flow: result.flow, sentAt });
   });
+}
+
+/** Notes in the terminal which command a request from outside stands for. */
+export function printRequest(host: string, port: number, form = '', route = firstRoute(port)): void {
+  const options = [route?.isSecure && '-k', route?.host && `-H 'Host: ${route.host}'`, form && `-d ${form}`];
+  const url = `${route?.isSecure ? 'https' : 'http'}://${host}:${port}${route?.path ?? '/'}`;
+  const command = ['curl', ...options.filter(Boolean), url].join(' ');
+  printNote(shownTerminal(), t`A client outside the cluster runs: ${command}`);
 }
 
 /** Returns the first site of the reverse proxy on this port, whose host name and path the request needs. */
@@ -81,26 +85,12 @@ function firstRoute(port: number): ProxyRoute | undefined {
 }
 
 export function sendFromOutside(host: string, port: number, form = '', route = firstRoute(port)): OpenRequest {
-  const headers: Record<string, string> = form
-    ? { 'Content-Type': 'application/x-www-form-urlencoded' }
-    : { Accept: '*/*' };
-  const address = route?.host ?? (port === 80 ? host : `${host}:${port}`);
-  const tls = route?.isSecure && { serverName: route.host ?? host, trusted: null, nowMs: 0 };
-  const connect: ConnectCall = {
-    kind: 'connect',
-    target: { host, port, protocol: 'tcp' },
-    request: {
-      protocol: 'http',
-      method: form ? 'POST' : 'GET',
-      path: route?.path ?? '/',
-      host: address,
-      headers,
-      body: form,
-      ...(tls && { tls }),
-    },
-    timeoutMs: TIMEOUT_MS,
-  };
-  return openRequest(connect);
+  return openRequest(outsideCall(host, port, form, route));
+}
+
+/** Sends a request from outside the cluster, and advances time until it ends. Resolves to null if it is aborted. */
+export function sendAndWait(host: string, port: number, form = '', route?: ProxyRoute): Promise<CallResult | null> {
+  return advanceUntilSettled(sendFromOutside(host, port, form, route).result);
 }
 
 async function advanceUntilSettled<Result>(pending: Promise<Result>): Promise<Result> {

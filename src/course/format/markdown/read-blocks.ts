@@ -67,7 +67,7 @@ export function locateMoves({ token, line }: Located<Tokens.Code>, hosts: KnownH
         t`“${shown}” is not an action. Write “node1: docker node ls”, “!power-off node1”, “wait 30” or “clients 2”.`,
       );
     const move = parseMove(text);
-    if (move.kind === 'command' && hosts && !hosts.has(move.host) && !move.host.startsWith('{{')) {
+    if ('host' in move && hosts && !hosts.has(move.host) && !move.host.startsWith('{{')) {
       const { host } = move;
       throw new LessonMistake(at, t`This lesson has no host named ${host}.`);
     }

@@ -22,6 +22,8 @@ export function writeMove(move: Move): string {
       return `!${writeFault(move.fault)}`;
     case 'wait':
       return `wait ${move.seconds}`;
+    case 'request':
+      return `request ${move.host}:${move.port}`;
     case 'clients':
       return `${move.visitors ? 'visitors' : 'clients'} ${move.perSecond}`;
   }

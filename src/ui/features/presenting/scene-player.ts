@@ -100,6 +100,7 @@ export async function playStep(scene: Scene, index: number, playback: Playback):
 async function perform(move: Move, playback: Playback): Promise<void> {
   if (move.kind === 'wait') return waitFor(move.seconds, playback);
   if (move.kind === 'clients') return setClientRate(move.perSecond, move.visitors);
+  if (move.kind === 'request') return void (await performSilently(move));
   if (move.kind === 'fault') {
     const snapshot = await latestSnapshot();
     const fault = resolveFault(move.fault, snapshot);

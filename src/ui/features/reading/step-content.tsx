@@ -1,6 +1,6 @@
 /** A step of a static lesson page: its text, its actions with recorded output, and its question and answer. */
 import { t } from '@lingui/core/macro';
-import { Clock3, Users, Zap } from 'lucide-react';
+import { Clock3, Send, Users, Zap } from 'lucide-react';
 import type { JSX } from 'react';
 import { correctAnswers, type Prediction } from '../../../course/format/lesson.ts';
 import { readInline } from '../../../course/format/markdown/read-inline.ts';
@@ -50,7 +50,7 @@ export function StepContent({ lessonId, step: { blocks, predict, number }, recor
   );
 }
 
-const ICONS = { fault: Zap, wait: Clock3, clients: Users };
+const ICONS = { fault: Zap, wait: Clock3, request: Send, clients: Users };
 
 function Actions({ moves, isFolded }: { moves: readonly RecordedMove[]; isFolded: boolean }): JSX.Element[] {
   return [...moves.entries()].map(([index, { move, output }]) => {

@@ -27,6 +27,7 @@ export function subjectOf(step: Step, spotlight: readonly string[], { opening, s
   const names = [
     ...spotlight,
     ...moves.flatMap((move) => (move.kind === 'fault' && 'machine' in move.fault ? move.fault.machine : [])),
+    ...moves.flatMap((move) => (move.kind === 'request' ? move.host : [])),
     ...texts.flat().flatMap(({ kind, text }) => (kind === 'strong' ? text : [])),
     ...moves.flatMap((move) => (move.kind === 'command' ? (move.command.match(/[a-z][\w.-]*/g) ?? []) : [])),
   ];

@@ -1,12 +1,13 @@
 /**
- * Performs a lesson's actions (`Move`): commands, faults, waits and changes of the client rate. The setup runs
- * silently. Everything else is typed into the terminal, as the learner would do it.
+ * Performs a lesson's actions (`Move`): commands, faults, waits, requests and changes of the client rate. The setup
+ * runs silently. Everything else is typed into the terminal, as the learner would do it.
  */
 
 import { t } from '@lingui/core/macro';
 import { resolveFault } from '../../../course/format/fault-text.ts';
 import { joinTokens, type Move, parseMove, resolveHostPlaceholders } from '../../../course/format/move.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
+import { printRequest, sendAndWait } from '../../actions/follow-request.ts';
 import { setClientRate } from '../../actions/quick-actions.ts';
 import { setPlaying } from '../../actions/time-control.ts';
 import { isPhoneNow } from '../../state/breakpoints.ts';
@@ -16,6 +17,7 @@ import { setSideBySide, setTerminalHost, showTerminal, useDock } from '../../sta
 import { waitForClusterState } from '../../state/first-paint.ts';
 import { printNote, typeCommand } from '../../state/terminal-sessions.ts';
 import { call, causeFault, onTerminalOutput, send } from '../../state/worker-client.ts';
+import { sendStepRequest } from './step-request.ts';
 import { slicesOf } from './time-slices.ts';
 
 /** Fetches the snapshot from the worker, because the page's own lags behind the worker's replies. */
@@ -46,8 +48,15 @@ export async function performSilently(move: Move): Promise<string> {
   }
   if (move.kind === 'fault') await causeFault(resolveFault(move.fault, await latestSnapshot()));
   else if (move.kind === 'wait') await advance(move.seconds);
+  else if (move.kind === 'request') await sendRequest(move);
   else await setClientRate(move.perSecond, move.visitors);
   return '';
+}
+
+async function sendRequest({ host, port }: Extract<Move, { kind: 'request' }>): Promise<void> {
+  // The request asks for a proxy's first site, which an action just before it may have added.
+  await waitForLatestSnapshot();
+  await sendAndWait(host, port);
 }
 
 async function advance(seconds: number): Promise<void> {
@@ -92,6 +101,11 @@ const DETACHED = /^docker (service|stack) [^;|&]* (-d|--detach)( [^;|&]*)?$/;
 /** Performs one action, whose host placeholders have been resolved. Resolves when it has ended. */
 export async function performMove(move: Move): Promise<ActionOutcome> {
   if (move.kind === 'command') return runInTerminal(move.host, await withJoinTokens(move.command));
+  if (move.kind === 'request') {
+    printRequest(move.host, move.port);
+    await sendStepRequest(() => sendRequest(move));
+    return 'done';
+  }
   if (move.kind !== 'fault') {
     await (move.kind === 'wait' ? skipTime(move.seconds) : setClientRate(move.perSecond, move.visitors));
     return 'done';

@@ -18,7 +18,7 @@ const get = useLesson.getState;
 
 /**
  * The request that is to be followed: one sent at `since` or later, once the command on `host` has ended. `host` is
- * null for the request of an earlier step, which needs no waiting.
+ * null for the request of an earlier step or of a client outside, which needs no waiting.
  */
 let pending: { host: string | null; since: Micros } | null = null;
 /** Set from the call to follow until the worker has answered it. */
@@ -61,8 +61,16 @@ export function followEarlierRequest(): void {
   followIfAllowed();
 }
 
+/** Runs `send`, which resolves when its request from outside has ended, and follows that as it would a command's. */
+export async function sendStepRequest(send: () => Promise<void>): Promise<void> {
+  noteCommand(null);
+  await send();
+  followIfAllowed();
+}
+
 /** Schedules following a command's request. Once the goals are met, the caption only offers to follow. */
-function noteCommand(host: string): void {
+function noteCommand(host: string | null): void {
+  commandCount++;
   const state = get();
   const step = stepOf(state);
   const { snapshot, time } = useCluster.getState();
@@ -103,10 +111,7 @@ async function followIfEnded(): Promise<void> {
 /** Counts the commands, because a story that began during one would keep it waiting. */
 let commandCount = 0;
 
-onCommandRun((host) => {
-  commandCount++;
-  noteCommand(host);
-});
+onCommandRun(noteCommand);
 onTerminalOutput((host) => host === pending?.host && followIfAllowed());
 useLesson.subscribe((state, before) => {
   if (stepOf(state) !== stepOf(before)) pending = null;
