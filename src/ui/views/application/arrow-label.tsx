@@ -1,4 +1,5 @@
 /** The button on an arrow. It shows the ports, or a step of the latest request, and opens the arrow's explanation. */
+
 import { t } from '@lingui/core/macro';
 import { type JSX, useState } from 'react';
 import { switchCommand } from '../../../stacks/report/inferred-calls.ts';
@@ -10,6 +11,7 @@ import { Tooltip } from '../../components/tooltip.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
 import type { Box } from '../../state/geometry.ts';
 import { boxStyle } from '../canvas/geometry.ts';
+import { boxAround } from '../canvas/request/request-trail.ts';
 import { monoWidth } from './box-sizes.ts';
 import { inferredCallsOf, type Link, worstPort } from './diagram.ts';
 import { explainLink } from './explain-link.ts';
@@ -36,8 +38,7 @@ export function ArrowLabel({ arrow, link, step, emphasis }: Props): JSX.Element 
   const number = step + 1;
   const ports = portsText(link);
   const isActive = link === emphasis.active;
-  const { x, y } = middleOf(arrow.points);
-  const onLine = (w: number): Box => ({ x: x - w / 2, y: y - LABEL_HEIGHT / 2, w, h: LABEL_HEIGHT });
+  const onLine = (w: number): Box => boxAround(middleOf(arrow.points), w, LABEL_HEIGHT);
   const rect = hop ? onLine(LABEL_HEIGHT) : (arrow.label ?? onLine(monoWidth(ports) + 8));
   // A label without a place of its own appears over its line while it is chosen or has the focus.
   const isHidden = !hop && !arrow.label && !isActive;

@@ -13,6 +13,7 @@ import { isFollowing } from '../../state/followed.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { ClientRateButton } from '../canvas/controls/client-controls.tsx';
 import { FilterControl } from '../canvas/controls/filter-control.tsx';
+import { useHasToolsInCorner } from '../canvas/tools/use-tools-corner.ts';
 import type { Diagram } from './diagram.ts';
 import { entryPortsOf } from './entry-ports.ts';
 import { FollowButtons } from './follow-buttons.tsx';
@@ -20,8 +21,7 @@ import { FollowButtons } from './follow-buttons.tsx';
 export function ViewControls({ diagram, children }: { diagram: Diagram; children: ReactNode }): JSX.Element {
   const entrances = useCapability('traffic') ? entryPortsOf(diagram.shown) : [];
   const isResting = !useCluster(isFollowing);
-  // A broken invariant brings the Tools button into this corner.
-  const hasTools = useCluster(({ snapshot }) => snapshot?.checks?.some(({ state }) => state === 'broken'));
+  const hasTools = useHasToolsInCorner();
   return (
     <div data-speaker-only className={`flex flex-none items-center justify-end ${hasTools ? 'pr-12' : 'pr-3.5'}`}>
       <FollowButtons entrances={entrances} />

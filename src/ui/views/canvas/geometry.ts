@@ -20,6 +20,10 @@ export const boxStyle = ({ x, y, w, h }: Box): Record<'left' | 'top' | 'width' |
 
 export const centreOf = ({ x, y, w, h }: Box): Point => ({ x: x + w / 2, y: y + h / 2 });
 
+export function translated<Shape extends Point>(shape: Shape, by: Point): Shape {
+  return { ...shape, x: shape.x + by.x, y: shape.y + by.y };
+}
+
 export const inflated = ({ x, y, w, h }: Box, by: number): Box => ({
   x: x - by,
   y: y - by,

@@ -6,7 +6,7 @@
 import type { RequestedDrawings } from '../../../course/format/page-parts.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import type { Box } from '../../state/geometry.ts';
-import type { Measure } from '../canvas/geometry.ts';
+import { type Measure, translated } from '../canvas/geometry.ts';
 import { cardHeads } from '../parts/card-head.ts';
 import { excerptSize, fittingFrame, keepTopNodes } from '../parts/columns/excerpt.ts';
 import { fillArea, fillEvenly } from '../parts/columns/fill.ts';
@@ -78,7 +78,7 @@ function cardsOf(scene: NetworkScene, frame: ColumnFrame, measure: Measure): Car
   const heads = cardHeads(scene.nodes, form, innerSize(frame), measure);
   return fillEvenly(scene.nodes, (index, minSizeStep) => {
     const [node, box, head] = [scene.nodes[index]!, boxes[index]!, heads[index]!];
-    const body = { ...head.body, x: box.x + head.body.x, y: box.y + head.body.y };
+    const body = translated(head.body, box);
     const { rails, railPitch, room } = railsOf(node, body, scene, isSideways);
     const [tasks, balancer] = node.balancer ? splitCardBody(body, room, isSideways) : [body];
     const filling = fillArea(

@@ -1,8 +1,10 @@
 /** Draws the Network view's nodes with their tasks and load balancers, and the numbered path of one request. */
+
 import type { JSX } from 'react';
 import { useCanFault } from '../../actions/quick-actions.ts';
 import type { Box } from '../../state/geometry.ts';
 import { serviceWithId } from '../../state/rows.ts';
+import { translated } from '../canvas/geometry.ts';
 import { useMeasure } from '../canvas/measure.ts';
 import { Walls } from '../parts/columns/islands.tsx';
 import { Partition } from '../parts/columns/partition.tsx';
@@ -77,7 +79,7 @@ export function NetworkDiagram({ layout }: { layout: Layout }): JSX.Element {
 function textBoxes({ cards, names }: Layout): Box[] {
   return [...cards.values()]
     .flatMap(({ box, head, tiles, ports, balancer }) => [
-      ...[head.name, head.status, head.power].map((own) => ({ ...own, x: box.x + own.x, y: box.y + own.y })),
+      ...[head.name, head.status, head.power].map((own) => translated(own, box)),
       ...tiles.map((placed) => placed.box),
       ...ports.map(portBox),
       ...(balancer ? [balancer.box] : []),

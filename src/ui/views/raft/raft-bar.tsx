@@ -1,4 +1,5 @@
 /** The Raft view's row of controls, which stands where the Overview has its tools. */
+
 import { plural, t } from '@lingui/core/macro';
 import { Check, Hand, Puzzle } from 'lucide-react';
 import type { JSX } from 'react';
@@ -15,6 +16,7 @@ import { useGuide, useIsUnguided } from '../../state/guide.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { loadScenario } from '../../state/worker-client.ts';
 import { FilterControl } from '../canvas/controls/filter-control.tsx';
+import { useHasToolsInCorner } from '../canvas/tools/use-tools-corner.ts';
 import { ExperimentMenu } from './experiment.tsx';
 
 export function RaftBar({ count }: { count: number }): JSX.Element {
@@ -23,8 +25,7 @@ export function RaftBar({ count }: { count: number }): JSX.Element {
   const isScene = useGuide(({ stage }) => stage === 'scene');
   const hasMoves = useHiddenParts(({ hidden }) => !hidden.includes('moves')) && !isScene;
   const isFiltered = useFilter(({ text }) => text.trim() !== '');
-  // A violated invariant brings the Tools button into this corner.
-  const hasTools = useCluster(({ snapshot }) => snapshot?.checks?.some(({ state }) => state === 'broken'));
+  const hasTools = useHasToolsInCorner();
   return (
     <div className={`ml-auto flex flex-wrap items-center justify-end gap-x-1 ${hasTools ? 'desktop:mr-7' : ''}`}>
       {isFiltered && <FilterControl />}

@@ -12,10 +12,11 @@ import { CENTRED_CLASSES, dotSprite } from '../canvas/marks/dot.ts';
 import { marksAt, nextChange } from '../canvas/marks/mark.ts';
 import { type MessageMark, messageMarks } from '../canvas/marks/message-marks.ts';
 import { type FrameInput, type MarkFrame, positionOnLine, type Sprite } from '../canvas/marks/sprite.ts';
+import { boxAround } from '../canvas/request/request-trail.ts';
 import { isElectionMessage } from './kept-messages.ts';
 import { BALLOT_CLASSES, BALLOT_SIGNS, messageColors } from './labels.ts';
 import { messageTitle } from './message-text.ts';
-import { centredOn, ringBounds, ringObstacles, TAG_WIDTH } from './ring-label-boxes.ts';
+import { ringBounds, ringObstacles, TAG_WIDTH } from './ring-label-boxes.ts';
 import { pointOnLink, type RingLayout } from './ring-layout.ts';
 
 export interface RingContext {
@@ -79,10 +80,10 @@ function labelCandidates(
   input: FrameInput,
 ): (Box & { text: string })[] {
   const { at } = positionOnLine(mark, line, input);
-  if (mark.phase === 'rests') return [{ text: '✕', ...centredOn(at, { w: CROSS_SIZE, h: CROSS_SIZE }) }];
+  if (mark.phase === 'rests') return [{ text: '✕', ...boxAround(at, CROSS_SIZE) }];
   if (mark.phase === 'trail' || !mark.label) return [];
   const text = input.isStill ? withArrow(mark.label, line) : mark.label;
-  return [{ text, ...centredOn(at, { w: measure(text, LABEL.size, LABEL.weight) + LABEL.padding, h: LABEL.height }) }];
+  return [{ text, ...boxAround(at, measure(text, LABEL.size, LABEL.weight) + LABEL.padding, LABEL.height) }];
 }
 
 function laneOf({ from, to }: MessageMark, { centers, layout: { radius } }: RingContext): Lane | null {

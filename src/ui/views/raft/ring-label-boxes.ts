@@ -1,16 +1,11 @@
 /** Gives `placeLabels` the ring's obstacles, and the candidate boxes for its labels. Lengths are in pixels. */
+
 import type { Box, Point } from '../../state/geometry.ts';
 import { clampedInto, shiftedCopies } from '../canvas/labels/place-labels.ts';
+import { boxAround } from '../canvas/request/request-trail.ts';
 import { pointOnLink, type RingLayout, timerLabelOf } from './ring-layout.ts';
 
 type Size = Pick<Box, 'w' | 'h'>;
-
-export const centredOn = ({ x, y }: Point, { w, h }: Size): Box => ({
-  x: Math.round(x - w / 2),
-  y: Math.round(y - h / 2),
-  w,
-  h,
-});
 
 export const ringBounds = ({ width, height }: RingLayout): Box => ({ x: 2, y: 2, w: width - 4, h: height - 4 });
 
@@ -26,9 +21,7 @@ export function ringObstacles({ positions, radius }: RingLayout, tagWidth = TAG_
   const diameter = 2 * (radius - COVERABLE_RIM);
   return positions.flatMap(({ button, center }) => [
     button,
-    ...CORNER_ANGLES.map((angle) =>
-      centredOn(center, { w: diameter * Math.cos(angle), h: diameter * Math.sin(angle) }),
-    ),
+    ...CORNER_ANGLES.map((angle) => boxAround(center, diameter * Math.cos(angle), diameter * Math.sin(angle))),
     // A manager has a badge on its upper rim, and its time left on the lower one.
     { x: center.x - tagWidth / 2, y: center.y - radius - 6, w: tagWidth, h: 18 },
     timerLabelOf(center, radius),
@@ -38,11 +31,12 @@ export function ringObstacles({ positions, radius }: RingLayout, tagWidth = TAG_
 /** Yields boxes along a link and just beside it, for each size in turn, and then further off for the last size. */
 export function* candidatesOnLink(layout: RingLayout, from: Point, to: Point, sizes: readonly Size[]): Generator<Box> {
   const { radius } = layout;
-  for (const size of sizes)
+  for (const { w, h } of sizes)
     for (const offset of [0, 14, -14, 26])
       for (const share of [0.5, 0.62, 0.38, 0.74, 0.26, 0.86, 0.14])
-        yield clampedInto(centredOn(pointOnLink(from, to, radius, share, offset), size), ringBounds(layout));
-  yield* shiftedCopies(centredOn(pointOnLink(from, to, radius, 0.5), sizes.at(-1)!), 3 * radius, 3 * radius);
+        yield clampedInto(boxAround(pointOnLink(from, to, radius, share, offset), w, h), ringBounds(layout));
+  const { w, h } = sizes.at(-1)!;
+  yield* shiftedCopies(boxAround(pointOnLink(from, to, radius, 0.5), w, h), 3 * radius, 3 * radius);
 }
 
 const ANGLE_OFFSETS = [0, 1, -1, 2, -2, 3, -3, 4, -4, 5, -5, 6].map((part) => (part * Math.PI) / 6);
@@ -53,7 +47,7 @@ export function* candidatesBeside(layout: RingLayout, center: Point, size: Size)
   const outwards = Math.atan2(center.y - layout.height / 2, center.x - layout.width / 2);
   for (const turn of ANGLE_OFFSETS) {
     const at = { x: center.x + dx * Math.cos(outwards + turn), y: center.y + dy * Math.sin(outwards + turn) };
-    yield* shiftedCopies(clampedInto(centredOn(at, size), ringBounds(layout)), 16, 16);
+    yield* shiftedCopies(clampedInto(boxAround(at, size.w, size.h), ringBounds(layout)), 16, 16);
   }
-  yield* shiftedCopies(centredOn(center, size), dx + size.h, dy + size.h);
+  yield* shiftedCopies(boxAround(center, size.w, size.h), dx + size.h, dy + size.h);
 }

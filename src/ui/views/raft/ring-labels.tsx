@@ -2,6 +2,7 @@
  * Draws the labels on the ring of managers: the messages on their links, and beside each manager its latest decision.
  * During a `hold`, Raft messages wait until the user delivers them, and each is a button.
  */
+
 import { plural, t } from '@lingui/core/macro';
 import { ArrowRight, Check, Heart, Hourglass, X } from 'lucide-react';
 import { type JSX, useEffect, useRef } from 'react';
@@ -13,6 +14,7 @@ import type { Box, Point } from '../../state/geometry.ts';
 import { boxStyle } from '../canvas/geometry.ts';
 import { placeLabels } from '../canvas/labels/place-labels.ts';
 import { useMeasure } from '../canvas/measure.ts';
+import { boxAround } from '../canvas/request/request-trail.ts';
 import { SMALL_FONT_SIZE } from '../parts/sizes.ts';
 import type { DecisionText } from './decision-text.ts';
 import { decisionsOf } from './decisions.ts';
@@ -21,7 +23,7 @@ import { messageColors } from './labels.ts';
 import type { Manager } from './managers.ts';
 import { openMessages, takeKeyboardMove } from './message-card.tsx';
 import { shortLabel } from './message-text.ts';
-import { candidatesBeside, candidatesOnLink, centredOn, ringBounds, ringObstacles } from './ring-label-boxes.ts';
+import { candidatesBeside, candidatesOnLink, ringBounds, ringObstacles } from './ring-label-boxes.ts';
 import { pointOnLink, type RingLayout } from './ring-layout.ts';
 import { RingMessages } from './ring-messages.tsx';
 
@@ -92,7 +94,7 @@ export function RingLabels({ managers, layout, centers, now }: Props): JSX.Eleme
       <div ref={layer}>
         {queues.map(({ key, queue, start, end }, index) => {
           // A held message is a control, so it stays even on a full ring.
-          const box = boxes[decisions.length + index] ?? centredOn(pointOnLink(start, end, layout.radius, 0.25), DOT);
+          const box = boxes[decisions.length + index] ?? boxAround(pointOnLink(start, end, layout.radius, 0.25), DOT.w);
           const angle = Math.atan2(end.y - start.y, end.x - start.x);
           return <HeldMessageQueue key={key} queue={queue} box={box} angle={angle} />;
         })}

@@ -1,21 +1,15 @@
 /** The markup that the table of a decision and the table of reservations share. Both have one row for each node. */
+
 import { t } from '@lingui/core/macro';
 import type { JSX, ReactNode } from 'react';
+import { TableHead } from '../../components/table-head.tsx';
 import { objectProps } from '../canvas/objects/object-props.ts';
 
 export function NodeTable(props: { columns: readonly string[]; note: string; children: ReactNode }): JSX.Element {
   return (
     <>
       <table className="w-full text-left text-small [&_:is(th,td)]:px-2">
-        <thead>
-          <tr>
-            {[t`Node`, ...props.columns].map((title) => (
-              <th key={title} scope="col" className="font-normal text-t2">
-                {title}
-              </th>
-            ))}
-          </tr>
-        </thead>
+        <TableHead columns={[t`Node`, ...props.columns]} className="text-t2" />
         <tbody className="*:border-t *:border-line">{props.children}</tbody>
       </table>
       <p className="border-t border-line px-2 pt-1 text-small/4 text-t2">{props.note}</p>

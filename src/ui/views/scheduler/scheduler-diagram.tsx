@@ -7,7 +7,7 @@ import { timeText } from '../../narration/time-text.ts';
 import { useDrawings } from '../../state/drawings.ts';
 import type { Box } from '../../state/geometry.ts';
 import { fitOrTruncate, rulerOf } from '../canvas/fit-text.ts';
-import { boxStyle } from '../canvas/geometry.ts';
+import { boxStyle, translated } from '../canvas/geometry.ts';
 import { clampedInto } from '../canvas/labels/place-labels.ts';
 import { useMeasure } from '../canvas/measure.ts';
 import { type ColumnLayout, partitionSidesOf } from '../parts/columns/areas.ts';
@@ -115,7 +115,7 @@ function placeLabel(layout: ColumnLayout, usual: Box, target: Card | undefined):
 
 /** The arrow ends at the node's badge, where messages arrive. */
 function arrowPath(frame: ColumnFrame, label: Box, { box, head: { badge } }: Card): string {
-  const top = swapIfSideways(frame, { ...badge, x: box.x + badge.x, y: box.y + badge.y });
+  const top = swapIfSideways(frame, translated(badge, box));
   const [x, y] = [top.x + top.w / 2, top.y - 3];
   const at = (x: number, y: number): string => {
     const point = swapIfSideways(frame, { x, y });

@@ -1,4 +1,5 @@
 /** The Scheduler view draws one decision on the nodes or, under Details, shows its table and the task history. */
+import { useHasToolsInCorner } from '../canvas/tools/use-tools-corner.ts';
 import './scheduler.css';
 import { t } from '@lingui/core/macro';
 import { type JSX, useEffect, useMemo, useState } from 'react';
@@ -60,7 +61,7 @@ function LoadedView({ snapshot }: { snapshot: Snapshot }): JSX.Element {
   const stripHeight = useCutStripHeight();
   const isWide = stage.width >= TWO_COLUMNS_WIDTH;
   const isCompact = isWide && isCompactView(stage);
-  const right = snapshot.checks?.some(({ state }) => state === 'broken') ? CORNER.besideTools : CORNER.usual;
+  const right = useHasToolsInCorner() ? CORNER.besideTools : CORNER.usual;
   const corner = isPhone ? 0 : controlsSize.width + right;
   const explanation = (
     <Explanation snapshot={snapshot} state={state} isBrief={!stage.isStacked && stage.height < 280} />

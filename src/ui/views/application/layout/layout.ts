@@ -7,16 +7,18 @@
  * takes the most readable that fits. Where areas do not fit, the boxes carry marks of their networks. If nothing fits,
  * the layout that overflows least scrolls.
  */
+
 import { cached } from '../../../../lib/cached.ts';
 import type { Box } from '../../../state/geometry.ts';
 import type { Size } from '../../canvas/element-size.ts';
+import { translated } from '../../canvas/geometry.ts';
 import { labelArrows } from './arrow-labels.ts';
 import { drawGrid } from './draw-grid.ts';
 import { type Grid, gridOf } from './grid.ts';
 import { layersOf } from './layers.ts';
 import { type MeasuredGrid, measureGrid } from './measure-grid.ts';
 import { LABEL_HEIGHT, MARK_PITCH, SIZES } from './metrics.ts';
-import { type GraphGroup, type Layout, type LayoutStyle, type PlacedGroup, translated } from './types.ts';
+import type { GraphGroup, Layout, LayoutStyle, PlacedGroup } from './types.ts';
 
 const ROW_COUNTS = [1, 2, 3, 4, 5, 6, 8, 11, 15, 20, 30, 50];
 const MAX_GROUPS_PER_ROW = 3;

@@ -1,5 +1,5 @@
 /** Input and output of the Application view's layout. All lengths are CSS pixels. */
-import type { Box, Point } from '../../../state/geometry.ts';
+import type { Box } from '../../../state/geometry.ts';
 import type { Size } from '../../canvas/element-size.ts';
 import type { Polyline } from '../../canvas/geometry.ts';
 import type { Metrics } from './metrics.ts';
@@ -77,8 +77,4 @@ export interface LayoutStyle {
 
 export interface Layout extends Size, LayoutStyle {
   readonly groups: readonly PlacedGroup[];
-}
-
-export function translated<Shape extends Point>(shape: Shape, by: Point): Shape {
-  return { ...shape, x: shape.x + by.x, y: shape.y + by.y };
 }

@@ -4,10 +4,10 @@ import type { RequestStep } from '../../../../protocol/request-story.ts';
 import type { Followed } from '../../../state/followed.ts';
 import type { Box, Point } from '../../../state/geometry.ts';
 import { useElementSize } from '../../canvas/element-size.ts';
-import { lengthOf, type Polyline } from '../../canvas/geometry.ts';
+import { lengthOf, type Polyline, translated } from '../../canvas/geometry.ts';
 import RequestLayer from '../../canvas/request/request-layer.tsx';
 import type { Diagram } from '../diagram.ts';
-import { type Layout, type PlacedGroup, translated } from '../layout/types.ts';
+import type { Layout, PlacedGroup } from '../layout/types.ts';
 import { stepLine } from './step-line.ts';
 import { useKeepVisible } from './use-keep-visible.ts';
 
