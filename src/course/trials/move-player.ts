@@ -3,8 +3,8 @@
  */
 
 import { routesAt } from '../../diagnosis/requests/proxy-routes.ts';
-import { outsideCall } from '../../lib/clients/outside-call.ts';
 import { ambientOrder, CLIENT_TIMEOUT_MS } from '../../protocol/network-call.ts';
+import { outsideCall } from '../../protocol/outside-call.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { CommandResult } from '../../sandbox/commands/command-runner.ts';
 import type { Sandbox } from '../../sandbox/copy/sandbox.ts';

@@ -3,9 +3,9 @@
 import { resolveFault } from '../../course/format/fault-text.ts';
 import { type ClientsMove, joinTokens, type Move, resolveHostPlaceholders } from '../../course/format/move.ts';
 import type { Challenge } from '../../course/grading/challenge.ts';
-import { outsideCall } from '../../lib/clients/outside-call.ts';
 import type { ChallengeRecording, ChallengeReplay } from '../../protocol/challenge.ts';
 import { ambientOrder } from '../../protocol/network-call.ts';
+import { outsideCall } from '../../protocol/outside-call.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import { type Call, connect } from '../saved-work/page-calls.ts';
 

@@ -2,8 +2,8 @@
 
 import { t } from '@lingui/core/macro';
 import { routesAt } from '../../diagnosis/requests/proxy-routes.ts';
-import { outsideCall } from '../../lib/clients/outside-call.ts';
 import type { CallResult } from '../../protocol/network-call.ts';
+import { outsideCall } from '../../protocol/outside-call.ts';
 import type { ProxyRoute } from '../../protocol/proxy-route.ts';
 import type { RequestRef } from '../../protocol/request-story.ts';
 import { type OpenRequest, openRequest } from '../state/client-requests.ts';

@@ -1,6 +1,6 @@
 /** Builds the HTTP request that a client outside the cluster sends to a node's published port. */
-import type { ConnectCall } from '../../protocol/network-call.ts';
-import type { ProxyRoute } from '../../protocol/proxy-route.ts';
+import type { ConnectCall } from './network-call.ts';
+import type { ProxyRoute } from './proxy-route.ts';
 
 /** The timeout leaves time for the retransmission after 7 s, which usually gets past a dead task. */
 const TIMEOUT_MS = 8000;
