@@ -2,7 +2,9 @@
  * Plays a lesson's moves without a page, and evaluates a step's goals meanwhile. Trials, grading and tests extend it.
  */
 
+import { routesAt } from '../../diagnosis/requests/proxy-routes.ts';
 import { ambientOrder, CLIENT_TIMEOUT_MS } from '../../protocol/network-call.ts';
+import { outsideCall } from '../../protocol/outside-call.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { CommandResult } from '../../sandbox/commands/command-runner.ts';
 import type { Sandbox } from '../../sandbox/copy/sandbox.ts';
@@ -12,6 +14,7 @@ import { resolveFault } from '../format/fault-text.ts';
 import type { Step } from '../format/lesson.ts';
 import { joinTokens, type Move, resolveHostPlaceholders } from '../format/move.ts';
 import { type StepState, StepWatch } from '../goals/step-watch.ts';
+import { connect } from './calls.ts';
 
 /** A command gets Ctrl-C after this many virtual seconds. */
 const COMMAND_SECONDS = 90;
@@ -50,6 +53,7 @@ export class MovePlayer<Simulation extends World = World> {
     const move = await this.resolve(written);
     if (move.kind === 'wait') await this.pass(move.seconds);
     else if (move.kind === 'clients') this.setClientRate(move.perSecond, move.visitors);
+    else if (move.kind === 'request') await this.#request(move);
     else {
       const result = move.kind === 'fault' ? this.#cause(move) : await this.#type(move);
       // As in the page, no time passes between moves while Raft messages are held.
@@ -103,6 +107,11 @@ export class MovePlayer<Simulation extends World = World> {
       driver.apply({ kind: 'load-start', order: ambientOrder(perSecond, this.clientTimeoutMs, visitors) });
     else if (load) driver.apply({ kind: 'load-stop', id: load.id });
     driver.touch();
+  }
+
+  async #request({ host, port }: Extract<Move, { kind: 'request' }>): Promise<void> {
+    await connect(this.sandbox, 'outside', outsideCall(host, port, '', routesAt(this.world.snapshot(), port)[0]));
+    this.observe();
   }
 
   #cause({ fault, words }: Extract<Move, { kind: 'fault' }>): null {

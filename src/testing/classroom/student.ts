@@ -5,6 +5,7 @@ import { type ClientsMove, joinTokens, type Move, resolveHostPlaceholders } from
 import type { Challenge } from '../../course/grading/challenge.ts';
 import type { ChallengeRecording, ChallengeReplay } from '../../protocol/challenge.ts';
 import { ambientOrder } from '../../protocol/network-call.ts';
+import { outsideCall } from '../../protocol/outside-call.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import { type Call, connect } from '../saved-work/page-calls.ts';
 
@@ -37,6 +38,8 @@ export class Student {
       const move = resolveHostPlaceholders(written, this.#start!);
       if (move.kind === 'wait') await this.wait(move.seconds);
       else if (move.kind === 'clients') await this.#setClients(move);
+      else if (move.kind === 'request')
+        void this.call({ call: 'browse', channel: 1, connect: outsideCall(move.host, move.port) });
       else if (move.kind === 'fault')
         await this.call({ call: 'fault', fault: resolveFault(move.fault, await this.snapshot()) });
       else
