@@ -28,7 +28,7 @@ export function actionName(action: UserAction | Replacement, isBrief = false): s
         .replace(/^(create|run) .*?--name[ =](\S+).*/, '$1 $2');
     }
     case 'fault':
-      return faultName(action.fault);
+      return faultName(action.fault, isBrief);
     case 'add-node':
       return action.role === 'manager' ? t`add a manager` : t`add a worker`;
     case 'clients': {
@@ -46,12 +46,12 @@ export function actionName(action: UserAction | Replacement, isBrief = false): s
 }
 
 /** Names a power fault as the node's buttons do (Kill and Start), and any other fault by its label. */
-function faultName(fault: Fault): string {
+function faultName(fault: Fault, isBrief: boolean): string {
   if (fault.kind === 'power-off' || fault.kind === 'power-on') {
     const node = fault.machine;
     return fault.kind === 'power-off' ? t`kill ${node}` : t`start ${node}`;
   }
-  const label = faultLabel(fault);
+  const label = isBrief && fault.kind === 'partition' ? t`Partition` : faultLabel(fault);
   // Another language may begin with a noun that keeps its capital.
   return i18n.locale === 'en' ? label.charAt(0).toLowerCase() + label.slice(1) : label;
 }
