@@ -87,6 +87,11 @@ test('a step still follows its request', () => {
   expect(sample('saved-v2/follow.lesson.md').steps[0].follow).toBe(true);
 });
 
+test('a button still sends a request from outside the cluster', () => {
+  const { blocks } = sample('saved-v2/request.lesson.md').steps[0];
+  expect(blocks.at(-1)).toEqual({ kind: 'buttons', moves: [{ kind: 'request', host: 'node2', port: 80 }] });
+});
+
 test('a step still waits at decisions, and judges the prediction of the step before', () => {
   expect(sample('saved-v2/decisions.lesson.md').steps).toMatchObject([
     { predict: { verdict: 'next' } },
