@@ -1,4 +1,5 @@
 /** The buttons of a lesson's actions show how each has ended. */
+import { readFileSync } from 'node:fs';
 import { expect, type Locator } from '@playwright/test';
 import { ActivityPage } from './support/activity-page.ts';
 import { test } from './support/swarm-page.ts';
@@ -75,4 +76,19 @@ test('a refused command is red only until the goals are met @long', async ({ swa
   await expect(lesson.goals).toContainText(': done');
   await expect(failure).toBeVisible();
   await expect(buttons.nth(1).locator('.text-danger')).toHaveCount(0);
+});
+
+test('a request button sends from outside, and the request is followed with its network framed @long', async ({
+  swarm,
+  page,
+}) => {
+  const { lesson } = new ActivityPage(swarm);
+  await lesson.openOwn(readFileSync('src/testing/testdata/saved-v2/request.lesson.md', 'utf8'));
+  const button = lesson.region.getByRole('button', { name: 'Send a request to node2:80' });
+  await button.click();
+  await expect(tickOf(button)).toBeVisible();
+  const ingress = page.locator('.wired-network[data-involved]');
+  await expect(ingress).toBeVisible();
+  // The frame would run through the word under the name.
+  await expect(ingress.getByText('network', { exact: true })).toBeHidden();
 });

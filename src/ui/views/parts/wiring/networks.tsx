@@ -127,7 +127,7 @@ export function NetworkNames({ layout: { names, model, isSideways } }: { layout:
             </span>
           )}
           {isIngress && !isSideways && names.length === 1 && (
-            <span className="absolute top-full right-0 font-normal">
+            <span className="absolute top-full right-0 font-normal in-data-involved:hidden">
               {t({ message: 'network', context: 'under the name ingress' })}
             </span>
           )}
