@@ -24,3 +24,11 @@ test('the first names of a long list get none', () => {
   expect(subjectOf(model, 'web.1 web.2 web.3 and 2 more have started'.split(' '))).toEqual([]);
   expect(subjectOf(model, 'node2 needs 1 more vote'.split(' '))).toEqual(['machine:node2']);
 });
+
+test('a stopped task gets none beside its running namesake, also when no manager can tell which is older', () => {
+  const running = model.nodes.flatMap(({ tiles }) => tiles).find(({ name }) => name === 'web.2');
+  const stopped = { ...running, ref: 'task:earlier', look: 'unconfirmed' };
+  const [first, ...others] = model.nodes;
+  const withBoth = { ...model, nodes: [{ ...first, tiles: [...first.tiles, stopped] }, ...others] };
+  expect(subjectOf(withBoth, ['web.2', 'answered'])).toEqual([running.ref]);
+});

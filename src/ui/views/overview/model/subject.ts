@@ -14,8 +14,9 @@ export function subjectOf({ nodes, pending, following }: OverviewModel, words: r
     ({ name, label, serviceId }) =>
       (serviceId === null || /\.\d+$/.test(name)) && (words.includes(name) || words.includes(label)),
   );
-  const isReplaced = ({ name, generation }: Tile): boolean =>
-    generation === 'old' &&
+  // Without a manager, the generations are unknown.
+  const isReplaced = ({ name, generation, look }: Tile): boolean =>
+    (generation ? generation === 'old' : look !== 'running') &&
     named.some((one) => one.name === name && one.generation !== 'old' && one.look === 'running');
   const tasks = named.filter((tile) => !isReplaced(tile));
   const refs =
