@@ -42,6 +42,20 @@ test('a listing raises the terminal, and a story, Escape or a click on the pictu
   await expectDock(swarm, 'low');
 });
 
+test('choosing a view or a tool lowers the terminal, which would cover it @long', async ({ swarm, page }) => {
+  await swarm.open();
+  await listTasks(swarm);
+  await expectDock(swarm, 'raised');
+  await page.getByRole('tab', { name: 'Raft', exact: true }).click();
+  await expectDock(swarm, 'low');
+
+  await listTasks(swarm);
+  await expectDock(swarm, 'raised');
+  await button(swarm, 'Faults').click();
+  await page.getByRole('menuitem', { name: /^Partition/ }).click();
+  await expectDock(swarm, 'low');
+});
+
 test("Compose's progress display gets its rows beforehand @long", async ({ swarm }) => {
   await swarm.open();
   await swarm.run('node1', 'echo "services: { a: &a { image: nginx:1.26 }, b: *a, c: *a, d: *a }" > compose.yaml');

@@ -10,7 +10,7 @@ import { isAutosaved } from '../state/activity/first-record.ts';
 import { hasCapability } from '../state/capabilities.ts';
 import { onNewSession, useCluster } from '../state/cluster-store.ts';
 import { openDialog } from '../state/dialog.ts';
-import { lowerForFollowedRequest, lowerForStory, resetDockForNewCluster } from '../state/dock.ts';
+import { lowerForFollowedRequest, lowerForStory, lowerTerminal, resetDockForNewCluster } from '../state/dock.ts';
 import { deferFirstCluster } from '../state/first-cluster.ts';
 import { firstPaint } from '../state/first-paint.ts';
 import { isFollowing } from '../state/followed.ts';
@@ -18,6 +18,7 @@ import { isComparisonFrame } from '../state/is-comparison-frame.ts';
 import { forgetPreviews, startPreviews } from '../state/preview-state.ts';
 import { forgetTerminals, startTerminals } from '../state/terminal-sessions.ts';
 import { startPresentationMode, startTheme } from '../state/theme.ts';
+import { useTools } from '../state/tools.ts';
 import { connectWorker, showFirstSnapshot } from '../state/worker-client.ts';
 import { startActivities } from './activities/navigation.ts';
 import { startAutosave } from './autosave.ts';
@@ -45,6 +46,7 @@ export function startPage(): void {
     if (!steps.includes('founded')) lowerForStory();
   });
   lowerDockWhileFollowing();
+  lowerTerminalForViewsAndTools();
   startEditors();
   startPreviews();
   onNewSession((state) => {
@@ -74,6 +76,12 @@ export function startPage(): void {
   if (!isComparisonFrame()) restoreAutoSpeed();
   pauseWhenUnattended();
   window.swarmscope = createSwarmscope();
+}
+
+/** Whoever chooses another view or a tool wants to see the picture. */
+function lowerTerminalForViewsAndTools(): void {
+  useCluster.subscribe(({ view }, before) => view !== before.view && lowerTerminal());
+  useTools.subscribe(({ tool }, before) => tool !== null && tool !== before.tool && lowerTerminal());
 }
 
 function lowerDockWhileFollowing(): void {
