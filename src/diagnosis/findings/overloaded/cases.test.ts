@@ -14,7 +14,7 @@ test('the first screen goes from overload to recovery, and says each thing once'
   const moves = [cost('web', 200), 'clients 36', 'wait 8', scale('web=7'), 'wait 4', scale('web=10'), 'wait 15'];
   const { shown } = await CaptionReader.of(scenarioNamed('first-swarm')!, ...moves);
   expect(shown.map(({ text }) => text).filter((text) => !/^(A swarm|The scheduler)/.test(text))).toEqual([
-    'web has changed without a restart. Each request is assumed to take 200 ms of CPU time.',
+    'A request to web costs 200 ms of CPU time. That is an assumption, and no task was restarted.',
     'web gets 36 requests a second and can answer 30. It needs more replicas, and Swarm does not add them by itself.',
     'web gets 36 requests a second and can answer 35. 7 tasks are still not enough.',
     '10 tasks of web now keep up. The old ones still have to work off their queues.',
@@ -93,7 +93,7 @@ testSentences([
     name: 'visitors at 70 % of the capacity are no overload',
     start: 'voting-app',
     moves: [cost('vote', 200), 'visitors 21', 'wait 60'],
-    says: /^vote has changed without a restart/,
+    says: /^A request to vote costs/,
     never: /now keep up|can answer/,
   },
 ]);

@@ -27,8 +27,8 @@ export function changeRecap({ service, changes, stopped, added, cost }: Outcome<
     return captionLines(lead, t`No task was replaced.`);
   const time = `${numberText(cost / 1000, i18n.locale)}\u00a0ms`;
   return captionLines(
-    t`${service} has changed without a restart.`,
-    t`Each request is assumed to take ${time} of CPU time.`,
+    t`A request to ${service} costs ${time} of CPU time.`,
+    t`That is an assumption, and no task was restarted.`,
   );
 }
 

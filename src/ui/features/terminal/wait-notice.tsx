@@ -17,7 +17,10 @@ export function WaitNotice({ host }: { host: string }): JSX.Element {
   // The lesson has paused time on purpose, and its own button continues.
   const isExplained = useStories((state) => state.stepByDecision) && wait === 'paused';
   return (
-    <div role="status" className="flex-none desktop:absolute desktop:right-4 desktop:bottom-0.5 desktop:z-[5]">
+    <div
+      role="status"
+      className="flex-none [zoom:var(--overlay-zoom,1)] desktop:absolute desktop:right-4 desktop:bottom-0.5 desktop:z-[5]"
+    >
       <ReplicasNotice key={host} host={host} />
       {wait && !isExplained && (
         <div className="flex min-h-7 items-center justify-between gap-3 rounded-control border border-line2 bg-card pr-px pl-3 text-small">

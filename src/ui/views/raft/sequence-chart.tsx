@@ -3,6 +3,7 @@ import { t } from '@lingui/core/macro';
 import { type JSX, type KeyboardEvent, memo, useCallback, useLayoutEffect, useRef } from 'react';
 import { timeText } from '../../narration/time-text.ts';
 import { eventsShown, useCluster } from '../../state/cluster-store.ts';
+import { isFollowing } from '../../state/followed.ts';
 import { useThrottled } from '../../state/hooks.ts';
 import { useElementSize } from '../canvas/element-size.ts';
 import { type ChartedMessages, chartedMessages } from './kept-messages.ts';
@@ -70,6 +71,7 @@ export const SequenceChart = memo(function SequenceChart(props: { names: string;
     return { rows, omission: omissionText(cutOff) };
   }, [names, collapse]);
   const { rows, omission } = useThrottled(subscribe, read, REFRESH_MS);
+  const isFollowingRequest = useCluster(isFollowing);
   const managers = names.split(' ');
   const times = rows.map(({ at }) => timeText(at));
   const newestMessage = rows.findLast((row) => 'peers' in row);
@@ -108,6 +110,9 @@ export const SequenceChart = memo(function SequenceChart(props: { names: string;
           {omission && <p className="px-3 py-0.5 text-small text-t2">{omission}</p>}
           {managers.length === 1 && (
             <p className="px-3 py-1 text-center text-small text-t2">{t`A single manager sends no Raft messages.`}</p>
+          )}
+          {isFollowingRequest && (
+            <p className="px-3 py-1 text-center text-small text-t2">{t`Raft messages are left out while you follow a request.`}</p>
           )}
           <ol>
             {rows.map((row, index) => (
