@@ -197,6 +197,15 @@ test('an autosave with activities opens at its step, over a cluster that can sti
   expect((await swarm.run('node1', 'cat note.txt')).screen).toBe('mine');
 });
 
+test("an autosave keeps how a lesson's buttons have ended @long", async ({ swarm, page }) => {
+  const sample = 'src/testing/testdata/saved-activities/lesson-buttons.json';
+  await restoreStorage(page, JSON.parse(readFileSync(sample, 'utf8')));
+  await swarm.openRunning();
+  const buttons = new ActivityPage(swarm).lesson.region.locator('[data-move]');
+  await expect(buttons.nth(0).locator('.lucide-check')).toBeVisible();
+  await expect(buttons.nth(1)).toContainText('Failed with exit status 1');
+});
+
 test('autosaves with the times of their work are listed, and resume by their links @long', async ({
   page,
   context,
