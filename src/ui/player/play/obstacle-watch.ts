@@ -18,7 +18,7 @@ import { wouldCompleteStep } from './step-rehearsal.ts';
 interface WatchState {
   step: Step;
   watch: DriftWatch;
-  /** The step was done at the previous snapshot, and the action that completed it had settled. */
+  /** The step was done at the previous snapshot, and the action that completed it had ended. */
   wasDone: boolean;
   /** The cluster state of the latest rehearsal, as JSON, and whether the solution failed in it. */
   rehearsed: { situation: string; fails: boolean } | null;
@@ -55,7 +55,9 @@ function observeSnapshot(): void {
   if (!watching || !cluster.snapshot || isPast(cluster) || useLesson.getState().review) return publish();
   watching.watch.observe(cluster.snapshot, watching.wasDone);
   const state = useLesson.getState();
-  watching.wasDone = visitOf(state, state.reached).isDone && (watching.wasDone || hasActionSettled());
+  // A long loop can meet the goals before its last changes, which still belong to the step.
+  const hasEnded = cluster.actions.runningSince === null && hasActionSettled();
+  watching.wasDone = visitOf(state, state.reached).isDone && (watching.wasDone || hasEnded);
   publish();
 }
 
