@@ -88,7 +88,7 @@ export class LoadedWorld {
   #loading: Promise<CommandRunner> | null = null;
   readonly #queuedMessages: TerminalMessage[] = [];
   /** The command line that was last entered in a terminal. */
-  #lastLine: { host: string; at: Micros } | null = null;
+  lastLine: { host: string; at: Micros } | null = null;
   /** The callbacks for when another simulation replaces this one, which also sets `isGone`. */
   readonly #onReplaced = new Set<() => void>();
   isGone = false;
@@ -173,7 +173,7 @@ export class LoadedWorld {
   }
 
   get undoState(): UndoState {
-    const line = this.#lastLine;
+    const line = this.lastLine;
     const isRunning = line !== null && this.terminals?.running(line.host) !== null;
     return { ...this.actions.state, runningSince: isRunning ? line.at : null };
   }
@@ -208,8 +208,8 @@ export class LoadedWorld {
       onCommand: (host, command) => {
         routes.of(host).beginLine();
         this.actions.announce({ kind: 'command', host, command });
-        this.#lastLine = { host, at: this.travel.shown.now };
-        this.noteCommand(host, command, this.#lastLine.at);
+        this.lastLine = { host, at: this.travel.shown.now };
+        this.noteCommand(host, command, this.lastLine.at);
         session.pacer.noteCommand();
         session.onCommand(host, command);
       },

@@ -232,7 +232,6 @@ export class Playback {
       if (!isStopped && !travel.isPast && travel.shown.now < until && platform.wallNow() < publishAt) continue;
       this.#updatePace(false);
       this.publisher.publish();
-      this.publisher.flushTerminals();
       await this.#host.syncFollower();
       if (isStopped) break;
       if (travel.shown.now < until) await platform.turn();
@@ -289,7 +288,6 @@ export class Playback {
     if (!travel.isPast) await driver.advance(at, undefined, ADVANCE_SLICE);
     this.processEvents();
     travel.saveCheckpoint(() => this.#host.platform.wallNow());
-    this.publisher.flushTerminals();
     this.publisher.publish();
   }
 

@@ -60,6 +60,8 @@ export class Publisher {
   #checkedAt = 0;
   /** Resolves when the terminal output that waits for autosave has been sent. Null if none is waiting. */
   #heldOutput: Promise<void> | null = null;
+  /** The last command line whose end the pages may know. */
+  #endedLine: LoadedWorld['lastLine'] = null;
 
   constructor(host: PublisherHost, loaded: LoadedWorld, shown: ShownMoment) {
     this.#host = host;
@@ -148,12 +150,13 @@ export class Publisher {
     this.#frame.clear();
   }
 
-  /** Sends a delta to each page that has drawn the previous one. */
+  /** Sends the terminals' output, and then a delta to each page that has drawn the previous one. */
   publish(): void {
+    this.flushTerminals();
     const { platform, pacer, pages } = this.#host;
     const world = this.#loaded.travel.shown;
     const wall = platform.wallNow();
-    const undo = this.#host.undoState();
+    const undo = this.#undoState();
     for (const page of pages) page.noteUndo(undo);
     const copied = this.#loaded.routes?.copiedRequest ?? null;
     if (copied !== this.#copiedRequest) this.#host.timeChanged();
@@ -172,6 +175,15 @@ export class Publisher {
       page.publish(snapshot, this.#loaded.travel.branch, world.executed, wall, this.timeState);
     this.#throttle.note(wall, platform.wallNow());
     this.#frame.clear();
+  }
+
+  /** For the pages, a command runs until its output is sent, because a lesson judges that when the command ends. */
+  #undoState(): UndoState {
+    const state = this.#host.undoState();
+    const { lastLine } = this.#loaded;
+    if (state.runningSince !== null) return state;
+    if (!this.#heldOutput) this.#endedLine = lastLine;
+    return lastLine && lastLine !== this.#endedLine ? { ...state, runningSince: lastLine.at } : state;
   }
 
   get timeState(): TimeState {
@@ -204,6 +216,7 @@ export class Publisher {
     const held = Promise.all([this.#heldOutput, saving]).then(() => {
       if (this.#heldOutput === held) this.#heldOutput = null;
       post();
+      this.#host.wake();
     });
     this.#heldOutput = held;
   }
