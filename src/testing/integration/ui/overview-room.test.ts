@@ -51,7 +51,7 @@ testEvery(3, [
       check(model.isSending || count('island') === model.islands.length, 'island titles');
       check(count('restore') === Math.min(1, model.islands.length), 'the button');
       const isRoomy = layout.form === 'wide' || layout.form === 'row';
-      const silent = model.nodes.filter(({ session }) => session?.missed);
+      const silent = model.nodes.filter(({ showsHearts }) => showsHearts);
       check(
         !isRoomy || silent.every(({ name }) => layout.cards.get(name).fixtures[0]?.is === 'missed'),
         'missed heartbeats',

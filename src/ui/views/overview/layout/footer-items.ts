@@ -52,7 +52,7 @@ export function footerItemsOf(
   const { certificate, files } = node.holdings;
   const [plainWidthOf, boldWidthOf] = [rulerOf(measure, SMALL_FONT_SIZE, 400), rulerOf(measure, SMALL_FONT_SIZE, 600)];
   const candidates: UnsizedItem[] = [];
-  if (node.session?.missed) candidates.push(missedHeartbeatsItem(node, w, space.h >= 2 * LINE_HEIGHT, boldWidthOf));
+  if (node.showsHearts) candidates.push(missedHeartbeatsItem(node, w, space.h >= 2 * LINE_HEIGHT, boldWidthOf));
   if (certificate) {
     const wordings = certificateTexts(certificate);
     const lines = wordings.find((some) => some.every((line) => boldWidthOf(line) <= w - ICON.line - 8)) ?? [];

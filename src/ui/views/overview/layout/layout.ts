@@ -43,7 +43,7 @@ export function layoutOverview(model: OverviewModel, space: Space, subject: read
     const [box, { body }] = [boxes[index]!, heads[index]!];
     // The networks pass behind a node that is off, so its missed heartbeats can have their room.
     const extraHeight =
-      node.session?.missed && !node.power && !isSideways ? box.y + box.h - MIN_TARGET_SIZE / 2 - tasksEnd - 2 : 0;
+      node.showsHearts && !node.power && !isSideways ? box.y + box.h - MIN_TARGET_SIZE / 2 - tasksEnd - 2 : 0;
     return fillCard(node, { ...body, x: box.x + body.x, y: box.y + body.y, h: body.h + extraHeight }, minStep, {
       ...frame,
       model,
@@ -52,9 +52,9 @@ export function layoutOverview(model: OverviewModel, space: Space, subject: read
     });
   };
   const allContents = fillEvenly(
-    model.nodes.map(({ tiles, session, holdings }) => ({
+    model.nodes.map(({ tiles, showsHearts, holdings }) => ({
       tiles,
-      isSqueezed: Boolean(session?.missed) || holdings.volumes.length > 0,
+      isSqueezed: showsHearts || holdings.volumes.length > 0,
     })),
     (index, minStep) => fillAt(model.nodes[index]!, index, minStep),
   );

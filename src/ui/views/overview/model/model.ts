@@ -28,6 +28,8 @@ import { type TaskProgress, taskProgressOf } from './task-progress.ts';
 
 export interface NodeModel extends WiredNode {
   session: Session | null;
+  /** One card at a time shows its missed heartbeats, unless a lesson is about them. */
+  showsHearts: boolean;
   /** The scheduler's verdict on this node, or null if none is shown. */
   rank: Rank | null;
   holdings: Holdings;
@@ -126,14 +128,13 @@ export function overviewModel(
     const { name } = machine;
     const transfer = requested.registry === undefined ? '' : transferOf(machine, snapshot, pastEvents());
     const session = sessionOf(machine, column, leader, snapshot);
-    // One node at a time shows its missed heartbeats, unless a lesson is about them.
-    if (session && requested['node-heartbeat'] !== undefined)
-      session.missed ??= fatalMissedHeartbeats(name, snapshot, pastEvents());
-    else if (session?.missed && name !== nextMarkedDown(plan.nodes, snapshot)) delete session.missed;
+    const isAboutHeartbeats = requested['node-heartbeat'] !== undefined;
+    if (session && isAboutHeartbeats) session.missed ??= fatalMissedHeartbeats(name, snapshot, pastEvents());
     if (session && isSending) session.lostRelay = lostRelay(name, snapshot, recent);
     return {
       ...wiredNode(column, tiles.get(name) ?? [], plan, snapshot),
       session,
+      showsHearts: Boolean(session?.missed) && (isAboutHeartbeats || name === nextMarkedDown(plan.nodes, snapshot)),
       rank: ranks.get(name) ?? null,
       holdings: holdingsOf(machine, snapshot, recent, requested.certificate !== undefined),
       details: [
