@@ -72,6 +72,15 @@ describe('partitions', () => {
       'B node3: 1 of 5 managers: no quorum',
     ]);
   });
+
+  it.each([[['node1']], [['node1', 'node2']]])('keep a side whose nodes are all off: %j', (off) => {
+    const others = names.filter((name) => !off.includes(name));
+    const links = off.flatMap((a) => others.flatMap((b) => [cut(a, b), cut(b, a)]));
+    expect(described(world({ off, links }))).toEqual([
+      `A ${off.join('+')}: powered off`,
+      `B ${others.join('+')}: ${5 - off.length} of 5 managers: elects a new leader`,
+    ]);
+  });
 });
 
 it.each([

@@ -25,19 +25,27 @@ const LETTERS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ';
 
 type Topology = Pick<Snapshot, 'machines' | 'links' | 'quorum'>;
 
-/** Returns the partitions in node order. Nodes that are off belong to none; a disconnected node is alone. */
+/**
+ * Returns the partitions in node order. A disconnected node is alone. A node that is off belongs to none, unless its
+ * whole side is off: the cut outlasts it, and must stay in sight.
+ */
 export function partitionsOf(snapshot: Topology, alsoCut: AlsoCut = () => false): Partition[] {
   const isCutBothWays = cutPairs(snapshot.links ?? []);
   const disconnected = new Set(snapshot.machines.filter(({ cable }) => !cable).map(({ name }) => name));
-  const areSeparated = (a: string, b: string): boolean =>
-    disconnected.has(a) || disconnected.has(b) || isCutBothWays(a, b) || alsoCut(a, b);
+  const isCut = (a: string, b: string): boolean => isCutBothWays(a, b) || alsoCut(a, b);
+  const areSeparated = (a: string, b: string): boolean => disconnected.has(a) || disconnected.has(b) || isCut(a, b);
   const blocked = new Set(
     (snapshot.links ?? []).filter(({ cut, clogged }) => cut || clogged).map(({ from, to }) => `${from} ${to}`),
   );
   // Raft needs both directions, whereas only a cut in both separates two partitions.
   const areLinked = (a: string, b: string): boolean =>
     a === b || !(blocked.has(`${a} ${b}`) || blocked.has(`${b} ${a}`) || alsoCut(a, b));
-  const unassigned = new Set(snapshot.machines.filter(({ power }) => power).map(({ name }) => name));
+  const powered = snapshot.machines.filter(({ power }) => power);
+  const unassigned = new Set(
+    snapshot.machines
+      .filter(({ name, power }) => power || powered.every((other) => isCut(name, other.name)))
+      .map(({ name }) => name),
+  );
   const partitions: Set<string>[] = [];
   // A flood fill: iterating over a set also visits the members that are added on the way.
   for (const first of unassigned) {
@@ -76,7 +84,9 @@ function verdictOf(
   partition: ReadonlySet<string>,
   areLinked: (a: string, b: string) => boolean,
 ): Pick<Partition, 'verdict' | 'briefly' | 'hasQuorum'> {
-  if (machines.every(({ name, daemon }) => !partition.has(name) || daemon === 'stopped'))
+  const hosts = machines.filter(({ name }) => partition.has(name));
+  if (hosts.every(({ power }) => !power)) return { verdict: t`powered off`, briefly: [], hasQuorum: false };
+  if (hosts.every(({ daemon }) => daemon === 'stopped'))
     return { verdict: t`no daemon is running`, briefly: [], hasQuorum: false };
   const noManager = {
     verdict: t`no working manager: containers keep running, nothing can change`,
@@ -85,9 +95,7 @@ function verdictOf(
   };
   if (!quorum || quorum.members.length === 0)
     return machines.some(({ role }) => role) ? noManager : { verdict: t`no swarm yet`, briefly: [], hasQuorum: false };
-  const running = machines.filter(
-    ({ name, raft, troubles }) => partition.has(name) && raft !== null && !troubles?.paused,
-  );
+  const running = hosts.filter(({ raft, troubles }) => raft !== null && !troubles?.paused);
   const isListed = (name: string): boolean => quorum.members.some(({ machine }) => machine === name);
   // The side's Raft group is that of its newest leader, or else of a listed manager, or else of any.
   const representative =
