@@ -233,3 +233,11 @@ test.each([
   const shown = nodes.map((node) => footerItemsOf(node, room, false, () => 0).fixtures);
   expect(shown).toMatchObject([[{ is: 'desired', lines: texts.map((text) => ({ text })) }], []]);
 });
+
+test('a total keeps old copies apart from the replicas', () => {
+  const cluster = withNode(testCluster(3, 2, web(15)), 'node4', { state: 'down' });
+  const tiles = [...layoutOf(cluster, LAPTOP).cards.values()].flatMap((card) => card.tiles.map(({ tile }) => tile));
+  const mixed = tiles.map((tile, index) => (index < 3 ? { ...tile, look: 'pending' } : tile));
+  const room = { box: { x: 0, y: 0, w: 80, h: 24 }, rails: 0, isSideways: false, measure: (text) => text.length * 6 };
+  expect(fillArea(mixed, [room], 0, []).tiles.map(({ face }) => face.lines[0])).toEqual(['12 + 3 old']);
+});

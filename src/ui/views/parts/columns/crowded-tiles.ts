@@ -250,14 +250,16 @@ function countVariants(counted: Tile[], area: Area): Variants {
   };
 }
 
-/** Returns a neutral tile for mixed tasks: "+7 more" if `isRest`, and else "7 tasks". */
+/** Returns a neutral tile for mixed tasks: "+7 more" if `isRest`, and else "7 tasks" or "5 + 2 old". */
 function totalTile(counted: Tile[], isRest: boolean, area: Area): Unplaced {
   const [first, count] = [counted[0]!, counted.length];
   const look = counted.every((tile) => tile.look === first.look) ? first.look : 'running';
   const tile = { ...first, serviceId: null, hueIndex: -1, outdated: false, look };
+  const old = counted.filter(isReplaced).length;
+  const split = old > 0 && old < count ? [`${count - old} + ${old} ${t`old`}`, `${count - old}+${old}`] : [];
   const texts = isRest
     ? [t`+${count} more`, `+${count}`]
-    : [plural(count, { one: '# task', other: '# tasks' }), `${count}`];
+    : [...split, plural(count, { one: '# task', other: '# tasks' }), `${count}`];
   return { ...(textSquare(tile, texts, area) ?? squareTile(tile, area.measure)), counted };
 }
 
