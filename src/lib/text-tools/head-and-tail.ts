@@ -106,7 +106,7 @@ export const head = partTool('head', function* (process, input, { sign, count },
     const text = yield* wait(input.text());
     process.stdout.write(sliceBytes(text, 0, Math.max(0, byteLength(text) - count)));
   } else if (options.has('c')) yield* headBytes(process, input, count);
-  else yield* headLines(process, input, sign === '-' ? -count : count, options);
+  else yield* headLines(process, input, { sign, count }, options);
 });
 
 function* headBytes(process: ToolProcess, input: ToolInput, count: number): Steps<void> {
@@ -120,13 +120,18 @@ function* headBytes(process: ToolProcess, input: ToolInput, count: number): Step
 }
 
 /** A negative count leaves that many lines out at the end. */
-function* headLines(process: ToolProcess, input: ToolInput, count: number, options: ParsedOptions): Steps<void> {
+function* headLines(
+  process: ToolProcess,
+  input: ToolInput,
+  { sign, count }: Count,
+  options: ParsedOptions,
+): Steps<void> {
   const next = recordsOf(input, options.has('z'));
-  if (count < 0) {
+  if (sign === '-') {
     const held: Line[] = [];
     for (let line = yield* next(); line; line = yield* next()) {
       held.push(line);
-      if (held.length > -count) process.stdout.write(show(held.shift()!, options));
+      if (held.length > count) process.stdout.write(show(held.shift()!, options));
     }
     return;
   }
