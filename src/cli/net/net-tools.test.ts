@@ -120,6 +120,16 @@ describe('other clients', () => {
   });
 
   it.each([
+    ['dig web.', 'web.', ';web.'],
+    ['dig -x 10.0.0.5', '-x 10.0.0.5', ';5.0.0.10.in-addr.arpa.'],
+    ['dig -t PTR 5.0.0.10.in-addr.arpa', '-t PTR 5.0.0.10.in-addr.arpa', ';5.0.0.10.in-addr.arpa.'],
+  ])('%s repeats its arguments and its question', async (line, args, question) => {
+    const { out } = await shell.run(line);
+    expect(out).toContain(`<<>> ${args}\n`);
+    expect(out).toContain(`${question}\t`);
+  });
+
+  it.each([
     ['wget -qO- web', 0, 'hi', ''],
     ['wget -qO- nosuch', 4, '', ''],
     ['nc -zv web 81', 1, '', 'nc: connect to web (10.0.0.5) port 81 (tcp) failed: Connection refused\n'],

@@ -1,9 +1,11 @@
 /** `dig` queries the resolver and prints the DNS message. Source of the layout: BIND 9.18. */
 import type { LookUpResult } from '../../protocol/network-call.ts';
+import { isIpv4 } from '../subnets.ts';
 import { type Client, type ClientIo, exitWithError, noteIgnored } from './client.ts';
 import { failureCode, noteOtherServer, query, replyTo, reverseName } from './nslookup.ts';
 
 interface DigState {
+  args: readonly string[];
   name: string;
   type: string;
   short: boolean;
@@ -17,7 +19,7 @@ const TYPES = ['A', 'AAAA', 'PTR', 'ANY', 'SRV', 'TXT', 'MX', 'NS', 'CNAME', 'SO
 export const dig: Client<DigState> = {
   name: 'dig',
   start(io, args) {
-    const state: DigState = { name: '', type: 'A', short: args.includes('+short'), startedMs: io.nowMs };
+    const state: DigState = { args, name: '', type: 'A', short: args.includes('+short'), startedMs: io.nowMs };
     for (let i = 0; i < args.length; i++) {
       const word = args[i]!;
       if (word === '-x') {
@@ -58,16 +60,16 @@ function answersOf({ type }: DigState, result: LookUpResult): string[] {
 
 function message(
   io: ClientIo,
-  { name, type, startedMs }: DigState,
+  { args, name, type, startedMs }: DigState,
   status: string,
   answers: readonly string[],
 ): string {
-  const asked = type === 'PTR' ? `${reverseName(name)}.` : `${name}.`;
+  const asked = `${type === 'PTR' && isIpv4(name) ? reverseName(name) : name.replace(/\.$/, '')}.`;
   // The query id only has to look random, so it is a hash of the name.
   const id = [...name].reduce((sum, letter) => (sum * 31 + letter.charCodeAt(0)) % 65_536, 7);
   return [
     '',
-    `; <<>> DiG 9.18.24 <<>> ${type === 'PTR' ? '-x ' : ''}${name}`,
+    `; <<>> DiG 9.18.24 <<>> ${args.join(' ')}`,
     ';; global options: +cmd',
     ';; Got answer:',
     `;; ->>HEADER<<- opcode: QUERY, status: ${status}, id: ${id}`,
