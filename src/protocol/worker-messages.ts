@@ -362,7 +362,7 @@ export type PageMessage =
   /** The page may be about to close, so a save that was put off is due now. */
   | { type: 'save-now' }
   | { type: 'failure-test-stop' }
-  /** Cancels the replay of an autosave. */
+  /** Cancels the replay of an autosave, or the forming of a new cluster. */
   | { type: 'open-stop' }
   /** The page has drawn everything up to this sequence number, so the worker may send the next delta. */
   | { type: 'drawn'; sequence: number; pace?: SnapshotPace };

@@ -54,7 +54,7 @@ function blockedBy(wait: CommandWait, machine: MachineView, situation: Situation
   return wait.for === 'logs' ? missingLogs(service, situation, found) : missingTasks(service, situation, found);
 }
 
-/** The leader asks every node that has a task in the store, including tasks that have ended. */
+/** The leader asks every node that has a task in the store that once ran, even if it has ended. */
 function missingLogs({ id, name: service }: ServiceView, situation: Situation, found: FindingSet): Blocked {
   for (const absent of situation.absent) {
     const cause = found.get(absent.id, 'node-down', 'node-silent');

@@ -1,7 +1,7 @@
 /**
  * Detects the story (the caption's steps) of nodes that fail, are cut off or leave. If one was the leader, the others
- * elect a new one. The leader waits for the nodes, marks them Down and replaces their tasks. Nodes that go within a
- * second of each other share a story.
+ * elect a new one. The leader waits for the nodes, marks them Down and replaces their tasks. Nodes that go
+ * together share a story.
  */
 
 import type { Micros } from '../../../protocol/events.ts';
@@ -64,10 +64,11 @@ const PLACING_SECONDS = 0.055;
 interface LostNode extends AbsentNode {
   /** Its outage, or when it was marked Down if the outage is unknown. */
   began: EventRef;
+  /** When the leader marked it Down. Null while the leader still waits for it. */
   down: EventRef | null;
 }
 
-/** The nodes that share one story. `trigger` is the first of their failures. */
+/** The nodes that share one story. `trigger` is the first of their failures, and `action`, below, the last. */
 interface Loss {
   nodes: [LostNode, ...LostNode[]];
   trigger: EventRef;

@@ -13,6 +13,7 @@ export interface NetworkModel {
 }
 
 export function networksOf({ networks = [], network, machines }: Snapshot): NetworkModel[] {
+  // `networks` is the managers' list. The nodes' own overlays remain when no manager runs.
   const known = new Map<string, { name: string; ingress: boolean; isOverlay: boolean }>();
   for (const { id, name, ingress, driver } of networks)
     known.set(id, { name, ingress, isOverlay: driver === 'overlay' });
