@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 import { expect, test } from 'vitest';
 import { surprisesAfter } from '../../../testing/fixtures/surprise-sentences.ts';
 import { docker } from '../../../testing/fixtures/ui/sentence-cases.ts';

@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 /** A caption calls things by their names: addresses, global tasks, the tasks behind a proxy, and placements. */
 
 import { describe, expect, test } from 'vitest';

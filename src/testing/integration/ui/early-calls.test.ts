@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 /** Calls to a service that is starting for the first time are shown as waiting, and real faults are still shown as failures. */
 import { describe, expect, test } from 'vitest';
 import type { Snapshot } from '../../../protocol/snapshot.ts';

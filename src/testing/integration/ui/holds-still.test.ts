@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 /** No story moves a node, and the suggested commands change only when the user acts. */
 import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';

@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 /** Over random clusters and faults, every view gives each task and node the same condition. To add a view, add its row to `VIEWS`. */
 import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';

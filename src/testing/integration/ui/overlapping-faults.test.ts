@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 /** Breaks two or three things at once, and checks the caption that the page would show in every second that follows. */
 import { expect } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';

@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 /** The texts of the Application view and the Overview claim no more than is true, also under several faults. */
 
 import { describe, expect, test } from 'vitest';

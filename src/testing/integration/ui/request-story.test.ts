@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 /** What is told of a followed request, and how its story behaves on the playhead. */
 
 import { describe, expect, test } from 'vitest';

@@ -1,4 +1,4 @@
-// @module-tag medium
+// @module-tag slow
 import { describe, expect, it } from 'vitest';
 import { ambientOrder } from '../../../protocol/network-call.ts';
 import { INSTALL_DRUPAL, Visited } from '../../fixtures/visited.ts';

@@ -1,3 +1,4 @@
+// @module-tag slow
 /** Whatever a cluster of up to twelve nodes runs, nothing overlaps, every node is in sight, and every task is drawn or counted. */
 import { i18n } from '@lingui/core';
 import fc from 'fast-check';
