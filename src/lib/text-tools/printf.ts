@@ -168,6 +168,10 @@ function converted(
           : Number(integerOf(text, run));
       return formatDate(seconds * 1000, dateFormat || '%X');
     }
+    case 'a':
+    case 'A':
+      run.errors.push(`%${kind} is not simulated`);
+      return '';
     default:
       if (/[diouxX]/.test(kind)) return formatInteger(kind, integerOf(text, run), precision, flags);
       return formatFloat(kind, floatOf(text, run), precision, flags);

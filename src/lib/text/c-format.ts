@@ -13,17 +13,17 @@ export function formatInteger(kind: string, value: bigint, precision: number | n
   return signOf(isSigned && shown < 0n, isSigned ? flags : '') + (kind === 'X' ? text.toUpperCase() : text);
 }
 
-/** `%f %e %g %a` */
+/** `%f %e %g`, and their upper-case forms. */
 export function formatFloat(kind: string, value: number, precision: number | null, flags: string): string {
   const isUpper = kind === kind.toUpperCase();
   const sign = signOf(value < 0 || Object.is(value, -0), flags);
   const size = Math.abs(value);
   if (!Number.isFinite(size)) return sign + (Number.isNaN(size) ? (isUpper ? 'NAN' : 'nan') : isUpper ? 'INF' : 'inf');
-  const places = Math.min(precision ?? 6, 100);
-  const text =
-    { f: fixed(size, places), e: exponential(size, places), g: general(size, places || 1, flags.includes('#')) }[
-      kind.toLowerCase()
-    ] ?? fixed(size, places);
+  const places = Math.min(precision ?? 6, MAX_PLACES);
+  let text: string;
+  if (/e/i.test(kind)) text = exponential(size, places);
+  else if (/g/i.test(kind)) text = general(size, places || 1, flags.includes('#'));
+  else text = fixed(size, places);
   return sign + (isUpper ? text.toUpperCase() : text);
 }
 
@@ -31,21 +31,30 @@ function signOf(isNegative: boolean, flags: string): string {
   return isNegative ? '-' : flags.includes('+') ? '+' : flags.includes(' ') ? ' ' : '';
 }
 
-/** Like `toFixed`, but rounds ties to even. */
+/** The most decimals that `toFixed` and `toExponential` accept. */
+const MAX_PLACES = 100;
+
+/**
+ * JavaScript rounds an exact tie up, and C to the even digit: 2.5 becomes 2. Given a number with all its `decimals`,
+ * this returns it cut to `places` if it is a tie that C rounds down, and otherwise null.
+ */
+function tieRoundedDown(decimals: string, places: number): string | null {
+  const end = decimals.indexOf('.') + 1 + places;
+  const kept = decimals.slice(0, end).replace(/\.$/, '');
+  return /^50*$/.test(decimals.slice(end)) && /[02468]$/.test(kept) ? kept : null;
+}
+
+/** `%f` */
 function fixed(size: number, places: number): string {
   if (size >= 1e21) return BigInt(size).toString() + (places > 0 ? `.${'0'.repeat(places)}` : '');
-  const scaled = size * 10 ** places;
-  // `toFixed` rounds an exact tie up. C rounds it down if that gives an even digit, so 2.5 becomes 2.
-  if (places <= 15 && scaled % 1 === 0.5 && scaled / 10 ** places === size && Math.floor(scaled) % 2 === 0) {
-    const digits = String(Math.floor(scaled)).padStart(places + 1, '0');
-    return places === 0 ? digits : `${digits.slice(0, -places)}.${digits.slice(-places)}`;
-  }
-  return size.toFixed(places);
+  return tieRoundedDown(size.toFixed(MAX_PLACES), places) ?? size.toFixed(Math.min(places, MAX_PLACES));
 }
 
 /** Writes the exponent with at least two digits, as C and Go do. Without `places`, it has as many as it needs. */
 export function exponential(size: number, places?: number): string {
-  return size.toExponential(places).replace(/e([-+])(\d)$/, 'e$10$2');
+  const [decimals = '', exponent] = size.toExponential(MAX_PLACES).split('e');
+  const tie = places === undefined ? null : tieRoundedDown(decimals, places);
+  return (tie ? `${tie}e${exponent}` : size.toExponential(places)).replace(/e([-+])(\d)$/, 'e$10$2');
 }
 
 /** `%g`: `places` counts significant digits, and a very small or large number gets an exponent. */
@@ -57,7 +66,8 @@ function general(size: number, places: number, keepsZeros: boolean): string {
       ? exponential(size, places - 1)
       : fixed(size, Math.max(0, places - 1 - exponent));
   if (keepsZeros || !text.includes('.')) return text;
-  return text.replace(/\.?0+(?=e|$)/, '');
+  // Drops the zeros that end the fraction, but not those of the exponent.
+  return text.replace(/\.?0*(e.*)?$/, '$1');
 }
 
 /** Fills a converted value to its width. */

@@ -481,15 +481,14 @@ export class AwkMachine {
       case 'assign': {
         const value = await this.evaluate(expression.value);
         if (expression.operator === '=') return this.assign(expression.target, value);
-        const before = numberOf(await this.evaluate(expression.target));
-        return this.assign(
-          expression.target,
-          this.#calculate(expression.operator.slice(0, -1), before, numberOf(value)),
-        );
+        const target = await this.#resolved(expression.target);
+        const before = numberOf(await this.evaluate(target));
+        return this.assign(target, this.#calculate(expression.operator.slice(0, -1), before, numberOf(value)));
       }
       case 'increment': {
-        const before = numberOf(await this.evaluate(expression.target));
-        await this.assign(expression.target, before + expression.by);
+        const target = await this.#resolved(expression.target);
+        const before = numberOf(await this.evaluate(target));
+        await this.assign(target, before + expression.by);
         return expression.prefix ? before + expression.by : before;
       }
       case 'unary':
@@ -508,6 +507,14 @@ export class AwkMachine {
           : callFunction(this, expression.name, expression.args);
       }
     }
+  }
+
+  /** Evaluates the index of a target that is both read and written, so that `a[i++] += 1` increments `i` once. */
+  async #resolved(target: AwkExpression): Promise<AwkExpression> {
+    if (target.kind === 'element')
+      return { ...target, subscripts: [{ kind: 'string', value: await this.#subscript(target.subscripts) }] };
+    if (target.kind !== 'field') return target;
+    return { ...target, index: { kind: 'number', value: numberOf(await this.evaluate(target.index)) } };
   }
 
   #field(index: number): Value {
@@ -598,9 +605,11 @@ export class AwkMachine {
     this.#frame = frame;
     this.#returned = unset;
     await this.process.pace();
-    const flow = await this.#block(called.body);
-    this.#frame = outer;
-    this.#calls--;
+    const flow = await this.#block(called.body).finally(() => {
+      this.#frame = outer;
+      this.#calls--;
+    });
+    if (flow === 'next' || flow === 'nextfile') throw new AwkError(`improper use of ${flow}`);
     const returned = this.#returned;
     this.#returned = unset;
     if (flow === 'exit') throw new AwkExit();
@@ -616,7 +625,7 @@ function asExit(error: unknown): Flow {
   throw error;
 }
 
-/** Returns true if the function, or one that it calls, uses the parameter as an array. */
+/** Guesses from the syntax tree whether the function uses the parameter as an array. When in doubt, it says yes. */
 function usesArray(called: AwkFunction, parameter: string, functions: ReadonlyMap<string, AwkFunction>): boolean {
   const text = JSON.stringify(called.body, (key, value) => (key === 'regex' ? '' : value));
   if (text.includes(`"array":"${parameter}"`) || text.includes(`"name":"split","args":[`)) return true;
