@@ -131,6 +131,17 @@ describe('redis', () => {
     expect(harness.say('redis', 6379, 'LRANGE votes 0 -1')).toBe('*2\r\n$1\r\ny\r\n$1\r\nz\r\n');
   });
 
+  it.each([
+    ['LRANGE votes 0 -5', '*0\r\n'],
+    ['INCR votes', '-WRONGTYPE Operation against a key holding the wrong kind of value\r\n'],
+    ['BLPOP other votes 1', 'swarmscope: the Redis command "BLPOP with several keys" is not simulated.\r\n'],
+  ])('answers %s for a list of three', (command, answer) => {
+    const harness = new ProgramHarness();
+    harness.run('redis', 'redis:7');
+    harness.say('redis', 6379, 'RPUSH votes x y z');
+    expect(harness.say('redis', 6379, command)).toBe(answer);
+  });
+
   it('blocks a client until an element arrives', () => {
     const harness = new ProgramHarness();
     harness.run('redis', 'redis:7');

@@ -1,7 +1,7 @@
 /**
  * Redis, with lists, strings and counters in memory. A request is one inline command, and the response is RESP.
  * `BLPOP` and `BRPOP` block until an element arrives. Data is saved on shutdown, unless `save` is empty,
- * and with `appendonly yes` after every command. A first line `AUTH PASSWORD` logs the request in.
+ * and with `appendonly yes` after every write. A first line `AUTH PASSWORD` logs the request in.
  * A `swarmscope:` note is a line before the reply. A command that is not simulated gets only the note.
  */
 
@@ -246,6 +246,7 @@ function run(context: ProgramContext, state: RedisState, query: Query, connectio
     }
     case 'INCR':
     case 'DECR': {
+      if (Array.isArray(values[key])) return WRONG_TYPE;
       const next = Number(values[key] ?? 0) + (command === 'INCR' ? 1 : -1);
       if (!Number.isInteger(next)) return '-ERR value is not an integer or out of range\r\n';
       values[key] = String(next);
@@ -325,6 +326,7 @@ function listCommand(context: ProgramContext, state: RedisState, query: Query, c
     }
     case 'BLPOP':
     case 'BRPOP': {
+      if (rest.length > 1) return notSimulated(`${command} with several keys`);
       const side = command === 'BLPOP' ? 'left' : 'right';
       const popped = pop(state, key, side);
       if (popped !== null) return array([key, popped]);
@@ -338,8 +340,9 @@ function listCommand(context: ProgramContext, state: RedisState, query: Query, c
       return integer(items.length);
     case 'LRANGE': {
       state.lists ??= 'read';
-      const place = (index: number): number => (index < 0 ? items.length + index : index);
-      return array(items.slice(Math.max(0, place(Number(rest[0] ?? 0))), place(Number(rest[1] ?? -1)) + 1));
+      // A negative index counts from the end, and the last element is included.
+      const [first = 0, last = -1] = rest.map(Number).map((index) => (index < 0 ? items.length + index : index));
+      return array(items.slice(Math.max(0, first), Math.max(0, last + 1)));
     }
     default:
       if (OTHER_COMMANDS.test(command)) return notSimulated(command);
