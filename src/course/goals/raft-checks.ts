@@ -1,4 +1,8 @@
-/** Evaluates the `log` check on the managers' Raft logs. It sees their newest entries, also on a host that is off. */
+/**
+ * Evaluates a lesson's `log` check against the managers' Raft logs. For example, `{ log: 'node2', synced: true }` holds
+ * if node2 has the leader's log. Only the newest entries are visible, but also on a host that is off. A verdict's `saw`
+ * tells the learner what was found.
+ */
 import { plural, t } from '@lingui/core/macro';
 import { knownCopies, logOf, versionsAt } from '../../docker/raft-logs.ts';
 import type { MachineView, RaftLogView, Snapshot } from '../../protocol/snapshot.ts';

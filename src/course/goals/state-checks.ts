@@ -79,7 +79,8 @@ const runningTasks = (service: string, { tasks }: Snapshot): TaskView[] =>
 /** Matches an image: `nginx` stands for all its tags, and `nginx:1.26` also for `1.26.2` and `1.26-alpine`. */
 function matchesImage(wanted: string, image: string): boolean {
   if (!image.startsWith(wanted)) return false;
-  const boundary = /:[^/]+$/.test(wanted) ? /^($|[-.@])/ : /^($|[:@/])/;
+  const hasTag = /:[^/]+$/.test(wanted);
+  const boundary = hasTag ? /^($|[-.@])/ : /^($|[:@/])/;
   return /(^|[:/])$/.test(wanted) || boundary.test(image.slice(wanted.length));
 }
 
@@ -199,7 +200,7 @@ function placementText(name: string, snapshot: Snapshot): string {
 
 function nodeResults(check: CheckWith<'node'>, { nodes }: Snapshot): FieldResult[] {
   const name = check.node;
-  // A host that has left and joined again has two nodes.
+  // A host that has left and joined again has two nodes. Either may match, and one that is not down is described.
   const candidates = nodes
     .filter(({ machine }) => machine === name)
     .sort((a, b) => Number(a.state === 'down') - Number(b.state === 'down'))
@@ -238,7 +239,7 @@ function nodeTotalText(role: string | undefined, all: number): string {
 }
 
 function nodeCountResult({ nodes: wanted, role, state }: CheckWith<'nodes'>, { nodes }: Snapshot): FieldResult {
-  // A node that is changing its role has neither.
+  // A node that is changing its role (`becomes`) counts as neither a manager nor a worker.
   const listed = nodes.filter((node) => matchesIfGiven(role, node.role) && (role === undefined || !node.becomes));
   const all = listed.length;
   const count = listed.filter((node) => matchesIfGiven(state, node.state)).length;
@@ -283,11 +284,11 @@ function machineResults(check: CheckWith<'machine'>, { machines }: Snapshot): Fi
 }
 
 function volumeResults({ volume, on, empty }: CheckWith<'volume'>, { machines }: Snapshot): FieldResult[] {
-  const found = machines
+  const copies = machines
     .filter(({ name }) => matchesIfGiven(on, name))
     .flatMap(({ name: host, volumes = [] }) => volumes.flatMap((one) => (one.name === volume ? { ...one, host } : [])));
-  const match = found.find((one) => one.empty === (empty ?? one.empty));
-  const shown = match ?? found[0];
+  const match = copies.find((one) => one.empty === (empty ?? one.empty));
+  const shown = match ?? copies[0];
   if (!shown) return [[false, () => (on ? t`${on} has no volume ${volume}.` : t`There is no volume ${volume}.`)]];
   const { host } = shown;
   const saw = (): string =>

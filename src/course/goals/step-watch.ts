@@ -1,3 +1,9 @@
+/**
+ * Follows one lesson step while the learner works on it. It receives snapshots, events and terminal activity, and keeps
+ * a `StepState`: which goals are met, their feedback, and the hint to show. Each goal and hint has a check, which is
+ * answered from the latest snapshot (`state-checks.ts`), by a tracker if it spans time (`trackers.ts`), or by a trial,
+ * which is an experiment on a copy of the cluster (`trial-schedule.ts`).
+ */
 import { sortedBy } from '../../lib/sorted-by.ts';
 import type { EventId, TraceEvent } from '../../protocol/events.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
@@ -166,8 +172,8 @@ export class StepWatch {
     if (isTrial(check)) return [check];
     if ('ever' in check && this.#holds(check)) return [];
     const operands = operandsOf(check);
-    const last = operands.findIndex((part) => 'all' in check && !this.#holds(part));
-    return operands.slice(0, last < 0 ? undefined : last + 1).flatMap((part) => this.#neededTrials(part));
+    const firstUnmet = operands.findIndex((part) => 'all' in check && !this.#holds(part));
+    return operands.slice(0, firstUnmet < 0 ? undefined : firstUnmet + 1).flatMap((part) => this.#neededTrials(part));
   }
 
   #awaitsTrial(check: Check): boolean {
@@ -246,7 +252,8 @@ export class StepWatch {
     const verdict: CheckResult = isTrial(check)
       ? this.#trials.verdictOf(check)
       : stateVerdict(check as StateCheck, this.#snapshot);
-    // A goal takes the verdict as it is, so that saved results keep their scores.
+    // For a hint, an unknown or outdated verdict counts as null. A goal takes it as it is, so that saved results keep
+    // their scores.
     return this.#hintChecks.has(check) && (verdict?.isUnknown || verdict?.isOutdated) ? null : verdict;
   }
 

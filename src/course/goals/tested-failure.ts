@@ -1,4 +1,7 @@
-/** Finds the failure that a step's goals try on a copy, so that the learner can watch it once the step is done. */
+/**
+ * Finds the failure, such as a power-off or a drain, that a step's goals test on a copy of the cluster. It returns the
+ * moves (lesson actions) that cause it, so that the learner can watch the failure once the step is done.
+ */
 import type { Check } from '../format/check.ts';
 import type { Goal } from '../format/lesson.ts';
 import { type Move, parseMove } from '../format/move.ts';
@@ -11,8 +14,8 @@ export function testedFailureOf(goals: readonly Goal[]): Move[] {
     goals
       .flatMap(({ check }) => triedActions(check))
       .map((actions) => actions.map(parseMove))
-      .find((some) =>
-        some.some((move) => move.kind === 'fault' || (move.kind === 'command' && DISRUPTS.test(move.command))),
+      .find((sequence) =>
+        sequence.some((move) => move.kind === 'fault' || (move.kind === 'command' && DISRUPTS.test(move.command))),
       ) ?? [];
   return moves.slice(0, moves.findLastIndex(({ kind }) => kind !== 'wait') + 1);
 }

@@ -1,4 +1,7 @@
-/** Follows the checks that span time. Each tracker keeps the state of one check, and gives its verdict. */
+/**
+ * Follows the checks of a lesson step that one snapshot cannot answer, such as “this command has been typed” or “this
+ * has held for 5 s”. `StepWatch` creates one tracker per check, feeds it events and commands, and asks for its verdict.
+ */
 import { plural, t } from '@lingui/core/macro';
 import type { Micros, TraceEvent } from '../../protocol/events.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
@@ -87,7 +90,7 @@ function trackAnswerers(check: CheckWith<'answerers'>, { latest }: TrackedStep):
   const flows = new Set<number>();
   return {
     noteEvent({ kind, data }) {
-      // A name can be resolved on one network while the request takes another.
+      // Collects the flows that cross the network. DNS answers do not count, as the request may take another network.
       if (
         kind === 'packet.hop' &&
         check.network &&
@@ -198,7 +201,7 @@ function trackHeld({ held, seconds }: CheckWith<'held'>, { latest, evaluate }: T
   return {
     update() {
       const outcome = evaluate(held);
-      // Held messages freeze the store, so that anything would last.
+      // The clock restarts while Raft messages are held, because the store is frozen and any check would last.
       if (latest().raftHold) since = null;
       else if (outcome) since = outcome.holds ? (since ?? latest().now) : null;
     },

@@ -116,13 +116,15 @@ function itemGrade(item: GradedItem, result: Pick<Result, 'items'>, challenges: 
   const stored = storedResult(item, result);
   const questions = questionGrades(item, submitted);
   const scored = questions.filter(({ isScored }) => isScored);
-  const counted = challenges.flatMap(({ step }) => coveredSteps(lesson, step));
-  const others = lesson.steps.flatMap((_, step) => (counted.includes(step) ? [] : [submitted.work[step] ?? {}]));
+  const challengeSteps = challenges.flatMap(({ step }) => coveredSteps(lesson, step));
+  const otherWork = lesson.steps.flatMap((_, step) =>
+    challengeSteps.includes(step) ? [] : [submitted.work[step] ?? {}],
+  );
   return {
     id,
     questions,
     challenges,
-    hints: sum([...challenges, ...others].map(({ hints = 0 }) => hints)),
+    hints: sum([...challenges, ...otherWork].map(({ hints = 0 }) => hints)),
     solutions: lesson.steps.filter((_, step) => submitted.work[step]?.shown).length,
     points: scored.filter((one) => one.isRight).length * POINTS.question + sum(challenges.map((one) => one.points)),
     total: scored.length * POINTS.question + challenges.length * POINTS.challenge,
@@ -163,7 +165,7 @@ function questionGrades({ lesson, predictions }: GradedItem, { work, guesses = [
 const coveredSteps = (lesson: Lesson, step: number): number[] =>
   isIncident(lesson) ? [INCIDENT_STEPS.diagnosis, step] : [step];
 
-/** Returns the hint count that the file states for a challenge. The recording's seal is made from it. */
+/** Returns the hint count that the file states for a challenge. The recording's `seal` ties this count to the run. */
 export function claimedHints(lesson: Lesson, step: number, { work }: Pick<ItemResult, 'work'>): number {
   return sum(coveredSteps(lesson, step).map((index) => work[index]?.hints ?? 0));
 }
@@ -190,9 +192,9 @@ function challengeGrade(
   lesson: Lesson,
   step: number,
   { work }: ItemResult,
-  found: ChallengeGrade['state'],
+  outcome: ChallengeGrade['state'],
   hints: number,
 ): ChallengeGrade {
-  const state = coveredSteps(lesson, step).some((index) => work[index]?.shown) ? 'shown' : found;
+  const state = coveredSteps(lesson, step).some((index) => work[index]?.shown) ? 'shown' : outcome;
   return { step, state, hints, points: state === 'passed' ? challengePoints(hints) : 0 };
 }

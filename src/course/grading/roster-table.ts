@@ -75,7 +75,7 @@ export function rosterCsv({ items }: MarkingScheme, { rows, rejected }: Roster, 
   });
   const cell = (value: string | number): string => {
     if (typeof value === 'number') return delimiter === ';' ? String(value).replace('.', ',') : String(value);
-    // A spreadsheet that is set to the other delimiter splits a text there.
+    // Defuses a formula after any delimiter too, because a spreadsheet that expects that one splits the text there.
     const text = value.replace(/([,;\t\n\r])(?=["\s]*[=+\-@])/g, "$1'");
     return FORMULA.test(text) ? `'${text}` : text;
   };

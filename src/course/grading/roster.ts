@@ -75,11 +75,11 @@ export function rosterOf(scheme: MarkingScheme, files: readonly (GradedResult | 
   const rejected = files.filter((one) => 'reason' in one);
   const graded = files.filter((one) => 'grade' in one);
   const latest = new Map<string, GradedResult>();
-  for (const one of graded.toSorted((a, b) => Date.parse(b.result.date) - Date.parse(a.result.date))) {
-    const key = `${one.result.id} ${nameKey(one.result.name)}`;
+  for (const submission of graded.toSorted((a, b) => Date.parse(b.result.date) - Date.parse(a.result.date))) {
+    const key = `${submission.result.id} ${nameKey(submission.result.name)}`;
     const kept = latest.get(key);
-    if (kept) rejected.push({ file: one.file, reason: whyReplaced(one.result, kept) });
-    else latest.set(key, one);
+    if (kept) rejected.push({ file: submission.file, reason: whyReplaced(submission.result, kept) });
+    else latest.set(key, submission);
   }
   const students = [...latest.values()].sort((a, b) => compareNames(a.result.name, b.result.name)).map(studentOf);
   return { rows: students.map((one) => ({ ...one.graded, remarks: remarksOn(one, students, scheme.id) })), rejected };
@@ -128,7 +128,8 @@ function remarksOn(student: Student, all: readonly Student[], assignmentId: stri
   const others = all.filter((other) => other !== student);
   const hasSameName = (other: Student): boolean => other.key === student.key;
   const sharesRun = (other: Student): boolean => marks.some((mark) => other.fingerprints.has(mark));
-  // Both files keep their rows, because two students can have similar names.
+  // True for the same student's file under a corrected name. Both keep their rows, as two students can have similar
+  // names.
   const isRespelled = (other: Student): boolean =>
     other.graded.result.id === result.id && other.spellings.some((name) => student.spellings.includes(name));
   const nameOf = ({ graded }: Student): string => graded.result.name;

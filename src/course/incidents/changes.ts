@@ -54,7 +54,8 @@ function differencesOf(before: Inventory, after: Inventory): Change[] {
     // A task creates its volumes by itself, and an object from a backup is not new.
     return item.kind === 'host' || (item.kind !== 'volume' && isNew(item)) ? [change(item, 'created')] : [];
   });
-  // Without a manager, nobody knows which objects the swarm has. A path is listed only while a container asks for it.
+  // A missing item counts as removed only if it would be listed. The swarm's objects are not listed without a manager,
+  // and a directory is listed only while a container asks for it.
   const isKnown = ({ kind }: InventoryItem): boolean =>
     HOST_KINDS.includes(kind) ? kind !== 'directory' : current.has('swarm');
   const gone = before.items.filter((item) => isKnown(item) && !current.has(itemKey(item)));

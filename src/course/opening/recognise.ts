@@ -44,8 +44,10 @@ const JSON_MARKERS: readonly (readonly [ContentKind, RegExp])[] = [
   ['cluster', /^\{\s*"swarmscope"\s*:|"swarmscope"\s*:\s*\d/],
   ['cast', /^(?=.*"version"\s*:\s*\d)(?=.*"(width|term)"\s*:|.*\n\[\d)/],
 ];
+/** Matches the address of a Swarmscope page by its query, such as `?lesson=drain`. */
 const PAGE_QUERY =
   /^([^?]*(\/|\.html)|https?:\/\/[^/?]+)?\?(.*&)?(lesson|sheet|homework|talk|scene|compare|start|stack)=/;
+/** Matches a URL, a path, or the name of a YAML, Markdown, text or JSON file. */
 const ADDRESS = /^(\w+:\/\/|\.{0,2}\/|[\w-]+(\.[\w-]+)+(:\d+)?\/)|\.(ya?ml|md|markdown|txt|json)$/i;
 /** Matches the output of `docker inspect`, `--format json` and `--pretty`. */
 const INSPECT_OUTPUT = /["“](TaskTemplate|Availability|Replicas)["”]\s*:|^[ \t]*(Service Mode|Joined at):/m;
@@ -203,6 +205,7 @@ export function excessivePageCount(files: Readonly<Record<string, string>>): num
   return length > MAX_PAGES ? length : null;
 }
 
+/** Joins the pages of a folder into one tutorial, in reading order. Returns null if there are too few or too many. */
 function wholeTutorial(texts: readonly Recognised[], files: Readonly<Record<string, string>>): Recognised | null {
   const pages = tutorialPages(texts);
   if (pages.length === 0 || pages.length > MAX_PAGES) return null;

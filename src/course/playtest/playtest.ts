@@ -32,7 +32,7 @@ export async function playtest(
 async function playAttempts(file: string, platform: SandboxPlatform, options: Options): Promise<LessonProblem[]> {
   const first = readLessonFile(file, '');
   const isMarkdown = first.source !== undefined;
-  const found = new Map<string, LessonProblem>();
+  const problemsByPart = new Map<string, LessonProblem>();
   for (const [attempt, lesson] of (isMarkdown ? readAttempts(file, '') : [first]).entries()) {
     const sections = isMarkdown ? readSections(file, attempt) : null;
     const appliesToLesson = (mode: PlayMode): boolean =>
@@ -45,11 +45,12 @@ async function playAttempts(file: string, platform: SandboxPlatform, options: Op
         const position = step?.position ?? problem.step;
         const key = [position, problem.block, problem.index].join();
         const line = sections && lineOfPart(sections[position + 1]!, problem);
-        if (!found.has(key)) found.set(key, { line, message: messageOf(problem.text, line, step?.title, attempt + 1) });
+        if (!problemsByPart.has(key))
+          problemsByPart.set(key, { line, message: messageOf(problem.text, line, step?.title, attempt + 1) });
       }
     }
   }
-  return [...found.values()].sort((a, b) => (a.line ?? 0) - (b.line ?? 0));
+  return [...problemsByPart.values()].sort((a, b) => (a.line ?? 0) - (b.line ?? 0));
 }
 
 function messageOf(text: string, line: number | null, title: string | undefined, attempt: number): string {

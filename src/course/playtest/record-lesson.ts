@@ -77,7 +77,7 @@ class Recorder extends StepPlayer {
     return result;
   }
 
-  /** Throttles snapshots during an action. One for each turn of a command would take a quarter of the time. */
+  /** Takes at most one snapshot per `OBSERVE_INTERVAL` during an action, because snapshots are slow. */
   protected override observe(): void {
     if (this.#observedAt !== null) {
       if (this.world.now < this.#observedAt + OBSERVE_INTERVAL) return;

@@ -1,4 +1,8 @@
-/** Ranks the passages that match a search query, by how close together they have its words, and varies the top hits. */
+/**
+ * Orders the passages that match a search query. `proximityBonus` raises those that have the query's concepts (its
+ * meaningful words, see `query.ts`) close together, and `diverseTopHits` picks the best while avoiding repetition.
+ * “Essentials” is the course's core path, whose steps are preferred to advanced ones.
+ */
 import type { Passage } from './passage.ts';
 import type { Concept } from './query.ts';
 import { flagsOf, stemsOf } from './words.ts';
@@ -52,10 +56,10 @@ export function proximityBonus(indexed: IndexedPassage, kind: Passage['kind'], c
     const before = concepts[at]!;
     return weight < 1 && before.weight < 1 ? [] : `${before.stem} ${stem}`;
   });
-  const together = pairs.filter((pair) => hasPhrase(indexed, pair)).length / Math.max(1, pairs.length);
+  const adjacentShare = pairs.filter((pair) => hasPhrase(indexed, pair)).length / Math.max(1, pairs.length);
   const share = kind === 'step' ? 0 : titleShare(indexed.title, concepts);
   const inSentence = sentenceShare(indexed, kind, concepts);
-  return (1 + PHRASE_BONUS * together + SENTENCE_BONUS * inSentence) * (1 + TITLE_BONUS * share ** 2);
+  return (1 + PHRASE_BONUS * adjacentShare + SENTENCE_BONUS * inSentence) * (1 + TITLE_BONUS * share ** 2);
 }
 
 export const byScore = (a: { score: number }, b: { score: number }): number => b.score - a.score;

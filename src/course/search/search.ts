@@ -75,15 +75,14 @@ export class Search {
     for (const one of ranked) one.score *= proximityBonus(this.indexed[one.id]!, one.passage.kind, concepts);
     const maxWeight = Math.max(...concepts.map(({ weight }) => weight));
     const highlighted = concepts.flatMap(({ weight, wordings }) => (weight === maxWeight ? wordings : []));
-    return [...new Set([...(scope.term > 0 ? this.comparedTerms(query) : []), ...diverseTopHits(ranked)])].map(
-      (passage) => {
-        const text = ` ${stemsOf(passage.text).join(' ')} `;
-        const stems = highlighted.flatMap(({ stems }) => (text.includes(` ${stems.join(' ')} `) ? stems : []));
-        // An example is part of a lesson.
-        const example = passage.example && scope.step > 0 ? `\n\`${passage.example}\`` : '';
-        return { passage, pieces: highlightMatches(passage.text + example, new Set(stems)) };
-      },
-    );
+    const definitions = scope.term > 0 ? this.comparedTerms(query) : [];
+    return [...new Set([...definitions, ...diverseTopHits(ranked)])].map((passage) => {
+      const text = ` ${stemsOf(passage.text).join(' ')} `;
+      const stems = highlighted.flatMap(({ stems }) => (text.includes(` ${stems.join(' ')} `) ? stems : []));
+      // An example comes from a lesson, so it is shown only if the scope includes lesson steps.
+      const example = passage.example && scope.step > 0 ? `\n\`${passage.example}\`` : '';
+      return { passage, pieces: highlightMatches(passage.text + example, new Set(stems)) };
+    });
   }
 
   /** Returns the lessons whose title or description matches the whole query, or else the hits' best-named lesson. */
@@ -96,13 +95,13 @@ export class Search {
       const titleStems = stemsOf(title);
       return titleStems.filter((stem) => stems.includes(stem)).length / (titleStems.length + 1);
     };
-    const named = this.passages.filter((one, id) => isLesson(one) && matches.every((found) => found.has(id)));
+    const named = this.passages.filter((one, id) => isLesson(one) && matches.every((scoresById) => scoresById.has(id)));
     if (matches.length > 0 && named.length > 0)
       return named.sort((a, b) => titleShare(b) - titleShare(a)).slice(0, MAX_LESSONS);
-    const found = hits.flatMap(({ passage }) =>
+    const lessonsOfHits = hits.flatMap(({ passage }) =>
       this.passages.filter((one) => isLesson(one) && one.lesson === passage.lesson),
     );
-    return found.sort((a, b) => titleShare(b) - titleShare(a)).slice(0, 1);
+    return lessonsOfHits.sort((a, b) => titleShare(b) - titleShare(a)).slice(0, 1);
   }
 
   /** Returns the query without its typos. */
@@ -150,8 +149,9 @@ export class Search {
     for (const [at, { stems, weight }] of wordings.entries()) {
       const phrase = stems.join(' ');
       const found = this.index.search(phrase).filter(({ id }) => hasPhrase(this.indexed[id]!, phrase));
-      // MiniSearch adds the words' scores, and multiplies by their number.
-      const [scale, top] = [1 / stems.length ** 2, found[0]?.score];
+      // MiniSearch adds the words' scores, and multiplies by their number. `scale` undoes both.
+      const scale = 1 / stems.length ** 2;
+      const top = found[0]?.score;
       if (at === 0) typedScore = top;
       // A rare synonym must not outweigh a common word that was typed.
       const factor = weight * Math.min(scale, (typedScore ?? Infinity) / (top ?? 1));

@@ -6,6 +6,7 @@ import { isInit, isJoin, MAX_EXAMINED_LENGTH, sshHostOf } from './command-shapes
 import type { Segment } from './read-code.ts';
 import type { AuthorsSwarm, Role } from './sheet.ts';
 
+/** Matches an IPv4 address, also a masked one such as `192.168.x.x`, but not a subnet such as `10.0.0.0/24`. */
 export const ADDRESS = /(?<![\w.])\d{1,3}(?:\.(?:\d{1,3}|[xX]{1,3})){3}(?!\w|\.\d|\/\d\d?\b)/g;
 export const TOKEN = /SWMTKN-(?:[\w.…*-]|<[\w -]{1,40}>)*/g;
 /** Ids are abbreviated, so they are compared by this many characters. */
@@ -65,6 +66,7 @@ export function hostAddresses(
 /** The length of the text in front of an address that is kept to identify it, as in the output of `inspect`. */
 const CONTEXT_LENGTH = 400;
 
+/** Maps each address in the sheet's output to the command that first printed it, its host, and the text before it. */
 export function printedAddresses(segments: readonly Segment[]): AuthorsSwarm['printedAddresses'] {
   const printed = new Map<string, { host: string; command: string; before: string }>();
   let [host, command] = ['', ''];

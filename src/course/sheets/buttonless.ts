@@ -1,4 +1,7 @@
-/** Finds the commands in a lab sheet that got no Run button, so that "Try this sheet" can report them. */
+/**
+ * Finds the commands in a lab sheet (an imported tutorial) that got no Run button, because they were read as output or
+ * prose. “Try this sheet” reports them, each with the index of its block.
+ */
 import { isUsage, looksLikeCommand, MAX_EXAMINED_LENGTH } from './command-shapes.ts';
 import { parseDockerCall } from './marked-commands.ts';
 import type { Listing } from './read-prose.ts';
@@ -6,6 +9,7 @@ import type { Sheet, SheetBlock, SheetPart } from './sheet.ts';
 
 /** Matches the advice and help in which Docker itself prints commands. */
 const PRINTED_BY_DOCKER = /swarm join|--help|, docker |^\s*(usage|aliases)/i;
+const HAS_EARLY_FLAG = /^(\S+ ){2,4}--?\w/;
 
 export function commandsWithoutButton(
   blocks: readonly SheetBlock[],
@@ -42,7 +46,7 @@ function commandIn(whole: string, isProse: boolean): string[] {
   return [...text.matchAll(/(?<![\w'"/-])[Dd]ocker [a-z]/g)].slice(0, 3).flatMap(({ index }) => {
     const rest = text.slice(index, index + 100);
     const call = parseDockerCall(rest.replace(/^D/, 'd'));
-    const isWhole = call && (isProse ? /^(\S+ ){2,4}--?\w/.test(rest) : call.operands.length >= call.minOperands);
+    const isWhole = call && (isProse ? HAS_EARLY_FLAG.test(rest) : call.operands.length >= call.minOperands);
     return isWhole && !isUsage(rest) ? rest.trim() : [];
   });
 }

@@ -13,6 +13,7 @@ const PROGRAMS = new Set(
   service set sh sleep snap source ss ssh ssh-copy-id ssh-keygen su sudo sysctl systemctl tail tar tcpdump tee telnet
   terraform time touch tree ufw uname unset unzip usermod vagrant vi vim watch wget which whoami yum`.split(/\s+/),
 );
+/** Matches the start of a loop, an `if`, an assignment, a call such as `./run.sh`, or a function definition. */
 const SHELL_SYNTAX =
   /^(?:for (?:\w+ in |\(\()|(?:while|until) .*(?:; ?do|true|:$|\])|if (?:\[|.*; ?then)|[A-Za-z_]\w*=[^\s=]|\.{1,2}\/[\w/.-]+( |$)|\w+\(\) ?\{)/;
 
@@ -78,7 +79,7 @@ const SPACE = String.raw`(?:[ \t]|\\\n){1,40}`;
 const HOST = String.raw`("?\$\{?\w+\}?"?|[A-Za-z][\w.-]{0,62})`;
 const IN_MACHINE = `(?:multipass exec|vagrant ssh) ${HOST}${SPACE}(?:(?:--|-c)${SPACE}|(?=sudo |docker ))`;
 const IN_CONTAINER = `(?:sudo )?docker (?:container )?exec (?:-[it]{1,2} ){0,2}${HOST}${SPACE}`;
-/** Matches a prefix that runs a command in another machine or a container, and captures the one or the other. */
+/** Matches a prefix that runs a command in another machine or a container, and captures its name (group 1 or 2). */
 export const REMOTE_PREFIX = new RegExp(`${IN_MACHINE}|${IN_CONTAINER}`, 'g');
 
 interface RemoteCommand {

@@ -1,5 +1,6 @@
 /**
- * Rewrites the commands that a lab sheet types into a container's shell as `docker exec`, since Run uses the host's.
+ * A lab sheet (an imported tutorial) may open a shell in a container and type commands there, but a Run button uses the
+ * host's shell. So `docker exec -it web sh` followed by `ls` is rewritten, in place, as `docker exec web ls`.
  */
 import { removeRunButton } from './name-files.ts';
 import { commandSegment, type Segment } from './read-code.ts';
@@ -9,25 +10,26 @@ const OPENS_SHELL = /^docker (?:container )?(exec|run) (.*) (?:\/bin\/)?(?:ba|a)
 export const shellQuote = (text: string): string => `'${text.replaceAll("'", "'\\''")}'`;
 
 export function rewriteContainerShells(segments: readonly Segment[]): void {
+  // The container shell that is open at this point. `exec` is null if `docker run` has opened it, and `directory` holds
+  // the `cd` commands so far, which each later command repeats.
   let shell: { opener: Segment; exec: string | null; directory: string } | null = null;
   for (const segment of segments.filter(({ kind }) => kind === 'command')) {
     const { command, text } = segment;
     const [, verb, operands = ''] = OPENS_SHELL.exec(command) ?? [];
     const container = operands.replace(/(?<=^| )(-it|-ti|-i -t|-t -i) /, '');
-    if (container !== operands && !/(^| )-d /.test(operands))
+    const opensInteractiveShell = container !== operands && !/(^| )-d /.test(operands);
+    if (opensInteractiveShell)
       shell = { opener: segment, exec: verb === 'exec' ? `docker exec ${container}` : null, directory: '' };
     else if (!segment.isInContainer && /\bdocker[ -]/.test(command)) shell = null;
     else if (shell?.exec && command !== 'exit') {
       removeRunButton(shell.opener);
       const script = shell.directory + text;
-      Object.assign(
-        segment,
-        commandSegment(`${shell.exec} ${/^cd |[|&;>$*\n]/.test(script) ? `sh -c ${shellQuote(script)}` : script}`),
-      );
+      const needsShell = /^cd |[|&;>$*\n]/.test(script);
+      Object.assign(segment, commandSegment(`${shell.exec} ${needsShell ? `sh -c ${shellQuote(script)}` : script}`));
       segment.host = shell.opener.host;
       if (/^cd \S+$/.test(command) && shell.directory.length < 200) shell.directory += `${command}; `;
     } else if (shell || segment.isInContainer) {
-      // The container exists only while its shell is open, so the user types these.
+      // There is no container to `exec` into, as after `docker run -it`, so the user types these.
       removeRunButton(segment);
       segment.isReplaced = command === 'exit';
       if (command === 'exit') shell = null;

@@ -34,9 +34,9 @@ export function extractFences(body: string): { lines: string[]; fences: Fence[] 
     const [whole, prefix = '', fence, infoString, language, tag, attributes, comment] = opening;
     const closer = fence ?? closerOf(tag, comment);
     const hasCommandOnFenceLine = /^ ?(\$|sudo|docker(-\w+)?) [a-z-]+( |$)/.test(infoString ?? '');
-    // The loop collects the lines up to the closer, and `rest` gets what follows the closer on its line.
+    // The loop collects the lines up to the closer, and `afterCloser` gets what follows the closer on its line.
     const inner: string[] = [];
-    let rest = '';
+    let afterCloser = '';
     for (
       let line: string | undefined = hasCommandOnFenceLine ? infoString : source[at]!.slice(whole.length);
       line !== undefined;
@@ -54,7 +54,7 @@ export function extractFences(body: string): { lines: string[]; fences: Fence[] 
       const closes = end >= 0 && (!fence || /^\s*(\{|$)/.test(after));
       inner.push(closes ? line.slice(0, end) : line);
       if (!closes) continue;
-      rest = after;
+      afterCloser = after;
       const isClosedTwice = fence && end > line.search(/\S/) && source[at + 1]?.trim() === fence;
       if (isClosedTwice) at++;
       break;
@@ -64,12 +64,12 @@ export function extractFences(body: string): { lines: string[]; fences: Fence[] 
         .join('\n')
         .replace(/^\s*\n/, '')
         .trimEnd();
-      const info = `${hasCommandOnFenceLine ? '' : (infoString ?? language ?? attributes)} ${fence ? rest : ''}`;
+      const info = `${hasCommandOnFenceLine ? '' : (infoString ?? language ?? attributes)} ${fence ? afterCloser : ''}`;
       const blank = prefix.replace(/[^>\t]/g, ' ').trimEnd();
       lines.push(blank, prefix + FENCE_MARK + fences.length, blank);
       fences.push({ info: info.trim().slice(0, 300), text: tag ? withoutTags(text) : text });
     }
-    if (!fence && rest.trim()) lines.push(rest);
+    if (!fence && afterCloser.trim()) lines.push(afterCloser);
   }
   return { lines, fences };
 }

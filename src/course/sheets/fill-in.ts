@@ -26,6 +26,7 @@ import {
   type WordInContext,
 } from './swarm-values.ts';
 
+/** Matches `[[HOST_IP]]`, `<<name>>` or `<name>`, and `[name]`, `{name}` or `(node-ip)` after a space, `=` or `/`. */
 const BRACKETED_PLACEHOLDER =
   /\[\[HOST\d?_IP\]\]|<<[\w -]{0,60}\w>>|(?<!<)<\p{L}(?:[\p{L}\d _.:/'’#|-]{0,78}[\p{L}\d])?>|(?<=[ =/])(?:\[\p{L}[\p{L}\d _-]{1,40}\]|\{\p{L}[\p{L}\d_-]{1,40}\}|\(\p{L}[\p{L}\d_-]{0,40}(?:[Nn]ame|NAME|[_-]i[dp]|I[DP])\))/u;
 /** A join command that leaves out the address, or all of its arguments. */
@@ -152,7 +153,7 @@ function replacementFor(word: WordInContext): Replacement | null {
     /( |\/\/|@|addr=)$/.test(before) &&
     (!after.startsWith('=') || before.includes('service scale ')) &&
     (BARE_PLACEHOLDER.test(written) || CAPITAL_PLACEHOLDER.test(written));
-  // Katacoda's host had this name.
+  // In Katacoda's tutorials, `curl docker` requests the host, which had that name.
   if (written === 'docker' && BEFORE_URL_HOST.test(before)) return placeholderAddress(word);
   const isTarget = BEFORE_TARGET.test(before) && !IN_CONTAINER.test(before);
   if (isTarget && BEFORE_URL_HOST.test(before) && DESCRIBES_HOST.test(written) && !sheet.author.names.has(written))

@@ -21,6 +21,7 @@ const DEFAULT_HOST_COUNT = 3;
 const COMMON_HOST_NAME = /(?<![\w-])(?:node|manager|worker|master)-?0?\d\b/g;
 /** Captures the host name in a row of `docker node ls`, and the columns after its status. */
 const NODE_ROW = /^ {0,8}[\w.…]{3,30}[ *\t]{1,40}([\w.-]{1,63})[ \t]{1,60}(?:Accepted +)?(?:Ready|Down)\b(.*)/gm;
+/** Captures the host in `docker node update NAME`, `node.hostname==NAME`, `docker-machine ssh NAME` and the like. */
 const NAMED_NODE =
   /(?:^docker node (?:update|promote|demote|inspect|rm|ps)(?: --(?:pretty|force)| --[\w-]+[ =]\S+)* |node\.hostname ?== ?|docker-machine (?:ssh|env|ip) )([a-z][a-z\d.-]*)(?=$|[ '")])/;
 
@@ -56,16 +57,17 @@ export function guessSetup(listings: readonly Listing[], terminals: number, hasF
     .map(({ command }) => NAMED_NODE.exec(command)?.[1] ?? (promptHosts.length > 1 ? undefined : loginHostOf(command)))
     // `self`, ids, and placeholders such as `your-node` are no host names.
     .filter((name = '') => !/^self$|^[a-z\d]{20,}$|^your|(name|(\b|node)id|\bip)$/.test(name));
-  const hasOtherNames =
+  const ignoresListedHosts =
     terminals > 0 || (promptHosts.length > 1 && !promptHosts.some((name) => listedHosts.includes(name)));
   // The prompt and the list can have different names for the host that creates the swarm.
   const isLeaderRenamed =
     promptHosts.includes(init?.host ?? '') &&
     distinctHostNames([init?.host, ...listedHosts]).length > distinctHostNames(listedHosts).length;
   const listedLeader = rows.find((row) => row[2]!.includes('Leader'))?.[1];
-  const others = listedHosts.filter((name) => !hasOtherNames && !(isLeaderRenamed && name === listedLeader));
+  const others = listedHosts.filter((name) => !ignoresListedHosts && !(isLeaderRenamed && name === listedLeader));
   let hosts = distinctHostNames([...promptHosts, ...others, ...mentionedHosts]);
-  // The prompt or row of a single host, such as node1, says nothing about the others.
+  // If prompts and rows show at most one host, with a common name such as node1, names in the prose and in URLs count
+  // too. A mention of node3 implies node1 and node2.
   const [firstShown, secondShown] = distinctHostNames([...promptHosts, ...listedHosts]);
   if (terminals === 0 && !secondShown && (!firstShown || firstShown.match(COMMON_HOST_NAME))) {
     const urls = segments.flatMap(({ text }) => text.match(/http:\/\/[\w-]+/g) ?? []);
@@ -91,7 +93,7 @@ export function guessSetup(listings: readonly Listing[], terminals: number, hasF
     leader ?? (hosts.some((name) => name.includes('worker')) ? 'manager1' : 'node1'),
     ...hosts.toSorted(),
   ]);
-  // A token is printed for other hosts, unless the sheet shows that it has none.
+  // A sheet that prints a join token is taken to have further hosts, unless it shows its hosts.
   const printsToken = !hasFormat1Parts && !firstShown && commands.some(({ command }) => command.includes('join-token'));
   const joins = printsToken || commands.some(({ command }) => isJoin(command));
   // If the number of hosts is still unknown, they are filled up to the default.
@@ -133,7 +135,7 @@ export function correctHostTypos(segments: readonly Segment[]): void {
 
 const numberedHosts = (count: number): string[] => Array.from({ length: count }, (_, index) => `node${index + 1}`);
 
-/** Returns the distinct valid host names, ignoring their case and domain. */
+/** Returns the distinct valid host names. Names that differ only in case, or in a domain or cloud id, are merged. */
 function distinctHostNames(written: readonly (string | undefined)[]): string[] {
   const all = new Set(written);
   const names = written.map((name) => {

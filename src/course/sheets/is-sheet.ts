@@ -9,11 +9,13 @@ const NATIVE_FIELDS =
 export function isSheet(text: string, name = ''): boolean {
   if (/\.((lesson|assignment)\.\w+|json)$/.test(name)) return false;
   const { front, body } = splitFrontMatter(text);
-  if (/^(\{(?![%{:])|\[\s*[{"])/.test(text.trimStart()) || NATIVE_BLOCK.test(body)) return false;
+  const isJson = /^(\{(?![%{:])|\[\s*[{"])/.test(text.trimStart());
+  if (isJson || NATIVE_BLOCK.test(body)) return false;
   if (NATIVE_MARKER.test(front) || /^swarmscope[A-Z]\w* *:/m.test(body)) return false;
   const fields = (front.match(/^[\w-]+(?= *:)/gm) ?? []).filter((field) => field !== 'title');
   // A lesson needs no more than a title and steps. Without commands, it would gain nothing as a sheet.
   if (front && fields.length === 0 && /^## /m.test(body) && !/\bdocker[ -]\w/.test(body)) return false;
+  // It is a sheet if its front matter has none of our own fields, or more foreign ones than ours.
   const nativeCount = fields.filter((field) => NATIVE_FIELDS.includes(field)).length;
   return nativeCount === 0 || nativeCount < fields.length - nativeCount;
 }

@@ -62,26 +62,26 @@ export function markedCommand(written: string, known: ReadonlySet<string> = new 
 export function commandInProse(line: string): MarkedCommand | null {
   const [, words = line, sentence = ''] = UNSPACED_REMARK.exec(line) ?? [];
   const marked = markedCommand(words);
-  const found = marked && { ...marked, remark: `${marked.remark} ${sentence}`.trim() };
-  const call = found && parseDockerCall(found.command);
-  if (!found || found.host) return found;
-  const isLabelled = /\p{L}/u.test(found.marker);
-  if (!call) return isLabelled && found.command.endsWith('.') ? null : found;
+  const candidate = marked && { ...marked, remark: `${marked.remark} ${sentence}`.trim() };
+  const call = candidate && parseDockerCall(candidate.command);
+  if (!candidate || candidate.host) return candidate;
+  const isLabelled = /\p{L}/u.test(candidate.marker);
+  if (!call) return isLabelled && candidate.command.endsWith('.') ? null : candidate;
   // The number of operands tells a command from a sentence: with too few, the line only names the command.
   const { minOperands, maxOperands, operands, hasFlags } = call;
   if (operands.length < minOperands && !hasFlags) return null;
   const hasProse = isLabelled || operands.some(({ 0: word }) => IN_SENTENCE.test(word));
   const isSentence = hasProse && !hasFlags && operands.length > minOperands + 1;
-  if (maxOperands === Infinity) return isSentence ? null : found;
+  if (maxOperands === Infinity) return isSentence ? null : candidate;
   // A single surplus word is the author's mistake.
-  if (operands.length <= maxOperands + 1) return found;
-  if (found.marker === '' || operands.slice(minOperands).some(({ 0: word }) => word.startsWith('-'))) return null;
+  if (operands.length <= maxOperands + 1) return candidate;
+  if (candidate.marker === '' || operands.slice(minOperands).some(({ 0: word }) => word.startsWith('-'))) return null;
   // After a marker, the surplus words are a remark, as in `↳ docker node ls lists all nodes`.
   const end = operands[minOperands]!.index;
   return {
-    ...found,
-    command: found.command.slice(0, end).trim(),
-    remark: `${found.command.slice(end)} ${found.remark}`.trim(),
+    ...candidate,
+    command: candidate.command.slice(0, end).trim(),
+    remark: `${candidate.command.slice(end)} ${candidate.remark}`.trim(),
   };
 }
 

@@ -22,7 +22,7 @@ export function nameFiles(segments: readonly Segment[]): void {
     const next = segments[index + 1];
     if (!path || !next || next.kind === 'command' || next.path === '') continue;
     const type = fileTypeOf(next.text, '');
-    // The next block is then a remark, or a line to add.
+    // A block of no known type after opening a YAML or `/etc` file is a remark or a line to add, not the file.
     if (!type && /\.ya?ml$|^\/etc\//.test(path)) continue;
     const onlyReads = !editedFile(segment.command);
     if (type && (type.isExcerpt || !type.names.test(path))) continue;
@@ -43,7 +43,7 @@ export function nameFiles(segments: readonly Segment[]): void {
     segment.path ??= usual;
   }
   clearExcerptPaths(segments);
-  // The reader is to paste the file above, which Save has already written.
+  // An editor command right after its file loses its button, because that file's Save button already writes it.
   for (const [index, segment] of segments.entries()) {
     const path = editedFile(segment.command);
     if (path && path === segments[index - 1]?.path) removeRunButton(segment);

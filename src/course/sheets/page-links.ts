@@ -4,7 +4,10 @@ import type { SheetInline } from './sheet.ts';
 
 export type PageLink = Extract<SheetInline, { kind: 'page' }>;
 
-/** Rewrites the port links of Play with Docker and Killercoda as plain Markdown. */
+/**
+ * Rewrites the port links of Play with Docker and Killercoda as plain Markdown. For example, `{{TRAFFIC_HOST1_80}}`
+ * becomes `http://<node1-ip>:80`, with its brackets percent-encoded.
+ */
 export function withPortLinks(source: string): string {
   return source
     .replace(/\]\(\/?([^()\s]*)\)((?:\{:[^{}]*\})+)/g, (whole, path: string, attributes: string) => {

@@ -32,6 +32,7 @@ const PRINTS_REMARK = /^echo [^|>$`;&]*$/;
 const ADVERTISED_MACHINE = /-addr[ =]"?(?:\$\(|`)docker-machine ip ([\w.-]+)/;
 const LEAVES = /^docker swarm leave( -f| --force)?$/;
 
+/** The constructor does all the work: it sets `host` on every segment in place, and may add or disable commands. */
 export class HostAssignment {
   /** The hosts' names. The list grows if more hosts join than the sheet has named. */
   readonly hosts: string[];
@@ -85,6 +86,7 @@ export class HostAssignment {
       const showsNotManagerError = [listing, listings[index + 1]].some((one) =>
         one?.segments.some(({ text }) => text.includes('not a swarm manager')),
       );
+      // An `echo` that only prints a remark is moved, below, to the host of its block's first real command.
       const echoes = listing.segments.filter(({ command, host }) => !host && PRINTS_REMARK.test(command));
       let named = this.#namedIn(listing.precedingText);
       listing.segments = listing.segments.flatMap((segment) => {
@@ -259,23 +261,23 @@ export class HostAssignment {
     const joins = all.filter(
       ({ segment }) => /swarm join\s/.test(segment.kind === 'command' ? segment.text : '') || isJoin(segment.command),
     );
-    const after = joins[0] ?? all.find(({ segment }) => isInit(segment.command));
+    const anchor = joins[0] ?? all.find(({ segment }) => isInit(segment.command));
     const joinsByScript = joins.some(({ segment }) => /^(for|while|ssh|docker -)/.test(segment.command));
-    if (!after || after.listing.inline || joinsByScript) return;
+    if (!anchor || anchor.listing.inline || joinsByScript) return;
     const createdLater = new Set(
-      all.slice(all.indexOf(after)).flatMap(({ segment }) => createdMachines(segment.command)),
+      all.slice(all.indexOf(anchor)).flatMap(({ segment }) => createdMachines(segment.command)),
     );
-    const rest = this.hosts.filter(
+    const unjoined = this.hosts.filter(
       (host) => !createdLater.has(host) && !this.#founders.has(host) && !this.roles.has(host),
     );
     const comments = `# ${t`Added, because the sheet has no command that joins this host.`}`;
-    for (const host of rest) if (this.managers.has(host)) this.roles.set(host, 'Manager');
-    const { segments } = after.listing;
-    const at = segments.indexOf(after.segment) + 1;
+    for (const host of unjoined) if (this.managers.has(host)) this.roles.set(host, 'Manager');
+    const { segments } = anchor.listing;
+    const at = segments.indexOf(anchor.segment) + 1;
     segments.splice(
       segments[at]?.kind === 'output' ? at + 1 : at,
       0,
-      ...rest.map((host) => ({ ...commandSegment(JOIN_COMMAND), host, comments })),
+      ...unjoined.map((host) => ({ ...commandSegment(JOIN_COMMAND), host, comments })),
     );
   }
 }

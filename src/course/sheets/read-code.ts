@@ -1,4 +1,7 @@
-/** Divides a code block of a lab sheet into segments: commands, files and printed output. */
+/**
+ * Divides a code block of a lab sheet (an imported tutorial) into segments: commands, files and printed output. For
+ * example, `me@node1:~$ docker ps` and the table below it become a command on node1 and an output segment.
+ */
 import {
   isInit,
   isJoin,
@@ -184,6 +187,7 @@ function readTranscript(
   return segments;
 }
 
+/** Turns a remark after a command, behind an arrow or in parentheses, into a shell comment. */
 function withRemarkAsComment(line: string): string {
   const { command, remark } = splitAtArrow(line);
   return remark ? `${command} # ${remark}` : line.replace(/^(docker [^#'"(]* )(\([^()]* [^() ]*\))$/, '$1# $2');
@@ -200,6 +204,7 @@ function readCommand(first: string, lines: readonly string[], at: number): strin
     const isRemark = whole.at(-2)?.endsWith('\\') && !scanner.isLiteral && /^\s*#/.test(line);
     if (isRemark) whole[whole.length - 1] = '  \\';
     const next = lines[at + whole.length];
+    // Adds the backslash that a wrapped join command lacks.
     if (REST_OF_JOIN.test(next ?? '') && isJoin(normalizeCommand(first)) && !whole.at(-1)!.endsWith('\\'))
       whole[whole.length - 1] += ' \\';
     scanner.read(whole.at(-1)!);

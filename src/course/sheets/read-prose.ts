@@ -138,6 +138,7 @@ export class ProseReader {
   }
 
   #code(fence: Fence): SheetBlock[] {
+    // `above` is the previous block's last segment, if no prose lies between. This block may be its here-document.
     const above = this.#lead === '' ? this.listings.at(-1)?.segments.at(-1) : undefined;
     if (above?.kind === 'command' && isHereDocumentOf(above.text, fence.text)) {
       above.text += `\n${fence.text}`;
@@ -156,7 +157,7 @@ export class ProseReader {
     return [{ kind: 'code', parts: listing.parts }];
   }
 
-  /** A command that has a line to itself counts as a code block. */
+  /** Splits prose into paragraphs and code blocks. A command that has a line to itself counts as a code block. */
   #paragraphs(source: string): SheetBlock[] {
     const blocks: SheetBlock[] = [];
     const prose: string[] = [];
@@ -247,7 +248,7 @@ function commandIn(
   if (!readsMarkers) return whole;
   if (FORMULA.test(line)) return null;
   if (fence && (fence.text !== line || promptOf(line))) return whole;
-  // Only a symbol sets a code span off from its sentence.
+  // Unwraps a code span that follows only a symbol, such as an arrow. Any other span is part of a sentence.
   const bare = line.replace(/^([^\p{L}\d\s`*_(]+ +)`([^`]+)`$/u, '$1$2');
   const found = bare.includes('`') ? null : commandInProse(bare);
   if (!found) return null;

@@ -123,9 +123,9 @@ function readPages(document: SheetDocument): ReadPage[] {
     const read = { body, title, reader, terminals: Number(/^terms: *(\d+)/m.exec(front)?.[1] ?? 0) };
     if (page === 0) return { ...read, blocks: reader.blocks, anchors: reader.anchors };
     // A further page begins with its title, which replaces an equal first heading and so may shift its anchors.
-    const own = reader.blocks.slice(heading === reader.blocks[0] && heading?.text === title ? 1 : 0);
+    const contentBlocks = reader.blocks.slice(heading === reader.blocks[0] && heading?.text === title ? 1 : 0);
     const number = page + 1;
-    const blocks: SheetBlock[] = [{ kind: 'heading', depth: 0, text: title || t`Page ${number}` }, ...own];
+    const blocks: SheetBlock[] = [{ kind: 'heading', depth: 0, text: title || t`Page ${number}` }, ...contentBlocks];
     const shift = blocks.length - reader.blocks.length;
     return { ...read, blocks, anchors: new Map([...reader.anchors].map(([name, at]) => [name, at + shift])) };
   });
@@ -134,8 +134,8 @@ function readPages(document: SheetDocument): ReadPage[] {
 /** Groups a listing's segments into parts. Consecutive commands on one host share a part, and so a button. */
 function partsOf({ segments, page }: Listing, index: number, defaultHost: string): SheetPart[] {
   const parts: SheetPart[] = [];
-  for (const { kind, text: own, comments, host = defaultHost, path = '' } of segments) {
-    const text = comments ? `${comments}\n${own}` : own;
+  for (const { kind, text: segmentText, comments, host = defaultHost, path = '' } of segments) {
+    const text = comments ? `${comments}\n${segmentText}` : segmentText;
     const last = parts.at(-1);
     if (last?.kind === kind && kind !== 'file' && last.host === host) last.text += `\n${text}`;
     else parts.push({ id: `${index + 1}.${parts.length + 1}`, kind, text, host, path, page });

@@ -21,7 +21,8 @@ export function moveRemoteCommands(segments: readonly Segment[]): void {
       return remote && (!remote.isContainer || isInit(command) || isJoin(command)) ? remote.host : [];
     }),
   );
-  // The rest of a longer command, and variables, belong to the reader's own shell.
+  // A command that cannot move, because it has variables or is part of a longer line, stays in the reader's shell and
+  // reaches its host through `docker-machine ssh`.
   const bySsh = (wrapper: string, machine?: string, container?: string): string =>
     machine !== undefined || hosts.has(container!) ? `docker-machine ssh ${machine ?? container} ` : wrapper;
   for (const segment of commands) {

@@ -33,7 +33,7 @@ export function scenarioOfSheet(sheet: Sheet, document: SheetDocument): Start {
   if (setup.start === 'laptop') return { ...start, hosts: [LAPTOP] };
   const hosts = start.hosts.map((host, index) => ({ ...host, name: setup.hosts[index]! }));
   if (setup.start === 'hosts') return { ...start, hosts };
-  // A sheet can add hosts to a swarm that it has not formed.
+  // Hosts for which the sheet has a join command start outside the swarm, unless the user has chosen the setup.
   const joiningLater = document.setup ? [] : hosts.slice(1).filter(({ name }) => author.roles.has(name));
   const managers = hosts.filter(
     (host, index) =>

@@ -42,6 +42,7 @@ export function tokenValue({
   daemon,
   snapshot,
 }: WordInContext): Replacement {
+  // A placeholder's name can give the role, except in `<token from manager>` (French `du`, Spanish `del`).
   const isPlaceholder = !/^SWMTKN-1-[a-z\d]{20}/.test(written) && !/from|du |del /i.test(written);
   const sshTarget = /^ssh (?:-\w \S+ )*(?:\S+@)?(\S+) /.exec(command)?.[1];
   // The clues, the most reliable first: the sheet's output, the placeholder's name, and the host that joins.

@@ -37,11 +37,11 @@ export async function scenarioPages(
   if (count > MAX_PAGES)
     throw new Error(t`index.json names ${count} pages, but a tutorial can have at most ${MAX_PAGES} pages.`);
   return Promise.all(
-    steps.map(async ({ path, title: own }, index) => {
+    steps.map(async ({ path, title: stepTitle }, index) => {
       const { href } = new URL(`./${path}`, location);
       const source = await read(href);
       if (source === undefined) throw new Error(t`index.json names ${path}, which is missing. Open the whole folder.`);
-      return { location: href, source, title: index === 0 ? title : own };
+      return { location: href, source, title: index === 0 ? title : stepTitle };
     }),
   );
 }
@@ -66,6 +66,7 @@ export function inReadingOrder(files: Readonly<Record<string, string>>, paths: r
     return sorted.toSorted((a, b) =>
       IS_INDEX.test(first!) && (a === first || b === first) ? 0 : weightOf(a) - weightOf(b),
     );
+  // Numbered pages keep the order of their names. Others follow the links from the first page, breadth first.
   if (others.every((path) => /\d/.test(path))) return sorted;
   const linkedFrom = (path: string): string[] =>
     [...files[path]!.matchAll(LINK_TARGET)].flatMap(([, href]) => {

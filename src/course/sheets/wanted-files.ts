@@ -24,7 +24,7 @@ export function filesUsedBy(parts: readonly SheetPart[]): string[] {
   for (const command of commands.flatMap((line) => normalizeCommand(line).split(/ ?(?:&&|;) ?/))) {
     const entered = /^cd(?: (\S+))?$/.exec(command);
     if (entered) directory = resolvePath(directory, entered[1] ?? '~') ?? directory;
-    // A directory exists only if it has a file.
+    // For `cd`, the directory's README.md is listed, because a directory exists only if it has a file.
     paths.push(...(entered ? ['README.md'] : namesIn(command)).map((name) => resolvePath(directory, name)));
   }
   return [...new Set(paths.filter((path): path is string => Boolean(path)))];

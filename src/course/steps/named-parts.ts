@@ -1,4 +1,7 @@
-/** Finds the parts of the page that a step's text names, in English or German. A false match only shows more. */
+/**
+ * Finds the parts of the page (controls and layers) that a step's text names, in English or German, so that
+ * `step-parts.ts` does not hide them. For example, “click **Kill**” names `faults`. A false match only shows more.
+ */
 import { plainText, textsOf } from '../format/blocks.ts';
 import { blocksOf, buttonsOf, type Lesson, type Step } from '../format/lesson.ts';
 import { PAGE_PARTS, type PagePart } from '../format/page-parts.ts';
@@ -13,7 +16,7 @@ const NAMES: Readonly<Record<PagePart, readonly RegExp[]>> = {
     /(power|kill|start)\W+button|(power|ein|aus)\W*(schalt)?(knopf|taste|schalter)/i,
     /\*\*(Kill|Start|Abschalten|Starten)\b/,
   ],
-  // A text that names Start shows all of `faults`.
+  // `start` needs no patterns, because naming Start matches `faults`, which implies it.
   start: [],
   moves: [
     /\*\*(Time ?out|Write an entry|Hold messages|Deliver|Drop|Eintrag schreiben|Nachrichten anhalten|Zustellen|Verwerfen|Alle (zustellen|verwerfen))/,

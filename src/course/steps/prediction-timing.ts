@@ -1,4 +1,7 @@
-/** Decides in which step the learner's prediction is judged, and what could give its answer away before. */
+/**
+ * A prediction is a question that the learner answers before acting. This file decides which step reveals whether the
+ * answer was right, and what could give it away earlier.
+ */
 import { buttonsOf, type Lesson, type Prediction, type Step } from '../format/lesson.ts';
 
 /** Returns the index of the step that shows the answer to this step's question. */

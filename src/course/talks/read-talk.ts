@@ -90,25 +90,25 @@ function readStop(heading: Located<Tokens.Heading>, tokens: readonly Located[], 
     );
   const settings = onlyBlock(tokens, 'stop');
   const inline = onlyBlock(tokens, 'scene');
-  const given = readYaml(stopSchema, settings?.token.text ?? '', (settings ?? heading).line + 1);
+  const fields = readYaml(stopSchema, settings?.token.text ?? '', (settings ?? heading).line + 1);
   const rest = tokens.filter((located) => located !== settings && located !== inline);
   const { title, predict, blocks = [] } = readStep(heading, rest, null);
-  if ([given.scene, inline, given.lesson, given.break, predict].filter((one) => one !== undefined).length > 1)
+  if ([fields.scene, inline, fields.lesson, fields.break, predict].filter((one) => one !== undefined).length > 1)
     throw new LessonMistake(
       heading.line,
       t`A stop can be only one of these: a scene, a lesson, a question or a break.`,
     );
-  const length = given.break ?? given.minutes;
+  const length = fields.break ?? fields.minutes;
   const stop = {
     title,
     ...(length !== undefined && { minutes: length }),
     blocks: blocks.filter(({ kind }) => kind !== 'note' && kind !== 'question'),
     notes: blocks.filter(({ kind }) => kind === 'note'),
   };
-  if (given.lesson !== undefined) return { ...stop, kind: 'lesson', lesson: given.lesson };
+  if (fields.lesson !== undefined) return { ...stop, kind: 'lesson', lesson: fields.lesson };
   if (predict) return { ...stop, kind: 'question', predict };
-  if (!inline && given.scene === undefined) return { ...stop, kind: given.break ? 'break' : 'statement' };
-  const scene = inline ? readInlineScene(inline) : sceneWithId(given.scene!);
+  if (!inline && fields.scene === undefined) return { ...stop, kind: fields.break ? 'break' : 'statement' };
+  const scene = inline ? readInlineScene(inline) : sceneWithId(fields.scene!);
   const ids = SCENE_IDS.join(', ');
   if (!scene) throw new LessonMistake(settings!.line + 1, t`There is no such scene. The scenes are: ${ids}.`);
   return { ...stop, kind: 'scene', scene, blocks: [], notes: blocks };

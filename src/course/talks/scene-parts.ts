@@ -23,8 +23,8 @@ export function hiddenInScene(scene: Scene, index: number, networks?: readonly s
 }
 
 /**
- * Returns the drawings at a position. Before a step has played, its backends would give the answer away, and its
- * ranking would be of an older decision, so either is drawn only if the previous step drew the same.
+ * Returns the drawings at a position. Before a step has played, the `backends` drawing would give the answer away, and
+ * `ranking` would show an older decision. So either is drawn only if the previous step drew the same.
  */
 export function sceneDrawings({ steps }: Scene, { step, phase }: Omit<TalkPosition, 'stop'>): RequestedDrawings {
   const { draw = {} } = steps[step]!;

@@ -48,13 +48,13 @@ export function talkOfScene(scene: Scene): Talk {
 
 /** Returns all positions in order. A talk waits before each question, and before the first action of a scene. */
 export function positionsOf({ stops }: Talk): TalkPosition[] {
-  return stops.flatMap((one, stop) => {
+  return stops.flatMap((content, stop) => {
     const waitsBefore =
-      one.kind === 'scene'
-        ? one.scene.steps.map(
+      content.kind === 'scene'
+        ? content.scene.steps.map(
             (step, index) => step.predict !== undefined || (index === 0 && sceneMoves(step).length > 0),
           )
-        : [one.kind === 'question'];
+        : [content.kind === 'question'];
     return waitsBefore.flatMap((waits, step) =>
       (waits ? (['before', 'after'] as const) : (['after'] as const)).map((phase) => ({ stop, step, phase })),
     );

@@ -38,6 +38,7 @@ function valuesAt(value: unknown, path: string): unknown[] {
 
 function matches({ is, contains }: InspectCheck, value: unknown): boolean {
   if (contains !== undefined && !textOf(value).includes(contains)) return false;
+  // Without `is`, any value passes that is not empty, zero or false. An object in `is` is a numeric range.
   if (is === undefined) return !['', '{}', '0', 'false'].includes(textOf(value));
   return typeof is === 'object' ? typeof value === 'number' && matchesCount(is, value) : textOf(is) === textOf(value);
 }

@@ -1,4 +1,7 @@
-/** The `serves` check: sends heavy traffic to a copy of the cluster, and then again without each worker in turn. */
+/**
+ * The `serves` check: can the application serve this many requests a second? It sends that traffic (a “rush”) to a copy
+ * of the cluster. With `losing: worker`, it repeats the test with each worker powered off in turn.
+ */
 import { plural, t } from '@lingui/core/macro';
 import { SETTINGS } from '../../docker/behaviour/settings.ts';
 import { ambientOrder, CLIENT_TIMEOUT_MS, DEFAULT_CLIENT_RATE } from '../../protocol/network-call.ts';
@@ -18,12 +21,14 @@ type LoadCheck = Extract<TrialCheck, { serves: number }>;
 const SETTLING_SECONDS = 180;
 const RUSH_SECONDS = 16;
 /**
- * By then, the load balancers have dropped a dead node's tasks. Requests to the node itself fail for twice the
- * visitors' timeout, whatever the learner does, so failures count only in the last period.
+ * The wait after a node is powered off, by which the load balancers have dropped its tasks. Requests to the node itself
+ * fail for twice the visitors' timeout, whatever the learner does, so failures count only in the last period.
  */
 const GRACE_SECONDS = 14;
 const LOSS_SECONDS = 12;
-/** Visitors come at random, so a few wait even if there is capacity to spare, and a service's share of them varies. */
+/**
+ * Tolerances. Visitors come at random, so a few wait even with spare capacity, and a service's share of them varies.
+ */
 const MAX_SLOW_SHARE = 0.1;
 const MIN_WORK_SHARE = 0.85;
 
@@ -130,7 +135,7 @@ function delaysIn(snapshots: readonly Snapshot[]): string | null {
     snapshots,
     (one) => shortfallOf(one, 'uncounted') + shortfallOf(one, 'missing') + shortfallOf(one, 'lost'),
   );
-  // A worker that dies takes its item along, and a burst is counted a little later.
+  // Half a second's worth of requests is tolerated, as a dying worker loses its item and a burst is counted late.
   return count > clientsOf(last).perSecond / 2
     ? t`The visitors get answers, but the count that they read is ${count} too low.`
     : null;

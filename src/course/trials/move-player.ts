@@ -1,5 +1,6 @@
 /**
- * Plays a lesson's moves without a page, and evaluates a step's goals meanwhile. Trials, grading and tests extend it.
+ * Plays a lesson's moves (commands, faults, requests and waits) on a simulated cluster without a page, and evaluates a
+ * step's goals meanwhile. Trials, grading and tests extend it.
  */
 
 import { routesAt } from '../../diagnosis/requests/proxy-routes.ts';
@@ -18,6 +19,7 @@ import { connect } from './calls.ts';
 
 /** A command gets Ctrl-C after this many virtual seconds. */
 const COMMAND_SECONDS = 90;
+const SECONDS_AFTER_MOVE = 0.1;
 const COLUMNS = 120;
 /** The interval between snapshots. Goals that depend on events are exact regardless. */
 const SNAPSHOT_INTERVAL = 200_000;
@@ -60,7 +62,7 @@ export class MovePlayer<Simulation extends World = World> {
       if (this.world.snapshot().raftHold) {
         this.observe();
         await this.betweenSlices();
-      } else await this.pass(0.1);
+      } else await this.pass(SECONDS_AFTER_MOVE);
       return result;
     }
     return null;

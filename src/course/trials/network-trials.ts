@@ -145,7 +145,7 @@ function responseVerdict(check: CheckWith<'request'>, result: CallResult, snapsh
 
 function servicesReached({ flow, servedBy }: Extract<CallResult, { ok: true }>, snapshot: Snapshot): string[] {
   const ids = reachedBy(flow, snapshot);
-  // Only a client's requests have a trace.
+  // Only a client's requests have a trace for `reachedBy`, so the service that answered is added.
   const server = snapshot.tasks.find(({ containerId }) => servedBy && containerId?.startsWith(servedBy.container));
   return snapshot.services.filter(({ id }) => ids.has(id) || id === server?.serviceId).map(({ name }) => name);
 }

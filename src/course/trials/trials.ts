@@ -107,7 +107,7 @@ async function tryDataSurvival(check: Extract<TrialCheck, { keepsData: string }>
   const { keepsData: name, path } = check;
   const [first] = requireTasks(name, sandbox.world.snapshot());
   const archiveOf = ({ container }: typeof first): string => `/containers/${container.id}/archive`;
-  // A simulated image lacks most folders of the real one.
+  // The folder is created along with the marker, because a simulated image lacks most folders of the real one.
   const folder = path.slice(1);
   const entries = [
     { path: folder, text: null, mode: 0o755 },

@@ -1,6 +1,8 @@
 /**
- * Reads and writes one tab's autosave entries. Each loaded cluster gets its own. An entry that the store has refused
- * stays in memory, where it can be listed and opened, until a write succeeds.
+ * Reads and writes one browser tab's autosave entries. Each loaded cluster gets its own entry, which the tab locks
+ * against other tabs. Reopening one takes three calls: `take` locks and reads it, `own` makes it current after its
+ * inputs have been replayed, and `release` cleans up. An entry that the store has refused stays in memory, where it can
+ * be listed and opened, until a write succeeds.
  */
 import { type AutosaveSummary, hasWork } from '../../protocol/autosave.ts';
 import type { ReplayReport } from '../../protocol/replay.ts';
@@ -84,8 +86,8 @@ export abstract class TabEntries {
       if (aside !== undefined) void this.#setAside(id, undefined);
       return;
     }
-    // An adapted replay has another start and other inputs, which replace the stored ones.
-    // So has work of an earlier engine, whose start has been marked.
+    // The stored inputs can be reused only if they are saved, the replay was exact, and no flags for an earlier engine
+    // were added to the start. Otherwise this session's start and inputs replace them.
     const isStored = !entry.isUnsaved && match === 'exact' && withLegacyFlags(session) === session.start;
     entry.storedInputs = isStored ? session.inputs : null;
     entry.state ??= { ...original, start: session.start, inputs: session.inputs };

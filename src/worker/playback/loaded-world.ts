@@ -146,12 +146,12 @@ export class LoadedWorld {
     return { world: this.travel.shown, runner, platform: this.#session.platform };
   }
 
-  /** Looks at the snapshot that is shown, because an input in the past continues from there. */
+  /** Returns true if the shown snapshot has this host. That may be the past, from which an input would continue. */
   hasHost(host: string): boolean {
     return this.travel.shown.snapshot().machines.some(({ name }) => name === host);
   }
 
-  /** A machine that a fault has created starts with a fresh disk, even if an earlier one had its name. */
+  /** Gives a machine that a fault has created a fresh disk, even if an earlier one had its name. */
   machineCreated(name: string, address: string): void {
     this.#runner?.machineCreated(name, address);
     if (!this.restoredShells) return;
@@ -161,8 +161,8 @@ export class LoadedWorld {
 
   /** Reports a command to the pages. Only a graded challenge also records it, because its goals can depend on it. */
   noteCommand(host: string, command: string, runningSince?: Micros): void {
-    if (this.travel.branch.recording.inputs.some(({ kind }) => kind === 'reseed'))
-      this.driver.apply({ kind: 'typed', host, command });
+    const isGradedChallenge = this.travel.branch.recording.inputs.some(({ kind }) => kind === 'reseed');
+    if (isGradedChallenge) this.driver.apply({ kind: 'typed', host, command });
     this.#session.post({
       type: 'ran',
       host,

@@ -40,7 +40,7 @@ export function commandPassages(lessons: readonly Passage[]): Passage[] {
       for (const flag of command.flags.filter(({ hidden }) => !hidden)) {
         const title = `--${flag.name}`;
         const purpose = PURPOSES[`${top.name} ${title}`];
-        // `create` and `update` share most of their flags.
+        // `create` and `update` share most of their flags, so the key omits the subcommand and they share a passage.
         const key = `${isSwarmCommand || purpose ? top.name : ''} ${title} ${flag.description}`;
         const known = passages.get(key);
         const use = uses.find(({ line }) =>
@@ -63,7 +63,7 @@ export function commandPassages(lessons: readonly Passage[]): Passage[] {
   return [...passages.values(), ...machinePassages()];
 }
 
-/** Returns the passages of docker-machine. Kill and Start print its commands before any lesson explains them. */
+/** Returns the passages of docker-machine, whose commands the Kill and Start buttons print before they are taught. */
 function machinePassages(): Passage[] {
   const passageOf = (path: string, { description, usage }: Pick<Command, 'description' | 'usage'>): Passage => ({
     kind: 'command',

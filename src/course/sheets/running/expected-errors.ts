@@ -26,7 +26,7 @@ const wordsOf = (text: string): string[] =>
 
 /** A well-known error matches any equivalent wording, a "not found" needs the same names, and any other most words. */
 export function isErrorShown(error: string, printed: string): boolean {
-  // A table's column ERROR describes tasks, not this command.
+  // Drops table rows, because an ERROR column describes tasks and not this command.
   const text = printed
     .slice(0, 4000)
     .split('\n')

@@ -46,7 +46,7 @@ export function unambiguousFiles(
   if (lack.kind !== 'file') return undefined;
   const { location } = part.page === 0 ? document : (document.pages?.[part.page - 1] ?? {});
   const pageDirectory = location?.startsWith('file:') ? pathOf(location).replace(/[^/]*$/, '') : '';
-  const found = inFolder(lack.name, folder);
+  const candidates = inFolder(lack.name, folder);
   const isEntered = (prefix: string): boolean => prefix !== '' && `${directory}/`.endsWith(`/${prefix}`);
   // Killercoda keeps a scenario's files beside its index.
   const scenarioDirectory = (prefix: string): string => prefix.replace(/assets\/$/, '');
@@ -56,7 +56,7 @@ export function unambiguousFiles(
     prefix !== scenarioDirectory(prefix);
   // Of several matches, the one in the terminal's directory wins, then the assets, the page's directory and the root.
   return [isEntered, isAssets, (prefix: string) => prefix === pageDirectory, (prefix: string) => prefix === '']
-    .map((isMeant) => found.find(({ prefix }) => isMeant(prefix)))
+    .map((isMeant) => candidates.find(({ prefix }) => isMeant(prefix)))
     .find(Boolean)?.files;
 }
 
@@ -66,17 +66,18 @@ function inFolder(
   { name: folderName, files }: NonNullable<SheetDocument['folder']>,
 ): (FileOffer & { prefix: string })[] {
   const segments = missing.split('/');
+  // Drops leading directories from the missing path until its `tail` is found.
   for (const cut of segments.keys()) {
     const tail = segments.slice(cut).join('/');
     const head = missing.slice(0, missing.length - tail.length);
-    const found = new Map<string, string>();
+    const nameByPrefix = new Map<string, string>();
     for (const path of Object.keys(files))
       for (const name of tail === COMPOSE_NAMES[0] ? COMPOSE_NAMES : [tail]) {
         const at = `/${path}/`.indexOf(`/${name}/`);
-        if (at >= 0 && !found.has(path.slice(0, at))) found.set(path.slice(0, at), name);
+        if (at >= 0 && !nameByPrefix.has(path.slice(0, at))) nameByPrefix.set(path.slice(0, at), name);
       }
-    if (found.size > 0)
-      return [...found].map(([prefix, name]) => {
+    if (nameByPrefix.size > 0)
+      return [...nameByPrefix].map(([prefix, name]) => {
         // `compose.yaml` also stands for the other names that Compose looks for.
         const renamed = name === tail ? {} : { [missing]: files[prefix + name] ?? '' };
         return { source: 'folder', name: prefix + name, prefix, files: { ...rebase(files, prefix, head), ...renamed } };

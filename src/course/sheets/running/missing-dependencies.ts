@@ -61,7 +61,7 @@ export function missingDependencyOf(line: string, { lines, directory, unset }: C
     ?.slice(1)
     .join('')
     .replace(/^\.\/|\/$/g, '');
-  // A folder supplies no file of the system or of a container.
+  // A path inside a container is not reported, because the sheet's folder cannot supply it.
   if (!path || /^docker (container )?exec /.test(command)) return undefined;
   const name = path.startsWith(`${directory}/`) ? path.slice(directory.length + 1) : path.replace(`${HOME}/`, '~/');
   return name.startsWith('/') ? missingDirectory(output) : { kind: 'file', name };

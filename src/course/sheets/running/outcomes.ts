@@ -23,6 +23,7 @@ export const asInlineCode = (text: string, length = 360): string =>
 
 export const commandCode = (line: string): string => asInlineCode(normalizeCommand(line), 60);
 
+/** Combines the outcomes of several commands into the worst one, with up to three of the reasons. */
 export function worstOf(outcomes: readonly CommandOutcome[]): CommandOutcome {
   const problems = outcomes.filter(({ outcome }) => outcome !== 'works');
   if (problems.length === 0) return outcomes.find(({ reason }) => reason) ?? WORKS;
@@ -75,12 +76,15 @@ const ERROR = /error|requires|needs|unknown|invalid|no such|not found|fail/i;
 /** A pipeline or a loop succeeds although one of its commands has printed this. */
 const HIDDEN_ERROR =
   /^(([\w.-]+: )?Error response from daemon|Error: |docker: |curl: \(\d+\)|no such (service|task)|Nothing found in stack|bash: .*not found|[\w ]+: .*No such file or directory)/;
-/** `curl -s` hides its error, and a pipe its exit status. */
+/**
+ * Matches `curl | head` and the like. Empty output is suspect there, as `-s` hides the error and the pipe the status.
+ */
 const SHOWS_ANSWER = /^curl [^>|]*\| ?(head|tail|cat|jq)\b[^>|]*$/;
 const TOLERATES_ERRORS = /\blogs\b|journalctl|\|\|/;
 const HTTP_ERROR =
   /\b(40[34] (Forbidden|Not Found|page not found)|50\d (Internal Server|Bad Gateway|Service |Gateway Time))/i;
 const LISTS = /^docker[ -](\w+ )?(ls|list|ps|services|images|logs)\b/;
+/** Captures the name and the number of running tasks in a row of `docker service ls`. */
 const SERVICE_ROW = /^ {0,8}\w{1,25} +([\w.-]+) +(?:(?:replicated|global) +)?(\d+)\/[1-9]/gm;
 const TABLE_HEAD = /^\s*([A-Z]{2,}|Name)( [A-Z]+)?\s{2,}[A-Z]/;
 
@@ -113,7 +117,9 @@ export function judgeCommand(
     return isErrorShown(error, printed.text)
       ? { outcome: 'works', reason: t`It gets the error that the sheet shows.` }
       : failure(line, error, trace);
-  if (/[^&>]&$/.test(normalized))
+  // No error was printed. The remaining tests look for other signs that the command has not done its job.
+  const runsInBackground = /[^&>]&$/.test(normalized);
+  if (runsInBackground)
     return inconclusive(t`${command} runs in the background. See in the terminal whether it works.`);
   if (lines.length === 0 && SHOWS_ANSWER.test(normalized))
     return inconclusive(t`${command} has printed nothing, so the request may have failed.`);

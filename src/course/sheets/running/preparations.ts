@@ -77,7 +77,8 @@ export function preparationFor({ kind, name }: Lack, context: FailureContext): P
         steps: [...leaveSteps(daemon), ...commandsOn(host, `docker swarm init --advertise-addr ${daemon.address}`)],
       };
     case 'outsider': {
-      // A manager that leaves by force can take the quorum with it, and the last one takes all that the swarm has.
+      // A manager is not made to leave if the swarm has other nodes or any work, as the quorum or that work may be
+      // lost.
       const hasWork =
         services.length > 0 || cluster?.secrets !== undefined || networks?.some(({ ingress }) => !ingress);
       if (daemon.role === 'manager' && (nodes.length > 1 || hasWork) && nodes.some(({ id }) => id === daemon.nodeId))
