@@ -1,4 +1,8 @@
-/** Renders one step of a lesson. Its text scrolls, while its buttons and, if they fit, its goals stay below. */
+/**
+ * Renders one step of a lesson: its scrolling text, and below that its goals and buttons. On a small screen the goals
+ * scroll with the text instead. The store's `stepIndex` is the step that is shown, and `reached` the furthest one
+ * opened. A step may ask for a prediction: a question that the learner answers before seeing the result.
+ */
 
 import { t } from '@lingui/core/macro';
 import { Globe } from 'lucide-react';
@@ -55,6 +59,7 @@ export function LessonStep({ step }: { step: Step }): JSX.Element {
   }, [isSettingUp]);
   const blocks = blocksOf(step);
   // The blocks after a prediction question stay hidden until it is answered.
+  // Without a question, `findIndex` gives -1, so `questionEnd` is the end of the step.
   const questionEnd = blocks.findIndex(({ kind }) => kind === 'question') + 1 || blocks.length;
   const rendered = [...blocks.entries()].map(([index, block]) => (
     <StepBlock key={index} block={block} position={index} step={step} />

@@ -27,15 +27,15 @@ import { commandsSeenBefore } from './seen-commands.ts';
 
 const icons = { command: CornerDownLeft, fault: Zap, wait: Clock3, request: Send, clients: Users };
 
-/** `position` tells the button from the others of its step. */
+/** `position` identifies the button within its step, and is the key under which its outcome is stored. */
 export function MoveButton({ move: writtenMove, position }: { move: Move; position: string }): JSX.Element {
   const startSnapshot = useLesson((state) => visitOf(state).start) ?? useCluster.getState().snapshot;
   const isBusy = useLesson((state) => state.busy !== null);
-  // These two states pass. Any other outcome belongs to the step's visit.
+  // `running` and `refused` are temporary, so they are local state. Final outcomes are kept in the lesson store.
   const [attempt, setAttempt] = useState<'running' | 'refused' | null>(null);
-  const ended = useLesson((state) => visitOf(state).outcomes[position]);
-  const wasUndone = useCluster((state) => ended !== undefined && isUndone(state, ended.serial));
-  const phase = attempt ?? (ended && !wasUndone ? ended.outcome : 'new');
+  const lastRun = useLesson((state) => visitOf(state).outcomes[position]);
+  const wasUndone = useCluster((state) => lastRun !== undefined && isUndone(state, lastRun.serial));
+  const phase = attempt ?? (lastRun && !wasUndone ? lastRun.outcome : 'new');
   const move = startSnapshot ? resolveHostPlaceholders(writtenMove, startSnapshot) : writtenMove;
   const faded = useMemo(
     () => (writtenMove.kind === 'command' ? fadedCommand(writtenMove.command) : null),
@@ -60,18 +60,18 @@ export function MoveButton({ move: writtenMove, position }: { move: Move; positi
   }, [lastMove]);
   const [blockingCommand, setBlockingCommand] = useState<string | null>(null);
   const pendingOutcome = useRef<Promise<ActionOutcome> | null>(null);
-  useEffect(() => onCommandRun((on) => on === hostOf(move) && setBlockingCommand(null)));
+  useEffect(() => onCommandRun((commandHost) => commandHost === hostOf(move) && setBlockingCommand(null)));
   // A command's outcome is its exit code.
   const isDone = phase === 'done' || phase === 0;
   const failure = failureText(phase);
-  // Some steps ask for a command that Docker refuses. Once their goals are met, that is no cause for alarm.
+  // A failure is grey, not red, once the step is over, because some steps ask for a command that Docker refuses.
   const failureColour = useLesson(isStepOver) ? 'text-t2' : 'text-danger';
   const failureId = useId();
   const UnfinishedIcon = failure ? X : icons[move.kind];
   const Icon = isDone ? Check : UnfinishedIcon;
   const usualColour = isDone ? 'text-good' : 'text-accent';
   const host = hostOf(move);
-  // A join token is long and means nothing to a reader. The button types the real one.
+  // The label abbreviates a join token, which is long and means nothing to a reader. The button types the real one.
   const command = moveLabel(move).replace(/\{\{[a-z]+-token\}\}/, 'SWMTKN-1-…');
   const runMove = async (): Promise<void> => {
     setAttempt('running');
@@ -87,7 +87,8 @@ export function MoveButton({ move: writtenMove, position }: { move: Move; positi
     interruptHosts([move]);
     if ((await pendingOutcome.current) === 'refused') await press();
   };
-  if (faded && host !== null && form !== 'button' && !isRevealed && !ended) {
+  // A command that the learner should recall replaces the button until it is revealed or has been run.
+  if (faded && host !== null && form !== 'button' && !isRevealed && !lastRun) {
     const props = { host, command: faded, isBusy, onReveal: () => setRevealed(true) };
     const run = (): void => {
       setRevealed(true);

@@ -7,6 +7,7 @@ import { useLesson, visitOf } from '../../player/store/lesson-store.ts';
 import { DeadEndNote } from './dead-end-note.tsx';
 
 export function MoveCount({ step, className }: { step: Step; className: string }): JSX.Element {
+  // `foul` is the rule of the puzzle that the learner has broken, if any.
   const { moves = 0, foul } = useLesson((state) => state.watched);
   const { isDone, solvedIn, hasRunSolution } = useLesson(visitOf);
   const isShowingSolution = useLesson((state) => state.busy === 'showing');

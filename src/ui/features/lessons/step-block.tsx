@@ -45,13 +45,14 @@ function StepQuestion({ predict }: { predict: Prediction }): JSX.Element {
   const isOpen = useLesson(awaitsAnswer);
   const hasGoals = useLesson((state) => stepOf(state)?.goals !== undefined);
   const order = useLesson(useShallow((state) => shownAnswerOrder(state.lesson, predict, askedQuestion(state))));
+  const closedPhase = hasVerdict ? 'judged' : 'answered';
   return (
     <QuestionCard
       label={hasGoals || predict.verdict ? t`Predict` : t`Question`}
       predict={predict}
       order={order}
       answer={answer}
-      phase={isOpen ? 'open' : hasVerdict ? 'judged' : 'answered'}
+      phase={isOpen ? 'open' : closedPhase}
       onAnswer={submitAnswer}
     />
   );

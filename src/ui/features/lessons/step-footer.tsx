@@ -1,4 +1,4 @@
-/** The row of buttons below a lesson step: Back, Hint, Show me, Watch again and Next. A clicker can press them. */
+/** The buttons below a lesson step: Back, Hint, Show me, Watch again and Next. Page Up and Down press Back and Next. */
 import { t } from '@lingui/core/macro';
 import { type JSX, useEffect, useRef } from 'react';
 import { type Step, solutionOf } from '../../../course/format/lesson.ts';

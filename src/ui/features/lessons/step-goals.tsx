@@ -24,9 +24,10 @@ function hidesGoals(state: LessonState): boolean {
   const step = stepOf(state);
   if (!step || !goalsRevealAnswer(step) || isStepComplete(state)) return false;
   const { hint, broken, seen = [] } = state.watched;
-  // Between two buttons, a goal has a note although nothing is wrong.
+  // A note counts as a mistake only in a step with one button. With several, notes also appear between two presses.
   const hasMissed = buttonsOf(step).length === 1 && seen.some(Boolean);
-  return visitOf(state).isDone || !(hint || broken.includes(true) || hasMissed);
+  const hasMadeMistake = hint || broken.includes(true) || hasMissed;
+  return visitOf(state).isDone || !hasMadeMistake;
 }
 
 type GoalLook = { Icon: typeof Circle; color: string; status: string };

@@ -1,4 +1,4 @@
-/** The scrolling text of a step. It shows that there is more, and brings new content into view. */
+/** The scrolling text of a lesson step. It shows a "Read on" button while more text is below. */
 import { t } from '@lingui/core/macro';
 import { ChevronDown } from 'lucide-react';
 import { type JSX, type ReactNode, useEffect, useRef, useState } from 'react';
@@ -17,7 +17,7 @@ export function StepScroller({ className, children }: { className: string; child
   const [hasMore, setHasMore] = useState(false);
   useEffect(() => {
     const element = scroller.current!;
-    // The parent's height includes the row of the button, which the text gets once nothing is left to read.
+    // Compares with the parent's height, which includes the button's row, because the text gets that row without it.
     const measure = (): void =>
       setHasMore(element.scrollHeight - element.parentElement!.clientHeight - element.scrollTop > PADDING_TOLERANCE);
     const resizes = new ResizeObserver(measure);

@@ -18,10 +18,10 @@ export function jumpMenuSections({ talk, positions, at }: PresenterState): MenuS
   }));
   const sceneSection: MenuSection = { title: t`Scenes`, selection: 'single', items: scenes };
   if (!hasSeveralStops) {
-    const talks = builtInTalks().map((one) => ({
-      id: `talk ${one.id}`,
-      label: one.title,
-      onAction: () => beginTalk(one),
+    const talks = builtInTalks().map((builtIn) => ({
+      id: `talk ${builtIn.id}`,
+      label: builtIn.title,
+      onAction: () => beginTalk(builtIn),
     }));
     return [sceneSection, { title: t`Talks`, items: talks }];
   }

@@ -139,7 +139,7 @@ function subscribeAll(): void {
       const isReplaced = state.sessionNumber !== before.sessionNumber;
       const isWaiting = get().status === 'waiting';
       const hasJumped = state.actions.jumps > before.actions.jumps;
-      // The speaker leaves the script by loading a cluster, by Undo or Redo (`jumps`), or by moving time in a pause.
+      // The speaker starts improvising by loading a cluster, by Undo or Redo (`jumps`), or by moving time in a pause.
       if (isReplaced || hasJumped || (isWaiting && isRewound(state) && !isRewound(before))) startImprovising();
       else if (isWaiting && isTimeRunning(state) && !isTimeRunning(before)) onSpeakerActs();
       else if (isWaiting && (state.snapshot?.now ?? 0) > pauseTime) startImprovising();
@@ -190,7 +190,10 @@ function saveTalk({ talk, positions, at, status }: PresenterState): void {
   else markActivityReady(change);
 }
 
-/** Runs a talk from its record. `isRestored` says that the cluster on screen was saved with it. */
+/**
+ * Starts or resumes a talk from its activity record. `isRestored` is true if the cluster on screen was saved with it,
+ * in which case an improvisation continues. Otherwise the scene is rebuilt.
+ */
 export function runTalk({ source, stop = 0, at, isImprovised }: ActivityOf<'talk'>, isRestored: boolean): void {
   const talk = source && talkFrom(source);
   subscribeAll();
@@ -278,6 +281,7 @@ function goTo(at: number, change: Partial<PresenterState> = {}, { isWatched = fa
   const stop = talk!.stops[index]!;
   const plays =
     stop.kind === 'scene' && isWatched && phase === 'after' && sceneMoves(stop.scene.steps[step]!).length > 0;
+  // Cancels the previous run, shows the new position at once, and then queues the work on the cluster.
   abandon.abort();
   pauseTime = Number.POSITIVE_INFINITY;
   abandon = new AbortController();
@@ -313,7 +317,7 @@ let hasOpenedStory = false;
 /** True while the player loads or fast-forwards a cluster, so that changes are not blamed on the speaker. */
 let isBuilding = false;
 
-/** Loads a cluster behind a slide that a link has opened. It is the next scene's, which then opens at once. */
+/** Preloads the next scene's cluster if the page was opened at a slide, so that the scene then opens at once. */
 async function prepareScene(stops: Talk['stops'], playback: Playback): Promise<void> {
   const next = stops.find((stop) => stop.kind === 'scene');
   if (!next) return ensureCluster();
@@ -368,7 +372,7 @@ function onCommand(host: string): void {
   set({ commandHosts: [...get().commandHosts, host] });
 }
 
-/** The class sees a step's commands while it plays and beside its answer, but not beside the next question. */
+/** Projects a step's commands while it plays and beside its answer, but not beside the next question. */
 function showCommands({ talk, positions, at, status, commandHosts }: PresenterState): void {
   const hasBegun = status !== 'loading' && positions[at]?.phase === 'after';
   const scriptedHosts = hasBegun ? commandHosts : [];

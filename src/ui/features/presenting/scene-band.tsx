@@ -25,6 +25,8 @@ export default function SceneBand({ caption }: { caption: ReactNode }): JSX.Elem
   const stop = position && talk?.stops[position.stop];
   if (!position || stop?.kind !== 'scene') return null;
   const { title, predict } = stop.scene.steps[position.step]!;
+  // The first case that applies wins: the usual caption while the speaker improvises or steps through captions, an
+  // error, a followed request, the title of a step without a question, or the question.
   const content = (): JSX.Element => {
     if (status === 'improvising' || (status === 'playing' && stepByStep))
       return (

@@ -14,7 +14,10 @@ import { followedIn, isFollowing } from '../../state/followed.ts';
 import { call } from '../../state/worker-client.ts';
 import { untilPainted } from '../../views/canvas/painted.ts';
 
-/** Pauses at the first or the last step of the story. A step that has sent no request since it `began` has none. */
+/**
+ * Follows the request that the scene's step has sent, and pauses at the first or the last hop. Does nothing if no
+ * request was sent since `began`, the step's start time.
+ */
 export async function openStory(step: Step, began: Micros, at: 'first' | 'last', signal: AbortSignal): Promise<void> {
   const request = requestToFollow(step, (await call({ call: 'typed-request' })).typed, began);
   if (!request || signal.aborted) return;

@@ -1,4 +1,7 @@
-/** The count beside the caption, which opens the problem list. It is in the first paint, so it imports no diagnoses. */
+/**
+ * The button beside the caption that counts the problems ("2 problems") and opens their list. It is part of the first
+ * paint, so it must not import the diagnosis code.
+ */
 import { plural, t } from '@lingui/core/macro';
 import { ChevronDown, ChevronUp } from 'lucide-react';
 import { type JSX, useEffect } from 'react';
@@ -61,8 +64,11 @@ export function ProblemCount({ hasControls, isWanted }: Props): JSX.Element | nu
 
 /** Puts the count in the browser tab's title, with a caveat if it is not the current one of a real swarm. */
 function useTabStatus(count: number): void {
-  const isWatched = !useCapability('virtualTime');
-  const caveat = useCluster((state) => isWatched && (isPast(state) ? t`Recorded` : state.snapshot?.stale && t`Stale`));
+  const isRealSwarm = !useCapability('virtualTime');
+  const caveat = useCluster((state) => {
+    if (!isRealSwarm) return false;
+    return isPast(state) ? t`Recorded` : state.snapshot?.stale && t`Stale`;
+  });
   useEffect(() => {
     const status = [count > 0 && labelOf({ severity: 'problem', count }), caveat].filter(Boolean).join(' · ');
     return status ? showInTab(status, count) : undefined;

@@ -43,7 +43,7 @@ function listenForCues(): () => void {
     // The steps that the reader scrolls past meanwhile are skipped.
     cueQueue = cueQueue.then(() => (data === latest ? applyCue(data) : undefined)).catch(reportError);
   };
-  // Playback pauses at a time, when the next step's first action may have happened too. Seeking is exact.
+  // Seeks to the exact end once playback pauses there, because the next step's first action may have the same time.
   const unsubscribe = useCluster.subscribe(({ time }, before) => {
     if (before.time.playing && !time.playing && time.now === latest?.to.at) void seekTo(latest.to);
   });

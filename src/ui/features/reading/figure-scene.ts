@@ -33,9 +33,9 @@ export interface FigureReport {
   swarmscope: 'awaits-cue' | 'shows-cue';
 }
 
-/** The step decides whether these are shown. */
+/** The parts of the page that the figure shows only if the lesson step does. */
 const STEP_DEPENDENT_PARTS: readonly PagePart[] = [...LAYERS, 'caption'];
-/** A reader only watches, so of the controls, only those of time remain. */
+/** The figure always shows these. It hides all remaining parts, because a reader only watches and moves time. */
 const ALWAYS_SHOWN_PARTS: readonly PagePart[] = ['cluster', 'history'];
 
 export function figureSceneOf(lesson: Lesson, index: number, recorded: RecordedStep): FigureScene {

@@ -85,7 +85,10 @@ function lastScene(lesson: Lesson, { steps }: RecordedLesson): FigureScene {
   };
 }
 
-/** `follow-reader.ts` loads the iframe. Without `simulate`, it would control the cluster of `serve` or `watch`. */
+/**
+ * Renders the figure with its iframe in a template, which `follow-reader.ts` instantiates. The URL has `simulate`,
+ * because a page hosted by the `serve` or `watch` command would otherwise control that command's cluster.
+ */
 function LiveFigure({ lesson, recording }: Pick<Props, 'lesson' | 'recording'>): JSX.Element {
   return (
     <figure className="live">

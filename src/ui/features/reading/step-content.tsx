@@ -63,7 +63,7 @@ function Actions({ moves, isFolded }: { moves: readonly RecordedMove[]; isFolded
       );
     }
     const text = output.join('\n').trimEnd();
-    // Columns must stay aligned, but a message can wrap.
+    // Output with a gap of three spaces is taken for a table, whose columns must stay aligned. Other output wraps.
     const outputListing = text && (
       <Listing>
         <samp className={/\S {3,}\S/.test(text) ? undefined : 'wraps'}>{text}</samp>

@@ -11,8 +11,8 @@ export interface StepSubject {
 }
 
 /**
- * Nearly every step in the Raft view chooses one of its two tabs, also if it is about the ring. So those count only if
- * the text speaks of them, in English or German.
+ * A panel listed here is a step's subject only if the step's text matches, in English or German. Nearly every step in
+ * the Raft view selects one of these two tabs, even if it is about the ring of managers.
  */
 const PANEL_KEYWORDS: Partial<Record<LessonPanel, RegExp>> = {
   log: /\b(logs?|entry|entries|eintr[aä]g\w*|index|table|tabelle)\b/i,
@@ -24,6 +24,7 @@ export function subjectOf(step: Step, spotlight: readonly string[], { opening, s
   const texts = blocksOf(step).flatMap(textsOf);
   const prose = [step.title, ...texts.map(plainText), ...(step.predict?.answers ?? [])].join('\n');
   const moves = [...solution, ...opening].map(({ move }) => move);
+  // In order: spotlighted objects, hosts of faults, hosts of requests, bold words, and the words of commands.
   const names = [
     ...spotlight,
     ...moves.flatMap((move) => (move.kind === 'fault' && 'machine' in move.fault ? move.fault.machine : [])),

@@ -73,6 +73,7 @@ const SWARM_OBJECTS = ['swarm', 'node', 'service', 'network', 'stack'];
 
 /** Returns each command of swarm mode that brings a new verb or flag, grouped by what it manages. */
 function commandsOf(lessons: readonly Lesson[]): string[] {
+  // Takes the commands of all buttons, except pipelines and lists of commands.
   const commands = lessons
     .flatMap(readableSteps)
     .flatMap(({ blocks }) => blocks.flatMap((block) => (block.kind === 'buttons' ? block.moves : [])))
@@ -85,6 +86,7 @@ function commandsOf(lessons: readonly Lesson[]): string[] {
       seenUsages.add(`${object} ${verb} ${flag}`);
     return seenUsages.size > before;
   };
+  // A placeholder such as `{{worker-token}}` is printed as `WORKER-TOKEN`.
   return SWARM_OBJECTS.flatMap((object) =>
     commands
       .filter((command) => command.startsWith(`docker ${object} `))

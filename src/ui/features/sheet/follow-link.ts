@@ -16,7 +16,11 @@ import { noteUserWork } from '../../state/stored-work.ts';
 
 const PROVISIONING_SECONDS = 120;
 
-/** `from` is the link's page, and `source` the text of a file that the user chose. Rejects with a user message. */
+/**
+ * Scrolls to the link's target, after adding its page to the sheet if it is new. `from` is the index of the page with
+ * the link. `source` is the page's text if the user supplied it as a file; otherwise the page is loaded. Rejects with a
+ * message for the user.
+ */
 export async function followLink(target: URL, from: number, source?: string): Promise<void> {
   const { signal } = useActivity.getState();
   const indexOf = (location: string): number =>
@@ -68,7 +72,7 @@ async function addPage(page: SheetPage, from: number): Promise<void> {
   const { document, ends } = revisedSheet(saved.document, previousEnds, { ...saved.document, pages, corrections: {} });
   const freshSheet = parseSheet({ ...saved, document: { ...document, begun: undefined } });
   const note = t`This page needs other hosts, so it begins on a new cluster.`;
-  // An introduction says nothing about the swarm, so its cluster was a mere guess.
+  // Restarts on the cluster that the new page needs if no swarm was used so far, since the first one was only a guess.
   if (!usesSwarm(sheet) && freshSheet.sheet.setup.start !== sheet.setup.start) {
     await restartSheet(freshSheet.saved);
     return showActivityNote(note);
@@ -78,10 +82,10 @@ async function addPage(page: SheetPage, from: number): Promise<void> {
   const joinedHosts = await addHosts(extendedSheet.sheet, sheet.setup.hosts, insertAt);
   if (useSheet.getState().open?.saved !== saved)
     throw new Error(t`The sheet has changed meanwhile. Follow the link again.`);
-  // An earlier page may have gained a button that joins such a host.
+  // Marks as done the join commands on earlier pages whose hosts `addHosts` has just joined.
   const doneResult = { failure: '', serial: useCluster.getState().actions.serial };
   const satisfiedJoins = extendedSheet.sheet.parts.filter(
-    ({ host, text, page: on }) => on < insertAt && joinedHosts.includes(host) && isJoin(text),
+    ({ host, text, page: partPage }) => partPage < insertAt && joinedHosts.includes(host) && isJoin(text),
   );
   extendSheet(extendedSheet, { ...ends, ...Object.fromEntries(satisfiedJoins.map(({ id }) => [id, doneResult])) });
   noteUserWork();

@@ -43,7 +43,7 @@ export function PartNotes({ part, trouble, onEdit }: Props): JSX.Element | null 
   const run = useSheet(({ runs }) => runs[id]);
   const verdict = useSheet(({ verdicts }) => verdicts[id]);
   const result = usePartResult(id);
-  // A command on its own can have a value that the whole block lacks, if another line has markup.
+  // Looks for values in the waiting command alone, because markup in another line can hide them in the whole block.
   const textAt = (index: number): string | undefined =>
     part.kind === 'file' ? part.text : splitCommands(part.text)[index];
   const waitingText = run?.is === 'asking' ? textAt(run.next) : '';
@@ -113,7 +113,9 @@ export function PartNotes({ part, trouble, onEdit }: Props): JSX.Element | null 
         <WithCode text={progress} />
       </p>
     );
-  if ((result && result.next === undefined) || !verdict?.reason) return null;
+  // The trial's verdict is shown only until the part has been run to its end.
+  const hasRunToEnd = result !== undefined && result.next === undefined;
+  if (hasRunToEnd || !verdict?.reason) return null;
   return (
     <NoteRow>
       <p className="w-full text-t2">

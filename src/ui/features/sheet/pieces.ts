@@ -16,6 +16,10 @@ export type ValuePiece = Exclude<FilledPiece, string>;
 export const valuesIn = (pieces: readonly FilledPiece[]): ValuePiece[] =>
   pieces.filter((piece) => typeof piece !== 'string');
 
+/**
+ * `unchosen` is the key of a missing name, such as `service web`. That name then becomes a piece with choices, even
+ * before the user has chosen a replacement.
+ */
 export function piecesOf(
   text: string,
   host: string,
@@ -34,7 +38,7 @@ const REFRESH_MS = 400;
 const useRefreshCount = create(() => 0);
 useCluster.subscribe(throttled(() => useRefreshCount.setState((count) => count + 1), REFRESH_MS));
 
-/** Keeps its result's identity while the values stay the same. `unchosen` is the key of a value yet to be chosen. */
+/** Returns `piecesOf` for the current cluster, throttled. The array keeps its identity while its values are equal. */
 export function usePieces(text: string, host: string, unchosen?: string): FilledPiece[] {
   const open = useSheet((state) => state.open);
   const select = useMemo(() => {

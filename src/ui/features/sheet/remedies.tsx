@@ -35,6 +35,8 @@ const DESTRUCTIVE_COMMAND = /\b(rm|remove|kill|stop|demote|disconnect|drain)\b/;
 export const lacksFiles = (lack: Lack | undefined): lack is Lack =>
   ['file', 'repository', 'download'].includes(lack?.kind ?? '');
 
+const LOCAL_ADDRESS = /^(localhost|127\.|0\.0)/;
+
 const trailingNumber = (name: string): string | undefined => /\d+$/.exec(name)?.[0];
 
 const runsContainers = ({ containers }: MachineView): boolean => containers.some(({ state }) => state === 'running');
@@ -59,7 +61,7 @@ export function Remedies({ part, end, onEdit }: { part: SheetPart; end: PartResu
   const hosts = useHostNames(
     (machine) => machine.power && machine.name !== part.host && lack && HOST_PROVIDES[lack.kind]?.(machine, lack.name),
   );
-  // Another host would create a second swarm.
+  // If `swarm init` failed because a swarm exists, no other host is offered: it would create a second swarm.
   const swarmExists = useCluster(
     ({ snapshot }) =>
       lack?.kind === 'outsider' && isInit(command) && snapshot?.machines.some(({ role }) => role === 'manager'),
@@ -87,7 +89,7 @@ export function Remedies({ part, end, onEdit }: { part: SheetPart; end: PartResu
   );
 }
 
-/** Starts the part's own host, or the managers that a swarm without a leader misses. */
+/** Offers to power on the part's own host and, while there is no leader, the stopped managers (`storedLog`). */
 function PowerOnButtons({ host, onStarted }: { host: string; onStarted(): void }): JSX.Element[] {
   const hasLeader = useCluster(({ snapshot }) => Boolean(snapshot?.quorum?.leader));
   const stopped = useHostNames(({ name, power, storedLog }) => !power && (name === host || (storedLog && !hasLeader)));
@@ -168,7 +170,7 @@ function NameChoices({
   const piece: ValuePiece | undefined = valuesIn(usePieces(command, part.host, key)).find((one) => one.key === key);
   const { name } = lack;
   const nameExists =
-    /^(localhost|127\.|0\.0)/.test(name) || piece?.choices?.some(({ value, label }) => [value, label].includes(name));
+    LOCAL_ADDRESS.test(name) || piece?.choices?.some(({ value, label }) => [value, label].includes(name));
   if (!piece || nameExists) return null;
   if (isTyping) return <ValueForm piece={piece} onClose={() => setTyping(false)} onSet={onChosen} />;
   // A name that contains the missing one, or is part of it, comes first. Next is one with the same final number.

@@ -132,7 +132,7 @@ class PartRunner {
   /** Runs the commands from `next` on. It stops at a failure, or pauses with a question to the user. */
   async execute(): Promise<void> {
     const { kind, host } = this.#part;
-    // The user may have supplied what the command lacked.
+    // When a failed command is retried, its repair is tried first, because the user may have supplied what it lacked.
     const { lack, directory = '', next: failedIndex } = this.#previousResult ?? {};
     if (failedIndex === this.next)
       await this.#repair(
@@ -217,7 +217,7 @@ class PartRunner {
     const isStopped = status === INTERRUPTED || !this.#shouldContinue;
     const { trace } = await call({ call: 'trace-command', host, command: text });
     if (!this.#isCurrent) return { failure: '', next };
-    // Stop ends only the wait for a service. The cluster then shows whether it starts.
+    // Stopping is no failure if it only ended the wait for a service, which Docker goes on deploying.
     const continuesInBackground = trace.lines.some((line) => line.includes('Operation continuing in background'));
     if (isStopped && status !== 0 && !isEndless(text) && !continuesInBackground)
       return { failure: t`Stopped before its end.`, next };
@@ -237,6 +237,7 @@ class PartRunner {
     }
     // After a repair, the loop runs the command again, or the next one if the repair has replaced it.
     if (!isStopped && (await this.#repair(repairFor(lack, text, trace, this.#document, this.#part)))) return undefined;
+    // The command has failed for good. The message names it only if the part has several.
     const exit = isStopped ? null : failureText(status);
     const failedCommand = this.#steps.length > 1 ? ` ${commandCode(this.#steps[next]!)}` : '';
     const failure = error && exit ? `${exit}:${failedCommand}\n${asInlineCode(error)}` : reason;

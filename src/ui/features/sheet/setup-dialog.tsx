@@ -1,4 +1,7 @@
-/** The dialog that sets a lab sheet's hosts, and takes the folder that it would clone. Both restart the sheet. */
+/**
+ * The "Hosts and files" dialog of a lab sheet (an imported tutorial). The user sets the hosts, and supplies a folder in
+ * place of a repository that the sheet would clone. Submitting restarts the sheet.
+ */
 import { plural, t } from '@lingui/core/macro';
 import { FolderOpen } from 'lucide-react';
 import { type JSX, useEffect, useState } from 'react';
@@ -19,7 +22,7 @@ import { restartSheet } from '../../player/sheet/sheet-activity.ts';
 import { offerFiles, useSheet } from '../../player/sheet/sheet-store.ts';
 import { expandPanel } from '../../state/dock.ts';
 
-/** `chosen` are the files of a folder that is offered for the sheet. */
+/** Opens the dialog, which is shown while `offeredFiles` is not null. `chosen` are files to preload into it. */
 export function openSetup(chosen: readonly ChosenFile[] = []): void {
   offerFiles(chosen);
   expandPanel('lesson');
@@ -51,7 +54,7 @@ function SetupForm({ saved, setup, chosen }: Props & { chosen: readonly ChosenFi
   useEffect(() => {
     if (chosen.length === 0) return;
     readFiles(chosen).then(
-      // Single files join the folder that there is.
+      // A chosen folder has a `name` and replaces the current one. Single files are added to the current one.
       ({ name, files, skipped: left }) =>
         setFolderState(({ folder: old }) => ({
           folder: name ? { name, files } : { name: old?.name ?? '', files: { ...old?.files, ...files } },

@@ -26,7 +26,7 @@ export function Prose({ text }: { text: SheetText }): JSX.Element[] {
     const saved = useSheet.getState().open?.saved;
     const ownPage = inline.kind === 'link' && saved ? sheetPageAt(inline.url, saved) : null;
     if (ownPage) return <JumpLink key={index} text={inline.text} href={ownPage} page={0} />;
-    // A lesson links bold text to the object of that name. In a sheet, such a match would be an accident.
+    // Bold text bypasses `LessonText`, which would link it to a cluster object that happens to have that name.
     if (inline.kind === 'strong') return <strong key={index}>{inline.text}</strong>;
     return <LessonText key={index} text={[inline]} />;
   });

@@ -50,6 +50,7 @@ export function TrialDialog({ document, sheet: { parts, buttonless }, onClose }:
       <Button size="small" onClick={closeAnd(() => revealBlock(scrollTarget))}>{t`Go to the block`}</Button>
     </li>
   );
+  // Lists the blocks with a problem or a remark. One with a `cause` appears below the block that caused it instead.
   const notable = rows.filter(({ outcome, reason, cause }) => (outcome !== 'works' || reason) && !cause);
   const untried = end ? buttonless.slice(0, MAX_BUTTONLESS_ROWS) : [];
   return (
@@ -131,7 +132,7 @@ function useTrial(document: SheetDocument): { failure?: string } | null {
     forgetVerdicts();
     onMessage(
       'sheet-verdict',
-      ({ run: of, verdict }) => isMounted && of === run && changePart(verdict.part, { is: 'tried', verdict }),
+      ({ run: runId, verdict }) => isMounted && runId === run && changePart(verdict.part, { is: 'tried', verdict }),
     );
     call({ call: 'try-sheet', run, document }).then(
       ({ isComplete }) =>

@@ -13,7 +13,11 @@ export type ShownProblem = { id: string; reason: string; advice?: string | undef
 
 const NO_PROBLEM: ShownProblem = { id: '', reason: '' };
 
-/** The problem persists if a later part changes or removes the failing object, so the part is not marked done. */
+/**
+ * Returns the current problem, or else the one last seen; `reason` is empty if there is none. `end` is the result of
+ * the part's last run. The last problem is kept if a later part changes or removes the failing object, so that this
+ * part is not marked done.
+ */
 export function useStartProblem({ id, text }: SheetPart, end: PartResult | undefined): ShownProblem {
   const { deployed = [], trouble: earlier } = end ?? {};
   const shown = useCluster(
@@ -24,6 +28,7 @@ export function useStartProblem({ id, text }: SheetPart, end: PartResult | undef
       return earlier && !hasRecovered ? earlier : NO_PROBLEM;
     }),
   );
+  // Stores a changed problem in the part's result, unless the past is shown or that result has been replaced.
   useEffect(() => {
     if (isPast(useCluster.getState())) return;
     if (!end || end !== useSheet.getState().ends[id] || shown.reason === (earlier?.reason ?? '')) return;

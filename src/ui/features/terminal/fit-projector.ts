@@ -26,7 +26,8 @@ export function fitProjector(terminal: Terminal, element: HTMLElement, host: str
   const screen = xtermBox.querySelector<HTMLElement>('.xterm-screen')!;
   Object.assign(element.style, { overflowY: 'auto', scrollbarWidth: 'none', maxHeight: '100%', height: '0' });
 
-  // `lowerings` counts how often the terminal's panel was lowered, so a change means that it was since the command.
+  // `lowerings` counts how often the terminal's panel was lowered. If it differs from this, that has happened since
+  // the last command.
   let loweringsAtLastCommand = useDock.getState().lowerings;
   const stopCounting = onCommandRun(() => {
     loweringsAtLastCommand = useDock.getState().lowerings;
@@ -35,7 +36,7 @@ export function fitProjector(terminal: Terminal, element: HTMLElement, host: str
   // Returns the rows to show: the commands of a talk's current step on this host, or else the last command.
   const visibleRows = (): RowRange => {
     const { isTyping, stepHosts } = useProjectedTerminal.getState();
-    const count = stepHosts?.filter((one) => one === host).length ?? 1;
+    const count = stepHosts?.filter((stepHost) => stepHost === host).length ?? 1;
     const { active } = terminal.buffer;
     if (active.type === 'alternate') return { start: 0, end: terminal.rows, tableColumns: 0 };
     const allRows = lastCommandRows(active, count, isTyping);

@@ -37,7 +37,8 @@ export function fitTables(terminal: Terminal, element: HTMLElement, host: string
     terminal.resize(isWider ? table.columns : visible.cols, isVisible ? rows : terminal.rows);
     element.scrollLeft = scrollLeft;
   };
-  // Until xterm has noticed that it is in sight again, it scrolls by its old height, which would hide the last rows.
+  // The number of rows changes only while the terminal is visible. Until xterm notices that it is visible again, it
+  // scrolls by its old height, which would hide the last rows.
   const visibility = new IntersectionObserver((entries) => {
     isVisible = entries.at(-1)!.isIntersecting;
     refit();
@@ -48,6 +49,7 @@ export function fitTables(terminal: Terminal, element: HTMLElement, host: string
     table.reset();
     refit();
   };
+  // Typing scrolls back to the left, and narrows the terminal once the input nears the visible edge.
   terminal.onData((data) => {
     element.scrollLeft = 0;
     const visibleColumns = (terminal.cols * element.clientWidth) / element.scrollWidth;

@@ -2,6 +2,7 @@
 import type { IBuffer } from '@xterm/xterm';
 import { TableWidth } from './table-width.ts';
 
+/** Matches a shell prompt, such as `docker@node1:~$ `. */
 const PROMPT = /^[\w-]+@[\w.-]+:[~/][^$]*\$( |$)/;
 
 export interface RowRange {
@@ -20,7 +21,7 @@ export function lastCommandRows(buffer: IBuffer, count: number, withPrompt: bool
   // The cursor's line belongs to a command that is still printing, unless it is empty or a prompt.
   const isOutput = count > 0 && cursorLine!.text !== '' && !PROMPT.test(cursorLine!.text);
   let end = withPrompt || isOutput ? baseY + cursorY + 1 : cursorLine!.row;
-  // A progress display moves the cursor up, and so does the editing of a long line.
+  // Includes text below the cursor, because a progress display or the editing of a long line moves the cursor up.
   if (withPrompt || isOutput)
     for (let row = end; row < buffer.length; row++) if (buffer.getLine(row)?.translateToString(true)) end = row + 1;
   const promptLines = earlierLines.filter(({ text }) => PROMPT.test(text));

@@ -1,4 +1,7 @@
-/** Highlights terminal rows with xterm decorations: the selected object, the hovered one, and a talk's proof. */
+/**
+ * Highlights terminal text with xterm decorations: the rows that name the selected object, the names of the hovered
+ * object, and in a talk the output that proves the answer to the current question.
+ */
 import type { IDecoration, IDecorationOptions, Terminal } from '@xterm/xterm';
 import type { StoreApi } from 'zustand';
 import type { ObjectRef } from '../../../protocol/events.ts';

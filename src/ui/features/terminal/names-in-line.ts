@@ -23,27 +23,30 @@ export const promptPattern = /^docker@\S+:\S*\$ ?/;
 /** Returns the names from left to right. `host` is the terminal's host, which `localhost` stands for. */
 export function namesInLine(line: string, snapshot: Snapshot, host: string): NameInLine[] {
   const start = promptPattern.exec(line)?.[0].length ?? 0;
-  const found: NameInLine[] = [];
+  const names: NameInLine[] = [];
   let end = start;
+  // The `swarmscope:` prefix of a simulator's note links to the manual.
   const note = start === 0 ? /(?<=^|\s)swarmscope:(?= )/.exec(line) : null;
   if (note) {
     const manual = line.includes('is a stand-in') ? MANUAL_PAGES.standIns : MANUAL_PAGES.differences;
-    found.push({ from: note.index, to: note.index + note[0].length, target: { manual } });
+    names.push({ from: note.index, to: note.index + note[0].length, target: { manual } });
   }
+  // URLs link to the Browser if they lead into the cluster.
   for (const match of line.slice(start).matchAll(/https?:\/\/[\w.-]+(?::\d+)?(?:\/[^\s"'<>)]*)?/g)) {
     const url = clusterUrl(match[0], snapshot, host);
-    if (url) found.push({ from: start + match.index, to: start + match.index + match[0].length, target: { url } });
+    if (url) names.push({ from: start + match.index, to: start + match.index + match[0].length, target: { url } });
   }
+  // Any other word links to the object that it names.
   for (const match of line.slice(start).matchAll(/[A-Za-z0-9][\w.-]*/g)) {
     const from = start + match.index;
     const name = match[0].replace(/[.-]+$/, '');
-    if (from < end || found.some((page) => from >= page.from && from < page.to)) continue;
+    if (from < end || names.some((link) => from >= link.from && from < link.to)) continue;
     const ref = objectNamed(snapshot, name);
     if (!ref || !isStandalone(line, from, from + name.length, ref)) continue;
     end = from + name.length;
-    found.push({ from, to: end, target: { ref } });
+    names.push({ from, to: end, target: { ref } });
   }
-  return found.sort((a, b) => a.from - b.from);
+  return names.sort((a, b) => a.from - b.from);
 }
 
 const MOST_SPECIFIC_FIRST = ['task:', 'container:', 'machine:', 'service:'];

@@ -22,7 +22,7 @@ export function ReplicasNotice({ host }: { host: string }): JSX.Element | null {
         isListing && commandHost === host ? [...output.matchAll(REPLICAS_ROW)].map((row) => row.slice(1)) : [];
       if (rows.length > 0) setPrinted((before) => ({ ...before, ...Object.fromEntries(rows) }));
     });
-    // The notice would cover a long command.
+    // Any key dismisses the notice, because it would cover a long command.
     const dismiss = (): void => setPrinted(null);
     addEventListener('keydown', dismiss, true);
     return () => {
@@ -35,6 +35,7 @@ export function ReplicasNotice({ host }: { host: string }): JSX.Element | null {
   const remark = useCluster(({ snapshot, withheld, terminalWaits }) => {
     // The remark could give away the answer to an exercise, and a waiting command has its own notice here.
     if (!printed || !snapshot || withheld || isGraded || terminalWaits[host]) return undefined;
+    // Only services whose printed value is still up to date get a remark.
     const current = snapshot.services.filter((service) => printed[service.name] === dockerReplicas(snapshot, service));
     return current.map((service) => replicasMismatchText(snapshot, service)).find(Boolean);
   });

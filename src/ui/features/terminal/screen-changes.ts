@@ -85,9 +85,9 @@ function newText(before: Screen, lines: readonly string[], typed = ''): string[]
 function changedPart(before: string, line: string, typed: string): string {
   let commonLength = 0;
   while (commonLength < line.length && line[commonLength] === before[commonLength]) commonLength++;
-  const rest = line.slice(commonLength);
-  const isTyped = typed.includes(rest.trim()) || rest === typed + before.slice(commonLength);
-  if (isTyped || before.slice(commonLength).endsWith(rest)) return '';
+  const changedEnd = line.slice(commonLength);
+  const isTyped = typed.includes(changedEnd.trim()) || changedEnd === typed + before.slice(commonLength);
+  if (isTyped || before.slice(commonLength).endsWith(changedEnd)) return '';
   return line.slice(line.lastIndexOf(' ', commonLength) + 1);
 }
 

@@ -24,7 +24,8 @@ export function suggestCommands(snapshot: Snapshot, hostName: string | null, sel
     (isNarrating || hasDeadHost ? serviceActedOn(snapshot) : undefined) ??
     serviceOfInterest(snapshot);
   const listTasks = service ? `docker service ps ${service.name}` : 'docker service ls';
-  // The shell of a real swarm is on none of the nodes, and a troubleshooting exercise hides each host's state.
+  // Only general listings are suggested if the host's state is unknown: the shell of a real swarm is on none of the
+  // nodes, and a troubleshooting exercise hides each host's state.
   if (!hasCapability('shells') || !host || host.known === 'node')
     return [...new Set(['docker node ls', 'docker service ls', listTasks])];
   if (!host.power) return [];

@@ -14,6 +14,7 @@ export class TableWidth {
     const lines = (this.#unfinished + data).split('\n');
     this.#unfinished = (lines.pop() ?? '').slice(-4 * MAX_COLUMNS);
     for (const line of lines) {
+      // Only the text after the last carriage return counts. A table runs from its header while rows have column gaps.
       const row = line.replace(ANSI_ESCAPES, '').trimEnd().split('\r').at(-1) ?? '';
       this.#isInTable = row.includes('   ') && (this.#isInTable || isHeader(row));
       if (this.#isInTable) this.columns = Math.max(this.columns, Math.min(row.length, MAX_COLUMNS));

@@ -44,10 +44,10 @@ export default memo(function ChapterList({ chapters, current }: Props): JSX.Elem
       {chapters.map((chapter, index) => {
         const { kind, story, entries, width, duration } = chapter;
         const key = `${kind} ${entries[0]?.key ?? index}`;
-        // A chapter without a story (a narrated change) is an action or a gap. A gap has a label only if the story
-        // before it is stuck.
         const isCurrent = chapter === current;
         const item = { chapter, row, isCurrent, waits: !isCurrent && !labelled.includes(chapter) };
+        // A chapter without a story (a narrated change) is an action or a gap. A gap has a label only if the story
+        // before it is stuck.
         if (!story && kind !== 'gap') return row.isSolo ? null : <ActionItem key={key} {...item} />;
         if (!story && stuckStep && isCurrent) {
           const [step] = stepLabels(stuckStep, []);
@@ -80,7 +80,7 @@ function ActionItem(props: Pick<ItemProps, 'row' | 'isCurrent' | 'waits'> & { ch
   const count = entries.filter((entry) => entry.kind !== 'setup').length;
   const folded = kind === 'earlier' ? t`${count} earlier` : t`${count} later`;
   const fits = (text: string): boolean => labelWidth(text, props) + LABEL_FONT.gap <= chapter.width * row.width;
-  // A long command says what it does at its start, and to which object at its end.
+  // A long command is shortened in the middle, because its start says what it does and its end names the object.
   const words = briefName.split(' ');
   const abbreviations = [2, 1].map((kept) => `${words.slice(0, kept).join(' ')} … ${words.at(-1)}`);
   const label = [briefName, ...abbreviations, words[0]!].find(fits);
@@ -146,7 +146,7 @@ export function ChapterItem(props: ItemProps): JSX.Element {
     <li
       data-chapter={look}
       data-waits={waits || undefined}
-      // A lesson that hides the caption wants the learner to find these out.
+      // Expected and stuck steps are hidden with the caption, because such a lesson wants the learner to find them out.
       data-control={look === 'coming' || look === 'stuck' ? 'caption' : undefined}
       aria-current={isCurrent ? 'step' : undefined}
       title={duration ? `${label}, ${duration}` : label}

@@ -95,7 +95,7 @@ export const chapterAt = (chapters: readonly Chapter[], at: Micros): Chapter =>
 
 const withLabels = (chapters: readonly Chapter[]): Chapter[] => chapters.filter(({ kind }) => kind !== 'gap');
 
-/** Returns the chapters whose labels show unasked: the current one, the user's actions, and then the nearest. */
+/** Returns the chapters that are labelled without hovering: the current one, the user's actions, then the nearest. */
 export function labelledChapters(chapters: readonly Chapter[], current: Chapter): Chapter[] {
   const rankOf = (chapter: Chapter): number => {
     const distance = Math.abs(chapters.indexOf(chapter) - chapters.indexOf(current));
@@ -127,34 +127,35 @@ export function layOutChapters(
   const flexibleWidth = (list: readonly Chapter[]): number => width - sum(list.map(fixedWidthOf));
   const collapsed = entries.map((entry) => collapsedChapter(entry, beats));
   // The chapters of the expanded entries, `from` to `to`. More than one means that steps are shown.
-  let open = entries.slice(from, to + 1).flatMap((entry) => expandedChapters(entry, beats, focus.open));
+  let expanded = entries.slice(from, to + 1).flatMap((entry) => expandedChapters(entry, beats, focus.open));
   // Returns the track if the entries `first` to `last` are named, and those outside are folded into one chapter per
   // side. A lone first entry is named rather than folded.
   const chaptersBetween = (first: number, last: number): Chapter[] => [
     ...(first > 1 ? [linearChapter('earlier', entries.slice(0, first))] : []),
     ...collapsed.slice(first > 1 ? first : 0, from),
-    ...open,
+    ...expanded,
     ...collapsed.slice(to + 1, last + 1),
     ...(last + 1 < entries.length ? [linearChapter('later', entries.slice(last + 1))] : []),
   ];
   // Returns a chapter's share of the flexible width. A step with a subject's name gets what its label needs.
   const weigh = (chapter: Chapter): number => {
-    if (open.length > 1 && chapter.entries.length > 0) return chapter.kind === 'gap' ? GAP_WEIGHTS.least / 2 : 0;
+    if (expanded.length > 1 && chapter.entries.length > 0) return chapter.kind === 'gap' ? GAP_WEIGHTS.least / 2 : 0;
     if (chapter.story && chapter.names.length > 0)
-      return (textWidth(shortestLabelOf(chapter, chapter.story, open)) + WIDTHS.padding / 2) / WIDTHS.leastStep;
-    return focus.isStuck && chapter === open.at(-1) ? GAP_WEIGHTS.most : weightOf(chapter, focus);
+      return (textWidth(shortestLabelOf(chapter, chapter.story, expanded)) + WIDTHS.padding / 2) / WIDTHS.leastStep;
+    return focus.isStuck && chapter === expanded.at(-1) ? GAP_WEIGHTS.most : weightOf(chapter, focus);
   };
-  // A narrow track has space for either the steps or the names.
+  // If the steps and the action names do not both fit, a story that is over may collapse into its action's name.
+  // Otherwise the first and the expanded actions lose their names by becoming gaps, as does a lone entry.
   const isCramped =
-    open.length > 1 && flexibleWidth(chaptersBetween(from, to)) < WIDTHS.leastStep * sum(open.map(weigh));
+    expanded.length > 1 && flexibleWidth(chaptersBetween(from, to)) < WIDTHS.leastStep * sum(expanded.map(weigh));
   const prefersNames = entries.length > (width < WIDTHS.leastStory ? 1 : 2);
-  if (isCramped && focus.isOver && prefersNames && from === to) open = [collapsed[from]!];
+  if (isCramped && focus.isOver && prefersNames && from === to) expanded = [collapsed[from]!];
   else if (isCramped || entries.length === 1)
-    for (const one of [collapsed[0]!, ...open]) if (one.kind === 'action') one.kind = 'gap';
+    for (const chapter of [collapsed[0]!, ...expanded]) if (chapter.kind === 'action') chapter.kind = 'gap';
 
   // Further actions are named on both sides for as long as the steps keep their space, and the labels stay few.
   const pixelsPerStep = Math.max(WIDTHS.step, width / STEPS_PER_TRACK);
-  const stepsWidth = open.length > 1 ? pixelsPerStep * sum(open.map(weigh)) : 0;
+  const stepsWidth = expanded.length > 1 ? pixelsPerStep * sum(expanded.map(weigh)) : 0;
   const mostLabels = Math.max(MAX_LABELS, withLabels(chaptersBetween(from, to)).length);
   const fits = (list: readonly Chapter[]): boolean =>
     flexibleWidth(list) >= stepsWidth && withLabels(list).length <= mostLabels;
@@ -185,8 +186,8 @@ function expandedRange(entries: readonly ActionEntry[], beats: readonly Beat[], 
  * Returns the label for which a step of a joint story reserves space: the shortest one, with a name only where the
  * subject changes. An action's name serves for the step after it, and several names are left to the tooltip.
  */
-function shortestLabelOf(chapter: Chapter, story: BeatStory, open: readonly Chapter[]): string {
-  const before = open.slice(0, open.indexOf(chapter));
+function shortestLabelOf(chapter: Chapter, story: BeatStory, expanded: readonly Chapter[]): string {
+  const before = expanded.slice(0, expanded.indexOf(chapter));
   const isNew = before.findLast((one) => one.story)?.names.join() !== chapter.names.join();
   const isNamed = isNew && chapter.names.length === 1 && before.at(-1)?.kind !== 'action';
   const plain = stepLabels(story.step, []).at(-1) ?? '';

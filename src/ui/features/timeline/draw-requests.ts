@@ -43,7 +43,7 @@ export function drawFailures(ctx: CanvasRenderingContext2D, strip: StripState): 
   const { bars, width, height, theme } = strip;
   ctx.clearRect(0, 0, width, height);
   for (const span of failedSpans(bars)) {
-    // Faint red on the blue chapter would be purple.
+    // Paints the background first, because faint red on the blue chapter would be purple.
     fill(ctx, palettes[theme].stage, span.left, span.right, 0, height);
     ctx.globalAlpha = FAINT_ALPHA;
     fill(ctx, palettes[theme].danger, span.left, span.right, 0, height);
@@ -66,7 +66,7 @@ export function drawBand(ctx: CanvasRenderingContext2D, strip: StripState): void
     const { x, left, right, groups, main } = bar;
     ctx.globalAlpha = isCounted(bar, strip) ? 1 : FAINT_ALPHA;
     const versions = groups.filter(({ service, outcome }) => service === updated?.id && outcome !== 'failed');
-    // A faint hue would pass for an outdated version.
+    // Bars outside the counted period stay grey, because a faint hue would pass for an outdated version.
     if (updated && versions.length > 0 && ctx.globalAlpha === 1) {
       const hue = serviceIdentity(updated.hueIndex, theme).fill;
       const barHeight = versions.some(({ shortage }) => shortage) ? height / 2 : height;
@@ -74,7 +74,7 @@ export function drawBand(ctx: CanvasRenderingContext2D, strip: StripState): void
       fill(ctx, `${hue}66`, left, right, height - barHeight, height);
       fill(ctx, hue, left, right, height - currentHeight, height);
     } else fill(ctx, `${palettes[theme].line2}90`, left, right, 0, height);
-    // The width follows the share, or a few failures in every bar would look like a complete outage.
+    // The mark's width is the share of such requests, since a few failures in every bar must not look like an outage.
     const end = x + Math.max(3, (bar.width * countOf(worstGroups(bar))) / countOf(groups));
     if (main.outcome === 'failed') fill(ctx, palettes[theme].danger, x, end, 0, height);
     // Where tasks have a CPU cost (`longest` is set), the Clients card plots the waiting time instead.

@@ -24,12 +24,12 @@ function scrollListTo(element: HTMLElement | null): void {
 
 /** Lists the actions whose names contain `text`. */
 export function MatchingActions({ text }: { text: string }): JSX.Element {
-  const found = useActionEntries().filter(
+  const matches = useActionEntries().filter(
     ({ kind, name }) => kind === 'action' && name.toLowerCase().includes(text.toLowerCase()),
   );
   return (
     <ol className="max-h-[40%] flex-none overflow-y-auto px-4 text-small">
-      {found.map((entry) => (
+      {matches.map((entry) => (
         <li key={entry.key} className="flex items-center gap-1.5 py-1">
           <time className="text-small text-t3">{timeText(entry.from, 0)}</time>
           <span className="min-w-0 flex-1 font-semibold wrap-anywhere">{entry.name}</span>
@@ -89,7 +89,7 @@ export function HistoryActions(): JSX.Element {
                   upTo={entries[index + 1]?.after}
                   isCurrent={index === current}
                   open={key === action ? step : null}
-                  onOpen={(one) => expand(key, one)}
+                  onOpen={(stepIndex) => expand(key, stepIndex)}
                 />
               )}
             </li>
@@ -110,7 +110,10 @@ interface StepsProps {
   onOpen: (step: number | null) => void;
 }
 
-/** The deciding vote arrives at the very time that the takeover begins, and belongs to the election. */
+/**
+ * Returns the time from which a step's events are listed. A takeover starts a microsecond late, because the deciding
+ * vote arrives at that very time and belongs to the election.
+ */
 const startOf = (chapter?: ActionChapter): Micros =>
   chapter ? chapter.from + (chapter.step === 'takeover' ? 1 : 0) : Infinity;
 

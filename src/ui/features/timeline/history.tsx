@@ -15,7 +15,7 @@ export function History({ canCompare }: { canCompare: boolean }): JSX.Element {
   // A real swarm records no actions.
   const hasActions = useCapability('virtualTime');
   useEffect(() => {
-    // A saved cluster opens with only its latest events.
+    // Fetches the older events, because a saved cluster opens with only its latest ones.
     const { list, dropped } = useCluster.getState().events;
     if (dropped === 0 && (list[0]?.id ?? 0) > 1) void fetchEventsSince(0);
   }, []);

@@ -44,7 +44,8 @@ export function requestBars(history: RequestHistory, map: TrackMap, width: numbe
     if (sentAt >= until) {
       const cell = cellAt(sentAt, history.interval, map, width);
       const left = Math.max(cell.left, cells.at(-1)?.right ?? 0);
-      // A short step gets much of the axis but no request, and a gap there would look like an outage.
+      // Extends the previous cell up to this one while traffic is steady. A short step gets much of the axis but no
+      // request, and a gap there would look like an outage.
       if (cells.length > 0 && sentAt - until <= STEADY_WITHIN) cells.at(-1)!.right = left;
       until = cell.until;
       // A segment of the track can be narrower than a bar. Its requests then join the bar before.
@@ -136,7 +137,8 @@ export function updatedService({ groups }: RequestHistory, services: readonly Se
 }
 
 function outcomeText(outcome: RequestOutcome, count: number): string {
-  return outcome === 'failed' ? t`${count} failed` : outcome === 'slow' ? t`${count} slow` : t`${count} answered`;
+  if (outcome === 'failed') return t`${count} failed`;
+  return outcome === 'slow' ? t`${count} slow` : t`${count} answered`;
 }
 
 const shortageText = ({ serving, desired }: NonNullable<RequestGroup['shortage']>): string =>

@@ -68,6 +68,7 @@ export default function RequestStrip({ ref, width, chapters, showsCount }: Props
     const element = canvas.current!;
     const ctx = sizedContext(element, width);
     let lastDraw = { inputs: [] as unknown[], end: 0, wallMs: 0, rate: 0 };
+    // With a single chapter, the whole track is one linear time axis, so a CSS scale can stand in for a redraw.
     const isLinear = chapters.length === 1 && chapters[0]!.beats.length === 1;
     let shrinking: Animation | null = null;
     let isBlank = true;
@@ -80,6 +81,7 @@ export default function RequestStrip({ ref, width, chapters, showsCount }: Props
       const rate = isLinear && state.time.playing && !isPast(state) && !state.isRecorded ? state.time.rate : 0;
       // This changes when the bars have moved by about a pixel.
       const axisLengthKey = Math.round(Math.log(newestTime(state)) * 400);
+      // Skips the redraw if nothing has changed, or if it can wait (see `REDRAW`).
       const inputs = [history, services, network?.loads, axisLengthKey, rate];
       if (inputs.every((input, index) => input === lastDraw.inputs[index])) return;
       const [end, wallMs] = [newestTime(state), performance.now()];
@@ -89,6 +91,7 @@ export default function RequestStrip({ ref, width, chapters, showsCount }: Props
         state.time.playing && wallMs - lastDraw.wallMs < waitMs && scale > REDRAW.belowScale && scale <= 1;
       if (canWait && rate === lastDraw.rate) return;
       lastDraw = { inputs, end, wallMs, rate };
+      // Lays out the bars, and paints them unless the canvas is blank and stays so.
       const updated = services.find(({ name }) => name === bandService) ?? updatedService(history, services);
       const map = new TrackMap(chapters, end);
       bars.current = requestBars(history, map, width, updated?.id);
@@ -150,7 +153,10 @@ export default function RequestStrip({ ref, width, chapters, showsCount }: Props
   );
 }
 
-/** Keeps the drawing on an axis that doubles its length in `doublingMs`. The browser does that off the main thread. */
+/**
+ * Shrinks the canvas so that it stays aligned with a time axis that doubles its length in `doublingMs`. The browser
+ * runs the animation off the main thread.
+ */
 function animateShrink(canvas: HTMLCanvasElement, doublingMs: number): Animation {
   const steps = 10;
   const transform = Array.from(
@@ -171,7 +177,7 @@ function sizedContext(canvas: HTMLCanvasElement, width: number): CanvasRendering
 
 /** Gives screen readers the bar at the playhead. */
 function updateAria(canvas: HTMLCanvasElement, { bars, now }: StripState): void {
-  // A focused slider is read out at every change.
+  // Leaves a focused slider alone while time plays, because it would be read out at every change.
   if (document.activeElement === canvas && useCluster.getState().time.playing) return;
   const position = positionAt(bars, now);
   const index = bars.findLastIndex(({ groups }) => groups.some(({ first }) => first.sentAt <= position));
@@ -180,7 +186,10 @@ function updateAria(canvas: HTMLCanvasElement, { bars, now }: StripState): void 
   canvas.ariaValueText = bars[index] ? barText(bars[index]) : null;
 }
 
-/** A chosen request is shown at its end, while its bar stands where it was sent. */
+/**
+ * Returns the time by which to find the playhead's bar. Choosing a request seeks to its end, but its bar stands where
+ * it was sent, so such an end is mapped back to the send time.
+ */
 const positionAt = (bars: readonly RequestBar[], shown: number): number =>
   bars.find(({ main }) => main.first.endedAt === shown)?.main.first.sentAt ?? shown;
 

@@ -104,6 +104,7 @@ function BackToNow(): ReactNode {
   );
 }
 
+/** Replaces the speed menu for a real swarm, whose time cannot be controlled. */
 function LiveNote({ showsPast }: { showsPast: boolean }) {
   const isStale = useCluster((state) => Boolean(state.snapshot?.stale));
   const text = showsPast ? t`Recorded` : isStale ? t`Stale` : t`Live`;

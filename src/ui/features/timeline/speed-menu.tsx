@@ -70,7 +70,8 @@ export function SpeedMenu({ isTight, hasSteps }: Props): JSX.Element {
   };
   const rate = rateText(speed);
   const isOverridden = playing && note !== null;
-  const text = isOverridden ? note : note ? `${rate}, ${note}` : rate;
+  const rateWithNote = note ? `${rate}, ${note}` : rate;
+  const text = isOverridden ? note : rateWithNote;
   const override = isTight
     ? { icon: isSlowed ? Snail : FastForward }
     : { children: isSlowed ? t`slow motion` : t`skipping` };

@@ -16,12 +16,12 @@ export interface MissedQuestion {
 /** Returns the open lesson's missed questions, and then the oldest. Those that no longer exist are left out. */
 export function questionsToReview(missed: readonly AskedQuestion[] = [], openLesson?: string): MissedQuestion[] {
   const rank = ({ lesson }: AskedQuestion): number => (lesson === openLesson ? 0 : 1);
-  const found: MissedQuestion[] = [];
+  const selected: MissedQuestion[] = [];
   for (const asked of missed.toSorted((a, b) => rank(a) - rank(b))) {
     const lesson = lessonWithId(asked.lesson, asked.attempt);
     const step = lesson?.steps.find(({ position }, index) => (position ?? index) === asked.step);
-    if (lesson && step?.predict) found.push({ asked, lesson, step, predict: step.predict });
-    if (found.length === MAX_REVIEW_QUESTIONS) break;
+    if (lesson && step?.predict) selected.push({ asked, lesson, step, predict: step.predict });
+    if (selected.length === MAX_REVIEW_QUESTIONS) break;
   }
-  return found;
+  return selected;
 }

@@ -23,7 +23,7 @@ interface SceneVisitor {
   play?(until: Micros, onFrame: () => void): Promise<void>;
 }
 
-/** The code of a step's drawings may still be loading. */
+/** The wait before each capture, because the code of a step's drawings may still be loading. */
 const SETTLE_MS = 600;
 
 const get = usePresenter.getState;
@@ -37,10 +37,10 @@ export async function walkScene({ signal, onProgress }: ExportJob, { holdStill, 
   const scenePositions = positions.filter((position) => position.stop === stop);
   const firstIndex = positions.indexOf(scenePositions[0]!);
   let expectedIndex = originalIndex;
-  // The window with the speaker notes can still jump elsewhere.
+  // False once the speaker has moved on or changed the cluster. The notes window can still jump during an export.
   const isUndisturbed = (): boolean =>
     get().talk === talk && get().at === expectedIndex && get().status !== 'improvising';
-  // Clicks on to the position `at`. Unless the step `isPlayed`, a second click skips its animation.
+  // Advances to the position `at` by simulating a click. If `isPlayed` is false, a second click skips the animation.
   const moveTo = async (at: number, isPlayed = false): Promise<void> => {
     if (at === firstIndex) beginTalk(talk!, stop);
     else dispatchClick('next');

@@ -18,7 +18,7 @@ type MaskTexts = (texts: string[]) => Promise<string[]>;
 
 /** The limit per terminal; the oldest output is dropped. */
 const MAX_CHARACTERS = 2_000_000;
-/** The shell switches bracketed paste off before each command, and on after it. */
+/** Matches where a command or the next prompt begins: the shell switches bracketed paste off and on there. */
 const COMMAND_BOUNDARY = /(?<=\n)(?=\x1b\[\?2004[hl])/;
 
 const casts = new Map<string, { written: OutputChunk[]; size: number }>();
@@ -60,7 +60,7 @@ export async function maskedOutput(
   // The chunks are first grouped into lines. `tail` is the end of the output so far.
   let tail = '\n';
   for (const part of chunks.flatMap(({ at, text }) => text.split(COMMAND_BOUNDARY).map((text) => ({ at, text })))) {
-    // Input that may still be redrawn erases the rest of the row before its line break.
+    // A line break starts a new line, unless "erase to end of row" precedes it: such input may still be redrawn.
     if (tail.endsWith('\n') && tail !== '\x1b[K\r\n') lines.push([]);
     lines.at(-1)!.push(part);
     tail = (tail + part.text).slice(-5);
@@ -68,6 +68,7 @@ export async function maskedOutput(
   const texts = lines.map((parts) => parts.map(({ text }) => text).join(''));
   const finalTexts = texts.map((text) => finalScreenText(text, columns));
   const [maskedRaw, maskedFinal] = await Promise.all([mask(texts), mask(finalTexts)]);
+  // A line without private values keeps its chunks and their timing. Any other becomes one masked chunk.
   return lines.flatMap((parts, index) =>
     maskedRaw[index] === texts[index] && maskedFinal[index] === finalTexts[index]
       ? parts

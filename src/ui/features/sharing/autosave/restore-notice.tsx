@@ -69,7 +69,7 @@ function AutosaveCard(): JSX.Element | null {
   useEffect(() => {
     if (!isRestored || sessionNumber === 0) return;
     const timer = setTimeout(dismissAutosaveNotice, SHOWN_MS);
-    // The card would cover the notice of a waiting command.
+    // Closes the card as soon as a command waits, because it would cover that command's notice.
     const stopListening = useCluster.subscribe(
       ({ terminalWaits }) => Object.keys(terminalWaits).length > 0 && dismissAutosaveNotice(),
     );
@@ -79,8 +79,9 @@ function AutosaveCard(): JSX.Element | null {
     };
   }, [isRestored, sessionNumber]);
   const text = notice && noticeText(notice, sessionNumber > 1 || keptCluster !== null);
+  if (!notice || !text) return null;
   // A resumed lesson or talk needs no notice, and the notice's buttons would end it.
-  if (!notice || !text || (isRestored && (isGuided || hasReplayNotice || coversHistory))) return null;
+  if (isRestored && (isGuided || hasReplayNotice || coversHistory)) return null;
   return (
     <aside aria-label={t`Saved work`} className={`${noticeCard} flex-wrap items-center`}>
       <p role="status" className="max-w-[64ch]">
@@ -94,9 +95,9 @@ function AutosaveCard(): JSX.Element | null {
 }
 
 /**
- * `isChosen` is true if the user picked the cluster, and false if the last one was restored automatically. The cluster
- * was restored `here`, `none` was available, it was set `aside` as unreadable, or the user `stopped` it. Null means no
- * notice.
+ * Returns the notice's text, or null if it needs none. `isChosen` is true if the user picked the cluster, and false if
+ * the last one was restored automatically. In `notice.is`, `here` means restored, `none` that no cluster was available,
+ * `aside` that it is unreadable, and `stopped` that the user cancelled.
  */
 function noticeText(notice: AutosaveNotice, isChosen: boolean): string | null {
   switch (notice.is) {

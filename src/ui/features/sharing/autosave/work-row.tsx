@@ -33,7 +33,7 @@ export function WorkRow({ work, isOpen, onOpen, onDelete }: Props): JSX.Element 
   const [isConfirming, setConfirming] = useState(false);
   const Icon = ICONS[activity.kind];
   const title = String(work.view.title || work.title);
-  // In a lesson, the last action may be the fault that the student has to find.
+  // Lessons and homework hide the last action, because it may be the fault that the student has to find.
   const action = activity.kind === 'lesson' || activity.kind === 'homework' ? null : work.lastAction;
   const remark = remarkOn(work, isOpen);
   return (
@@ -81,7 +81,8 @@ function kindText({ kind }: Activity, { view }: AutosaveSummary): string {
   const number = (view.step ?? 0) + 1;
   if (kind === 'lesson') return view.isFinished ? t`Lesson, finished` : t`Lesson, step ${number}`;
   if (kind === 'homework') return view.isFinished ? t`Assignment, finished` : t`Assignment, step ${number}`;
-  return kind === 'sheet' ? t`Lab sheet` : kind === 'comparison' ? t`Comparison` : t`Cluster`;
+  if (kind === 'sheet') return t`Lab sheet`;
+  return kind === 'comparison' ? t`Comparison` : t`Cluster`;
 }
 
 function durationText({ at }: AutosaveSummary): string {

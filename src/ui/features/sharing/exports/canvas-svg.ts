@@ -20,6 +20,7 @@ export function canvasSvg({ width, height }: DOMRect, palette: Palette, title: s
     return measurer.measureText(text).width;
   };
   const painter = new MapPainter(canvasFor(lowerLayer), canvasFor(upperLayer), measure, () => {});
+  // Resizing makes the painter draw the map into the two layers.
   painter.resize(width, height, 1);
   painter.dispose();
   Object.assign(captionLayer, { font: `450 17px ${fontUi}`, fillStyle: palette.t1 });

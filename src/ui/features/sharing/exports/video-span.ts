@@ -21,17 +21,17 @@ export const recentSpan = (now: Micros): TimeSpan => ({ from: Math.max(0, now - 
 export function storySpan(beats: readonly Beat[], now: Micros, end: Micros): TimeSpan | null {
   const trigger = beats.findLast(({ at, story }) => story && at <= now)?.story?.trigger;
   if (trigger === undefined) return null;
-  // Stories that overlap count as one.
+  // A story is identified by its trigger, the event that began it. Stories that overlap (`joints`) count as one.
   const joints = jointsOf(beats);
   const isInStory = ({ story }: Beat): boolean =>
     story !== null && storyIdOf(story.trigger, joints) === storyIdOf(trigger, joints);
   const [first, last] = [beats.findIndex(isInStory), beats.findLastIndex(isInStory)];
   // The margins must not reach into another story.
   const firstIdleIndex = beats.slice(0, first).findLastIndex(({ story }) => story) + 1;
-  const next = beats.slice(last + 1).find(({ story }) => story);
+  const nextStoryBeat = beats.slice(last + 1).find(({ story }) => story);
   return {
     from: Math.max(beats[first]!.at - MARGIN, firstIdleIndex > 0 ? beats[firstIdleIndex]!.at : 0),
-    until: Math.min((beats[last + 1]?.at ?? end) + MARGIN, next ? next.at - 1 : end),
+    until: Math.min((beats[last + 1]?.at ?? end) + MARGIN, nextStoryBeat ? nextStoryBeat.at - 1 : end),
   };
 }
 

@@ -6,7 +6,8 @@ export async function registerServiceWorker(): Promise<void> {
   if (!import.meta.env.PROD || !('serviceWorker' in navigator) || !location.protocol.startsWith('http')) return;
   const registration = await navigator.serviceWorker.register('./sw.js');
   const announce = (): void => {
-    // The first installation is not an update. `controller` is no guide: it may be the English page's worker.
+    // A waiting worker is an update only if another is active. This does not test `serviceWorker.controller`, because
+    // on a translated page that may be the English page's worker.
     if (registration.waiting && registration.active) showAutosaveNotice({ is: 'new version' });
   };
   const followInstallation = (): void => registration.installing?.addEventListener('statechange', announce);

@@ -193,7 +193,7 @@ function StatusLine() {
   );
   const address = loading ? `${loading.host}:${loading.port}` : '';
   const waitingText = isPaused ? t`Waiting for ${address}. Time is paused.` : t`Waiting for ${address}…`;
-  // The picture labels a reused connection too, but in a low window the Browser covers that label.
+  // Repeats the cluster view's label for a reused connection, because in a low window the Browser covers that view.
   const connection = page?.isReused ? t`same connection` : isConnectionOpen && t`connection open`;
   const canFollow = useCanFollow();
   return (
@@ -217,7 +217,10 @@ function StatusLine() {
   );
 }
 
-/** After a redirect on the same connection, only the cluster knows when the page's own request was sent. */
+/**
+ * Identifies the page's request by its connection and send time. It prefers the cluster's record of the latest request
+ * if that is later, because after a redirect on the same connection `sentAt` is that of the first request.
+ */
 function requestOf({ result: { flow }, sentAt }: ShownPage): RequestRef {
   const latest = useCluster.getState().snapshot?.typedRequest?.ref;
   return latest?.flow === flow && latest.copyOf === undefined && latest.sentAt > sentAt ? latest : { flow, sentAt };

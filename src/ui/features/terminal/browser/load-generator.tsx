@@ -51,6 +51,7 @@ function Controls({ running }: { running: LoadView | null }) {
   const [perSecond, setPerSecond] = useState('50');
   const [isEveryNode, setEveryNode] = useState(false);
   const [problem, setProblem] = useState('');
+  // Defaults to the page that is open, or else to the first published port on node1.
   const defaultTarget = pageUrl
     ? `http://${pageUrl.host}:${pageUrl.port}/`
     : firstPublished?.replace(/\/\/[^:]+/, '//node1');
@@ -164,12 +165,12 @@ function countsText({ sent, answered, failed: failedCount }: LoadView['lastSecon
 
 /** Groups the failures by cause, the most frequent first. */
 function groupFailures({ failures }: LoadView): { words: string; count: number }[] {
-  const found = new Map<string, number>();
+  const countByCause = new Map<string, number>();
   for (const { reason, detailCode, count } of failures) {
     const words = detailCode ? dropDetailText(detailCode) : dropReasonText(reason);
-    found.set(words, (found.get(words) ?? 0) + count);
+    countByCause.set(words, (countByCause.get(words) ?? 0) + count);
   }
-  return [...found].map(([words, count]) => ({ words, count })).sort((a, b) => b.count - a.count);
+  return [...countByCause].map(([words, count]) => ({ words, count })).sort((a, b) => b.count - a.count);
 }
 
 interface CountedName {

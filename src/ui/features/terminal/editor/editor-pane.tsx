@@ -192,6 +192,7 @@ function writtenText(isVi: boolean, name: string, text: string): string {
   return isVi ? `"${name}" ${lines}L, ${bytes}B written` : `[ Wrote ${lines} line${lines === 1 ? '' : 's'} ]`;
 }
 
+/** A button that shows its keyboard shortcut. With `wide`, it is hidden on the narrowest screens. */
 function KeyButton(props: { keys: string; name: string; wide?: boolean; onClick(): void }) {
   const { keys, name, wide = false, onClick } = props;
   return (

@@ -1,4 +1,7 @@
-/** Lets an editor's keys call the pane around it. They are part of the document's state, which outlives a pane. */
+/**
+ * Maps each CodeMirror view to the callbacks of the React pane around it. Key bindings look the pane up here instead of
+ * capturing it, because they are part of the editor's state, which is reused when the pane is remounted.
+ */
 import type { EditorView } from '@codemirror/view';
 import type { EditorProblem } from '../../../../protocol/editor.ts';
 import type { EditedText } from './open-editors.ts';

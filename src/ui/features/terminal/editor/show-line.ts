@@ -37,7 +37,10 @@ export function onLineRequest(
   return useLineRequest.subscribe(handleRequest);
 }
 
-/** Every host has the scenario's files in its home, but the stack was deployed from the first. */
+/**
+ * Shows the line in the editor of the first running host; every host has the scenario's files in its home. If that
+ * editor has another file with unsaved changes, it shows a notice instead.
+ */
 export function showLine(location: FilePlace): void {
   const machines = useCluster.getState().snapshot?.machines ?? [];
   const host = (machines.find(({ power }) => power) ?? machines[0])?.name;
