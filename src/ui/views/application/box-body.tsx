@@ -1,4 +1,7 @@
-/** The part of a box below or beside its name: its tasks and, if a line is left, a note on them or else their image. */
+/**
+ * Draws the inside of a service's box, below or beside its name: one tile per task and, if a line is left, a note on
+ * the replicas or else the image's name. `room` is the part of the box that it may fill.
+ */
 import { Fragment, type JSX } from 'react';
 import { useHeadline } from '../../state/caption-subject.ts';
 import type { Box } from '../../state/geometry.ts';
@@ -30,14 +33,15 @@ export function BoxBody(props: { workload: WorkloadInfo; room: Box; measure: Mea
     <div {...diagramHandlers} className="workload-body" style={boxStyle(room)}>
       {/* A single heading would repeat the box's name. */}
       {headings.length > 1 && <Headings headings={headings} origin={room} />}
-      {placed.map((one) => {
-        // The letter of its side of a partition needs a full-size tile of a single task.
-        const side = one.face.size !== 'square' && !one.counted && tiles.find(({ ref }) => ref === one.tile.ref)?.side;
+      {placed.map((placement) => {
+        const { tile, face, box, counted } = placement;
+        // Only a full-size tile of a single task has space for the letter of its side of a partition.
+        const side = face.size !== 'square' && !counted && tiles.find(({ ref }) => ref === tile.ref)?.side;
         return (
-          <Fragment key={one.tile.ref}>
-            <CardTile placed={one} origin={room} canKill={false} subject={subject} />
+          <Fragment key={tile.ref}>
+            <CardTile placed={placement} origin={room} canKill={false} subject={subject} />
             {side && (
-              <span data-side={side} style={boxStyle({ ...one.box, x: one.box.x - room.x, y: one.box.y - room.y })}>
+              <span data-side={side} style={boxStyle({ ...box, x: box.x - room.x, y: box.y - room.y })}>
                 <Tag text={side} />
               </span>
             )}

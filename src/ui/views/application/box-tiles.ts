@@ -15,6 +15,7 @@ const labelsOf = ({ label, host }: HostedTile): string[] =>
 const scoreOf = (placed: readonly PlacedTile[]): number =>
   placed.reduce((sum, { face }) => sum + (face.state ? 2 : 0) + (face.icon ? 1 : 0) - 4 * face.lines.length, 0);
 
+/** Tries each wording of the labels and keeps the best placement. If none fits, it falls back to `fillArea`. */
 export function placeTiles(
   tiles: readonly HostedTile[],
   box: Box,

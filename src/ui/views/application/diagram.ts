@@ -132,11 +132,11 @@ export function diagramOf(snapshot: Snapshot, filter: string): Diagram {
     for (const { published: port, protocol } of workload.ports) {
       if (protocol === 'sctp') continue;
       const toPort = connections.find(
-        (one) =>
-          one.from === null &&
-          one.target.port === port &&
-          one.target.protocol === protocol &&
-          isServedBy(one, workload, all),
+        (candidate) =>
+          candidate.from === null &&
+          candidate.target.port === port &&
+          candidate.target.protocol === protocol &&
+          isServedBy(candidate, workload, all),
       );
       const connection = toPort && (workload.replicas ? toPort : restrictToOwnHost(toPort, workload));
       const status = connection ? statusBetween(null, workload, connection) : 'unused';
@@ -219,8 +219,8 @@ function findWorkload(
 }
 
 /**
- * Containers on different nodes can publish the same port; the requests count for the one that answered last. If that
- * is gone, only a later failure concerns the port's new owner.
+ * Returns true if the requests to a published port count for this workload. Containers on different nodes can publish
+ * the same port, so they count for the one that answered last. If that is gone, they count only after a later failure.
  */
 function isServedBy(connection: ConnectionView, workload: WorkloadInfo, all: readonly WorkloadInfo[]): boolean {
   const { to } = connection;
@@ -246,7 +246,7 @@ class GroupBuilder {
     this.snapshot = snapshot;
     this.shown = new Set(shown);
     for (const { stack } of shown) this.groupOf(stack);
-    // The layout begins with the first box if it has a choice, so the way into the application comes first.
+    // Lists the voting front end first, then workloads with published ports, because the layout favours the first box.
     const rank = (workload: WorkloadInfo): number => {
       if (workload.takesVotes) return 0;
       return workload.ports.length > 0 ? 1 : 2;

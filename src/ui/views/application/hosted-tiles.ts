@@ -39,7 +39,8 @@ export function tilesByWorkload(snapshot: Snapshot): Map<string | undefined, Hos
         task: taskWithId(snapshot, splitRef(tile.ref).id),
       })),
   );
-  // A container can be standalone, or outlive the record of its task.
+  // Finds the owners of containers through their endpoints where no task names one: a container can be standalone, or
+  // outlive the record of its task.
   const endpoints = snapshot.network?.endpoints.filter(
     ({ machine, task }) => machineNamed(snapshot, machine)?.power && !taskWithId(snapshot, task)?.machine,
   );

@@ -70,7 +70,7 @@ export function LinkArrows(props: { group: Group; placed: PlacedGroup; emphasis:
         {arrows
           .toSorted((a, b) => a.step - b.step || byStatus(b, a))
           .map(({ arrow, link, step, status }) => {
-            // Its last call may have succeeded before the fault.
+            // Draws it as severed despite a good status, because its last call may have succeeded before the fault.
             const isCut =
               (status === 'ok' || status === 'idle') && (link.isSplit || hasDied(link.from) || hasDied(link.to));
             const usual = isCut ? SEVERED : strokes[status];
@@ -116,7 +116,7 @@ export function LinkArrows(props: { group: Group; placed: PlacedGroup; emphasis:
 /** A zigzag marks an arrow that a partition cuts, and a cross one that fails for another reason. */
 function BreakMark({ arrow, link }: { arrow: PlacedArrow; link: Link }): JSX.Element | null {
   const { status, connection } = worstPort(link);
-  // The way to an overloaded service is not broken.
+  // An overloaded service gets no cross, because the way to it is not broken.
   const isBroken = status === 'failing' && connection?.lastFailure?.drop !== 'overloaded';
   if (!isBroken && !link.isSplit) return null;
   const { x, y } = middleOf(arrow.points);
@@ -133,6 +133,7 @@ function BreakMark({ arrow, link }: { arrow: PlacedArrow; link: Link }): JSX.Ele
   );
 }
 
+/** Writes "via ingress" under a long, straight arrow from the clients to a service with only ingress ports. */
 function IngressNote({ arrow: { points, label }, link }: { arrow: PlacedArrow; link: Link }): JSX.Element | null {
   const color = useCluster(({ theme }) => networkColour('ingress', theme));
   const [start, end] = points as [Point, Point];

@@ -75,8 +75,8 @@ export function isAbandonedByNewTasks({ from, lastSuccessAt }: ConnectionView, s
   if (!hasMovedOn) return false;
   const containers = containersOf(from.id, snapshot);
   const starts = startTimesOf(containers);
-  const isOld = containers.some(({ finishedAt }) => (finishedAt ?? 0) >= lastSuccessAt);
-  return isOld && starts.every((at) => at > lastSuccessAt - OVERLAP);
+  const hasEndedContainer = containers.some(({ finishedAt }) => (finishedAt ?? 0) >= lastSuccessAt);
+  return hasEndedContainer && starts.every((at) => at > lastSuccessAt - OVERLAP);
 }
 
 const containersByService = new WeakMap<Snapshot, Map<string | null | undefined, ContainerView[]>>();

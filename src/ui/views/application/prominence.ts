@@ -17,12 +17,13 @@ export function boxProminence(
   const call = calls[index]!;
   if (!isEndOf(call)) return 'receded';
   const server = isReturning(step, call.exchange) ? step.sender : step.receiver;
-  return box === call.fromBox || (call.to ? server?.is === 'container' : server !== null) ? 'active' : 'plain';
+  const isTargetInvolved = call.to ? server?.is === 'container' : server !== null;
+  return box === call.fromBox || isTargetInvolved ? 'active' : 'plain';
 }
 
 export function networkProminence({ story, step }: Followed, name: string): Prominence {
   if (step.kind === 'recap') return story.steps.some(({ network }) => network === name) ? 'plain' : 'receded';
-  // The networks are often the reason that a name is not found.
+  // No network recedes at a failed DNS lookup, because the networks are often its reason.
   if (step.kind === 'drop' && step.hops.at(-1)?.room === 'resolver') return 'plain';
   return step.network === name ? 'active' : 'receded';
 }

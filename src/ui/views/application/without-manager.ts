@@ -1,4 +1,7 @@
-/** Only a manager lists services and networks. Without one, the view draws those last seen or still running. */
+/**
+ * Keeps the Application view filled while no manager runs. Only a manager lists services and networks, so this adds
+ * those of the last snapshot that had a manager, and services that are known only by their containers.
+ */
 import { hasNoRunningManager } from '../../../diagnosis/facts/working-quorum.ts';
 import { groupBy } from '../../../lib/group-by.ts';
 import type { EndpointView } from '../../../protocol/network-view.ts';
@@ -21,8 +24,10 @@ export function withKnownServices(snapshot: Snapshot, listed: Snapshot | null = 
   const unlisted = snapshot.network?.endpoints.filter(
     ({ service }) => service !== null && !services.some(({ id }) => id === service),
   );
-  const found = [...groupBy(unlisted ?? [], ({ service }) => service).values()].map((own) => serviceOf(own, snapshot));
-  return { ...snapshot, services: [...services, ...found], networks, inferredCalls };
+  const reconstructed = [...groupBy(unlisted ?? [], ({ service }) => service).values()].map((endpoints) =>
+    serviceOf(endpoints, snapshot),
+  );
+  return { ...snapshot, services: [...services, ...reconstructed], networks, inferredCalls };
 }
 
 /** Describes a service by what its containers know. */

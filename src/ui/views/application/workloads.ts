@@ -47,21 +47,19 @@ export interface NetworkInfo {
 
 /** Returns the swarm's networks except ingress, then those that only containers know, such as user-defined bridges. */
 export function networksOf({ networks = [], network }: Snapshot): Map<string, NetworkInfo> {
-  const found = new Map<string, NetworkInfo>();
+  const byId = new Map<string, NetworkInfo>();
   const add = (id: string, name: string, subnet: string, stack: string | null): void => {
-    if (!found.has(id)) found.set(id, { id, name, subnet, stack, position: found.size });
+    if (!byId.has(id)) byId.set(id, { id, name, subnet, stack, position: byId.size });
   };
   for (const { id, name, subnet, stack, ingress } of networks) if (!ingress) add(id, name, subnet, stack);
   // Overlays are taken from the containers only while no manager lists any network.
   for (const { interfaces } of network?.endpoints ?? [])
-    for (const { kind, network: id, networkName } of interfaces)
-      if (
-        kind === 'bridge'
-          ? networkName !== 'bridge'
-          : kind === 'overlay' && networks.length === 0 && networkName !== 'ingress'
-      )
-        add(id, networkName, '', null);
-  return found;
+    for (const { kind, network: id, networkName } of interfaces) {
+      const isUserBridge = kind === 'bridge' && networkName !== 'bridge';
+      const isUnlistedOverlay = kind === 'overlay' && networks.length === 0 && networkName !== 'ingress';
+      if (isUserBridge || isUnlistedOverlay) add(id, networkName, '', null);
+    }
+  return byId;
 }
 
 export function workloadsOf(snapshot: Snapshot, networks: ReadonlyMap<string, NetworkInfo>): WorkloadInfo[] {

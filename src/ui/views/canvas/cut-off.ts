@@ -6,12 +6,12 @@ import type { LinkView, Snapshot } from '../../../protocol/snapshot.ts';
 /** Returns true if the host is on the side of a partition without the quorum, or else on the smaller side. */
 export function isCutOff(snapshot: Snapshot, name: string): boolean {
   const { machines, links } = snapshot;
-  const peers = cutPeers(links, name);
-  if (peers.size === 0) return false;
+  const lostPeers = cutPeers(links, name);
+  if (lostPeers.size === 0) return false;
   const side = cached(sideBySnapshot, snapshot, quorumSide).hosts;
-  // Without a quorum, it must have lost most of the other hosts. A single cut link counts only with two hosts.
-  if (!side) return peers.size > 1 ? peers.size > (machines.length - 1) / 2 : machines.length === 2;
-  return !side.has(name) && [...peers].filter((peer) => side.has(peer)).length > side.size / 2;
+  // Without a quorum, it is cut off if it has lost most other hosts. One cut link counts only in a cluster of two.
+  if (!side) return lostPeers.size > 1 ? lostPeers.size > (machines.length - 1) / 2 : machines.length === 2;
+  return !side.has(name) && [...lostPeers].filter((peer) => side.has(peer)).length > side.size / 2;
 }
 
 /** The hosts that reach the quorum; null if there is none. */

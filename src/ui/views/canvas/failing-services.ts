@@ -9,7 +9,7 @@ export const useFailingServices = (): string[] => useCluster(useShallow(failingS
 
 function failingServices({ snapshot, withheld }: ClusterState): string[] {
   if (!snapshot) return [];
-  // An incident hides its findings.
+  // Ignores the findings (diagnosed problems) while an incident exercise hides its cause from the user.
   const findings = withheld ? [] : (snapshot.findings ?? []);
   const withProblem = new Set(findingsAgainstSubject(findings).map(({ subject }) => subject.id));
   return snapshot.services

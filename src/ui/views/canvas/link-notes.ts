@@ -1,4 +1,7 @@
-/** The notes on a node's links that are cut or degraded, apart from those of a partition. */
+/**
+ * Writes the notes on a node's card about its faulty links, such as "No link to node2" or "2 bad links": at most one
+ * for cut links and one for degraded ones. `faulty` leaves out the links that a partition accounts for.
+ */
 import { t } from '@lingui/core/macro';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import type { StatusNote } from './node-status.ts';
@@ -17,9 +20,10 @@ export function linkNotes(name: string, faulty: readonly FaultyLink[], all: Snap
     const hint = links.map((link) => `${peerOf(link)}: ${link.text}`).join('; ');
     const peer = peerOf(links[0]!);
     const count = links.length;
-    const one = isCut ? t`No link to ${peer}` : t`Bad link to ${peer}`;
-    const several = isCut ? t`${count} links cut` : t`${count} bad links`;
-    notes.push({ text: count === 1 ? one : several, short: isCut ? t`Link cut` : t`Bad link`, tone: 'danger', hint });
+    const singleText = isCut ? t`No link to ${peer}` : t`Bad link to ${peer}`;
+    const severalText = isCut ? t`${count} links cut` : t`${count} bad links`;
+    const text = count === 1 ? singleText : severalText;
+    notes.push({ text, short: isCut ? t`Link cut` : t`Bad link`, tone: 'danger', hint });
   }
   return notes;
 }

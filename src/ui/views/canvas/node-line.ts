@@ -1,4 +1,7 @@
-/** Condenses a node's status into the one line on its card, and says where the leader's record of it is wrong. */
+/**
+ * Condenses a node's status (see `node-status.ts`) into the one line on its card, such as "Worker · Disk full +1". It
+ * also says where the leader's record of the node is wrong (its "belief"), as in "Leader sees: Ready".
+ */
 import { t } from '@lingui/core/macro';
 import { hasLeft, isOutOfContact } from '../../../diagnosis/facts/actual-state.ts';
 import { nodeStateText } from '../../../diagnosis/words/docker-terms.ts';
@@ -72,9 +75,9 @@ export function statusLine({ role, tone, notes }: NodeStatus, hasBelief: boolean
   const [text, ...shorter] = texts as [string];
   // Further faults are only counted, as in "Disk full +1".
   const counted = faults > 0 && !note.countdown ? [`${text} +${faults}`] : [];
-  // The badge shows a role too, but not why a host is out of the swarm.
+  // Every wording of a failed host keeps `role`, which here says why it is out of the swarm. No badge shows that.
   if (tone === 'failed') {
-    const both = texts.flatMap((one) => roles.map((own) => `${own} · ${one}`));
+    const both = texts.flatMap((noteText) => roles.map((roleText) => `${roleText} · ${noteText}`));
     return { wordings: [...both, ...roles], tone: 'danger', isRaftOnly, hint };
   }
   return {

@@ -1,4 +1,7 @@
-/** Says why a node may not pass traffic, or may have tasks that the swarm has given up. */
+/**
+ * Lists what is wrong with a node in a word or two each, such as "Daemon stopped" or "4789/udp blocked". These are the
+ * reasons that it may not pass traffic, or may have tasks that the swarm has given up.
+ */
 
 import { t } from '@lingui/core/macro';
 import { hasLeft } from '../../../diagnosis/facts/actual-state.ts';
@@ -21,7 +24,7 @@ function otherProblems(snapshot: Snapshot, machine: MachineView): string[] {
   if (!machine.power) return [];
   if (machine.daemon !== 'running') return [machine.daemon === 'starting' ? t`Starting` : t`Daemon stopped`];
   const ports = machine.closedPorts.map(({ port, protocol }) => `${port}/${protocol}`).join(', ');
-  // While no manager runs, no node is listed.
+  // A missing record proves nothing if no node is listed at all, as is the case while no manager runs.
   const isOutside = !node && (machine.swarm === 'inactive' || snapshot.nodes.length > 0);
   const isCut = !machine.cable || isCutOff(snapshot, machine.name);
   return [

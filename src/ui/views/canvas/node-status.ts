@@ -154,10 +154,10 @@ function roleOf(machine: MachineView, node: NodeView | undefined): Pick<NodeStat
   const role = machine.role ?? (machine.nodeId === null ? undefined : node?.role);
   if (!role) return { role: t`Joining`, tone: 'outside' };
   const isDown = node?.state === 'down' && !hasLeft(machine, node.id);
-  const downTone = machine.known === 'node' ? 'failed' : 'down';
-  let tone: NodeTone = downTone;
-  if (!isDown) tone = isUnreachable(machine, node) ? 'unreachable' : 'member';
-  // A host that has missed its demotion keeps a manager's certificate until a leader issues another.
+  let tone: NodeTone;
+  if (isDown) tone = machine.known === 'node' ? 'failed' : 'down';
+  else tone = isUnreachable(machine, node) ? 'unreachable' : 'member';
+  // Calls a demoted host a worker, although it keeps a manager's certificate until a leader issues another.
   const isDemoted = !machine.raft && node?.id === machine.nodeId && node.role === 'worker';
   return { role: role === 'manager' && !isDemoted ? t`Manager` : t`Worker`, tone };
 }
@@ -180,7 +180,7 @@ function votesNote(votes: number, needed: number): StatusNote {
 
 function raftNotes(raft: RaftView, host: string, now: Micros): StatusNote[] {
   if (raft.role === 'candidate') {
-    // Its own vote is listed only once it is on the disk.
+    // Adds its own vote, which `votesGranted` lists only once it is on the disk.
     const votes = new Set([host, ...raft.votesGranted]).size;
     return [votesNote(votes, majorityOf(raft.members.length))];
   }

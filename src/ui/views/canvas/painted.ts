@@ -31,11 +31,11 @@ export async function untilPainted(): Promise<void> {
     if (!state.snapshot) return false;
     const { storyMs, playing } = state.time;
     // A followed request has a clock of its own, `storyMs`. Any newer time from the worker also ends the wait.
-    if (engine.storyMs !== undefined || storyMs !== undefined)
-      return (
-        state.time !== time ||
-        (playing ? engine.storyMs !== undefined && storyMs !== undefined : engine.storyMs === storyMs)
-      );
+    if (engine.storyMs !== undefined || storyMs !== undefined) {
+      if (state.time !== time) return true;
+      const areBothFollowing = engine.storyMs !== undefined && storyMs !== undefined;
+      return playing ? areBothFollowing : engine.storyMs === storyMs;
+    }
     // A paused view of the past must match exactly. Otherwise the page may already be further on.
     if (isPast(state) && !state.time.playing)
       return state.snapshot.now === engine.now && state.snapshot.eventCount === engine.eventCount;

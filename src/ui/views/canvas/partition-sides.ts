@@ -20,9 +20,14 @@ export function partitionSidesOf(snapshot: Snapshot): PartitionSide[] {
   const inOrder = new Set<PartitionSide>();
   for (const { name } of snapshot.machines) {
     const isLinked = (host: string): boolean => !cut.has(`${name} ${host}`) || !cut.has(`${host} ${name}`);
-    let side = sides.find(({ hosts }) => (letters.has(name) ? hosts.includes(name) : hosts.some(isLinked)));
-    if (!side) sides.push((side = { hosts: [], titles: [], hasQuorum: false }));
-    if (!letters.has(name)) side.hosts.push(name);
+    // A host that is in no partition joins the first side that it has a link to, or else gets a side of its own.
+    const isInPartition = letters.has(name);
+    let side = sides.find(({ hosts }) => (isInPartition ? hosts.includes(name) : hosts.some(isLinked)));
+    if (!side) {
+      side = { hosts: [], titles: [], hasQuorum: false };
+      sides.push(side);
+    }
+    if (!isInPartition) side.hosts.push(name);
     inOrder.add(side);
   }
   return [...inOrder];

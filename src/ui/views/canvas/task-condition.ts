@@ -66,7 +66,7 @@ export const problemText = ({ look, states }: TaskCondition): string =>
 
 const dockerState = ({ state }: TaskView): string => state.charAt(0).toUpperCase() + state.slice(1);
 
-/** Returns null for a task that is on a host and has not ended, because then the host knows better. */
+/** The condition by the managers' record. Null if the task is on a host and has not ended: the host knows better. */
 function recordedCondition(
   task: TaskView,
   container: ContainerView | undefined,
@@ -103,9 +103,9 @@ function conditionFromHost(
   const cause = stopCause(task, machine);
   if (cause === 'container-ended' && isWantedDown(task) && !isDown)
     return makeCondition('ended', ...replacementTexts(task, snapshot), t`Stopped`);
-  const lost = lookOfLostTask(task, snapshot);
+  const lostLook = lookOfLostTask(task, snapshot);
   if (cause && (container || task.state === 'running'))
-    return makeCondition(lost, ...replacementTexts(task, snapshot), t`Stopped`);
+    return makeCondition(lostLook, ...replacementTexts(task, snapshot), t`Stopped`);
   const hasMissedOrder = isWantedDown(task) && !container?.stopping && isOutOfContact(machine, snapshot);
   if ((isDown || hasMissedOrder) && container?.state === 'running')
     return makeCondition('stranded', t`Still running`, t`Running`);
@@ -113,7 +113,7 @@ function conditionFromHost(
   if (isDown && machine.known === 'node')
     return makeCondition('unconfirmed', ...(task.state === 'running' ? [t`May still run`] : []), t`Unconfirmed`);
   if (isDown || cause)
-    return makeCondition(lost, ...replacementTexts(task, snapshot), isDown ? t`Lost` : t`Not started`);
+    return makeCondition(lostLook, ...replacementTexts(task, snapshot), isDown ? t`Lost` : t`Not started`);
   if (isUnreachable(machine, node)) return makeCondition('unconfirmed', t`Unconfirmed`);
   return agentCondition(task, machine, container);
 }

@@ -1,4 +1,4 @@
-/** Shortens the names of services and tasks without losing the part that tells them apart. */
+/** Shortens the names of services and tasks by dropping their stack's prefix: `shop_web.2` becomes `web.2`. */
 import { useMemo } from 'react';
 import type { ServiceView } from '../../../protocol/snapshot.ts';
 import { useCluster } from '../../state/cluster-store.ts';

@@ -1,4 +1,4 @@
-/** Groups the nodes by the value of a label, such as their rack or data centre. */
+/** Groups the nodes into zones by the value of a label: with the key `rack`, all nodes with `rack=a` form one. */
 import { plural, t } from '@lingui/core/macro';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { runEffects } from '../../actions/effects.ts';

@@ -1,4 +1,7 @@
-/** Converts a recorded request into the steps of a followed one, so that the same code draws both. */
+/**
+ * Converts a recorded request (a `Route`) into a `Followed`, the form of a request that the user steps through, so that
+ * the same code draws both.
+ */
 import { containerName } from '../../../diagnosis/requests/names.ts';
 import { requestSteps } from '../../../diagnosis/requests/request-steps.ts';
 import type { Route, Via } from '../../../diagnosis/requests/route.ts';
@@ -27,7 +30,7 @@ export function asFollowedRequest(snapshot: Snapshot, { flow, status, via }: Rou
     delivered: null,
     ended: status === 'answered' ? { ...end, failure: null, status: 0, answer: '' } : null,
   };
-  // A request that is on its way has not failed where its hops end.
+  // Removes the `drop` step of a pending request unless a hop really dropped it: its hops only end where it is now.
   const steps = requestSteps([exchange], [snapshot]).filter(
     (step) => status !== 'pending' || step.kind !== 'drop' || droppingHop(step),
   );

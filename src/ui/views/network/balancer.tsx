@@ -54,11 +54,11 @@ export function Balancer({ balancer, box, network }: Props): JSX.Element {
   const fitting = allFit(labelOf)
     ? rows
     : rowsThatFit(rows, availableWidth - WIDTH.count, (row) => widthOf(labelOf(row)));
-  // One backend of many would say nothing, unless it is the request's.
+  // Shows only the count if just one backend of many fits, unless the request passed this load balancer.
   const shown = fitting.length === 1 && rows.length > 1 && !picked ? [] : fitting;
   const rest = rows.length - shown.length;
   const isOnlyCounted = shown.length === 0 && rest > 0;
-  // In narrow cards, the same count in every node would crowd out the request.
+  // Hides a mere count on nodes that the request did not pass, because it would crowd out the request.
   const isReceded = isBystander && hasTitle && isOnlyCounted;
   const count = plural(rest, { one: 'to # task', other: 'to # tasks' });
   const address = addressText(balancer);

@@ -50,6 +50,7 @@ function freePort({ services, network }: Snapshot): (port: number) => number {
 
 /** Fits the examples to the healthy nodes and open ports. No command has `-d`, so each step waits for its tasks. */
 export function examplesFor(snapshot: Snapshot): Example[] {
+  // Chooses the nodes: a manager to type on (the leader if it takes tasks), and up to two others.
   const members = snapshot.machines.filter(({ nodeId, power }) => nodeId !== null && power);
   const takesTasks = (machine: MachineView): boolean =>
     nodeProblems(snapshot, machine).length === 0 && nodeOfMachine(snapshot, machine.name)?.availability === 'active';
@@ -58,6 +59,7 @@ export function examplesFor(snapshot: Snapshot): Example[] {
   if (!manager || !workingQuorum(snapshot)?.leader) return [];
   const others = members.filter((one) => one.name !== manager && takesTasks(one)).map(({ name }) => name);
   const [other, last] = [others[0] ?? manager, others.at(-1) ?? manager];
+  // Helpers for writing steps, with names and ports that are not in use yet.
   const run = (text: string, command: string, host = manager): ExampleStep => ({ text, command, host });
   const exec = (service: string, command: string) => `docker exec $(docker ps -q -f name=^${service}) ${command}`;
   const create = (options: string) => `docker service create -q ${options}`;
@@ -68,6 +70,7 @@ export function examplesFor(snapshot: Snapshot): Example[] {
   const dataPort = members[0]?.dataPathPort ?? VXLAN_PORT;
   const vxlanPort = { machine: last, port: dataPort, protocol: 'udp' } as const;
   const webPorts = snapshot.services.flatMap(webPortsOf).map(({ published }) => published);
+  // An ingress port that already serves a web page, if there is one.
   const port = openPorts(snapshot.network)
     .get(manager)
     ?.find((open) => open.mode === 'ingress' && open.protocol === 'tcp' && webPorts.includes(open.port))?.port;

@@ -14,7 +14,7 @@ export function followedRoute(snapshot: Snapshot, followed: Followed): Route {
     ...routeOf(snapshot, flowSoFar(followed)),
     ...(exchange.reused && reusedConnectionRoute(snapshot, followed)),
   };
-  // The step also names a server that the hops do not, or that is gone by now.
+  // Prefers the step's server, because the hops may name none, and the task may be gone by now.
   const server = goesBack(step) ? step.sender : step.receiver;
   if (server?.is !== 'container') return route;
   return { ...route, task: server, service: snapshot.services.find(({ id }) => id === server.service) };

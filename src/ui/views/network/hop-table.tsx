@@ -23,6 +23,7 @@ export function HopTable({ route }: { route: Route }): JSX.Element {
   // The user's choice holds only for the request and step in which it was made.
   const wanted = chosen.subject === requestKey ? chosen.index : defaultIndex;
   const index = Math.max(0, Math.min(flow.hops.length - 1, wanted));
+  // A reused connection may have only its hops on the wire recorded, which a note below the table explains.
   const isPartial =
     followed?.exchange.reused && flow.hops.every(({ room, result }) => room === 'wire' || result !== 'passed');
   const scroller = useScrollToCurrentRow(flow, index);

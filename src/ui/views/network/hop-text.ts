@@ -1,4 +1,7 @@
-/** Describes a hop, a packet's stage (`room`): its title, rule and change, and the commands that show it on a host. */
+/**
+ * Writes the texts of the hop table. A hop is one stage that a packet passed, such as `nat`, `ipvs` or `wire`; `room`
+ * names the stage. Each hop gets a title, its rule, what it changed, and commands that show it on a real host.
+ */
 import { t } from '@lingui/core/macro';
 import { addressOf, nodeName, portOf, stageName } from '../../../diagnosis/requests/names.ts';
 import { routeOf, routeUpTo } from '../../../diagnosis/requests/route.ts';
@@ -82,7 +85,7 @@ export function hopExplanation(snapshot: Snapshot, flow: FlowView, hop: Hop): [r
   return [ruleText(hop), hop.detailCode ? drop.replace(causeText(snapshot, hop.detailCode), '').trim() : drop];
 }
 
-/** The engine repeats a packet from the link that lost it, but it is the sender that retransmits. */
+/** Returns where to list a hop. A retransmission goes under its sender, though the engine repeats it at the link. */
 export function locationOf({ hops }: FlowView, hop: Hop): Pick<Hop, 'machine' | 'room'> {
   if (hop.ruleCode.code !== 'retransmit') return hop;
   return hops.find(({ room, result }) => (hop.way === 'out' ? room === 'client' : result === 'delivered')) ?? hop;

@@ -56,7 +56,10 @@ export function layoutNetwork(
   // If there is no frame for all nodes, those of the request are kept first, and then those of its service.
   const frameForAll = fittingFrame(snapshot, shown, asked, space);
   const serving = new Set(snapshot.tasks.flatMap((task) => (task.serviceId === subject.serviceId ? task.machine : [])));
-  const priorityOf = (name: string): number => (hostsOnPath.has(name) ? 0 : serving.has(name) ? 1 : 2);
+  const priorityOf = (name: string): number => {
+    if (hostsOnPath.has(name)) return 0;
+    return serving.has(name) ? 1 : 2;
+  };
   const kept = frameForAll ? shown : keepTopNodes(shown, priorityOf, excerptSize(space));
   const scene = sceneOf(snapshot, kept, subject, asked);
   const frame = frameForAll ?? frameOf(scene, space);
@@ -108,7 +111,7 @@ function splitCardBody(body: Box, rails: number, isSideways: boolean): [tasks: B
   const { row, titled, widthOnSide, besideFrom, gap } = BALANCER;
   const { height: line } = TILE_SIZES.line;
   if (isSideways && body.h >= titled + 2 * (line + gap)) {
-    // The rails of several rows of tasks would run through a load balancer beside them.
+    // Puts it below several rows of tasks, because their network lines would run through it beside them.
     const below = { x: body.x + body.w - widthOnSide, y: body.y + body.h - titled - gap, w: widthOnSide, h: titled };
     return [{ ...body, h: body.h - titled - gap }, below];
   }
@@ -123,6 +126,7 @@ function splitCardBody(body: Box, rails: number, isSideways: boolean): [tasks: B
       { x: body.x + body.w - w, y, w, h },
     ];
   }
+  // An upright diagram has it below the tasks. In a low card it stands left of them, or is left out if that is narrow.
   const h = body.h >= titled + gap + 2 * line ? titled : row;
   if (body.h < row + gap + line) {
     const w = Math.floor(body.w * 0.42);

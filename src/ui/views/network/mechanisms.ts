@@ -44,6 +44,7 @@ function lookup({ flow, lookup: hop, attempt }: Route): Mechanism | null {
 
 const isRefusal = ({ reason }: Hop): boolean => reason === 'port not published' || reason === 'connection refused';
 
+/** Describes how the packet enters: by routing (if no node handles it), a virtual IP or a published port. */
 function entry({ flow, via, entry: node, attempt, drop, service }: Route): Mechanism | null {
   const [client] = attempt;
   if (!client) return null;

@@ -44,9 +44,10 @@ export function NetworkCard({ card, layout, calls, hasAddress }: Props): JSX.Ele
   const belief = firstThatFits(beliefs, box.w - BELIEF_PADDING, rulerOf(measure, SMALL_FONT_SIZE, 600));
   // A tile shows as many of its latest requests as fit beside its name.
   const callsOn = ({ tile, box, face }: PlacedTile): BalancedRequest[] => {
-    const own = calls.filter(({ task }) => tile.ref === `task:${task}`);
+    const tileCalls = calls.filter(({ task }) => tile.ref === `task:${task}`);
     const spare = box.w - MIN_TARGET_SIZE - lineTileWidth(tile, measure) * (face.type / SMALL_FONT_SIZE);
-    return [3, 2, 1].map((most) => latestRequests(own, most)).find((some) => requestBadgesWidth(some) <= spare) ?? [];
+    const choices = [3, 2, 1].map((limit) => latestRequests(tileCalls, limit));
+    return choices.find((choice) => requestBadgesWidth(choice) <= spare) ?? [];
   };
   return (
     <NodeCard

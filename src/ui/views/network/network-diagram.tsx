@@ -39,7 +39,7 @@ export function NetworkDiagram({ layout }: { layout: Layout }): JSX.Element {
   const tray = isSideways || trayTop >= TRAY.from ? placeTray(scene.pending, { ...title, y: trayTop }, measure) : null;
   const sides = isSideways ? layout : { ...layout, laneTop: Math.min(TRAY.from + 2, trayTop + LINE_HEIGHT) };
   const service = serviceWithId(snapshot, serviceId ?? null)?.name;
-  // The numbers of earlier requests would be taken for those of steps.
+  // Hides the numbers of earlier requests while one is followed, because they would be taken for step numbers.
   const calls = followed ? [] : callsTo(snapshot, service, subject.route);
   return (
     <div
@@ -79,7 +79,7 @@ export function NetworkDiagram({ layout }: { layout: Layout }): JSX.Element {
 function textBoxes({ cards, names }: Layout): Box[] {
   return [...cards.values()]
     .flatMap(({ box, head, tiles, ports, balancer }) => [
-      ...[head.name, head.status, head.power].map((own) => translated(own, box)),
+      ...[head.name, head.status, head.power].map((part) => translated(part, box)),
       ...tiles.map((placed) => placed.box),
       ...ports.map(portBox),
       ...(balancer ? [balancer.box] : []),

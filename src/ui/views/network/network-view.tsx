@@ -46,7 +46,7 @@ function LoadedView({ snapshot }: { snapshot: Snapshot }): JSX.Element {
   const [root, stage] = useStage(shown.machines.length);
   const subject = useSubject(snapshot, shown.services, !stage.isStacked);
   const hidesSend = useHiddenParts(({ hidden }) => hidden.includes('send'));
-  // A comparison applies its own actions to both sides at once.
+  // Sending is off during a side-by-side comparison, which applies its own actions to both sides at once.
   const canSend = useComparison((state) => state.active === null) && !isComparisonFrame() && !hidesSend;
   const networksTable = useNetworksTable(subject);
   const stripHeight = useCutStripHeight();
@@ -124,7 +124,7 @@ function useNetworksTable({ followed }: Subject): NetworksSwitch {
     setShowsNetworks(asked.includes('networks'));
     return () => setDepth('route');
   }, [asked]);
-  // The table would hide a request that begins to be followed.
+  // Closes the table of networks when the user begins to follow a request, because it would hide that request.
   const followedFrom = followed?.story.ref.sentAt;
   useEffect(() => {
     if (followedFrom !== undefined) setShowsNetworks(false);

@@ -40,7 +40,7 @@ const readSnapshot = () => useCluster.getState().snapshot;
 
 export function NetworksTable(): JSX.Element | null {
   const { machines } = useViewContext().shown;
-  // The view's own snapshot does not follow the counts of the traffic.
+  // Reads the store directly, because the view's own snapshot is not updated when only the traffic counts change.
   const snapshot = useThrottled(useCluster.subscribe, readSnapshot, REFRESH_MS);
   const [meter] = useState(() => new LoadMeter());
   const [scroller, isStacked] = useStacking(new Set(snapshot?.network?.overlays.map(({ name }) => name)).size);

@@ -1,4 +1,8 @@
-/** Collects the packet diagram's data: a request's first packet, or that of a followed request's current step. */
+/**
+ * Collects the data that `packet-picture.tsx` draws: the mechanisms (DNS, load balancer, tunnel) that one packet
+ * passes, its headers, and where it failed. That packet is the request's first or, while the user follows the request
+ * step by step, that of the current step.
+ */
 import type { Route } from '../../../diagnosis/requests/route.ts';
 import type { PacketHeader } from '../../../protocol/network-view.ts';
 import type { RequestStep, StepKind } from '../../../protocol/request-story.ts';
@@ -28,7 +32,6 @@ export interface PacketModel {
   current: readonly MechanismId[];
 }
 
-/** A mechanism is one station in the diagram, such as DNS, the load balancer or the tunnel (see `mechanisms.ts`). */
 export function packetModel(route: Route, followed: Followed | null): PacketModel {
   const reused = followed?.exchange.reused;
   const step = followed?.step.kind === 'recap' ? undefined : followed?.step;
@@ -40,10 +43,12 @@ export function packetModel(route: Route, followed: Followed | null): PacketMode
   const crossing = tunnelCrossingOf(hops, route.drop?.hop, hasArrived);
   const bridge = hops.find(({ room, machine }) => room === 'bridge' && machine === route.entry);
   const meetsServer = isBack || hasArrived || hops.some(({ room }) => room === 'task' || room === 'app');
+  const showsServer = meetsServer && route.task && (crossing || route.task.machine === route.entry);
   const mechanisms = [
     ...(reused ? [reusedConnection(reused)] : addressingMechanisms(route)),
-    ...(crossing ? tunnel(crossing) : bridge ? [localBridge()] : []),
-    ...(meetsServer && route.task && (crossing || route.task.machine === route.entry) ? [server(route)] : []),
+    ...(crossing ? tunnel(crossing) : []),
+    ...(!crossing && bridge ? [localBridge()] : []),
+    ...(showsServer ? [server(route)] : []),
   ];
   const ids = mechanisms.map(({ id }) => id);
   // A failure is marked on the wire, or else at the last mechanism that the packet has reached.

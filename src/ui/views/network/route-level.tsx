@@ -22,8 +22,8 @@ export function RouteLevel(): JSX.Element {
   const asked = useDrawings();
   const layout = width > 0 ? layoutNetwork(snapshot, shown, subject, asked, space) : null;
   const hidden = layout?.hidden ?? 0;
-  const detail =
-    isStacked || height >= MIN_HEIGHT.details ? 'details' : height >= MIN_HEIGHT.steps ? 'steps' : 'outcome';
+  const lowSidebarDetail = height >= MIN_HEIGHT.steps ? 'steps' : 'outcome';
+  const detail = isStacked || height >= MIN_HEIGHT.details ? 'details' : lowSidebarDetail;
   const cards = (
     <>
       <ExampleBar />

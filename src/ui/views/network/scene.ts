@@ -46,7 +46,7 @@ export function sceneOf(
   const endpointOf = new Map(endpoints.map((one) => [one.container, one]));
   const isOfShownService = ({ serviceId: id, container }: Tile): boolean =>
     serviceId !== undefined && (id ?? endpointOf.get(container ?? '')?.service) === serviceId;
-  // A client of a published port never meets the tasks' addresses.
+  // Hides the tasks' addresses for a published port, because its clients never see them.
   const hasAddresses = route ? route.via === 'vip' || route.via === 'direct' || route.via === 'none' : !subject.port;
   const tiles = tilesByMachine(snapshot, shown, styles, {
     detailsOf(_host, tile) {

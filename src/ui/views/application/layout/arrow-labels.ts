@@ -17,6 +17,7 @@ export function labelArrows(
   bounds: Box,
 ): PlacedArrow[] {
   const corners = lines.flat().map((point) => ({ ...point, w: 0, h: 0 }));
+  // A spot costs 2 if it covers a bend of any arrow, and 1 if it lies across the edge of a network's area.
   const costOf = (spot: Box): number =>
     2 * Number(corners.some((corner) => overlaps(spot, corner))) +
     Number(networks.some(({ area }) => overlaps(area!, spot) && !contains(area!, spot)));
@@ -34,7 +35,9 @@ function* spotsAlong(line: Polyline, w: number, costOf: (spot: Box) => number): 
   const [length, h] = [lengthOf(line), LABEL_HEIGHT];
   const isHorizontal = line.at(-1)!.y === line.at(-2)!.y;
   const [dx, dy] = isHorizontal ? [0, -h / 2 - 3] : [w / 2 + ARROWHEAD_CLEARANCE / 2, 0];
-  const preferredDistance = line.length === 2 ? length / 2 : isHorizontal ? w / 2 + ARROWHEAD_CLEARANCE / 2 : h / 2 + 1;
+  const isStraight = line.length === 2;
+  const nearHead = isHorizontal ? w / 2 + ARROWHEAD_CLEARANCE / 2 : h / 2 + 1;
+  const preferredDistance = isStraight ? length / 2 : nearHead;
   const spotAt = (distance: number, side: number): Box => {
     const { x, y } = pointAlong(line, length - distance);
     return { x: Math.round(x + side * dx - w / 2), y: Math.round(y + side * dy - h / 2), w, h };

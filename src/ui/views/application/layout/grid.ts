@@ -1,6 +1,6 @@
 /**
- * Assigns each box to a cell of a grid, one layer after another. An arrow that skips a column gets a lane: a track of
- * its own in the channel between two rows.
+ * Assigns each box of the Application diagram to a cell of a grid, one layer (see `layers.ts`) after another. An arrow
+ * that skips a column gets a lane: a track of its own in a channel, which is the gap between two rows.
  */
 import type { Layer } from './layers.ts';
 import type { GraphArrow } from './types.ts';
@@ -33,7 +33,10 @@ export function gridOf(layers: readonly Layer[], arrows: readonly GraphArrow[], 
   const columns: Layer[] = [];
   for (const layer of layers) {
     const preferredRows = layer.map((box) => {
-      const neighbours = arrows.flatMap(({ from, to }) => (to === box.id ? from : from === box.id ? to : []));
+      const neighbours = arrows.flatMap(({ from, to }) => {
+        if (to === box.id) return from;
+        return from === box.id ? to : [];
+      });
       const neighbourRows = neighbours.flatMap((id) => cells.get(id)?.row ?? []);
       return { box, row: neighbourRows.length > 0 ? mean(neighbourRows) : (rows - 1) / 2 };
     });

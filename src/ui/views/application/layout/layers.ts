@@ -1,7 +1,8 @@
 /**
- * Sorts the boxes of a group into layers. Boxes with the same role and networks form a zone, and the order of the zones
- * keeps networks in one piece and the callers' arrows short. Within a zone, a box comes after those that call it. No
- * arrow stays within a layer.
+ * Sorts the boxes of a group (a stack) into layers, which become the diagram's columns: `vote -> redis` puts `redis` in
+ * a later layer if they share their networks. Boxes with the same role and networks form a zone. The zones are ordered
+ * so that each network stays in one piece and the callers' arrows are short. Within a zone, a box comes after those
+ * that call it. No arrow stays within a layer.
  */
 import { groupBy } from '../../../../lib/group-by.ts';
 import type { GraphArrow, GraphBox, GraphGroup } from './types.ts';
@@ -16,7 +17,7 @@ const SPLIT_NETWORK_COST = 1000;
 export function layersOf({ boxes, arrows }: GraphGroup, hasAreas: boolean): Layer[] {
   const drawn = boxes.filter(({ role }) => hasAreas || role !== 'vacancy');
   const zones = [...groupBy(drawn, ({ role, networks }) => `${role} ${hasAreas && networks.toSorted()}`).values()];
-  // Calls between members appear one by one as traffic flows, and would each be able to reorder the whole diagram.
+  // Only the callers' arrows order the zones. Calls between members appear one by one, and would keep reordering them.
   const callers = new Set(boxes.filter(({ role }) => role === 'caller').map(({ id }) => id));
   const incoming = arrows.filter(({ from }) => callers.has(from));
   return orderZones(zones, incoming).flatMap((zone, index, all) => layersIn(zone, all[index - 1] ?? [], arrows));
@@ -55,7 +56,7 @@ function orderCost(zones: readonly Zone[], arrows: readonly GraphArrow[]): numbe
   return cost;
 }
 
-/** The boxes that the previous zone calls come first, and those without an arrow in their own zone last. */
+/** Splits a zone into layers. Boxes that the previous zone calls come first, and unlinked ones last. */
 function layersIn(zone: Zone, previous: Zone, arrows: readonly GraphArrow[]): Layer[] {
   const pairs = new Set(arrows.map(({ from, to }) => `${from}>${to}`));
   const calls = (from: GraphBox, to: GraphBox): boolean => pairs.has(`${from.id}>${to.id}`);

@@ -1,4 +1,7 @@
-/** Finds the runs of neighbouring columns that each network covers, and stacks the runs that overlap. */
+/**
+ * Finds where the diagram draws each network's area. A run is a stretch of neighbouring columns on one network, so a
+ * network on columns 0, 1 and 3 has two runs. Runs that overlap are nested, the longest outermost.
+ */
 import type { GraphBox } from './types.ts';
 
 export interface Run {

@@ -1,5 +1,6 @@
 /**
- * The arrows of one group behind a followed request. They have no labels or statuses, which are about other requests.
+ * Draws a group's arrows in grey while the user follows one request step by step. They get no labels or statuses,
+ * because those are about other requests.
  */
 import type { JSX } from 'react';
 import type { Followed } from '../../../state/followed.ts';
@@ -24,9 +25,9 @@ export function RecededArrows({ group, placed, followed: { story, step, index },
         const isNew = link.ports.every(({ connection, inferred }) => !connection && !inferred);
         if (isNew && calls.findIndex((call) => call.link === id) > index) return null;
         const isCurrent = step.kind !== 'recap' && calls[index]!.link === id;
-        // A head would point against a packet that returns, or against its trail.
-        const last = calls.findLastIndex((call, at) => at <= index && call.link === id);
-        const hasHead = last < 0 || !isReturning(story.steps[last]!, calls[last]!.exchange);
+        // Hides the head if the arrow's latest packet went back to the caller, because it would point the wrong way.
+        const latestStep = calls.findLastIndex((call, at) => at <= index && call.link === id);
+        const hasHead = latestStep < 0 || !isReturning(story.steps[latestStep]!, calls[latestStep]!.exchange);
         return (
           <g key={id} data-arrow="receded" opacity={isCurrent ? 1 : 0.6}>
             <ArrowLine link={link} points={points} stroke={{ colour: 'var(--line2)', width: 1.5 }} hasHead={hasHead} />

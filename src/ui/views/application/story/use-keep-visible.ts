@@ -6,7 +6,10 @@ import { scrollIntoContainer } from '../../canvas/reveal.ts';
 
 type Ref = RefObject<HTMLElement | null>;
 
-/** `ends` are relative to `layer`. If not all fits, the packet wins. While it rests, the user can scroll away. */
+/**
+ * `ends` are the sender's and receiver's boxes, relative to `layer`. The packet is revealed last, so it wins if not all
+ * fit. Nothing scrolls while the packet rests, so that the user can scroll away.
+ */
 export function useKeepVisible(scroller: Ref, layer: Ref, step: number, ends: readonly Box[]): void {
   const revealed = useRef('');
   // It subscribes after each render, as the packet does, and so always runs after the packet has moved.

@@ -1,4 +1,7 @@
-/** Builds the rows for one node's load balancer (IPVS) of a service: its backends, and the tasks that it lacks. */
+/**
+ * Builds the rows that show one node's load balancer (IPVS) for a service. There is a row for each backend (a task that
+ * it sends connections to), and for each task that it does not list yet or has just removed.
+ */
 
 import { t } from '@lingui/core/macro';
 import type { EventOf, Micros, TraceEvent } from '../../../../protocol/events.ts';
@@ -91,7 +94,7 @@ function taskOfContainer(snapshot: Snapshot, container: string): Pick<Backend, '
   return { task, name: name.includes('.') ? name : (taskWithId(snapshot, task)?.machine ?? name) };
 }
 
-/** Returns the tasks that the load balancer lacks: those not ready, and ready ones (`binding` enabled) unheard of. */
+/** Returns the tasks that it does not list: unready ones, and ready ones (`binding` enabled) that its node lacks. */
 function unlistedTasks(snapshot: Snapshot, id: BalancerId, known: ReadonlyMap<string, Backend>): Backend[] {
   return (snapshot.network?.endpoints ?? []).flatMap(({ service, task, name, machine, binding, interfaces }) => {
     if (service !== id.service || task === null || known.has(task) || binding === 'disabled') return [];
@@ -99,12 +102,13 @@ function unlistedTasks(snapshot: Snapshot, id: BalancerId, known: ReadonlyMap<st
     if (!host?.power || !interfaces.some(({ network }) => network === id.network)) return [];
     const condition = conditionOn(machine, `task:${task}`, snapshot);
     const isProbed = host.containers.some(({ taskId, health }) => taskId === task && health);
-    const unready = problemText(condition) || (isProbed ? t`not healthy yet` : t`starting`);
+    const notReadyNote = problemText(condition) || (isProbed ? t`not healthy yet` : t`starting`);
     const node = id.machine;
-    const unknown = cutPeers(snapshot.links, node).has(machine)
+    const notToldNote = cutPeers(snapshot.links, node).has(machine)
       ? t`out of reach on ${machine}`
       : t`runs, ${node} not told yet`;
-    return { ...taskOfContainer(snapshot, name), state: 'waiting', note: binding === 'enabled' ? unknown : unready };
+    const note = binding === 'enabled' ? notToldNote : notReadyNote;
+    return { ...taskOfContainer(snapshot, name), state: 'waiting', note };
   });
 }
 

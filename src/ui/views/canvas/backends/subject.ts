@@ -1,4 +1,7 @@
-/** Converts between a load balancer and its "subject", the text `[SERVICE [NODE [NETWORK_ID]]]` that lessons use. */
+/**
+ * Converts between a load balancer and its "subject", the text `[SERVICE [NODE [NETWORK_ID]]]` by which lessons name
+ * it. For example, `web node2` is the load balancer for the service `web` on `node2`.
+ */
 import type { BalancerView } from '../../../../protocol/network-view.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { balancedRequestsOf } from './balanced-requests.ts';
@@ -24,9 +27,9 @@ export function findBalancer(snapshot: Snapshot, subject: string): BalancerId | 
   const matches = balancers.filter((one) => (!name || one.name === name) && matchesLocation(one));
   const call = balancedRequestsOf(snapshot).findLast((one) => (name ? one.service === name : !one.isNested));
   // The one that the latest request used comes first, then one with a published port.
-  const found =
+  const best =
     matches.find(({ key }) => key === call?.balancer) ?? matches.find(({ ports }) => ports.length > 0) ?? matches[0];
-  if (found) return { name: found.name, service: found.service, machine: found.machine, network: found.network };
+  if (best) return { name: best.name, service: best.service, machine: best.machine, network: best.network };
 
   // No node has backends for it, so this names the load balancer that it would have.
   const service = snapshot.services.find((one) => !name || one.name === name);

@@ -1,4 +1,4 @@
-/** A small button that opens the filter for nodes and services. While a filter is set, it shows its text and can clear it. */
+/** A button that opens the filter for nodes and services. While a filter is set, it shows its text and can clear it. */
 
 import { t } from '@lingui/core/macro';
 import { ListFilter } from 'lucide-react';

@@ -60,14 +60,14 @@ export function EventRegion(props: { name: string; isSearch?: boolean; children:
 export function EventRows({ text = '', lane = 'all', objects, range }: Filter): JSX.Element {
   const key = JSON.stringify([objects, range]);
   const list = useRef<HTMLOListElement>(null);
-  const shown = useRef<{ rows: EventRow[]; by: unknown } | null>(null);
+  const lastRead = useRef<{ rows: EventRow[]; by: unknown } | null>(null);
   const showsRoutine = useSidePanel((state) => state.showsRoutine);
   const [limit, setLimit] = useState(FIRST_ROWS);
   // biome-ignore lint/correctness/useExhaustiveDependencies: `key` identifies `objects` and `range`, which are new on every render.
   const read = useCallback((): EventRow[] => {
     // A list that grows at its top stands still while it is scrolled.
     const isScrolled = !range && (list.current?.parentElement?.scrollTop ?? 0) > 4;
-    if (isScrolled && shown.current?.by === read) return shown.current.rows;
+    if (isScrolled && lastRead.current?.by === read) return lastRead.current.rows;
     const state = useCluster.getState();
     const names = nameLookupOf(state.snapshot, state.events.list);
     const rows = filterEvents(
@@ -76,7 +76,7 @@ export function EventRows({ text = '', lane = 'all', objects, range }: Filter): 
       (event) => sentenceText(event, names),
       limit,
     );
-    shown.current = { rows, by: read };
+    lastRead.current = { rows, by: read };
     return rows;
   }, [text, lane, key, limit, showsRoutine]);
   const rows = useThrottled(subscribeToEvents, read, REFRESH_MS);
@@ -132,7 +132,7 @@ const Row = memo(function Row({
     ? captionLines(endpointNewsText(news, event.machine ?? '', times))
     : sentenceOf(event, nameLookupOf(snapshot, events.list));
   const isInput = event.kind.startsWith('input.');
-  // Several nodes can report the same, so this is no count of repetitions.
+  // Says "similar" rather than "repeated", because the folded events can come from several nodes.
   const similar = times - 1;
   const highlight = () => setHover(event.objects[0] ?? null);
   const unhighlight = () => setHover(null);

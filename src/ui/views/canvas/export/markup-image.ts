@@ -22,6 +22,7 @@ async function sourceOf({ href, ownerNode }: CSSStyleSheet): Promise<string> {
   return response.text();
 }
 
+/** Matches a media query on the window's size or the kind of pointer, and captures its condition. */
 const WINDOW_QUERY = /(?<!\\)@media([^{]*(?:width|height|pointer)[^{]*)/g;
 /** Matches `vw` and `vh` lengths, but only in declarations, because a class name can contain one too. */
 const WINDOW_LENGTH = /(?<=[\s:(,])([\d.]+)[dsl]?v([wh])\b(?=[^{}]*})/g;
@@ -64,6 +65,7 @@ const head = ({ width, height }: Size): string =>
 
 const body = (markup: string): string => `<foreignObject width="100%" height="100%">${markup}</foreignObject></svg>`;
 
+/** Matches the characters that XML 1.0 forbids, such as control characters. */
 const NOT_XML = /[^\t\n\r\u0020-\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/gu;
 
 /** Returns an element's markup, styled with `position` and without the descendants that match `omitted`. */

@@ -10,8 +10,8 @@ export function drawTimerArc(ctx: CanvasRenderingContext2D, arc: SVGCircleElemen
   const scale = box.width / arc.ownerSVGElement!.viewBox.baseVal.width;
   const angle = (2 * Math.PI * Number.parseFloat(strokeDasharray)) / arc.pathLength.baseVal;
   ctx.save();
-  for (let one: Element | null = arc; one; one = one.parentElement)
-    ctx.globalAlpha *= Number(getComputedStyle(one).opacity);
+  for (let element: Element | null = arc; element; element = element.parentElement)
+    ctx.globalAlpha *= Number(getComputedStyle(element).opacity);
   ctx.strokeStyle = stroke;
   ctx.lineWidth = Number.parseFloat(strokeWidth) * scale;
   ctx.beginPath();

@@ -15,7 +15,7 @@ export default function Spotlight(): JSX.Element | null {
   const names = useSpotlight((state) => state.names);
   const pointed = useSpotlight((state) => state.pointed);
   const boxes = useObjectBoxes();
-  // A badge on a manager's rim comes and goes without moving any box.
+  // Renders on every snapshot in the Raft view, where a manager's badge comes and goes without moving any box.
   useCluster(({ view, snapshot }) => view === 'raft' && snapshot);
   const mask = useId();
   // In the other views, it is enough that the boxes change whenever objects come or go.
@@ -57,7 +57,7 @@ export default function Spotlight(): JSX.Element | null {
   );
 }
 
-/** The outline goes around the labels on an object's rim: a node's ports, and whatever is marked with `data-round`. */
+/** Outlines an object's `data-round` parts (in the Raft view) if it has any, and otherwise its box and its ports. */
 function Outline({ object, box }: { object: ObjectRef; box: Box }): JSX.Element {
   const stage = document.getElementById('stage');
   const boxesOf = (selector: string): Box[] =>

@@ -85,6 +85,7 @@ class MarkLayer {
     const now = isPlaying ? Math.max(snapshot.now, virtualNow()) : snapshot.now;
     const isStill = this.#isStill;
     const { sprites, trails, changesAt } = this.#compose({ snapshot, now, speed: time.speed, isStill, isPlaying });
+    // Reuses the previous frame's elements by key, and removes those that are left over.
     const unused = this.#drawings;
     this.#drawings = new Map();
     const drawingOf = (key: string, create: () => DrawnElement['element']): DrawnElement => {
@@ -152,6 +153,7 @@ function remove({ element, animation }: DrawnElement): void {
   element.remove();
 }
 
+/** Returns a keyframe for each corner that the mark passes. A last one hides it, unless it is to stay at its end. */
 function keyframesOf({ mark, line, adjust }: NonNullable<Sprite['glide']>): { offset: number; transform: string }[] {
   const [from, to] = [mark.start * lengthOf(line), mark.end * lengthOf(line)];
   const keyframe = (offset: number, point: Point) => ({ offset, transform: translation(adjust?.(point) ?? point) });

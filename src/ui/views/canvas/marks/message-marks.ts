@@ -59,7 +59,7 @@ export function messageMarks(snapshot: Snapshot, speed: number, shown: Exclude<S
 function visibleMessages(snapshot: Snapshot, speed: number, shown: Exclude<ShownMessages, 'none'>): VisibleMessage[] {
   const { now, messages, recentMessages = [], highlights = [] } = snapshot;
   const leader = dispatcherOf(snapshot);
-  // One that is overdue waits in a clogged link, or for the user.
+  // Leaves out overdue messages, which are held in a clogged link or wait for the user.
   const inFlight = new Set(messages.filter(({ dropped, arrives }) => !dropped && arrives >= now));
   const oldest = now - screenToVirtualTime(OLDEST_MS, speed);
   return [...inFlight, ...recentMessages.filter((message) => endOf(message) >= oldest)]
@@ -73,7 +73,7 @@ function visibleMessages(snapshot: Snapshot, speed: number, shown: Exclude<Shown
       const isHighlight = highlights.some((one) => one.id === id && one.topic !== 'decision');
       const label = isHighlight || style.kind === 'vote' || shown === 'raft' ? style.label : '';
       const isRoutine = style.kind in TRAVEL_MS && !label;
-      // The network delivers to a host even if no manager listens there.
+      // The Raft view also draws a message as lost if it reaches a host on which no manager listens.
       const isLost = message.dropped !== undefined || (shown === 'raft' && !machineNamed(snapshot, to)?.raft);
       return {
         ...style,
@@ -91,25 +91,25 @@ function visibleMessages(snapshot: Snapshot, speed: number, shown: Exclude<Shown
 export const endOf = ({ dropped, arrives }: MessageView): Micros => dropped?.at ?? arrives;
 
 /** Returns a message's journey while it is in flight or lost, and its trail once it has reached its route's end. */
-function realTimeMarks(one: VisibleMessage, speed: number): MessageMark[] {
-  const { message, isPending, end } = one;
-  const journey: MessageMark = { ...one, phase: 'travels', since: message.departs, until: endOf(message) };
-  if (one.isLost) return lostMarks(journey, speed);
+function realTimeMarks(visible: VisibleMessage, speed: number): MessageMark[] {
+  const { message, isPending, end } = visible;
+  const journey: MessageMark = { ...visible, phase: 'travels', since: message.departs, until: endOf(message) };
+  if (visible.isLost) return lostMarks(journey, speed);
   if (isPending) return [journey];
   const { arrives } = message;
-  return end < 1
-    ? []
-    : [{ ...one, phase: 'trail', label: '', since: arrives, until: arrives + screenToVirtualTime(TRAIL_MS, speed) }];
+  if (end < 1) return [];
+  const until = arrives + screenToVirtualTime(TRAIL_MS, speed);
+  return [{ ...visible, phase: 'trail', label: '', since: arrives, until }];
 }
 
-function routineMarks(one: VisibleMessage, speed: number, hasReplies: boolean): MessageMark[] {
-  const { kind, departs, arrives } = one.message;
-  const minDuration = screenToVirtualTime(TRAVEL_MS[one.kind]! / (hasReplies ? 2 : 1), speed);
+function routineMarks(visible: VisibleMessage, speed: number, hasReplies: boolean): MessageMark[] {
+  const { kind, departs, arrives } = visible.message;
+  const minDuration = screenToVirtualTime(TRAVEL_MS[visible.kind]! / (hasReplies ? 2 : 1), speed);
   // A reply waits for the dot of its request, which took about as long as it does.
   const since = departs + (kind.endsWith('-reply') ? Math.max(0, minDuration - (arrives - departs)) : 0);
-  const until = Math.max(since + minDuration * (one.isLost ? LOST_AT : 1), endOf(one.message));
-  const journey: MessageMark = { ...one, phase: 'travels', since, until, start: 0, isPending: false };
-  return one.isLost ? lostMarks(journey, speed) : [journey];
+  const until = Math.max(since + minDuration * (visible.isLost ? LOST_AT : 1), endOf(visible.message));
+  const journey: MessageMark = { ...visible, phase: 'travels', since, until, start: 0, isPending: false };
+  return visible.isLost ? lostMarks(journey, speed) : [journey];
 }
 
 function lostMarks(journey: MessageMark, speed: number): MessageMark[] {

@@ -58,11 +58,11 @@ export function requestMarks(snapshot: Snapshot, speed: number, hidesClientLabel
   const isInnerCall = ({ origin, endedAt, id }: RequestView): boolean =>
     origin.kind === 'container' &&
     recentRequests.some(
-      (one) =>
-        one.kind === 'internal' &&
-        one.id > id &&
-        one.server?.container === origin.container &&
-        one.endedAt - endedAt < travelTime,
+      (other) =>
+        other.kind === 'internal' &&
+        other.id > id &&
+        other.server?.container === origin.container &&
+        other.endedAt - endedAt < travelTime,
     );
   const isDrawn = (one: RequestView): boolean =>
     one.kind === 'typed' ? !one.isCaused : showsRoutine(speed) && !isInnerCall(one);

@@ -28,19 +28,19 @@ export function measureIn(stage: HTMLElement): (element: Element) => Box {
 
 /** Returns the first visible element of each object in the current view, with its box. */
 export function objectElements(): Map<ObjectRef, { element: Element; box: Box }> {
-  const found = new Map<ObjectRef, { element: Element; box: Box }>();
+  const elements = new Map<ObjectRef, { element: Element; box: Box }>();
   const stage = document.getElementById('stage');
-  if (!stage) return found;
+  if (!stage) return elements;
   const measure = measureIn(stage);
   // The outline of a canvas is for screen readers and has no place in the picture.
   for (const element of stage.querySelectorAll('[data-ref]:not([role=treeitem])')) {
     const ref = element.getAttribute('data-ref') as ObjectRef;
-    if (found.has(ref)) continue;
+    if (elements.has(ref)) continue;
     // An object can extend beyond the element that selects it, as a service does over its version button.
     const box = measure(element.closest('[data-ref-box]') ?? element);
-    if (box.w > 1 || box.h > 1) found.set(ref, { element, box });
+    if (box.w > 1 || box.h > 1) elements.set(ref, { element, box });
   }
-  return found;
+  return elements;
 }
 
 /** Returns the box of every object in the current view, relative to `#stage`. */

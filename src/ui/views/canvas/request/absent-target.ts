@@ -46,6 +46,7 @@ export function unknownNameText(snapshot: Snapshot, flow: FlowView): string {
   const endpoints = snapshot.network?.endpoints ?? [];
   const sender = endpoints.find(({ container }) => container === origin.container);
   const owner = serviceNamed(snapshot, flow);
+  // First the cases in which no service has that name, or the client is gone.
   if (!owner && snapshot.services.some(({ name }) => name === host.replace(/\.\d+$/, '')))
     return t`The name ${host} was not found. By default, a task's short name is no DNS name; use that of its service.`;
   if (!owner && host.includes('.') && sender && isInternalOnly(sender))
@@ -54,6 +55,7 @@ export function unknownNameText(snapshot: Snapshot, flow: FlowView): string {
     return t`The name ${host} was not found, and no service has that name now. The name of a container or an alias resolves only on a shared user-defined network, and while the container runs.`;
   if (!sender || !owner)
     return t`The name ${host} was not found. A service's name resolves only on a shared network, and while one of its tasks runs.`;
+  // Both ends are known, so the cause lies in the service's tasks or in their networks.
   const client = containerTitle({ container: sender.name, machine: sender.machine });
   const service = owner.name;
   const node = origin.machine;

@@ -50,7 +50,7 @@ export default function RequestLayer(props: Props): JSX.Element {
   const { story, index, step } = followed;
   const trail = trailOf(story, index, lineOf, props);
   const line = step.kind === 'recap' ? [] : lineOf(step);
-  // The way by which the packet has come stands out from the earlier calls and attempts.
+  // Finds where the current attempt began, so that its trail can stand out from earlier calls and attempts.
   const attemptStart =
     story.steps.findLastIndex(
       ({ kind, exchange }, at) => at < index && exchange === step.exchange && (kind === 'send' || kind === 'drop'),
@@ -108,21 +108,22 @@ function Packet({
   const dot = useRef<SVGGElement>(null);
   const leaderLine = useRef<SVGPathElement>(null);
   const isDrop = step.kind === 'drop';
+  // Places the label once per render, and then moves the packet on the replay's clock without rendering again.
   useLayoutEffect(() => {
     const { offsetWidth: width, offsetHeight: height, style } = packet.current!;
     const end = restAt?.(step);
-    const rest = packetShare(step, stopOf(step), end);
-    const cross = isDrop ? [boxAround(pointAt(line, rest), 2 * PACKET_RADIUS)] : [];
-    const labelAt = labelPlacement(line, rest, { width, height }, { size, ends: [...ends, ...cross], obstacles });
+    const restShare = packetShare(step, stopOf(step), end);
+    const cross = isDrop ? [boxAround(pointAt(line, restShare), 2 * PACKET_RADIUS)] : [];
+    const labelAt = labelPlacement(line, restShare, { width, height }, { size, ends: [...ends, ...cross], obstacles });
     return onStoryTime((ms) => {
-      const share = isStill ? rest : packetShare(step, ms, end);
+      const share = isStill ? restShare : packetShare(step, ms, end);
       const { x, y } = pointAt(line, share);
       const { box, anchor } = labelAt(share);
       style.translate = `${Math.round(box.x)}px ${Math.round(box.y)}px`;
       covered.current?.setAttribute('stroke-dasharray', `${share} 1`);
       leaderLine.current?.setAttribute('d', pathOf([anchor, { x: box.x + width / 2, y: box.y + height / 2 }]));
       dot.current?.setAttribute('transform', `translate(${x} ${y})`);
-      dot.current?.toggleAttribute('data-dropped', isDrop && share === rest);
+      dot.current?.toggleAttribute('data-dropped', isDrop && share === restShare);
     });
   });
   const fullLine = [...line, ...onward];

@@ -107,11 +107,11 @@ function enterText(followed: Followed, snapshot: Snapshot): CaptionText {
 }
 
 export function lookupText(caller: string, hop: Hop, snapshot: Snapshot): CaptionText {
-  const { name, isVip, ...found } = lookupOf(hop, snapshot);
+  const { name, isVip, ...lookup } = lookupOf(hop, snapshot);
   const { answer = [], machine } = hop;
   const addresses =
     isVip || answer.length > MAX_NAMED_OWNERS
-      ? found.addresses
+      ? lookup.addresses
       : answer.map((address) => addressWithOwner(snapshot, address, machine)).join(', ');
   const lead = t`${caller} looks up the name ${name}.`;
   if (isVip && hop.answer!.length > 1)
@@ -187,9 +187,9 @@ function ruleText(ruleSource: string): string {
 
 /** Returns true if another service uses the same server. A list that only one service uses is no queue. */
 function hasOtherCaller({ caller, server }: Exchange, { network }: Snapshot): boolean {
-  const [own, store] = [caller, server].map((one) => one?.is === 'container' && (one.service ?? one.container));
+  const [callerId, serverId] = [caller, server].map((one) => one?.is === 'container' && (one.service ?? one.container));
   return (network?.connections ?? []).some(
-    ({ from, to }) => to?.id === store && from?.kind === 'service' && from.id !== own,
+    ({ from, to }) => to?.id === serverId && from?.kind === 'service' && from.id !== callerId,
   );
 }
 
@@ -308,8 +308,8 @@ function recapText({ story }: Followed, snapshot: Snapshot): CaptionText {
   const request = exchanges[0]!;
   const { ended, began, server, flow } = request;
   const isFailure = ({ kind, exchange }: RequestStep): boolean => kind === 'drop' && !isAnswered(exchanges[exchange]!);
-  const failed = steps.findIndex(isFailure);
-  const failure = failed < 0 ? null : followedAt(story, failed);
+  const failedIndex = steps.findIndex(isFailure);
+  const failure = failedIndex < 0 ? null : followedAt(story, failedIndex);
   const reason = failure ? reasonText(failure, snapshot) : '';
   if (!ended || ended.failure)
     return {
@@ -317,10 +317,11 @@ function recapText({ story }: Followed, snapshot: Snapshot): CaptionText {
       isAlarming: true,
     };
   if (request.kind === 'lookup') return stepCaption(followedAt(story, 0), snapshot);
+  // It was answered: the lead names the final server, behind any proxies.
   const { relay } = request;
-  const first = server ? captionName(server, snapshot) : hostName(snapshot, flow);
+  const firstServer = server ? captionName(server, snapshot) : hostName(snapshot, flow);
   const relayed = (relay ?? []).map((one) => containerTitle(one, shortener(snapshot.services, 0)));
-  const name = relayed.at(-1) ?? first;
+  const name = relayed.at(-1) ?? firstServer;
   if (failsHandshake(request) || request.isNotHttp || isProbe(request))
     return replyText(followedAt(story, 0), name, '');
   const took = spanText(ended.at - began.at);
@@ -336,19 +337,20 @@ function recapText({ story }: Followed, snapshot: Snapshot): CaptionText {
       isAlarming: true,
     };
   }
+  // No call failed: the detail names the others that took part, or else the route.
   const reached = steps.flatMap(({ kind, receiver, exchange }) =>
     exchange > 0 && kind !== 'reply' && kind !== 'drop' && kind !== 'balance' && receiver
       ? captionName(receiver, snapshot)
       : [],
   );
   const others = shortList([...new Set(reached)].filter((one) => !relayed.includes(one)));
-  const kept = skipsBalancer(request) ? keptConnectionText() : '';
+  const keptConnection = skipsBalancer(request) ? keptConnectionText() : '';
   const rule = exchanges.findLast(({ cause, rule }) => cause === 0 && rule)?.rule;
-  const rest =
+  const detail =
     othersText(others, relay, rule, snapshot) ||
-    (request.reused ? kept : routeText(snapshot, routeOf(snapshot, flow)).explanation);
+    (request.reused ? keptConnection : routeText(snapshot, routeOf(snapshot, flow)).explanation);
   return {
-    ...captionLines(lead, delayText(exchanges, 0, snapshot) || rest, isCut ? t`Further calls are not shown.` : ''),
+    ...captionLines(lead, delayText(exchanges, 0, snapshot) || detail, isCut ? t`Further calls are not shown.` : ''),
     isAlarming: isRejected(request),
   };
 }

@@ -50,7 +50,7 @@ export const isInferred = ({ cause, caller, flow: { target } }: Exchange, { infe
 export function querySummary(exchange: Exchange): string {
   const { protocol, port } = exchange.flow.target;
   if (protocol === 'icmp') return 'ping';
-  // The statements before the last only prepare it.
+  // Skips leading `CREATE ...;` statements, which only prepare the one that matters.
   const command = commandOf(exchange)
     .trim()
     .replace(/^(?:CREATE [^;]*;\s*)+(?=\S)/, '');
@@ -109,6 +109,7 @@ const machineOf = (place: Place): string => ('machine' in place ? place.machine 
 const passesMesh = ({ network, way }: RequestStep): boolean =>
   network !== null && way.slice(1, -1).some(({ is }) => is === 'port');
 
+/** Names the network of a step, such as "on backend" or "through node1's port and ingress". */
 function networkText(step: RequestStep): string {
   const { network, way, kind } = step;
   const start = machineOf(way[0]);

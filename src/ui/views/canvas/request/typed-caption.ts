@@ -42,7 +42,7 @@ export function typedCaption(
   const task = route.task && { ...route.task, name: shorten(route.task.name) };
   if (isNotHttp) return notHttpText(task ? endName(task) : hostName(snapshot, flow));
   const { lead, explanation } = routeText(snapshot, { ...route, task }, sender && containerTitle(sender, shorten));
-  // HAProxy answers 503 if no rule chooses a backend.
+  // A 503 can mean "no such route" too, because HAProxy answers with it if no rule chooses a backend.
   const isUnrouted = status === 404 || status === 503;
   const isKept = skipsBalancer && route.status === 'answered';
   return {

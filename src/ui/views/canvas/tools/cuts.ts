@@ -32,6 +32,7 @@ const cache = new WeakMap<readonly LinkView[], { key: string; cuts: Cuts }>();
 export function cutsOf(snapshot: Snapshot | null): Cuts {
   if (!snapshot?.links?.length) return none;
   const { links, machines, quorum } = snapshot;
+  // The cache key sums up everything besides the links that the partitions and their verdicts depend on.
   const states = machines.map(({ power, cable, daemon, raft, isLeader, troubles, closedPorts, filteredPorts }) =>
     [
       power,

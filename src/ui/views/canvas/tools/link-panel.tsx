@@ -1,4 +1,4 @@
-/** The panel for a node's links: delay, jitter and loss as sliders, and cuts by direction. The view stays usable beside it. */
+/** The panel for a node's links: sliders for delay, jitter and loss, and buttons that cut or hold each direction. */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { defaultLink } from '../../../../protocol/snapshot.ts';
@@ -47,6 +47,7 @@ const sliders: readonly SliderSpec[] = [
 
 export default function LinkPanel({ link: { from, to } }: { link: LinkChoice }): JSX.Element {
   const panel = usePanelFocus();
+  // The selector returns one string, so that the panel renders again only when the names change.
   const names = useCluster(({ snapshot }) => snapshot?.machines.map(({ name }) => name).join(' ') ?? '').split(' ');
   const select = 'h-8 min-w-0 flex-1 rounded-control border border-line2 bg-stage px-1 phone:h-11';
   return (

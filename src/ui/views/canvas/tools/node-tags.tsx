@@ -34,11 +34,12 @@ interface Props {
   tags: readonly (readonly [machine: string, text: string])[];
 }
 
-/** The list above the view gives screen readers the same information. */
+/** Draws the tags on the nodes. They are hidden from screen readers, which get the same from the list over the view. */
 export function NodeTags({ boxes, tags }: Props): JSX.Element {
   const byMachine = new Map<string, string[]>();
   const counts = new Map<string, number>();
   for (const [, text] of tags) counts.set(text, (counts.get(text) ?? 0) + 1);
+  // Leaves out a tag that most of many nodes share.
   const limit = Math.max(MAX_TAGGED, tags.length / 2);
   for (const [machine, text] of tags)
     if (counts.get(text)! <= limit) byMachine.set(machine, [...(byMachine.get(machine) ?? []), text]);

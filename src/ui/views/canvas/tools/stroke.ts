@@ -39,8 +39,10 @@ export function sideOf(stroke: readonly Point[], point: Point): boolean {
 
 /** Returns true if the segment from `a` to `b` crosses the one from `c` to `d`. */
 function crosses(a: Point, b: Point, c: Point, d: Point): boolean {
-  const orientation = (p: Point, q: Point, r: Point) => (q.x - p.x) * (r.y - p.y) - (q.y - p.y) * (r.x - p.x);
-  return orientation(a, b, c) > 0 !== orientation(a, b, d) > 0 && orientation(c, d, a) > 0 !== orientation(c, d, b) > 0;
+  const isClockwise = (p: Point, q: Point, r: Point): boolean =>
+    (q.x - p.x) * (r.y - p.y) - (q.y - p.y) * (r.x - p.x) > 0;
+  // They cross if each has the other's ends on opposite sides.
+  return isClockwise(a, b, c) !== isClockwise(a, b, d) && isClockwise(c, d, a) !== isClockwise(c, d, b);
 }
 
 /** Returns true if the centre of the box lies inside the path, which is treated as closed. */

@@ -45,6 +45,7 @@ export default function ViewOverlays(): JSX.Element {
   );
 }
 
+/** Tags the map's nodes with the numbers of their faulty links, or with letters if there are many partitions. */
 function CutTags(): JSX.Element {
   const { partitions, letters, faultyLinks } = useCluster(({ snapshot }) => cutsOf(snapshot));
   const numbers = faultyLinks

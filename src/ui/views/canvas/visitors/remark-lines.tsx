@@ -10,10 +10,15 @@ import { useApplicationName, useClusterContext } from './use-visitors.ts';
 /** About how many characters fit on one line of the Clients card. */
 const LINE_CHARACTERS = 25;
 
+function statusToneOf(remark: Remark): Status['tone'] {
+  if (remark.kind === 'works') return 'good';
+  if (remark.kind === 'slow') return 'waiting';
+  return isProblemRemark(remark) ? 'bad' : 'plain';
+}
+
 function statusOf(remark: Remark, name: string | null = null): Status {
-  const { kind, text } = remark;
-  const tone = kind === 'works' ? 'good' : kind === 'slow' ? 'waiting' : isProblemRemark(remark) ? 'bad' : 'plain';
-  return { tone, text: name ? `${name}: ${text}` : text };
+  const { text } = remark;
+  return { tone: statusToneOf(remark), text: name ? `${name}: ${text}` : text };
 }
 
 export const toneOf = (remark: Remark): string => TONE_COLOURS[statusOf(remark).tone];

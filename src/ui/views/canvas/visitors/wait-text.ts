@@ -11,7 +11,7 @@ export function waitText({ taskLoads, services, network }: Snapshot, application
   const [worst] = services
     .filter((service) => !application || mayDelay(service, application))
     .map((service) => {
-      // Round robin gives each task the same share of the requests.
+      // Takes the median over the tasks, because round robin gives each the same share of the requests.
       const waits = taskLoads
         .filter((load) => load.service === service.id && !load.isWorker)
         .map(({ waiting, capacity }) => Math.floor(Math.min(longestTimeout, waiting / capacity)))
