@@ -124,7 +124,7 @@ export class OutageLog {
 
 const SERVICE_OUTAGES: readonly OutageKind[] = ['tasks', 'requests'];
 
-/** While no manager runs, no service is known, so nothing shows that its outage has ended. */
+/** Returns true if no manager runs. No service is listed then, so nothing shows whether its outage has ended. */
 const hidesServices = ({ code, figures }: Finding): boolean =>
   code === 'no-manager' || (code === 'quorum-lost' && figures.quorum?.reachable === 0);
 

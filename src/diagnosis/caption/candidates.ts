@@ -19,7 +19,7 @@ export interface Candidate {
   topic: CaptionTopic;
 }
 
-/** A successful request counts as an answer for this long. Then a problem that it did not meet returns. */
+/** A successful request stays in the `answer` tier for this long. After that, a problem outranks it again. */
 const ANSWER_FOR: Micros = 12_000_000;
 const NEVER = Number.POSITIVE_INFINITY;
 
@@ -41,8 +41,8 @@ function pageCandidates({ now, raftHold, isFollowing, reportAt = NEVER }: Captio
 }
 
 /**
- * Offers the request that the user typed. A running loop of requests is dated by its first one, so anything newer wins.
- * So is a request without an answer, so that the finding about its failure wins.
+ * Offers the request that the user typed. A loop that still runs, or that got no answer, is dated by its first request,
+ * so that anything newer wins, such as the finding about its failure.
  */
 function requestCandidates({ now, typedRequest: request, story }: CaptionInput): Candidate[] {
   if (!request) return [];
@@ -84,7 +84,7 @@ function findingCandidates(input: CaptionInput): Candidate[] {
 /** Returns a finding's tier, and perhaps a later time by which to rank it. False keeps it out of the caption. */
 type Placer = (finding: Finding, input: CaptionInput) => { tier: Tier; since?: Micros } | false;
 
-/** Places a problem. A story's recap exists only while it outranks other problems, so only its own displace it. */
+/** Places a problem. While there is a story, one that Swarm does not work around is offered only if it blocks it. */
 const placeProblem: Placer = (finding, input) => {
   const { story } = input;
   if (TRAITS[finding.code].harm === 'worked-around') return { tier: 'worked-around' };
@@ -100,9 +100,10 @@ function blocksStory(
   const blocker = findings.find((one) => story.phase.is === 'recap' && one.id === story.phase.blockedBy);
   const failsRequests =
     severity === 'problem' && TRAITS[code].harm === 'requests' && surprises.every(({ is }) => is !== 'requests');
-  // The blocker may yield to another finding of its service, or to one of its kind.
+  // The blocker may defer to another finding, so one with the same subject or the same code counts too.
   if (blocker?.subject.id === subject.id) return true;
-  return story.findings.includes(id) && (blocker ? code === blocker.code : failsRequests && !isWithoutQuorum(story));
+  if (!story.findings.includes(id)) return false;
+  return blocker ? code === blocker.code : failsRequests && !isWithoutQuorum(story);
 }
 
 /** Returns true for the story of a lost quorum, whose recap lasts until the quorum is back. */

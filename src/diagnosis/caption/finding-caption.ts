@@ -1,4 +1,7 @@
-/** Builds the caption for a finding: its symptom, and the most helpful sentence. The problem list has the rest. */
+/**
+ * Builds the two-line caption for a finding (a detected problem or note). The first line, `lead`, is its symptom. The
+ * second, `rest`, is its cause, or a hint: the symptom of a note that probably explains why its tasks fail.
+ */
 import type { Finding } from '../../protocol/finding.ts';
 import { captionRoleOf, TRAITS } from '../findings/finding-traits.ts';
 import { findingTextOf, hintFor, subjectOf } from '../findings/finding-words.ts';
@@ -11,6 +14,7 @@ export const shownFindingOf = (finding: Finding, findings: readonly Finding[]): 
 
 export function describeFinding(chosen: Finding, findings: readonly Finding[]): CaptionText {
   const finding = shownFindingOf(chosen, findings);
+  // An effect with the role `for-cause`, such as a paused update, is described in place of its cause.
   const effect = effectsOf(finding, findings).find((one) => captionRoleOf(one) === 'for-cause');
   const { symptom, cause, misfit, caption } = findingTextOf(effect ?? finding, findings);
   const hint = hintFor(finding, findings);

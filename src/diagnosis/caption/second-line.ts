@@ -1,4 +1,7 @@
-/** Fills the caption's second line with the chosen surprise or note, or else with what the visitors noticed. */
+/**
+ * Fills the caption's second line with the chosen surprise (an unexpected side effect) or note. Without either, the
+ * closing summary (recap) of a change gets a remark on what the simulated visitors noticed.
+ */
 import type { Finding } from '../../protocol/finding.ts';
 import type { Surprise } from '../../protocol/surprise.ts';
 import { findingTextOf, subjectOf } from '../findings/finding-words.ts';

@@ -1,6 +1,7 @@
 /**
- * Ranks the candidates for the caption (the text that explains the cluster), highest tier first. README.md explains
- * each.
+ * Lists the priorities ("tiers") of the topics for the caption, the text that explains the cluster, highest first.
+ * `candidates.ts` gives each topic a tier, and `caption-choice.ts` shows one from the highest tier that has any.
+ * diagnosis/caption/README.md explains each tier.
  *
  * - `order`: which of the tier's candidates wins. Findings arrive with the most harmful first, and `listed` keeps that.
  * - `takesSurprise`: a sentence about an unexpected side effect may replace the second line.

@@ -1,4 +1,7 @@
-/** Finds the finding (such as a Down node) that explains a run of failed requests, for the `requests-failing` rule. */
+/**
+ * Finds the finding (such as a Down node) that explains why requests fail, for the `requests-failing` rule. A "run" is
+ * a series of failures of one kind on one connection. `found` has the findings of the rules that have run so far.
+ */
 
 import type { ConnectionView, FailureRun } from '../../protocol/connection-view.ts';
 import type { FindingCode } from '../../protocol/finding.ts';
@@ -127,7 +130,7 @@ function causeOf(call: FailedCall, situation: Situation, found: FindingSet): Cau
   const update = found.get(service?.id, 'update-running', 'update-paused');
   if (refusal?.is === 'old-task') return service && containersByPort(service, port, situation).old ? update : undefined;
   const mapping = service?.ports.find(({ published }) => published === port);
-  // The tasks of a removed service answer on its port for a few seconds more.
+  // Treat a refusal at an unrelated port as past: a removed service's tasks get its requests for a few seconds more.
   if (refusal?.is === 'other-port' && mapping && refusal.port !== port && refusal.port !== mapping.target && !update)
     return undefined;
   // A rule with the target REJECT refuses a connection as a closed port does.

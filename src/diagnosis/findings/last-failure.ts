@@ -12,7 +12,9 @@ export function lastFailure({ snapshot, history, now }: Situation): {
   request?: FailedRequest;
 } {
   const [command, request] = [snapshot.commands?.failed, snapshot.network?.failedRequest];
-  const counts = (at: Micros, event: EventId): boolean => now - at < SHOWN_FOR && (history.lastInput?.id ?? 0) <= event;
-  if (request && request.event > (command?.after ?? 0)) return counts(request.at, request.event) ? { request } : {};
-  return command && counts(command.at, command.after) ? { command } : {};
+  const isCurrent = (at: Micros, event: EventId): boolean =>
+    now - at < SHOWN_FOR && (history.lastInput?.id ?? 0) <= event;
+  // Only the later of the two is considered. A command's `after` is an event id, like a request's `event`.
+  if (request && request.event > (command?.after ?? 0)) return isCurrent(request.at, request.event) ? { request } : {};
+  return command && isCurrent(command.at, command.after) ? { command } : {};
 }

@@ -1,7 +1,11 @@
 /**
- * Splits one exchange (a request and its answer) into steps such as lookup, load balancing, send and reply.
- * `request-steps.ts` picks those that are animated when the user follows a request. A hop's `room` is its network
- * stage.
+ * Turns the recorded hops of one exchange (a request and its answer) into the steps of an animation. A `curl` to a port
+ * of the routing mesh gives `enter`, `balance`, `send` and `reply`. `request-steps.ts` picks the steps that are shown.
+ *
+ *   hop     a packet's passage through one network stage, its `room`: `resolver` (DNS), `nat` (a published port),
+ *           `ipvs` and `snat` (a load balancer), `wire` (between hosts), `task` and `app` (a container, its program)
+ *   place   a point on the drawn path, such as a container, a port or a load balancer
+ *   way     of a hop, its direction (`out` or `back`); of a step, the places that the packet moves through
  */
 import type { Hop, PacketHeader } from '../../protocol/network-view.ts';
 import type { Exchange, Instant, Party, Place, RequestStep, StepKind } from '../../protocol/request-story.ts';
@@ -10,6 +14,7 @@ import { isAnswered } from './commands.ts';
 import { addressOf } from './names.ts';
 import { type Route, routeOf } from './route.ts';
 
+/** A step without the fields that `request-steps.ts` adds, such as its time on screen. */
 export type DraftStep = Omit<RequestStep, 'exchange' | 'explainsTunnel' | 'startMs' | 'endMs'>;
 
 type TimedHop = Hop & Instant;
@@ -19,15 +24,15 @@ type Way = RequestStep['way'];
 export function exchangeSteps(exchange: Exchange, snapshot: Snapshot): DraftStep[] {
   const hops: readonly TimedHop[] = exchange.flow.hops;
   const attempts = attemptsOf(hops.filter(({ way }) => way === 'out'));
-  const out = exchange.reused
-    ? [onOpenConnection(exchange, attempts.flat())]
-    : attempts.map((stepHops) => attemptSteps(exchange, stepHops, snapshot));
-  const last = out.at(-1)!;
-  if (exchange.kind === 'lookup' || last.at(-1)?.kind === 'drop') return out.flat();
+  const stepsByAttempt = exchange.reused
+    ? [reusedConnectionSteps(exchange, attempts.flat())]
+    : attempts.map((attemptHops) => attemptSteps(exchange, attemptHops, snapshot));
+  const lastAttempt = stepsByAttempt.at(-1)!;
+  if (exchange.kind === 'lookup' || lastAttempt.at(-1)?.kind === 'drop') return stepsByAttempt.flat();
   const hopsBack = hops.filter(({ way }) => way === 'back');
-  const back = returnStep(exchange, last, hopsBack);
-  // The question of a handover or a poll was asked before, and is no part of this request.
-  return exchange.kind === 'request' ? [...out.flat(), back] : [back];
+  const answer = returnStep(exchange, lastAttempt, hopsBack);
+  // A handover (as of a blocking pop) or a poll shows only its answer, because the user's request did not ask for it.
+  return exchange.kind === 'request' ? [...stepsByAttempt.flat(), answer] : [answer];
 }
 
 /** Splits hops into attempts. A client retries with a name's next address, or with a SYN that is balanced anew. */
@@ -40,6 +45,7 @@ function attemptsOf(hops: readonly TimedHop[]): TimedHop[][] {
   return attempts;
 }
 
+/** Builds a step that ends at `when`. Its tunnel and its addresses are read from `hops`, unless overridden. */
 function draftStep(
   kind: StepKind,
   sender: Place,
@@ -73,7 +79,7 @@ function tunnelIn(hops: readonly Hop[]): DraftStep['tunnel'] {
   return null;
 }
 
-/** Returns the drop that a packet has not got past. Of its repetitions, that is the first. */
+/** Returns the first drop at the stage and host of the last one, so that retransmissions are left out. */
 function finalDrop(hops: readonly TimedHop[]): TimedHop | undefined {
   const last = hops.findLast(({ result }) => result === 'dropped');
   return (
@@ -91,8 +97,8 @@ function attemptSteps(exchange: Exchange, hops: readonly TimedHop[], snapshot: S
   const route = routeOf(snapshot, { ...flow, state: 'out', hops });
   const { via, entry, delivery } = route;
   const receiver = (delivery && exchange.server) ?? receiverOf(route, snapshot);
-  const ingress = via === 'mesh' ? (snapshot.network?.overlays.find((one) => one.ingress)?.name ?? null) : null;
-  const network = ingress ?? hops.find((hop) => hop.room !== 'resolver' && hop.network)?.network ?? null;
+  const ingressName = via === 'mesh' ? snapshot.network?.overlays.find(({ ingress }) => ingress)?.name : undefined;
+  const network = ingressName ?? hops.find((hop) => hop.room !== 'resolver' && hop.network)?.network ?? null;
   const steps: DraftStep[] = [];
   let position = caller;
   let nextHop = 0;
@@ -107,27 +113,33 @@ function attemptSteps(exchange: Exchange, hops: readonly TimedHop[], snapshot: S
   const indexOfPassed = (room: Hop['room']): number =>
     hops.findIndex((hop) => hop.room === room && hop.result === 'passed');
 
+  // Only a DNS hop has an `answer`.
   if (hops[0]?.answer) addStepUpTo(0, 'lookup', null, { network: hops[0].network ?? null });
   if (exchange.kind === 'lookup' && nextHop > 0) return steps;
+
   const port: Place | null = entry === null ? null : { is: 'port', machine: entry, port: flow.target.port };
-  if (indexOfPassed('nat') >= 0 && port) addStepUpTo(indexOfPassed('nat'), 'enter', port, {});
-  const balancing = Math.max(indexOfPassed('ipvs'), indexOfPassed('snat'));
-  if (balancing >= 0)
-    addStepUpTo(balancing, 'balance', { is: 'balancer', machine: hops[balancing]!.machine }, { receiver, network });
+  const portIndex = indexOfPassed('nat');
+  if (portIndex >= 0 && port) addStepUpTo(portIndex, 'enter', port, {});
+
+  const balancerIndex = Math.max(indexOfPassed('ipvs'), indexOfPassed('snat'));
+  if (balancerIndex >= 0) {
+    const balancer: Place = { is: 'balancer', machine: hops[balancerIndex]!.machine };
+    addStepUpTo(balancerIndex, 'balance', balancer, { receiver, network });
+  }
+
   if (delivery) {
     addStepUpTo(hops.length - 1, 'send', receiver, { receiver, network });
     return steps;
   }
+
+  // The packet never arrived, so the attempt ends at its drop, or else at its last hop.
   const drop = finalDrop(hops);
-  const end = drop ?? hops.at(-1);
-  const isLost = end?.room === 'wire';
+  const endHop = drop ?? hops.at(-1);
+  const endIndex = drop ? hops.indexOf(drop) : hops.length - 1;
   const destination = via === 'port' && flow.target.protocol !== 'icmp' ? port : receiver;
-  const to = end ? placeOfDrop(end, destination, position) : null;
-  addStepUpTo(drop ? hops.indexOf(drop) : hops.length - 1, 'drop', to, {
-    receiver,
-    network,
-    isLost: isLost && to !== null,
-  });
+  const dropPlace = endHop ? placeOfDrop(endHop, destination, position) : null;
+  const isLost = endHop?.room === 'wire' && dropPlace !== null;
+  addStepUpTo(endIndex, 'drop', dropPlace, { receiver, network, isLost });
   return steps;
 }
 
@@ -137,6 +149,7 @@ function placeOfDrop({ room, machine, ruleCode }: Hop, destination: Place | null
   if (room === 'ipvs') return { is: 'balancer', machine };
   if (room === 'wire')
     return destination ?? ('to' in ruleCode && ruleCode.to ? { is: 'node', machine: ruleCode.to } : { is: 'internet' });
+  // A hop outside the cluster has no machine.
   if (machine === '') return { is: 'internet' };
   const hasLeftNode = !('machine' in from) || from.machine !== machine;
   if (hasLeftNode) return destination ?? { is: 'node', machine };
@@ -146,6 +159,7 @@ function placeOfDrop({ room, machine, ruleCode }: Hop, destination: Place | null
 /** Returns where the packet was going: a container, the internet, a load balancer or a node. Null if unknown. */
 function receiverOf({ task, via, entry, attempt, delivery }: Route, { tasks }: Snapshot): Place | null {
   if (task?.machine) {
+    // `ref` is `task:ID`, or `container:ID` for a standalone container.
     const [kind, id = ''] = task.ref.split(':');
     const row = tasks.find((one) => one.id === id);
     const container = kind === 'container' ? id : row?.containerId || null;
@@ -163,7 +177,7 @@ function receiverOf({ task, via, entry, attempt, delivery }: Route, { tasks }: S
 }
 
 /** Returns the only step of a request on a reused connection, which needs no lookup and no load balancing. */
-function onOpenConnection(exchange: Exchange, hops: readonly TimedHop[]): DraftStep[] {
+function reusedConnectionSteps(exchange: Exchange, hops: readonly TimedHop[]): DraftStep[] {
   const { kind, caller, server, reused, delivered, began, flow } = exchange;
   const entry = hops.find(({ room }) => room === 'nat');
   const ports: Place[] = entry ? [{ is: 'port', machine: entry.machine, port: flow.target.port }] : [];
@@ -181,24 +195,27 @@ function onOpenConnection(exchange: Exchange, hops: readonly TimedHop[]): DraftS
 
 const swapped = ({ protocol, src, dst }: PacketHeader): PacketHeader => ({ protocol, src: dst, dst: src });
 
-/** Returns the step of the answer, which takes the request's path in reverse. */
-function returnStep(exchange: Exchange, out: readonly DraftStep[], hops: readonly TimedHop[]): DraftStep {
+/** Returns the answer's step, which takes the request's path in reverse, or a `drop` if no answer arrived. */
+function returnStep(exchange: Exchange, outbound: readonly DraftStep[], hops: readonly TimedHop[]): DraftStep {
   const { kind, caller, ended, reused, began } = exchange;
-  const arrival = out.at(-1)!;
-  const [sender = caller, ...rest] = [caller, ...out.flatMap(({ way }) => way.slice(1))].reverse();
+  const arrival = outbound.at(-1)!;
+  // Each step begins where the previous one ended, so its first place is skipped.
+  const [sender = caller, ...pathBack] = [caller, ...outbound.flatMap(({ way }) => way.slice(1))].reverse();
   const overrides: Partial<DraftStep> = {
     receiver: caller,
     network: arrival.network,
     ...(reused && { addresses: { before: swapped(reused.received), after: swapped(reused.sent) } }),
   };
   const answerKind = kind === 'handover' || kind === 'poll' ? kind : 'reply';
-  if (ended && isAnswered(exchange)) return draftStep(answerKind, sender, [sender, ...rest], hops, ended, overrides);
+  if (ended && isAnswered(exchange))
+    return draftStep(answerKind, sender, [sender, ...pathBack], hops, ended, overrides);
   const drop = finalDrop(hops);
   if (drop) {
-    const way: Way = drop.encapsulation ? [sender, ...rest.slice(0, 1)] : [sender, ...rest];
+    // An answer that was dropped in a VXLAN tunnel is shown as lost on the first leg of its way back.
+    const way: Way = drop.encapsulation ? [sender, ...pathBack.slice(0, 1)] : [sender, ...pathBack];
     return draftStep('drop', sender, way, hops.slice(0, hops.indexOf(drop) + 1), drop, { ...overrides, isLost: true });
   }
-  // The question stays with a server that does not answer.
+  // No answer came and none was dropped, so the packet stays at the server. An unfinished exchange sorts last.
   const when = ended ?? { at: exchange.flow.endedAt ?? began.at, order: Number.MAX_SAFE_INTEGER };
   return draftStep('drop', caller, [sender], [], when, { receiver: sender, network: arrival.network });
 }

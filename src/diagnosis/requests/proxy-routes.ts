@@ -2,7 +2,7 @@
 import type { ProxyRoute } from '../../protocol/proxy-route.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 
-/** Returns none unless a proxy has the port. Front pages come first, and of those the named ones. */
+/** Returns the routes of the proxy that publishes `port`, if any. Short paths come first, then those with a host. */
 export function routesAt({ network, machines }: Snapshot, port: number): ProxyRoute[] {
   for (const { container, machine, ports } of network?.endpoints ?? []) {
     const target = ports.find(({ published, protocol }) => published === port && protocol === 'tcp')?.target;

@@ -84,6 +84,8 @@ export class NodeRecord {
 }
 
 const MAX_DEPARTURES = 8;
+/** The API path of `docker pause`, with or without a version prefix. */
+const PAUSE_REQUEST_PATH = /^(\/v[\d.]+)?\/containers\/[^/]+\/pause/;
 const ENDS_SESSION: ReadonlySet<EventKind> = new Set(['agent.session.closed', 'machine.power-off', 'daemon.stopped']);
 const ENDS_JOIN: ReadonlySet<EventKind> = new Set([
   'swarm.leave',
@@ -123,8 +125,7 @@ export class NodeHistory {
           machine().faults.set(`port-close ${port}`, origin);
         return;
       case 'input.request':
-        if (/^(\/v[\d.]+)?\/containers\/[^/]+\/pause/.test(event.data.path))
-          machine().faults.set('container-pause', origin);
+        if (PAUSE_REQUEST_PATH.test(event.data.path)) machine().faults.set('container-pause', origin);
         return;
       case 'machine.power-off':
       case 'daemon.stopped':
@@ -238,7 +239,7 @@ export class NodeHistory {
     node.name = event.data.hostname || node.name;
     if (state === 'unknown') this.markedUnknown = ref;
     if (state === 'down') node.down = ref;
-    // No event reports a change that one leader wrote and only its successor committed.
+    // Infer a missed Down, because no event reports a change that one leader wrote and only its successor committed.
     if (from === 'down' && !isAfter(node.down, node.ready) && isAfter(this.markedUnknown, node.ready))
       node.down = this.markedUnknown;
     if (state === 'ready' && (from === 'down' || isAfter(node.down, node.ready))) node.ready = ref;

@@ -74,7 +74,7 @@ export class PlacementHistory {
   readonly batches: PlacementBatch[] = [];
   readonly #services: ServiceHistory;
   #hasNewAction = false;
-  /** The latest decision with detail, and what was read from it. */
+  /** The causes of the latest decision that had a ranking: `own` for its node's tally, `shared` for the batch's. */
   #traced: { key: string; own: CauseMatch[]; shared: CauseMatch[] } | null = null;
 
   constructor(services: ServiceHistory) {

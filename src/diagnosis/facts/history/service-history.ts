@@ -277,6 +277,7 @@ export class ServiceHistory {
     if (displaced) task.displaced ??= displaced;
     if (error === EVICTED && update && !update.state.endsWith('completed') && isAfter(task.created, update))
       update.displaced ??= 'evicted';
+    // Record a failure, unless there is one already or the task did not end by itself.
     if (task.failure || state === 'shutdown' || state === 'orphaned' || error === EVICTED) return;
     // A watched swarm may report the end of a task and the decision to replace it at the same time.
     if ((task.stopped && task.stopped.at < ref.at) || this.#wasLostWithNode(task)) return;
@@ -314,7 +315,8 @@ export class ServiceHistory {
     if (task.stopped || isRequested) this.#lastStop = { at: event.at, serviceId };
     const machine = this.#nodes.machines.get(task.node ?? '');
     if (task.stopped || task.failure || machine?.hasDeparted || machine?.conditions.daemon) return;
-    const kind = failedCheck !== undefined || task.wasUnhealthy ? 'unhealthy' : isRequested ? 'killed' : 'exited';
+    const kindIfHealthy = isRequested ? 'killed' : 'exited';
+    const kind = failedCheck !== undefined || task.wasUnhealthy ? 'unhealthy' : kindIfHealthy;
     this.#fail(service, task, refOf(event), { kind, exitCode, error: '', log, checkOutput: failedCheck ?? '' });
   }
 

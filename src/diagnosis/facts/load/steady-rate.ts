@@ -22,6 +22,6 @@ export function steadyRate(counts: readonly number[]): number {
     const score = Math.abs(mean(after) - mean(before)) / Math.sqrt(variance * (1 / at + 1 / before.length));
     if (score > change.score) change = { at, score };
   }
-  // The second of the change has some of both rates.
+  // Repeat on the newer part, without the second in which the rate changed, because that one mixes both rates.
   return change.at > 0 ? steadyRate(counts.slice(0, Math.max(2, change.at - 1))) : Math.max(0, mean(counts));
 }

@@ -86,7 +86,7 @@ function outageSince(
   const isLocked = machine?.swarm === 'locked' || machine?.startsLocked === true;
   const isSwarmStopped = isLocked || machine?.swarm === 'error';
   const hostFault = machine && outageOf(machine, reach, links);
-  // Nothing has happened to a node whose only manager is disconnected.
+  // If the only manager's cable is out, the fault is that manager's, so the other nodes do not count as cut off.
   const outage = hostFault === 'partition' && disconnectedManager(reach) ? null : hostFault;
   const record = history.machine(name);
   // A power cut can undo a departure that had not reached the disk.
@@ -100,10 +100,10 @@ function outageSince(
   // The cases, in order: the host was removed, is no longer this node, has a stopped swarm mode, or has a fault.
   if (!machine && !isSuperseded()) return { outage: 'machine-removed', since: failed };
   if (hasLeft || (!isSameNode && (!isSwarmStopped || isSuperseded()))) {
-    // A host can leave several times, and each time leaves a node behind.
+    // Find the departure that ended this node, because a host leaves a node behind each time that it leaves.
     const down = node?.state === 'down' ? history.node(id)?.down : null;
     const earlier = record?.departures.filter((one) => !down || one.id < down.id) ?? [];
-    // The founder of a swarm has never joined it.
+    // The founder of a swarm has never joined it, so it counts from `docker swarm init`.
     const entered = joined(id) ?? history.raft.founded;
     const finalDeparture = entered && earlier.find((one) => one.isFinal && isAfter(one, entered));
     const departure = finalDeparture ?? earlier.at(-1) ?? record?.departures[0];

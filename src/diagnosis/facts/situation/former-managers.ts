@@ -20,7 +20,7 @@ export function withoutFormerManagers(snapshot: Snapshot, { raft, nodes }: Histo
     machine.role === 'manager' && (raft.isFormer(machine.nodeId ?? '', machine.raft?.raftId) || isOutsider(machine));
   if (snapshot.machines.some((machine) => machine.raft && !isFormer(machine))) return snapshot;
   const former = snapshot.machines.filter(isFormer);
-  // The managers that a forced cluster has dropped can go on as the old swarm.
+  // Keep them if one led last or they have a quorum: those that a forced cluster dropped can go on as the old swarm.
   const leader = raft.lastLeadership?.leader;
   if (former.length === 0 || former.some(({ name }) => name === leader) || reachabilityOf(snapshot).hasQuorum)
     return snapshot;

@@ -3,7 +3,7 @@ import type { FindingFigures } from '../../../protocol/finding.ts';
 import type { Reachability } from '../../../protocol/reachability.ts';
 import type { MachineView } from '../../../protocol/snapshot.ts';
 
-/** A manager ignores the vote requests of one that is not in its own list of members, unless it has no list yet. */
+/** Returns true if the first manager heeds the second's vote requests: it lists it as a member, or has no list yet. */
 export const listsAsMember = ({ raft }: MachineView, { name }: MachineView): boolean =>
   raft !== null && (raft.members.length === 0 || raft.members.includes(name));
 

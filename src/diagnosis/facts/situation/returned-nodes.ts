@@ -79,11 +79,11 @@ function isKeptOut(machine: MachineView, { reach, snapshot, history }: Situation
   );
 }
 
-/** After a short outage, an agent goes on with its old session (its connection to a manager). */
+/** Returns true if the agent's session (its connection to a manager) has lasted long enough to be the working one. */
 const hasKeptSession = (name: string, repaired: EventRef, { history, now }: Situation): boolean =>
   (history.nodes.sessionless.get(name)?.at ?? now) - repaired.at >= SESSION_PROVED_AFTER;
 
-/** The session of a worker outlasted its fault, so it is the leader's loss that keeps it from being heard. */
+/** Returns true if a worker's session outlasted its fault, so that only the leader's later loss keeps it unheard. */
 function hasLostLeaderSince(
   { name, role }: MachineView,
   node: NodeView | undefined,
@@ -180,8 +180,8 @@ function rejoinedAt(
   const backAt = latest([booted, ifSinceRepair(ready) ?? ifSinceRepair(firstSession)]);
   // No manager runs any more, so only the history knows.
   if (!node) return ifSinceRepair(firstSession) && backAt;
-  // A session is all that a worker needs. A manager may still cause an election, but not one that follows a later
-  // input.
+  // A worker is back once it has a session. A manager must also follow a leader, unless it has failed on a full disk or
+  // a later command or fault has followed its return.
   const wasMember =
     machine.role === 'manager' && node.manager !== null && !ifSinceRepair(history.raft.admitted.get(node.id));
   const needsNoLeader =

@@ -48,10 +48,10 @@ export function slotFailures(
     const isNewSpec =
       !hasCurrentSpec(record, history?.specChanged ?? null) && failure.id < (history?.specChanged?.id ?? 0);
     if (!current || isNewSpec || later.some(({ stopped }) => stopped?.isRemoved)) continue;
-    // A task of an update can be rejected after the rollback has begun.
+    // Skip the rejection of another image: a task of an update can be rejected after the rollback has begun.
     if (failure.kind === 'rejected' && (tasks.get(record.id)?.image ?? current.image) !== current.image) continue;
     if (isJob(service) && current.state === 'complete' && current.id !== record.id) continue;
-    // No event reports a start that one leader wrote and only its successor committed.
+    // Skip a replacement that runs without a start event, as when one leader wrote the start and the next committed it.
     if (current.state === 'running' && successors.some(({ id, running }) => id === current.id && !running)) continue;
     if (hasPassedRejection(record, current, tasks)) continue;
     const failuresForLoop = failure.lifetime <= QUICK_FAILURE_WITHIN || failure.kind === 'unhealthy' ? 2 : 3;
@@ -74,8 +74,8 @@ export function slotFailures(
 }
 
 /**
- * A task that is Ready has its image and its container, which is all that a Rejected one lacked. That proves nothing if
- * another of the streak got as far, and then failed to start.
+ * Returns true if the slot's current task has got further than the rejected one: once Ready, it has its image and its
+ * container. That proves nothing if another task of the streak got as far, and then failed to start.
  */
 function hasPassedRejection({ slot, failure }: TaskRecord, { state }: TaskView, tasks: TaskIndex): boolean {
   if (failure?.kind !== 'rejected' || (state !== 'ready' && state !== 'starting')) return false;
@@ -115,10 +115,12 @@ export function exitDetails({ id, node, exited, exitReason }: TaskRecord, failur
   // restart.
   const error = exited && log.length === 0 && failure.error.includes('non-zero exit') ? '' : failure.error;
   // A script can outlive a command that the kernel has killed. 137 is the exit code after SIGKILL.
-  const known =
-    exitCode !== 0 && (exitReason?.is !== 'out-of-memory' || exitCode === 137 || exitCode === 1) ? exitReason : null;
+  const fitsExitCode = exitCode !== 0 && (exitReason?.is !== 'out-of-memory' || exitCode === 137 || exitCode === 1);
+  const knownReason = fitsExitCode ? exitReason : null;
   const reason =
-    kind === 'killed' || kind === 'unhealthy' ? { is: kind } : (known ?? { is: exitCode === 0 ? 'finished' : 'error' });
+    kind === 'killed' || kind === 'unhealthy'
+      ? { is: kind }
+      : (knownReason ?? { is: exitCode === 0 ? 'finished' : 'error' });
   return { task, taskId: id, node, count, exitCode, error, log: mostRelevantLine(log), reason };
 }
 

@@ -6,6 +6,7 @@ import type { Situation } from './situation.ts';
 /** A lost leader is marked Down well within this time of its successor's election. */
 const DOWN_WITHIN = 120 * SECOND;
 
+/** Says whether tasks may still run on these nodes, and who leads now if one of them was the leader. */
 export function watchedLoss(nodeIds: readonly string[], situation: Situation): WatchedLoss {
   if (!situation.isWatched) return {};
   const { raft, nodes } = situation.history;

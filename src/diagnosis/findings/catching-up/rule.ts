@@ -7,6 +7,7 @@ export const catchingUp: Rule<'catching-up'> = (situation, found) =>
   situation.overloads.flatMap((overload) => {
     const { service, stage, since, loads, queue } = overload;
     if (stage !== 'catching-up') return [];
+    // `since` is when the service fell behind. If it has got more tasks since, the finding dates from the newest one.
     const start = latest(situation.taskRecordsOf(service.id).map(({ running }) => running));
     const hasNewTasks = start !== null && start.at > since && loads.length > 1;
     return {

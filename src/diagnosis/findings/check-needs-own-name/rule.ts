@@ -12,6 +12,7 @@ export const checkNeedsOwnName = serviceRule<'check-needs-own-name'>((service, {
   // The program may look up its own name as well, so the check has to mention it. Of an image's check, only the output
   // is known.
   const check = `${service.healthCheck ?? ''} ${unhealthy.figures.output}`;
+  // Reduce each word to a possible host name: `curl http://web:80/health` gives `curl`, `http` and `web`.
   const hosts = check.split(/:\/\/|[\s'"@=]/).map((word) => word.split(/[:/;]/)[0]);
   const lookup = snapshot.network?.connections.find(
     ({ from, target, lastFailure }) =>

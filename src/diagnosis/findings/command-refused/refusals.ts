@@ -98,6 +98,7 @@ export function refusalOf(
   { message, variables, misfit }: CommandError,
 ): { reason: Refusal; names: readonly string[]; user: string; misfit?: Misfit } | null {
   if (variables) return { reason: 'env-not-read', names: variables, user: '' };
+  // Matches `unknown flag: --link` and `unknown shorthand flag: 'v' in -v`.
   const option = /^unknown (?:shorthand )?flag: (?:'.' in )?(--\S+|-.)/.exec(message)?.[1];
   if (option && counterpartOf(command, option)) return { reason: 'misplaced-option', names: [option], user: '' };
   for (const [reason, pattern, commands] of PATTERNS) {

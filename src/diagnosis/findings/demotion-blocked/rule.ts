@@ -10,9 +10,10 @@ export const demotionBlocked: Rule<'demotion-blocked'> = ({ snapshot: { nodes },
   return managers.flatMap(({ id, machine, becomes }) => {
     const since = history.node(id)?.roleAsked;
     if (becomes !== 'worker' || !since) return [];
-    const rest = managers.filter((other) => other.id !== id);
-    const unreachable = rest.filter(({ manager }) => manager?.reachability === 'unreachable');
-    if (rest.length > 0 && (now - since.at < DONE_WITHIN || unreachable.length < rest.length / 2)) return [];
+    const remaining = managers.filter((other) => other.id !== id);
+    const unreachable = remaining.filter(({ manager }) => manager?.reachability === 'unreachable');
+    const keepsQuorum = unreachable.length < remaining.length / 2;
+    if (remaining.length > 0 && (now - since.at < DONE_WITHIN || keepsQuorum)) return [];
     return {
       severity: 'note',
       subject: nodeSubject(id, machine),

@@ -10,7 +10,7 @@ export const idleTimeout: Rule<'idle-timeout'> = (situation) =>
     const { service: target, idleSeconds } = run.detail;
     const { services } = situation.history.services;
     if ([service.id, to?.id ?? ''].some((id) => (services.get(id)?.changed?.at ?? 0) > run.at)) return [];
-    // A client that still had the problem would have met it again.
+    // Drop the finding after two idle periods without a new failure, unless a task of the caller stays ended.
     if (!service.left && situation.now - run.at > 2 * idleSeconds * SECOND) return [];
     return {
       severity: 'problem',

@@ -16,7 +16,7 @@ export const imageNotShared = serviceRule<'image-not-shared'>((service, situatio
   const started = ofSpec(history.slots.values()).filter(({ running }) => running);
   const holder = started.find(({ exited, stopped }) => !exited && !stopped)?.node;
   const lacking = [...new Set(rejected.flatMap(({ node }) => node ?? []))].sort();
-  // Once one of them has the image, it has been shared.
+  // `holder` runs a task, so it has the image. The note ends once a task starts on a node that lacked it.
   if (!holder || started.some(({ node }) => lacking.includes(node ?? ''))) return null;
   const since = earliest(rejected.map(({ failure }) => failure?.streakSince));
   return { severity: 'note', since, figures: { image: service.image, holder, lacking } };

@@ -17,6 +17,7 @@ export const nameShared: Rule<'name-shared'> = (situation) =>
   cached(sharedNamesCache, situation.snapshot.services, sharedNames).flatMap(({ networkId, name, services }) => {
     const network = situation.snapshot.networks?.find(({ id }) => id === networkId)?.name;
     if (!network) return [];
+    // The finding is about the service that took the name last.
     const { service, since } = services
       .map((service) => ({ service, since: answersSince(service, situation) }))
       .reduce((last, one) => (isAfter(last.since, one.since) ? last : one));
@@ -32,7 +33,7 @@ export const nameShared: Rule<'name-shared'> = (situation) =>
 /** Caches the result. The list of services is the same object until one of them changes. */
 const sharedNamesCache = new WeakMap<readonly ServiceView[], SharedName[]>();
 
-/** A service without a running task is not in DNS. */
+/** Returns the names that several services have on one network. Services without a running task are not in DNS. */
 function sharedNames(services: readonly ServiceView[]): SharedName[] {
   const names = new Map<string, SharedName>();
   for (const service of services.filter(({ running }) => running > 0))

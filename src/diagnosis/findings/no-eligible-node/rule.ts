@@ -17,7 +17,6 @@ export const noEligibleNode = serviceRule<'no-eligible-node'>((service, situatio
   const { lastEvent: since, changed: serviceChanged } = situation.historyOf(service) ?? {};
   const lastActivityAt = Math.max(since?.at ?? 0, situation.history.nodes.markedUnknown?.at ?? 0);
   if (situation.now - lastActivityAt < RECONCILED_WITHIN || situation.tasks.waiting(service.id).length > 0) return null;
-  // It has its desired state, 0/0. If something needs it, the failing requests are the problem.
   const stoppedTasks = situation
     .slotsOf(service.id)
     .map((slot) => slot.at(-1))
@@ -37,5 +36,6 @@ export const noEligibleNode = serviceRule<'no-eligible-node'>((service, situatio
   const lostId = causes.find(Boolean)?.subject.id;
   const unavailable = (suitable.find(({ id }) => id === lostId) ?? suitable[0])?.machine;
   const figures = { ...(isJob(service) && { isJob: true as const }), ...(unavailable && { unavailable }) };
+  // It is only a note, because 0/0 is the desired state. If something needs it, the failing requests are the problem.
   return { severity: 'note', since, causes, figures };
 });

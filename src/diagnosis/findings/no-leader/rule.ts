@@ -62,7 +62,7 @@ export const noLeader: Rule<'no-leader'> = (situation, found) => {
   ];
 };
 
-/** A leader that has not stepped down lost its majority with the last manager that failed or was cut from it. */
+/** Estimates when a leader that has not stepped down lost its majority: when the last manager failed or was cut off. */
 function lostMajority(leader: string | undefined, { snapshot, history, absent }: Situation): EventRef | null {
   const members = snapshot.quorum?.members ?? [];
   const cuts = members.map(({ machine }) => history.links.cutSince(leader ?? '', machine));

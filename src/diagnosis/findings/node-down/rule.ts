@@ -21,8 +21,8 @@ export const nodeDown: Rule<'node-down'> = (situation, found) =>
     );
     const stillRunning = situation.countOldContainers(machine ? [machine] : []);
     const isVoting = !outage && situation.reach.group.some((manager) => manager.name === name);
-    // No event reports a decision that one leader made and only the next one committed.
-    // A frozen leader that resumes gives up on nodes that have long been Down.
+    // If one leader gave up on the node and only the next committed that, no event says Down, so date it by that
+    // election. A node that was Down already keeps its date, because a frozen leader that resumes gives up on it again.
     const isDownUnreported = givenUp && isAfter(givenUp, down) && !isAfter(down, ready);
     const since = isDownUnreported ? (situation.history.raft.after(givenUp) ?? givenUp) : down;
     const causes = [otherLeader ? severalSwarms : null, ...absenceCauses(absent, found, situation)];
@@ -52,7 +52,7 @@ export const nodeDown: Rule<'node-down'> = (situation, found) =>
     };
   });
 
-/** Of a job, `docker service ls` counts only the latest run. */
+/** Returns true if `docker service ls` counts the task as running. Of a job, it counts only the latest run. */
 function isListed({ state, serviceId, jobIteration }: TaskView, situation: Situation): boolean {
   const service = situation.serviceWithId(serviceId);
   return state === 'running' && service !== undefined && service.jobIteration === jobIteration;

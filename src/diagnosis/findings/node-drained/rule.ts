@@ -11,8 +11,8 @@ export const nodeDrained: Rule<'node-drained'> = (situation, found) =>
     const { drained, drainAsked, ready } = history.node(id) ?? {};
     // A node can also join as drained.
     const since = latest([drained, drainAsked]) ?? ready;
-    // Neither an absent node nor one without a leader can report that its tasks have stopped, and a drain leaves
-    // standalone containers and jobs alone.
+    // Count the tasks that have yet to stop. A drain leaves standalone containers and jobs alone. Count none if the
+    // node is absent or there is no leader, because their end could not be reported.
     const left =
       found.absenceOf(id) || !situation.hasLeader
         ? 0

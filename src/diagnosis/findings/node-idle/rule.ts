@@ -13,12 +13,13 @@ export const nodeIdle: Rule<'node-idle'> = (situation, found) => {
   const empty = situation.emptyNodes.filter(isAvailable);
   if (empty.length === 0) return [];
   const available = snapshot.nodes.filter(isAvailable);
+  // With as many tasks as nodes and one node empty, such a service has two tasks on some node.
   const crowded = snapshot.services.filter(
     ({ mode, running, desired, isConstrained }) =>
       mode === 'replicated' && !isConstrained && running === desired && running >= available.length,
   );
   if (crowded.length === 0) return [];
-  // An image may not exist for an architecture on which nothing runs.
+  // Skip a node of an architecture on which nothing runs, because the image may not exist for it.
   const architectureOf = (machine: string): string | undefined => situation.machineNamed(machine)?.architecture;
   const inUse = new Set(available.filter(({ id }) => tasks.countOn(id) > 0).map((one) => architectureOf(one.machine)));
   return empty.flatMap(({ id, machine }) => {

@@ -29,7 +29,7 @@ function orphanedSince(nodeId: string, { raft, nodes, otherSwarmNodes }: History
     return isAfter(left, otherSwarmJoin) ? left : null;
   }
   const { ready, changed, removed } = nodes.nodes.get(nodeId) ?? {};
-  // The founder of a swarm has never joined it.
+  // Without a join, as for a swarm's founder, fall back to the node's last change of state.
   const lastSeen = ready ?? changed;
   // The other swarm may have been created while its own still existed.
   const left = latest(raft.leaderships.map(({ leader }) => departureOf(leader)));

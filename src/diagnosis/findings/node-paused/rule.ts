@@ -12,10 +12,12 @@ export const nodePaused: Rule<'node-paused'> = (situation) =>
     const { snapshot, history, tasks } = situation;
     const { paused, ready } = history.node(id) ?? {};
     const since = paused ?? ready;
-    const had = new Set(history.services.tasksOn(id).map(({ serviceId }) => serviceId));
-    for (const task of tasks.on(id)) if (isWanted(task)) had.delete(task.serviceId ?? '');
+    // Find the global services that had a task here and have none now, because a paused node gets no new tasks.
+    const formerServiceIds = new Set(history.services.tasksOn(id).map(({ serviceId }) => serviceId));
+    for (const task of tasks.on(id)) if (isWanted(task)) formerServiceIds.delete(task.serviceId ?? '');
     const lacks = snapshot.services
-      .filter((one) => one.mode === 'global' && had.has(one.id) && meetsConstraints(one.constraints, node, situation))
+      .filter((service) => service.mode === 'global' && formerServiceIds.has(service.id))
+      .filter(({ constraints }) => meetsConstraints(constraints, node, situation))
       .map(({ name }) => name);
     return { severity: 'note', subject: nodeSubject(id, machine), since, causes: [since], figures: { lacks } };
   });

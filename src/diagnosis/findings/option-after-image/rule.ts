@@ -22,7 +22,7 @@ const serviceReports = serviceRule<'option-after-image'>((service, situation) =>
 function containerReports({ withAbnormalContainers }: Situation): RuleReport<'option-after-image'>[] {
   return withAbnormalContainers.flatMap((machine) =>
     machine.containers.flatMap(({ name, strayOption: option, compose, startedAt, exitCode }) => {
-      // Higher codes are those of a signal.
+      // Codes from 128 mean that a signal ended the program, which the option did not cause.
       const hasFailed = exitCode > 0 && exitCode < 128;
       if (!option || compose || startedAt === null || (isAmbiguousOption(option) && !hasFailed)) return [];
       return {

@@ -19,7 +19,7 @@ export const overloaded: Rule<'overloaded'> = (situation, found) => {
   const isOverloaded = (id: string): boolean => all.some(({ service }) => service.id === id);
   return all.flatMap((overload) => {
     const { service, since, queue, loads } = overload;
-    // A worker waits for its database, so more workers would not help.
+    // Skip a queue's worker if a service that it calls is overloaded too, because more workers would not help.
     if (queue && callNeighbours(service.id, 'called', situation.snapshot).some(isOverloaded)) return [];
     const scaled = situation.historyOf(service)?.scaled;
     const isScaled = scaled && scaled.at > since && loads.length > (scaled.from ?? Infinity);
@@ -49,7 +49,7 @@ export const overloaded: Rule<'overloaded'> = (situation, found) => {
   });
 };
 
-/** Whole numbers change less often, so decimals appear only where they matter. */
+/** Rounds both rates for display. Whole numbers change less often, so decimals appear only where they matter. */
 function rounded(arriving: number, capacity: number): Pick<OverloadFigures, 'arriving' | 'capacity'> {
   const toTwoDigits = (rate: number): number => (rate < 10 ? Number(rate.toPrecision(2)) : Math.round(rate));
   const wholeNumberSuffices = arriving >= 2 && Math.round(arriving) > toTwoDigits(capacity);

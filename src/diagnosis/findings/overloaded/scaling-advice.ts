@@ -52,14 +52,16 @@ export function scalingAdviceOf(
   const enough = ENOUGH_FACTOR * arriving;
   const ample = Math.max(AMPLE_FACTOR * arriving, arriving + (queue?.waiting ?? 0) / DRAIN_SECONDS);
   const unlimited = { ...work, most: 1 };
+  // First try a higher CPU limit, with the tasks where they are.
   if (work.most < 1 && sustainedRate(nodes, unlimited) >= enough)
     return { is: 'limit', limit: CPU_LIMITS.find((most) => sustainedRate(nodes, { ...work, most }) >= ample) ?? 1 };
   if (fixed === 'data') return null;
   if (!fixed) {
+    // Then compare more replicas with spreading the present ones anew.
     const { replicas, rate } = planScaling(nodes, unlimited, ample);
     if (sustainedRate(planSpread(nodes) ?? nodes, work) >= Math.max(enough, Math.min(rate, ample)))
       return { is: 'spread' };
-    // Tasks on crowded nodes stay slow, so that it would take many more to make their share small enough.
+    // Spread and scale at once if that needs fewer replicas, because tasks that stay on crowded nodes stay slow.
     const afresh = planScaling(planSpread(nodes) ?? nodes, work, ample);
     const needsFewerNewTasks = afresh.replicas > service.desired && afresh.replicas < replicas;
     if (afresh.rate >= Math.max(enough, NEARLY_BEST * rate) && needsFewerNewTasks)
@@ -68,6 +70,7 @@ export function scalingAdviceOf(
     if (rate >= enough && replicas <= service.desired) return null;
     if (rate >= enough) return scaling(work, replicas);
   }
+  // Last, add the fewest nodes that are enough, if the constraints allow a new worker.
   if (!suitsNewWorker(overload, situation)) return null;
   for (let count = 1; count <= MAX_NEW_NODES; count++) {
     const grown = withNewNodes(nodes, count, fixed === 'global');

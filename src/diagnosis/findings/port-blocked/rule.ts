@@ -14,6 +14,7 @@ export const portBlocked = faultRule<'port-blocked'>((machine, { snapshot, tasks
     const otherProtocolRule = dropped.find(
       (one) => one.port === port && one.protocol !== protocol && one.from?.join() === from?.join(),
     );
+    // Gossip uses both TCP and UDP. `also` names the other protocol if it is blocked for the same senders.
     const also = carries === 'gossip' && otherProtocolRule?.protocol;
     const isJoining = carries === 'management' && !machine.raft && nodeWithId(machine.nodeId)?.manager === null;
     const figures = {

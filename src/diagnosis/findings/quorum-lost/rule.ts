@@ -31,12 +31,12 @@ export const quorumLost: Rule<'quorum-lost'> = (situation) => {
   const missing = missingManagers(situation);
   const starting = missing.filter(({ isStarting }) => isStarting);
   const isReturning = reach.group.length + starting.length >= reach.needed;
-  // The first manager of a new swarm is starting, or one that has just been added.
+  // Report nothing if only a new swarm's first manager, or one that has just been added, is still starting.
   const { membersChanged } = situation.history.raft;
   const isNew = reach.total === 1 || !membersChanged || situation.now - membersChanged.at < STARTS_WITHIN;
   if (isNew && isReturning && missing.every(({ since }) => since === null)) return [];
   const lost = lostSince(missing, situation);
-  // It took a quorum to commit the removal.
+  // If a member was removed after that, date the loss by the removal, because it took a quorum to commit it.
   const { memberRemoved } = situation.history.raft;
   const outdated = outdatedManager(situation);
   const wasReduced = !isWatched && !outdated && lost !== null && isAfter(memberRemoved, lost);
@@ -75,7 +75,7 @@ function forcingHost({ history, machineNamed }: Situation): string | undefined {
   return machine?.role === 'manager' && !isInterrupted ? machine.name : undefined;
 }
 
-/** The only managers that run were added to the Raft group and never received its log, so they know of no member. */
+/** Reports the loss if the only running managers never received the Raft log, and so know of no member. */
 function withoutMembers({ snapshot, history, quorum }: Situation): RuleReport<'quorum-lost'>[] {
   const last = history.raft.lastLeadership;
   if (!snapshot.quorum || !last?.ended) return [];

@@ -90,7 +90,7 @@ function endText(end: RequestEnd): string {
 const isInformative = (log: string): boolean => log !== '' && !/HTTP\/[\d.]+" \d{3}/.test(log);
 
 function logText(name: string, log: string): string {
-  // The time and the process come before the message, and would fill the caption.
+  // Shorten an nginx error line to its level and message. The time, process and client would fill the caption.
   const line = quoted(log.replace(/^[\d/-]+ [\d:]+ (\[\w+\] )[\d#]+: \*\d+ /, '$1').replace(/, client: .*/, ''));
   return t`${name} logged: ${line}.`;
 }

@@ -141,7 +141,7 @@ function removalOf(
   return latest(records.map(({ removed }) => removed))?.at ?? 0;
 }
 
-/** A server may be waiting for a request of its own, which shows its cause only when it times out. */
+/** Returns true if a silent server may be waiting for a request of its own, whose cause shows only at its timeout. */
 const mayWaitForNetwork = (run: FailureRun, found: FindingSet, { now }: Situation): boolean =>
   isServerSilent(run) &&
   now - run.since < 3 * FAILURE_COUNTS_FOR &&
@@ -223,7 +223,7 @@ function isUnexplained(
   return run.at > Math.max((change?.at ?? 0) + GOSSIP_DELAY, repair ? repair.at + FAILURE_COUNTS_FOR : 0);
 }
 
-/** Failures from a Down node count as passing for a while: requests in flight and idle connections fail late. */
+/** Rates failures from a lost node as `progress` at first, because open requests and idle connections fail late. */
 function severityOf(cause: ExplainedRun['cause'], { count }: FailureRun, { now, history }: Situation): Severity {
   const down = cause?.traits.harm === 'worked-around' && latest([cause.since, history.node(cause.subject.id)?.down]);
   const isTemporary =

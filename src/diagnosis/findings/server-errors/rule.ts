@@ -10,10 +10,11 @@ const RECENT = 5 * SECOND;
 export const serverErrors: Rule<'server-errors'> = (situation, found) =>
   situation.connections.flatMap((connection) => {
     const { key, from, to, target, errorRun, lastSuccessAt, lastStatus } = connection;
+    // Only outside clients (no `from`) count, and only while replies still arrive.
     if (from || !errorRun || errorRun.count < IN_A_ROW || situation.now - (lastSuccessAt ?? 0) >= RECENT) return [];
     const service = targetServiceOf(connection, situation);
     if (!service || service.id !== to?.id || situation.runningCount(service) <= 0) return [];
-    // The failure of its own requests says more.
+    // Leave it to a more specific finding if the service's own requests fail, or load explains the errors.
     if (found.withCode('requests-failing').some(({ figures }) => figures.from === service.name)) return [];
     if (loadBehind(service, situation, found)) return [];
     return {

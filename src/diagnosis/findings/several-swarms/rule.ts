@@ -9,6 +9,7 @@ import type { Leadership } from '../../facts/history/raft-history.ts';
 import { CLUSTER_SUBJECT, type Rule } from '../rule.ts';
 
 export const severalSwarms: Rule<'several-swarms'> = ({ snapshot, managers, history, nodeWithId }) => {
+  // Tests on the managers' lists of Raft members. "Forcing" is `docker swarm init --force-new-cluster`.
   const leadershipOf = ({ name }: MachineView): Leadership | undefined =>
     history.raft.leaderships.findLast(({ leader }) => leader === name);
   const doesNotList = (a: MachineView, b: MachineView): boolean => !a.raft?.memberIds.includes(b.raft?.raftId ?? '');
@@ -17,7 +18,7 @@ export const severalSwarms: Rule<'several-swarms'> = ({ snapshot, managers, hist
     history.raft.leaderships.findLast(({ leader, forced }) => leader === name && forced)?.forced;
   const hasForcedOut = (a: MachineView, b: MachineView): boolean =>
     isAfter(forcingOf(a), history.raft.admitted.get(b.nodeId ?? ''));
-  // A leader that was removed while it was cut off still lists its successor, and soon steps down.
+  // One missing entry is not enough: a leader that was removed while cut off still lists its successor, and steps down.
   const hasDropped = (a: MachineView, b: MachineView): boolean =>
     doesNotList(a, b) && (doesNotList(b, a) || hasForcedOut(a, b));
   const isInGroupOfSeveral = (one: MachineView): boolean =>
@@ -26,7 +27,8 @@ export const severalSwarms: Rule<'several-swarms'> = ({ snapshot, managers, hist
   // If all members were replaced while a leader was paused, it does not even list its successor.
   const wasRemovedFromOnlySwarm = ({ nodeId, raft }: MachineView): boolean =>
     !history.raft.founder && !history.raft.wasForced && history.raft.isFormer(nodeId ?? '', raft?.raftId);
-  // A leader's subsystems stop a moment after it has stepped down.
+
+  // Pick a manager for each swarm. A leader needs the Raft role too, because `isLeader` outlasts it by a moment.
   const activeLeaders = managers.filter(
     (one) => one.isLeader && one.raft?.role === 'leader' && !wasRemovedFromOnlySwarm(one),
   );
@@ -52,6 +54,8 @@ export const severalSwarms: Rule<'several-swarms'> = ({ snapshot, managers, hist
       activeLeaders.every((leader) => doesNotList(one, leader) && doesNotList(leader, one) && isFounder(leader)),
   );
   const representatives = leaderlessManager ? [...activeLeaders, leaderlessManager] : activeLeaders;
+
+  // Report the picked managers that have dropped another one, or were dropped by one.
   const separate = representatives.filter((a) =>
     representatives.some((b) => a !== b && (hasDropped(a, b) || hasDropped(b, a))),
   );

@@ -6,6 +6,7 @@ export const stackDiffers: Rule<'stack-differs'> = (situation) => {
   const file = situation.snapshot.commands?.file;
   if (!file?.differences) return [];
   const { stack, differences, at = 0, after = 0 } = file;
+  // Report one note for each kind of difference (`is`), under the first service that has it.
   return DIFFERENCES.flatMap((is) => {
     const current = differences.flatMap((one) => {
       const service = one.is === is && situation.serviceWithId(one.service);

@@ -27,7 +27,7 @@ const REASONS: [RegExp, Reason][] = [
 ];
 
 export const taskRejected = serviceRule<'task-rejected'>((service, situation, found) => {
-  // A slot whose next task waits for an address is counted there.
+  // Leave out a slot whose next task waits for an address, because the `unallocated` finding counts it.
   const isCounted = (task: TaskView): boolean =>
     task.state === 'new' && found.get(service.id, 'unallocated') !== undefined;
   const rejected = situation

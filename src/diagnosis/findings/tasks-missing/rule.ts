@@ -40,9 +40,9 @@ export const tasksMissing = serviceRule<'tasks-missing'>((service, situation, fo
     ...lost.map(({ task, since }) => ({ since, cause: found.absenceOf(task.nodeId), node: task.machine })),
     ...(isExpected ? [] : waiting.map((task) => gapBefore(task, situation, found))),
   ];
-  const lostOn = [
-    ...new Set(gaps.flatMap(({ cause, node, wasEmpty }) => (!wasEmpty && (cause?.subject.name ?? node)) || [])),
-  ].sort();
+  const nodeThatLost = ({ cause, node, wasEmpty }: Gap): string | null | undefined =>
+    wasEmpty ? null : (cause?.subject.name ?? node);
+  const lostOn = [...new Set(gaps.flatMap((gap) => nodeThatLost(gap) || []))].sort();
   const lastEvent = situation.historyOf(service)?.lastEvent;
   const since = earliest(gaps.map((gap) => gap.since)) ?? lastEvent;
   // Work out what the missing tasks wait for: a leader, a node, a health check or their start.
@@ -62,7 +62,7 @@ export const tasksMissing = serviceRule<'tasks-missing'>((service, situation, fo
     ({ task }) => task.serviceId === id && situation.nodeWithId(task.nodeId)?.state !== 'down',
   ).length;
   const isOverdue = since && situation.now - Math.max(since.at, lastEvent?.at ?? 0) > STARTS_WITHIN;
-  // Each task keeps the restart policy of its own spec.
+  // `limit` says why a lost task may not be replaced. In mid-update, each task has the restart policy of its own spec.
   const isMixed = service.restarts && service.updateStatus?.state.endsWith('completed') === false;
   const restartLimit = isMixed ? 'limited' : service.restarts;
   const limit = service.mode === 'global' ? 'global' : restartLimit;
@@ -89,7 +89,7 @@ export const tasksMissing = serviceRule<'tasks-missing'>((service, situation, fo
   };
 });
 
-/** Without a quorum, the shown store may lack the tasks or the replica count that a later leader committed. */
+/** Returns true if the shown store lacks tasks or a replica count that a later leader committed. */
 function isOutdated(service: ServiceView, situation: Situation): boolean {
   const { scaled = null } = situation.historyOf(service) ?? {};
   const isMissed =
@@ -122,7 +122,7 @@ function waitsForPredecessor(task: TaskView, situation: Situation, found: Findin
   );
 }
 
-/** With `start-first`, an old task holds its slot beyond the failure of newer ones. */
+/** Returns the task that last filled the slot. With `start-first`, an old task can outlast newer ones that failed. */
 function lastHolder(record: TaskRecord): TaskRecord | undefined {
   const before = predecessorOf(record);
   const end = before?.failure ?? before?.stopped;
@@ -132,7 +132,7 @@ function lastHolder(record: TaskRecord): TaskRecord | undefined {
   return older.findLast(outlasts) ?? before;
 }
 
-/** A slot is empty from the end of its previous container, or else from its new task's creation. */
+/** Returns why a waiting task's slot is empty, and since when: its last container's end, or the task's creation. */
 function gapBefore(task: TaskView, situation: Situation, found: FindingSet): Gap {
   const record = situation.taskRecordOf(task);
   if (!record) return { since: null, cause: undefined };

@@ -21,7 +21,7 @@ export const unallocated = serviceRule<'unallocated'>((service, situation) => {
   // A task that only waits for its service's allocation takes the service's reason.
   const awaitsService = taskReason?.code === 'service-pending';
   const reason = awaitsService ? (serviceReason ?? taskReason) : (taskReason ?? serviceReason ?? null);
-  // Without the allocator's word, the task may only be waiting for a leader.
+  // In a simulation, require a reason from the allocator, because the task may only be waiting for a leader.
   if (!reason && !situation.isWatched) return null;
   const network =
     reason?.code === 'network-pending' && situation.snapshot.networks?.find(({ name }) => name === reason.network);

@@ -14,12 +14,13 @@ const TIMEOUT = /timeout|timed out/i;
 
 export const unhealthy = serviceRule<'unhealthy'>((service, situation, found) => {
   const load = loadBehind(service, situation, found);
-  /** A check may also wait for a service further back. */
+  // Blames load if the check waited in the task's own queue, or timed out while a service that it calls is behind.
   const overloadField = (taskId: string, node: string | null, output: string): { isOverloaded: true } | undefined =>
     hadLongQueue(taskId, node, situation) ||
     (load && isBehind(load) && load.subject.id !== service.id && TIMEOUT.test(output))
       ? { isOverloaded: true }
       : undefined;
+  // Prefer a task that Swarm has stopped as unhealthy. Otherwise report one that still runs and fails its check.
   const [stopped, ...others] = situation.failuresOf(service).filter(({ failure }) => failure.kind === 'unhealthy');
   if (stopped) {
     const { record, failure, current, isRepeating } = stopped;

@@ -123,7 +123,7 @@ function losesPortOn(nodeId: string, service: ServiceView, situation: Situation)
   );
 }
 
-/** With `start-first`, the old task keeps its ports, its reservations and its place until the new one runs. */
+/** Returns true if the task lacks only the port or room that its predecessor keeps during a `start-first` update. */
 function isBlockedByPredecessor(
   task: TaskView,
   { desired, constraints }: ServiceView,
@@ -166,7 +166,7 @@ function isStuck(task: TaskView, mayGetCapacity: boolean, situation: Situation):
   return situation.now - since >= (waitsForPredecessor ? STUCK_BEHIND_ANOTHER_AFTER : STUCK_AFTER);
 }
 
-/** With `start-first`, room becomes free only after the new task of another slot has started. */
+/** Returns true if room may soon be free: a task of the service is starting or stopping, or a slot runs two. */
 function isFreeingCapacity(service: ServiceView, situation: Situation): boolean {
   const isStartingOrStopping = ({ nodeId, running, stopped, ended }: TaskRecord): boolean =>
     nodeId !== null && !ended && (!running || stopped !== null);
@@ -175,7 +175,7 @@ function isFreeingCapacity(service: ServiceView, situation: Situation): boolean 
   return situation.slotsOf(service.id).some((slot) => slot.some(isStartingOrStopping) || runsTwoTasks(slot));
 }
 
-/** A node that is only Unknown suits the task as soon as a leader hears from it. */
+/** Returns true if a node was refused only for being Unknown, and so suits the task once a leader hears from it. */
 function awaitsUnknownNode(unfit: Unfit, { snapshot }: Situation): boolean {
   const unknown = new Set(
     snapshot.nodes

@@ -44,7 +44,7 @@ export const volumeLeftBehind = serviceRule<'volume-left-behind'>((service, situ
     );
     const before = ranElsewhere.findLast(hasData) ?? ranElsewhere.at(-1);
     if (!record?.node || !task || !situation.runs(task) || !before?.node || !before.running) continue;
-    // A task that is back with the oldest data has left nothing behind.
+    // Compare with the first task that has data, because a task that is back with the oldest data has left nothing.
     const firstStart = (ranElsewhere.find(hasData) ?? before).running;
     const startedAt = firstStart?.at ?? 0;
     const faults = situation.history.machine(before.node)?.faults;
@@ -67,6 +67,7 @@ export const volumeLeftBehind = serviceRule<'volume-left-behind'>((service, situ
     const successors = slot.slice(slot.indexOf(before) + 1);
     const since = successors.find(({ running }) => running)?.running;
     const arrived = successors.find(({ node }) => node === record.node)?.created?.at ?? 0;
+    // `hadOwn`: the new node had a volume of that name before the task came. `isLost`: the old volume is gone.
     const hadOwn = (volumeOn(record.node, volume)?.createdAt ?? arrived) < arrived;
     const isLost = !volumeOn(before.node, volume);
     if (isLost && hadOwn) continue;

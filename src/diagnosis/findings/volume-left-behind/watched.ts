@@ -17,7 +17,7 @@ export function presumedLeftBehind(service: ServiceView, situation: Situation): 
     const from = slot.find((one) => one.running)?.node;
     const task = situation.tasks.get(id);
     if (!from || !to || !running || task?.state !== 'running' || task.desiredState !== 'running') continue;
-    // Another replica on that node uses the volume, unless each has one of its own.
+    // Skip it if a replica on the old node still uses the volume. A template name (`{{`) gives each replica its own.
     const possibleUsers = volume.includes('{{') ? [slot] : slots;
     if (possibleUsers.some((other) => other.at(-1)?.node === from && !other.at(-1)?.stopped)) continue;
     return { severity: 'note', since: running, figures: { task: nameOf(task), volume, from, to, isPresumed: true } };

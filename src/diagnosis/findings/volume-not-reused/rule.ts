@@ -13,6 +13,7 @@ export const volumeNotReused = serviceRule<'volume-not-reused'>((service, situat
   const task = records.flatMap(({ id }) => situation.tasks.get(id) ?? []).find((one) => situation.runs(one));
   const host = situation.machineNamed(task?.machine);
   if (!created || !task || !host) return null;
+  // Find a volume that is newer than the service on the task's host, while another host has an older one with data.
   for (const volume of names) {
     const own = host.volumes?.find(({ name }) => name === volume);
     if (!own || !isLocal(own) || own.createdAt < created.at) continue;
