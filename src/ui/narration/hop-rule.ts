@@ -1,4 +1,4 @@
-/** Describes what happened to a packet at one hop. iptables rules appear as a real host prints them. */
+/** Turns one hop of a packet into a sentence, such as "The packet arrives at node2.", or into its iptables rule. */
 import { plural, t } from '@lingui/core/macro';
 import { shortContainerName } from '../../diagnosis/words/docker-terms.ts';
 import { dropDetailText } from '../../diagnosis/words/reasons.ts';

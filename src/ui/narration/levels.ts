@@ -41,12 +41,12 @@ export function captionAtLevel(
 /** Returns up to five fields that are one word or number each: `term=3`, `silentFor=13.42`. */
 function shortFields({ data }: TraceEvent): string[] {
   return Object.entries(data)
-    .filter(
-      ([, value]) =>
-        typeof value === 'number' ||
-        typeof value === 'boolean' ||
-        (typeof value === 'string' && /^\S{1,24}$/.test(value)),
-    )
+    .filter(([, value]) => isShortValue(value))
     .slice(0, 5)
     .map(([name, value]) => `${name}=${typeof value === 'number' ? Number(value.toFixed(2)) : String(value)}`);
+}
+
+function isShortValue(value: unknown): boolean {
+  if (typeof value === 'string') return /^\S{1,24}$/.test(value);
+  return typeof value === 'number' || typeof value === 'boolean';
 }

@@ -192,7 +192,10 @@ export function ruleOf(event: TraceEvent): Rule | null {
   return rules.find(({ kinds }) => kinds.some((prefix) => kind.startsWith(prefix))) ?? null;
 }
 
-/** Returns the kind whose rule fits the event's payload, or an empty string if none does. */
+/**
+ * Returns the key to look up in `rules`, which is usually the event's kind. Some payloads need another kind's rule (a
+ * blocked port is a firewall matter), and some fit no rule and give an empty string.
+ */
 function ruleKeyOf({ kind, data }: TraceEvent): string {
   if (kind === 'packet.failed' && data.reason === 'name not found') return 'dns.';
   if (kind === 'node.updated') return '';

@@ -1,4 +1,8 @@
-/** Describes every kind of event in a sentence or two. The tables in `sentences/` are exhaustive by type. */
+/**
+ * Describes an event for the user, as a `lead` sentence and an optional `rest`: "node2 won the election in term 3." and
+ * "It got 2 of 3 votes, ...". The tables in `sentences/` have one function per kind of event, which gets the payload
+ * and the names of the objects involved. The compiler rejects a kind without a sentence.
+ */
 import { t } from '@lingui/core/macro';
 import { type CaptionText, captionLines } from '../../diagnosis/words/wording.ts';
 import type { EventPayloads } from '../../protocol/event-payloads.ts';
@@ -28,6 +32,7 @@ const sentences: SentenceTable<EventPayloads> = {
 
 export const eventKinds = Object.keys(sentences) as readonly EventKind[];
 
+/** Describes an event. A change that the leader could not commit is quoted as a mere proposal. */
 export function sentenceOf<Kind extends EventKind>(event: TraceEvent & EventOf<Kind>, names: NameLookup): CaptionText {
   const { kind, data }: EventOf<Kind> = event;
   const subjects = subjectsOf(event, names);

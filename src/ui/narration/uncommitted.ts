@@ -1,4 +1,8 @@
-/** The events that a leader emits when it proposes a change. Without a majority, that change does not happen. */
+/**
+ * Detects events that report a change which has not taken effect. A leader emits an event such as `service.created`
+ * when it proposes the change, before Raft commits it. If it has lost its majority, the event must not be told as a
+ * fact.
+ */
 import type { EventKind, TraceEvent } from '../../protocol/events.ts';
 import { reachabilityOf } from '../../protocol/reachability.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
@@ -19,12 +23,15 @@ const OUTCOME_KINDS: ReadonlySet<EventKind> = new Set([
 /** Returns true if the leader that proposed this change cannot commit it, and no later leader has done so. */
 export function isUncommitted(event: TraceEvent, log: readonly TraceEvent[], snapshot: Snapshot | null): boolean {
   const { id, kind, machine } = event;
-  // A watched swarm shows only what has been committed.
-  if (!PROPOSAL_KINDS.test(kind) || !snapshot || snapshot.machines[0]?.known || !eventWithId(log, id)) return false;
-  const outcome = nextEvent(log, id, (one) => one.machine === machine && OUTCOME_KINDS.has(one.kind));
+  if (!PROPOSAL_KINDS.test(kind) || !snapshot) return false;
+  // `known` is set for a watched (real) swarm, which shows only what has been committed.
+  if (snapshot.machines[0]?.known || !eventWithId(log, id)) return false;
+  const outcome = nextEvent(log, id, (later) => later.machine === machine && OUTCOME_KINDS.has(later.kind));
   if (outcome?.kind === 'store.commit') return false;
-  const successor = nextEvent(log, id, (one) => one.kind === 'manager.leader.started');
+  const successor = nextEvent(log, id, (later) => later.kind === 'manager.leader.started');
+  // `inherited` has the events behind the last change in the next leader's log, which that leader commits.
   if (successor?.kind === 'manager.leader.started') return !successor.data.inherited?.includes(id);
   if (outcome) return true;
+  // The write is still in flight, and counts as failed if its host is not the working leader.
   return event.at <= snapshot.now && reachabilityOf(snapshot).leader !== machine;
 }

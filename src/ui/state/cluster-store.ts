@@ -1,6 +1,8 @@
 /**
- * The page's main store: the latest snapshot, the state of virtual time, and the view, selection and theme. Facts
- * about the cluster come only from the worker (`worker-client.ts`).
+ * The page's main store: the latest snapshot of the cluster, its events, the state of virtual time, and the view,
+ * selection and theme. Facts about the cluster come only from the worker (`worker-client.ts`).
+ * A session is one loaded cluster with its history, which forks into branches when the user acts in the past. A served
+ * cluster runs on a server, and a watched one is a real swarm. An incident is a troubleshooting exercise.
  */
 
 import { create } from 'zustand';

@@ -1,5 +1,6 @@
 /** Reads the exit status of commands that the page has typed, which the worker embeds in the terminal's output. */
 
+/** Matches the escape sequence `ESC ]133;D;<status>;<URI-encoded command> BEL`. */
 const END_MARK = /\u001b\]133;D;(\d+|power-off|refused);([^\u0007]*)\u0007/g;
 
 /** An exit status, the loss of the host's power while the command ran, or `refused` if it never started. */

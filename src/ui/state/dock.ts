@@ -39,6 +39,7 @@ export interface DockState {
   tab: DockTab;
   /** On a wide window, the terminal stays in sight beside the editor or the Browser. */
   sideBySide: boolean;
+  /** The panel in a phone's bottom sheet, and whether that is expanded. */
   sheet: PhonePanel;
   sheetUp: boolean;
 }
@@ -75,7 +76,7 @@ export const isDockRaised = ({ isRaised, tab, step, isFolded, isYielding }: Dock
 export const isDockFolded = ({ tab, step, isFolded, isYielding }: DockState): boolean =>
   isFolded || (isYielding && tab !== 'terminal' && !hasRowsForTab(step));
 
-/** In this many rows, the Browser need not rise over the stage. */
+/** A step that gives the dock this many rows has room for the Editor or the Browser without raising it. */
 const BROWSER_ROWS = 12;
 
 const hasRowsForTab = (step: StepDock | null): boolean => (step?.rows ?? 0) >= BROWSER_ROWS;
@@ -117,7 +118,7 @@ export function noteOutputRows(needed: number, resting: number): void {
   const { step, outputRows, keptLowUntil } = get();
   const minRows = step || outputRows === Number.POSITIVE_INFINITY ? (outputRows ?? 0) : 0;
   if (step?.holdsRows || keptLowUntil) return;
-  // The command itself may scroll out.
+  // One row is not counted, because the line with the command itself may scroll out of sight.
   if (needed - 1 > resting) set({ outputRows: Math.max(needed, minRows), isRaised: true });
 }
 

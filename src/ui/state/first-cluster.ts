@@ -19,6 +19,7 @@ export const isFirstClusterDeferred = (): boolean => loadFallback !== null;
 
 /** Makes sure that the worker will have a cluster for this call. Returns the call to send in its place. */
 export function provideClusterFor(request: PageCall): PageCall {
+  // `kept` (the list of autosaves) and `is-unused` need no running cluster.
   if (!loadFallback || request.call === 'kept' || request.call === 'is-unused') return request;
   if (!loadsCluster(request)) loadFallback();
   loadFallback = null;

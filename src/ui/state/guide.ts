@@ -1,4 +1,7 @@
-/** Stores what a lesson or a talk's scene (a scripted demo) imposes on the page. Their own state loads later. */
+/**
+ * Stores what a running lesson or a talk's scene (a scripted demo) imposes on the rest of the page, such as how far
+ * Undo may go. It is apart from their own stores so that the page can read it without loading their code.
+ */
 
 import { create } from 'zustand';
 import { useHasLesson } from './activity/activity.ts';

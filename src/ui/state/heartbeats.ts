@@ -1,4 +1,4 @@
-/** Records the agents' heartbeats, which produce no events, from the snapshots that arrive after it has started. */
+/** Logs the agents' heartbeats. They produce no events, so they are read from the messages in each new snapshot. */
 import type { Micros } from '../../protocol/events.ts';
 import type { MessageView, Snapshot } from '../../protocol/snapshot.ts';
 import { historyKey, useCluster } from './cluster-store.ts';

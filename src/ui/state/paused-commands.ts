@@ -8,7 +8,10 @@ export function onCommandNeedsTime(listener: () => void, signal?: AbortSignal): 
   const check = (): void => {
     const state = useCluster.getState();
     if (requestedPlayback(state).playing) entered = null;
-    if (!entered || (!state.terminalWaits[entered.host] && state.actions.changedAt !== entered.serial)) return;
+    if (!entered) return;
+    const isWaiting = Boolean(state.terminalWaits[entered.host]);
+    const hasChangedCluster = state.actions.changedAt === entered.serial;
+    if (!isWaiting && !hasChangedCluster) return;
     entered = null;
     listener();
   };

@@ -1,5 +1,6 @@
 /**
- * Counts the clients' requests for all displays: since the step began if a lesson's goals judge them, else in total.
+ * Counts the simulated clients' requests (answered, failed and so on), so that all displays show the same numbers. The
+ * counts run from the start of a lesson's step if it has goals (`showStepCount`), and otherwise from the very start.
  */
 import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
@@ -16,7 +17,7 @@ export const showStepCount = (step: StepCount | null): void => useStepCount.setS
 /** Sums a field over all loads. A change of the rate replaces a load, so only `overall` reaches back to the start. */
 export const requestTotal = (snapshot: Snapshot | null, field: CountField): number =>
   snapshot?.network?.loads.reduce(
-    (sum, one) => sum + (field === 'waiting' ? (one.waiting ?? 0) : ((one.overall ?? one)[field] ?? 0)),
+    (sum, load) => sum + (field === 'waiting' ? (load.waiting ?? 0) : ((load.overall ?? load)[field] ?? 0)),
     0,
   ) ?? 0;
 

@@ -169,7 +169,9 @@ function countContainers(
     const { id, taskId, stopping } = container;
     const task = taskWithId(snapshot, taskId);
     if (taskId === null || !isUp(container, task)) continue;
-    if ((!task || isStopping(task)) && (!isOutOfReach || stopping)) continue;
+    const isUnwanted = !task || isStopping(task);
+    const willBeStopped = !isOutOfReach || stopping;
+    if (isUnwanted && willBeStopped) continue;
     // A container can outlive the record of its task.
     const service = task ? task.serviceId : rowWith(endpoints, networkKeys.endpoints, id)?.service;
     if (!service) continue;

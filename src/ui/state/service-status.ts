@@ -1,8 +1,11 @@
 /**
- * Describes how far a service is from its desired state. It counts the tasks that really run, unlike Docker. Of a
- * `ServiceView`, `left` counts the slots that are not restarted, and `unfit` the tasks without a suitable node. Only a
- * job has `completed`, and only a service of a watched (real) swarm has `live`. Findings are the problems that the
- * diagnosis has detected.
+ * Describes how far a service is from its desired state, as a figure and a note such as `4/6` and "2 pending". Unlike
+ * Docker, it counts the tasks that really run. Findings are the problems that the diagnosis has detected.
+ * It relies on these fields of a `ServiceView`:
+ *   left       the slots that are not restarted
+ *   unfit      the tasks without a suitable node
+ *   completed  present only for a job
+ *   live       present only on a watched (real) swarm
  */
 
 import { t } from '@lingui/core/macro';
@@ -114,7 +117,7 @@ export function serviceStatus(service: ServiceView, counts: TaskCounts, problem?
     return { count, figure, note: jobNote(service, counts, problem), summary, isFailing: isStuck };
   }
   const missing = missingTasks(service, counts);
-  // Nothing is starting in the place of a task that the managers still count.
+  // A lost task is noted as missing, not as starting, because the managers may not have replaced it yet.
   const hasLost = running < service.running || old > 0;
   const note =
     unconfirmed > 0 ? t`out of contact` : progressNote(service, counts, missing, hasLost ? 'stalled' : problem);

@@ -1,4 +1,7 @@
-/** Stores the pause modes and dismissed recaps of stories, which narrate the effects of an action in the caption. */
+/**
+ * Stores the user's choices about stories. A story narrates the effects of an action in the caption, step by step, and
+ * ends with a recap. The choices are whether time pauses at its steps, and which recaps have been dismissed.
+ */
 import { create } from 'zustand';
 import type { EventId } from '../../protocol/events.ts';
 import type { StoryView } from '../../protocol/story.ts';
@@ -8,7 +11,7 @@ interface StoryState {
   stepByStep: boolean;
   /** A lesson's step pauses at decisions, and its own button continues. */
   stepByDecision: boolean;
-  /** Event ids repeat between clusters and between branches, so a dismissal holds for one of each. */
+  /** Recaps up to the event `upTo` are hidden, but only while `historyKey` stays `history`, as event ids repeat. */
   dismissed: { history: string; upTo: EventId } | null;
 }
 

@@ -21,7 +21,7 @@ interface Session {
   sink: TerminalSink | null;
   /** The most recent output, which is replayed into a new xterm. */
   history: string;
-  /** Where such a command begins in `history`, and the dock's `lowerings` at that time. */
+  /** The last command that ran without a sink: its offset in `history`, and the dock's `lowerings` at that time. */
   unseenCommand?: { at: number; lowerings: number } | undefined;
   columns: number;
   rows: number;
@@ -99,14 +99,14 @@ export function attachSink(host: string, sink: TerminalSink): () => void {
   const session = ensureSession(host);
   session.sink = sink;
   const { history } = session;
-  // Output from before the dock was lowered must not raise it.
-  const unseenCommand =
+  // Marks the command only if the dock has not been lowered since, because its output could raise the dock again.
+  const commandOffset =
     session.unseenCommand?.lowerings === useDock.getState().lowerings ? session.unseenCommand.at : undefined;
   session.unseenCommand = undefined;
-  if (history) sink.write(history.slice(0, unseenCommand));
-  if (unseenCommand !== undefined) {
+  if (history) sink.write(history.slice(0, commandOffset));
+  if (commandOffset !== undefined) {
     sink.markCommand?.();
-    sink.write(history.slice(unseenCommand));
+    sink.write(history.slice(commandOffset));
   }
   return () => {
     if (session.sink === sink) session.sink = null;
@@ -133,8 +133,8 @@ export function sendInput(host: string, data: string): void {
 }
 
 /**
- * The shell's line editor joins a lone Escape and the next key to an Alt key, which loses that letter. The sequence
- * behind it (Escape in the CSI u encoding) settles the matter at once, and every reader ignores it.
+ * What the Escape key sends. The shell's line editor would read a lone Escape and the next letter as Alt plus that
+ * letter. So a second sequence (Escape in the CSI u encoding) follows at once, which every reader ignores.
  */
 const COMPLETE_ESCAPE = '\x1b\x1b[27u';
 

@@ -14,7 +14,7 @@ export function startTheme(): void {
   };
   const system = matchMedia('(prefers-color-scheme: light)');
   const preferredTheme = (): Theme => {
-    // Our hues must suit the background that the system forces.
+    // Ignores the saved theme in forced-colours mode, because the hues must suit the system's background.
     const saved = matchMedia('(forced-colors: active)').matches ? null : readSetting(STORAGE_KEY);
     if (saved === 'light' || saved === 'dark') return saved;
     return system.matches ? 'light' : 'dark';

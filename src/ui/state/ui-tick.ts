@@ -1,6 +1,7 @@
 /**
- * A shared tick for the controls that show the virtual clock. It coincides with snapshots, so that the page is laid out
- * once for both, and comes in between only on request. It stops while time is paused and nothing changes.
+ * A shared timer for the controls that show the virtual clock and update outside React. They subscribe with `onTick`. A
+ * tick normally comes with a snapshot, so that the page is laid out once for both. `tickWithin` and `tickAfter` ask for
+ * one in between. Ticks stop while time is paused and nothing changes.
  */
 import type { Micros } from '../../protocol/events.ts';
 import { useCluster } from './cluster-store.ts';

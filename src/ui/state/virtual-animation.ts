@@ -1,9 +1,12 @@
-/** Wraps a Web Animation that spans two virtual times. It runs off the main thread, in step with the virtual clock. */
+/**
+ * Plays a Web Animation from one virtual (simulated) time to another. The browser runs it off the main thread, and the
+ * caller keeps it in step with the virtual clock by calling `follow`.
+ */
 import type { Micros } from '../../protocol/events.ts';
 
-/** Its length on its own timeline. The playback rate fits that to the virtual time span. */
+/** The nominal duration of the movement in milliseconds. `follow` sets the playback rate to fit the virtual span. */
 const LENGTH = 1000;
-/** The animation holds its last keyframe until it is cancelled, because ending costs Chromium main-thread frames. */
+/** The animation outlasts its movement by this factor, because ending one costs Chromium main-thread frames. */
 const HOLD_FACTOR = 3;
 /** The animation is resynchronised when it is this far off the clock, in real time. */
 const TOLERANCE_MS = 50;

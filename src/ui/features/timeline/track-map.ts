@@ -1,6 +1,8 @@
 /**
- * Converts between virtual time and positions on the time bar's track, which are fractions (shares) of its width. The
- * map is monotone, and linear within each beat (the span of one caption). See `chapters.ts` for the other terms.
+ * Converts between virtual time and positions on the time bar's track. A position (`share`) runs from 0 at the left end
+ * to 1 at the right. Time is not to scale, so that an election of a few milliseconds is still wide enough to see.
+ * `chapters.ts` gives each chapter (an action, or a step of what it caused) its width. This file divides that width
+ * among the chapter's beats (the spans of one caption each), and time is linear only within a beat.
  */
 
 import { cached } from '../../../lib/cached.ts';
@@ -16,7 +18,10 @@ export interface Segment {
   width: number;
 }
 
-/** The relative widths of beats: a caption of usual length weighs 1, and all the time between two stories `gap`. */
+/**
+ * The relative widths of beats. A caption of usual length weighs 1, and a group of highlighted messages `highlight`.
+ * The beats outside any story (narrated change) share `gap`. Every beat gets `least` on top.
+ */
 const WEIGHTS = { least: 0.05, highlight: 1.6, gap: 8 } as const;
 /** How many groups of highlighted messages a step in progress leaves space for. */
 const EXPECTED_HIGHLIGHTS: Partial<Record<ChapterStep, number>> = {

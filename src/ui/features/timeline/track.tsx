@@ -1,4 +1,8 @@
-/** The time bar's track: the whole session with its chapters (`chapters.ts`), milestones and a draggable playhead. */
+/**
+ * The time bar's track: the whole session with its chapters (the user's actions and their effects, `chapters.ts`),
+ * milestones (labelled events), outages and a draggable playhead. React renders the elements. `followTime` then
+ * positions those with a `data-at` time, and the playhead, directly in the DOM, so that playing needs no render.
+ */
 
 import { t } from '@lingui/core/macro';
 import {
@@ -76,6 +80,7 @@ export function Track(props: Props): JSX.Element {
 type Pin = { current: { share: number; at: Micros } | null };
 
 function SessionTrack({ isLinear = false, className }: Props): JSX.Element {
+  // While frozen, the chapters keep their layout, so that the track does not shift under a drag.
   const [isFrozen, setFrozen] = useState(false);
   const pin: Pin = useRef(null);
   const isBand = useDrawings(({ requests }) => requests !== undefined);
@@ -91,7 +96,7 @@ function SessionTrack({ isLinear = false, className }: Props): JSX.Element {
   // Milestones (labelled events) stand in for the chapters when there is only one.
   const placeLabels = (map: TrackMap) =>
     chapters.length > 1 ? [] : placeMilestones(milestones, ({ at }) => map.shareOf(at) * width, width);
-  // Labels are placed again when their sides change. `followTime` moves them.
+  // Subscribes only to render again when a label appears, goes or changes sides. `followTime` moves the labels.
   useCluster((state) => String(placeLabels(mapOf(state)).map(({ id, side }) => [id, side])));
   const map = mapOf(useCluster.getState());
   const placedMilestones = placeLabels(map);
@@ -224,7 +229,7 @@ function followTime(slider: HTMLElement, chapters: readonly Chapter[], width: nu
     const xOf = (at: Micros): number => Math.round(map.shareOf(at) * width);
     const share = pin.current?.at === shown ? pin.current.share : upcomingActionChapter(chapters, state)?.left;
     const playheadX = share === undefined ? xOf(shown) : Math.round(share * width);
-    // A custom property on the track would restyle everything inside it.
+    // Styles each mark itself, because a CSS variable on the track would restyle everything inside it.
     for (const mark of track.querySelectorAll<HTMLElement>('[data-at], .track-playhead, .track-future')) {
       const { at, until } = mark.dataset;
       const left = at ? xOf(Number(at)) : playheadX;

@@ -68,7 +68,7 @@ function PlayButton(): JSX.Element {
 interface ClockProps {
   className?: string;
   maxDecimals?: number;
-  /** Until the engine runs, a word stands in for the time. A wider window says so in its terminal. */
+  /** Shows "Loading" instead of the time until the engine runs. */
   showsLoading?: boolean;
 }
 
@@ -82,6 +82,7 @@ export function Clock({ className = '', maxDecimals = 3, showsLoading = false }:
     const tick = () => {
       const { playing, rate } = useCluster.getState().time;
       const now = virtualNow();
+      // Asks for a tick at the next whole virtual second.
       tickAfter(1e6 - (now % 1e6));
       const decimals = playing && rate >= 1 ? 0 : Math.min(maxDecimals, decimalsFor(rate));
       const text = isLoading ? t`Loading` : timeText(now, decimals);

@@ -1,6 +1,8 @@
 /**
- * Lists the user's actions on the current branch for the time bar and the History panel, each with the steps of the
- * stories (narrated changes) that followed it. A beat is the span of one caption.
+ * Lists the user's actions on the current branch for the time bar and the History panel, each with the steps that
+ * followed it. For example, powering off the leader gives one entry, whose steps include the election.
+ * The steps come from beats: a beat is the span of one caption, and names the story (narrated change) and the step that
+ * it belongs to. Stories that overlap in time form one `joint` story.
  */
 import { t } from '@lingui/core/macro';
 import { useMemo } from 'react';
@@ -90,6 +92,7 @@ export function buildActionEntries(actions: readonly PastAction[], beats: readon
     const joint = joints.get(story.trigger)?.first ?? null;
     // A second action's step is listed under that action, even if the first action is at the same step.
     const isBeforeNextEntry = (entries[entryIndex + 1]?.from ?? at + 1) > at;
+    // The parts of a joint story count as one story until the next entry begins.
     const isSameStory =
       story.trigger === previous?.trigger ||
       (previous && storyIdOf(previous.trigger, joints) === joint && isBeforeNextEntry);
@@ -100,6 +103,7 @@ export function buildActionEntries(actions: readonly PastAction[], beats: readon
       chapter.label = label;
       continue;
     }
+    // A new step begins. Finds the entry that lists it, or inserts an `unprompted` one.
     while (entries[entryIndex + 1] && entries[entryIndex + 1]!.from <= at) entryIndex++;
     const { from, after, name } = entries[entryIndex]!;
     const isNewStory = story.trigger > Math.max(newestTrigger, after) && label !== name;
@@ -113,7 +117,11 @@ export function buildActionEntries(actions: readonly PastAction[], beats: readon
     chapter = { step: story.step, label, from: at, duration: null, continues };
     entries[entryIndex]!.chapters.push(chapter);
   }
-  return entries.map((one, row) => ({ ...one, key: `${row} ${one.from}`, until: entries[row + 1]?.from ?? null }));
+  return entries.map((entry, row) => ({
+    ...entry,
+    key: `${row} ${entry.from}`,
+    until: entries[row + 1]?.from ?? null,
+  }));
 }
 
 /** Returns the actions, oldest first. A troubleshooting exercise hides all steps, and the actions Undo cannot reach. */

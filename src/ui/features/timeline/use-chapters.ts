@@ -1,4 +1,8 @@
-/** Hooks for the time bar's chapters (`chapters.ts`). The layout changes only with its inputs, not per frame. */
+/**
+ * Hooks that lay out the time bar's chapters and find the one at the playhead. A chapter is a section of the track: one
+ * of the user's actions, or a step of the story (narrated change) that it caused. `chapters.ts` computes the layout. It
+ * runs again only when its inputs change, not on every frame.
+ */
 import { useMemo, useRef } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { NO_BEATS } from '../../../protocol/beat.ts';
@@ -45,7 +49,7 @@ export function useChapters(width: number, { isHeld = false, isLinear = false, h
     const now = state.snapshot?.now ?? 0;
     const upcomingIndex = entries.findIndex((entry) => isJustBefore(entry, state));
     const playheadIndex = upcomingIndex >= 0 ? upcomingIndex : entries.findLastIndex(({ from }) => from <= now);
-    // The setup yields its space to the first story, so that a drag from the start has the steps ahead of it.
+    // If the setup has no story, expands the first action instead, so that a drag from the start can reach its steps.
     const isLeadIn = playheadIndex === 0 && entries.length > 1 && storyAt(beats, entries[0]!, now) === null;
     const current = isLeadIn ? 1 : playheadIndex;
     const isStuck = upcomingIndex < 0 && stuckStepOf(state) !== undefined;

@@ -31,7 +31,7 @@ export const inputSentences: SentenceTable<InputPayloads> = {
     return captionLines(host ? t`You sent ${request} from ${host}.` : t`You sent ${request} from outside the cluster.`);
   },
   'request.refused': ({ message, status }, { host }) =>
-    // A write whose leader was lost can still take effect.
+    // Does not call a 5xx error a rejection, because a write whose leader was lost can still take effect.
     captionLines(
       status >= 500 ? t`The request to ${host} ended with an error.` : t`${host} rejected the request.`,
       dockerErrorText(message),

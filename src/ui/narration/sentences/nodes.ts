@@ -76,7 +76,8 @@ export const nodeSentences: SentenceTable<NodePayloads> = {
   'node.silent': ({ periods, period, waited, afterElection, isClockWrong }, { node, host }) => {
     const [span, each] = [spanText(waited), spanText(period)];
     const total = isClockWrong ? t`${span} by the leader’s wrong clock` : span;
-    // The timeout uses the heartbeat period that the node last received, and the setting may have changed since.
+    // Leaves out the period if it is over a second off what was waited. The timeout uses the period that the node
+    // last received, and the setting may have changed since.
     if (!afterElection && Math.abs(waited / periods - period) > 1_000_000)
       return captionLines(
         t`No heartbeat from ${node} for ${total}.`,

@@ -24,7 +24,7 @@ export const raftSentences: SentenceTable<RaftPayloads> = {
     return captionLines(
       lead,
       isHandover ? t`The leader has asked it to take over.` : t`Its election timer ran out.`,
-      // Some messages, such as a vote request that it refuses, do not restart that timer.
+      // Omits a short silence: some messages, such as a vote request that it refuses, do not restart that timer.
       silentFor >= LONG_SILENCE ? t`It had last heard from another manager ${silence} before.` : '',
       t`It needs ${needed} of ${members} votes.`,
     );
@@ -38,7 +38,7 @@ export const raftSentences: SentenceTable<RaftPayloads> = {
     granted
       ? captionLines(t`${voter} voted for ${candidate} in term ${term}.`)
       : captionLines(
-          // The event has the voter's term, in which a candidate that is behind never stood.
+          // Omits the term if the candidate is behind: it is the voter's term, in which that candidate never stood.
           reasonCode?.code === 'stale-term' || reasonCode?.code === 'term-reached'
             ? t`${voter} refused to vote for ${candidate}.`
             : t`${voter} refused to vote for ${candidate} in term ${term}.`,

@@ -30,11 +30,9 @@ export const serviceSentences: SentenceTable<ServicePayloads> = {
   },
   'service.update-status': ({ service, state, failedTask }, { names }) => {
     const task = failedTask && names.task(failedTask);
-    const failure = task
-      ? t`${task} failed or ended early.`
-      : failedTask
-        ? t`One of its new tasks failed or ended early.`
-        : '';
+    let failure = '';
+    if (task) failure = t`${task} failed or ended early.`;
+    else if (failedTask) failure = t`One of its new tasks failed or ended early.`;
     switch (state) {
       case 'updating':
         return captionLines(t`The rolling update of ${service} started.`);

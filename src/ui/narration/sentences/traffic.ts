@@ -27,11 +27,9 @@ export const trafficSentences: SentenceTable<TrafficPayloads> = {
   },
   'packet.failed': ({ why, detailCode, ...failure }) => {
     const reason = dropReasonText(failure.reason);
-    const cause = detailCode
-      ? dropDetailText(detailCode)
-      : why && why !== failure.reason
-        ? `${dropReasonText(why)}.`
-        : '';
+    let cause = '';
+    if (detailCode) cause = dropDetailText(detailCode);
+    else if (why && why !== failure.reason) cause = `${dropReasonText(why)}.`;
     return captionLines(t`The request failed (${reason}).`, cause);
   },
   'load.started': ({ perSecond, target }) => {

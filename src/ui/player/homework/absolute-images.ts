@@ -37,7 +37,7 @@ function tokensOf(source: string): Located[] {
   }
 }
 
-/** Parentheses would end the address in Markdown, and the placeholders of `vary` must stay readable. */
+/** Escapes parentheses, which would end the URL in Markdown, and unescapes the `<<name>>` placeholders of `vary`. */
 function resolve(relative: string, base: string): string | null {
   if (!URL.canParse(relative, base)) return null;
   return new URL(relative, base).href

@@ -61,7 +61,10 @@ export function resultIn(student: StudentWork, { id, lesson }: GradedItem): Item
   return findItemVersion(student, id, layoutOf(lesson)).found?.result;
 }
 
-/** Returns the results to hand in. Outdated work gets an invalid layout, as a file cannot show changed answers. */
+/**
+ * Returns the results to hand in. Work on an outdated version of an item gets the layout `outdated`, which matches no
+ * lesson, because the result file could not otherwise show that the answers have changed.
+ */
 export function itemsToHandIn(homework: Homework): StudentWork['items'] {
   const { assignment, items } = homework;
   const begun = readableItems(assignment).filter(({ id }) => Object.hasOwn(items, id));

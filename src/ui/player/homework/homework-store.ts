@@ -1,4 +1,8 @@
-/** Stores received assignments and students' work. Each change reads and writes storage, so tabs do not clash. */
+/**
+ * The store of the assignments that this browser has received, with the work of every student who has used it. One
+ * student per assignment is the current one. Each change rereads local storage (`homework-storage.ts`) before it
+ * writes, so that two tabs do not overwrite each other's work.
+ */
 
 import { create } from 'zustand';
 import { type Assignment, nameKey } from '../../../course/grading/assignment.ts';
@@ -98,7 +102,7 @@ function changeStudents(assignmentId: string, change: (students: StudentWork[]) 
   const changed = { ...homework, ...withStudents(change(latestStudents(homework))) };
   if (homework.isOnPlatform) return upsertHomework(changed);
   if (changed.name !== '') void askForPersistentStorage();
-  // The work comes first, because the assignment can be opened again.
+  // Writes the work first in case storage is nearly full, because only the assignment can be fetched again.
   const isWorkUnsaved = !writeStudents(assignmentId, studentsOf(changed));
   upsertHomework({
     ...changed,
@@ -141,7 +145,8 @@ export function nameStudent(assignmentId: string, studentId: string, name: strin
   const isOtherName = (other: string): boolean => nameKey(other) !== nameKey(name);
   const named = (student: StudentWork): StudentWork => {
     const formerNames = [...student.formerNames, student.name].filter(isOtherName);
-    // Two results with one id look like a copy, and somebody else may have handed in an empty one.
+    // A renamed student without work gets a new id. Somebody may have handed in an empty result under the old one,
+    // and two results with one id look like a copy.
     const keepsId = hasBegun(student) || formerNames.length === 0;
     return keepsId ? { ...student, name, formerNames } : { ...newStudent(name), formerIds: studentIdsOf(student) };
   };

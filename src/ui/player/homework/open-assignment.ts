@@ -19,12 +19,12 @@ export function showHomework(assignmentId: string): void {
 
 /** In free play, the open list of items is part of the activity, so that Reload and Back show it again. */
 function noteShownHomework(): void {
-  const { phase, activity, title: known } = useActivity.getState();
+  const { phase, activity, title: currentTitle } = useActivity.getState();
   if (phase !== 'ready' || activity.kind !== 'free') return;
   const state = useHomework.getState();
   const shown = useDialog.getState().dialog === 'homework' ? homeworkOf(state, state.shown)?.assignment : undefined;
   const title = shown?.title ?? '';
-  if (shown?.id !== activity.homework || title !== known)
+  if (shown?.id !== activity.homework || title !== currentTitle)
     setActivityPosition({ kind: 'free', homework: shown?.id }, title);
 }
 

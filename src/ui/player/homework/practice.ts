@@ -17,8 +17,8 @@ export function linkedLessonOf({ assignment, origin }: Homework, userLessons: re
 
 /** Returns the homework that came with the user's lesson of this id. */
 export function homeworkOfLesson(id: string | undefined, all: readonly Homework[]): Homework | undefined {
-  const userLessons = useUserLessons.getState().lessons.find((lesson) => lesson.id === id);
-  return userLessons && all.find((homework) => linkedLessonOf(homework, [userLessons]));
+  const userLesson = useUserLessons.getState().lessons.find((lesson) => lesson.id === id);
+  return userLesson && all.find((homework) => linkedLessonOf(homework, [userLesson]));
 }
 
 /** Returns the assignment's only lesson, unless it is a test, whose answers practice would reveal. */

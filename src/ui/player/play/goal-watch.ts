@@ -1,6 +1,8 @@
 /**
- * Checks the goals of the lesson's furthest step against each new snapshot, event and command. It publishes their
- * state, and marks the step as done. A `Moment` is a position in one branch of the cluster's history.
+ * Checks the goals of the furthest step that the learner has opened against each new snapshot, event and command. It
+ * writes their state to the lesson store, and marks the step as done when all are met.
+ * A `StepWatch` does the checking, but can only move forwards in time. So this file rebuilds it whenever the learner
+ * rewinds, undoes or switches branch. A `Moment` is a position in one branch of the cluster's history.
  */
 
 import type { Step } from '../../../course/format/lesson.ts';
@@ -113,7 +115,8 @@ function watchFor(current: WatchState, snapshot: Snapshot): WatchState {
   suspended = isPast(cluster) ? (suspended ?? current) : null;
   const isInStep = precedes(start, shown);
   // A branch from before the step's start begins the step anew. A puzzle has only one starting position.
-  const moments = { shown, start: isInStep || suspended || step.puzzle ? start : shown };
+  const keepsStart = isInStep || suspended || step.puzzle;
+  const moments = { shown, start: keepsStart ? start : shown };
   const entersStep = (suspended !== null || step.puzzle) && isInStep && !precedes(start, resumed.shown);
   // A watch can only move forwards. After any other move, a new one is built from the events.
   if (precedes(resumed.shown, shown) && !entersStep) return { ...resumed, ...moments };
@@ -155,10 +158,12 @@ function observe(): void {
   updateStoryProgress();
   const state = useLesson.getState();
   if (JSON.stringify(watched) !== JSON.stringify(state.watched)) setGoalState(watched);
+  // Completes the step, though a graded challenge first needs a replay to confirm it.
   const gradedChallenge = step.goals && activeChallenge(state);
   if (gradedChallenge) confirmGoals(gradedChallenge, watched.done, snapshot.now, observe);
   else if (step.goals && watched.done && isNewest && !visitOf(state, state.reached).isDone)
     updateVisit(state.reached, { isDone: true });
+  // Trials are the checks that the worker has to try on a copy of the cluster.
   if (!visitOf(useLesson.getState(), state.reached).isDone) startTrials(watch, observe);
 }
 

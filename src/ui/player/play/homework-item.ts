@@ -1,4 +1,4 @@
-/** Begins and resumes the items of an assignment. */
+/** Begins and resumes an item of an assignment: one of its lessons, taken by one student for points. */
 
 import * as v from 'valibot';
 import type { Lesson } from '../../../course/format/lesson.ts';
@@ -51,6 +51,7 @@ export function itemToResume(saved: unknown): { lesson: Lesson; assigned: Assign
   return lesson && { lesson, assigned: saved };
 }
 
+// Ends the running item if its student, its assignment or its version is no longer the current one.
 useHomework.subscribe(() => {
   const { assigned } = useLesson.getState();
   if (assigned && !lessonOf(assigned)) void abandonLesson();

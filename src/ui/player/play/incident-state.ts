@@ -52,7 +52,7 @@ export function isDiagnosing({ lesson, reached }: LessonState): boolean {
 export function hideFault(): void {
   const state = useLesson.getState();
   if (!isDiagnosing(state)) return;
-  // An open terminal would announce that its host goes down.
+  // Moves the terminal to the step's host, because one on the faulty host would announce that it goes down.
   setTerminalHost(stepOf(state)?.host ?? null);
   useCluster.getState().withhold(maskSnapshot);
 }

@@ -1,8 +1,14 @@
 /**
  * Controls the running lesson: begins, resumes and ends it, moves between its steps, and builds the cluster that a step
- * expects. Its state is in `lesson-store.ts`. A step's opening is the actions of its `run`, a visit is the learner's
- * progress in a step, and a story is the caption's narration of what an action has caused. `stepIndex` is the step that
- * is shown, and `reached` the furthest one. A drift is how the cluster differs from what the lesson expects.
+ * expects. Its state is in `lesson-store.ts`, where `stepIndex` is the shown step and `reached` the furthest one.
+ *
+ *   move       one scripted action, such as a command, a fault or a wait
+ *   opening    the moves of a step's `run`, which play when the step is first shown
+ *   visit      the learner's progress in one step
+ *   story      the caption's narration of what an action has caused
+ *   drift      how the cluster differs from what the lesson expects
+ *   rehearsal  a trial of the solution on a copy of the cluster
+ *   activity   what the page is being used for (`state/activity/activity.ts`); the lesson ends with it
  */
 
 import { readDrift } from '../../../course/dead-ends/drift.ts';
@@ -235,7 +241,7 @@ async function buildCluster(lesson: Lesson, index: number, signal: AbortSignal):
   try {
     return await playUpTo(lesson, index, signal);
   } catch (error) {
-    // Time stands still for as long as a lesson is being set up.
+    // Leaves the lesson on a failure, because time would otherwise stay paused for its setup.
     signal.throwIfAborted();
     void leaveActivity({ isFailure: true });
     throw error;
@@ -439,7 +445,7 @@ async function playOpening(signal: AbortSignal): Promise<void> {
   if (step.run && !challengeAt(get(), get().stepIndex)) {
     await playMoves(step.run.map(parseMove), 'running', signal);
     await unlessAborted(signal, recordOpeningEnd());
-    // On a phone, a command has put the terminal in front of a text that has not been read yet.
+    // Brings the unread text back to the front, because on a phone a command has covered it with the terminal.
     choosePanel('lesson');
   }
   if (step.time === 'paused') pauseUntilAction();
@@ -467,7 +473,7 @@ async function playMoves(moves: readonly Move[], busy: 'running' | 'showing', si
   } finally {
     if (!signal.aborted) setBusy(null);
   }
-  // The actions may have created the step's page, or changed it.
+  // Reloads the Browser tab, because the actions may have created or changed the step's page.
   const { browserRequest } = get();
   if (stepOf(get())?.url && browserRequest) requestBrowserPage(browserRequest.url);
 }
@@ -509,7 +515,7 @@ async function rewindStep(signal: AbortSignal): Promise<void> {
   const beganAfter = visitOf(get()).start?.eventCount ?? 0;
   stopWatchingGoals();
   setBusy('running');
-  // A line that was typed behind a waiting command would run in the restarted step.
+  // Interrupts all terminals, or a line typed behind a waiting command would run in the restarted step.
   for (const [host] of terminalHistories()) send({ type: 'terminal-interrupt', host });
   // Several events can share one virtual time, so the target is an event and not a time.
   if (shownEventCount() > beganAfter) {
@@ -519,7 +525,7 @@ async function rewindStep(signal: AbortSignal): Promise<void> {
   }
   startVisit(stepIndex);
   const moves = [...(step.run ?? []).map(parseMove), ...solutionOf(step)];
-  // A step without actions fails every rehearsal, which then says nothing about the cluster.
+  // A step without moves fails every rehearsal, so it is rehearsed only if the cluster has drifted.
   const isStuck =
     !isIncident(lesson) &&
     (moves.length > 0 || hasDrifted()) &&
@@ -557,7 +563,8 @@ startStepFocus();
 
 useLesson.subscribe(({ busy }) => holdForSetup(busy === 'beginning'));
 
-// A lesson's own cluster must not show an incident's fault for a single frame.
+// Masks an incident's fault as soon as the lesson's cluster arrives, so that no frame shows it. Any other new cluster
+// ends the backup of the learner's files.
 onNewSession(() => {
   if (get().busy !== 'beginning') return closeFileBackup();
   hideFault();

@@ -54,7 +54,7 @@ export async function performSilently(move: Move): Promise<string> {
 }
 
 async function sendRequest({ host, port }: Extract<Move, { kind: 'request' }>): Promise<void> {
-  // The request asks for a proxy's first site, which an action just before it may have added.
+  // Waits for the snapshot, because the request asks for a proxy's first site, which the last action may have added.
   await waitForLatestSnapshot();
   await sendAndWait(host, port);
 }
@@ -92,10 +92,10 @@ export function failureText(status: ActionOutcome | 'new' | 'running'): string |
   return typeof status === 'number' && status !== 0 ? t`Failed with exit status ${status}` : null;
 }
 
-/** Such a command has succeeded when its host goes off. */
+/** Matches the commands for which the host going off means success. */
 const POWERS_OFF = /\b(reboot|poweroff|halt|shutdown)\b/;
 
-/** A detached command prints only a name, and the views show its effect. */
+/** Matches a single `docker service` or `docker stack` command with `-d`, whose output is not worth showing. */
 const DETACHED = /^docker (service|stack) [^;|&]* (-d|--detach)( [^;|&]*)?$/;
 
 /** Performs one action, whose host placeholders have been resolved. Resolves when it has ended. */
@@ -127,7 +127,7 @@ export async function performMove(move: Move): Promise<ActionOutcome> {
 export async function runInTerminal(host: string, command: string): Promise<ActionOutcome> {
   // The step's page stays in sight where there is room for both.
   if (useDock.getState().tab === 'browser') setSideBySide(true);
-  // On a phone, the terminal would cover half of the view.
+  // On a phone, a detached command does not open the terminal, which would cover half of the view.
   const isQuiet = isPhoneNow() && DETACHED.test(command);
   if (isQuiet) setTerminalHost(host);
   else showTerminal(host);

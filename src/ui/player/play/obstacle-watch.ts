@@ -55,7 +55,7 @@ function observeSnapshot(): void {
   if (!watching || !cluster.snapshot || isPast(cluster) || useLesson.getState().review) return publish();
   watching.watch.observe(cluster.snapshot, watching.wasDone);
   const state = useLesson.getState();
-  // A long loop can meet the goals before its last changes, which still belong to the step.
+  // Waits for the action to end: a long shell loop can meet the goals early, and its later changes are not drift.
   const hasEnded = cluster.actions.runningSince === null && hasActionSettled();
   watching.wasDone = visitOf(state, state.reached).isDone && (watching.wasDone || hasEnded);
   publish();
@@ -95,7 +95,7 @@ function currentObstacle(): ReturnType<typeof obstacleOf> {
     watching.rehearsed = null;
     return null;
   }
-  // The containers of a removed service go on answering for a moment.
+  // Rehearses again when a container stops, because those of a removed service go on answering for a moment.
   const running = snapshot.machines.map(({ containers }) => containers.filter((one) => one.state === 'running').length);
   const situation = JSON.stringify([watching.watch.drift.actual, running, state.watched.goals, state.watched.broken]);
   if (situation !== watching.rehearsed?.situation && !watching.isRehearsing) void rehearse(watching, situation);

@@ -1,4 +1,8 @@
-/** Keeps the lesson's position in the page's activity, which saves it with the cluster. `lesson-activity.ts` reads it back. */
+/**
+ * Saves the learner's position in the running lesson, so that a reload continues there. Each change is copied into the
+ * page's activity (`state/activity/activity.ts`), which is autosaved with the cluster. `lesson-activity.ts` reads it
+ * back.
+ */
 import type { Lesson } from '../../../course/format/lesson.ts';
 import type { SavedView } from '../../../protocol/autosave.ts';
 import { markActivityReady, prepareActivity, useActivity } from '../../state/activity/activity.ts';

@@ -1,4 +1,8 @@
-/** Hides the layers, controls and recaps that the lesson's step does not need, and limits how far Undo goes. */
+/**
+ * Keeps the page focused on the lesson's current step. It hides the parts of the page that the step does not need and
+ * the recaps (closing captions) of earlier actions, and stops Undo at the step's start. Hidden parts come back when the
+ * learner needs them, as after a command that the lesson does not expect.
+ */
 
 import { movesOf } from '../../../course/format/lesson.ts';
 import { LAYERS, type PagePart } from '../../../course/format/page-parts.ts';
@@ -39,9 +43,9 @@ function partsToHide(): PagePart[] {
     snapshot?.networks?.map(({ name }) => name),
   );
   const revealed: PagePart[] = hasExplored ? [...LAYERS, 'start'] : [];
-  // A link or a shortcut has opened another view, and the tabs lead back.
+  // Shows the view tabs as a way back if a link or a shortcut has opened another view.
   if (view !== viewOf(lesson, stepIndex)) revealed.push('views');
-  // Time pauses at each caption until its Next is pressed.
+  // Shows the caption in step-by-step mode, because time waits for its Next button.
   if (useStories.getState().stepByStep) revealed.push('caption', 'story');
   if (detour === 'trouble') revealed.push('caption');
   if (isFollowing({ snapshot })) revealed.push(...FOLLOW_PARTS);
@@ -76,7 +80,7 @@ function hideParts(): void {
   const step = stepOf(state);
   hidePageParts(hidden);
   limitTerms(state.lesson && termsInLesson(state.lesson, state.stepIndex, lessonSources));
-  // Otherwise the caption is limited to what has happened since the step began.
+  // The caption tells only what has happened since the step began, unless nothing is hidden or the step names it.
   const isCaptionUnrestricted = !step || hidden.length === 0 || namedParts(step, []).includes('caption');
   noteStepBegan(isCaptionUnrestricted ? null : (visitOf(state, state.reached).start?.now ?? 0));
 }
@@ -134,7 +138,7 @@ export function startStepFocus(): void {
       detour = 'trouble';
       refresh();
     }
-    // A dismissal holds for one history, and restarting a step or an Undo begins another.
+    // Dismisses the recaps again after Undo or a restart of the step, because those reset the dismissal.
     if (historyKey(state) !== historyKey(before)) dismissEarlierRecaps();
   });
   useSettings.subscribe(refresh);

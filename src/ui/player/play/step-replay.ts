@@ -15,7 +15,7 @@ import { runTrials } from './trial-runner.ts';
 const TIMEOUT_SECONDS = 90;
 const SLICE_SECONDS = 2;
 
-/** Returns the cluster at the step's start. */
+/** Plays the step's `run` and solution, and lets time pass until its goals are met. Returns the snapshot before it. */
 export async function replayStep(step: Step, signal: AbortSignal): Promise<Snapshot> {
   setPlaying(false);
   const start = await unlessAborted(signal, latestSnapshot());

@@ -1,6 +1,7 @@
 /**
- * Starts following a request (showing its path hop by hop, as a "story") in steps that have `follow`. It also ends any
- * followed request or replay before the lesson acts on the cluster.
+ * Starts following a request in a lesson's steps that have `follow`: once a command such as `curl` has ended, the page
+ * shows the request's path hop by hop, as a "story". A story shows earlier snapshots, so the lesson calls
+ * `afterLeavingStory` to end it before acting on the cluster.
  */
 
 import { explainsEarlierRequest, requestToFollow } from '../../../course/steps/request-to-follow.ts';
@@ -76,7 +77,7 @@ function noteCommand(host: string | null): void {
   const { snapshot, time } = useCluster.getState();
   const isSolved = step?.goals && visitOf(state).isDone && !state.review && !state.busy;
   const shownAt = snapshot?.followed ? time.newest : snapshot?.now;
-  // The commands of Show me, or of `run`, count as one.
+  // While the lesson runs several commands (its solution or `run`), keeps the time of the first.
   const since = (state.busy ? pending?.since : null) ?? shownAt ?? 0;
   const shouldFollow = step?.follow && !explainsEarlierRequest(step) && !isSolved && state.busy !== 'beginning';
   pending = shouldFollow ? { host, since } : null;

@@ -46,8 +46,8 @@ export function updateStoryProgress(): void {
   const { lesson, reached, review, busy } = state;
   const visit = state.visits[reached];
   const { snapshot } = cluster;
-  if (!lesson || !visit?.start || !snapshot || !mustWatchToEnd(lesson, reached) || isStepComplete(state, reached))
-    return;
+  if (!lesson || !visit?.start || !snapshot) return;
+  if (!mustWatchToEnd(lesson, reached) || isStepComplete(state, reached)) return;
   if (review || busy === 'beginning' || (isPast(cluster) && !isFollowing(cluster))) return;
   const story = storySince(visit.start, snapshot);
   const isUnfolding = busy === 'showing' || (!hasMovedOn(visit, snapshot) && isStoryPlaying(cluster, snapshot, story));

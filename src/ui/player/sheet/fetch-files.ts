@@ -105,6 +105,7 @@ export function findFileSource(
 
 /** Returns the URL below which a repository's raw files lie, for any form of `git clone` address, or null. */
 function rootOfClone(url: string): string | null {
+  // `git@host:a/b`, `ssh://git@host/a/b` and `git://host/a/b` all become `https://host/a/b`.
   const address = url.replace(/^(?:(?:ssh|git|https?):\/\/)?(?:[^@/]+@)?([^/:]+)[:/]/, 'https://$1/');
   return URL.canParse(address) ? (rawAddress(new URL(address))?.href ?? null) : null;
 }
@@ -158,7 +159,7 @@ class FileCrawler implements FetchedFiles {
     for (const name of missing === COMPOSE_NAMES[0] ? COMPOSE_NAMES : [missing])
       for (const root of roots)
         for (const [base, path] of placesOf(name)) {
-          // A missing directory is there if the sheet's files are in it.
+          // If the name is a directory, fetches the files in it that the sheet uses.
           const inside = pathsWithin(name, alsoWanted);
           const wanted = inside.length > 0 ? inside.map((one) => `${path}/${one}`) : [path];
           // Only normalised paths are tried.
@@ -187,7 +188,7 @@ class FileCrawler implements FetchedFiles {
 
   async #fetch(url: URL): Promise<string | null> {
     try {
-      // Some hosts answer with a page of their own for any missing file.
+      // Accepts HTML only if the name suggests it, because some hosts answer any missing file with a page of their own.
       const download = /\.(html?|php)$/.test(url.pathname) ? fetchFile : fetchText;
       const { text } = await download(url, MAX_FILE_BYTES, this.#signal);
       this.#bytes += text.length;

@@ -16,9 +16,9 @@ export class PageNotIncludedError extends Error {}
 
 /** Returns the URL of each page, by `SheetPart.page`. Pages from a local folder have `file:` URLs. */
 export function pageLocationsOf({ address, document }: SavedSheet): string[] {
-  // The other files of a gist are below its first one.
-  const own = address.replace(/^https:\/\/gist\.githubusercontent\.com\/.*\/raw$/, '$&/');
-  return [document.location ?? (own || NO_LOCATION), ...(document.pages ?? []).map(({ location }) => location)];
+  // Adds a slash to a gist's `/raw` address, so that links to its other files resolve below it.
+  const sheetUrl = address.replace(/^https:\/\/gist\.githubusercontent\.com\/.*\/raw$/, '$&/');
+  return [document.location ?? (sheetUrl || NO_LOCATION), ...(document.pages ?? []).map(({ location }) => location)];
 }
 
 /** Resolves a link. An absolute path is relative to the repository's root. */
@@ -32,20 +32,20 @@ export function sheetPageAt(link: string, saved: SavedSheet): string | null {
   const url = URL.canParse(link) ? new URL(link) : null;
   const raw = url && MARKDOWN_FILE.test(url.pathname) ? (rawAddress(url) ?? url).href : null;
   if (!url || !raw || !repositoryRoot(raw)) return null;
-  // This drops the branch from the repository's root.
+  // Drops the branch from the root, so that a link to another branch counts as the same repository.
   const repository = (address: string): string | undefined =>
     repositoryRoot(address)?.replace(/(\/refs\/\w+)?\/[^/]+\/$/, '');
   const locations = pageLocationsOf(saved);
   const inRepository = pathOf(`file:///${raw.slice(repositoryRoot(raw)!.length)}`);
-  // Many repositories have a README, so a folder knows only its other pages by their paths.
+  // Matches the pages of a local folder by path, except a README, which could be that of any repository.
   const inFolder = locations.find(
-    (one) => one.startsWith('file:') && pathOf(one) === inRepository && !/^readme\./i.test(inRepository),
+    (page) => page.startsWith('file:') && pathOf(page) === inRepository && !/^readme\./i.test(inRepository),
   );
-  const own = inFolder ?? (repository(raw) === repository(locations[0]!) ? raw : null);
-  return own && own + url.hash;
+  const pageLocation = inFolder ?? (repository(raw) === repository(locations[0]!) ? raw : null);
+  return pageLocation && pageLocation + url.hash;
 }
 
-/** Rejects with a message for the user. */
+/** Reads a linked page from the sheet's folder, or fetches its Markdown. Rejects with a message for the user. */
 export async function readPage(target: URL, { document }: SavedSheet, signal: AbortSignal): Promise<SheetPage> {
   if (target.protocol === 'file:') {
     const files = Object.entries(document.folder?.files ?? {});

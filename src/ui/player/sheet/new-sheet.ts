@@ -1,4 +1,4 @@
-/** Makes a sheet of what the user has opened: one page, several pages of a folder, or Killercoda's `index.json`. */
+/** Builds a lab sheet (a runnable tutorial) from a Markdown page, a folder of them, or Killercoda's `index.json`. */
 import { MAX_LESSON } from '../../../course/format/lesson-schema.ts';
 import { locationInFolder, pathOf } from '../../../course/sheets/pages.ts';
 import type { SheetDocument, SheetPage } from '../../../course/sheets/sheet.ts';

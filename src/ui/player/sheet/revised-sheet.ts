@@ -1,4 +1,7 @@
-/** Carries a user's corrections and results over to a new version of a lab sheet, whose blocks may have moved. */
+/**
+ * Carries a user's corrections and results over to a new version of a lab sheet (a runnable Markdown tutorial). Both
+ * are stored by the id of a part (a runnable command block or file), and ids change when parts are added or moved.
+ */
 import { diffArrays } from 'diff';
 import { readSheet } from '../../../course/sheets/read-sheet.ts';
 import type { SheetBlock, SheetDocument, SheetPart } from '../../../course/sheets/sheet.ts';
@@ -23,6 +26,7 @@ export function revisedSheet<Result>(
   const { hasFormat1Parts } = Object.keys(corrections).length > 0 ? latest : current;
   const revised = { ...current, source, location, title, hasFormat1Parts, pages: pages.length > 0 ? pages : undefined };
   const [before, after] = [partsOf(current), partsOf(revised)];
+  // Pairs the old and the new id of each unchanged part. Each run of the diff takes its parts off the two lists.
   const unchangedIds: [old: string, now: string][] = [];
   for (const { added, removed, count } of diffArrays(before.map(diffKeyIn(current)), after.map(diffKeyIn(revised)))) {
     const [oldParts, newParts] = [before.splice(0, added ? 0 : count), after.splice(0, removed ? 0 : count)];
@@ -51,7 +55,7 @@ function partsIn(block: SheetBlock): readonly SheetPart[] {
   if (block.kind === 'code') return block.parts;
   if (block.kind === 'quote') return block.blocks.flatMap(partsIn);
   if (block.kind === 'list') return block.items.flat().flatMap(partsIn);
-  const text =
-    block.kind === 'paragraph' ? block.text : block.kind === 'table' ? [block.head, ...block.rows].flat(2) : [];
+  if (block.kind !== 'paragraph' && block.kind !== 'table') return [];
+  const text = block.kind === 'paragraph' ? block.text : [block.head, ...block.rows].flat(2);
   return text.flatMap((inline) => (inline.kind === 'command' ? inline.part : []));
 }

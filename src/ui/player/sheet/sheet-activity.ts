@@ -1,6 +1,8 @@
 /**
- * Begins and resumes a lab sheet (a runnable Markdown tutorial). An unreadable one leaves the cluster alone. `ends` are
- * the results of the sheet's parts, and `moment` is the digest of the shared link or file from which it began.
+ * Makes a lab sheet (a runnable Markdown tutorial) the page's activity: starts it on new hosts, or resumes the user's
+ * autosaved work on it and updates the text. A sheet that cannot be read leaves the current cluster as it is.
+ * `ends` holds the last result of each part (a runnable block). `moment` is set for a sheet that came in a shared link
+ * or session file, and is the digest of that.
  */
 
 import { t } from '@lingui/core/macro';
@@ -44,7 +46,7 @@ import {
   useSheet,
 } from './sheet-store.ts';
 
-/** Throws an error with a message for the user. */
+/** Parses a sheet. Throws a message for the user if it cannot run on this page or its setup is invalid. */
 export function parseSheet(saved: SavedSheet): ParsedSheet {
   if (!hasCapability('scenarios'))
     throw new Error(t`This page watches a real swarm. Lab sheets open only in the simulator.`);
@@ -125,7 +127,7 @@ export async function restartSheet(saved: SavedSheet): Promise<void> {
 async function beginSheet(saved: SavedSheet, moment?: string): Promise<void> {
   const { corrections, hasFormat1Parts } = saved.document;
   const keepsParts = Object.keys(corrections).length > 0 ? hasFormat1Parts : undefined;
-  // The values of another cluster, such as a container's id, would be wrong in this one.
+  // Clears the placeholders' values, because one from another cluster, such as a container's id, would be wrong.
   const open = parseSheet({
     ...saved,
     document: { ...saved.document, values: {}, begun: undefined, hasFormat1Parts: keepsParts },

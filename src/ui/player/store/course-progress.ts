@@ -59,7 +59,6 @@ export function lessonAfter(id: string, lessons: readonly LessonSummary[], progr
  */
 export function stepToContinue(id: string, length: number, progress: Progress): number {
   const step = progress.steps[id] ?? 0;
-  return progress.last !== undefined && lessonStatusOf(id, progress) === 'started' && step > 0 && step < length
-    ? step
-    : 0;
+  const isResumable = progress.last !== undefined && lessonStatusOf(id, progress) === 'started';
+  return isResumable && step > 0 && step < length ? step : 0;
 }

@@ -1,4 +1,7 @@
-/** Converts a challenge between the editor's form, with its solution as buttons, and the students' form without. */
+/**
+ * Converts a challenge (an exercise step) between two forms. In the lesson editor, the author writes the solution as
+ * buttons in the text, such as `[node1: docker node ls]`. For students, those move to the step's hidden `solution`.
+ */
 import { buttonsOf, type Step, splitParagraph } from '../../../course/format/lesson.ts';
 import { firstInvalidButton } from '../../../course/format/lesson-file.ts';
 import { writeMove } from '../../../course/format/markdown/write-markdown.ts';

@@ -11,8 +11,8 @@ import { attemptToTake, savedWork } from './results.ts';
 import { draftProblem, normalizeLesson, useUserLessons } from './user-lessons.ts';
 
 /**
- * The id of a lesson that was merged into another gives its successor. The default attempt is the one that the learner
- * has not finished yet.
+ * Returns the lesson, or undefined if it is unknown or an unfinished draft. The id of a lesson that was merged into
+ * another gives that one. `attempt` defaults to the one that the learner has not finished yet.
  */
 export function lessonWithId(
   id: string,

@@ -1,4 +1,4 @@
-/** Persists the user's own lessons in local storage: Markdown if they have a `source`, or else in format 1. */
+/** Persists the user's own lessons in local storage (see `storedForm`), and tidies and checks their drafts. */
 
 import { t } from '@lingui/core/macro';
 import * as v from 'valibot';

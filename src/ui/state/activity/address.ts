@@ -17,7 +17,7 @@ export function activityInUrl(search: string, hash: string): Activity {
   const named = (name: string): string => parameterIn(search, name) ?? '';
   // An embedded page has no room for a lesson or a comparison.
   const isFullPage = !parameters.has('embed');
-  // A fragment may have been pasted after the address of another activity.
+  // An assignment (`#a=`) or a sheet in the fragment wins, as it may have been pasted after another activity's URL.
   if (isFullPage && hash.startsWith('#a=')) return { kind: 'free' };
   if (isFullPage && sheetInUrl(hash)) return { kind: 'sheet', address: '' };
   const lesson = lessonInUrl(search);

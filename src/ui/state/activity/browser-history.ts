@@ -17,7 +17,7 @@ let lastWritten = '';
 
 /** Gives the current activity a history entry, which is updated whenever the activity changes. */
 export function enterHistory(move: HistoryMode): void {
-  // A pasted link has its entry already.
+  // A pasted link replaces instead of pushing, because the browser has already made an entry for it.
   const isPasted = move === 'push' && isEntryUnclaimed;
   owner = useActivity.getState().signal;
   isEntryUnclaimed = false;
@@ -38,7 +38,7 @@ function write(record: ActivityRecord, move: HistoryMode): void {
   const text = JSON.stringify(record);
   if (text === lastWritten || !usesBrowserHistory()) return;
   lastWritten = text;
-  // Without autosave, only the address can bring the cluster back.
+  // Without autosave, the URL keeps the cluster's parameters, because nothing else can bring the cluster back.
   const address = urlWithActivity(record.activity, location.href, move !== 'revisit' && isAutosaved());
   const isPushed = move === 'push' && isAutosaved() && window.parent === window;
   try {

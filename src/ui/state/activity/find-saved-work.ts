@@ -25,13 +25,13 @@ function matchesEntry(query: WorkQuery, entry: AutosaveSummary): boolean {
   return query.kind === 'sheet' && activity.kind === 'sheet' && isSameSheet(query, activity, entry);
 }
 
-/** A file has no address. It is a new version of a sheet if it has the same title and this share of its lines. */
+/** Without the same URL, a sheet is a version of another if it has the same title and this share of its lines. */
 const MIN_SHARED_LINES = 0.75;
 
 function isSameSheet(query: SheetQuery, saved: ActivityOf<'sheet'>, { view, title }: AutosaveSummary): boolean {
   if (query.moment !== undefined) return query.moment === saved.moment;
   if (query.address !== '' && query.address === saved.address) return true;
-  // A query can hold a token that changes, but it can also choose the file.
+  // URLs that differ only after `?` are compared by title and text: that part may be a token, or may choose the file.
   const [path, savedPath] = [query, saved].map(({ address }) => address.split('?')[0]);
   if ((path && savedPath && path !== savedPath) || query.title !== title) return false;
   const lines = linesOf(query.text ?? '');

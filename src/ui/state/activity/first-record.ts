@@ -28,7 +28,7 @@ export function handOver(record: ActivityRecord): void {
   }
 }
 
-/** `known` is the record from an earlier load: one handed over by a change of language, or that of a reload. */
+/** Gathers the inputs of `whatOpens`. Its `known` record comes from before a change of language or a reload. */
 export function initialOpening(): Opening {
   const address = { search: location.search, hash: servedSession() === null ? location.hash : '' };
   if (!isAutosaved()) return whatOpens({ ...address, known: null }, NO_RECENT_WORK);

@@ -49,6 +49,7 @@ export function atActivityEnd(cleanup: Cleanup): void {
   lifetime.cleanups.push(cleanup);
 }
 
+/** The activities that force presentation mode on or off. The others follow the user's setting. */
 const PRESENTATION_MODE: Partial<Record<Activity['kind'], boolean>> = {
   talk: true,
   lesson: false,
@@ -146,7 +147,7 @@ export function goToActivity(
   const { ended } = transition(record, { move, hidesCluster: !isFree && move === 'revisit', ...state });
   return duringActivity(async (signal) => {
     await unlessAborted(signal, Promise.all([ended, cluster ?? ensureCluster()]));
-    // An activity that has failed to start may not have replaced the user's cluster.
+    // Nothing needs reopening if an activity has failed before it replaced the user's cluster.
     if (isFree && move === 'replace' && record.cluster === useCluster.getState().entry) return markActivityReady();
     // The activity's runner takes over, unless free play has nothing to reopen and so goes on in the shown cluster.
     const view = cluster === null ? null : await unlessAborted(signal, reopen(cluster));

@@ -38,7 +38,7 @@ export interface Opening {
 export const linksToFile = (address: Pick<PageLoad, 'search' | 'hash'>): boolean =>
   assignmentInUrl(address) !== null || /[?&]stack=/.test(address.search);
 
-export function whatOpens(pageLoad: PageLoad, { own, last, home }: RecentWork): Opening {
+export function whatOpens(pageLoad: PageLoad, { own: ofThisTab, last, home }: RecentWork): Opening {
   const { search, hash, known } = pageLoad;
   const activity = known?.activity ?? activityInUrl(search, hash);
   // A sheet opens its link's cluster itself, unless the user has work on it.
@@ -49,8 +49,7 @@ export function whatOpens(pageLoad: PageLoad, { own, last, home }: RecentWork): 
   const namesCluster = activity.kind !== 'free' || link !== null || /[?&](start=|simulate\b)/.test(search);
   if (linksToFile(pageLoad)) return namesCluster || !home ? fromUrl : { ...fromUrl, from: { copy: home } };
   // This tab's own autosave comes first. The last one of any tab counts only if the URL names no cluster.
-  const autosaveIds = [...new Set([activity.kind === 'talk' ? null : own, namesCluster ? null : last])].flatMap(
-    (id) => id ?? [],
-  );
+  const candidates = [activity.kind === 'talk' ? null : ofThisTab, namesCluster ? null : last];
+  const autosaveIds = [...new Set(candidates)].flatMap((id) => id ?? []);
   return autosaveIds.length > 0 ? { record, from: { kept: autosaveIds }, followsAutosave: true } : fromUrl;
 }

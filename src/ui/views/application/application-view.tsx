@@ -1,4 +1,4 @@
-/** The Application view: services as boxes, networks as areas or marks, and seen or inferred calls as arrows. */
+/** The Application view: a diagram with services as boxes, their networks, and seen or inferred calls as arrows. */
 import { t } from '@lingui/core/macro';
 import { type JSX, useMemo, useState } from 'react';
 import type { Snapshot } from '../../../protocol/snapshot.ts';

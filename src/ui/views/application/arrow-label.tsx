@@ -38,12 +38,13 @@ export function ArrowLabel({ arrow, link, step, emphasis }: Props): JSX.Element 
   const number = step + 1;
   const ports = portsText(link);
   const isActive = link === emphasis.active;
-  const onLine = (w: number): Box => boxAround(middleOf(arrow.points), w, LABEL_HEIGHT);
+  const onLine = (width: number): Box => boxAround(middleOf(arrow.points), width, LABEL_HEIGHT);
   const rect = hop ? onLine(LABEL_HEIGHT) : (arrow.label ?? onLine(monoWidth(ports) + 8));
   // A label without a place of its own appears over its line while it is chosen or has the focus.
   const isHidden = !hop && !arrow.label && !isActive;
   const isBad = hop ? hop.outcome?.ok === false : isProblem(status);
-  const usual = hop || isActive ? 'bg-inverse font-bold text-on-inverse' : 'bg-card text-t2 group-hover:bg-raise';
+  const usualColours =
+    hop || isActive ? 'bg-inverse font-bold text-on-inverse' : 'bg-card text-t2 group-hover:bg-raise';
   return (
     <>
       <Tooltip content={`${headline} ${detail}`}>
@@ -59,7 +60,7 @@ export function ArrowLabel({ arrow, link, step, emphasis }: Props): JSX.Element 
           style={boxStyle(rect)}
         >
           <span
-            className={`w-full rounded-full text-center font-mono ${hop ? 'leading-6' : 'leading-[18px]'} ${status === 'off' ? 'line-through' : ''} ${isBad ? 'bg-danger font-bold text-on-inverse' : usual}`}
+            className={`w-full rounded-full text-center font-mono ${hop ? 'leading-6' : 'leading-[18px]'} ${status === 'off' ? 'line-through' : ''} ${isBad ? 'bg-danger font-bold text-on-inverse' : usualColours}`}
           >
             {hop ? number : ports}
           </span>
