@@ -1,4 +1,4 @@
-/** Pauses a cluster after a long time without input. Reopening replays all its time, so a night would take long. */
+/** Pauses the simulation after 30 minutes without input, because reopening a cluster replays all of its time. */
 import { embeddedPartsIn } from '../actions/requested-view.ts';
 import { setPlaying } from '../actions/time-control.ts';
 import { onNewSession, requestedPlayback, useCluster } from '../state/cluster-store.ts';
@@ -6,13 +6,13 @@ import { setUnattended, useOpening } from '../state/opening.ts';
 import { hasOwnWorker } from '../state/worker-client.ts';
 
 const UNATTENDED_MINUTES = 30;
-/** A hidden tab gets its timers once a minute. */
+/** Checks once a minute, because a hidden tab runs its timers no more often than that. */
 const CHECK_MS = 60_000;
 const USER_INPUT_EVENTS = ['pointerdown', 'pointermove', 'keydown', 'wheel'] as const;
 
 let isScripted = false;
 
-/** Turns the pause off, because a script may wait for time to pass for however long. */
+/** Disables the pause once a script drives the page, because it may wait any length of time without input. */
 export function noteScript(): void {
   isScripted = true;
 }

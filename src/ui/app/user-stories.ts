@@ -1,4 +1,7 @@
-/** Detects stories (captioned sequences of events) that the user causes, unlike the engine, a script or a replay. */
+/**
+ * Notifies a listener when the user's own command or fault starts a story, which is a sequence of events that the
+ * caption narrates, such as a failover. Stories that the engine, a script or a replay starts are ignored.
+ */
 import { type EventId, isKind, type Micros, type TraceEvent } from '../../protocol/events.ts';
 import type { StoryView } from '../../protocol/story.ts';
 import { isPast, useCluster } from '../state/cluster-store.ts';
@@ -22,9 +25,10 @@ export function onUserStory(listener: (story: StoryView) => void): void {
     if (!action || !snapshot || snapshot === before.snapshot) return;
     // The page lags behind the worker, so the time counts from the first snapshot after the action.
     action.until ??= snapshot.now + TAKES_EFFECT_WITHIN;
-    const isElsewhere = isPast(state) || sessionNumber !== before.sessionNumber;
-    const isUserStory = !isElsewhere && snapshot.story && followsInput(snapshot.story, events.list, action.after);
-    if (isUserStory || isElsewhere || snapshot.now > action.until) action = null;
+    const hasLeftLiveCluster = isPast(state) || sessionNumber !== before.sessionNumber;
+    const isUserStory =
+      !hasLeftLiveCluster && snapshot.story && followsInput(snapshot.story, events.list, action.after);
+    if (isUserStory || hasLeftLiveCluster || snapshot.now > action.until) action = null;
     if (isUserStory) listener(snapshot.story!);
   });
 }

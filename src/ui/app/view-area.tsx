@@ -50,6 +50,7 @@ interface ViewAreaProps {
 }
 
 export function ViewArea(props: ViewAreaProps) {
+  // During a talk, a slide can take the place of the caption and the view.
   const hasSlide = useGuide(({ stage }) => stage === 'slide');
   useEffect(markViewMounted, []);
   return hasSlide ? (
@@ -89,9 +90,8 @@ function CaptionAndView({ isWall = false, hasTools = false }: ViewAreaProps) {
       dispose();
     };
   }, []);
-  const shownMessages = useCluster(({ view }) =>
-    view === 'cluster' ? 'sessions' : view === 'raft' ? 'raft' : view === 'orchestration' ? 'decisions' : 'none',
-  );
+  // Tells the worker which messages this view draws, because it slows time only for those.
+  const shownMessages = useCluster(({ view }) => messagesDrawnIn(view));
   useEffect(() => send({ type: 'time', shownMessages }), [shownMessages]);
   // Without the top bar's More menu, the problem count is the only way to open the problem list.
   const count = (isWanted: boolean): ReactNode => (
@@ -148,6 +148,12 @@ function CaptionAndView({ isWall = false, hasTools = false }: ViewAreaProps) {
       </div>
     </div>
   );
+}
+
+function messagesDrawnIn(view: ViewId): 'sessions' | 'raft' | 'decisions' | 'none' {
+  if (view === 'cluster') return 'sessions';
+  if (view === 'raft') return 'raft';
+  return view === 'orchestration' ? 'decisions' : 'none';
 }
 
 const VIEWS: Record<ViewId, ComponentType> = {

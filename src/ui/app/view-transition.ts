@@ -89,6 +89,7 @@ export class ViewTransition {
     const transition = this.#current;
     if (!transition) return;
     const time = performance.now();
+    // The old shapes stand still until the new view has shapes of its own to move to.
     if (transition.movingSince === null && time > transition.requestedAt) {
       const isLoading = this.#content.querySelector('[aria-busy="true"]') !== null;
       const shapes = isLoading ? transition.shapes : shapesOf(transition.to);

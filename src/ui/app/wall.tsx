@@ -7,7 +7,10 @@ import { useFilter, useFiltered } from '../state/filter.ts';
 import { useZoom } from '../state/hooks.ts';
 import { ViewArea } from './view-area.tsx';
 
-/** Nobody scrolls a wall, so a larger swarm is laid out on a larger area and zoomed less. */
+/**
+ * Layout sizes in pixels, each with the largest swarm that fits. Nobody scrolls a wall, so a larger swarm is laid out
+ * on a larger area and zoomed less.
+ */
 const LAYOUTS = [
   { width: 1280, height: 630, nodes: 6, services: 6, tasks: 36 },
   { width: 1600, height: 790, nodes: 10, services: 9, tasks: 80 },

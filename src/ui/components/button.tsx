@@ -54,11 +54,8 @@ export function Button(props: ButtonProps) {
   } = props;
   const isIconOnly = children === undefined;
   const hint = tooltip ?? (isIconOnly ? rest['aria-label'] : undefined);
-  const { triggerProps, overlay } = useTooltip(
-    rest['aria-expanded'] && rest['aria-haspopup'] ? undefined : hint,
-    shortcut,
-    rest,
-  );
+  const isPopupOpen = rest['aria-expanded'] && rest['aria-haspopup'];
+  const { triggerProps, overlay } = useTooltip(isPopupOpen ? undefined : hint, shortcut, rest);
   const shape = sizes[size];
   return (
     <>

@@ -16,7 +16,7 @@ function queue(event: KeyboardEvent): void {
   pending.push(event.key);
 }
 
-/** The Suspense fallback of an overlay. */
+/** The Suspense fallback of a menu or popover. It renders nothing, buffers keys, and closes on Escape. */
 export function CollectKeys({ onClose }: { onClose: () => void }): null {
   useEffect(() => {
     const collect = (event: KeyboardEvent) => {
@@ -49,6 +49,7 @@ export function useReplayedKeys(): void {
       const key = pending.shift();
       const target = document.activeElement;
       if (key === undefined || !target) return;
+      // Synthetic key events neither type nor submit, so those two effects are produced directly.
       if (target instanceof HTMLInputElement && key.length === 1) document.execCommand('insertText', false, key);
       else if (target instanceof HTMLInputElement && key === 'Enter' && target.form) target.form.requestSubmit();
       else

@@ -1,4 +1,4 @@
-/** The dialog of a long export, which saves its file. It is modal, so that no click can disturb the export. */
+/** Runs a long export, such as a video, and downloads its file. The dialog is modal, so no click can disturb it. */
 import { t } from '@lingui/core/macro';
 import { type JSX, type ReactNode, useEffect, useState } from 'react';
 import { flushSync } from 'react-dom';

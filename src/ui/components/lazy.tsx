@@ -1,4 +1,7 @@
-/** Loads components on demand, with retries. If a download keeps failing, a notice says so and the page works on. */
+/**
+ * Loads components on demand, with retries. A "part" is such a component. If its download keeps failing, a notice says
+ * so and the rest of the page keeps working.
+ */
 import { t } from '@lingui/core/macro';
 import { type ComponentType, lazy, useEffect, useRef, useState } from 'react';
 import { create } from 'zustand';
@@ -12,7 +15,7 @@ import { dangerNote } from './surfaces.ts';
  */
 export const useArrivedParts = create<number>()(() => 0);
 
-/** React must have seen the part's promise settle first. */
+/** Counts a part as arrived. The timeout lets React see the part's promise settle first. */
 const noteArrival = (): void => void setTimeout(() => useArrivedParts.setState((count) => count + 1));
 
 /** A failure is kept for this long, so that the render that waited for the part shows it. */

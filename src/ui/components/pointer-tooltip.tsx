@@ -37,6 +37,7 @@ export function PointerTooltip({ find }: { find: HintFinder }): JSX.Element | nu
   );
 }
 
+/** Calls `onHint` with the hint to show, or with null to hide it. Returns a function that stops listening. */
 function listen(find: HintFinder, onHint: (hint: Hint | null) => void): () => void {
   const listening = new AbortController();
   const options = { signal: listening.signal, capture: true, passive: true };

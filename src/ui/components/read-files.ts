@@ -1,4 +1,7 @@
-/** Reads the files or the folder that the user has chosen or dropped, without those that a stack cannot need. */
+/**
+ * Reads the files or the folder that the user has chosen or dropped into a map from path to text. It skips what a stack
+ * cannot need (binary or large files, folders such as `.git`), and says what it skipped and why.
+ */
 import { t } from '@lingui/core/macro';
 import { bytesOf } from '../../lib/blob-bytes.ts';
 import { decodeTextOrNull } from '../../lib/decode-text.ts';
@@ -14,15 +17,15 @@ export interface ReadFiles {
   files: Record<string, string>;
   /** The folder that holds them all. The paths do not include it. */
   name?: string;
-  /** One phrase for each reason. */
+  /** One phrase for each reason, such as "logo.png (not text)". */
   skipped: string[];
 }
 
 type Reason = 'folder' | 'binary' | 'large' | 'unreadable' | 'limit';
 
 export async function readFiles(chosen: readonly ChosenFile[]): Promise<ReadFiles> {
-  const top = chosen[0]?.path.split('/')[0];
-  const name = chosen.every(({ path }) => path.startsWith(`${top}/`)) ? top : undefined;
+  const topFolder = chosen[0]?.path.split('/')[0];
+  const name = chosen.every(({ path }) => path.startsWith(`${topFolder}/`)) ? topFolder : undefined;
   const ordered = chosen
     .map(({ path, file }) => ({ path: name ? path.slice(name.length + 1) : path, file }))
     .sort((a, b) => rankOf(a.path) - rankOf(b.path) || (a.path < b.path ? -1 : 1));
@@ -58,6 +61,7 @@ export async function readFiles(chosen: readonly ChosenFile[]): Promise<ReadFile
   };
 }
 
+/** Returns true for `.env` and `.gitignore`, which are read even beyond the limits on all files together. */
 const isEssential = (path: string): boolean => /(^|\/)\.(env|gitignore)$/.test(path);
 
 /** Orders files so that a limit cuts off the least needed: stack and env files first, then by depth, vendored last. */
@@ -67,7 +71,10 @@ function rankOf(path: string): number {
   return /\.(ya?ml|env)$/i.test(path) ? depth : 1000 + depth;
 }
 
-/** Rejects on failure: without `.env` a stack would run with other values, without `.gitignore` keep private files. */
+/**
+ * Rejects instead of skipping the file. Without `.env` a stack would run with other values, and without `.gitignore`
+ * private files would be kept.
+ */
 async function readEssential(path: string, file: Blob | null): Promise<string> {
   if (file && file.size > MAX_FILE_BYTES) throw new Error(t`${path} is larger than 500 kB.`);
   const bytes = await bytesOf(file);

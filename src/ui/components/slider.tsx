@@ -15,13 +15,14 @@ interface Props {
 export function Slider({ label, stops, value, text, onChoose, textClassName }: Props): JSX.Element {
   // The chosen stop is shown until `value` has caught up with it.
   const [shown, setShown] = useState(value);
-  const [keys] = useState(() => new InputDebouncer('keys'));
+  const [debouncer] = useState(() => new InputDebouncer('keys'));
+  // Null unless the pointer is down. `stop` is the one to choose on release.
   const drag = useRef<{ stop?: number } | null>(null);
   const applied = useRef(value);
   useEffect(() => {
     applied.current = value;
-    if (!drag.current && !keys.isPending) setShown(value);
-  }, [value, keys]);
+    if (!drag.current && !debouncer.isPending) setShown(value);
+  }, [value, debouncer]);
 
   const choose = (stop: number): void => {
     if (stop !== applied.current) onChoose(stop);
@@ -29,9 +30,9 @@ export function Slider({ label, stops, value, text, onChoose, textClassName }: P
   };
   const move = (stop: number): void => {
     setShown(stop);
-    keys.cancel();
+    debouncer.cancel();
     if (drag.current) drag.current.stop = stop;
-    else keys.noteEvent(() => choose(stop));
+    else debouncer.noteEvent(() => choose(stop));
   };
   const release = (): void => {
     if (drag.current?.stop !== undefined) choose(drag.current.stop);

@@ -10,6 +10,7 @@ export function Splitter(props: {
   isReversed?: boolean;
   min: number;
   max: number;
+  /** Receives null on a double click, to reset the size. */
   onChange: (value: number | null) => void;
   className?: string;
 }) {
@@ -24,7 +25,7 @@ export function Splitter(props: {
     event.preventDefault();
     onChange(clamp(value + sign * step));
   };
-  // A horizontal one stays below its edge, because the outage marks lie just above it.
+  // Only a vertical splitter straddles its edge. A horizontal one would cover the outage marks just above it.
   const shape = orientation === 'horizontal' ? 'h-1.5 w-full cursor-row-resize' : 'w-2 h-full cursor-col-resize -ml-1';
   return (
     // biome-ignore lint/a11y/useSemanticElements: a separator that can be moved is a widget; <hr> is not.

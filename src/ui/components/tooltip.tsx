@@ -38,7 +38,7 @@ export function useTooltip(
   const id = useId();
   const [anchor, setAnchor] = useState<Element | null>(null);
   const timer = useRef<ReturnType<typeof setTimeout>>(undefined);
-  const press = useRef({ isTouch: false, wasOpen: false });
+  const lastPress = useRef({ isTouch: false, wasOpen: false });
   useEffect(() => () => clearTimeout(timer.current), []);
   useEffect(() => {
     if (!anchor) return;
@@ -65,12 +65,12 @@ export function useTooltip(
     },
     onPointerDown(event) {
       triggerHandlers.onPointerDown?.(event as never);
-      press.current = { isTouch: event.pointerType !== 'mouse', wasOpen: anchor !== null };
+      lastPress.current = { isTouch: event.pointerType !== 'mouse', wasOpen: anchor !== null };
       hide();
     },
     ...(opensOnTap && {
       onClick(event) {
-        const { isTouch, wasOpen } = press.current;
+        const { isTouch, wasOpen } = lastPress.current;
         if (isTouch && wasOpen) return;
         if (isTouch) event.stopPropagation();
         setAnchor(event.currentTarget);

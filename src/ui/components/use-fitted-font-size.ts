@@ -8,11 +8,12 @@ function fitFontSize(box: HTMLElement, sizes: readonly number[]): void {
     box.style.fontSize = `${size}px`;
     return !overflows();
   };
-  // Content may abbreviate itself inside `data-tight`.
+  // If no size fits, all are tried again with `data-tight` set, inside which content may abbreviate itself.
   for (const isTight of [false, true]) {
     box.toggleAttribute('data-tight', isTight);
     if (sizes.some(fitsAt)) break;
   }
+  // A box that scrolls must be reachable by keyboard.
   if (overflows()) box.tabIndex = 0;
   else box.removeAttribute('tabindex');
 }

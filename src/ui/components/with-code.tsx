@@ -26,7 +26,7 @@ const asWrongCode = (piece: string): JSX.Element => (
   </mark>
 );
 
-/** A flag that is broken after a dash reads as another one. */
+/** Sets a piece as code. Flags such as `--force` do not wrap, because one broken after a dash reads as another. */
 const asCode = (piece: string): JSX.Element => (
   <Code className={inlineCode}>
     {renderMatches(piece, /(?<=^| )(--?[a-z][\w-]*)/, (flag) => (

@@ -1,4 +1,4 @@
-/** Shows once how a simulated copy differs from the real swarm, and keeps a button to show that again. */
+/** The "About this copy" dialog, on how a simulated copy differs from the real swarm. It opens by itself once. */
 import { t } from '@lingui/core/macro';
 import { Info } from 'lucide-react';
 import { type JSX, useEffect, useState } from 'react';

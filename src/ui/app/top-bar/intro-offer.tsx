@@ -11,14 +11,14 @@ import { useHasLessonColumn } from '../../state/guide.ts';
 import { useMedia } from '../../state/hooks.ts';
 import { readSetting, writeSetting } from '../../state/settings.ts';
 
-/** The key is public, and dates from when the tour was offered here. */
+/** The setting that records that a lesson has been opened. Its name is public, so it must not change. */
 const INTRO_OFFERED_KEY = 'swarmscope.tour';
 
 export function IntroOffer() {
   const hasLesson = useHasLessonColumn();
   // The name of an imported stack and its Assumptions button need the space.
   const isImported = useCluster((state) => state.start?.imported !== undefined);
-  const isMedium = useMedia('(min-width: 1260px)');
+  const hasSpaceForLongLabel = useMedia('(min-width: 1260px)');
   useEffect(() => {
     if (hasLesson) writeSetting(INTRO_OFFERED_KEY, 'offered');
   }, [hasLesson]);
@@ -26,13 +26,13 @@ export function IntroOffer() {
   return (
     <Button
       tooltip={t`New to Swarm? Kill a container, kill the leader, follow a request and roll out an update.`}
-      aria-label={isMedium ? t`Take the 10-minute intro` : undefined}
+      aria-label={hasSpaceForLongLabel ? t`Take the 10-minute intro` : undefined}
       onClick={() => void requestActivity({ kind: 'lesson', lesson: FIRST_LESSON })}
       variant="inviting"
       icon={GraduationCap}
       className="mr-1 phone:mr-0 phone:rounded-[13px] phone:border-5 phone:border-transparent phone:bg-clip-padding phone:px-1.5"
     >
-      {isMedium ? t`10-minute intro` : t`Intro`}
+      {hasSpaceForLongLabel ? t`10-minute intro` : t`Intro`}
     </Button>
   );
 }

@@ -97,15 +97,15 @@ function sections(hasTeach: boolean, openSetting: (setting: Setting) => void): M
   const isSimulated = hasCapability('scenarios');
   const isPhone = isPhoneNow();
   const hasRedo = isPhone && undoTarget('redo') !== null;
-  const hasSearch = !document.querySelector(`header [aria-label="${t`Search`}"]`)?.clientWidth;
-  const hasOpen = document.getElementById('open-button')?.clientWidth === 0;
+  const isSearchButtonHidden = !document.querySelector(`header [aria-label="${t`Search`}"]`)?.clientWidth;
+  const isOpenButtonHidden = document.getElementById('open-button')?.clientWidth === 0;
   const present = (): void => changeSettings({ presentationMode: true });
   return [
     section(
       hasRedo && item(t`Redo`, Redo2, () => void undoOrRedo('redo')),
-      hasSearch && item(t`Search`, Search, () => openDialog('palette')),
+      isSearchButtonHidden && item(t`Search`, Search, () => openDialog('palette')),
       hasTeach && isSimulated && item(t`Teach`, GraduationCap, () => openDialog('teach')),
-      hasOpen && item(t`Open`, Upload, () => openDialog('open')),
+      isOpenButtonHidden && item(t`Open`, Upload, () => openDialog('open')),
       { ...item(t`Quorum and swarm settings`, Info, () => select('swarm:quorum')), disabled: !snapshot?.quorum },
       canTestFailures() && item(t`Failure test`, FlaskConical, openFailureTest),
       canStartOver() && item(t`Start over`, RotateCcw, () => void startOver()),

@@ -61,9 +61,10 @@ export function PhoneTopBar() {
 
 function Actions({ iconsOnly, isPhone = false }: { iconsOnly: boolean; isPhone?: boolean }) {
   const hasScenarios = useCapability('scenarios');
+  // `taken-home` is the scenario name of a copy of a real swarm (`COPIED_SWARM`).
   const isCopy = useCluster((state) => state.start?.name === 'taken-home');
   const isImported = useCluster((state) => state.start?.imported !== undefined);
-  // The German labels set this width.
+  // The width allows for the German labels.
   const hasSpaceForTeach = useMedia('(min-width: 1200px)');
   const labelled = (label: string, icon: LucideIcon): ButtonProps =>
     iconsOnly ? { icon, 'aria-label': label } : { children: label };

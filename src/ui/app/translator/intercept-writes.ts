@@ -1,4 +1,7 @@
-/** Intercepts the page's writes to DOM nodes. A browser's translator has its own prototypes, and is not affected. */
+/**
+ * Patches the DOM methods and setters that change a node's text or children, so that the page's writes go through a
+ * callback. A browser's translator has its own prototypes, so its writes are not intercepted.
+ */
 
 /** Must call `write` and return its result. `node` is the one whose text or children will change. */
 type Interceptor = (node: Node, write: () => unknown) => unknown;

@@ -7,6 +7,7 @@ export type Content = Node[] | string;
 export function contentBefore(records: readonly MutationRecord[]): Map<Node, Content> {
   const texts = new Map<Node, string>();
   const children = new Map<Node, Node[]>();
+  // Undoes the records, newest first, on copies of the child lists. Only a change of text has an `oldValue`.
   for (const { target, oldValue, addedNodes, removedNodes, previousSibling } of records.toReversed()) {
     if (oldValue !== null) {
       texts.set(target, oldValue);

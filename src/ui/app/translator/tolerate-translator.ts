@@ -13,7 +13,7 @@ import { rememberOriginals, restoreAround } from './translated-blocks.ts';
 
 export function tolerateTranslator(): void {
   let isTranslated = false;
-  // One batch of records comes from one script.
+  // A translator shows itself by changing `<html lang>` or by adding `<font>` elements.
   const onMutations = (records: MutationRecord[]): void => {
     if (!isTranslated) {
       isTranslated = document.documentElement.lang !== i18n.locale || records.some(addsFont);
@@ -56,14 +56,15 @@ function guardWrites(observer: MutationObserver): void {
   // Runs once after each batch of writes by the page.
   const finish = (): void => {
     const nodes = changed.splice(0);
-    // A translator that runs as a script of the page shares its prototypes.
+    // A translator that runs as a script of the page is intercepted too. Its `<font>` elements give it away.
     if (ownRecords.some(addsFont)) rememberOriginals(ownRecords);
     else runAsPageWrite(() => renewSentences(nodes));
     ownRecords.length = 0;
   };
   interceptWrites((node, write) => {
     if (isWriting) return write();
-    if (changed.push(node) === 1) queueMicrotask(finish);
+    const isFirstOfBatch = changed.push(node) === 1;
+    if (isFirstOfBatch) queueMicrotask(finish);
     return runAsPageWrite(() => {
       changed.push(...restoreAround(node));
       return write();

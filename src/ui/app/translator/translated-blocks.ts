@@ -1,7 +1,7 @@
 /** Remembers what each block of text held before a browser's translator changed it, for `tolerate-translator.ts`. */
 import { type Content, contentBefore, restoreContent } from './original-content.ts';
 
-/** A sentence runs through these elements, so its words can move between them. */
+/** The node names that can be part of a sentence. A translator may move words between such nodes. */
 const INLINE = /^(?:#text|A|ABBR|B|BDI|CODE|DFN|EM|FONT|I|KBD|MARK|S|SMALL|SPAN|STRONG|SUB|SUP|U)$/;
 
 /** The original content of one block, such as a paragraph. A write to any node that it guards restores all of it. */
@@ -17,7 +17,7 @@ class TranslatedBlock {
     if (typeof content !== 'string') for (const child of content) this.#guardPart(child);
   }
 
-  /** An element that has left the page was replaced by a copy, so a write anywhere inside it would go unseen. */
+  /** Guards inline nodes, and all of a detached element: a copy has replaced it, so writes to it would go unseen. */
   #guardPart(node: Node): void {
     if (node.isConnected && !INLINE.test(node.nodeName)) return;
     this.#guard(node);
@@ -44,13 +44,13 @@ const guards = new WeakMap<Node, Set<TranslatedBlock>>();
 
 export function rememberOriginals(records: readonly MutationRecord[]): void {
   const originals = contentBefore(records);
-  // The body has no text, and the translator may add its own controls there.
+  // The body is never restored, because it has no text and the translator may add its own controls there.
   originals.delete(document.body);
-  const parents = new Map<Node, Node>();
+  const originalParents = new Map<Node, Node>();
   for (const [node, content] of originals)
-    if (typeof content !== 'string') for (const child of content) parents.set(child, node);
+    if (typeof content !== 'string') for (const child of content) originalParents.set(child, node);
   const blockAround = (node: Node): Node => {
-    const parent = parents.get(node) ?? node.parentNode;
+    const parent = originalParents.get(node) ?? node.parentNode;
     return parent && (INLINE.test(node.nodeName) || !node.isConnected) ? blockAround(parent) : node;
   };
   for (const [node, content] of originals) {

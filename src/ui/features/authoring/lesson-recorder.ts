@@ -69,7 +69,7 @@ const get = useRecorder.getState;
 const set = useRecorder.setState;
 
 /** The snapshot at the start of the step, and the commands run since. */
-let before: Snapshot | null = null;
+let stepStartSnapshot: Snapshot | null = null;
 let commands: string[] = [];
 /** The number of manual Raft moves (`raftHold.moves`) in the latest snapshot. It drops when the author undoes one. */
 let raftMoveCount = 0;
@@ -142,7 +142,7 @@ function open(lesson: Lesson, isRecording: boolean): void {
 
 export function closeRecorder(): void {
   set(initialState);
-  before = null;
+  stepStartSnapshot = null;
   setEditingLesson(false);
   closeGuide();
 }
@@ -227,9 +227,9 @@ export function isSameCheck(one: Check, other: Check): boolean {
 }
 
 function beginStep(): void {
-  before = useCluster.getState().snapshot;
+  stepStartSnapshot = useCluster.getState().snapshot;
   commands = [];
-  raftMoveCount = before?.raftHold?.moves ?? 0;
+  raftMoveCount = stepStartSnapshot?.raftHold?.moves ?? 0;
   beginWait();
   set({ proposed: [], notice: '' });
 }
@@ -238,6 +238,7 @@ function beginStep(): void {
 function recordAction(text: string | null, description: string, waited: number): void {
   const step = stepOf(get());
   if (!step) return;
+  // A button is written as `[text]` on one line, so it cannot hold a `]` or a line break.
   if (text === null || /[\]\n]/.test(text)) {
     set({ notice: t`This action cannot be recorded in a lesson: ${description}` });
     return;
@@ -251,8 +252,10 @@ function recordAction(text: string | null, description: string, waited: number):
 function withButton(paragraphs: readonly string[], text: string): string[] {
   // Looks for the same link among the `[!link-quality FROM TO ...]` buttons that end the text.
   const link = /^!link-quality \S+ \S+ /.exec(text)?.[0];
-  const first = paragraphs.findLastIndex((paragraph) => !paragraph.startsWith('[!link-quality ')) + 1;
-  const at = link ? paragraphs.findIndex((paragraph, index) => index >= first && paragraph.startsWith(`[${link}`)) : -1;
+  const trailingStart = paragraphs.findLastIndex((paragraph) => !paragraph.startsWith('[!link-quality ')) + 1;
+  const at = link
+    ? paragraphs.findIndex((paragraph, index) => index >= trailingStart && paragraph.startsWith(`[${link}`))
+    : -1;
   if (at < 0) return [...paragraphs, `[${text}]`];
   const earlierFault = readFault(paragraphs[at]!.slice('[!'.length, -1));
   const merged = writeFault({ ...earlierFault, ...readFault(text.slice(1)) } as Fault);
@@ -274,10 +277,10 @@ function takeWait(): number {
   return waited;
 }
 
-function extendWait(now: Snapshot, last: Snapshot | null): void {
-  if (now.now < wait.since) return beginWait();
+function extendWait(current: Snapshot, last: Snapshot | null): void {
+  if (current.now < wait.since) return beginWait();
   const newEvents = eventsAfter(useCluster.getState().events.list, last?.eventCount ?? 0);
-  wait = extendedWait(wait, newEvents, now.now);
+  wait = extendedWait(wait, newEvents, current.now);
 }
 
 /** Replaces this swarm's join tokens with their placeholders. */
@@ -316,12 +319,15 @@ onFaultCaused((fault: Fault) => {
   recordingQueue = recordingQueue.then(() => recordAction(text && `!${text}`, fault.kind, waited));
 });
 
-/** Removes the buttons of the moves that Undo has taken back. */
+const FAULT_BUTTON = /^\[![^\]]+\]$/;
+const ANY_BUTTON_BUT_WAIT = /^\[(?!wait )[^\]]+\]$/;
+
+/** While Raft messages are held, every fault or write is a "move". Removes the buttons of moves that were undone. */
 function dropUndoneMoves({ raftHold }: Snapshot): void {
   const undone = raftHold ? raftMoveCount - raftHold.moves : 0;
   raftMoveCount = raftHold?.moves ?? 0;
-  // A command that only reads is a button but no move.
-  const pattern = isLastMoveFault ? /^\[![^\]]+\]$/ : /^\[(?!wait )[^\]]+\]$/;
+  // An undone fault removes only a fault's button, because a later command that only reads is a button but no move.
+  const pattern = isLastMoveFault ? FAULT_BUTTON : ANY_BUTTON_BUT_WAIT;
   isLastMoveFault = eventWithId(useCluster.getState().events.list, raftHold?.lastMove ?? 0)?.kind !== 'input.request';
   if (undone <= 0) return;
   const text = stepOf(get())?.text ?? [];
@@ -332,11 +338,11 @@ function dropUndoneMoves({ raftHold }: Snapshot): void {
 const PROPOSAL_INTERVAL_MS = 400;
 
 const updateProposals = throttled((now: Snapshot) => {
-  if (!before || !isRecordingNow()) return;
+  if (!stepStartSnapshot || !isRecordingNow()) return;
   const { proposed } = get();
   // After a jump back in time, changes are measured from the new time.
-  if (now.eventCount < before.eventCount) before = now;
-  const goals = proposeGoals(before, now, commands);
+  if (now.eventCount < stepStartSnapshot.eventCount) stepStartSnapshot = now;
+  const goals = proposeGoals(stepStartSnapshot, now, commands);
   if (JSON.stringify(goals) !== JSON.stringify(proposed)) set({ proposed: goals });
 }, PROPOSAL_INTERVAL_MS);
 

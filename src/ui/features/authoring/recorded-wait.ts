@@ -1,4 +1,7 @@
-/** Computes the wait between two recorded actions from events, which do not depend on the computer's speed. */
+/**
+ * Computes the `[wait N]` that the lesson recorder puts between two actions: the time until the last change that
+ * followed the first one. It uses the virtual times of events, which do not depend on the computer's speed.
+ */
 import type { Micros, TraceEvent } from '../../../protocol/events.ts';
 
 /** The time from the end of the last action to its last effect. */

@@ -29,7 +29,7 @@ type LessonAction = (lesson: Lesson) => void;
 /** The list in the Learn dialog, which omits lessons that a student is taking as an assignment. */
 export function LessonsToTake(): JSX.Element {
   const userLessons = useUserLessons((state) => state.lessons);
-  // A student who continued here would do work that is not handed in.
+  // Work on an assigned lesson that is opened from this list would not be handed in.
   const assigned = useHomework((state) => state.homework)
     .filter(hasStudent)
     .map((one) => linkedLessonOf(one, userLessons));

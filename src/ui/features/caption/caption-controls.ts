@@ -11,6 +11,7 @@ export interface CaptionState {
   /** The change that is being narrated, such as a failover. Its last phase is the `recap`. */
   story: Pick<StoryView, 'phase' | 'steps'> | null;
   isStepping: boolean;
+  /** The caption offers a fix for a problem (`hasFix`), or a request to follow hop by hop (`hasRequest`). */
   hasFix: boolean;
   hasRequest: boolean;
   /** The parts of the page that a lesson or a talk hides. */

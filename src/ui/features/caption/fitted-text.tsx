@@ -7,7 +7,10 @@ import { usePublishedHeadline } from '../../state/caption-subject.ts';
 
 const FONT_SIZES = [21, 19, 18, 17, 16, 15, 14, 13];
 
-/** Captures the middle of a long name. The end stays, because it distinguishes the services of a stack. */
+/**
+ * Captures the middle of a name of 28 or more characters: all but its first 8 and last 12. The end stays, because it
+ * distinguishes the services of a stack.
+ */
 const MIDDLE_OF_NAME = /(?<=(?:^|[^\w./:@-])[a-z\d][\w-]{7})([\w-]{8,})(?=[\w-]{12})/;
 
 /** Long names lose their middle if the text would not fit otherwise. */

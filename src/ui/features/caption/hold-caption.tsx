@@ -46,6 +46,8 @@ function MoveButtons({ isEmpty }: { isEmpty: boolean }): JSX.Element {
   const undo = useUndoTarget('undo');
   const name = undo && actionName(undo);
   const hasPaperTiming = useCluster(({ start }) => start?.profile === 'paper');
+  // A tick lasts 15 ms with the Raft paper's timing, where a heartbeat takes 3 ticks, and 1 s with Docker's, where it
+  // takes 1. The shortest election timeout is 10 ticks in both (`RAFT_TIMING`).
   const [heartbeatText, electionTimeoutText] = hasPaperTiming ? ['45 ms', '150 ms'] : ['1 s', '10 s'];
   const handlerFor = (move: RaftMove) => (): void => makeRaftMove(move);
   return (

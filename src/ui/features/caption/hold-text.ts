@@ -19,17 +19,18 @@ function nextMoveText(count: number, machines: readonly MachineView[], isPlaying
       one: '# message waits. Open it to deliver or drop it.',
       other: '# messages wait. Open one to deliver or drop it.',
     });
-  const running = machines.flatMap(({ raft }) => raft ?? []);
-  const leader = running.find(({ role }) => role === 'leader');
-  if (running.length === 0) return t`No message waits. Start a manager.`;
+  const managers = machines.flatMap(({ raft }) => raft ?? []);
+  const leader = managers.find(({ role }) => role === 'leader');
+  if (managers.length === 0) return t`No message waits. Start a manager.`;
   if (leader?.members.length === 1) return t`A single manager needs no messages.`;
-  const waitsForOldLeader = running.some(
-    (one) => one.role === 'follower' && one.leader && one.heldAt! < one.electionTimeoutBase,
+  // A follower ignores candidates until its timer (`heldAt`) has passed the shortest election timeout.
+  const waitsForOldLeader = managers.some(
+    (raft) => raft.role === 'follower' && raft.leader && raft.heldAt! < raft.electionTimeoutBase,
   );
   if (!leader && waitsForOldLeader)
     return t`Followers still wait for the old leader. Advance the timers, and then time one out.`;
   if (!leader) return t`No message waits. Time out a manager.`;
-  return running.some(({ term, commitIndex }) => term !== leader.term || commitIndex < leader.lastIndex)
+  return managers.some(({ term, commitIndex }) => term !== leader.term || commitIndex < leader.lastIndex)
     ? t`No message waits. Advance the timers, and a leader sends heartbeats.`
     : t`No message waits. Time out a manager, or write an entry.`;
 }

@@ -73,12 +73,13 @@ function describeFormation(cluster: ClusterSnapshot, reachability: Reachability,
   const locked = machines.find(({ name, swarm, power }) => power && swarm === 'locked' && isListed(name))?.name;
   if (locked)
     return captionLines(t`${locked} is locked.`, t`It rejoins the swarm when you run \`docker swarm unlock\` on it.`);
-  const first = machines.find((machine) => !isLaptop(machine) || reachability.total > 0);
-  if (!first && machines.length > 0) {
+  // A laptop counts as a machine only once there is a swarm.
+  const firstMachine = machines.find((machine) => !isLaptop(machine) || reachability.total > 0);
+  if (!firstMachine && machines.length > 0) {
     const command = code('docker-machine create m1');
     return captionLines(t`There are no machines yet.`, invites ? t`Create one: ${command}` : '');
   }
-  if (!first) return captionLines(t`This cluster has no nodes.`, invites ? t`Add a node to begin.` : '');
+  if (!firstMachine) return captionLines(t`This cluster has no nodes.`, invites ? t`Add a node to begin.` : '');
   if (reachability.total === 0) {
     const host = machines.find((one) => !isLaptop(one) && one.power && one.daemon === 'running');
     const command = code(`docker swarm init --advertise-addr ${host?.address}`);
@@ -136,7 +137,11 @@ function describeView(
       }),
     );
   }
-  if (view !== 'network') return null;
+  return view === 'network' ? describeNetwork(services, networks) : null;
+}
+
+/** Describes one port of the routing mesh, preferably of a running service, or says that none is published. */
+function describeNetwork(services: ClusterSnapshot['services'], networks: ClusterSnapshot['networks']): CaptionText {
   const ingressPorts = services.flatMap(({ name, ports, running }) =>
     ports.filter(({ mode }) => mode === 'ingress').map((port) => ({ name, port, running })),
   );
@@ -214,7 +219,7 @@ function overviewHeadline(size: number, count: number, service: string): string 
 }
 
 function describeOverview(cluster: ClusterSnapshot, invites: boolean): CaptionText {
-  // Here a node is Down only if it has left, and a service without tasks wants none.
+  // Nothing is wrong, so a Down node has left and a service without tasks wants none. Neither is counted.
   const nodes = cluster.nodes.filter(({ state }) => state !== 'down');
   const services = cluster.services.filter(({ running }) => running > 0);
   const size = nodes.length;

@@ -109,7 +109,7 @@ function useReadingTime(latest: Caption, extraKeys: readonly unknown[]): Caption
   const shown = useRef({ caption: latest, lines: [] as ShownLines, actions: actionKeys });
   const { playing, speed } = useCluster.getState().time;
   const canReplaceNow = !playing || shown.current.actions !== actionKeys;
-  // `readAt` is the time by which a line will have been read.
+  // Setting `readAt`, the time by which a line will have been read, to 0 lets the line be replaced at once.
   const lines = canReplaceNow ? shown.current.lines.map(({ text }) => ({ text, readAt: 0 })) : shown.current.lines;
   const waitMs = replaceableAt(lines, latest) - performance.now();
   const caption = waitMs > 0 ? shown.current.caption : latest;

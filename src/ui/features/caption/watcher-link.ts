@@ -96,7 +96,7 @@ export const browserPage = (): PageAccess => ({
   isWatcherBack: () =>
     fetch(location.href, { cache: 'no-store', signal: AbortSignal.timeout(PROBE_MS) }).then(
       ({ ok }) => ok,
-      // A request that fails is the answer: the watcher is still away.
+      // A failed request means that the watcher is still down.
       () => false,
     ),
   reload: () => location.reload(),

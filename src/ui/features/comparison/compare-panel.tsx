@@ -88,9 +88,9 @@ function RightSideFailure() {
 
 function DifferenceList({ left, right }: { left: string; right: string }) {
   const snapshots = useComparison((state) => state.snapshots);
-  const found = useMemo(() => snapshots && differences(snapshots.left, snapshots.right), [snapshots]);
-  if (!found) return null;
-  const count = found.length;
+  const rows = useMemo(() => snapshots && differences(snapshots.left, snapshots.right), [snapshots]);
+  if (!rows) return null;
+  const count = rows.length;
   const hidden = count - MAX_ROWS;
   return (
     <>
@@ -101,7 +101,7 @@ function DifferenceList({ left, right }: { left: string; right: string }) {
         <table className="mt-1 w-full table-fixed border-collapse text-small">
           <TableHead columns={[t`Subject`, left, right]} className="text-t3 first:w-[27%]" />
           <tbody>
-            {found.slice(0, MAX_ROWS).map((one) => (
+            {rows.slice(0, MAX_ROWS).map((one) => (
               <DifferenceRow key={one.what} difference={one} />
             ))}
           </tbody>

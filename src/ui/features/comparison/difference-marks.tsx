@@ -43,7 +43,7 @@ function draw(layer: SVGSVGElement, refs: ReadonlySet<MarkTarget>): void {
       .join(''),
   );
   layer.style.clipPath = `inset(${-layerBox.y}px 0 0 0)`;
-  // Each kind of frame is drawn twice: a halo, then the dashes.
+  // The layer has four paths: a halo and dashes for the things inside nodes, and then the same for the nodes.
   [...layer.children].forEach((child, index) => {
     child.setAttribute('d', paths[Math.floor(index / 2)] ?? '');
     child.setAttribute('transform', `translate(${-layerBox.x} ${-layerBox.y})`);

@@ -36,7 +36,7 @@ export interface Difference {
 
 /** Returns all differences, the most important first. */
 export function differences(left: Snapshot, right: Snapshot): Difference[] {
-  // Without a running manager, a snapshot lists no service and no task, although they exist.
+  // Services and tasks are not compared if a side has no running manager, because its snapshot then lists none.
   const isListed = !hasNoRunningManager(left) && !hasNoRunningManager(right);
   return [
     ...swarmDifferences(left, right),
@@ -86,9 +86,9 @@ const machineRef = (name: string | null | undefined): ObjectRef | null => (name 
 function logDifferences(left: Snapshot, right: Snapshot): Difference[] {
   const [a, b] = [longestLog(left), longestLog(right)];
   if (!a || !b) return [];
-  const known = new Map(committed(b).map((entry) => [entry.index, entry]));
+  const rightEntries = new Map(committed(b).map((entry) => [entry.index, entry]));
   const firstMismatch = committed(a).find(({ index, term, note }) => {
-    const other = known.get(index);
+    const other = rightEntries.get(index);
     return other && (other.term !== term || other.note !== note);
   });
   const from = firstMismatch?.index ?? Math.min(a.commitIndex, b.commitIndex) + 1;
@@ -104,8 +104,8 @@ function logDifferences(left: Snapshot, right: Snapshot): Difference[] {
 const committed = ({ entries, commitIndex }: RaftView) => entries.filter(({ index }) => index <= commitIndex);
 
 function longestLog({ machines }: Snapshot): RaftView | null {
-  const known = machines.flatMap(({ raft }) => raft ?? []);
-  return known.reduce<RaftView | null>(
+  const logs = machines.flatMap(({ raft }) => raft ?? []);
+  return logs.reduce<RaftView | null>(
     (best, raft) => (best && best.commitIndex >= raft.commitIndex ? best : raft),
     null,
   );
@@ -236,10 +236,10 @@ function slotName(task: TaskView): string {
 function newestTaskPerSlot({ tasks }: Snapshot): TaskView[] {
   const newest = new Map<string, TaskView>();
   for (const task of tasks) {
-    const known = newest.get(slotName(task));
+    const best = newest.get(slotName(task));
     const isWanted = ['running', 'ready'].includes(task.desiredState);
-    const wasWanted = known && ['running', 'ready'].includes(known.desiredState);
-    if (!known || (isWanted && !wasWanted) || (isWanted === wasWanted && task.createdAt >= known.createdAt))
+    const wasWanted = best && ['running', 'ready'].includes(best.desiredState);
+    if (!best || (isWanted && !wasWanted) || (isWanted === wasWanted && task.createdAt >= best.createdAt))
       newest.set(slotName(task), task);
   }
   return [...newest.values()].filter(({ desiredState }) => desiredState !== 'remove');

@@ -85,14 +85,14 @@ type Balancers = Map<string, { key: string; tasks: number }>;
 
 function balancersOf({ network, machines }: Snapshot): { name: string; balancers: Balancers }[] {
   const poweredOn = new Set(machines.filter(({ power }) => power).map(({ name }) => name));
-  const found = new Map<string, Balancers>();
+  const byService = new Map<string, Balancers>();
   for (const { key, machine, name, network: networkId, destinations } of network?.balancers ?? []) {
     if (!poweredOn.has(machine)) continue;
-    const balancers = cached(found, name, () => new Map());
+    const balancers = cached(byService, name, () => new Map());
     const isIngress = network?.overlays.some((overlay) => overlay.network === networkId && overlay.ingress);
     balancers.set(`${machine} ${isIngress}`, { key, tasks: destinations.filter(({ weight }) => weight > 0).length });
   }
-  return [...found].map(([name, balancers]) => ({ name, balancers }));
+  return [...byService].map(([name, balancers]) => ({ name, balancers }));
 }
 
 function balancerDifferences(left: Snapshot, right: Snapshot): Difference[] {

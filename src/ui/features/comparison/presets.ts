@@ -135,7 +135,7 @@ export function withSetting(scenario: Start, { seed, managers: wanted, profile, 
   };
 }
 
-/** Names the settings in which `start` differs from `other`. */
+/** Names the settings in which `scenario` differs from `other`, such as "seed 42, 5 managers". */
 export function settingText(scenario: Start, other: Start): string {
   const parts: string[] = [];
   const { seed, managers: count } = scenario;

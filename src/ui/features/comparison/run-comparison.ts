@@ -1,4 +1,7 @@
-/** Opens the comparison that an activity record names: it resumes the autosaved one, or else starts it again. */
+/**
+ * Opens the comparison that `activity` names, either a preset or a custom plan. If it `isRestored`, the autosaved
+ * clusters are resumed; otherwise it starts again. If neither works, the Compare dialog opens.
+ */
 import { t } from '@lingui/core/macro';
 import type { ActivityOf } from '../../state/activity/record.ts';
 import { leaveActivity } from '../../state/activity/switching.ts';

@@ -54,7 +54,7 @@ export default function SideBySide({ children }: { children: ReactNode }) {
           }
         >
           {!isNarrow && <SideName name={active.right} />}
-          {/* Each comparison needs a new iframe, because its page keeps the port it was given. */}
+          {/* Each comparison needs a new iframe, because its page keeps the message port it was given. */}
           <iframe
             key={count}
             title={t`The other side: ${rightName}`}

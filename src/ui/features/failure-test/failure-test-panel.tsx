@@ -40,7 +40,7 @@ export function FailureTestPanel({
   const isRunning = progress !== null || isImporting;
   // biome-ignore lint/correctness/useExhaustiveDependencies: Run again and Cancel disappear with the focus.
   useEffect(() => {
-    // A test can end while the user is typing.
+    // Takes the focus when a test starts or ends, unless the user is typing or in a dialog.
     if (!document.activeElement?.closest('#terminal, input, textarea, dialog')) panel.current?.focus();
   }, [isRunning]);
   const shownResult = isRunning ? null : result;
@@ -73,13 +73,7 @@ export function FailureTestPanel({
       )}
       <div className="min-h-0 flex-1 space-y-2 overflow-y-auto overscroll-contain px-3 pb-3">
         <p role="status" className="px-1 text-body font-[650]">
-          {isImporting
-            ? t`Importing the stack again…`
-            : progress?.isRemedy
-              ? t`Trying remedies on copies of the files…`
-              : progress
-                ? t`Running experiments on copies of the cluster…`
-                : shownResult?.report.headline}
+          {runningText(isImporting, progress) ?? shownResult?.report.headline}
         </p>
         {progress && <Progress progress={progress} />}
         {shownResult &&
@@ -95,6 +89,15 @@ export function FailureTestPanel({
       </div>
     </section>
   );
+}
+
+/** Says what the test is doing, or returns null if it is not running. */
+function runningText(isImporting: boolean, progress: FailureTestProgress | null): string | null {
+  if (isImporting) return t`Importing the stack again…`;
+  if (!progress) return null;
+  return progress.isRemedy
+    ? t`Trying remedies on copies of the files…`
+    : t`Running experiments on copies of the cluster…`;
 }
 
 function closeOnEscape(event: KeyboardEvent): void {

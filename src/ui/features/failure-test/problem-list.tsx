@@ -1,4 +1,7 @@
-/** Lists the failure test's problems. The selected one's details follow the list, so a long diff hides no title. */
+/**
+ * Lists the problems that the failure test found, each with one `case` per affected service. The details of the
+ * selected problem follow the whole list, so that a long diff pushes no title out of sight.
+ */
 import { plural, t } from '@lingui/core/macro';
 import { OctagonX, TriangleAlert } from 'lucide-react';
 import type { JSX } from 'react';
@@ -107,18 +110,18 @@ function ProblemDetails({ problem, report, onShowPlace, onApply }: Props & { pro
 function AffectedService(
   props: ShowInFileProps & { of: Problem['cases'][number]; experiment: Experiment },
 ): JSX.Element {
-  const { of, experiment, onShowPlace } = props;
+  const { of: affected, experiment, onShowPlace } = props;
   const { title } = experiment;
   return (
     <div className="space-y-1 pb-0.5">
       <p>
-        <b>{title}:</b> <WithCode text={of.symptom} />
+        <b>{title}:</b> <WithCode text={affected.symptom} />
       </p>
       <div className="flex flex-wrap gap-1.5">
         <Button size="small" aria-label={t`Watch it: ${title}`} onClick={() => void watchExperiment(experiment)}>
           {t`Watch it`}
         </Button>
-        <ShowInFileButton place={of.place} service={of.name} onShowPlace={onShowPlace} />
+        <ShowInFileButton place={affected.place} service={affected.name} onShowPlace={onShowPlace} />
       </div>
     </div>
   );

@@ -13,7 +13,10 @@ export interface CallCommand {
   tool: DebugTool;
 }
 
-/** Without a port, a task is pinged, because the caller's own node would answer for the VIP. */
+/**
+ * Returns the command that `container` runs to call the service `name`. Without a port it pings `tasks.NAME`, because
+ * the caller's own node would answer a ping to the service's virtual IP.
+ */
 export function callCommand(container: string, info: DebugInfo, name: string, port: number | null): CallCommand {
   const commandWith = (tool: DebugTool, args: string, ...flags: string[]): CallCommand => ({
     tool,
@@ -28,7 +31,7 @@ export function callCommand(container: string, info: DebugInfo, name: string, po
   if (NOT_HTTP.has(port)) return commandWith('nc', `-zv -w ${TIMEOUT_SECONDS} ${name} ${port}`);
   if (TLS_PORTS.includes(port)) return commandWith('curl', `-ksS -m ${TIMEOUT_SECONDS} https://${name}:${port}`);
   const url = port === 80 ? `http://${name}` : `http://${name}:${port}`;
-  // Only BusyBox's wget will do, because GNU's tries 20 times.
+  // Uses wget only in a BusyBox image (it has `ash`) without curl, because GNU's wget would try 20 times.
   return info.tools.includes('ash') && !info.tools.includes('curl')
     ? commandWith('wget', `-qO- -T ${TIMEOUT_SECONDS} ${url}`)
     : commandWith('curl', `-sS -m ${TIMEOUT_SECONDS} ${url}`);

@@ -40,7 +40,9 @@ export function CallForm({ snapshot, container, info }: Props): JSX.Element {
   const isOnlyService = targets.every(({ service }) => service === callerService);
   const port = choice.port ?? String(target.port ?? '');
   const isValid = port === '' || (/^[1-9]\d*$/.test(port) && Number(port) <= MAX_PORT);
-  const { command, tool } = callCommand(container, info, name, isValid ? Number(port) || null : (target.port ?? null));
+  // An empty field means a ping (null). While the field is invalid, the preview uses the service's known port.
+  const calledPort = isValid ? Number(port) || null : (target.port ?? null);
+  const { command, tool } = callCommand(container, info, name, calledPort);
   return (
     <CommandForm
       title={t`Call from ${caller}`}

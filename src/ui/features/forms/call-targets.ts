@@ -19,7 +19,7 @@ export function callTargets(
   callerService: ServiceView | undefined,
   ports: DebugInfo['ports'],
 ): CallTarget[] {
-  // During an update, a task is not yet on the networks of its service.
+  // Prefers the container's own interfaces, because during an update an old task lacks its service's new networks.
   const endpoint = snapshot.network?.endpoints.find((one) => one.container === container);
   const containerNetworks = overlaysOf(snapshot).filter((overlay) =>
     endpoint

@@ -45,6 +45,7 @@ export function versionsOf({ machines, pushedImages = [], tasks }: Snapshot, ser
  * The next major one may not exist, or may refuse the old one's data.
  */
 export function nextTag(tag: string): string {
+  // Splits `v1.2.3-alpine` into `v1.2`, `3` and `-alpine`, so `minor` is the last of several numbers.
   const [, major, minor, variant = ''] = /^(v?\d+(?:\.\d+)*?)(?:\.(\d+))?(-.+)?$/.exec(tag) ?? [];
   if (major && !saysAbsent(tag)) return `${major}.${Number(minor ?? 0) + 1}${variant}`;
   return tag === 'latest' || saysAbsent(tag) ? 'stable' : `${tag.replace(/-r\d+$/, '')}-r${revisionOf(tag) + 1}`;

@@ -23,7 +23,7 @@ export async function runCall(
   shouldFollow: boolean,
 ): Promise<ButtonResult> {
   await stopFollowing();
-  // An open shell would hold the output back.
+  // Switches to an idle terminal, because one with an open shell would hold the output back.
   const terminalHost = await findIdleTerminal(host, shownTerminal());
   if (terminalHost) setTerminalHost(terminalHost);
   const { now } = await call({ call: 'moment' });
@@ -42,6 +42,7 @@ function findSentRequest(
   name: string,
   since: Micros,
 ): RequestRef | undefined {
+  // `within` is null unless a server opened the flow while it handled another request.
   const isCall = ({ origin, target, within, openedAt }: FlowView): boolean =>
     origin.kind === 'container' &&
     origin.machine === host &&

@@ -58,7 +58,8 @@ export default function AssignmentLinkDialog(): JSX.Element {
         },
         async (error: Error) => {
           // If the address cannot be read, a copy that was saved earlier opens instead.
-          if (!('address' in linked && (await resumeSavedCopy(linked.address, request.signal, close)))) throw error;
+          const hasResumed = 'address' in linked && (await resumeSavedCopy(linked.address, request.signal, close));
+          if (!hasResumed) throw error;
         },
       )
       .catch((error: Error) => request.signal.aborted || setFailure(error.message));

@@ -20,10 +20,11 @@ export interface HandInResult {
 }
 
 /** Downloads the result as it stands. Resolves to null if the assignment or its student has changed meanwhile. */
-export async function handIn({ assignment: { id: assignmentId }, ...given }: Homework): Promise<HandInResult | null> {
+export async function handIn({ assignment: { id: assignmentId }, ...student }: Homework): Promise<HandInResult | null> {
+  // Reads the store again, because the work or the student can change during each `await`.
   const latest = (): Homework | undefined => {
     const homework = homeworkOf(useHomework.getState(), assignmentId);
-    return homework?.id === given.id ? homework : undefined;
+    return homework?.id === student.id ? homework : undefined;
   };
   await recordUnsolved();
   await recordingsStored();

@@ -94,14 +94,17 @@ function ScoreFooter(props: { homework: Homework; standing: HomeworkProgress; is
       </div>
       <p className="text-small text-t2">
         {homework.isOnPlatform
-          ? isRecorded
-            ? t`Your score goes to the learning platform. You do not need to hand in a file.`
-            : t`This visit is not recorded, so the platform gets no score.`
+          ? platformNote(isRecorded)
           : t`Hand in downloads a file for your teacher, also if you have not finished. It contains your name, the date, your score and answers, the help that you used, and a recording of each exercise with your commands and the files on its hosts.`}
       </p>
     </div>
   );
 }
+
+const platformNote = (isRecorded: boolean): string =>
+  isRecorded
+    ? t`Your score goes to the learning platform. You do not need to hand in a file.`
+    : t`This visit is not recorded, so the platform gets no score.`;
 
 function HandInNote({ file, failure }: HandInResult): JSX.Element {
   return (

@@ -16,6 +16,7 @@ import { deleteClustersOf } from '../../state/cluster-owner.ts';
 
 export function HomeworkSection(): JSX.Element | null {
   const userLessons = useUserLessons((state) => state.lessons);
+  // A lesson that was opened from a URL is listed among the user's lessons instead, until a student enters a name.
   const all = useHomework((state) => state.homework).filter(
     (one) => hasStudent(one) || !linkedLessonOf(one, userLessons),
   );

@@ -21,6 +21,7 @@ export async function openFromAddress(assignment: Assignment, origin: string): P
   const homework = homeworkOf(useHomework.getState(), assignment.id);
   if (!lesson || (homework && hasStudent(homework))) return openAssignment(assignment, origin);
   const { lessons } = useUserLessons.getState();
+  // The lesson that the same URL gave last time, if it has changed since.
   const earlierVersion =
     homework?.origin === origin && !findIdenticalLesson(lessons, lesson)
       ? linkedLessonOf(homework, lessons)

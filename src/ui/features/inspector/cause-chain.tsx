@@ -1,4 +1,4 @@
-/** Lists the chain of events that led to something, for the Why tab. A step's time seeks, and its text selects it. */
+/** Lists the events that led to something, for the Why tab. Clicking a time goes there; clicking a text selects it. */
 
 import { plural, t } from '@lingui/core/macro';
 import { Fragment, useState } from 'react';

@@ -56,6 +56,7 @@ export function ElectionTable({ event }: { event: ElectionEvent }) {
   );
 }
 
+/** Lists the tasks that the service's last rolling update created. `own` are the service's events. */
 export function UpdateTable({ service: { name }, own }: { service: ServiceView; own: readonly TraceEvent[] }) {
   const slots = updateOf(own);
   if (slots.length === 0) return null;

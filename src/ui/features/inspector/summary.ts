@@ -124,14 +124,14 @@ function unlistedSummary(snapshot: Snapshot, ref: ObjectRef): Summary {
   return { ...missing, ...healthy(t`This swarm does not list it at this time.`) };
 }
 
-/** Lists the role and every note of the node. Its address and its labels are among the details. */
+/** Lists the role and every note of the node. Lasting facts (`plate` notes) are left to the Details tab. */
 function hostStatus(machine: MachineView, node: NodeView | undefined, snapshot: Snapshot): Status {
   const { role, tone, notes: baseNotes } = nodeStatus(machine, node, snapshot);
   const notes = [
     ...notesWithCountdowns(baseNotes, machine, node, snapshot.now).filter(({ kind }) => kind !== 'plate'),
     ...linkNotes(machine.name, cutsOf(snapshot).faultyLinks, snapshot.links),
   ];
-  // For a failed node, `role` says why it is out of service, so its swarm role is added.
+  // For a failed simulated node, `role` says why it is out of service, so its swarm role is added.
   const isOutOfService = tone === 'failed' && machine.known !== 'node';
   const swarmRole = isOutOfService && (machine.swarm === 'locked' ? 'manager' : (node ?? machine).role);
   const roles = swarmRole ? [role, swarmRole === 'manager' ? t`Manager` : t`Worker`] : [role];

@@ -27,6 +27,7 @@ const noEvents: readonly TraceEvent[] = [];
 
 /** The caller is remounted for each selection. While `isShown` is false, nothing is fetched or derived. */
 export function useQuestions(inspected: Inspected, isShown: boolean): QuestionState {
+  // Going through a string keeps `objects` the same array for as long as its contents are equal.
   const key = objectsOf(inspected).join(' ');
   const objects = useMemo(() => (key ? (key.split(' ') as ObjectRef[]) : []), [key]);
   const readNewest = useCallback(() => newestEventAbout(eventsShown(useCluster.getState()), objects), [objects]);

@@ -99,10 +99,11 @@ export function Answer({ question, own }: { question: Question; own: readonly Tr
   const explainedEvents = [question.event, ...question.also];
   // Other tasks' decisions are skipped: the chain of an unscheduled task can include its predecessor's placement.
   const task = question.event.objects.find((object) => object.startsWith('task:'));
+  const isForTask = own.length > 0;
   const decision = chain
     .filter(isKind('scheduler.decision', 'scheduler.unfit'))
-    .findLast(({ id, objects }) => (own.length > 0 ? eventWithId(own, id) : !task || objects.includes(task)));
-  const isAboutDecision = decision && (own.length > 0 || decision.id === question.event.id);
+    .findLast(({ id, objects }) => (isForTask ? eventWithId(own, id) : !task || objects.includes(task)));
+  const isAboutDecision = decision && (isForTask || decision.id === question.event.id);
   const isAboutLeadership =
     question.event.kind !== 'node.state' &&
     explainedEvents.some(({ kind }) => kind.startsWith('raft.') || kind.startsWith('manager.leader.'));

@@ -53,20 +53,20 @@ export function ScoringRules(): JSX.Element | null {
   const isRepair = lesson !== null && isIncident(lesson) && stepIndex === INCIDENT_STEPS.repair;
   // In an incident (a troubleshooting exercise), the diagnosis step belongs to the challenge of the repair step.
   const isDiagnosis = challenge !== null && challenge.step !== stepIndex;
-  const arePointsOpen = challenge !== null && !isStepDecided(challenge.lesson, challenge.step, state);
+  const isUndecided = challenge !== null && !isStepDecided(challenge.lesson, challenge.step, state);
   const grade = homework && homeworkProgress(homework).items.find(({ id }) => id === state.assigned?.item)?.grade;
   const earned = grade?.challenges.find(({ step }) => step === challenge?.step)?.points.toLocaleString(i18n.locale);
   const isUnscored = grade?.questions.some(({ step, isScored }) => step === stepIndex && !isScored);
   const rules = [
     lesson?.steps[stepIndex]?.predict &&
       (isUnscored ? t`This prediction earns no points.` : t`Your first answer counts.`),
-    arePointsOpen && !isRepair && t`A graded exercise starts from a prepared cluster.`,
+    isUndecided && !isRepair && t`A graded exercise starts from a prepared cluster.`,
     isDiagnosis && t`The right cause at your first try is worth ${causePoints} point.`,
-    earned && !arePointsOpen && t`This exercise has earned ${earned} of ${worth} points.`,
-    arePointsOpen &&
+    earned && !isUndecided && t`This exercise has earned ${earned} of ${worth} points.`,
+    isUndecided &&
       (isRepair || isDiagnosis ? t`The repair is worth ${worth} points.` : t`It is worth ${worth} points.`),
-    arePointsOpen && lesson?.steps[stepIndex]?.clues?.length && t`Each Hint costs ${cost}.`,
-    arePointsOpen && t`Show me costs all points.`,
+    isUndecided && lesson?.steps[stepIndex]?.clues?.length && t`Each Hint costs ${cost}.`,
+    isUndecided && t`Show me costs all points.`,
   ].filter(Boolean);
   return rules.length > 0 ? <p className="-mt-1.5 text-small text-t2">{rules.join(' ')}</p> : null;
 }

@@ -12,6 +12,7 @@ export function ChallengeNotice({ className }: { className: string }): JSX.Eleme
   const isCurrent = useLesson((state) => state.stepIndex === state.reached);
   const notice = useChallenge((state) => (isCurrent ? state.notice : null));
   const isPlaying = useCluster((state) => state.time.playing);
+  // A first replay that misses goals may only lag behind the page. While time plays, the next replay is awaited.
   const isChecking = notice?.is === 'checking' || (notice?.is === 'unconfirmed' && notice.isFirst && isPlaying);
   return (
     <div role="status" className={`flex-none text-small wrap-anywhere ${className}`}>

@@ -1,4 +1,7 @@
-/** A step's Hint and Show me (solution) buttons. Hint stays focusable when used up. Show me asks if it costs points. */
+/**
+ * A lesson step's Hint and Show me buttons. Show me runs the solution: it appears once no hint is left, and asks first
+ * if it costs points. Hint stays focusable when it is used up.
+ */
 import { t } from '@lingui/core/macro';
 import { type JSX, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';

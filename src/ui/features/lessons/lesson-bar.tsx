@@ -1,6 +1,7 @@
 /**
- * Replaces the collapsed lesson panel on a phone. It shows the next goal, a hint or a warning, and reopens it.
- * `watched` is the state of the goals of the furthest step (`reached`), and its `foul` a broken rule of a puzzle.
+ * The bar that replaces the collapsed lesson panel on a phone. It shows the next goal, a hint or a warning, and a tap
+ * reopens the panel. In the lesson store, `reached` is the furthest step, `watched` is the state of that step's goals,
+ * and `watched.foul` is a puzzle's rule that the learner has broken.
  */
 
 import { t } from '@lingui/core/macro';

@@ -24,7 +24,7 @@ export function newAssignment(title: string, items: readonly AssignmentItem[] = 
 /** Returns an item with the current source of a built-in or user lesson, or undefined if it has errors. */
 export function currentItem(id: string, userLessons: readonly Lesson[]): AssignmentItem | undefined {
   const userLesson = userLessons.find((lesson) => lesson.id === id && draftProblem(lesson) === null);
-  // An assignment's file changes line ends in this way, and its items must compare equal afterwards.
+  // Normalises line ends as an assignment's file does, so that an item is still equal after a save and a load.
   const source = userLesson
     ? lessonFileOf(normalizeLesson(userLesson)).text.replace(/\r\n?/g, '\n').replace(/\n?$/, '\n')
     : lessonSources.get(id);

@@ -50,7 +50,7 @@ function AssignmentRow({ assignment, onEdit, onShare, onGrade }: Actions & { ass
   );
 }
 
-/** The harmless button is the one that a double click on Delete hits. */
+/** Restore comes last, where Delete was, so that a double click on Delete does not delete for good. */
 function DeletedRow({ assignment }: { assignment: Assignment }): JSX.Element {
   const { id, title } = assignment;
   return (

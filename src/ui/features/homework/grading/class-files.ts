@@ -57,10 +57,11 @@ export async function addFiles(
 /** Uses a file that the teacher has chosen as their copy. */
 export async function chooseCopyFile(chosen: readonly ChosenFile[]): Promise<void> {
   await whileReading(async () => {
-    const [one] = await classifyFiles(chosen);
-    if (one && 'reason' in one) reportClassFailure(`${one.file}: ${one.reason}`);
-    else if (!one || 'text' in one) reportClassFailure(t`This is not the file of an assignment or a lesson.`);
-    else gradeAgainst(one);
+    const [classified] = await classifyFiles(chosen);
+    if (classified && 'reason' in classified) reportClassFailure(`${classified.file}: ${classified.reason}`);
+    else if (!classified || 'text' in classified)
+      reportClassFailure(t`This is not the file of an assignment or a lesson.`);
+    else gradeAgainst(classified);
   });
 }
 
@@ -109,8 +110,8 @@ const isSameCopy = (a: AssignmentCopy, b: AssignmentCopy): boolean =>
 async function classifyFiles(chosen: readonly ChosenFile[]): Promise<ClassifiedFile[]> {
   const files: ClassifiedFile[] = [];
   const ordered = chosen.toSorted((a, b) => a.path.localeCompare(b.path));
-  for await (const one of unpackFiles(ordered))
-    files.push('blob' in one ? await classifyFile(one.file, one.blob) : one);
+  for await (const entry of unpackFiles(ordered))
+    files.push('blob' in entry ? await classifyFile(entry.file, entry.blob) : entry);
   return files;
 }
 

@@ -17,8 +17,8 @@ export async function openResults(files: readonly ChosenFile[]): Promise<void> {
 }
 
 export async function containsResultFile(files: readonly ChosenFile[]): Promise<boolean> {
-  for await (const one of unpackFiles(files)) {
-    const head = 'blob' in one && (await bytesOf(one.blob.slice(0, HEAD_BYTES)));
+  for await (const entry of unpackFiles(files)) {
+    const head = 'blob' in entry && (await bytesOf(entry.blob.slice(0, HEAD_BYTES)));
     if (head && recognise(new TextDecoder().decode(head))[0] === 'results') return true;
   }
   return false;

@@ -9,8 +9,9 @@ import { clearClass, useClassResults } from './results-store.ts';
 export function openClassResults(assignment?: Assignment): void {
   const { copy, results } = useClassResults.getState();
   const ids = copy ? [copy.assignment.id] : results.map((result) => result.assignment.id);
-  if (assignment ? !ids.includes(assignment.id) : results.length === 0) clearClass();
-  // The teacher may have edited the copy that is in use.
+  const startsAfresh = assignment ? !ids.includes(assignment.id) : results.length === 0;
+  if (startsAfresh) clearClass();
+  // A stored assignment (`file` is null) that is in use is read again, because the teacher may have edited it.
   const isInUse = ({ id }: Assignment): boolean =>
     results.length > 0 && copy?.file === null && copy.assignment.id === id;
   const teacherCopy = assignment ?? useOwnAssignments.getState().assignments.find(isInUse);

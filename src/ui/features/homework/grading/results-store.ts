@@ -20,6 +20,7 @@ export interface AssignmentCopy {
 }
 
 export interface ClassResults {
+  /** The teacher's copy of the assignment, which all results are graded against. Null until one is chosen. */
   copy: (AssignmentCopy & { scheme: MarkingScheme }) | null;
   /** The assignment files among the added ones. */
   foundCopies: readonly AssignmentCopy[];

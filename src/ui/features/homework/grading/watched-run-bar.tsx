@@ -1,4 +1,4 @@
-/** The bar above a replay of a student's exercise. It shows their name and last command, and leads back. */
+/** The bar above a replay of a student's exercise: their name, their latest command, and a way back to the results. */
 import { t } from '@lingui/core/macro';
 import { ArrowLeft, SkipForward } from 'lucide-react';
 import type { JSX } from 'react';

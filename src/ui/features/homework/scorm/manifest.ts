@@ -1,4 +1,7 @@
-/** Writes `imsmanifest.xml` for a package with one SCO. Source: SCORM 1.2 Content Aggregation Model, 2.3. */
+/**
+ * Writes `imsmanifest.xml`, which tells a learning platform what a SCORM package holds. There is one SCO (a launchable
+ * unit), the page. Source: SCORM 1.2 Content Aggregation Model, 2.3.
+ */
 import type { Assignment } from '../../../../course/grading/assignment.ts';
 import { escapeHtml } from '../../../../lib/escape-html.ts';
 import { sha256 } from '../../../../lib/sha256.ts';

@@ -19,6 +19,7 @@ export interface ApiWindow {
 
 /** Looks in the parent frames, the nearest first, and then in the windows that opened them and their parents. */
 export function findApi(ownWindow: ApiWindow): PlatformApi | null {
+  // Both sets grow while they are iterated. They also end the search, since a top window is its own parent.
   const searchRoots = new Set([ownWindow]);
   for (const start of searchRoots) {
     const frames = new Set([start]);

@@ -25,7 +25,7 @@ export default function PlatformLink() {
   );
 }
 
-/** Chromium closes any dialog at a repeated Escape, which would leave the student without the assignment. */
+/** Blocks Escape. Chromium closes any dialog at a repeated Escape, and the assignment could then not be opened. */
 function ignoreEscape(): () => void {
   const ignore = (event: KeyboardEvent): void => {
     if (event.key === 'Escape') event.preventDefault();

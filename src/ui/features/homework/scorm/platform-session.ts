@@ -76,7 +76,7 @@ export class PlatformSession {
     if (!this.isRecorded || this.#hasEnded) return false;
     const isCommitted = this.#latest === this.#committed && JSON.stringify(report) === JSON.stringify(this.#committed);
     if (isCommitted && !this.mayHaveLostCommits) return false;
-    // A final grade never changes, so no later commit would make up for one that was lost unnoticed.
+    // Also resends everything after a final grade: it never changes, so no later commit would replace a lost one.
     if (this.mayHaveLostCommits || this.#committed?.isFinished) this.#writer.assumeLost();
     this.#latest = report;
     this.#setTime();
@@ -99,7 +99,7 @@ export class PlatformSession {
       this.#setTime();
       this.#writer.stage(this.#latest ? this.#valuesOf(this.#latest) : exitValues(isFinished));
     } finally {
-      // At LMSFinish, a platform compares any score with the pass mark, and would fail a student who only pauses.
+      // Only commits if LMSFinish would compare an interim score with the pass mark, and fail a student who pauses.
       if (!isFinished && this.#masteryScore !== null && this.#hasScore()) this.#platform.commit();
       else this.#platform.finish();
     }
@@ -131,7 +131,7 @@ export class PlatformSession {
     return !this.#keepsScore;
   }
 
-  /** Every commit has the time and the exit, because a browser may close without a chance to finish. */
+  /** Sets the session time. Every commit includes it, because a browser may close without a chance to finish. */
   #setTime(): void {
     this.#platform.set('cmi.core.session_time', timespan(this.#elapsedMs()));
   }

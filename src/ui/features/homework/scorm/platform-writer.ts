@@ -19,7 +19,7 @@ function interimValue(element: string, value: string): string {
   if (element === SUSPEND_DATA) return `${value} `;
   if (element === STATUS) return value === 'incomplete' ? 'browsed' : 'incomplete';
   if (element === EXIT) return value === '' ? 'suspend' : '';
-  // Scores are compared as numbers, so another spelling would not do.
+  // Changes a score by 0.01, because scores are compared as numbers and `80.0` would not differ from `80`.
   return Math.abs(Number(value) - 0.01).toFixed(2);
 }
 

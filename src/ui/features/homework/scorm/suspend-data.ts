@@ -1,11 +1,13 @@
 /**
- * Packs a student's work into `cmi.suspend_data`, which holds 4,096 characters.
+ * Packs a student's work into `cmi.suspend_data`, the 4,096 characters that a SCORM platform keeps between visits.
  *
  * The text is the form (1 character), a hash of the assignment's layout (6), a checksum (6), and one number in base 64.
- * That number is a list of digits with mixed radixes, which the assignment determines. The full form keeps everything
- * but recordings. If it is too long, the brief form keeps every answer and the score, and of the help only what costs
- * points. It fits the largest assignment: 30 × 60 steps × log2(1024 choices × 11 outcomes) take 4,038 characters, and
- * the rest 48.
+ * That number is a list of digits with mixed radixes, which the assignment determines: a question with 3 choices takes
+ * one digit of radix 2³, the bit mask of the chosen ones.
+ *
+ * The full form keeps everything but recordings. If it is too long, the brief form keeps every answer and the score,
+ * and of the help only what costs points. It fits the largest assignment: 30 × 60 steps × log2(1024 choices × 11
+ * outcomes) take 4,038 characters, and the rest 48.
  *
  * Platforms keep this text across exports, so a change needs new letters for the forms.
  */

@@ -36,6 +36,7 @@ export function ChapterList({ chapter, progress }: { chapter: CourseChapter; pro
 export function IncidentList({ progress: { done, points } }: { progress: Progress }): JSX.Element {
   const fixed = done.filter((id) => id.startsWith('incident-')).length;
   const note = fixed > 0 ? t`Fixed: ${fixed}. Points: ${points}.` : t`Find and fix a fault. Be quick for more points.`;
+  // Row 0 is the exercise of the day, and the other rows are the levels from 1 on.
   const begin = (level: number): Promise<void> =>
     level > 0 ? beginIncident(level) : beginIncident(undefined, incidentOfDay(Date.now()));
   return (
