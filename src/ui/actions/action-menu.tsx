@@ -23,13 +23,19 @@ export default function ActionMenu(): JSX.Element | null {
   ) : null;
 }
 
+/** Returns the shortcuts that a key press may mean. Without Alt it means none if typing goes to a terminal. */
+function shortcutKeysOf(event: KeyboardEvent): string[] {
+  if (event.altKey) return altKeyCandidates(event);
+  return hasTerminal() ? [] : [event.key];
+}
+
 function ContextMenu({ menu, subject }: { menu: OpenMenu; subject: Subject }): JSX.Element {
   const isPhone = useIsPhone();
   const { picked, closeMenu } = useCluster.getState();
   useEffect(() => {
     // The keys that the menu lists take precedence over its type-ahead.
     const onKeyDown = (event: KeyboardEvent): void => {
-      const keys = event.altKey ? altKeyCandidates(event) : hasTerminal() ? [] : [event.key];
+      const keys = shortcutKeysOf(event);
       if (event.ctrlKey || event.metaKey || !keys.some((key) => performKey(key, menu.ref))) return;
       event.preventDefault();
       event.stopPropagation();
@@ -43,6 +49,7 @@ function ContextMenu({ menu, subject }: { menu: OpenMenu; subject: Subject }): J
     };
   }, [menu.ref, closeMenu]);
 
+  // The number of other selected objects, to which an action applies too.
   const others = picked.includes(menu.ref) ? picked.length - 1 : 0;
   const offered = actionsFor(subject).filter(
     ({ isInCableMenu, isDebug }) => (isInCableMenu || !menu.isOfCable) && !(isDebug && others > 0),

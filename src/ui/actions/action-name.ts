@@ -16,16 +16,7 @@ export function actionName(action: UserAction | Replacement, isBrief = false): s
         .trim()
         .split('\n')[0]!
         .replace(/^(echo|printf) .*\| *(?=(sudo +)?docker )/, '');
-      if (!isBrief) return line;
-      // `docker service create -d --name web nginx` becomes `create web`, and a task's name loses its id.
-      return line
-        .replace(/^((cd|source|set|export) [^;&]*(;|&&) *)+(?=\S)/, '')
-        .replace(/\.[a-z\d]{25}\b/g, '')
-        .replace(/^(sudo +)?docker +(service +)?/, '')
-        .replace(/ -d(?= )/, '')
-        .replace(/^stack deploy (-\S+ ([^\s-]\S* )?)*(?=\w\S*$)/, 'deploy ')
-        .replace(/^node update --availability[ =](?=drain)/, '')
-        .replace(/^(create|run) .*?--name[ =](\S+).*/, '$1 $2');
+      return isBrief ? briefCommand(line) : line;
     }
     case 'fault':
       return faultName(action.fault, isBrief);
@@ -43,6 +34,18 @@ export function actionName(action: UserAction | Replacement, isBrief = false): s
     case 'request':
       return `${action.method} ${action.path}`;
   }
+}
+
+/** Shortens a command line: `docker service create -d --name web nginx` becomes `create web`. */
+function briefCommand(line: string): string {
+  return line
+    .replace(/^((cd|source|set|export) [^;&]*(;|&&) *)+(?=\S)/, '') // Leading setup commands
+    .replace(/\.[a-z\d]{25}\b/g, '') // The id in a task's name
+    .replace(/^(sudo +)?docker +(service +)?/, '')
+    .replace(/ -d(?= )/, '')
+    .replace(/^stack deploy (-\S+ ([^\s-]\S* )?)*(?=\w\S*$)/, 'deploy ') // The options before the stack's name
+    .replace(/^node update --availability[ =](?=drain)/, '')
+    .replace(/^(create|run) .*?--name[ =](\S+).*/, '$1 $2');
 }
 
 /** Names a power fault as the node's buttons do (Kill and Start), and any other fault by its label. */

@@ -1,4 +1,8 @@
-/** Routes a presentation clicker's keys: Page Down and Up, and in presentation mode or a deck the arrows and Space. */
+/**
+ * Turns the keys of a presentation remote (a "clicker") into `next` and `back`, and offers each such "click" to the
+ * parts of the page that can step. The keys are Page Down and Up, and in presentation mode or inside a slide deck also
+ * the arrows and Space.
+ */
 import { useSettings } from '../state/settings.ts';
 import { isIn, TEXT_FIELDS } from './typing.ts';
 

@@ -1,4 +1,8 @@
-/** Runs the failure test, which tries faults and reports what breaks; repeats its experiments; marks stale reports. */
+/**
+ * The page's actions for the failure test, which tries faults on the cluster (its "experiments") and reports what
+ * breaks. They open its panel, run or cancel it, and replay one experiment. The test itself runs in the worker. This
+ * module also marks the report as outdated when the cluster changes.
+ */
 import type { EventKind } from '../../protocol/events.ts';
 import type { Experiment } from '../../protocol/failure-test.ts';
 import { eventsShown, onNewSession, subscribeToEvents, useCluster, type ViewId } from '../state/cluster-store.ts';
@@ -138,6 +142,7 @@ subscribeToEvents(() => {
   const { result } = useFailureTest.getState();
   const state = useCluster.getState();
   if (!result || result.isOutdated || state.branch !== result.branch) return;
+  // Search backwards for an outdating event, and stop at the first event that is no newer than the report.
   const latest = eventsShown(state).findLast(
     (event) => event.at <= result.report.at || OUTDATING_EVENTS.has(event.kind),
   );

@@ -57,7 +57,7 @@ export function faultCommand(
       );
       const chain = isPublished ? 'DOCKER-USER' : 'INPUT';
       const rule = ruleText(closingRule(fault, chain)).replace(` -m ${protocol}`, '');
-      // An appended rule would come after those of ufw.
+      // Insert with -I, because an appended rule would come after those of ufw.
       return asRootOn(machine, `iptables ${fault.kind === 'port-close' ? '-I' : '-D'} ${chain} ${rule}`);
     }
     case 'clock-rate':

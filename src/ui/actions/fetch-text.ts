@@ -28,6 +28,7 @@ export function fetchLinked(
   cancelled: AbortSignal,
 ): Promise<FetchedText> {
   const addresses = INDEX_PAGES.map((index) => fileAddress(typed, page, index).href);
+  // A gist's anchor and a GitLab branch name are ambiguous, so each possible spelling is tried.
   const anchor = /^(?:https?:\/\/)?gist\.github\.com\/.*(#file-.*)/.exec(typed.trim())?.[1];
   const tried = addresses.flatMap(anchor ? gistNameVariants : gitlabBranchVariants);
   return fetchFirst(
@@ -60,7 +61,7 @@ export async function fetchFirst(
 export async function fetchText(url: URL, maxBytes: number, cancelled: AbortSignal): Promise<FetchedText> {
   const fetched = await fetchFile(url, maxBytes, cancelled);
   const file = url.host + url.pathname;
-  // Markdown may begin with a comment too.
+  // Look past leading HTML comments, because Markdown may begin with one too.
   if (/^\s*<(!doctype|html|head|body|\?xml)/i.test(fetched.text.slice(0, 10_000).replace(/<!--.*?-->/gs, '')))
     throw new Error(t`${file} is an HTML page. Use the address of the raw file.`);
   return fetched;
@@ -72,7 +73,7 @@ export async function fetchFile(url: URL, maxBytes: number, cancelled: AbortSign
   if (!api) return request(url, file, maxBytes, cancelled);
   return request(api, file, maxBytes, cancelled).then(
     ({ text }) => ({ text, source: url }),
-    // A school's own GitLab may have closed its API and opened its raw files.
+    // Fall back to the raw URL, because a self-hosted GitLab may refuse its API and still serve raw files.
     (error: unknown) =>
       error instanceof RateLimited
         ? Promise.reject(error)

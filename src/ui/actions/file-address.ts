@@ -1,4 +1,7 @@
-/** Turns the address of a page on GitHub, Gist or GitLab into that of its raw file. */
+/**
+ * Turns the address of a page on GitHub, Gist or GitLab into that of its raw file. For example,
+ * `github.com/me/app/blob/main/stack.yml` becomes `https://raw.githubusercontent.com/me/app/main/stack.yml`.
+ */
 import { t } from '@lingui/core/macro';
 
 export const isLoopback = (hostname: string): boolean => /^((.+\.)?localhost|127(\.\d+){3}|\[::1\])$/.test(hostname);

@@ -39,7 +39,7 @@ export function holdText(text: string, deliver: (text: string, outcome: HoldOutc
   // The session number changes when a cluster has loaded, so an unchanged one means that loading failed.
   const sessionBeforeLoading = isLoadingCluster() ? useCluster.getState().sessionNumber : null;
   let wasLoading = true;
-  // One more frame lets the page close the dialog and show the new terminal.
+  // Poll each frame, and deliver one frame after loading ends, so the page can close the dialog and show the terminal.
   frame = requestAnimationFrame(function check() {
     const isReady = !wasLoading && !isWaiting();
     wasLoading = isWaiting();
@@ -50,6 +50,7 @@ export function holdText(text: string, deliver: (text: string, outcome: HoldOutc
     const whole = held;
     held = '';
     const hasFailed = useCluster.getState().sessionNumber === sessionBeforeLoading;
-    deliver(whole, wasReplacing ? 'replayed' : hasFailed ? 'failed' : 'ready');
+    if (wasReplacing) deliver(whole, 'replayed');
+    else deliver(whole, hasFailed ? 'failed' : 'ready');
   });
 }

@@ -11,8 +11,8 @@ export function performAction(action: Action, ref: ObjectRef): void {
   if (!subject) return;
   const label = action.label(subject);
   const isForAll = picked.includes(ref) && !action.isDebug && !opensForm(action, subject);
-  const effects = (isForAll ? picked : [ref]).flatMap((one) => {
-    const other = subjectOf(snapshot, one);
+  const effects = (isForAll ? picked : [ref]).flatMap((target) => {
+    const other = subjectOf(snapshot, target);
     if (!other || !actionsFor(other).includes(action)) return [];
     return action.disabledReason(other) === null && action.label(other) === label ? action.effects(other) : [];
   });

@@ -48,7 +48,7 @@ export function dropMessage({ id, from, to, departs, arrives }: MessageView): vo
   enqueue(async () => {
     const { now } = await fetchSnapshot();
     let position = await positionNow();
-    // A round of deliveries takes its messages off their links a little before they arrive.
+    // Rewind to just before the arrival, or else to the departure: a delivery may take it off its link early.
     for (const at of [arrives - 1, departs]) {
       if (position > 0) break;
       await seekTo({ at });

@@ -43,8 +43,8 @@ export function rushTargets({ services, visitors }: Snapshot, proxied: readonly 
     const port = webPortsOf(service)[0]?.published;
     if (hasVisitors(visitors)) return port ? { service } : [];
     if (proxied.some(({ proxy }) => proxy === service.id)) return [];
-    const own = port && { port, host: 'localhost', path: '/', tls: false };
-    const route = proxied.find(({ application }) => application === service.id)?.route ?? own;
+    const directRoute = port && { port, host: 'localhost', path: '/', tls: false };
+    const route = proxied.find(({ application }) => application === service.id)?.route ?? directRoute;
     return route ? { service, route } : [];
   });
 }
@@ -67,7 +67,7 @@ export function planRushHour(snapshot: Snapshot, { service, route }: RushTarget)
 
   // The candidate costs: the service's present one first, then the others by how near they come to the ideal.
   const ownCost = costMsOf(snapshot, service);
-  // A container label would override the service's.
+  // A cost that does not come from the service's label cannot be changed, since a container label overrides that.
   const isFixed = ownCost > 0 && service.labels?.[COST_LABEL] === undefined;
   const others = COSTS_MS.filter((cost) => !isFixed && responseMs(cost) <= RESPONSE_MS.longest);
   const costs = [
@@ -94,6 +94,7 @@ export function planRushHour(snapshot: Snapshot, { service, route }: RushTarget)
   };
 }
 
+/** Rounds a rate up to a multiple of 1, 2, 5 or 10; the higher the rate, the coarser the step. */
 function roundedUp(rate: number): number {
   let step = 10;
   if (rate <= 16) step = 1;
@@ -110,10 +111,10 @@ function resourcesOf(snapshot: Snapshot, service: ServiceView): { tasks: number;
     if (serviceId === service.id && state === 'running' && desiredState === 'running') running.add(id);
   const total = { tasks: 0, cores: 0 };
   for (const { power, cpus, containers } of snapshot.machines) {
-    const own = containers.filter(({ taskId, state }) => power && state === 'running' && running.has(taskId));
-    const wanted = own.reduce((sum, { cpuLimit = 1 }) => sum + Math.min(1, cpuLimit), 0);
-    total.tasks += own.length;
-    total.cores += Math.min(cpus, wanted);
+    const replicas = containers.filter(({ taskId, state }) => power && state === 'running' && running.has(taskId));
+    const usableCores = replicas.reduce((sum, { cpuLimit = 1 }) => sum + Math.min(1, cpuLimit), 0);
+    total.tasks += replicas.length;
+    total.cores += Math.min(cpus, usableCores);
   }
   return total;
 }

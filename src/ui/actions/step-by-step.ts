@@ -52,7 +52,7 @@ export function showPreviousCaption(earliest: Micros = 0): boolean {
     .filter(
       (beat) => beat.at <= now && beat.story && idOf(beat.story.trigger) === idOf(story.trigger) && beat.story.span > 0,
     )
-    .filter((beat, index, own) => beat.story?.caption !== own[index - 1]?.story?.caption)
+    .filter((beat, index, all) => beat.story?.caption !== all[index - 1]?.story?.caption)
     .map(({ at }) => at);
   const current = story.phase.is === 'recap' ? now : (captionStarts.pop() ?? now);
   const previous = captionStarts.pop();

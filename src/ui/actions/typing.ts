@@ -1,4 +1,8 @@
-/** Sends keys that are pressed outside any text field to the terminal, so that a command never fires shortcuts. */
+/**
+ * Sends keys that are pressed outside any text field to the terminal, so that typing a command never fires shortcuts.
+ * If a dialog or the terminal's editor is open, they go there instead. While their target is still loading, they are
+ * buffered (`held-text.ts`) and delivered afterwards.
+ */
 
 import { t } from '@lingui/core/macro';
 import { awaitsOverlay } from '../components/early-keys.ts';
@@ -112,7 +116,7 @@ function blockKey(event: KeyboardEvent): void {
   if (!holdKey(event) && isPress) event.preventDefault();
 }
 
-/** Quotes text that may have been meant for either cluster. At a prompt, the next Enter would run it. */
+/** Prints text that was typed during a change of cluster as a note. At a prompt, the next Enter would run it. */
 function reportDiscardedText(text: string): void {
   const keys = [...text].reduce(
     (kept, key) => (key === CONTINUING_KEYS.Backspace ? kept.slice(0, -1) : kept + key),

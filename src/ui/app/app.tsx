@@ -71,25 +71,21 @@ export function App() {
       clearTimeout(timer);
     };
   }, []);
-  // The layout shrinks for the bars in the flow: those of a talk, of a student's run and of unsaved work.
+  // A flex column, so that the layout shrinks when `Overlays` adds a bar for a talk, a student's run or unsaved work.
   return (
     <div className="flex h-dvh flex-col">
-      <Suspense fallback={null}>
-        {embedded ? (
-          <Embedded parts={embedded} />
-        ) : isNarrow ? (
-          <Phone />
-        ) : isPresentation ? (
-          <Presentation />
-        ) : (
-          <Desktop />
-        )}
-      </Suspense>
+      <Suspense fallback={null}>{layoutFor(isNarrow, isPresentation)}</Suspense>
       <LazyPanel>
         <Overlays />
       </LazyPanel>
     </div>
   );
+}
+
+function layoutFor(isNarrow: boolean, isPresentation: boolean): JSX.Element {
+  if (embedded) return <Embedded parts={embedded} />;
+  if (isNarrow) return <Phone />;
+  return isPresentation ? <Presentation /> : <Desktop />;
 }
 
 function Overlays() {

@@ -96,8 +96,9 @@ function boot(): Booted {
   };
 }
 
+/** Returns true if the activity brings its own cluster, so that the URL's scenario need not be loaded first. */
 function loadsOwnCluster(activity: Activity): boolean {
-  // `play` starts the first cluster, and a scene's must stand still while it is built.
+  // `?play` starts time in the first cluster. That must not be a scene's, which has to stand still while it is built.
   if (new URLSearchParams(location.search).has('play')) return false;
   if (activity.kind === 'sheet') return activity.address !== '' || sheetInUrl(location.hash) !== null;
   if (activity.kind === 'comparison') return activity.preset !== '';

@@ -12,11 +12,11 @@ const { page, lesson, talk, engine, programs, commands } = CODE_PARTS;
 
 /** Also resolves after a failure, which the import of that file reports. */
 function download(rel: 'modulepreload' | 'prefetch', files: string[]): Promise<unknown> {
-  const one = (href: string): Promise<unknown> =>
+  const downloadFile = (href: string): Promise<unknown> =>
     new Promise((end) => {
       document.head.append(Object.assign(document.createElement('link'), { rel, href, onload: end, onerror: end }));
     });
-  return Promise.all(files.map(one));
+  return Promise.all(files.map(downloadFile));
 }
 
 async function downloadInStages(): Promise<void> {

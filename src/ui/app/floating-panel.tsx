@@ -19,7 +19,7 @@ const MIN_WIDTH = 292;
 /** The width for the failure test's report, which has tables, and for a large window. */
 const WIDE_WIDTH = 360;
 
-/** Its parent must begin with the caption, and set `--covered` to the height that the raised dock covers. */
+/** It is positioned below the caption at its parent's top. The parent sets `--covered` to the raised dock's overlap. */
 export function FloatingPanel(): JSX.Element {
   const selection = useCluster((state) => state.selection);
   const isTesting = useFailureTest((state) => state.isOpen);

@@ -1,6 +1,6 @@
 /**
- * A click can rearrange the page under a resting pointer. A second click there is meant for the same control:
- * it follows that control to its new place, or does nothing if the control has gone or now does something else.
+ * Keeps a second click from hitting the wrong control when the first has rearranged the page under the pointer. The
+ * click is passed to the first control if that has only moved, and blocked if it has gone or now does something else.
  *
  * A destructive button that has come under a resting mouse misses one click however late that is, because the user may
  * have been looking elsewhere. It works as soon as the mouse has moved, or if the user clicks it again after a pause.
@@ -122,7 +122,7 @@ function hasShifted(first: Press, { control }: Press): boolean {
 /** Returns true if the second press is on a destructive button that the first was not meant for. */
 function isNewHazard(first: Press, { control, name }: Press): boolean {
   if (!control?.matches(DESTRUCTIVE) || control === first.control || name === first.name) return false;
-  // Start hands over to Kill in the same place.
+  // A new button that takes the place of a fault button is expected, as when Start turns into Kill.
   return !first.control?.matches('[data-control="faults"]') || first.controls.has(keyOf(control));
 }
 

@@ -1,7 +1,10 @@
 /**
- * Decides how fast virtual time runs against the wall clock. The user chooses a speed. Auto speed then slows down for
- * what would be over in a millisecond (highlighted messages, decisions, the steps of a narrated story) and skips waits.
- * Each kind has its own switch. A "mood" is the reason for the current limit on the rate.
+ * Decides how fast virtual time runs against the wall clock. `speed` is the user's choice, and `rate` is what is
+ * played, both in virtual seconds per wall second. Auto speed makes them differ: it slows down for what would be over
+ * in a millisecond, and skips waits. `pace` has its switches for elections, scheduling and waits.
+ *
+ * A "story" narrates an action's effects, caption by caption. A "highlight" is a message or scheduling decision that is
+ * shown in slow motion. A "limit" caps the rate, and its "mood" is the reason (see `pace-limit.ts`).
  */
 
 import { t } from '@lingui/core/macro';
@@ -50,7 +53,7 @@ export class Pacer {
   /** Time pauses only at the captions that tell a decision. */
   stepByDecision = false;
   #speed = 1;
-  /** By simulation: the two sides of a comparison share one pacer. */
+  /** The limits of each simulation. There may be two, because the sides of a comparison share one pacer. */
   readonly #limits = new Map<object, readonly Limit[]>();
   #story = new StoryPace();
   #lastTick: number | null = null;
@@ -175,7 +178,7 @@ export class Pacer {
     return this.stepByStep || this.stepByDecision;
   }
 
-  /** Highlights and the events of stories must be noticed the moment they happen. */
+  /** True if playback must stop at each new highlight and story event, so that the rate is decided again there. */
   get watchesStories(): boolean {
     return this.#isStepping || (this.autoSlow && (this.#speed <= MAX_SLOWED_SPEED || this.mood !== 'calm'));
   }
@@ -192,7 +195,7 @@ export class Pacer {
     this.#quietFramesMs = (this.#quietFramesMs ?? 0) + ms;
   }
 
-  /** Time must not run away from a user who is typing. */
+  /** Suspends the skipping of waits for a moment, so that time does not run away from a user who is typing. */
   noteTyping(wallMs: number): void {
     this.#typedAt = wallMs;
     this.noteEvent(wallMs);
@@ -290,6 +293,7 @@ export class Pacer {
     this.#lastTick = wallMs;
     const { rate } = this;
     const elapsedMs = elapsed > MAX_BACKLOG_MS ? MAX_TICK_MS : elapsed;
+    // The last tick's backlog is caught up only if the rate is still the same.
     const totalMs = this.playing ? elapsedMs + (rate === this.#due.rate ? this.#backlogMs : 0) : 0;
     this.#due = { elapsedMs, totalMs, rate };
     this.#backlogMs = 0;
@@ -316,13 +320,13 @@ export class Pacer {
     this.played(doneMs);
     if (wantedMs <= 0 || !this.playing) return;
     const { elapsedMs, totalMs, rate } = this.#due;
-    // Slow motion and skips are timed for the viewer, not against the wall clock.
+    // Only the chosen speed builds a backlog. Slow motion and skips need not keep up with the wall clock.
     if (rate === this.#speed) this.#backlogMs = Math.min(MAX_BACKLOG_MS, Math.max(0, totalMs - doneMs));
     // This is a moving average, in which the latest tick counts for a tenth.
     this.#achievedShare = this.#achievedShare * 0.9 + Math.min(1, doneMs / (elapsedMs || wantedMs)) * 0.1;
   }
 
-  /** `newest` is the time of the branch's live end while the past is shown. */
+  /** Returns the playback state for the pages. While the past is shown, `newest` is the latest simulated time. */
   state(now: Micros, newest: Micros | null = null): TimeState {
     const { playing, speed, autoSlow, pace } = this;
     const state = { now, newest, playing, speed, autoSlow, pace, ...this.#decide() };

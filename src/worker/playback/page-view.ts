@@ -1,6 +1,9 @@
 /**
  * Tracks what one page has received. Snapshots are sent as deltas, and only after the page has drawn the previous one.
  * A slow page gets fewer snapshots and never holds up another page.
+ *
+ * "News" (events, a new playback state, a new Undo state) is sent at once. While time plays, "routine" changes such as
+ * heartbeats are gathered for the page's `pace.routineMs`. A cluster is "calm" if only its time has changed.
  */
 import { deepEqual } from '../../lib/deep-equal.ts';
 import { NO_BEATS } from '../../protocol/beat.ts';
@@ -90,7 +93,7 @@ export class PageView {
     if (this.#unsentEvents.length > MAX_EVENTS) this.#unsentEvents.splice(0, this.#unsentEvents.length - MAX_EVENTS);
   }
 
-  /** Drops the queued events, which are of a branch that was left. Returns the id up to which the page's own remain valid. */
+  /** Drops the queued events after a switch of branch. Returns the id of the last event that the page may keep. */
   leaveBranch(lastCommon: EventId): EventId {
     const [unsent] = this.#unsentEvents.splice(0);
     return unsent ? Math.min(lastCommon, unsent.id - 1) : lastCommon;
@@ -117,7 +120,7 @@ export class PageView {
     this.#requests = [...groups];
   }
 
-  /** Suspends the pace until the next delta, for which a page that has asked for something may be waiting. */
+  /** Ignores the intervals of `pace` for the next delta, because the page has asked for something and may wait. */
   hurry(): void {
     this.#isHurried = true;
   }
@@ -125,7 +128,7 @@ export class PageView {
   /** Returns true if the page is ready for another snapshot and something may have changed. */
   wantsSnapshot(world: World, wall: number, isPlaying: boolean): boolean {
     if (this.drawn < this.#sequence || !this.#published) return false;
-    // A command's report comes without an event, and a refusal may take no time.
+    // Command reports are compared directly, because a refused command may cause no event and take no time.
     if (this.#isNews || world.commands !== (this.#published.commands ?? NO_COMMANDS)) return true;
     if (isPlaying && this.#isWithin('routineMs', this.#routineSince, { wall, now: world.now })) return false;
     if (world.executed !== this.#publishedAt.executed) return true;

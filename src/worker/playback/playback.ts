@@ -103,7 +103,7 @@ export class Playback {
     this.publisher.forgetFrame();
     if (this.#followed) return this.#tickStory(this.#followed, pacer.tick(startedAt));
     this.alignClock();
-    // In a comparison of two clusters, the led side gets its time from the other.
+    // In a comparison of two clusters, the follower (`isLed`) plays nothing itself: the leader advances it.
     if (!isLed) this.#checkIdleWait();
     const wantedMs = isLed ? 0 : pacer.tick(startedAt);
     const doneMs = await this.#play(wantedMs, () => platform.wallNow() >= startedAt + budget || !pacer.playing);
@@ -143,7 +143,7 @@ export class Playback {
       return followed.ms;
     }
     await this.loaded.typed();
-    // A tick may or may not have come since the last input.
+    // Run what is due at this moment, so that the frame is the same whether or not a tick has already done so.
     await driver.advance(driver.world.now);
     this.processEvents();
     pacer.beginFrame(ms);
@@ -480,12 +480,13 @@ export class Playback {
     driver.rebind(world);
     terminals?.powerMayHaveChanged();
     actions.jumps++;
-    // Agents and requests would time out while messages are held.
+    // Pause while the user holds back Raft messages, or agents and requests would time out.
     if (world.snapshot().raftHold) this.#host.pacer.pause();
     this.#movedInTime();
     this.publisher.showBranch(resumedAfter);
   }
 
+  /** Resets what depends on the shown moment, after a seek or a change of branch. */
   #movedInTime(): void {
     this.#followed = null;
     this.loaded.checks = new LiveInvariants();

@@ -1,6 +1,8 @@
 /**
- * Sends one simulation to the pages: its snapshots, no faster than each page draws them, its branches, and the output
- * of its terminals. The invariants are checked on the snapshots that it sends.
+ * Sends one simulation to the pages: its snapshots, no faster than each page draws them, the branches of its history,
+ * and the output of its terminals. Before a snapshot goes out, it gets the diagnosis (findings and captions), the
+ * results of the invariant checks and the recent traffic. While the user follows one request hop by hop (`followed`),
+ * that request's snapshots are sent instead.
  */
 
 import { t } from '@lingui/core/macro';
@@ -177,7 +179,7 @@ export class Publisher {
     this.#frame.clear();
   }
 
-  /** For the pages, a command runs until its output is sent, because a lesson judges that when the command ends. */
+  /** Reports a command as running until its output has been sent, because a lesson checks that output at its end. */
   #undoState(): UndoState {
     const state = this.#host.undoState();
     const { lastLine } = this.#loaded;

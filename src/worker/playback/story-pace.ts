@@ -35,7 +35,7 @@ export class StoryPace {
     this.#hurried = this.#pacing;
   }
 
-  /** An election that begins after the command is still shown, since people type commands while they wait for it. */
+  /** True if `hurry` applies to this phase. A later election stays slow, since people type while they wait for it. */
   get isHurried(): boolean {
     const [current, hurried] = [this.#pacing, this.#hurried];
     return current !== null && current.story === hurried?.story && (!current.isVote || hurried.isVote === true);
@@ -46,7 +46,7 @@ export class StoryPace {
     if (!this.#pacing) return 1;
     const { span, readMs, until, isWait } = this.#pacing;
     const evenRate = Math.max(span, 1) / (readMs * 1000);
-    // A known end is reached at an even rate. The margin covers ticks that were cut short.
+    // Spread the phase over its reading time. With a known end, allow twice that, as ticks may have been cut short.
     if (this.#shownMs < (until === undefined ? readMs : 2 * readMs)) return evenRate;
     return isWait ? Math.max(evenRate, SKIP_FACTOR) : 1;
   }

@@ -9,9 +9,10 @@ import { InvalidSessionError } from '../../sandbox/saved/saved-session.ts';
 import type { SessionPlatform } from '../platform.ts';
 import type { Handler } from './session-context.ts';
 
-const known = new WeakMap<SessionPlatform, Challenges>();
+const byPlatform = new WeakMap<SessionPlatform, Challenges>();
 
-const challengesOf = (platform: SessionPlatform): Challenges => cached(known, platform, () => new Challenges(platform));
+const challengesOf = (platform: SessionPlatform): Challenges =>
+  cached(byPlatform, platform, () => new Challenges(platform));
 
 export const record: Handler<'record-challenge'> = ({ current, exclusive }, { hints, metAt }) =>
   exclusive(async () => ({ recording: await recordChallenge(current().loaded, hints, metAt) }));

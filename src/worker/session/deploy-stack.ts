@@ -1,7 +1,11 @@
 /**
- * Deploys a stack for the scripting API. Host names, hardware and drivers are fixed when a cluster forms, so an
- * untouched cluster is formed again to suit the stack. Any other gets only what can be added while it runs. An
- * assumption is something that the stack needs and the import has supplied, such as a variable or a node label.
+ * Deploys a Compose stack on the session's cluster for the scripting API. Unlike a plain `docker stack deploy`, it
+ * first supplies what the stack needs and its files lack, such as a variable, an external secret or a node label. Each
+ * of those is an "assumption", with an id such as `external:secret db`.
+ *
+ * The stack is planned as a `Start`: a scenario that describes hosts and files. Host names, hardware and drivers are
+ * fixed when a cluster forms, so a cluster that nobody has used yet is replaced by one formed from that plan. A cluster
+ * in use gets only what can be added while it runs, and the result has a note for each assumption that is left out.
  */
 
 import { t } from '@lingui/core/macro';
@@ -32,7 +36,7 @@ const DAEMON_TIMEOUT_MICROS = 120_000_000;
 /** The managers create the tasks and begin the updates within this time. */
 const ORCHESTRATION_MICROS = 1_000_000;
 
-/** Must run in `context.exclusive`. `reload` replaces the cluster. */
+/** Must run in `context.exclusive`. `reload` replaces the cluster with a new one. Throws `CallError` on a refusal. */
 export async function deployStack(
   context: SessionContext,
   request: DeployRequest,
@@ -41,23 +45,27 @@ export async function deployStack(
   let { loaded } = context.current();
   let runner = await loaded.commands();
   const before = loaded.travel.shown.snapshot();
-  // A `start` is the scenario from which a cluster was formed.
   const isUntouched = loaded.travel.branch.recording.inputs.length === 0 && !runner.hasRun && !loaded.start.imported;
   let host = managerOf(before);
   const disk = runner.host(host)!.files;
   const project = request.local ? localProject(request) : projectOnHost(request.paths, disk, host);
+
+  // 1. Plan the stack: for the cluster's original scenario, or if it is in use, for the nodes that it has now.
   const base = isUntouched ? loaded.start : { ...loaded.start, hosts: hostsOf(before), ...sizeOf(before) };
-  const material = {
+  // Errors may quote private values, so `maskingRefusals` removes from them those that it finds in these inputs.
+  const userInput = {
     files: [...project.files],
     stackFiles: project.stackFiles,
     env: request.env,
     choices: request.choices,
   };
-  const stack = await maskingRefusals(material, async () => planStack(base, project, request));
+  const stack = await maskingRefusals(userInput, async () => planStack(base, project, request));
   const { name, assumptions } = stack.start.imported!;
   const files = { ...loaded.start.files, ...stack.start.files };
   const notes = [...stack.notes];
-  const earlier = loaded.start.imported?.assumptions ?? [];
+  const earlierAssumptions = loaded.start.imported?.assumptions ?? [];
+
+  // 2. Supply the assumptions. A new cluster gets all of them, and is advanced to the time of the one it replaces.
   let applied = assumptions;
   if (isUntouched) {
     await reload({ ...stack.start, files });
@@ -69,19 +77,24 @@ export async function deployStack(
     loaded.beforeInput();
     loaded.actions.announce({ kind: 'command', host, command: `docker stack deploy ${name}` });
     const supplied = await supplyWhileRunning(loaded, runner, host, base, stack.start, notes);
-    // A placeholder from an earlier deployment is still an assumption.
-    const find = (among: readonly Assumption[], id: string): Assumption | undefined =>
-      among.find((one) => one.id === id);
-    applied = assumptions.flatMap(({ id }) => find(supplied, id) ?? find(earlier, id) ?? []);
+    // What an earlier deployment supplied exists already, but is still reported, because it is still assumed.
+    applied = assumptions.flatMap(({ id }) => withId(supplied, id) ?? withId(earlierAssumptions, id) ?? []);
   }
-  notes.push(...(await maskingRefusals(material, () => runDeployment(runner, host, stack, project))));
-  // The failure test covers earlier stacks too, so it lists their assumptions as well.
-  const all = new Map([...earlier, ...applied].map((assumption) => [assumption.id, assumption]));
-  loaded.start = { ...loaded.start, files, imported: { ...stack.start.imported!, assumptions: [...all.values()] } };
+
+  // 3. Run `docker stack deploy`.
+  notes.push(...(await maskingRefusals(userInput, () => runDeployment(runner, host, stack, project))));
+
+  // 4. Record the stack in the scenario. Earlier stacks' assumptions stay, because the failure test covers those too.
+  const byId = new Map([...earlierAssumptions, ...applied].map((assumption) => [assumption.id, assumption]));
+  loaded.start = { ...loaded.start, files, imported: { ...stack.start.imported!, assumptions: [...byId.values()] } };
   await loaded.driver.advance(loaded.driver.world.now + ORCHESTRATION_MICROS);
   return { name, assumptions: applied, notes };
 }
 
+const withId = (assumptions: readonly Assumption[], id: string): Assumption | undefined =>
+  assumptions.find((assumption) => assumption.id === id);
+
+/** Returns the host of a running manager, preferably the leader. */
 function managerOf({ machines }: Snapshot): string {
   const managers = machines.filter(({ role, power, daemon }) => role === 'manager' && power && daemon === 'running');
   const manager = managers.find(({ isLeader }) => isLeader) ?? managers[0];
@@ -89,13 +102,15 @@ function managerOf({ machines }: Snapshot): string {
   return manager.name;
 }
 
+/** Reads the project (the stack files and the files around them) that the script has sent from its own disk. */
 function localProject({ local, paths }: DeployRequest): Project {
   const project = readProject(local!);
+  // `swarm` is not empty if the input holds Docker's output about a swarm, which cannot be deployed.
   if (project?.swarm !== '') throw new CallError(t`${paths.join(', ')}: not a stack file`);
   return project;
 }
 
-/** The project is the host's home directory and the folders of the stack files. */
+/** Reads the project from a simulated host: all files below its home directory and the stack files' folders. */
 function projectOnHost(paths: readonly string[], disk: FileSystem, host: string): Project {
   const stackFiles = paths.map(keyOfGiven);
   const missing = stackFiles.find((key) => disk.read(resolvePath(HOME, key)) === null);
@@ -110,31 +125,39 @@ function projectOnHost(paths: readonly string[], disk: FileSystem, host: string)
   return { files, stackFiles, source: stackFiles[0]!, swarm: '', candidates: [] };
 }
 
+/**
+ * Returns `base` with the stack and its assumptions added, and the deploy command. The cluster is not changed. A file's
+ * "key" is its path, relative if it is below the home directory.
+ */
 function planStack(
   base: Start,
   project: Project,
   { name, env = {}, choices = {}, local }: DeployRequest,
 ): StackScenario {
+  // The request's variables are appended to a copy of `.env`, so that they override the ones in it.
   const dotEnv = keyOf(`${folderOf(project.stackFiles[0]!)}/.env`);
   const files = new Map(project.files);
-  const lines = writeDotEnv(Object.entries(env));
-  if (lines.length > 0) files.set(dotEnv, `${files.get(dotEnv) ?? ''}\n${lines}`);
+  const envLines = writeDotEnv(Object.entries(env));
+  if (envLines.length > 0) files.set(dotEnv, `${files.get(dotEnv) ?? ''}\n${envLines}`);
   const source = name ?? project.source;
   const stack = scenarioForStack(base, { ...project, files, source }, { choices, asWritten: true }, false);
   const { imported } = stack.start;
   if (name !== undefined && imported!.name !== name)
     throw new CallError(t`"${name}" cannot be the name of this stack. Use "${imported!.name}".`);
-  const unknown = Object.keys(choices).find((id) => !imported!.assumptions.some((one) => one.id === id));
+  const unknown = Object.keys(choices).find((id) => !withId(imported!.assumptions, id));
   const ids = imported!.assumptions.map(({ id }) => id).join(', ');
   if (unknown !== undefined) throw new CallError(t`"${unknown}" is not among the assumptions of this stack: [${ids}]`);
-  // `env` must not outlast this deployment, and the files of one host must not spread to the others.
+  // The plan's files are written to every host. That excludes the extended `.env`, which is for this deployment only,
+  // and the files that were read from one host, except the stack files. A local project gets its original `.env`.
+  const isCopiedFromHost = (key: string): boolean => local === undefined && project.files.has(key);
   const isWritten = ([key]: [string, string]): boolean =>
-    key !== dotEnv && (local !== undefined || !project.files.has(key) || project.stackFiles.includes(key));
+    key !== dotEnv && (!isCopiedFromHost(key) || project.stackFiles.includes(key));
   const written = Object.entries(stack.start.files!).filter(isWritten);
   if (local && project.files.has(dotEnv)) written.push([dotEnv, project.files.get(dotEnv)!]);
   return { ...stack, start: { ...stack.start, files: Object.fromEntries(written) } };
 }
 
+/** Orders the nodes as `Start.hosts` lists them, so that the two lists can be matched by index. */
 const managersFirst = ({ nodes }: Snapshot): Snapshot['nodes'] => [
   ...nodes.filter(({ role }) => role === 'manager'),
   ...nodes.filter(({ role }) => role === 'worker'),
@@ -145,6 +168,7 @@ function sizeOf({ nodes }: Snapshot): Pick<Start, 'managers' | 'workers'> {
   return { managers, workers: nodes.length - managers };
 }
 
+/** Describes the running swarm's nodes as the hosts of a scenario. */
 function hostsOf(snapshot: Snapshot): StartHost[] {
   return managersFirst(snapshot).map(({ machine: name, address, availability, labels, engineLabels }) => {
     const machine = snapshot.machines.find((one) => one.name === name);
@@ -158,17 +182,21 @@ function hostsOf(snapshot: Snapshot): StartHost[] {
   });
 }
 
-/** Adds files, folders, external objects and node labels. Returns the assumptions that now hold. */
+/**
+ * Adds to a running cluster what the scenario `planned` has beyond `base`. Returns the assumptions it has supplied,
+ * and appends a note to `notes` for each new one that it cannot supply.
+ */
 async function supplyWhileRunning(
   { driver }: LoadedWorld,
   runner: CommandRunner,
   host: string,
   base: Start,
-  wanted: Start,
+  planned: Start,
   notes: string[],
 ): Promise<Assumption[]> {
   const snapshot = driver.world.snapshot();
-  const callApi = async (request: ApiRequest): Promise<ApiResponse> => {
+  // Advances virtual time until the daemon answers. Throws on any error status except "already exists".
+  const callApi: CallApi = async (request) => {
     const answer = driver.client(host).request(request);
     const isAnswered = await driver.settle(answer, driver.world.now + DAEMON_TIMEOUT_MICROS);
     if (!isAnswered) throw new CallError(t`the daemon does not answer`);
@@ -177,50 +205,69 @@ async function supplyWhileRunning(
       throw new CallError((response.body as { message: string }).message);
     return response;
   };
-  const { assumptions } = wanted.imported!;
-  // Create the external objects. One that exists needs no assumption, whose id is such as `external:secret db`.
-  const unneeded = new Set<string>();
-  for (const { method, path, body } of wanted.requests?.slice(base.requests?.length ?? 0) ?? [])
-    if ((await callApi({ method, path, body })).status === ALREADY_EXISTS)
-      unneeded.add(`external:${path.split('/')[1]!.slice(0, -1)} ${(body as { Name: string }).Name}`);
-  // Add the node labels that are missing.
+  const { assumptions } = planned.imported!;
+  // The ids of the assumptions that are not needed, because the cluster has the real object or file.
+  const existingIds = new Set(await createExternalObjects(callApi, base, planned));
+  await addNodeLabels(callApi, snapshot, planned);
+  const placeholderKeys = new Set(assumptions.filter(({ kind }) => kind === 'file').map(({ name }) => name));
+  for (const key of placeholderKeys)
+    if (runner.host(host)!.files.read(resolvePath(HOME, key)) !== null) existingIds.add(`file:${key}`);
+  for (const { name } of snapshot.machines) writePlannedFiles(runner.host(name)!.files, planned, existingIds);
+
+  const earlierIds = new Set(base.imported?.assumptions.map(({ id }) => id));
+  for (const { id } of assumptions.filter((one) => !canSupplyWhileRunning(one, base) && !earlierIds.has(one.id)))
+    notes.push(t`${id} was not supplied, because the swarm is already in use. Deploy this stack first.`);
+  return assumptions.filter((one) => canSupplyWhileRunning(one, base) && !existingIds.has(one.id));
+}
+
+type CallApi = (request: ApiRequest) => Promise<ApiResponse>;
+
+/** Sends the create requests that the plan has appended to `base`. Returns the assumption ids of existing objects. */
+async function createExternalObjects(callApi: CallApi, base: Start, planned: Start): Promise<string[]> {
+  const existingIds: string[] = [];
+  for (const { method, path, body } of planned.requests?.slice(base.requests?.length ?? 0) ?? []) {
+    const { status } = await callApi({ method, path, body });
+    if (status !== ALREADY_EXISTS) continue;
+    const objectKind = path.split('/')[1]!.slice(0, -1); // `/secrets/create` gives `secret`.
+    existingIds.push(`external:${objectKind} ${(body as { Name: string }).Name}`);
+  }
+  return existingIds;
+}
+
+/** Gives each node the planned labels that it lacks. A label that it has keeps its value. */
+async function addNodeLabels(callApi: CallApi, snapshot: Snapshot, planned: Start): Promise<void> {
   for (const [index, { id, labels }] of managersFirst(snapshot).entries()) {
-    const added = Object.entries(wanted.hosts[index]?.labels ?? {}).filter(([key]) => !Object.hasOwn(labels, key));
+    const added = Object.entries(planned.hosts[index]?.labels ?? {}).filter(([key]) => !Object.hasOwn(labels, key));
     if (added.length === 0) continue;
     const { Spec, Version } = (await callApi({ method: 'GET', path: `/nodes/${id}` })).body as Node;
     const body = { ...Spec, Labels: { ...labels, ...Object.fromEntries(added) } };
     await callApi({ method: 'POST', path: `/nodes/${id}/update`, query: { version: String(Version?.Index) }, body });
   }
-  // Write the files and bind-mount paths to every host. A placeholder never replaces a real file.
-  const placeholders = new Set(assumptions.filter(({ kind }) => kind === 'file').map(({ name }) => name));
-  for (const key of placeholders)
-    if (runner.host(host)!.files.read(resolvePath(HOME, key)) !== null) unneeded.add(`file:${key}`);
-  const { paths = {}, sharedPaths = [] } = wanted.provisions ?? {};
-  const isShared = (path: string): boolean => sharedPaths.some((folder) => isWithin(path, folder));
-  for (const { name } of snapshot.machines) {
-    const disk = runner.host(name)!.files;
-    for (const [key, text] of Object.entries(wanted.files ?? {}))
-      if (!unneeded.has(`file:${key}`)) overwriteFile(disk, resolvePath(HOME, key), text);
-    const missing = Object.entries(paths).filter(([path]) => !isShared(path) && disk.modifiedAt?.(path) === null);
-    for (const [path, text] of missing)
-      if (text === null) disk.makeDirectory(path);
-      else overwriteFile(disk, path, text);
-  }
-  // Some assumptions, such as shared storage, need a new cluster. Each of those gets a note.
-  const changesVolume = (name: string, value: string): boolean =>
-    name.startsWith('volume ') &&
-    (value === 'shared') !== (base.provisions?.sharedVolumes ?? []).some((one) => name === `volume ${one}`);
-  const canSupplyWhileRunning = ({ kind, name, value }: Assumption): boolean =>
-    ['override', 'variable', 'file'].includes(kind) ||
-    (kind === 'external' && !changesVolume(name, value)) ||
-    (kind === 'label' && name.startsWith('node.')) ||
-    (kind === 'bind' && value !== 'shared');
-  const earlier = new Set(base.imported?.assumptions.map(({ id }) => id));
-  for (const { id } of assumptions.filter((one) => !canSupplyWhileRunning(one) && !earlier.has(one.id)))
-    notes.push(t`${id} was not supplied, because the swarm is already in use. Deploy this stack first.`);
-  return assumptions.filter((one) => canSupplyWhileRunning(one) && !unneeded.has(one.id));
 }
 
+/** Writes the plan's files and missing bind-mount sources to one host. Skips the placeholders in `existingIds`. */
+function writePlannedFiles(disk: FileSystem, planned: Start, existingIds: ReadonlySet<string>): void {
+  for (const [key, text] of Object.entries(planned.files ?? {}))
+    if (!existingIds.has(`file:${key}`)) overwriteFile(disk, resolvePath(HOME, key), text);
+  const { paths = {}, sharedPaths = [] } = planned.provisions ?? {};
+  const isShared = (path: string): boolean => sharedPaths.some((folder) => isWithin(path, folder));
+  const missing = Object.entries(paths).filter(([path]) => !isShared(path) && disk.modifiedAt?.(path) === null);
+  for (const [path, text] of missing)
+    if (text === null) disk.makeDirectory(path);
+    else overwriteFile(disk, path, text);
+}
+
+/** Returns false for what is fixed when a cluster forms, such as host names, hardware, drivers and shared storage. */
+function canSupplyWhileRunning({ kind, name, value }: Assumption, base: Start): boolean {
+  if (kind === 'label') return name.startsWith('node.');
+  if (kind === 'bind') return value !== 'shared';
+  if (kind !== 'external') return ['override', 'variable', 'file'].includes(kind);
+  if (!name.startsWith('volume ')) return true;
+  const isSharedNow = (base.provisions?.sharedVolumes ?? []).some((volume) => name === `volume ${volume}`);
+  return (value === 'shared') === isSharedNow;
+}
+
+/** Writes a file, and first removes what is in its way: a file in place of a parent folder, or a folder at its path. */
 function overwriteFile(disk: FileSystem, path: string, text: string): void {
   if (disk.read(path) === text) return;
   for (let folder = parentOf(path); !disk.isDirectory(folder); folder = parentOf(folder)) disk.remove(folder);
@@ -237,11 +284,11 @@ async function runDeployment(
 ): Promise<string[]> {
   const { driver } = runner;
   const stderr = new Capture();
-  const source = new CancelSource();
-  const io = { stdin: new TextInput(''), stdout: nowhere, stderr, signal: source.signal };
+  const cancellation = new CancelSource();
+  const io = { stdin: new TextInput(''), stdout: nowhere, stderr, signal: cancellation.signal };
   const ended = runner.createShell(host)!.execute(command, io);
   if (!(await driver.settle(ended, driver.world.now + DAEMON_TIMEOUT_MICROS))) {
-    source.abort();
+    cancellation.abort();
     throw new CallError(t`the daemon does not answer`);
   }
   const messages = stderr.text.split('\n').filter((line) => !PROGRESS_LINE.test(line));

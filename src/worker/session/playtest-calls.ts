@@ -1,4 +1,4 @@
-/** Plays an author's lessons and lab sheets beside the running cluster. */
+/** Answers the page's calls that test an author's lesson or lab sheet, by playing it on a separate cluster. */
 import { playtest } from '../../course/playtest/playtest.ts';
 import type { SheetDocument } from '../../course/sheets/sheet.ts';
 import { CallError } from '../../protocol/call-error.ts';
@@ -7,6 +7,7 @@ import { Cancelled } from '../../sandbox/copy/trial.ts';
 import { SheetPlayer } from '../terminals/sheet-player.ts';
 import type { Handler } from './session-context.ts';
 
+/** The ids of the runs in progress. Removing an id cancels its run. */
 const running = new Set<string>();
 
 export const play: Handler<'playtest'> = async ({ platform }, { run, file }) => ({

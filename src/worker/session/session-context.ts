@@ -1,4 +1,4 @@
-/** The view of a session that its helpers get. */
+/** The interface through which a `Session` (session.ts) gives its helpers access to its state and operations. */
 
 import type { Start } from '../../protocol/start.ts';
 import type { AnswerOf, CallKind, OpeningClients, PageCall } from '../../protocol/worker-messages.ts';

@@ -1,4 +1,7 @@
-/** Runs the failure test on a session's cluster, and repeats one of its experiments there. */
+/**
+ * Runs the failure test on a session's cluster. The test tries one fault after another (its "experiments") and reports
+ * what breaks. The latest result is kept, so that the user can watch an experiment or apply a suggested fix.
+ */
 import { t } from '@lingui/core/macro';
 import { retrying } from '../../lib/retry.ts';
 import { CallError } from '../../protocol/call-error.ts';
@@ -13,7 +16,7 @@ interface LatestTest extends TestResult {
   loaded: LoadedWorld;
   branch: number;
   position: Position;
-  /** The input before that position, by which an Undo of it is noticed. */
+  /** The last input before `position`. If the recording no longer has it there, the tested state was undone. */
   lastInput: RecordedInput | undefined;
 }
 
@@ -58,12 +61,14 @@ export class SessionFailureTest {
     });
   }
 
+  /** Returns the files before and after the fix that the latest test suggests for a problem. */
   fixedFiles(problem: string): FixedFiles {
     const files = this.#latest?.loaded === this.#context.current().loaded && this.#latest.fixedFiles.get(problem);
     if (!files) throw new CallError(t`The latest failure test has no change for "${problem}".`);
     return files;
   }
 
+  /** Repeats an experiment on the visible cluster, in a new branch that begins at the time of the test. */
   watch(id: string): Promise<void> {
     return this.#context.exclusive(async () => {
       const playback = this.#context.current();

@@ -77,7 +77,7 @@ async function openShared(context: SessionContext, from: SharedSource): Promise<
     files = readSavedFiles(moment.files);
     const opened = await replay(context, 'session', moment);
     restoreActions(opened, undefined);
-    // With branches, a session also holds what came after the position that was shown.
+    // A session with branches also holds what came after the shown position, so that position may be in the past.
     const end = moment.branches?.[opened.travel.branch.id - 1];
     const isPast = end && (moment.at < end.at || moment.executed < end.executed || end.inputs.length > 0);
     // A link does not say when its work was done, so that counts as long ago.

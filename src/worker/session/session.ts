@@ -491,13 +491,13 @@ export class Session {
     return playback;
   }
 
-  /** The state of a crashed simulation may be broken, so its last save stands. */
+  /** Leaves the cluster's autosave entry. A crashed simulation may be broken, so it is not saved again. */
   #leaveEntry(): void {
     const { current } = this.#context.autosave;
     if (this.#playback) current?.leave(this.#crashed ? null : this.#loaded, this.#pacer, this.#platform.wallNow());
   }
 
-  /** A scenario that cannot be formed must not stop the cluster that it was to replace or to be compared with. */
+  /** Rethrows as a `CallError` if another cluster is running, because any other error would crash that one too. */
   #rethrowFormError(error: unknown): never {
     throw error instanceof Error && (this.#playback || this.#leader) ? new CallError(error.message) : error;
   }
@@ -556,7 +556,7 @@ export class Session {
     const playback = this.#playback;
     if (!playback || this.#crashed) return;
     const startedAt = this.#platform.wallNow();
-    // A client's start can span several captions, each of which would slow time down again.
+    // Keep slow motion off while a docker client starts, as each new caption would slow it down again.
     if (playback.loaded.terminals?.isClientStarting) this.#pacer.noteCommand();
     await playback.tick(this.#follower ? TICK_BUDGET_MS / 2 : TICK_BUDGET_MS);
     this.#saveProgress(playback.loaded, startedAt);
@@ -571,7 +571,7 @@ export class Session {
     if (this.#playback && !this.#crashed) this.#saveProgress(this.#loaded, this.#platform.wallNow(), true);
   }
 
-  /** While paused, no later tick would make up for a save that is put off. */
+  /** Autosaves. If autosave asks to wait while time is paused, this schedules a tick, since none would come. */
   #saveProgress(loaded: LoadedWorld, wall: number, isUrgent = false): void {
     const waitMs = this.#context.autosave.current?.saveProgress(loaded, this.#pacer, wall, isUrgent) ?? 0;
     if (waitMs === 0 || this.#pacer.playing || this.#isSaveScheduled) return;

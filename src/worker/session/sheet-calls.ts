@@ -1,4 +1,7 @@
-/** What the buttons of a lab sheet need of a host's terminal. */
+/**
+ * Answers the calls with which a lab sheet (a tutorial with runnable commands) reads and writes a host's files, and
+ * inspects the outcome of a command.
+ */
 import { t } from '@lingui/core/macro';
 import { CallError } from '../../protocol/call-error.ts';
 import { traceOf } from '../terminals/command-trace.ts';

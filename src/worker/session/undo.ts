@@ -1,6 +1,6 @@
 /**
- * Undo cuts the last action off the current branch, with all that followed it, and Redo puts that part back. The sides
- * of a comparison share a clock, so both are cut.
+ * Undo cuts the user's last action off the current branch of the history, with all that followed it, and Redo replays
+ * that part. In a comparison, two clusters (the "sides": a leader and its follower) share a clock, so both are cut.
  */
 import { deepEqual } from '../../lib/deep-equal.ts';
 import type { UndoState, UserAction } from '../../protocol/undo.ts';
@@ -22,12 +22,12 @@ function actingSide(sides: readonly SessionContext[]): SessionContext {
 
 export function undoState(leader: SessionContext): UndoState {
   const stateOf = (side: SessionContext): UndoState => side.current().loaded.undoState;
-  const [own, follower] = [stateOf(leader), leader.follower()];
-  if (!follower) return own;
-  return { ...own, undo: stateOf(actingSide([leader, follower])).undo, redo: own.redo ?? stateOf(follower).redo };
+  const [state, follower] = [stateOf(leader), leader.follower()];
+  if (!follower) return state;
+  return { ...state, undo: stateOf(actingSide([leader, follower])).undo, redo: state.redo ?? stateOf(follower).redo };
 }
 
-/** Runs `work` for each side, each in its own turn. */
+/** Runs `work` for the follower, under its lock, and then for the leader, whose lock the caller holds. */
 async function onBothSides(
   leader: SessionContext,
   work: (side: SessionContext) => Promise<void> | void,
@@ -49,8 +49,8 @@ export async function undo(leader: SessionContext, floor: number): Promise<UserA
   await onBothSides(leader, (side) => {
     const playback = side.current();
     const { travel, terminals } = playback.loaded;
-    const own = lastActionOf(side);
-    const logged = own && mirrored.includes(own) ? own : null;
+    const lastAction = lastActionOf(side);
+    const logged = lastAction && mirrored.includes(lastAction) ? lastAction : null;
     if (logged?.action.kind === 'command') terminals?.interrupt(logged.action.host, logged.action.command);
     travel.lookNow();
     const { actions, recording } = travel.branch;

@@ -115,7 +115,7 @@ function containerOf({ Image, Entrypoint, Cmd, Env, Healthcheck, HostConfig }: B
 
 const optionalStrings = v.nullish(v.array(v.string()));
 const optionalTargets = v.nullish(v.array(v.object({ Target: v.nullish(v.string()) })));
-/** A recording also holds the requests that Docker refused. */
+/** The shape of a usable service spec. It is checked because a recording also holds requests that Docker refused. */
 const wellFormed = v.object({
   TaskTemplate: v.object({
     Networks: optionalTargets,
@@ -186,10 +186,10 @@ function wiringFinder(specs: readonly ServiceSpec[], mounted: readonly MountedTe
   for (const { text, service } of mounted) {
     if (addresses.has(text)) continue;
     const env = [...(service.environment ?? [])].map((pair) => pair.join('='));
-    const own = addressesInFile(text, env).filter(({ host }) => names.has(host.replace(/^tasks\./, '')));
+    const ofServices = addressesInFile(text, env).filter(({ host }) => names.has(host.replace(/^tasks\./, '')));
     addresses.set(
       text,
-      own.map(({ scheme, host, port }) => (port ? `${host}:${port}` : `${scheme}://${host}`)),
+      ofServices.map(({ scheme, host, port }) => (port ? `${host}:${port}` : `${scheme}://${host}`)),
     );
   }
   const numbersIn = (text: string): string[] => text.match(/(?<![\w.])\d{2,5}(?![\w.])/g) ?? [];
@@ -200,7 +200,7 @@ function wiringFinder(specs: readonly ServiceSpec[], mounted: readonly MountedTe
   };
 }
 
-/** Keeps the schema of an SQL script. Equal cells get the same number, so keys stay unique. */
+/** Replaces the strings in an SQL script's rows with `'text1'`, `'text2'`…, one per value, so keys stay unique. */
 function withoutRows(script: string, cells: Map<string, number>): string {
   const cell = (literal: string): string => {
     if (!cells.has(literal)) cells.set(literal, cells.size + 1);

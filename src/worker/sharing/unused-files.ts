@@ -22,7 +22,7 @@ export function withoutUnusedFiles<Saved extends SavedWork>(work: Saved): Saved 
   const used = usedFilesOf(work);
   if (!used) return work;
   const importedFiles = Object.entries(requestOf(work.start).files!);
-  // A bind mount or an archive has another folder before the name.
+  // Identify a file by base name and text, because its copies in bind mounts or archives are in other folders.
   const idOf = (path: string, text: string): string => `${nameOf(`/${path}`)}/${text}`;
   // Maps each file to the text that remains of it, or to undefined if it is unused. Unchanged files are not listed.
   const changes = new Map(importedFiles.map(([key, text]) => [idOf(key, text), used.get(key)]));
@@ -44,9 +44,10 @@ export function withoutUnusedFiles<Saved extends SavedWork>(work: Saved): Saved 
  */
 function usedFilesOf({ start, inputs, files: disks = {} }: SavedWork): Files | null {
   const request = requestOf(start);
-  const first = stackUsage(request, start);
-  if (!first) return null;
+  const original = stackUsage(request, start);
+  if (!original) return null;
   const files = { ...request.files, ...editedFiles(request.files!, disks) };
+  // Another stack among the files counts as deployed if the user has created all of its services.
   const deployed = inputs
     .flatMap((input) =>
       input.kind === 'request' && input.request.path === '/services/create'
@@ -58,7 +59,7 @@ function usedFilesOf({ start, inputs, files: disks = {} }: SavedWork): Files | n
     .map((stackFiles) => stackUsage({ ...request, files, stackFiles }, start))
     .filter((stack) => stack?.services.every((service) => deployed.some((name) => name.endsWith(`_${service}`))));
   return new Map(
-    [...others, stackUsage({ ...request, files }, start), first].flatMap((stack) => [...(stack?.files ?? [])]),
+    [...others, stackUsage({ ...request, files }, start), original].flatMap((stack) => [...(stack?.files ?? [])]),
   );
 }
 

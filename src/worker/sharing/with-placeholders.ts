@@ -1,4 +1,7 @@
-/** Takes the private values of an import out of everything that leaves the session: saved work, reports and exports. */
+/**
+ * Masks the private values of an imported stack, such as passwords and keys, in everything that leaves the session:
+ * saved work, reports and exports. "Material" is what is searched for them: the work's files and API requests.
+ */
 import type { SharedItem } from '../../protocol/import.ts';
 import type { PageCall } from '../../protocol/worker-messages.ts';
 import { listSavedFiles } from '../../sandbox/saved/saved-files.ts';
@@ -29,7 +32,7 @@ export function withPlaceholders<Saved extends SavedWork>(original: Saved): { ma
   const found = findPrivateValues({ ...material, passwords: files.passwords });
   const originalMaterial = materialOf(original);
   const { holders } = findPrivateValues(originalMaterial);
-  // A command may have taken a value from a file that is left out.
+  // Also mask the variables of dropped files if a request contains their value: a command may have read them.
   const requestsJson = JSON.stringify(material.requests);
   found.holders.push(
     ...holders.filter(
@@ -41,7 +44,7 @@ export function withPlaceholders<Saved extends SavedWork>(original: Saved): { ma
   const mask = replaceValues(placeholders);
   const stacks = rewrittenStacks(found, mask);
   const masked = maskJson(withContents(work, { ...files, replacements: stacks }), mask);
-  // The client shortens the errors that it reports.
+  // Reported errors need a mask of their own, because the client may have cut a value short in them.
   const maskOutput = replaceInOutput(placeholders);
   for (const input of inputsOf(masked))
     if (input.kind === 'report' && input.report.is === 'ended') input.report = maskJson(input.report, maskOutput);

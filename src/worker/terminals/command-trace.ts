@@ -12,6 +12,7 @@ export function traceOf(terminals: TerminalSessions, terminal: HostTerminal, lin
   screen.write(terminal.typedOutput);
   const shells = terminals.states();
   const shell = shells[terminal.host];
+  // List the variables that the line uses and this shell lacks, with the values that other hosts' shells have.
   const unset = variablesOf(line)
     .filter((name) => !shell?.variables.some(([one, value]) => one === name && value !== ''))
     .map((name) => {

@@ -1,6 +1,7 @@
 /**
  * The terminal of one host. It runs a shell session while the host has power. A power cut ends the session, and the
- * next one starts with the unfinished line.
+ * next one starts with the unfinished line. The user's keys come through `input`. A "typed" command is one that the
+ * page enters for the user with `type`, as a Run button does; its output and exit status are recorded.
  */
 
 import { t } from '@lingui/core/macro';
@@ -62,7 +63,7 @@ const MAX_NAMED_FILES = 5;
 
 const withHome = (path: string): string => path.replace(/^~(?=\/)/, HOME);
 
-/** Returns null if a file can be written, with the folders that it lacks. */
+/** Returns why a file and its missing parent folders cannot be created, or null if they can. */
 function whyNotCreatable(files: FileSystem, path: string): string | null {
   let outermost = path;
   while (!files.isDirectory(parentOf(outermost)) && files.read(parentOf(outermost)) === null)

@@ -38,7 +38,7 @@ export class PlayheadRoute implements ShellInterceptor {
   /** The virtual time of the last keystroke. A command that has outlasted it uses the live end, even while paused. */
   #typedAt: Micros | null = null;
   #liveReads: LiveReads | undefined;
-  /** The signal of the current `docker` command if it writes. Its reads prepare that, so they wait for a leader. */
+  /** Set while a `docker` command that writes is running. Its reads prepare the write, so they use the live end. */
   #writerSignal: CancelSignal | null = null;
   /** The command line was answered from a copy or a shortcut, so the caption must not explain its failure. */
   #isOffRecord = false;
@@ -94,7 +94,7 @@ export class PlayheadRoute implements ShellInterceptor {
 
   startClient(command: string, signal: CancelSignal, live: () => Promise<void> | null): Promise<void> | null {
     this.#writerSignal = writesSwarm(command) ? signal : null;
-    // The last write of the live end has not happened yet in the past.
+    // In the past, skip the wait of `live`: it is for the live end's last write, which has not happened yet.
     const starting = this.#playhead.travel.isPast ? null : live();
     return starting && this.#waits.on('live end', starting);
   }
@@ -117,7 +117,7 @@ export class PlayheadRoute implements ShellInterceptor {
   #isReadOfShownState(host: string, request: ApiRequest): boolean {
     if (!this.#readsShownState || !isRead(request)) return false;
     const { isPast, shown } = this.#playhead.travel;
-    // A change that fails before its write, as with a mistyped name, starts no branch.
+    // In the past, even a writing command reads the shown state if it can, so a mistyped name starts no branch.
     return !this.#writerSignal || this.#writerSignal.aborted || (isPast && shown.peek(host, request) !== null);
   }
 
@@ -166,7 +166,7 @@ export class PlayheadRoute implements ShellInterceptor {
     return this.#waits.on('copy', result);
   }
 
-  /** Reports go to the live end, which knows nothing of what is asked in the past. */
+  /** Wraps the live end's reporter, so that it gets no reports of commands that were answered elsewhere. */
   #reporter(live: CommandReporter): CommandReporter {
     const isReported = (): boolean => !this.#playhead.travel.isPast && !(this.#isOffRecord && this.#readsShownState);
     return {
@@ -231,7 +231,7 @@ export class PlayheadRoute implements ShellInterceptor {
 
   #sleep(ms: number, signal: CancelSignal | undefined, live: VirtualClock): Promise<void> {
     const { travel, platform } = this.#playhead;
-    // A shell that computes rests only to let other work in. Its throttle lengthens the rests of an endless loop.
+    // A busy shell sleeps this briefly only to let other work in, so yield instead of waiting for virtual time.
     if (this.#readsShownState && ms <= REST_MS) return platform.turn();
     if (!travel.isPast) return this.#waits.on('live end', live.sleep(ms, signal));
     const end = travel.shown.now + ms * 1000;

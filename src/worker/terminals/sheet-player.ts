@@ -34,8 +34,9 @@ import { traceOf } from './command-trace.ts';
 import type { HostTerminal } from './host-terminal.ts';
 import { TerminalSessions } from './terminal-sessions.ts';
 
-/** In virtual time, a user reads on after a part, watches an endless command, and waits for any other this long. */
+/** The virtual time that passes after each part, while a user would read on. */
 const READING_SECONDS = 15;
+/** An endless command is stopped after `WATCHING_SECONDS`, and any other after `COMMAND_SECONDS`. */
 const WATCHING_SECONDS = 20;
 const COMMAND_SECONDS = 300;
 const SIZE = { columns: 400, rows: 50 };
@@ -47,7 +48,7 @@ type PlayedOutcome = CommandOutcome & { isDone?: true };
 const saveOutcome = (failure: string | null): CommandOutcome =>
   failure === null ? WORKS : { outcome: 'fails', reason: failure };
 
-/** The commands of a block run without a pause, so its tasks may not be up yet. */
+/** Returns true if a failure may only mean that the previous command has not taken effect yet, so a retry may work. */
 const mayBeEarly = ({ lack, error }: CommandOutcome): boolean =>
   lack ? ['address', 'containers', 'container'].includes(lack.kind) : /leader|deadline|\b50\d\b/.test(error ?? '');
 
@@ -93,7 +94,7 @@ export class SheetPlayer {
         yield { part: part.id, outcome, reason, ...(lack && { lack }), ...(cause && { cause }) };
       }
     } finally {
-      // A loop in the background would outlive the trial.
+      // End all shells, or a loop in the background would outlive the test.
       for (const { name } of this.sandbox.world.snapshot().machines) this.#terminals.open(name)?.setPower(false);
     }
   }
@@ -169,6 +170,7 @@ export class SheetPlayer {
       const { isReading } = terminal;
       await this.#stop(terminal);
       if (isReading) return { outcome: 'needs-user', reason: t`${command} waits for you to type in the terminal.` };
+      // Quote the last line of output, skipping empty progress lines such as `1/3:`.
       const message = asInlineCode(trace.lines.findLast((one) => !/^\d+\/\d+: *$/.test(one)) ?? '…');
       if (!isEndless(line))
         return { outcome: 'fails', reason: t`${command} has not ended after five minutes: ${message}` };

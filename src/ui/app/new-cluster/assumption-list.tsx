@@ -125,6 +125,7 @@ function Row(props: {
     autoCapitalize: 'off',
   };
   const fieldClasses = `${fieldClass} w-full scroll-mb-28 text-small ${choice === undefined ? '' : 'border-accent! ring-1 ring-accent'}`;
+  const isAboutStorage = kind === 'driver' || options?.includes('shared');
   const first = services.slice(0, MAX_NAMED_SERVICES).join(', ');
   const more = services.length - MAX_NAMED_SERVICES;
   return (
@@ -142,7 +143,7 @@ function Row(props: {
           <select {...field} className={`${fieldClasses} h-8 phone:h-11`}>
             {options.map((option) => (
               <option key={option} value={option}>
-                {((kind === 'driver' || options.includes('shared')) && storageNames[option]) || option || t`None`}
+                {(isAboutStorage && storageNames[option]) || option || t`None`}
               </option>
             ))}
           </select>

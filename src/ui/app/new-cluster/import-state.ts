@@ -135,6 +135,7 @@ const reviewAgain = (): Promise<void> => runOpenStep('', (signal) => planImport(
 export const renameStack = (stackName: string): void => set({ stackName });
 export const chooseAssumptions = (choices: Choices): void => set({ choices });
 
+/** Chooses one of the source's stacks. Its further files are merged, unless an override file is among them. */
 export function chooseStack(stack: number): Promise<void> {
   set({ stack, merges: !get().source?.stacks[stack]?.slice(1).some(isOverrideName) });
   return reviewAgain();

@@ -1,4 +1,7 @@
-/** Replaces the running cluster with an imported one. */
+/**
+ * Plans an import and opens it. The worker makes the plan (`ImportPlan`) from the user's files: a scenario, the command
+ * that deploys the stack on it, and notes on what differs in the simulator. Opening it replaces the running cluster.
+ */
 import { create } from 'zustand';
 import type { ImportRequest } from '../../../protocol/import.ts';
 import type { Start } from '../../../protocol/start.ts';

@@ -176,7 +176,7 @@ async function openRecognised(
       return (await load(signal, () => import('../../features/sharing/asciicast/cast-player.tsx'))).playCast(cast);
     }
     case 'stack':
-      // Any other file may have prompts or prose around its stack, as pasted text does.
+      // A file that is not plain YAML or JSON may have prompts or prose around its stack, so treat it as pasted text.
       if (path && !isYamlName(path) && !/^\s*(\{|version:|services:)/.test(text)) return importText(text, signal);
       if (address) return importAddresses([address], signal);
       return folder ? importFiles(folder, typedTextOfKind('swarm'), signal) : importText(text, signal);
@@ -214,7 +214,7 @@ async function openLink(text: string, signal: AbortSignal): Promise<unknown> {
   }
   if (assignment && 'packed' in assignment)
     return (await load(signal, () => import('./open-course-file.ts'))).openPacked(assignment.packed);
-  // A file's address may be relative to the link. The other parameters keep their spelling.
+  // Load this page with the link's query: without `embed`, and with file addresses resolved against the link.
   const parts = url.search
     .slice(1)
     .split('&')

@@ -74,7 +74,7 @@ const changing = (harmless: Entry): Entry => ({ ...harmless, changesCluster: tru
 const managerHost = (snapshot: Snapshot): string | null =>
   commandHost(snapshot, useDock.getState().terminalHost) ?? snapshot.machines[0]?.name ?? null;
 
-/** Returns the entries to search for a query. */
+/** Returns a function that lists the candidates for a query. Only those about objects depend on the query. */
 export function entriesOf(snapshot: Snapshot, events: readonly TraceEvent[]): (query: string) => Entry[] {
   const first = [...defaultEntries(), ...pageEntries(), ...addEntries()];
   const aboutObjects = objectEntries(snapshot);

@@ -1,4 +1,7 @@
-/** Orders the palette's results so that Enter, pressed at once, never changes or destroys anything. */
+/**
+ * Matches the search palette's entries against a query and ranks them. `harmlessFirst` then makes sure that Enter,
+ * pressed at once, never changes the cluster.
+ */
 import { t } from '@lingui/core/macro';
 import type { Hit } from '../../../course/search/search.ts';
 
@@ -20,6 +23,7 @@ export interface Entry {
 }
 
 const MAX_RESULTS = 40;
+const WORD_SCORE = { atTextStart: 8, atWordStart: 5, insideWord: 1 } as const;
 /** Words that a query may contain without meaning anything. */
 const FILLERS = t`a an the to of my`.split(' ');
 
@@ -49,16 +53,19 @@ export function isReadOnly(command: string): boolean {
 
 /** Every word of the query must occur, or the score is 0. Word beginnings and shorter texts score higher. */
 export function matchScore(text: string, query: string): number {
-  const wanted = query.toLowerCase().split(/\s+/).filter(Boolean);
-  if (wanted.length === 0) return 1;
-  const found = text.toLowerCase();
+  const words = query.toLowerCase().split(/\s+/).filter(Boolean);
+  if (words.length === 0) return 1;
+  const lowerText = text.toLowerCase();
   let score = 0;
-  for (const word of wanted) {
-    const at = found.indexOf(word);
+  for (const word of words) {
+    const at = lowerText.indexOf(word);
     if (at < 0) return 0;
-    score += at === 0 ? 8 : isWordStart(found, at) || isWordStart(found, found.indexOf(` ${word}`) + 1) ? 5 : 1;
+    if (at === 0) score += WORD_SCORE.atTextStart;
+    else if (isWordStart(lowerText, at) || lowerText.includes(` ${word}`)) score += WORD_SCORE.atWordStart;
+    else score += WORD_SCORE.insideWord;
   }
-  return score / wanted.length + 1 / (1 + text.length / 20);
+  const brevityBonus = 1 / (1 + text.length / 20);
+  return score / words.length + brevityBonus;
 }
 
 const isWordStart = (text: string, at: number): boolean => at > 0 && /[\s.:/-]/.test(text[at - 1] ?? '');

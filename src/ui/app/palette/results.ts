@@ -36,7 +36,7 @@ export function resultsFor(
   const asTyped = matching(query);
   const entries = asTyped.length > 0 || !search ? asTyped : matching(search.corrected(query));
   const passages = [...hits.map(passageEntry), ...(isQuestion ? exact : [])];
-  // Starting a lesson replaces the cluster, so the best passage stays ahead.
+  // Matching lessons go second, behind the best passage, because starting one replaces the cluster.
   passages.splice(1, 0, ...lessons.map(({ lesson, title }) => lessonEntry(lesson!, t`Start the lesson: ${title}`)));
   const namesObject = query.split(/[\s.]+/).some((word) => entrySource.names.has(word.toLowerCase()));
   if (hits.length === 0 || namesObject || (exact.length > 0 && !isQuestion))
