@@ -87,7 +87,7 @@ export function selectStory(situation: Situation, found: FindingSet, countReques
   }
   const [ended] = stories
     .filter(hasEnded)
-    // A task that has finished as it should holds nothing up.
+    // A story that is stuck on a mere note, such as a task that has finished as it should, gets no recap.
     .filter(({ stuck }) => stuck?.finding.severity !== 'note')
     .sort((a, b) => b.ended.at - a.ended.at || (b.action?.id ?? 0) - (a.action?.id ?? 0));
   if (!ended) return NO_STORY;
@@ -132,11 +132,11 @@ function isRecapStillTrue(
   if (story.stuck?.finding.severity === 'problem')
     return age < RECAP_OUTRANKS_PROBLEMS_FOR || worstHarm(related, now) >= worstHarm(unrelatedProblems, now);
   if (unrelatedProblems.length === 0) return true;
-  // The end of the task may have paused its service's update.
+  // The recap of a replaced task gives way if an update has paused since, which the task's end may have caused.
   const hasPaused = ({ code, since }: FindingEntry): boolean =>
     code === 'update-paused' && since.at >= story.trigger.at;
   if (story.outcome.is === 'container' && unrelatedProblems.some(hasPaused)) return false;
-  // An update that has completed may have broken its service all the same.
+  // The recap of an update gives way to a problem that its service has had since the update began.
   const updated = story.outcome.is === 'update' ? story.outcome.service : null;
   if (unrelatedProblems.some(({ subject, since }) => subject.name === updated && since.at >= story.trigger.at))
     return false;

@@ -1,4 +1,8 @@
-/** Starts graded challenges for students, and replays their recordings for the grader. Each cluster is built once. */
+/**
+ * Starts graded challenges for students, and replays their recordings for the grader. A challenge is a lesson step that
+ * the student solves alone. Its starting cluster is built once (`prepare-challenge.ts`) and cached. A recording has
+ * the student's inputs, which the grader applies to that cluster to check the goals itself.
+ */
 
 import { t } from '@lingui/core/macro';
 import type { ChallengeRecording, ChallengeReplay } from '../../protocol/challenge.ts';

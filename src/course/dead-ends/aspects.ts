@@ -74,9 +74,10 @@ export function aspectsOf(snapshot: Snapshot): Aspects {
     ...machines.flatMap(hostAspects),
     // A host that has joined again has an old entry too, which must not hide its present one.
     ...nodes
-      .filter(({ id, machine }) =>
-        [id, null, undefined].includes(machines.find(({ name }) => name === machine)?.nodeId),
-      )
+      .filter(({ id, machine }) => {
+        const presentId = machines.find(({ name }) => name === machine)?.nodeId ?? id;
+        return presentId === id;
+      })
       .flatMap(({ machine, role, becomes, availability, labels }): Entry[] => [
         [`role ${machine}`, becomes ?? role],
         [`availability ${machine}`, availability],

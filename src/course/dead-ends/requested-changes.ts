@@ -1,4 +1,8 @@
-/** Works out which aspects of the cluster a step's actions ask to change, for `drift.ts`. No command is run. */
+/**
+ * Works out which aspects of the cluster (`aspects.ts`) a step's actions ask to change, so that `drift.ts` does not
+ * report those changes. No command is run: `docker service scale web=5` matches a pattern, and gives a change of the
+ * kind `replicas` that concerns `web` and leads to `5`.
+ */
 import { type FaultKind, hostsOfFault } from '../../protocol/faults.ts';
 import type { Move } from '../format/move.ts';
 import { type AspectKind, NO, YES } from './aspects.ts';
@@ -114,7 +118,7 @@ export function changesRequestedBy(move: Move, files: Readonly<Record<string, st
   const text = [move.command, ...scripts.map(([, script]) => script)].join('\n');
   const words = wordsIn(text);
   const isNamed = (name: string): boolean => words.some((word) => name === word || name.startsWith(`${word}_`));
-  // The shell or Docker supplies the names, so they cannot be read here.
+  // If the shell or Docker supplies the names, they cannot be read here, so the command may concern any object.
   const hasHiddenNames =
     /\$|\bxargs\b|\bself\b/.test(text) || (/service create/.test(text) && !text.includes('--name'));
   const concerns = {

@@ -152,15 +152,15 @@ function qualityLabel(quality: Extract<Fault, { kind: 'link-quality' }>): string
 export function resolveFault(fault: Fault, { machines }: Pick<Snapshot, 'machines'>): Fault {
   if (fault.kind !== 'container-crash') return fault;
   const containers = machines.find(({ name }) => name === fault.machine)?.containers ?? [];
-  const found = containers.find(({ name, state }) => state === 'running' && name.startsWith(fault.container));
-  return found ? { ...fault, container: found.id } : fault;
+  const match = containers.find(({ name, state }) => state === 'running' && name.startsWith(fault.container));
+  return match ? { ...fault, container: match.id } : fault;
 }
 
 /** The inverse of `resolveFault`: replaces a container's id with the name of its service, or with its own name. */
 export function toLessonFault(fault: Fault, { machines, tasks }: Pick<Snapshot, 'machines' | 'tasks'>): Fault {
   if (fault.kind !== 'container-crash') return fault;
   const containers = machines.find(({ name }) => name === fault.machine)?.containers ?? [];
-  const found = containers.find(({ id, name }) => id.startsWith(fault.container) || name === fault.container);
-  const service = tasks.find(({ id }) => id === found?.taskId)?.serviceName;
-  return { ...fault, container: service ?? found?.name ?? fault.container };
+  const match = containers.find(({ id, name }) => id.startsWith(fault.container) || name === fault.container);
+  const service = tasks.find(({ id }) => id === match?.taskId)?.serviceName;
+  return { ...fault, container: service ?? match?.name ?? fault.container };
 }

@@ -43,6 +43,7 @@ export function readCheckText(text: string): Check {
 
 /** Returns the first text in brackets that is not a valid button, or null if there is none. */
 export function firstInvalidButton(paragraphs: readonly string[]): string | null {
+  // The pattern matches code in backquotes first, so that brackets within code are skipped.
   for (const [, inner] of paragraphs.join('\n').matchAll(/`[^`]+`|\[([^\]]+)\]/g))
     if (inner !== undefined && !isMove(inner)) return `[${inner}]`;
   return null;

@@ -137,20 +137,21 @@ export const correctAnswers = ({ right }: Prediction): readonly number[] =>
 /** Part of a paragraph. */
 export type ParagraphPiece = { kind: 'text' | 'code'; text: string } | { kind: 'move'; move: Move };
 
-const pieces = /`([^`]+)`|\[([^\]]+)\]/g;
+/** Captures code in backquotes, or else a button in square brackets. */
+const CODE_OR_BUTTON = /`([^`]+)`|\[([^\]]+)\]/g;
 
 /** Splits a paragraph into text, code and buttons. */
 export function splitParagraph(paragraph: string): ParagraphPiece[] {
-  const found: ParagraphPiece[] = [];
+  const pieces: ParagraphPiece[] = [];
   let at = 0;
-  for (const match of paragraph.matchAll(pieces)) {
-    if (match.index > at) found.push({ kind: 'text', text: paragraph.slice(at, match.index) });
-    if (match[1] !== undefined) found.push({ kind: 'code', text: match[1] });
-    else found.push({ kind: 'move', move: parseMove(match[2]!) });
+  for (const match of paragraph.matchAll(CODE_OR_BUTTON)) {
+    if (match.index > at) pieces.push({ kind: 'text', text: paragraph.slice(at, match.index) });
+    if (match[1] !== undefined) pieces.push({ kind: 'code', text: match[1] });
+    else pieces.push({ kind: 'move', move: parseMove(match[2]!) });
     at = match.index + match[0].length;
   }
-  if (at < paragraph.length) found.push({ kind: 'text', text: paragraph.slice(at) });
-  return found;
+  if (at < paragraph.length) pieces.push({ kind: 'text', text: paragraph.slice(at) });
+  return pieces;
 }
 
 /** Returns the contents of a step, whichever format it was written in. */

@@ -86,9 +86,9 @@ export function timerStep(since: EventRef, from: Micros, situation: Situation): 
   // A round has ended without a winner: the vote was split, answers are missing, or the candidate's log is behind.
   const { term } = round.campaign;
   const awaited = awaitedVoters(round.candidates, situation);
-  const [only, rival] = round.candidates;
-  const isBehind = !rival && only?.raft?.refusals.some(({ reasonCode }) => reasonCode?.code === 'log-behind');
-  const behind = only && isBehind && { behind: only.name };
+  const [candidate, rival] = round.candidates;
+  const isBehind = !rival && candidate?.raft?.refusals.some(({ reasonCode }) => reasonCode?.code === 'log-behind');
+  const behind = candidate && isBehind && { behind: candidate.name };
   return {
     step: 'election',
     cause,
@@ -166,9 +166,9 @@ function roundOf(since: EventRef, { reach, history }: Situation): Round | null {
   const campaign = history.raft.campaigns.findLast(
     (one) => one.term === term && candidates.some(({ name }) => name === one.candidate),
   );
-  // One that has missed a change of the members needs another number of votes.
+  // No round is shown if a candidate has missed a change of the members, because it needs another number of votes.
   if (candidates.some(({ raft }) => Math.floor((raft?.members.length ?? 0) / 2) + 1 !== reach.needed)) return null;
-  // A candidate may not have heard that another one has won its term.
+  // Nor is one shown for a term that has a winner, of which a candidate may not have heard.
   if (!campaign || campaign.id < since.id || history.raft.leaderships.some((won) => won.term === term)) return null;
   return { campaign, candidates, votes: Math.max(1, ...candidates.map(({ raft }) => raft?.votesGranted.length ?? 0)) };
 }

@@ -1,4 +1,7 @@
-/** Ranks the kinds of surprise (unexpected side effects), and says below which caption headlines each may appear. */
+/**
+ * Ranks the kinds of surprise (unexpected side effects, which the caption's second line reports), and says below which
+ * headlines each may appear. A story is the change that the headline is about, and its recap the closing summary.
+ */
 import type { Surprise } from '../../protocol/surprise.ts';
 
 interface SurpriseKind {
@@ -14,8 +17,9 @@ interface SurpriseKind {
 }
 
 const KINDS = {
+  // All requests to a service fail. With `some`, below, only some do.
   all: { rank: 1, isPresent: true, follows: 'any-story' },
-  // Data is not lost while the old copy of its task still runs.
+  // A task runs twice. This outranks `stored-data`, because data is not lost while the old copy still runs.
   twice: { rank: 2, isPresent: true, follows: 'own-story' },
   unreplaced: { rank: 2, isPresent: true, follows: 'own-story' },
   uncounted: { rank: 3, isPresent: true, follows: 'own-story' },

@@ -1,6 +1,8 @@
 /**
- * Corrects an event's recorded cause, for the Why tab. The trace records what woke a node up, which is not always why
- * it acted: a report waits for a session, several objects share a write, and a timer keeps the cause that set it.
+ * Corrects an event's recorded cause, for the Why tab. The trace (the simulator's event log) records what woke a node
+ * up, which is not always why it acted: a report waits for a session, several objects share a write, and a timer keeps
+ * the cause that set it. For example, a daemon's restart is recorded as caused by the exit of the last container, and
+ * gets the daemon's stop as its cause instead.
  */
 import type { EventId, EventKind, EventOf, ObjectRef, TraceEvent } from '../../protocol/events.ts';
 import type { FaultKind } from '../../protocol/faults.ts';
@@ -146,6 +148,7 @@ export const HOST_STOPS: readonly EventKind[] = ['machine.power-off', 'daemon.st
 const followsFromFault = (timeout: TraceEvent, { cause }: TraceEvent): boolean => cause === faultOf(timeout);
 
 const HOST_STARTS: readonly EventKind[] = ['daemon.started', 'swarm.join', 'swarm.init'];
+/** Matches the kinds of event that mark a task's progress, from its creation to its container's exit. */
 const TASK_STEPS = /^(task\.created|scheduler\.decision|agent\.task|container\.(started|exited)|image\.)/;
 
 /** Corrects the cause of a task's step on its node: it is an earlier step of that task, or an event of that node. */
@@ -225,6 +228,7 @@ function causeOfTaskChange(
   recorded: TraceEvent,
   past: EarlierEvents,
 ): Cause {
+  // A reason such as `replaces` wraps the underlying one in `because`.
   const given = effect.data.reasonCode;
   const reason = given && 'because' in given ? given.because : given;
   const task: ObjectRef | undefined = given?.code === 'replaces' ? `task:${given.task}` : taskOf(effect);

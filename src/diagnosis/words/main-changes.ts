@@ -19,7 +19,7 @@ export function mainChanges(changes: SpecChanges): string[] {
   return phrases;
 }
 
-/** Two versions of one image are told apart by their tags. */
+/** Returns only the tags if both name the same image (`web:v1` and `web:v2` give `v1` and `v2`), else both in full. */
 function distinguish(from: string, to: string): [string, string] {
   const [before, after] = [from, to].map((image) => /^(.*):([^:/]+)$/.exec(image));
   return before && after && before[1] === after[1] ? [before[2]!, after[2]!] : [from, to];

@@ -7,6 +7,7 @@ import { LessonMistake } from './mistake.ts';
 export const MAX_PROSE = 4000;
 export const MAX_LINE = 4000;
 const MAX_NESTING = 8;
+/** Matches a line that begins with `MAX_NESTING` or more markers of quotes and lists, such as `> - 1. `. */
 export const DEEP_NESTING = new RegExp(String.raw`^(?:[ \t]*(?:>|(?:[-+*]|\d{1,9}[.)])[ \t])){${MAX_NESTING}}`);
 
 /** Checks the text below the front matter before it is split into tokens. */
@@ -46,6 +47,7 @@ function nestingMistake(line: number): LessonMistake {
 
 /** Throws for a row with more cells than the table has columns, which Markdown would drop. */
 function checkCells({ raw, header }: Tokens.Table, line: number): void {
+  // Masks escaped characters such as `\|`, and drops the outer bars before splitting.
   const cellCount = (row: string): number =>
     row
       .trim()

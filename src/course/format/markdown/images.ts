@@ -10,6 +10,7 @@ import { readInline } from './read-inline.ts';
 /** The base64 data of large images, by the line that it was taken from. */
 export type ImageData = ReadonlyMap<number, string>;
 
+/** Matches an embedded image up to its data: `![alt](data:image/png;base64,`. */
 const DATA_START = /^ {0,3}!\[.{0,1000}?\]\(data:image\/[\w.+-]{1,20};base64,/;
 
 /** Removes the data of large images from a text that begins on `firstLine`, because the lexer needs short lines. */

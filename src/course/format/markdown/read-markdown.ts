@@ -19,6 +19,7 @@ import { frontMatterSchema } from './schemas.ts';
 export const MAX_LINES = 5000;
 export const MAX_BODY = 200_000;
 
+/** Captures the opening `---` line, and the YAML up to the closing one. */
 export const FRONT_MATTER = /^(\s*---[ \t]*\n)([\s\S]*?\n)---[ \t]*(?:\n|$)/;
 
 /** Parses one attempt, counted from 0, and gives the lesson this `id`. Throws `BadLesson`, with a line if possible. */
@@ -127,6 +128,7 @@ function readPreamble(
   const setup: string[] = [];
   const files: [string, string][] = [];
   for (const { token, line } of tokens) {
+    // The relative path after `file=` on the opening fence, such as `app/stack.yml`.
     const name =
       token.type === 'code' ? /\sfile=((?:\w[\w.-]*\/)*\w[\w.-]*)(?:\s|$)/.exec(token.lang ?? '')?.[1] : undefined;
     if (files.some(([other]) => other === name))

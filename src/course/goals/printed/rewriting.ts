@@ -1,4 +1,8 @@
-/** Detects filters and Go templates that could forge output instead of only selecting from it, for `PrintedWatch`. */
+/**
+ * Detects filters and Go templates that could forge a command's output instead of only selecting from it. A lesson's
+ * goal can ask that a terminal shows a text, such as "Ready" (`printed-watch.ts`). `docker node ls | grep Ready` may
+ * meet that goal, but `docker node ls | sed s/Down/Ready/` must not.
+ */
 import { baseName } from './simple-commands.ts';
 
 /** The filters that may follow a pipe. They only select, sort or format, unless `REWRITES` says otherwise. */
@@ -8,6 +12,7 @@ export const SELECTING_FILTERS =
 /** For each filter that can also write text of its own, tests whether it does so with these arguments. */
 const REWRITES = new Map<string, (args: readonly string[]) => boolean>([
   ['sed', sedRewrites],
+  // `tr` rewrites if its second operand, the replacement, has anything but whitespace.
   ['tr', (args) => /\S/.test(operands(args)[1]?.replace(/\\[nrt]/g, '') ?? '')],
   ['awk', scriptRewrites],
   ['jq', scriptRewrites],
@@ -36,9 +41,11 @@ const SED_SELECTION = /s([^\w\s\\])(?:\\.|(?!\1)[^\\])*\1(?:\s|&|\\[\dnt])*\1[gi
 
 /** Returns false for a script that only prints or deletes, such as `-n 2p`, and true for `s/Down/Ready/`. */
 function sedRewrites(args: readonly string[]): boolean {
+  // A script in a file, or one attached to its option, is not examined and counts as rewriting.
   if (args.some((arg) => /^(-[Enr]*f|--file|--expression=|-[Enr]*e.)/.test(arg))) return true;
   const named = args.filter((_, index) => /^(-[Enr]*e|--expression)$/.test(args[index - 1] ?? ''));
   const scripts = named.length > 0 ? named : operands(args).slice(0, 1);
+  // Apart from the selections, only line numbers, punctuation and the commands d, n, p and q may remain.
   return scripts.some((script) => /[^\d\s;,$!{}+~dnpq]/.test(script.replace(SED_SELECTION, '')));
 }
 
@@ -52,6 +59,7 @@ const CONVERTING_FUNCTION =
 
 /** Returns true if an awk or jq script has text or numbers of its own: `{print "Ready"}`, but not `{print $2}`. */
 function scriptRewrites(args: readonly string[]): boolean {
+  // Variables and script files can bring in any text, so they count as rewriting.
   if (args.some((arg) => /^(-v|-f|--arg|--from-file|\w+=[^=])/.test(arg))) return true;
   const [script = ''] = operands(args.filter((_, index) => args[index - 1] !== '-F'));
   const rest = script.replace(SELECTING_CONSTANT, '').replace(NOT_LITERAL, '');
@@ -65,6 +73,7 @@ const TEMPLATE_ACTION = /\{\{.*?\}\}/g;
 export function templateSupplies(argument: string, text: string): boolean {
   const actions = argument.match(TEMPLATE_ACTION);
   if (!actions) return false;
+  // The template's own words are the text between its `{{...}}` actions, and the strings in them other than map keys.
   const literals = argument.replace(/^(--format=|-f=?)?(table )?/, '').split(TEMPLATE_ACTION);
   const constants = actions.flatMap((action) => (action.includes('index ') ? [] : (action.match(/"[^"]*"/g) ?? [])));
   const pieces = [...literals, ...constants].map((piece) =>

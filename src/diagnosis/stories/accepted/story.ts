@@ -17,15 +17,15 @@ import { hasTaskProblem, SEEN_WITHIN, UPDATES_WITHIN } from '../recent-changes.t
 
 export const acceptedStories: StoryDetector = (situation, found) => {
   const { history, hasLeader, isWatched, now } = situation;
-  const all = history.changes.latest.filter((one) => canStartStory(one, situation));
-  const trigger = all[0];
-  const action = all.at(-1);
+  const changes = history.changes.latest.filter((accepted) => canStartStory(accepted, situation));
+  const trigger = changes[0];
+  const action = changes.at(-1);
   if (!trigger || !action || !hasLeader || isAfter(history.lastInput, action) || history.proposals.has(action.id))
     return [];
   // If the change may replace tasks, wait a moment to see whether an update begins.
   const updateWait = isWatched ? SEEN_WITHIN : UPDATES_WITHIN;
-  const recapAt = action.at + (all.some(mayReplaceTasks) ? updateWait : 0);
-  if (now < recapAt || all.some((one) => hasOwnStory(one, situation, found))) return [];
+  const recapAt = action.at + (changes.some(mayReplaceTasks) ? updateWait : 0);
+  if (now < recapAt || changes.some((accepted) => hasOwnStory(accepted, situation, found))) return [];
   const base = {
     trigger,
     action,
@@ -35,13 +35,13 @@ export const acceptedStories: StoryDetector = (situation, found) => {
     ended: action,
     toldAt: recapAt,
   };
-  const effective = all.filter(hasEffect);
+  const effective = changes.filter(hasEffect);
   // A single change of a service gets a more detailed recap.
-  const candidates = all.length === 1 ? all : effective;
+  const candidates = changes.length === 1 ? changes : effective;
   const only = candidates.length === 1 ? candidates[0] : undefined;
   if (only?.change.is === 'updated' && only.change.object === 'service')
     return [{ ...base, outcome: serviceOutcome(only, only.change.name, only.change.changes, recapAt, situation) }];
-  // A finding that the change has raised says more.
+  // If the change has raised a finding (a detected problem or note), the caption shows that instead.
   if (found.all.some(({ origin, since, severity }) => (severity === 'note' ? since : origin).at >= trigger.at))
     return [];
   return [{ ...base, outcome: { is: 'accepted', changes: effective.map(({ change }) => change) } }];
@@ -58,8 +58,8 @@ function mayReplaceTasks({ change }: AcceptedChange): boolean {
 }
 
 /** Returns true if another detector covers the change, as for a drain, a promotion, scaling or an update. */
-function hasOwnStory(one: AcceptedChange, situation: Situation, found: FindingSet): boolean {
-  const { change, serviceId = '' } = one;
+function hasOwnStory(accepted: AcceptedChange, situation: Situation, found: FindingSet): boolean {
+  const { change, serviceId = '' } = accepted;
   if (change.is === 'updated' && change.object === 'node')
     return change.changes.role !== undefined || change.changes.availability?.to === 'drain';
   if (change.object !== 'service' || change.is === 'removed') return false;
@@ -67,24 +67,24 @@ function hasOwnStory(one: AcceptedChange, situation: Situation, found: FindingSe
   if (change.is !== 'updated' || change.changes.replicas || !row || isJob(row) || hasTaskProblem(row.id, found))
     return true;
   const { update } = situation.historyOf(row) ?? {};
-  return !isAfter(one, update?.stateSet) || isUnderWay(update?.state);
+  return !isAfter(accepted, update?.stateSet) || isUnderWay(update?.state);
 }
 
 /** Sums up a service's change that replaced no task. A global service may still have gained or lost some by `until`. */
 function serviceOutcome(
-  one: AcceptedChange,
+  accepted: AcceptedChange,
   service: string,
   changes: SpecChanges,
   until: Micros,
   situation: Situation,
 ): StoryOutcome {
-  const row = situation.serviceWithId(one.serviceId);
-  const follows = (ref: EventRef | null): boolean => ref !== null && isAfter(ref, one) && ref.at <= until;
+  const row = situation.serviceWithId(accepted.serviceId);
+  const follows = (ref: EventRef | null): boolean => ref !== null && isAfter(ref, accepted) && ref.at <= until;
   const slots = (row?.mode === 'global' && situation.historyOf(row)?.slots.values()) || [];
   const last = [...slots].flatMap((slot) => slot.slice(-1));
   const stopped = last.filter((task) => follows(task.stopped) && !task.failure).length;
   const added = last.filter((task) => task.opensSlot && follows(task.created)).length;
-  const cost = situation.snapshot.taskLoads?.find((load) => load.service === one.serviceId)?.cost;
+  const cost = situation.snapshot.taskLoads?.find((load) => load.service === accepted.serviceId)?.cost;
   return {
     is: 'changed',
     service,

@@ -119,14 +119,17 @@ function loopStory(loop: FindingEntry<'crash-loop'>): DetectedStory {
   };
 }
 
-/** Returns every kill. Unless one is unresolved, adds the oldest unresolved exit, or else the latest resolved one. */
+/**
+ * Picks the exits that get a story. Every kill (by a command or fault) does. Unless a kill is still unresolved, so does
+ * one more exit: the oldest unresolved one, or else the latest.
+ */
 function exitsToReport(service: ServiceView, situation: Situation): Exit[] {
   const record = situation.historyOf(service);
   if (!record || record.failedSlots.size === 0 || isJob(service)) return [];
   const isExit = ({ failure }: Exit): boolean => failure.kind === 'exited' || failure.kind === 'killed';
   const unresolved = situation.failuresOf(service).filter(isExit);
   const newest = (exits: Exit[]): Exit | undefined => exits.toSorted((a, b) => b.failure.id - a.failure.id)[0];
-  const all = [...record.failedSlots].flatMap((slot): Exit | [] => {
+  const latestPerSlot = [...record.failedSlots].flatMap((slot): Exit | [] => {
     // Once a slot has moved on by more than one task, its failure is no longer the reason for its present task.
     const failed = slot.slice(-2).findLast(({ failure }) => failure);
     return failed?.failure && latest([failed.failure, record.specChanged]) === failed.failure
@@ -134,8 +137,8 @@ function exitsToReport(service: ServiceView, situation: Situation): Exit[] {
       : [];
   });
   const isKill = ({ failure }: Exit): boolean => failure.kind === 'killed';
-  const other = unresolved.some(isKill) ? undefined : (unresolved[0] ?? newest(all.filter(isExit)));
-  const exits = [...[...unresolved, ...all].filter(isKill), ...(other ? [other] : [])];
+  const other = unresolved.some(isKill) ? undefined : (unresolved[0] ?? newest(latestPerSlot.filter(isExit)));
+  const exits = [...[...unresolved, ...latestPerSlot].filter(isKill), ...(other ? [other] : [])];
   return [...new Map(exits.map((exit) => [exit.record, exit])).values()];
 }
 

@@ -42,7 +42,7 @@ export const jobStories: StoryDetector = (situation, found) =>
       } as const;
       return { ...base, ended: lastCompletion(record, situation) ?? lastEvent, outcome };
     }
-    // A run that has been in a crash loop would otherwise resume its story between two attempts.
+    // A run that has been in a crash loop gets no story, which would otherwise resume between two attempts.
     const hasLooped = [...record.failedSlots]
       .flat()
       .some(({ failure }) => failure && failure.streak > 1 && isAfter(failure, trigger));
@@ -67,7 +67,7 @@ function lastCompletion({ tasks: records, changed }: ServiceRecord, { tasks }: S
 /** Returns the nodes on which a global job has not completed. Docker's total omits tasks lost with their node. */
 function unfinishedNodes({ slots, changed }: ServiceRecord, { tasks }: Situation): string[] {
   return [...slots.values()].flatMap((slot) => {
-    const own = slot.filter(({ created }) => isAfter(created, changed)).flatMap(({ id }) => tasks.get(id) ?? []);
-    return own.some(({ state }) => state === 'complete') ? [] : (own.at(-1)?.machine ?? []);
+    const tasksOfRun = slot.filter(({ created }) => isAfter(created, changed)).flatMap(({ id }) => tasks.get(id) ?? []);
+    return tasksOfRun.some(({ state }) => state === 'complete') ? [] : (tasksOfRun.at(-1)?.machine ?? []);
   });
 }

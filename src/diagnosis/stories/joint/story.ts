@@ -1,4 +1,7 @@
-/** Merges stories (changes that the caption shows step by step) that overlap in time into one joint story. */
+/**
+ * Merges stories (changes that the caption shows step by step) that overlap in time into one joint story, with a part
+ * for each. Draining node2 while web is scaled gives one caption: "web is being scaled, and node2 is drained."
+ */
 import type { Micros } from '../../../protocol/events.ts';
 import { type StoryPart, subjectsOf } from '../../../protocol/story.ts';
 import { type DetectedStory, hasEnded, type InProgress, isInProgress, type StoryBase } from '../detected-story.ts';
@@ -37,7 +40,7 @@ function stepBeganAt({ since, pacing, action, trigger }: StoryBase & InProgress,
 
 /** Returns the story whose step began last, so each gets its turn. A vote ranks first, and a resumed story last. */
 export function currentStoryIn(group: readonly DetectedStory[], now: Micros): (StoryBase & InProgress) | undefined {
-  // A vote is worth nothing once the quorum is lost.
+  // A vote does not rank first once the quorum is lost, because nobody can win it.
   const hasQuorum = !group.some(({ steps }) => steps.includes('quorum-lost'));
   const rank = ({ pacing, isResumed }: StoryBase & InProgress): number => {
     if (pacing?.isVote && hasQuorum) return 1;

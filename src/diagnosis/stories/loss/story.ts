@@ -1,7 +1,16 @@
 /**
- * Detects the story (the caption's steps) of nodes that fail, are cut off or leave. If one was the leader, the others
- * elect a new one. The leader waits for the nodes, marks them Down and replaces their tasks. Nodes that go
- * together share a story.
+ * Works out what the caption says while the swarm deals with nodes that fail, are cut off or leave. Such an account is
+ * a story (`detected-story.ts`), and nodes that go together share one. After a power cut on node2, its steps are:
+ *
+ *   node-fails    "node2 is powered off."                                    `failureStep`
+ *   heartbeats    "The leader waits before it gives up on node2."            `heartbeatStep`
+ *   down          "node2 is marked Down."                                    `downStep`
+ *   rescheduled   "The scheduler places web.2 on node3."                     `replacementStatus`
+ *   (the recap)   "The swarm has recovered from losing node2."               `outcomeOf`
+ *
+ * If node2 was the leader, the steps of an election (`election.ts`) come before the wait for its heartbeats.
+ * Each call derives the current step anew from `situation` (a snapshot with its history) and `found` (the detected
+ * problems). It returns only data, which `words.ts` turns into sentences.
  */
 
 import type { Micros } from '../../../protocol/events.ts';
@@ -49,20 +58,23 @@ import {
 import { type Replacement, replacedAt, replacementOf, reschedulingStep, staysStuck } from '../replacement.ts';
 import { nameOfRecord, placementsOf, problemOf } from '../slot-progress.ts';
 
-/** The leader has stored a decision within this time. */
+/** The wait for heartbeats is paced this much past its deadline, so that the leader can store the Down state. */
 const COMMIT_TIME = 0.01 * SECOND;
 /** A leader that can commit has replaced the tasks of a Down node within this time. */
 const ASSIGNED_WITHIN = 3 * SECOND;
-/** Nodes that fall silent together are marked Down within this time, because each has its own heartbeat. */
+/** Nodes marked Down within this time share a story. Each has its own heartbeat, so their deadlines differ. */
 const DEADLINES_APART = 8 * SECOND;
 
 /** The real time, in milliseconds, for reading each caption. */
 const READ_MS = { failed: 3000, heartbeats: 3800, down: 3000 };
 /** The simulated time that placing the replacement tasks usually takes. */
 const PLACING_SECONDS = 0.055;
+/** The simulated time to expect for the wait for heartbeats if no deadline lies ahead. */
+const USUAL_HEARTBEAT_WAIT = 12 * SECOND;
 
+/** `outage` is the host's fault, such as `power`, or null if none is known. `node` is the managers' entry for it. */
 interface LostNode extends AbsentNode {
-  /** Its outage, or when it was marked Down if the outage is unknown. */
+  /** The event that began its outage or, without a known outage, that marked it Down. */
   began: EventRef;
   /** When the leader marked it Down. Null while the leader still waits for it. */
   down: EventRef | null;
@@ -79,18 +91,7 @@ interface Loss {
 }
 
 export const lossStories: StoryDetector = (situation, found) => {
-  const lost = situation.absent.flatMap((node): LostNode | [] => {
-    if (isFromRefusedJoin(node, situation.history)) return [];
-    // Such a node is marked Down and returns every few seconds.
-    if (!node.outage && silencingClock(node.name, situation, found)) return [];
-    const down = node.node?.state === 'down' ? (situation.history.node(node.id)?.down ?? null) : null;
-    const began = node.outage ? (node.silentSince ?? node.since) : down;
-    // A node that was Down already changes nothing by failing in another way.
-    const changesState = node.node?.state !== 'down' || (down !== null && !isAfter(began, down));
-    return canStartStory(began, situation) && changesState && !found.get(node.id, 'node-rejoining')
-      ? { ...node, began, down }
-      : [];
-  });
+  const lost = situation.absent.flatMap((node) => asLostNode(node, situation, found) ?? []);
   // Nodes with a known fault (`outage`) are grouped apart from those that the leader has merely marked Down.
   const bursts = (hasOutage: boolean, gap: Micros): Loss['nodes'][] =>
     groupIntoBursts(
@@ -104,6 +105,21 @@ export const lossStories: StoryDetector = (situation, found) => {
   );
 };
 
+/** Adds the times of the loss to an absent node. Returns null if its absence gets no story. */
+function asLostNode(absent: AbsentNode, situation: Situation, found: FindingSet): LostNode | null {
+  if (isFromRefusedJoin(absent, situation.history)) return null;
+  // A node whose heartbeats come late because of a wrong clock is marked Down and returns every few seconds.
+  if (!absent.outage && silencingClock(absent.name, situation, found)) return null;
+  const isDown = absent.node?.state === 'down';
+  const down = isDown ? (situation.history.node(absent.id)?.down ?? null) : null;
+  const began = absent.outage ? (absent.silentSince ?? absent.since) : down;
+  // A node that was Down already changes nothing by failing in another way.
+  const wasDownAlready = isDown && (down === null || isAfter(began, down));
+  if (!canStartStory(began, situation) || wasDownAlready || found.get(absent.id, 'node-rejoining')) return null;
+  return { ...absent, began, down };
+}
+
+/** Finds out whether one of the nodes was the leader when it failed, and who has led since. */
 function lossOf(nodes: Loss['nodes'], { history: { raft } }: Situation): Loss {
   const leader = nodes.find(({ name, began, outage }) => {
     const leadership = raft.before(began);
@@ -128,20 +144,14 @@ function lossStory(loss: Loss, awaited: readonly LostNode[], situation: Situatio
   steps.push('down');
   if (tasks.replaced.length > 0) steps.push('rescheduled');
 
-  const election = hasElection && isLatestElection(won, situation) ? leaderLost : null;
-  // The first step that applies wins: votes under way, the failure itself, the wait for an election timeout, a new
-  // leader's first seconds, the wait for heartbeats, and the replacement of the tasks. With none, the story is dormant:
-  // it has no caption, only `lastsUntil`.
+  const statusUnderLeader = (): InProgress | Ended | Dormant | null =>
+    heartbeatStep(loss, action, hasElection, awaited, situation) ??
+    (down && replacementStatus(loss, down, tasks, situation, found));
+  // Without a status, the story is dormant: it has no caption, and only says until when it lasts.
   const status =
-    (election && votingStep(election, situation)) ??
-    failureStep(loss, action, situation, found) ??
-    (election && !won ? timerStep(election, introEnd(action, situation), situation) : null) ??
-    (election && takeoverStep(won, situation)) ??
-    (situation.hasLeader
-      ? (heartbeatStep(loss, action, hasElection, awaited, situation) ??
-        (down && replacementStatus(loss, down, tasks, situation, found)))
-      : null);
-  const isOver = down && nodes.every((node) => node.down);
+    failureOrElectionStep(loss, action, hasElection, situation, found) ??
+    (situation.hasLeader ? statusUnderLeader() : null);
+  const areAllDown = down && nodes.every((node) => node.down);
   return {
     trigger,
     action,
@@ -150,11 +160,32 @@ function lossStory(loss: Loss, awaited: readonly LostNode[], situation: Situatio
     steps,
     nodes: nodes.map(({ name }) => name),
     findings: nodes.map(({ id }) => found.absenceOf(id)),
-    ...(status ?? { lastsUntil: isOver ? replacedAt(tasks, down) : Number.POSITIVE_INFINITY }),
+    ...(status ?? { lastsUntil: areAllDown ? replacedAt(tasks, down) : Number.POSITIVE_INFINITY }),
   };
 }
 
-/** Returns the actions. If the only manager is disconnected, that is the reason why it marks the others Down. */
+/**
+ * Returns the step before the wait for heartbeats, or null. If the leader was lost, the first that applies wins: votes
+ * under way, the failure itself, and then the new leader's first seconds or else the wait for an election timeout.
+ */
+function failureOrElectionStep(
+  loss: Loss,
+  action: EventRef,
+  hasElection: boolean,
+  situation: Situation,
+  found: FindingSet,
+): InProgress | null {
+  const { leaderLost, won } = loss;
+  if (!leaderLost || !hasElection || !isLatestElection(won, situation))
+    return failureStep(loss, action, situation, found);
+  return (
+    votingStep(leaderLost, situation) ??
+    failureStep(loss, action, situation, found) ??
+    (won ? takeoverStep(won, situation) : timerStep(leaderLost, introEnd(action, situation), situation))
+  );
+}
+
+/** Lists what happened to each node. If they are Down because the only manager is disconnected, that comes first. */
 function actionsOf({ nodes }: Loss, { reach }: Situation): StoryAction[] {
   const manager = nodes[0].outage === null && disconnectedManager(reach);
   const nodeActions = nodes.map(({ name, outage }): StoryAction => ({ kind: outage ?? 'down', name }));
@@ -164,6 +195,7 @@ function actionsOf({ nodes }: Loss, { reach }: Situation): StoryAction[] {
 /** Returns true if the node's heartbeat was overdue before it failed, so that its failure starts no new wait. */
 function wasSilentBefore({ id, node, began, down }: LostNode, { history }: Situation): boolean {
   const { silence } = node ?? {};
+  // The deadline is `periods` heartbeats after the last one, so this is one heartbeat period and a second of slack.
   const nextHeartbeatDue = silence && silence.heardAt + (silence.downAt - silence.heardAt) / silence.periods + SECOND;
   const overdueAt = down ? history.node(id)?.overdueAt : nextHeartbeatDue;
   return began.at > (overdueAt ?? Number.POSITIVE_INFINITY);
@@ -192,16 +224,17 @@ function failureStep(loss: Loss, action: EventRef, situation: Situation, found: 
   const until = leaderLost ? introEnd(action, situation) : action.at + INTRO_SPAN;
   const mostImportant =
     nodes.find(({ began }) => began === leaderLost) ?? nodes.find(({ role }) => role === 'manager') ?? nodes[0];
-  const hasVoted =
+  const hasElectionBegun =
     leaderLost &&
     (won || history.raft.campaigns.some(({ id, candidate }) => id > action.id && candidate !== mostImportant.name));
-  if (!mostImportant.outage || now >= until || hasVoted || nodes.some(({ down }) => down)) return null;
+  if (!mostImportant.outage || now >= until || hasElectionBegun || nodes.some(({ down }) => down)) return null;
   if (!leaderLost && wasSilentBefore(mostImportant, situation)) return null;
   // The loss of the quorum has its own story.
   if ((found.ofCluster('quorum-lost', 'no-manager')?.since.id ?? 0) >= trigger.id) return null;
   const { outage, role } = mostImportant;
   const isAlike = nodes.every((node) => node.outage === outage);
   const rejoining = reach.group.filter(({ nodeId }) => found.get(nodeId, 'node-rejoining')).map(({ name }) => name);
+  const quorumNeedsRejoining = rejoining.length > 0 && reach.group.length - rejoining.length < reach.needed;
   return {
     step: firstStep(loss),
     cause: action.id,
@@ -214,7 +247,7 @@ function failureStep(loss: Loss, action: EventRef, situation: Situation, found: 
       quorum: situation.quorum,
       leader: reach.leader,
       ...(hasBadLink(reach.group, situation.snapshot.links) && { isDoubtful: true }),
-      ...(rejoining.length > 0 && reach.group.length - rejoining.length < reach.needed && { awaited: rejoining }),
+      ...(quorumNeedsRejoining && { awaited: rejoining }),
     },
     pacing: timedPacing(`failed ${action.id}`, action.at, until, READ_MS.failed),
   };
@@ -222,37 +255,32 @@ function failureStep(loss: Loss, action: EventRef, situation: Situation, found: 
 
 /**
  * Returns the step in which the leader waits for missing heartbeats, or null once this story's nodes are all Down.
- * `all` are the nodes that it waits for in any story.
+ * `allAwaited` are the nodes that it waits for in any story.
  */
 function heartbeatStep(
   { nodes }: Loss,
   action: EventRef,
   hasElection: boolean,
-  all: readonly LostNode[],
+  allAwaited: readonly LostNode[],
   situation: Situation,
 ): InProgress | null {
   const deadline = ({ node }: LostNode): number => node?.silence?.downAt ?? Number.POSITIVE_INFINITY;
+  // Sorts by comparing, because subtracting two infinite deadlines would give NaN.
   const awaited = nodes
     .filter(({ down }) => !down)
     .sort((a, b) => Number(deadline(a) > deadline(b)) - Number(deadline(a) < deadline(b)));
   const [first] = awaited;
   if (!first) return null;
-  const { snapshot, history } = situation;
-  const leadership = history.raft.lastLeadership;
+  const leadership = situation.history.raft.lastLeadership;
+  // The step runs from the end of the opening step, or of a new leader's first seconds, to the last node's deadline.
   const since = Math.max(
     action.at + INTRO_SPAN,
     leadership && leadership.id > action.id ? leadership.at + REGISTRATION_TIME : 0,
   );
   const until = Math.max(0, ...awaited.map(({ node }) => node?.silence?.downAt ?? 0));
   const seconds = until > since ? toSeconds(until - since) : null;
-  const jobTasks = snapshot.services
-    .flatMap(({ id }) => situation.tasks.completing(id))
-    .filter(({ nodeId }) => situation.nodeWithId(nodeId)?.state !== 'down');
-  // The managers still count the tasks of a silent node as running, although they may be dead.
-  const counted = snapshot.services.reduce((sum, { running }) => sum + running, jobTasks.length);
-  // The managers' count leaves out the tasks of removed services.
-  const dead = situation.deadTasks.filter(({ task }) => situation.serviceWithId(task.serviceId));
-  const names = [...new Set(all.map(({ name }) => name))];
+  const { running, counted } = countRunningTasks(situation);
+  const names = [...new Set(allAwaited.map(({ name }) => name))];
   const key = `heartbeats ${action.id} ${leadership?.id}`;
   return {
     step: hasElection ? 'down' : 'heartbeats',
@@ -265,17 +293,29 @@ function heartbeatStep(
       hasLeft: first.outage === 'left',
       ...(hasRejoinedAsNewNode(first, situation) && { isOldEntry: true }),
       seconds,
-      running: counted - dead.length,
+      running,
       counted,
       ...(situation.servicesWithStaleCount.size > 0 && { hasStaleCount: true }),
     },
     pacing: {
       ...(seconds === null
-        ? { key, readMs: READ_MS.heartbeats, span: 12 * SECOND, change: 'elections' }
+        ? { key, readMs: READ_MS.heartbeats, span: USUAL_HEARTBEAT_WAIT, change: 'elections' }
         : timedPacing(key, since, until + COMMIT_TIME, READ_MS.heartbeats)),
       isWait: true,
     },
   };
+}
+
+/** Counts the tasks that really run, and those that the managers count, which include the dead ones of silent nodes. */
+function countRunningTasks(situation: Situation): { running: number; counted: number } {
+  const { services } = situation.snapshot;
+  const jobTasks = services
+    .flatMap(({ id }) => situation.tasks.completing(id))
+    .filter(({ nodeId }) => situation.nodeWithId(nodeId)?.state !== 'down');
+  const counted = services.reduce((sum, { running }) => sum + running, jobTasks.length);
+  // The managers' count leaves out the tasks of removed services, so those are not subtracted.
+  const dead = situation.deadTasks.filter(({ task }) => situation.serviceWithId(task.serviceId));
+  return { running: counted - dead.length, counted };
 }
 
 const hasPlacedSuccessor = (record: TaskRecord): boolean => successorsOf(record).some(({ nodeId }) => nodeId !== null);
@@ -312,34 +352,10 @@ function replacementStatus(
   situation: Situation,
   found: FindingSet,
 ): InProgress | Ended | Dormant {
-  const { nodes } = loss;
-  const { now } = situation;
-  const isRecent = now - down.at < STALLED_AFTER;
+  const isRecent = situation.now - down.at < STALLED_AFTER;
   const isPlacing = tasks.unfilled > 0 || (tasks.pending.length > 0 && !staysStuck(tasks.pending, tasks, situation));
-  // A task's `left` is set if its restart policy allows no replacement.
-  if (isRecent && isPlacing && tasks.replaced.some(({ left }) => !left)) {
-    const replaced = tasks.replaced.filter(({ left }) => !left);
-    const hosts = nodes.filter(({ id }) => replaced.some(({ nodeId }) => nodeId === id));
-    const last = hosts.find((node) => node.down === down) ?? hosts.at(-1) ?? nodes[0];
-    const names = replaced.filter(({ nodeId }) => nodeId === last.id).map((record) => nameOfRecord(record, situation));
-    const isHeldUp = now - down.at > ASSIGNED_WITHIN && !replaced.some(hasPlacedSuccessor);
-    return {
-      step: 'down',
-      cause: down.id,
-      since: down.at,
-      phase: {
-        is: 'down',
-        node: last.name,
-        seconds: last.outage ? toSeconds((last.down ?? down).at - last.began.at) : null,
-        hasLeft: last.outage === 'left',
-        isCutOff: last.outage === 'partition' || last.outage === 'cable' || last.wasCutOff === true,
-        tasks: names,
-        ...(hasRejoinedAsNewNode(last, situation) && { isOldEntry: true }),
-        ...(isHeldUp && { isHeldUp }),
-      },
-      pacing: schedulingPacing(`down ${down.id}`, READ_MS.down, PLACING_SECONDS),
-    };
-  }
+  if (isRecent && isPlacing && tasks.replaced.some(mayBeReplaced))
+    return downStep(loss, down, tasks.replaced.filter(mayBeReplaced), situation);
   const starting = isRecent ? reschedulingStep(tasks, 'rescheduled', down.id, situation) : null;
   if (starting) return starting;
   const { obstacle } = tasks;
@@ -354,6 +370,34 @@ function replacementStatus(
   };
 }
 
+/** A task's `left` is set if its restart policy allows no replacement. */
+const mayBeReplaced = ({ left }: TaskRecord): boolean => !left;
+
+/** Returns the step "node2 is marked Down". It names one node that had tasks, if possible the last to go Down. */
+function downStep({ nodes }: Loss, down: EventRef, replaced: readonly TaskRecord[], situation: Situation): InProgress {
+  const withTasks = nodes.filter(({ id }) => replaced.some(({ nodeId }) => nodeId === id));
+  const named = withTasks.find((node) => node.down === down) ?? withTasks.at(-1) ?? nodes[0];
+  const tasks = replaced.filter(({ nodeId }) => nodeId === named.id).map((record) => nameOfRecord(record, situation));
+  const isHeldUp = situation.now - down.at > ASSIGNED_WITHIN && !replaced.some(hasPlacedSuccessor);
+  return {
+    step: 'down',
+    cause: down.id,
+    since: down.at,
+    phase: {
+      is: 'down',
+      node: named.name,
+      seconds: named.outage ? toSeconds((named.down ?? down).at - named.began.at) : null,
+      hasLeft: named.outage === 'left',
+      isCutOff: named.outage === 'partition' || named.outage === 'cable' || named.wasCutOff === true,
+      tasks,
+      ...(hasRejoinedAsNewNode(named, situation) && { isOldEntry: true }),
+      ...(isHeldUp && { isHeldUp }),
+    },
+    pacing: schedulingPacing(`down ${down.id}`, READ_MS.down, PLACING_SECONDS),
+  };
+}
+
+/** Collects the data for the recap: who leads now, where the tasks went, and what is still wrong. */
 function outcomeOf(
   loss: Loss,
   down: EventRef,

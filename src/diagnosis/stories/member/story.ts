@@ -127,7 +127,7 @@ function currentStep(
     (transition.change === 'promote' && found.absenceOf(transition.nodeId));
   const isHeldUp = step === 'leaves-raft' ? found.get(transition.nodeId ?? '', 'demotion-blocked') : isAway;
   if (isHeldUp) return null;
-  // Under overload the user waits for the new nodes.
+  // There is no slow motion under overload, because the user is then waiting for the new nodes.
   const isPaced = isFirst && found.withCode('overloaded').length === 0;
   const span = USUAL_MS[step] * 1000;
   return {

@@ -25,12 +25,12 @@ export const quorumStories: StoryDetector = (situation, found) => {
   if (loss?.severity !== 'problem' || !canStartStory(loss.since, situation)) return [];
   const trigger = loss.since;
   const { quorum, containers, missing, disconnected, firewalled } = loss.figures;
-  // The counts of an outdated manager are not what it takes to recover.
+  // An outdated manager gets no story, because its counts do not say what it takes to recover.
   if (!quorum?.total || containers === null || loss.figures.outdated) return [];
   const isolated = disconnected ?? firewalled;
   // The caption names the managers without which the quorum is lost.
   const lostManagers = [...(quorum.total > 1 && isolated ? [isolated] : []), ...missing.map(({ node }) => node)];
-  // The name of a host that has joined again would point at a working manager.
+  // It names none if one of them has joined again, because that name would point at a working manager.
   const names = missing.some(({ hasRejoined }) => hasRejoined) ? [] : lostManagers;
   const status =
     lossStep(trigger, names, situation) ??
@@ -95,7 +95,7 @@ function consequenceStatus(
       return { step, cause: last.id, phase, pacing: timedPacing(`${step} ${trigger.id}`, since, until, READ_MS) };
     since = until;
   }
-  // Without a manager the services are unknown, so no finding says this.
+  // Without a manager the services are unknown and no finding reports failing requests, so they are looked up here.
   const failsRequests =
     quorum.reachable === 0 &&
     snapshot.network?.connections.some(

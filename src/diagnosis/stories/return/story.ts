@@ -225,7 +225,7 @@ function statusAfterRejoin(
   const shownFrom = Math.max(rejoined.at, won ? won.at + REGISTRATION_TIME : 0);
   const recapAt = shownFrom + EXPLANATION_SPAN;
   const node = returned.at(-1);
-  // A new leader has not heard from it yet.
+  // The node is not called rejoined while a new leader still lists it as Unknown.
   if (now < recapAt && nodes.at(-1)?.node?.state === 'unknown') return null;
   if (node && now < recapAt)
     return {
@@ -282,6 +282,7 @@ function recoveryOf(
   const arriving = ids
     .flatMap((id) => situation.tasks.on(id))
     .filter((task) => isWanted(task) && task.state !== 'running');
+  // Left out: tasks of removed, failing or updating services, unschedulable tasks, late ones, and restarts.
   const startsForReturn = (task: TaskView): boolean => {
     const record = situation.taskRecordOf(task);
     if (task.serviceId && !situation.serviceWithId(task.serviceId)) return false;
@@ -302,9 +303,10 @@ function returnedNode(
 ): ReturnedNode {
   // `known` is set on a watched (real) swarm, which does not show its Raft state.
   const isFollower = known ? role === 'manager' : raft !== null && Boolean(node?.manager);
+  const roleUnlessLeader = isFollower ? 'follower' : 'worker';
   return {
     name,
-    role: name === reach.leader ? 'leader' : isFollower ? 'follower' : 'worker',
+    role: name === reach.leader ? 'leader' : roleUnlessLeader,
     availability: node?.availability ?? 'active',
     ...(role === 'manager' && !isFollower && { isOutsideRaft: true }),
     ...(troubles?.diskFull && { hasFullDisk: true }),

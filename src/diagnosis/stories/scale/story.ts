@@ -1,6 +1,7 @@
 /**
  * Detects the story (the caption's steps) of creating or scaling services: the desired state is stored, then tasks are
- * created, scheduled and started, or stopped.
+ * created, scheduled and started, or stopped. A `row` is a service's present state, and a `record` its history. A slot
+ * is one replica, with the tasks that have filled it. `found` has the findings (detected problems).
  */
 
 import type { ServiceView, TaskView } from '../../../protocol/snapshot.ts';
@@ -67,7 +68,7 @@ export const scaleStories: StoryDetector = (situation, found) => {
     if (!change || hasUpdate || !canStartStory(change, situation) || (row && isJob(row))) return [];
     return { record, change, row };
   });
-  // A stack deploys its services one after the other.
+  // A stack deploys its services one after the other, so changes that are close in time share a story.
   const created = groupIntoBursts(
     scalings.filter(({ change }) => change.from === null),
     ({ change }) => change,
@@ -147,7 +148,7 @@ function rolloutOf(group: [Scaling, ...Scaling[]], situation: Situation, found: 
   });
   const hasFailed = (first: TaskRecord): boolean =>
     first.slot.slice(first.slot.indexOf(first)).some(({ failure }) => failure);
-  // A slot whose tasks keep failing soon forgets its first one.
+  // The history soon drops the first task of a slot whose tasks keep failing, so `hasFailed` would miss that slot.
   const keepsFailing = group.some(({ record, change }) =>
     [...record.failedSlots].some((slot) => slot.every(({ created }) => isAfter(created, change))),
   );
@@ -272,7 +273,7 @@ function finalStatus(rollout: Rollout, situation: Situation, found: FindingSet):
   if (started.some(isLate)) return null;
   const ended = latest([action, lastStart, ...removed.map((record) => endOf(record, situation))]) ?? action;
   if (!lastStart || services[0]?.from !== null) return { ended, outcome };
-  // A new service may run a program that exits at once.
+  // The recap of a new service waits a little, because its program may exit at once.
   const recapAt = lastStart.at + SETTLES_WITHIN;
   if (situation.now >= recapAt) return { ended, outcome, toldAt: recapAt };
   const isYoung = (task: TaskView): boolean =>
@@ -349,7 +350,8 @@ function slotsChangedSince(change: EventRef & ServiceChange, { slots }: ServiceR
       created !== null &&
       created.id > change.id &&
       (change.to !== null || created.at - change.at < STORED_WITHIN);
-    const firstTask = change.from === null && change.to !== null ? slot[0] : slot.findLast(isFromChange);
+    const isNewReplicatedService = change.from === null && change.to !== null;
+    const firstTask = isNewReplicatedService ? slot[0] : slot.findLast(isFromChange);
     if (firstTask) changed.added.push(firstTask);
   }
   return changed;

@@ -56,14 +56,14 @@ export function scaleRecap({ services: changes, started, file }: Outcome<'servic
   const services = count > 1 && names.length > LONGEST_LIST ? t`${count} services` : names;
   const [{ from, to } = { from: null, to: null }] = changes;
   const isScaled = changes.length === 1 && from !== null && to !== null;
-  const lead = isScaled
-    ? plural(to, {
-        one: `${services} was scaled from ${from} to # replica.`,
-        other: `${services} was scaled from ${from} to # replicas.`,
-      })
-    : changes.length > 1 && from !== null
-      ? t`${services} were scaled.`
-      : plural(changes.length, { one: `${services} was deployed.`, other: `${services} were deployed.` });
+  let lead: string;
+  if (isScaled)
+    lead = plural(to, {
+      one: `${services} was scaled from ${from} to # replica.`,
+      other: `${services} was scaled from ${from} to # replicas.`,
+    });
+  else if (changes.length > 1 && from !== null) lead = t`${services} were scaled.`;
+  else lead = plural(changes.length, { one: `${services} was deployed.`, other: `${services} were deployed.` });
   if (file !== undefined)
     return captionLines(lead, t`The count in the stack file replaces any other, even one that was set by hand.`);
   if (started > 0)

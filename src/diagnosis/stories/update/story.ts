@@ -47,6 +47,9 @@ const BLOCKED_AFTER = 20 * SECOND;
 const DELAY_FROM = 2 * SECOND;
 /** Each of an update's first slots gets time to be read. The later ones run on like any other wait. */
 const PACED_SLOTS = 6;
+/** The real time for reading each phase's caption, and the simulated time that the phase usually takes. */
+const READ_MS = { started: 3000, firstSlot: 3000, laterSlot: 2000, monitoring: 3000, rollback: 5000 };
+const USUAL_SECONDS = { started: 0.055, firstSlot: 0.9, laterSlot: 3.5, monitoring: 5, rollback: 5 };
 
 export const updateStories: StoryDetector = (situation, found) =>
   recentServices(situation).flatMap((record) => {
@@ -100,8 +103,8 @@ function dormantStatus(
 
 /** Returns when the first task that was created after an event got its node. */
 function firstAssignment({ tasks }: ServiceRecord, from: EventRef): Micros {
-  const own = tasks.filter(({ created }) => isAfter(created, from));
-  return (earliest(own.map(({ assigned }) => assigned)) ?? from).at;
+  const newTasks = tasks.filter(({ created }) => isAfter(created, from));
+  return (earliest(newTasks.map(({ assigned }) => assigned)) ?? from).at;
 }
 
 /** Returns true if the story was blocked, because a new task waited long for a node, or for its node to return. */
@@ -186,15 +189,15 @@ function statusOf(
     return paused ? endedAs('paused', { at: 'paused', finding: paused }, paused.figures.error) : null;
   }
   // A completed update gets no recap if the service does not simply run the new spec now.
-  if (state.endsWith('completed'))
-    return hasTaskProblem(row.id, found) ||
-      update.isKept ||
-      isAfter(record.specChanged, stateSet) ||
-      // With the failure action `continue`, Docker completes an update whose tasks do not run yet.
-      (update.failure !== null && (lastStart?.at ?? 0) > stateSet.at + SEEN_WITHIN) ||
-      (done < total && runsOtherImage(row, skipped, situation))
-      ? null
-      : endedAs(isRollback ? 'rolled-back' : 'completed');
+  if (state.endsWith('completed')) {
+    if (hasTaskProblem(row.id, found) || update.isKept || isAfter(record.specChanged, stateSet)) return null;
+    // With the failure action `continue`, Docker completes an update whose tasks do not run yet.
+    if (update.failure !== null && (lastStart?.at ?? 0) > stateSet.at + SEEN_WITHIN) return null;
+    if (done < total && runsOtherImage(row, skipped, situation)) return null;
+    return endedAs(isRollback ? 'rolled-back' : 'completed');
+  }
+
+  // The update is blocked if a new task gets no node, or no address.
   const isLongPending = newTasks.some(
     ({ id, unfit }) =>
       unfit && situation.now - unfit.at >= BLOCKED_AFTER && situation.tasks.get(id)?.state === 'pending',
@@ -204,6 +207,7 @@ function statusOf(
   const unallocated = found.get(row.id, 'unallocated');
   if (unallocated && newTasks.some(({ id }) => situation.tasks.get(id)?.state === 'new'))
     return endedAs('blocked', { at: 'slots', finding: unallocated });
+
   // The finding `update-running` says whether the update waits for a node (`awaits`), or has no updater (`isIdle`).
   const running = found.get(row.id, 'update-running');
   if (running?.figures.isIdle) return null;
@@ -232,19 +236,21 @@ function statusOf(
         done: Math.max(0, done - added - started.filter(isUntouched).length),
         ...wait,
       },
-      pacing: schedulingPacing(`rolling-back ${update.id}`, 5000, 5, true),
+      pacing: schedulingPacing(`rolling-back ${update.id}`, READ_MS.rollback, USUAL_SECONDS.rollback, true),
     };
+
   const underWay = sortTasks(pending, starting);
   // The number of slots that are done, including those from before a pause.
   const reached = Math.min(total, Math.max(done, upToDate()) + doneBefore(record, update, situation));
-  // A global service also wants an old task until that has been told to stop.
+  // All slots are done, so the leader only monitors. A global service's `desired` also counts an old task until that
+  // has been told to stop.
   if (reached >= Math.max(total, row.desired) && !newTasks.some((task) => isReplacing(task, found)))
     return {
       step: 'slots',
       cause: record.lastEvent.id,
       since: lastStart?.at,
       phase: { is: 'monitoring', service },
-      pacing: schedulingPacing(`monitoring ${update.id}`, 3000, 5, true),
+      pacing: schedulingPacing(`monitoring ${update.id}`, READ_MS.monitoring, USUAL_SECONDS.monitoring, true),
     };
   const hasJustBegun =
     !update.failure &&
@@ -256,15 +262,17 @@ function statusOf(
       step: 'update-starts',
       cause: update.id,
       phase: { is: 'update-started', service, image, changes },
-      pacing: schedulingPacing(`update-started ${update.id}`, 3000, 0.055),
+      pacing: schedulingPacing(`update-started ${update.id}`, READ_MS.started, USUAL_SECONDS.started),
     };
-  // The updater turns to the next slot as soon as a new task runs, and does not wait until the old one has stopped.
+
+  // Slots are being replaced. The updater turns to the next one as soon as a new task runs, so only between slots does
+  // the caption name the newest task whose old one still runs (`overlapping`).
   const overlapping =
     underWay.length > 0
       ? []
       : started.filter((task) => {
-          const own = situation.taskRecordOf(task);
-          return own?.running === lastStart && isReplacing(own, found);
+          const taskRecord = situation.taskRecordOf(task);
+          return taskRecord?.running === lastStart && isReplacing(taskRecord, found);
         });
   const isRestart = (task: TaskView): boolean =>
     situation
@@ -306,8 +314,8 @@ function statusOf(
     },
     pacing: schedulingPacing(
       `slot ${Math.min(done, PACED_SLOTS)} ${update.id}`,
-      isFirst ? 3000 : 2000,
-      isFirst ? 0.9 : 3.5,
+      isFirst ? READ_MS.firstSlot : READ_MS.laterSlot,
+      isFirst ? USUAL_SECONDS.firstSlot : USUAL_SECONDS.laterSlot,
       true,
     ),
   };

@@ -4,9 +4,9 @@ import { callChainFrom } from '../../facts/load/calls.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
 
 /**
- * Returns the visits that depend on these services, once one of them keeps failing. They fail one after another, and a
- * sentence should not follow each. `isCutOff`: callers on the services' own side are still answered, so occasional
- * failures are enough.
+ * Returns all visits that depend on these services once one of them keeps failing, and else none. They fail one after
+ * another, and listing all at once keeps the caption stable. With `isCutOff`, occasional failures are enough, because
+ * callers on the services' side of the cut are still answered.
  */
 export function affectedVisits(
   serviceIds: readonly string[],

@@ -1,6 +1,7 @@
 /**
- * Builds the inspector's Why tab's questions about findings (detected problems), and traces each to its root cause. A
- * finding's `figures` are its data, and the context's `own` are the events about the selected object.
+ * Turns findings (detected problems) into questions for the inspector's Why tab, such as "Why is node2 Down?", and
+ * traces each back to the command or fault behind it. A finding's `figures` are its data, and the context's `own` are
+ * the events about the selected object.
  */
 
 import { plural, t } from '@lingui/core/macro';

@@ -48,7 +48,7 @@ export function nodeQuestions(
       ? noLeaderQuestions(context)
       : [];
   const attachments = isMember ? context.own.filter(isKind('node.attached')) : [];
-  // Each further network repeats the addresses that the node already has.
+  // Takes the first event with the present address, because each further network repeats the node's addresses.
   const attached = attachments.find(({ data }) => data.addresses[0] === attachments.at(-1)?.data.addresses[0]);
   const address = withoutPrefixLength(attached?.data.addresses[0] ?? '');
   const backup = backupPitfall(machine, context);
@@ -90,7 +90,7 @@ const TRIES_AGAIN: readonly EventKind[] = ['daemon.started', 'daemon.resumed', '
 
 /** Returns the event that keeps a node Down now. The fault that first silenced it may have been repaired. */
 function keptOutBy(node: string, context: QuestionContext): TraceEvent[] {
-  // An agent also tries managers that it does not need.
+  // A closed session counts only if it was with the node itself or the leader, because an agent also tries others.
   const needed = [node, workingQuorum(context.snapshot)?.leader];
   const last = context.own
     .filter(isKind(...KEEPS_OUT, ...TRIES_AGAIN))

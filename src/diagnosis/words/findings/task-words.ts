@@ -37,12 +37,10 @@ export function exitExplanation({ reason, log, node, error: message }: ExitFigur
       return { cause: t`Swarm stopped it as unhealthy.` };
     case 'error': {
       const error = errorText(message);
+      const causeWithoutLog = (): string =>
+        error ? t`Last error: “${error}”.` : t`Its log is empty, or its log driver keeps none.`;
       return {
-        cause: log
-          ? t`Its log says: “${log}”`
-          : error
-            ? t`Last error: “${error}”.`
-            : t`Its log is empty, or its log driver keeps none.`,
+        cause: log ? t`Its log says: “${log}”` : causeWithoutLog(),
         remedy: UNKNOWN_NAME.test(log)
           ? t`Check that a service has that name and a running task, and that both are on the same overlay network.`
           : t`Read the whole log, then correct the service's command, environment or image.`,
