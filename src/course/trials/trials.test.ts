@@ -100,6 +100,15 @@ test.each([
   expect(player.world.eventHash).toBe(eventHash);
 });
 
+test('looks for the data of a global service on the node where it was written', async () => {
+  const create = 'node1: docker service create -d --name logs --mode global --mount src=logs,dst=/data redis:7';
+  const global = await LessonPlayer.begin(
+    readMarkdownLesson(LESSON.replace('wait 30', `${create}\nwait 30`), 'global'),
+  );
+  const verdict = await runTrial(readTrial({ keepsData: 'logs', path: '/data' }), global.sandbox);
+  expect(verdict).toMatchObject({ holds: true });
+});
+
 test('every field that a goal of the course inspects has words', () => {
   const checks = courseLessons().flatMap(({ steps }) =>
     steps.flatMap(({ goals = [] }) => goals.flatMap(({ check }) => leafChecksOf(check))),

@@ -7,6 +7,7 @@ import * as v from 'valibot';
 import { CallError } from '../../protocol/call-error.ts';
 import type { Verdict } from '../../protocol/verdict.ts';
 import { copySandbox, type Sandbox } from '../../sandbox/copy/sandbox.ts';
+import { placeOf } from '../../stacks/failure-test/standing.ts';
 import { isTrial, type TrialCheck } from '../format/check.ts';
 import { faultLabel } from '../format/fault-text.ts';
 import { checkSchema } from '../format/lesson-schema.ts';
@@ -124,7 +125,7 @@ async function tryDataSurvival(check: Extract<TrialCheck, { keepsData: string }>
   const crash = `!container-crash ${first.machine} ${name}.${first.task.slot || first.task.nodeId} 137`;
   const actions = await player.playAll(check.after ?? [crash]);
   const successor = (): typeof first | undefined =>
-    liveTasks(name, sandbox.world.snapshot()).find(({ task }) => task.slot === first.task.slot);
+    liveTasks(name, sandbox.world.snapshot()).find((live) => placeOf(live) === placeOf(first));
   for (let left = REPLACEMENT_SECONDS; left > 0 && !successor(); left--) await player.pass(1);
   const next = successor();
   if (!next) return { holds: false, saw: triedOnCopyText(actions, t`${name} does not come back.`) };
