@@ -99,11 +99,14 @@ function targetOf(snapshot: Snapshot, route: Route): Target | undefined {
 /** Without a request, a service is shown on the routing mesh if it publishes a port, and else on its first network. */
 function defaultTarget(snapshot: Snapshot, serviceId: string | undefined): Target {
   const meshed = snapshot.network?.balancers.find(({ service, ports }) => service === serviceId && ports.length > 0);
-  const own = serviceWithId(snapshot, serviceId ?? null)?.networks?.[0];
-  return { serviceId, network: overlayName(snapshot, meshed?.network ?? own?.id) };
+  const firstNetwork = serviceWithId(snapshot, serviceId ?? null)?.networks?.[0];
+  return { serviceId, network: overlayName(snapshot, meshed?.network ?? firstNetwork?.id) };
 }
 
-/** The user's own requests go before the background traffic, and an unread failure before a success. */
+/**
+ * Picks the request to show, and says where it comes from. The first that exists wins: the one being stepped through,
+ * one typed in paused time, an unread failure, one that the user sent, a sample of the background traffic.
+ */
 function requestOf(snapshot: Snapshot, choices: SubjectInputs): Pick<Subject, 'route' | 'source'> {
   const { followed, selection = null, picked = null, askedId, sample, failure, isDetailOpen } = choices;
   if (followed) return { route: followedRoute(snapshot, followed), source: 'followed' };

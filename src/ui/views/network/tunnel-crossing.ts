@@ -1,4 +1,7 @@
-/** Reads from a packet's hops how far it came through the VXLAN tunnel. */
+/**
+ * Reads from a packet's hops how far it got through the VXLAN tunnel between two nodes: it is wrapped in an outer
+ * packet on the sender (`wrap`), crosses the nodes' network (`wire`), and is unpacked on the receiver (`unwrap`).
+ */
 import type { Encapsulation, Hop, PacketHeader } from '../../../protocol/network-view.ts';
 
 export const TUNNEL_PARTS = ['wrap', 'wire', 'unwrap'] as const;
@@ -22,12 +25,13 @@ export function tunnelCrossingOf(
 ): TunnelCrossing | null {
   const tunnel = hops.find(({ encapsulation }) => encapsulation);
   if (!tunnel?.encapsulation) return null;
-  const rest = hops.slice(hops.indexOf(tunnel));
-  const hasCrossed = hasArrived || rest.some(({ room, machine }) => room !== 'wire' && machine !== tunnel.machine);
+  const hopsFromTunnel = hops.slice(hops.indexOf(tunnel));
+  const hasCrossed =
+    hasArrived || hopsFromTunnel.some(({ room, machine }) => room !== 'wire' && machine !== tunnel.machine);
   return {
     outer: tunnel.encapsulation,
     inner: tunnel.after,
-    reached: hasCrossed ? 'unwrap' : rest.some(({ room }) => room === 'wire') ? 'wire' : 'wrap',
+    reached: hasCrossed ? 'unwrap' : hopsFromTunnel.some(({ room }) => room === 'wire') ? 'wire' : 'wrap',
     loss: drop?.room === 'wire' && drop.encapsulation ? lossAt(drop, hasCrossed) : null,
   };
 }

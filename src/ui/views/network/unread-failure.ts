@@ -9,13 +9,16 @@ import { useNetworkView } from './view-state.ts';
 
 const READING_MS = 4000;
 
+/**
+ * Returns the newest failed request, for `READING_MS` of screen time after its end. It looks among the user's own
+ * requests if `isTraced`, and else in the background traffic.
+ */
 export function recentFailure({ now, network }: Snapshot, speed: number, isTraced: boolean): FlowView | null {
   const flows = isTraced ? network?.flows : [network?.failedSample];
   const failure = flows?.findLast((flow) => flow?.within === null && hasFailed(flow));
-  return failure &&
-    now < (failure.endedAt ?? failure.hops.at(-1)?.at ?? failure.openedAt) + screenToVirtualTime(READING_MS, speed)
-    ? failure
-    : null;
+  if (!failure) return null;
+  const failedAt = failure.endedAt ?? failure.hops.at(-1)?.at ?? failure.openedAt;
+  return now < failedAt + screenToVirtualTime(READING_MS, speed) ? failure : null;
 }
 
 export function useUnreadFailure(isTraced: boolean): FlowView | null {

@@ -30,13 +30,13 @@ useCluster.subscribe(({ sessionNumber }, before) => {
 
 export const setDepth = (depth: DetailLevel): void => useNetworkView.setState({ depth });
 
-/** A selected request would stay on screen instead of the user's new choice. */
+/** Clears the selection if it is a request, because that would stay on screen instead of the user's new choice. */
 function deselectRequest(): void {
   const { selection, select } = useCluster.getState();
   if (selection?.startsWith('flow:')) select(null);
 }
 
-/** `flows` are those that the user has chosen from. */
+/** Shows a request that the user has picked from the list `flows`, until a newer one than those is sent. */
 export function pickRequest(id: PickedRequest['id'], flows: readonly FlowView[]): void {
   deselectRequest();
   useNetworkView.setState({ picked: { id, newest: newestFirst(flows)[0]?.id ?? null } });

@@ -1,4 +1,4 @@
-/** Looks the caption's subject up in the model. */
+/** Finds the tasks or nodes that the caption's headline names (its "subject"), for the Overview to highlight. */
 import { useShallow } from 'zustand/react/shallow';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import { useHeadline } from '../../state/caption-subject.ts';

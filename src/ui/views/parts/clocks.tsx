@@ -74,6 +74,7 @@ export function CountdownText({ node, countdown, text }: CountdownProps): JSX.El
     let shown = -1;
     const draw = (): void => {
       const remaining = currentTimer(node, countdown)?.left ?? 0;
+      // Ask for a tick at the next whole second, when the text changes. Times are in microseconds.
       if (remaining > 0) tickAfter(remaining % 1e6);
       const seconds = Math.ceil(remaining / 1e6);
       if (seconds !== shown && element.current)

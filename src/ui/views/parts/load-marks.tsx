@@ -14,7 +14,7 @@ import { QUEUE } from './sizes.ts';
 import type { Tile } from './tile.ts';
 
 const COUNT_WIDTH = { alone: 22, withWord: 78 } as const;
-/** More cores share one box. */
+/** A node with more cores than this shows one box for all of them. */
 const MAX_CORE_BOXES = 8;
 /** A smaller share of a core has no room for its task's number. */
 const MIN_NUMBERED_SHARE = 0.3;
@@ -68,6 +68,7 @@ export function Cores({ node, tiles, isWide }: { node: string; tiles: readonly T
   const total = useCluster(({ snapshot }) => machineNamed(snapshot, node)?.cpus ?? 1);
   const share = useCluster(({ snapshot }) => {
     const machine = machineNamed(snapshot, node);
+    // The share of the node's CPUs that is in use, in steps of 5%.
     return machine ? Math.round((20 * totalOf(loadsOn(snapshot, machine), 'cores')) / machine.cpus) / 20 : 0;
   });
   const used = useCluster(

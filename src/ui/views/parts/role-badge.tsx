@@ -21,7 +21,8 @@ export type Role = keyof typeof ROLE_ICONS;
 
 export function roleOf({ tone, power, isManager }: Pick<CardNode, 'tone' | 'power' | 'isManager'>): Role {
   if (!power) return 'off';
-  return tone === 'member' || tone === 'down' || tone === 'unreachable' ? (isManager ? 'manager' : 'worker') : tone;
+  if (tone === 'member' || tone === 'down' || tone === 'unreachable') return isManager ? 'manager' : 'worker';
+  return tone;
 }
 
 export function roleHint(node: Pick<CardNode, 'role' | 'tone' | 'power' | 'isManager'>): string {

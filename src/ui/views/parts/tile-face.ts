@@ -114,16 +114,16 @@ function stateTextsOf({ look, states: all, isPlain, version, generation, holds, 
   // A replacement says that it is new, because a task never moves.
   const plainStates = isPlain && generation === 'new' ? [t`new`] : [];
   const states = isPlain ? plainStates : all;
-  // "Running" alone would not tell it from its replacement.
+  // A replaced task that still runs is shortened to "old copy", because "Running" would also fit its replacement.
   if (look === 'stranded') return [all[0]!, t`old copy`, t`old`];
   if (look !== 'running') {
-    // A task may have failed by its image's name, and not by its tag.
+    // A failed task shows its whole image if that fits, because the fault may be in the name and not in the tag.
     const imageNames = version && look === 'failed' ? [image, image.replace(/^.*:/, ':')] : [];
     const versions = version ? [...imageNames, version] : [];
     return [...versions.flatMap((one) => states.map((state) => `${one} · ${state}`)), ...states];
   }
   const held = holds ? [heldDataText(holds)] : [];
   const both = held.flatMap((data) => states.map((state) => `${state}, ${data}`));
-  // A store's contents say more than that it runs, but less than its version during an update.
+  // If only one fits, the version during an update wins over the stored data, and the data over the state.
   return version ? [...held.map((data) => `${version}, ${data}`), version] : [...both, ...held, ...states];
 }

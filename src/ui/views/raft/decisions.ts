@@ -10,12 +10,14 @@ import type { Manager } from './managers.ts';
 /** While time runs, a decision stays for this long. */
 const SHOWN_FOR: Micros = 3_000_000;
 
-/** Of the decisions of one move, a manager shows only those of the highest rank. */
+/**
+ * Ranks a decision by how much it changes: 0 for a routine one, 1 for most, and 2 for overwriting entries. Of the
+ * decisions of one move, a manager shows only those of the highest rank.
+ */
 function rankOf({ decision, term, termBefore }: RaftArrival): number {
   if (decision.code === 'log-match') return Math.sign(decision.deleted) + Math.sign(decision.stored);
-  return term === termBefore && ['role-ended', 'in-contact', 'follows', 'already-committed'].includes(decision.code)
-    ? 0
-    : 1;
+  const isRoutine = ['role-ended', 'in-contact', 'follows', 'already-committed'].includes(decision.code);
+  return isRoutine && term === termBefore ? 0 : 1;
 }
 
 /** Returns true if it is shown while time runs. Accepted entries, health checks and brief gaps are routine. */

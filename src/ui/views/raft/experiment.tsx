@@ -1,5 +1,7 @@
 /**
- * The switches and the notice for turning off Raft's rule that a leader commits only its own term's entries (5.4.2).
+ * Renders the menu of experiments that are possible while Raft messages are held: sending one entry per message, and
+ * turning off the rule that a leader counts copies only for its own term's entries (Raft paper, 5.4.2). A notice says
+ * when that rule is off, and which entry was committed or lost as a result.
  */
 import { t } from '@lingui/core/macro';
 import { FlaskConical } from 'lucide-react';

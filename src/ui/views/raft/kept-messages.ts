@@ -6,7 +6,7 @@ import { endOf } from '../canvas/marks/message-marks.ts';
 
 export const isHeartbeat = ({ kind }: MessageView): boolean => kind.startsWith('raft.heartbeat');
 
-/** In the order in which they were sent. A message that was just lost is in both of the snapshot's lists. */
+/** Returns the Raft messages in the order of sending, each once: a message that was just lost is in both lists. */
 export function raftMessages(snapshot: Snapshot | null): MessageView[] {
   const all = [...(snapshot?.messages ?? []), ...(snapshot?.recentMessages ?? [])].filter(({ raft }) => raft);
   return [...new Map(all.map((message) => [message.id, message])).values()].sort((a, b) => a.id - b.id);
@@ -18,7 +18,11 @@ export interface ChartedMessages {
   cutOff: Record<'heartbeats' | 'others', Micros | null>;
 }
 
-/** Returns the sequence chart's messages, from when all are kept. Half a broadcast would seem to skip a manager. */
+/**
+ * Returns the messages for the sequence chart. A snapshot keeps only the latest `KEPT_RAFT_MESSAGES` heartbeats, and as
+ * many other messages. Once that limit is reached, those sent by the time the oldest one ended are left out too,
+ * because a broadcast that is only partly kept would seem to skip a manager.
+ */
 export function chartedMessages(snapshot: Snapshot | null): ChartedMessages {
   const cutOffOf = (ofHeartbeats: boolean): Micros | null => {
     const kept = (snapshot?.recentMessages ?? []).filter((one) => one.raft && isHeartbeat(one) === ofHeartbeats);

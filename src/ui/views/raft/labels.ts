@@ -10,7 +10,7 @@ export function timerText(time: Micros, timeout: Micros, digits = 1): string {
   return timeout < 1e6 ? t`${milliseconds} ms` : t`${seconds} s`;
 }
 
-/** An election's message without room for a label is a square with a sign, because a dot means a heartbeat. */
+/** Styles an election's message that has no room for a label as a square with a sign, since a dot is a heartbeat. */
 export const BALLOT_CLASSES = 'grid place-content-center rounded-xs border-2 text-small/none font-bold';
 export const BALLOT_SIGNS = { request: '?', granted: '✓', denied: '−' } as const;
 

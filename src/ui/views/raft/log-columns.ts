@@ -55,12 +55,12 @@ function chooseIndexes(logs: readonly RaftLogView[], { most, preferred }: Column
   const firstMissing = allIndexes.filter((index) => logs.some(({ lastIndex }) => lastIndex === index - 1));
   const diverging = ascending([...conflicting, ...firstMissing]);
   const uncommitted = allIndexes.filter((index) => index > commit);
-  // Where a log has moved on, its cell would be grey, as if the entry were lost.
+  // False if a log reaches this index but no longer lists the entry. Its cell would be grey, as if it were lost.
   const isListed = (index: number): boolean => logs.every((log) => log.lastIndex < index || entryAt(log, index));
   const labelled = ascending(
     entries.filter(({ label, index }) => label && isListed(index)).map(({ index }) => index),
   ).reverse();
-  // An entry that was overwritten stood where the newest term begins.
+  // The newest term's first entry is of interest, because that is where an overwritten entry stood.
   const termAt = (index: number): number => versionsAt(logs, index).at(-1)?.term ?? Number.NaN;
   const newTerm = allIndexes.filter((index) => termAt(index) > termAt(index - 1)).slice(-1);
   // Each reason gets one column before any gets a second, so a long uncommitted tail cannot crowd out the others.
@@ -73,9 +73,9 @@ function chooseIndexes(logs: readonly RaftLogView[], { most, preferred }: Column
   ];
   const important = unique([...indexesByReason.flatMap((indexes) => indexes.slice(0, 1)), ...indexesByReason.flat()]);
   const count = Math.min(most, Math.max(preferred, important.length));
-  // Beside an entry that was written by hand, the swarm's earlier entries would only distract.
+  // Once the user has written an entry, those before the important ones are left out, because they would distract.
   const fillers = labelled.length > 0 ? allIndexes.filter((index) => index > Math.min(...important)) : allIndexes;
-  // The entries of tasks and nodes that follow from a command would soon push it out of sight.
+  // The latest command's entry is the first filler, or the entries that follow from it would push it out of sight.
   const isCommand = (index: number): boolean =>
     isListed(index) && versionsAt(logs, index).some(({ note }) => COMMAND_NOTE.test(note));
   return unique([...important, ...fillers.filter(isCommand).slice(-1), ...fillers.toReversed()]).slice(0, count);

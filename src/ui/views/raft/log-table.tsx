@@ -147,7 +147,7 @@ function RowHeader(props: { manager: Manager; leader: RaftView | null; now: Micr
   const { manager, leader, now, isNarrow } = props;
   const { name, raft, isMember } = manager;
   const peer = isMember && raft !== leader ? leader?.peers.findLast(({ machine }) => machine === name) : undefined;
-  // While messages are held, time passes without heartbeats.
+  // No follower counts as silent while messages are held (`heldAt`), because time then passes without heartbeats.
   const isSilent = peer && leader?.heldAt === undefined && now - peer.lastHeard > SILENT_AFTER;
   const role = useManagerSummary(name)?.role;
   const usualStatus = startsAtSnapshot(manager) ? t`Got a snapshot` : role;

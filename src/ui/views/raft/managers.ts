@@ -21,7 +21,7 @@ export interface Manager {
 /** Returns the managers and any other members of the Raft configuration, in the order of their creation. */
 export function managersOf({ machines, quorum }: Pick<Snapshot, 'machines' | 'quorum'>): Manager[] {
   const members = new Set(quorum?.members.map(({ machine }) => machine));
-  // A manager that was demoted while it was down still has the role on its own disk.
+  // A stopped host outside the configuration is left out: if it was demoted while down, its disk still says manager.
   const isDemoted = ({ power, daemon }: MachineView): boolean => members.size > 0 && (!power || daemon === 'stopped');
   return machines
     .filter((machine) => members.has(machine.name) || (machine.role === 'manager' && !isDemoted(machine)))

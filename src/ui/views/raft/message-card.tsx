@@ -28,11 +28,11 @@ export function openMessages(anchor: Element, messages: readonly MessageView[]):
 
 let isKeyboardMove = false;
 
-/** Returns true once after a button of the card was pressed by keyboard. */
+/** Returns true once after Deliver or Drop was pressed by keyboard, so that the ring can focus the next message. */
 export function takeKeyboardMove(): boolean {
-  const was = isKeyboardMove;
+  const wasKeyboardMove = isKeyboardMove;
   isKeyboardMove = false;
-  return was;
+  return wasKeyboardMove;
 }
 
 function close(): void {

@@ -45,7 +45,7 @@ export function placeMovingLabels(sprites: readonly MovingLabel[], space: LabelS
   return sprites.flatMap((sprite, index): Sprite | [] => {
     const place = places[index];
     if (!place) return sprite.text?.startsWith('✕') ? [] : withoutLabel(sprite);
-    const { glide, way, style = '', ...rest } = sprite;
+    const { glide, way, style = '', ...unchanged } = sprite;
     const placeAlone = (at: Point, isPassing: boolean): Box =>
       placeLabels([placementRequestOf(sprite, at, isPassing)], occupied, bounds)[0] ?? boxAt(sprite, at, space);
     // A label glides only from the box that it would have alone. One that gave way to another moves tick by tick.
@@ -53,7 +53,7 @@ export function placeMovingLabels(sprites: readonly MovingLabel[], space: LabelS
     const adjust = (point: Point): Point => centreOf(placeAlone(point, !way));
     const glides = glide && placeIfAlone.x === place.x && placeIfAlone.y === place.y;
     return {
-      ...rest,
+      ...unchanged,
       at: centreOf(place),
       style: `${style} width: ${place.w}px`,
       ...(glides && { glide: { ...glide, adjust } }),

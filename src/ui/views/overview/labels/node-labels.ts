@@ -34,9 +34,9 @@ export function nodeLabels(layout: Layout, measure: Measure, flags: readonly Goa
     };
     const flag = flags.find(({ on }) => on === `machine:${of}`)?.text;
     const requests: LabelRequest[] = [];
-    // That the leader is wrong about a node says more than why it was not chosen.
+    // A belief replaces a rejection, because the leader's mistake about a node matters more than the verdict on it.
     const hasRank = rank && !(belief && rank.verdict === 'rejected');
-    // Where it has no room for words, only the chosen node is marked.
+    // A card that is too small for words gets a verdict only if its node was chosen.
     const hasRoom = rank?.verdict === 'chosen' || (layout.form !== 'slim' && card.box.w >= 80);
     if (hasRank && hasRoom)
       requests.push(request('rank', verdictTexts(rank), () => (rank.verdict === 'rejected' ? ICON : 0)));

@@ -28,7 +28,7 @@ export function placeStaticLabels(layout: Layout, measure: Measure, flags: reado
     const { kind, of } = requests[index]!;
     return place ? { ...place, kind, of } : [];
   });
-  // A node that is off would hide a travelling label.
+  // Moving labels also avoid the whole card of a node that is off, because it would hide them.
   const poweredOff = [...layout.cards.values()].flatMap(({ node, box }) => (node.power ? [] : box));
   return { all, occupied: [...objects, ...poweredOff, ...all.filter(({ kind }) => kind !== 'cross')], bounds };
 }
@@ -59,7 +59,7 @@ export function cardObstacles(
   measure: Measure,
 ): Obstacle[] {
   const status = { ...head.status, w: measure(head.statusText, SMALL_FONT_SIZE, 600) };
-  // The name's target is higher than its letters.
+  // Only the name's letters count as an obstacle, not its taller click target.
   const h = head.lines.length * head.type;
   const name = { ...head.name, y: head.name.y + (head.name.h - h) / (head.form === 'slim' ? 1 : 2), h };
   return [

@@ -11,7 +11,10 @@ export interface Cable {
   box: Box;
 }
 
-/** Returns the targets for a host's one cable, which is drawn as its arc and as its ports' lines to the clients. */
+/**
+ * Returns the click targets for a host's network cable. The diagram draws that one cable in several places, so there is
+ * a target on the node's arc (its link to other nodes), and one on each port's line to the clients.
+ */
 export function cablesOf(layout: Layout, card: Card): Cable[] {
   const targetBelow = ({ x, y }: Point, h: number): Box =>
     swapIfSideways(layout, { x: x - MIN_TARGET_SIZE / 2, y, w: MIN_TARGET_SIZE, h });

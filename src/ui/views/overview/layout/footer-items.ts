@@ -90,17 +90,17 @@ export function footerItemsOf(
   // Flow the items into lines, and skip any that is too high. `x` starts at the end, so the first item opens a line.
   const fixtures: FooterItem[] = [];
   let [x, top, h] = [w, 0, 0];
-  for (const one of candidates) {
-    const words = space.isSideways ? inlineTextOf(one) : null;
+  for (const item of candidates) {
+    const words = space.isSideways ? inlineTextOf(item) : null;
     const itemWidth = words === null ? w : Math.min(w, Math.ceil(boldWidthOf(words)) + ICON.line + 8);
     const opensLine = x + itemWidth > w;
     const left = opensLine ? 0 : x;
     const y = opensLine ? h : top;
-    if (y + one.h > space.h) continue;
-    fixtures.push({ ...one, w: itemWidth });
+    if (y + item.h > space.h) continue;
+    fixtures.push({ ...item, w: itemWidth });
     x = left + itemWidth + FOOTER_ITEM_GAP;
     top = y;
-    h = Math.max(h, y + one.h);
+    h = Math.max(h, y + item.h);
   }
   return { fixtures, h };
 }
@@ -121,7 +121,7 @@ function missedHeartbeatsItem({ session, notes }: NodeModel, w: number, mayWrap:
   return { is: 'missed', key: 'missed', count, limit, hearts, text, h: LINE_HEIGHT * (text && !beside ? 2 : 1) };
 }
 
-/** The last line counts the services that have no room. */
+/** Keeps the lines that fit into `height`. If some do not, the last line becomes "and 3 more". */
 function desiredStateItem(candidates: Detail[], height: number): UnsizedItem {
   const most = Math.max(2, Math.floor(height / LINE_HEIGHT));
   const count = candidates.length - most + 1;
@@ -139,7 +139,10 @@ function inlineTextOf(item: UnsizedItem): string | null {
   return 'text' in item ? item.text : null;
 }
 
-/** A volume loses its stack's prefix first, then its remark, and then its name. */
+/**
+ * Builds an item per volume, or one row of icons for many. To fit, a volume drops its stack's prefix first ("shop_data"
+ * becomes "data"), then its state, and then its name.
+ */
 function volumeItems(volumes: HeldVolume[], w: number, allowsLargeVolume: boolean, measure: Measure): UnsizedItem[] {
   if (volumes.length > MAX_NAMED_VOLUMES) return [{ is: 'volumes', key: 'volumes', volumes, h: LINE_HEIGHT }];
   const [plainWidthOf, boldWidthOf] = [rulerOf(measure, SMALL_FONT_SIZE, 400), rulerOf(measure, SMALL_FONT_SIZE, 600)];

@@ -84,7 +84,7 @@ function planHead({ name, isManager, tone, conditions, line }: MapNode, box: Box
       status: { ...first, x: first.x + nameWidth, w: first.w - nameWidth },
       body: areaBelow(badgeSize + 2),
     };
-  // The badge already tells a role.
+  // A plain status or "Leader" gets no line of its own, because the badge already shows the role.
   const hasStatus = h >= 2 * LINE_HEIGHT + 10 && line.tone !== 'plain' && tone !== 'leader';
   return hasStatus
     ? { ...head, status: { ...areaBelow(badgeSize), h: LINE_HEIGHT - 2 }, body: areaBelow(badgeSize + LINE_HEIGHT - 1) }
@@ -117,6 +117,7 @@ function planTiles(
         columns: Math.floor((w + gap) / (tileWidth + gap)),
       };
   }
+  // No size with text fits, so the squares shrink until all of them do.
   const size = Math.min(TILE_SIZES.square.height, gridOf(Math.max(1, tiles.length), w, h, 1).size);
   const pitch = size >= 4 ? Math.floor(size) : size;
   const gap = pitch >= 12 ? 2 : pitch >= 4 ? 1 : 0;

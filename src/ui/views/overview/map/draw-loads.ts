@@ -8,7 +8,7 @@ import { planCard, tileBox } from './card-plan.ts';
 import { drawBox, drawText, type PaintContext } from './paint-context.ts';
 import { cardBox, isInSight } from './scene.ts';
 
-/** A lower tile is marked only while it has a long queue. */
+/** A tile that is less high than this gets a CPU bar only while it has a long queue. */
 const MIN_HEIGHT_FOR_BAR = 10;
 
 export function drawLoads(frame: PaintContext): void {

@@ -14,11 +14,11 @@ export interface TileStyle extends TaskPaint {
   size: TileSize;
   /** The one colour of a tile that is too small for an edge. */
   speck: string;
-  /** An earlier service has the same hue. */
+  /** It gets a striped edge, because an earlier service has the same hue. */
   isMarked: boolean;
 }
 
-/** A lower square has no room for its number. */
+/** A tile that is less high than this is drawn without text or icon. */
 const MIN_HEIGHT_FOR_TEXT = 20;
 
 /** Caches the styles per paint, because mixing colours for a thousand cards is slow. */
@@ -48,7 +48,7 @@ export function drawTile(frame: PaintContext, tile: MapTile, box: Box, style: Ti
     else ctx.fillRect(left, top, Math.max(1, Math.round(x + w) - left), Math.max(1, Math.round(y + h) - top));
     return;
   }
-  // Dashes would break up a small tile.
+  // A small tile gets a thin solid edge, because dashes would break it up.
   const edge = h < 14 && style.isDashed ? { color, width: 1 } : { color, width: style.width, isDashed: style.isDashed };
   drawBox(frame, box, Math.min(TILE_SIZES[size].radius, h * 0.3), surface, edge);
   if (style.isMarked) drawStripes(frame, { ...box, w: 7 }, 4, { color: style.ink, width: 1 });

@@ -11,7 +11,10 @@ import type { MapTile } from './steady-tile.ts';
 /** Nobody can aim at a smaller tile, so a click on it means its node. */
 export const MIN_CLICKABLE_TILE = 8;
 
-/** Allows `tolerance` pixels. A count of pending tasks stands for their service or, if mixed, for the first. */
+/**
+ * Returns the task or node at `point`, or within `tolerance` pixels of it. A tile that counts several pending tasks
+ * gives their service or, if they belong to several, the first task.
+ */
 export function objectAt(scene: Scene, view: ViewTransform, point: Point, tolerance: number): ObjectRef | null {
   const nearest = <Item>(items: readonly Item[], boxAt: (item: Item, index: number) => Box): Item | undefined => {
     const distances = items.map((item, index) => distanceTo(boxAt(item, index), point));
@@ -31,7 +34,9 @@ export function objectAt(scene: Scene, view: ViewTransform, point: Point, tolera
   return nearest(tiles, (_, index) => tileBox(plan, index))?.ref ?? `machine:${node.name}`;
 }
 
-/** A node stands for its host, and a container for its task. Returns null if the object is not on the map. */
+/**
+ * Returns an object's box, or null if it is not on the map. A node has its host's card, a container its task's tile.
+ */
 export function objectBoxOf(scene: Scene, view: ViewTransform, ref: ObjectRef): Box | null {
   const { kind, id } = splitRef(ref);
   if (kind === 'machine' || kind === 'node') {

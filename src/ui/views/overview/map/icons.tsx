@@ -31,13 +31,14 @@ export type IconPath = Path2D & { d: string };
 
 const paths = new Map<IconName, IconPath>();
 
+/** Converts one SVG element of an icon (line, circle, ellipse, path or rounded rectangle) to path data. */
 function pathDataOf(shape: Element): string {
   const numberOf = (attribute: string): number => Number(shape.getAttribute(attribute) ?? shape.getAttribute('r'));
   const [rx, ry] = [numberOf('rx'), numberOf('ry')];
   if (shape.tagName === 'line') return `M${numberOf('x1')} ${numberOf('y1')}L${numberOf('x2')} ${numberOf('y2')}`;
   if (shape.hasAttribute('cx'))
     return `M${numberOf('cx') - rx} ${numberOf('cy')}a${rx} ${ry} 0 0 0 ${2 * rx} 0a${rx} ${ry} 0 0 0 ${-2 * rx} 0`;
-  // A path may begin with a relative move.
+  // `M0 0` resets the pen, because the shapes are concatenated and a path may begin with a relative move.
   if (shape.tagName !== 'rect') return `M0 0${shape.getAttribute('d') ?? ''}`;
   const [w, h] = [numberOf('width') - 2 * rx, numberOf('height') - 2 * rx];
   const corner = (x: number, y: number): string => `a${rx} ${rx} 0 0 1 ${x} ${y}`;

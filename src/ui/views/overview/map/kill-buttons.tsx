@@ -64,7 +64,10 @@ function NodeButton({ scene, target, box }: Props): JSX.Element | null {
   const { id: name } = splitRef(target);
   const power = useCluster(({ snapshot }) => machineNamed(snapshot, name)?.power);
   if (power === undefined || scene.nodes.find((node) => node.name === name)?.tone === 'laptop') return null;
-  const words = box.w < MIN_CARD_WIDTH.icon || box.h < HEIGHT ? 'all' : box.w < MIN_CARD_WIDTH.word ? 'none' : 'verb';
+  // The button sits in the card's corner if it fits there. Otherwise it is attached outside, with its full text.
+  const isTooSmall = box.w < MIN_CARD_WIDTH.icon || box.h < HEIGHT;
+  const wordsInside = box.w < MIN_CARD_WIDTH.word ? 'none' : 'verb';
+  const words = isTooSmall ? 'all' : wordsInside;
   const corner = { top: Math.max(0, box.y - 4), right: Math.max(0, scene.width - box.x - box.w) };
   const inside = { ...BUTTON_STYLE, ...corner, ...(words === 'verb' ? { paddingInline: 6 } : { width: HEIGHT }) };
   const style = words === 'all' ? attachedTo(box, scene, 'above') : inside;

@@ -1,7 +1,7 @@
 /**
  * Subscribes to the stores and schedules the painting of the map's two canvases. The lower one has the node cards, and
  * is repainted only where one has changed. The upper one has the messages ("marks"), and is repainted at display rate
- * while they move. A `Scene` is the data to paint, and a `View` is the pan and zoom.
+ * while they move. A `Scene` is the data to paint, and `view` is the pan and zoom.
  */
 
 import type { ObjectRef } from '../../../../protocol/events.ts';

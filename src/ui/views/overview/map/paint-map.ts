@@ -12,6 +12,7 @@ import { drawBox, drawCross, drawLine, drawText, type PaintContext } from './pai
 import { partitionBorders, raftArc, sessionDrop } from './routes.ts';
 import { cardBox, hostsCutOffFromLeader, isInSight, onScreen, type Scene, zoneFooterOf } from './scene.ts';
 
+/** Summarises what is painted behind the cards. If it changes, the whole canvas is repainted. */
 const backdropKey = ({ raft, leader, nodes, islands, shown }: Scene): string =>
   JSON.stringify([raft, leader, islands, !shown.followed, nodes.filter(({ session }) => session).length]);
 

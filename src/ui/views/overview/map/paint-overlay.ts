@@ -27,7 +27,7 @@ import { partyTile } from './request-lines.ts';
 import { raftArc, sessionDrop, sessionPath } from './routes.ts';
 import { cardBox, hostsCutOffFromLeader, isInSight, zoneFooterOf } from './scene.ts';
 
-/** More of these would hide the nodes, whose own edges tell the same. */
+/** At most this many broken sessions and message labels are drawn, because more would hide the nodes. */
 const MAX_SHOWN = { brokenSessions: 6, labels: 4 } as const;
 const HEARTBEAT_PITCH = 14;
 
@@ -92,8 +92,8 @@ function drawTimer(frame: PaintContext, { x, y, w }: Box, left: number): void {
 
 function drawRequestTiles(frame: PaintContext, { steps }: RequestStory): void {
   for (const place of steps.flatMap(({ sender, receiver }) => [sender, receiver])) {
-    const found = place?.is === 'container' && partyTile(frame.scene, frame.view, place);
-    if (found) drawTile(frame, found.tile, found.box, tileStyle(found.tile, frame, found.size));
+    const stop = place?.is === 'container' && partyTile(frame.scene, frame.view, place);
+    if (stop) drawTile(frame, stop.tile, stop.box, tileStyle(stop.tile, frame, stop.size));
   }
 }
 
@@ -106,6 +106,7 @@ function reserveBox({ scene, view }: PaintContext, taken: Box[], at: Point, w: n
   return box;
 }
 
+/** Draws a dashed red line for a node that has lost its session, and its missed heartbeats above its card. */
 function drawBrokenSessions(frame: PaintContext): void {
   const { scene, view, palette } = frame;
   const { positions } = scene;
@@ -157,7 +158,7 @@ function drawFlights(frame: PaintContext, flights: readonly MessageMark[], now: 
   for (const { flight, line } of routed) {
     if (flight.phase === 'trail') continue;
     ctx.globalAlpha = flight.isRoutine && flights.some(({ label }) => label) ? 0.3 : 1;
-    // Heartbeats that stand still would blink all over the map.
+    // With reduced motion, heartbeats are left out: as still dots they would blink all over the map.
     if (!reducedMotion || flight.kind !== 'node-heartbeat')
       drawMessage(frame, flight, positionOnLine(flight, line, { now, isStill: reducedMotion }).at, labels);
   }

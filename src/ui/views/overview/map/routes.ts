@@ -19,6 +19,7 @@ export function raftArc(
 ): Polyline | null {
   const [a, b] = [places.get(from), places.get(to)];
   if (!a?.isManager || !b?.isManager) return null;
+  // The arc is a parabola, which is higher for managers that are further apart.
   const height = rise * Math.min(1, 0.25 + Math.abs(b.drop - a.drop) / band.w);
   const arc = Array.from({ length: ARC_SEGMENTS + 1 }, (_, index) => {
     const share = index / ARC_SEGMENTS;

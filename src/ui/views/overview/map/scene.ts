@@ -1,6 +1,6 @@
 /**
  * Builds the `Scene`: the data that the map paints. It is the same at every zoom, because the inside of a node's card
- * is laid out while painting. Positions are in map pixels, which `onScreen` converts with the pan and zoom (`View`).
+ * is laid out while painting. Positions are in map pixels, which `onScreen` converts with the pan and zoom (`view`).
  */
 
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
@@ -39,10 +39,11 @@ export function layoutScene(input: SceneInput, before: Scene | null = null): Sce
   const height = input.height - (input.shown.followed ? PACKET_MARGIN : 0);
   const names = new Set(input.zones.length + input.islands.length > 0 ? nodes.map(({ name }) => name) : []);
   const isShown = ({ hosts }: { hosts: readonly string[] }): boolean => hosts.some((host) => names.has(host));
-  // A side without a running host has no title, and counts as no partition.
+  // Nodes are grouped by the sides of a partition (`islands`), unless there are too many sides. A side without a
+  // running host has no title, and does not count towards that limit.
   const islands =
     input.islands.filter(({ titles }) => titles.length > 0).length > MAX_SIDES ? [] : input.islands.filter(isShown);
-  // A zone can lie on both sides of a partition, so its frame gives way.
+  // Zones are not framed during a partition, because a zone can lie on both sides of it.
   const zones = islands.length > 0 ? [] : input.zones.filter(isShown);
   const framed = islands.length > 0 ? 'sides' : zones.length > 0 ? 'zones' : null;
   const groupOf = new Map([...islands, ...zones].flatMap(({ hosts }, index) => hosts.map((host) => [host, index])));
@@ -61,7 +62,7 @@ export function layoutScene(input: SceneInput, before: Scene | null = null): Sce
 function trayArea(band: Box): Box {
   const w = Math.min(TRAY.w, band.w);
   const x = band.x + band.w - w;
-  // A narrow band has room only for its title.
+  // The tray goes below a narrow band, which has room only for its title.
   return band.w < 2 * w ? { ...TRAY, x, y: band.h, w } : { ...TRAY, x: x - CORNER_BUTTON_WIDTH, y: 0, w };
 }
 

@@ -69,7 +69,7 @@ export function markFrame(context: MarkContext, clock: FrameInput): MarkFrame {
   const messages = messageMarks(snapshot, speed, 'sessions');
   const fadesRoutineTraffic = messages.some(({ label }) => label) || isBriefPhase(snapshot);
   const chosenRequests = hasChosenRequest ? endingRequestMarks(snapshot) : [];
-  // In a crowded picture, a label and its trail would run over the tasks.
+  // A crowded diagram counts as busy, because a request's label and its trail would run over the tasks.
   const isCrowded =
     layout.isSideways || [...layout.cards.values()].some(({ tiles }) => tiles.length > MAX_TILES_FOR_LABELS);
   const isBusy =
@@ -82,7 +82,7 @@ export function markFrame(context: MarkContext, clock: FrameInput): MarkFrame {
     chosenRequests.length > 0 ? chosenRequests : requestMarks(snapshot, speed, isCalmed).filter(isCurrent);
   // A message that will arrive gets its label before one that is lost does.
   const isLost = ({ message }: MessageMark): number => Number(message.dropped !== undefined);
-  // A cross on the shared line of the sessions would seem to stop the message that is being followed.
+  // Lost messages are hidden while a labelled one travels, because a cross on a shared arc would seem to stop it.
   const isInTheWay = (mark: MessageMark): boolean => layout.model.isSending && mark.isLost && mark.kind !== 'vote';
   const shownMessages = marksAt(messages, now)
     .filter((mark) => !isInTheWay(mark))
@@ -94,16 +94,18 @@ export function markFrame(context: MarkContext, clock: FrameInput): MarkFrame {
       faded(requestParts(mark, context, clock), fadesRoutineTraffic && !mark.isLabelled),
     ),
   ];
-  const all = parts.flatMap(({ sprite }) => sprite ?? []);
+  const drawnSprites = parts.flatMap(({ sprite }) => sprite ?? []);
   // There is one callout at a time. Only the outcome of the user's own request is written beside it.
   const mayBeCallout = ({ isOptional, className }: MovingLabel): boolean =>
     !(isOptional && isBusy && className.includes('failed'));
-  const callout = all.find((sprite) => hasLabel(sprite) && mayBeCallout(sprite));
+  const callout = drawnSprites.find((sprite) => hasLabel(sprite) && mayBeCallout(sprite));
   const yieldsToCallout = ({ text = '', way, isOptional }: MovingLabel): boolean =>
     text.length > 1 && (way !== undefined || isOptional === true || text === callout?.text);
-  const sprites = all.map((sprite) => (sprite !== callout && yieldsToCallout(sprite) ? withoutLabel(sprite) : sprite));
+  const sprites = drawnSprites.map((sprite) =>
+    sprite !== callout && yieldsToCallout(sprite) ? withoutLabel(sprite) : sprite,
+  );
   const labelled = sprites.filter(hasLabel);
-  // Two labels may run into each other at any time.
+  // Moving labels may run into each other at any time, so a new frame is then requested at once.
   const mayCollide = labelled.length > 1 && labelled.some(({ glide }) => glide);
   const notes = isBusy || callout ? [] : parts.flatMap(({ note }) => note ?? []).slice(0, 1);
   const occupied = [...labels.occupied, ...notes.map(({ box }) => box)];
@@ -224,7 +226,7 @@ function requestParts(
   clock: FrameInput,
 ): MarkParts {
   const { key, request, isLabelled, waitsFor } = mark;
-  // A bare cross or a red way would blame the network, which has delivered this request.
+  // A request to an overloaded task gets no cross or red trail, which would blame the network that delivered it.
   const hasFailed = mark.hasFailed && !request.overloaded;
   // The clients' steady traffic gets no callout if its text has a line of its own.
   const footnote = request.kind === 'load' && !hasChosenRequest ? layout.footnote : null;
@@ -246,7 +248,7 @@ function requestParts(
   const label = isLabelled ? (showsOutcome && outcome) || requestText(request, task) : '';
   const { kind, origin, entry, server } = request;
   const flight = origin.kind === 'container' && kind !== 'typed' ? 'internal' : 'request';
-  // Of several ports, only one may fail.
+  // A failure names its port if the node has several, because the others may work.
   const port =
     request.failure && (layout.cards.get(entry ?? '')?.node.ports.length ?? 0) > 1 ? `:${request.target.port} ` : '';
   const routineClass = kind === 'typed' ? '' : ' routine';

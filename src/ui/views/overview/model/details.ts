@@ -68,7 +68,7 @@ export function cardDetails(requested: RequestedDrawings, machine: MachineView, 
   const { rootRotation, rootDigest, secrets } = snapshot.cluster;
   const ca = rootDigest.slice(-4);
   const isSignedByThatCa = !rootRotation || rootRotation.waiting?.includes(node.id);
-  // A manager that is cut off may lack the latest entries.
+  // Only a reachable manager lists the secrets, because one that is cut off may lack the latest entries.
   const stored = node.manager?.reachability === 'reachable' ? secrets?.map((name) => t`Raft log: ${name}`) : [];
   return [
     ...images,

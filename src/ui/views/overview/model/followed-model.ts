@@ -11,7 +11,10 @@ import type { ServiceStyle } from '../../parts/tile.ts';
 import { hostsPassed, networksUsed, stepsThrough, withRouteStops } from '../../parts/wiring/parties.ts';
 import { MAX_COLUMN_TASKS, type OverviewModel, overviewModel } from './model.ts';
 
-/** Returns true if the request is shown on the map. In a larger cluster, the map has no space for the nodes' names. */
+/**
+ * Returns true if a followed request is drawn on the map. Smaller clusters use columns, and so do larger ones, as an
+ * excerpt, because their map has no space for the nodes' names.
+ */
 export const followsOnMap = ({ machines }: Snapshot): boolean => machines.length >= 20 && machines.length <= 100;
 
 export function followedModel(

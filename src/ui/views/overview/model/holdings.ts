@@ -56,7 +56,7 @@ export function holdingsOf(
   showsCertificate: boolean,
 ): Holdings {
   return {
-    // Anonymous volumes go with their containers.
+    // Anonymous volumes are left out, because they are removed with their containers.
     volumes: (machine.volumes ?? []).flatMap((one) => (one.anonymous ? [] : heldVolume(one, machine.name, snapshot))),
     files: [...heldFiles('secret', machine, recent), ...heldFiles('config', machine, recent)],
     certificate: certificateOf(machine, snapshot, recent, showsCertificate),
@@ -124,7 +124,7 @@ function certificateOf(
   isRequested: boolean,
 ): Holdings['certificate'] {
   const node = nodeWithId(snapshot, nodeId);
-  // A removed node keeps its certificate, which the managers then refuse.
+  // A node that was removed from the swarm keeps its certificate, so its role is still shown.
   if (!node?.certificate) return isRequested && !known ? role : null;
   const waiting = snapshot.cluster?.rootRotation?.waiting;
   if (waiting) return waiting.includes(node.id) ? 'old' : 'new';

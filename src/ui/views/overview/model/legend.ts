@@ -1,4 +1,7 @@
-/** Chooses the kinds of messages that are named on their links: new ones, and those that a lesson requests. */
+/**
+ * Chooses which kinds of messages get a name, such as "Raft heartbeat", on the arcs between the nodes: kinds that have
+ * only just begun to flow, and those that a lesson requests.
+ */
 
 import { t } from '@lingui/core/macro';
 import type { RequestedDrawings } from '../../../../course/format/page-parts.ts';
@@ -22,11 +25,11 @@ export function legendEntries(
 ): LegendEntry[] {
   const { now, story, nodes, quorum } = snapshot;
   const isAboutJoin = story?.steps.some((step) => step === 'registers' || step === 'joins-raft');
-  // The names wait while the caption speaks of anything but a finished join (`recap`).
-  const isFree = !story || (story.phase.is === 'recap' && isAboutJoin === true);
+  // New kinds are named only while the caption is idle, or sums up (`recap`) a node's join.
+  const mayNameNew = !story || (story.phase.is === 'recap' && isAboutJoin === true);
   // A kind is new for a while after the first such event.
   const isNew = (first: TraceEvent['kind']): boolean =>
-    isFree && now < (events.find(({ kind }) => kind === first)?.at ?? -NAMED_DURATION) + NAMED_DURATION;
+    mayNameNew && now < (events.find(({ kind }) => kind === first)?.at ?? -NAMED_DURATION) + NAMED_DURATION;
   const legend: LegendEntry[] = [];
   if ((quorum?.members.length ?? 0) > 1) {
     if (story && 'services' in story.phase) legend.push({ mark: 'entries', text: entryText(story.phase.services) });

@@ -63,7 +63,7 @@ export interface OverviewModel extends ColumnPlan {
   legend: LegendEntry[];
   /** A labelled message is in flight, so other labels above the cards are hidden. */
   isSending: boolean;
-  /** A mechanism is prominent, so routine traffic fades. */
+  /** A verdict, a certificate or one of `TRAFFIC_FADING_DRAWINGS` is shown, so routine traffic fades. */
   isCalmed: boolean;
   /** Set while a request is followed. */
   following?: Following;
@@ -111,7 +111,8 @@ export function overviewModel(
   const topics = snapshot.highlights?.map(({ topic }) => topic) ?? [];
   const isSending =
     topics.includes('vote') || (leader !== null && topics.some(isOfSession) && !topics.includes('decision'));
-  // Verdicts would distract from a message or the loop, and suggest that the scheduler considers limits.
+  // The scheduler's verdicts are left out where they would distract from a message or the loop, and beside memory
+  // limits, where they would suggest that the scheduler considers those.
   const rankEvents = requested.loop === undefined && requested.limit === undefined && !isSending ? recent : [];
   const ranks =
     requested.ranking === undefined

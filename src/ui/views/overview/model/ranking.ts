@@ -1,6 +1,7 @@
 /**
- * Describes the scheduler's latest verdict on each node, until the tasks that it placed run. A `RankedNode` is the
- * tuple [host, recent failures, tasks of this service, all tasks].
+ * Describes the scheduler's latest verdict on each node (chosen, eligible or rejected), with a reason such as "had no
+ * web task", until the tasks that it placed run. The verdicts come from the scheduler's events, in which a `RankedNode`
+ * is the tuple [host, recent failures, tasks of this service, all tasks].
  */
 
 import { plural, t } from '@lingui/core/macro';
@@ -88,7 +89,7 @@ export function ranksOf(
       const given = placements.filter(({ node }) => node === host).length;
       const rule = decidingRule(placement);
       let texts = rankTexts(ranked, placement.ranking!, rule, service);
-      // The count includes the picks of earlier turns, which are not on the card yet.
+      // A task from an earlier decision is counted but not on the card yet, so the label names that task instead.
       const earlierPick =
         highlighted &&
         given === 0 &&
@@ -122,7 +123,7 @@ export function ranksOf(
         }),
       });
     }
-  // A host that has joined again is also rejected under its former entry.
+  // A rejection never replaces a verdict, because a host that has joined again is also rejected as its former node.
   for (const rejected of batch.flatMap(({ event }) => event.data.refused ?? []))
     if (!ranks.has(rejected[0])) ranks.set(rejected[0], rejection(rejected));
   return ranks;

@@ -1,4 +1,7 @@
-/** Each node's session with the leader's dispatcher. A follower may relay it, which the picture leaves out. */
+/**
+ * Describes each node's session: its connection to the leader's dispatcher, which carries its heartbeats and its task
+ * assignments. A follower may relay a session, but the diagram draws it straight to the leader.
+ */
 
 import { isOutOfContact } from '../../../../diagnosis/facts/actual-state.ts';
 import type { TraceEvent } from '../../../../protocol/events.ts';
@@ -16,7 +19,10 @@ export interface Session {
   lostRelay?: string;
 }
 
-/** Returns the failed manager that relayed a Ready node's session. In an election's reconnects, no node is Ready. */
+/**
+ * Returns the manager that relayed a node's last closed session, if that manager is now out of contact. Only Ready
+ * nodes count, which excludes the reconnects after an election.
+ */
 export function lostRelay(host: string, snapshot: Snapshot, events: readonly TraceEvent[]): string | undefined {
   if (nodeOfMachine(snapshot, host)?.state !== 'ready') return undefined;
   const event = events.findLast(
@@ -48,7 +54,7 @@ export function nextMarkedDown(
   return silent.map(({ name }) => name).sort((a, b) => downAt(a) - downAt(b))[0];
 }
 
-/** Returns null for a host outside this swarm, and where the managers do not tell. */
+/** Returns null for the leader itself, for a host outside this swarm, and while the swarm's state is unknown. */
 export function sessionOf(
   machine: MachineView,
   { notes }: NodeStatus,
@@ -63,7 +69,7 @@ export function sessionOf(
       state: 'broken',
       missed: { count: missedHeartbeats(silence, snapshot.now).length, limit: silence.periods },
     };
-  // A host that has left is missed like any other, but has no session.
+  // A host that has left the swarm shows its missed heartbeats (above), but otherwise has no session.
   if (node.id !== machine.nodeId) return null;
   if (!isAlive(machine) || state === 'down') return { state: 'broken' };
   if (leader === null) return { state: 'seeking' };

@@ -4,7 +4,7 @@ import type { ObjectRef } from '../../../../protocol/events.ts';
 import type { Tile } from '../../parts/tile.ts';
 import type { OverviewModel } from './model.ts';
 
-/** Highlighting more would single nothing out. */
+/** If the headline names more objects than this, none is highlighted. */
 const MAX_HIGHLIGHTED = 4;
 
 /** Returns the tasks that `words` name, or else the nodes. A replaced task counts until its replacement runs. */
@@ -14,7 +14,7 @@ export function subjectOf({ nodes, pending, following }: OverviewModel, words: r
     ({ name, label, serviceId }) =>
       (serviceId === null || /\.\d+$/.test(name)) && (words.includes(name) || words.includes(label)),
   );
-  // Without a manager, the generations are unknown.
+  // Without a manager, tiles have no `generation`, so any that is not running counts as the old one.
   const isReplaced = ({ name, generation, look }: Tile): boolean =>
     (generation ? generation === 'old' : look !== 'running') &&
     named.some((one) => one.name === name && one.generation !== 'old' && one.look === 'running');

@@ -21,9 +21,13 @@ export const LEADER_COMPONENT_COUNT = 4;
 /** After this time, the newest task gives way to one that is stuck. */
 const NEW_TASK_DURATION: Micros = 8_000_000;
 
-/** `new` awaits the allocator, `pending` the scheduler, and `assigned` the node's answer to the dispatcher. */
-const completedComponents = ({ state }: TaskView): number =>
-  ['new', 'pending', 'assigned'].indexOf(state === 'allocated' ? 'pending' : state) + 1 || LEADER_COMPONENT_COUNT;
+/** Returns how many of the leader's components are done with a task. */
+function completedComponents({ state }: TaskView): number {
+  if (state === 'new') return 1; // It awaits the allocator.
+  if (state === 'pending' || state === 'allocated') return 2; // It awaits the scheduler.
+  if (state === 'assigned') return 3; // It awaits the node's answer to the dispatcher.
+  return LEADER_COMPONENT_COUNT;
+}
 
 /**
  * Picks the newest task that is recent or still on its way, or else the newest. Null if this leader has handled none.
@@ -43,10 +47,10 @@ export function taskProgressOf(snapshot: Snapshot, events: readonly TraceEvent[]
       (one) => snapshot.now - one.createdAt < NEW_TASK_DURATION || completedComponents(one) < LEADER_COMPONENT_COUNT,
     ) ?? tasks[0];
   if (!task) return null;
-  const before = (events[firstEventAt(events, task.createdAt)]?.id ?? snapshot.eventCount) - 1;
+  const idBeforeCreation = (events[firstEventAt(events, task.createdAt)]?.id ?? snapshot.eventCount) - 1;
   const allocation = nextEvent(
     events,
-    before,
+    idBeforeCreation,
     ({ kind, objects }) => kind === 'task.allocated' && objects.includes(`task:${task.id}`),
   );
   const addresses = allocation?.kind === 'task.allocated' ? allocation.data.addresses : null;

@@ -44,7 +44,7 @@ export default function NodeBackends({ list, layout, left, width, inset }: Props
   const { x, y } =
     port ??
     (layout && card && lane ? projectOnto(layout, pointOnPortEdge(layout, card, 0.82), lane) : { x: left, y: 0 });
-  // On its side, the line passes the other nodes' ports on their right.
+  // In a sideways diagram, the stem runs down on the right of the other nodes' ports.
   const stem = layout?.isSideways ? Math.min(layout.clientLine, left + width - 4) : x;
   const close = (): void => {
     document

@@ -1,4 +1,8 @@
-/** Decides which load balancer's list of backends the Overview shows, and opens and closes it. */
+/**
+ * Decides which load balancer's list of backends (the tasks to which it forwards) the Overview shows, and opens and
+ * closes it. An open list is the overlay ("drawing") `backends`, whose value (`subject`) names the balancer. A list can
+ * also open by itself after requests that the user typed in a terminal.
+ */
 
 import { createContext } from 'react';
 import { create } from 'zustand';

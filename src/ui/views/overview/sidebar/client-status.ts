@@ -35,7 +35,7 @@ export function clientStatus(snapshot: Snapshot, history: RequestHistory, failed
   const reported = diagnosedFailureText(snapshot);
   if (reported) return { tone: 'bad', text: reported };
   if (answered + failed === 0) return { tone: 'plain', text: t`No answer yet` };
-  // The totals stand below this verdict, and must not seem to deny it.
+  // After earlier failures the text says "now", so that the totals below it do not seem to contradict it.
   return { tone: 'good', text: failed > 0 ? t`No request fails now` : t`No request fails` };
 }
 
@@ -57,14 +57,17 @@ function windowOf(sending: readonly LoadView[]): Micros {
 const isOverdue = ({ overall, waitingSentAt }: LoadView, now: Micros): boolean =>
   Math.min(overall?.waiting[0]?.sentAt ?? now, waitingSentAt?.[0] ?? now) <= now - LONG_WAIT;
 
-/** Requests count when they end, because of those that have just been sent only the quick ones are known. */
+/**
+ * Describes the failures within the last `window`, or returns null without any. Requests are selected by their end,
+ * because of those that were just sent only the quick ones have a result yet.
+ */
 function failureText(history: RequestHistory, loads: readonly LoadView[], now: Micros, window: Micros): string | null {
   const recent = history.groups.filter(({ first }) => first.endedAt > now - window && first.endedAt <= now);
   const all = recent.reduce((sum, { count }) => sum + count, 0);
   const failed = recent.reduce((sum, { outcome, count }) => sum + (outcome === 'failed' ? count : 0), 0);
   const hasJustFailed = ({ failures }: LoadView): boolean => failures.some(({ lastAt }) => lastAt > now - window);
   if (failed === 0 && !loads.some(hasJustFailed)) return null;
-  // A long run's intervals are too coarse for a share.
+  // No fraction is given if the history's interval is too coarse for the window, as it is in a long run.
   return failed === 0 || 2 * history.interval > window ? t`Requests fail` : shareText(failed / all);
 }
 

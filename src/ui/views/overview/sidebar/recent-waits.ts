@@ -1,7 +1,7 @@
 /**
- * The clients' waiting time over the last minute: the longest among the requests that have just ended. It goes by their
- * end, because of those that have just been sent only the quick ones are known, and every overload would seem to be
- * over.
+ * Computes the points of the curve of the clients' waiting time over the last minute. Each point is the longest wait
+ * among the requests that ended just before it. Selecting them by their start would make every overload seem to be
+ * over, because of the requests that were just sent only the quick ones have a result yet.
  */
 import type { Micros } from '../../../../protocol/events.ts';
 import { type RequestHistory, waitOf } from '../../../../protocol/request-history.ts';

@@ -8,8 +8,9 @@ import { LONG_QUEUE, totalOf } from '../../../state/task-loads.ts';
 import { useClientTimeout } from '../../canvas/controls/client-controls.tsx';
 
 /**
- * The text after the counts wraps out of sight if it does not fit. A brief line stands below a verdict on the last
- * seconds. It never has both counts, whose ratio since the start would seem to contradict that verdict.
+ * Renders a line such as "120 OK, 3 failed so far". The last words wrap out of sight if they do not fit. With `isBrief`
+ * it never shows both OK and failed: it then stands below a status of the last few seconds, which their ratio since the
+ * start would seem to contradict.
  */
 export function RequestCounters({ isBrief = false }: { isBrief?: boolean }): JSX.Element | null {
   const [answered, failed] = [useRequestCount('answered'), useRequestCount('failed')];
@@ -25,7 +26,7 @@ export function RequestCounters({ isBrief = false }: { isBrief?: boolean }): JSX
   const isSending = useCluster(
     ({ snapshot }) => snapshot?.network?.loads.some(({ running, targets }) => running && targets.length > 0) ?? false,
   );
-  // Typed requests are not counted here, so zeros would contradict them.
+  // Show nothing rather than zeros, which would contradict requests typed in a terminal: those are not counted.
   if (answered + failed + waiting === 0 && !isSending) return null;
   // A lesson's goal may be that none fails, so a step shows its failures even at zero.
   const showsFailed = !isBrief || failed > 0 || isInStep;

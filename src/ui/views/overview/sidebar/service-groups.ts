@@ -1,4 +1,4 @@
-/** Orders the list of services by stack, and then by age. A service keeps its place whatever happens to it. */
+/** Groups the services by stack, and orders each group by colour index, so that a change of state moves no row. */
 import { t } from '@lingui/core/macro';
 import type { ServiceView } from '../../../../protocol/snapshot.ts';
 import { withoutStack } from '../../canvas/short-names.ts';
@@ -11,13 +11,13 @@ export interface ServiceGroup {
 }
 
 export function groupServices(services: readonly ServiceView[]): ServiceGroup[] {
-  const byAge = services.toSorted((a, b) => a.hueIndex - b.hueIndex);
-  const stacks = [...new Set(byAge.flatMap(({ stack }) => stack ?? []))].sort();
+  const byHue = services.toSorted((a, b) => a.hueIndex - b.hueIndex);
+  const stacks = [...new Set(byHue.flatMap(({ stack }) => stack ?? []))].sort();
   return [...stacks, undefined]
     .map((stack) => ({
       key: `stack ${stack ?? ''}`,
       title: stacks.length === 0 ? '' : stack ? t`Stack ${stack}` : t`No stack`,
-      services: byAge
+      services: byHue
         .filter((service) => service.stack === stack)
         .map((service) => ({ service, label: withoutStack(service) })),
     }))

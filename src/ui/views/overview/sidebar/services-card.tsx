@@ -22,7 +22,7 @@ import { VipMenu } from './vip-menu.tsx';
 
 const noServices: readonly ServiceView[] = [];
 
-/** A longer label of Add, as in German, needs the room of its icon. */
+/** The Add button shows both its icon and its label only up to this many characters. The German label is longer. */
 const MAX_LENGTH_WITH_ICON = 6;
 
 interface Props {
@@ -55,7 +55,7 @@ export function ServicesCard({ details, hasAddMenu, hasBelief, hasHeader = true 
   );
 }
 
-/** The card under a stacked picture. The page scrolls there, but beside a lesson it has the room of one row. */
+/** The card for a narrow window, where it is below the diagram. It stays compact during a lesson. */
 export const ServicesBelow = memo(function ServicesBelow({ hasHeader }: { hasHeader: boolean }): JSX.Element {
   const hasLesson = useHasLesson();
   const isFew = useCluster(({ snapshot }) => (snapshot?.services.length ?? 0) <= FEW_SERVICES) && !hasLesson;

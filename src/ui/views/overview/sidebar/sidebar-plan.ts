@@ -1,4 +1,7 @@
-/** Divides the sidebar's height between Services and Clients. It ignores health, so a failure moves no control. */
+/**
+ * Decides which optional details the sidebar's Services and Clients cards show in the available height. The plan does
+ * not depend on the services' health, so that a failure never moves a button.
+ */
 
 /** The optional details below a service row. */
 export interface RowDetails {
@@ -49,7 +52,7 @@ const HEIGHT = {
   spare: 28,
 } as const;
 
-/** So few services show their details even at the cost of the clients' controls. */
+/** Up to this many services get their details before the clients' controls get any height. */
 export const FEW_SERVICES = 2;
 
 /** Grants each part its height in the order of importance, as long as there is some left. */
@@ -66,7 +69,7 @@ export function planSidebar(height: number, content: SidebarContent): SidebarPla
     clients !== null && reserveHeight(HEIGHT.visitors[clients], isPresented && clients === 'visiting');
   const isNumbered = asksForSlots && reserveHeight(services * HEIGHT.numbered);
   const hasAskedSlots = isNumbered || (asksForSlots && reserveHeight(services * HEIGHT.thin));
-  // An operator of a real swarm looks for image tags and ports first.
+  // The details are forced for a real swarm (no `clients`), whose operator looks for image tags and ports first.
   const reserveDetails = (): boolean =>
     reserveHeight(services * (HEIGHT.image + (hasAskedSlots ? 0 : HEIGHT.thin)), clients === null);
   const isFew = services <= FEW_SERVICES;
@@ -74,7 +77,7 @@ export function planSidebar(height: number, content: SidebarContent): SidebarPla
   const hasControls = canControl && reserveHeight(HEIGHT.controls);
   const hasSpare = reserveHeight(HEIGHT.spare);
   const hasImage = isFew ? hasEarlyDetails : reserveDetails();
-  // The numbers tell which replica is missing.
+  // With height to spare, a few services get numbered slots, which show which replica is missing.
   const hasNumbers = isNumbered || (isFew && hasImage && reserveHeight(services * (HEIGHT.numbered - HEIGHT.thin)));
   const slots = hasNumbers ? 'numbered' : hasAskedSlots || hasImage ? 'thin' : 'none';
   const isTight = remaining < 0 && !hasImage;

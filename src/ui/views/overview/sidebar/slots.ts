@@ -10,7 +10,7 @@ import { isUnplaceable, isWantedDown } from '../../canvas/task-states.ts';
 const STATES = ['running', 'unconfirmed', 'unhealthy', 'paused', 'starting', 'empty'] as const;
 export type SlotState = (typeof STATES)[number];
 
-/** More would be too narrow to see, or too slow to find for every snapshot. */
+/** Above these, `slotsOf` returns none: the slots would be too narrow, or too slow to compute for every snapshot. */
 const LIMITS = { slots: 20, tasks: 900 } as const;
 
 /** Returns the states by slot number, without finished slots. A slot that has no task gets a negative key. */
@@ -20,8 +20,8 @@ export function slotsOf(snapshot: Snapshot, service: ServiceView): Map<number, S
   if (mode !== 'replicated' || desired > LIMITS.slots || snapshot.tasks.length > LIMITS.tasks) return slots;
   const wanted = snapshot.tasks.filter((task) => task.serviceId === id && !isWantedDown(task));
   for (const task of wanted.sort((a, b) => a.slot - b.slot)) {
-    const found = [slots.get(task.slot), stateOf(task, snapshot)];
-    slots.set(task.slot, STATES.find((state) => found.includes(state))!);
+    const candidates = [slots.get(task.slot), stateOf(task, snapshot)];
+    slots.set(task.slot, STATES.find((state) => candidates.includes(state))!);
   }
   for (let missing = desired - taskCounts(snapshot, service).finished - slots.size; missing > 0; missing--)
     slots.set(-missing, 'empty');

@@ -30,11 +30,12 @@ function sections(): MenuSection[] {
   const { balancers = [], overlays = [] } = snapshot.network ?? {};
   const names = new Map(overlays.filter(({ ingress }) => !ingress).map(({ network, name }) => [network, name]));
   const calls = balancedRequestsOf(snapshot);
-  // Many nodes balance each VIP. The one that the user's requests have passed is of most interest.
+  // Many nodes balance each VIP. List the first, unless the user's requests have passed another.
   const byVip = new Map<string, (typeof balancers)[number]>();
-  for (const one of balancers)
-    if (names.has(one.network) && (!byVip.has(one.virtualIp) || calls.some(({ balancer }) => balancer === one.key)))
-      byVip.set(one.virtualIp, one);
+  const wasCalled = (key: string): boolean => calls.some(({ balancer }) => balancer === key);
+  for (const balancer of balancers)
+    if (names.has(balancer.network) && (!byVip.has(balancer.virtualIp) || wasCalled(balancer.key)))
+      byVip.set(balancer.virtualIp, balancer);
   const items = [...byVip.values()]
     .sort((a, b) => a.name.localeCompare(b.name))
     .map((one) => ({

@@ -107,7 +107,7 @@ function BackendItem({ row, hueIndex, children }: PropsWithChildren<{ row: Backe
       data-hint={[name, address, ...facts].filter(Boolean).join(' · ')}
       style={useTaskStyle({ look: LOOKS[state], hueIndex }, 'square')}
       onPointerOver={(event) => {
-        // A diagram would clear the hover again.
+        // Keep the event from the diagram's own handler, which would clear the hover again.
         event.stopPropagation();
         setHover(`task:${task}`);
       }}

@@ -103,6 +103,6 @@ export function* restoreButtonCandidates(layout: ColumnLayout, measure: Measure)
   const [w, h] = [measure(text, SMALL_FONT_SIZE, 500) + 18, MIN_TARGET_SIZE];
   const below = { x: end.x - w / 2, y: layout.footnote?.y ?? end.y };
   const preferred = layout.isSideways ? { x: end.x - w - 8, y: end.y + 6 } : below;
-  for (const one of shiftedCopies({ ...preferred, text, w, h }, 200, 400))
-    if (layout.boxes.every((box) => !overlaps(box, one))) yield one;
+  for (const place of shiftedCopies({ ...preferred, text, w, h }, 200, 400))
+    if (layout.boxes.every((box) => !overlaps(box, place))) yield place;
 }

@@ -41,7 +41,7 @@ const ARRANGEMENTS = [
 ] as const;
 const TWO_LINE_HEIGHT = 34;
 
-/** Returns a service's name, from the label of one of its tasks. */
+/** Returns a service's name from its task's label: "web.3" and "web.3 → node2" both give "web". */
 export const serviceLabelOf = ({ label }: Tile): string => label.replace(/\.\d+( → .*)?$/, '');
 
 /** Returns true if another task has taken its slot. Such tasks are grouped apart from the replicas. */
@@ -92,7 +92,8 @@ export function squareTiles(
         return { tiles: placed.filter((one) => 'face' in one), headings: placed.filter((one) => 'text' in one) };
     }
   }
-  // The tasks of a single service are not mistaken for others, so they give up their heading before their Kill buttons.
+  // Last, the squares of a single service may go without a heading. That is better than a count, which has no Kill
+  // buttons, and they cannot be mistaken for another service's.
   const bare = flowIntoRows(
     tiles.map((tile) => squareTile(tile, area.measure)),
     area.box,
@@ -197,8 +198,8 @@ export function countedTiles(tiles: readonly Tile[], area: Area, keepsName: Keep
   for (const names of [keptCount, 0]) {
     const all = withNames(names);
     for (let shown = flowIntoRows(all, area.box).length; shown >= names; shown--) {
-      const rest = groups.slice(shown).flat();
-      const sum = rest.length > 0 ? [totalTile(rest, shown > 0, area)] : [];
+      const merged = groups.slice(shown).flat();
+      const sum = merged.length > 0 ? [totalTile(merged, shown > 0, area)] : [];
       const placed = flowIntoRows([...all.slice(0, shown), ...sum], area.box);
       if (placed.length === shown + sum.length) return placed;
     }

@@ -22,7 +22,8 @@ export function networksOf({ networks = [], network, machines }: Snapshot): Netw
   const all = [...known].map(([id, info]) => ({ id, ...info }));
   const stacks = new Map(networks.map(({ id, stack }) => [id, stack]));
   const drawn = all.filter(({ ingress, isOverlay }) => ingress || isOverlay);
-  // Without a manager, only the containers' names tell a network's stack. A longer label would move the nodes.
+  // Without a manager, a network's stack is inferred from the containers' names. Otherwise its label would regain the
+  // stack's prefix, and the longer label would move the nodes.
   const stackByName = (name: string): string | null => {
     const [stack] = name.split('_');
     const isInStack = machines.some(({ containers }) => containers.some((one) => one.name.startsWith(`${stack}_`)));

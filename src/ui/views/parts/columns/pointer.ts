@@ -14,6 +14,7 @@ function targetOf({ target, currentTarget }: MouseEvent): Element | null {
 
 const refAt = (event: MouseEvent): ObjectRef | null => targetOf(event) && objectUnder(event.nativeEvent);
 
+/** Returns true inside an element with its own action (`data-action`), and in a portal, where `targetOf` is null. */
 const isOnControl = (event: MouseEvent): boolean => targetOf(event)?.closest('[data-action]') !== null;
 
 function nodeAt(event: MouseEvent): string | undefined {

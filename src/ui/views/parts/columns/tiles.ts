@@ -28,7 +28,10 @@ export interface TileArea {
   measure: Measure;
 }
 
-/** With several tracks, the order is reversed: one-line tiles look calmer, so large ones serve only names that wrap. */
+/**
+ * The sizes to try for a single track, best first. Several tracks try them in reverse: one-line tiles look calmer
+ * there, so large ones are used only for names that wrap.
+ */
 const SIZES = ['large', 'line'] as const;
 const MAX_TRACKS = 3;
 /** A narrower tile of two lines would be mostly empty. */

@@ -22,8 +22,9 @@ export interface StageSplit extends Size {
   /** The picture is laid out at this size, and then magnified by `zoom`. */
   picture: Size;
   zoom: number;
-  /** The height of the Clients bar under a stacked picture. The next field adds all else that stays visible there. */
+  /** The height of the Clients bar under a stacked picture. */
   barHeight: number;
+  /** The height of all that stays visible under a stacked picture: the bar, and perhaps the first service. */
   stickyHeight: number;
   hasServiceBar: boolean;
   /** The first service stays visible there, so that its scale buttons can be reached. */
@@ -62,7 +63,7 @@ export function useStage(nodeCount: number): [RefObject<HTMLDivElement | null>, 
   const isStacked = width < (isLowLesson ? SMALL_CLUSTER.lowStackedBelow : usualBreakpoint);
   // Nobody scrolls during a talk, so the services join the bar.
   const hasServiceBar = isTalk && isStacked && !isPhone;
-  // In a low picture the bar would hide a quarter of it. A lesson's text points at the bar.
+  // A low picture reserves no height for the bar, unless a lesson points at the bar or it holds the services.
   const barHeight = isStacked && (hasLesson || hasServiceBar || !isLow) ? CLIENTS_HEIGHT : 0;
   const serviceHeight = hasLesson ? SERVICE_HEIGHT[isPhone ? 'phone' : 'desktop'] : 0;
   const visibleHeight = isStacked ? height - barHeight - serviceHeight : height;

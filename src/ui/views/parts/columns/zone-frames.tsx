@@ -36,6 +36,7 @@ function ZoneFrame({ zone, box, bar, isContinued, measure, canKill }: ZoneFrameP
   const action = isOn ? t`Kill all nodes with ${name}` : t`Start all nodes with ${name}`;
   const description = `${name}: ${totals[0]}`;
   const buttonWidth = canKill && !(isOn && hidesKill) ? MIN_TARGET_SIZE : 0;
+  // Take the first [title, total, button text] that fits. A zone that a partition splits is "continued" later on.
   const wordings = isContinued
     ? [[name, t`continued`]]
     : [...totals.map((total) => [name, total, buttonText]), [name, totals.at(-1)], [value, totals.at(-1)]];

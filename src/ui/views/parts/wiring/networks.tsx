@@ -74,6 +74,7 @@ export function NetworkLine({ layout, network }: { layout: WiredLayout; network:
     label && cards[0]
       ? `M${label.x + label.w + 4} ${label.y + label.h / 2}L${cards[0].box.x - LANE_OVERHANG / 2} ${lane}`
       : '';
+  // The lane also passes the nodes that are not on this network, up to the last one that is.
   const skipped = cards.slice(0, Math.max(0, cards.findLastIndex(isAttached))).filter((card) => !isAttached(card));
   return (
     <g

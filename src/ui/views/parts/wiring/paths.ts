@@ -40,11 +40,10 @@ export function pathFromTile(
     layout.isSideways ? y + h - Math.min(13, h / 2) : y + Math.min(h, TILE_SIZES.large.height) / 2,
   );
   const rail = card.rails.indexOf(network) + 1;
-  const railX =
-    x +
-    w +
-    (rail > 0 ? rail * card.railPitch : 1.5) +
-    (layout.isSideways && placed.queue?.x === 0 ? placed.queue.h : 0);
+  const railOffset = rail > 0 ? rail * card.railPitch : 1.5;
+  // In a sideways card, the rail runs beyond a request queue that is below the tile.
+  const queueOffset = layout.isSideways && placed.queue?.x === 0 ? placed.queue.h : 0;
+  const railX = x + w + railOffset + queueOffset;
   return [
     { x: x + w, y: exitY },
     { x: railX, y: exitY },
