@@ -58,6 +58,7 @@ export function validateBlocks(file: Mapping, warn: (message: string) => void, t
     isMapping(service) && service.has(BEHAVIOUR_KEY) ? [{ name, block: service.get(BEHAVIOUR_KEY)! }] : [],
   );
   warnOfNearMisses(file, services.length > 0, warn);
+  // A top-level block has an effect only where a service copies it, such as through a YAML anchor.
   const isInNoService = (entry: string): boolean => !services.some(({ block }) => acceptedIn(block).includes(entry));
   if (file.has(BEHAVIOUR_KEY) && services.length === 0)
     warn(`"${BEHAVIOUR_KEY}" has no effect at the top level: put it inside a service, next to its image`);
@@ -78,7 +79,15 @@ export function validateBlocks(file: Mapping, warn: (message: string) => void, t
       if (problem !== null) return `${path}.${key} ${problem}`;
     }
   }
-  // A visit can add to a tally, such as votes, that another visit counts. One that none counts is probably a typo.
+  warnOfUncountedTallies(services, warn);
+  return null;
+}
+
+/** A visit can add to a tally, such as votes, that another visit counts. Warns if none does: it is probably a typo. */
+function warnOfUncountedTallies(
+  services: readonly { name: string; block: Value }[],
+  warn: (message: string) => void,
+): void {
   const counted = services.flatMap(({ block }) => visitsIn(block) ?? []).flatMap(({ counts }) => counts ?? []);
   for (const { name, block } of counted.length > 0 ? services : [])
     for (const [index, { adds }] of (visitsIn(block) ?? []).entries())
@@ -86,7 +95,6 @@ export function validateBlocks(file: Mapping, warn: (message: string) => void, t
         warn(
           `services.${name}.${BEHAVIOUR_KEY}.visits.${index} adds ${adds}, but the visits count only ${counted.join(', ')}`,
         );
-  return null;
 }
 
 /** The keys in these sections are names that the user has chosen. */
@@ -121,6 +129,7 @@ function acceptedIn(block: Value | undefined): string[] {
   return isMapping(accept) ? [...accept].map(textOf) : [textOf(accept)];
 }
 
+/** Returns an error if a setting's value is null, a list or a mapping where the setting does not take one. */
 function validateShape(key: string, value: Value): string | null {
   const setting = settingNamed(key);
   if (!setting || (setting.kind === 'reasons' && isMapping(value))) return null;

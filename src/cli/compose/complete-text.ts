@@ -11,25 +11,30 @@ export function completeText(text: string, at: number): EditorCompletion | null 
   const lineStart = text.lastIndexOf('\n', at - 1) + 1;
   const before = text.slice(lineStart, at);
   const file = readOutline(text);
+  // The cursor is in a key or a list item, as in `  - targ`. Groups: indentation, dashes, typed text.
   const key = /^(\s*)((?:- +)*)([\w.-]*)$/.exec(before);
   if (key) {
     const typed = key[3]!;
     const [column, isItem] = [before.length - typed.length, key[2] !== ''];
     const path = pathAt(text, lineStart, column, isItem);
-    return found(at - typed.length, [...itemOptions(path, file, isItem), ...keyOptions(text, path, lineStart, column)]);
+    return completionOrNull(at - typed.length, [
+      ...itemOptions(path, file, isItem),
+      ...keyOptions(text, path, lineStart, column),
+    ]);
   }
+  // The cursor is in a value, as in `mode: glo` or `key: [a, "b`. Groups: indentation, dashes, key, typed text.
   const value = /^(\s*)((?:- +)*)([\w.-]+): +(?:\[(?:[^\]]*, *)?)?["']?([\w.-]*)$/.exec(before);
   if (!value) return null;
   const [, spaces, dashes, name, typed] = value;
   const path = [...pathAt(text, lineStart, spaces!.length + dashes!.length, dashes !== ''), name!];
-  return found(at - typed!.length, valueOptions(path, file));
+  return completionOrNull(at - typed!.length, valueOptions(path, file));
 }
 
-function found(from: number, options: EditorOption[]): EditorCompletion | null {
+function completionOrNull(from: number, options: EditorOption[]): EditorCompletion | null {
   return options.length === 0 ? null : { from, options };
 }
 
-// --- the place ----------------------------------------------------------------------------------------------------------------
+// --- the key path at the cursor --------------------------------------------------------------------------------------
 
 /** The path segment for a list item. */
 const ITEM = '-';
@@ -42,6 +47,7 @@ interface Line {
   key: string | null;
 }
 
+/** Returns null for a blank line or a comment. */
 function readLine(line: string): Line | null {
   const match = /^(\s*)((?:- +|-$)*)(.*)$/.exec(line);
   if (!match || match[3]!.startsWith('#') || (match[2] === '' && match[3] === '')) return null;
@@ -54,12 +60,13 @@ function readLine(line: string): Line | null {
 /** Returns the key path from the root to the parent of a key in this column. List items appear as `-`. */
 function pathAt(text: string, lineStart: number, column: number, inItem: boolean): string[] {
   const path: string[] = [];
+  // Walks upwards from the cursor. Only a key or dash left of the column `limit` can be the next ancestor.
   let limit = column;
   const above = text.slice(0, lineStart).split('\n').slice(0, -1).reverse();
-  const own = readLine(`${text.slice(lineStart).split('\n', 1)[0]} `);
+  const cursorLine = readLine(`${text.slice(lineStart).split('\n', 1)[0]} `);
   if (inItem) {
     path.unshift(ITEM);
-    limit = own?.dashes[0] ?? limit;
+    limit = cursorLine?.dashes[0] ?? limit;
     // A list may stand in the same column as its key.
     limit += 1;
   }
@@ -94,8 +101,8 @@ function keyOptions(text: string, path: readonly string[], lineStart: number, co
   const taken = siblings(text, lineStart, column);
   const indent = ' '.repeat(column + 2);
   const options = new Map<string, EditorOption>();
-  for (const one of alternatives(rule)) {
-    for (const [label, property] of Object.entries(one.properties ?? {})) {
+  for (const alternative of alternatives(rule)) {
+    for (const [label, property] of Object.entries(alternative.properties ?? {})) {
       if (taken.has(label) || options.has(label)) continue;
       options.set(label, { label, detail: kindOf(property), insert: insertionOf(label, property, indent) });
     }
@@ -112,6 +119,7 @@ function alternatives(rule: Rule): Rule[] {
   return [rule, ...(rule.oneOf ?? []).flatMap(alternatives), ...(rule.suggests ? [rule.suggests] : [])];
 }
 
+/** Returns the rules that may apply at a key path, as one `oneOf` rule. Returns null if there are none. */
 function descend(rule: Rule, path: readonly string[]): Rule | null {
   let rules = alternatives(rule);
   for (const part of path) {
@@ -186,7 +194,7 @@ function readOutline(text: string): Outline {
   return outline;
 }
 
-/** Lists of names: `networks:` of a service and the like. */
+/** Offers the names that the file defines, for an item of a service's list such as `networks` or `depends_on`. */
 function itemOptions(path: readonly string[], file: Outline, isItem: boolean): EditorOption[] {
   if (!isItem || path[0] !== 'services' || path.length !== 4) return [];
   const kind = path[2] === 'depends_on' || path[2] === 'links' ? 'services' : path[2];
@@ -196,7 +204,7 @@ function itemOptions(path: readonly string[], file: Outline, isItem: boolean): E
     .map((label) => ({ label, detail: kind!.replace(/s$/, ''), ...(kind === 'volumes' && { insert: `${label}:` }) }));
 }
 
-/** Values that are known, by the end of the path. */
+/** The values to offer for a key. The pattern matches its path joined by spaces: `services web ports - mode`. */
 const values: readonly (readonly [end: RegExp, ...values: string[]])[] = [
   [/deploy mode$/, 'replicated', 'global', 'replicated-job', 'global-job'],
   [/endpoint_mode$/, 'vip', 'dnsrr'],

@@ -21,8 +21,8 @@ export function convertFileObjects(
   objects: ReadonlyMap<string, FileObjectConfig>,
   context: LoadContext,
 ): ParseResult<SecretSpec[]> {
-  const own = sortedEntries(objects).filter(([, { external }]) => !external.external);
-  return tryParse(() => own.map(([name, object]) => convertFileObject(stack, name, object, context)));
+  const notExternal = sortedEntries(objects).filter(([, { external }]) => !external.external);
+  return tryParse(() => notExternal.map(([name, object]) => convertFileObject(stack, name, object, context)));
 }
 
 function convertFileObject(stack: string, name: string, object: FileObjectConfig, context: LoadContext): SecretSpec {

@@ -74,9 +74,12 @@ function findVolume(stack: string, { source }: MountConfig, volumes: Volumes): V
 
 function namedVolume(stack: string, mount: MountConfig, volumes: Volumes): Pick<Mount, 'Source' | 'VolumeOptions'> {
   const volume = findVolume(stack, mount, volumes);
-  const own = withoutEmpty({ NoCopy: mount.volume?.nocopy, Subpath: mount.volume?.subpath });
-  const toCreate = !volume.external.external && { Labels: stackLabels(stack, volume.labels), ...driverConfig(volume) };
-  return { Source: volume.name, VolumeOptions: { ...own, ...toCreate } };
+  const mountOptions = withoutEmpty({ NoCopy: mount.volume?.nocopy, Subpath: mount.volume?.subpath });
+  const creationOptions = !volume.external.external && {
+    Labels: stackLabels(stack, volume.labels),
+    ...driverConfig(volume),
+  };
+  return { Source: volume.name, VolumeOptions: { ...mountOptions, ...creationOptions } };
 }
 
 function driverConfig({ driver, driver_opts: options }: VolumeConfig) {

@@ -56,7 +56,7 @@ const casts: Interpolation['casts'] = [
 ];
 
 /** The rules of `docker stack`. */
-const ofStacks: Interpolation = {
+const stackInterpolation: Interpolation = {
   casts,
   castsAll: false,
   substitute,
@@ -65,29 +65,29 @@ const ofStacks: Interpolation = {
 };
 
 /** Returns the interpolated file. Throws a `ParseError` that names the path of the first value that fails. */
-export function interpolate(config: Mapping, lookup: Lookup, way: Interpolation = ofStacks): Mapping {
+export function interpolate(config: Mapping, lookup: Lookup, rules: Interpolation = stackInterpolation): Mapping {
   const fillMapping = (mapping: Mapping, prefix: string): Mapping =>
     new Map([...mapping].map(([key, value]) => [key, fill(value, prefix + key)]));
   const fill = (value: Value, path: string): Value => {
-    if (typeof value === 'string') return interpolateText(value, path, lookup, way);
+    if (typeof value === 'string') return interpolateText(value, path, lookup, rules);
     if (Array.isArray(value)) return value.map((item) => fill(item, `${path}.[]`));
     return isMapping(value) ? fillMapping(value, `${path}.`) : value;
   };
   return fillMapping(config, '');
 }
 
-function interpolateText(text: string, path: string, lookup: Lookup, way: Interpolation): Value {
-  const filled = way.substitute(text, lookup);
-  if (!filled.ok) throw new ParseError(way.diagnostic(path, filled.message));
-  const cast = way.castsAll || filled.value !== text ? castFor(path, way) : undefined;
+function interpolateText(text: string, path: string, lookup: Lookup, rules: Interpolation): Value {
+  const filled = rules.substitute(text, lookup);
+  if (!filled.ok) throw new ParseError(rules.diagnostic(path, filled.message));
+  const cast = rules.castsAll || filled.value !== text ? castFor(path, rules) : undefined;
   const result = cast ? cast(filled.value) : filled;
   if (result.ok) return result.value;
   throw new ParseError(`error while interpolating ${path}: failed to cast to expected type: ${result.message}`);
 }
 
-function castFor(path: string, way: Interpolation): Cast | undefined {
+function castFor(path: string, rules: Interpolation): Cast | undefined {
   const parts = path.split('.');
-  return way.casts.find(([pattern]) => {
+  return rules.casts.find(([pattern]) => {
     const wanted = pattern.split('.');
     return wanted.length === parts.length && wanted.every((part, at) => part === '*' || part === parts[at]);
   })?.[1];

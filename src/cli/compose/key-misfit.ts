@@ -1,4 +1,8 @@
-/** Looks up a refused key in the schema, to say where it belongs or which key it resembles. */
+/**
+ * Turns the stack loader's error about an unknown key into a hint for the user, by looking the key up in the schema.
+ * The hint is a `Misfit`: `word` is what the user wrote, and `form` is what would be valid. For example, `replicas`
+ * directly under a service gives the form `services.NAME.deploy.replicas`.
+ */
 
 import { suggestSpellings } from '../../lib/spelling-suggestions.ts';
 import type { Misfit } from '../../protocol/command-report.ts';
@@ -16,6 +20,7 @@ export function keyMisfit(message: string, configs: readonly Mapping[]): Misfit 
   const path = field === '(root)' ? [] : field.split('.');
   const rules = path.reduce((outer, key) => outer.flatMap((rule) => rulesUnder(rule, key)), [root]);
   const keys = rules.flatMap(({ properties = {} }) => Object.keys(properties));
+  // The newest schema allows the key here, so the file's version is too old.
   if (keys.includes(word)) return { is: 'newer-key', word, form: NEWEST };
   // A section that is indented too far is read as a service, and a service as a key of its neighbour.
   const [, owner = ''] = path;
@@ -23,8 +28,9 @@ export function keyMisfit(message: string, configs: readonly Mapping[]): Misfit 
     return { is: 'misplaced-key', word, form: `${owner}.${word}` };
   const isService = configs.some((config) => valueAt(config, ...path, word, 'image') !== undefined);
   if (isService) return { is: 'misplaced-key', word, form: `services.${word}` };
-  const [meant] = suggestSpellings(word, keys);
-  if (meant) return { is: 'key', word, form: meant, isSimilar: true };
+  const [similarKey] = suggestSpellings(word, keys);
+  if (similarKey) return { is: 'key', word, form: similarKey, isSimilar: true };
+  // Suggests another place only if a single one is nearest. Otherwise lists the keys allowed here, if they are few.
   const [place, another] = nearest(placesOf(word, root, []), path);
   if (place && !another) return { is: 'misplaced-key', word, form: [...place, word].join('.') };
   return { is: 'key', word, form: keys.length <= MAX_CHOICES ? keys.join('|') : '' };
@@ -32,6 +38,7 @@ export function keyMisfit(message: string, configs: readonly Mapping[]): Misfit 
 
 const NEWEST = `version: "${newestVersion}"`;
 const MAX_CHOICES = 10;
+/** Stands in a path for a name that the user chooses, such as a service's. */
 const ANY_NAME = 'NAME';
 
 function rulesUnder({ properties = {}, patterns = [], items }: Rule, key: string): Rule[] {
@@ -56,7 +63,7 @@ function nearest(places: readonly (readonly string[])[], path: readonly string[]
     const fork = place.findIndex((key, at) => at >= path.length || (key !== ANY_NAME && key !== path[at]));
     return place.length + path.length - 2 * (fork < 0 ? place.length : fork);
   };
-  const near = places.filter((place) => place.length === 0 || place[0] === (path[0] ?? 'services'));
-  const least = Math.min(...near.map(distance));
-  return near.filter((place) => distance(place) === least);
+  const inSameSection = places.filter((place) => place.length === 0 || place[0] === (path[0] ?? 'services'));
+  const least = Math.min(...inSameSection.map(distance));
+  return inSameSection.filter((place) => distance(place) === least);
 }

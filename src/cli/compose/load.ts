@@ -31,7 +31,7 @@ export function loadStackFiles(
   return tryParse(() => files.map((file) => loadStackFile(file, version, context, options)).reduce(mergeFiles));
 }
 
-/** `3` and none mean the newest version. */
+/** Returns the file's version. `3` or a missing version means the newest. */
 function versionOf(config: Mapping): string {
   const version = config.get('version');
   const text = version === undefined ? '' : goText(version);
@@ -44,21 +44,22 @@ function loadStackFile(
   context: LoadContext,
   { skipInterpolation = false }: LoadOptions,
 ): StackFile {
-  const own = versionOf(config);
-  if (own !== version) throw new ParseError(`version mismatched between two composefiles : ${version} and ${own}`);
+  const fileVersion = versionOf(config);
+  if (fileVersion !== version)
+    throw new ParseError(`version mismatched between two composefiles : ${version} and ${fileVersion}`);
   if (forbiddenProperties([config]).size > 0) throw new ParseError('Configuration contains forbidden properties');
-  const filled = skipInterpolation ? (emptyListsAsNull(config) as Mapping) : interpolate(config, context.lookup);
+  const interpolated = skipInterpolation ? (emptyListsAsNull(config) as Mapping) : interpolate(config, context.lookup);
   const rules = rulesFor(version);
   if (!rules) throw new ParseError(`unsupported Compose file version: ${version}`);
   const problem =
-    jsonProblem(filled) ??
-    validate(rules, filled) ??
-    (skipInterpolation ? null : validateBlocks(filled, context.warn, text));
+    jsonProblem(interpolated) ??
+    validate(rules, interpolated) ??
+    (skipInterpolation ? null : validateBlocks(interpolated, context.warn, text));
   if (problem !== null) throw new ParseError(problem);
   // Docker iterates over Go maps, so it may report any one of several errors. Here they are in the order of the names.
-  const definitions = sortedEntries(mappingAt(filled, 'services'));
+  const definitions = sortedEntries(mappingAt(interpolated, 'services'));
   const services = new Map(definitions.map(([name, service]) => [name, loadService(service as Mapping, context)]));
-  return { version, services, ...loadObjects(filled, version, context), extras: extrasOf(filled) };
+  return { version, services, ...loadObjects(interpolated, version, context), extras: extrasOf(interpolated) };
 }
 
 /** Docker's parser turns an empty list into null. Only interpolation turns it back into a list. */

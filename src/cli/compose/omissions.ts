@@ -1,4 +1,8 @@
-/** Finds the parts of stack files that work with `docker compose` and that `docker stack deploy` leaves out. Nothing is printed. */
+/**
+ * Finds the parts of stack files that work with `docker compose` but that `docker stack deploy` leaves out:
+ * `depends_on`, variables that only `.env` sets, the address in a port such as `127.0.0.1:80:80`, and unsupported keys.
+ * They are reported to the page, not printed.
+ */
 
 import type { Omissions } from '../../protocol/command-report.ts';
 import { resolvePath } from '../../shell/os/paths.ts';
@@ -64,31 +68,31 @@ export function unreadVariables(
 ): string[] {
   const unread = new Set<string>();
   for (const text of dotEnv.size > 0 ? values.flatMap((value) => textsIn(value, true)) : []) {
-    const asked: string[] = [];
-    const deployed = filled(text, (name) => {
-      asked.push(name);
+    const usedNames: string[] = [];
+    const deployed = substituteOrNull(text, (name) => {
+      usedNames.push(name);
       return lookup(name);
     });
-    for (const name of asked) {
-      const withIt: Lookup = (other) => lookup(other) ?? (other === name ? dotEnv.get(name) : undefined);
-      if (filled(text, withIt) !== deployed) unread.add(name);
+    for (const name of usedNames) {
+      const withDotEnvValue: Lookup = (other) => lookup(other) ?? (other === name ? dotEnv.get(name) : undefined);
+      if (substituteOrNull(text, withDotEnvValue) !== deployed) unread.add(name);
     }
   }
   return [...unread];
 }
 
-/** A later entry for the same published port replaces an earlier one, as when files are merged. */
+/** Returns the ports published on a specific address. The last entry for a port wins, as when files are merged. */
 function addressesOf(ports: readonly string[], lookup: Lookup): Omissions['addresses'] {
   const byPort = new Map<number, string>();
   for (const text of ports) {
-    const spec = parsePortSpec(filled(text, lookup) ?? '');
+    const spec = parsePortSpec(substituteOrNull(text, lookup) ?? '');
     const port = spec.ok && spec.value.ports[0]?.PublishedPort;
     if (port) byPort.set(port, spec.value.ip);
   }
   return [...byPort].flatMap(([port, address]) => (isSpecificAddress(address) ? { address, port } : []));
 }
 
-function filled(text: string, lookup: Lookup): string | null {
+function substituteOrNull(text: string, lookup: Lookup): string | null {
   const result = substitute(text, lookup);
   return result.ok ? result.value : null;
 }

@@ -37,11 +37,14 @@ export function readYaml(source: string): ParseResult<Value> {
   return again.ok ? again : value;
 }
 
-/** Simplified: Docker has no such limits. Each value takes another pass over the text, and lengthens it. */
+/** Limits of `withIndentedQuotes`, where each value costs a pass and adds text. Simplified: Docker has none. */
 const maxLooseQuotes = 20;
 const maxIndentation = 40;
 
-/** Go lets a quoted value continue at any indentation, and the `yaml` package does not. The indentation has no meaning. */
+/**
+ * Indents the continuation lines of quoted values, which does not change their meaning. Go accepts them at any
+ * indentation, but the `yaml` package does not.
+ */
 export function withIndentedQuotes(source: string): string {
   let text = source;
   for (let pass = 0; pass < maxLooseQuotes; pass++) {
@@ -86,11 +89,12 @@ function readIndented(source: string): ParseResult<Value> {
     ...document.errors.filter(({ pos }) => pos[0] < end),
     ...document.warnings.filter(({ code }) => code === 'BAD_DIRECTIVE'),
   ];
-  const rejected = firstScannerError(text);
+  const scannerError = firstScannerError(text);
   const lineAt = (offset: number): number => lines.linePos(offset).line;
-  if (rejected && rejected.offset < Math.min(end, document.range[2]))
-    if (errors.every(({ pos }) => lineAt(rejected.offset) <= lineAt(pos[0])))
-      return unparsable(`yaml: ${scanner(lineAt(rejected.offset), rejected.problem)}`);
+  // An error that Go's scanner would raise in this document wins, unless the `yaml` package has one on an earlier line.
+  if (scannerError && scannerError.offset < Math.min(end, document.range[2]))
+    if (errors.every(({ pos }) => lineAt(scannerError.offset) <= lineAt(pos[0])))
+      return unparsable(`yaml: ${scanner(lineAt(scannerError.offset), scannerError.problem)}`);
   if (errors.length > 0) return unparsable(`yaml: ${yamlErrorText(text, errors)}`);
   const decoded = tryParse(() => new Decoder(lines).decode(document.contents as ParsedNode | null));
   return decoded.ok ? decoded : unparsable(`yaml: ${decoded.message}`);
@@ -182,7 +186,7 @@ class Decoder {
     return isMap(node) ? this.#mapping(node as YAMLMap.Parsed) : null;
   }
 
-  /** Small texts can stand for huge values ("billion laughs"): the decoder stops where most of the work is repetition. */
+  /** Counts a node. Throws if too many come from aliases, which can expand to huge values ("billion laughs"). */
   #count(): void {
     this.#nodes++;
     if (this.#open.size > 0) this.#nodesOfAliases++;
@@ -257,23 +261,23 @@ class Decoder {
     if (!this.#hasDuplicateKeys(map)) this.#fill(mapping, map, taken);
   }
 
-  /** Keys that come twice, each named with both lines. */
+  /** Records an error for each repeated key, and returns true if there is one. */
   #hasDuplicateKeys(node: YAMLMap.Parsed): boolean {
-    const first = new Map<string, ParsedNode[]>();
-    const twins: string[] = [];
+    const keysByText = new Map<string, ParsedNode[]>();
+    const duplicates: string[] = [];
     for (const pair of node.items) {
       const key = pair.key as ParsedNode | null;
       const text = key && isScalar(key) ? scalarSource(key) : null;
       if (!key || text === null) continue;
-      for (const earlier of first.get(text) ?? []) {
-        twins.push(
+      for (const earlier of keysByText.get(text) ?? []) {
+        duplicates.push(
           `line ${this.#line(key)}: mapping key ${quote(text)} already defined at line ${this.#line(earlier)}`,
         );
       }
-      first.set(text, [...(first.get(text) ?? []), key]);
+      keysByText.set(text, [...(keysByText.get(text) ?? []), key]);
     }
-    this.#diagnostics.push(...twins);
-    return twins.length > 0;
+    this.#diagnostics.push(...duplicates);
+    return duplicates.length > 0;
   }
 
   #line(node: ParsedNode): number {

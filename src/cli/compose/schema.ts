@@ -1,5 +1,6 @@
 /**
- * The schema of stack files, versions 3.0 to 3.13.
+ * The schema of stack files, versions 3.0 to 3.13, as rules for `validate.ts`. Throughout, `minor` is the 8 of version
+ * 3.8. A `closed` mapping allows only the listed keys, an `open` one others too, and a `keyed` one user-chosen keys.
  * Source: the rules of `cli: cli/compose/schema/data/config_schema_v3.*.json`; each version only adds to the one
  * before.
  */
@@ -37,15 +38,11 @@ const pairs: Rule = {
 const driverOptions = keyed(/^.+$/, type('string', 'number'));
 const name = /^[a-zA-Z0-9._-]+$/;
 
-/** `x-` fields, in versions that have them there. */
+/** Allows `x-` fields in a mapping from version `first` on. */
 function extensions(minor: number, first: number): Partial<Rule> {
   return minor >= first ? { patterns: [{ pattern: /^x-/, rule: anything }] } : {};
 }
 
-/**
- * `minor` is the 8 of version 3.8. A `closed` mapping allows only the listed keys, and an `open` one others too. In a
- * `keyed` one, the user chooses the keys.
- */
 function file(minor: number): Rule {
   const secret = fileObject(minor, { driver: text, driver_opts: driverOptions });
   return closed(

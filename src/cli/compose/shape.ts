@@ -1,6 +1,7 @@
 /**
- * The Go types that a stack file is decoded into. Each defines how a value is decoded, when it is empty, how it merges
- * and how it is printed. Fields are in Go's order, which is the order of the output.
+ * Building blocks for declaring the model of a stack file, such as `struct({ image: text, dns: listOf(text) })`.
+ * A shape imitates one Go type of Docker's client: how it is decoded from YAML, when it is empty, how the values of two
+ * files merge, and how it is printed. A struct prints its fields in the order of their declaration.
  * Source: `go-viper/mapstructure` (reading and its errors), `dario.cat/mergo` (merging), `gopkg.in/yaml.v3: encode.go`.
  */
 
@@ -9,7 +10,7 @@ import { type ParseResult, parsed } from '../flags/flag.ts';
 import { floatText, goText, goTypeName, isMapping, isTimestamp, type Mapping, type Value } from './value.ts';
 import { bare, compareKeys, type Output } from './write-yaml.ts';
 
-/** A type. Values that are absent are `undefined`; Go's zero values and absent ones print alike. */
+/** One Go type. An absent value decodes to the zero value, and a struct does not print fields that are zero. */
 export interface Shape<T> {
   /** Decodes a value that is not null, appending any errors to `errors`. */
   read(value: Value, path: string, errors: string[]): T;
@@ -186,8 +187,8 @@ type Fields = Readonly<Record<string, Shape<unknown>>>;
 export type StructOf<F extends Fields> = { -readonly [K in keyof F]: Infer<F[K]> } & { extras: Mapping };
 
 /**
- * A struct. `goNames` are names of fields in errors where that is not the key with a capital, or the key itself if it has
- * an underscore. `extras` are the `x-` fields, which the loader fills in.
+ * A struct. Errors name a field by its capitalised key, or by the key itself if it has an underscore, unless `goNames`
+ * gives another name. `extras` are the `x-` fields, which the loader fills in.
  */
 export function struct<F extends Fields>(
   fields: F,

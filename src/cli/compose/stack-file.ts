@@ -1,6 +1,6 @@
 /**
- * The model of a loaded stack file: services, networks, volumes, secrets and configs. Fields are in the order that
- * `docker stack config` prints them.
+ * The model of a loaded stack file: services, networks, volumes, secrets and configs. It is declared with the shapes of
+ * `shape.ts`, which decode, merge and print each field, in the order of `docker stack config`.
  * Source: `cli: cli/compose/types/types.go`.
  * Simplified: `oom_score_adj` is missing, because Docker drops it too (its decoder has no name for the field).
  */
@@ -44,7 +44,7 @@ import {
   withContext,
 } from './transforms.ts';
 
-/** A zero in the second file also overrides the first. */
+/** An optional number such as `replicas`. A later file overrides it even with zero. */
 export const count = replaceByLatest(optional(unsigned));
 export const time = transformed(duration, durationNanos);
 export const size = transformed(bytes, memoryAmount);

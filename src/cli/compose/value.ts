@@ -51,7 +51,7 @@ export function isNonStringKeyMapping(value: Value | undefined): value is NonStr
   return typeof value === 'object' && value !== null && 'kind' in value && value.kind === 'odd-mapping';
 }
 
-/** `fmt.Sprint`. */
+/** Formats a value as Go's `fmt.Sprint` does: `[a b]`, `map[k:v]`, `<nil>`. */
 export function goText(value: Value): string {
   if (typeof value === 'string') return value;
   if (value === null) return '<nil>';

@@ -64,7 +64,7 @@ function isSimpleKey(key: string): boolean {
   return !key.includes('\n') && (key.length < 30 || utf8Bytes(key).length <= 128);
 }
 
-/** `head` is `key:`, or an indicator such as `-`: what follows that begins on its line. */
+/** Appends `head` and its value. A collection starts on the same line after an indicator (`-`), but below a `key:`. */
 function entry(lines: string[], head: string, value: Output, indent: number, followsIndicator: boolean): void {
   if (!isCollection(value) || isEmpty(value)) lines.push(`${head} ${inline(value, indent + 2)}`);
   else if (followsIndicator) block(lines, value, indent + 2, `${head} `);
@@ -80,6 +80,7 @@ function inline(value: Output, indent: number): string {
   return typeof value === 'string' ? scalarText(value, indent) : value.bare;
 }
 
+/** YAML 1.1 reads `12:30` as a number and `yes` as a boolean, so such strings are quoted. */
 const baseSixty = /^[-+]?[0-9][0-9_]*(?::[0-5]?[0-9])+(?:\.[0-9_]*)?$/;
 const oldBoolean = /^(?:y|Y|yes|Yes|YES|on|On|ON|n|N|no|No|NO|off|Off|OFF)$/;
 
@@ -105,9 +106,9 @@ function traitsOf(text: string): Traits {
   const hasSpaceAfterBreak = /[\n\u2028\u2029] /.test(text);
   const hasBreak = /[\n\u2028\u2029]/.test(text);
   const canBeSingleQuoted = !isSpecial && !text.includes('\t') && !hasSpaceBeforeBreak && !hasSpaceAfterBreak;
-  const isBounded = !/^ | $/.test(text);
+  const hasNoOuterSpace = !/^ | $/.test(text);
   return {
-    canBePlain: canBeSingleQuoted && isBounded && !hasBreak && !hasIndicators(text),
+    canBePlain: canBeSingleQuoted && hasNoOuterSpace && !hasBreak && !hasIndicators(text),
     canBeSingleQuoted,
     canBeLiteral: !isSpecial && !hasSpaceBeforeBreak && !text.endsWith(' '),
   };

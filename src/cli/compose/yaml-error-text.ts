@@ -6,7 +6,7 @@
  */
 import type { YAMLError } from 'yaml';
 
-/** `line 4: could not find expected ':'`. */
+/** Returns Go's message for the first error, such as `line 4: could not find expected ':'`. */
 export function yamlErrorText(text: string, errors: readonly YAMLError[]): string {
   const locator = new ErrorLocator(text);
   const error = errors[0]!;
@@ -74,7 +74,7 @@ function lastEnd(errors: readonly YAMLError[]): number {
   return multiline ? multiline.pos[1] - 1 : errors[0]!.pos[0];
 }
 
-/** A scanner's error: it names its line, but not the first. */
+/** Formats an error as Go's scanner does: with the line number, unless it is line 1. */
 export function scanner(line: number, problem: string): string {
   return line > 1 ? `line ${line}: ${problem}` : problem;
 }
@@ -103,10 +103,12 @@ class ErrorLocator {
     const last = this.line(to);
     const at = this.#lines.slice(0, last).findIndex((line) => /^ *\t\s*[^\s#]/.test(line));
     if (at < 0 || this.#scan(this.#offset(at)).brackets.length > 0) return null;
-    // A plain scalar in the line before could go on here.
+    // Go's message differs if the previous line ends in an unquoted value, which this line could continue.
     const before = this.#lines.slice(0, at).findLastIndex((line) => line.trim() !== '');
-    const goesOn = /(?:^|: +|- +)[^\s#"'[\]{}|>&*!%@`][^#]*[^:\s]$/.test(this.#lines[before]?.trimEnd() ?? '');
-    if (goesOn) return scanner(before + 1, 'found a tab character that violates indentation');
+    const endsInPlainScalar = /(?:^|: +|- +)[^\s#"'[\]{}|>&*!%@`][^#]*[^:\s]$/.test(
+      this.#lines[before]?.trimEnd() ?? '',
+    );
+    if (endsInPlainScalar) return scanner(before + 1, 'found a tab character that violates indentation');
     return scanner(at + 1, 'found character that cannot start any token');
   }
 
@@ -180,16 +182,17 @@ class ErrorLocator {
   #startOfBlock(position: number): number {
     const line = this.line(position);
     const indent = this.#indent(line - 1);
-    const isWithin = position - this.#offset(line - 1) > indent;
+    const hasTextBefore = position - this.#offset(line - 1) > indent;
     let start = line;
-    let inner = isWithin ? indent : Number.POSITIVE_INFINITY;
+    // Infinity means that the block's indentation is not known yet.
+    let blockIndent = hasTextBefore ? indent : Number.POSITIVE_INFINITY;
     for (let at = line - 2; at >= 0; at--) {
       if (/^\s*(#|$)/.test(this.#lines[at]!)) continue;
-      const own = this.#indent(at);
-      if (own > indent && inner === Number.POSITIVE_INFINITY) continue;
-      if (inner === Number.POSITIVE_INFINITY) inner = own;
-      if (own < inner) break;
-      if (own === inner) start = at + 1;
+      const lineIndent = this.#indent(at);
+      if (lineIndent > indent && blockIndent === Number.POSITIVE_INFINITY) continue;
+      if (blockIndent === Number.POSITIVE_INFINITY) blockIndent = lineIndent;
+      if (lineIndent < blockIndent) break;
+      if (lineIndent === blockIndent) start = at + 1;
     }
     return start;
   }

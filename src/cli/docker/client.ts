@@ -195,7 +195,7 @@ export function isNotFound(error: unknown): boolean {
   return error instanceof ApiError && error.status === 404;
 }
 
-/** `/nodes/` or `/containers//json` name no object. Source: `moby: client/utils.go` (`trimID`). */
+/** Throws for a path with an empty name, such as `/containers//json`. Source: `moby: client/utils.go` (`trimID`). */
 function checkReference(path: string): void {
   if (path.endsWith('/') || path.includes('//')) checkName(path.split('/')[1]!.replace(/s$/, ''), '');
 }

@@ -15,7 +15,7 @@ import type {
 /** The requests that a manager passes on to the leader. */
 const FORWARDED_TO_LEADER = /^\/(services|nodes|tasks|secrets|configs)\b|^\/swarm(\/update|\/unlockkey)?$/;
 const SERVICE_LOGS = /^\/services\/([^/]+)\/logs$/;
-/** These commands work through several objects. */
+/** Commands that work through several objects, so that a failure after a change is reported as partial. */
 const MULTI_OBJECT_COMMAND = / (rm|scale|promote|demote|deploy|start|stop|restart|kill)$/;
 /** The status for a container that is already started or stopped. Other commands may well expect it. */
 const NOT_MODIFIED = 304;
@@ -38,6 +38,7 @@ export class CommandReports {
   #misfit: Misfit | null = null;
   #hasChanged = false;
   #hasNonFatalError = false;
+  /** The message to report if the command changes nothing. */
   #ifUnchanged: string | null = null;
 
   constructor(api: ApiClient, command: string) {

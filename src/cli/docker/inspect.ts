@@ -1,6 +1,7 @@
 /**
- * `inspect`: objects as indented JSON, as compact JSON, or through a template.
- * A template sees the typed object first; if that fails, the JSON as it came, where a missing key is an error.
+ * The code that all `inspect` commands share: prints objects as indented JSON, as compact JSON, or through a template.
+ * As in Docker, a template first runs on the "typed" object, which has the fields of its Go type. If that fails, it
+ * runs on the daemon's raw JSON, where a missing key is an error.
  * Source: `docker/cli: cli/command/inspect/inspector.go`.
  */
 

@@ -1,6 +1,7 @@
 /**
  * Runs a command line against the command tree: finds the command, parses its flags, checks its arguments, runs it and
- * prints API errors. The exit status is 125 for bad flags and 1 for any other failure.
+ * prints API errors. The exit status is 125 for bad flags and 1 for any other failure. Errors are also reported to the
+ * page, with a `Misfit` if one word of the command line is to blame.
  * Source: `spf13/cobra: command.go` (`Traverse`, `execute`), `docker/cli: cmd/docker/docker.go`.
  */
 

@@ -10,7 +10,7 @@ import { substituteVariables } from './variables.ts';
 
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t', '"': '"', '\\': '\\', $: '$$' };
 
-/** References can double the text with every line. */
+/** Limits the characters that references expand to, because they can double the text with every line. */
 export const MAX_EXPANDED = 2_000_000;
 const TOO_LONG = `its references expand to more than ${MAX_EXPANDED} characters`;
 
@@ -22,7 +22,7 @@ export function parseDotEnv(
 ): ParseResult<Map<string, string>> {
   const variables = new Map<string, string>();
   let expanded = 0;
-  const known: Lookup = (name) => {
+  const resolveReference: Lookup = (name) => {
     const value = lookup(name) ?? variables.get(name);
     expanded += value?.length ?? 0;
     return expanded > MAX_EXPANDED ? '' : value;
@@ -30,17 +30,19 @@ export function parseDotEnv(
   let rest = text.replaceAll('\r\n', '\n');
   const line = (): number => text.split('\n').length - rest.split('\n').length + 1;
   for (;;) {
+    // Each pass consumes one variable from `rest`, after skipping blank lines, comments and `export`.
     rest = rest.replace(/^(?:\s+|#[^\n]*)+/, '').replace(/^export\s+/, '');
     if (rest === '') return parsed(variables);
-    const [head = '', name = '', sign = ''] = /^([\w.[\]-]+)[^\S\n]*(=|:|\n|$)/.exec(rest) ?? [];
+    const [head = '', name = '', separator = ''] = /^([\w.[\]-]+)[^\S\n]*(=|:|\n|$)/.exec(rest) ?? [];
     if (head === '') return unparsable(`line ${line()}: ${invalidName(rest)}`);
     rest = rest.slice(head.length);
-    if (sign === '\n' || sign === '') {
+    if (separator === '\n' || separator === '') {
       const inherited = lookup(name);
       if (inherited !== undefined) variables.set(name, inherited);
       continue;
     }
     rest = rest.replace(/^[^\S\n]+/, '');
+    // Matches a quoted value, which may span lines. Groups: the quote character, the text inside.
     const quoted = /^(["'])((?:\\[\s\S]|(?!\1)[^\\])*)\1/.exec(rest);
     if (!quoted && /^["']/.test(rest))
       return unparsable(`line ${line()}: unterminated quoted value ${firstLine(rest)}`);
@@ -51,7 +53,7 @@ export function parseDotEnv(
       continue;
     }
     const plain = quoted ? written.replace(/\\([nrt"\\$])/g, (_, letter: string) => ESCAPES[letter]!) : written;
-    const value = substituteVariables(plain, known, warn);
+    const value = substituteVariables(plain, resolveReference, warn);
     if (expanded > MAX_EXPANDED) return unparsable(`line ${line()}: ${TOO_LONG}`);
     if (!value.ok) return value;
     variables.set(name, value.value);
@@ -64,7 +66,7 @@ export function dotEnvProblem(message: string): { line: string; reason: string }
   return { line, reason: reason === TOO_LONG ? reason : 'expected NAME=VALUE, with closed quotes and set variables' };
 }
 
-/** It quotes only where it must, because `env_file` takes quotes as part of the value. */
+/** Formats a `.env` file. Quotes only where it must, because `env_file` takes quotes as part of the value. */
 export function writeDotEnv(variables: Iterable<readonly [name: string, value: string]>): string {
   const escaped = (value: string): string =>
     value

@@ -43,15 +43,16 @@ export type Warn = (message: string) => void;
 /** Throws `ParseError`. */
 export function findProject(process: Process, options: ProjectOptions, warn: Warn): ProjectLocation {
   const start = options.directory === '' ? process.cwd : resolvePath(process.cwd, options.directory);
-  const here = readEnvFiles(process, options, start, warn);
-  const wanted = options.files.length > 0 ? options.files : namedByVariable(here);
+  const startLookup = readEnvFiles(process, options, start, warn);
+  const wanted = options.files.length > 0 ? options.files : namedByVariable(startLookup);
   const named = wanted.map((file) => (file === '-' ? file : resolvePath(process.cwd, file)));
   const files = named.length > 0 ? named : findDefaults(process, start, warn);
   const first = files.find((file) => file !== '-');
   const directory = options.directory !== '' || first === undefined ? start : parentOf(first);
-  if (directory === start) return { files, directory, lookup: here };
-  const there = readEnvFiles(process, options, directory, warn);
-  return { files, directory, lookup: (name) => here(name) ?? there(name) };
+  if (directory === start) return { files, directory, lookup: startLookup };
+  // The first file is in another directory, whose `.env` counts too, with lower precedence.
+  const projectLookup = readEnvFiles(process, options, directory, warn);
+  return { files, directory, lookup: (name) => startLookup(name) ?? projectLookup(name) };
 }
 
 function namedByVariable(lookup: Lookup): string[] {
@@ -78,7 +79,7 @@ function findDefaults({ host }: Process, start: string, warn: Warn): string[] {
 /** Shell variables override those from files, and later files override earlier ones. */
 function readEnvFiles(process: Process, { envFiles }: ProjectOptions, folder: string, warn: Warn): Lookup {
   const { files } = process.host;
-  const own: Lookup = (name) => (name === 'PWD' ? process.cwd : process.env.get(name));
+  const fromShell: Lookup = (name) => (name === 'PWD' ? process.cwd : process.env.get(name));
   const variables = new Map<string, string>();
   const paths = envFiles.length > 0 ? envFiles.map((file) => resolvePath(process.cwd, file)) : [`${folder}/.env`];
   for (const path of paths) {
@@ -87,9 +88,9 @@ function readEnvFiles(process: Process, { envFiles }: ProjectOptions, folder: st
       if (envFiles.length > 0) throw new ParseError(`couldn't find env file: ${path}`);
       continue;
     }
-    const read = parseDotEnv(text, own, warn);
+    const read = parseDotEnv(text, fromShell, warn);
     if (!read.ok) throw new ParseError(`failed to read ${path}: ${read.message}`);
     for (const [name, value] of read.value) variables.set(name, value);
   }
-  return (name) => own(name) ?? variables.get(name);
+  return (name) => fromShell(name) ?? variables.get(name);
 }

@@ -126,7 +126,7 @@ function decodeSections(config: Mapping): Sections {
   };
 }
 
-/** Merges a service onto the one it `extends`. */
+/** Merges a service onto the one it `extends`. `path` lists the services that led here, to detect cycles. */
 function extendService(
   loading: ProjectLoader,
   file: string,
@@ -137,29 +137,29 @@ function extendService(
   const service = services.get(name)!;
   if (service.extends === null) return service;
   if (path.includes(name)) throw new ParseError(`Circular reference:\n  ${[...path, name].join('\n  extends ')}`);
-  const wanted = String(valueAt(service.extends, 'service') ?? service.extends);
-  const other = valueAt(service.extends, 'file');
+  const baseName = String(valueAt(service.extends, 'service') ?? service.extends);
+  const baseFile = valueAt(service.extends, 'file');
   let base: ServiceConfig | undefined;
-  if (other !== undefined) {
-    const source = absolutePath(parentOf(file), String(other));
-    base = readSections(loading, source, orThrow(readTextFile(loading.process, source))).services.get(wanted);
-  } else if (services.has(wanted)) base = extendService(loading, file, services, wanted, [...path, name]);
-  if (!base) throw new ParseError(`cannot extend service "${name}" in ${file}: service "${wanted}" not found`);
+  if (baseFile !== undefined) {
+    const source = absolutePath(parentOf(file), String(baseFile));
+    base = readSections(loading, source, orThrow(readTextFile(loading.process, source))).services.get(baseName);
+  } else if (services.has(baseName)) base = extendService(loading, file, services, baseName, [...path, name]);
+  if (!base) throw new ParseError(`cannot extend service "${name}" in ${file}: service "${baseName}" not found`);
   return serviceShape.merge(base, { ...service, extends: null });
 }
 
 // ---- names
 
 /** Picks the name from `-p`, `COMPOSE_PROJECT_NAME`, the files or the directory, in that order. */
-function projectName({ name }: ProjectOptions, { lookup, directory }: ProjectLocation, named: string): string {
+function projectName({ name }: ProjectOptions, { lookup, directory }: ProjectLocation, nameInFiles: string): string {
   const given = name || (lookup('COMPOSE_PROJECT_NAME') ?? '');
   if (normalizedName(given) !== given)
     throw new ParseError(
       `invalid project name ${JSON.stringify(given)}: must consist only of lowercase alphanumeric characters, hyphens, and underscores as well as start with a letter or number`,
     );
-  const found = given || normalizedName(named) || normalizedName(nameOf(directory));
-  if (found === '') throw new ParseError('project name must not be empty');
-  return found;
+  const chosen = given || normalizedName(nameInFiles) || normalizedName(nameOf(directory));
+  if (chosen === '') throw new ParseError('project name must not be empty');
+  return chosen;
 }
 
 function normalizedName(text: string): string {
@@ -169,7 +169,7 @@ function normalizedName(text: string): string {
     .replace(/^[_-]+/, '');
 }
 
-// ---- what is not said
+// ---- defaults
 
 /** Fills in the project's defaults: names, networks, absolute paths and variables from env files. */
 function normalized(project: Project, loading: ProjectLoader): Project {
@@ -241,7 +241,7 @@ function hostPath({ workingDirectory, variable }: Project, path: string): string
   return absolutePath(workingDirectory, source);
 }
 
-/** Links and shared namespaces are dependencies, too. */
+/** Returns `depends_on` plus the services named by `links`, `volumes_from` and modes such as `ipc: service:db`. */
 function withImplied(service: ServiceConfig): ServiceConfig['depends_on'] {
   const dependencies = new Map(service.depends_on ?? []);
   const imply = (name: string, restart: boolean): void => {
@@ -262,8 +262,8 @@ function resolvedEnvironment(
   service: ServiceConfig,
   { process, warn }: ProjectLoader,
 ): ServiceConfig['environment'] {
-  const own = new Map(service.environment ?? []);
-  for (const [name, value] of own) own.set(name, value ?? project.variable(name) ?? null);
+  const inline = new Map(service.environment ?? []);
+  for (const [name, value] of inline) inline.set(name, value ?? project.variable(name) ?? null);
   const environment = new Map<string, string | null>();
   for (const { path, required } of service.env_file ?? []) {
     const file = absolutePath(project.workingDirectory, path);
@@ -272,10 +272,10 @@ function resolvedEnvironment(
       if (required) throw new ParseError(`env file ${file} not found: ${text.message.replace(/^open/, 'stat')}`);
       continue;
     }
-    const read = parseDotEnv(text.value, (name) => project.variable(name) ?? own.get(name) ?? undefined, warn);
+    const read = parseDotEnv(text.value, (name) => project.variable(name) ?? inline.get(name) ?? undefined, warn);
     if (!read.ok) throw new ParseError(`failed to read ${file}: ${read.message}`);
     for (const [name, value] of read.value) environment.set(name, value);
   }
-  for (const [name, value] of own) environment.set(name, value);
+  for (const [name, value] of inline) environment.set(name, value);
   return environment.size === 0 ? null : environment;
 }

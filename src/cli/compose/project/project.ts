@@ -1,6 +1,6 @@
 /**
- * The model of a Docker Compose project after its files are merged and short syntax is expanded. Fields are in the
- * order that `docker compose config` prints them.
+ * The model of a Docker Compose project after its files are merged and short syntax is expanded. It is declared with
+ * the shapes of `../shape.ts`, which decode, merge and print each field, in the order of `docker compose config`.
  * Source: `compose-go: types/types.go, types/project.go, transform/`.
  */
 
@@ -155,6 +155,7 @@ const mount = transformed(
     image: optional(struct({ subpath: text })),
   }),
   (value) => {
+    // Short syntax also implies options: `create_host_path` for a bind, and an empty `volume` section otherwise.
     const long = longMount(value);
     if (!long.ok || isMapping(value) || !isMapping(long.value)) return long;
     const spec = long.value;

@@ -26,6 +26,7 @@ export function withSelected(
   if (names.length === 0) return parsed(project);
   const all = allServices(project);
   const chosen = new Set<string>();
+  /** Selects a service and its dependencies. Returns the name of a required one that is missing, or null. */
   const choose = (name: string): string | null => {
     if (chosen.has(name)) return null;
     const service = project.services.get(name) ?? (names.includes(name) ? all.get(name) : undefined);
@@ -49,7 +50,7 @@ function allServices({ services, disabled }: Project): Services {
   return new Map(sortedEntries([...services, ...disabled]));
 }
 
-/** Keeps the services that pass the filter and drops their dependencies on the others. */
+/** Enables the services that pass the filter and moves the others to `disabled`. */
 function withServices(project: Project, passes: (name: string, service: ServiceConfig) => boolean): Project {
   const all = [...allServices(project)];
   const enabled = all.filter(([name, service]) => passes(name, service));
@@ -91,16 +92,16 @@ export async function inDependencyOrder(
   visit: (name: string, service: ServiceConfig) => Promise<void>,
 ): Promise<void> {
   const visits = new Map<string, Promise<void>>();
-  const before = (name: string): string[] =>
+  const prerequisitesOf = (name: string): string[] =>
     direction === 'forward'
       ? [...(services.get(name)?.depends_on?.keys() ?? [])].filter((other) => services.has(other))
       : [...services].filter(([, { depends_on }]) => depends_on?.has(name)).map(([other]) => other);
   const begin = (name: string): Promise<void> => {
     const begun = visits.get(name);
     if (begun) return begun;
-    const own = Promise.all(before(name).map(begin)).then(() => visit(name, services.get(name)!));
-    visits.set(name, own);
-    return own;
+    const visiting = Promise.all(prerequisitesOf(name).map(begin)).then(() => visit(name, services.get(name)!));
+    visits.set(name, visiting);
+    return visiting;
   };
   const results = await Promise.allSettled([...services.keys()].map(begin));
   for (const result of results) if (result.status === 'rejected') throw result.reason;
@@ -109,18 +110,18 @@ export async function inDependencyOrder(
 /** Returns a dependency cycle such as `a -> b -> a`, or null. */
 export function dependencyCycle(services: Services): string | null {
   const done = new Set<string>();
-  const look = (name: string, path: readonly string[]): string | null => {
+  const findCycle = (name: string, path: readonly string[]): string | null => {
     if (path.includes(name)) return [...path.slice(path.indexOf(name)), name].join(' -> ');
     if (done.has(name)) return null;
     for (const other of services.get(name)?.depends_on?.keys() ?? []) {
-      const cycle = look(other, [...path, name]);
+      const cycle = findCycle(other, [...path, name]);
       if (cycle !== null) return cycle;
     }
     done.add(name);
     return null;
   };
   for (const name of services.keys()) {
-    const cycle = look(name, []);
+    const cycle = findCycle(name, []);
     if (cycle !== null) return cycle;
   }
   return null;

@@ -70,10 +70,10 @@ export async function containerOf(
   service: string,
   number: number,
 ): Promise<ContainerSummary> {
-  const found = await containersOf(api, project, { oneOff: 'too', services: [service] });
-  const fitting = found
+  const running = await containersOf(api, project, { oneOff: 'too', services: [service] });
+  const candidates = running
     .filter((container) => number === 0 || numberOf(container) === number)
     .sort((a, b) => Number(isOneOff(a)) - Number(isOneOff(b)) || numberOf(a) - numberOf(b));
-  if (fitting[0]) return fitting[0];
+  if (candidates[0]) return candidates[0];
   throw new CommandFailure(`service "${service}" is not running${number === 0 ? '' : ` container #${number}`}`);
 }

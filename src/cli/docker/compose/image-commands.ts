@@ -10,6 +10,8 @@ import { buildImage, localImageId, pullImage, pushImage } from './images.ts';
 import { type Operation, projectOf, runOperation, withProgress } from './operation.ts';
 import { allOf } from './stop-and-remove.ts';
 
+const TAG_OTHER_THAN_LATEST = /:(?!latest$)[^/]+$/;
+
 /** Returns the named services, and their dependencies only on request. */
 async function servicesOf(context: CommandContext, withDependencies: boolean): Promise<Project> {
   const project = await projectOf(context, context.args);
@@ -42,28 +44,26 @@ export async function pull(context: CommandContext): Promise<number> {
   await withProgress(context, 'Pulling', async (progress) => {
     const operation = runOperation(context, project, progress);
     const skip = (id: string, why: string): void => progress.event({ id, status: 'done', text: `Skipped${why}` });
-    const pulled = new Map<string, string>();
+    const serviceByImage = new Map<string, string>();
     await allOf(
       [...project.services].map(async ([name, service]) => {
-        const { image, pull_policy, build: own } = service;
+        const { image, pull_policy, build: buildConfig } = service;
         const policy = flags.get(pullFlags.policy) || pull_policy;
         if (image === '') return skip(name, ' - No image to be pulled');
         if (policy === 'never' || policy === 'build') return skip(name, '');
-        if (own && flags.get(pullFlags.ignoreBuildable)) return skip(name, ' - Image can be built');
-        const other = pulled.get(image);
-        if (other !== undefined) return skip(name, ` - Image is already being pulled by ${other}`);
-        pulled.set(image, name);
-        if (
-          ['missing', 'if_not_present'].includes(policy) &&
-          /:(?!latest$)[^/]+$/.test(image) &&
-          (await localImageId(operation.api, image))
-        )
+        if (buildConfig && flags.get(pullFlags.ignoreBuildable)) return skip(name, ' - Image can be built');
+        const pullingService = serviceByImage.get(image);
+        if (pullingService !== undefined) return skip(name, ` - Image is already being pulled by ${pullingService}`);
+        serviceByImage.set(image, name);
+        const pullsOnlyIfMissing = ['missing', 'if_not_present'].includes(policy) && TAG_OTHER_THAN_LATEST.test(image);
+        if (pullsOnlyIfMissing && (await localImageId(operation.api, image)))
           return skip(name, ' - Image is already present locally');
         try {
           await pullImage(operation, name, service, flags.get(pullFlags.quiet));
         } catch (error) {
-          if (describeError(error) === null || (!own && !flags.get(pullFlags.ignoreFailures))) throw error;
-          if (own) toBuild.push(name);
+          // A failed pull is tolerated if the image can be built instead, or if the user asked to ignore failures.
+          if (describeError(error) === null || (!buildConfig && !flags.get(pullFlags.ignoreFailures))) throw error;
+          if (buildConfig) toBuild.push(name);
         }
       }),
     );
@@ -88,9 +88,9 @@ export async function push(context: CommandContext): Promise<number> {
 async function pushAll(operation: Operation, quiet: boolean, ignoresFailures: boolean): Promise<void> {
   const { process, progress, project } = operation;
   await allOf(
-    [...project.services].map(async ([name, { build: own, image }]) => {
-      if (!own || image === '') return progress.event({ id: name, status: 'done', text: 'Skipped' });
-      for (const tag of [image, ...(own.tags ?? [])]) {
+    [...project.services].map(async ([name, { build: buildConfig, image }]) => {
+      if (!buildConfig || image === '') return progress.event({ id: name, status: 'done', text: 'Skipped' });
+      for (const tag of [image, ...(buildConfig.tags ?? [])]) {
         try {
           await pushImage(operation, tag, quiet);
         } catch (error) {

@@ -69,18 +69,22 @@ async function removeSharedResources(operation: Operation, rmi: string, volumes:
   const images = [...project.services]
     .filter(([, { image }]) => rmi === 'all' || (rmi === 'local' && image === ''))
     .map(([name]) => imageOf(project, name));
-  const existing = volumes ? ((await api.get<{ Volumes: { Name: string }[] | null }>('/volumes')).Volumes ?? []) : [];
-  const removed = notExternal(project.volumes).filter(([, { name }]) => existing.some(({ Name }) => Name === name));
-  const found = await allOf([
+  const existingVolumes = volumes
+    ? ((await api.get<{ Volumes: { Name: string }[] | null }>('/volumes')).Volumes ?? [])
+    : [];
+  const volumesToRemove = notExternal(project.volumes).filter(([, { name }]) =>
+    existingVolumes.some(({ Name }) => Name === name),
+  );
+  const existed = await allOf([
     ...networks,
     ...[...new Set(images)].map((image) =>
       removeUnlessUsed(operation, `Image ${image}`, `/images/${image}`).then(() => true),
     ),
-    ...removed.map(([, { name }]) =>
+    ...volumesToRemove.map(([, { name }]) =>
       removeUnlessUsed(operation, `Volume ${name}`, `/volumes/${name}`).then(() => true),
     ),
   ]);
-  return found.some(Boolean);
+  return existed.some(Boolean);
 }
 
 /** Stops dependents before their dependencies. An empty list means all services. */
@@ -113,22 +117,24 @@ export async function start(context: CommandContext): Promise<number> {
   return 0;
 }
 
-/** Also restarts the dependents that ask for it. */
+/** Also restarts the services whose `depends_on` names a restarted one with `restart: true`. */
 export async function restart(context: CommandContext): Promise<number> {
   const { api, args, flags } = context;
   const project = await loadProject(context, []);
   orFail(withSelected(project, args));
   const names = new Set(args.length > 0 ? args : project.services.keys());
   const isDependent = (name: string): boolean =>
-    [...(project.services.get(name)?.depends_on ?? [])].some(([other, one]) => one.restart && names.has(other));
+    [...(project.services.get(name)?.depends_on ?? [])].some(
+      ([other, dependency]) => dependency.restart && names.has(other),
+    );
   if (!flags.get(restartFlags.noDeps))
     for (const name of project.services.keys()) if (isDependent(name)) names.add(name);
   const containers = await containersOf(api, project.name, { all: true, services: [...names] });
   await withProgress(context, 'Restarting', (progress) =>
     inDependencyOrder(project.services, 'forward', async (name) => {
-      const own = containers.filter((one) => serviceOf(one) === name);
+      const serviceContainers = containers.filter((one) => serviceOf(one) === name);
       await allOf(
-        own.map(async (container) => {
+        serviceContainers.map(async (container) => {
           progress.event({ id: lineOf(container), status: 'working', statusText: 'Restarting' });
           const seconds = timeoutSecondsOf(context);
           const query = { t: seconds === null ? undefined : String(seconds) };

@@ -108,7 +108,7 @@ function psJson(row: PsRow): string {
   return `{${members.join(',')}}`;
 }
 
-/** Tables of these commands have wider columns than docker's own. */
+/** Prints the result of `ls` or `images` as JSON, or as a table with wider columns than docker's own. */
 function printRows(
   { flags, out, fail }: CommandContext,
   headers: readonly string[],
@@ -162,7 +162,7 @@ export async function images(context: CommandContext): Promise<number> {
   const { api, args, flags, out } = context;
   const { name } = await projectOrName(context);
   const containers = await containersOf(api, name, { all: true, oneOff: 'too', services: args });
-  const found = await Promise.all(
+  const summaries = await Promise.all(
     containers.sort(byName).map(async (container) => {
       const { Id, Size } = await api.get<{ Id: string; Size: number }>(`/images/${container.Image}/json`);
       const reference = parseImageReference(withDefaultTag(container.Image));
@@ -177,17 +177,17 @@ export async function images(context: CommandContext): Promise<number> {
     }),
   );
   if (flags.get(imagesFlags.quiet)) {
-    for (const id of new Set(found.map(({ ID }) => ID))) out(`${id.slice(id.indexOf(':') + 1)}\n`);
+    for (const id of new Set(summaries.map(({ ID }) => ID))) out(`${id.slice(id.indexOf(':') + 1)}\n`);
     return 0;
   }
-  const rows = found.map(({ ContainerName, Repository, Tag, ID, Size }) => [
+  const rows = summaries.map(({ ContainerName, Repository, Tag, ID, Size }) => [
     ContainerName,
     Repository,
     Tag,
     truncateId(ID),
     formatDecimalSize(Size, 3),
   ]);
-  return printRows(context, ['CONTAINER', 'REPOSITORY', 'TAG', 'IMAGE ID', 'SIZE'], rows, found);
+  return printRows(context, ['CONTAINER', 'REPOSITORY', 'TAG', 'IMAGE ID', 'SIZE'], rows, summaries);
 }
 
 /** The output of `ps` in a container. */
@@ -219,11 +219,11 @@ export async function port(context: CommandContext): Promise<number> {
   if (!/^\d+$/.test(wanted)) return fail(`strconv.ParseUint: parsing "${wanted}": invalid syntax`);
   const { name } = await projectOrName(context);
   const container = await containerOf(api, name, service, flags.get(index));
-  const found = container.Ports.find(
+  const binding = container.Ports.find(
     ({ PrivatePort, Type }) => PrivatePort === Number(wanted) && Type === flags.get(protocol),
   );
-  if (found) {
-    out(`${found.IP ?? ''}:${found.PublicPort ?? 0}\n`);
+  if (binding) {
+    out(`${binding.IP ?? ''}:${binding.PublicPort ?? 0}\n`);
     return 0;
   }
   const others = container.Ports.map(({ PublicPort = 0, Type }) => `${PublicPort}/${Type}`).join(', ');

@@ -47,21 +47,22 @@ async function ownNetwork(operation: Operation, key: string, network: NetworkCon
   const { api, progress, project, warn } = operation;
   const { name, driver, driver_opts, internal, attachable, labels, ipam } = network;
   const hash = hashOf(networksShape.print(new Map([[key, network]])));
-  const found = await findNetwork(operation, name);
-  if (found) {
-    const owner = found.Labels?.[composeLabels.project];
+  const existing = await findNetwork(operation, name);
+  if (existing) {
+    // Reuses the network unless its labels show that it has another key or an outdated configuration.
+    const owner = existing.Labels?.[composeLabels.project];
     if (owner !== project.name)
       warn(
         `a network with name ${name} exists but was not created ${owner === undefined ? 'by compose' : `for project "${project.name}"`}.\nSet \`external: true\` to use an existing network`,
       );
-    const given = found.Labels?.[composeLabels.network] ?? '';
-    if (given !== key)
+    const storedKey = existing.Labels?.[composeLabels.network] ?? '';
+    if (storedKey !== key)
       throw new CommandFailure(
-        `network ${name} was found but has incorrect label ${composeLabels.network} set to "${given}" (expected: "${key}")`,
+        `network ${name} was found but has incorrect label ${composeLabels.network} set to "${storedKey}" (expected: "${key}")`,
       );
-    const storedHash = found.Labels?.[composeLabels.configHash] ?? '';
-    if (storedHash === '' || storedHash === hash) return found.Id;
-    await removeDiverged(operation, key, found);
+    const storedHash = existing.Labels?.[composeLabels.configHash] ?? '';
+    if (storedHash === '' || storedHash === hash) return existing.Id;
+    await removeDiverged(operation, key, existing);
   }
   const line = { id: `Network ${name}` };
   progress.event({ ...line, status: 'working', statusText: 'Creating' });

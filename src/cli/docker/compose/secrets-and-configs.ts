@@ -25,7 +25,7 @@ export async function injectSecretsAndConfigs(
   });
 }
 
-/** `run`, `run/secrets` */
+/** Returns `run` and `run/secrets` for `run/secrets/token`. */
 function parentDirectories(path: string): string[] {
   const parts = path.split('/').slice(0, -1);
   return parts.map((_, at) => parts.slice(0, at + 1).join('/'));

@@ -11,7 +11,7 @@ import { containersOf, lineOf, numberOf, serviceOf } from './containers.ts';
 import type { Operation } from './operation.ts';
 import { allOf } from './stop-and-remove.ts';
 
-const LOOK_MS = 500;
+const POLL_MS = 500;
 
 /** The condition of `--wait`: healthy, or just running if there is no health check. */
 const RUNNING_OR_HEALTHY = 'running_or_healthy';
@@ -21,10 +21,12 @@ export async function startContainers(operation: Operation): Promise<void> {
   const containers = await containersOf(api, project.name, { all: true });
   await inDependencyOrder(project.services, 'forward', async (name, service) => {
     await waitForDependencies(operation, name, service.depends_on ?? new Map(), containers);
-    const own = containers.filter((one) => serviceOf(one) === name).sort((a, b) => numberOf(a) - numberOf(b));
-    if (own.length === 0 && scaleOf(service) > 0)
+    const serviceContainers = containers
+      .filter((one) => serviceOf(one) === name)
+      .sort((a, b) => numberOf(a) - numberOf(b));
+    if (serviceContainers.length === 0 && scaleOf(service) > 0)
       throw new CommandFailure(`service "${name}" has no container to start`);
-    for (const container of own.filter(({ State }) => State !== 'running')) {
+    for (const container of serviceContainers.filter(({ State }) => State !== 'running')) {
       progress.event({ id: lineOf(container), status: 'working', statusText: 'Starting' });
       await api.post(`/containers/${container.Id}/start`);
       progress.event({ id: lineOf(container), status: 'done', statusText: 'Started' });
@@ -44,8 +46,8 @@ export async function waitForAll(operation: Operation, seconds: number): Promise
     const condition = isAwaited(name) ? 'service_completed_successfully' : RUNNING_OR_HEALTHY;
     return [name, { condition, restart: false, required: true, extras: new Map() }];
   });
-  const end = seconds > 0 ? process.host.clock.now() + seconds * 1000 : Number.POSITIVE_INFINITY;
-  const inTime = await waitForDependencies(operation, project.name, new Map(wanted), containers, end);
+  const deadline = seconds > 0 ? process.host.clock.now() + seconds * 1000 : Number.POSITIVE_INFINITY;
+  const inTime = await waitForDependencies(operation, project.name, new Map(wanted), containers, deadline);
   if (!inTime) throw new CommandFailure(`application not healthy after ${seconds}s`);
 }
 
@@ -55,13 +57,13 @@ async function waitForDependencies(
   dependent: string,
   dependencies: ReadonlyMap<string, DependencyConfig>,
   containers: readonly ContainerSummary[],
-  end = Number.POSITIVE_INFINITY,
+  deadline = Number.POSITIVE_INFINITY,
 ): Promise<boolean> {
   const waits = [...dependencies]
     .filter(([name, { condition }]) => condition !== 'service_started' && isToRun(operation.project, name))
     .map(([name, dependency]) => {
       const awaited = containers.filter((one) => serviceOf(one) === name);
-      if (awaited.length > 0) return waitForService(operation, name, dependency, awaited, end);
+      if (awaited.length > 0) return waitForService(operation, name, dependency, awaited, deadline);
       const message = `${dependent} is missing dependency ${name}`;
       if (dependency.required) return Promise.reject(new CommandFailure(message));
       operation.warn(message);
@@ -80,42 +82,43 @@ async function waitForService(
   name: string,
   { condition, required }: DependencyConfig,
   containers: readonly ContainerSummary[],
-  end: number,
+  deadline: number,
 ): Promise<boolean> {
   const { progress, process } = operation;
   const { clock } = process.host;
-  const tell = (status: 'working' | 'done' | 'warning' | 'error', statusText: string): void => {
+  const showStatus = (status: 'working' | 'done' | 'warning' | 'error', statusText: string): void => {
     for (const container of containers) progress.event({ id: lineOf(container), status, statusText });
   };
-  tell('working', 'Waiting');
+  showStatus('working', 'Waiting');
   for (;;) {
-    await clock.sleep(LOOK_MS, process.signal);
+    await clock.sleep(POLL_MS, process.signal);
     if (process.signal.aborted) throw new Interrupted('interrupted');
-    if (clock.now() > end) return false;
+    if (clock.now() > deadline) return false;
     const state = await stateOf(operation, containers, condition);
     if (state.is === 'not yet') continue;
-    if (state.is === 'there') {
-      tell('done', condition === 'service_completed_successfully' ? 'Exited' : 'Healthy');
+    if (state.is === 'met') {
+      showStatus('done', condition === 'service_completed_successfully' ? 'Exited' : 'Healthy');
       return true;
     }
     if (!required) {
       const message = `optional dependency "${name}" failed to start`;
-      tell('warning', `Skipped: ${message}`);
+      showStatus('warning', `Skipped: ${message}`);
       operation.warn(`${message}: ${state.why}`);
       return true;
     }
     if (condition === 'service_completed_successfully') {
       const message = `service "${name}" didn't complete successfully: ${state.why}`;
-      tell('error', message);
+      showStatus('error', message);
       throw new CommandFailure(message);
     }
     if (condition === RUNNING_OR_HEALTHY) throw new CommandFailure(state.why);
-    tell('error', 'Error');
+    showStatus('error', 'Error');
     throw new CommandFailure(`dependency failed to start: ${state.why}`);
   }
 }
 
-type State = { is: 'there' } | { is: 'not yet' } | { is: 'never'; why: string };
+/** Whether a `depends_on` condition holds, may still come to hold, or has failed. */
+type State = { is: 'met' } | { is: 'not yet' } | { is: 'never'; why: string };
 
 async function stateOf({ api }: Operation, containers: readonly ContainerSummary[], condition: string): Promise<State> {
   for (const { Id } of containers) {
@@ -124,14 +127,14 @@ async function stateOf({ api }: Operation, containers: readonly ContainerSummary
       condition === 'service_completed_successfully'
         ? endOf(container)
         : healthOf(container, condition === RUNNING_OR_HEALTHY);
-    if (state.is !== 'there') return state;
+    if (state.is !== 'met') return state;
   }
-  return { is: 'there' };
+  return { is: 'met' };
 }
 
 function endOf({ State: { Status, ExitCode } }: ContainerInspect): State {
   if (Status !== 'exited') return { is: 'not yet' };
-  return ExitCode === 0 ? { is: 'there' } : { is: 'never', why: `exit ${ExitCode}` };
+  return ExitCode === 0 ? { is: 'met' } : { is: 'never', why: `exit ${ExitCode}` };
 }
 
 function healthOf(
@@ -140,8 +143,8 @@ function healthOf(
 ): State {
   const name = Name.replace(/^\//, '');
   if (Status === 'exited') return { is: 'never', why: `container ${name} exited (${ExitCode})` };
-  if (runningIsEnough && !Config.Healthcheck) return { is: Status === 'running' ? 'there' : 'not yet' };
+  if (runningIsEnough && !Config.Healthcheck) return { is: Status === 'running' ? 'met' : 'not yet' };
   if (!Health) return { is: 'never', why: `container ${name} has no healthcheck configured` };
   if (Health.Status === 'unhealthy') return { is: 'never', why: `container ${name} is unhealthy` };
-  return { is: Health.Status === 'healthy' ? 'there' : 'not yet' };
+  return { is: Health.Status === 'healthy' ? 'met' : 'not yet' };
 }

@@ -82,7 +82,7 @@ export function createOptions({ args, flags }: CommandContext): CreateOptions {
   };
 }
 
-/** `--scale web=3`. */
+/** Applies flags such as `--scale web=3` to the project. */
 function scaled(project: Project, flags: ParsedFlags): Project {
   return withScales(
     project,
@@ -185,6 +185,7 @@ class Attached {
     if (signal.aborted) interrupt();
     context.process.finishAfterInterrupt?.();
     try {
+      // Attaches before starting, so that no output is lost. Then waits for every container to exit, or for Ctrl-C.
       const following = await Promise.all(shown.map((container) => this.#follow(container)));
       const starting = startContainers({ ...runOperation(context, this.#project, quietProgress), api: this.#api });
       const ended = Promise.all([starting, ...following.map(({ ended }) => ended)]).then(() => 'ended' as const);
@@ -226,9 +227,9 @@ class Attached {
         const name = shortNameOf(container);
         this.#printer.finish(name);
         this.#printer.status(name, `exited with code ${state.ExitCode}`);
-        const goesOn = state.Running || state.Restarting;
-        stream = goesOn ? await this.#attach(container) : null;
-        if (!goesOn) await this.#handleExit(serviceOf(container), state.ExitCode);
+        const isRestarted = state.Running || state.Restarting;
+        stream = isRestarted ? await this.#attach(container) : null;
+        if (!isRestarted) await this.#handleExit(serviceOf(container), state.ExitCode);
       }
     };
     return { ended: follow() };
@@ -251,16 +252,19 @@ class Attached {
   /** With some flags, one container's exit stops all the others. */
   async #handleExit(service: string, exitCode: number): Promise<void> {
     const { flags, err } = this.#context;
-    const from = flags.get(upFlags.exitCodeFrom);
+    const exitCodeService = flags.get(upFlags.exitCodeFrom);
     const stopsAll =
-      flags.get(upFlags.abortOnExit) || from !== '' || (flags.get(upFlags.abortOnFailure) && exitCode !== 0);
+      flags.get(upFlags.abortOnExit) || exitCodeService !== '' || (flags.get(upFlags.abortOnFailure) && exitCode !== 0);
     if (!stopsAll || this.#isEnding) return;
     this.#isEnding = true;
     this.#exitCode = exitCode;
     err('Aborting on container exit...\n');
     await this.#stopAll();
-    if (from === '' || from === service) return;
-    const [other] = await containersOf(this.#api, this.#project.name, { all: true, services: [from] });
-    this.#exitCode = (other && (await this.#stateOf(other))?.ExitCode) ?? exitCode;
+    if (exitCodeService === '' || exitCodeService === service) return;
+    const [exitCodeContainer] = await containersOf(this.#api, this.#project.name, {
+      all: true,
+      services: [exitCodeService],
+    });
+    this.#exitCode = (exitCodeContainer && (await this.#stateOf(exitCodeContainer))?.ExitCode) ?? exitCode;
   }
 }

@@ -48,17 +48,17 @@ async function attach(context: CommandContext): Promise<number> {
     { query },
     { tty: Config.Tty ?? false, stdin },
   );
-  const letGo = (): void => {
+  const onInterrupt = (): void => {
     attached.cancel();
     if (flags.get(sigProxy) && !Config.Tty)
       void process.host.api.request({ method: 'POST', path: `/containers/${Id}/kill`, query: { signal: 'SIGINT' } });
   };
-  process.signal.addEventListener('abort', letGo);
+  process.signal.addEventListener('abort', onInterrupt);
   try {
     const ended = await attached.ended;
     if (process.signal.aborted) return interruptedStatus;
     return ended === 'detached' ? 0 : ((await exit) ?? 0);
   } finally {
-    process.signal.removeEventListener('abort', letGo);
+    process.signal.removeEventListener('abort', onInterrupt);
   }
 }

@@ -244,7 +244,7 @@ function readLabels(process: Process, files: readonly string[]): string[] {
   return labels;
 }
 
-/** `on-failure:5` */
+/** Parses a value of `--restart`, such as `on-failure:5`. */
 export function restartPolicy(text: string): { Name: string; MaximumRetryCount: number } {
   const [name = '', count, more] = text.split(':');
   if (text !== '' && name === '')

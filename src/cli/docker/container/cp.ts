@@ -44,7 +44,7 @@ interface Operand {
   path: string;
 }
 
-/** `web:/etc`; a path that begins with `.` or `/` is this host's. */
+/** Splits `web:/etc` into container and path. An argument that begins with `.` or `/` is a path of this host. */
 function split(argument: string): Operand {
   const colon = argument.indexOf(':');
   if (/^[./]/.test(argument) || colon < 0 || argument.slice(0, colon).startsWith('.'))

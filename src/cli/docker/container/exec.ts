@@ -81,9 +81,9 @@ function consoleSize({ flags, process }: CommandContext): { ConsoleSize?: [numbe
 
 async function attach(context: CommandContext, id: string, body: unknown): Promise<number> {
   const { api, process, flags } = context;
-  const ends = { tty: flags.get(tty), stdin: flags.get(interactive) };
-  const stream = await attachStreams(context, `/exec/${id}/start`, { body }, ends);
-  if (ends.tty && process.stdin.isTerminal) await resizeTerminal(context, `/exec/${id}`);
+  const streamOptions = { tty: flags.get(tty), stdin: flags.get(interactive) };
+  const stream = await attachStreams(context, `/exec/${id}/start`, { body }, streamOptions);
+  if (streamOptions.tty && process.stdin.isTerminal) await resizeTerminal(context, `/exec/${id}`);
   const error = await followStream({ done: stream.ended, cancel: stream.cancel }, process.signal);
   if (error !== null) return context.fail(`error from daemon in stream: ${error}`);
   // Docker exits successfully here, although the command keeps running in the container.

@@ -70,6 +70,7 @@ const customFlags = {
   tmpfs: stringListFlag({ name: 'tmpfs', description: 'A folder to keep in memory' }),
 };
 
+/** Flags declared by their help lines. One that is not in `hostFields` is accepted but not sent, except `--gpus`. */
 const plainFlags = flagLines(`
   --blkio-weight uint16  Weight of its block I/O, 10 to 1000; 0 for none (default 0)
   --cgroup-parent string  Control group above its own
@@ -247,7 +248,7 @@ function isDeviceMode(text: string): boolean {
   return /^[rwm]+$/.test(text) && new Set(text).size === text.length;
 }
 
-/** `all`, a number, or fields separated by commas. */
+/** Converts `--gpus` (`all`, a number, or `key=value` fields separated by commas) to a device request. */
 function gpuRequest(text: string): Record<string, unknown> {
   const fields = Object.fromEntries(
     text.split(',').map((pair) => (pair.includes('=') ? cutAt(pair, '=') : ['count', pair])),

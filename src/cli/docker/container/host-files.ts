@@ -19,11 +19,11 @@ export function withHostFiles<Body extends Record<string, unknown>>(files: FileS
   const { Binds, Mounts } = (body as Mounting).HostConfig ?? {};
   const bound = (Mounts ?? []).flatMap(({ Type, Source = '' }) => (Type === 'bind' ? [Source] : []));
   const sources = [...(Binds ?? []).map((text) => text.split(':')[0]!), ...bound];
-  const found: HostFiles = {};
+  const filesBySource: HostFiles = {};
   for (const source of new Set(sources.filter((path) => /^\/./.test(path)))) {
     const entries = entriesOf(files, source.replace(/\/+$/, ''), '').filter(({ text }) => text !== null);
     const size = entries.reduce((sum, { text }) => sum + (text?.length ?? 0), 0);
-    if (entries.length > 0 && size <= MAX_CHARACTERS) found[source] = entries;
+    if (entries.length > 0 && size <= MAX_CHARACTERS) filesBySource[source] = entries;
   }
-  return Object.keys(found).length === 0 ? body : { ...body, HostFiles: found };
+  return Object.keys(filesBySource).length === 0 ? body : { ...body, HostFiles: filesBySource };
 }

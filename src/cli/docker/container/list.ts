@@ -68,7 +68,7 @@ function tryFormat(format: string): ParseResult<{ asksForSize: boolean }> {
   if (!template.ok) return unparsable(`failed to parse template: ${template.message}`);
   let asksForSize = false;
   const container: ContainerSummary = {
-    ...nothing,
+    ...emptyContainer,
     get SizeRw() {
       asksForSize = true;
       return 0;
@@ -80,7 +80,7 @@ function tryFormat(format: string): ParseResult<{ asksForSize: boolean }> {
 }
 
 /** Go's zero value of a container. */
-const nothing: ContainerSummary = {
+const emptyContainer: ContainerSummary = {
   Id: '',
   Names: [],
   Image: '',

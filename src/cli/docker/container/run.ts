@@ -28,8 +28,8 @@ const sigProxy = boolFlag({ name: 'sig-proxy', default: true, description: 'Pass
 const DOCKER_FAILED = 125;
 
 /**
- * The assumed time from the first Ctrl-C to the third, and how long a container may take to exit after the one signal
- * from `timeout`.
+ * How long `run` waits for the container after forwarding a signal. `interrupted` is the assumed time from the first
+ * Ctrl-C to the third, and `terminated` applies after the single SIGTERM that the `timeout` command sends.
  */
 const PATIENCE_MS = { interrupted: 3000, terminated: 60_000 };
 
@@ -93,12 +93,12 @@ async function runContainer(context: CommandContext): Promise<number> {
 
 async function attach(context: CommandContext, id: string): Promise<AttachedStreams> {
   const streams = wantedStreams(context);
-  const ends = { tty: context.flags.get(containerFlags.tty), stdin: streams.stdin };
+  const streamOptions = { tty: context.flags.get(containerFlags.tty), stdin: streams.stdin };
   const attached = await attachStreams(
     context,
     `/containers/${id}/attach`,
     { query: { stream: true, ...streams } },
-    ends,
+    streamOptions,
   );
   // Avoids an unhandled rejection. Callers that await `ended` still see the failure.
   attached.ended.catch(() => undefined);
@@ -118,6 +118,7 @@ function exitOfStart(line: string): number {
   return /permission denied|is a directory/.test(line) ? 126 : DOCKER_FAILED;
 }
 
+/** Waits for the attached container to exit, forwarding Ctrl-C as a signal. Returns the command's exit status. */
 async function follow(
   context: CommandContext,
   id: string,
@@ -125,24 +126,24 @@ async function follow(
   exit: Promise<number | null>,
 ): Promise<number> {
   const { process, flags } = context;
-  const passOn = (): void => {
+  const forwardSignal = (): void => {
     const signal = process.signal.isTermination ? 'SIGTERM' : 'SIGINT';
     if (flags.get(sigProxy))
       void process.host.api.request({ method: 'POST', path: `/containers/${id}/kill`, query: { signal } });
   };
-  const givenUp = whenAborted(process.signal);
-  const forced = givenUp.promise.then(async (): Promise<'forced' | 'unread'> => {
-    if (process.stdout.closed) return 'unread';
-    passOn();
+  const abort = whenAborted(process.signal);
+  const forced = abort.promise.then(async (): Promise<'forced' | 'stdout-closed'> => {
+    if (process.stdout.closed) return 'stdout-closed';
+    forwardSignal();
     await process.host.clock.sleep(process.signal.isTermination ? PATIENCE_MS.terminated : PATIENCE_MS.interrupted);
     return 'forced';
   });
   process.finishAfterInterrupt?.();
   try {
     const ended = await Promise.race([attached.ended, forced]);
-    if (ended === 'forced' || ended === 'unread') attached.cancel();
+    if (ended === 'forced' || ended === 'stdout-closed') attached.cancel();
     if (ended === 'forced') return context.fail('\ngot 3 SIGTERM/SIGINTs, forcefully exiting');
-    if (ended === 'unread') return interruptedStatus;
+    if (ended === 'stdout-closed') return interruptedStatus;
     if (ended === 'detached') return 0;
     return (await exit) ?? DOCKER_FAILED;
   } catch (error) {
@@ -150,6 +151,6 @@ async function follow(
     if (describeError(error) === null) throw error;
     return DOCKER_FAILED;
   } finally {
-    givenUp.forget();
+    abort.forget();
   }
 }

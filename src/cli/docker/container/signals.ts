@@ -98,11 +98,11 @@ async function startAttached(context: CommandContext): Promise<number> {
   const stdin = flags.get(interactive) && (Config.OpenStdin ?? false);
   if (stdin && Config.Tty && !process.stdin.isTerminal) return fail('the input device is not a TTY');
   const query = { stream: true, stdin, stdout: true, stderr: true };
-  const ends = { tty: Config.Tty ?? false, stdin };
-  const attached = await attachStreams(context, `/containers/${Id}/attach`, { query }, ends);
+  const streamOptions = { tty: Config.Tty ?? false, stdin };
+  const attached = await attachStreams(context, `/containers/${Id}/attach`, { query }, streamOptions);
   attached.ended.catch(() => undefined);
-  const isRemoved = (HostConfig as { AutoRemove?: boolean }).AutoRemove;
-  const { exit } = await waitForExit(api, Id, isRemoved ? 'removed' : 'next-exit');
+  const autoRemove = (HostConfig as { AutoRemove?: boolean }).AutoRemove;
+  const { exit } = await waitForExit(api, Id, autoRemove ? 'removed' : 'next-exit');
   exit.catch(() => undefined);
   try {
     await api.post(`/containers/${Id}/start`);

@@ -74,9 +74,9 @@ export const buildCommand: Command = {
 
 async function build(context: CommandContext): Promise<number> {
   const { api, args, err, flags, out, process } = context;
-  const found = orFail(readBuildContext(process, args[0]!, flags.get(file)));
+  const buildContext = orFail(readBuildContext(process, args[0]!, flags.get(file)));
   const isQuiet = flags.get(quiet);
-  if (!isQuiet) err(sendingLine(found));
+  if (!isQuiet) err(sendingLine(buildContext));
   const query = {
     buildargs: pairsQuery(toRecord(flags.get(buildArgs))),
     labels: pairsQuery(toRecord(flags.get(labels))),
@@ -88,8 +88,8 @@ async function build(context: CommandContext): Promise<number> {
     target: flags.get(target) || undefined,
   };
   const stdout = isQuiet ? { write: () => undefined, closed: false, terminal: null } : process.stdout;
-  const built = await sendBuild(api, found, query, stdout, process.signal);
-  if (isQuiet) out(`${built}\n`);
-  if (flags.get(idFile) !== '') process.host.files.write(resolvePath(process.cwd, flags.get(idFile)), built);
+  const imageId = await sendBuild(api, buildContext, query, stdout, process.signal);
+  if (isQuiet) out(`${imageId}\n`);
+  if (flags.get(idFile) !== '') process.host.files.write(resolvePath(process.cwd, flags.get(idFile)), imageId);
   return 0;
 }

@@ -30,22 +30,23 @@ export function readBuildContext(process: Process, path: string, dockerfile: str
     return unparsable('docker build is modelled here for folders alone');
   const folder = resolvePath(process.cwd, path);
   if (!files.isDirectory(folder)) return unparsable(`unable to prepare context: path "${path}" not found`);
-  const full = dockerfile === '' ? `${folder}/Dockerfile` : resolvePath(process.cwd, dockerfile);
-  if (files.read(full) === null)
+  const dockerfilePath = dockerfile === '' ? `${folder}/Dockerfile` : resolvePath(process.cwd, dockerfile);
+  if (files.read(dockerfilePath) === null)
     return unparsable(
-      `unable to prepare context: unable to evaluate symlinks in Dockerfile path: lstat ${full}: no such file or directory`,
+      `unable to prepare context: unable to evaluate symlinks in Dockerfile path: lstat ${dockerfilePath}: no such file or directory`,
     );
-  if (!full.startsWith(folder === '/' ? '/' : `${folder}/`))
-    return unparsable(`unable to prepare context: the Dockerfile (${full}) must be within the build context`);
+  if (!dockerfilePath.startsWith(folder === '/' ? '/' : `${folder}/`))
+    return unparsable(`unable to prepare context: the Dockerfile (${dockerfilePath}) must be within the build context`);
   const skipped = (files.read(`${folder}/.dockerignore`) ?? '')
     .split('\n')
     .map((line) => line.trim().replace(/^\/|\/$/g, ''))
     .filter((line) => line !== '' && !line.startsWith('#'));
   // Simplified: a build in the home directory leaves out `~/examples`, which would be stored in every link.
-  if (folder === HOME && !`${full}\n${files.read(full)}`.includes('examples')) skipped.push('examples');
+  if (folder === HOME && !`${dockerfilePath}\n${files.read(dockerfilePath)}`.includes('examples'))
+    skipped.push('examples');
   return parsed({
     entries: entriesOf(files, folder, '', skipped),
-    dockerfile: full.slice(folder === '/' ? 1 : folder.length + 1),
+    dockerfile: dockerfilePath.slice(folder === '/' ? 1 : folder.length + 1),
   });
 }
 

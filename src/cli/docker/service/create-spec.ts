@@ -37,7 +37,7 @@ import type { CommandContext } from '../command.ts';
 import { findNetworks } from './named-object.ts';
 import { createOnly, shared } from './service-flags.ts';
 
-/** Puts the spec together; networks are looked up on the way, secrets and configs after it. */
+/** Builds the spec and resolves its networks to IDs. The caller adds the secrets and configs. */
 export async function createSpec(context: CommandContext): Promise<ServiceSpec> {
   const { flags, process, api } = context;
   const env = orFail(readEnvironment(process, flags.get(createOnly.envFile), flags.get(createOnly.env)));

@@ -33,7 +33,7 @@ async function runScale(context: CommandContext): Promise<number> {
     else errors.push(`${service}: ${error}`);
   }
   for (const service of context.flags.get(detachFlag) ? [] : scaled) {
-    const error = await inWords(() => waitOnService(context, service, false));
+    const error = await catchAsErrorLine(() => waitOnService(context, service, false));
     if (error === null && context.process.signal.aborted) errors.push(`${service}: context canceled`);
     if (error !== null) errors.push(`${service}: ${error}`);
   }
@@ -57,7 +57,7 @@ function validateArgs({ args, commandPath }: CommandContext): string | null {
 async function scaleOne(context: CommandContext, name: string, text: string): Promise<string | null> {
   const replicas = parseDecimalUint(text);
   if (!replicas.ok) return `invalid replicas value ${text}: ${replicas.message}`;
-  return inWords(async () => {
+  return catchAsErrorLine(async () => {
     const service = await context.api.get<Service>(`/services/${name}`, { insertDefaults: 'false' });
     const mode = withReplicas(service.Spec.Mode, replicas.value);
     if (mode === null) return 'scale can only be used with replicated or replicated-job mode';
@@ -75,7 +75,7 @@ function withReplicas(mode: ServiceMode, replicas: number): ServiceMode | null {
 }
 
 /** Turns an API error into an error line, so that the other services are still scaled. */
-async function inWords(run: () => Promise<string | null>): Promise<string | null> {
+async function catchAsErrorLine(run: () => Promise<string | null>): Promise<string | null> {
   try {
     return await run();
   } catch (error) {

@@ -295,7 +295,7 @@ class SpecUpdate {
   }
 }
 
-/** First the removals, then the additions, as for every list of labels. */
+/** Applies removals, then `KEY=value` additions, and returns a record sorted by key. */
 function mergedRecord(
   before: Record<string, string> | undefined,
   removed: readonly string[],

@@ -91,7 +91,7 @@ async function changedNetworks(
   return flags.changed(updateOnly.networkRm) || flags.changed(updateOnly.networkAdd) ? byTarget(networks) : networks;
 }
 
-/** Secrets, configs and the credential spec, which may live in a config. */
+/** Applies the flags for secrets, configs and the credential spec, which may be stored in a config. */
 async function withFiles({ flags, api }: CommandContext, spec: ContainerSpec): Promise<ContainerSpec> {
   const addedSecrets = orFail(await findSecrets(api, flags.get(updateOnly.secretAdd)));
   const removedSecrets = flags.get(updateOnly.secretRm);

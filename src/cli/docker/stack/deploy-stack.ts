@@ -133,6 +133,7 @@ async function deployServices(
       deployed.push({ id, name: scoped(stack, name), ...omissions.get(name)! });
     }
   } finally {
+    // Reports the deployed services to the page even after a failure, but the file only if all were deployed.
     const services = [...specs].map(([name, { Mode }]) => {
       const replicas = Mode?.Replicated?.Replicas;
       const before = existing.get(scoped(stack, name))?.Spec.Mode?.Replicated?.Replicas;

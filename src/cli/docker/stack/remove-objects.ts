@@ -20,7 +20,7 @@ export async function removeObjects(
   kind: RemovableKind,
   objects: readonly Removable[],
 ): Promise<boolean> {
-  let isDone = true;
+  let allRemoved = true;
   for (const { id, name } of objects) {
     context.out(`Removing ${kind} ${name}\n`);
     try {
@@ -29,10 +29,10 @@ export async function removeObjects(
       const line = describeOrRethrow(error);
       // Docker ends this line with no newline.
       context.err(`Failed to remove ${kind} ${id}: ${line}`);
-      isDone = false;
+      allRemoved = false;
     }
   }
-  return isDone;
+  return allRemoved;
 }
 
 /** Services by name, the order in which they are removed. */

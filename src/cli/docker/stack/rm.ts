@@ -55,11 +55,11 @@ async function removeStack(context: CommandContext, stack: string): Promise<stri
     printEmptyStack(context, stack);
     return null;
   }
-  let isDone = await removeObjects(context, 'service', services);
-  isDone = (await removeObjects(context, 'secret', secrets)) && isDone;
-  isDone = (await removeObjects(context, 'config', configs)) && isDone;
-  isDone = (await removeObjects(context, 'network', networks)) && isDone;
-  if (!isDone) return `failed to remove some resources from stack: ${stack}`;
+  let allRemoved = await removeObjects(context, 'service', services);
+  allRemoved = (await removeObjects(context, 'secret', secrets)) && allRemoved;
+  allRemoved = (await removeObjects(context, 'config', configs)) && allRemoved;
+  allRemoved = (await removeObjects(context, 'network', networks)) && allRemoved;
+  if (!allRemoved) return `failed to remove some resources from stack: ${stack}`;
   return flags.get(detach) ? null : waitUntilStopped(context, stack);
 }
 

@@ -43,7 +43,9 @@ export async function printStackFiles(context: CommandContext): Promise<number> 
 export interface DeployableStack {
   file: StackFile;
   context: LoadContext;
+  /** By service: what `docker compose` would honour but `docker stack deploy` leaves out. */
   omissions: ReadonlyMap<string, Omissions>;
+  /** The uses of variables that have neither a value nor a default. */
   unset: readonly VariableUse[];
 }
 
@@ -83,9 +85,9 @@ function reportCause({ reports }: CommandContext, source: StackSource, message: 
   reports.recordUsageError(keyMisfit(message, configs) ?? neededVariable(source));
 }
 
-/** Between them, these suit a number, a name, a duration and a path. */
+/** Stand-in values for unset variables, tried in turn: a number, a name, a duration and a path. */
 const TRIAL_VALUES = ['1', 'name', '1s', '/path'];
-/** Each trial loads the files again. */
+/** Limits how many variables are tested, because each test loads the files again. */
 const MAX_TRIALS = 20;
 
 /** Finds an unset variable without which the files do not load, although they do once all are set. */
@@ -93,6 +95,7 @@ function neededVariable(source: StackSource): Misfit | null {
   const names = [...new Set(unsetVariables(source).map(({ name }) => name))];
   const loads = (value: string, except?: string): boolean =>
     loadsWith(source, new Map(names.filter((name) => name !== except).map((name) => [name, value])));
+  // Finds a value with which the files load when every variable has it, then leaves out one variable at a time.
   const value = names.length > 0 && TRIAL_VALUES.find((one) => loads(one));
   const word = value && names.slice(0, MAX_TRIALS).find((name) => !loads(value, name));
   return word ? { is: 'variable', word, form: `export ${word}=VALUE` } : null;

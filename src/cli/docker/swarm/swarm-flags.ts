@@ -10,7 +10,7 @@ import { boolFlag, durationFlag, intFlag, stringFlag, uintFlag } from '../../fla
 import { parseCsv } from '../../opts/csv.ts';
 import { cut } from '../../opts/cut.ts';
 
-const day = 24 * 3600 * 1e9;
+const dayNanos = 24 * 3600 * 1e9;
 
 export const taskHistoryLimit = intFlag({
   name: 'task-history-limit',
@@ -37,7 +37,7 @@ export const snapshotInterval = uintFlag({
 
 export const certExpiry = durationFlag({
   name: 'cert-expiry',
-  default: 90 * day,
+  default: 90 * dayNanos,
   description: 'How long certificates of nodes are valid (ns|us|ms|s|m|h)',
 });
 
@@ -149,7 +149,7 @@ function parseExternalCa(text: string): ParseResult<ExternalCa> {
   });
 }
 
-/** Host and port; what is missing comes from the default. */
+/** Parses `[tcp://]host[:port][/path]`. A missing host or port is taken from `0.0.0.0:2377`. */
 function parseListenAddress(text: string): ParseResult<string> {
   const address = text.replace(/^tcp:\/\//, '');
   if (address === '' || address.includes('://')) return unparsable(`invalid proto, expected tcp: ${text}`);

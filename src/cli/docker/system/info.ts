@@ -43,7 +43,7 @@ async function showInfo(context: CommandContext): Promise<number> {
   const format = context.flags.get(inspectFormatFlag);
   if (format === '') return printInfo(context, await askServer(context));
   const template = createTemplate(format === 'json' ? '{{json .}}' : format);
-  const answer = template.ok && !needsServer(template.template, format) ? nothing : await askServer(context);
+  const answer = template.ok && !needsServer(template.template, format) ? emptyResult : await askServer(context);
   if (answer.apiError !== null) context.err(`${answer.apiError}\n`);
   const errors = answer.unreachable === null ? [] : [answer.unreachable];
   if (!template.ok) return context.fail([...errors, `template parsing error: ${template.message}`].join('\n'), 64);
@@ -58,7 +58,7 @@ async function showInfo(context: CommandContext): Promise<number> {
   return errors.length === 0 ? 0 : context.fail(errors.join('\n'));
 }
 
-const nothing: InfoResult = { info: null, apiError: null, unreachable: null };
+const emptyResult: InfoResult = { info: null, apiError: null, unreachable: null };
 
 /** A template about the client alone is answered without a daemon. */
 function needsServer(template: Template, format: string): boolean {
@@ -68,10 +68,10 @@ function needsServer(template: Template, format: string): boolean {
 
 async function askServer({ api }: CommandContext): Promise<InfoResult> {
   try {
-    return { ...nothing, info: decodeJson<Info>(serverInfo, await api.get('/info')) };
+    return { ...emptyResult, info: decodeJson<Info>(serverInfo, await api.get('/info')) };
   } catch (error) {
     const line = describeOrRethrow(error);
-    return error instanceof ApiError ? { ...nothing, apiError: line } : { ...nothing, unreachable: line };
+    return error instanceof ApiError ? { ...emptyResult, apiError: line } : { ...emptyResult, unreachable: line };
   }
 }
 

@@ -109,7 +109,7 @@ async function findAny(
   let isManager: boolean | null = null;
   for (const kind of candidates) {
     if (kind.isSwarmObject && !isOnlyKind) {
-      isManager ??= await asksManager(context);
+      isManager ??= await isDaemonManager(context);
       if (!isManager) continue;
     }
     const withSize = context.flags.get(size);
@@ -143,7 +143,7 @@ function isSkippable(error: unknown): boolean {
   );
 }
 
-async function asksManager({ api, err }: CommandContext): Promise<boolean> {
+async function isDaemonManager({ api, err }: CommandContext): Promise<boolean> {
   try {
     return (await api.get<Info>('/info')).Swarm.ControlAvailable;
   } catch (error) {

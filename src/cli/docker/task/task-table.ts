@@ -56,7 +56,7 @@ const taskListing: Listing<TaskRow> = {
 
 /** Per-command options. */
 export interface PrintTasksOptions {
-  /** `-q` prints IDs in full without `--no-trunc`: so does `service ps`, `node ps` does not. */
+  /** True if `-q` prints full IDs even without `--no-trunc`, as in `service ps` but not `node ps` or `stack ps`. */
   quietIsFull?: boolean;
 }
 
