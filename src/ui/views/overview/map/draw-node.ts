@@ -9,7 +9,6 @@ import { drawTile, tileStyle } from './draw-tile.ts';
 import { drawIcon, type IconName } from './icons.tsx';
 import type { MapNode } from './map-model.ts';
 import { drawBox, drawText, type PaintContext, type StrokeStyle } from './paint-context.ts';
-import type { MapTile } from './steady-tile.ts';
 
 /** Returns a card's fill and border. The border shows a fault or the leader if the status or badge does not fit. */
 export function cardStyle(
@@ -95,9 +94,7 @@ function drawTiles(frame: PaintContext, { tiles }: MapNode, plan: CardPlan): voi
     const usual = tileStyle(tiles[index]!, frame, plan.size);
     const style = frame.scene.shown.followed ? { ...usual, ink: 'transparent', stateInk: 'transparent' } : usual;
     let end = index + 1;
-    const isAlike = (tile: MapTile | undefined): boolean =>
-      tile?.look === look && tile.hueIndex === hueIndex && tile.outdated === outdated && tile.serviceId === serviceId;
-    while (isAlike(tiles[end])) end++;
+    while (tiles[end]?.look === look && tiles[end]!.hueIndex === hueIndex && tiles[end]!.outdated === outdated) end++;
     // The tiles that a followed request passes are drawn again on the upper canvas.
     ctx.globalAlpha = !frame.scene.shown.followed && (service === null || service === serviceId) ? 1 : 0.3;
     while (index < end) {
