@@ -24,9 +24,7 @@ export const unusedOverlay = (snapshot: Snapshot): SwarmNetworkView | undefined 
 
 /** Guesses a new service's network: an unused one, or else that of the newest service outside a stack. */
 export function likelyOverlay(snapshot: Snapshot): SwarmNetworkView | undefined {
-  const [newest] = snapshot.services
-    .filter(({ stack, networks }) => !stack && networks)
-    .sort((a, b) => b.hueIndex - a.hueIndex);
+  const newest = snapshot.services.findLast(({ stack, networks }) => !stack && networks);
   return unusedOverlay(snapshot) ?? overlaysOf(snapshot).find((overlay) => newest && isOnNetwork(newest, overlay));
 }
 
