@@ -111,18 +111,18 @@ export function mergeRows<Row extends object, Key extends string | number>(
   }
   if (!hasChanges) return rows;
   const merged = rows === before ? before.slice() : rows;
-  const place = positionsOf(rows, keyOf);
+  const positions = positionsOf(rows, keyOf);
   for (const row of changed) {
     const key = keyOf(row);
-    const index = place.get(key);
+    const index = positions.get(key);
     // Versions of a table share one position map, so it may name a row that only a later version has.
     const known = index === undefined ? undefined : merged[index];
     if (index !== undefined && known !== undefined && keyOf(known) === key) merged[index] = row;
     else {
-      place.set(key, merged.length);
+      positions.set(key, merged.length);
       merged.push(row);
     }
   }
-  reusePositions(place, merged);
+  reusePositions(positions, merged);
   return merged;
 }

@@ -37,6 +37,7 @@ export interface CommandError {
 }
 
 /**
+ * The kinds of usage error. "It" is the offending word.
  * - `command`, `option`, `key`: there is none of that name.
  * - `value`, `argument`, `image`: it has the wrong form.
  * - `bare`: it is an argument too many, and looks like the value of an option.

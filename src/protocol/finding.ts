@@ -400,8 +400,8 @@ export interface FindingFigures {
   /** `hasNewTasks`: some have started since it fell behind. */
   'catching-up': Pick<OverloadFigures, 'tasks' | 'queue'> & { hasNewTasks: boolean };
   'caught-up': Pick<OverloadFigures, 'tasks' | 'queue'>;
-  /** `from` is the calling service, or null for clients. `target` is the name that it dialled. */
   'server-errors': { port: number; status: number };
+  /** `from` is the calling service, or null for clients. `target` is the name that it dialled. */
   'requests-failing': {
     from: string | null;
     target: string;

@@ -24,7 +24,7 @@ export type FirewallOption = (typeof FIREWALL_OPTIONS)[number];
 export interface FirewallRule {
   /** A value that starts with `!` is negated. */
   readonly matches: Readonly<Partial<Record<FirewallOption, string>>>;
-  /** `ACCEPT`, `DROP_COUNT`, `REJECT`, `RETURN` or a chain. */
+  /** `ACCEPT`, `DROP`, `REJECT`, `RETURN` or a chain. */
   readonly target: string;
 }
 

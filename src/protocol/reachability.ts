@@ -40,7 +40,7 @@ export function reachabilityOf({ machines, quorum, links, nodes }: ReachabilityI
   // Without a leader the largest group counts. Among groups of one size, a manager ranks lower if it is disconnected
   // or has its port closed, or else if it is marked Down, has more cut links, or has committed less.
   const openRank = (manager: MachineView): number => Number(manager.cable && !dropsRaft(manager));
-  const cuts = ({ name }: MachineView): number =>
+  const brokenLinkCount = ({ name }: MachineView): number =>
     links ? (cutsOf(links).get(name)?.size ?? 0) + (deadLinksOf(links).get(name)?.size ?? 0) : 0;
   const downRank = ({ nodeId }: MachineView): number =>
     Number(nodes?.find(({ id }) => id === nodeId)?.state === 'down');
@@ -50,7 +50,7 @@ export function reachabilityOf({ machines, quorum, links, nodes }: ReachabilityI
         (a, b) =>
           openRank(b) - openRank(a) ||
           downRank(a) - downRank(b) ||
-          cuts(a) - cuts(b) ||
+          brokenLinkCount(a) - brokenLinkCount(b) ||
           (b.raft?.commitIndex ?? 0) - (a.raft?.commitIndex ?? 0),
       );
   const group = leader ? groupOf(leader) : (bestFirst.map(groupOf).sort((a, b) => b.length - a.length)[0] ?? []);

@@ -3,7 +3,7 @@ import type { CommandFact } from './command-report.ts';
 
 /** The kinds of missing dependency that a command names, and that the user can replace by another name. */
 export const NAME_KINDS = ['address', 'variable', 'node', 'service', 'container', 'network', 'stack'] as const;
-/** A failed command's missing prerequisite. `manager`: it needs one. `vacancy`: a port or name is taken. */
+/** The kinds of prerequisite that a failed command can lack. Each comment says what `Lack.name` holds for them. */
 export const LACK_KINDS = [
   ...NAME_KINDS,
   /** The name is a path, relative to the terminal's directory or to `~`. */

@@ -120,8 +120,8 @@ export interface Start {
    */
   prebuilt?: boolean;
   /**
-   * With `prebuilt`: services start one after another, and only idle tasks without ports or volumes are copied. Work that
-   * was saved while that was the rule gets this when it is opened.
+   * With `prebuilt`: services start one after another, and only idle tasks without ports or volumes are copied. This is
+   * a compatibility flag: it is set on opening work that an older engine saved, so that it replays as it ran.
    */
   copiesOnlyIdle?: boolean;
   /** The prefix length of the swarm's networks, including ingress (`--default-addr-pool-mask-length`). Absent: 24. */
@@ -139,23 +139,20 @@ export interface Start {
   decisions?: Decisions;
   /** Files in the home of each host's shell, by name. */
   files?: Readonly<Record<string, string>>;
-  /** Stand-ins infer no ports and no calls. Work that was saved before they did gets this when it is opened. */
+  /** Compatibility flag: stand-ins, the generic programs that replace unknown images, infer no ports and no calls. */
   noInference?: boolean;
   /**
-   * A host keeps trying to join a swarm without a quorum, and a task joins an overlay despite a bridge of the same name.
-   * Work that was saved while they did gets this when it is opened.
+   * Compatibility flag: a host keeps trying to join a swarm without a quorum, and a task joins an overlay despite a
+   * bridge of the same name.
    */
   lenientJoins?: boolean;
-  /**
-   * A host keeps trying to join at a loopback address, or as a manager that the leader cannot reach. Work that was saved
-   * while it did gets this when it is opened.
-   */
+  /** Compatibility flag: a host keeps trying to join at a loopback address, or as a manager the leader cannot reach. */
   endlessJoins?: boolean;
-  /** A user's own page stays a stand-in. Work that was saved before such pages were served gets this when it is opened. */
+  /** Compatibility flag: a user's own page is not served, and stays a stand-in. */
   noOwnPages?: boolean;
   /**
-   * Every stop signal cuts a server's requests, and `ab -k` in a container connects anew for each request. Work that was
-   * saved while they did gets this when it is opened.
+   * Compatibility flag: every stop signal cuts a server's requests, and `ab -k` in a container connects anew for each
+   * request.
    */
   briefConnections?: boolean;
   /** The only images outside the catalogue that a registry has before any is pushed. Absent: all, as stand-ins. */

@@ -1,4 +1,7 @@
-/** Finds the requests that reach the applications behind a cluster's proxies, by trying them on a copy. */
+/**
+ * Finds the routes (port, host and path) whose requests pass through a reverse proxy, such as Traefik, to an
+ * application behind it. It sends probes into a `Trial`, a copy of the cluster, so the real one stays unchanged.
+ */
 import type { ServiceView } from '../../protocol/snapshot.ts';
 import type { Start } from '../../protocol/start.ts';
 import type { ProxiedRoute, WebRoute } from '../../protocol/web-route.ts';

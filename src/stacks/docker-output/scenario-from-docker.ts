@@ -49,6 +49,7 @@ export function scenarioFromDocker(objects: DockerObjects): SwarmCopy {
     managers.find((node) => flag(inner(node, 'ManagerStatus'), 'Leader')) ??
     managers.find((node) => !isLost(node)) ??
     managers[0]!;
+  // A scenario takes its first host as the leader, and lists the other managers before the workers.
   const ordered = [
     leader,
     ...managers.filter((node) => node !== leader),
@@ -99,7 +100,6 @@ const byAge = (a: Fields, b: Fields): number => (time(a, 'CreatedAt') ?? 0) - (t
 
 /** Accepts one object, a list, or nothing. */
 function rows(value: unknown): Fields[] {
-  return (Array.isArray(value) ? value.slice(0, 10_000) : value === undefined || value === null ? [] : [value]).map(
-    fieldsOf,
-  );
+  if (value === undefined || value === null) return [];
+  return (Array.isArray(value) ? value.slice(0, 10_000) : [value]).map(fieldsOf);
 }

@@ -1,4 +1,8 @@
-/** Writes a file wherever a task keeps data, and later looks for it in the task that has taken its place. */
+/**
+ * Detects data loss for the failure test. Before the experiments, it writes an empty file (a marker) wherever a task
+ * keeps data. Afterwards it looks for each marker in the task that now has the same slot. A store is a recognised
+ * server, such as PostgreSQL, whose data folder is known.
+ */
 import { behaviourOf, MARKER_PREFIX } from '../../docker/behaviour/labels.ts';
 import type { ContainerInspect, MountPoint } from '../../docker/engine-api.ts';
 import type { ArchiveEntry } from '../../lib/archive.ts';
@@ -74,6 +78,7 @@ function writeMarker(trial: Trial, { machine, container }: LiveTask, marker: Mar
   copyTo('/', [folder, { ...file, path: `${folder.path}/${file.path}` }]);
 }
 
+/** Returns a marker for each mount of the task that may hold data, and for a store's data that no mount keeps. */
 function markersOf(trial: Trial, task: LiveTask, criteria: Criteria, isGiven: (path: string) => boolean): Marker[] {
   const { readsSettings, judgesMountsByPath, checksTransactionLogs, knowsImageVolumes } = criteria;
   const details = inspect(trial, task);
@@ -83,21 +88,23 @@ function markersOf(trial: Trial, task: LiveTask, criteria: Criteria, isGiven: (p
   const sharedPaths = trial.world.start.provisions?.sharedPaths ?? [];
   const store = judgedStore(trial, task, criteria);
   const [folder, mounts] = [store?.folder, details.Mounts ?? []];
+  // Finds a volume that the real image declares at or above `path`, and that hides the mount of a parent folder.
   const hidingVolume = (path: string): Pick<Marker, 'target' | 'onlyIn'> | undefined => {
     const target = knowsImageVolumes ? store?.imageVolumes?.find((one) => isWithin(path, one)) : undefined;
     const mount = mountOf(path, details);
     return target && mount && !isWithin(mount.Destination, target) ? { target, onlyIn: task.container.id } : undefined;
   };
-  const home = folder && !hidingVolume(folder) ? mountOf(folder, details) : undefined;
+  const dataMount = folder && !hidingVolume(folder) ? mountOf(folder, details) : undefined;
   const log = checksTransactionLogs ? store?.logFolder : undefined;
-  const logHome = log && !hidingVolume(log) ? mountOf(log, details) : undefined;
-  // A mount for data below the data folder suggests that the server was told to use it.
+  const logMount = log && !hidingVolume(log) ? mountOf(log, details) : undefined;
+  // The store's data folder must outlive the task, unless the store is a cache, or a mount for data below that folder
+  // suggests that the server was told to use that instead.
   const mustLast =
     folder &&
     !store?.isCache &&
     !mounts.some(
       (one) =>
-        one !== home &&
+        one !== dataMount &&
         isWithin(one.Destination, folder) &&
         /data|db|mnesia/.test(one.Destination.slice(folder.length)),
     );
@@ -105,34 +112,39 @@ function markersOf(trial: Trial, task: LiveTask, criteria: Criteria, isGiven: (p
   const candidates = mounts.flatMap((mount): Marker | [] => {
     const { Type, Name, Source, Destination: target, RW } = mount;
     const volume = volumes.find(({ name }) => name === Name);
-    const isHome = mount === home;
-    const isLog = mount === logHome && !isHome;
-    const isData = isHome || isLog || (judgesMountsByPath && LASTING.test(target));
+    const isDataMount = mount === dataMount;
+    const isLog = mount === logMount && !isDataMount;
+    const isData = isDataMount || isLog || (judgesMountsByPath && LASTING.test(target));
+    // Skips what cannot hold lasting data: read-only and in-memory mounts, system paths and the stack's own files,
+    // anonymous volumes without such data, and folders whose names suggest logs, caches or settings.
     if (!RW || (Type !== 'bind' && (!volume || volume.mounts === 'tmpfs'))) return [];
     if (!volume && !isData && (SYSTEM_PATH.test(Source) || isGiven(Source))) return [];
-    if (volume?.anonymous && (store ? !((isHome || isLog) && mustLast) : volume.empty)) return [];
+    if (volume?.anonymous && (store ? !((isDataMount || isLog) && mustLast) : volume.empty)) return [];
     if (judgesMountsByPath && !isData && (DISPOSABLE.test(target) || (!volume && SETTINGS.test(target)))) return [];
     return {
       ...common,
       kind: !volume ? 'bind' : volume.anonymous ? 'anonymous' : 'named',
       source: Name ?? Source,
       target,
-      isExclusive: isHome && store!.isExclusive,
+      isExclusive: isDataMount && store!.isExclusive,
       isShared: volume ? volume.shared === true : sharedPaths.some((path) => isWithin(Source, path)),
-      ...(isHome && { folder: folder! }),
+      ...(isDataMount && { folder: folder! }),
       ...(isLog && { isLog }),
     };
   });
+  // Adds markers for the store's data folder and transaction log if they live only in the container.
   const isInMemory =
-    home?.Type === 'tmpfs' || volumes.some(({ name, mounts: kind }) => name === home?.Name && kind === 'tmpfs');
+    dataMount?.Type === 'tmpfs' ||
+    volumes.some(({ name, mounts: kind }) => name === dataMount?.Name && kind === 'tmpfs');
   const unmounted = { ...common, kind: 'container', source: '', isExclusive: false, isShared: false } as const;
-  if (mustLast && (!home || isInMemory)) {
-    const target = home?.Destination ?? store?.mountAt ?? folder;
+  if (mustLast && (!dataMount || isInMemory)) {
+    const target = dataMount?.Destination ?? store?.mountAt ?? folder;
     candidates.push({ ...unmounted, target, folder, ...hidingVolume(folder) });
   }
-  if (mustLast && log && !logHome) candidates.push({ ...unmounted, target: log, isLog: true, ...hidingVolume(log) });
+  if (mustLast && log && !logMount) candidates.push({ ...unmounted, target: log, isLog: true, ...hidingVolume(log) });
   const declared = candidates.filter(({ kind }) => kind !== 'anonymous');
-  // The image's own volumes hold nothing that the author wants to keep, if they lie outside those that the file names.
+  // If there are other markers, drops the anonymous volumes outside them, except those with a store's data or log. The
+  // image declares such volumes, and the stack's author has not asked to keep them.
   return candidates.filter(
     (one) =>
       declared.length === 0 || one.folder || one.isLog || declared.some(({ target }) => isWithin(one.target, target)),
@@ -169,13 +181,15 @@ export function missingMarkers(
 ): LostMarker[] {
   const standings = standingsOf(trial.world.snapshot());
   return markers.flatMap((marker) => {
-    const now = standings.get(marker.serviceId)?.live.find((one) => placeOf(one) === marker.place);
-    if (!now) return [];
+    const successor = standings.get(marker.serviceId)?.live.find((one) => placeOf(one) === marker.place);
+    if (!successor) return [];
     const fellows = fellowsOf(marker.serviceId)?.flatMap((id) => standings.get(id)?.live ?? []) ?? [];
-    const heir = [now, ...fellows].find(({ machine, container }) => seesMarker(trial, machine, container.id, marker));
-    const newFolder = heir === now && marker.folder && storeIn(trial, now)?.folder;
-    if (newFolder && newFolder !== marker.folder) return { ...marker, to: now.machine, newFolder };
-    return heir ? [] : { ...marker, to: now.machine };
+    const holder = [successor, ...fellows].find(({ machine, container }) =>
+      seesMarker(trial, machine, container.id, marker),
+    );
+    const newFolder = holder === successor && marker.folder && storeIn(trial, successor)?.folder;
+    if (newFolder && newFolder !== marker.folder) return { ...marker, to: successor.machine, newFolder };
+    return holder ? [] : { ...marker, to: successor.machine };
   });
 }
 

@@ -1,4 +1,7 @@
-/** The failure test: experiments on copies of a cluster, and then on copies with each remedy. See `docs/your-stack.md`. */
+/**
+ * The entry point of the failure test. It injects faults (experiments), such as a node failure, into copies of a
+ * cluster, groups what fails into problems, tries a fix for each, and returns the report. See `docs/your-stack.md`.
+ */
 
 import { t } from '@lingui/core/macro';
 import { CallError } from '../../protocol/call-error.ts';
@@ -62,15 +65,15 @@ async function runAll(options: TestOrder): Promise<TestResult> {
   const ran = outcomes.map(({ experiment }) => experiment);
   const { problems, fixedFiles } = await tryRemedies(problemsOf(ran, baseline), { ...options, baseline, ran });
   const name = places.onlyStack ?? start.title;
-  const found = {
+  const results = {
     problems,
     acceptances: acceptancesOf(ran, baseline),
     coverage: coverageOf(baseline),
     experiments: ran.map((experiment) => withVerdict(experiment, problems, failOn)),
   };
-  const passed = found.experiments.every((one) => one.passed);
+  const passed = results.experiments.every((one) => one.passed);
   return {
-    report: { name, at: now, seed, passed, ...verdictOf(name, found), ...found, ...basisOf(baseline) },
+    report: { name, at: now, seed, passed, ...verdictOf(name, results), ...results, ...basisOf(baseline) },
     scripts: new Map(outcomes.map(({ experiment, script }) => [experiment.id, script])),
     fixedFiles,
   };

@@ -1,4 +1,8 @@
-/** Watches a copy of the cluster during an experiment (`plan`), until it has recovered or clearly will not. */
+/**
+ * Watches a copy of the cluster during an experiment of the failure test (`plan`), until it has recovered or clearly
+ * will not. A service is short while it has fewer serving tasks than it should. Findings are the problems that
+ * `diagnose` reports. With `plan.isBaseline`, no fault is injected, and the services only have to start.
+ */
 
 import type { Micros } from '../../protocol/events.ts';
 import type { Finding, FindingCode } from '../../protocol/finding.ts';
@@ -53,7 +57,7 @@ export function observer(trial: Trial, watch: Watch): (current: Snapshot) => Obs
   const { world } = trial;
   const began = world.now;
   let snapshot = watch.earlier;
-  const before = new Set(snapshot.tasks.map(({ id }) => id));
+  const oldTaskIds = new Set(snapshot.tasks.map(({ id }) => id));
   const quiet = plan.isBaseline ? QUIET_AT_START : QUIET;
   const steps = plan.followUp?.(trial);
   const measure = trafficMeter(watch.loads, criteria.countsRejections);
@@ -77,11 +81,12 @@ export function observer(trial: Trial, watch: Watch): (current: Snapshot) => Obs
     const failing = traffic.flatMap(({ route, lostAt }) =>
       now - Math.max(...lostAt) < quiet + QUIET / 2 ? route : [],
     );
+    // Records progress, and how long each service has been without any task.
     for (const { service, live } of standings)
       for (const { task, machine } of live) {
         const slot = `${service.id} ${task.slot || machine}`;
-        if (!before.has(task.id) && !filled.has(slot)) progressAt = now;
-        if (!before.has(task.id)) filled.add(slot);
+        if (!oldTaskIds.has(task.id) && !filled.has(slot)) progressAt = now;
+        if (!oldTaskIds.has(task.id)) filled.add(slot);
         servedAt.set(service.id, now);
       }
     for (const { service, live } of short) {
@@ -90,9 +95,10 @@ export function observer(trial: Trial, watch: Watch): (current: Snapshot) => Obs
     }
     if (short.length > 0) recoveredAt = now + STEP;
     if (short.length > 0 || isActing || plan.hasTakenEffect?.(snapshot) === false) unsettledAt = now;
+    // Ends once all tasks have been back for long enough, or nothing has progressed for too long.
     const observation = { snapshot, short, failing, traffic, stopped, recoveredAt };
     if (now - unsettledAt >= (failing.length > 0 ? REQUEST_PATIENCE : quiet)) {
-      // The tasks of a slow crash loop outlive the quiet time.
+      // At the start, keeps watching a slow crash loop, whose tasks outlive the quiet time.
       if (!plan.isBaseline || !isLooping(standings, diagnose(world, current).findings)) return observation;
       unsettledAt += DIAGNOSE_EVERY;
     }
@@ -101,6 +107,7 @@ export function observer(trial: Trial, watch: Watch): (current: Snapshot) => Obs
       if (!plan.isFinal(snapshot) || !short.some(({ service }) => service.id === plan.serviceId)) undecidedAt = now;
       return now - undecidedAt >= QUIET ? observation : null;
     }
+    // Ends early if the diagnosis, asked every few seconds, finds every short service stuck.
     if (short.length === 0 || now - began < STUCK_FOR || now - diagnosedAt < DIAGNOSE_EVERY) return null;
     diagnosedAt = now;
     // After a restart of everything, the diagnosis still remembers the time without managers.

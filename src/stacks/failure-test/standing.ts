@@ -1,4 +1,7 @@
-/** Counts the tasks that really serve, which after a failure are fewer than the managers believe. */
+/**
+ * Counts the tasks of each service that really serve (its `Standing`): their container runs and is not unhealthy. After
+ * a failure they are fewer than the managers believe.
+ */
 import { cached } from '../../lib/cached.ts';
 import { confirmedTasks } from '../../protocol/really-running.ts';
 import type { ContainerView, ServiceView, Snapshot, TaskView } from '../../protocol/snapshot.ts';
@@ -26,7 +29,7 @@ export const taskInPlaceOf = (old: LiveTask, snapshot: Snapshot): LiveTask | und
     .get(old.task.serviceId!)
     ?.live.find((one) => placeOf(one) === placeOf(old));
 
-/** The experiments that share a copy of the cluster all ask for the same snapshot. */
+/** Caches by snapshot, because the experiments that share a copy of the cluster all ask about the same one. */
 const counted = new WeakMap<Snapshot, ReadonlyMap<string, Standing>>();
 
 /** By service id. Jobs are left out, because they are not meant to keep running. */
@@ -58,7 +61,7 @@ function count({ services, tasks, machines }: Snapshot, countsUnhealthyExits: bo
     if (container && task.machine && container.health !== 'unhealthy')
       standing.live.push({ task, machine: task.machine, container });
   }
-  // The desired count of a global service already leaves them out.
+  // Subtracts the finished tasks. The desired count of a global service already leaves them out.
   for (const [standing, ended] of finished)
     if (standing.service.mode === 'replicated') standing.wanted -= Math.min(ended, standing.service.left ?? 0);
   return standings;

@@ -1,4 +1,7 @@
-/** Loads a project's stack as `docker stack deploy` will, with the variables and files that it lacks. */
+/**
+ * Loads a project's stack as `docker stack deploy` will. Makes up the variables and files that it lacks, and overrides
+ * the settings with which it would not start.
+ */
 
 import { t } from '@lingui/core/macro';
 import { convertService } from '../../cli/compose/convert-service.ts';
@@ -45,7 +48,7 @@ export function loadStack(project: Project, shell: Lookup, request: ImportReques
     return loadWith(project, sources, request, { shell, choices, usesExample: true });
   } catch (error) {
     if (!(error instanceof CallError)) throw error;
-    // An example may hold instructions instead of values, such as `PORT=<your port>`.
+    // Retries without `.env.example` and its like, which may hold instructions such as `PORT=<your port>`.
     return loadWith(project, sources, request, { shell, choices, usesExample: false });
   }
 }
@@ -83,6 +86,7 @@ function loadWith(
       // The trial deployment prints the warnings.
       warn: () => {},
     });
+  // Loads up to three times: to find the missing files, then with their placeholders, then with the overrides.
   const suppliedFiles = supplyFiles(load(project.files), project.files, folder, given.choices);
   const files = new Map([...project.files, ...suppliedFiles.map(({ name, value }) => [name, value] as const)]);
   const written = load(files);
@@ -112,9 +116,9 @@ function loadOrThrow(project: Project, sources: readonly SourceFile[], context: 
 
 function specsOf(project: Project, stackName: string, stack: StackFile): ServiceSpec[] {
   return [...stack.services].map(([name, service]) => {
-    const image = service.image === '' ? 'no image specified' : validateImage(service.image);
-    if (image !== null)
-      throw refusalAt(project, ['services', name, 'image'], `invalid image reference for service ${name}: ${image}`);
+    const error = service.image === '' ? 'no image specified' : validateImage(service.image);
+    if (error !== null)
+      throw refusalAt(project, ['services', name, 'image'], `invalid image reference for service ${name}: ${error}`);
     const plain = { ...service, credential_spec: { ...service.credential_spec, config: '' } };
     const spec = convertService(stackName, name, plain, stack, { secrets: [], configs: [] });
     if (!spec.ok) throw refusalAt(project, ['services', name], `service ${name}: ${spec.message}`);

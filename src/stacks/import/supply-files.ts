@@ -1,4 +1,7 @@
-/** Supplies the files and the external objects that a stack refers to and the user did not give. */
+/**
+ * Makes up placeholders for the files and external objects that an imported stack refers to and the user did not give.
+ * Each is returned as an assumption, which the user can replace by a choice. A reader is a service that uses a file.
+ */
 import { t } from '@lingui/core/macro';
 import { convertNetworks } from '../../cli/compose/convert-networks.ts';
 import { isUserDefined } from '../../cli/compose/convert-service.ts';
@@ -32,6 +35,7 @@ export function supplyFiles(stack: StackFile, given: Files, folder: string, choi
     files.set(name, value);
     assumptions.set(id, assumed('file', name, value, [...(earlier?.services ?? []), ...services]));
   };
+  // Supplies `env_file`s, then the files of secrets and configs, then bind-mounted server configurations.
   const envFiles = [...stack.services].flatMap(([name, service]) =>
     (service.env_file ?? []).map((path) => ({ name, service, path: resolvePath(folder, path) })),
   );
@@ -44,7 +48,7 @@ export function supplyFiles(stack: StackFile, given: Files, folder: string, choi
       const readers = readersOf(stack, kind, key);
       if (!external.external && driver === '') supply(file, namesOf(readers), placeholderContent(kind, readers));
     }
-  // Other bind mounts are a matter of the hosts.
+  // `hosts/supply-binds.ts` supplies all other bind mounts.
   for (const [name, service] of stack.services)
     for (const { type, source, target } of service.volumes ?? []) {
       const content = type === 'bind' ? serverConfiguration({ service, target }) : null;
@@ -53,7 +57,10 @@ export function supplyFiles(stack: StackFile, given: Files, folder: string, choi
   return [...assumptions.values()];
 }
 
-/** `existing` are the requests of a described swarm. */
+/**
+ * Returns the API requests that create the stack's external networks, secrets and configs, except those that the
+ * `existing` requests of a described swarm already create. External volumes need only an assumption.
+ */
 export function supplyExternals(
   stack: StackFile,
   existing: readonly StartRequest[],

@@ -50,25 +50,25 @@ export function supplyVariables(
   { shell, choices, usesExample }: VariableSources,
 ): SuppliedVariables {
   const dotEnv = nearest(project, ['.env']);
-  const own = dotEnv === null ? new Map<string, string>() : readDotEnv(project, dotEnv, shell);
+  const dotEnvValues = dotEnv === null ? new Map<string, string>() : readDotEnv(project, dotEnv, shell);
   const example = usesExample ? exampleValues(project, shell) : new Map<string, string>();
   const values = new Map<string, string>();
   const known: Lookup = (name) =>
-    shell(name) ?? choices[`variable:${name}`] ?? values.get(name) ?? (own.get(name) || example.get(name));
+    shell(name) ?? choices[`variable:${name}`] ?? values.get(name) ?? (dotEnvValues.get(name) || example.get(name));
   checkStackSize(project, configs, known);
   const stack = surroundings(configs, known);
   const assumptions: Assumption[] = [];
   let readsDotEnv = false;
-  const all = variableUses(configs, known);
-  const used = new Set(all.map((use) => use.name));
+  const allUses = variableUses(configs, known);
+  const used = new Set(allUses.map((use) => use.name));
   checkVariables(project.stackFiles.join(' + '), used.size);
   for (const name of used) {
-    const uses = all.filter((use) => use.name === name);
+    const uses = allUses.filter((use) => use.name === name);
     if (shell(name) !== undefined || RESERVED.test(name)) continue;
     const choice = choices[`variable:${name}`];
     const needed = uses.filter(({ form }) => form !== 'default');
     // An empty line of `.env` is kept where an empty value does no harm.
-    const given = own.get(name) || (own.has(name) && needed.every(mayBeEmpty) ? '' : undefined);
+    const given = dotEnvValues.get(name) || (dotEnvValues.has(name) && needed.every(mayBeEmpty) ? '' : undefined);
     if (choice === undefined && given !== undefined) {
       values.set(name, given);
       readsDotEnv = true;
@@ -81,7 +81,7 @@ export function supplyVariables(
     assumptions.push(assumed('variable', name, value, services));
   }
   const files = new Map<string, Map<string, string>>();
-  if (dotEnv !== null) files.set(dotEnv, own);
+  if (dotEnv !== null) files.set(dotEnv, dotEnvValues);
   if (example.size > 0) files.set(nearest(project, DOT_ENV_EXAMPLES)!, example);
   return { values, assumptions, dotEnv: readsDotEnv ? dotEnv : null, used, files };
 }
@@ -91,7 +91,7 @@ const isServerPassword = ({ key }: VariableUse): boolean => /^(POSTGRES|(MYSQL|M
 
 const mayBeEmpty = (use: VariableUse): boolean => isFreeText(use) && use.form !== 'required' && !isServerPassword(use);
 
-/** The strictest place decides. Returns null for a variable that is only passed on if the shell has it. */
+/** Guesses a value that suits the strictest use. Returns null if the variable is only passed on from the shell. */
 function guess(uses: readonly VariableUse[], stack: Surroundings): string | null {
   if (uses.some(isServerPassword) && uses.every(isFreeText)) return PASSWORD;
   const written = uses.filter(({ form }) => form !== 'inherited');
@@ -103,6 +103,7 @@ function guess(uses: readonly VariableUse[], stack: Surroundings): string | null
   return written.some(({ form }) => form === 'required') ? wordOf(uses[0]!.name) : '';
 }
 
+/** Ranks how much a use restricts the value: free text lowest, then labels, then names, then all other fields. */
 function strictness(use: VariableUse): number {
   if (isFreeText(use)) return use.field.endsWith('labels') ? 1 : 0;
   if (/(^|\.)(name|hostname|aliases|constraints)$/.test(use.field)) return 2;
@@ -133,6 +134,7 @@ function exampleValues(project: Project, shell: Lookup): Map<string, string> {
   return variables?.ok ? variables.value : new Map();
 }
 
+/** Returns what a guess may draw on: the stack's services, its declared objects, and ports that are still free. */
 function surroundings(configs: readonly Mapping[], known: Lookup): Surroundings {
   const field = (value: Value | undefined, key: string): Value | undefined =>
     isMapping(value) ? value.get(key) : undefined;
@@ -148,6 +150,7 @@ function surroundings(configs: readonly Mapping[], known: Lookup): Surroundings 
   const taken = new Set<number>();
   for (const port of definitions.flatMap(([, service]) => field(service, 'ports') ?? [])) {
     const published = isMapping(port) ? `${filled(port.get('published'))}:0` : filled(port);
+    // Reads the published port or range, as in `8080:80` or `127.0.0.1:8000-8010:80`.
     const [, first = '0', last = first] = /(\d{1,5})(?:-(\d{1,5}))?:[^:]*$/.exec(published) ?? [];
     for (let number = Number(first); number <= Number(last); number++) taken.add(number);
   }

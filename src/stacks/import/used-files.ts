@@ -48,16 +48,16 @@ export function usedFiles(
       );
     const variables = loaded.variables.files.get(key);
     if (whole.has(key)) files.set(key, text);
-    // A comment often holds the previous password.
+    // Strips the comments from an `env_file`, because they often hold a previous password.
     else if (envFiles.has(key))
       files.set(key, keptFiles.has(key) ? text : text.replace(/^[ \t\ufeff]*#.*\r?\n?/gm, ''));
     else if (variables) {
       // A file of variables, such as `.env`, keeps the user's earlier text, and gains only the variables in use.
       const keptText = keptFiles.get(key) ?? '';
-      const written = new Set(keptText.match(/(?<=^[ \t]*(export +)?)[\w.-]+(?= *[=:])/gm));
-      const rest = [...variables].filter(([name]) => !written.has(name));
-      const unused = rest.filter(([name]) => !loaded.variables.used.has(name));
-      files.set(key, writeDotEnv(rest.filter(([name]) => loaded.variables.used.has(name))) + keptText);
+      const keptNames = new Set(keptText.match(/(?<=^[ \t]*(export +)?)[\w.-]+(?= *[=:])/gm));
+      const otherVariables = [...variables].filter(([name]) => !keptNames.has(name));
+      const unused = otherVariables.filter(([name]) => !loaded.variables.used.has(name));
+      files.set(key, writeDotEnv(otherVariables.filter(([name]) => loaded.variables.used.has(name))) + keptText);
       if (nameOf(key) !== '.env') continue;
       leftOutTexts.set(key, writeDotEnv(unused));
       names.variables.push(...unused.map(([name]) => name));
@@ -110,15 +110,15 @@ function placeholderFor(
   readers: readonly Reader[],
   mentionedWords: ReadonlySet<string>,
 ): string | null {
-  const labels = text.match(/(?<=^-----BEGIN )[A-Z ]+(?=-----)/gm);
+  const pemLabels = text.match(/(?<=^-----BEGIN )[A-Z ]+(?=-----)/gm);
   const isNeeded =
     mentionedWords.has(nameOf(key)) ||
     // HAProxy loads a whole folder of certificates.
-    (labels !== null && /\.(pem|crt|key)$/.test(key)) ||
+    (pemLabels !== null && /\.(pem|crt|key)$/.test(key)) ||
     readers.some((reader) => serverConfiguration(reader) !== null);
   if (!isNeeded) return null;
   return (
-    labels?.map((label) => `-----BEGIN ${label}-----\nplaceholder\n-----END ${label}-----\n`).join('') ??
+    pemLabels?.map((label) => `-----BEGIN ${label}-----\nplaceholder\n-----END ${label}-----\n`).join('') ??
     contentFor(readers)
   );
 }

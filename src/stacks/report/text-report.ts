@@ -43,13 +43,10 @@ function problemLines(problem: Problem, report: FailureReport): string[] {
   const titles = shortList(
     report.experiments.flatMap((one) => (problem.experiments.includes(one.id) ? `"${one.title}"` : [])),
   );
-  const remedies = cases.map(({ service, remedy }) =>
-    !remedy
-      ? ''
-      : fix?.services.includes(service)
-        ? t`Remedy, tried on a copy: ${remedy}`
-        : t`Advice, not tried: ${remedy}`,
-  );
+  const remedies = cases.map(({ service, remedy }) => {
+    if (!remedy) return '';
+    return fix?.services.includes(service) ? t`Remedy, tried on a copy: ${remedy}` : t`Advice, not tried: ${remedy}`;
+  });
   const withServiceNames = (text: string): string => {
     const names = cases.flatMap(({ name }, at) => (remedies[at] === text ? name : []));
     return names.length < cases.length ? `${text} (${names.join(', ')})` : text;
@@ -71,7 +68,7 @@ function problemLines(problem: Problem, report: FailureReport): string[] {
   return [`${heading} [${id}]`, ...distinct(lines).map((line) => `    ${line}`)];
 }
 
-/** They are not indented, so that `patch` takes them as they are. */
+/** Returns the fix's diffs, unindented so that `patch` takes them as they are. */
 const diffLines = ({ fix }: Problem): string[] =>
   (fix?.changes ?? []).flatMap(({ file, diff }) => [`--- ${file}`, `+++ ${file}`, diff]);
 

@@ -109,19 +109,19 @@ function memberMoves(baseline: Baseline): Plan[] {
 function onOtherVolumes(baseline: Baseline): Plan[] {
   const volumeOn = (node: string, source: string): VolumeView | undefined =>
     baseline.snapshot.machines.find(({ name }) => name === node)?.volumes?.find(({ name }) => name === source);
-  return baseline.services.flatMap((one) => {
-    const shared = baseline.markers.filter(({ serviceId, isShared }) => serviceId === one.id && isShared);
+  return baseline.services.flatMap((subject) => {
+    const shared = baseline.markers.filter(({ serviceId, isShared }) => serviceId === subject.id && isShared);
     const exclusive = baseline.markers.filter(({ isExclusive, isShared }) => isExclusive && !isShared);
-    const sources = exclusive.flatMap(({ serviceId, source }) => (serviceId === one.id ? source : []));
-    const target = freeNodes(one, 1).find(
+    const sources = exclusive.flatMap(({ serviceId, source }) => (serviceId === subject.id ? source : []));
+    const target = freeNodes(subject, 1).find(
       ({ machine }) =>
         exclusive.some(({ node, source }) => node === machine && sources.includes(source)) ||
         shared.map(({ source }) => volumeOn(machine, source)).some((volume) => volume && !volume.shared),
     );
     if (!target) return [];
-    const [service, node] = [one.name, target.machine];
+    const [service, node] = [subject.name, target.machine];
     const title = t`A task of ${service} lands on ${node}`;
-    return { subject: `${one.service.name}@${node}`, title, ...moveTasks([one.live[0]!], [target], baseline) };
+    return { subject: `${subject.service.name}@${node}`, title, ...moveTasks([subject.live[0]!], [target], baseline) };
   });
 }
 

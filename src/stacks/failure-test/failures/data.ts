@@ -1,4 +1,8 @@
-/** The failures in which data is lost or corrupted. */
+/**
+ * Explains the failures in which data is lost or corrupted. A marker is a file that the test wrote where a task keeps
+ * data (`data-markers.ts`). A `Subject` is a service under test: `store` is set if it is a known data server, and
+ * `cluster` if that replicates its data. `restsOn` lists the import's guesses on which a failure depends.
+ */
 
 import { t } from '@lingui/core/macro';
 import { sentences } from '../../../diagnosis/words/findings/words.ts';
@@ -17,34 +21,32 @@ const serviceForEach = (): string => t`Give each server a service, a volume and 
 export function twoWriters([{ serviceId, folder }, other]: [Writer, Writer], evidence: Evidence): Failure {
   const subject = evidence.baseline.subjects.get(serviceId)!;
   const [name, second] = [subject.name, evidence.baseline.subjects.get(other.serviceId)!.name];
-  const isOwn = other.serviceId === serviceId;
+  const isSameService = other.serviceId === serviceId;
+  const overlapSetting = subject.live.length > 1 ? ['deploy', 'replicas'] : ['deploy', 'update_config', 'order'];
   return failure(subject, evidence, {
     is: 'two-writers',
     problem: 'two-writers',
-    symptom: isOwn
+    symptom: isSameService
       ? t`Two tasks of ${name} use the same files in ${folder} at once.`
       : t`${name} and ${second} use the same files in ${folder} at once.`,
     cause: t`A server needs that folder to itself, so the second one fails to start or corrupts the data.`,
-    remedy: isOwn ? serviceForEach() : t`Give each service a volume of its own.`,
-    setting: !isOwn
-      ? ['volumes']
-      : subject.live.length > 1
-        ? ['deploy', 'replicas']
-        : ['deploy', 'update_config', 'order'],
-    restsOn: isOwn ? [] : guessedLabels(subject, evidence.baseline),
+    remedy: isSameService ? serviceForEach() : t`Give each service a volume of its own.`,
+    setting: isSameService ? overlapSetting : ['volumes'],
+    restsOn: isSameService ? [] : guessedLabels(subject, evidence.baseline),
   });
 }
 
+/** Returns a failure for each lost marker, unless replication restores it or its service has lost a weightier one. */
 export function lostData(evidence: Evidence): Failure[] {
   const { lostMarkers, baseline, plan } = evidence;
   return lostMarkers.flatMap((marker) => {
     const subject = baseline.subjects.get(marker.serviceId)!;
     const { cluster, store } = subject;
     const empty = lostMarkers.filter(({ serviceId }) => cluster?.serviceIds.includes(serviceId));
-    const members = new Set(empty.map(({ serviceId, place }) => `${serviceId} ${place}`)).size;
+    const emptyMembers = new Set(empty.map(({ serviceId, place }) => `${serviceId} ${place}`)).size;
     // An empty member copies the data from the others, and an update replaces one after another.
     const atOnce = (plan.isUpdate && (subject.spec.UpdateConfig?.Parallelism ?? 1)) || Infinity;
-    const isRestored = cluster ? cluster.size - Math.min(members, atOnce) >= cluster.needed : store?.isCopy;
+    const isRestored = cluster ? cluster.size - Math.min(emptyMembers, atOnce) >= cluster.needed : store?.isCopy;
     const hasWorse = lostMarkers.some(
       (one) => one.serviceId === subject.id && weightOf(one, baseline) > weightOf(marker, baseline),
     );
@@ -70,7 +72,7 @@ export function lostData(evidence: Evidence): Failure[] {
 const DATA_PATH =
   /data|db\b|sql|upload|media|stor(e|age)|state|backup|acme|letsencrypt|_home|\/var\/(lib|opt)\/|^\/(config|bitnami)\b/i;
 
-/** A host folder may as well hold code or keys, of which every node has been given a copy. */
+/** Returns false for a bind mount whose paths do not suggest data. It may hold code or keys that every node has. */
 const holdsData = ({ kind, folder, source, target }: LostMarker): boolean =>
   kind !== 'bind' || folder !== undefined || DATA_PATH.test(target) || DATA_PATH.test(source.replace(/.*\//, ''));
 
@@ -85,11 +87,11 @@ function isCertain(marker: LostMarker, baseline: Baseline): boolean {
   return holdsData(marker) && !(mayBeShared && guessedStorage(subject, baseline, marker).length > 0);
 }
 
-/** A server's own data folder says most, because a volume beside it may hold nothing. */
+/** Ranks a loss: 2 for a server's own data folder, 1 for another certain loss, and 0 for a doubtful one. */
 const weightOf = (marker: LostMarker, baseline: Baseline): number =>
   marker.folder ? 2 : Number(isCertain(marker, baseline));
 
-/** Tasks that never move lose no data, but callers who expect one database still find several. */
+/** Reports databases whose replicas each keep their own data, because callers expect one database. */
 export function splitDatabases(evidence: Evidence): Failure[] {
   const { services, markers, criteria } = evidence.baseline;
   return services.flatMap((subject) => {
@@ -115,6 +117,7 @@ const separateDatabases = (name: string): Pick<Failure, 'problem' | 'cause' | 'r
   remedy: t`Run one task, or configure the servers as a cluster.`,
 });
 
+/** Returns true if the data goes away with its container. */
 const isFleeting = ({ kind }: LostMarker): boolean => kind === 'anonymous' || kind === 'container';
 
 function whyLost(

@@ -36,9 +36,9 @@ export function shortages(evidence: Evidence): Failure[] {
   const hasSurvived = ({ service }: Standing): boolean =>
     !plan.isBaseline && !plan.isUpdate && keepsMajority(baseline.subjects.get(service.id)!, snapshot);
   const rootFailures = all.every(isEffect) ? all : all.filter((one) => !isEffect(one));
-  return all.flatMap((one, at) => {
-    if (!rootFailures.includes(one) || hasSurvived(short[at]!)) return [];
-    return plan.isBaseline && isInDoubt(one, short[at]!, evidence) ? { ...one, problem: 'unconfirmed' } : one;
+  return all.flatMap((entry, at) => {
+    if (!rootFailures.includes(entry) || hasSurvived(short[at]!)) return [];
+    return plan.isBaseline && isInDoubt(entry, short[at]!, evidence) ? { ...entry, problem: 'unconfirmed' } : entry;
   });
 }
 
@@ -46,6 +46,7 @@ export function shortages(evidence: Evidence): Failure[] {
 function isInDoubt({ finding, cause }: Failure, { service }: Standing, { baseline }: Evidence): boolean {
   const subject = baseline.subjects.get(service.id)!;
   const { Command = [], Args = [] } = subject.spec.TaskTemplate.ContainerSpec ?? {};
+  // The command is a shell script, as in `sh -c` or `bash -ec`, and has not found a file.
   const missesFile = /sh -\w*c /.test([...Command, ...Args].join(' ')) && /No such file/.test(cause);
   return (
     (finding === 'crash-loop' || finding === 'not-restarted') &&

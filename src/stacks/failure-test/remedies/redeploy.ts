@@ -24,7 +24,10 @@ export async function deployAnew(
   return Trial.of(world, platform, isCancelled);
 }
 
-/** A problem that came from a command or a fault would seem cured by any change. */
+/**
+ * Returns true if a new deployment of the unchanged files gives the cluster under test. If not, a problem may come from
+ * a later command or fault, and would seem cured by any change to the files.
+ */
 export async function filesDescribe(baseline: Baseline, order: TestOrder): Promise<boolean> {
   try {
     return outlineOf(await deployAnew(baseline, {}, order)) === outlineOf(baseline.copy());
@@ -35,6 +38,7 @@ export async function filesDescribe(baseline: Baseline, order: TestOrder): Promi
   }
 }
 
+/** Returns the cluster's service specs, nodes and faults as a text, for comparing two clusters. */
 function outlineOf(trial: Trial): string {
   const snapshot = trial.world.snapshot();
   const rows = [
@@ -49,7 +53,7 @@ function outlineOf(trial: Trial): string {
     ...snapshot.machines.map(({ name, closedPorts, troubles }) => [name, closedPorts, troubles]),
     ...(snapshot.links ?? []),
   ];
-  // The ids of networks, secrets and configs are random.
+  // Removes the 25-character ids of networks, secrets and configs, because they are random.
   return rows
     .map((row) => JSON.stringify(row).replace(/"[a-z\d]{25}"/g, ''))
     .sort()

@@ -71,7 +71,7 @@ export async function tryRemedies(
     }
     const cases = problem.cases.map((one, at) => {
       const { changes, setback } = treatments[at]!;
-      // This advice goes beyond the changes that have failed.
+      // Drops the general advice once a change has failed, except for these kinds, whose advice goes further.
       const stillHolds = one.is === 'data-lost' || one.is === 'two-writers' || one.is === 'requests-lost';
       const generalAdvice = setback && !stillHolds ? '' : one.remedy;
       return { ...one, remedy: changes[0]?.words ?? generalAdvice };
@@ -139,9 +139,9 @@ async function findFix(
       };
     }
     const blamed = active.filter(({ service }) => objections.has(service));
-    for (const one of blamed.length > 0 ? blamed : active) {
-      const { words } = one.changes.shift()!;
-      one.setback ??= sentences(words, objections.get(one.service) ?? [...objections.values()][0]);
+    for (const treatment of blamed.length > 0 ? blamed : active) {
+      const { words } = treatment.changes.shift()!;
+      treatment.setback ??= sentences(words, objections.get(treatment.service) ?? [...objections.values()][0]);
     }
   }
   for (const one of treatments) one.changes = [];
@@ -206,12 +206,12 @@ async function judgeChange(
     (plan) => !onlyUpdates || showedProblem(plan) || plan.isUpdate || plan.kind === 'broken-release',
   );
   const result: Retest = { objections: new Map(), risks: [] };
-  // Most changes that fail do so where the problem showed, which saves the rest.
-  for (const some of [
+  // Runs the experiments that showed the problem first, because most bad changes fail there.
+  for (const batch of [
     plans.filter(showedProblem),
     plans.filter((plan) => !showedProblem(plan) && mayBeAffected(plan)),
   ]) {
-    const outcomes = await runExperiments(some, changedBaseline);
+    const outcomes = await runExperiments(batch, changedBaseline);
     for (const failure of outcomes.flatMap(({ experiment }) => experiment.failures)) {
       const [title, name] = [titleOf(failure.problem), changedBaseline.places.nameOf(failure.service)];
       if (failure.problem === problem.id && isTreated(failure.service))

@@ -1,4 +1,8 @@
-/** The input of every part of `supplyHosts`, and the helpers with which an import records its assumptions. */
+/**
+ * The input of every part of `supplyHosts`, and the helpers with which an import records its assumptions. An assumption
+ * is a value that the import makes up for the stack, under an id such as `bind:/srv/data`. The user can replace it by a
+ * choice with the same id.
+ */
 import { t } from '@lingui/core/macro';
 import type { ServiceSpec } from '../../../docker/engine-api.ts';
 import { CallError } from '../../../protocol/call-error.ts';

@@ -1,4 +1,8 @@
-/** Puts the sources of a stack's bind mounts on every host. */
+/**
+ * Puts the sources of an imported stack's bind mounts on every host, with placeholder contents where the user gave
+ * none. Each source becomes an assumption that the user can change: `separate` on each node, `shared` by all, or
+ * `missing`. A `Reader` is a service together with the path at which it sees a file.
+ */
 import { t } from '@lingui/core/macro';
 import type { Mount, ServiceSpec } from '../../../docker/engine-api.ts';
 import { CallError } from '../../../protocol/call-error.ts';
@@ -34,12 +38,12 @@ interface Use {
 
 export function supplyBinds(start: Start, { specs, choices }: HostNeeds): Supplied {
   const uses = usesBySource(specs, start);
-  const fresh = createHostFiles('', '', 0);
+  const freshHost = createHostFiles('', '', 0);
   const disk = new MemoryFiles(createHostFiles('', '', 0), () => 0);
   const given = Object.entries(start.files ?? {}).map(([path, text]) => [resolvePath(HOME, path), text] as const);
   for (const [path, text] of given) disk.write(path, text);
   const isOnEveryHost = (path: string): boolean =>
-    SYSTEM_PATH.test(path) || path in fresh.files || (path in fresh.directories && path !== HOME);
+    SYSTEM_PATH.test(path) || path in freshHost.files || (path in freshHost.directories && path !== HOME);
   const isBelowFile = (path: string): boolean =>
     path !== '/' && (disk.read(parentOf(path)) !== null || isBelowFile(parentOf(path)));
   // A folder sorts before the paths in it.
@@ -50,6 +54,7 @@ export function supplyBinds(start: Start, { specs, choices }: HostNeeds): Suppli
   const states = new Map<string, State>();
   const assumptions = sources.map((source): Assumption => {
     const options = existing.has(source) ? STATES.slice(0, 2) : STATES;
+    // A source takes the state of a shared or missing folder that contains it.
     const [folder = '', inherited] =
       [...states].find(([above, state]) => state !== 'separate' && isWithin(source, above)) ?? [];
     const state =
@@ -57,13 +62,13 @@ export function supplyBinds(start: Start, { specs, choices }: HostNeeds): Suppli
     if (inherited && state !== inherited && state !== 'missing')
       throw new CallError(t`${source} cannot be ${state}, because it is in ${folder}, which is ${inherited}.`);
     states.set(source, state);
-    const own = uses.get(source)!;
+    const sourceUses = uses.get(source)!;
     const holdsOthers = sources.some((other) => other !== source && isWithin(other, source));
-    if (state !== 'missing' && !existing.has(source)) Object.assign(paths, madeUp(source, own, holdsOthers));
-    // The engine keeps the files of a shared folder, and it does not read `Start.files`.
+    if (state !== 'missing' && !existing.has(source)) Object.assign(paths, madeUp(source, sourceUses, holdsOthers));
+    // Copies the user's files into a shared folder, because the engine keeps those and does not read `Start.files`.
     if (state === 'shared' && existing.has(source))
       Object.assign(paths, { [source]: null }, Object.fromEntries(given.filter(([path]) => isWithin(path, source))));
-    const users = own.map(({ spec }) => spec);
+    const users = sourceUses.map(({ spec }) => spec);
     return assumed('bind', source, state, users, options);
   });
   if (Object.keys(paths).length === 0) return { start, assumptions };
@@ -87,7 +92,7 @@ export function usesBySource(
   return uses;
 }
 
-/** Returns a file, or a folder with the files that its containers look for in it. */
+/** Returns placeholders by path: a file, or a folder (null) with the files that its containers look for in it. */
 function madeUp(source: string, uses: readonly Use[], holdsOthers: boolean): Record<string, string | null> {
   const readers = uses.map(readerOf);
   const isFolder = holdsOthers || uses.some(({ mount }) => mount.Type !== 'bind');
@@ -101,6 +106,7 @@ function madeUp(source: string, uses: readonly Use[], holdsOthers: boolean): Rec
       ...(container?.Mounts ?? []).map(({ Target }) => Target),
       ...(container?.Configs ?? []).map(({ File }) => File?.Name),
     ].map((path) => resolvePath('/', path ?? ''));
+    // Another mount or config inside the folder supplies this path, or a file beside it.
     const isCovered = (path: string): boolean =>
       others.some(
         (other) => other.length > folder.length && (isWithin(path, other) || parentOf(other) === parentOf(path)),
@@ -117,6 +123,7 @@ function madeUp(source: string, uses: readonly Use[], holdsOthers: boolean): Rec
   return paths;
 }
 
+/** Returns the paths in the matching environment variables, such as `POSTGRES_PASSWORD_FILE`. */
 const namedFiles = ({ environment }: Reader['service'], variable: RegExp): string[] =>
   [...(environment ?? [])].flatMap(([name, value]) => (variable.test(name) && value ? [value] : []));
 

@@ -1,4 +1,7 @@
-/** Supplies the volume plugins, log plugins and file servers that a stack uses. */
+/**
+ * Gives a scenario (`Start`) the volume plugins, log plugins and file servers that an imported stack uses. Each becomes
+ * an assumption, which the user can change to one of `OPTIONS`.
+ */
 
 import type { ServiceSpec } from '../../../docker/engine-api.ts';
 import { LOG_DRIVERS } from '../../../engine/runtime/validate-logging.ts';
@@ -39,7 +42,8 @@ export function supplyDrivers(start: Start, { specs, choices }: HostNeeds): Supp
     }
   }
   const assumptions: Assumption[] = [];
-  const present = (kind: keyof typeof OPTIONS): Assumption[] =>
+  /** Records an assumption for each driver of this kind, and returns those that are not `missing`. */
+  const assumeInstalled = (kind: keyof typeof OPTIONS): Assumption[] =>
     [...users[kind]].flatMap(([name, services]) => {
       const usual = kind === 'plugin' && LOCAL_PLUGIN.test(name) ? 'separate' : OPTIONS[kind][0];
       const value = chosen(choices, `driver:${name}`, OPTIONS[kind]) ?? usual;
@@ -47,22 +51,22 @@ export function supplyDrivers(start: Start, { specs, choices }: HostNeeds): Supp
       assumptions.push(assumption);
       return value === 'missing' ? [] : [assumption];
     });
-  const volumePlugins = present('plugin').map(({ name, value }) => ({ name, shared: value === 'shared' }));
-  const logPlugins = present('log').map(({ name }) => name);
-  const servers = present('server');
+  const volumePlugins = assumeInstalled('plugin').map(({ name, value }) => ({ name, shared: value === 'shared' }));
+  const logPlugins = assumeInstalled('log').map(({ name }) => name);
+  const servers = assumeInstalled('server');
   if (assumptions.length === 0) return { start, assumptions };
 
-  // A server that is one of the nodes fails with that node.
+  // An NFS server that is one of the nodes becomes that host's exports, so that it fails with the node.
   const paths = { ...start.provisions?.paths };
-  const inside = new Set<string>();
+  const serversOnNodes = new Set<string>();
   const hosts = start.hosts.map((host) => {
-    const own = servers.filter(({ name }) => exported.has(name) && [host.name, host.address].includes(name));
-    const exports = [...new Set(own.flatMap(({ name }) => exported.get(name)!))];
-    for (const { name } of own) inside.add(name);
+    const hostServers = servers.filter(({ name }) => exported.has(name) && [host.name, host.address].includes(name));
+    const exports = [...new Set(hostServers.flatMap(({ name }) => exported.get(name)!))];
+    for (const { name } of hostServers) serversOnNodes.add(name);
     for (const path of exports) paths[path] ??= null;
     return exports.length > 0 ? { ...host, exports } : host;
   });
-  const fileServers = servers.map(({ name }) => name).filter((name) => !inside.has(name));
+  const fileServers = servers.map(({ name }) => name).filter((name) => !serversOnNodes.has(name));
   const provisions = { ...start.provisions, paths, fileServers, volumePlugins, logPlugins };
   return { start: { ...start, hosts, provisions }, assumptions };
 }

@@ -1,4 +1,4 @@
-/** Puts those images of a stack on every host that are in a registry of the user's own, or that need a login. */
+/** Puts a stack's private images (own registry, or login needed) on every host, unless the user chose `missing`. */
 
 import type { ServiceSpec } from '../../../docker/engine-api.ts';
 import { CLUSTER_REGISTRY, parseReference } from '../../../engine/runtime/registry.ts';

@@ -1,4 +1,8 @@
-/** Gives a scenario the nodes that a stack's placement asks for: their number, names and labels. */
+/**
+ * Gives a scenario the nodes that an imported stack's placement asks for: their number, names and labels. For example,
+ * the constraint `node.labels.db == true` gives that label to some node. Each such decision is returned as an
+ * assumption, which the user can replace by a choice. A `Demand` is one service's placement needs.
+ */
 import { t } from '@lingui/core/macro';
 import { hostsNamed } from '../../../content/scenarios/scenarios.ts';
 import type { Constraint } from '../../../docker/constraints.ts';
@@ -32,7 +36,7 @@ const SPREAD_VALUES = ['a', 'b', 'c'];
 
 type Size = Pick<Start, 'managers' | 'workers'>;
 
-/** A value that some nodes are given. */
+/** A value that some nodes are given, such as a label or a host name. `specs` are the services that ask for it. */
 interface Fact extends Constraint {
   readonly specs: ServiceSpec[];
   readonly isSpread?: true;
@@ -47,6 +51,7 @@ export function supplyNodes(start: Start, needs: HostNeeds): Supplied {
   const nodes = blankNodes(size);
   const architecture = architectureFor(demands);
   const facts = [...factsOf(demands), ...(architecture ? [architecture] : [])];
+  // Gives out the facts: the user's choices, then the architecture, the constraints' values and the spread labels.
   const place = (fact: Fact): void => placeChosen(nodes, fact, choices[idOf(fact)]!);
   const chosenFacts = facts.filter((fact) => choices[idOf(fact)] !== undefined);
   chosenFacts.forEach(place);
@@ -56,6 +61,7 @@ export function supplyNodes(start: Start, needs: HostNeeds): Supplied {
     for (const [index, node] of nodes.entries())
       if (SPREAD_VALUES[index % SPREAD_VALUES.length] === fact.value && !node.facts.has(fact.key)) give(node, fact);
 
+  // Records the size and each fact's nodes as assumptions.
   const assumptions: Assumption[] = [];
   const { managers, workers } = size;
   const isResized = managers !== start.managers || workers !== start.workers;
@@ -98,12 +104,12 @@ function planned(size: Size, demands: readonly Demand[]): PlannedNode[] {
 
 /** Adds workers, or else pairs of managers, as long as that lets more tasks run. */
 function sizeFor({ managers, workers }: Size, demands: readonly Demand[]): Size {
-  const lackOf = (size: Size): number => shortfall(planned(size, demands), demands);
-  const lack = lackOf({ managers, workers });
+  const shortfallOf = (size: Size): number => shortfall(planned(size, demands), demands);
+  const current = shortfallOf({ managers, workers });
   const larger = [
     { managers, workers: workers + 1 },
     { managers: managers + 2, workers },
-  ].find((size) => lack > 0 && size.managers + size.workers <= MAX_NODES && lackOf(size) < lack);
+  ].find((size) => current > 0 && size.managers + size.workers <= MAX_NODES && shortfallOf(size) < current);
   return larger ? sizeFor(larger, demands) : { managers, workers };
 }
 

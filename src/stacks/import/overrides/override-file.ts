@@ -1,4 +1,7 @@
-/** Writes overrides into a further stack file, so that the user's own files stay as they are. */
+/**
+ * Writes overrides into a further stack file, so that the user's own files stay as they are. An override replaces a
+ * setting with which the stack would not start on a new swarm, such as `services.web.image`.
+ */
 import type { StackFile } from '../../../cli/compose/stack-file.ts';
 import type { Assumption } from '../../../protocol/import.ts';
 import { assumed, type Choices, chosen } from '../hosts/needs.ts';
@@ -12,6 +15,7 @@ export interface SuppliedOverrides {
 
 type Tree = Map<string, Tree | string | boolean>;
 
+/** The choices for an `external` override: set it, or leave the setting as it is written. */
 const SWITCH = ['true', ''];
 
 /** An empty value leaves the setting as it is written. With `asWritten`, only the chosen overrides count. */
@@ -34,7 +38,8 @@ export function supplyOverrides(
     if (value === '') continue;
     const parent = path.slice(0, -1).reduce(branchOf, tree);
     parent.set(path.at(-1)!, isSwitch || value);
-    // Docker replaces a network as a whole. Its options and addresses are those of the other driver.
+    // Repeats a network's `name` and `internal`, because Docker replaces a network as a whole. Its options and
+    // addresses are left out, as they belong to the original driver.
     const network = path[0] === 'networks' ? stack.networks.get(path[1]!) : undefined;
     if (network?.name) parent.set('name', network.name);
     if (network?.internal) parent.set('internal', true);
@@ -47,6 +52,7 @@ function branchOf(tree: Tree, key: string): Tree {
   return tree.get(key) as Tree;
 }
 
+/** Quotes any key that is not a plain word, and doubles `$` in values so that Docker does not substitute it. */
 function yamlOf(tree: Tree, indent = ''): string {
   const lines = [...tree].map(([key, value]) => {
     const start = `${indent}${/^(?!null$|true$|false$)[a-z_][\w.-]*$/i.test(key) ? key : JSON.stringify(key)}:`;

@@ -1,4 +1,7 @@
-/** The Raft view's row of controls, which stands where the Overview has its tools. */
+/**
+ * The Raft view's row of controls: a menu that loads a new cluster, the exercises, and "Hold messages", which makes
+ * each Raft message wait for the user. A lesson or a scene (a talk's scripted demo) hides some or all of them.
+ */
 
 import { plural, t } from '@lingui/core/macro';
 import { Check, Hand, Puzzle } from 'lucide-react';

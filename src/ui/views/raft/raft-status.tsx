@@ -1,4 +1,4 @@
-/** The count above the ring: how far the managers are from a majority. */
+/** The status line above the ring of managers, such as "2 of 3 in contact, quorum is 2", with a circle per member. */
 
 import { t } from '@lingui/core/macro';
 import { Check, X } from 'lucide-react';
@@ -30,6 +30,13 @@ export function RaftStatus({ managers, now }: { managers: readonly Manager[]; no
 function QuorumCircles({ tally: { yes, no, members } }: { tally: Tally }): JSX.Element {
   const quorum = majorityOf(members.length);
   const undecided = without(members, [...yes, ...no]);
+  const circleAt = (index: number): JSX.Element => {
+    if (index < yes.length)
+      return <Check size={16} strokeWidth={3} className="rounded-full bg-accent p-0.5 text-on-inverse" />;
+    if (index >= yes.length + undecided.length)
+      return <X size={16} strokeWidth={3} className="rounded-full border border-danger p-0.5 text-danger" />;
+    return <span className="block size-4 rounded-full border border-line2" />;
+  };
   return (
     <span aria-hidden="true" className="flex max-w-1/2 flex-none flex-wrap items-center gap-0.5">
       {[...yes, ...undecided, ...no].map((name, index) => (
@@ -43,13 +50,7 @@ function QuorumCircles({ tally: { yes, no, members } }: { tally: Tally }): JSX.E
           }
           className={`py-0.5 ${index === quorum - 1 ? 'mr-0.5 border-r-2 border-t1 pr-1' : ''}`}
         >
-          {index < yes.length ? (
-            <Check size={16} strokeWidth={3} className="rounded-full bg-accent p-0.5 text-on-inverse" />
-          ) : index >= yes.length + undecided.length ? (
-            <X size={16} strokeWidth={3} className="rounded-full border border-danger p-0.5 text-danger" />
-          ) : (
-            <span className="block size-4 rounded-full border border-line2" />
-          )}
+          {circleAt(index)}
         </span>
       ))}
     </span>

@@ -1,6 +1,7 @@
 /**
- * Builds one frame of the messages on the ring of managers. Each is a dot, or a square "ballot" in an election, and is
- * replaced by its label wherever that covers nothing.
+ * Builds one animation frame of the messages on the ring of managers. Each is a dot, or a square "ballot" in an
+ * election, and is replaced by its label wherever that covers nothing. A mark is a message in one phase: it `travels`,
+ * `rests` as a cross where it was lost, or leaves a fading `trail`. A sprite is the element that draws it.
  */
 
 import { t } from '@lingui/core/macro';
@@ -45,7 +46,7 @@ export function ringFrame(ring: RingContext, input: FrameInput): MarkFrame {
     return line ? { mark, line } : [];
   });
   const hasLabels = shown.some(({ mark }) => mark.label);
-  // A label may run into something at any time.
+  // With labels, the frame expires at once, because a moving label may run into something at any time.
   const frame: MarkFrame = { sprites: [], trails: [], changesAt: hasLabels ? now : nextChange(marks, now) };
   const labels = placeLabels(
     // A message that will arrive gets its label before one that is lost does.

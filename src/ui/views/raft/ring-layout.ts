@@ -58,6 +58,7 @@ const SHAPES: readonly RingShape[] = [
 const shapesFor = (count: number): readonly RingShape[] =>
   count > 5 ? [...SHAPES, ...SHAPES.slice(0, 2).map((shape): RingShape => ({ ...shape, buttons: 'power' }))] : SHAPES;
 
+/** Returns a layout for `count` managers, enlarging the region in steps until one fits. */
 export function layoutRing(
   count: number,
   width: number,
@@ -177,15 +178,16 @@ function unitPositions(count: number, aspect: number, rotation: number): Point[]
 /** Returns true if nothing overlaps and the links are long enough to watch a message travel. */
 function isClear(positions: readonly RingPosition[], radius: number, { isFlat, minLink }: RingShape): boolean {
   const link = minLink ?? radius * minLinkInRadii(positions.length) * (isFlat ? 0.5 : 1);
+  const areApart = ({ center: a }: RingPosition, { center: b }: RingPosition): boolean =>
+    Math.hypot(a.x - b.x, a.y - b.y) >= 2 * radius + link &&
+    Math.max(Math.abs(a.x - b.x), Math.abs(a.y - b.y)) >= 2 * radius;
+  const avoidsButton = ({ center, button }: RingPosition, otherButton: Box): boolean =>
+    distanceToBox(center, otherButton) >= radius + 4 &&
+    !overlaps(timerLabelOf(center, radius), otherButton) &&
+    !overlaps(button, otherButton);
   return positions.every((a) =>
     positions.every((b) =>
-      a === b
-        ? distanceToBox(a.center, a.button) >= radius
-        : Math.hypot(a.center.x - b.center.x, a.center.y - b.center.y) >= 2 * radius + link &&
-          Math.max(Math.abs(a.center.x - b.center.x), Math.abs(a.center.y - b.center.y)) >= 2 * radius &&
-          distanceToBox(a.center, b.button) >= radius + 4 &&
-          !overlaps(timerLabelOf(a.center, radius), b.button) &&
-          !overlaps(a.button, b.button),
+      a === b ? distanceToBox(a.center, a.button) >= radius : areApart(a, b) && avoidsButton(a, b.button),
     ),
   );
 }

@@ -15,7 +15,7 @@ export function RingMessages({ centers, layout, bubbles }: Omit<RingContext, 'me
   const trails = useRef<SVGSVGElement>(null);
   const anchor = useRef<HTMLDivElement>(null);
   const measure = useMeasure();
-  // The bubbles are placed anew for every render; as text they can be compared.
+  // Memoises on the JSON, because `bubbles` is a new array in every render.
   const bubblesJson = JSON.stringify(bubbles);
   const compose = useCallback(
     (input: FrameInput) => ringFrame({ centers, layout, bubbles: JSON.parse(bubblesJson) as Box[], measure }, input),
@@ -36,7 +36,7 @@ export function RingMessages({ centers, layout, bubbles }: Omit<RingContext, 'me
     <div
       aria-hidden="true"
       className="pointer-events-none absolute inset-0 isolate overflow-hidden"
-      // A message has moved on by the time of a click.
+      // Captures the pointer, so that the click still hits a message that has moved on before the release.
       onPointerDown={({ target, pointerId }) => (target as HTMLElement).setPointerCapture(pointerId)}
       onClick={open}
     >

@@ -19,6 +19,7 @@ function subscribe(listener: () => void): () => void {
   });
 }
 
+/** Returns a text that changes whenever the row has to be drawn again. */
 const signature = (row: Row): string =>
   `${row.at} ${row.until} ${[...row.lifelines]} ${'peers' in row ? [...row.peers] : row.note.type}`;
 
@@ -51,12 +52,13 @@ function moveFocus(event: KeyboardEvent<HTMLElement>): void {
 
 const MIN_TAIL_HEIGHT = 8;
 
-/** Lengthens the lifelines below the last row until the first row in sight is whole. */
+/** Scrolls to the bottom, and pads the space below the last row so that the top visible row is not cut in half. */
 function scrollToEnd(chart: HTMLElement): void {
   const tail = chart.lastElementChild as HTMLElement;
-  const hidden = tail.offsetTop + MIN_TAIL_HEIGHT - chart.clientHeight;
-  const first = hidden > 0 ? [...chart.querySelectorAll('li')].find(({ offsetTop }) => offsetTop >= hidden) : undefined;
-  tail.style.minHeight = `${MIN_TAIL_HEIGHT + (first ? first.offsetTop - hidden : 0)}px`;
+  const overflow = tail.offsetTop + MIN_TAIL_HEIGHT - chart.clientHeight;
+  const topRow =
+    overflow > 0 ? [...chart.querySelectorAll('li')].find(({ offsetTop }) => offsetTop >= overflow) : undefined;
+  tail.style.minHeight = `${MIN_TAIL_HEIGHT + (topRow ? topRow.offsetTop - overflow : 0)}px`;
   chart.scrollTo({ top: chart.scrollHeight });
 }
 

@@ -226,10 +226,11 @@ function Arrows(props: { row: MessageRow; xOf: (name: string) => number }): JSX.
           const [start, target] = [xOf(from), xOf(to)];
           const sign = Math.sign(target - start);
           const isLost = delivery === 'lost';
+          const isLongestOnSide = [left, right].includes(start === ownX ? target : start);
           const end = delivery === 'in-flight' ? target - sign * IN_FLIGHT_GAP : target;
           return (
             <g key={`${from} ${to}`} data-delivery={delivery}>
-              {[left, right].includes(start === ownX ? target : start) && (
+              {isLongestOnSide && (
                 <line
                   x1={`${start}%`}
                   x2={`${end}%`}

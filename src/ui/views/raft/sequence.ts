@@ -67,6 +67,7 @@ export interface SequenceInput {
   now: Micros;
   /** Merges the repeated messages between two role changes into one row each, and leaves out heartbeat replies. */
   collapse: boolean;
+  /** Shows heartbeat replies despite `collapse`. */
   keepsReplies?: boolean;
 }
 
@@ -86,7 +87,7 @@ export function sequenceRows(input: SequenceInput): Row[] {
     rows.push(row);
     joinableRows.set(key, row);
   };
-  /** The oldest collapsed row begins ever later as messages are forgotten. Counting keeps its key, and so its focus. */
+  /** Numbers the collapsed rows for their React keys. Their start times shift as old messages are dropped. */
   const counts = new Map<string, number>();
   const starts = input.events.filter(({ kind }) => kind === 'manager.started');
   // The network delivers to a host even if no manager listens there.
@@ -99,7 +100,7 @@ export function sequenceRows(input: SequenceInput): Row[] {
     const { at } = item;
     if ('change' in item) {
       const { node, change } = item;
-      // A candidate's silence spans several timeouts.
+      // Skips the timeout note for a candidate, whose silence spans several timeouts.
       if (change.type === 'silence' && lifelines.get(node) === 'candidate') continue;
       const key = `${change.type} ${node}`;
       const earlier = joinableRows.get(key);
@@ -161,19 +162,19 @@ export function recentRows(input: SequenceInput): Row[] {
 
 /** Finds the newest message behind each arrow of a row. */
 export function messagesOfRow(row: MessageRow, snapshotMessages: Iterable<MessageView>): MessageView[] {
-  const found = new Map<string, MessageView>();
+  const byPeer = new Map<string, MessageView>();
   for (const message of snapshotMessages) {
     const { kind, from, to, term, ok, departs } = message;
     const [node, peer] = isReply(row.type) ? [to, from] : [from, to];
     const isAlike = kind === `raft.${row.type}` && term === row.term && ok === row.ok;
     if (!isAlike || node !== row.node || !row.peers.has(peer) || departs > row.until) continue;
-    // An AppendEntries that only announces a commit says less than the one before it.
+    // Prefers an AppendEntries that carries entries to a later one that only announces a commit.
     const rank = ({ raft, departs: at }: MessageView): number =>
       at + (raft?.entries?.length && at >= row.at ? row.until : 0);
-    const known = found.get(peer);
-    if (!known || rank(message) >= rank(known)) found.set(peer, message);
+    const known = byPeer.get(peer);
+    if (!known || rank(message) >= rank(known)) byPeer.set(peer, message);
   }
-  return [...found.values()];
+  return [...byPeer.values()];
 }
 
 /** True for a step in repairing a follower's log: a snapshot, or a refused AppendEntries. */
@@ -204,7 +205,7 @@ function itemsOf({ managers, events, messages, now }: SequenceInput): Item[] {
     if (!type || departs > now) continue;
     const unlessLost = dropped || isPending || arrives > now ? 'in-flight' : 'delivered';
     const delivery = dropped && dropped.at <= now ? 'lost' : unlessLost;
-    // Only the trace has the reason for a denied vote as a code.
+    // Takes a denied vote from the trace instead, because only that has the reason as a code.
     if (type === 'vote-reply' && !ok && delivery === 'delivered') continue;
     snapshotMessages.push({
       at: departs,

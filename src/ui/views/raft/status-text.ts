@@ -1,4 +1,7 @@
-/** Says how far the leader or a candidate is from a majority. */
+/**
+ * Writes the status line of the Raft view, which says how far the leader or a candidate is from a majority: "2 of 3 in
+ * contact, quorum is 2", or "node2: 1 vote, needs 2".
+ */
 
 import { plural, t } from '@lingui/core/macro';
 import { refusalOf } from '../../../diagnosis/findings/command-refused/refusals.ts';

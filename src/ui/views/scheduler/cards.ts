@@ -17,7 +17,7 @@ export interface Card extends Pick<FilledArea, 'tiles' | 'headings'> {
   box: Box;
   head: CardHead;
   verdictBox: Box;
-  /** The texts of the verdict. Each is empty if none of its wordings fits. */
+  /** The verdict's texts, each empty if no wording fits. `belief` is the leader's mistaken view of the node. */
   words: Record<'title' | 'belief' | 'reason', string>;
 }
 

@@ -23,10 +23,10 @@ interface HistoryProps {
 export function History({ service, nodes, isFiltered, isWide, isCompact }: HistoryProps): JSX.Element {
   const [panel, { width, height }] = useElementSize<HTMLDivElement>();
   const [tab, setTab] = useState<'tasks' | 'heartbeats' | 'reservations'>('tasks');
-  const asked = useRequestedPanels((state) => state.panels);
+  const requested = useRequestedPanels((state) => state.panels);
   useEffect(() => {
-    if (asked) setTab(asked.find((panel) => panel === 'heartbeats' || panel === 'reservations') ?? 'tasks');
-  }, [asked]);
+    if (requested) setTab(requested.find((panel) => panel === 'heartbeats' || panel === 'reservations') ?? 'tasks');
+  }, [requested]);
   const hasReservations = useCluster(({ snapshot }) => snapshot !== null && reservedByNode(snapshot.tasks).size > 0);
   const reservations =
     hasReservations || tab === 'reservations' ? [{ id: 'reservations', label: t`Reservations` } as const] : [];

@@ -39,7 +39,7 @@ export function ReservationTable({ nodes }: { nodes: ReadonlySet<string> }): JSX
   const heldBy = (id: string | null): TaskView[] =>
     reserving.filter(({ nodeId, state }) => nodeId === id && RESERVING_STATES.includes(state));
   const pending = reserving.filter(({ state, desiredState }) => state === 'pending' && desiredState === 'running');
-  // On the scale of a larger node, a pending task could seem to fit into a smaller one.
+  // Draws pending tasks on the scale of the smallest capacity, so that none seems to fit where it does not.
   const smallest = rows[0]?.reservations.map((first, at) =>
     rows.map(({ reservations }) => reservations[at] ?? first).reduce((a, b) => (b.capacity < a.capacity ? b : a)),
   );

@@ -76,7 +76,7 @@ function splitAt(
     if (id <= last) picks.set(objectId(objects, 'task'), data.node);
     else later.add(objectId(objects, 'task'));
   }
-  // Most decisions of a large batch are not recorded.
+  // Also goes by the time of creation, because most decisions of a large batch are not recorded.
   const since = taskOfDecision(snapshot, subject.decision)?.createdAt ?? subject.decision.at;
   return { picks, isLater: ({ id, createdAt }) => later.has(id) || (createdAt >= since && !picks.has(id)) };
 }
@@ -102,9 +102,11 @@ export function excerptOf(snapshot: Snapshot, shown: ShownRows, placement: Place
   const focus = placement
     ? [chosen, ...examples, ...[...ranked, ...rejected].map(({ node }) => node)]
     : (snapshot.story?.nodes ?? []);
-  const priorityOf = (name: string): number =>
-    focus.includes(name)
-      ? focus.indexOf(name)
-      : focus.length + Number(nodeProblems(snapshot, machineNamed(snapshot, name)!).length === 0);
+  // Lower comes first: the nodes in focus, then those with a problem, then the healthy ones.
+  const priorityOf = (name: string): number => {
+    if (focus.includes(name)) return focus.indexOf(name);
+    const isHealthy = nodeProblems(snapshot, machineNamed(snapshot, name)!).length === 0;
+    return focus.length + Number(isHealthy);
+  };
   return keepTopNodes(shown, priorityOf, count);
 }

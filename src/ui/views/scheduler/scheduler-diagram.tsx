@@ -53,6 +53,7 @@ export function SchedulerDiagram({ snapshot, shown, state, stage, controlsWidth 
   const frame = wholeFrame || frameOf(scene, { ...space, inset: space.width < 520 ? LINE_HEIGHT : 0 });
   if (!frame) return null;
 
+  // Lays out the cards, and the top line, which the assignment label shares with the tray of pending tasks.
   const cards = cardsOf(scene, frame, measure);
   const target = subject?.stage === 'assign' ? cards.find(({ node }) => node.name === placement?.chosen) : undefined;
   const line = { ...frame.title, w: frame.width - controlsWidth / stage.zoom - frame.title.x - LABEL_PADDING };
@@ -113,7 +114,10 @@ function placeLabel(layout: ColumnLayout, usual: Box, target: Card | undefined):
   return { label: fits ? label : usual, hasArrow: fits || side === sides[0] };
 }
 
-/** The arrow ends at the node's badge, where messages arrive. */
+/**
+ * Returns the SVG path of a right-angled arrow from the label to the node's badge. `x` and `y` are its tip in an
+ * upright diagram, and `at` swaps them for a sideways one.
+ */
 function arrowPath(frame: ColumnFrame, label: Box, { box, head: { badge } }: Card): string {
   const top = swapIfSideways(frame, translated(badge, box));
   const [x, y] = [top.x + top.w / 2, top.y - 3];
@@ -124,6 +128,6 @@ function arrowPath(frame: ColumnFrame, label: Box, { box, head: { badge } }: Car
   const start = label.y + label.h;
   const from = x < label.x + label.w - 8 ? x : label.x + top.w / 2 + ARROW_INSET;
   const turn = Math.min(y - 8, (start + y) / 2);
-  const way = frame.isSideways ? `M${label.x + 8} ${start}V${x}` : `M${from} ${Math.min(start, turn)}V${turn}H${x}`;
-  return `${way}L${at(x, y)}M${at(x - 5, y - 6)}L${at(x, y)}L${at(x + 5, y - 6)}`;
+  const shaft = frame.isSideways ? `M${label.x + 8} ${start}V${x}` : `M${from} ${Math.min(start, turn)}V${turn}H${x}`;
+  return `${shaft}L${at(x, y)}M${at(x - 5, y - 6)}L${at(x, y)}L${at(x + 5, y - 6)}`;
 }

@@ -57,7 +57,7 @@ function LoadedView({ snapshot }: { snapshot: Snapshot }): JSX.Element {
   const service = hasDetails
     ? (withId(state.serviceId) ?? withId(placement?.serviceId) ?? withId(failing) ?? services[0])
     : withId(placement?.serviceId);
-  // The page leaves a partition to this view, whose details have no picture of it.
+  // The details leave space for the strip that lists cut links, because they do not draw a partition themselves.
   const stripHeight = useCutStripHeight();
   const isWide = stage.width >= TWO_COLUMNS_WIDTH;
   const isCompact = isWide && isCompactView(stage);

@@ -35,22 +35,22 @@ export function StageList({ state, placement, subject, isBrief }: Props): JSX.El
   const hasText = (one: Stage): boolean => (isBrief ? one === stage : STAGES.indexOf(one) <= STAGES.indexOf(stage));
   return (
     <ol className="-mx-1">
-      {STAGES.map((one, index) => (
-        <li key={one}>
+      {STAGES.map((rowStage, index) => (
+        <li key={rowStage}>
           <button
             type="button"
-            aria-current={one === stage && !isFiltering ? 'step' : undefined}
+            aria-current={rowStage === stage && !isFiltering ? 'step' : undefined}
             className={`${ROW} pl-1`}
-            onClick={() => choose(`event:${event.id}`, one)}
+            onClick={() => choose(`event:${event.id}`, rowStage)}
           >
             <b className="text-accent">{index + 1}</b>{' '}
             <span>
-              <b>{texts[one][0]}</b>{' '}
-              <span className={isBrief ? 'text-t2' : 'block text-t2'}>{hasText(one) && texts[one][1]}</span>
+              <b>{texts[rowStage][0]}</b>{' '}
+              <span className={isBrief ? 'text-t2' : 'block text-t2'}>{hasText(rowStage) && texts[rowStage][1]}</span>
             </span>
           </button>
-          {one === 'filter' &&
-            hasText(one) &&
+          {rowStage === 'filter' &&
+            hasText(rowStage) &&
             rejectingFilters.map(({ filter, rejected }, at) => (
               <button
                 key={filter}

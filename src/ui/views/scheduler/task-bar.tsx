@@ -56,7 +56,7 @@ function EndMark({ state, className = '' }: { state: TaskStateName; className?: 
   return <Icon size={14} strokeWidth={3} aria-hidden="true" className={`${colors} ${className}`} />;
 }
 
-/** Joins neighbouring segments of one phase. The result has the later state, unless that was the shorter one. */
+/** Joins neighbouring segments of one phase. The result has the later segment's state, unless that one is shorter. */
 function mergePhases(segments: readonly Segment[]): Segment[] {
   const merged: Segment[] = [];
   for (const segment of segments) {

@@ -81,7 +81,7 @@ const LABEL_GAP = 8;
 /** A label may reach this far over the names of the rows. */
 const OVERHANG = 40;
 
-/** The newest mark chooses first. A label must touch its line; without room, a mark keeps only its line and tooltip. */
+/** Places the marks' labels on the axis, newest first. A label that cannot touch its mark's line is left out. */
 function markLabels(marks: readonly AxisMark[], { x }: TimeWindow): (AxisMark & { left: number })[] {
   const row = { x: -OVERHANG, y: 0, w: OVERHANG + (x.range()[1] ?? 0) + LABEL_GAP, h: 1 };
   const labels = marks.map(({ at, text }, priority) => {

@@ -1,6 +1,6 @@
 /**
- * The hook that gives the Scheduler view its decision: the current one, unless the user or a lesson has chosen another.
- * A choice lasts until the caption moves on.
+ * The hook that gives the Scheduler view the decision to explain (its subject): the current one, unless the user or a
+ * lesson has chosen another. A choice lasts until the caption, which narrates the cluster's latest change, moves on.
  */
 import { t } from '@lingui/core/macro';
 import { useEffect, useMemo, useState } from 'react';
@@ -39,6 +39,7 @@ export interface DecisionState {
   replacedOn: string | null;
   /** The user has chosen another decision than the current one. */
   isChosen: boolean;
+  /** The chosen decision was made at another time than the current one, or no longer describes the cluster. */
   isPast: boolean;
   /** The decision has been made, and is no longer playing in slow motion. */
   isOver: boolean;
@@ -75,6 +76,7 @@ export function useSubject(snapshot: Snapshot): DecisionState {
   const playing = playingDecision(snapshot, relevant);
   const current = playing?.decision ?? currentDecision(snapshot, events, relevant);
 
+  // Tracks the user's choice, and drops it once the view's state has changed or a newer story has begun.
   const stateKey = `${history} ${playing?.decision.id} ${playing?.stage} ${followed?.ref.sentAt}`;
   const [choice, setChoice] = useState<Choice | null>(null);
   if (choice && (choice.stateKey !== stateKey || (story?.trigger ?? 0) > choice.eventCount)) setChoice(null);

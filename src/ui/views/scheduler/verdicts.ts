@@ -32,7 +32,8 @@ export function verdictsOf(
   const { stage, filtersApplied = rejectingFilters.length } = subject;
   const applied = rejectingFilters.slice(0, filtersApplied).map(({ filter }) => filter);
   const traced = new Set([...ranked, ...rejected].map(({ node }) => node));
-  // The trace lists only the best nodes of one group. The others were eligible, unless a node has joined or left since.
+  // The trace lists only the best nodes. The unlisted ones count as eligible if their number still adds up, which it
+  // does not after a node has joined or left.
   const isRestKnown =
     ranked.length > 0 &&
     snapshot.nodes.filter(({ machine }) => !traced.has(machine)).length === eligible + filled - ranked.length;
@@ -94,7 +95,7 @@ function rankedVerdict(rank: RankedNode, { ranked, chosen, decidedBy, service }:
   const winner = ranked.find((one) => one.node === chosen);
   if (!winner) return outranked(t`Not its turn`);
   if (failures >= MAX_FAILURES && failures > winner.failures) return outranked(t`${failures} recent failures`);
-  // This is the usual way to lose, and the count below tells it.
+  // This usual way to lose gets no title, because the card's task count already shows it.
   if (serviceTasks > winner.serviceTasks) return { standing: 'outranked', titles: [], hint: t`More ${service} tasks` };
   if (serviceTasks < winner.serviceTasks || allTasks < winner.allTasks) return outranked(t`Not its turn`);
   return { standing: 'contender', titles: [allTasks > winner.allTasks ? t`More in total` : t`Tied`, t`Not chosen`] };
@@ -118,6 +119,7 @@ function countWordings(
 function groupOf(node: NodeView | undefined, { spread, decidedBy }: Placement): string[] {
   if (decidedBy !== 'preference') return [];
   const values = spread.map((descriptor) => {
+    // `node.labels.zone` and `engine.labels.zone` both give the key `zone`.
     const key = descriptor.replace(/^\w+\.labels\./i, '');
     const labels = (/^engine/i.test(descriptor) ? node?.engineLabels : node?.labels) ?? {};
     return Object.hasOwn(labels, key) && labels[key] ? `${key}=${labels[key]}` : t`without ${key}`;
