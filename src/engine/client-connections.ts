@@ -251,15 +251,16 @@ export function hostProcess(machine: Machine, port: number, protocol: string): s
 
 /** Returns the host's open ports. */
 function listening(machine: Machine): HostSocket[] {
-  const all = ownSockets(machine);
-  if (!machine.answers) return all;
+  const sockets = ownSockets(machine);
+  if (!machine.answers) return sockets;
   for (const { mode, protocol, port } of forwardsOf(machine)) {
     if (protocol !== 'tcp' && protocol !== 'udp') continue;
-    if (mode === 'host') all.push({ protocol, address: '0.0.0.0', port, process: 'docker-proxy' });
-    else if (!all.some((one) => one.protocol === protocol && one.port === port))
-      all.push({ protocol, address: '*', port, process: 'dockerd' });
+    if (mode === 'host') sockets.push({ protocol, address: '0.0.0.0', port, process: 'docker-proxy' });
+    else if (!sockets.some((one) => one.protocol === protocol && one.port === port))
+      sockets.push({ protocol, address: '*', port, process: 'dockerd' });
   }
   const { state } = machine.network;
-  for (const sandbox of state.sandboxes.values()) if (sandbox.host) all.push(...socketsIn(machine.network, sandbox));
-  return all.sort((a, b) => a.port - b.port);
+  for (const sandbox of state.sandboxes.values())
+    if (sandbox.host) sockets.push(...socketsIn(machine.network, sandbox));
+  return sockets.sort((a, b) => a.port - b.port);
 }

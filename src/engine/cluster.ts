@@ -99,7 +99,7 @@ export interface ClusterState {
   formedAt: EventId;
 }
 
-/** Looks at a simulation at moments of its own choice, however time is advanced. It must change nothing. */
+/** Samples a simulation at times of its own choice, however time is advanced. It must change nothing. */
 export interface Observer {
   /** `look` is called just before time moves on from this moment, and must set a later one. */
   readonly dueAt: Micros;
@@ -130,8 +130,12 @@ const FRESH_EVENTS = 20_000;
 
 const MAX_REJECTED_IDS = 2000;
 
-/** Sizes of the state, counted in containers. A checkpoint takes about as long as running this many queue events. 100 hosts with 2,000 containers are not yet large. */
+/**
+ * The size of the state is counted in containers, and a host counts as this many. A checkpoint takes about as long as
+ * running one queue event per unit of size.
+ */
 const HOST_SIZE = 10;
+/** Above this size a cluster is large. 100 hosts with 2,000 containers are not yet. */
 const LARGE_SIZE = 3500;
 
 export class Cluster {
@@ -247,7 +251,7 @@ export class Cluster {
     return cluster;
   }
 
-  /** Restores the simulation from a checkpoint, which stays unchanged. A scenario stands for its first moment. */
+  /** Restores the simulation from a checkpoint, which stays unchanged. Given a scenario, it creates one anew. */
   static restore(checkpoint: Checkpoint | { start: Start }, library: ImageLibrary): Cluster {
     if (!('start' in checkpoint)) {
       const restored = new Cluster(stateOf(checkpoint as Checkpoint<ClusterState>), library);
@@ -342,7 +346,7 @@ export class Cluster {
     return this.state.kernel.executed;
   }
 
-  /** Counts as activity on the host, because the caller may change it. */
+  /** Returns a host. The lookup counts as activity on it (`Machine.activity`), because the caller may change it. */
   machine(name: string): Machine | undefined {
     const machine = this.byName.get(name);
     if (machine) machine.activity++;
@@ -394,11 +398,11 @@ export class Cluster {
     return this.state.highlights.count;
   }
 
-  private someSince(id: EventId, asked: (event: TraceEvent) => boolean): boolean {
+  private someSince(id: EventId, matches: (event: TraceEvent) => boolean): boolean {
     const { trace } = this.state.kernel;
     for (let next = id + 1; next <= trace.lastId; next++) {
       const event = findEvent(trace, next);
-      if (event && asked(event)) return true;
+      if (event && matches(event)) return true;
     }
     return false;
   }

@@ -1,5 +1,7 @@
 /**
- * Applies faults to the simulation. Every accepted fault is an input, and the cause of the events that follow from it.
+ * Applies faults to the simulation. A fault is anything that the user does to the hosts or their network, such as `{
+ * kind: 'power-off', machine: 'node1' }`, and includes repairs (`...-mend`) and creating hosts. An accepted fault is
+ * traced as an `input.fault` event, which is the cause of the events that follow from it.
  */
 
 import { isPrefixedAddress } from '../lib/subnets.ts';
@@ -46,6 +48,7 @@ export function applyFault(cluster: Cluster, given: Fault): FaultResult {
   return asInput(cluster, fault, refuse?.(machine, fault, cluster), () => perform(machine, fault, cluster));
 }
 
+/** Traces the fault and performs it with that event as the cause, unless there is a `refusal`. */
 function asInput(cluster: Cluster, fault: Fault, refusal: Refusal | undefined, perform: () => void): FaultResult {
   if (refusal) return refused('invalid', refusal);
   const names = hostsOfFault(fault);

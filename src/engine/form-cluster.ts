@@ -47,6 +47,7 @@ export function* formCluster(cluster: Cluster, start: Start): Progress {
   yield* between(0, 0.5, start.prebuilt ? withPrebuiltGossip(cluster, joins) : joins);
   for (const host of start.hosts) if (host.labels || host.availability) describeNode(cluster, first.name, host);
   powerOffHosts(cluster, start.hosts);
+  // Creates the scenario's services, then the objects of its example and of its own requests.
   if (start.prebuilt) {
     const tasks = prebuildServices(cluster, first.name, start);
     yield* between(0.5, 1, sharedEndpointsOf(start) ? withPrebuiltEndpoints(cluster, tasks) : tasks);
@@ -68,7 +69,7 @@ export function* formCluster(cluster: Cluster, start: Start): Progress {
 
 /** Initialises the swarm on the first host, and joins the other managers and the workers. */
 function* joinNodes(cluster: Cluster, start: Start): Progress {
-  const [first, ...rest] = start.hosts as [StartHost, ...StartHost[]];
+  const [first, ...others] = start.hosts as [StartHost, ...StartHost[]];
   must(cluster, first.name, 'POST', '/swarm/init', {
     ListenAddr: '0.0.0.0:2377',
     AdvertiseAddr: first.address,
@@ -77,7 +78,7 @@ function* joinNodes(cluster: Cluster, start: Start): Progress {
   });
   const swarm = must(cluster, first.name, 'GET', '/swarm') as { JoinTokens: { Manager: string; Worker: string } };
   const { Manager, Worker } = swarm.JoinTokens;
-  const joins = rest.slice(0, start.managers - 1 + start.workers).map((host, i): DaemonRequest => {
+  const joins = others.slice(0, start.managers - 1 + start.workers).map((host, i): DaemonRequest => {
     const body = {
       ListenAddr: '0.0.0.0:2377',
       AdvertiseAddr: host.address,
@@ -86,11 +87,11 @@ function* joinNodes(cluster: Cluster, start: Start): Progress {
     };
     return { host: host.name, method: 'POST', path: '/swarm/join', body };
   });
-  const together = start.workers > MAX_SERIAL_JOINS ? MANY_AT_ONCE : 1;
+  const batchSize = start.workers > MAX_SERIAL_JOINS ? MANY_AT_ONCE : 1;
   for (const join of joins.slice(0, start.managers - 1)) mustAll(cluster, [join]);
-  for (let from = start.managers - 1; from < joins.length; from += together) {
-    mustAll(cluster, joins.slice(from, from + together));
-    yield Math.min(1, (from + together) / joins.length);
+  for (let from = start.managers - 1; from < joins.length; from += batchSize) {
+    mustAll(cluster, joins.slice(from, from + batchSize));
+    yield Math.min(1, (from + batchSize) / joins.length);
   }
 }
 
@@ -123,6 +124,7 @@ function* prebuildServices(cluster: Cluster, manager: string, { services, copies
     const leader = leaderOf(cluster)!;
     const sizes = new Map(growing.map(({ name, replicas }) => [leader.store.byName('service', name)!, replicas!]));
     yield* between(index / batches.length, (index + 1) / batches.length, scalePrebuilt(cluster, leader, sizes));
+    // Waits until the store has replaced each one-replica service with its scaled version.
     waitFor(cluster, () => [...sizes.keys()].every((small) => leader.store.get('service', small.id) !== small));
   }
   cluster.advance(cluster.now + ASSIGNMENT_TIME);
@@ -156,11 +158,11 @@ function makeObjects(cluster: Cluster, manager: string, requests: readonly Start
     if (pending) defineFailure(cluster, pending);
     const sent = isService ? withIds(pending?.update.outdated?.spec ?? body, ids) : body;
     const { status, body: answer } = askAll(cluster, [{ host: manager, method, path, body: sent }])[0]!;
-    const made = answer as { ID?: string; message?: string } | null;
+    const result = answer as { ID?: string; message?: string } | null;
     const name = (body as { Name?: unknown } | null)?.Name;
-    if (status >= 400) reportRefusal(cluster, path, typeof name === 'string' ? name : '', made?.message ?? '');
+    if (status >= 400) reportRefusal(cluster, path, typeof name === 'string' ? name : '', result?.message ?? '');
     else if (pending) updates.push(pending);
-    else if (typeof name === 'string' && made?.ID) ids.set(`${path} ${name}`, made.ID);
+    else if (typeof name === 'string' && result?.ID) ids.set(`${path} ${name}`, result.ID);
   }
   return updates;
 }

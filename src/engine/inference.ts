@@ -1,6 +1,11 @@
 /**
- * Keeps the wiring of stand-ins, the plan of visits and the services' CPU costs up to date. They are part of the state,
- * so they outlast the managers, and are inferred again only when one of their inputs has changed.
+ * Infers from the service specs how the simulated programs behave, and keeps three results up to date:
+ * - the wiring: which services call which, on what ports. Stand-ins (generic programs that run in place of an image's
+ * real one) follow it;
+ * - the plan of visits: what the simulated visitors request on each published port;
+ * - the services' CPU costs.
+ * They are part of the simulation's state, so they outlast the managers, and are inferred again only when one of their
+ * inputs has changed.
  *
  * Simplified: programs know the specs of all services. With several swarms, only the one that the page shows is wired.
  */
@@ -38,7 +43,7 @@ export interface InferenceState {
   wiring: Wiring;
   calls: readonly InferredCall[];
   costs: ServiceCosts;
-  /** By service id. */
+  /** By service id, the server that its tasks have been seen to run. */
   seen: Record<string, SeenServer>;
 }
 
@@ -67,14 +72,15 @@ export class Inference implements WiringSource {
     else if (changes.some(({ object, old }) => object.endpoint !== old?.endpoint)) this.planVisits();
   }
 
+  /** Notes that a task has opened a TCP port or, with null, that a stand-in has started in it. */
   serves({ config, listening }: Container, port: number | null): void {
     const id = config.labels[SERVICE_ID];
     if (id === undefined) return;
     const known = this.state.seen[id];
     const isStandIn = port === null || (known?.isStandIn === true && known.image === config.image);
     // A server that begins with another port has been reconfigured.
-    const isOther = port !== null && listening.length === 1 && known?.ports[0] !== port;
-    const ports = [...new Set([...(isOther ? [] : (known?.ports ?? [])), ...(port === null ? [] : [port])])];
+    const isReconfigured = port !== null && listening.length === 1 && known?.ports[0] !== port;
+    const ports = [...new Set([...(isReconfigured ? [] : (known?.ports ?? [])), ...(port === null ? [] : [port])])];
     const isOwnPage = !isStandIn && known?.image === config.image && known.isOwnPage;
     this.see(id, { image: config.image, isStandIn, ports, ...(isOwnPage && { isOwnPage }) });
   }
@@ -91,6 +97,7 @@ export class Inference implements WiringSource {
     if (this.state.seen[id] !== known) this.refresh();
   }
 
+  /** Infers everything again from the leader's store. `keep` returns the old object if the new one equals it. */
   refresh(): void {
     const { cluster, state } = this;
     this.planVisits();
@@ -180,7 +187,7 @@ function textOf(config: Config): string {
   return cached(configTexts, config, ({ spec }) => decodeBase64Text(spec.data));
 }
 
-/** A call to a service that has been removed is still made, but has no arrow. */
+/** Lists the inferred calls that the page draws as arrows. One to a removed service is still made, but not drawn. */
 function shownCalls(wiring: Wiring, store: StoreReader): InferredCall[] {
   return Object.entries(wiring).flatMap(([from, { calls }]) =>
     calls.flatMap(({ to, host, port, path, source, isOff, isPrevious }) =>

@@ -1,4 +1,7 @@
-/** Lists the settings of a cluster. It reads a manager's store directly, so it needs no quorum. */
+/**
+ * Lists a cluster's hosts, volumes, directories and swarm objects, each with its settings as text, such as the service
+ * `web` with `replicas: ['3']`. It reads a manager's store directly, so it needs no quorum.
+ */
 import { closingRule, ruleText } from '../docker/firewall.ts';
 import { formatDuration } from '../lib/go-template/go-duration.ts';
 import { formatBinarySize } from '../lib/memory-bytes.ts';

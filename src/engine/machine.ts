@@ -394,6 +394,7 @@ export class Machine {
     else if (this.answers) this.swarm.refused(envelope);
   }
 
+  /** Delivers a result to this machine's daemon after `ANSWER_TIME`, through `machine-events.ts`. */
   private later(kind: string, data: object): void {
     this.kernel.schedule(ANSWER_TIME, kind, this.name, { machine: this.name, ...data });
   }

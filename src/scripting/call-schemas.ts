@@ -78,6 +78,13 @@ const service = v.looseObject({
   publish: v.optional(v.array(v.looseObject({ published: port, target: port }))),
 });
 
+/** The first `managers` hosts are the managers. The first one must have power, and so must a majority of them. */
+function isPowerOffAllowed(hosts: readonly v.InferOutput<typeof host>[], managers: number): boolean {
+  if (hosts.some(({ poweredOff }, index) => poweredOff && (index === 0 || managers === 0))) return false;
+  const managersOff = hosts.slice(0, managers).filter(({ poweredOff }) => poweredOff).length;
+  return 2 * managersOff < Math.max(managers, 1);
+}
+
 const start: v.GenericSchema<unknown, Start> = v.pipe(
   v.looseObject({
     name: text,
@@ -98,9 +105,7 @@ const start: v.GenericSchema<unknown, Start> = v.pipe(
   }),
   v.check(({ hosts, managers, workers }) => managers + workers <= hosts.length, 'There are more nodes than hosts'),
   v.check(
-    ({ hosts, managers }) =>
-      !hosts.some(({ poweredOff }, index) => poweredOff && (index === 0 || managers === 0)) &&
-      2 * hosts.slice(0, managers).filter(({ poweredOff }) => poweredOff).length < Math.max(managers, 1),
+    ({ hosts, managers }) => isPowerOffAllowed(hosts, managers),
     'Only hosts of a swarm can start powered off, and neither the first nor half of the managers',
   ),
   v.check(
@@ -120,6 +125,7 @@ function either(isFirst: (value: unknown) => boolean, first: v.GenericSchema, se
 }
 
 const isText = (value: unknown): boolean => typeof value === 'string';
+/** An object that may have no other fields. */
 const only = (fields: v.ObjectEntries) => v.strictObject(fields);
 const timeout = v.pipe(finite, v.minValue(0), v.maxValue(86_400_000));
 
@@ -149,6 +155,7 @@ const importRequest = {
   spareFiles: v.optional(stringRecord),
 };
 
+/** The schemas of each call's arguments, by the name of the call. */
 const CALLS: Readonly<Record<PageCall['call'], v.ObjectEntries>> = {
   load: {
     start: either(isText, text, start),

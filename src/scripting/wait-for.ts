@@ -1,4 +1,4 @@
-/** A script's `waitFor(...)`: advances virtual time until a condition holds, or says what is wrong. */
+/** A script's `waitFor(...)`: advances virtual time until a condition holds, or throws with the diagnosed problems. */
 
 import { findingTextOf } from '../diagnosis/findings/finding-words.ts';
 import { quoted } from '../protocol/fault-checks.ts';
@@ -40,6 +40,7 @@ export async function waitFor(call: ScriptingPort['call'], given: Condition, opt
   return snapshot;
 }
 
+/** Returns true if every service has its desired tasks (completed ones for a job), and no update is unfinished. */
 function isConverged(snapshot: Snapshot): boolean {
   const running = confirmedCounts(snapshot);
   return snapshot.services.every(

@@ -64,10 +64,11 @@ const DIAL_TIME: Micros = milliseconds(20);
 const RETRY_DELAY: Micros = seconds(1);
 
 /**
- * The weight that a manager gains when it is announced and loses when it fails, and the minimum weight. `swarmkit:
- * remotes/remotes.go`
+ * A manager's weight moves towards this when it is announced, and towards its negative when its session ends.
+ * `swarmkit: remotes/remotes.go`
  */
 const KNOWN = 10;
+/** Added to every weight, so that a manager that has failed can still be picked. */
 const BIAS = 0.001;
 
 /** One task on this node. */
@@ -266,6 +267,7 @@ export class Agent extends DaemonPart {
     const { session } = this.state;
     const { sessionId, via } = payload as { sessionId?: string; via?: string };
     const isOwnDial = kind === 'dispatcher.session' && via === undefined && session?.with === to;
+    // A dial to an unreachable machine fails once ARP gives up, which may be before the call's own timeout.
     if (isOwnDial && !this.hardware.answersArp(this.machine, to)) {
       const silentFor = this.kernel.now - (this.state.silent[to] ??= this.kernel.now);
       const wait = Math.max(untilNoRoute(this.kernel.now - session.dialled), ARP_KNOWN_TIME - silentFor);
@@ -295,7 +297,7 @@ export class Agent extends DaemonPart {
 
   private sessionMessage(message: SessionMessage): void {
     const { session } = this.state;
-    // The reply to an abandoned attempt belongs to a connection that no longer exists.
+    // The reply to an abandoned attempt is ignored, because its connection no longer exists.
     if (!session || (message.first ? session.asked !== message.asked : session.id !== message.sessionId)) return;
     this.state.managers = [...message.managers];
     this.nameManagers();
@@ -321,6 +323,7 @@ export class Agent extends DaemonPart {
     this.host.rootCaChanged(message.rootCa);
   }
 
+  /** Rebuilds the weights for the managers that were just announced, and counts that in each one's favour. */
   private nameManagers(): void {
     const before = this.state.weights;
     this.state.weights = {};
@@ -366,6 +369,7 @@ export class Agent extends DaemonPart {
     return { with: this.host.localManager() ?? this.pickManager(), dialled: this.kernel.now };
   }
 
+  /** Picks a known manager at random, in proportion to its weight. */
   private pickManager(): string | null {
     const { managers } = this.state;
     if (managers.length === 0) return null;
@@ -417,6 +421,7 @@ export class Agent extends DaemonPart {
     this.save();
   }
 
+  /** Applies one change, and adds the id of an assigned object to `seen`. */
   private take(change: Assignment, seen: Set<string>): void {
     if (change.action === 'remove') {
       if ('taskId' in change) this.dropTask(change.taskId);
@@ -464,11 +469,11 @@ export class Agent extends DaemonPart {
       this.state.tasks.set(task.id, { task, status: task.status, operation: null, stepping: false, removing: false });
     } else {
       // The desired state comes from the manager; the current status stays local.
-      const isWantedElse = task.desiredState !== run.task.desiredState;
+      const hasNewDesiredState = task.desiredState !== run.task.desiredState;
       run.task = task;
       // The operation in progress is cancelled and, like any failure, followed by a pause. So a running task (whose
       // operation is `wait`) starts stopping one second after the order. `swarmkit: agent/task.go run`, `ErrTaskRetry`
-      if (isWantedElse && run.operation !== null && run.operation !== 'shutdown') {
+      if (hasNewDesiredState && run.operation !== null && run.operation !== 'shutdown') {
         run.operation = null;
         return this.stepLater(run);
       }
@@ -555,6 +560,7 @@ export class Agent extends DaemonPart {
     else this.enter(run, TaskState.complete, 'finished', result);
   }
 
+  /** Moves a task to a new state, then schedules the report, the save and the next step. */
   private enter(run: TaskRun, state: TaskStateValue, message: string, result?: OperationResult, err = ''): void {
     const { status, task } = run;
     run.status = {

@@ -57,12 +57,12 @@ export function exactly(filters: Filters, key: string, value: string): boolean {
 export function boolFilter(filters: Filters, key: string): boolean | null {
   const values = filters[key] ?? [];
   if (values.length === 0) return null;
-  const [isTrue, isFalse] = [
+  const [hasTrue, hasFalse] = [
     ['1', 'true'],
     ['0', 'false'],
   ].map((words) => words.some((word) => values.includes(word)));
-  if (isTrue === isFalse) throw invalidParameter(`invalid filter '${key}=[${values.join(' ')}]'`);
-  return isTrue!;
+  if (hasTrue === hasFalse) throw invalidParameter(`invalid filter '${key}=[${values.join(' ')}]'`);
+  return hasTrue!;
 }
 
 /** Parses a query parameter like Go's `strconv.ParseBool`. Invalid values count as false. */

@@ -2,7 +2,11 @@ import { type ContainerConfig, type ContainerMount, carriedList } from '../runti
 import type { Daemon } from './daemon.ts';
 import { invalidParameter } from './errors.ts';
 
-/** At the same path, the container's own mount wins over another container's, and that over an anonymous volume. */
+/**
+ * Adds the mounts that a new container gets indirectly: an anonymous volume for each path in `volumes`, and the mounts
+ * of the containers in `--volumes-from`. At the same path, the container's own mount wins over another container's, and
+ * that over an anonymous volume.
+ */
 export function withImpliedMounts(config: ContainerConfig, daemon: Daemon): ContainerConfig {
   const implied = new Map<string, ContainerMount>();
   for (const target of config.volumes ?? [])
@@ -10,10 +14,10 @@ export function withImpliedMounts(config: ContainerConfig, daemon: Daemon): Cont
   for (const text of carriedList(config, 'VolumesFrom')) {
     const [ref = '', mode = ''] = text.split(':');
     if (!/^((ro|rw|z|Z)(,|$))*$/.test(mode)) throw invalidParameter(`invalid mode: ${mode}`);
-    const giver = daemon.host.runtime.find(ref);
-    if (!giver) throw invalidParameter(`No such container: ${ref}`);
+    const sourceContainer = daemon.host.runtime.find(ref);
+    if (!sourceContainer) throw invalidParameter(`No such container: ${ref}`);
     const isReadOnly = mode.split(',').includes('ro');
-    for (const mount of giver.config.mounts)
+    for (const mount of sourceContainer.config.mounts)
       if (mount.type !== 'tmpfs')
         implied.set(mount.target, { ...mount, readOnly: mount.readOnly || isReadOnly, noCopy: true });
   }

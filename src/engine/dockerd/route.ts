@@ -1,4 +1,8 @@
-/** A route handler: `start` begins a call, and a stage continues it after each result. Each may throw an `ApiError`. */
+/**
+ * The shape of an Engine API route. A handler never waits: `start` begins an operation under a stage name, as in
+ * `daemon.control(call, 'node', ...)`, and returns. `stages.node` then gets the result, or `failed.node` the error.
+ * State between stages goes in `call.partial`. Any handler may throw an `ApiError`.
+ */
 import type { GoType } from '../../lib/go-template/go-value.ts';
 import type { Daemon } from './daemon.ts';
 import type { Failure } from './errors.ts';

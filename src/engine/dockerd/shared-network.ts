@@ -1,3 +1,4 @@
+/** Implements `--network container:<name|id>`, with which a container uses another one's network namespace. */
 import { type Container, type ContainerConfig, carriedList, isUp, sharedNetworkOf } from '../runtime/container.ts';
 import type { RuntimeError } from '../runtime/runtime-host.ts';
 import type { GivenContainer } from './convert/container-from.ts';

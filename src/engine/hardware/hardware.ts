@@ -199,11 +199,11 @@ export class Hardware {
   onRefused: (envelope: Envelope) => void = () => {};
   /** Called as soon as a message is known to be lost. Real software would not learn this. */
   onDropped: (envelope: Envelope) => void = () => {};
-  /** For the picture: a message that it may show has left for another host and is expected to arrive. */
+  /** For the page's drawing: a message that is not quiet has left for another host and is expected to arrive. */
   onDeparted: (envelope: Envelope) => void = () => {};
-  /** For the picture: such a message has arrived, or is known to be lost. */
+  /** For the page's drawing: such a message has arrived, or is known to be lost. */
   onEnded: (envelope: Envelope) => void = () => {};
-  /** For the picture: the receiver of a Raft message has decided on it. */
+  /** For the page's drawing: the receiver of a Raft message has decided on it. */
   onDecided: (arrival: RaftArrival) => void = () => {};
   /** Caches machine names by `ip:port`. Main addresses never change. */
   private readonly hosts = new Map<string, string>();
@@ -370,6 +370,7 @@ export class Hardware {
   setLink(from: string, to: string, change: Partial<LinkQuality>): void {
     const before = this.link(from, to);
     const changed = { ...before, ...change };
+    // Remembers which input has cut or degraded the link, so that the trace can name it, even after a repair.
     changed.cutBy = changed.cut ? (before.cutBy ?? this.kernel.cause) : undefined;
     if (change.cut === undefined && change.clogged !== false) changed.degradedBy = this.kernel.cause;
     const repaired = !changed.cut && (before.cutBy ?? (isDefaultLink(changed) && before.degradedBy));
@@ -380,6 +381,7 @@ export class Hardware {
     if (row.size === 0) links.delete(from);
     const receiver = this.machine(to);
     const { firewall } = receiver;
+    // A link that is no longer cut is not cut by the receiver's firewall either.
     if (!changed.cut && firewall?.inputCuts.includes(from))
       receiver.firewall = { ...firewall, inputCuts: firewall.inputCuts.filter((name) => name !== from) };
     if (!changed.clogged) this.release(from, to);
@@ -464,17 +466,20 @@ export class Hardware {
     const link = this.link(from, to);
     const rng = kernel.random(channel.randomStream);
     let travel = from === to ? 20 : link.delay + (link.jitter > 0 ? rng.int(link.jitter + 1) : 0);
+    // Finds what stops the message: a fault on its way, on the way back if it dials, or a stalled connection.
     let reason =
       obstacle(this.machine(from), link, this.machine(to), port, protocol, envelope) ??
       (channel.dials ? this.blocked(to, from, 0, protocol) : null) ??
       (channel.persistent ? this.stalled(from, to) : null);
     if (reason && channel.persistent) this.noteStall(from, to);
+    // On a lossy link, each lost attempt adds a retransmission delay, until the channel gives up.
     if (!reason && from !== to && link.loss > 0) {
       let lost = 0;
       while (lost <= MAX_RETRANSMITS && rng.chance(link.loss)) lost++;
       if (lost > (channel.resends ? MAX_RETRANSMITS : 0)) reason = { code: 'packet-loss' };
       else for (let i = 0; i < lost; i++) travel += RETRANSMIT << i;
     }
+    // A reordered message gets an extra delay. Other TCP messages never arrive before an earlier one.
     const canOvertake = protocol === 'udp' || channel.unordered;
     const isOvertaken = canOvertake && from !== to && link.reordering > 0 && rng.chance(link.reordering);
     if (isOvertaken) travel += rng.int(REORDERING.delays * (link.delay + link.jitter) + REORDERING.extra);
@@ -484,15 +489,16 @@ export class Hardware {
       envelope.arrives = Math.max(envelope.arrives, (last.get(to) ?? 0) + 1);
       if (!reason && !link.clogged) last.set(to, envelope.arrives);
     }
+    // Drops, queues or schedules the message. A datagram may then be duplicated.
     if (reason) this.drop(envelope, reason, departs + Math.round(travel / 2));
     else if (link.clogged && from !== to) this.wait(envelope);
     else kernel.schedule(envelope.arrives - departs, 'net.arrive', 'world', envelope);
     if (!envelope.quiet && from !== to && !reason && !link.clogged) this.onDeparted(envelope);
     if (protocol === 'udp' && from !== to && !reason && link.duplication > 0 && rng.chance(link.duplication)) {
-      const again = this.envelope(channel, outgoing);
-      again.arrives = envelope.arrives + 1 + rng.int(link.jitter + milliseconds(1));
-      if (link.clogged) this.wait(again);
-      else kernel.schedule(again.arrives - departs, 'net.arrive', 'world', again);
+      const duplicate = this.envelope(channel, outgoing);
+      duplicate.arrives = envelope.arrives + 1 + rng.int(link.jitter + milliseconds(1));
+      if (link.clogged) this.wait(duplicate);
+      else kernel.schedule(duplicate.arrives - departs, 'net.arrive', 'world', duplicate);
     }
     return envelope.id;
   }
@@ -572,6 +578,7 @@ export class Hardware {
     const reason = obstacle(this.machine(from), this.link(from, to), receiver, port, protocol, envelope);
     if (reason) return this.drop(envelope, reason, this.kernel.now);
     if (!envelope.quiet) this.state.inFlight.delete(envelope.id);
+    // Copies the map now and then, which saves memory (see `Renewal`).
     if (this.renewal.isDue(this.state.inFlight)) this.state.inFlight = new Map(this.state.inFlight);
     if (from !== to && !envelope.quiet) this.onEnded(envelope);
     // The operating system buffers messages for a frozen process. Packets between containers bypass it.
@@ -641,6 +648,7 @@ function obstacle(
   if (sender === receiver) return null;
   if (!sender.cable) return { code: 'disconnected', node: sender.name };
   if (!receiver.cable) return { code: 'disconnected', node: receiver.name };
+  // A cut that comes from the receiver's `INPUT` rule does not stop packets for its containers.
   if (link.cut && !(routed === 'container' && receiver.firewall?.inputCuts.includes(sender.name)))
     return { code: 'link-cut', from: sender.name, to: receiver.name };
   if (!receiver.power) return { code: 'powered-off', node: receiver.name };

@@ -2,7 +2,7 @@
  * Applies a host's `INPUT` chain to the swarm's own messages and to VXLAN.
  *
  * Simplified: every request counts as a new connection, so a rule also ends the sessions that a real host would keep as
- * ESTABLISHED. `REJECT` acts like `DROP_COUNT`. Raft's messages need no replies to pass.
+ * ESTABLISHED. `REJECT` acts like `DROP`. Raft's messages need no replies to pass.
  */
 import { blockOf, type FilteredPacket } from '../../docker/firewall.ts';
 import type { LinkFailure } from '../../protocol/reasons.ts';
@@ -11,7 +11,7 @@ import type { MachineHardware } from './hardware.ts';
 /** Stands for a client's ephemeral port, which messages do not record. */
 export const CLIENT_PORT = 49_152;
 
-/** Port 0 marks a reply. */
+/** Describes a message as the receiver's firewall sees it. Port 0 marks a reply. */
 export const incomingPacket = (src: string, dst: string, port: number, protocol: 'tcp' | 'udp'): FilteredPacket => ({
   protocol,
   src,
@@ -22,6 +22,7 @@ export const incomingPacket = (src: string, dst: string, port: number, protocol:
   isReply: port === 0,
 });
 
+/** Returns why the receiver's firewall stops a message, or null if it passes. */
 export function inputFailure(
   sender: MachineHardware,
   { name: node, address: dst, firewall }: MachineHardware,

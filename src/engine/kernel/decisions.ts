@@ -1,6 +1,8 @@
 /**
- * The log of a run's random decisions, and the steering that repeats them on an engine that has changed.
- * A decision is named by topic and subject (`ids`, `task web.2`), so it does not depend on what else was drawn before it.
+ * Logs a run's random decisions, so that a saved run can be repeated on an engine that has changed. Repeating them is
+ * called steering. A decision is named by topic and subject (`ids`, `task web.2`), so it does not depend on what else
+ * was drawn before it. For a random stream, the logged number is the position of the draw in that stream.
+ *
  * Logging draws nothing and emits nothing. A run that is not steered is the same with and without it.
  * Steering stays within the rules: a task goes to its saved node only if that node passes the filters, and an election
  * is steered by losing votes for other candidates. It ends at the saved moment.
@@ -72,7 +74,10 @@ export class DecisionLog {
     if (ID_TOPICS.includes(topic)) used.add(`${topic}\n${value}`);
   }
 
-  /** Whether another host is expected to win an election between `lead` from now and a little while ago, and this one is not. */
+  /**
+   * Returns true if the saved run has another host win an election about now, and not this one. A win counts from
+   * `lead` before its saved time (`ELECTION_WINDOW` for this host) until `ELECTION_WINDOW` after it.
+   */
   expectsOtherLeader(host: string, now: Micros, lead: Micros = ELECTION_WINDOW): boolean {
     const wins = this.state.steering?.[LEADER];
     if (!wins) return false;

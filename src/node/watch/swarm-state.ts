@@ -1,8 +1,10 @@
 /**
- * The known state of a watched swarm as a snapshot, and its changes as trace events. Rows are replaced only when their
- * content changes, so deltas are found by identity. An event gets a cause only where Swarm's rules allow no other: a
- * task's state follows from its previous one, and a new task from the end of its predecessor or from a change of its
- * service. A row is an object as read from Docker, and a view its form in the snapshot. The event id 0 means none.
+ * Holds what is known of a real swarm that is being watched, in the form that the page gets from a simulation. Rows
+ * (nodes, services and tasks as read from Docker) go in. Snapshots, deltas and trace events come out. A view is a row's
+ * form in the snapshot, and is replaced only when its content changes, so deltas are found by identity.
+ *
+ * An event gets a cause only where Swarm's rules allow no other: a task's state follows from its previous one, and a
+ * new task from the end of its predecessor or from a change of its service. The event id 0 means none.
  */
 
 import { Diagnosis, type DiagnosisResult } from '../../diagnosis/diagnosis.ts';
@@ -515,15 +517,15 @@ const byName = (a: NodeRow, b: NodeRow): number => names.compare(a.hostname, b.h
 
 /** Counts the slots whose task has ended by itself, and whose restart policy allows no replacement. */
 function countUnrestartedSlots(tasks: readonly KnownTask[]): number {
-  const left = new Set<string>();
+  const unrestarted = new Set<string>();
   // Only the latest task counts: an earlier failure says nothing about a slot whose node was then lost or drained.
   for (const { row, view } of [...tasks].sort((a, b) => a.view.since - b.view.since)) {
-    if (view.desiredState === 'shutdown' && endedItself.has(view.state)) left.add(slotOf(row));
-    else left.delete(slotOf(row));
+    if (view.desiredState === 'shutdown' && endedItself.has(view.state)) unrestarted.add(slotOf(row));
+    else unrestarted.delete(slotOf(row));
   }
   for (const { row, view } of tasks)
-    if (!ENDED_STATES.has(view.desiredState) || view.desiredState === 'complete') left.delete(slotOf(row));
-  return left.size;
+    if (!ENDED_STATES.has(view.desiredState) || view.desiredState === 'complete') unrestarted.delete(slotOf(row));
+  return unrestarted.size;
 }
 
 /** Counts the slots whose last started task has failed or was rejected, and in which none has run since. */

@@ -1,4 +1,4 @@
-/** The shell beside a watched swarm: docker and the text tools, with the watched daemon behind them and files of its own. */
+/** Creates the shell for a watched (real) swarm. Its `docker` talks to that daemon, and its files are in memory. */
 
 import { completeDocker, docker } from '../../cli/docker/docker.ts';
 import { editors } from '../../cli/editor/lazy-editors.ts';

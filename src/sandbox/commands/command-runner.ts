@@ -1,7 +1,9 @@
 /**
- * Provides each host's files, programs and shells on top of the driver. `run` runs one command as a user would: in a
- * terminal of a given width, reading the screen when the command has ended. The driver is the handle on the
- * simulation. A route (`ShellInterceptor`) wraps a shell's daemon, network and clock, to observe or redirect their use.
+ * Gives each simulated host its files, programs and shells, and runs command lines on them. For example, `run('node1',
+ * 'docker node ls', 120, 60)` returns the exit status and the screen of a terminal with 120 columns.
+ *
+ * The driver is the handle on the simulation. A route (`ShellInterceptor`) wraps a shell's daemon, network and clock,
+ * to observe or redirect their use.
  */
 
 import { completeDocker, completeDockerCompose, docker, dockerCompose } from '../../cli/docker/docker.ts';
@@ -273,12 +275,13 @@ export class CommandRunner {
   #changedDisk(host: string, { revision, data }: MemoryFiles): MemoryFilesData | null {
     const known = this.#savedDisks.get(host);
     if (known?.revision === revision) return known.disk;
-    const own = withoutExamples(data);
-    const disk = this.#isFresh(host, own) ? null : own;
+    const userFiles = withoutExamples(data);
+    const disk = this.#isFresh(host, userFiles) ? null : userFiles;
     this.#savedDisks.set(host, { revision, disk });
     return disk;
   }
 
+  /** Returns true if the disk holds exactly what a new host of this scenario would get. */
   #isFresh(host: string, { files, directories, removed }: MemoryFilesData): boolean {
     if (removed) return false;
     const data = createHostFiles(host, this.#hosts.get(host)!.address, 0);
@@ -446,19 +449,19 @@ export class CommandRunner {
 }
 
 function networkOf({ machines, links = [] }: Snapshot, name: string): MachineNetwork {
-  const own = links.filter(({ from, to }) => from === name || to === name);
+  const hostLinks = links.filter(({ from, to }) => from === name || to === name);
   const cutPeers = (isIncoming: boolean): { name: string; address: string }[] =>
     machines.filter((other) =>
-      own.some(({ from, to, cut }) => cut && (isIncoming ? from : to) === other.name && other.name !== name),
+      hostLinks.some(({ from, to, cut }) => cut && (isIncoming ? from : to) === other.name && other.name !== name),
     );
-  const sent = own.filter(({ from }) => from === name);
+  const outgoing = hostLinks.filter(({ from }) => from === name);
   return {
     closedPorts: machines.find((machine) => machine.name === name)?.closedPorts ?? [],
     cutFrom: cutPeers(true),
     cutTo: cutPeers(false),
     quality: {
-      delayMs: Math.max(defaultLink.delayMs, ...sent.map(({ delayMs }) => delayMs)),
-      loss: Math.max(0, ...sent.map(({ loss }) => loss)),
+      delayMs: Math.max(defaultLink.delayMs, ...outgoing.map(({ delayMs }) => delayMs)),
+      loss: Math.max(0, ...outgoing.map(({ loss }) => loss)),
     },
   };
 }

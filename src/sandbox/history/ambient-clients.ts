@@ -15,7 +15,7 @@ export function startAmbientClients(
   recording.apply(world, { kind: 'load-start', order });
 }
 
-/** Counts the inputs that are the user's work: neither the opening traffic nor the mark left by reopening a session. */
+/** Counts the inputs that are the user's work, leaving out bookkeeping and the traffic that a scenario opens with. */
 export function countUserInputs(inputs: readonly SessionInput[]): number {
   const isAutomatic = (input: SessionInput, index: number): boolean =>
     input.kind === 'abandon' ||

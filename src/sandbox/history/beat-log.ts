@@ -1,7 +1,10 @@
 /**
- * Records a branch's beats (`protocol/beat.ts`), the spans with one caption each, while its time passes. The times at
- * which it samples the cluster follow from the simulation alone, so playing, advancing and opening a link agree.
- * A story narrates one action and its effects. A highlight is a labelled message, and a stretch a group of those.
+ * Records the beats of one branch of the history, for the time bar. A beat (`protocol/beat.ts`) is a span of time with
+ * one caption. The log observes the simulation and samples it after notable events. The times of the samples follow
+ * from the simulation alone, so playing, advancing and opening a link give the same beats.
+ *
+ * A story narrates one action and its effects. A highlight is a message or scheduling decision that the page labels,
+ * and a stretch is a group of highlights of one topic that overlap in time.
  */
 
 import type { SelectedStory } from '../../diagnosis/select-story.ts';
@@ -121,6 +124,7 @@ function beatAfter(
   const isNewCaption = story?.caption !== before?.story?.caption || story?.step !== before?.story?.step;
   // A part can join, or catch up with the current step, and leave the caption as it is.
   if (!isNewStretch && !isNewCaption && deepEqual(story?.joint?.names, before?.story?.joint?.names)) return null;
+  // A relayed message covers only a `share` of its way in one highlight, so its time is scaled to the whole way.
   const spans = highlights.filter((one) => one.stretch === stretch).map(({ until, share }) => (until - at) / share);
   const [first] = highlights;
   const highlight = first ? { topic: first.topic, stretch: first.stretch, span: Math.max(...spans) } : null;

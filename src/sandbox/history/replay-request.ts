@@ -42,11 +42,11 @@ export function replayRequest(ref: RequestRef, run: RecordedRun): ReplayedReques
 
   // Second replay: takes a snapshot just before each step of the animation, which is known only now.
   const untapped = run.replayTo(ref.sentAt - 1);
+  const firstExchange = exchanges[0]!;
+  const earliest = firstExchange.began.at - (firstExchange.kind === 'lookup' ? 1 : 0);
   const snapshots = story.steps.map(({ at }): Snapshot => {
     // The caller may be gone within the microsecond in which it gets its answer, as with `docker run --rm`.
-    untapped.playTo(
-      Math.max(at - 1, exchanges[0]!.began.at - Number(exchanges[0]!.kind === 'lookup'), untapped.world.now),
-    );
+    untapped.playTo(Math.max(at - 1, earliest, untapped.world.now));
     const snapshot = untapped.world.snapshot();
     const { findings, earlyCalls } = diagnose(untapped.world, snapshot);
     return { ...snapshot, messages: [], highlights: [], story: null, findings, earlyCalls, followed: story };

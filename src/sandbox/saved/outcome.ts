@@ -1,4 +1,8 @@
-/** Builds the record that format 2 keeps of a run's end, and compares two such records. */
+/**
+ * Builds the `Outcome` that is saved with a session: the engine's version, the run's random decisions, its rejected
+ * requests and a summary of the final cluster. A replay on a changed engine repeats the decisions, and
+ * `differencesFrom` lists where it has ended differently, such as with another leader.
+ */
 
 import { fnv } from '../../lib/fnv.ts';
 import {
@@ -30,6 +34,7 @@ export function quickOutcomeOf(world: World, inputs: readonly RecordedInput[]): 
   return world.isLarge ? steeringOf(world, inputs) : outcomeOf(world, inputs);
 }
 
+/** Returns the outcome without its summary: the part that guides a replay. */
 function steeringOf(world: World, inputs: readonly RecordedInput[]): Outcome {
   const failed = new Set(world.rejectedRequests);
   const rejected = inputs.flatMap((input) => (isWrite(input) && failed.has(input.id) ? [input.id] : []));
@@ -93,6 +98,7 @@ export function differencesFrom(saved: Summary, snapshot: Snapshot): ReplayDiffe
   return differences.length === 0 && digest !== saved.digest ? [{ code: 'details' }] : differences;
 }
 
+/** Describes each host, service and slot in a few words, such as `['web.2', 'running node1']`. */
 function tablesOf({ machines, nodes, services, tasks }: Snapshot): Record<'nodes' | 'services' | 'tasks', Row[]> {
   const nodeOf = new Map(nodes.map((node) => [node.id, node]));
   const newest = new Map<string, TaskView>();

@@ -41,12 +41,12 @@ const topic = (max?: number) =>
 const timesTopic = topic();
 const positionsTopic = topic(MAX_DRAW_POSITION);
 
+/** Decisions by topic. Their numbers are positions in a random stream, except under `leader`, where they are times. */
 const decisions = v.pipe(
   jsonObject,
   v.maxEntries(2 * MAX_HOSTS),
   v.check((topics) =>
     Object.entries(topics).every(
-      // The values of `leader` are times, not positions.
       ([key, subjects]) => !(key in Object.prototype) && v.is(key === 'leader' ? timesTopic : positionsTopic, subjects),
     ),
   ),

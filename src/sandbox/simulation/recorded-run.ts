@@ -10,6 +10,7 @@ export interface RecordedRun {
   replayTo(at: Micros): Replayer;
 }
 
+/** `startBefore` returns the checkpoint to replay from for a time, and how many inputs it already includes. */
 export function recordedRun(
   inputs: readonly RecordedInput[],
   end: Micros,

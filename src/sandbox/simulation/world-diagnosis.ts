@@ -1,4 +1,8 @@
-/** Keeps one diagnosis for each simulation. A replay of the past is a simulation of its own, so it rebuilds one from its trace. */
+/**
+ * Keeps one `Diagnosis` for each simulation, and feeds it the simulation's trace events. `diagnose` returns the
+ * findings (problems) and the story for the present. A replay of the past is a simulation of its own, so it gets a new
+ * diagnosis, built from its trace.
+ */
 import { Diagnosis, type DiagnosisResult } from '../../diagnosis/diagnosis.ts';
 import type { TraceEvent } from '../../protocol/events.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';

@@ -30,7 +30,10 @@ export const harmlessVerdict = (seconds: number): PreviewVerdict =>
 export const unfinishedVerdict = (seconds: number): PreviewVerdict =>
   calm(t`The command would not have finished after ${seconds} s, and may still change something later.`);
 
-/** Names what the shown swarm's managers would not notice, because they do not run or it concerns another swarm. */
+/**
+ * Lists the hosts that would lose power, and says that `tasks` task containers would stop. This is the fallback for
+ * changes that the shown swarm's managers would not notice, because they do not run or another swarm is concerned.
+ */
 export function stopVerdicts({ before, after }: Forecast, tasks: number): PreviewVerdict[] {
   const off = new Set(after.machines.filter(({ power }) => !power).map(({ name }) => name));
   const texts = before.machines
@@ -48,7 +51,7 @@ export function verdictsOf(forecast: Forecast): PreviewVerdict[] {
   const { before, after } = forecast;
   // Only a running manager knows the nodes and the services.
   const isKnown = before.quorum !== null && after.quorum !== null;
-  // A snapshot shows one of several swarms.
+  // A snapshot shows only one swarm. If the two share no node, they show different swarms and cannot be compared.
   const isOtherSwarm = isKnown && !after.nodes.some(({ id }) => before.nodes.some((was) => was.id === id));
   return [
     ...(isOtherSwarm ? [] : quorumVerdicts(before, after)),
@@ -98,17 +101,17 @@ function quorumVerdicts(earlier: Snapshot, later: Snapshot): PreviewVerdict[] {
 }
 
 function nodeVerdicts(before: Snapshot, after: Snapshot): PreviewVerdict[] {
-  const afterByKey = new Map(after.nodes.map((node) => [node.id, node]));
+  const nodesAfter = new Map(after.nodes.map((node) => [node.id, node]));
   return before.nodes.flatMap((was): PreviewVerdict[] => {
-    const is = afterByKey.get(was.id);
+    const is = nodesAfter.get(was.id);
     const name = was.machine;
     if (!is) return [calm(t`${name} would be removed from the swarm.`)];
-    const said: PreviewVerdict[] = [];
-    if (was.state !== 'down' && is.state === 'down') said.push(grave(t`${name} would be marked Down.`));
-    if (was.availability !== is.availability) said.push(calm(availabilityText(name, is)));
+    const lines: PreviewVerdict[] = [];
+    if (was.state !== 'down' && is.state === 'down') lines.push(grave(t`${name} would be marked Down.`));
+    if (was.availability !== is.availability) lines.push(calm(availabilityText(name, is)));
     if (was.role !== is.role)
-      said.push(calm(is.role === 'manager' ? t`${name} would become a manager.` : t`${name} would become a worker.`));
-    return said;
+      lines.push(calm(is.role === 'manager' ? t`${name} would become a manager.` : t`${name} would become a worker.`));
+    return lines;
   });
 }
 
@@ -194,6 +197,7 @@ function replicaVerdicts(
     const shortfall = t`${name} would have only ${running}/${desired} replicas after ${seconds} s.`;
     verdicts.push(grave(error ? `${shortfall} ${t`Error: ${error}`}` : shortfall));
   } else if (was.desired !== is.desired) verdicts.push(calm(t`${name} would have ${running}/${desired} replicas.`));
+  // Reports a new image only once all replicas run it.
   const { image } = is;
   const runningTasks = after.tasks.filter(
     ({ serviceId, state, desiredState }) => serviceId === is.id && state === 'running' && desiredState === 'running',
@@ -201,6 +205,7 @@ function replicaVerdicts(
   const allRunImage = runningTasks.length > 0 && runningTasks.every((task) => task.image === image);
   if (was.image !== image && allRunImage && is.running >= is.desired)
     verdicts.push(calm(t`${name} would run ${image}.`));
+  // Reports a dip during the run, if the service has recovered by the end.
   if (!least || is.running < is.desired || is.desired === 0) return verdicts;
   const fewest = least.running;
   const downtime = Math.max(1, Math.round(least.noneFor));

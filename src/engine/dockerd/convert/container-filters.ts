@@ -119,12 +119,13 @@ function parsePortFilter(filters: Filters, key: 'publish' | 'expose'): PortRange
   for (const text of filters[key] ?? []) {
     if (text.includes(':')) throw invalidParameter(`filter for '${key}' should not contain ':': ${text}`);
     const [range = '', protocol = 'tcp'] = text.split('/');
-    const complain = (why: string): Error => invalidParameter(`error while looking up for ${key} ${text}: ${why}`);
-    if (range === '') throw complain('Empty string specified for ports.');
+    const portError = (why: string): Error => invalidParameter(`error while looking up for ${key} ${text}: ${why}`);
+    if (range === '') throw portError('Empty string specified for ports.');
     const [first = '', last = first] = range.split('-');
-    const odd = [first, last].find((port) => !/^\d+$/.test(port));
-    if (odd !== undefined) throw complain(`strconv.ParseUint: parsing ${JSON.stringify(odd)}: invalid syntax`);
-    if (Number(last) < Number(first)) throw complain(`Invalid range specified for the Port: ${range}`);
+    const nonNumeric = [first, last].find((port) => !/^\d+$/.test(port));
+    if (nonNumeric !== undefined)
+      throw portError(`strconv.ParseUint: parsing ${JSON.stringify(nonNumeric)}: invalid syntax`);
+    if (Number(last) < Number(first)) throw portError(`Invalid range specified for the Port: ${range}`);
     wanted.push({ first: Number(first), last: Number(last), protocol });
   }
   return wanted.length > 0 ? wanted : null;

@@ -93,7 +93,7 @@ export function containerConfigFrom(given: GivenContainer, name: string): Contai
   };
 }
 
-/** The network of `NetworkMode` comes first. The default bridge has no DNS names, so it needs no entry. */
+/** `NetworkMode` comes first. The default bridge is listed only beside other networks, or with a chosen IP or MAC. */
 function networksFrom(
   mode: string,
   given: GivenContainer['NetworkingConfig'] | undefined,
@@ -102,11 +102,11 @@ function networksFrom(
   const endpoints = { ...given?.EndpointsConfig };
   if (mac) endpoints[mode || 'default'] = { ...endpoints[mode || 'default'], MacAddress: mac };
   const names = new Set([...(DEFAULTS.includes(mode) ? [] : [mode]), ...Object.keys(endpoints)]);
-  const isNews = (name: string): boolean =>
+  const needsEntry = (name: string): boolean =>
     !DEFAULTS.includes(name) ||
     names.size > 1 ||
     Boolean(endpoints[name]?.IPAMConfig?.IPv4Address || endpoints[name]?.MacAddress);
-  return [...names].filter(isNews).map((name) => ({
+  return [...names].filter(needsEntry).map((name) => ({
     id: name === 'default' ? 'bridge' : name,
     name: name === 'default' ? 'bridge' : name,
     ...endpointFrom(endpoints[name]),

@@ -77,8 +77,8 @@ export function isImage(name: string, { imageId }: Container, { host }: Daemon):
 /** Returns the container's command line, falling back to the image's. */
 function commandLine({ config }: Container, image: Image | undefined): string[] {
   const entrypoint = config.entrypoint.length > 0 ? config.entrypoint : (image?.entrypoint ?? []);
-  const isOwn = config.command.length > 0 || config.entrypoint.length > 0;
-  return [...entrypoint, ...(isOwn ? config.command : (image?.command ?? []))];
+  const overridesCommand = config.command.length > 0 || config.entrypoint.length > 0;
+  return [...entrypoint, ...(overridesCommand ? config.command : (image?.command ?? []))];
 }
 
 /** Lists ports as `docker ps` does: published ones first, then those that are only exposed. */
@@ -130,12 +130,13 @@ function endpointSettings(
 ): api.EndpointSettings {
   const { config, swarmEndpoints = {} } = container;
   const cidr = isUp(container) && isPrefixedAddress(address) ? parseSubnet(address) : null;
-  const own = config.networks.find((one) => one.name === name || one.id === id);
-  const given = Object.values(swarmEndpoints).find(({ network }) => network === id)?.address ?? own?.address ?? '';
+  const configured = config.networks.find((one) => one.name === name || one.id === id);
+  const requestedAddress =
+    Object.values(swarmEndpoints).find(({ network }) => network === id)?.address ?? configured?.address ?? '';
   const local = daemon.state.disk.networks.find((network) => network.id === id || network.name === name);
-  const isNamed = !['bridge', 'host', 'none'].includes(name);
+  const hasDnsNames = !['bridge', 'host', 'none'].includes(name);
   return {
-    IPAMConfig: given === '' ? null : { IPv4Address: given.split('/')[0]! },
+    IPAMConfig: requestedAddress === '' ? null : { IPv4Address: requestedAddress.split('/')[0]! },
     Links: null,
     Aliases: aliases.length > 0 ? list(aliases) : null,
     MacAddress: mac ?? (cidr ? macAddress(address) : ''),
@@ -149,7 +150,7 @@ function endpointSettings(
     IPv6Gateway: '',
     GlobalIPv6Address: '',
     GlobalIPv6PrefixLen: 0,
-    DNSNames: isNamed ? [...new Set([config.name, ...aliases, container.id.slice(0, 12), config.hostname])] : null,
+    DNSNames: hasDnsNames ? [...new Set([config.name, ...aliases, container.id.slice(0, 12), config.hostname])] : null,
   };
 }
 

@@ -54,6 +54,7 @@ export function imageInspect(image: NamedImage, epochMs: EpochMs): Record<string
   };
 }
 
+/** Returns `repository@digest` for each repository, skipping tags that exist only on this host. */
 function digests({ tags, digest, localTags = [] }: NamedImage): string[] {
   const known = tags.filter((tag) => !localTags.includes(tag));
   return [...new Set(known.map((tag) => `${tag.slice(0, tag.lastIndexOf(':'))}@${digest}`))];
@@ -71,6 +72,7 @@ export function namedImages({ state }: Runtime): NamedImage[] {
   for (const image of state.images.values()) {
     const known = byId.get(image.id);
     const localTags = [...(known?.localTags ?? []), ...(image.isLocal ? image.tags : [])];
+    // Merges the tags of entries with the same id. An untagged entry adds its names only if it comes first.
     const tags = [...(known?.isTagged ? known.tags : []), ...(image.isTagged || !known ? image.tags : [])].sort();
     byId.set(image.id, { ...image, tags, isTagged: image.isTagged || Boolean(known?.isTagged), localTags });
   }

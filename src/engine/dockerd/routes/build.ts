@@ -137,6 +137,7 @@ function nextStep(daemon: Daemon, call: Call): void {
   const signal =
     instruction.name === 'STOPSIGNAL' ? validateStopSignal(expand(instruction.rest, build.variables)) : null;
   if (signal !== null) return daemon.endStream(call, signal);
+  // A missing tool only causes a warning, and the build goes on.
   const tool = instruction.name === 'RUN' && missingTool(daemon.host.runtime.library, build.image, instruction);
   if (tool)
     writeOutput(
@@ -145,6 +146,7 @@ function nextStep(daemon: Daemon, call: Call): void {
       `swarmscope: this image has no ${tool}, so the command would fail in a real build (exit code 127). Here the build goes on.\n`,
     );
   const isCopy = instruction.name === 'COPY' || instruction.name === 'ADD';
+  // Applies the instruction, and prints what the classic builder would.
   const container = isCopy ? '' : hexId(daemon.host.random('build')).slice(0, 12);
   // Without the cache, a command may give a different result each time.
   build.image = changed(daemon, build, instruction, build.usesCache ? daemon.state.disk.id : container);
@@ -227,6 +229,7 @@ function beginStage(daemon: Daemon, call: Call, build: Build, base: Image): void
   proceed(daemon, call, build, STEP_TIME);
 }
 
+/** Stores the current stage's image under its number and name, for later `FROM` and `COPY --from`. */
 function closeStage(build: Build): void {
   if (!build.image) return;
   build.stages[String(build.stageCount++)] = build.image;
@@ -259,9 +262,9 @@ function setArgument(build: Build, { words }: Instruction): void {
 
 /**
  * Returns the image after an instruction. Its ID is a hash of its inputs, so an unchanged step hits the cache. For
- * `RUN` they include `place`: the daemon's id, or a random one with `--no-cache`.
+ * `RUN` they include `salt`: the daemon's id, or a random one with `--no-cache`.
  */
-function changed(daemon: Daemon, build: Build, instruction: Instruction, place: string): Image {
+function changed(daemon: Daemon, build: Build, instruction: Instruction, salt: string): Image {
   const image = build.image!;
   const { now } = daemon.host;
   const { library } = daemon.host.runtime;
@@ -278,15 +281,15 @@ function changed(daemon: Daemon, build: Build, instruction: Instruction, place: 
           random: daemon.host.random('build-steps'),
         })
       : image.files;
-  const content = isCopy
+  const copiedContent = isCopy
     ? Object.entries(files ?? {})
         .map(([path, { text }]) => `${path}\n${text}`)
         .join('\n')
     : '';
   // The same instruction may give a different result with other build arguments.
-  const given = JSON.stringify(build.variables) + instruction.documents.map(({ text }) => text).join('');
-  const own = isCopy ? content : instruction.name === 'RUN' ? `${place} ${given}` : given;
-  const id = `sha256:${hash64(`${image.id} ${instruction.original} ${own}`)}`;
+  const argumentsText = JSON.stringify(build.variables) + instruction.documents.map(({ text }) => text).join('');
+  const stepInputs = isCopy ? copiedContent : instruction.name === 'RUN' ? `${salt} ${argumentsText}` : argumentsText;
+  const id = `sha256:${hash64(`${image.id} ${instruction.original} ${stepInputs}`)}`;
   const step: ImageStep = { createdBy: createdBy(instruction), sizeBytes: 0, createdAt: now };
   const history = [step, ...(image.history ?? [])];
   return { ...image, ...effectOf(build, instruction), ...(files && { files }), id, createdAt: now, history };

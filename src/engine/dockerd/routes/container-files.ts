@@ -28,15 +28,15 @@ export const containerChanges: Route = {
 };
 
 /** Lists the files written in the container's layer, and their parent directories. */
-function changesOf({ files, createdAt }: Container, seen: ContainerFiles): { Path: string; Kind: number }[] {
+function changesOf({ files, createdAt }: Container, mergedFiles: ContainerFiles): { Path: string; Kind: number }[] {
   const kinds = new Map<string, number>();
   for (const path of Object.keys(files)) {
     const { gone, writtenAt } = files[path]!;
     // Older files came from a locally built image.
     if (writtenAt < createdAt) continue;
-    kinds.set(path, gone ? DELETED : seen.imageHas(path) ? MODIFIED : ADDED);
-    for (let above = parentOf(path); above !== '/'; above = parentOf(above))
-      if (!kinds.has(above)) kinds.set(above, above in files ? ADDED : MODIFIED);
+    kinds.set(path, gone ? DELETED : mergedFiles.imageHas(path) ? MODIFIED : ADDED);
+    for (let parent = parentOf(path); parent !== '/'; parent = parentOf(parent))
+      if (!kinds.has(parent)) kinds.set(parent, parent in files ? ADDED : MODIFIED);
   }
   const changes = [...kinds].map(([Path, Kind]) => ({ Path, Kind }));
   return changes.sort((a, b) => (a.Path < b.Path ? -1 : 1));

@@ -137,8 +137,8 @@ function portWarnings(host: NonNullable<GivenContainer['HostConfig']>): string[]
 function withAllPorts(config: ContainerConfig, given: GivenContainer, exposed: readonly string[]): ContainerConfig {
   if (!given.HostConfig?.PublishAllPorts) return config;
   const wanted = [...new Set([...exposed, ...Object.keys(given.ExposedPorts ?? {})])].map((port) => port.split('/'));
-  const free = wanted.filter(([target]) => !config.ports.some((port) => port.target === Number(target)));
-  const ports = free.map(([target, protocol = 'tcp']) => ({
+  const unpublished = wanted.filter(([target]) => !config.ports.some((port) => port.target === Number(target)));
+  const ports = unpublished.map(([target, protocol = 'tcp']) => ({
     target: Number(target),
     published: 0,
     protocol: protocol as ContainerConfig['ports'][number]['protocol'],

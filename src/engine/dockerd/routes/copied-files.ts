@@ -26,13 +26,13 @@ export function withCopied(
   const files = new ContainerFiles({ config, files: tree, createdAt: now }, NO_MOUNTS, now, () =>
     library.filesOf(config, image),
   );
-  const found = sources.flatMap((source) => matching(entries, trimmed(source)));
-  const place = files.resolve(target);
+  const matches = sources.flatMap((source) => matching(entries, trimmed(source)));
+  const targetPath = files.resolve(target);
   // The target is a directory if it ends in `/` or `.`, gets several files, or is one already.
   const isFolder =
-    /(^|\/)\.?$/.test(target) || found.filter(({ inside }) => !inside).length > 1 || files.isFolder(place);
-  for (const { entry, name, inside } of found) {
-    const to = inside || isFolder ? files.resolve(`${place}/${name}`) : place;
+    /(^|\/)\.?$/.test(target) || matches.filter(({ inside }) => !inside).length > 1 || files.isFolder(targetPath);
+  for (const { entry, name, inside } of matches) {
+    const to = inside || isFolder ? files.resolve(`${targetPath}/${name}`) : targetPath;
     files.makeFolder(entry.text === null ? to : to.slice(0, to.lastIndexOf('/')) || '/', true);
     if (entry.text !== null) files.write(to, entry.text);
   }

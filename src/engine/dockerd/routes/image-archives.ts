@@ -17,7 +17,7 @@ import type { Route } from '../route.ts';
 import type { Call } from '../state.ts';
 import { findContainer } from './find-container.ts';
 
-/** Several names are joined by commas. */
+/** `docker save`: returns the images as an archive. Several names arrive joined by commas. */
 export const saveImages: Route = {
   start(daemon, call) {
     const names = (call.params.name ?? call.request.query?.names ?? '').split(',').filter((name) => name !== '');
@@ -170,14 +170,15 @@ export function taggedName(name: string, tag = ''): string {
   return familiarString({ ...reference, tag: reference.tag || 'latest' });
 }
 
-function storeImage(daemon: Daemon, image: Image, name: string | null, what: string, createdBy: string): string {
+/** Stores a new image with one more history step, and returns its ID. `idSeed` is hashed into that ID. */
+function storeImage(daemon: Daemon, image: Image, name: string | null, idSeed: string, createdBy: string): string {
   const { runtime, now } = daemon.host;
-  const id = `sha256:${hash64(`${image.id} ${what}`)}`;
+  const id = `sha256:${hash64(`${image.id} ${idSeed}`)}`;
   const sizeBytes =
     image.sizeBytes + Object.values(image.files ?? {}).reduce((sum, { text }) => sum + (text?.length ?? 0), 0);
   const history = [{ createdBy, sizeBytes: sizeBytes - image.sizeBytes, createdAt: now }, ...(image.history ?? [])];
-  const made = { ...image, id, digest: `sha256:${hash64(`manifest of ${id}`)}`, createdAt: now, sizeBytes, history };
-  runtime.images.storeBuilt(made, name === null ? [] : [name]);
+  const stored = { ...image, id, digest: `sha256:${hash64(`manifest of ${id}`)}`, createdAt: now, sizeBytes, history };
+  runtime.images.storeBuilt(stored, name === null ? [] : [name]);
   if (name !== null) daemon.event({ type: 'image', action: 'tag', id, attributes: { name } });
   return id;
 }

@@ -30,11 +30,11 @@ export const listImages: Route = {
     const dangling = boolFilter(filters, 'dangling');
     const unknown = [...(filters.before ?? []), ...(filters.since ?? [])].find((ref) => !runtime.images.find(ref));
     if (unknown !== undefined) throw notFound(`No such image: ${withTag(unknown)}`);
-    const made = (ref: string): Micros => runtime.images.find(ref)!.createdAt;
+    const createdAtOf = (ref: string): Micros => runtime.images.find(ref)!.createdAt;
     const newestFirst = namedImages(runtime)
       .filter(({ isTagged }) => dangling === null || dangling === !isTagged)
-      .filter(({ createdAt }) => (filters.since ?? []).every((ref) => createdAt > made(ref)))
-      .filter(({ createdAt }) => (filters.before ?? []).every((ref) => createdAt < made(ref)))
+      .filter(({ createdAt }) => (filters.since ?? []).every((ref) => createdAt > createdAtOf(ref)))
+      .filter(({ createdAt }) => (filters.before ?? []).every((ref) => createdAt < createdAtOf(ref)))
       .filter(({ labels = {} }) => hasLabels(filters, 'label', labels))
       .map((image) => ({ ...image, tags: image.tags.filter((tag) => isReferred(filters, tag)) }))
       .filter(({ tags }) => tags.length > 0)
@@ -107,6 +107,7 @@ export const pullImage: Route = {
       isPresent,
       layers: image && !runtime.images.hasContent(image.digest) ? layersOf(image) : [],
     };
+    // The stream opens only if the registry has the image. Otherwise `failed.pulled` sends a plain error.
     if (image) {
       const id = named.includes('@') ? named.slice(named.indexOf('@') + 1) : named.slice(named.lastIndexOf(':') + 1);
       daemon.stream(call);
@@ -138,6 +139,7 @@ export const pullImage: Route = {
   },
 };
 
+/** The `call.partial` of a pull or push. `named` is the image's short name, and `isPresent` means up to date here. */
 interface Pulling {
   readonly named: string;
   readonly isPresent: boolean;
@@ -182,6 +184,7 @@ export const removeImage: Route = {
       throw conflict(
         `conflict: unable to delete ${short} (must be forced) - image is referenced in multiple repositories`,
       );
+    // A container that uses the image blocks its removal. `force` overrides that unless the container is running.
     for (const container of runtime.state.containers.values()) {
       if (container.imageId !== image.id || (isForced && container.state !== 'running')) continue;
       const what = name === null || isForced ? `delete ${short}` : `remove repository reference "${call.params.name}"`;
@@ -227,15 +230,15 @@ export const tagImage: Route = {
 export const imageHistory: Route = {
   start(daemon, call) {
     const image = findImage(daemon, call);
-    const words = (list: readonly string[]): string => `[${list.map((word) => JSON.stringify(word)).join(' ')}]`;
+    const jsonList = (list: readonly string[]): string => `[${list.map((word) => JSON.stringify(word)).join(' ')}]`;
     const at = image.createdAt;
-    const known = [
-      ...(image.command.length > 0 ? [`CMD ${words(image.command)}`] : []),
+    const derivedSteps = [
+      ...(image.command.length > 0 ? [`CMD ${jsonList(image.command)}`] : []),
       ...image.exposed.map((port) => `EXPOSE ${port}`),
-      ...(image.entrypoint.length > 0 ? [`ENTRYPOINT ${words(image.entrypoint)}`] : []),
+      ...(image.entrypoint.length > 0 ? [`ENTRYPOINT ${jsonList(image.entrypoint)}`] : []),
     ].map((createdBy) => ({ createdBy, sizeBytes: 0, createdAt: at }));
     const base = { createdBy: 'ADD rootfs.tar.gz / # buildkit', sizeBytes: image.sizeBytes, createdAt: at };
-    const steps = image.history ?? [...known, base];
+    const steps = image.history ?? [...derivedSteps, base];
     daemon.reply(
       call,
       steps.map(({ createdBy, sizeBytes, createdAt }, i) => ({

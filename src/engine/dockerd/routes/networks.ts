@@ -51,8 +51,8 @@ export const listNetworks: Route = {
 function listFilters(call: Call): Filters {
   const filters = parseFilters(call.request.query?.filters, FILTERS);
   const { dangling = [], type = [] } = filters;
-  const odd = type.find((value) => value !== 'custom' && value !== 'builtin');
-  if (odd !== undefined) throw invalidParameter(`invalid filter: 'type'='${odd}'`);
+  const invalidType = type.find((value) => value !== 'custom' && value !== 'builtin');
+  if (invalidType !== undefined) throw invalidParameter(`invalid filter: 'type'='${invalidType}'`);
   if (dangling.length > 1 || dangling.some((value) => !/^(true|1|false|0)$/.test(value)))
     throw invalidParameter(`invalid value for filter 'dangling', must be "true" (or "1"), or "false" (or "0")`);
   return filters;
@@ -60,12 +60,12 @@ function listFilters(call: Call): Filters {
 
 function list(daemon: Daemon, call: Call, fromManager: readonly Network[]): void {
   const filters = listFilters(call);
-  const here = new Set(daemon.host.swarm.networks.map(({ id }) => id));
+  const presentIds = new Set(daemon.host.swarm.networks.map(({ id }) => id));
   const networks = [
     ...fromManager
       .filter(
         ({ id, predefined, spec }) =>
-          !predefined && !here.has(id) && matchesSwarmLookup(filters, id, spec.annotations.name),
+          !predefined && !presentIds.has(id) && matchesSwarmLookup(filters, id, spec.annotations.name),
       )
       .map((n) => networkJson(n, daemon.host.epochMs)),
     ...hostNetworks(daemon),
@@ -132,11 +132,12 @@ export const inspectNetwork: Route = {
   failed: { network: (daemon, call, { message }) => byPrefix(daemon, call, message) },
 };
 
-function byPrefix(daemon: Daemon, call: Call, otherwise: string): void {
+/** Replies with the one network on this host whose ID starts with the requested text, or throws. */
+function byPrefix(daemon: Daemon, call: Call, notFoundMessage: string): void {
   const ref = call.params.id!;
   const scope = call.request.query?.scope ?? '';
   const found = hostNetworks(daemon).filter(({ Id, Scope }) => Id.startsWith(ref) && (scope === '' || Scope === scope));
-  if (found.length === 0) throw notFound(otherwise);
+  if (found.length === 0) throw notFound(notFoundMessage);
   if (found.length > 1)
     throw invalidParameter(`network ${ref} is ambiguous (${found.length} matches found on ID prefix)`);
   daemon.reply(call, found[0]);
@@ -462,6 +463,7 @@ function swarmName(daemon: Daemon, ref: string): string {
   return network?.spec.annotations.name ?? ref;
 }
 
+/** Returns true if a swarm network with this ID or name is present on this host. */
 function isHere(daemon: Daemon, ref: string): boolean {
   return daemon.host.swarm.networks.some(({ id, spec }) => id === ref || spec.annotations.name === ref);
 }
@@ -487,6 +489,7 @@ function disconnect(daemon: Daemon, call: Call, container: Container, name: stri
   change(daemon, call, container, left, { action: 'disconnect', name });
 }
 
+/** Sets a container's networks, and replies. A disconnect or a failure also releases its swarm attachment. */
 function change(
   daemon: Daemon,
   call: Call,

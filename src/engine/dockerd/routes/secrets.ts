@@ -1,4 +1,4 @@
-/** `/secrets` and `/configs`. `moby: daemon/cluster/secrets.go`, `configs.go` */
+/** `/secrets` and `/configs` work alike, so "file" means either. `moby: daemon/cluster/secrets.go`, `configs.go` */
 
 import type * as api from '../../../docker/engine-api.ts';
 import { configSpec, secretSpec } from '../../../docker/go-types/swarm.ts';

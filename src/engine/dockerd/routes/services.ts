@@ -118,13 +118,13 @@ type Next = (daemon: Daemon, call: Call, given: GivenServiceSpec) => void;
 
 /** Resolves the networks one at a time, collecting their IDs in the call's `partial`. */
 function resolveNetworks(daemon: Daemon, call: Call, next: Next): void {
-  const found = (call.partial ?? []) as readonly string[];
+  const resolvedIds = (call.partial ?? []) as readonly string[];
   const networks = wantedNetworks(call);
-  const wanted = networks[found.length];
+  const wanted = networks[resolvedIds.length];
   if (wanted) return daemon.control(call, 'network', { op: 'network.get', ref: wanted.Target ?? '' });
   const given = daemon.body<api.ServiceSpec>(call);
   if (networks.length === 0) return next(daemon, call, given);
-  const Networks = networks.map((network, i) => ({ ...network, Target: found[i]! }));
+  const Networks = networks.map((network, i) => ({ ...network, Target: resolvedIds[i]! }));
   next(daemon, call, { ...given, TaskTemplate: { ForceUpdate: 0, ...given.TaskTemplate, Networks } });
 }
 
@@ -142,8 +142,8 @@ function takeNetwork(daemon: Daemon, call: Call, network: Network, next: Next): 
 
 /** Handles a network that the swarm lacks. If it exists locally, the error explains why it cannot be used. */
 function networkMissing(daemon: Daemon, call: Call, failure: Failure): void {
-  const found = (call.partial ?? []) as readonly string[];
-  const target = wantedNetworks(call)[found.length]?.Target ?? '';
+  const resolvedIds = (call.partial ?? []) as readonly string[];
+  const target = wantedNetworks(call)[resolvedIds.length]?.Target ?? '';
   const local = daemon.state.disk.networks.find(({ id, name }) => name === target || id === target);
   if (!local || failure.status !== 404) throw new ApiError(failure);
   // It was requested by its local ID, but the swarm has its own network of that name.

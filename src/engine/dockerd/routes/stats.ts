@@ -54,10 +54,10 @@ function reading(container: Container, daemon: Daemon): object {
   const { cpus, memoryBytes, now } = daemon.host;
   const usage = { cpu_usage: { total_usage: 0, usage_in_kernelmode: 0, usage_in_usermode: 0 } };
   const throttling = { throttling_data: { periods: 0, throttled_periods: 0, throttled_time: 0 } };
-  const idle = { name: `/${container.config.name}`, id: container.id };
+  const identity = { name: `/${container.config.name}`, id: container.id };
   if (!isUp(container))
     return {
-      ...idle,
+      ...identity,
       read: ZERO_TIME,
       preread: ZERO_TIME,
       pids_stats: {},
@@ -70,19 +70,19 @@ function reading(container: Container, daemon: Daemon): object {
     };
   const { runtime } = daemon.host;
   const account = runtime.state.cpu.accounts.get(container.id);
-  const nanosBefore = (at: number): number =>
+  const cpuNanosAt = (at: number): number =>
     account ? Math.round((account.used - metered(account, 'used', secondAt(at))) * 1000) : 0;
   const image = runtime.images.ofContainer(container);
   const limit = container.config.memoryBytes || memoryBytes;
   const need = image ? runtime.library.memoryNeed(container.config, image, container.processes[0]) : 0;
   const cpu = (at: number): object => ({
-    cpu_usage: { total_usage: nanosBefore(at), usage_in_kernelmode: 0, usage_in_usermode: nanosBefore(at) },
+    cpu_usage: { total_usage: cpuNanosAt(at), usage_in_kernelmode: 0, usage_in_usermode: cpuNanosAt(at) },
     system_cpu_usage: at * 1000 * cpus,
     online_cpus: cpus,
     ...throttling,
   });
   return {
-    ...idle,
+    ...identity,
     read: daemon.time(now),
     preread: daemon.time(Math.max(0, now - PERIOD)),
     pids_stats: { current: container.processes.length },

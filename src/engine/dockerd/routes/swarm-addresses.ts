@@ -1,3 +1,4 @@
+/** Resolves and checks the addresses in `swarm init` and `swarm join`. For example, `eth0` becomes its `ip:2377`. */
 import { isIpv4, isPrefixedAddress, parseSubnet, withoutPrefix } from '../../../lib/subnets.ts';
 import { MANAGER_PORT, VXLAN_PORT } from '../../../protocol/swarm-ports.ts';
 import type { Daemon } from '../daemon.ts';
@@ -24,15 +25,15 @@ export function resolveListenAddress(given: string | undefined, daemon: Daemon):
 /** The listen address must belong to the host. Without one, the advertised address or the host's only one stands in. */
 export function checkOwnAddress(listenAddress: string, advertiseAddress: string, daemon: Daemon): void {
   const [host] = splitPort(listenAddress);
-  const own = [
+  const ownAddresses = [
     '127.0.0.1',
     ...cardAddresses(daemon).map(({ address }) => address),
     ...daemon.state.disk.networks.map(({ gateway }) => gateway),
   ];
   if (host === '0.0.0.0') {
-    const hasAddress = own.includes(splitPort(advertiseAddress)[0]) || attempt(() => systemAddress(daemon)).ok;
+    const hasAddress = ownAddresses.includes(splitPort(advertiseAddress)[0]) || attempt(() => systemAddress(daemon)).ok;
     if (!hasAddress) throw invalidParameter(NO_LOCAL_ADDRESS);
-  } else if (!own.includes(host))
+  } else if (!ownAddresses.includes(host))
     throw invalidParameter(
       `manager stopped: failed to listen on remote API address: listen tcp ${listenAddress}: bind: cannot assign requested address`,
     );

@@ -126,8 +126,8 @@ function readJoin(body: Partial<api.SwarmJoinRequest>, daemon: Daemon): SwarmJoi
   const availability = availabilityFrom(body.Availability || 'active');
   // An unusable address is not an error, because the managers see the node's source address.
   const advertise = attempt(() => resolveAdvertiseAddress(body.AdvertiseAddr, listenAddress, daemon));
-  const own = attempt(() => resolveAdvertiseAddress(daemon.host.address, listenAddress, daemon));
-  const advertiseAddress = advertise.ok ? advertise.value : own.ok ? own.value : '';
+  const fallback = attempt(() => resolveAdvertiseAddress(daemon.host.address, listenAddress, daemon));
+  const advertiseAddress = advertise.ok ? advertise.value : fallback.ok ? fallback.value : '';
   // As in Docker, only the first address is tried.
   const remoteAddresses = [resolveManagerAddress(remotes[0]!, daemon)];
   return { listenAddress, advertiseAddress, remoteAddresses, token, availability };
@@ -161,11 +161,12 @@ const ONLY_WAY =
   'The only way to restore a swarm that has lost consensus is to reinitialize it with `--force-new-cluster`. Use `--force` to suppress this message.';
 
 /** Returns the error for a manager that leaves without `--force`. It depends on how many managers would remain. */
-export function leavingManager(nodes: readonly NodeWithStatus[], own: string): string {
+export function leavingManager(nodes: readonly NodeWithStatus[], ownNodeId: string): string {
   const managers = nodes.filter(({ manager }) => manager !== null);
   const reachable = managers.filter(({ manager }) => manager!.reachability === 'reachable');
   const unreachable = managers.filter(({ manager }) => manager!.reachability === 'unreachable');
-  const isActive = reachable.some(({ node }) => node.id === own);
+  const isActive = reachable.some(({ node }) => node.id === ownNodeId);
+  // Without this node, the reachable managers would be at most one more than the unreachable ones.
   const losesQuorum = reachable.length - 2 <= unreachable.length;
   if (!isActive || !losesQuorum) return AS_MANAGER + ONLY_WAY;
   if (reachable.length === 1 && unreachable.length === 0)

@@ -130,6 +130,7 @@ export class Allocator implements Subsystem<AllocatorState> {
 
   // ---- pending work
 
+  /** Queues the objects that need allocating after a store change, and forgets a removed one. */
   private mark({ action, kind, id, object, old }: StoreEvent): void {
     const { dirty, waiting } = this.state;
     const { cause } = this.context;
@@ -155,13 +156,13 @@ export class Allocator implements Subsystem<AllocatorState> {
     const { cause } = this.context;
     if (!removed && task.status.state === TaskState.new && old?.status.state !== TaskState.new)
       dirty.task.set(task.id, cause);
-    const used = old !== undefined && old.nodeId !== '' && !isTerminal(old);
-    const uses = !removed && task.nodeId !== '' && !isTerminal(task);
+    const wasOnNode = old !== undefined && old.nodeId !== '' && !isTerminal(old);
+    const isOnNode = !removed && task.nodeId !== '' && !isTerminal(task);
     // A task may get its addresses after its node: global tasks have a node from the start.
     if (
       task.nodeId !== '' &&
       task.networks.length > 0 &&
-      (used !== uses || old?.networks.length !== task.networks.length)
+      (wasOnNode !== isOnNode || old?.networks.length !== task.networks.length)
     )
       dirty.node.set(task.nodeId, cause);
   }
@@ -210,10 +211,10 @@ export class Allocator implements Subsystem<AllocatorState> {
       }
       return;
     }
-    const keep = action === 'remove' ? undefined : object;
-    if (old && keep && isUntouched(old, keep)) return;
-    if (old && releaseAll(allocations, old) && !(keep && holdsSame(old, keep))) this.state.freed = true;
-    if (keep) claimAll(allocations, keep);
+    const current = action === 'remove' ? undefined : object;
+    if (old && current && isUntouched(old, current)) return;
+    if (old && releaseAll(allocations, old) && !(current && holdsSame(old, current))) this.state.freed = true;
+    if (current) claimAll(allocations, current);
   }
 
   // ---- networks
@@ -331,7 +332,7 @@ export class Allocator implements Subsystem<AllocatorState> {
 
   /** Returns the service's endpoint, or why it cannot be allocated. On failure the tables are unchanged. */
   private endpointFor(transaction: Transaction, service: Service): Endpoint | Blocked {
-    const { addresses, ports: portBook } = this.allocations;
+    const { addresses, ports: portAllocator } = this.allocations;
     const spec = service.spec.endpoint ?? DEFAULT_ENDPOINT;
     const { endpoint: before } = service;
     if (needsIngress(service) && !this.ingress(transaction))
@@ -339,7 +340,7 @@ export class Allocator implements Subsystem<AllocatorState> {
     const wanted = this.vipNetworks(transaction, service);
     const missing = wanted.find((networkId) => !addresses.has(networkId));
     if (missing) return networkPending(`network ${missing} is not allocated yet`, transaction, missing);
-    const ports = portBook.allocate(spec, before, service.id, this.state.portCursors);
+    const ports = portAllocator.allocate(spec, before, service.id, this.state.portCursors);
     if (!ports) return blocked('a published port is in use', { code: 'port-in-use' });
     const owner = vipOwner(service);
     const kept = (before?.virtualIps ?? []).filter(({ networkId }) => wanted.includes(networkId));
@@ -348,9 +349,10 @@ export class Allocator implements Subsystem<AllocatorState> {
       if (kept.some((vip) => vip.networkId === networkId)) continue;
       const address = addresses.next(networkId, owner, this.state.cursors);
       if (address === null) {
+        // Undoes this attempt: frees the new addresses and ports, and claims the old ports again.
         for (const vip of virtualIps.slice(kept.length)) addresses.release(vip.networkId, vip.address, owner);
-        portBook.release(ports, service.id);
-        portBook.claim(before?.ports ?? [], service.id);
+        portAllocator.release(ports, service.id);
+        portAllocator.claim(before?.ports ?? [], service.id);
         return subnetFull('could not find an available IP while allocating VIP', transaction, networkId);
       }
       virtualIps.push({ networkId, address });
@@ -402,6 +404,7 @@ export class Allocator implements Subsystem<AllocatorState> {
     for (const { target, aliases, addresses: asked } of wanted) {
       const network = transaction.get('network', target);
       if (!network) continue;
+      // Undefined means that the network is not allocated yet, and null that the address is unavailable.
       const address = addresses.has(target) ? this.addressFor(target, asked?.[0], taskOwner(task)) : undefined;
       if (typeof address !== 'string') {
         for (const given of networks)
@@ -470,6 +473,7 @@ export class Allocator implements Subsystem<AllocatorState> {
       .filter((id) => wanted.has(id) && this.allocations.addresses.has(id));
   }
 
+  /** Returns true if the node has an address on exactly the networks that it needs. */
   private attachmentsFit(node: Node): boolean {
     const needed = this.networksOfNode(this.context.store, node);
     return needed.length === Object.keys(node.attachments).length && needed.every((id) => id in node.attachments);
@@ -543,9 +547,10 @@ function claimAll({ addresses, ports }: Allocations, object: StoreObject): void 
 
 /** Releases an object's addresses and ports. Returns true if it had any. */
 function releaseAll({ addresses, ports }: Allocations, object: StoreObject): boolean {
-  let struck = false;
+  let hasReleased = false;
   for (const [networkId, address, owner] of heldAddresses(object))
-    struck = addresses.release(networkId, address, owner) || struck;
-  if (object.kind === 'service' && object.endpoint) struck = ports.release(object.endpoint.ports, object.id) || struck;
-  return struck;
+    hasReleased = addresses.release(networkId, address, owner) || hasReleased;
+  if (object.kind === 'service' && object.endpoint)
+    hasReleased = ports.release(object.endpoint.ports, object.id) || hasReleased;
+  return hasReleased;
 }
