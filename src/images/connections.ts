@@ -1,4 +1,8 @@
-/** How a container's server treats its connections, according to its configuration and the catalogue. */
+/**
+ * Answers the engine's questions about the server in a container: whether it finishes requests on a signal, how long it
+ * keeps idle connections and, for a proxy, its sites and upstreams. `ImageLibrary` documents each function. The answers
+ * come from the running program's state, or else from the image catalogue.
+ */
 
 import type { Container, Image } from '../engine/runtime/container.ts';
 import { signalName } from '../engine/runtime/signals.ts';
@@ -29,7 +33,7 @@ export function upstreamsOf(container: Container): Upstream[] | undefined {
   return server?.state ? programNamed(server.name).upstreams?.(server.state) : undefined;
 }
 
-/** A server such as nginx behaves the same in whichever image it was installed. */
+/** Prefers the program's catalogue entry to the image's, because nginx, say, behaves the same in any image. */
 function metadataOfServer(container: Container, image: Image | undefined): ImageMetadata | undefined {
   const server = serverIn(container);
   return server ? (metadataOfProgram(server.name) ?? (image && metadataOfImage(image))) : undefined;

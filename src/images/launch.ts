@@ -54,11 +54,12 @@ interface Server {
   state: unknown;
   /** Its environment, as `NAME=VALUE`. */
   env: readonly string[];
-  /** Whether the shell waits for it, goes on beside it, or has ended. */
+  /** The shell waits for it (`foreground`), goes on beside it (`background`), or has already ended (`last`). */
   mode: 'foreground' | 'background' | 'last';
   ports: number[];
 }
 
+/** What one shell has launched, and how its last command fared. */
 interface Launches {
   server: Server | null;
   /** Counts the servers, so that a timer of an earlier one is ignored. */
@@ -121,7 +122,7 @@ export function launching(shell: Program, catalogue: Catalogue, isMain: boolean)
     try {
       server.state = program.start(serverContext(context, launcher, server), words);
     } catch (error) {
-      // The shell starts it again when its NFS mount is back.
+      // Undoes the start, because the shell repeats it when a lost NFS mount is back.
       launcher.server = before.server;
       throw error;
     }
@@ -141,13 +142,13 @@ export function launching(shell: Program, catalogue: Catalogue, isMain: boolean)
     }
     const [path = ''] = launch.words;
     const name = baseName(path);
-    const isThere = imageLists(image, name) || mayBeInstalled(context, name) || isScriptFile(context, path);
-    if (!isThere && !catalogue.mayContain(image, path)) return 'not found';
+    const isPresent = imageLists(image, name) || mayBeInstalled(context, name) || isScriptFile(context, path);
+    if (!isPresent && !catalogue.mayContain(image, path)) return 'not found';
     const asLaunched = derived(context, { config: { ...context.config, env: launch.env } });
-    const page = isMain && !launcher.server && programNamed(OWN_PAGE);
-    if (page && page.accepts!(asLaunched, launch.words)) {
+    const ownPage = isMain && !launcher.server && programNamed(OWN_PAGE);
+    if (ownPage && ownPage.accepts!(asLaunched, launch.words)) {
       const mode = launch.isBackground ? 'background' : 'foreground';
-      startServer(context, launcher, page, launch, mode);
+      startServer(context, launcher, ownPage, launch, mode);
       return mode;
     }
     if (launch.isBackground && isMain && !launcher.server && !isOneShot(name)) {
@@ -214,11 +215,11 @@ export function launching(shell: Program, catalogue: Catalogue, isMain: boolean)
     if (server) step(programNamed(server.name), serverContext(context, launcher, server), server.state);
   };
 
-  /** Passes a timer or a network message to the one that asked for it. */
+  /** Passes a timer or a network message to the server if its token has the server's prefix, or else to the shell. */
   const route = (context: ProgramContext, state: LauncherState, token: string, step: (token: string) => Step): void => {
     const prefix = prefixOf(state.launcher);
     if (token.startsWith(prefix)) inServer(context, state, step(token.slice(prefix.length)));
-    // Any other server's prefix is that of one which has ended.
+    // A token with another server's prefix is dropped, because that server has ended.
     else if (!/^server-\d/.test(token)) inShell(context, state, step(token));
   };
 
@@ -228,14 +229,16 @@ export function launching(shell: Program, catalogue: Catalogue, isMain: boolean)
       const launcher: Launches = { server: null, started: 0, skipped: null, missedFile: false };
       return { shell: shell.start(shellContext(context, launcher), argv), launcher };
     },
-    timer: (context, state, kind) => route(context, state, kind, (own) => (p, c, s) => p.timer?.(c, s, own)),
+    timer: (context, state, kind) =>
+      route(context, state, kind, (bareToken) => (p, c, s) => p.timer?.(c, s, bareToken)),
     answer: (context, state, token, result) =>
-      route(context, state, token, (own) => (p, c, s) => p.answer?.(c, s, own, result)),
+      route(context, state, token, (bareToken) => (p, c, s) => p.answer?.(c, s, bareToken, result)),
     resolved: (context, state, token, answer) =>
-      route(context, state, token, (own) => (p, c, s) => p.resolved?.(c, s, own, answer)),
+      route(context, state, token, (bareToken) => (p, c, s) => p.resolved?.(c, s, bareToken, answer)),
     chunk: (context, state, token, body) =>
-      route(context, state, token, (own) => (p, c, s) => p.chunk?.(c, s, own, body)),
-    closed: (context, state, token) => route(context, state, token, (own) => (p, c, s) => p.closed?.(c, s, own)),
+      route(context, state, token, (bareToken) => (p, c, s) => p.chunk?.(c, s, bareToken, body)),
+    closed: (context, state, token) =>
+      route(context, state, token, (bareToken) => (p, c, s) => p.closed?.(c, s, bareToken)),
     request: (context, state, incoming) =>
       (state.launcher.server ? inServer : inShell)(context, state, (p, c, s) => p.request?.(c, s, incoming)),
     addressed: (context, state) => inServer(context, state, (p, c, s) => p.addressed?.(c, s)),

@@ -1,4 +1,7 @@
-/** The engine's `ImageLibrary`. It is partial: it has only the programs loaded so far (`program-registry.ts`). */
+/**
+ * Assembles the `ImageLibrary`, through which the engine asks what an image contains and which program it runs. It is
+ * partial because it has only the programs that `program-registry.ts` has loaded so far.
+ */
 
 import type { ImageLibrary } from '../engine/runtime/image-library.ts';
 import type { Program } from '../engine/runtime/program.ts';

@@ -53,12 +53,13 @@ export function programFor(
     ...(command.length > 0 || !keepsEntrypoint ? command : image.command),
   ];
   // A script that is mounted over the image's entry point is the user's own, so the shell runs it.
-  const replacesWrapper = mounts.some(({ target }) => WRAPPERS.test(target) && `/${target}`.endsWith(`/${argv[0]}`));
-  if (replacesWrapper || isBusyboxHttpd(image, argv)) return { program: mainShell(), argv, missing: null };
+  const isWrapperMounted = mounts.some(({ target }) => WRAPPERS.test(target) && `/${target}`.endsWith(`/${argv[0]}`));
+  if (isWrapperMounted || isBusyboxHttpd(image, argv)) return { program: mainShell(), argv, missing: null };
   unwrap(argv, image);
+  // nginx's entry point tries to execute a leading flag, and fails.
   if (keepsEntrypoint && argv[0]?.startsWith('-') && image.command[0] === 'nginx')
     return { program: mainShell(), argv: ['sh', '-c', EXEC_FAILS, image.entrypoint[0] ?? '', argv[0]], missing: null };
-  // A flag is for an entry point that is not known, even if it ends like the path of a tool.
+  // A leading flag is meant for an unknown entry point, so the stand-in runs, even if the flag ends in a tool's name.
   if (argv[0]?.startsWith('-') && !image.history && mayContain(image, argv[0]))
     return { program: standIn as Program, argv, missing: null };
   const name = baseName(argv[0] ?? '');
@@ -92,17 +93,17 @@ export function programFor(
   const server =
     app ??
     (keepsEntrypoint && isServing(image, command) ? standIn : undefined) ??
-    ownProgram(programOfExecutable(argv[0] ?? '')) ??
+    programIfNamed(programOfExecutable(argv[0] ?? '')) ??
     (isOwnServer || isInterpreter || copied || DAEMONS.test(name) || isUnknownServer(image, argv)
       ? standIn
       : undefined);
   const program = (server ?? mainShell()) as Program;
   // An image's default executable always exists, even if it is not simulated.
-  const isThere =
+  const executableExists =
     server !== undefined || isDefault || argv.length === 0 || isExecutable(argv[0]!) || imageLists(image, name);
-  if (!isThere && keepsEntrypoint && image.command[0] === 'nginx')
+  if (!executableExists && keepsEntrypoint && image.command[0] === 'nginx')
     return { program, argv: ['sh', '-c', EXEC_FAILS, image.entrypoint[0] ?? '', argv[0]!], missing: null };
-  return { program, argv, missing: isThere ? null : missingText(argv[0]!) };
+  return { program, argv, missing: executableExists ? null : missingText(argv[0]!) };
 }
 
 /** Simplified: a shell takes the place of an interpreter's prompt. An option that prints something, such as `-v`, gets a note. */
@@ -140,7 +141,10 @@ function serverFor(image: Image, words: readonly string[]): { program: Program; 
   return missing !== null || program.name === MAIN_SHELL || program === standIn ? null : { program, argv };
 }
 
-/** Only the images with programs of their own are known well enough to say that an executable is not in them. */
+/**
+ * Returns true if the image may have an executable that the simulator does not list: it is not in the catalogue, it is
+ * a server without a simulated program, or its build had a `RUN` step.
+ */
 function mayContain(image: Image, path: string): boolean {
   if (saysAbsent(path)) return false;
   const isInstalledByBuild = image.history?.some(({ createdBy }) =>
@@ -169,14 +173,14 @@ function missingText(path: string): string {
   return runcFailed(`unable to start container process: exec: "${path}": ${why}`);
 }
 
-/** An image under a new name remains the app that it came from, unless a build has replaced its command. */
+/** Returns the program that the catalogue names for the image's origin, unless a build has replaced its command. */
 function appOf(image: Image): Program | undefined {
   const metadata = metadataOfImage(image);
   const keepsCommand = metadata && (!image.history || commandLine(image) === commandLine(metadata));
-  return keepsCommand ? ownProgram(metadata.program) : undefined;
+  return keepsCommand ? programIfNamed(metadata.program) : undefined;
 }
 
-function ownProgram(name: string | undefined): Program | undefined {
+function programIfNamed(name: string | undefined): Program | undefined {
   return name ? programNamed(name) : undefined;
 }
 
@@ -196,7 +200,7 @@ function isServing(image: Image, [first]: readonly string[]): boolean {
   );
 }
 
-/** Well-known images of other software contain no interpreter. */
+/** Returns false for a catalogue image of other software, which is taken to contain no interpreter. */
 function mayInterpret(image: Image): boolean {
   const info = metadataOfImage(image);
   return info === undefined || image.history !== undefined || INTERPRETERS.test(info.command[0] ?? '');

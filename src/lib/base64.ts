@@ -1,6 +1,6 @@
 /**
- * The Engine API carries bytes as base64, and text as base64 of its UTF-8. Source: RFC 4648, 4; Go `encoding/json`
- * (`[]byte`).
+ * Converts between bytes, UTF-8 text and base64, in which the Engine API carries binary fields.
+ * Source: RFC 4648, 4; Go `encoding/json` (`[]byte`).
  */
 import { encodeUtf8 } from './decode-text.ts';
 import { textOf } from './text/bytes.ts';

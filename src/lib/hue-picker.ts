@@ -1,5 +1,6 @@
 /**
- * Gives each service a colour by a hash of its name, or the next free one. A hue is an index in `ui/look/identity.ts`.
+ * Gives each service a colour of its own. A hash of its name picks the hue, and if that is taken, the next free one is
+ * used. A hue is an index into the colours of `ui/look/identity.ts`.
  */
 import { fnv } from './fnv.ts';
 
@@ -7,6 +8,7 @@ import { fnv } from './fnv.ts';
 const BRIGHT_HUES = 7;
 /** With this salt, the usual names of one application (vote, redis, db, worker; web, api, db) get different hues. */
 const SALT = 1376;
+/** A name such as `web-blue` or `web_green` prefers these hues, so that its colour matches. */
 const NAMED_HUES = { blue: [1, 7], green: [3, 10] } as const;
 const COLOUR_IN_NAME = /(?:^|[_-])(blue|green)$/;
 

@@ -1,5 +1,5 @@
 /**
- * Sizes in bytes: `512m`, `1.5GiB` in; `512MiB`, `21.5MB` out.
+ * Parses sizes such as `512m` and `1.5GiB`, and formats byte counts as `512MiB` or `21.5MB`, as Docker does.
  * Source: `go-units: size.go` (`RAMInBytes`, `BytesSize`, `HumanSize`); errors checked against the real client.
  */
 
@@ -11,12 +11,12 @@ const BINARY: Record<string, number> = { k: 2 ** 10, m: 2 ** 20, g: 2 ** 30, t: 
 
 /** Reads an amount of memory; units are powers of 1024, in any case, with or without `b` or `ib`. */
 export function parseMemoryBytes(text: string): ParseResult<number> {
-  const last = /^([\s\S]*[0-9. ])([^0-9. ]*)$/.exec(text);
-  if (!last) return unparsable(`invalid size: '${text}'`);
-  const number = parseFloat64(last[1]!.replace(/ $/, ''));
+  const numberAndUnit = /^([\s\S]*[0-9. ])([^0-9. ]*)$/.exec(text);
+  if (!numberAndUnit) return unparsable(`invalid size: '${text}'`);
+  const number = parseFloat64(numberAndUnit[1]!.replace(/ $/, ''));
   if (!number.ok) return number;
   if (number.value < 0) return unparsable(`invalid size: '${text}'`);
-  const multiplier = unitOf(last[2]!);
+  const multiplier = unitOf(numberAndUnit[2]!);
   if (!multiplier.ok) return multiplier;
   return parsed(Math.trunc(number.value * multiplier.value));
 }

@@ -1,4 +1,4 @@
-/** Reads the image catalogue: what a repository's images run, expose and need. */
+/** Looks up the catalogue of well-known images (`entries.ts`): what a repository's images run, expose and need. */
 
 import { seconds } from '../../engine/kernel/time.ts';
 import type { Image } from '../../engine/runtime/container.ts';
@@ -10,7 +10,7 @@ import { type CatalogueEntry, type ImageBase, MODELLED_IMAGES, SERVER_IMAGES, TA
 /** A `CatalogueEntry` with its lists split and its defaults filled in. */
 export interface ImageMetadata {
   base: ImageBase;
-  /** Empty if it has no program of its own. */
+  /** The name of the simulated program that plays its server. Empty if there is none. */
   program: string;
   executables: readonly string[];
   exposed: readonly string[];
@@ -22,7 +22,7 @@ export interface ImageMetadata {
   user: string;
   /** Empty for the default. */
   stopSignal: string;
-  /** Names without `SIG`. */
+  /** The signals, without `SIG`, on which its server finishes its requests before it exits. */
   finishesOn: readonly string[];
   keepAlive: Micros | undefined;
   tools: readonly string[];
@@ -49,6 +49,7 @@ const VARIANTS = TAG_VARIANTS.map(([name, tags, fields]) => ({
   metadata: expand({ ...(MODELLED_IMAGES[name] ?? SERVER_IMAGES[name]!), ...fields }),
 }));
 
+/** Maps the name or path of an executable to the name of the program that it starts. */
 const EXECUTABLES: ReadonlyMap<string, string> = new Map(
   [...KNOWN.values()].flatMap(({ executables, program }) => executables.map((name) => [name, program])),
 );
@@ -134,6 +135,7 @@ function expand(entry: CatalogueEntry): ImageMetadata {
   };
 }
 
+/** Splits at whitespace. A phrase in single quotes is one word. */
 function words(text = ''): string[] {
   return Array.from(text.matchAll(/'([^']*)'|\S+/g), ([word, quoted]) => quoted ?? word);
 }

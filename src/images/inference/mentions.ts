@@ -1,4 +1,8 @@
-/** Finds the addresses in variables, arguments and configuration files. Whether a service has such a name is decided later. */
+/**
+ * Finds the network addresses that a container's variables, arguments and configuration files mention, from which
+ * `infer-wiring.ts` guesses which services call which. `DB_HOST=db` with `DB_PORT=5432` mentions `db:5432`. Whether a
+ * service has such a name is not checked here.
+ */
 import type { ContainerSpec } from '../../engine/store/objects.ts';
 import { cached } from '../../lib/cached.ts';
 import type { InferredCall } from '../../protocol/inferred-call.ts';
@@ -14,9 +18,9 @@ export interface Address {
 
 export interface Mention extends Address {
   readonly source: InferredCall['source'];
-  /** The variables or arguments in which it stands. */
+  /** The variables or arguments that it was read from, as written. */
   readonly evidence: readonly string[];
-  /** The hosts of the list in which it stands. */
+  /** All hosts that the same setting names, this one included. */
   readonly list: readonly string[];
 }
 
@@ -44,19 +48,19 @@ const LOW_PORTS = new Set([21, 22, 25]);
 
 /** Returns the addresses that a text spells out as URLs or, with `hasPairs`, as `host:port`. */
 export function addressesIn(text: string, hasPairs = true): Address[] {
-  const found: Address[] = [];
-  const rest = text.replace(URL, (_, scheme: string, hosts: string, path = '/') => {
+  const addresses: Address[] = [];
+  const withoutUrls = text.replace(URL, (_, scheme: string, hosts: string, path = '/') => {
     for (const item of hosts.split(',')) {
       const [host = '', port] = item.split(':');
-      found.push({ host, port: portOf(port), scheme: scheme.toLowerCase(), path });
+      addresses.push({ host, port: portOf(port), scheme: scheme.toLowerCase(), path });
     }
     return ' ';
   });
-  for (const [, host = '', digits] of hasPairs ? rest.matchAll(HOST_AND_PORT) : []) {
+  for (const [, host = '', digits] of hasPairs ? withoutUrls.matchAll(HOST_AND_PORT) : []) {
     const port = portOf(digits);
-    if (port !== null && (port >= 80 || LOW_PORTS.has(port))) found.push({ host, port, scheme: '', path: '/' });
+    if (port !== null && (port >= 80 || LOW_PORTS.has(port))) addresses.push({ host, port, scheme: '', path: '/' });
   }
-  return found;
+  return addresses;
 }
 
 function portOf(text: string | undefined): number | null {
@@ -75,10 +79,10 @@ interface Setting {
   readonly text: string;
 }
 
-const known = new WeakMap<ContainerSpec, readonly Mention[]>();
+const mentionsBySpec = new WeakMap<ContainerSpec, readonly Mention[]>();
 
 export function mentionsOf(spec: ContainerSpec): readonly Mention[] {
-  return cached(known, spec, () => {
+  return cached(mentionsBySpec, spec, () => {
     const settings = [...spec.env.map(variableSetting), ...argumentSettings([...spec.command, ...spec.args])];
     return settings.flatMap((setting) => mentionsIn(setting, settings));
   });
@@ -105,9 +109,9 @@ function argumentSettings(argv: readonly string[]): Setting[] {
   return words.map(({ word, text }, at): Setting => {
     const before = words[at - 1]?.word ?? '';
     // A word is named by itself (`--host=db`), or else by the flag before it (`--host db`).
-    const [, own, rest] = /^([\w.-]+)=(.*)$/.exec(word) ?? [];
-    const name = own ?? (/^--?[a-z][\w.-]*$/i.test(before) ? before : '');
-    return { key: SHORT_FLAGS[name] ?? keyOf(name), value: rest ?? word, is: 'argument', name, text };
+    const [, inlineName, inlineValue] = /^([\w.-]+)=(.*)$/.exec(word) ?? [];
+    const name = inlineName ?? (/^--?[a-z][\w.-]*$/i.test(before) ? before : '');
+    return { key: SHORT_FLAGS[name] ?? keyOf(name), value: inlineValue ?? word, is: 'argument', name, text };
   });
 }
 
@@ -145,13 +149,14 @@ function mentionsIn({ key, value, is, name, text }: Setting, all: readonly Setti
   });
 }
 
-/** Larger files are data. */
+/** A file with more characters is taken for data, and is not searched. */
 const LONGEST_CONFIGURATION = 100_000;
 
 /** Returns the addresses in a configuration file, with the variables of nginx's `set` and of the environment filled in. */
 export function addressesInFile(file: string, env: readonly string[]): Address[] {
   if (file.length > LONGEST_CONFIGURATION) return [];
   const values = new Map(env.map(variableSetting).map(({ name, value }) => [name, value]));
+  // Drops the comments. Then records each `set $name value`, and replaces each `$name` or `${name}` that is known.
   const filled = file
     .replace(/(^|\s)#.*/g, '')
     .replace(/\bset\s+\$(\w+)\s+["']?([^\s"';]+)|\$\{?(\w+)\}?/g, (whole, set?: string, value = '', name = '') => {

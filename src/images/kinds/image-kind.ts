@@ -1,6 +1,6 @@
 /** Classifies an image by its program, which determines the icon of its tasks. The page reads it too, so it imports nothing. */
 
-/** For each kind, the words by which a repository's name or a tag tells it. The first kind that has a word wins. */
+/** For each kind, the words that identify it in a repository's name or a tag. The first kind with a match wins. */
 const WORDS = {
   monitor:
     'visualizer portainer grafana loki prometheus alertmanager exporter cadvisor kibana logstash matomo adminer phpmyadmin express',
@@ -19,11 +19,14 @@ export type ImageKind = keyof typeof WORDS | 'other';
 const KINDS = Object.entries(WORDS).map(([kind, words]) => ({ kind: kind as ImageKind, words: words.split(' ') }));
 
 function kindIn(text: string): ImageKind | undefined {
-  const own = text.split(/[^a-z\d]+/);
-  return KINDS.find(({ words }) => words.some((word) => own.includes(word)))?.kind;
+  const textWords = text.split(/[^a-z\d]+/);
+  return KINDS.find(({ words }) => words.some((word) => textWords.includes(word)))?.kind;
 }
 
-/** The repository's last part decides. Some publishers put several programs into one repository, and tell them by the tag. */
+/**
+ * Classifies by the repository's last part, else by the part before it, else by the tag, because some publishers put
+ * several programs into one repository. `bitnami/redis:7` is a `queue`.
+ */
 export function imageKind(reference: string): ImageKind {
   const path = reference.replace(/@.*/, '').toLowerCase().split('/');
   const [name = '', tag = ''] = path.at(-1)!.split(':');

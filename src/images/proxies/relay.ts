@@ -1,6 +1,7 @@
 /**
- * Passes a client's request to an upstream server as a flow of its own, and the answer back. A connection that the
- * client holds becomes a tunnel, unless it carries HTTP requests that the proxy reads.
+ * The forwarding that nginx, HAProxy and Traefik share. It passes a client's request to an upstream server over a new
+ * connection, and the answer back. If the client asks to keep its connection open (`hold`), the two connections are
+ * paired as a tunnel, unless they carry HTTP requests that the proxy reads one by one.
  * Simplified: each request opens a new upstream connection, and one timeout covers connecting and waiting.
  */
 

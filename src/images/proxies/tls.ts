@@ -1,4 +1,7 @@
-/** The server's side of TLS. */
+/**
+ * TLS for the simulated proxies: checks their certificate and key files, plays the handshake, and sets up TLS towards
+ * an upstream. Nothing is encrypted: a request carries a `tls` field, and its response the server's certificate.
+ */
 
 import type { ProgramContext } from '../../engine/runtime/program.ts';
 import { type AppRequest, type AppResponse, type IncomingRequest, textResponse } from '../../engine/runtime/sockets.ts';

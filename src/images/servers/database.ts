@@ -46,13 +46,14 @@ const INIT_DIRECTORY = '/docker-entrypoint-initdb.d';
 const CONFIG_FILES = ['postgresql.conf', 'pg_hba.conf'];
 const CONFIG_NOTE = `swarmscope: ${CONFIG_FILES.join(' and ')} are not read, so changes to them have no effect.`;
 const CONFIG_TEXT = `# ${CONFIG_NOTE}\n`;
-/** The timer that continues the start, and the one that reports an init script's exit code. */
+/** The timer that continues the start. */
 const CONTINUE = 'ready';
+/** The prefix of the timer that reports an init script's exit code. */
 const SCRIPT_ENDED = 'script-ended/';
 /** The shell's exit code for syntax that it does not know, such as bash's arrays. */
 const UNKNOWN_SYNTAX = '2';
 
-/** `initShell` runs the init scripts. */
+/** Creates the server program for one `kind` of image, PostgreSQL or MySQL. `initShell` runs its init scripts. */
 export function database(kind: DatabaseImage, initShell: Program): Program<DatabaseState | null> {
   return {
     name: kind.name,
@@ -141,10 +142,10 @@ function open(context: ProgramContext, kind: DatabaseImage, argv: readonly strin
   const data = saved ?? newData(context, kind, isKnown);
   if (typeof data === 'string') return data;
   // Like the real servers, it refuses to initialize a directory that holds other files.
-  const hasOthers = context.files
+  const hasOtherFiles = context.files
     .list(directory)
     ?.some((name) => !name.startsWith(kind === POSTGRES ? MARKER_PREFIX : '.'));
-  if (!saved && isKnown && hasOthers) return kind.notEmpty(directory);
+  if (!saved && isKnown && hasOtherFiles) return kind.notEmpty(directory);
   const written = writeServerData(context, file, data);
   if (!written.ok) return `chown: changing ownership of '${directory}': ${written.message}`;
   context.log('stdout', kind.prefix + kind.begins(directory, !saved));
@@ -177,7 +178,7 @@ function newData(context: ProgramContext, kind: DatabaseImage, isKnown: boolean)
   return { ...access, databases, version: kind.version(context), tables: [], skipped: isKnown ? [] : ['database'] };
 }
 
-/** Runs the next init file, or opens the port after the last. `docker_process_init_files` */
+/** Runs the next init file, or opens the port after the last. Source: the entry point's `docker_process_init_files`. */
 function continueStart(context: ProgramContext, kind: DatabaseImage, state: DatabaseState, initShell: Program): void {
   const log = (text: string): void => context.log('stdout', kind.prefix + text);
   const name = state.initFiles?.[0];
@@ -211,7 +212,7 @@ function continueStart(context: ProgramContext, kind: DatabaseImage, state: Data
   else refuse(context, `psql:${path}: ERROR:  ${answer.message}`, 3);
 }
 
-/** Notes that part of the init files did not run. It may have created a database. */
+/** Logs that part of the init files did not run. As it may have created a database, any is then assumed to exist. */
 function skipInit(context: ProgramContext, { data, file }: DatabaseState, note: string): void {
   context.log('stderr', `swarmscope: ${note}`);
   data.skipped.push('database');
@@ -243,7 +244,7 @@ function startScript(
   state.shell = initShell.start(scriptContext(context, kind, state), ['sh', '-c', text, path]);
 }
 
-/** The entry point exports the variables that it has read from files or given defaults. */
+/** Returns the context of an init script, with the variables that the real entry point exports to it. */
 function scriptContext(context: ProgramContext, kind: DatabaseImage, { data, port }: DatabaseState): ProgramContext {
   const { user, database } = kind.owner(context);
   const password = data.passwords[user] ?? '';
@@ -291,7 +292,7 @@ function query(
   sql: string,
 ): SqlAnswer {
   const { data, file, port, initFiles } = state;
-  // On a lost NFS mount this waits, before anything has changed.
+  // Touches the file first, so that on a lost NFS mount the query waits before it has changed anything.
   context.files.stat(file);
   const settings = {
     version: kind.version(context),

@@ -1,4 +1,7 @@
-/** Code shared by the simulated web servers: shutdown, image names, dates and response headers. */
+/**
+ * Helpers for the simulated servers: stop signals, the container's image and variables, request parsing, responses,
+ * dates and HTML pages.
+ */
 
 import type { Program, ProgramContext } from '../../engine/runtime/program.ts';
 import { parseReference } from '../../engine/runtime/registry.ts';
@@ -42,7 +45,7 @@ export function answering(
   };
 }
 
-/** The response to a HEAD request loses its body. */
+/** Sends a response, without its body if the request is a HEAD. */
 export function sendResponse({ sockets }: ProgramContext, incoming: IncomingRequest, response: AppResponse): void {
   sockets.respond(incoming.connection, incoming.request.method === 'HEAD' ? { ...response, body: '' } : response);
 }
@@ -57,7 +60,7 @@ export function imageParts({ config }: ProgramContext): Readonly<{ repository: s
   return partsOfImage(config.image);
 }
 
-/** An alias such as `latest` stands for the newest version. */
+/** Returns the version that the image's tag starts with, or `newest` for a tag such as `latest`. */
 export function imageVersion(context: ProgramContext, newest: string): string {
   return /^\d+(\.\d+)*/.exec(imageParts(context).tag)?.[0] ?? newest;
 }

@@ -27,10 +27,10 @@ import { configuredPorts, isPort } from './own-ports.ts';
 import { guessedFailureOf, serviceIdOf, startCalls } from './stand-in-calls.ts';
 
 const HINT = 'An x-swarmscope block in a stack file can define its behaviour (see Images in the manual).';
-const MONGO_WORDS = 'It looks like you are trying to access MongoDB over HTTP on the native driver port.\n';
+const MONGO_HTTP_REPLY = 'It looks like you are trying to access MongoDB over HTTP on the native driver port.\n';
 
 interface StandInState {
-  /** Those that it has opened, or opens once it is ready. */
+  /** The ports that it has opened, or opens once it is ready. */
   ports: number[];
   isReady: boolean;
   /** The requests that wait for calls, by their connection. */
@@ -45,8 +45,8 @@ export const standIn: Program<StandInState> = {
   yieldsTo: OWN_PAGE,
   start(context, argv) {
     context.log('stdout', `swarmscope: this is a stand-in for ${imageName(context)}, which is not simulated. ${HINT}`);
-    const defined = behaviourOf(context.config.labels).ports;
-    const state: StandInState = { ports: [...(defined ?? portsOf(context, argv))], isReady: false, waiting: {} };
+    const definedPorts = behaviourOf(context.config.labels).ports;
+    const state: StandInState = { ports: [...(definedPorts ?? portsOf(context, argv))], isReady: false, waiting: {} };
     const startup = metadataFor(context)?.startup ?? 0;
     context.standsIn?.();
     if (context.config.isJob || /^--(version|help)$/.test(argv.at(-1) ?? '')) context.exit(0);
@@ -65,16 +65,16 @@ export const standIn: Program<StandInState> = {
   },
   answer(context, state, token, result) {
     const [connection = '', index] = token.split('/');
-    const round = state.waiting[connection];
+    const pending = state.waiting[connection];
     const failure = guessedFailureOf(result);
     // The page is answered at the first failed call, or else after the last one.
-    if (!round || (failure === null && --round.left > 0)) return;
+    if (!pending || (failure === null && --pending.left > 0)) return;
     delete state.waiting[connection];
-    if (failure === null) return sendResponse(context, round.incoming, responseTo(context, round.incoming));
-    const message = reportFailure(context, round.calls[Number(index)]!, failure);
+    if (failure === null) return sendResponse(context, pending.incoming, responseTo(context, pending.incoming));
+    const message = reportFailure(context, pending.calls[Number(index)]!, failure);
     const { repository } = imageParts(context);
     const text = `${message}\nThis is a stand-in: Swarmscope does not simulate ${repository}, which may not need this call.\n`;
-    sendResponse(context, round.incoming, standInPage(context, 502, text));
+    sendResponse(context, pending.incoming, standInPage(context, 502, text));
   },
   signal: endsOnSignal,
 };
@@ -104,7 +104,7 @@ function listen(context: ProgramContext, ports: readonly number[]): void {
   }
 }
 
-/** On its TLS port, the client itself judges the certificate that comes with the response. */
+/** Answers a request. On the image's TLS port it rejects plain HTTP, and attaches a self-signed certificate. */
 function responseTo(context: ProgramContext, incoming: IncomingRequest): AppResponse {
   if (incoming.port !== metadataFor(context)?.tlsPort) return contentFor(context, incoming);
   if (!incoming.request.tls) return httpResponse(400, 'Client sent an HTTP request to an HTTPS server.\n');
@@ -115,13 +115,13 @@ function contentFor(context: ProgramContext, { request, peer, port }: IncomingRe
   const { tag, repository } = imageParts(context);
   const relayed = relayResponse(context, request);
   if (relayed) return relayed;
-  // Database clients get an empty success, so that health checks and applications can go on.
+  // SQL, Redis and ZooKeeper clients get a minimal success, so that health checks and applications can go on.
   if (request.protocol === 'text' && request.body.startsWith('startup user='))
     return textResponse(JSON.stringify({ ok: true, tag: 'stand-in', columns: [], rows: [] }));
   if (request.protocol === 'text' && /(^|\n)ping$/i.test(request.body)) return textResponse('+PONG\r\n');
   if (request.protocol === 'text' && request.body.trim() === 'ruok') return textResponse('imok');
   if (metadataFor(context)?.speaksHttp === false && !ADMIN_PORTS.has(port))
-    return textResponse(repository === 'mongo' ? MONGO_WORDS : '');
+    return textResponse(repository === 'mongo' ? MONGO_HTTP_REPLY : '');
   const lines = [
     `${repository} ${tag}`,
     `container: ${context.hostname}`,
@@ -140,7 +140,10 @@ const standInPage = (context: ProgramContext, status: number, text: string): App
 /** The HTTP ports of ZooKeeper, NATS and RabbitMQ. */
 const ADMIN_PORTS = new Set([8080, 8222, 15672, 15692]);
 
-/** A server from the catalogue does not follow its published ports, so a wrong target port fails as it really does. */
+/**
+ * Returns the ports to listen on: the exposed and configured ones, or else 80. Only a server that is not in the
+ * catalogue also takes the targets of its published ports, so that a wrong target fails for a known one, as in Docker.
+ */
 function portsOf(context: ProgramContext, argv: readonly string[]): number[] {
   const { config } = context;
   const isKnown = !context.image?.history && (metadataFor(context)?.exposed.length ?? 0) > 0;

@@ -1,4 +1,7 @@
-/** Counts the user's data in a volume. A database's own files are there from its first start, so its rows or keys count instead. */
+/**
+ * Counts the user's data in a volume, as in 3 rows or 12 files. A database has files from its first start, so for one
+ * the rows or keys in its data file are counted instead.
+ */
 import type { FileNode } from '../../engine/runtime/container-files.ts';
 import type { RecordCounts } from '../../engine/runtime/program.ts';
 import type { VolumeContents } from '../../protocol/snapshot.ts';
@@ -52,6 +55,7 @@ export function keyCounts(values: readonly unknown[]): { key: number; item: numb
   return { key: values.length, item };
 }
 
+/** Returns false for a server's own files, and for logs and pid files that the user has not written. */
 export function isDataFile(path: string, isByUser: boolean): boolean {
   return !OWN_FILE.test(path) && (isByUser || !RUNTIME_FILE.test(path));
 }

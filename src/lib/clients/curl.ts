@@ -110,9 +110,9 @@ export const curl: Client<CurlState> = {
     const urls = [...options.values('url'), ...options.operands];
     if (urls.length === 0) return exitWithError(io, `curl: (2) no URL specified\n${HINT}`, 2);
     if (!options.has('g') && urls.some((url) => URL_GLOB.test(url))) noteIgnored(io, 'URL globbing');
-    const authority = options.has('k') ? null : options.value('cacert');
-    if (authority !== null && readPem('CERTIFICATE', settings.trusted ?? '').length === 0)
-      return exitWithError(io, `curl: (77) error setting certificate file: ${authority}`, 77);
+    const caFile = options.has('k') ? null : options.value('cacert');
+    if (caFile !== null && readPem('CERTIFICATE', settings.trusted ?? '').length === 0)
+      return exitWithError(io, `curl: (77) error setting certificate file: ${caFile}`, 77);
     const malformed = settings.resolve.find((entry) => !/^[^:]+:\d+:[\d.,]+$/.test(entry));
     if (malformed !== undefined)
       return exitWithError(io, `curl: (49) Couldn't parse CURLOPT_RESOLVE entry '${malformed}'`, 49);
@@ -214,6 +214,7 @@ function version(io: ClientIo): null {
   return null;
 }
 
+/** Converts the options to settings. Returns the error message if a numeric option is not a number. */
 function settingsOf(io: ClientIo, options: ParsedOptions): Settings | string {
   const seconds = (name: string): number | null => {
     const text = options.value(name);
@@ -243,7 +244,8 @@ function settingsOf(io: ClientIo, options: ParsedOptions): Settings | string {
     set('Accept', 'application/json');
   }
   const form = options.values('F');
-  const body = form.length > 0 ? form.join('&') : data.length > 0 ? data.join('&') : null;
+  const bodyParts = form.length > 0 ? form : data;
+  const body = bodyParts.length > 0 ? bodyParts.join('&') : null;
   if (body !== null && json === null && !options.has('G')) set('Content-Type', 'application/x-www-form-urlencoded');
   for (const header of options.values('H')) {
     const colon = header.indexOf(':');
@@ -390,9 +392,9 @@ function save(io: ClientIo, name: string, text: string): void {
 function answered(io: ClientIo, state: CurlState, token: string, result: AnsweredCall, isReused: boolean): void {
   const { settings, url } = state;
   const { status, body } = result.response;
-  // Servers on the internet are always trusted.
-  const isVerified = url.scheme === 'https' && result.servedBy && !isReused;
-  const tlsFailure = isVerified ? tlsError(tlsHelloOf(io, state), result.response) : null;
+  // Only a container's certificate (`servedBy`) is checked. Servers on the internet are always trusted.
+  const checksCertificate = url.scheme === 'https' && result.servedBy && !isReused;
+  const tlsFailure = checksCertificate ? tlsError(tlsHelloOf(io, state), result.response) : null;
   if (tlsFailure) {
     releaseConnection(io, state.pool, token);
     writeOut(io, state, null, tlsFailure.code, tlsFailure.text);
@@ -510,19 +512,20 @@ function failed(io: ClientIo, state: CurlState, result: FailedCall): void {
 
 const EMPTY_METER_ROW = '  0     0    0     0    0     0      0      0 --:--:-- --:--:-- --:--:--     0\n';
 
+/** Returns curl's exit code and message for a failed connection. */
 function reasonOf(
   { url, settings }: CurlState,
   { reason, connected, tookMs }: FailedCall,
 ): { code: number; text: string } {
   const ms = Math.round(tookMs);
-  const to = `Failed to connect to ${url.host} port ${url.port} after ${ms} ms`;
+  const connectFailed = `Failed to connect to ${url.host} port ${url.port} after ${ms} ms`;
   switch (reason) {
     case 'name not found':
       return { code: 6, text: `Could not resolve host: ${url.host}` };
     case 'connection refused':
     case 'host unreachable':
     case 'network unreachable':
-      return { code: 7, text: `${to}: Couldn't connect to server` };
+      return { code: 7, text: `${connectFailed}: Couldn't connect to server` };
     case 'connection reset':
       return connected
         ? { code: 56, text: 'Recv failure: Connection reset by peer' }
@@ -530,7 +533,7 @@ function reasonOf(
     case 'timed out':
       if (connected) return { code: 28, text: `Operation timed out after ${ms} milliseconds with 0 bytes received` };
       if (settings.maxTimeMs === null && settings.connectMs === null)
-        return { code: 28, text: `${to}: Couldn't connect to server` };
+        return { code: 28, text: `${connectFailed}: Couldn't connect to server` };
       return settings.connectMs !== null && (settings.maxTimeMs === null || settings.connectMs < settings.maxTimeMs)
         ? { code: 28, text: `Failed to connect to ${url.host} port ${url.port} after ${ms} ms: Timeout was reached` }
         : { code: 28, text: `Connection timed out after ${ms} milliseconds` };
@@ -546,7 +549,7 @@ function traceFailure(io: ClientIo, { url }: CurlState, { reason, remote, tried 
   io.write('stderr', lines.map((line) => `${line}\n`).join(''));
 }
 
-/** Addresses of the name that were tried before. */
+/** Returns the `-v` lines for the addresses of the name that failed before the last one was tried. */
 function triedLines(tried: CallResult['tried'], port: number): string[] {
   return (tried ?? []).flatMap(({ address, reason, tookMs }) => [
     `*   Trying ${address}:${port}...`,

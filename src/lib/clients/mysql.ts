@@ -17,7 +17,10 @@ interface MysqlState {
   headless: boolean;
 }
 
-/** Parses `-uroot`, `-u root`, `-psecret` (never with a space), `--host=db` and `-e QUERY`. */
+/**
+ * Parses `-uroot`, `-u root`, `-psecret` (never with a space), `--host=db` and `-e QUERY`. `values` has the options by
+ * their short letters, and an empty string for a switch.
+ */
 function readArguments(io: ClientIo, args: readonly string[]): { values: Record<string, string>; operands: string[] } {
   const values: Record<string, string> = {};
   const operands: string[] = [];
@@ -81,7 +84,7 @@ const adminClient = (name: string): Client<MysqlState & { verb: string }> => ({
     if (Object.hasOwn(queries, verb)) return { ...ask(io, name, values, queries[verb]!), verb };
     const note = `swarmscope: mysqladmin has only these commands here: ${Object.keys(queries).join(', ')}`;
     if (!/^(ext|proc|var)/.test(verb)) return exitWithError(io, note, 1);
-    // A command that only reads still tells a health check whether the server answers.
+    // `extended-status`, `processlist` and `variables` still connect, so a health check learns if the server is up.
     io.write('stderr', `${note}\n`);
     return { ...ask(io, name, values, ''), verb };
   },

@@ -49,17 +49,17 @@ export function query(io: ClientIo, name: string): void {
   io.lookUp('name', isIpv4(name) ? reverseName(name) : name, true);
 }
 
-/** A reverse query that finds no name has failed. */
+/** Returns the result, but turns a reverse query that has found no name into a failure. */
 export function replyTo(name: string, result: LookUpResult): LookUpResult {
   return isIpv4(name) && result.ok && result.pointer === null ? { ok: false, name, reason: 'name not found' } : result;
 }
 
-/** Every query goes to the name server of `/etc/resolv.conf`. */
+/** Notes that a given name server is ignored, because every query goes to the one of `/etc/resolv.conf`. */
 export function noteOtherServer(io: ClientIo, tool: string, server: string | undefined): void {
   if (server !== undefined && server !== io.facts.nameserver) noteIgnored(io, `the name server ${server} of ${tool}`);
 }
 
-/** `4.1.0.10.in-addr.arpa` */
+/** Returns the name of a reverse query: `10.0.1.4` gives `4.1.0.10.in-addr.arpa`. */
 export function reverseName(address: string): string {
   return `${address.split('.').reverse().join('.')}.in-addr.arpa`;
 }

@@ -53,14 +53,14 @@ function packageOf(word: string): string {
   return /^postgresql/.test(name) ? name.replace(/-?\d+/, '') : name;
 }
 
-const PLACES: Readonly<Record<Family, string>> = {
+const MIRROR_HOSTS: Readonly<Record<Family, string>> = {
   apk: 'packages.alpinelinux.org',
   apt: 'packages.debian.org',
   rpm: 'mirrors.fedoraproject.org',
 };
 
 /** Options that take a value, which is not a package. */
-const VALUED = /^(-[otX]|--(virtual|repository|option|target-release|(enable|disable)repo|setopt))$/;
+const OPTIONS_WITH_VALUE = /^(-[otX]|--(virtual|repository|option|target-release|(enable|disable)repo|setopt))$/;
 /** Options that ask for less than an installation. */
 const DRY_RUN = /^(-[sd]|--(simulate|dry-run|download-?only))$/;
 
@@ -70,15 +70,18 @@ const UNPACK_MS = 700;
 export const packageManagers = [manager('apk', 'apk'), manager('apt-get', 'apt'), manager('apt', 'apt')];
 export const rpmManagers = ['yum', 'dnf', 'microdnf'].map((name) => manager(name, 'rpm'));
 
+/** Creates a package manager. It connects to its mirror, waits for the download, and then for the unpacking. */
 function manager(name: string, family: Family): Client<PackagesState> {
   return {
     name,
     start(io, args) {
-      const [verb, ...words] = args.filter((word, i) => !word.startsWith('-') && !VALUED.test(args[i - 1] ?? ''));
+      const [verb, ...words] = args.filter(
+        (word, i) => !word.startsWith('-') && !OPTIONS_WITH_VALUE.test(args[i - 1] ?? ''),
+      );
       const isUpdate = verb === (family === 'rpm' ? 'makecache' : 'update');
       if ((!isUpdate && verb !== (family === 'apk' ? 'add' : 'install')) || args.some((word) => DRY_RUN.test(word)))
         return skipUnsimulated(io, [name, ...args].join(' '));
-      const host = PLACES[family];
+      const host = MIRROR_HOSTS[family];
       const request: CallRequest = { protocol: 'http', method: 'GET', path: '/', host, headers: {}, body: '' };
       io.connect('lists', tcpCall(host, 443, request, 10_000));
       const isQuiet = args.some((word) => (family === 'apt' ? /^-y?qq/ : /^(-y?qy?|--quiet)$/).test(word));
@@ -103,7 +106,7 @@ function manager(name: string, family: Family): Client<PackagesState> {
   };
 }
 
-const READ = 'Reading package lists... Done\n';
+const APT_LISTS_READ = 'Reading package lists... Done\n';
 
 function unreachable(io: ClientIo, family: Family, { isUpdate, names }: PackagesState): void {
   if (family === 'apk') {
@@ -111,12 +114,13 @@ function unreachable(io: ClientIo, family: Family, { isUpdate, names }: Packages
     if (isUpdate) io.exit(1);
     else missing(io, family, names[0] ?? '');
   } else if (family === 'rpm') exitWithError(io, "Error: Failed to download metadata for repo 'baseos'", 1);
-  else if (!isUpdate) exitWithError(io, `E: Unable to fetch some archives: Could not resolve '${PLACES.apt}'`, 100);
+  else if (!isUpdate)
+    exitWithError(io, `E: Unable to fetch some archives: Could not resolve '${MIRROR_HOSTS.apt}'`, 100);
   else {
     // It falls back to the old package lists, which is not an error.
     io.write(
       'stdout',
-      `${READ}W: Some index files failed to download. They have been ignored, or old ones used instead.\n`,
+      `${APT_LISTS_READ}W: Some index files failed to download. They have been ignored, or old ones used instead.\n`,
     );
     io.exit(0);
   }
@@ -136,7 +140,7 @@ function missing(io: ClientIo, family: Family, name: string): void {
 
 const UPDATED: Readonly<Record<Family, string>> = {
   apk: 'OK: 24167 distinct packages available\n',
-  apt: READ,
+  apt: APT_LISTS_READ,
   rpm: 'Metadata cache created.\n',
 };
 
@@ -147,7 +151,7 @@ const INSTALLED: Readonly<Record<Family, (names: readonly string[]) => string>> 
   },
   apt: (names) =>
     [
-      `${READ}Building dependency tree... Done`,
+      `${APT_LISTS_READ}Building dependency tree... Done`,
       'Reading state information... Done',
       'The following NEW packages will be installed:',
       `  ${names.join(' ')}`,

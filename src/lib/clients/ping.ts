@@ -165,8 +165,9 @@ function answered(io: ClientIo, state: PingState, sequence: number, result: Call
       );
   } else if (result.reason === 'host unreachable' || result.reason === 'network unreachable') {
     state.errors++;
-    const own = io.facts.interfaces[0]?.address.split('/')[0] ?? address;
-    if (!busybox && !state.quiet) io.write('stdout', `From ${own} icmp_seq=${sequence} Destination Host Unreachable\n`);
+    const localAddress = io.facts.interfaces[0]?.address.split('/')[0] ?? address;
+    if (!busybox && !state.quiet)
+      io.write('stdout', `From ${localAddress} icmp_seq=${sequence} Destination Host Unreachable\n`);
   }
   if (state.count !== null && sequence >= state.count) statistics(io, state);
 }
@@ -183,8 +184,8 @@ function statistics(io: ClientIo, { host, sent, received, errors, times, started
       lines.push(`round-trip min/avg/max = ${least.toFixed(3)}/${mean.toFixed(3)}/${most.toFixed(3)} ms`);
   } else {
     const took = Math.round(io.nowMs - startedMs);
-    const trouble = errors > 0 ? `, +${errors} errors` : '';
-    lines.push(`${sent} packets transmitted, ${received} received${trouble}, ${loss}% packet loss, time ${took}ms`);
+    const errorText = errors > 0 ? `, +${errors} errors` : '';
+    lines.push(`${sent} packets transmitted, ${received} received${errorText}, ${loss}% packet loss, time ${took}ms`);
     const deviation = Math.sqrt(times.reduce((sum, time) => sum + (time - mean) ** 2, 0) / Math.max(1, times.length));
     if (received > 0)
       lines.push(`rtt min/avg/max/mdev = ${[least, mean, most, deviation].map((ms) => ms.toFixed(3)).join('/')} ms`);

@@ -100,9 +100,9 @@ export const psql: Client<PsqlState> = {
     if (absent) return exitWithError(io, `psql: error: ${absent.path}: No such file or directory`, 1);
     const query =
       [commands, ...files.map(({ text }) => text)].filter((text) => text !== '').join('\n;') || io.stdin.trim();
-    const stops = options.values('v').some((text) => /^ON_ERROR_STOP(=(1|on|true))?$/i.test(text));
+    const stopsOnError = options.values('v').some((text) => /^ON_ERROR_STOP(=(1|on|true))?$/i.test(text));
     // An error in `-c` exits with 1. A script exits with 3 under `ON_ERROR_STOP`, and otherwise goes on and succeeds.
-    const errorCode = commands !== '' ? 1 : stops ? 3 : 0;
+    const errorCode = commands !== '' ? 1 : stopsOnError ? 3 : 0;
     if (query === '' && !io.readLine)
       return exitWithError(io, 'psql: no statement. Pass one with -c, or get a prompt with docker exec -it.', 1);
     const state: PsqlState = {
@@ -135,7 +135,7 @@ export const psql: Client<PsqlState> = {
   },
 };
 
-/** The only account of the postgres images that has no name here is `postgres`. */
+/** Returns `PGUSER`, or else the process's user. An account without a known name is taken to be `postgres`. */
 function defaultUser({ env, user }: ClientIo): string {
   return env.PGUSER ?? (identityOf(user ?? env.USER ?? '').user.name || 'postgres');
 }
@@ -145,10 +145,10 @@ function connectionOf(text: string): Partial<Record<string, string>> {
   const uri =
     /^postgres(?:ql)?:\/\/(?:(?<user>[^:@]*)(?::(?<password>[^@]*))?@)?(?<host>[^:/?]*):?(?<port>\d*)\/?(?<dbname>[^?]*)/;
   const pairs = [...text.matchAll(/(\w+)='?([^\s&']*)/g)].map(([, name, value]) => [name, value]);
-  const place = uri.exec(text)?.groups ?? (pairs.length > 0 ? {} : { dbname: text });
+  const parts = uri.exec(text)?.groups ?? (pairs.length > 0 ? {} : { dbname: text });
   const decoded = (part = ''): string =>
     part.replace(/%([\da-f]{2})/gi, (_, hex) => String.fromCharCode(Number(`0x${hex}`)));
-  return Object.fromEntries([...Object.entries(place).map(([name, part]) => [name, part && decoded(part)]), ...pairs]);
+  return Object.fromEntries([...Object.entries(parts).map(([name, part]) => [name, part && decoded(part)]), ...pairs]);
 }
 
 /** Simplified: the owner, template, encoding and locale have no effect. */

@@ -25,6 +25,7 @@ interface RedisState {
   isConnected: boolean;
 }
 
+/** Captures the password, host, port and database of `redis://user:password@host:6379/0`. */
 const URL = /^\w+:\/\/(?:(?:[^:@]*:)?(.*)@)?([^:/]+)(?::(\d+))?(?:\/(\d+))?/;
 /** Simplified: a blocking pop gives up after a day. The real client waits for ever. */
 const BLOCKING_TIMEOUT_MS = 86_400_000;
@@ -83,8 +84,8 @@ function sendNext(io: ClientIo, state: RedisState): void {
   const { host, port, body, timeoutMs } = state;
   const request = textCall(body);
   if (state.isConnected) return io.send('command', request);
-  const isKept = state.repeats !== 0;
-  io.connect('command', { ...tcpCall(host, port, request, timeoutMs), ...(isKept && { hold: true }) });
+  const holdsConnection = state.repeats !== 0;
+  io.connect('command', { ...tcpCall(host, port, request, timeoutMs), ...(holdsConnection && { hold: true }) });
 }
 
 function quoted(word: string): string {
@@ -98,6 +99,7 @@ function print(io: ClientIo, state: RedisState, _token: string, result: CallResu
     const problem = FAILURE_TEXTS[result.reason === 'network unreachable' ? 'host unreachable' : result.reason];
     return void exitWithError(io, `Could not connect to Redis at ${host}:${port}: ${problem}`, 1);
   }
+  // The simulated server may put a `swarmscope:` note on a line before its reply.
   const [, note, reply = ''] = /^(?:(swarmscope: .*?)\r\n)?(.*)$/s.exec(result.response.body) ?? [];
   if (note) io.write('stderr', `${note}\n`);
   const value = parseResp(reply);

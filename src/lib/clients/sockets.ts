@@ -5,6 +5,7 @@ import { type Client, exitWithError } from './client.ts';
 type Socket = HostNetworkInfo['listening'][number];
 
 const LONG_OPTIONS = /^--(tcp|udp|listening|numeric|processes|programs?|all)$/;
+/** Captures the port in a filter of `ss`, such as `sport = :80` or `src :80`. */
 const PORT_FILTER = /^(?:sport(?: +(?:==?|eq))? +:?|src +\*?:)(\d+)$/;
 
 const madeUpPid = (owner: string): number => (owner === 'sshd' ? 612 : 871);

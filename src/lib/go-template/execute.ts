@@ -71,7 +71,7 @@ class ExecutionFault extends Error {}
 type Jump = 'break' | 'continue' | null;
 
 /** The maximum depth of nested calls, as in Go on small platforms. */
-const deepest = 1000;
+const MAX_CALL_DEPTH = 1000;
 
 interface Variable {
   name: string;
@@ -197,7 +197,7 @@ class Executor {
   #call(dot: MaybeValue, node: Extract<TemplateNode, { kind: 'template' }>): void {
     const tree = this.#options.trees.get(node.name);
     if (!tree) this.#fail(`template ${quote(node.name)} not defined`);
-    if (this.#depth === deepest) this.#fail(`exceeded maximum template depth (${deepest})`);
+    if (this.#depth === MAX_CALL_DEPTH) this.#fail(`exceeded maximum template depth (${MAX_CALL_DEPTH})`);
     const inner = node.pipeline ? this.#pipeline(dot, node.pipeline) : invalid;
     const [name, variables] = [this.#name, this.#variables];
     this.#name = node.name;
@@ -284,7 +284,7 @@ class Executor {
         : word.kind === 'variable'
           ? this.#variable(word.name).value
           : this.#argument(dot, word.base);
-    // Errors of a chain name what was evaluated last: Go does not return to the chain after its base.
+    // `#node` is not reset after a chain's base, so that errors name what was evaluated last, as in Go.
     if (word.names.length === 0) this.#notAFunction(word, args);
     for (let index = 0; index < word.names.length; index++) {
       const isLast = index === word.names.length - 1;
@@ -302,9 +302,9 @@ class Executor {
       if (this.#options.missingKeyIsError) this.#fail(`nil data; no entry for key ${quote(name)}`);
       return invalid;
     }
-    const outer = typeName(receiver.type);
+    const receiverType = typeName(receiver.type);
     const value = indirect(receiver);
-    if (!value) return this.#nilField(receiver, outer, name);
+    if (!value) return this.#nilField(receiver, receiverType, name);
     const method = 'methods' in value.type ? ownValue(value.type.methods, name) : undefined;
     if (method) return this.#method(dot, word, name, method, value, args);
     const hasArguments = countOf(args) > 0;
@@ -317,14 +317,15 @@ class Executor {
       if (hasArguments) this.#fail(`${name} is not a method but has arguments`);
       return this.#mapEntry(value, name);
     }
-    return this.#fail(`can't evaluate field ${name} in type ${outer}`);
+    return this.#fail(`can't evaluate field ${name} in type ${receiverType}`);
   }
 
-  #nilField(receiver: GoValue, outer: string, name: string): never {
+  /** Fails for a field of a nil value. The message depends on whether the type has that field. */
+  #nilField(receiver: GoValue, receiverType: string, name: string): never {
     const target = receiver.type.kind === 'pointer' ? receiver.type.to : receiver.type;
     const known = target.kind !== 'struct' || findField({ type: target, value: {} }, name) !== undefined;
     return this.#fail(
-      known ? `nil pointer evaluating ${outer}.${name}` : `can't evaluate field ${name} in type ${outer}`,
+      known ? `nil pointer evaluating ${receiverType}.${name}` : `can't evaluate field ${name} in type ${receiverType}`,
     );
   }
 

@@ -1,5 +1,6 @@
 /**
- * Go's JSON of typed values: fields in the order of the struct, `omitempty` obeyed, keys of maps sorted.
+ * Encodes typed Go values (`GoValue`) as Go's JSON encoder does: fields in the order of the struct, empty `omitempty`
+ * fields left out, and the keys of maps sorted.
  * Source: Go `encoding/json: encode.go`.
  */
 import {

@@ -155,9 +155,9 @@ class Lexer {
     return this.#take('space', trims && run.length > 1 ? run.length - 1 : run.length);
   }
 
-  #quoted(rest: string, pattern: RegExp, kind: TokenKind, complaint: string): boolean {
+  #quoted(rest: string, pattern: RegExp, kind: TokenKind, errorMessage: string): boolean {
     const text = pattern.exec(rest)?.[0];
-    return text === undefined ? this.#fail(complaint) : this.#take(kind, text.length);
+    return text === undefined ? this.#fail(errorMessage) : this.#take(kind, text.length);
   }
 
   /** `.Field`, `.`, `$variable`, `$`. */

@@ -1,5 +1,5 @@
 /**
- * Reads Perl's regular expressions as `grep -P` (PCRE) and jq (Oniguruma) take them.
+ * Parses a Perl-style regular expression into a syntax tree, for `grep -P` (PCRE) and jq (Oniguruma).
  * Simplified: no recursion, conditionals, callouts or Unicode properties beyond letters, digits, punctuation and blanks.
  */
 import { ownValue } from '../go-template/own-value.ts';
@@ -123,10 +123,11 @@ class PerlReader {
   #repeated(atom: RegexNode): RegexNode {
     if (this.#options.extended) this.#skipBlanks();
     const found = /^(?:([*+?])|\{(\d*)(,?)(\d*)\})([+?]?)/.exec(this.#peek(24));
-    // `{}` and `{,}` have no bounds, and are plain text.
-    if (!found || (!found[1] && !found[2] && !(found[3] && found[4]))) return atom;
-    this.#at += found[0].length;
+    if (!found) return atom;
     const [, sign, low = '', comma, high = '', mode] = found;
+    // `{}` and `{,}` have no bounds, and are plain text.
+    if (!sign && !low && !(comma && high)) return atom;
+    this.#at += found[0].length;
     const upper = comma && high === '' ? Number.POSITIVE_INFINITY : Number(high || low);
     const { min, max } = sign ? boundsOf(sign) : { min: Number(low), max: upper };
     if (min > MAX_REPEAT || (max !== Number.POSITIVE_INFINITY && max > MAX_REPEAT))

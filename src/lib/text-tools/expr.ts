@@ -1,4 +1,4 @@
-/** `expr`: arithmetic, comparisons and texts over its arguments. Source: expr(1). */
+/** `expr` evaluates its arguments as an expression of arithmetic, comparisons and string functions. Source: expr(1). */
 
 import { posixPattern } from '../regex/compile.ts';
 import { TooCostlyError } from '../regex/pattern.ts';
@@ -11,7 +11,7 @@ export function expr(process: ToolProcess): number {
   try {
     const value = new ExprReader(process.args[0] === '--' ? process.args.slice(1) : process.args).whole();
     process.stdout.write(`${value}\n`);
-    return isNothing(value) ? 1 : 0;
+    return isEmptyOrZero(value) ? 1 : 0;
   } catch (error) {
     if (error instanceof TooCostlyError || error instanceof RangeError) return process.complain('memory exhausted', 3);
     if (error instanceof ExprError) return process.complain(error.message, 2);
@@ -19,7 +19,8 @@ export function expr(process: ToolProcess): number {
   }
 }
 
-const levels: readonly (readonly string[])[] = [
+/** The binary operators, from the loosest to the tightest. */
+const PRECEDENCE: readonly (readonly string[])[] = [
   ['|'],
   ['&'],
   ['<', '<=', '=', '==', '!=', '>=', '>'],
@@ -44,7 +45,7 @@ class ExprReader {
   }
 
   #level(level: number): string {
-    const operators = levels[level];
+    const operators = PRECEDENCE[level];
     if (!operators) return this.#primary();
     let left = this.#level(level + 1);
     for (;;) {
@@ -63,39 +64,40 @@ class ExprReader {
 
   #primary(): string {
     const word = this.#take();
-    const isFunction = this.#at < this.#words.length;
+    const hasOperand = this.#at < this.#words.length;
     if (word === '(') {
       const value = this.#level(0);
       if (this.#words[this.#at++] !== ')')
         throw new ExprError(`syntax error: expecting ')' after ‘${this.#words[this.#at - 2]}’`);
       return value;
     }
-    if (word === '+' && isFunction) return this.#take();
-    if (word === 'length' && isFunction) return String([...this.#primary()].length);
-    if (word === 'index' && isFunction) {
+    if (word === '+' && hasOperand) return this.#take();
+    if (word === 'length' && hasOperand) return String([...this.#primary()].length);
+    if (word === 'index' && hasOperand) {
       const text = [...this.#primary()];
       const wanted = this.#primary();
       return String(text.findIndex((char) => wanted.includes(char)) + 1);
     }
-    if (word === 'substr' && isFunction) {
+    if (word === 'substr' && hasOperand) {
       const text = [...this.#primary()];
       const [from, length] = [Number(this.#primary()), Number(this.#primary())];
       return from >= 1 && length > 0 ? text.slice(from - 1, from - 1 + length).join('') : '';
     }
-    if (word === 'match' && isFunction) return match(this.#primary(), this.#primary());
+    if (word === 'match' && hasOperand) return match(this.#primary(), this.#primary());
     return word;
   }
 }
 
 const isNumber = (text: string): boolean => /^-?\d+$/.test(text);
-const isNothing = (text: string): boolean => text === '' || /^-?0+$/.test(text);
+const isEmptyOrZero = (text: string): boolean => text === '' || /^-?0+$/.test(text);
 
 function apply(operator: string, a: string, b: string): string {
-  if (operator === '|') return isNothing(a) ? (isNothing(b) ? '0' : b) : a;
-  if (operator === '&') return isNothing(a) || isNothing(b) ? '0' : a;
+  if (operator === '|') return isEmptyOrZero(a) ? (isEmptyOrZero(b) ? '0' : b) : a;
+  if (operator === '&') return isEmptyOrZero(a) || isEmptyOrZero(b) ? '0' : a;
   if (operator === ':') return match(a, b);
   if ('+-*/%'.includes(operator)) return calculate(operator, a, b);
   const order = isNumber(a) && isNumber(b) ? compare(BigInt(a), BigInt(b)) : compare(a, b);
+  // A comparison holds if its operator contains the sign of the order: `<=` has both `<` and `=`.
   const holds = operator === '!=' ? order !== 0 : operator.includes(order < 0 ? '<' : order > 0 ? '>' : '=');
   return holds ? '1' : '0';
 }

@@ -1,4 +1,6 @@
-/** `grep`: basic, extended, Perl's and fixed patterns, line by line as they come. Source: GNU grep manual. */
+/**
+ * `grep` prints the lines that match basic, extended, Perl or fixed patterns, as they arrive. Source: GNU grep manual.
+ */
 
 import { literalPattern, perlPattern, posixPattern } from '../regex/compile.ts';
 import { globPattern } from '../regex/glob.ts';
@@ -9,6 +11,7 @@ import { GrepPrinter } from './grep-printer.ts';
 import { INTERRUPTED, recordsOf, type Steps, splitLines, type ToolInput, type ToolProcess } from './tool.ts';
 
 const spec: OptionSpec = {
+  // K, S, X, D, N and M are this file's own keys for the long options below.
   short: 'EFGiyvcnowxqlLhHsm:e:f:A:B:C:rRaPbzUuIK::S:X:D:N:M',
   unsimulated:
     '-T --initial-tab -Z --null -d= --directories= --devices= --label= --binary-files= --exclude-from= -V --version',
@@ -157,6 +160,7 @@ function isWanted(name: string, options: ParsedOptions): boolean {
   return !isNamedBy(options, 'X', name) && (!options.has('S') || isNamedBy(options, 'S', name));
 }
 
+/** Returns true if the path's last part matches one of the globs that were given to the option `letter`. */
 function isNamedBy(options: ParsedOptions, letter: string, path: string): boolean {
   return options
     .values(letter)
@@ -181,22 +185,22 @@ interface Search {
   limit: number;
 }
 
-/** Number of selected lines in one input. */
+/** Searches one input and prints its results. Returns the number of selected lines, of which `limit` is the most. */
 function* searchInput(input: ToolInput, { process, patterns, options, printer, limit }: Search): Steps<number> {
   const label = input.name === '-' ? '(standard input)' : input.name;
   const isSilent = ['q', 'l', 'L', 'c'].some((letter) => options.has(letter));
   const next = recordsOf(input, options.has('z'));
   let [count, number, offset] = [0, 0, 0];
-  let followers = printer.after;
-  for (let line = yield* next(); line && (count < limit || followers > 0); line = yield* next()) {
+  let trailingContextLeft = printer.after;
+  for (let line = yield* next(); line && (count < limit || trailingContextLeft > 0); line = yield* next()) {
     number++;
     const isSelected = count < limit && patterns.some((pattern) => pattern.test(line!.text)) !== options.has('v');
     if (isSelected) count++;
-    else if (count >= limit) followers--;
+    else if (count >= limit) trailingContextLeft--;
     if (!isSilent) printer.line({ label, number, offset, text: line.text }, isSelected);
     if (options.has('b')) offset += byteLength(line.text) + 1;
     if (isSelected && (options.has('q') || options.has('l')) && !options.has('c')) break;
-    if (process.stdout.closed || (count >= limit && (isSilent || followers === 0))) break;
+    if (process.stdout.closed || (count >= limit && (isSilent || trailingContextLeft === 0))) break;
   }
   printer.endInput();
   if (options.has('q')) return count;

@@ -28,6 +28,7 @@ const units: Readonly<Record<string, number>> = {
   ...{ kB: 1e3, K: 2 ** 10, KiB: 2 ** 10, MB: 1e6, M: 2 ** 20, MiB: 2 ** 20, GB: 1e9, G: 2 ** 30, GiB: 2 ** 30 },
 };
 
+/** A count with its sign: `head -n -3` leaves out the last three lines, and `tail -n +3` starts at the third. */
 interface Count {
   sign: string;
   count: number;
@@ -49,6 +50,7 @@ function cannotOpen(process: ToolProcess, name: string, reason: string): void {
   process.complain(`${process.isBusybox ? busybox : gnu}: ${reason}`);
 }
 
+/** Creates `head` or `tail`. It handles options, headings and `-f`, and calls `print` for each input. */
 function partTool(
   tool: Part,
   print: (process: ToolProcess, input: ToolInput, count: Count, options: ParsedOptions) => Steps<void>,

@@ -15,9 +15,9 @@ export function* wc(process: ToolProcess): Steps<number> {
   const { operands } = options;
   // A file redirected to stdin is read ahead, because its size decides the column width.
   const isRedirected = process.stdin.isFile && (operands.length === 0 || operands.includes('-'));
-  const standard = isRedirected ? yield* wait(standardInput(process).text()) : null;
+  const stdinContent = isRedirected ? yield* wait(standardInput(process).text()) : null;
   const totals = countText('', options);
-  const width = wcWidth(process, operands.length > 0 ? operands : ['-'], standard, totals.length);
+  const width = wcWidth(process, operands.length > 0 ? operands : ['-'], stdinContent, totals.length);
   const print = (counts: readonly number[], name: string): void => {
     const numbers = counts.map((count) => String(count).padStart(width)).join(' ');
     process.stdout.write(`${numbers}${name === '' ? '' : ` ${name}`}\n`);
@@ -27,7 +27,7 @@ export function* wc(process: ToolProcess): Steps<number> {
     if (reason === 'Is a directory') print(countText('', options), name);
   });
   for (const input of inputs) {
-    const counts = countText((input.name === '-' ? standard : null) ?? (yield* wait(input.text())), options);
+    const counts = countText((input.name === '-' ? stdinContent : null) ?? (yield* wait(input.text())), options);
     if (process.signal.aborted) return INTERRUPTED;
     for (const [index, count] of counts.entries()) {
       const isLongest = options.has('L') && index === counts.length - 1;
@@ -43,11 +43,11 @@ export function* wc(process: ToolProcess): Steps<number> {
  * A single count is not padded. Several counts are as wide as the total size of the files, and at least 7 if an input
  * is not a file.
  */
-function wcWidth(process: ToolProcess, names: readonly string[], standard: string | null, columns: number): number {
+function wcWidth(process: ToolProcess, names: readonly string[], stdinContent: string | null, columns: number): number {
   if (names.length === 1 && columns === 1) return 0;
   if (process.isBusybox) return columns === 1 ? 0 : 9;
-  const isStream = (name: string): boolean => (name === '-' ? standard === null : process.files.isDirectory(name));
-  const sizes = names.map((name) => byteLength(name === '-' ? (standard ?? '') : (process.files.read(name) ?? '')));
+  const isStream = (name: string): boolean => (name === '-' ? stdinContent === null : process.files.isDirectory(name));
+  const sizes = names.map((name) => byteLength(name === '-' ? (stdinContent ?? '') : (process.files.read(name) ?? '')));
   const total = sizes.reduce((sum, size) => sum + size, 0);
   return Math.max(String(total).length, names.some(isStream) ? 7 : 0);
 }
@@ -154,6 +154,7 @@ export function* uniq(process: ToolProcess): Steps<number> {
     else pieces.push(piece);
   };
   let groups = 0;
+  /** Prints a run of `count` equal lines, as `--group`, `-D`, `-d`, `-u` and `-c` ask. Null means no run yet. */
   const flush = (text: string | null, count: number): void => {
     if (text !== null && options.has('g')) {
       output((groups++ > 0 ? '\n' : '') + `${text}\n`.repeat(count));
@@ -172,6 +173,7 @@ export function* uniq(process: ToolProcess): Steps<number> {
   const [fields, skipped, compared] = ['f', 's', 'w'].map((letter) =>
     Number(options.value(letter) ?? (letter === 'w' ? Number.POSITIVE_INFINITY : 0)),
   );
+  /** Returns the part of a line that is compared, after `-f`, `-s`, `-w` and `-i`. */
   const key = (text: string): string => {
     let part = text;
     for (let field = 0; field < fields! && part !== ''; field++) part = part.replace(/^[ \t]*[^ \t]*/, '');
@@ -263,16 +265,16 @@ export function* paste(process: ToolProcess): Steps<number> {
   });
   const inputs = process.inputs(options.operands);
   const delimiters = delimitersOf(options.value('d') ?? '\t');
-  const shared = options.operands.filter((name) => name === '-' || name === '/dev/stdin').length || 1;
+  const stdinColumns = options.operands.filter((name) => name === '-' || name === '/dev/stdin').length || 1;
   const columns: string[][] = [];
-  let standard: string[] | null = null;
-  let turn = 0;
+  let stdinContent: string[] | null = null;
+  let nextStdinColumn = 0;
   for (const input of inputs) {
     if (input.name !== '-' || options.has('s')) columns.push(splitLines(yield* wait(input.text())));
     else {
-      standard ??= splitLines(yield* wait(input.text()));
-      const own = turn++;
-      columns.push(standard.filter((_, index) => index % shared === own));
+      stdinContent ??= splitLines(yield* wait(input.text()));
+      const stdinColumn = nextStdinColumn++;
+      columns.push(stdinContent.filter((_, index) => index % stdinColumns === stdinColumn));
     }
   }
   if (process.signal.aborted) return INTERRUPTED;
@@ -325,7 +327,7 @@ function table(lines: readonly string[], separator: string | null, gap: string):
 
 const TAB = 8;
 
-/** Column by column, up to the next tab stop behind the longest line. */
+/** Lays the lines out in columns, filled top to bottom. Each ends at the first tab stop after the longest line. */
 function sideBySide(lines: readonly string[], width: number): string {
   const longest = Math.max(0, ...lines.map((line) => line.length));
   const cell = (Math.floor(longest / TAB) + 1) * TAB;

@@ -1,4 +1,4 @@
-/** Reads a sed script into commands. Errors in GNU sed's words. */
+/** Parses a sed script into the list of commands that `sed.ts` runs. Errors have GNU sed's wording. */
 import { posixPattern } from '../regex/compile.ts';
 import type { Pattern } from '../regex/pattern.ts';
 
@@ -166,7 +166,7 @@ class SedParser {
     if (this.#skip(/[^;\n}#]/y)) this.#fail('extra characters after command');
   }
 
-  #address(second: boolean): SedAddress | null {
+  #address(isRangeEnd: boolean): SedAddress | null {
     const number = this.#skip(/\d+/y);
     if (number !== '') {
       const step = this.#skip(/~\d+/y).slice(1);
@@ -176,7 +176,7 @@ class SedParser {
     }
     const char = this.#peek();
     if (this.#skip(/\$/y)) return { kind: 'last' };
-    if (second && (char === '+' || char === '~')) {
+    if (isRangeEnd && (char === '+' || char === '~')) {
       this.#at++;
       return { kind: char === '+' ? 'offset' : 'multiple', number: Number(this.#skip(/\d+/y)) };
     }
@@ -189,20 +189,20 @@ class SedParser {
   /** Text up to an unescaped delimiter; an escaped delimiter loses its backslash. */
   #until(delimiter: string, problem: string): string {
     let text = '';
-    let inSet = false;
+    let inBrackets = false;
     for (; this.#at < this.#source.length; this.#at++) {
       const char = this.#source[this.#at]!;
-      if (char === delimiter && !inSet) {
+      if (char === delimiter && !inBrackets) {
         this.#at++;
         return text;
       }
-      if (char === '\\' && this.#at + 1 < this.#source.length && !inSet) {
+      if (char === '\\' && this.#at + 1 < this.#source.length && !inBrackets) {
         const next = this.#source[++this.#at]!;
         text += next === delimiter && delimiter !== '\\' ? next : `\\${next}`;
         continue;
       }
-      if (char === '[' && !inSet) inSet = /^\[\^?\]?[^\]]*\]/.test(this.#source.slice(this.#at));
-      else if (char === ']' && inSet && !/\[\^?$/.test(text)) inSet = false;
+      if (char === '[' && !inBrackets) inBrackets = /^\[\^?\]?[^\]]*\]/.test(this.#source.slice(this.#at));
+      else if (char === ']' && inBrackets && !/\[\^?$/.test(text)) inBrackets = false;
       text += char;
     }
     this.#at = this.#source.length;
@@ -271,7 +271,7 @@ class SedParser {
   }
 }
 
-/** `&`, `\1`, `\n`, and GNU's case changes `\U \L \E \u \l`. */
+/** Compiles the replacement of `s`, which may contain `&`, `\1`, `\n`, and GNU's case changes `\U \L \E \u \l`. */
 function compileReplacement(text: string): SedSubstitution['replacement'] {
   const tokens = text.match(/\\[\s\S]|&|[^\\&]+|\\/g) ?? [];
   return (match, groups) => {

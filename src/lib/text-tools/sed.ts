@@ -137,7 +137,9 @@ function* editInPlace(
     });
     const code = yield* machine.run(linesOf([() => wait(lines.shift() ?? null)]));
     const suffix = options.value('i') ?? '';
-    const backup = name.replace(/[^/]*$/, (own) => (suffix.includes('*') ? suffix.replaceAll('*', own) : own + suffix));
+    const backup = name.replace(/[^/]*$/, (fileName) =>
+      suffix.includes('*') ? suffix.replaceAll('*', fileName) : fileName + suffix,
+    );
     if (suffix !== '') files.write(backup, text);
     files.write(name, output);
     if (code !== null) return code;
@@ -152,11 +154,11 @@ class SedMemoryError extends Error {}
 
 /** Reads one line ahead to detect the last line. */
 function linesOf(sources: Iterable<Source>): SedInput {
-  const rest = sources[Symbol.iterator]();
-  let source = rest.next();
+  const sourceIterator = sources[Symbol.iterator]();
+  let source = sourceIterator.next();
   let ahead: Line | null = null;
   function* read(): Steps<Line | null> {
-    for (; !source.done; source = rest.next()) {
+    for (; !source.done; source = sourceIterator.next()) {
       const line = yield* source.value();
       if (line) return line;
     }
@@ -183,10 +185,13 @@ class SedMachine {
   #appended: string[] = [];
   /** Lines that `R` has not given yet, by file. */
   readonly #unread = new Map<string, string[]>();
+  /** True if an `s` has replaced something since the last line was read or the last conditional jump. */
   #substituted = false;
+  /** The commands whose address range has begun, each with its last line, or infinity if that is not known yet. */
   #activeRanges = new Map<SedCommand, number>();
   #exit: number | null = null;
   #isOver = false;
+  /** True if the last line printed had no terminator, which further output must then add. */
   #lacksEnd = false;
 
   readonly #process: ToolProcess;
@@ -216,10 +221,15 @@ class SedMachine {
   /** Returns the status of `q`, or null at the end of input. */
   *run(input: SedInput): Steps<number | null> {
     this.#input = input;
-    let keep = false;
-    while (this.#exit === null && !this.#isOver && !this.#isAborted() && (keep || (yield* this.#readNext()))) {
+    let keepsPatternSpace = false;
+    while (
+      this.#exit === null &&
+      !this.#isOver &&
+      !this.#isAborted() &&
+      (keepsPatternSpace || (yield* this.#readNext()))
+    ) {
       const outcome = yield* this.#cycle();
-      keep = outcome === 'restart';
+      keepsPatternSpace = outcome === 'restart';
       if (outcome === 'print' && !this.#quiet) this.#print(this.#pattern);
       this.#flushAppended();
     }
@@ -246,7 +256,7 @@ class SedMachine {
     this.#appended = [];
   }
 
-  /** Runs the script once over the pattern space. */
+  /** Runs the script once over the pattern space. `restart` (from `D`) runs it again without reading a line. */
   *#cycle(): Steps<'print' | 'delete' | 'restart'> {
     for (let pc = 0; pc < this.#commands.length; pc++) {
       yield* wait(this.#process.pace());

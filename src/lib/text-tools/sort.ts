@@ -1,11 +1,14 @@
 /**
- * `sort`, in the C locale's order. Keys (`-k 2,2n`), separators (`-t`), numbers, human sizes, versions, uniqueness.
- * Simplified: real hosts of the recordings sort in the C locale, too; other locales are not offered.
+ * `sort` orders lines by keys (`-k 2,2n`) and separators (`-t`), as text, numbers, human sizes, months or versions.
+ * Simplified: it has only the C locale's order, which the recorded real hosts use too.
  */
 
 import type { ParsedOptions } from '../text/getopt.ts';
 import { INTERRUPTED, type Steps, splitLines, type ToolProcess, wait } from './tool.ts';
 
+/**
+ * One `-k`. Fields and `fromChar` count from 0. A null `toField` is the line's end, and a `toChar` of 0 the field's.
+ */
 interface Key {
   fromField: number;
   fromChar: number;
@@ -107,9 +110,9 @@ function keyOrder(keys: Key[], options: ParsedOptions): Compare {
   if (keys.length === 0) return directed(comparison(flags), flags);
   const separator = options.value('t');
   const orders = keys.map((key) => {
-    const own = key.flags === '' ? flags : key.flags;
-    const compare = directed(comparison(own), own);
-    const blanks = own.includes('b');
+    const keyFlags = key.flags === '' ? flags : key.flags;
+    const compare = directed(comparison(keyFlags), keyFlags);
+    const blanks = keyFlags.includes('b');
     const text = (line: string): string => {
       const part = keyText(line, key, separator);
       return blanks ? part.trimStart() : part;
@@ -119,6 +122,7 @@ function keyOrder(keys: Key[], options: ParsedOptions): Compare {
   return (a, b) => orders.reduce((result, order) => result || order(a, b), 0);
 }
 
+/** Breaks ties by comparing whole lines, unless `-s` or `-u` is given. */
 function withLastResort(byKeys: Compare, options: ParsedOptions): Compare {
   if (options.has('s') || options.has('u')) return byKeys;
   const direction = options.has('r') ? -1 : 1;

@@ -1,6 +1,8 @@
 /**
- * The text tools that hosts and containers share. A host's shell is asynchronous and the engine is not, so a tool is a
- * generator: it yields the promises of a host, and runs to its end at once in a container, which has none.
+ * The interface between the text tools (`grep`, `sed`, `sort` ...) and the simulated hosts and containers that run
+ * them. A host's input is asynchronous and a container's is not, so a tool is a generator that writes `yield* wait(x)`
+ * in place of `await x`. On a host it yields promises (`finishLater`). In a container it never yields, and runs to its
+ * end at once (`finishNow`).
  *
  * Simplified: whatever their image, containers get GNU's options, and busybox's messages for a file that is missing.
  */

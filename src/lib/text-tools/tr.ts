@@ -8,6 +8,7 @@ import { INTERRUPTED, type Steps, standardInput, type ToolProcess, wait } from '
 
 const escapes = controlCharacters('abfnrtv');
 
+/** Matches one item of a set: `[:alpha:]`, `[=a=]`, `[x*3]`, or a character or range such as `\n` or `a-z`. */
 const ITEM =
   /\[:(?<named>\w+):\]|\[=(?<same>.)=\]|\[(?<repeated>\\?.)\*(?<times>\d*)\]|(?<from>\\[0-7]{1,3}|\\.|.)(?:-(?<to>\\[0-7]{1,3}|\\.|.))?/gsu;
 
@@ -78,12 +79,12 @@ function translation(process: ToolProcess, options: ParsedOptions, given: string
   const isComplement = options.has('c') || options.has('C');
   const from = options.has('t') && to && !isComplement ? given.slice(0, to.length) : given;
   if (to?.length === 0 && !options.has('d')) process.giveUp('when not truncating set1, string2 must be non-empty');
-  const isMeant = (char: string): boolean => from.includes(char) !== isComplement;
+  const isSelected = (char: string): boolean => from.includes(char) !== isComplement;
   return (char) => {
-    if (isMeant(char) && options.has('d')) return { text: '', squeezes: false };
+    if (isSelected(char) && options.has('d')) return { text: '', squeezes: false };
     let text = char;
-    if (to && !options.has('d') && isMeant(char))
+    if (to && !options.has('d') && isSelected(char))
       text = isComplement ? to.at(-1)! : to[Math.min(from.lastIndexOf(char), to.length - 1)]!;
-    return { text, squeezes: options.has('s') && (to ? to.includes(text) : isMeant(text)) };
+    return { text, squeezes: options.has('s') && (to ? to.includes(text) : isSelected(text)) };
   };
 }

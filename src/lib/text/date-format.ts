@@ -1,4 +1,4 @@
-/** `strftime` for the virtual clock, always in UTC, always in English; and the calendar behind it, without the platform's `Date`. */
+/** Formats times as `strftime` does, always in UTC and in English. It has its own calendar and does not use `Date`. */
 
 export const days = ['Sunday', 'Monday', 'Tuesday', 'Wednesday', 'Thursday', 'Friday', 'Saturday'];
 export const months = 'January February March April May June July August September October November December'.split(
@@ -44,16 +44,17 @@ function daysBefore(year: number, month: number): number {
   const shifted = month < 2 ? year - 1 : year;
   const monthFromMarch = (month + 10) % 12;
   const leapDays = Math.floor(shifted / 4) - Math.floor(shifted / 100) + Math.floor(shifted / 400);
+  // From March on, every five months have 153 days. 719,468 days lie between 0000-03-01 and 1970-01-01.
   return shifted * 365 + leapDays + Math.floor((monthFromMarch * 153 + 2) / 5) - 719_468;
 }
 
 export function calendarOf(unixMs: number): Calendar {
   const days = Math.floor(unixMs / DAY_MS);
-  const rest = unixMs - days * DAY_MS;
+  const msOfDay = unixMs - days * DAY_MS;
   let year = 1970 + Math.floor(days / 365.2425);
   if (daysBefore(year + 1, 0) <= days) year++;
   if (daysBefore(year, 0) > days) year--;
-  // The daemon dates every task, so the search starts close. Dividing by 29 never gives too early a month.
+  // Starts from an estimate, because this runs for every task. Dividing by 29 never gives too early a month.
   let month = Math.min(11, Math.floor((days - daysBefore(year, 0)) / 29));
   while (daysBefore(year, month) > days) month--;
   return {
@@ -63,9 +64,9 @@ export function calendarOf(unixMs: number): Calendar {
     day: days - daysBefore(year, month) + 1,
     weekday: (((days + 4) % 7) + 7) % 7,
     yearDay: days - daysBefore(year, 0) + 1,
-    hour: Math.floor(rest / 3_600_000),
-    minute: Math.floor(rest / 60_000) % 60,
-    second: Math.floor(rest / 1000) % 60,
+    hour: Math.floor(msOfDay / 3_600_000),
+    minute: Math.floor(msOfDay / 60_000) % 60,
+    second: Math.floor(msOfDay / 1000) % 60,
   };
 }
 
@@ -84,14 +85,14 @@ export function formatDate(unixMs: number, format: string): string {
   const date = calendarOf(unixMs);
   return format.replace(
     /%([-_0^#]*)(\d*)[EO]?(:{0,3}z|[A-Za-z%])/g,
-    (all, flags: string, width: string, what: string) => {
-      const field = fieldOf(date, what);
+    (all, flags: string, width: string, conversion: string) => {
+      const field = fieldOf(date, conversion);
       if (!field) return all;
-      if (what === 'N' && width !== '')
+      if (conversion === 'N' && width !== '')
         return field.text.slice(0, Number(width)).padEnd(Math.min(9, Number(width)), '0');
       const fill = flags.includes('_') ? ' ' : flags.includes('0') ? '0' : field.fill;
-      const text = cased(field.text, what, flags);
-      if (flags.includes('-') && what !== 'N') return text;
+      const text = cased(field.text, conversion, flags);
+      if (flags.includes('-') && conversion !== 'N') return text;
       return text.padStart(Math.min(MAX_WIDTH, width === '' ? field.width : Number(width)), fill);
     },
   );
@@ -99,10 +100,10 @@ export function formatDate(unixMs: number, format: string): string {
 
 const MAX_WIDTH = 1000;
 
-function cased(text: string, what: string, flags: string): string {
+function cased(text: string, conversion: string, flags: string): string {
   if (flags.includes('^')) return text.toUpperCase();
   if (!flags.includes('#')) return text;
-  return what === 'Z' || what === 'p' ? text.toLowerCase() : text.toUpperCase();
+  return conversion === 'Z' || conversion === 'p' ? text.toLowerCase() : text.toUpperCase();
 }
 
 /** The week of the year that ISO 8601 counts, and the year it belongs to: the one that has its Thursday. */

@@ -71,7 +71,7 @@ export function readArguments(args: string[]): CheckOptions {
   };
 }
 
-/** Answers also if other arguments are invalid. */
+/** Returns true for `--format junit`, even if other arguments are invalid, so that their error is reported as JUnit. */
 export const asksForJunit = (args: string[]): boolean =>
   parseArgs({ args, options: OPTIONS, strict: false }).values.format === 'junit';
 

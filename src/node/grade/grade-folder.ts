@@ -42,10 +42,10 @@ export async function gradeFolder(
   const scheme = readScheme(assignment, courseIn(course));
   const files: UnpackedFile[] = [];
   for (const { path, name } of paths.flatMap((root) => asInput(root, () => filesIn(root))))
-    for await (const one of contentsOf(path, name)) files.push(one);
+    for await (const unpacked of contentsOf(path, name)) files.push(unpacked);
   const challenges = new Challenges(localPlatform);
   const graded: (GradedResult | RejectedFile)[] = [];
-  for (const one of files) {
+  for (const unpacked of files) {
     onProgress(graded.length, files.length);
     const replay: ReplayChallenge = (challenge, recording) => {
       const stopAt = localPlatform.wallNow() + maxSeconds * 1000;
@@ -53,14 +53,14 @@ export async function gradeFolder(
         onProgress: (progress) => {
           if (localPlatform.wallNow() > stopAt)
             throw new ReplayCancelled(`The replay was stopped after ${maxSeconds} s, so this run has not been graded.`);
-          onProgress(graded.length, files.length, { ...progress, file: one.file });
+          onProgress(graded.length, files.length, { ...progress, file: unpacked.file });
         },
       });
     };
-    if ('reason' in one) graded.push(one);
+    if ('reason' in unpacked) graded.push(unpacked);
     else {
-      const text = decodeTextOrNull(new Uint8Array(await one.blob.arrayBuffer()));
-      graded.push(await gradeFile(scheme, one.file, text, replay));
+      const text = decodeTextOrNull(new Uint8Array(await unpacked.blob.arrayBuffer()));
+      graded.push(await gradeFile(scheme, unpacked.file, text, replay));
     }
   }
   return { scheme, roster: rosterOf(scheme, graded) };
@@ -109,12 +109,12 @@ function asInput<Value>(path: string, read: () => Value): Value {
   }
 }
 
-function readBytes(path: string, most: number): Uint8Array<ArrayBuffer> {
-  if (statSync(path).size > most) throw new InputError('This file is too large.');
+function readBytes(path: string, maxBytes: number): Uint8Array<ArrayBuffer> {
+  if (statSync(path).size > maxBytes) throw new InputError('This file is too large.');
   return readFileSync(path);
 }
 
-/** A learning platform puts each student's file into a folder of its own. */
+/** Lists the files below `root`, including subfolders, because learning platforms give each student a folder. */
 function filesIn(root: string, below = ''): { path: string; name: string }[] {
   if (below === '' && !statSync(root).isDirectory()) return [{ path: root, name: basename(root) }];
   return readdirSync(join(root, below), { withFileTypes: true })

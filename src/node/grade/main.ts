@@ -55,6 +55,7 @@ await runReportCommand({ name: 'grade', usage: USAGE }, async () => {
     throw new InputError(`name an assignment and a folder of results\n\n${USAGE}`);
   const maxSeconds = Number(values['max-seconds'] ?? Infinity);
   if (!(maxSeconds > 0)) throw new InputError(`--max-seconds needs a number above 0\n\n${USAGE}`);
+  // A checkout has the course in `src`, and an installed package in `dist-command`.
   const root = join(dirname(process.argv[1]!), '../../..');
   const course = join(root, existsSync(join(root, 'src')) ? 'src/content/lessons/course/en' : 'dist-command/course');
   const { scheme, roster } = await gradeFolder({ assignment, paths, course, maxSeconds }, (done, total, replay) => {

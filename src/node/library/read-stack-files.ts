@@ -17,9 +17,12 @@ export class InputError extends Error {}
 
 export type Environment = Readonly<Record<string, string | undefined>>;
 
-/** For the files that a stack names. */
+/** The largest `.env`, or file named by a stack, that is read. */
 const MAX_FILE_BYTES = 500_000;
-/** A stack would run with other values without its `env_file`, and Docker takes no larger secret or config. */
+/**
+ * A named file above this size is an error and is not just left out, because a stack would run with other values
+ * without its `env_file`, and Docker takes no larger secret or config.
+ */
 const REFUSED_ABOVE: Readonly<Record<NamedPath['is'], number>> = {
   ...TOO_LARGE,
   env_file: MAX_FILE_BYTES,
@@ -27,10 +30,11 @@ const REFUSED_ABOVE: Readonly<Record<NamedPath['is'], number>> = {
 };
 const MAX_FILES = 200;
 const MAX_TOTAL_BYTES = 2_000_000;
-/** For the search of one folder. */
+/** The limits for searching one folder. */
 const MAX_DEPTH = 3;
 const MAX_ENTRIES = 2000;
 
+/** Matches the `services` key of a stack file, in YAML or JSON. */
 const STACK = /^["']?services["']?\s*:|^\s*\{[\s\S]*"services"\s*:\s*\{/m;
 /** A bind-mounted folder may hold a database or a source tree. Only its configuration is of use. */
 const CONFIGURATION = /(\.(conf|cfg|cnf|ini|toml|ya?ml|template|html)|\/Caddyfile)$/i;
@@ -54,7 +58,7 @@ export function readStackFiles(paths: string | readonly string[], environment: E
   if (given.length === 0) throw new InputError('No stack file was given.');
   const folder = given.find(isFolder);
   const files = new Map<string, string>();
-  const output: string[] = [];
+  const dockerOutput: string[] = [];
   let total = 0;
   for (const path of given.filter((one) => one !== folder)) {
     if (isFolder(path)) throw new InputError(`${path}: only one folder can be read`);
@@ -62,7 +66,7 @@ export function readStackFiles(paths: string | readonly string[], environment: E
     const text = readGiven(path, isYaml(path) ? MAX_STACK_FILE : MAX_TOTAL);
     total += text.length;
     if (total > MAX_TOTAL) throw new InputError(`${path}: the files are larger than ${sizeText(MAX_TOTAL)} in all`);
-    if (!isYaml(path) && !STACK.test(text)) output.push(text);
+    if (!isYaml(path) && !STACK.test(text)) dockerOutput.push(text);
     else if (text.length > MAX_STACK_FILE) throw tooLarge(path, MAX_STACK_FILE);
     else files.set(path, text);
   }
@@ -71,15 +75,15 @@ export function readStackFiles(paths: string | readonly string[], environment: E
     for (const [path, text] of stacksIn(folder)) files.set(path, text);
   }
   const stackFiles = [...files.keys()];
-  const text = output.length > 0 ? { text: output.join('\n') } : {};
+  const text = dockerOutput.length > 0 ? { text: dockerOutput.join('\n') } : {};
   if (stackFiles.length === 0) return text;
   // Docker resolves the paths of all files from the folder of the first. A folder's files may be separate stacks.
-  const homeOf = (path: string): string => posix.dirname(folder === undefined ? stackFiles[0]! : path);
-  for (const home of new Set(stackFiles.map(homeOf))) {
-    const stacks = stackFiles.filter((path) => homeOf(path) === home).map((path) => files.get(path)!);
-    const dotEnvs = [home, folder ?? home].map((one) => posix.join(one, '.env'));
+  const baseFolderOf = (path: string): string => posix.dirname(folder === undefined ? stackFiles[0]! : path);
+  for (const baseFolder of new Set(stackFiles.map(baseFolderOf))) {
+    const stacks = stackFiles.filter((path) => baseFolderOf(path) === baseFolder).map((path) => files.get(path)!);
+    const dotEnvs = [baseFolder, folder ?? baseFolder].map((one) => posix.join(one, '.env'));
     const variables = addDotEnv(files, dotEnvs.find(isFile) ?? dotEnvs[0]!, stacks, environment);
-    addNamedFiles(files, home, stacks, variables);
+    addNamedFiles(files, baseFolder, stacks, variables);
   }
   const origin = folder === undefined ? { stackFiles } : { name: basename(resolve(folder)) };
   return { ...text, files: Object.fromEntries(files), ...origin };
@@ -107,9 +111,13 @@ function stacksIn(folder: string): [string, string][] {
   throw new InputError(`${folder}: no stack file was found in this folder`);
 }
 
+/**
+ * Adds the files that the stacks name, then example files for missing ones, then the configuration in bind-mounted
+ * folders, as far as the limits on number and size allow.
+ */
 function addNamedFiles(
   files: Map<string, string>,
-  home: string,
+  baseFolder: string,
   stacks: string[],
   variables: ReadonlyMap<string, string>,
 ): void {
@@ -117,7 +125,7 @@ function addNamedFiles(
     .flatMap((stack) => namedPaths(stack, (name) => (name === 'PWD' ? '.' : variables.get(name))))
     // Other paths are on the swarm's hosts, or outside the project.
     .filter(({ path }) => path !== '' && !/^([/~]|[a-z]:)/i.test(path))
-    .map(({ is, path }) => ({ is, path: posix.join(home, path) }));
+    .map(({ is, path }) => ({ is, path: posix.join(baseFolder, path) }));
   for (const { is, path } of named)
     if (isFile(path) && attempt(path, () => statSync(path)).size > REFUSED_ABOVE[is])
       throw tooLarge(path, REFUSED_ABOVE[is]);
@@ -126,20 +134,20 @@ function addNamedFiles(
     [...levelsOf(path)].flat().filter((one) => CONFIGURATION.test(one)),
   );
   const examples = [
-    ...DOT_ENV_EXAMPLES.map((name) => posix.join(home, name)),
+    ...DOT_ENV_EXAMPLES.map((name) => posix.join(baseFolder, name)),
     ...named.flatMap(({ path }) => (isFile(path) ? [] : EXAMPLE_SUFFIXES.map((suffix) => path + suffix))),
   ];
-  let room = MAX_TOTAL_BYTES;
+  let remaining = MAX_TOTAL_BYTES;
   for (const path of [...named.map((one) => one.path), ...examples, ...configuration]) {
     if (files.size >= MAX_FILES) break;
     const text = files.has(path) ? null : readNamed(path);
-    if (text === null || text.length > room) continue;
-    room -= text.length;
+    if (text === null || text.length > remaining) continue;
+    remaining -= text.length;
     files.set(path, text);
   }
 }
 
-/** Returns the variables. As in Compose, the environment wins over `.env`. */
+/** Adds `.env` to `files`, and returns its variables. As in Compose, the environment wins over `.env`. */
 function addDotEnv(
   files: Map<string, string>,
   path: string,
@@ -166,19 +174,20 @@ function addDotEnv(
 
 /** Yields the files of a folder level by level. It follows no link to a folder, and enters no hidden one. */
 function* levelsOf(top: string): Generator<string[]> {
+  // The user's home folder, and any folder above it, is searched only at its top level.
   const holdsHome = `${homedir()}${sep}`.startsWith(resolve(top).replace(/[\\/]?$/, sep));
   let folders = [top];
-  let room = MAX_ENTRIES;
+  let remaining = MAX_ENTRIES;
   for (let depth = 0; depth < (holdsHome ? 1 : MAX_DEPTH); depth++) {
     const files: string[] = [];
     const below: string[] = [];
     for (const folder of folders) {
-      if (room <= 0) break;
+      if (remaining <= 0) break;
       const entries = ifReadable(() => readdirSync(folder, { withFileTypes: true })) ?? [];
-      for (const entry of entries.sort((a, b) => (a.name < b.name ? -1 : 1)).slice(0, room))
+      for (const entry of entries.sort((a, b) => (a.name < b.name ? -1 : 1)).slice(0, remaining))
         if (!entry.isDirectory()) files.push(posix.join(folder, entry.name));
         else if (!/^(\.|node_modules$)/.test(entry.name)) below.push(posix.join(folder, entry.name));
-      room -= entries.length;
+      remaining -= entries.length;
     }
     yield files;
     folders = below;
@@ -191,7 +200,7 @@ const isFolder = (path: string): boolean => ifReadable(() => statSync(path).isDi
 const sizeText = (bytes: number): string => (bytes < 1e6 ? `${bytes / 1e3} kB` : `${bytes / 1e6} MB`);
 const tooLarge = (path: string, limit: number): InputError => new InputError(`${path}: larger than ${sizeText(limit)}`);
 
-/** A pipe does not tell its size beforehand. */
+/** Reads a file, and throws once it exceeds `limit`. It counts as it reads, because a pipe has no size beforehand. */
 function readUpTo(path: string, limit: number): Uint8Array {
   const bytes = new Uint8Array(limit + 1);
   const descriptor = openSync(path, 'r');
@@ -207,6 +216,7 @@ function readUpTo(path: string, limit: number): Uint8Array {
   }
 }
 
+/** Reads a file that the command depends on. Throws an `InputError` if that fails. */
 function readGiven(path: string, limit: number): string {
   const stats = attempt(path, () => statSync(path));
   // A pipe is welcome, as in `check <(docker service inspect web)`. A device may never end.
@@ -216,6 +226,7 @@ function readGiven(path: string, limit: number): string {
   return text;
 }
 
+/** Reads an optional file. Returns null if it is missing, unreadable, binary or too large. */
 function readNamed(path: string): string | null {
   return ifReadable(() => {
     const stats = statSync(path);

@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** `run.mjs` receives the path of a command's main file within the project. */
+/** Returns the project's root. `argv[1]` is a command's main file, such as `src/node/serve/main.ts`. */
 const ownRoot = (): string => join(process.argv[1] ?? '', '../../../..');
 
 /**

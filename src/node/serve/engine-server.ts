@@ -164,7 +164,7 @@ async function hijack(
   });
 }
 
-/** `attach` has no body, and no content type. */
+/** Defaults the content type to JSON, because `attach` sends no body and no content type. */
 function withJson({ method, url, headers }: IncomingMessage): RawRequest {
   return { method, url, headers: { ...headers, 'content-type': headers['content-type'] ?? 'application/json' } };
 }
@@ -216,13 +216,13 @@ class SocketInput {
 
   /** Passes all further input to `send`, and null at the end. */
   follow(send: (text: string | null) => void): void {
-    let toldEnd = false;
+    let hasSentEnd = false;
     this.#changed = () => {
       const text = this.#decoder.decode(this.#bytes, { stream: true });
       this.#bytes = Buffer.alloc(0);
       if (text !== '') send(text);
-      if (this.#ended && !toldEnd) {
-        toldEnd = true;
+      if (this.#ended && !hasSentEnd) {
+        hasSentEnd = true;
         send(null);
       }
     };

@@ -1,6 +1,7 @@
 /**
- * Keeps an Engine API port open for each host whose daemon is running. A powered-off host refuses connections, as a
- * real one does. The state comes from snapshots, as it does for the page, and another cluster may have other hosts.
+ * Keeps an Engine API port open for each simulated host whose daemon is running, so that a powered-off host refuses
+ * connections as a real one does. It attaches to the session as a page would, and follows the hosts in its snapshots.
+ * When another cluster is loaded, all ports are closed and assigned anew.
  */
 import type { Server } from 'node:http';
 import type { ApiClient } from '../../protocol/api.ts';
@@ -17,7 +18,7 @@ export interface HostListenersOptions {
   access: AccessControl;
   address: string;
   basePort: number;
-  /** The port of a host that runs from the start is not available. */
+  /** Called if the port of a host that runs from the start cannot be opened. */
   onFailure(error: Error): void;
 }
 
@@ -32,6 +33,7 @@ export class HostListeners {
     this.#options = options;
     const page = options.session.attach((message) => {
       this.#receive(message);
+      // Acknowledges each delta, because the session sends the next one only then.
       if (message.type === 'delta') page.receive({ type: 'drawn', sequence: message.sequence });
     });
     this.#closePage = page.close;
@@ -72,7 +74,7 @@ export class HostListeners {
     };
     const server = createEngineServer({ client, access });
     this.#open.set(host, server);
-    // Later hosts start at a page's request, and no request may end the server.
+    // After the start a failure is only logged, because a page's request to start a host must not end the server.
     const fail = this.#isStarting
       ? onFailure
       : (error: Error): void => console.error(`serve: ${host} has no Engine API: ${error.message}`);

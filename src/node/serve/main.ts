@@ -1,6 +1,6 @@
 /**
- * `npm run serve`: the engine in Node.js, an Engine API for each host, and the page connected to the same cluster.
- * Source of the idea: `docker -H tcp://127.0.0.1:23751 node ls` against a simulated host.
+ * The entry point of `npm run serve`. It runs a simulated cluster in Node.js, and serves the page and an Engine API for
+ * each host, so that a real client works on it: `docker -H tcp://127.0.0.1:23751 node ls`.
  */
 import { randomBytes } from 'node:crypto';
 import { setImmediate } from 'node:timers/promises';

@@ -119,7 +119,7 @@ function createApp({ access, dist, basePath: configured }: PageServerOptions): H
     return true;
   };
 
-  // It says nothing about the swarm: a watcher must not be restarted for the outage that it shows.
+  // The health check ignores the swarm, so that `swarmscope watch` is not restarted for the outage that it shows.
   app.get('/healthz', (context) => context.text('ok\n'));
   if (basePath !== '') app.get(basePath, (context) => context.redirect(sameAddress(context, '/')));
   app.post('*', bodyLimit({ maxSize: MAX_FORM_BYTES }));
@@ -166,8 +166,8 @@ function createApp({ access, dist, basePath: configured }: PageServerOptions): H
   app.notFound((context) => {
     const prefix = /^((?:\/[\w-]+)+)\/?$/.exec(new URL(context.req.url).pathname)?.[1];
     if (configured === undefined || prefix === undefined) return context.text('404 Not Found', 404);
-    const cure = `start Swarmscope with --base-path ${prefix} or SWARMSCOPE_BASE_PATH=${prefix}`;
-    return context.text(`nothing is at ${prefix}. If your proxy serves the page there, ${cure}\n`, 404);
+    const advice = `start Swarmscope with --base-path ${prefix} or SWARMSCOPE_BASE_PATH=${prefix}`;
+    return context.text(`nothing is at ${prefix}. If your proxy serves the page there, ${advice}\n`, 404);
   });
   return app;
 }

@@ -27,13 +27,13 @@ export interface RawRequest {
 
 /** Converts a request whose body has been read in full. */
 export function readRequest({ method, url, headers }: RawRequest, body: Buffer): Reading {
-  const known = METHODS.find((one) => one === method);
-  if (!known) return { ok: false, status: 405, message: `method ${method} is not allowed` };
+  const apiMethod = METHODS.find((one) => one === method);
+  if (!apiMethod) return { ok: false, status: 405, message: `method ${method} is not allowed` };
   const address = parseTarget(url);
   if (!address) return { ok: false, status: 400, message: 'malformed request path' };
   const [path, version] = withoutVersion(address.pathname);
-  const complaint = version === null ? null : versionError(version);
-  if (complaint !== null) return { ok: false, status: 400, message: complaint };
+  const versionProblem = version === null ? null : versionError(version);
+  if (versionProblem !== null) return { ok: false, status: 400, message: versionProblem };
   const parsed = parseBody(path, headers['content-type'], body);
   if (!parsed.ok) return { ok: false, status: 400, message: parsed.message };
   const query = firstValues(address.searchParams);
@@ -41,7 +41,7 @@ export function readRequest({ method, url, headers }: RawRequest, body: Buffer):
   return {
     ok: true,
     request: {
-      method: known,
+      method: apiMethod,
       path,
       ...(Object.keys(query).length > 0 && { query }),
       ...(Object.keys(passed).length > 0 && { headers: passed }),
@@ -81,13 +81,13 @@ function parseBody(path: string, contentType: string | undefined, body: Buffer):
   return value === undefined ? { ok: false, message: jsonError(text) } : { ok: true, value };
 }
 
-/** `moby: daemon/server/httputils/httputils.go ReadJSON` */
+/** Returns the daemon's error for invalid JSON. Source: `moby: daemon/server/httputils/httputils.go ReadJSON`. */
 function jsonError(text: string): string {
   const error = text.trim() === '' ? 'got EOF while reading request body' : syntaxError(text);
   return error === null ? 'unexpected content after JSON' : `invalid JSON: ${error}`;
 }
 
-/** Go's `FormValue` takes the first of several. */
+/** Keeps the first value of each parameter, as Go's `FormValue` does. */
 function firstValues(parameters: URLSearchParams): Record<string, string> {
   const values: Record<string, string> = {};
   for (const [key, value] of parameters) if (!Object.hasOwn(values, key)) values[key] = value;

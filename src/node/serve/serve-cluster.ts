@@ -1,4 +1,4 @@
-/** A served cluster: one session on the wall clock, the page's server, and an Engine API per host. */
+/** Starts everything that `npm run serve` runs: one simulation in real time, the page's server, and the hosts' APIs. */
 
 import { once } from 'node:events';
 import { formingCluster } from '../../images/clusters.ts';
@@ -24,6 +24,7 @@ export async function serveCluster(
   const { basePort, host, token, start, speed } = options;
   const session = createSession();
   await session.load(start);
+  // Attaches briefly as a page, to set the speed with a page's message.
   const clock = session.attach(() => undefined);
   clock.receive({ type: 'time', speed });
   clock.close();

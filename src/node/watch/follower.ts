@@ -28,11 +28,12 @@ const CHANGING_MANAGERS_MS = 1000;
 const WATCHFUL_MS = 4_000;
 /** The total polling rate. When many services are changing, each is polled less often. */
 const READS_PER_SECOND = 100;
-/** An implausible response is checked again after this long. */
+/** A task list that is unexpectedly empty is read again after this long. */
 const DOUBT_MS = 1000;
 const MAX_REQUESTS = 6;
 /** Events and responses within this time are handled in one pass. */
 const WAKE_MS = 5;
+/** The pause before a reconnection, which doubles up to the longest. */
 const FIRST_PAUSE_MS = 500;
 const LONGEST_PAUSE_MS = 10_000;
 
@@ -246,7 +247,7 @@ export class Follower {
     this.#cancelTimer = this.#wall.later(() => this.#runPass(), Math.max(10, next - now));
   }
 
-  /** Returns when the next read is due, or infinity if that depends on a running request. */
+  /** Starts the reads that are due. Returns when the next is due, or infinity if that depends on a running request. */
   #startReads(connection: number, now: number): number {
     let next = Number.POSITIVE_INFINITY;
     for (const id of this.#nodesToRead) {

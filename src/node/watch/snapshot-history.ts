@@ -48,19 +48,19 @@ export class SnapshotHistory {
   }
 
   /** Returns the snapshot at a time, clamped to the recorded range. */
-  at(moment: Micros): Snapshot {
-    const upTo = this.#steps.findIndex(({ delta }) => delta.now > moment);
+  at(time: Micros): Snapshot {
+    const upTo = this.#steps.findIndex(({ delta }) => delta.now > time);
     const steps = upTo < 0 ? this.#steps : this.#steps.slice(0, upTo);
     const swarm = fold(this.#oldest, steps);
-    return { ...swarm, now: Math.min(Math.max(moment, this.#oldest.now), this.#now) };
+    return { ...swarm, now: Math.min(Math.max(time, this.#oldest.now), this.#now) };
   }
 
   /** Returns the events from an id on, or else the newest, optionally for one object only. */
   events({ from, limit = 1000, object }: { from?: EventId; limit?: number; object?: string }): TraceEvent[] {
-    const those =
+    const matching =
       object === undefined ? this.#events : this.#events.filter(({ objects }) => objects.some((one) => one === object));
-    if (from === undefined) return those.slice(-limit);
-    return those.filter(({ id }) => id >= from).slice(0, limit);
+    if (from === undefined) return matching.slice(-limit);
+    return matching.filter(({ id }) => id >= from).slice(0, limit);
   }
 
   event(id: EventId): TraceEvent | undefined {

@@ -38,6 +38,7 @@ export const haproxy: Program<HaproxyState> = {
       waiting: {},
       tunnels: {},
     };
+    // Warns of every option but -f, -c, -W, -Ws, -db, -v, -V and `--`.
     for (const option of argv.filter((word) => /^-(?!(f|c|W|Ws|db|v+|V|-)$)/.test(word)))
       logLine(context, 'WARNING', notModelled(`the option ${option}`));
     if (state.paths.length > 0) load(context, state);
@@ -96,6 +97,7 @@ export const haproxy: Program<HaproxyState> = {
       startCheck(context, server, timer);
       return context.schedule(checkInterval(server), timer);
     }
+    // The other timer, `resolve`, looks the dynamic names up again and repeats itself.
     for (const name of dynamicNames(state)) context.sockets.resolve(`resolve/${name}`, name);
     const resolvers = state.config.sections.find((section) => section.kind === 'resolvers');
     context.schedule(

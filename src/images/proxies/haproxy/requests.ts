@@ -42,6 +42,7 @@ import {
 import { formatted, isFormat, sampleOf } from './samples.ts';
 import { type Server, statusOf } from './servers.ts';
 
+/** One client request on its way through HAProxy, with the backend and server chosen so far. */
 export interface Session {
   /** Its request changes as the rules run. */
   incoming: IncomingRequest;
@@ -53,6 +54,7 @@ export interface Session {
   rule?: string;
 }
 
+/** The state of a running HAProxy that requests read and change. */
 export interface Balancer extends RelayState<Session> {
   config: HaproxyConfig;
   servers: Server[];
@@ -73,16 +75,17 @@ export function serve(context: ProgramContext, balancer: Balancer, incoming: Inc
     return finish(context, session, errorPage(400));
   const frontendResponse = runRules(context, balancer, session, frontend);
   if (frontendResponse) return finish(context, session, frontendResponse);
+  // The first `use_backend` whose condition holds names the backend.
   const [chosen] = linesOf(frontend, 'use_backend').flatMap((rule) => {
-    const name = applied(context, balancer, session, frontend, rule)?.[0];
+    const name = evaluateRule(context, balancer, session, frontend, rule)?.[0];
     return name === undefined ? [] : { name, rule };
   });
   const fallback =
     settingOf(frontend, 'default_backend')?.[0] ?? (frontend.kind === 'listen' ? frontend.name : undefined);
   // A computed name that no backend has leads to the default backend.
-  const used = backendNamed(balancer.config, chosen && formatted(session.incoming, chosen.name));
-  session.backend = used ?? backendNamed(balancer.config, fallback) ?? null;
-  if (chosen && used) session.rule = `use_backend ${chosen.rule.join(' ')}`;
+  const namedBackend = backendNamed(balancer.config, chosen && formatted(session.incoming, chosen.name));
+  session.backend = namedBackend ?? backendNamed(balancer.config, fallback) ?? null;
+  if (chosen && namedBackend) session.rule = `use_backend ${chosen.rule.join(' ')}`;
   else
     session.rule = `${fallback === frontend.name && frontend.kind === 'listen' ? 'listen' : 'default_backend'} ${fallback}`;
   // A `listen` section is its own backend, and its rules have run already.
@@ -94,7 +97,7 @@ export function serve(context: ProgramContext, balancer: Balancer, incoming: Inc
 }
 
 /** Returns a rule without its condition and with its format strings filled in, or null if the condition fails. */
-function applied(
+function evaluateRule(
   context: ProgramContext,
   { config }: Balancer,
   { incoming, server }: Session,
@@ -122,7 +125,7 @@ function runRules(context: ProgramContext, balancer: Balancer, session: Session,
   if (session.incoming.request.path === settingOf(section, 'monitor-uri')?.[0]) return errorPage(200);
   for (const rule of linesOf(section, 'http-request')) {
     const { incoming } = session;
-    const words = applied(context, balancer, session, section, rule);
+    const words = evaluateRule(context, balancer, session, section, rule);
     if (!words) continue;
     if (words[0] === 'allow') break;
     if (words[0] === 'auth') return challenge(wordAfter(words, 'realm') ?? section.name);
@@ -148,7 +151,7 @@ function runRules(context: ProgramContext, balancer: Balancer, session: Session,
       ? statistics(balancer, request.path.includes(';csv'))
       : challenge(settingOf(section, 'stats', 'realm')?.[0] ?? 'HAProxy Statistics');
   }
-  const rules = linesOf(section, 'redirect').map((rule) => applied(context, balancer, session, section, rule));
+  const rules = linesOf(section, 'redirect').map((rule) => evaluateRule(context, balancer, session, section, rule));
   const words = rules.find((rule) => rule !== null);
   return words ? redirect(request, words) : null;
 }
@@ -163,14 +166,14 @@ function rewritten(request: AppRequest, words: readonly string[]): AppRequest {
   const [path, query] = splitTarget(request.path);
   if (action === 'set-path') return { ...request, path: joinTarget(first, query) };
   if (action === 'set-header') return withRequestHeader(request, first, second);
-  if (action !== 'replace-path') return { ...request, headers: changed(request.headers, words) };
+  if (action !== 'replace-path') return { ...request, headers: applyHeaderRule(request.headers, words) };
   const match = compilePattern(first)?.exec(path);
   return match
     ? { ...request, path: joinTarget(second.replace(/\\(\d)/g, (_, group) => match[group] ?? '') || '/', query) }
     : request;
 }
 
-function changed(headers: Headers, [action, name = '', value = '']: readonly string[]): Headers {
+function applyHeaderRule(headers: Headers, [action, name = '', value = '']: readonly string[]): Headers {
   return action === 'add-header' ? withAddedHeader(headers, name, value) : withHeader(headers, name, value);
 }
 
@@ -334,12 +337,13 @@ export function serverAnswered(
   const { frontend } = session.listener;
   for (const section of backend.kind === frontend.kind ? [backend] : [backend, frontend])
     for (const rule of linesOf(section, 'http-response')) {
-      const words = applied(context, balancer, session, section, rule);
-      if (words) headers = changed(headers, words);
+      const words = evaluateRule(context, balancer, session, section, rule);
+      if (words) headers = applyHeaderRule(headers, words);
     }
   finish(context, session, { ...result.response, headers });
 }
 
+/** Adds the cookie that binds the client to this server, as the backend's `cookie` line asks. */
 function withStickyCookie(session: Session, server: Server, headers: Headers): Headers {
   const [name, ...flags] = settingOf(server.backend, 'cookie') ?? [];
   const value = cookieValue(server);
@@ -353,7 +357,7 @@ function withStickyCookie(session: Session, server: Server, headers: Headers): H
   // `prefix` and `rewrite` change the application's own cookie.
   const lines = (headerOf(headers, 'Set-Cookie') ?? '').split('\n');
   const marked = (line: string): string =>
-    line.replace(/=([^;]*)/, (_, own) => (flags.includes('prefix') ? `=${value}~${own}` : `=${value}`));
+    line.replace(/=([^;]*)/, (_, original) => (flags.includes('prefix') ? `=${value}~${original}` : `=${value}`));
   return withHeader(
     headers,
     'Set-Cookie',
@@ -366,6 +370,7 @@ function fail(context: ProgramContext, session: Session, status: number): void {
   finish(context, session, isHttp(session.backend ?? session.listener.frontend) ? errorPage(status) : textResponse(''));
 }
 
+/** Logs the request and sends the response. In HTTP mode, header names are put in lower case. */
 function finish(
   context: ProgramContext,
   { incoming, listener, backend, server }: Session,

@@ -5,6 +5,7 @@ import type { ProxyRoute } from '../../../protocol/proxy-route.ts';
 import { durationOf } from '../messages.ts';
 import { type HaproxyConfig, isHttp, linesOf, settingOf } from './config.ts';
 
+/** Captures the host name in a condition such as `hdr(host) -i shop.test`. */
 const HOST_TEST = /\bhdr(?:_dom|_end|_beg)?\(host\)\S* (?:-i |-m \w+ )*(\w\S*)/i;
 
 /** Lists a request for each host name that a frontend tests, and one for its default backend. */
@@ -20,7 +21,10 @@ export function exampleRoutes({ listeners }: HaproxyConfig): ProxyRoute[] {
     });
 }
 
-/** Each of these timeouts is the default of the one before. Simplified: the first frontend's time applies to all. */
+/**
+ * Returns how long an idle connection is kept: the first of the three timeouts below that is set.
+ * Simplified: the first frontend's time applies to all.
+ */
 export function keepAliveIn({ listeners: [first] }: HaproxyConfig): Micros | undefined {
   const texts = ['http-keep-alive', 'http-request', 'client'].map(
     (name) => first && settingOf(first.frontend, 'timeout', name)?.[0],

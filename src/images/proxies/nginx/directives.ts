@@ -59,7 +59,7 @@ const BLOCKS = ['events', 'http', 'if', 'location', 'map', 'server', 'stream', '
 /** A block may have each of these only once. */
 const SINGLE = ['alias', 'default_type', 'events', 'http', 'proxy_pass', 'root', 'try_files', 'daemon'];
 
-/** The other directives, most of them by the first word of their names. */
+/** Matches the directives that exist in nginx but are not modelled, most of them by the first word of their names. */
 const OTHERS =
   /^((absolute|accept|acme|add|addition|aio|ancient|auth|autoindex|charset|chunked|client|connection|create|dav|debug|directio|disable|empty|error|fastcgi|geo|geoip2?|grpc|gunzip|gzip|http[23]|if|ignore|image|js|keepalive|large|limit|lingering|load|lock|log|map|master|max|memcached|merge|min|mirror|modern|mp4|msie|multi|open|otel|output|override|pcre|perl|port|postpone|preread|proxy|quic|read|real|recursive|referer|request|reset|resolver|rewrite|scgi|secure|send|sendfile|server|set|slice|source|split|ssi|ssl|stub|sub|subrequest|tcp|thread|timer|types|underscores|uninitialized|userid|uwsgi|valid|variables|worker|working|xslt)(_\w+)?|early_hints|env|etag|expires|flv|internal|least_time|mail|pass|pid|post_action|random(_index)?|satisfy|sticky|use|user)$/;
 
@@ -102,5 +102,7 @@ function isMisspelled(name: string): boolean {
     ...[...word].map((_, at) => word.slice(0, at) + word.slice(at + 1)),
   ];
   const variants = new Set(shortened(name));
-  return [...MODELLED.keys()].some((known) => known.includes('_') && shortened(known).some((one) => variants.has(one)));
+  return [...MODELLED.keys()].some(
+    (known) => known.includes('_') && shortened(known).some((form) => variants.has(form)),
+  );
 }

@@ -38,6 +38,7 @@ const SIGNALS = new Map([
   ['reopen', 'USR1'],
 ]);
 const FOREGROUND = 'daemon off;';
+/** Token prefixes: a lookup while the configuration loads, and the periodic one of a `server NAME resolve`. */
 const [LOAD, REFRESH] = ['load/', 'refresh/'];
 
 export const nginx: Program<NginxState> = {
@@ -90,9 +91,9 @@ export const nginx: Program<NginxState> = {
       finishLoading(context, state);
     } else if (token.startsWith(DYNAMIC) && site) {
       const group = token.slice(DYNAMIC.length);
-      const found = addresses.map((address) => peerOf(group, endpointOf(group, 0), address, []));
-      site.peers = [...site.peers.filter((peer) => peer.group !== group), ...found];
-      if (found.length === 0) delete site.expiries[group];
+      const resolvedPeers = addresses.map((address) => peerOf(group, endpointOf(group, 0), address, []));
+      site.peers = [...site.peers.filter((peer) => peer.group !== group), ...resolvedPeers];
+      if (resolvedPeers.length === 0) delete site.expiries[group];
     } else if (token.startsWith(REFRESH) && site) {
       const server = site.config.upstreams[Number(token.slice(REFRESH.length))];
       if (!server) return;
@@ -102,9 +103,9 @@ export const nginx: Program<NginxState> = {
   },
   timer(context, { site, generation }, kind) {
     // The only timer is `refresh/GENERATION/UPSTREAM_INDEX`.
-    const [, load, index] = kind.split('/').map(Number);
+    const [, timerGeneration, index] = kind.split('/').map(Number);
     const server = site?.config.upstreams[index!];
-    if (!site || !server || load !== generation) return;
+    if (!site || !server || timerGeneration !== generation) return;
     context.sockets.resolve(`${REFRESH}${index}`, server.host);
     context.schedule(refreshInterval(site.config, server.group), kind);
   },
@@ -164,7 +165,7 @@ function load(context: ProgramContext, state: NginxState, purpose: Purpose, dump
   finishLoading(context, state);
 }
 
-/** A running server keeps its old configuration. Anything else exits. */
+/** Reports a configuration error. After a reload the old configuration keeps running; otherwise nginx exits with 1. */
 function refuse(context: ProgramContext, state: NginxState, { kind }: Purpose, error: string): void {
   if (kind === 'start' || kind === 'reload') logLine(context, 'emerg', error);
   if (kind === 'reload') return;

@@ -39,6 +39,7 @@ import { inherited, locationOf, named, parameter, setting } from './syntax.ts';
 import { addressOf, choosePeer, type Peer, peerOf } from './upstreams.ts';
 import { expand, type Visit } from './variables.ts';
 
+/** A request that is being passed to an upstream group. `rule` names the server and location that chose the group. */
 export interface Proxied extends Visit {
   readonly group: string;
   readonly rule: string | undefined;
@@ -47,6 +48,7 @@ export interface Proxied extends Visit {
   readonly tried: string[];
 }
 
+/** The state of an nginx that runs the user's configuration. */
 export interface Site extends RelayState<Proxied> {
   config: NginxConfig;
   peers: Peer[];
@@ -147,7 +149,7 @@ function act(context: ProgramContext, site: Site, visit: Visit, outcome: Outcome
   finish(context, visit, { ...response, headers: withHeader(headers, 'Location', absolute(visit, location ?? '')) });
 }
 
-/** nginx names the port that it listens on, not the one that was published. */
+/** Turns a redirect's path into a URL. Like nginx, it names the port that it listens on, not the published one. */
 function absolute({ incoming, certificate }: Visit, location: string): string {
   if (!location.startsWith('/')) return location;
   const [scheme, standard] = certificate === null ? ['http', 80] : ['https', 443];
@@ -303,8 +305,8 @@ const CONNECT_ERRORS: Readonly<Record<string, string>> = {
 export function upstreamAnswered(context: ProgramContext, site: Site, proxied: Proxied, result: FlowResult): void {
   const { group, tried, scope, upstreamRequest, incoming } = proxied;
   const peer = site.peers.find((one) => one.group === group && addressOf(one) === tried.at(-1));
-  const given = proxied.gateway || isStream(proxied) ? [] : setting(scope, 'proxy_next_upstream');
-  const conditions = given.length > 0 ? given : ['error', 'timeout'];
+  const configured = proxied.gateway || isStream(proxied) ? [] : setting(scope, 'proxy_next_upstream');
+  const conditions = configured.length > 0 ? configured : ['error', 'timeout'];
   const problem = problemOf(proxied, result);
   if (result.ok && problem === null) {
     const response = proxied.gateway && result.response.status !== 502 ? gatewayPage(proxied) : result.response;
@@ -315,6 +317,7 @@ export function upstreamAnswered(context: ProgramContext, site: Site, proxied: P
     proxied.variables.upstream_status = String(response.status);
     return finish(context, proxied, { ...response, headers: passedHeaders(context, proxied, response) });
   }
+  // The exchange has failed. It is counted and logged, and then repeated on another peer if that is allowed.
   if (peer) Object.assign(peer, { fails: peer.fails + 1, failedAt: context.now });
   const scheme = proxied.gateway ?? (upstreamRequest.tls ? 'https' : 'http');
   logError(context, proxied, problem!, `, upstream: "${scheme}://${tried.at(-1)}${upstreamRequest.path}"`);
@@ -329,7 +332,10 @@ export function upstreamAnswered(context: ProgramContext, site: Site, proxied: P
   act(context, site, proxied, { kind: 'status', status: isTimeout ? 504 : 502 });
 }
 
-/** Keeps what a stand-in needs to know about the way that a request has come. */
+/**
+ * Builds the request for a gateway. It keeps `isCheck`, and the headers if `Via` lists earlier callers, because a
+ * stand-in (the generic server for software that is not simulated) decides by them which calls to make.
+ */
 function gatewayRequest(protocol: string, { headers, isCheck }: AppRequest): AppRequest {
   return { ...textRequest(protocol), ...(headers.Via && { headers }), ...(isCheck && { isCheck }) };
 }
@@ -366,6 +372,7 @@ function problemOf(proxied: Proxied, result: FlowResult): string | null {
   return `connect() failed (${CONNECT_ERRORS[result.reason]}) ${during}`;
 }
 
+/** Returns the upstream's headers for the client: without the hidden ones, and with a redirect pointed at nginx. */
 function passedHeaders(context: ProgramContext, proxied: Proxied, response: AppResponse): AppResponse['headers'] {
   const hidden = [
     'Server',
@@ -374,9 +381,9 @@ function passedHeaders(context: ProgramContext, proxied: Proxied, response: AppR
     ...inherited(proxied.scope, 'proxy_hide_header').map(({ args }) => args[0]!),
   ];
   let headers = hidden.reduce((rest, name) => withHeader(rest, name, ''), response.headers);
-  const own = `http://${proxied.variables.proxy_host}/`;
+  const upstreamRoot = `http://${proxied.variables.proxy_host}/`;
   const location = headerOf(headers, 'Location');
-  if (location?.startsWith(own))
-    headers = withHeader(headers, 'Location', absolute(proxied, location.slice(own.length - 1)));
+  if (location?.startsWith(upstreamRoot))
+    headers = withHeader(headers, 'Location', absolute(proxied, location.slice(upstreamRoot.length - 1)));
   return { Server: nginxVersion(context), Date: httpDate(context.now), ...headers, Connection: 'keep-alive' };
 }

@@ -54,7 +54,10 @@ export function captureServerName(visit: Visit, host: string): void {
   if (best?.startsWith('~')) matches(visit, best.slice(1), true, host);
 }
 
-/** An exact name beats the longest leading wildcard, then the longest trailing one, then the first pattern. */
+/**
+ * Scores how well a `server_name` matches a host; 0 is no match. An exact name (3000) beats a leading wildcard (2000 +
+ * length), then a trailing one (1000 + length), then a pattern (1).
+ */
 function nameRank(written: string, host: string): number {
   if (written.startsWith('~')) return Number(compilePattern(written.slice(1), true)?.test(host) ?? false);
   const name = written.toLowerCase();
@@ -181,27 +184,27 @@ function content(context: ProgramContext, visit: Visit): Step {
   const refusal = authenticate(context, visit);
   if (refusal) return refusal;
   // `try_files` and the `_pass` directives are not inherited, so only the innermost block and its `if` blocks count.
-  const own = visit.scope.slice(visit.scope.findLastIndex(({ name }) => name !== 'if'));
-  const written = setting(own, 'try_files');
+  const innermost = visit.scope.slice(visit.scope.findLastIndex(({ name }) => name !== 'if'));
+  const written = setting(innermost, 'try_files');
   const candidates = written.map((word) => expand(context, visit, word));
   const fallback = candidates.pop();
   if (fallback !== undefined) {
-    const found = candidates.find((uri, index) => {
+    const existing = candidates.find((uri, index) => {
       const node = nodeAt(context, fileOf(visit, uri));
       // Only a slash in the configuration asks for a folder, and not one at the end of `$uri`.
       return node !== null && written[index]!.endsWith('/') === (node.text === null);
     });
-    if (found === undefined)
+    if (existing === undefined)
       return /^=\d+$/.test(fallback)
         ? { kind: 'status', status: Number(fallback.slice(1)) }
         : { kind: 'redirect', to: fallback };
-    visit.uri = found.replace(/\/$/, '') || '/';
+    visit.uri = existing.replace(/\/$/, '') || '/';
   }
   for (const protocol of GATEWAYS) {
-    const [address] = setting(own, `${protocol}_pass`);
+    const [address] = setting(innermost, `${protocol}_pass`);
     if (address !== undefined) return { kind: 'gateway', protocol, address: expand(context, visit, address) };
   }
-  const [url] = setting(own, 'proxy_pass');
+  const [url] = setting(innermost, 'proxy_pass');
   return url === undefined ? staticFile(context, visit) : { kind: 'proxy', url };
 }
 
@@ -231,6 +234,7 @@ export function isDenied({ scope, incoming }: Visit): boolean {
   );
 }
 
+/** Maps a URI to a file path, by the innermost `alias` or else by `root`. */
 function fileOf({ scope }: Visit, uri: string): string {
   const location = scope.findLast((block) => named(block, 'alias').length > 0);
   if (location) {

@@ -6,7 +6,7 @@ import { durationOf } from '../messages.ts';
 import { type NginxConfig, serversOn } from './config.ts';
 import { type Directive, named, setting } from './syntax.ts';
 
-/** Leaves out the placeholders of a default server. */
+/** Returns a server's names, without the placeholders of a default server. */
 function namesOf(server: Directive): string[] {
   return named(server, 'server_name')
     .flatMap(({ args }) => args)

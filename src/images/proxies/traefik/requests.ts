@@ -28,6 +28,7 @@ export interface EntryPoint {
   readonly port: number;
 }
 
+/** One request on its way through Traefik, with what is needed to answer and log it. */
 export interface Delivery {
   readonly incoming: IncomingRequest;
   readonly certificate: string | null;
@@ -45,7 +46,7 @@ export interface TraefikState extends RelayState<Delivery> {
   readonly settings: Settings;
   readonly entryPoints: readonly EntryPoint[];
   routes: Routes;
-  /** Requests so far, by service. */
+  /** The round-robin counter of each service. */
   readonly turns: Record<string, number>;
   requests: number;
 }
@@ -172,8 +173,8 @@ function chooseServer(
   const isSticky = isOn(settings, 'sticky') && settings['sticky.cookie'] !== 'false';
   const { name = `_${hash64(service).slice(0, 5)}`, httponly, secure } = below(settings, 'sticky.cookie');
   const cookieFor = (url: string): string => hash64(url).slice(0, 16);
-  const kept = isSticky ? urls.find((url) => cookieFor(url) === cookieOf(delivery.incoming, name)) : undefined;
-  if (kept !== undefined) return kept;
+  const stickyUrl = isSticky ? urls.find((url) => cookieFor(url) === cookieOf(delivery.incoming, name)) : undefined;
+  if (stickyUrl !== undefined) return stickyUrl;
   const turn = turns[service] ?? 0;
   turns[service] = turn + 1;
   const url = urls[turn % urls.length];

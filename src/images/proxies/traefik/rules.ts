@@ -68,7 +68,7 @@ export function parseRule(text: string, version: number): Rule | string {
   }
 }
 
-/** Version 2 writes patterns as `{name:pattern}`, and a query as `key=value`. */
+/** Converts a matcher of version 2, which writes patterns as `{name:pattern}` and a query as `key=value`. */
 function fromVersion2(matcher: string, args: readonly string[]): Rule {
   if (matcher === 'query') return { matcher, args: args[0]!.split('=') };
   if (matcher !== 'hostregexp' && !(matcher.startsWith('path') && args.some((arg) => arg.includes('{'))))
@@ -88,7 +88,8 @@ function evaluate(rule: Rule, test: (matcher: string, args: readonly string[]) =
 }
 
 /**
- * Compares a value with `expected`, which is a pattern if the matcher's name says so. Without one, any value agrees.
+ * Compares a value with `expected`, as a regular expression if the matcher's name contains `regex`. Without `expected`,
+ * any value that is present agrees.
  */
 function agrees(matcher: string, value: string | undefined, expected: string | undefined): boolean {
   if (value === undefined || expected === undefined) return value !== undefined;

@@ -29,6 +29,7 @@ const DISCOVER = 'discover';
 const MODELLED =
   /^(configfile|core\.defaultrulesyntax|accesslog|api(\.(insecure|dashboard))?|ping(\.entrypoint)?|(http|tls)\..*|entrypoints\.[^.]+\.(address|http\.(tls|middlewares|redirections\.entrypoint\.(to|scheme|permanent)))|providers\.file\.(filename|directory|watch)|providers\.(docker|swarm)(\.(endpoint|swarmmode|exposedbydefault|network|constraints|defaultrule|domain|watch|(swarmmode)?refreshseconds))?)$/;
 
+/** Matches a `key=value` that has no effect here: the dashboard or watching turned off, UDP, or one bound address. */
 const IGNORED_VALUES =
   /^((api\.dashboard|providers\.\w+\.watch)=false$|entrypoints\.[^.]+\.address=(.*\/udp$|(?!:|0\.0\.0\.0:|\[::\]:)))/;
 
@@ -113,10 +114,8 @@ export const traefik: Program<TraefikState> = {
 function versionOf(context: ProgramContext): string {
   const { repository, tag } = imageParts(context);
   // The tag of an image that was built on Traefik says nothing about Traefik.
-  return (
-    (/(^|\/)traefik$/.test(repository) && !context.image?.history ? /^v?(\d[\d.]*)/.exec(tag)?.[1] : undefined) ??
-    NEWEST
-  );
+  if (!/(^|\/)traefik$/.test(repository) || context.image?.history) return NEWEST;
+  return /^v?(\d[\d.]*)/.exec(tag)?.[1] ?? NEWEST;
 }
 
 function majorVersion(context: ProgramContext, settings: Settings): number {
