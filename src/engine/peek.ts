@@ -1,6 +1,9 @@
 /**
- * Answers a read-only request from the current state and changes nothing: no event, timer, message or random draw. Such a read is no input of
- * the simulation, so a recording does not need it.
+ * Answers a read-only Docker API request, such as `GET /services`, from the current state and changes nothing: no
+ * event, timer, message or random draw. Such a read is not an input of the simulation, so a recording does not need it.
+ *
+ * It runs the request on a throwaway copy of the daemon, and answers that daemon's control API calls straight from the
+ * leader's store.
  */
 import type { ApiRequest, ApiResponse, Peeked } from '../protocol/api.ts';
 import type { Micros } from '../protocol/events.ts';
@@ -85,8 +88,8 @@ function askLeader(
   if (!api) return failure(NO_LEADER);
   if (kernel.isFrozen(name)) return failure(DEADLINE);
   if (name === asker.name) return { result: api.read(request), takes: 0 };
-  const [there, back] = [hardware.link(asker.name, name), hardware.link(name, asker.name)];
-  const isBlocked = hardware.blocked(asker.name, name, MANAGER_PORT, 'tcp') !== null || back.cut;
-  if (isBlocked || [there, back].some(({ clogged, loss }) => clogged || loss >= 1)) return failure(DEADLINE);
-  return { result: api.read(request), takes: there.delay + back.delay };
+  const [outbound, inbound] = [hardware.link(asker.name, name), hardware.link(name, asker.name)];
+  const isBlocked = hardware.blocked(asker.name, name, MANAGER_PORT, 'tcp') !== null || inbound.cut;
+  if (isBlocked || [outbound, inbound].some(({ clogged, loss }) => clogged || loss >= 1)) return failure(DEADLINE);
+  return { result: api.read(request), takes: outbound.delay + inbound.delay };
 }

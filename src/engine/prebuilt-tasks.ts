@@ -1,7 +1,8 @@
 /**
- * Scales the services of a prebuilt scenario from one running task to their full size. The other tasks and their
- * containers are copies of that one with addresses and volumes of their own, spread as the scheduler would spread them.
- * They reach the stores as one Raft entry, and the agents as ordinary assignments.
+ * Scales the services of a prebuilt scenario (one whose state is constructed directly, not simulated step by step) from
+ * one running task to their full size. The other tasks and their containers are copies of that one with addresses and
+ * volumes of their own, spread as the scheduler would spread them. They reach the stores as one Raft entry, and the
+ * agents as ordinary assignments.
  *
  * Simplified: the copies have no past. Neither the trace nor `docker events` reports their placement and start.
  */
@@ -103,7 +104,10 @@ function originalOf(task: Task, machine: Machine): Original | null {
   return { task, machine, container, sandbox: machine.network.ofTask(task.id)!, main, idle };
 }
 
-/** A health check decides when a task counts as running, so each of those has to start as usual. */
+/**
+ * Returns true if the task can be copied to every target. One with a health check cannot, because the check decides
+ * when each task counts as running.
+ */
 function canCopy({ task, machine, container, idle }: Original, targets: readonly Target[], start: Start): boolean {
   return (
     (!start.copiesOnlyIdle || (idle !== null && task.networks.length === 0)) &&
@@ -206,10 +210,17 @@ function copySandbox(original: Sandbox, { id, taskId, config }: Container, targe
   const { bridges } = target.machine.network;
   for (const { kind, network, networkName, subnet } of original.interfaces) {
     // A bridge has another id on each machine.
-    const here = kind === 'bridge' ? bridges.bridgeOf(networkName)!.id : network;
+    const localId = kind === 'bridge' ? bridges.bridgeOf(networkName)!.id : network;
     const given = config.networks.find((one) => one.id === network)?.address;
-    if (kind !== 'gateway') sandbox.aliases[here] = original.aliases[network]!;
-    addInterface(sandbox, kind, here, networkName, given ? withoutPrefix(given) : lease(target, networkName), subnet);
+    if (kind !== 'gateway') sandbox.aliases[localId] = original.aliases[network]!;
+    addInterface(
+      sandbox,
+      kind,
+      localId,
+      networkName,
+      given ? withoutPrefix(given) : lease(target, networkName),
+      subnet,
+    );
   }
   return sandbox;
 }

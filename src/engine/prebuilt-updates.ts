@@ -1,6 +1,8 @@
 /**
- * Puts a copied service into the state that its last update left: previous spec, update status, and the slots that the
- * update has reached. Replaying the update would not do, because its order is random and its images are stand-ins.
+ * For a scenario copied from another swarm, puts a service into the state that its last rolling update left: previous
+ * spec, update status, and the slots (replicas) that the update has reached. Replaying the update would not do, because
+ * its order is random and its images are stand-ins. `form-cluster.ts` calls `storedSpec` and `defineFailure`, then
+ * writes the results of `withSpecs` and of `withStatus` to the store.
  *
  * Simplified: the update has no past in the trace, and its times are those of the copy.
  */
@@ -42,7 +44,10 @@ export function storedSpec(store: StoreReader, body: unknown): ServiceSpec | str
   return failure ? failure.error.message : spec;
 }
 
-/** The spec itself stays as it is, so that an update to another spec cures the failure. */
+/**
+ * Makes tasks with the update's spec fail as they did in the original swarm. The failure is stored in the simulated
+ * registry and not in the spec, so that an update to another spec cures it.
+ */
 export function defineFailure(cluster: Cluster, { spec: { task }, update: { failure } }: PendingUpdate): void {
   if (!failure) return;
   const { registry } = cluster.machines[0]!.runtime.state;
@@ -93,7 +98,7 @@ export function withSpecs(
   return [service, ...tasks];
 }
 
-/** An update that is in progress goes on from here, as it does under a new leader. */
+/** Returns the service with its real update status. An update in progress then resumes, as under a new leader. */
 export function withStatus(store: StoreReader, { update: { status }, spec }: PendingUpdate): Service[] {
   const service = store.byName('service', spec.annotations.name);
   if (!status || !service?.updateStatus) return [];

@@ -2,6 +2,9 @@
  * The certificate authority. A joining node gets a node object and a certificate with its token's role; a known node
  * gets a certificate with its current role in the store. `swarmkit: ca/server.go IssueNodeCertificate`
  *
+ * A request takes two write turns (see `subsystem.ts`). The first marks the node's certificate as pending (`admit` or
+ * `renew`), and the second issues it (`sign`). The reply is sent once that is committed.
+ *
  * Simplified: a certificate is only a role, dates and an issuer; nothing is signed. New certificates get the lifetime
  * in the current cluster spec, whereas the real CA picks up a change only with the next root or leader.
  */
@@ -103,6 +106,7 @@ export class CaServer implements Subsystem<CaState> {
 
   private admit(transaction: Transaction, request: CertificateRequest): CertificateOutcome | { sign: string } {
     const cluster = this.cluster(transaction);
+    // A token is `SWMTKN-1-<digest of the root certificate>-<secret>`.
     if (request.token !== '' && request.token.split('-').at(-2) !== cluster.rootCa.digest)
       return {
         ok: false,

@@ -9,13 +9,17 @@ import type { RaftNodeState } from './raft-node-state.ts';
 export interface ManagerState {
   raftNode: RaftNodeState;
   store: StoreState;
+  /** The write turns that wait to run, oldest first. See `subsystem.ts`. */
   turns: Turn[];
   turnScheduled: boolean;
+  /** The turn whose Raft entry is proposed but not applied yet. No other turn runs meanwhile. */
   inFlight: (Turn & { index: number; term: number }) | null;
   /** Term of the last applied entry. */
   appliedTerm: number;
+  /** Null unless this manager leads. `subsystems` has their states by name, once they have `started`. */
   leading: { term: number; started: boolean; subsystems: Record<string, unknown> } | null;
   membership: MembershipState;
+  /** By token. */
   waiting: Record<string, WaitingCall>;
   /** Agent sessions that lost a message, oldest first. Their agents must open new ones. */
   brokenSessions: string[];

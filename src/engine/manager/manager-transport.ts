@@ -1,3 +1,7 @@
+/**
+ * Sends a manager's control-plane messages. A request that another manager forwarded (`via`) is answered through that
+ * manager: the reply is wrapped as `relay.<kind>`, and `relay` unwraps it there.
+ */
 import { OPEN_CONNECTION } from '../hardware/channel.ts';
 import { DaemonPart } from '../hardware/daemon-part.ts';
 import type { Envelope, MessageLabel } from '../hardware/hardware.ts';

@@ -5,6 +5,8 @@
  *
  * Invariants: only one write transaction is in progress at a time; subsystems run only while this member leads and has
  * applied every earlier entry (`leading`); everything kept between events is plain data in `state`.
+ *
+ * A write turn is one subsystem's chance to change the store. Its changes become one Raft entry (see `subsystem.ts`).
  */
 
 import type { EventId, Micros, ObjectRef } from '../../protocol/events.ts';
@@ -146,6 +148,7 @@ export class Manager extends DaemonPart {
 
   // ---- leadership
 
+  /** Starts or stops leading to match Raft's state. Runs whenever that state may have changed. */
   private followRaft(): void {
     const { state, raftNode } = this;
     const { term } = raftNode.raft.state;
@@ -171,17 +174,20 @@ export class Manager extends DaemonPart {
     else this.requestWrite('bootstrap');
   }
 
-  /** Tells the trace which of the earlier leaders' changes this log has. */
+  /**
+   * Describes, for the trace, what this log holds from earlier leaders. `inherited` has the events that caused the
+   * changes of its last write. `knownUpTo`, given only for a sole member, is the newest event behind any write.
+   */
   private inheritance(): { inherited: EventId[]; knownUpTo?: EventId } {
-    const changes = this.raftNode.raft.state.log.entries.flatMap((entry) =>
+    const writes = this.raftNode.raft.state.log.entries.flatMap((entry) =>
       'data' in entry && entry.data !== null ? (entry.data as StoreEntry) : [],
     );
-    const inherited = [...new Set(Object.values(changes.at(-1)?.causes ?? {}))];
+    const inherited = [...new Set(Object.values(writes.at(-1)?.causes ?? {}))];
     // Only a forced cluster can lack committed changes, and it has one member.
-    if (this.raftNode.members().length > 1 || changes.length === 0) return { inherited };
+    if (this.raftNode.members().length > 1 || writes.length === 0) return { inherited };
     const newest = ({ cause, causes }: StoreEntry): EventId =>
       Object.values(causes).reduce((a, b) => Math.max(a, b), cause);
-    return { inherited, knownUpTo: changes.reduce((most, entry) => Math.max(most, newest(entry)), 0) };
+    return { inherited, knownUpTo: writes.reduce((most, entry) => Math.max(most, newest(entry)), 0) };
   }
 
   private startSubsystems(): void {
@@ -206,6 +212,7 @@ export class Manager extends DaemonPart {
     this.calls.leadershipLost();
   }
 
+  /** Creates the subsystems, from their saved `states` if there are any. */
   private assemble(states: Record<string, unknown>): void {
     this.subsystems = createSubsystems(LEADER_SUBSYSTEMS, this.context(), states);
     for (const subsystem of this.subsystems) this.byName.set(subsystem.name, subsystem);
@@ -284,6 +291,7 @@ export class Manager extends DaemonPart {
     return event;
   }
 
+  /** Tells the writer that its turn has ended. `ok` is false if Raft did not accept the entry. */
   private wrote(turn: Turn, ok: boolean): void {
     this.byName.get(turn.writer)?.written?.(turn.data, ok);
     if (turn.writer === 'controlapi') this.calls.writeDone((turn.data as { token: string }).token, ok);
@@ -300,9 +308,9 @@ export class Manager extends DaemonPart {
     if (entry.data === null) return;
     const { changes, writer, cause, causes } = entry.data as StoreEntry;
     const { inFlight } = this.state;
-    const ours = inFlight !== null && inFlight.index === entry.index && inFlight.term === entry.term;
+    const isOwnProposal = inFlight !== null && inFlight.index === entry.index && inFlight.term === entry.term;
     this.kernel.because(cause, () => {
-      if (ours)
+      if (isOwnProposal)
         this.kernel.begin('store.commit', this.machine, [], {
           index: entry.index,
           term: entry.term,
@@ -317,7 +325,7 @@ export class Manager extends DaemonPart {
         );
         this.deliver(events);
       }
-      if (!ours) return;
+      if (!isOwnProposal) return;
       this.state.inFlight = null;
       if (writer === 'bootstrap') this.startSubsystems();
       else this.wrote(inFlight, true);

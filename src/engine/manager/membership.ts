@@ -22,7 +22,7 @@ const WOULD_LOSE_QUORUM = 'raft: member cannot be removed, because removing it m
 export const UNREACHABLE = 'could not connect to prospective new cluster member using its advertised address';
 const EARLIER_JOIN = 'raft: this node is being added since an earlier request';
 
-/** Whether the change makes this node a member. */
+/** Returns true if the change adds this node. `incarnation`, if given, limits that to one attempt to join. */
 function joins({ type, context }: ConfChange, nodeId: string, incarnation?: string): boolean {
   const member = context as MemberContext | null;
   return (
@@ -66,12 +66,12 @@ export class MembershipChanges {
   }
 
   /**
-   * Handles a manager's request to become a member; `answers` is true if it is reachable. A repeated request gets a
-   * single reply. If the node was a member under another ID, that ID is removed first.
+   * Handles a manager's request to become a member; `isReachable` is the result of its health check. A repeated
+   * request gets a single reply. If the node was a member under another ID, that ID is removed first.
    */
-  add({ nodeId, address, incarnation, origin, via }: RaftJoinRequest, answers: boolean): void {
+  add({ nodeId, address, incarnation, origin, via }: RaftJoinRequest, isReachable: boolean): void {
     const requester: JoinRequester = via === undefined ? { origin, incarnation } : { origin, incarnation, via };
-    if (!answers) return this.answer(requester, { ok: false, message: UNREACHABLE });
+    if (!isReachable) return this.answer(requester, { ok: false, message: UNREACHABLE });
     if (!this.node.isLeader) return this.answer(requester, { ok: false, message: LOST_LEADERSHIP.message });
     const { queue, current } = this.state;
     const waiting = [...(current ? [current] : []), ...queue].find(({ change }) => joins(change, nodeId, incarnation));
@@ -105,9 +105,9 @@ export class MembershipChanges {
   }
 
   remove(raftId: string): void {
-    const wanted = (entry: RequestedChange): boolean =>
+    const isSameRemoval = (entry: RequestedChange): boolean =>
       entry.change.type === 'remove' && entry.change.raftId === raftId;
-    if (this.state.queue.some(wanted) || (this.state.current && wanted(this.state.current))) return;
+    if (this.state.queue.some(isSameRemoval) || (this.state.current && isSameRemoval(this.state.current))) return;
     // The entry names the removed member, because it cannot be looked up afterwards.
     const context = this.node.contextOf(raftId) ?? null;
     this.state.queue.push({ change: { type: 'remove', raftId, context }, requester: null });

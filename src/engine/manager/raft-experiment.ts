@@ -1,7 +1,8 @@
 /**
- * A manager's part in the experiment without the commit rule (Raft 5.4.2, figure 8). It records what is committed
- * against the rule, and when that is lost. The record is kept outside the managers, because a crash can make a leader
- * forget its commit index.
+ * Supports the experiment in which the user switches off Raft's commit rule, by which a leader commits only entries of
+ * its own term by counting replicas (Raft 5.4.2, figure 8). It records the entries committed against the rule, and
+ * reports when a later leader overwrites one. The record (`unsafeCommits`) is kept outside the managers, because a
+ * crash can make a leader forget its commit index.
  */
 
 import { type DaemonEnvironment, DaemonPart } from '../hardware/daemon-part.ts';
@@ -24,6 +25,7 @@ export class RaftExperiment extends DaemonPart implements CommitExperiment {
     return this.shared.unsafeCommits !== undefined;
   }
 
+  /** Returns true if the rule is off, and then records the uncommitted entries through `upTo` as unsafe commits. */
   waiveRule(upTo: number): boolean {
     const { shared, machine: leader } = this;
     if (!shared.raftHold?.isCommitRuleOff) return false;

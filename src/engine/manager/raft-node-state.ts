@@ -48,11 +48,11 @@ export interface RaftNodeState extends MemberIdentity {
   lastLeader: string | null;
   /** The role and term last written to the trace. */
   traced: { role: Role; term: number };
-  /** The latest term for which it stood because the leader had asked it to. */
+  /** The latest term in which it campaigned because the leader transferred leadership to it. */
   handoverTerm: number | null;
   /** The latest messages that it has handled, oldest first. Routine heartbeats count only while messages are held. */
   arrivals: readonly RaftArrival[];
-  /** The term that it would reach by its latest `raft-timeout`. */
+  /** The term of the election that the user last forced with the `raft-timeout` fault. */
   forcedTerm?: number;
   /** The machines that granted their vote in the current candidacy, itself first. */
   grantedBy: string[];

@@ -76,6 +76,7 @@ const JOIN_CHECK_TIMEOUT: Micros = seconds(5);
 const REJOIN_TICKS = 100;
 /** Leaderless for more ticks than this: calls fail at once. `swarmkit: raft.go lostQuorumTimeout` */
 const LOST_QUORUM_TICKS = 10;
+/** How many handled messages `state.arrivals` keeps. */
 const KEPT_ARRIVALS = 12;
 
 /**
@@ -209,7 +210,8 @@ export class RaftNode extends DaemonPart {
     this.scheduleTick();
     if (this.isHeld) return this.forgetUnchecked();
     this.raft.tick();
-    // Its timer has run out by itself. A forced pre-vote may have failed to reach the same term.
+    // The election timer has restarted by itself, so the next election is not the forced one. (A forced pre-vote may
+    // have failed to reach `forcedTerm`.)
     if (this.state.forcedTerm && this.raft.state.electionElapsed === 0) delete this.state.forcedTerm;
     this.afterTick();
   }
@@ -431,16 +433,16 @@ export class RaftNode extends DaemonPart {
   }
 
   private sendHealth(kind: string, to: string, payload: HealthCheck): void {
-    const by = kind === HEALTH.ask ? HEALTH_QUESTIONS : HEALTH_ANSWERS;
-    this.transmit(by, { to, kind, payload });
+    const healthChannel = kind === HEALTH.ask ? HEALTH_QUESTIONS : HEALTH_ANSWERS;
+    this.transmit(healthChannel, { to, kind, payload });
   }
 
   /**
    * Returns true if the last chunk of a snapshot has arrived and none is missing. `swarmkit: raft.go StreamRaftMessage`
    */
   private isComplete({ from, snapshot }: InstallSnapshot, parts: number): boolean {
-    const had = this.state.parts[from];
-    const count = had?.index === snapshot.index ? had.count + 1 : 1;
+    const received = this.state.parts[from];
+    const count = received?.index === snapshot.index ? received.count + 1 : 1;
     if (count < parts) this.state.parts[from] = { index: snapshot.index, count };
     else delete this.state.parts[from];
     return count >= parts;
@@ -541,7 +543,7 @@ export class RaftNode extends DaemonPart {
     this.traceRole();
   }
 
-  /** Returns whether the disk had space. */
+  /** Writes a `Ready`'s snapshot, entries and hard state to the disk. Returns false if the disk is full. */
   private write({ snapshot, entries, hardState }: Ready): boolean {
     const { disk } = this;
     let hasSpace = true;
@@ -562,6 +564,7 @@ export class RaftNode extends DaemonPart {
     this.host.failed('failed to save entries to storage: no space left on device');
   }
 
+  /** Completes a `Ready` once its writes are durable: sends its messages and applies its committed entries. */
   private finish(ready: Ready): void {
     for (const message of ready.messages) this.send(message);
     if (ready.snapshot) {
@@ -676,14 +679,14 @@ export class RaftNode extends DaemonPart {
     const { traced } = this.state;
     if (traced.role === role && traced.term === term) return;
     const was = traced.role;
-    const newTerm = traced.term !== term;
+    const isNewTerm = traced.term !== term;
     this.state.traced = { role, term };
     if (role === 'candidate') {
       this.state.grantedBy = [this.machine];
       this.state.refusals = [];
       const { lastLeader } = this.state;
       const isForced = this.state.forcedTerm === term;
-      const why = lastLeader === null || isForced ? 0 : this.hardware.silenceBetween(lastLeader, this.machine);
+      const silenceCause = lastLeader === null || isForced ? 0 : this.hardware.silenceBetween(lastLeader, this.machine);
       const payload = {
         term,
         silentFor: this.silence(),
@@ -695,7 +698,7 @@ export class RaftNode extends DaemonPart {
             ? { isForced: true as const }
             : { fault: this.faultBehindElection() }),
       };
-      if (why) this.kernel.cause = why;
+      if (silenceCause) this.kernel.cause = silenceCause;
       this.begin('raft.election.started', payload);
     } else if (role === 'leader') {
       if (!this.state.grantedBy.includes(this.machine)) this.state.grantedBy = [this.machine];
@@ -710,10 +713,10 @@ export class RaftNode extends DaemonPart {
       const isMember = this.raft.state.configuration.members.has(this.raft.config.id);
       // A leader that is still a member and steps down within its own term has lost contact with the majority.
       const reason = was === 'leader' &&
-        !newTerm &&
+        !isNewTerm &&
         isMember && { lostMajority: true as const, fault: this.faultBehindMinority() };
       this.begin('raft.stepped-down', { term, was, ...reason });
-    } else if (newTerm) {
+    } else if (isNewTerm) {
       this.emit('raft.term', { term });
     }
   }
@@ -725,7 +728,7 @@ export class RaftNode extends DaemonPart {
     return last === 0 ? 0 : (this.kernel.now - last) / 1e6;
   }
 
-  /** Returns the fault that parted it from its leader or, if it led itself, the one that took its majority. Only for the trace. */
+  /** For the trace: the fault that cut this member off from its last leader or, if it led, from the majority. */
   private faultBehindElection(): EventId | undefined {
     const { lastLeader } = this.state;
     return lastLeader === this.machine ? this.faultBehindMinority() : this.faultTo(lastLeader);
@@ -735,7 +738,7 @@ export class RaftNode extends DaemonPart {
     return faultBetween(this.hardware, host ?? '', this.machine, 'raft', this.kernel.now - this.silence() * 1e6);
   }
 
-  /** Returns the fault that cost it the majority: with five members, the third that parted it from one of them. */
+  /** Returns the fault that cost this member its majority: with five members, the one that cut off the third peer. */
   private faultBehindMinority(): EventId | undefined {
     const hosts = [...this.raft.state.configuration.members.keys()].map((id) => this.machineOf(id));
     const faults = hosts.flatMap((host) => this.faultTo(host) ?? []).sort((a, b) => a - b);

@@ -15,6 +15,7 @@ import type { Subsystem } from './subsystem.ts';
 interface RoleManagerState {
   /** Node ids whose role has to change. */
   pending: string[];
+  /** True while a retry timer is set. */
   retry: boolean;
 }
 
@@ -74,6 +75,7 @@ export class RoleManager implements Subsystem<RoleManagerState> {
     this.reconcile();
   }
 
+  /** Adds the node to `pending` if its role has to change. Returns true if it was added. */
   private consider(node: Node): boolean {
     if (node.spec.desiredRole === node.role || this.state.pending.includes(node.id)) return false;
     this.state.pending.push(node.id);
@@ -82,14 +84,14 @@ export class RoleManager implements Subsystem<RoleManagerState> {
 
   private reconcile(): void {
     this.removeStaleMembers();
-    let ready = false;
+    let canChangeRole = false;
     for (const id of this.state.pending) {
       const node = this.context.store.get('node', id);
       if (!node) continue;
-      if (node.spec.desiredRole === 'manager' || !this.isMember(id)) ready = true;
+      if (node.spec.desiredRole === 'manager' || !this.isMember(id)) canChangeRole = true;
       else this.removeMemberOf(id);
     }
-    if (ready) this.context.requestWrite(this.name);
+    if (canChangeRole) this.context.requestWrite(this.name);
     if ((this.state.pending.length === 0 && !this.hasRemoved()) || this.state.retry) return;
     this.state.retry = true;
     this.context.schedule(this.name, RETRY, 'retry');
@@ -99,14 +101,15 @@ export class RoleManager implements Subsystem<RoleManagerState> {
   private removeStaleMembers(): void {
     for (const { raftId, nodeId } of this.context.members()) {
       const node = this.context.store.get('node', nodeId);
-      const stranger = node ? node.role === 'worker' && node.spec.desiredRole === 'worker' : true;
-      if (!stranger) continue;
+      const isStale = node ? node.role === 'worker' && node.spec.desiredRole === 'worker' : true;
+      if (!isStale) continue;
       if (raftId !== this.context.raftId) {
         if (this.context.canRemoveMember(raftId)) this.context.removeMember(raftId);
       } else if (!node) this.context.transferLeadership();
     }
   }
 
+  /** Returns true if a Raft member's node has been deleted from the store. */
   private hasRemoved(): boolean {
     return this.context.members().some(({ nodeId }) => !this.context.store.get('node', nodeId));
   }

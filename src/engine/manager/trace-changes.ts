@@ -1,6 +1,6 @@
 /**
- * Emits trace events for a committed entry: state changes of tasks and nodes, and created, updated and removed
- * services.
+ * Emits trace events for a committed entry: state changes and removals of tasks and nodes, a node's new availability,
+ * and a service's new update status.
  */
 
 import type { EventId, ObjectRef } from '../../protocol/events.ts';

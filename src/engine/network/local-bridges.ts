@@ -1,3 +1,8 @@
+/**
+ * A node's bridge networks: the default `bridge`, user-defined ones, and `docker_gwbridge`, through which containers on
+ * overlays reach the outside. Validates and allocates their addresses, and builds their DNS records. Nothing is stored
+ * here: the addresses in use are read from the sandboxes (the containers' network namespaces).
+ */
 import { isWithin, withoutPrefix } from '../../lib/subnets.ts';
 import type { Container } from '../runtime/container.ts';
 import type { EndpointRecord } from './gossip/messages.ts';
@@ -69,7 +74,7 @@ export class LocalBridges {
     return free.next().value ?? null;
   }
 
-  /** A task may start before the daemon lists docker_gwbridge. */
+  /** Falls back to the usual subnet of docker_gwbridge, because a task may start before the daemon lists it. */
   private subnetOf(bridge: string): string {
     return this.bridgeOf(bridge)?.subnet || (bridge === GATEWAY_BRIDGE ? '172.18.0.0/16' : '');
   }
@@ -96,15 +101,15 @@ export class LocalBridges {
     const overlays = sandbox.interfaces.filter(({ kind }) => kind === 'overlay');
     const isInternal = overlays.every(({ network }) => this.state.present.get(network)?.internal);
     const isNeeded = overlays.length > 0 && !isInternal && !sandbox.interfaces.some(({ kind }) => kind === 'bridge');
-    const has = sandbox.interfaces.some(({ kind }) => kind === 'gateway');
-    if (has === isNeeded) return;
-    if (has) {
+    const hasGateway = sandbox.interfaces.some(({ kind }) => kind === 'gateway');
+    if (hasGateway === isNeeded) return;
+    if (hasGateway) {
       sandbox.interfaces = sandbox.interfaces.filter(({ kind }) => kind !== 'gateway');
       return;
     }
-    const given = this.lease(GATEWAY_BRIDGE);
+    const address = this.lease(GATEWAY_BRIDGE);
     const subnet = this.subnetOf(GATEWAY_BRIDGE);
-    if (given) addInterface(sandbox, 'gateway', GATEWAY_BRIDGE, GATEWAY_BRIDGE, given, subnet);
+    if (address) addInterface(sandbox, 'gateway', GATEWAY_BRIDGE, GATEWAY_BRIDGE, address, subnet);
   }
 
   /** Lists the endpoints on docker_gwbridge: the ingress sandbox, then containers. */
@@ -123,14 +128,14 @@ export class LocalBridges {
 
   private *onBridge(network: string): Generator<EndpointRecord> {
     for (const sandbox of this.state.sandboxes.values()) {
-      const one = sandbox.interfaces.find((candidate) => candidate.network === network);
-      if (!one) continue;
+      const iface = sandbox.interfaces.find((candidate) => candidate.network === network);
+      if (!iface) continue;
       yield {
         name: sandbox.name,
         serviceName: '',
         serviceId: '',
         virtualIp: '',
-        endpointIp: one.address,
+        endpointIp: iface.address,
         ingressPorts: [],
         aliases: sandbox.aliases[network] ?? [],
         taskAliases: [...new Set([sandbox.container.slice(0, 12), sandbox.hostname])],

@@ -76,10 +76,14 @@ export interface Revisions {
   /** Networks and containers' interfaces. */
   sandboxes: number;
   balancers: number;
+  /** The balancers' round-robin positions and connection counts. */
   pointers: number;
 }
 
-/** Every node reports a record when it learns of it. Their events fill the trace, so they share what is equal. */
+/**
+ * The parts of `gossip.endpoint` events, cached per record. Every node emits one when it learns of a record, so sharing
+ * equal parts keeps the trace small.
+ */
 interface EventParts {
   readonly networkRef: ObjectRef;
   readonly taskRef: ObjectRef | null;
@@ -144,10 +148,10 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
         offered.set(network.id, overlayOf(network, withoutPrefix(balancer)));
     }
     for (const overlay of offered.values()) {
-      const here = present.get(overlay.id);
-      if (here) {
-        here.balancer = overlay.balancer;
-        here.swarmNetwork = overlay.swarmNetwork;
+      const existing = present.get(overlay.id);
+      if (existing) {
+        existing.balancer = overlay.balancer;
+        existing.swarmNetwork = overlay.swarmNetwork;
       } else if (overlay.ingress || (this.isNeeded(overlay.id) && !this.blockerOf(overlay))) this.create(overlay);
     }
     for (const id of [...present.keys()]) if (!offered.has(id) && !this.isNeeded(id)) this.destroy(id);
@@ -361,23 +365,23 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
 
   /** Puts the rows of a container's endpoints into the endpoint tables. */
   private register(sandbox: Sandbox, serviceDisabled: boolean): void {
-    for (const one of sandbox.interfaces) {
-      if (one.kind !== 'overlay') continue;
-      const isIngress = this.state.present.get(one.network)?.ingress ?? false;
+    for (const iface of sandbox.interfaces) {
+      if (iface.kind !== 'overlay') continue;
+      const isIngress = this.state.present.get(iface.network)?.ingress ?? false;
       const record: EndpointRecord = {
         name: sandbox.name,
         serviceName: sandbox.service?.name ?? '',
         serviceId: sandbox.service?.id ?? '',
-        virtualIp: sandbox.virtualIps[one.network] ?? '',
-        endpointIp: one.address,
+        virtualIp: sandbox.virtualIps[iface.network] ?? '',
+        endpointIp: iface.address,
         ingressPorts: isIngress ? sandbox.ingressPorts : [],
-        aliases: sandbox.aliases[one.network] ?? [],
+        aliases: sandbox.aliases[iface.network] ?? [],
         taskAliases: [...new Set([sandbox.container.slice(0, 12), sandbox.hostname])],
         serviceDisabled,
         container: sandbox.container,
         task: sandbox.task,
       };
-      this.db.putEndpoint(one.network, one.endpoint, record);
+      this.db.putEndpoint(iface.network, iface.endpoint, record);
     }
   }
 
@@ -457,7 +461,7 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
     return null;
   }
 
-  /** The guests outlive the owner of their namespace, but only its loopback device is left. */
+  /** When a namespace's owner stops, hands it to the first guest, with no interface left but loopback. */
   private leaveToGuests({ guests: [heir, ...guests] = [], hostname, host }: Sandbox): void {
     if (heir) this.state.sandboxes.set(heir.container, { ...emptySandbox(), ...heir, hostname, host, guests });
   }
@@ -469,7 +473,7 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
       const overlay = this.overlayOf(id, name);
       if (overlay && address !== '') {
         sandbox.aliases[overlay.id] = aliases;
-        const made = addInterface(
+        const iface = addInterface(
           sandbox,
           'overlay',
           overlay.id,
@@ -478,14 +482,14 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
           overlay.subnet,
           mac,
         );
-        this.registerPeer(made);
+        this.registerPeer(iface);
         continue;
       }
       const local = this.bridges.localNetwork(id, name);
       if (local?.driver !== 'bridge') continue;
       sandbox.aliases[local.id] = aliases;
-      const given = address !== '' ? withoutPrefix(address) : this.bridges.lease(local.name);
-      if (given) addInterface(sandbox, 'bridge', local.id, local.name, given, local.subnet, mac);
+      const bridgeAddress = address !== '' ? withoutPrefix(address) : this.bridges.lease(local.name);
+      if (bridgeAddress) addInterface(sandbox, 'bridge', local.id, local.name, bridgeAddress, local.subnet, mac);
     }
     this.bridges.reconcileGateway(sandbox);
   }
@@ -506,26 +510,26 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
     const sandbox = this.state.sandboxes.get(container.id);
     if (!sandbox) return null;
     const networks = wantedNetworks(container);
-    const has = (one: Interface, { id, name }: { id: string; name: string }): boolean =>
-      one.network === id || one.networkName === (name || id);
-    const added = networks.filter((wanted) => !sandbox.interfaces.some((one) => has(one, wanted)));
+    const isOn = (iface: Interface, { id, name }: { id: string; name: string }): boolean =>
+      iface.network === id || iface.networkName === (name || id);
+    const added = networks.filter((wanted) => !sandbox.interfaces.some((iface) => isOn(iface, wanted)));
     const error = this.bridges.validateAddresses(added);
     if (error !== null) return error;
     const gone = sandbox.interfaces.filter(
-      (one) => one.kind !== 'gateway' && !networks.some((wanted) => has(one, wanted)),
+      (iface) => iface.kind !== 'gateway' && !networks.some((wanted) => isOn(iface, wanted)),
     );
     this.host.released(sandbox, gone);
     // Published ports need a bridge interface, so they are bound anew when the first comes or the last goes.
-    const wasOut = sandbox.interfaces.some(({ kind }) => kind !== 'overlay');
-    sandbox.interfaces = sandbox.interfaces.filter((one) => !gone.includes(one));
+    const hadBridge = sandbox.interfaces.some(({ kind }) => kind !== 'overlay');
+    sandbox.interfaces = sandbox.interfaces.filter((iface) => !gone.includes(iface));
     for (const { kind, network, endpoint } of gone) {
       if (kind !== 'overlay') continue;
       this.db.remove(network, 'endpoint_table', endpoint);
       this.db.remove(network, 'overlay_peer_table', endpoint);
     }
     this.makeInterfaces(sandbox, added);
-    const isOut = sandbox.interfaces.some(({ kind }) => kind !== 'overlay');
-    if (wasOut !== isOut) this.hostPorts.bindPorts(sandbox, container);
+    const hasBridge = sandbox.interfaces.some(({ kind }) => kind !== 'overlay');
+    if (hadBridge !== hasBridge) this.hostPorts.bindPorts(sandbox, container);
     this.dropUnneeded(gone.map(({ network }) => network));
     this.revisions.sandboxes++;
     if (!container.taskId) this.register(sandbox, false);
@@ -636,7 +640,7 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
 
   // ---- gossip updates
 
-  /** Follows a network's table that was replaced as a whole. `informed` has the balancers for the new one. */
+  /** Handles the replacement of a network's whole table. `informed` already has the new table's balancers. */
   tableReplaced(network: string, informed: NodeNetworkState): void {
     this.forgetDerived(network);
     this.revisions.balancers++;

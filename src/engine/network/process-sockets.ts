@@ -1,6 +1,7 @@
 /**
- * Implements the sockets of programs: their requests become flows, and flow results become messages to the container.
- * Listening ports are stored in the container, and pending requests in the flows.
+ * Implements the sockets of simulated programs. A request becomes a flow (a connection in the packet engine,
+ * `flows/fabric.ts`), and its result becomes a message to the container. Listening ports are stored in the container,
+ * and pending requests in the flows.
  */
 
 import type { Micros } from '../../protocol/events.ts';
@@ -120,13 +121,13 @@ const isOwn = (container: Container, token: string): boolean =>
 function networkInfoOf(node: NodeNetwork, { id }: Container, host: () => HostNetworkInfo): NetworkInfo {
   const sandbox = node.sandboxOf(id);
   if (!sandbox) return { interfaces: [], nameserver: '' };
-  const onlyDefault = sandbox.interfaces.every(({ networkName }) => networkName === 'bridge');
-  const shared = sandbox.host ? host() : null;
-  const cards = shared?.interfaces.filter(({ name, address }) => name !== 'lo' && address !== '');
+  const isOnlyOnDefaultBridge = sandbox.interfaces.every(({ networkName }) => networkName === 'bridge');
+  const hostInfo = sandbox.host ? host() : null;
+  const hostInterfaces = hostInfo?.interfaces.filter(({ name, address }) => name !== 'lo' && address !== '');
   return {
-    interfaces: cards?.map((card) => ({ ...card, network: 'host' })) ?? interfacesOf(node, sandbox),
-    nameserver: onlyDefault ? firstOf(node.address) : '127.0.0.11',
-    listening: listeningIn(node, sandbox, shared),
+    interfaces: hostInterfaces?.map((card) => ({ ...card, network: 'host' })) ?? interfacesOf(node, sandbox),
+    nameserver: isOnlyOnDefaultBridge ? firstOf(node.address) : '127.0.0.11',
+    listening: listeningIn(node, sandbox, hostInfo),
     ...(sandbox.container !== id && { owner: node.containersIn(sandbox)[0]?.config }),
   };
 }

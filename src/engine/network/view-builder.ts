@@ -46,29 +46,29 @@ export class NetworkViewBuilder {
     for (const table of changed) Object.assign(next, { [table]: joined<object>(all.map((rows) => rows[table])) });
     // A container can come and go between two snapshots, so the endpoints do not tell whether this list has changed.
     const former = [...fabric.state.formerAddresses.values()];
-    const isReleased = former.at(-1) !== next.formerAddresses.at(-1);
-    if (isReleased) next.formerAddresses = former;
-    const isMoved = this.flowsAt !== fabric.moves;
-    if (isMoved) next.flows = fabric.flows();
+    const newFormer = former.at(-1) !== next.formerAddresses.at(-1);
+    if (newFormer) next.formerAddresses = former;
+    const newFlows = this.flowsAt !== fabric.moves;
+    if (newFlows) next.flows = fabric.flows();
     const loads = fabric.loads();
-    const isCounted = !isSameCounts(this.view.loads, loads);
-    if (isCounted) next.loads = loads;
+    const newLoads = !isSameCounts(this.view.loads, loads);
+    if (newLoads) next.loads = loads;
     if (fabric.state.sample) next.sample = fabric.state.sample;
     if (fabric.state.failedSample) next.failedSample = fabric.state.failedSample;
-    const hasEnded = fabric.state.failedRequest !== next.failedRequest;
-    if (hasEnded) next.failedRequest = fabric.state.failedRequest;
-    // A request is noted only if its connection is logged, which makes the view a new one below.
+    const newFailure = fabric.state.failedRequest !== next.failedRequest;
+    if (newFailure) next.failedRequest = fabric.state.failedRequest;
+    // This needs no flag: a request is noted only when its connection is logged, which sets `newLogs`.
     const { requests } = fabric.state;
     if (requests.list.at(-1) !== next.requests?.at(-1)) next.requests = latestRequests(requests);
     this.flowsAt = fabric.moves;
     const { connections, traces } = fabric;
-    const isLogged = this.connectionsAt !== connections.revision || this.tracesAt !== traces.revision;
+    const newLogs = this.connectionsAt !== connections.revision || this.tracesAt !== traces.revision;
     if (this.connectionsAt !== connections.revision) next.connections = connections.views();
     if (this.tracesAt !== traces.revision) next.traces = traces.views();
     this.connectionsAt = connections.revision;
     this.tracesAt = traces.revision;
-    const isSampled = next.sample !== this.view.sample;
-    if (changed.size > 0 || isMoved || isCounted || isLogged || hasEnded || isReleased || isSampled) this.view = next;
+    const newSample = next.sample !== this.view.sample;
+    if (changed.size > 0 || newFlows || newLoads || newLogs || newFailure || newFormer || newSample) this.view = next;
     return this.view;
   }
 

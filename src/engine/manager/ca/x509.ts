@@ -32,6 +32,7 @@ export interface CertificateFields {
 
 type Bytes = readonly number[];
 
+/** Object identifiers, DER-encoded. */
 const ECDSA_WITH_SHA256 = [0x2a, 0x86, 0x48, 0xce, 0x3d, 0x04, 0x03, 0x02];
 const EC_PUBLIC_KEY = [0x2a, 0x86, 0x48, 0xce, 0x3d, 0x02, 0x01];
 const P256 = [0x2a, 0x86, 0x48, 0xce, 0x3d, 0x03, 0x01, 0x07];
@@ -75,8 +76,8 @@ export function writeCertificate(fields: CertificateFields): string {
 /** Parses the certificates in a PEM text. Returns null if the text is invalid. */
 export function readCertificates(text: string): ParsedCertificate[] | null {
   const blocks = [...text.matchAll(/-----BEGIN CERTIFICATE-----([A-Za-z0-9+/=\s]*)-----END CERTIFICATE-----/g)];
-  const read = blocks.map(([, base64]) => readCertificate(decodeBase64(base64!)));
-  return read.length > 0 && read.every((certificate) => certificate !== null) ? read : null;
+  const certificates = blocks.map(([, base64]) => readCertificate(decodeBase64(base64!)));
+  return certificates.length > 0 && certificates.every((certificate) => certificate !== null) ? certificates : null;
 }
 
 /** Returns true if the PEM text contains a private key. */
@@ -115,6 +116,7 @@ function readCertificate(bytes: Bytes): ParsedCertificate | null {
     at = element?.end ?? at;
     return element;
   };
+  // The body's fields: an optional version, serial number, algorithm, issuer, validity, subject, public key.
   const first = next();
   if (first?.tag === TAG.version) next();
   const [, , validity, subject, key] = [next(), next(), next(), next(), next()];
@@ -134,13 +136,14 @@ interface Element {
   readonly end: number;
 }
 
-/** The element that begins at `at`. */
+/** Parses the DER element (tag, length, content) that begins at `at`. Returns null if it is truncated. */
 function child(bytes: Bytes, at: number): Element | null {
   const tag = bytes[at];
-  const short = bytes[at + 1];
-  if (tag === undefined || short === undefined) return null;
-  const lengthBytes = short < 0x80 ? 0 : short & 0x7f;
-  let length = lengthBytes === 0 ? short : 0;
+  const lengthByte = bytes[at + 1];
+  if (tag === undefined || lengthByte === undefined) return null;
+  // Below 0x80 this byte is the length. Otherwise its low bits say how many bytes of length follow.
+  const lengthBytes = lengthByte < 0x80 ? 0 : lengthByte & 0x7f;
+  let length = lengthBytes === 0 ? lengthByte : 0;
   for (let i = 0; i < lengthBytes; i++) length = length * 256 + (bytes[at + 2 + i] ?? 0);
   const from = at + 2 + lengthBytes;
   const end = from + length;
@@ -148,17 +151,19 @@ function child(bytes: Bytes, at: number): Element | null {
   return { tag, content: bytes.slice(from, end), whole: bytes.slice(at, end), end };
 }
 
+/** Parses `YYMMDDhhmmssZ` (years 1950 to 2049) or `YYYYMMDDhhmmssZ` to Unix milliseconds. NaN if invalid. */
 function readTime({ tag, content }: Element): number {
   const digits = String.fromCharCode(...content);
   const match = /^(\d{2}|\d{4})(\d{2})(\d{2})(\d{2})(\d{2})(\d{2})Z$/.exec(digits);
   if (!match || (tag !== TAG.utcTime && tag !== TAG.generalizedTime)) return Number.NaN;
-  const [written = 0, month = 0, day = 0, hour = 0, minute = 0, second = 0] = match.slice(1).map(Number);
-  const year = written >= 100 ? written : written < 50 ? 2000 + written : 1900 + written;
+  const [writtenYear = 0, month = 0, day = 0, hour = 0, minute = 0, second = 0] = match.slice(1).map(Number);
+  const year = writtenYear >= 100 ? writtenYear : writtenYear < 50 ? 2000 + writtenYear : 1900 + writtenYear;
   return unixMsOf({ year, month: month - 1, day, hour, minute, second });
 }
 
 // ---- writing
 
+/** Encodes one DER element: tag, length, value. */
 function tlv(tag: number, content: Bytes): number[] {
   return [tag, ...lengthOf(content.length), ...content];
 }

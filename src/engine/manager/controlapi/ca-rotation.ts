@@ -23,13 +23,13 @@ export function validateCaConfig(cluster: Cluster, spec: ClusterSpec, leader: Le
   if (spec.signingCaKey !== '' && certificate === '')
     return invalid('if a signing CA key is provided, the signing CA cert must also be provided');
   if (certificate === '') return ok(spec.forceRotate === cluster.lastForcedRotation ? cluster : forced(spec, leader));
-  const given = readGiven(certificate, spec, leader);
-  if ('error' in given) return given;
+  const givenRoot = readGiven(certificate, spec, leader);
+  if ('error' in givenRoot) return givenRoot;
   if (certificate === normalizePem(cluster.rootCa.certificate))
     return ok({ rootRotation: null, lastForcedRotation: spec.forceRotate });
-  const goesOn = cluster.rootRotation && certificate === normalizePem(cluster.rootRotation.to.certificate);
-  if (goesOn) return ok({ rootRotation: cluster.rootRotation, lastForcedRotation: spec.forceRotate });
-  return ok(rotationTo(given, spec, leader));
+  const isCurrentTarget = cluster.rootRotation && certificate === normalizePem(cluster.rootRotation.to.certificate);
+  if (isCurrentTarget) return ok({ rootRotation: cluster.rootRotation, lastForcedRotation: spec.forceRotate });
+  return ok(rotationTo(givenRoot, spec, leader));
 }
 
 function forced(spec: ClusterSpec, leader: LeaderContext): Root {
@@ -43,17 +43,17 @@ function rotationTo(to: RootCertificate, { forceRotate }: ClusterSpec, leader: L
 }
 
 function readGiven(certificate: string, spec: ClusterSpec, leader: LeaderContext): RootCertificate | ControlFailure {
-  const read = readCertificates(certificate);
-  if (!read) return invalid('invalid root certificates: failed to parse certificate PEM data');
+  const parsed = readCertificates(certificate);
+  if (!parsed) return invalid('invalid root certificates: failed to parse certificate PEM data');
   if (spec.signingCaKey !== '' && !holdsPrivateKey(spec.signingCaKey))
     return invalid('malformed private key: failed to parse private key PEM data');
-  if (read.length !== 1) return invalid('the desired CA certificate cannot contain multiple certificates');
-  if (read[0]!.notAfter < unixMs(leader) + YEAR_MS) return invalid('CA certificate expires too soon');
+  if (parsed.length !== 1) return invalid('the desired CA certificate cannot contain multiple certificates');
+  if (parsed[0]!.notAfter < unixMs(leader) + YEAR_MS) return invalid('CA certificate expires too soon');
   if (spec.signingCaKey === '')
     return invalid(
       'there must be at least one valid, reachable external CA corresponding to the desired CA certificate',
     );
-  return givenRootCertificate(certificate, read[0]!);
+  return givenRootCertificate(certificate, parsed[0]!);
 }
 
 function unixMs({ now }: LeaderContext): number {

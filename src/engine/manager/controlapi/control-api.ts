@@ -1,6 +1,7 @@
 /**
  * The leader's control API. Reads are answered from the applied store. Each write is validated and made in its own
- * turn, and answered once its entry is committed. `swarmkit: manager/controlapi/server.go`
+ * write turn (see `../subsystem.ts`), and answered once its Raft entry is committed.
+ * `swarmkit: manager/controlapi/server.go`
  *
  * The manager calls `requestWrite('controlapi', { token, request })` and takes the result by token when the turn is
  * over: at once if nothing was proposed, otherwise on commit.

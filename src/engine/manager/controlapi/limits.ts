@@ -27,13 +27,14 @@ export function checkSize(request: ControlRequest): ControlFailure | null {
 }
 
 /**
- * Checks that the desired tasks of all services, including this `spec`, stay within the limit. `own` is the service's
- * id if it exists.
+ * Checks that the desired tasks of all services, including this `spec`, stay within the limit. `serviceId` names
+ * the service whose spec it replaces, if any.
  * Simplified: a real swarm accepts any number and runs out of memory.
  */
-export function checkTaskLimit(reader: StoreReader, spec: ServiceSpec, own = ''): ControlFailure | null {
+export function checkTaskLimit(reader: StoreReader, spec: ServiceSpec, serviceId = ''): ControlFailure | null {
   let wanted = desiredTaskCount(spec.mode);
-  for (const service of reader.all('service')) if (service.id !== own) wanted += desiredTaskCount(service.spec.mode);
+  for (const service of reader.all('service'))
+    if (service.id !== serviceId) wanted += desiredTaskCount(service.spec.mode);
   if (wanted <= MAX_TASKS) return null;
   return refuse('ResourceExhausted', `this simulated swarm has room for ${MAX_TASKS} tasks, not for ${wanted}`);
 }
@@ -41,18 +42,18 @@ export function checkTaskLimit(reader: StoreReader, spec: ServiceSpec, own = '')
 /**
  * Checks that nodes times endpoints, summed over the overlay networks, stay within the limit. A change that adds none
  * is always accepted. The `shared` endpoints of a prebuilt scenario do not count, and other scenarios have no limit.
- * `own` is the service's id if it exists.
+ * `serviceId` names the service whose spec is replaced, if any.
  * Simplified: in a real swarm, every node holds its copy in its own memory.
  */
 export function checkEndpointLimit(
   reader: StoreReader,
   shared: number | undefined,
   spec: ServiceSpec,
-  own = '',
+  serviceId = '',
 ): ControlFailure | null {
   if (shared === undefined) return null;
   const services = [...reader.all('service')];
-  const others = services.filter(({ id }) => id !== own).map((service) => service.spec);
+  const others = services.filter(({ id }) => id !== serviceId).map((service) => service.spec);
   const wanted = endpointCopies(reader, [...others, spec], shared);
   if (wanted <= MAX_ENDPOINT_COPIES) return null;
   const current = services.map((service) => service.spec);

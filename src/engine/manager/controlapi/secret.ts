@@ -1,6 +1,7 @@
 /**
- * Secrets and configs differ only in their size limit and in that a secret's data is never returned.
- * Their data is immutable; changing it takes a new object. `swarmkit: manager/controlapi/secret.go`, `config.go`
+ * Lists, creates, updates and removes secrets and configs, together called files. They differ only in their size limit
+ * and in that a secret's data is never returned. Their data is immutable; changing it takes a new object.
+ * `swarmkit: manager/controlapi/secret.go`, `config.go`
  */
 import { type Config, NO_META, type Secret, type Service } from '../../store/objects.ts';
 import type { StoreReader } from '../../store/store.ts';
@@ -25,13 +26,13 @@ export function listFiles(reader: StoreReader, kind: FileKind, filters: Filters)
 /** Names, name prefixes and id prefixes are alternatives here, unlike in other lists. */
 function matches(file: FileObject, filters: Filters): boolean {
   const { name, labels } = file.spec.annotations;
-  const asked = ['names', 'name', 'id'].filter((key) => filters[key]?.length);
-  const isAsked =
-    asked.length === 0 ||
+  const givenKeys = ['names', 'name', 'id'].filter((key) => filters[key]?.length);
+  const matchesNameOrId =
+    givenKeys.length === 0 ||
     Boolean(filters.names?.includes(name)) ||
-    (asked.includes('name') && startsWith(filters, 'name', name)) ||
-    (asked.includes('id') && startsWith(filters, 'id', file.id));
-  return isAsked && hasLabels(filters, 'label', labels);
+    (givenKeys.includes('name') && startsWith(filters, 'name', name)) ||
+    (givenKeys.includes('id') && startsWith(filters, 'id', file.id));
+  return matchesNameOrId && hasLabels(filters, 'label', labels);
 }
 
 /** Returns the object as clients may see it, without a secret's data. */

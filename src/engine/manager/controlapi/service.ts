@@ -102,15 +102,17 @@ export function updateService(context: WriteContext, old: Service, request: Upda
     checkFiles(tx, spec) ??
     checkIdentity(old, spec);
   if (error) return error;
-  const kept = (request.keepsPreviousAuth ? old.previousSpec : old.spec)?.task.container.registryAuth;
-  const wanted = withRegistryAuth(spec, spec.task.container.registryAuth ?? kept);
-  const changed = request.rollback ? rolledBack(context, old) : withSpec(old, wanted, request.version);
+  // A spec without a registry login inherits the stored one.
+  const storedAuth = (request.keepsPreviousAuth ? old.previousSpec : old.spec)?.task.container.registryAuth;
+  const specWithAuth = withRegistryAuth(spec, spec.task.container.registryAuth ?? storedAuth);
+  const changed = request.rollback ? rolledBack(context, old) : withSpec(old, specWithAuth, request.version);
   if ('error' in changed) return changed;
-  const misfit =
+  // These checks run on the resulting spec, which in a rollback is not the request's.
+  const resultError =
     checkIngress(tx, changed.spec) ??
     checkTaskLimit(tx, changed.spec, old.id) ??
     checkEndpointLimit(tx, leader.sharedEndpoints, changed.spec, old.id);
-  if (misfit) return misfit;
+  if (resultError) return resultError;
   if (request.version !== old.meta.version) return outOfSequence();
   const { name } = spec.annotations;
   leader.begin(request.rollback ? 'service.rolled-back' : 'service.updated', [`service:${old.id}`], {

@@ -108,18 +108,19 @@ export class Dispatcher implements Subsystem<DispatcherState> {
     };
   }
 
+  /** Gives every node that is not down a deadline to register with this leader, and marks it Unknown until then. */
   start(): void {
-    let unknown = false;
+    let hasNodesToMark = false;
     for (const node of this.context.store.all('node')) {
       if (node.status.state === 'down') this.countDownToOrphans(node.id);
       else {
-        unknown ||= node.description !== null;
+        hasNodesToMark ||= node.description !== null;
         const grace = this.drawPeriod() * GRACE_PERIODS_UNKNOWN;
         this.state.awaited[node.id] = this.context.now + grace;
         this.context.schedule(this.name, grace, 'unknown-expired', node.id);
       }
     }
-    if (unknown) this.requestWrite({ type: 'unknown' });
+    if (hasNodesToMark) this.requestWrite({ type: 'unknown' });
   }
 
   /** `dispatcher.go Stop`: sessions end, and agents look for the next leader's dispatcher. */
@@ -385,13 +386,13 @@ export class Dispatcher implements Subsystem<DispatcherState> {
     // down.
     if (action === 'remove') return;
     if (old && old.status.state !== 'down' && node.status.state === 'down') this.countDownToOrphans(node.id);
-    const matters =
+    const concernsAgent =
       old &&
       (old.spec !== node.spec ||
         old.role !== node.role ||
         old.attachments !== node.attachments ||
         old.certificate.state !== node.certificate.state);
-    if (session?.registered && matters) this.sendSessionMessage(node.id, node, false);
+    if (session?.registered && concernsAgent) this.sendSessionMessage(node.id, node, false);
   }
 
   /** The ingress network, and those that the node has an address on. */
@@ -461,8 +462,8 @@ export class Dispatcher implements Subsystem<DispatcherState> {
     for (const [id, config] of configs)
       if (session.configs.get(id) !== config) changes.push({ action: 'update', config });
     for (const [id, task] of tasks) {
-      const known = session.tasks.get(id);
-      if (!known || (known !== task && !sameForAgent(known, task)))
+      const lastSent = session.tasks.get(id);
+      if (!lastSent || (lastSent !== task && !sameForAgent(lastSent, task)))
         changes.push({ action: 'update', task, cause: session.causes.get(id) ?? this.context.cause });
     }
     for (const id of session.tasks.keys()) if (!tasks.has(id)) changes.push({ action: 'remove', taskId: id });

@@ -51,6 +51,7 @@ export class LogBroker implements Subsystem<LogBrokerState> {
     this.state = state ?? { subscriptions: {}, closesAt: {} };
   }
 
+  /** The broker never writes to the store. */
   write(): void {}
 
   /** `broker.go Stop`: subscribers are notified at once. */
@@ -78,6 +79,7 @@ export class LogBroker implements Subsystem<LogBrokerState> {
     }
   }
 
+  /** `tell` sends a subscription to a node again. `close` (see `awaitClose`) checks whether a silent node is back. */
   timer(kind: string, data: unknown): void {
     const { id, nodeId } = data as { id: string; nodeId: string };
     const subscription = this.state.subscriptions[id];
@@ -99,7 +101,7 @@ export class LogBroker implements Subsystem<LogBrokerState> {
     this.maybeEnd(subscription);
   }
 
-  /** Without `follow`, tasks that have not started are skipped. */
+  /** Returns the tasks that a request selects. Without `follow`, a service's unstarted tasks are skipped. */
   private wanted({ selector, options }: SubscribeLogsRequest): Task[] {
     const { store } = this.context;
     const tasks = selector.taskIds.flatMap((id) => store.get('task', id) ?? []);
@@ -126,6 +128,7 @@ export class LogBroker implements Subsystem<LogBrokerState> {
     else this.done(subscription, nodeId, `node ${nodeId} ${reason}`);
   }
 
+  /** Returns true if the node's machine responds on the network. */
   private answers(nodeId: string): boolean {
     const hostname = this.context.store.get('node', nodeId)?.description?.hostname;
     return hostname !== undefined && this.context.answersArp(hostname);
@@ -168,7 +171,10 @@ export class LogBroker implements Subsystem<LogBrokerState> {
 
   // ---- store changes
 
-  /** The dispatcher writes to a node when it ends its session, which starts the timeout if no subscription has. */
+  /**
+   * Updates `closesAt` when a node registers or goes down. The dispatcher writes to a node when it ends its session,
+   * which starts the connection timeout unless a subscription has started it already.
+   */
   private trackConnection(node: Node, old: Node): void {
     if (hasRegistered(node, old)) delete this.state.closesAt[node.id];
     else if (old.status.state === 'ready' && node.status.state === 'down' && !this.answers(node.id))

@@ -1,5 +1,6 @@
 /**
- * A manager's daemon as a client of the leader's log broker. `moby: daemon/cluster/services.go ServiceLogs`
+ * The daemon's side of `docker service logs`: subscribes at the leader's log broker and passes the lines that arrive to
+ * `out`. A token identifies one subscription. `moby: daemon/cluster/services.go ServiceLogs`
  */
 
 import type { Micros } from '../../../protocol/events.ts';
@@ -62,9 +63,9 @@ export class LogClient extends DaemonPart {
 
   /** Checks that the subscription's manager is still the leader. */
   timeout(token: string): void {
-    const asked = this.state.asked[token];
-    if (asked === undefined) return;
-    if (this.leader() === asked) return this.check(token);
+    const subscribedAt = this.state.asked[token];
+    if (subscribedAt === undefined) return;
+    if (this.leader() === subscribedAt) return this.check(token);
     this.end(token, LEADER_GONE);
   }
 

@@ -1,6 +1,9 @@
 /**
- * The loop that the orchestrators of all modes share. Store events fill lists of work, each item with its cause, and
- * write turns work them off. Each orchestrator has its own supervisors, which use its turns and timers.
+ * The base class of the replicated, global and jobs orchestrators, which make a service's tasks match its spec.
+ *
+ * `onCommit` only notes what needs attention, in maps from an object's id to the trace event that caused the work.
+ * `write` then does that work in write turns (see `../subsystem.ts`) of about `CHANGES_PER_TURN` changes each. Every
+ * orchestrator has its own restart and update supervisors, which share its turns and timers.
  */
 
 import type { EventId } from '../../../protocol/events.ts';

@@ -50,6 +50,7 @@ export interface SchedulerState {
   /** Times of failures per node and `service:version`. */
   failures: Map<string, Map<string, Micros[]>>;
   debounce: { timer: number; since: Micros } | null;
+  /** True if something has changed that calls for a scheduling pass. */
   tickRequired: boolean;
   /** The last node change or release of resources that made another search worthwhile. */
   retryCause: EventId;
@@ -124,6 +125,7 @@ export class Scheduler implements Subsystem<SchedulerState> {
 
   // ---- following the store
 
+  /** Updates the waiting lists and the per-node counts. Cases: removed, not yet PENDING, ended, assigned, PENDING. */
   private taskChanged({ action, object: task, old }: StoreEvent<'task'>): void {
     if (action === 'remove') {
       if (this.forget(task)) this.retry();
@@ -278,19 +280,20 @@ export class Scheduler implements Subsystem<SchedulerState> {
     for (const tasks of groupBy(waiting, failureKey).values()) this.scheduleGroup(transaction, tasks);
   }
 
+  /** Filters the nodes once for tasks of one service and spec version, and places as many of the tasks as fit. */
   private scheduleGroup(transaction: Transaction, tasks: Task[]): void {
     const first = tasks[0]!;
     const { serviceId } = first;
     const { preferences } = first.spec.placement;
-    const alone = tasks.length === 1 && preferences.length === 0;
-    const isNew = !this.hasTasks(serviceId);
-    const level = this.rankFor(first, alone && isNew);
-    if (alone && this.placeByKeptRanking(transaction, first, level)) return;
+    const isSingle = tasks.length === 1 && preferences.length === 0;
+    const isNewService = !this.hasTasks(serviceId);
+    const level = this.rankFor(first, isSingle && isNewService);
+    if (isSingle && this.placeByKeptRanking(transaction, first, level)) return;
     const pipeline = new Pipeline(first, transaction);
     const refusals: Partial<Record<FilterName, number>> = {};
     let candidates = 0;
-    const tasksOn = isNew ? () => 0 : (info: NodeInfo) => info.activeOf(serviceId);
-    const nodes = alone ? this.nodes.values() : this.shuffledNodes();
+    const tasksOn = isNewService ? () => 0 : (info: NodeInfo) => info.activeOf(serviceId);
+    const nodes = isSingle ? this.nodes.values() : this.shuffledNodes();
     const tree = buildTree(nodes, tasksOn, preferences, (info) => {
       if (pipeline.process(info)) {
         candidates++;
@@ -303,7 +306,7 @@ export class Scheduler implements Subsystem<SchedulerState> {
     const group: Group = { tasks: tasks.toReversed(), pipeline, candidates, refusals, level };
     if (this.context.decisions.isSteered) this.repeatPlacements(transaction, group);
     if (group.tasks.length === 0) return;
-    if (alone) this.placeOne(transaction, group, tree.nodes);
+    if (isSingle) this.placeOne(transaction, group, tree.nodes);
     else spread(tree, group.tasks.length, (leaf, count) => this.placeOnLeaf(transaction, group, leaf, count));
     this.noSuitableNode(transaction, group);
   }
@@ -327,7 +330,7 @@ export class Scheduler implements Subsystem<SchedulerState> {
 
   private readonly breakTie = (equals: number): number => this.context.random('scheduler.ties').int(equals);
 
-  /** In a steered replay, a task goes where it went in the saved run, provided that node passes the filters. */
+  /** In a replay that repeats a saved run, puts each task where it went then, if that node passes the filters. */
   private repeatPlacements(transaction: Transaction, group: Group): void {
     const nodes = [...this.nodes.values()];
     for (const task of group.tasks.toReversed()) {
@@ -343,9 +346,9 @@ export class Scheduler implements Subsystem<SchedulerState> {
    * Ranks nodes by one number: fewer recent failures (counted from five), then fewer tasks of the service, then fewer
    * tasks in total.
    */
-  private rankFor(task: Task, isFirst: boolean): Level {
+  private rankFor(task: Task, isFirstOfService: boolean): Level {
     const { serviceId } = task;
-    if (this.state.failures.size === 0 && isFirst) return (info) => info.activeTasks;
+    if (this.state.failures.size === 0 && isFirstOfService) return (info) => info.activeTasks;
     if (this.state.failures.size === 0) return (info) => info.activeOf(serviceId) * LEVEL + info.activeTasks;
     const key = failureKey(task);
     return (info) => {
@@ -392,6 +395,7 @@ export class Scheduler implements Subsystem<SchedulerState> {
     return placed;
   }
 
+  /** Places the task on `info`, with the reasons in the trace as long as this turn's tracing budget lasts. */
   private decide(transaction: Transaction, group: Group, task: Task, info: NodeInfo, nodes: readonly NodeInfo[]): void {
     const payload: Decision = { node: hostname(info), candidates: group.candidates };
     if (this.tracing >= nodes.length) {
@@ -427,15 +431,15 @@ export class Scheduler implements Subsystem<SchedulerState> {
     chosen: NodeInfo,
     nodes: readonly NodeInfo[],
   ): Pick<Decision, 'ranking' | 'tie'> {
-    const open = nodes.filter((info) => info !== chosen && pipeline.firstRejection(info) === null);
-    const levels = new Map(open.map((info) => [info, level(info)]));
-    const others = open.sort((a, b) => levels.get(a)! - levels.get(b)!);
-    const own = level(chosen);
-    const better = others.findIndex((info) => levels.get(info)! >= own);
-    const ranking = others.toSpliced(better < 0 ? others.length : better, 0, chosen).slice(0, TRACED_NODES);
+    const passing = nodes.filter((info) => info !== chosen && pipeline.firstRejection(info) === null);
+    const levels = new Map(passing.map((info) => [info, level(info)]));
+    const others = passing.sort((a, b) => levels.get(a)! - levels.get(b)!);
+    const chosenLevel = level(chosen);
+    const insertAt = others.findIndex((info) => levels.get(info)! >= chosenLevel);
+    const ranking = others.toSpliced(insertAt < 0 ? others.length : insertAt, 0, chosen).slice(0, TRACED_NODES);
     return {
       ranking: ranking.map((info) => this.rank(info, task)),
-      tie: others.some((info) => levels.get(info) === own),
+      tie: others.some((info) => levels.get(info) === chosenLevel),
     };
   }
 
@@ -484,14 +488,15 @@ export class Scheduler implements Subsystem<SchedulerState> {
     this.context.begin('scheduler.dropped', [`task:${task.id}`, `service:${task.serviceId}`], {}, cause);
   }
 
+  /** Writes why a task cannot be placed into its status and traces it, unless the explanation is unchanged. */
   private unfit(transaction: Transaction, task: Task, pipeline: Pipeline, explanation: string, cause: EventId): void {
     if (task.status.err === explanation) return;
     const status = { ...task.status, err: explanation, timestamp: this.context.wallClock };
     transaction.update({ ...task, status });
     const payload: EventPayloads['scheduler.unfit'] = { explanation };
     if (this.tracing > 0) {
-      const own = task.nodeId === '' ? undefined : this.nodes.get(task.nodeId);
-      const refused = pipeline.refusals(own ? [own] : this.nodes.values(), TRACED_REJECTIONS);
+      const preassignedNode = task.nodeId === '' ? undefined : this.nodes.get(task.nodeId);
+      const refused = pipeline.refusals(preassignedNode ? [preassignedNode] : this.nodes.values(), TRACED_REJECTIONS);
       this.tracing -= refused.length;
       payload.refused = refused;
       payload.gates = pipeline.names;

@@ -108,10 +108,11 @@ export class Fabric {
   readonly wires: Wires;
   readonly fallback: AddressFallback;
   readonly log: FlowLog;
+  /** Says when to copy the maps of flows and transits, which only saves memory. */
   private readonly renewal = new Renewal();
   /** Caches machines by name and by address. `forgetMachines` clears it. */
   private readonly directory = new Map<string, { name: string; address: string }>();
-  /** A packet passes many stages on one machine in a row. A machine keeps its network for good. */
+  /** Caches `node`, because a packet passes many stages on one machine in a row. It never goes stale. */
   private lastNode: NodeNetwork | null = null;
   private stream: Random | null = null;
 
@@ -168,7 +169,7 @@ export class Fabric {
     const { state, kernel } = this;
     const { origin, target, payload, timeout, reply } = request;
     const id = state.nextFlow++;
-    // Until it is optimised, V8 builds a literal that contains others far more slowly.
+    // These are built outside the literal below, because unoptimised V8 code is far slower at nested literals.
     const legs: Flow['legs'] = [];
     const hops: Flow['hops'] = [];
     const tracing = { hop: null, question: null, lastAnswer: null };
@@ -312,6 +313,7 @@ export class Fabric {
     this.inspected = id === null ? null : { id };
   }
 
+  /** Starts recording every hop of one request. Only for a replay that is thrown away; see `RequestTap`. */
   tap(ref: RequestRef): RequestTap {
     const tap = new RequestTap(ref, this.kernel, this.state.typed, this.host.node);
     this.traces.attach(tap);
@@ -435,11 +437,11 @@ export class Fabric {
       return;
     }
     // `on` goes to the next stage, `wait` leaves the packet to a later event, and `end` is its last step.
-    let go: StepResult;
-    do go = transit.path ? routeStep(this, flow, transit, transit.path) : this.follow(flow, transit);
-    while (go === 'on' && !flow.traced);
-    if (go === 'end') state.transits.delete(id);
-    else if (go === 'on') this.kernel.schedule(HOP_TIME, 'flow.step', 'world', id, transit.cause);
+    let result: StepResult;
+    do result = transit.path ? routeStep(this, flow, transit, transit.path) : this.follow(flow, transit);
+    while (result === 'on' && !flow.traced);
+    if (result === 'end') state.transits.delete(id);
+    else if (result === 'on') this.kernel.schedule(HOP_TIME, 'flow.step', 'world', id, transit.cause);
   }
 
   /** Sends a lost packet again. A first packet starts over at the client if its backend has left the rotation. */
@@ -455,7 +457,7 @@ export class Fabric {
       restartAtClient(this.hops, flow, transit, backend);
       this.advance(id);
     } else if (backend ? flow.dropped?.room !== 'wire' : transit.path && flow.dropped?.reason === 'overloaded') {
-      // A node discarded the SYN. That stage runs again, and records its leg anew.
+      // A node, not the wire, discarded the SYN. That stage runs again, and records its leg anew.
       if (flow.recorded) flow.legs.pop();
       this.advance(id);
     } else if (this.hasLostDestination(flow, transit)) this.advance(id);
@@ -724,6 +726,7 @@ export class Fabric {
     });
   }
 
+  /** Reports a request's result to the logs and then to the client. */
   private finish(flow: Flow, result: FlowResult): void {
     if (!result.ok) this.reportToLoad(flow, result);
     noteUpstream(this.state.flows, flow, result);
@@ -834,7 +837,8 @@ export class Fabric {
     const { listening = [], processes } = this.host.container(machine, container) ?? {};
     if (processes?.[0]?.isFinishing) return false;
     return listening.some(
-      (one) => one.port === port && one.protocol === protocol && (!one.isLoopback || address === '127.0.0.1'),
+      (socket) =>
+        socket.port === port && socket.protocol === protocol && (!socket.isLoopback || address === '127.0.0.1'),
     );
   }
 
@@ -842,9 +846,9 @@ export class Fabric {
   refusalBy(machine: string, container: string, port: number, protocol: Transport): ContainerRefusal {
     const { listening = [], startedAt, state, processes } = this.host.container(machine, container) ?? {};
     if (processes?.[0]?.isFinishing) return { is: 'idle' };
-    const others = listening.filter((one) => one.protocol === protocol).map((one) => one.port);
-    if (others.includes(port)) return { is: 'loopback' };
-    if (others.length > 0) return { is: 'other-port', port, listening: others };
+    const ports = listening.filter((socket) => socket.protocol === protocol).map((socket) => socket.port);
+    if (ports.includes(port)) return { is: 'loopback' };
+    if (ports.length > 0) return { is: 'other-port', port, listening: ports };
     return { is: state === 'running' && this.now - (startedAt ?? 0) > LISTENS_WITHIN ? 'idle' : 'starting' };
   }
 
@@ -861,6 +865,7 @@ export class Fabric {
     return isAdmitted;
   }
 
+  /** Allocates a source port for a client outside the cluster. */
   outsidePort(): number {
     const port = this.state.outsidePort;
     this.state.outsidePort = port >= 60_999 ? 40_000 : port + 1;
@@ -868,8 +873,8 @@ export class Fabric {
   }
 
   /** Records a hop. A flow that is not `recorded` needs only those that cross a wire or drop the packet. */
-  hop(flow: Flow, transit: Transit, path: Path, facts: HopInfo): void {
-    this.hops.hop(flow, transit, path, facts);
+  hop(flow: Flow, transit: Transit, path: Path, info: HopInfo): void {
+    this.hops.hop(flow, transit, path, info);
   }
 
   /** Drops the packet silently. Unless IPVS may choose another task for it, the client waits until it times out. */

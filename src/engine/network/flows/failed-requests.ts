@@ -1,4 +1,7 @@
-/** Keeps the end of the user's latest request, for the diagnosis. It only observes: it emits no event and schedules nothing. */
+/**
+ * Remembers the latest failed request of the user and of a program, so that the diagnosis can explain it. It only
+ * observes: it emits no event and schedules nothing.
+ */
 
 import type { Micros } from '../../../protocol/events.ts';
 import type { FailedRequest } from '../../../protocol/network-view.ts';

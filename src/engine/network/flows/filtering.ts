@@ -10,7 +10,7 @@ import type { Fabric } from './fabric.ts';
 import type { Flow, Packet, Path, Transit } from './flow-state.ts';
 import type { StepResult } from './routing.ts';
 
-/** A filter ends the packet if a rule blocks it, and returns null if it passes. */
+/** Drops or refuses the packet if a rule blocks it, and returns that result. Returns null if the packet passes. */
 type Filter<Extra extends unknown[] = []> = (
   fabric: Fabric,
   flow: Flow,

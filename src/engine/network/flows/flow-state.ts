@@ -1,4 +1,8 @@
-/** The state of flows and their packets in flight, as plain data. */
+/**
+ * The packet engine's state (see `fabric.ts`), as plain data. A `Flow` is one connection, datagram or ping, and a
+ * `Transit` is one of its packets in flight. The first packet is routed along a `Path` and records the `Leg`s that
+ * later packets follow. A `room` is a stage within a machine, such as IPVS.
+ */
 
 import type { ContainerRefusal, HopEnd } from '../../../protocol/connection-view.ts';
 import type { EventId, Micros } from '../../../protocol/events.ts';

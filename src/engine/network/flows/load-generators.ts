@@ -125,11 +125,12 @@ export class LoadGenerators {
     this.kernel.emit('load.stopped', undefined, [`load:${id}`], { sent: load.sent, failed: load.failed });
   }
 
+  /** Sends the next batch of requests and schedules the following tick. */
   tick(id: number): void {
     const load = this.state.loads.get(id);
     if (!load?.running) return;
-    // Ten times a second is often enough, whatever the rate.
     const isFollowing = load.request.ambient || load.request.follows !== undefined;
+    // Refreshes the targets about ten times a second, whatever the request rate.
     if (isFollowing && load.next % Math.ceil(load.request.perSecond / 10) === 0) this.followCluster(load);
     const { perSecond, targets, origin, timeout, ambient } = load.request;
     const pause = Math.max(SHORTEST_TICK, SECOND / perSecond);
@@ -253,8 +254,8 @@ export class LoadGenerators {
     if (!request.ambient && inFlight === 0) return {};
     const overdue: Flow[] = [];
     for (const flow of this.state.flows.values()) {
-      const isOwn = flow.load !== null && (request.ambient ? this.isAmbient(flow.load) : flow.load === id);
-      if (isOwn && (flow.dropped || this.kernel.now - flow.askedAt >= median + SLOW_ANSWER)) overdue.push(flow);
+      const isOfThisLoad = flow.load !== null && (request.ambient ? this.isAmbient(flow.load) : flow.load === id);
+      if (isOfThisLoad && (flow.dropped || this.kernel.now - flow.askedAt >= median + SLOW_ANSWER)) overdue.push(flow);
     }
     const sentAt = overdue.filter(({ load }) => load === id).map(({ askedAt }) => askedAt);
     const interval = (at = -1): number => Math.floor(at / NO_REQUESTS.interval);
@@ -273,7 +274,8 @@ export class LoadGenerators {
     return loads.map((load) => {
       this.rollSecond(load);
       const sorted = new Float64Array(load.latencies.filter((value) => value !== undefined)).sort();
-      const at = (share: number): Micros => sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))] ?? 0;
+      const percentile = (share: number): Micros =>
+        sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))] ?? 0;
       const { id, running, sent, answered, failed, inFlight, last } = load;
       return {
         id,
@@ -290,20 +292,20 @@ export class LoadGenerators {
         ...(load.slow && { slow: load.slow }),
         failed,
         inFlight,
-        ...this.waitingOf(load, at(0.5)),
+        ...this.waitingOf(load, percentile(0.5)),
         byContainer: { ...load.byContainer },
         byFailure: { ...load.byFailure },
         ...(load.failedBetween && { failedBetween: load.failedBetween }),
         failures: [...load.failures.values()],
         lastSecond: last,
-        latency: { median: at(0.5), p95: at(0.95), most: sorted.at(-1) ?? 0 },
+        latency: { median: percentile(0.5), p95: percentile(0.95), most: sorted.at(-1) ?? 0 },
       };
     });
   }
 }
 
 function payloadFor({ port }: FlowTarget, { payload, rushHour, web }: LoadRequest): AppRequest {
-  const route = rushHour?.route?.port === port ? rushHour.route : web?.find((one) => one.port === port);
+  const route = rushHour?.route?.port === port ? rushHour.route : web?.find((candidate) => candidate.port === port);
   return route ? loadPayload(route) : payload;
 }
 

@@ -12,6 +12,7 @@ import { type Flow, isReused } from './flow-state.ts';
 export const MAX_RECENT_REQUESTS = 6;
 
 const KINDS: readonly RequestView['kind'][] = ['typed', 'load', 'internal'];
+/** At this length the list is cut back to the latest requests of each kind. */
 const THIN_AT = 16 * MAX_RECENT_REQUESTS;
 
 const MAX_SAMPLES = 32;

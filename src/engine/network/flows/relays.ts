@@ -1,4 +1,7 @@
-/** Records which container answers behind a proxy. Like the connection log, this only observes. */
+/**
+ * Records which container answers behind a proxy: in browser → proxy → web, the browser's flow (connection) learns that
+ * web answered. This only observes, and changes no routing.
+ */
 import type { HopEnd } from '../../../protocol/connection-view.ts';
 import type { FlowResult } from '../../runtime/sockets.ts';
 import type { Flow } from './flow-state.ts';

@@ -1,6 +1,7 @@
 /**
- * Records every hop of one request's trace, which `RequestTraces` delimits. It changes no event, but it does change what
- * the cluster remembers of other requests, so it is only for a replay that is thrown away.
+ * Records one request in full: every packet hop of it and of the calls that it causes (`RequestTraces` decides which
+ * those are). It changes no event, but it does change what the cluster remembers of other requests, so it is only for a
+ * replay that is thrown away.
  *
  * An exchange is one request with its answer, such as web's call to redis. The packet engine calls `began`, `hopped`,
  * `delivered` and `ended` as each proceeds.
@@ -29,7 +30,7 @@ import { earlierLookup, type TypedRequests } from './typed-requests.ts';
 const MAX_ANSWER_LENGTH = 240;
 
 export class RequestTap {
-  /** They have the indices of the trace's hops. */
+  /** In the order of the trace's hops, so the two share their indices. */
   readonly exchanges: Exchange[] = [];
   /** The trace was full, so later exchanges are missing. */
   isCut = false;
@@ -114,7 +115,7 @@ export class RequestTap {
     this.update(flow.id, () => ({ server: this.serverOf(flow), delivered: this.instant() }));
   }
 
-  /** The request has had its CPU time, or has timed out before that. */
+  /** Records how long the request waited for the CPU and used it. `isDone` is false if it timed out first. */
   queued(flow: number, startedAt: Micros, isDone: boolean): void {
     this.update(flow, ({ delivered }) => ({
       cpu: { waited: startedAt - (delivered?.at ?? startedAt), computed: this.kernel.now - startedAt, isDone },
@@ -160,7 +161,7 @@ export class RequestTap {
     return { at: this.kernel.now, order: ++this.order };
   }
 
-  /** A debug container speaks from the network namespace of another. */
+  /** Replaces a container that has joined another's network namespace, such as a debug container, by the owner. */
   private ownerOf(origin: FlowOrigin): FlowOrigin {
     return origin.kind === 'container'
       ? { ...origin, container: this.partyOf(origin)?.container ?? origin.container }
@@ -195,8 +196,8 @@ export class RequestTap {
   /** Returns the addresses of a connection that is open already, as each end sees them, or null for a new one. */
   private connectionOf({ origin, target: { protocol }, local, remote, server, legs }: Flow): Exchange['reused'] {
     if (!local || !remote) return null;
-    const interfacesOf = (one: { machine: string; container: string } | null) =>
-      (one && this.node(one.machine).sandboxOf(one.container)?.interfaces) ?? [];
+    const interfacesOf = (end: { machine: string; container: string } | null) =>
+      (end && this.node(end.machine).sandboxOf(end.container)?.interfaces) ?? [];
     const exit = interfacesOf(origin.kind === 'container' ? origin : null).find(
       ({ kind, address }) => kind !== 'gateway' && address === local.address,
     );

@@ -1,7 +1,8 @@
 /**
- * Follows a client's request through the containers, as distributed tracing does: whatever a program sends while it handles a
- * message of a trace belongs to that trace. Two more rules carry a trace across queues and databases, over connections that were
- * open before it began: see `RequestHop.kind`. Like the connection log, this only observes.
+ * Follows a client's request through the containers, as distributed tracing does: whatever a program sends while it
+ * handles a message of a trace belongs to that trace. A hop here is one request with its answer, not a packet's step.
+ * Two more rules (see `answering`) carry a trace across queues and databases, over connections that were open before it
+ * began. This only observes, and changes no routing.
  */
 
 import type { RequestHop, RequestTraceView } from '../../../protocol/connection-view.ts';
@@ -18,6 +19,7 @@ const TRACE_TIME: Micros = seconds(15);
 /** Requests and answers are cut to this many characters. */
 const MAX_TEXT_LENGTH = 240;
 
+/** Redis list commands. `PUSH` captures the pushed item. */
 const PUSH = /^[LR]PUSH \S+ (.+)/i;
 const POP = /^B?[LR]POP /i;
 
@@ -68,7 +70,7 @@ export class RequestTraces {
 
   private begin(flow: Flow, request: AppRequest, now: Micros): void {
     const trace: RequestTrace = { view: { flow: flow.id, hops: [] }, endsAt: now + TRACE_TIME, joined: [] };
-    // A trace is known by its flow, so that of an earlier request on this connection gives way.
+    // Traces are identified by flow, so this one replaces that of an earlier request on the same connection.
     const earlier = this.traces.findIndex(({ view }) => view.flow === flow.id);
     if (earlier >= 0) this.traces.splice(earlier, 1);
     if (this.traces.push(trace) > MAX_TRACES) this.traces.shift();
@@ -117,7 +119,7 @@ export class RequestTraces {
     if (passed) this.join(passed, flow, 'poll', question, now, passed.view.hops.findIndex(isAtServer));
   }
 
-  /** An item that has waited in its queue is known by its text. The consumer's other items are no part of the trace. */
+  /** Joins a pop to the trace that pushed the item, which is recognised by its text in the answer. */
   private popped(flow: Flow, question: AppRequest, answer: string, now: Micros): void {
     const hasPushed = ({ to, request }: RequestHop): boolean => {
       const item = to && to.container === flow.ends?.to?.container && PUSH.exec(request)?.[1];

@@ -3,6 +3,10 @@
  * the next stage. Sources: `moby: daemon/libnetwork/service_linux.go` (marks, DNAT, SNAT, REDIRECT), `drivers/overlay/`
  * (bridge, VXLAN, peers), `resolver.go`; Linux routing for the rest.
  *
+ * For example, a request to a published port passes resolve, leave, send-plain, eth0, nat, published-bridge,
+ * ingress-sandbox, mark, ipvs, snat, bridge, the three tunnel stages if the task is remote, task and app. A sandbox is
+ * a container's network namespace. `fabric.hop` records a step for display, under the stage name `room`.
+ *
  * Simplified: the handshake and the request are one packet. ARP is answered from the peer table without delay.
  */
 
@@ -52,7 +56,7 @@ export function routeStep(fabric: Fabric, flow: Flow, transit: Transit, path: Pa
 
 type StageHandler = (fabric: Fabric, flow: Flow, transit: Transit, path: Path) => StepResult;
 
-/** A table would cost a hash lookup for every stage of every packet. */
+/** A switch, because a table would cost a hash lookup for every stage of every packet. */
 function handlerOf(stage: Stage): StageHandler {
   switch (stage) {
     case 'resolve':
@@ -156,6 +160,7 @@ function leave(fabric: Fabric, flow: Flow, transit: Transit, path: Path): StepRe
   const sandbox = flow.origin.kind === 'container' ? node.sandboxOf(flow.origin.container) : undefined;
   if (flow.origin.kind === 'host' || sandbox?.host) return leaveHost(fabric, flow, transit, path, node);
   if (!sandbox) return fabric.fail(flow, transit, 0, 'network unreachable');
+  // The destination is the container itself, or else on one of its networks, or else behind its default route.
   if (dst.startsWith('127.') || sandbox.interfaces.some(({ address }) => address === dst)) {
     bind(flow, path, node, dst);
     path.container = sandbox.container;
@@ -189,8 +194,8 @@ function leave(fabric: Fabric, flow: Flow, transit: Transit, path: Path): StepRe
       ? next(path, 'balancer')
       : next(path, 'bridge');
   }
-  const way = sandbox.interfaces.find(({ kind }) => kind !== 'overlay');
-  if (!way) {
+  const defaultRoute = sandbox.interfaces.find(({ kind }) => kind !== 'overlay');
+  if (!defaultRoute) {
     fabric.hop(flow, transit, path, {
       room: 'client',
       rule: { code: 'no-route', container: sandbox.name, address: dst, networks: namesOf(sandbox) },
@@ -199,11 +204,11 @@ function leave(fabric: Fabric, flow: Flow, transit: Transit, path: Path): StepRe
     });
     return fabric.fail(flow, transit, 0, 'network unreachable');
   }
-  bind(flow, path, node, way.address);
+  bind(flow, path, node, defaultRoute.address);
   if (flow.recorded)
     fabric.hop(flow, transit, path, {
       room: 'client',
-      rule: { code: 'default-route', address: dst, networks: namesOf(sandbox), device: way.device },
+      rule: { code: 'default-route', address: dst, networks: namesOf(sandbox), device: defaultRoute.device },
       back: { code: 'reply-at-container', container: sandbox.name },
       container: sandbox.container,
     });
@@ -282,23 +287,23 @@ export const outsideAddress = memoized((machine): string => {
 function gateway(fabric: Fabric, flow: Flow, transit: Transit, path: Path): StepResult {
   const node = fabric.node(path.machine);
   const { src, dst } = path.packet;
-  const own = bridgeNameOf(node, src);
-  const isOwn = node.isOwnAddress(dst);
-  const isolation = isOwn ? null : isolationRule(node, own, bridgeNameOf(node, dst));
+  const sourceBridge = bridgeNameOf(node, src);
+  const isForHost = node.isOwnAddress(dst);
+  const isolation = isForHost ? null : isolationRule(node, sourceBridge, bridgeNameOf(node, dst));
   if (isolation) return fabric.drop(flow, transit, path, 'docker_gwbridge', isolation, 'not on this network');
-  const blocked = isOwn ? null : filterForwarded(fabric, flow, transit, path, path.packet);
+  const blocked = isForHost ? null : filterForwarded(fabric, flow, transit, path, path.packet);
   if (blocked) return blocked;
-  const before = isOwn ? path.packet : setSource(path, node.address);
+  const before = isForHost ? path.packet : setSource(path, node.address);
   if (flow.recorded)
     fabric.hop(flow, transit, path, {
       room: 'docker_gwbridge',
-      rule: isOwn
-        ? { code: 'bridge-host', bridge: String(own), address: dst }
+      rule: isForHost
+        ? { code: 'bridge-host', bridge: String(sourceBridge), address: dst }
         : { code: 'nat', target: 'MASQUERADE', from: src, to: node.address },
-      back: isOwn ? null : { code: 'nat-undone', target: 'MASQUERADE', from: node.address, to: src },
+      back: isForHost ? null : { code: 'nat-undone', target: 'MASQUERADE', from: node.address, to: src },
       before,
     });
-  return isOwn ? next(path, 'nat') : routeFromHost(fabric, flow, transit, path);
+  return isForHost ? next(path, 'nat') : routeFromHost(fabric, flow, transit, path);
 }
 
 /** Returns the rule that keeps a packet from leaving the bridge `from`, or null. `to` is its destination's bridge. */
@@ -313,7 +318,7 @@ function isolationRule(node: NodeNetwork, from: string | null, to: string | null
 /** Returns the name of the local bridge on which a container has this address. */
 function bridgeNameOf(node: NodeNetwork, address: string): string | null {
   for (const { interfaces } of node.state.sandboxes.values())
-    for (const one of interfaces) if (one.kind !== 'overlay' && one.address === address) return one.networkName;
+    for (const iface of interfaces) if (iface.kind !== 'overlay' && iface.address === address) return iface.networkName;
   return null;
 }
 
@@ -378,7 +383,10 @@ function eth0(fabric: Fabric, flow: Flow, transit: Transit, path: Path): StepRes
 
 // ---- published ports
 
-/** Chains DOCKER-INGRESS and DOCKER of the host's nat table. */
+/**
+ * Finds who gets a packet addressed to the host, like the chains DOCKER-INGRESS and DOCKER of its nat table. Tries in
+ * order: a routing mesh port, a container's published port, a container on the host network, a host process.
+ */
 function nat(fabric: Fabric, flow: Flow, transit: Transit, path: Path): StepResult {
   const node = fabric.node(path.machine);
   const original = path.packet;
@@ -614,7 +622,7 @@ function bridge(fabric: Fabric, flow: Flow, transit: Transit, path: Path): StepR
     });
     return fabric.fail(flow, transit, ARP_TIME, 'host unreachable');
   }
-  // Without a pause, the peer is still known.
+  // The `encapsulate` stage only records a hop and checks the peer again, so an unrecorded flow skips it.
   return next(path, flow.recorded ? 'encapsulate' : 'send-tunnel');
 }
 
@@ -680,7 +688,7 @@ function decapsulate(fabric: Fabric, flow: Flow, transit: Transit, path: Path): 
     });
   const { dst } = path.packet;
   const sandbox = node.at(overlay.id, dst);
-  // Without a pause, the bridge would find the same container.
+  // The `bridge` stage would only record a hop and find the same container, so an unrecorded flow skips it.
   if (sandbox && !flow.recorded) {
     path.container = sandbox.container;
     return next(path, 'task');
@@ -748,7 +756,10 @@ function app(fabric: Fabric, flow: Flow, transit: Transit, path: Path): StepResu
   return fabric.deliver(flow, transit, path, server);
 }
 
-/** Returns the namespace under the name of the container that listens on the packet's port, or null if none does. */
+/**
+ * Returns the sandbox if its owner listens on the packet's port, or null if nobody does. If a container that has joined
+ * the namespace (a guest) listens, returns a copy with that container's id and name.
+ */
 function listenerIn(fabric: Fabric, { machine, packet }: Path, sandbox: Sandbox): Sandbox | null {
   const listens = ({ container }: { container: string }): boolean =>
     fabric.isListening(machine, container, packet.dstPort, packet.protocol, packet.dst);

@@ -1,4 +1,7 @@
-/** Keeps the user's latest request or lookup for the caption. Like the connection log, this only observes. */
+/**
+ * Remembers the latest request or DNS lookup that the user typed, such as a `curl` or `nslookup`, so that the page can
+ * describe it in a caption. This only observes, and changes no routing.
+ */
 
 import { deepEqual } from '../../../lib/deep-equal.ts';
 import type { HopEnd } from '../../../protocol/connection-view.ts';
@@ -87,11 +90,11 @@ function continues({ ref, endedAt, flow: last }: TypedRequest, { origin, target,
   return isSameHost && target.port === last.target.port;
 }
 
-/** Returns the hop in which the flow's client has just got the address that it dials. */
+/** Returns the resolver hop of a lookup by which the flow's client has just learned the address it dials, if any. */
 export function earlierLookup({ lookup, latest }: TypedRequests, flow: Flow): readonly Hop[] {
   const isFresh = latest !== null && flow.openedAt - latest.endedAt <= LOOP_GAP;
-  const isOwn = isFresh && flow.origin.kind === 'container' && deepEqual(lookup?.origin, flow.origin);
-  return isOwn && lookup?.hops[0]?.answer?.includes(flow.target.host) ? lookup.hops : [];
+  const isSameClient = isFresh && flow.origin.kind === 'container' && deepEqual(lookup?.origin, flow.origin);
+  return isSameClient && lookup?.hops[0]?.answer?.includes(flow.target.host) ? lookup.hops : [];
 }
 
 /** A lookup sends no packet through the engine, so it is noted as a flow with the resolver as its only hop. */

@@ -4,6 +4,9 @@
  * vendor/github.com/hashicorp/memberlist/state.go, suspicion.go`. This is a pure core: it updates its state, queues
  * broadcasts (`queue`) and reports changes to `MembershipHost`. The caller owns timers and messages.
  *
+ * The roster is a member list that all nodes of a large scenario share, each storing only its differences
+ * (`member-table.ts`); a newcomer is a member that is not in it. A member is present if it is alive or only suspected.
+ *
  * Simplified: there is no awareness score, so an unhealthy node does not slow its probes.
  */
 
@@ -36,7 +39,10 @@ interface FailureRecord {
   since: Micros;
   /** When it stopped being present, or null while it is suspect. */
   goneAt: Micros | null;
-  /** While the member is suspect: the nodes that suspect it, the timeout and the timer's handle. */
+  /**
+   * Set while the member is suspect. `from` lists the nodes that suspect it. The timeout shrinks from `most` to `least`
+   * as up to `wanted` other nodes confirm the suspicion.
+   */
   suspicion: { from: string[]; wanted: number; least: Micros; most: Micros; timer: number } | null;
 }
 
@@ -223,9 +229,9 @@ export class Membership {
   private updatePeerLists(member: Member, before: Member['state'] | 'unknown'): void {
     this.dumped = null;
     if (before === 'failed' || member.state === 'failed') this.failedList = null;
-    const was = before === 'alive' || before === 'suspect';
-    if (was === isPresent(member)) return;
-    if (this.presentCount !== null) this.presentCount += was ? -1 : 1;
+    const wasPresent = before === 'alive' || before === 'suspect';
+    if (wasPresent === isPresent(member)) return;
+    if (this.presentCount !== null) this.presentCount += wasPresent ? -1 : 1;
     // A new member goes to the end of the lists.
     if (before === 'unknown') this.newcomers = null;
     if (before === 'unknown' && member.name !== this.state.name) this.peerList?.push(member);
@@ -355,7 +361,7 @@ export class Membership {
   forget(before: Micros): void {
     const { members, doubts } = this.state;
     if (before <= this.oldestDoubt) return;
-    const known = doubts.size;
+    const countBefore = doubts.size;
     this.oldestDoubt = this.host.now;
     for (const [name, { since }] of doubts) {
       if (since >= before || isPresent(this.member(name)!)) {
@@ -365,7 +371,7 @@ export class Membership {
       forgetMember(members, name);
       doubts.delete(name);
     }
-    if (doubts.size === known) return;
+    if (doubts.size === countBefore) return;
     this.invalidateLists();
     this.byAddress = null;
   }
@@ -420,6 +426,7 @@ export class Membership {
     if (member.state !== 'alive') return;
     const size = this.estimatedSize();
     const least = GOSSIP.suspicionMultiplier * Math.max(1, Math.log10(Math.max(1, size))) * GOSSIP.probeInterval;
+    // No confirmations are expected if there are too few nodes besides this one and the suspect to give them.
     const wanted = size - 2 < GOSSIP.suspicionMultiplier - 2 ? 0 : GOSSIP.suspicionMultiplier - 2;
     const most = least * GOSSIP.suspicionMaxMultiplier;
     this.become({ ...member, incarnation, state: 'suspect' }, 'alive', update);
@@ -453,10 +460,10 @@ export class Membership {
     this.queue(update, this.host.cause);
     const confirmations = suspicion.from.length - 1;
     const share = Math.log(confirmations + 1) / Math.log(suspicion.wanted + 1);
-    const whole = Math.max(suspicion.least, suspicion.most - share * (suspicion.most - suspicion.least));
+    const timeout = Math.max(suspicion.least, suspicion.most - share * (suspicion.most - suspicion.least));
     this.host.cancel(suspicion.timer);
-    const passed = this.host.now - since;
-    suspicion.timer = this.host.startSuspicion(Math.max(0, whole - passed), member.name, member.incarnation);
+    const elapsed = this.host.now - since;
+    suspicion.timer = this.host.startSuspicion(Math.max(0, timeout - elapsed), member.name, member.incarnation);
   }
 
   private dead(name: string, incarnation: number, from: string): void {

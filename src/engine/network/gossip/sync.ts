@@ -15,26 +15,28 @@ import { send } from './transport.ts';
  */
 export function sync(db: NetworkDb): void {
   const size = db.membership.size();
+  // Above 32 members, a push/pull happens only in one of `scale` rounds on average.
   const scale = size > 32 ? Math.ceil(Math.log2(size) - 5) + 1 : 1;
   db.schedule(GOSSIP.syncInterval, 'gossip.sync', {});
   const [peer] = pickPeers(db, 1);
   if (peer && db.kernel.random('gossip').int(scale) === 0) pushPull(db, peer.machine, false);
-  const left = new Set(db.state.tables.keys());
+  const unsynced = new Set(db.state.tables.keys());
   for (const network of db.state.tables.keys()) {
-    if (!left.has(network)) continue;
+    if (!unsynced.has(network)) continue;
     const [chosen] = pickPeers(db, 1, network);
     if (!chosen) continue;
     const current = db.member(chosen.name)!;
-    const common = [...left].filter((id) => isInNetwork(current, id) === true);
-    for (const id of common) left.delete(id);
+    const common = [...unsynced].filter((id) => isInNetwork(current, id) === true);
+    for (const id of common) unsynced.delete(id);
     if (!hasSameTables(db, chosen, common)) bulkSync(db, [chosen], common);
   }
 }
 
+/** Joins the gossip cluster by a push/pull with each of the other managers. */
 export function bootstrap(db: NetworkDb): void {
-  const own = db.ownHardware.address;
+  const ownAddress = db.ownHardware.address;
   for (const address of db.host.bootstrap()) {
-    const other = address === own ? undefined : db.hardware.machineAt(address, db.machine);
+    const other = address === ownAddress ? undefined : db.hardware.machineAt(address, db.machine);
     if (other) pushPull(db, other.name, true);
   }
 }
@@ -43,8 +45,8 @@ export function bootstrap(db: NetworkDb): void {
 export function rejoin(db: NetworkDb): void {
   db.schedule(GOSSIP.rejoinInterval, 'gossip.rejoin', {});
   const addresses = new Set(db.host.bootstrap());
-  const own = db.ownHardware.address;
-  if ([...addresses].every((address) => address === own)) return;
+  const ownAddress = db.ownHardware.address;
+  if ([...addresses].every((address) => address === ownAddress)) return;
   for (const address of addresses) if (db.membership.hasPeerAt(address)) return;
   bootstrap(db);
 }
@@ -77,7 +79,7 @@ export function mergeMembers(db: NetworkDb, envelope: Envelope): void {
   }
 }
 
-/** Syncs the tables of each joined network with all its members. */
+/** Syncs the tables of each joined network with a few random peers in it, in one message per peer. */
 function syncAll(db: NetworkDb): void {
   const wanted = new Map<string, { peer: Member; networks: string[] }>();
   for (const network of db.state.tables.keys())

@@ -20,7 +20,7 @@ import {
   type TableEntry,
 } from './messages.ts';
 
-/** The byte of a shared row that this node no longer has. */
+/** In `entries.bytes`, marks a shared row that this node no longer has. */
 const DROPPED = 1;
 
 export interface NetworkTable extends TableContents {
@@ -154,16 +154,17 @@ export function queueEntry(table: NetworkTable, entry: TableEntry, cause: EventI
 /** Returns the rows for the next packet: this node's own changes first, then relayed ones. */
 export function takeRows(table: NetworkTable): GossipItem<TableEntry>[] {
   if (table.own.size === 0) return takeBroadcasts(table.relayed, GOSSIP.rowsPerPacket);
-  const own = takeBroadcasts(table.own, GOSSIP.rowsPerPacket);
-  if (own.length < GOSSIP.rowsPerPacket)
-    for (const told of takeBroadcasts(table.relayed, GOSSIP.rowsPerPacket - own.length)) own.push(told);
-  return own;
+  const rows = takeBroadcasts(table.own, GOSSIP.rowsPerPacket);
+  if (rows.length < GOSSIP.rowsPerPacket)
+    for (const item of takeBroadcasts(table.relayed, GOSSIP.rowsPerPacket - rows.length)) rows.push(item);
+  return rows;
 }
 
 export function isQuiet(table: NetworkTable): boolean {
   return table.own.size === 0 && table.relayed.size === 0;
 }
 
+/** Hashes a row's table, key, Lamport time and deletion flag to 32 bits. A table's digest is the sum of these. */
 function fingerprint(entry: TableEntry): number {
   const { key } = entry;
   let h = Math.imul(0x811c9dc5 ^ entry.table.length, 0x01000193) ^ entry.ltime;

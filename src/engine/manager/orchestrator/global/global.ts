@@ -27,6 +27,7 @@ import {
 import { endedReason, reasonFields } from '../task-reason.ts';
 
 interface GlobalState extends OrchestratorState {
+  /** The tasks to restart. */
   restart: Map<string, EventId>;
   /** The nodes to check, and those that were removed. */
   nodes: Map<string, EventId>;
@@ -139,16 +140,16 @@ export class GlobalOrchestrator extends Orchestrator<GlobalState> {
     const tasks = inOrderOfCreation(transaction.tasksOfNode(id));
     if (isInvalidNode(node)) {
       const why: TaskReason = node.spec.availability === 'drain' ? { code: 'node-drained' } : { code: 'node-down' };
-      const ours = tasks.filter((task) => isGlobal(transaction.get('service', task.serviceId)));
-      this.shutDown(transaction, ours, why, cause);
+      const globalTasks = tasks.filter((task) => isGlobal(transaction.get('service', task.serviceId)));
+      this.shutDown(transaction, globalTasks, why, cause);
       return true;
     }
     if (node.spec.availability === 'pause') return true;
     for (const service of transaction.all('service')) {
       if (!isGlobal(service) || !fitsNode(service, node)) continue;
       if (transaction.size >= CHANGES_PER_TURN) return false;
-      const own = tasks.filter((task) => task.serviceId === service.id);
-      this.reconcileOne(transaction, service, node, own, cause);
+      const serviceTasks = tasks.filter((task) => task.serviceId === service.id);
+      this.reconcileOne(transaction, service, node, serviceTasks, cause);
     }
     return true;
   }

@@ -1,7 +1,7 @@
 /**
- * The orchestrator of replicated services: keeps as many slots filled as replicas are asked for.
- * Source: `swarmkit: manager/orchestrator/replicated/`. Tasks first (restarts), then services (scaling, updates), in turns
- * of about 200 changes.
+ * The orchestrator of replicated services: keeps as many slots (numbered replica positions, see `../slot.ts`) filled as
+ * replicas are asked for. It restarts tasks first, then scales and updates services, in write turns of about 200
+ * changes. Source: `swarmkit: manager/orchestrator/replicated/`.
  */
 
 import type { EventId } from '../../../../protocol/events.ts';
@@ -133,15 +133,17 @@ export class ReplicatedOrchestrator extends Orchestrator<ReplicatedState> {
 
   // ---- services
 
-  /** Returns false if the turn was not enough. */
+  /** Scales a service to its replica count and starts a rolling update if needed. False if it needs another turn. */
   private reconcile(transaction: Transaction, id: string, cause: EventId): boolean {
     const service = transaction.get('service', id);
     if (service?.spec.mode.kind !== 'replicated') return true;
     const { filling } = this;
     this.filling = null;
+    // Resumes a scale-up that the previous turn could not finish.
     if (filling?.serviceId === service.id && transaction.size === 0)
       return this.addTasks(transaction, service, filling, new Set(), cause);
     const wanted = service.spec.mode.replicas;
+    // Sorts the slots into those that count as replicas (`running`, by slot number) and the tasks of dead ones.
     const running: (readonly Task[])[] = [];
     const dead: Task[] = [];
     for (const tasks of numberedSlots(transaction.tasksOfService(service.id))) {

@@ -89,18 +89,18 @@ export class RestartSupervisor {
     }
 
     const node = transaction.get('node', task.nodeId);
-    const made = newTask(this.context, service, task.slot, isPerNode(service) ? task.nodeId : '');
+    const fresh = newTask(this.context, service, task.slot, isPerNode(service) ? task.nodeId : '');
     const replacement: Task = {
-      ...made,
+      ...fresh,
       desiredState: TaskState.ready,
       jobIteration: isJob(service) ? service.jobIteration : null,
     };
     createTask(this.context, transaction, replacement, { code: 'replaces', task: task.id, because: why }, cause);
     this.recordRestart(service, replacement);
-    const waitStop = node?.status.state !== 'down' && task.status.state <= TaskState.running;
+    const mustWaitForStop = node?.status.state !== 'down' && task.status.state <= TaskState.running;
     // The tasks of a drained node skip the delay, because they did not fail.
-    const wait = node?.spec.availability === 'drain' ? 0 : task.spec.restart.delay;
-    this.delayStart(transaction, waitStop ? task : null, replacement.id, wait);
+    const restartDelay = node?.spec.availability === 'drain' ? 0 : task.spec.restart.delay;
+    this.delayStart(transaction, mustWaitForStop ? task : null, replacement.id, restartDelay);
   }
 
   /** Returns true if the task's restart policy allows a replacement. */

@@ -4,6 +4,9 @@
  *
  * Where swarmkit has a goroutine per worker, an update here is a record that `write` moves on as far as the store allows:
  * each worker changes one slot, waits until the new task runs, sleeps the delay, and takes the next slot.
+ *
+ * A slot is one replica's position (`../slot.ts`). It is dirty if its task has an outdated spec, or if it has several
+ * tasks. A worker is one of the update's `parallelism` lanes, not a worker node.
  */
 
 import { deepEqual } from '../../../../lib/deep-equal.ts';
@@ -23,7 +26,7 @@ import { createTask, isTaskDirty, isTerminal, newTask, setDesiredState } from '.
 type Work =
   /** The new task is held at desired state READY. With `andRun`, the worker then waits for it to run. */
   | { readonly step: 'starting'; readonly slot: string; readonly taskId: string; readonly andRun: boolean }
-  /** It is to run; then, with start-first, the old ones are stopped. */
+  /** Waits for the new task to run. With start-first, the old ones are stopped then. */
   | { readonly step: 'running'; readonly slot: string; readonly taskId: string }
   | { readonly step: 'delaying'; readonly slot: string };
 
@@ -40,7 +43,10 @@ interface Update {
   /** The slots that had a task with the new spec from the start. */
   readonly begun: ReadonlySet<string>;
   workers: (Work | null)[];
-  /** `slots`: handing out; `draining`: the last workers; `monitoring`: one more period; `stopping`: paused or rolled back. */
+  /**
+   * `slots`: workers take slots from the queue. `draining`: the queue is empty and the last workers finish.
+   * `monitoring`: the new tasks are watched for one more period, until `monitored`. `stopping`: paused or rolled back.
+   */
   phase: 'slots' | 'draining' | 'monitoring' | 'monitored' | 'stopping';
   /** Tasks made by this update, with the time they were first seen running (or past it); null before. */
   updatedTasks: Map<string, Micros | null>;
@@ -165,14 +171,14 @@ export class UpdateSupervisor {
 
   /** Returns true if an update has a task failure that is not evaluated yet. */
   hasFailures(): boolean {
-    return [...this.state.updates.values()].some(({ unevaluated: unjudged }) => unjudged.length > 0);
+    return [...this.state.updates.values()].some(({ unevaluated }) => unevaluated.length > 0);
   }
 
   /** Advances the updates. Returns false if one turn was not enough. */
   write(transaction: Transaction): boolean {
     for (const [serviceId, update] of this.state.updates) {
-      const waits = update.workers.some((work) => work?.step === 'starting' && !this.restarts.isWaiting(work.taskId));
-      if (!waits && !this.state.awake.has(serviceId)) continue;
+      const mayGoOn = update.workers.some((work) => work?.step === 'starting' && !this.restarts.isWaiting(work.taskId));
+      if (!mayGoOn && !this.state.awake.has(serviceId)) continue;
       if (transaction.size >= CHANGES_PER_TURN) {
         this.context.requestWrite(this.owner);
         return false;
@@ -196,9 +202,9 @@ export class UpdateSupervisor {
     if (startedAt === undefined) return;
     const { now } = this.context;
     if (task.status.state >= TaskState.running && startedAt === null) update.updatedTasks.set(task.id, now);
-    const watched = update.config.failureAction !== 'continue' && isTerminal(task) && !update.failed.has(task.id);
-    const inTime = startedAt === null || now - startedAt <= this.monitorPeriod(update);
-    if (watched && inTime && !update.unevaluated.includes(task.id)) update.unevaluated.push(task.id);
+    const isNewFailure = update.config.failureAction !== 'continue' && isTerminal(task) && !update.failed.has(task.id);
+    const isMonitored = startedAt === null || now - startedAt <= this.monitorPeriod(update);
+    if (isNewFailure && isMonitored && !update.unevaluated.includes(task.id)) update.unevaluated.push(task.id);
     if (!removed && !awaited && update.unevaluated.length === 0) return;
     update.cause = this.context.cause;
     this.wake(update.serviceId);
@@ -209,7 +215,7 @@ export class UpdateSupervisor {
     this.context.requestWrite(this.owner);
   }
 
-  // ---- the machine
+  // ---- advancing an update
 
   private advance(transaction: Transaction, update: Update): void {
     const service = transaction.get('service', update.serviceId);
@@ -243,8 +249,8 @@ export class UpdateSupervisor {
 
   /** If the delay is at least as long as the monitor period, tasks are monitored until after the delay. */
   private monitorPeriod({ config, phase }: Update): Micros {
-    const last = phase === 'draining' || phase === 'monitoring';
-    return last && config.delay >= config.monitor ? config.delay + seconds(1) : config.monitor;
+    const isEnding = phase === 'draining' || phase === 'monitoring';
+    return isEnding && config.delay >= config.monitor ? config.delay + seconds(1) : config.monitor;
   }
 
   private advanceWorker(transaction: Transaction, service: Service, update: Update, worker: number): void {
@@ -343,19 +349,19 @@ export class UpdateSupervisor {
     tasks: readonly Task[],
   ): Work {
     const [first] = tasks;
-    const made = newTask(this.context, service, first!.slot, isPerNode(service) ? first!.nodeId : '');
+    const successor = newTask(this.context, service, first!.slot, isPerNode(service) ? first!.nodeId : '');
     const why: TaskReason = update.rollback ? { code: 'rollback' } : { code: 'update' };
-    createTask(this.context, transaction, { ...made, desiredState: TaskState.ready }, why, update.cause);
-    update.updatedTasks.set(made.id, null);
+    createTask(this.context, transaction, { ...successor, desiredState: TaskState.ready }, why, update.cause);
+    update.updatedTasks.set(successor.id, null);
     const startFirst = update.config.order === 'start-first';
     // Simplified: if an interrupted update left several tasks, only one stays until the new task runs. SwarmKit keeps
     // them all.
     const kept = startFirst ? (tasks.find((task) => task.status.state === TaskState.running) ?? first) : undefined;
     const others = tasks.filter((task) => task !== kept);
-    const replaced: TaskReason = { code: 'replaced-by', task: made.id, because: why };
+    const replaced: TaskReason = { code: 'replaced-by', task: successor.id, because: why };
     const stopped = this.stopOld(transaction, others, replaced, update.cause);
-    this.restarts.delayStart(transaction, startFirst ? null : stopped, made.id, 0);
-    return { step: 'starting', slot, taskId: made.id, andRun: true };
+    this.restarts.delayStart(transaction, startFirst ? null : stopped, successor.id, 0);
+    return { step: 'starting', slot, taskId: successor.id, andRun: true };
   }
 
   /** Shuts down the tasks that should be running, and returns the last of them. */
