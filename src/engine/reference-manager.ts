@@ -1,4 +1,8 @@
-/** Chooses the manager whose store stands for the cluster's state. */
+/**
+ * Chooses the manager whose store stands for the cluster's state. Each manager has its own copy, and the copies can
+ * differ, as during a partition. Only managers on machines that answer are considered. Each choice ranks them by one
+ * number, in which large factors give one criterion precedence over the next.
+ */
 import type { Machine } from './machine.ts';
 import type { Manager } from './manager/manager.ts';
 import { lastTerm } from './raft/log.ts';
@@ -38,13 +42,13 @@ export function shownManager(machines: readonly Machine[]): Manager | null {
   return bestInformedManager(running.filter((machine) => sizeOf(swarmOf(machine)) === most));
 }
 
-/** A frozen leader never steps down, so its old store would return to the page whenever its successor is lost. */
+/** Detects a frozen leader that has been replaced. It never steps down, so its old store could return to the page. */
 function isSuperseded(machine: Machine, others: readonly Machine[]): boolean {
-  const own = machine.swarm.manager?.raftNode.raft.state;
-  if (own?.role !== 'leader' || !machine.isFrozen) return false;
+  const raftState = machine.swarm.manager?.raftNode.raft.state;
+  if (raftState?.role !== 'leader' || !machine.isFrozen) return false;
   return others.some((other) => {
     const log = other.swarm.manager?.raftNode.raft.state.log;
-    return log && lastTerm(log) > own.term && swarmOf(other) === swarmOf(machine);
+    return log && lastTerm(log) > raftState.term && swarmOf(other) === swarmOf(machine);
   });
 }
 

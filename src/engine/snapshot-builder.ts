@@ -39,7 +39,7 @@ type StoreRows = Required<Pick<Snapshot, 'services' | 'cluster' | 'networks'>>;
 type SwarmRows = StoreRows & Pick<Snapshot, 'nodes' | 'tasks'>;
 
 /** The machines that have not been removed, as of a trace event. */
-interface Roll {
+interface PresentMachines {
   event: EventId;
   present: readonly Machine[];
   networks: readonly NodeNetwork[];
@@ -54,7 +54,7 @@ export class SnapshotBuilder {
   private readonly services = new ServiceRows();
   private readonly tasks = new TaskRows();
   private readonly network = new NetworkViewBuilder();
-  private roll: Roll | null = null;
+  private roll: PresentMachines | null = null;
   /** The rows of the nodes, with the moment at which they were built. */
   private nodeRows: { moment: string; views: NodeView[] } | null = null;
   /** With the store and version that the rows were built from. */
@@ -83,7 +83,7 @@ export class SnapshotBuilder {
     const { present, networks: nodeNetworks } = this.takeRoll();
     const managers = present.filter(({ swarm }) => swarm.manager !== null);
     const manager = shownManager(managers);
-    // A snapshot may be the first since long before, as after a rewind.
+    // Looks in the trace for when the leader was lost, because no snapshot may have seen it, as after a rewind.
     const leaderlessSince = (): Micros =>
       (this.leaderlessSince ??= endOfLeadership(retainedEvents(kernel.state.trace)) ?? kernel.now);
     this.quorum = keep(this.quorum, manager && quorumView(manager, managers, hardware, leaderlessSince));
@@ -125,8 +125,8 @@ export class SnapshotBuilder {
     };
   }
 
-  /** No machine comes or goes without a trace event. */
-  private takeRoll(): Roll {
+  /** Lists the machines that are present. Caches them until the next trace event, as none comes or goes without one. */
+  private takeRoll(): PresentMachines {
     const event = this.source.kernel.state.trace.lastId;
     if (this.roll?.event === event) return this.roll;
     const present = this.source.machines.filter(({ hardwareState }) => !hardwareState.removed);
@@ -145,7 +145,7 @@ export class SnapshotBuilder {
     return { ...rows, nodes, tasks: this.tasks.build(store, nodes) };
   }
 
-  /** The store is read only after an entry has been applied. */
+  /** Returns the rows that depend only on the store, and rebuilds them only for another store or a new version. */
   private storeRows(store: Store): StoreRows {
     const { version } = store.state;
     const known = this.fromStore;

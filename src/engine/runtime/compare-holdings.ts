@@ -1,9 +1,11 @@
 /**
- * Compares what a slot's previous container held with what a new one can read as it starts, and finds the reason for the
- * difference. Records come before files, and only the first loss is reported.
+ * Compares the data that a slot's previous container held with what the new one can read as it starts, and finds the
+ * reason for a loss. If db.1 moves to another node and its 3 rows stay in the local volume `pg`, the result is `{ unit:
+ * 'row', count: 3, reason: { is: 'stayed', source: 'pg' } }`.
  *
- * Records are compared by their number, so a key that has fallen back to an older value is not noticed. Neither is a
- * server that could read the old file but looks for it in another folder.
+ * Records are a server's rows, tables, keys or list items. They are checked before files, and only the first loss is
+ * reported. Records are compared by their number, so a key that has fallen back to an older value is not noticed.
+ * Neither is a server that could read the old file but looks for it in another folder.
  */
 import type { DataUnit, MissingData, MissingReason } from '../../protocol/missing-data.ts';
 import type { Container } from './container.ts';
@@ -39,18 +41,18 @@ function lostRecords(old: Predecessor, next: Successor): Loss | null {
   // `counts` is what the old server held, `saved` what it had written to its file, and `seeded` came from init scripts.
   const { counts, saved, seeded = {} } = records;
   const text = textAt(next.runtime, next.container, records.path);
-  const found = next.runtime.library.recordsIn(text ?? '');
-  const hasOther = Object.values(found).some((count) => count > 0);
+  const readable = next.runtime.library.recordsIn(text ?? '');
+  const hasOther = Object.values(readable).some((count) => count > 0);
   const apart = text === records.text ? null : whyApart(records, old, next, hasOther);
   for (const unit of UNITS) {
     const held = counts[unit] ?? 0;
     const written = Math.min(held, saved[unit] ?? 0);
     const isInFile = apart !== null && written > 0;
     // The init scripts run only in an empty data directory.
-    const fresh = text === null ? (seeded[unit] ?? 0) : 0;
+    const reseeded = text === null ? (seeded[unit] ?? 0) : 0;
     // If the file is out of reach (`apart`), its records are lost, less those that init scripts create again. Otherwise
     // only those are lost that the old server held in memory and had not saved.
-    const count = isInFile ? written - fresh : held - Math.max(written, apart ? 0 : (found[unit] ?? 0));
+    const count = isInFile ? written - reseeded : held - Math.max(written, apart ? 0 : (readable[unit] ?? 0));
     if (count <= 0) continue;
     const shown: DataUnit = unit === 'item' && records.isQueue ? 'queued' : unit;
     return { unit: shown, count, ...(count < held && { isPart: true }), reason: isInFile ? apart : { is: 'memory' } };
@@ -58,7 +60,7 @@ function lostRecords(old: Predecessor, next: Successor): Loss | null {
   return null;
 }
 
-/** It counts the missing files that share the place of the first. */
+/** Reports the first missing file's reason, and counts the files that are missing for that same reason. */
 function lostFiles(old: Predecessor, next: Successor): Loss | null {
   const { files } = old.holdings;
   const missing = files.flatMap((file) => {
@@ -81,9 +83,9 @@ function whyApart(file: HeldFile, old: Predecessor, next: Successor, hasOther: b
   const { place } = file;
   if (place.is !== 'named') return place;
   const { source, target, isShared, createdAt } = place;
-  const own = placeOf(next.runtime, next.container, file.path);
-  const isMounted = own.is === 'named' && own.source === source && own.target === target;
-  if (isShared) return isMounted && own.isShared ? null : { is: 'unmounted', source };
+  const newPlace = placeOf(next.runtime, next.container, file.path);
+  const isMounted = newPlace.is === 'named' && newPlace.source === source && newPlace.target === target;
+  if (isShared) return isMounted && newPlace.isShared ? null : { is: 'unmounted', source };
   if (old.isWiped) return { is: 'wiped', source };
   if (createdAt !== undefined && old.runtime.state.volumes.get(source)?.createdAt !== createdAt)
     return { is: 'removed', source };

@@ -130,15 +130,15 @@ export class ContainerFiles {
   realPath(path: string): string {
     const full = this.resolve(path);
     if (this.isAllFromImage()) return full;
-    const rest = full.split('/').slice(1);
+    const unresolved = full.split('/').slice(1);
     // `real` is the part resolved so far. At a link, the walk starts again from the root with the link's target.
     let real = '';
-    for (let links = 0; rest.length > 0; ) {
-      const next = `${real}/${rest.shift()}`;
+    for (let links = 0; unresolved.length > 0; ) {
+      const next = `${real}/${unresolved.shift()}`;
       const link = this.nodeAt(next)?.link;
       if (link === undefined || ++links > MAX_LINKS) real = next;
       else {
-        rest.unshift(
+        unresolved.unshift(
           ...this.resolve(link.startsWith('/') ? link : `${real}/${link}`)
             .split('/')
             .slice(1),
@@ -251,8 +251,8 @@ export class ContainerFiles {
   /** Writes or appends to a file. */
   write(path: string, text: string, append = false): WriteResult {
     const full = this.realPath(path);
-    const found = this.statReal(full);
-    const file = found?.text === null ? null : found;
+    const existing = this.statReal(full);
+    const file = existing?.text === null ? null : existing;
     if (!file && this.isKnownFolder(full)) return refused('Is a directory');
     if (!file && !this.isFolder(parentOf(full))) return refused('nonexistent directory');
     const location = this.writable(full);
@@ -351,17 +351,17 @@ export class ContainerFiles {
 
   /** Resolves a path to the mount with the longest matching prefix, or else to the container's layer. */
   private locate(full: string): TreePath {
-    let found: ContainerMount | undefined;
+    let inner: ContainerMount | undefined;
     for (const mount of this.container.config.mounts) {
       const isAbove = full === mount.target || below(mount.target, full) !== null;
-      if (isAbove && (!found || mount.target.length > found.target.length)) found = mount;
+      if (isAbove && (!inner || mount.target.length > inner.target.length)) inner = mount;
     }
     const { files } = this.container;
-    const isReadOnly = !found && this.container.config.carried?.ReadonlyRootfs === true;
-    if (!found || found.type === 'tmpfs') return { tree: files, path: full, readOnly: isReadOnly };
-    const root = this.mounted(found, true);
-    const parts = [root.path.slice(1), found.subpath, below(found.target, full)];
-    return { tree: root.tree, path: `/${parts.filter(Boolean).join('/')}`, readOnly: found.readOnly || root.readOnly };
+    const isReadOnly = !inner && this.container.config.carried?.ReadonlyRootfs === true;
+    if (!inner || inner.type === 'tmpfs') return { tree: files, path: full, readOnly: isReadOnly };
+    const root = this.mounted(inner, true);
+    const parts = [root.path.slice(1), inner.subpath, below(inner.target, full)];
+    return { tree: root.tree, path: `/${parts.filter(Boolean).join('/')}`, readOnly: inner.readOnly || root.readOnly };
   }
 
   /** Returns where a write to this path goes, or null if it is read-only. */
@@ -391,7 +391,7 @@ export class ContainerFiles {
   }
 }
 
-/** Folders that images are likely to have. A name with an extension, or one in `bin`, is a file. */
+/** Folders that images are likely to have, such as `/etc/nginx`. A name like `a.conf`, or one in `bin`, is a file. */
 const IMAGE_FOLDERS =
   /^\/(?:bin|dev|etc|home|lib|media|mnt|opt|proc|root|run|sbin|srv|sys|tmp|usr|var|etc\/[a-z-]+(?:\.d)?|usr\/s?bin|usr\/(?:lib|local|share)(?:\/(?!s?bin\/)[a-z-]+(?:\.d)?)*|var\/(?:cache|lib|log|run|tmp|www)(?:\/[a-z-]+)?)$/;
 

@@ -47,19 +47,20 @@ export class DataLedger {
 
   /** Returns the data that a starting container lacks, compared with the previous one of its slot. Null if none. */
   starting(machine: string, container: Container): MissingData | null {
-    const old = this.slots.get(slotOf(container))?.at(-1);
-    if (!old) return null;
+    const previous = this.slots.get(slotOf(container))?.at(-1);
+    if (!previous) return null;
     const holder = this.watch(machine, container)!;
     // With `start-first`, the previous container is still up, so its data is read now.
-    const holdings = old.held ?? this.holdingsNow(old);
-    if (!holdings || (old.serviceId !== holder.serviceId && old.repository !== holder.repository)) return null;
+    const holdings = previous.held ?? this.holdingsNow(previous);
+    if (!holdings || (previous.serviceId !== holder.serviceId && previous.repository !== holder.repository))
+      return null;
     const loss = lossBetween(
-      { holdings, runtime: this.runtimeOf(old.machine), isWiped: old.isWiped === true },
+      { holdings, runtime: this.runtimeOf(previous.machine), isWiped: previous.isWiped === true },
       { runtime: this.runtimeOf(machine), container },
     );
     // No records were lost, so this container takes over those of the init scripts too.
     if (!loss || loss.unit === 'file') holder.seeded = holdings.records?.seeded;
-    return loss && { container: old.container, from: old.machine, ...loss };
+    return loss && { container: previous.container, from: previous.machine, ...loss };
   }
 
   /** Enters a running container that may come to hold data, so that a successor finds it. Null if it has no slot. */
@@ -74,6 +75,7 @@ export class DataLedger {
       machine,
       container: id,
       serviceId: config.labels[SERVICE_ID] ?? '',
+      // Strips the tag and the digest.
       repository: config.image.replace(/(:[^/@]*)?(@.*)?$/, ''),
       startedAt: startedAt ?? 0,
       held: null,

@@ -54,11 +54,11 @@ function recordsOf(runtime: Runtime, container: Container): Holdings['records'] 
 
 /** Lists the files that the user has written, and those in mounts. Files of a built image predate the container. */
 function filesOf(runtime: Runtime, container: Container): [path: string, file: FileNode][] {
-  const own = Object.entries(container.files).filter(
+  const inLayer = Object.entries(container.files).filter(
     ([, { byUser, writtenAt }]) => byUser && writtenAt >= container.createdAt,
   );
   const mounted = container.config.mounts.flatMap((mount) => mountedFiles(runtime, container, mount));
-  return [...own, ...mounted].filter(([, { text, gone, link }]) => text !== null && !gone && link === undefined);
+  return [...inLayer, ...mounted].filter(([, { text, gone, link }]) => text !== null && !gone && link === undefined);
 }
 
 /** Lists a writable mount's files by their paths in the container, except those that a deeper mount hides. */
@@ -66,9 +66,9 @@ function mountedFiles(runtime: Runtime, container: Container, mount: ContainerMo
   if (mount.type === 'tmpfs' || mount.readOnly || !exists(runtime, mount)) return [];
   const { tree, path } = runtime.mounts.rootOf(mount, false);
   const root = mount.subpath ? `${path}/${mount.subpath}` : path;
-  const seen = runtime.filesOf(container);
+  const containerFiles = runtime.filesOf(container);
   const isOfImage = (name: string, { byUser }: FileNode): boolean =>
-    !byUser && (seen.imageHas(name) || name in container.files);
+    !byUser && (containerFiles.imageHas(name) || name in container.files);
   return Object.entries(tree)
     .filter(([name]) => name.startsWith(`${root}/`))
     .map(([name, file]): [string, FileNode] => [mount.target + name.slice(root.length).replace(/\/$/, ''), file])

@@ -1,6 +1,8 @@
 /**
- * The context that a program gets for a step. Most steps create one, so it is a class, and whatever costs more than
- * a closure is computed on demand. Its functions do not depend on `this`, so programs may destructure them.
+ * Implements `ProgramContext` (`program.ts`), through which a simulated program reaches its container's output, timers,
+ * files and sockets. A step is one call of a program's handler. Most steps create a context, so it is a class, and
+ * whatever costs more than a closure is computed on demand. Its arrow functions are bound, so programs may destructure
+ * them.
  */
 
 import type { CommandFact } from '../../protocol/command-report.ts';
@@ -192,10 +194,10 @@ export class ProcessContext implements ProgramContext {
   }
 }
 
-/** Tokens carry the run and the process number, so that a response reaches the process that made the request. */
+/** Prefixes each token with the run and the process number, so that a response reaches the process that asked. */
 function socketsOf(container: Container, process: ProcessState, { network, host }: Processes): Sockets {
   const sockets = network.sockets(container);
-  const own = (token: string): string => `${container.run}.${process.number}/${token}`;
+  const qualified = (token: string): string => `${container.run}.${process.number}/${token}`;
   return {
     listen: (port, protocol = 'tcp', isLoopback = false) => {
       const isSame = (one: { port: number; protocol: string }): boolean =>
@@ -221,12 +223,12 @@ function socketsOf(container: Container, process: ProcessState, { network, host 
       sockets.hangUp(connection);
     },
     connect: (token, target, request, options) => {
-      const connection = sockets.connect(own(token), target, markCheck(process, request), options);
+      const connection = sockets.connect(qualified(token), target, markCheck(process, request), options);
       if (options?.hold || process.token !== null) process.connections.push(connection);
       return connection;
     },
-    send: (connection, token, request) => sockets.send(connection, own(token), markCheck(process, request)),
-    resolve: (token, name, dnsOnly) => sockets.resolve(own(token), name, dnsOnly),
+    send: (connection, token, request) => sockets.send(connection, qualified(token), markCheck(process, request)),
+    resolve: (token, name, dnsOnly) => sockets.resolve(qualified(token), name, dnsOnly),
   };
 }
 

@@ -43,7 +43,7 @@ export class Processes {
     program: Program,
     argv: readonly string[],
     token: string | null,
-    options: ExecOptions & Pick<ProcessState, 'isExec'> = ALONE,
+    options: ExecOptions & Pick<ProcessState, 'isExec'> = DEFAULT_OPTIONS,
   ): ProcessState {
     const number = token === null ? 0 : container.nextProcess++;
     const process: ProcessState = {
@@ -164,6 +164,7 @@ export class Processes {
     }
   }
 
+  /** Logs, once per process, that it waits for an NFS server. Returns the delay until it should try again. */
   stall(container: Container, process: ProcessState, { message }: Error): Micros {
     if (!process.stalled) this.host.written(container, process, 'stderr', `swarmscope: waiting, because ${message}.\n`);
     process.stalled = true;
@@ -172,7 +173,7 @@ export class Processes {
 
   /** Handles a process's timer (`NUMBER/KIND`), its graceful stop (`NUMBER/finish-requests/SIGNAL`) or its exit (`NUMBER/exit/CODE`). */
   timer(id: string, run: number, kind: string): void {
-    const [number = '', ...rest] = kind.split('/');
+    const [number = '', ...kindParts] = kind.split('/');
     const container = this.host.find(id);
     if (!container || container.run !== run) return;
     if (container.state === 'paused') {
@@ -182,19 +183,19 @@ export class Processes {
     const process = container.processes.find((one) => one.number === Number(number));
     if (!process) return;
     if (process.ending) {
-      if (rest[0] === EXIT) this.end(container, process, Number(rest[1]));
+      if (kindParts[0] === EXIT) this.end(container, process, Number(kindParts[1]));
       return;
     }
-    if (rest[0] === FINISH) return this.finish(container, rest[1]!);
+    if (kindParts[0] === FINISH) return this.finish(container, kindParts[1]!);
     this.run(
       container,
       process,
-      (program, context, state) => program.timer?.(context, state, rest.join('/')),
+      (program, context, state) => program.timer?.(context, state, kindParts.join('/')),
       (delay) => this.setTimer(container, kind, delay),
     );
   }
 
-  /** Time has passed for a paused container too, so its timers that have run out fire at once, and it reads what has arrived. */
+  /** Continues an unpaused container: fires the timers that ran out meanwhile, and delivers the held messages. */
   resume(container: Container): void {
     for (const kind of container.heldTimers ?? []) this.setTimer(container, kind, 0);
     const { heldMessages = [] } = container;
@@ -267,4 +268,4 @@ export class Processes {
 }
 
 /** No TTY and no stdin. */
-const ALONE: ExecOptions = { env: [], workingDir: '', tty: false, stdin: false };
+const DEFAULT_OPTIONS: ExecOptions = { env: [], workingDir: '', tty: false, stdin: false };

@@ -677,11 +677,11 @@ export class Runtime {
 
   /** Returns a container's mounts, naming anonymous volumes and adding the image's `VOLUME`s. */
   private mountsOf(config: ContainerConfig, image: Image): ContainerConfig['mounts'] {
-    const own = config.mounts.map((mount) => ({ ...mount, target: mount.target.replace(/(?<=.)\/+$/, '') }));
-    const kept = image.volumes
-      .filter((target) => !own.some((mount) => mount.target === target))
+    const configured = config.mounts.map((mount) => ({ ...mount, target: mount.target.replace(/(?<=.)\/+$/, '') }));
+    const fromImage = image.volumes
+      .filter((target) => !configured.some((mount) => mount.target === target))
       .map((target) => ({ type: 'volume', source: '', target, readOnly: false }));
-    return [...own, ...kept].map((mount) =>
+    return [...configured, ...fromImage].map((mount) =>
       mount.type === 'volume' && mount.source === '' ? { ...mount, source: this.newVolumeName() } : mount,
     );
   }

@@ -1,4 +1,7 @@
-/** Finds where a path of a container is stored. */
+/**
+ * Finds where a path of a container is stored: in its writable layer, a tmpfs, an anonymous volume, or `named` storage
+ * (a named or shared volume, or a bind mount). `compare-holdings.ts` uses that to explain lost data.
+ */
 import { isWithin } from '../../protocol/host-files.ts';
 import type { Container, ContainerMount } from './container.ts';
 import type { Runtime } from './runtime.ts';
@@ -7,6 +10,7 @@ import { ANONYMOUS_VOLUME } from './volumes.ts';
 
 export type StoragePlace =
   | { is: 'layer' | 'tmpfs' }
+  /** `hides` is the source of a named mount further out, which this volume covers at the path. */
   | { is: 'anonymous'; hides?: string }
   /** `createdAt` tells a volume from a later one of the same name. A bind mount has none. */
   | { is: 'named'; source: string; target: string; isShared: boolean; createdAt?: number };

@@ -2,6 +2,8 @@
  * Runs tasks as containers. This is the agent's controller. `moby: daemon/cluster/executor/container/controller.go,
  * container.go`
  *
+ * The agent calls `prepare`, `start`, `wait`, `shutdown` or `remove`, and later gets the result through `Agent.done`.
+ * Each operation has a token, which its timers and runtime calls carry, so that results of an earlier one are ignored.
  * If a task is on a swarm network, shutdown first removes it from the load balancers and waits two seconds for
  * connections to drain.
  */
@@ -128,12 +130,12 @@ export class TaskExecutor implements Executor {
   /**
    * Returns true if the task's networks are still missing. The event is then rescheduled, or the operation has failed.
    */
-  private awaitsNetworks(taskId: string, current: Operation, again: string): boolean {
+  private awaitsNetworks(taskId: string, current: Operation, retryEvent: string): boolean {
     if (this.network.prepare(current.task)) return false;
     const conflict = this.network.nameConflict(current.task);
     if (conflict !== null) this.fail(taskId, conflict);
     else if (this.kernel.now - current.since >= ATTACHMENT_TIMEOUT) this.fail(taskId, NO_ATTACHMENT);
-    else this.later(ATTACHMENT_POLL, again, taskId, current.token);
+    else this.later(ATTACHMENT_POLL, retryEvent, taskId, current.token);
     return true;
   }
 
@@ -209,9 +211,9 @@ export class TaskExecutor implements Executor {
       const { kind, message } = result.error;
       // A failed pull is only logged. The task's error says that the image is missing (moby #41300).
       const isPull = current.operation === 'prepare' && kind === 'no-space';
-      const said = isPull ? `No such image: ${current.task.spec.container.image}` : message;
-      const told = current.operation === 'start' ? `starting container failed: ${said}` : said;
-      this.fail(taskId, told, this.statusOf(taskId));
+      const reason = isPull ? `No such image: ${current.task.spec.container.image}` : message;
+      const taskError = current.operation === 'start' ? `starting container failed: ${reason}` : reason;
+      this.fail(taskId, taskError, this.statusOf(taskId));
       return true;
     }
     this.proceed(taskId, current);

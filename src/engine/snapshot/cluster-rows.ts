@@ -9,8 +9,8 @@ export function clusterView(store: Store): ClusterView | null {
   const cluster = theCluster(store);
   if (!cluster) return null;
   const { id, spec, rootCa, rootRotation, defaultAddressPool, subnetSize } = cluster;
-  const left = rootRotation ? unconvergedNodes(store, cluster) : [];
-  const down = left.filter(({ status }) => status.state === 'down').map((node) => node.id);
+  const unconverged = rootRotation ? unconvergedNodes(store, cluster) : [];
+  const down = unconverged.filter(({ status }) => status.state === 'down').map((node) => node.id);
   const secrets = Array.from(store.all('secret'), (secret) => secret.spec.annotations.name);
   return {
     id,
@@ -18,9 +18,9 @@ export function clusterView(store: Store): ClusterView | null {
     joinTokens: cluster.joinTokens,
     rootDigest: rootCa.digest,
     rootRotation: rootRotation && {
-      left: left.length,
+      left: unconverged.length,
       nodes: store.count('node'),
-      waiting: left.map((node) => node.id),
+      waiting: unconverged.map((node) => node.id),
       down,
     },
     ...(secrets.length > 0 && { secrets }),

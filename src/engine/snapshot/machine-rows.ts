@@ -44,7 +44,8 @@ export class MachineRows {
     const { activity } = machine;
     const known = this.rows.get(machine);
     const isIdle = known?.activity === activity;
-    // A manager's timers and a shared volume also change through events on other machines.
+    // Hosts with a manager or volumes are rebuilt even when idle, because events on other machines can change a
+    // manager's timers and a shared volume.
     if (isIdle && known.view.raft === null && !known.view.volumes) return known.view;
     const containers = isIdle
       ? known.view.containers
@@ -93,7 +94,7 @@ export class MachineRows {
     };
   }
 
-  /** The store is read only after an entry has been applied. */
+  /** Lists the services in this manager's own store. The list is cached until the store's version changes. */
   private storedServices(store: Store): StoredService[] {
     const { version } = store.state;
     const known = this.stored.get(store);

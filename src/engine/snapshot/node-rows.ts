@@ -1,4 +1,7 @@
-/** The rows of the swarm's nodes, as one manager knows them. */
+/**
+ * Builds the snapshot's row for each swarm node from one manager's store and Raft membership. Unchanged rows keep their
+ * identity: `keep` returns the old value if the new one equals it.
+ */
 import { keep, keepList } from '../../lib/keep-rows.ts';
 import type { NodeView } from '../../protocol/snapshot.ts';
 import type { Manager } from '../manager/manager.ts';
@@ -22,12 +25,13 @@ export class NodeRows {
     const views = nodes.map((node, at) => {
       const member = members.get(node.id);
       const silence = node.status.state === 'down' || !node.description ? null : manager.silenceOf(node.id);
-      let known = this.views[at];
+      let oldRow = this.views[at];
       // The row of a worker whose heartbeats arrive follows from the stored node alone.
-      const isPlain = !member && !silence && node.description && known?.manager === null && !known.silence;
-      if (known && isPlain && this.nodes[at] === node) return known;
-      if (known?.id !== node.id) known = (byId ??= new Map(this.views.map((view) => [view.id, view]))).get(node.id);
-      return keep(known, this.nodeView(node, silence, member, manager.isLeading));
+      const isHealthy = !member && !silence && node.description && oldRow?.manager === null && !oldRow.silence;
+      if (oldRow && isHealthy && this.nodes[at] === node) return oldRow;
+      // If the node has moved in the list, finds its previous row by id.
+      if (oldRow?.id !== node.id) oldRow = (byId ??= new Map(this.views.map((view) => [view.id, view]))).get(node.id);
+      return keep(oldRow, this.nodeView(node, silence, member, manager.isLeading));
     });
     this.nodes = nodes;
     this.views = keepList(this.views, views);

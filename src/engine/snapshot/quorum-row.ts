@@ -1,4 +1,4 @@
-/** The quorum from one manager's point of view. */
+/** Builds the snapshot's quorum row as one manager sees it: the Raft members, which it can reach, and who leads. */
 
 import type { EventKind, Micros, TraceEvent } from '../../protocol/events.ts';
 import { majorityOf } from '../../protocol/reachability.ts';
@@ -16,27 +16,27 @@ export function quorumView(
   leaderlessSince: () => Micros,
 ): QuorumView {
   const { raftNode } = manager;
-  const speaker = managers.find(({ swarm }) => swarm.manager === manager)?.name ?? '';
+  const observer = managers.find(({ swarm }) => swarm.manager === manager)?.name ?? '';
   // Each manager dials the others, so both directions have to take calls.
-  const takesCalls = (from: string, to: string): boolean => {
+  const canDial = (from: string, to: string): boolean => {
     const { cut, loss } = hardware.link(from, to);
     return !cut && loss < 1 && hardware.blocked(from, to, MANAGER_PORT, 'tcp')?.code !== 'port-closed';
   };
   const members = raftNode.members().map((member) => {
     const name = raftNode.machineOf(member.raftId) ?? member.nodeId;
-    // A host that has left can be a manager again, as another member or in another swarm.
+    // Matches by Raft id, because a host that has left can be a manager again, even in another swarm.
     const machine = managers.find(({ swarm }) => swarm.manager?.raftNode.state.raftId === member.raftId);
     const isUp = machine?.answers === true && machine.hardwareState.cable;
     return {
       machine: name,
       raftId: member.raftId,
-      reachable: isUp && takesCalls(speaker, name) && takesCalls(name, speaker),
+      reachable: isUp && canDial(observer, name) && canDial(name, observer),
       leader: machine?.swarm.manager?.isLeading ?? false,
     };
   });
-  // A leader that is frozen or cut off still calls itself one, while the speaker has the newest term.
+  // Prefers the observer among several leaders, because one that is frozen or cut off still calls itself leader.
   const leaders = members.filter((member) => member.leader).map(({ machine }) => machine);
-  const leader = leaders.includes(speaker) ? speaker : (leaders[0] ?? null);
+  const leader = leaders.includes(observer) ? observer : (leaders[0] ?? null);
   return {
     members,
     needed: majorityOf(members.length),

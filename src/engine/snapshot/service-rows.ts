@@ -73,7 +73,7 @@ export class ServiceRows {
   }
 }
 
-/** The first word of a test says how to run the rest. */
+/** Returns the health check's command, without the leading `CMD` or `CMD-SHELL`. */
 function healthCheckOf({ spec: { task } }: Service): Pick<ServiceView, 'healthCheck'> {
   const healthCheck = task.container.health?.test.slice(1).join(' ');
   return healthCheck ? { healthCheck } : {};

@@ -1,6 +1,8 @@
 /**
- * The rows of the tasks. Stored tasks are immutable and shared between managers, so only those that are other objects
- * than last time are read, also after a change of leader.
+ * Builds the snapshot's row for each task, incrementally. `follow` compares the store's tasks with those of the last
+ * call, updates the counts per service, and marks the affected rows as stale. `build` then rebuilds only those.
+ * Stored tasks are immutable and shared between managers, so comparing them by identity finds the changes, even after a
+ * change of leader.
  */
 
 import { cached } from '../../lib/cached.ts';
@@ -66,6 +68,7 @@ export class TaskRows {
     if (splices.length === 0) return;
     const rows: TaskRow[] = [];
     let next = 0;
+    // Each splice replaces the old tasks `from`..`to` with the new ones `newFrom`..`newTo`. Rows in between are kept.
     for (const { from, to, newFrom, newTo } of splices) {
       for (; next < from; next++) rows.push(this.rows[next]!);
       for (; next < to; next++) if (!store.get('task', this.tasks[next]!.id)) this.remove(this.rows[next]!);
@@ -96,6 +99,7 @@ export class TaskRows {
     return views;
   }
 
+  /** Updates each node's machine name, and marks the tasks of a node whose name has changed as stale. */
   private followNodes(store: Store, nodes: NodeView[]): void {
     const { removed, added } = changedRows(this.nodes, nodes);
     this.nodes = nodes;
@@ -135,7 +139,7 @@ export class TaskRows {
     this.removed.push(task.id);
   }
 
-  /** The other tasks of the slot may have a new successor. */
+  /** Adds a row to its slot. Marks the slot's retired tasks as stale, because this one may be their new successor. */
   private enterSlot(row: TaskRow): void {
     const { slots } = this.tasksOf(row.task);
     const others = slots.get(slotKey(row.task));
@@ -182,7 +186,7 @@ export class TaskRows {
   /** Returns the id of the slot's newest task, if that replaces this one. */
   private successorOf(task: Task, store: Store): string | null {
     if (task.desiredState <= TaskState.running) return null;
-    // All tasks of a global job have slot 0.
+    // All tasks of a global job have slot 0, so their successors are found per node.
     const isByNode =
       task.jobIteration !== null && store.get('service', task.serviceId)?.spec.mode.kind === 'global-job';
     const slot = this.tasksOf(task).slots.get(slotKey(task))!;
@@ -234,6 +238,7 @@ function taskView(task: Task, machine: string | null, successor: string | null, 
   };
 }
 
+/** Returns the names of a task's secrets, and each template in its hostname, variables and mounts with its value. */
 function settingsOf(task: Task, store: Store): Pick<TaskView, 'secrets' | 'templates'> {
   const { hostname, env, mounts, secrets } = task.spec.container;
   const templates: { text: string; value: string }[] = [];

@@ -45,6 +45,7 @@ export class CertificateClient extends SwarmNodePart {
     this.node = node;
   }
 
+  /** Asks a manager for a certificate, for a join or a renewal. The timeout repeats the request if no reply comes. */
   request(): void {
     const { joining, identity } = this.state;
     const attempt = ++this.state.certificateAttempt;
@@ -67,10 +68,10 @@ export class CertificateClient extends SwarmNodePart {
     this.schedule(REQUEST_TIMEOUT, 'swarm.certificate-timeout', { attempt });
   }
 
-  /** A loopback address is the joining host itself, where no manager listens. */
+  /** Returns the machine at a join address. A loopback address means the joining host, where no manager listens. */
   private joinTarget(address: string | null): { name: string } | undefined {
-    const isOwn = /^(127\.|0\.0\.0\.0:)/.test(address ?? '') && !this.settings.endlessJoins;
-    return isOwn ? { name: this.machine } : this.machineAt(address);
+    const isLoopback = /^(127\.|0\.0\.0\.0:)/.test(address ?? '') && !this.settings.endlessJoins;
+    return isLoopback ? { name: this.machine } : this.machineAt(address);
   }
 
   /** Chooses the manager to ask for a new certificate: the local one, or else one of the others. */
@@ -145,6 +146,7 @@ export class CertificateClient extends SwarmNodePart {
   nodeChanged(node: Node): void {
     const { identity, renewing, failedRenewal, certificateAttempt, reportedRole } = this.state;
     this.state.reportedRole = node.role;
+    // Leaves a renewal in progress alone, unless it is backing off after a failure.
     if (!identity || (renewing && failedRenewal !== certificateAttempt)) return;
     const isNewRole = node.role !== identity.role && !(renewing && node.role === reportedRole);
     if (!isNewRole && node.certificate.state !== 'rotate') return;

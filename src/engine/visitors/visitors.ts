@@ -1,6 +1,8 @@
 /**
- * Turns the background clients into visitors: chooses each of their requests, and learns from its answer.
- * The load generator still sets the rate and counts.
+ * Makes the background clients act as visitors of an application, who may cast a vote and then read the results.
+ * The plan lists the possible requests, called visits. `visit` picks one by weight and sends it, and `judge` takes its
+ * result. The memory has a record per visit, tallies that compare acknowledged writes with the counts read back, and
+ * the problems that visitors have noticed (`troubles`). The load generator sets the rate and counts the requests.
  *
  * Simplified: once a request to a node without power has failed, they avoid that node until it is on again, as a load
  * balancer's health check would. Without a quorum, nobody else would take it off their list.
@@ -55,7 +57,7 @@ export class Visitors {
     this.state = state;
   }
 
-  /** Visitors who are sent away forget everything. */
+  /** Turns the visitors on or off. Turning them off clears their memory. */
   switchTo(isOn: boolean): void {
     this.state.memory = isOn ? (this.state.memory ?? emptyMemory()) : null;
   }
@@ -112,6 +114,7 @@ export class Visitors {
     return live.length > 0 ? live : all;
   }
 
+  /** Lists the visits that can be made. One whose port is no target uses the hosts of another port of its service. */
   private choicesAmong(targets: readonly FlowTarget[]): Choice[] {
     const { plan } = this.state;
     if (this.cache?.plan === plan && this.cache.targets === targets) return this.cache.choices;
@@ -160,6 +163,7 @@ export class Visitors {
     return true;
   }
 
+  /** Updates the tallies from an acknowledged write or a count read back, and the problems that they show. */
   private count(memory: VisitorMemory, planned: PlannedVisit, { outcome, count }: SeenAnswer, sentAt: number): void {
     const { application, visit } = planned;
     const { now } = this.kernel;
@@ -192,16 +196,18 @@ function tallyOf({ tallies }: VisitorMemory, { application }: PlannedVisit, item
   return cached(tallies, tallyKey(application, items), emptyTally);
 }
 
+/** Picks the first visit that is new or overdue, or else a random one by weight. */
 function choose(choices: readonly Choice[], { records, turn }: VisitorMemory, rng: Random): Choice {
   const total = choices.reduce((sum, { weight }) => sum + weight, 0);
   const overdue = choices.find(({ planned, weight }) => {
     const record = records.get(planned.key);
     return !record || turn - record.turn >= (PATIENCE * total) / weight;
   });
-  let left = rng.int(total);
-  return overdue ?? choices.find(({ weight }) => (left -= weight) < 0)!;
+  let ticket = rng.int(total);
+  return overdue ?? choices.find(({ weight }) => (ticket -= weight) < 0)!;
 }
 
+/** Builds a visit's request. In its text, `{n}` becomes the request's number and `{a|b}` a random choice. */
 function requestOf({ request, body = '', host = PLAIN.host }: Visit, number: number, rng: Random): AppRequest {
   const fill = (text: string): string =>
     text.replace(/\{(n|[^{}"|]*\|[^{}"]*)\}/g, (_, inner: string) => {

@@ -32,6 +32,7 @@ export const calibration: Section = {
   ],
 };
 
+/** Returns, for each run, the millions of pop-and-push pairs per second. */
 function rates(runs: number): number[] {
   return repeat(runs, () => {
     const heap: PendingEvent[] = [];
@@ -39,6 +40,7 @@ function rates(runs: number): number[] {
     let seq = 0;
     let state = 1;
     const later = (at: number): PendingEvent => {
+      // A linear congruential generator, so that every run has the same delays.
       state = (Math.imul(state, 1_664_525) + 1_013_904_223) >>> 0;
       return { at: at + (state >>> 12), seq: ++seq, kind: 'tick', cause: 0, incarnation: life, data: null };
     };

@@ -1,5 +1,5 @@
 /// <reference lib="dom" />
-/** Drags the playhead back and forth through the story of a lost leader, here and in the latest release. */
+/** Times dragging the playhead through the 55 s after a leader's failure, relative to the latest release. */
 import type { Browser } from '@playwright/test';
 import { openPage } from './browser.ts';
 import { RELEASE } from './first-screen/earlier-page.ts';

@@ -30,7 +30,8 @@ async function measure(lessons: readonly string[]): Promise<Measurement> {
     const begin = performance.now();
     const challenges = new Challenges(localPlatform);
     const graded = [];
-    for (const text of files) graded.push(await gradeFile(scheme, '', text, (one, its) => challenges.replay(one, its)));
+    for (const text of files)
+      graded.push(await gradeFile(scheme, '', text, (challenge, recording) => challenges.replay(challenge, recording)));
     const { rows } = rosterOf(scheme, graded);
     values.push((performance.now() - begin) / 1000);
     const passed = rows.filter(({ grade }) =>

@@ -1,4 +1,4 @@
-/** Does a whole assignment as a student would, and writes the result file. */
+/** Answers an assignment's questions and plays its challenges as a student would. Returns the result file's text. */
 
 import { correctAnswers, solutionOf } from '../../course/format/lesson.ts';
 import { parseMove } from '../../course/format/move.ts';

@@ -1,4 +1,7 @@
-/** Takes a graded challenge through the calls that the page makes. */
+/**
+ * A scripted student for tests of grading. It opens a graded challenge, plays moves (commands, faults, waits) and
+ * records the attempt, all through the calls that the page sends to its worker.
+ */
 
 import { resolveFault } from '../../course/format/fault-text.ts';
 import { type ClientsMove, joinTokens, type Move, resolveHostPlaceholders } from '../../course/format/move.ts';
@@ -54,7 +57,7 @@ export class Student {
     return this;
   }
 
-  /** The recording says that the goals are met now. */
+  /** Returns the recording of the attempt, which claims that the goals are met at the current time. */
   async record(hints = 0): Promise<ChallengeRecording> {
     const { recording } = await this.call({ call: 'record-challenge', hints, metAt: (await this.snapshot()).now });
     if (!recording) throw new Error('no challenge is being recorded');

@@ -1,4 +1,7 @@
-/** The moments that the gallery shows and the screenshot tests compare. Each is a state that any user can reach. */
+/**
+ * The moments that the gallery shows and the screenshot tests compare. A moment is a scenario plus the steps (commands,
+ * faults, clicks, waits) that lead to one picture, so any user can reach it.
+ */
 import type { Drawing } from '../../course/format/page-parts.ts';
 
 export type Step =
@@ -73,7 +76,7 @@ const votingApp = (...steps: Step[]): Moment => ({
   start: 'voting-app',
   steps: [...VOTED, ...steps],
 });
-const asked = (draw: Drawing[], ...steps: Step[]): Moment => ({ shows: draw, draw, steps });
+const drawn = (draw: Drawing[], ...steps: Step[]): Moment => ({ shows: draw, draw, steps });
 
 export const MOMENTS = {
   'first-screen': { shows: ['cluster', 'session'], steps: AT_REST },
@@ -145,25 +148,25 @@ export const MOMENTS = {
     steps: [kill('node5'), { run: 'docker swarm ca --rotate -d' }, { advance: 5 }],
   },
 
-  'open-leader': asked(['leader', 'ranking'], { run: 'docker service scale -d web=7' }, { advance: 1 }),
-  reconciliation: asked(['loop', 'replaced'], kill('node5'), { waitFor: 'node node5 down' }, { advance: 1 }),
-  'round-robin': asked(['backends', 'requests'], { run: 'for i in 1 2 3; do curl -s localhost; done' }, { advance: 3 }),
+  'open-leader': drawn(['leader', 'ranking'], { run: 'docker service scale -d web=7' }, { advance: 1 }),
+  reconciliation: drawn(['loop', 'replaced'], kill('node5'), { waitFor: 'node node5 down' }, { advance: 1 }),
+  'round-robin': drawn(['backends', 'requests'], { run: 'for i in 1 2 3; do curl -s localhost; done' }, { advance: 3 }),
   'gossip-gap': { shows: ['gossip'], draw: ['gossip web node1'], steps: [kill('node5'), { advance: 3 }] },
-  racks: asked(
+  racks: drawn(
     ['zone'],
     { run: 'for i in 1 2 3 4; do docker node update --label-add rack=r$((i % 2)) node$i; done' },
     { advance: 1 },
   ),
-  'built-image': asked(['registry', 'image'], {
+  'built-image': drawn(['registry', 'image'], {
     run: 'echo FROM nginx:1.26 > Dockerfile; docker build -t student/site .',
   }),
-  templates: asked(['template'], ...create("--name api --replicas 2 --hostname 'api-{{.Task.Slot}}' nginx:1.26")),
-  'granted-secret': asked(['grant', 'store', 'mount'], ...DATABASE),
-  'desired-state': asked(['desired', 'cores'], { advance: 1 }),
-  'container-ids': asked(['id'], { advance: 1 }),
-  'mutual-tls': asked(['certificate', 'trust'], { advance: 3 }),
+  templates: drawn(['template'], ...create("--name api --replicas 2 --hostname 'api-{{.Task.Slot}}' nginx:1.26")),
+  'granted-secret': drawn(['grant', 'store', 'mount'], ...DATABASE),
+  'desired-state': drawn(['desired', 'cores'], { advance: 1 }),
+  'container-ids': drawn(['id'], { advance: 1 }),
+  'mutual-tls': drawn(['certificate', 'trust'], { advance: 3 }),
   'join-tokens': {
-    ...asked(
+    ...drawn(
       ['token'],
       {
         run: 'docker swarm init && ssh node2 docker swarm join --token $(docker swarm join-token -q worker) node1:2377',
@@ -172,8 +175,8 @@ export const MOMENTS = {
     ),
     start: 'blank',
   },
-  'memory-limit': asked(['limit'], ...create('--name cache --limit-memory 64M redis:7')),
-  'stack-file': asked(
+  'memory-limit': drawn(['limit'], ...create('--name cache --limit-memory 64M redis:7')),
+  'stack-file': drawn(
     ['file'],
     { run: "echo 'services: { cache: { image: redis, deploy: { replicas: 1 } } }' > site.yml" },
     { run: 'docker stack deploy -d -c site.yml site && docker service scale -d site_cache=2' },

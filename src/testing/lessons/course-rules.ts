@@ -1,4 +1,7 @@
-/** The shape that the lessons of the built-in course keep to. */
+/**
+ * Editorial rules for the lessons of the built-in course, such as their length and a closing challenge and recap. A
+ * rule is a pair of a condition that must hold and the message that is reported if it does not.
+ */
 import { plainText, textsOf } from '../../course/format/blocks.ts';
 import {
   blocksOf,
@@ -74,7 +77,10 @@ function stepRules(step: Step): [boolean, string][] {
   ];
 }
 
-/** Returns true if half as much again, and over ten characters, lie between the right answers and the wrong ones. */
+/**
+ * Returns true if length gives the right answers away: the shortest of one group, right or wrong, is over 1.5 times as
+ * long as the longest of the other, and over ten characters longer.
+ */
 function standsOutByLength(predict: Prediction): boolean {
   const lengths = (isRight: boolean): number[] =>
     predict.answers

@@ -1,4 +1,8 @@
-/** Plays the mutants of a lesson's solutions, and reports those that leave the learner stuck without an explanation. */
+/**
+ * Checks that a lesson copes with typing mistakes. A mutant is a step's solution with one mistake, such as port
+ * `80:8080` for `80:80`. Plays each in a copy of the cluster, and reports those that leave the learner stuck without an
+ * explanation.
+ */
 import { type Lesson, type Step, solutionOf } from '../../course/format/lesson.ts';
 import { writeMove } from '../../course/format/markdown/write-markdown.ts';
 import { parseMove, resolveHostPlaceholders } from '../../course/format/move.ts';
@@ -67,6 +71,7 @@ export async function firstUnsolved(player: StepPlayer, steps: readonly Step[]):
   return undefined;
 }
 
+/** Plays one mutant's `actions` in the first of these steps. Returns how the lesson fails the learner, or null. */
 async function problemOf(
   player: StepPlayer,
   [step, ...later]: readonly Step[],
@@ -84,7 +89,7 @@ async function problemOf(
   if (hint) return null;
   if (!hasFailed && !seen.some(Boolean)) return 'It is refused without an error, a note or a hint.';
   await playActions(player, solution.slice(actions.findIndex((action, index) => action !== solution[index])));
-  // A queue has grown meanwhile, so the correction gets as long as any solution.
+  // The correction gets the full timeout, because a queue may have grown meanwhile.
   if (!(await isCompleted(player)))
     return player.state.hint ? null : 'The corrected commands do not complete the step, and no hint appears.';
   // Playing on takes most of the time, and is needless if the mistake has left nothing behind.

@@ -1,4 +1,8 @@
-/** Plays a lesson step by step, and follows its drift as the page does. */
+/**
+ * Plays a lesson step by step, and tracks its drift as the page does. Drift is any change to the cluster that the
+ * lesson did not ask for, such as a node that the learner powered off. Tests read from it the `obstacle` that the page
+ * would name.
+ */
 import { DriftWatch, initialDrift } from '../../course/dead-ends/drift.ts';
 import { type Obstacle, obstacleOf } from '../../course/dead-ends/obstacle.ts';
 import { remainingChecks } from '../../course/dead-ends/remaining-checks.ts';
@@ -108,6 +112,7 @@ export class WatchedLesson {
   }
 }
 
+/** Splits a wait into short ones, so that the drift is observed in between. */
 function inSlices(move: Move): Move[] {
   if (move.kind !== 'wait') return [move];
   return Array.from({ length: Math.ceil(move.seconds / SLICE_SECONDS) }, (_, index) => ({

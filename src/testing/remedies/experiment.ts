@@ -1,6 +1,7 @@
 /**
- * Checks the problem list by experiment. A seeded class makes a few things go wrong. Then each remedy is followed in a copy of the
- * cluster: its commands must succeed, its finding must end, and what was listed as a result must not last without another cause.
+ * Checks by experiment that the problem list's advice works. A seed picks a scenario and a few faults or mistakes. Each
+ * resulting finding (an entry of the list) may have a remedy, which is followed in a copy of the cluster. Its commands
+ * must succeed, the finding must end, and the findings listed as its effects must not last without another cause.
  */
 
 import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
@@ -108,36 +109,37 @@ function rootOf(finding: Finding, findings: readonly Finding[]): Finding {
   return cause ? rootOf(cause, findings) : finding;
 }
 
-/** The list itself warns that commands may fail, and that nothing recovers. */
+/** Returns true for a finding that warns that commands may fail and nothing recovers. That excuses other remedies. */
 const isHalting = ({ code, figures }: Finding): boolean =>
   ['quorum-lost', 'no-leader'].includes(code) ||
   ('disconnected' in figures && figures.disconnected !== undefined) ||
   (code === 'disk-full' && figures.isManager);
 
 function violationsOf(finding: Finding, findings: readonly Finding[], { failure, lists }: Outcome): string[] {
-  const said = textOf(finding, findings);
+  const quoted = textOf(finding, findings);
   const { remedy } = findingTextOf(finding, findings);
   const isHalted = findings.some((one) => one !== finding && isHalting(one));
-  if (failure !== null) return isHalted ? [] : [`The remedy fails: ${said}\n  ${failure}`];
+  if (failure !== null) return isHalted ? [] : [`The remedy fails: ${quoted}\n  ${failure}`];
   const lasts = (list: readonly Finding[]): boolean =>
     list.some((one) => one.id === finding.id && findingTextOf(one, list).remedy === remedy);
-  if (lists.every(lasts)) return [`The remedy changes nothing: ${said}`];
+  if (lists.every(lasts)) return [`The remedy changes nothing: ${quoted}`];
   const removesNode = remedyOf(finding, findings).some((step) => isCommand(step) && step.command === REMOVE_NODE);
   if (isHalted || removesNode) return [];
-  const last = lists.at(-1) ?? [];
+  // Checks that the effects of this finding that have no remedy of their own have ended with it.
+  const finalList = lists.at(-1) ?? [];
   return findings.flatMap((effect) => {
-    const { symptom, remedy: own } = findingTextOf(effect, findings);
-    if (own !== '' || rootOf(effect, findings) !== finding) return [];
+    const { symptom, remedy: effectRemedy } = findingTextOf(effect, findings);
+    if (effectRemedy !== '' || rootOf(effect, findings) !== finding) return [];
     const sameIn = (list: readonly Finding[]): Finding | undefined =>
       list.find((one) => findingTextOf(one, list).symptom === symptom);
-    const later = sameIn(last);
+    const later = sameIn(finalList);
     // Another cause may rightly take over, but not a further fault of the same node, or none at all.
     const isUnexplained =
       later &&
-      [later.subject.id, finding.subject.id].includes(rootOf(later, last).subject.id) &&
+      [later.subject.id, finding.subject.id].includes(rootOf(later, finalList).subject.id) &&
       (later.cause === null || finding.subject.kind === 'node');
     return isUnexplained && lists.every(sameIn)
-      ? `A result outlasts its cause: ${textOf(effect, findings)}\n  under ${said}\n  then ${textOf(later, last)}`
+      ? `A result outlasts its cause: ${textOf(effect, findings)}\n  under ${quoted}\n  then ${textOf(later, finalList)}`
       : [];
   });
 }

@@ -1,4 +1,4 @@
-/** Turns the steps of a remedy into moves. */
+/** Turns a remedy (the problem list's advice) into moves that a test can play, such as `!power-on node2`. */
 import {
   commandLine,
   type RemedyCommand,
@@ -10,7 +10,7 @@ import type { Snapshot } from '../../protocol/snapshot.ts';
 /** Long enough for an election, and for the leader to give up on a node. */
 const UNTIL_DOWN = 'wait 60';
 
-/** Steps that cannot be followed without thinking give no move: advice, and the commands that depend on it. */
+/** Leaves out the steps that need a person's judgement: advice in prose, and the commands that depend on it. */
 export function remedyMoves(remedy: readonly RemedyStep[], snapshot: Snapshot): string[] {
   const steps = remedy.filter((step) => typeof step !== 'string');
   if (steps[0]?.is === 'restore-quorum') return [];
@@ -19,7 +19,7 @@ export function remedyMoves(remedy: readonly RemedyStep[], snapshot: Snapshot): 
 
 function commandMoves(step: RemedyCommand): string[] {
   if (step.when === 'advice-followed' || step.when === 'node-suits') return [];
-  // An attached command would wait for ever if the service has another problem too.
+  // Adds `-d`, because an attached command would wait for ever if the service has another problem too.
   const move = `${step.host ?? '{{leader}}'}: ${commandLine(step).replace(/^docker service \w+/, '$& -d')}`;
   return step.when === 'node-down' ? [UNTIL_DOWN, move] : [move];
 }

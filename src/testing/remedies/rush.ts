@@ -1,4 +1,7 @@
-/** Overloads a random service, and presses the caption's button once in a copy of the cluster. */
+/**
+ * Checks the page's advice on overload. Sends a seeded service more requests than its CPUs can handle, and applies the
+ * fix that the caption's button offers (more nodes, a command or both) in a copy of the cluster.
+ */
 import { scenarioNamed } from '../../content/scenarios/scenarios.ts';
 import type { Lesson } from '../../course/format/lesson.ts';
 import { parseMove } from '../../course/format/move.ts';
@@ -24,6 +27,10 @@ export const addNode = (name: string): string[] => [
   join(name),
 ];
 
+/**
+ * Returns a scenario and moves that overload a service. Each request costs `ms` of CPU time, and the rate is `excess`
+ * times what the usable cores can serve.
+ */
 function randomRush(random: Random): [scenario: string, ...moves: string[]] {
   const [ms, excess] = [pick(random, [400, 500, 800]), pick(random, [1.25, 1.4, 1.6])];
   const rate = (cores: number): number => Math.ceil((excess * cores * 1000) / ms);
@@ -56,12 +63,12 @@ export async function rush(seed: number): Promise<{ script: string[]; remedies: 
   await play(original, ...moves, 'wait 15');
   const copy = original.fork();
   const checker = new NarrationChecker(copy.world);
-  const said = (): ReturnType<typeof findingTextOf>[] => {
+  const loadFindings = (): ReturnType<typeof findingTextOf>[] => {
     checker.observe();
     const findings = findingsOf(copy);
     return findings.filter(isBehind).map((finding) => findingTextOf(finding, findings));
   };
-  const fix = said()[0]?.fix;
+  const fix = loadFindings()[0]?.fix;
   let remedies = 0;
   if (fix?.nodes) {
     // The button skips the provisioning, during which the queues would grow.
@@ -74,8 +81,9 @@ export async function rush(seed: number): Promise<{ script: string[]; remedies: 
     await play(copy, `node1: ${fix.command}`);
     remedies++;
   }
-  for (let passed = 0; passed < remedies * WORKS_WITHIN && said().length > 0; passed += 5) await play(copy, 'wait 5');
+  for (let passed = 0; passed < remedies * WORKS_WITHIN && loadFindings().length > 0; passed += 5)
+    await play(copy, 'wait 5');
   // Replacing a task ends its queue, whether or not the new one keeps up.
   await play(copy, 'wait 15');
-  return { script, remedies, left: said().map(({ symptom, cause }) => `${symptom} ${cause}`) };
+  return { script, remedies, left: loadFindings().map(({ symptom, cause }) => `${symptom} ${cause}`) };
 }

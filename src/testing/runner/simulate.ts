@@ -72,8 +72,8 @@ function readFlags(args: readonly string[]): Flags | null {
     else {
       const value = args[++i];
       if (value === undefined) return null;
-      const number = /^--(seeds|from|minutes|managers|workers)$/.exec(name)?.[1] as keyof Flags['numbers'] | undefined;
-      if (number && /^\d+(\.\d+)?$/.test(value)) flags.numbers[number] = Number(value);
+      const key = /^--(seeds|from|minutes|managers|workers)$/.exec(name)?.[1] as keyof Flags['numbers'] | undefined;
+      if (key && /^\d+(\.\d+)?$/.test(value)) flags.numbers[key] = Number(value);
       else if (name === '--profile' && (PROFILES as readonly string[]).includes(value))
         flags.profile = value as FaultProfile;
       else if (name === '--out') flags.out = value;

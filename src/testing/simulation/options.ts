@@ -96,7 +96,7 @@ export function hasFixedProbes({ seed, profile = 'mixed', setPieces }: Simulatio
   return setPieces ?? ((profile !== 'mixed' && profile !== 'network') || seed % 5 === 1);
 }
 
-/** Otherwise a new leader's first entry travels with the older ones, and figure 8 of the paper cannot arise. */
+/** True if each append carries one entry. Figure 8 of the Raft paper needs older entries to travel without new ones. */
 export function sendsSingleEntries({ seed, profile }: SimulationOptions): boolean {
   return profile === 'elections' || (profile === 'by-hand' && seed % 7 >= 4);
 }

@@ -1,4 +1,4 @@
-/** Plays a scene as the presenter does, and records what happens in each step. */
+/** Plays a scene, a scripted demo for a talk, as the presenter does. Returns each step's snapshots and events. */
 import { expect } from 'vitest';
 import { resolveFault } from '../../course/format/fault-text.ts';
 import { type Move, parseMove, resolveHostPlaceholders } from '../../course/format/move.ts';
@@ -41,6 +41,7 @@ export async function playScene(scene: Scene): Promise<PlayedStep[]> {
       const index = steps.length;
       command = undefined;
       void runner.start(move.host, move.command, COLUMNS)!.ended.then((result) => {
+        // Ignores a command that ends during a later step.
         if (index === steps.length) command = result;
       });
     } else

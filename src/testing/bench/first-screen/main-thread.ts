@@ -52,7 +52,7 @@ async function warmedUp(chrome: Browser, address: string): Promise<Tab> {
   return tab;
 }
 
-/** Pauses afterwards, so that both pages are measured over the same stretch of virtual time. */
+/** Measures the page while it plays. Pauses afterwards, so that both pages cover the same span of virtual time. */
 async function playing(tab: Tab, settleMs = 300, recordingMs = RECORDING_MS): Promise<number> {
   await tab.evaluate('swarmscope.time.play()');
   await sleep(settleMs);
@@ -61,6 +61,7 @@ async function playing(tab: Tab, settleMs = 300, recordingMs = RECORDING_MS): Pr
   return value;
 }
 
+/** Returns the main thread's CPU milliseconds per second of wall time. `busy` is in seconds. */
 async function work(tab: Tab, recordingMs: number): Promise<number> {
   const before = { busy: await tab.busy(), wall: performance.now() };
   await sleep(recordingMs);

@@ -164,11 +164,11 @@ export class RealClient {
     });
     const decoder = new TextDecoder();
     child.stdout.on('data', (bytes: Buffer) => onOutput(decoder.decode(bytes, { stream: true })));
-    const patience = setTimeout(() => child.kill('SIGKILL'), TIMEOUT_MS);
+    const killTimer = setTimeout(() => child.kill('SIGKILL'), TIMEOUT_MS);
     return new Promise((resolve, reject) => {
       child.on('error', reject);
       child.on('close', (code) => {
-        clearTimeout(patience);
+        clearTimeout(killTimer);
         resolve(code ?? 137);
       });
     });

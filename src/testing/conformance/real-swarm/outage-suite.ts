@@ -1,6 +1,8 @@
 /**
- * Takes a real swarm through an outage, and checks what a page is told: counts with a dead worker, masked logs, the copy for the
- * simulator, fail-over between managers, a lost quorum, and the recovery. Needs node1 to node3 as managers and node4 as a worker.
+ * Takes a real swarm through an outage, and checks what the watcher, which shows a real swarm in the page, reports:
+ * masked logs, task counts with a dead worker, the swarm's copy for the simulator, fail-over between managers, a lost
+ * quorum, and the recovery. Each stage starts from the state that the previous one left.
+ * Needs node1 to node3 as managers and node4 as a worker. `unlessEqual` returns a list of problems, empty on a match.
  */
 
 import { createCluster } from '../../../images/clusters.ts';
@@ -139,7 +141,7 @@ async function lostQuorum({ report, page, snapshot }: Outage): Promise<void> {
     const cause = snapshot().stale?.cause;
     return cause === 'lost-quorum' ? [] : unlessEqual(cause, 'no-leader');
   });
-  const named = snapshot().stale?.cause;
+  const firstCause = snapshot().stale?.cause;
   const causes = new Set<string | undefined>();
   const sampler = setInterval(() => causes.add(snapshot().stale?.cause), 50);
   const failure = await copyWatchedSwarm((path) => page.get(path), snapshot().stale?.cause).then(
@@ -153,7 +155,7 @@ async function lostQuorum({ report, page, snapshot }: Outage): Promise<void> {
   // Long enough for the watcher to try the dead managers again, whose errors must not replace the cause.
   await new Promise((resolve) => setTimeout(resolve, Math.max(5000, killedAt + 45_000 - wall.now())));
   clearInterval(sampler);
-  report.add(`the cause stays ${named}`, unlessEqual([...causes], [named]));
+  report.add(`the cause stays ${firstCause}`, unlessEqual([...causes], [firstCause]));
   const lastGoodAt = snapshot().stale?.lastGoodAt ?? Number.POSITIVE_INFINITY;
   report.add('the last picture stays, and is dated from before the loss', [
     ...unlessEqual(snapshot().nodes.length, nodes.length),

@@ -1,4 +1,4 @@
-/** Imports a stack without any choice, and finds out whether it runs. */
+/** Imports a stack with the default choices, runs it, and names the first service that fails, with the cause. */
 import { createCluster } from '../../../images/clusters.ts';
 import type { ImportRequest } from '../../../protocol/import.ts';
 import type { ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
@@ -21,12 +21,14 @@ export async function whyNotRunning(request: ImportRequest): Promise<string | nu
   const standings = standingsOf(snapshot);
   const runs = ({ id, mode, desired, completed = 0, left = 0 }: ServiceView): boolean => {
     const standing = standings.get(id);
-    const own = snapshot.tasks.filter(({ serviceId }) => serviceId === id);
+    const serviceTasks = snapshot.tasks.filter(({ serviceId }) => serviceId === id);
     // A global service desires no task where no node accepts it, nor where its task has ended for good.
-    if (mode.startsWith('global') && own.length === 0) return false;
-    if (!standing) return completed >= desired && (completed > 0 || own.length === 0);
-    const finished = own.filter(({ state, successor }) => state === 'complete' && successor === null).length;
+    if (mode.startsWith('global') && serviceTasks.length === 0) return false;
+    // Only jobs have no standing. They must have completed.
+    if (!standing) return completed >= desired && (completed > 0 || serviceTasks.length === 0);
+    const finished = serviceTasks.filter(({ state, successor }) => state === 'complete' && successor === null).length;
     const steady = standing.live.filter(({ task }) => task.since <= settled).length;
+    // `left` counts the slots that are not restarted any more, which is fine only if their tasks completed.
     return left <= finished && steady >= standing.wanted;
   };
   const failed = snapshot.services.find((service) => !runs(service));
@@ -34,8 +36,8 @@ export async function whyNotRunning(request: ImportRequest): Promise<string | nu
 }
 
 function causeOf({ id }: ServiceView, { tasks }: Snapshot): string {
-  const own = tasks.filter(({ serviceId }) => serviceId === id);
-  if (own.length === 0) return 'no node accepts it';
-  const states = [...new Set(own.map(({ state }) => state))].join(', ');
-  return own.findLast(({ err }) => err !== '')?.err ?? `its tasks are ${states}`;
+  const serviceTasks = tasks.filter(({ serviceId }) => serviceId === id);
+  if (serviceTasks.length === 0) return 'no node accepts it';
+  const states = [...new Set(serviceTasks.map(({ state }) => state))].join(', ');
+  return serviceTasks.findLast(({ err }) => err !== '')?.err ?? `its tasks are ${states}`;
 }

@@ -1,4 +1,8 @@
-/** The claims of a joint story's headline: each action has happened, and its clause is true now. */
+/**
+ * Checks the headline of a joint story, which narrates several overlapping causes, each as one part. Every action that
+ * a part names, such as draining node2, must have happened and still hold. `EVIDENCE` has a test for each kind of
+ * action, against the engine's state (`truth`) and its events (`trace`).
+ */
 import type { NodeOutage } from '../../../protocol/finding.ts';
 import type { ActionKind, StoryAction, StoryPart } from '../../../protocol/story.ts';
 import { idIn } from './full-trace.ts';
@@ -27,7 +31,7 @@ const wasStored: Evidence = (name, { startedAt }, { trace }) =>
   trace.has(startedAt, 'service.rolled-back', ({ data }) => data.name === name) ||
   trace.has(startedAt, 'service.updated', ({ data }) => data.name === name);
 
-/** The status is committed after the leader's decision, so a part that is open may still have the previous one. */
+/** The update status is committed after the leader's decision, so an open part may still have the previous one. */
 const hasStatus =
   (running: string, done: string): Evidence =>
   (name, { trigger, state }, { truth, trace }) => {

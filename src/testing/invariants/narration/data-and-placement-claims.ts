@@ -1,4 +1,8 @@
-/** Checks a surprise about stored data or placement against the trace and the true state. */
+/**
+ * Checks two kinds of surprise, which are effects that the page points out: a new task lacks its predecessor's data, or
+ * tasks were placed unevenly. Returns claims, each a statement with whether the engine's state (`truth`) and its events
+ * (`trace`) bear it out.
+ */
 import { isUp } from '../../../engine/runtime/container.ts';
 import type { EventOf, TraceEvent } from '../../../protocol/events.ts';
 import type { PlacementCause, PlacementSurprise, StoredDataSurprise } from '../../../protocol/surprise.ts';
@@ -99,18 +103,21 @@ function placementClaims(surprise: PlacementSurprise, { truth, trace }: Observat
     'no more went elsewhere': elsewhere.length <= total - count,
     'its event is one of those decisions': decision.at >= since && nodes.includes(decision.data.node),
     'it names a service': services.length > 0,
-    [`the decision shows the cause ${cause.is}`]: shows(decision.data, cause, nodes.length),
+    [`the decision shows the cause ${cause.is}`]: decisionShows(decision.data, cause, nodes.length),
     'the swarm has another node':
       !truth.manager || truth.nodes.some(({ description }) => !nodes.includes(description?.hostname ?? '')),
   };
 }
 
-function shows(data: EventOf<'scheduler.decision'>['data'], cause: PlacementCause, nodes: number): boolean {
+/** Returns true if a scheduler decision supports the stated cause for the tasks landing on only `nodes` nodes. */
+function decisionShows(data: EventOf<'scheduler.decision'>['data'], cause: PlacementCause, nodes: number): boolean {
   const { candidates, refused = [], ranking = [], requirements = [] } = data;
-  const codes = refused.map(([, , , , [first]]) => first!);
+  // Takes the first reason for which each node was rejected.
+  const codes = refused.map(([, , , , [firstCode]]) => firstCode!);
   const unmet = codes.filter(({ code }) => code !== 'not-ready' && code !== 'availability');
   const areOthersOut = candidates <= nodes && codes.length > 0;
   const [first, second] = ranking;
+  // In a `RankedNode`, index 2 counts the service's tasks on the node, and index 3 all its tasks.
   const leadsBy = (key: 2 | 3): boolean => first?.[0] === data.node && second !== undefined && first[key] < second[key];
   switch (cause.is) {
     case 'reconnected':

@@ -1,6 +1,8 @@
 /**
- * Checks what the page would say against the engine's true state. A look costs far more than an event, so it looks after a
- * share of the events that captions are about, and at growing intervals while nothing happens. It changes nothing in the run.
+ * Checks, during a simulation, that the narration is true: the problem list, stories, surprises and caption that the
+ * page would show are compared with the engine's state. It changes nothing in the run.
+ * One such check, a look, costs far more than an event. So it looks only after a number of the events that captions are
+ * about, and at growing intervals while nothing happens.
  */
 import type { Cluster } from '../../../engine/cluster.ts';
 import type { Micros } from '../../../protocol/events.ts';

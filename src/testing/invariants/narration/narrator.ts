@@ -1,4 +1,7 @@
-/** Drives the diagnosis as the page does. No other checker may import it, so that none can share a mistake with it. */
+/**
+ * Feeds a cluster's events to the diagnosis as the page does, and returns what the page would say, for the checkers to
+ * test. No other checker may import the diagnosis, so that none can share a mistake with it.
+ */
 import { chooseCaption } from '../../../diagnosis/caption/caption-choice.ts';
 import type { CaptionTopic } from '../../../diagnosis/caption/caption-input.ts';
 import { Diagnosis } from '../../../diagnosis/diagnosis.ts';

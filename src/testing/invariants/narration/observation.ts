@@ -1,4 +1,9 @@
-/** The narration at one time, together with the true state at that time. */
+/**
+ * The input of the narration checkers, and their way to fail. The narration is what the page would say at one time:
+ * findings (the problem list), a story (one cause and its effects) and surprises. An observation adds the engine's
+ * state (`truth`) and all its events (`trace`). A checker turns these into claims, such as `{ 'it is marked Down': true
+ * }`.
+ */
 import type { Finding } from '../../../protocol/finding.ts';
 import type { StoryStep, StoryView } from '../../../protocol/story.ts';
 import type { Surprise } from '../../../protocol/surprise.ts';
@@ -32,7 +37,7 @@ export function requireClaims(invariant: string, about: string, claims: Claims, 
     if (!claims[claim]) throw new Violation(invariant, `${about}: untrue that ${claim}: ${JSON.stringify(said)}`);
 }
 
-/** Captions round to whole seconds, and short durations up to tenths. */
+/** Returns true if `seconds` matches the span, given that captions round to seconds, and short spans up to tenths. */
 export function isDuration(seconds: number, from: number | undefined, to: number | undefined): boolean {
   if (from === undefined || to === undefined) return false;
   const exact = (to - from) / SECOND;

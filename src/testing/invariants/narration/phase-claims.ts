@@ -1,4 +1,9 @@
-/** The claims of each phase of a moving story. */
+/**
+ * Checks the current phase of a story in progress, such as `election` or `rescheduling`. A story is the page's
+ * narration of one cause and its effects. `CLAIMS` maps a phase to statements that must be true while it is shown,
+ * tested against the engine's state (`truth`) and its events (`trace`). `!flag || test` checks a statement only if the
+ * phase makes it.
+ */
 import type { Machine } from '../../../engine/machine.ts';
 import { type Task, TaskState } from '../../../engine/store/objects.ts';
 import type { Placement, ServiceChange, StoryPhase, StoryView } from '../../../protocol/story.ts';
@@ -9,6 +14,7 @@ import { isOutage, jobClaims } from './sound-findings.ts';
 import { hasLedBefore } from './step-claims.ts';
 import { isWanted, raftOf, type TrueState } from './true-state.ts';
 
+/** Selects the member of `StoryPhase` whose `is` includes `Name`. `Extract` would miss one that has several names. */
 type Phase<Name> = StoryPhase extends infer One
   ? One extends { is: infer Is }
     ? Name extends Is
@@ -29,11 +35,11 @@ const isStarting = (task: Task): boolean => isWanted(task) && task.status.state 
  * voter's first reply stands, so a vote does not count after its refusal of an older request has arrived.
  */
 function votesFor(candidate: Machine, term: number, truth: TrueState): number {
-  const own = raftOf(candidate);
-  if (own?.role !== 'candidate' || own.term !== term) return 0;
+  const raft = raftOf(candidate);
+  if (raft?.role !== 'candidate' || raft.term !== term) return 0;
   return truth.peersOf(candidate).filter((voter) => {
     const { state, config } = voter.swarm.manager?.raftNode.raft ?? {};
-    return config && state?.term === term && state.vote === own.vote && own.votes.get(config.id) !== false;
+    return config && state?.term === term && state.vote === raft.vote && raft.votes.get(config.id) !== false;
   }).length;
 }
 

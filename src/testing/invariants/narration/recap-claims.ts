@@ -1,4 +1,8 @@
-/** What each kind of recap claims. A recap is on show only while all of it holds, so its claims are about the present too. */
+/**
+ * Checks the recap that ends a story, which is the page's narration of one cause and its effects. `CLAIMS` maps each
+ * kind of outcome to statements, tested against the engine's state (`truth`) and its events (`trace`). A recap is shown
+ * only while all of it holds, so its claims are about the present too.
+ */
 import { TaskState } from '../../../engine/store/objects.ts';
 import type {
   Election,
@@ -23,20 +27,20 @@ export function outcomeClaims(
   { startedAt }: StoryView,
   observation: Observation,
 ): Claims {
-  const own = CLAIMS[outcome.is] as ClaimsOf<StoryOutcome['is']> | undefined;
+  const claimsOfKind = CLAIMS[outcome.is] as ClaimsOf<StoryOutcome['is']> | undefined;
   const { tally } = observation.truth.cluster.fabric.state;
   return {
     'that many requests were sent': !requests || (requests.failed <= tally.failed && requests.total <= tally.total),
     'the swarm has a leader':
       outcome.is === 'quorum' || outcome.is === 'dissolved' || observation.truth.leader !== undefined,
-    ...own?.(outcome, observation, { startedAt, endedAt }),
+    ...claimsOfKind?.(outcome, observation, { startedAt, endedAt }),
   };
 }
 
 /** The outcome of a part of a joint story has to hold now, although the part may have ended earlier. */
 export function partOutcomeClaims(outcome: StoryOutcome, { startedAt }: StoryPart, observation: Observation): Claims {
-  const own = CLAIMS[outcome.is] as ClaimsOf<StoryOutcome['is']> | undefined;
-  return own?.(outcome, observation, { startedAt, endedAt: observation.truth.now }) ?? {};
+  const claimsOfKind = CLAIMS[outcome.is] as ClaimsOf<StoryOutcome['is']> | undefined;
+  return claimsOfKind?.(outcome, observation, { startedAt, endedAt: observation.truth.now }) ?? {};
 }
 
 export function storesChange({ name, to }: ServiceChange, truth: TrueState): boolean {
@@ -192,8 +196,8 @@ const CLAIMS: { [Name in StoryOutcome['is']]?: ClaimsOf<Name> } = {
   }),
   container: ({ task, node }, observation, span) => movedClaims([{ task, node: node ?? '' }], observation, span),
   service: ({ services, started, nodes }, { truth, trace }, { startedAt, endedAt }) => {
-    const own = services.flatMap(({ name }) => truth.tasksOf(truth.serviceNamed(name)));
-    const added = own.filter(
+    const serviceTasks = services.flatMap(({ name }) => truth.tasksOf(truth.serviceNamed(name)));
+    const added = serviceTasks.filter(
       (task) => truth.runs(task) && (trace.ofTask(task.id, 'task.created')?.at ?? 0) >= startedAt,
     );
     const isOwn = ({ data }: { data: { service: string } }): boolean =>

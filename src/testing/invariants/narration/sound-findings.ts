@@ -1,4 +1,9 @@
-/** E1: every claim and figure of a finding is true. */
+/**
+ * Checks invariant E1: every statement and figure of a finding, an entry in the page's problem list, is true.
+ * `CLAIMS` maps each finding code to named statements, tested against the engine's state (`truth`) and its events
+ * (`trace`). A false one throws, as in "node-down: untrue that it is marked Down". `!flag || test` checks a statement
+ * only if the finding makes it.
+ */
 
 import { hasAddress, isOnLink } from '../../../engine/hardware/host-interfaces.ts';
 import { TaskState } from '../../../engine/store/objects.ts';
@@ -22,8 +27,8 @@ const BOOT = SECOND;
 
 export function checkFindings(observation: Observation): void {
   for (const finding of observation.findings) {
-    const own = CLAIMS[finding.code] as ClaimsOf<FindingCode>;
-    const claims = { ...commonClaims(finding, observation), ...own(finding, observation) };
+    const claimsOfCode = CLAIMS[finding.code] as ClaimsOf<FindingCode>;
+    const claims = { ...commonClaims(finding, observation), ...claimsOfCode(finding, observation) };
     requireClaims('E1 findings are true', finding.code, claims, finding);
   }
 }
@@ -72,7 +77,7 @@ function exitClaims({ taskId, node, exitCode, reason }: ExitFigures, { truth, tr
   };
 }
 
-/** Counts the tasks of a slot whose containers have exited since a time, or that were reported as failed. */
+/** Lists the slot's tasks whose containers have exited, or that were reported as failed, since the finding began. */
 function endsOfSlot({ subject, since }: Finding, taskId: string, { trace }: Observation): string[] {
   const ends = trace
     .endsBeside(taskId)
@@ -231,8 +236,8 @@ const CLAIMS: { [Code in FindingCode]: ClaimsOf<Code> } = {
   }),
   'node-rejoining': ({ subject: { id }, since }, { truth }) => {
     const machine = truth.machineOf(id);
-    const [own, leaders] = [raftOf(machine), raftOf(truth.leader)];
-    const follows = !own || (own.leader !== null && own.term === leaders?.term);
+    const [nodeRaft, leaderRaft] = [raftOf(machine), raftOf(truth.leader)];
+    const follows = !nodeRaft || (nodeRaft.leader !== null && nodeRaft.term === leaderRaft?.term);
     return {
       'its host is back': truth.isUp(machine),
       'it has not rejoined': truth.now - since <= BOOT || !truth.isHeard(id) || !follows,
@@ -308,6 +313,7 @@ const CLAIMS: { [Code in FindingCode]: ClaimsOf<Code> } = {
     const overlays = [...(machine?.network.state.present.values() ?? [])];
     return {
       'the host has that MTU': machine?.hardwareState.mtu === mtu,
+      // VXLAN adds 50 bytes to a packet, and encryption another 26.
       'that overlay on it needs that much': overlays.some(
         (one) => one.name === network && one.mtu + (one.encrypted ? 76 : 50) === needed,
       ),
@@ -629,10 +635,12 @@ const CLAIMS: { [Code in FindingCode]: ClaimsOf<Code> } = {
   'no-shared-network': (finding, observation) => {
     const { dependency } = finding.figures;
     const { truth } = observation;
-    const own = truth.service(finding.subject.id)?.spec;
-    const name = `${own?.annotations.labels['com.docker.stack.namespace']}_${dependency}`;
+    const serviceSpec = truth.service(finding.subject.id)?.spec;
+    const name = `${serviceSpec?.annotations.labels['com.docker.stack.namespace']}_${dependency}`;
     const other = truth.services.find(({ spec }) => spec.annotations.name === name)?.spec;
-    const isShared = own?.task.networks.some(({ target }) => other?.task.networks.some((one) => one.target === target));
+    const isShared = serviceSpec?.task.networks.some(({ target }) =>
+      other?.task.networks.some((one) => one.target === target),
+    );
     return {
       'the file names that dependency': deployedAs(finding, observation)?.dependsOn.includes(dependency) === true,
       'they have no common network': isShared === false,

@@ -1,4 +1,8 @@
-/** E2: the steps that a story has ticked have happened, and what its phase or its recap says is true. */
+/**
+ * Checks invariant E2: a story, the page's narration of one cause and its effects, is true. The steps that it has
+ * ticked off must have happened, and its current phase or final recap must match the engine's state. Overlapping
+ * stories form a joint story, whose parts are checked one by one.
+ */
 import { beginningOf, type StoryPart, type StoryView, viewOfPart } from '../../../protocol/story.ts';
 import { actionClaims } from './action-claims.ts';
 import { type Claims, isDuration, type Observation, requireClaims } from './observation.ts';

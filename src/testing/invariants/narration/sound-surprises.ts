@@ -1,4 +1,8 @@
-/** E9: every surprise is true, and the cause that it states is in the trace. */
+/**
+ * Checks invariant E9: every surprise is true, and the cause that it states is among the events (`trace`). A surprise
+ * is a difference from before an action that the page points out, such as failing requests or a task that runs twice.
+ * Each function returns named statements, tested against the engine's state (`truth`).
+ */
 import type { Container } from '../../../engine/runtime/container.ts';
 import type { TraceEvent } from '../../../protocol/events.ts';
 import type {
@@ -66,10 +70,10 @@ function causeClaims({ cause, services }: RequestsSurprise, { truth, trace }: Ob
     services
       .flatMap((name) => containersOf(name, truth, hosts))
       .filter(({ health }) => health?.status !== 'starting' && health?.status !== 'unhealthy');
-  const others = (nodes: readonly string[]): string[] =>
+  const hostsExcept = (nodes: readonly string[]): string[] =>
     truth.machines.map(({ name }) => name).filter((name) => !nodes.includes(name));
   const servingNodes = (): string[] =>
-    others([]).filter((node) => isReachable(node, truth) && serving([node]).length > 0);
+    hostsExcept([]).filter((node) => isReachable(node, truth) && serving([node]).length > 0);
   switch (cause.is) {
     case 'lost':
       return {
@@ -77,13 +81,13 @@ function causeClaims({ cause, services }: RequestsSurprise, { truth, trace }: Ob
           (node) => !truth.isUp(truth.machine(node)) || serving([node]).length === 0,
         ),
         'no task serves elsewhere':
-          serving(others(cause.nodes).filter((node) => isReachable(node, truth))).length === 0,
+          serving(hostsExcept(cause.nodes).filter((node) => isReachable(node, truth))).length === 0,
       };
     case 'cut-off':
       return {
         'its nodes are cut off': cause.nodes.every((node) => !isReachable(node, truth)),
         'no task serves elsewhere':
-          serving(others(cause.nodes).filter((node) => isReachable(node, truth))).length === 0,
+          serving(hostsExcept(cause.nodes).filter((node) => isReachable(node, truth))).length === 0,
       };
     case 'paused':
       return {
