@@ -66,16 +66,16 @@ export class Shell {
     host.files.makeDirectory(HOME);
     if (!like) for (const [name, value] of loginEnvironment(host.name)) this.state.set(name, value, true);
     const devices = new DeviceFiles(host);
-    const own: HostContext = { ...host, files: devices, throttle: this.#throttle };
+    const shellHost: HostContext = { ...host, files: devices, throttle: this.#throttle };
     this.#interpreter = new Interpreter(
       {
-        host: own,
+        host: shellHost,
         devices,
         programs: this.#programs,
         builtins,
         jobs: this.jobs,
         shells: new Map(),
-        pace: { steps: 0, resting: null, rest: (signal) => rest(own, signal), forks: 0, isFull: false },
+        pace: { steps: 0, resting: null, rest: (signal) => rest(shellHost, signal), forks: 0, isFull: false },
       },
       this.state,
     );
@@ -95,11 +95,11 @@ export class Shell {
     const report = this.host.api.reporter?.beginLine(commandLine);
     const outcome = new LineOutcome();
     const [stdout, stderr] = [outcome.watch(io.stdout), outcome.watch(io.stderr)];
-    const own: Io = { ...io, stdout, stderr, others: this.state.descriptors, changed: new Map() };
-    this.#applyExecRedirections(own);
-    const status = await shell.runSource(commandLine, own);
-    this.#saveExecRedirections(own);
-    if (shell.isExiting) await runExitTrap(shell, own);
+    const lineIo: Io = { ...io, stdout, stderr, others: this.state.descriptors, changed: new Map() };
+    this.#applyExecRedirections(lineIo);
+    const status = await shell.runSource(commandLine, lineIo);
+    this.#saveExecRedirections(lineIo);
+    if (shell.isExiting) await runExitTrap(shell, lineIo);
     // A host's own terminal stays open after `exit`. An ssh session ends.
     this.hasExited = shell.isExiting;
     shell.unwinding = null;

@@ -33,10 +33,11 @@ const options: Readonly<Record<EditorProgram, { short: string; long?: Record<str
 /** Creates the editor program with this name. */
 export function editor(program: EditorProgram): Program {
   return async (process) => {
-    const lines: number[] = [];
+    // Takes out `+LINE` and `+LINE,COLUMN`, which say where the cursor starts. The column is ignored.
+    const startLines: number[] = [];
     const args = process.args.filter((word) => {
       const line = /^\+(\d+)(,\d+)?$/.exec(word)?.[1];
-      if (line !== undefined) lines.push(Number(line));
+      if (line !== undefined) startLines.push(Number(line));
       return line === undefined;
     });
     const given = parseOptions(program, args, options[program]);
@@ -51,7 +52,7 @@ export function editor(program: EditorProgram): Program {
     const names = given.options.operands.length === 0 ? [''] : given.options.operands;
     let status = 0;
     for (const name of names) {
-      const text = open(process, program, name, lines[0] ?? 1, given.options.has(program === 'nano' ? 'v' : 'R'));
+      const text = open(process, program, name, startLines[0] ?? 1, given.options.has(program === 'nano' ? 'v' : 'R'));
       if (typeof text === 'string') {
         process.stderr.write(`${program}: ${text}\n`);
         status = 1;
@@ -88,15 +89,15 @@ function open(
   };
 }
 
-function answer(process: Process, opened: string, question: EditorQuestion): EditorAnswer {
+function answer(process: Process, openedName: string, question: EditorQuestion): EditorAnswer {
   switch (question.ask) {
     case 'save':
-      return { ask: 'save', failure: save(process, question.name ?? opened, question.text) };
+      return { ask: 'save', failure: save(process, question.name ?? openedName, question.text) };
     case 'check':
       return { ask: 'check', problems: checkText(question.name, question.text, contextIn(process, question.name)) };
     case 'complete': {
-      const knows = isStackFile(question.name, question.text);
-      return { ask: 'complete', completion: knows ? completeText(question.text, question.at) : null };
+      const isStack = isStackFile(question.name, question.text);
+      return { ask: 'complete', completion: isStack ? completeText(question.text, question.at) : null };
     }
   }
 }

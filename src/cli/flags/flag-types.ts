@@ -103,7 +103,7 @@ export function durationFlag(options: FlagOptions<number>): Flag<number> {
   return scalarFlag(options, 'duration', 0, parseDuration, formatDuration);
 }
 
-/** A flag whose default is its type's `zero` unless the options give another. The help shows only another. */
+/** A flag that defaults to its type's `zero` unless the options give a default. Help omits a default of `zero`. */
 function scalarFlag<T>(
   options: FlagOptions<T>,
   valueWord: string,
@@ -111,11 +111,11 @@ function scalarFlag<T>(
   parse: Parse<T>,
   show: (value: T) => string = String,
 ): Flag<T> {
-  const standard = options.default ?? zero;
+  const defaultValue = options.default ?? zero;
   return valueFlag({
-    defaultText: standard === zero ? '' : show(standard),
+    defaultText: defaultValue === zero ? '' : show(defaultValue),
     ...options,
-    default: standard,
+    default: defaultValue,
     valueWord,
     parse,
   });

@@ -8,8 +8,8 @@ import { writeTextFile } from '../write-file.ts';
 
 export const htpasswd: Program = async (process) => {
   const { args, cwd, host, stdin, stdout, stderr, signal } = process;
-  const other = args.find((word) => /^-.*[^bicnmBC\d]/.test(word));
-  if (other !== undefined) return note(process, `htpasswd ${other} is not simulated.`, 2);
+  const unsupportedOption = args.find((word) => /^-.*[^bicnmBC\d]/.test(word));
+  if (unsupportedOption !== undefined) return note(process, `htpasswd ${unsupportedOption} is not simulated.`, 2);
   const input = args.some((word) => /^-\w*i/.test(word)) ? await readAll(stdin, signal) : '';
   const { code, out, err } = run(args, input, {
     read: (path) => host.files.read(resolvePath(cwd, path)),

@@ -1,7 +1,7 @@
 /**
- * The commands with which tutorials prepare a host.
- * Simplified: a host needs no preparation, so a change succeeds with a note that it had no effect. A question that has
- * no answer here fails with the same note.
+ * Stand-ins for the commands with which tutorials prepare a host, such as `usermod`, `apt-key` and `sysctl`.
+ * Simplified: a host needs no preparation, so a change succeeds and prints a note: "swarmscope: swapoff has no effect:
+ * hosts have no swap." A query that cannot be answered fails with the same reason.
  */
 
 import { OPERATING_SYSTEM } from '../../docker/docker-version.ts';
@@ -39,7 +39,7 @@ const ACCEPTED: readonly (readonly [string, RegExp, string])[] = [
 
 const DEBIAN_ARCHITECTURES: Readonly<Record<string, string>> = { x86_64: 'amd64', aarch64: 'arm64', armv7l: 'armhf' };
 
-/** The questions that have an answer, by command line. */
+/** Returns the output of the few queries that are simulated, or null for any other command line. */
 function answerTo(line: string, { host }: Process): string | null {
   const architecture = host.architecture?.() ?? 'x86_64';
   if (line === 'dpkg --print-architecture') return DEBIAN_ARCHITECTURES[architecture] ?? architecture;

@@ -33,8 +33,9 @@ export const ufw: Program = async (process) => {
 
 async function perform(process: Process, settings: Settings): Promise<Outcome> {
   const words = process.args.filter((word) => word !== '--force' && word !== '-f');
-  const agrees = async (question: string): Promise<boolean> => {
-    if (words.length < process.args.length) return true;
+  const confirm = async (question: string): Promise<boolean> => {
+    const isForced = words.length < process.args.length;
+    if (isForced) return true;
     process.stdout.write(`${question}Proceed with operation (y|n)? `);
     return /^y(es)?\s*$/i.test((await process.stdin.read(process.signal))?.split('\n')[0] ?? '');
   };
@@ -51,7 +52,7 @@ async function perform(process: Process, settings: Settings): Promise<Outcome> {
     case 'status':
       return /^(verbose|numbered|)$/.test(first) ? { lines: status(settings, first) } : { error: 'Invalid syntax' };
     case 'reset': {
-      if (!(await agrees('Resetting all rules to installed defaults. '))) return ABORTED;
+      if (!(await confirm('Resetting all rules to installed defaults. '))) return ABORTED;
       const stamp = formatDate(process.host.clock.now(), '%Y%m%d_%H%M%S');
       const lines = RULE_FILES.map((name) => `Backing up '${name}.rules' to '/etc/ufw/${name}.rules.${stamp}'`);
       return { lines: [...lines, ''], settings: NO_FIREWALL.ufw };
@@ -71,7 +72,7 @@ async function perform(process: Process, settings: Settings): Promise<Outcome> {
       if (!/^\d+$/.test(first)) return change(settings, words.slice(1), 'delete');
       const rule = settings.rules[Number(first) - 1];
       if (!rule) return { error: `Could not find rule '${first}'` };
-      if (!(await agrees(`Deleting:\n ${statusRow(rule, '').replace(/ +/g, ' ').trim()}\n`))) return ABORTED;
+      if (!(await confirm(`Deleting:\n ${statusRow(rule, '').replace(/ +/g, ' ').trim()}\n`))) return ABORTED;
       return edit(settings, [rule], 'delete');
     }
     default:
@@ -82,35 +83,36 @@ async function perform(process: Process, settings: Settings): Promise<Outcome> {
 /** A number is the index at which to insert. */
 type Edit = 'append' | 'delete' | number;
 
+/** Parses a rule and applies it. A rule without addresses gets an IPv6 copy, too. */
 function change(settings: Settings, words: readonly string[], how: Edit): Outcome {
   const rule = parseUfwRule(words);
   if (!('action' in rule)) return rule;
   return edit(settings, rule.from || rule.to ? [rule] : [rule, { ...rule, v6: true }], how);
 }
 
-function edit(settings: Settings, twins: readonly UfwRule[], how: Edit): Outcome {
+function edit(settings: Settings, rulesToApply: readonly UfwRule[], how: Edit): Outcome {
   const rules = [...settings.rules];
   const keyOf = ({ protocol, from, to, port, device, profile, v6 }: UfwRule): string =>
     [protocol, from, to, port, device, profile, v6].join(' ');
   const done = (verb: string): string => (settings.enabled ? `Rule ${verb}` : 'Rules updated');
   const apply = (rule: UfwRule): string => {
     const at = rules.findIndex((one) => keyOf(one) === keyOf(rule));
-    const isSame = rules[at]?.action === rule.action;
+    const hasSameAction = rules[at]?.action === rule.action;
     if (how === 'delete') {
-      if (!isSame) return 'Could not delete non-existent rule';
+      if (!hasSameAction) return 'Could not delete non-existent rule';
       rules.splice(at, 1);
       return done('deleted');
     }
     if (at >= 0 && how !== 'append') return 'Skipping inserting existing rule';
-    if (isSame && rules[at]!.comment === rule.comment) return 'Skipping adding existing rule';
+    if (hasSameAction && rules[at]!.comment === rule.comment) return 'Skipping adding existing rule';
     // The IPv6 rules are numbered after all others.
-    const v4 = rules.filter(({ v6 }) => !v6).length;
+    const ipv4Count = rules.filter(({ v6 }) => !v6).length;
     if (at >= 0) rules[at] = rule;
-    else if (how === 'append') rules.splice(rule.v6 ? rules.length : v4, 0, rule);
-    else rules.splice(rule.v6 ? v4 + how : Math.min(how, v4), 0, rule);
+    else if (how === 'append') rules.splice(rule.v6 ? rules.length : ipv4Count, 0, rule);
+    else rules.splice(rule.v6 ? ipv4Count + how : Math.min(how, ipv4Count), 0, rule);
     return done(at >= 0 ? 'updated' : how === 'append' ? 'added' : 'inserted');
   };
-  const lines = twins.map((rule) => apply(rule) + (rule.v6 ? ' (v6)' : ''));
+  const lines = rulesToApply.map((rule) => apply(rule) + (rule.v6 ? ' (v6)' : ''));
   return { lines, settings: { ...settings, rules } };
 }
 
@@ -134,13 +136,13 @@ function status({ enabled, incoming, rules }: Settings, style: string): string[]
 function load(process: Process, machine: Machine, settings: Settings): void {
   const old = firewallOf(process);
   if (!settings.enabled && !old.ufw.enabled) return machine.setFirewall({ ...old, ufw: settings });
-  const isOwn = (chain: string): boolean => chain.startsWith('ufw-');
+  const isUfwChain = (chain: string): boolean => chain.startsWith('ufw-');
   const rule = (target: string, matches: FirewallRule['matches'] = {}): FirewallRule => ({ matches, target });
-  const chains = Object.fromEntries(Object.entries(old.chains).filter(([name]) => !isOwn(name)));
+  const chains = Object.fromEntries(Object.entries(old.chains).filter(([name]) => !isUfwChain(name)));
   const input = chains.INPUT ?? [];
-  if (!settings.enabled) chains.INPUT = input.filter(({ target }) => !isOwn(target));
+  if (!settings.enabled) chains.INPUT = input.filter(({ target }) => !isUfwChain(target));
   else {
-    if (!input.some(({ target }) => isOwn(target)))
+    if (!input.some(({ target }) => isUfwChain(target)))
       chains.INPUT = [...input, rule('ufw-before-input'), rule('ufw-reject-input')];
     chains['ufw-before-input'] = [
       rule('ACCEPT', { '-i': 'lo' }),

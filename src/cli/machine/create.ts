@@ -47,9 +47,9 @@ const MAX_POLLS = 240;
 
 export async function create(call: MachineCall): Promise<number> {
   const { options, process } = call;
-  const [name, more] = options.operands;
+  const [name, extraOperand] = options.operands;
   if (name === undefined) return call.fail('Error: No machine name specified');
-  if (more !== undefined)
+  if (extraOperand !== undefined)
     return call.fail(`Error: Invalid command line. Found extra arguments [${options.operands.slice(1).join(' ')}]`);
   if (!/^[a-zA-Z0-9][a-zA-Z0-9.-]*$/.test(name))
     return call.fail('Error creating machine: Invalid hostname specified. Allowed hostname chars are: 0-9a-zA-Z . -');
@@ -69,13 +69,13 @@ export async function create(call: MachineCall): Promise<number> {
   });
 }
 
-async function make(call: MachineCall, order: MachineRequest): Promise<number> {
+async function make(call: MachineCall, request: MachineRequest): Promise<number> {
   const { process } = call;
-  const { name } = order;
+  const { name } = request;
   const { createMachine } = process.host;
   if (!createMachine) return call.fail('Error with pre-create check: "there is no room for other machines here"');
   if (!(await printStep(call, name, beforePower))) return 1;
-  const why = createMachine(order);
+  const why = createMachine(request);
   if (why !== null) return call.fail(`Error creating machine: Error in driver during machine creation: ${why}`);
   if (!(await printStep(call, name, afterPower))) return 1;
   for (let poll = 0; findMachine(process, name)?.state().daemon !== 'running'; poll++) {
@@ -105,11 +105,11 @@ async function printStep(
 
 /** Reads the machine's size from the flags. The driver's default is one CPU and 1024 MB. */
 function sizeIn(args: readonly string[]): { cpus: number; memoryBytes: number } {
-  const value = (flag: RegExp, usual: number): number => {
+  const value = (flag: RegExp, fallback: number): number => {
     const at = args.findIndex((word) => flag.test(word));
     const text = args[at]?.includes('=') ? args[at].split('=')[1] : args[at + 1];
-    const number = at < 0 ? usual : Number(text);
-    return Number.isInteger(number) && number > 0 ? number : usual;
+    const number = at < 0 ? fallback : Number(text);
+    return Number.isInteger(number) && number > 0 ? number : fallback;
   };
   return {
     cpus: value(/^--\w+-cpu(?:-count|s)?(?:=|$)/, 1),
@@ -149,11 +149,12 @@ function engineIn(args: readonly string[]): ParseResult<MachineRequest['engine']
 
 /** Removes the driver's flags, which docker-machine's own parser does not know. */
 export function withoutDriverFlags(args: readonly string[]): string[] {
-  const ofDriver = /^--(?:virtualbox|hyperv|kvm|parallels|vmwarefusion|vmware|xhyve|hyperkit|engine|swarm|tls)-[^=]*$/;
+  const driverFlag =
+    /^--(?:virtualbox|hyperv|kvm|parallels|vmwarefusion|vmware|xhyve|hyperkit|engine|swarm|tls)-[^=]*$/;
   const isSwitch = /-(?:no-share|host-dns-resolver|no-dns-proxy|no-vtx-check|experimental|master)$/;
   return args.filter((word, index) => {
-    if (ofDriver.test(word.split('=')[0]!)) return false;
+    if (driverFlag.test(word.split('=')[0]!)) return false;
     const before = args[index - 1] ?? '';
-    return !(ofDriver.test(before) && !isSwitch.test(before));
+    return !(driverFlag.test(before) && !isSwitch.test(before));
   });
 }

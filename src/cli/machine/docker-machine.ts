@@ -40,8 +40,8 @@ interface Subcommand {
 
 const VERSION = '0.16.2, build bd45ab13';
 
-const ip = forEach(({ address }) => address);
-const url = forEach(urlOf);
+const ip = printForEachMachine(({ address }) => address);
+const url = printForEachMachine(urlOf);
 
 const status: MachineCommand = ({ state }, call) => call.out(state().power ? 'Running' : 'Stopped');
 
@@ -176,7 +176,7 @@ function usageOf(name: string, { description, usage, long }: Subcommand): string
 }
 
 /** A command that prints a line for each machine that is named and runs. */
-function forEach(line: (machine: Machine) => string) {
+function printForEachMachine(line: (machine: Machine) => string) {
   return async (call: MachineCall): Promise<number> => {
     const names = call.options.operands;
     if (names.length === 0) return call.fail(NO_NAME);

@@ -22,9 +22,11 @@ type Row = Record<keyof typeof COLUMNS, string>;
 export async function list(call: MachineCall): Promise<number> {
   const { options, process } = call;
   const filters = options.values('F').map((text) => text.split(/=(.*)/s));
-  const unread = filters.find(([key, value]) => value === undefined || !(key! in filterFields));
-  if (unread)
-    return call.fail(unread[1] === undefined ? 'Unsupported filter syntax.' : `Unsupported filter key '${unread[0]}'`);
+  const badFilter = filters.find(([key, value]) => value === undefined || !(key! in filterFields));
+  if (badFilter)
+    return call.fail(
+      badFilter[1] === undefined ? 'Unsupported filter syntax.' : `Unsupported filter key '${badFilter[0]}'`,
+    );
   const rows = (await Promise.all(machinesOf(process).map((machine) => rowOf(machine, process)))).filter((row) =>
     filters.every(([key, value]) => matches(row, key!, value!)),
   );

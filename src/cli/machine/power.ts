@@ -6,15 +6,15 @@ import type { Machine, Process } from '../../shell/process.ts';
 import { describeMissing, findMachine, type MachineCall, type MachineCommand, NO_NAME } from './machine-call.ts';
 
 /** The poll interval and the time limit for a shutdown before the power is cut. */
-const LOOK_MS = 250;
+const POLL_MS = 250;
 const SHUTDOWN_MS = 90_000;
 
 const NEW_ADDRESSES = 'machines may have new IP addresses. You may need to re-run the `docker-machine env` command.';
 
-export const start = (call: MachineCall): Promise<number> => forEach(call, powerOn);
-export const stop = (call: MachineCall): Promise<number> => forEach(call, shutDown);
-export const kill = (call: MachineCall): Promise<number> => forEach(call, cut);
-export const restart = (call: MachineCall): Promise<number> => forEach(call, powerCycle);
+export const start = (call: MachineCall): Promise<number> => onEachMachine(call, powerOn);
+export const stop = (call: MachineCall): Promise<number> => onEachMachine(call, shutDown);
+export const kill = (call: MachineCall): Promise<number> => onEachMachine(call, cutPower);
+export const restart = (call: MachineCall): Promise<number> => onEachMachine(call, powerCycle);
 
 function powerOn(machine: Machine, call: MachineCall): number {
   call.out(`Starting "${machine.name}"...`);
@@ -34,7 +34,7 @@ async function shutDown(machine: Machine, call: MachineCall): Promise<number> {
   return why === null ? call.out(`Machine "${machine.name}" was stopped.`) : call.fail(why);
 }
 
-function cut(machine: Machine, call: MachineCall): number {
+function cutPower(machine: Machine, call: MachineCall): number {
   call.out(`Killing "${machine.name}"...`);
   if (!machine.state().power) return call.out(`Machine "${machine.name}" is already stopped.`);
   const why = machine.act('power-off');
@@ -57,11 +57,11 @@ export async function stopDaemon(process: Process, machine: Machine): Promise<st
   const { clock } = process.host;
   const end = clock.now() + SHUTDOWN_MS;
   while (machine.state().daemon !== 'stopped' && clock.now() < end && !process.signal.aborted)
-    await clock.sleep(LOOK_MS, process.signal);
+    await clock.sleep(POLL_MS, process.signal);
   return why;
 }
 
-async function forEach(call: MachineCall, run: MachineCommand): Promise<number> {
+async function onEachMachine(call: MachineCall, run: MachineCommand): Promise<number> {
   const names = call.options.operands;
   if (names.length === 0) return call.fail(NO_NAME);
   const machines = names.map((name) => findMachine(call.process, name));

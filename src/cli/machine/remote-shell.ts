@@ -7,9 +7,10 @@ import { machineAt } from '../../shell/tools/local-machine.ts';
 /** The exit status of ssh when the connection fails. */
 export const SSH_ERROR = 255;
 
+/** Returns true if the machine is on, and is either the local one or both network cables are plugged in. */
 export function isReachable(process: Process, machine: Machine): boolean {
-  const own = machineAt(process, process.host.name);
-  return machine.state().power && (own === machine || Boolean(own?.state().cable && machine.state().cable));
+  const local = machineAt(process, process.host.name);
+  return machine.state().power && (local === machine || Boolean(local?.state().cable && machine.state().cable));
 }
 
 /**
@@ -28,10 +29,10 @@ export async function runRemoteShell(
   if (!size || !process.stdin.isTerminal) return machine.run(await readAll(process.stdin), process);
   process.stdin.setRaw?.(true);
   const terminal = machine.logIn((bytes) => process.stdout.write(bytes), size, process.stdin.edit);
-  const left = terminal.left.then((status) => ({ status }));
+  const exited = terminal.left.then((status) => ({ status }));
   try {
     for (;;) {
-      const next = await Promise.race([left, process.stdin.read(process.signal)]);
+      const next = await Promise.race([exited, process.stdin.read(process.signal)]);
       if (next === null) return SSH_ERROR;
       if (typeof next === 'object') return next.status;
       if (!machine.state().power) {

@@ -1,5 +1,6 @@
 /**
- * `ip addr`, `ip link` and `ip route`. The output follows iproute2.
+ * `ip addr`, `ip link` and `ip route` on a host. This file parses the command line and prints the listings, as iproute2
+ * does. `ip-changes.ts` handles `ip link set`, `ip link delete`, `ip addr add` and `ip addr delete`.
  */
 
 import {
@@ -16,7 +17,7 @@ import type { Process, Program } from '../../shell/process.ts';
 import { fail, note } from '../../shell/tools/tool-input.ts';
 import { changeAddress, deleteLink, hasDevice, refuse, setLink } from './ip-changes.ts';
 
-/** An abbreviation means the first object that it fits. */
+/** The objects of `ip OBJECT`. Order matters: an abbreviation such as `a` means the first one that starts with it. */
 const OBJECTS = `address addrlabel maddress route rule neighbor neighbour ntable link l2tp fou ila macsec tunnel tuntap
   token tcp_metrics monitor xfrm mroute mrule netns netconf vrf sr nexthop mptcp ioam help stats`.split(/\s+/);
 const OPTIONS = /^-(4|o|oneline|br|brief|c|color)$/;
@@ -46,18 +47,18 @@ function run(process: Process, mayChange: boolean): number {
   if (!object) return refuse(process, `Object "${given}" is unknown, try "ip help".`, 1);
   if (object === 'netns')
     return note(process, "ip netns is not simulated. Docker's namespaces are in /var/run/docker/netns.", 1);
-  const has = (start: string): boolean => options.some((option) => option.startsWith(start));
-  if (has('-c')) note(process, 'ip prints no colours here.');
-  const style = { brief: has('-br'), oneLine: has('-o'), ipv4: has('-4') };
-  const is = (name: string): boolean => name.startsWith(verb);
+  const hasOption = (start: string): boolean => options.some((option) => option.startsWith(start));
+  if (hasOption('-c')) note(process, 'ip prints no colours here.');
+  const style = { brief: hasOption('-br'), oneLine: hasOption('-o'), ipv4: hasOption('-4') };
+  const verbIs = (name: string): boolean => name.startsWith(verb);
   if (mayChange && object === 'link') {
     if (verb === 'set' || (verb === 's' && rest.length > 1)) return setLink(process, rest);
-    if (is('delete')) return deleteLink(process, rest);
+    if (verbIs('delete')) return deleteLink(process, rest);
   }
-  if (mayChange && object === 'address' && (is('add') || is('delete')))
-    return changeAddress(process, is('add') ? 'address-add' : 'address-remove', rest);
-  if (object === 'route' && is('get') && rest.length === 1) return getRoute(process, rest[0]!, style);
-  if (!is('show') && !is('list') && !is('lst')) return unsimulated(process);
+  if (mayChange && object === 'address' && (verbIs('add') || verbIs('delete')))
+    return changeAddress(process, verbIs('add') ? 'address-add' : 'address-remove', rest);
+  if (object === 'route' && verbIs('get') && rest.length === 1) return getRoute(process, rest[0]!, style);
+  if (!verbIs('show') && !verbIs('list') && !verbIs('lst')) return unsimulated(process);
   if (object === 'route') return listRoutes(process, rest);
   if (object !== 'address' && object !== 'link') return unsimulated(process);
   return listDevices(process, rest, object === 'address', style);
@@ -81,14 +82,18 @@ function listDevices(process: Process, selectors: readonly string[], withAddress
   if (words.length > 0 || SELECTORS.test(name ?? '') || !/^(global|host|link)$/.test(scope ?? 'host'))
     return unsimulated(process);
   const { interfaces } = process.host.network.facts();
-  const onLoopback = interfaces.filter((one) => one.name === 'lo').flatMap(addressesOf);
-  const all = [{ ...LOOPBACK, extraAddresses: onLoopback }, ...interfaces.filter((one) => one.name !== 'lo')];
-  if (name !== undefined && !all.some((one) => one.name === name))
+  const onLoopback = interfaces.filter((device) => device.name === 'lo').flatMap(addressesOf);
+  const all = [{ ...LOOPBACK, extraAddresses: onLoopback }, ...interfaces.filter((device) => device.name !== 'lo')];
+  if (name !== undefined && !all.some((device) => device.name === name))
     return refuse(process, `Device "${name}" does not exist.`, 1);
-  for (const [index, one] of all.entries()) {
-    const addresses = withAddress ? addressesOf(one).filter((address) => !scope || scopeOf(address) === scope) : null;
-    if ((name ?? one.name) !== one.name || (addresses?.length === 0 && (scope || style.ipv4))) continue;
-    for (const record of deviceRecords(one, index + 1, addresses, style)) print(process, record, style);
+  for (const [index, device] of all.entries()) {
+    const addresses = withAddress
+      ? addressesOf(device).filter((address) => !scope || scopeOf(address) === scope)
+      : null;
+    if (name !== undefined && name !== device.name) continue;
+    // `scope` and `-4` hide the devices that have no matching address.
+    if (addresses?.length === 0 && (scope || style.ipv4)) continue;
+    for (const record of deviceRecords(device, index + 1, addresses, style)) print(process, record, style);
   }
   return 0;
 }
@@ -181,8 +186,10 @@ function getRoute(process: Process, given: string, style: Style): number {
   if (!isIpv4(address)) return refuse(process, `Error: any valid prefix is expected rather than "${given}".`, 1);
   const routes = routesOf(process).filter(({ subnet }) => isWithin(address, subnet));
   const uid = `uid ${process.env.get('USER') === 'root' ? 0 : 1000} `;
-  const own = scopeOf(address) === 'host' ? '127.0.0.1' : routes.find(({ source }) => source === address)?.source;
-  if (own) return print(process, [`local ${address} dev lo src ${own} ${uid}`, '    cache <local> '], style);
+  const localSource =
+    scopeOf(address) === 'host' ? '127.0.0.1' : routes.find(({ source }) => source === address)?.source;
+  if (localSource)
+    return print(process, [`local ${address} dev lo src ${localSource} ${uid}`, '    cache <local> '], style);
   const [best] = routes.filter(({ device }) => device !== 'lo').sort((a, b) => sizeOf(a.subnet) - sizeOf(b.subnet));
   if (!best) return refuse(process, 'RTNETLINK answers: Network is unreachable', 2);
   return print(process, [`${address} ${best.via}dev ${best.device} src ${best.source} ${uid}`, '    cache '], style);

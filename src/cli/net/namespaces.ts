@@ -33,8 +33,9 @@ export const ipvsadm: Program = async (process) => listServices(process, []);
 
 /** The output follows ipvsadm 1.31. Simplified: the connection counters stay 0, and addresses are always numeric. */
 function listServices(process: Process, services: NetworkNamespace['services']): number {
-  const other = process.args.find((word) => !/^(-[Lln]+|--list|--numeric|--sort)$/.test(word));
-  if (other !== undefined) return fail(process, 'swarmscope', `ipvsadm ${other} is not modelled; try ipvsadm -Ln`, 2);
+  const unsupportedOption = process.args.find((word) => !/^(-[Lln]+|--list|--numeric|--sort)$/.test(word));
+  if (unsupportedOption !== undefined)
+    return fail(process, 'swarmscope', `ipvsadm ${unsupportedOption} is not modelled; try ipvsadm -Ln`, 2);
   const row = (place: string, method: string, weight: string, active: string, inactive: string): string =>
     `  -> ${place.padEnd(28)} ${method.padEnd(7)} ${weight.padEnd(6)} ${active.padEnd(10)} ${inactive}`;
   const lines = [

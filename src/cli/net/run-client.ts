@@ -23,6 +23,7 @@ async function readStdinFor({ name }: Client, { args, stdin }: Process): Promise
   return reads && !stdin.isTerminal ? await readAll(stdin) : '';
 }
 
+/** One run of a client. A client is a state machine, so this calls its handlers as results and timers arrive. */
 class ClientRun {
   readonly ended: Promise<number>;
   readonly #client: Client;

@@ -34,7 +34,7 @@ function plainField(record: string, start: number, line: number): ParseResult<Fi
   const end = /[,\n]|\r\n/.exec(record.slice(start));
   const text = end ? record.slice(start, start + end.index) : record.slice(start);
   const quote = text.indexOf('"');
-  if (quote >= 0) return fault(record, start + quote, line, BARE_QUOTE);
+  if (quote >= 0) return errorAt(record, start + quote, line, BARE_QUOTE);
   return parsed({ text, next: end?.[0] === ',' ? start + end.index + 1 : null });
 }
 
@@ -43,22 +43,22 @@ function quotedField(record: string, start: number, line: number): ParseResult<F
   let at = start + 1;
   for (;;) {
     const quote = record.indexOf('"', at);
-    if (quote < 0) return fault(record, record.length, line, STRAY_QUOTE);
+    if (quote < 0) return errorAt(record, record.length, line, STRAY_QUOTE);
     text += record.slice(at, quote);
     const after = record[quote + 1];
     if (after === undefined || after === '\n' || record.startsWith('\r\n', quote + 1))
       return parsed({ text, next: null });
     if (after === ',') return parsed({ text, next: quote + 2 });
-    if (after !== '"') return fault(record, quote, line, STRAY_QUOTE);
+    if (after !== '"') return errorAt(record, quote, line, STRAY_QUOTE);
     text += '"';
     at = quote + 2;
   }
 }
 
-function fault(record: string, at: number, firstLine: number, what: string): { ok: false; message: string } {
+function errorAt(record: string, at: number, firstLine: number, what: string): { ok: false; message: string } {
   const before = record.slice(0, at).split('\n');
   const line = firstLine + before.length - 1;
   const column = utf8Bytes(before.at(-1)!).length + 1;
-  const record1 = line === firstLine ? '' : `record on line ${firstLine}; `;
-  return unparsable(`${record1}parse error on line ${line}, column ${column}: ${what}`);
+  const recordPrefix = line === firstLine ? '' : `record on line ${firstLine}; `;
+  return unparsable(`${recordPrefix}parse error on line ${line}, column ${column}: ${what}`);
 }

@@ -23,7 +23,7 @@ export function parsePortBindings(texts: readonly string[]): ParseResult<PortBin
     const { ip, rest } = splitAddress(short.value);
     const ports = parsePorts(rest);
     if (!ports.ok) return ports;
-    const range = anyOf(rest);
+    const range = hostPortRange(rest);
     for (const { TargetPort, Protocol, PublishedPort } of range ? ports.value.slice(0, 1) : ports.value) {
       const key = `${TargetPort}/${Protocol}`;
       bindings[key] = [...(bindings[key] ?? []), { HostIp: ip, HostPort: range ?? String(PublishedPort ?? '') }];
@@ -33,12 +33,13 @@ export function parsePortBindings(texts: readonly string[]): ParseResult<PortBin
 }
 
 /** Parses `8000-8010:80`, which means any free host port in the range. Returns null for any other form. */
-function anyOf(text: string): string | null {
+function hostPortRange(text: string): string | null {
   const [, range = ''] = /^(\d+-\d+):\d+(?:\/\w+)?$/.exec(text) ?? [];
   const [first, last] = range.split('-');
   return first === last ? null : range || null;
 }
 
+/** Splits off the host address: `127.0.0.1:8080:80` gives `127.0.0.1` and `8080:80`. IPv6 is in brackets. */
 function splitAddress(text: string): { ip: string; rest: string } {
   const match = /^(\[[^\]]*\]|[^:]*):(.*:.*)$/.exec(text);
   const ip = (match?.[1] ?? '').replace(/^\[|\]$/g, '');

@@ -34,7 +34,7 @@ function readLong(text: string): PortConfig {
   return complete(port);
 }
 
-/** Docker's order of fields; `PublishedPort` 0 is left out, as the daemon then picks one. */
+/** Fills in the defaults, in Docker's field order. Omits a `PublishedPort` of 0, so that the daemon picks one. */
 function complete(port: PortConfig): PortConfig {
   return {
     Protocol: port.Protocol ?? 'tcp',
@@ -97,8 +97,8 @@ export function parsePortSpec(text: string): ParseResult<{ ip: string; ports: Po
   if (target === null) return unparsable(`invalid containerPort: ${port}`);
   const published = hostPort === '' ? { start: 0, end: 0 } : parseRange(hostPort);
   if (published === null) return unparsable(`invalid hostPort: ${hostPort}`);
-  const [targets, hosts] = [target.end - target.start, published.end - published.start];
-  if (hostPort !== '' && targets !== hosts && targets !== 0) {
+  const [targetSpan, publishedSpan] = [target.end - target.start, published.end - published.start];
+  if (hostPort !== '' && targetSpan !== publishedSpan && targetSpan !== 0) {
     return unparsable(`invalid ranges specified for container and host Ports: ${port} and ${hostPort}`);
   }
   const lower = protocol?.toLowerCase() || 'tcp';

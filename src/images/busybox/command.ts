@@ -1,5 +1,6 @@
 /**
- * The form of a container's commands that finish at once, and how they say what is not simulated.
+ * Types and helpers for a container's commands that finish at once, such as `ls` or `cat`. A `Command` takes arguments
+ * and all of stdin, and returns an `Output`. A note is a `swarmscope:` line that tells the user what is not simulated.
  *
  * A command declares the options that it models. Any other is ignored with a note, and a use that cannot be modelled
  * succeeds with a note, so that no start-up script or health check fails for a gap in the simulator.
@@ -47,14 +48,14 @@ export function declared(
   spec: string | (OptionSpec & { operands?: number }),
   run: (context: ProgramContext, options: ParsedOptions, stdin: string) => Output,
 ): Command {
-  const full = typeof spec === 'string' ? { short: spec, operands: 0 } : spec;
+  const fullSpec = typeof spec === 'string' ? { short: spec, operands: 0 } : spec;
   return (context, args, stdin, name) => {
     if (args.includes('--help') || args.includes('--version')) return skipped(`${name} ${args.join(' ')}`);
     let notes = '';
-    const parsed = parseOptions(name, args, full, { note: (line) => (notes += line), anyOption: true });
+    const parsed = parseOptions(name, args, fullSpec, { note: (line) => (notes += line), anyOption: true });
     if (!parsed.ok) return bad(`${name}: ${parsed.error.message}`);
-    const isShort = parsed.options.operands.length < (full.operands ?? 0);
-    const output = isShort ? bad(`${name}: missing operand`) : run(context, parsed.options, stdin);
+    const lacksOperands = parsed.options.operands.length < (fullSpec.operands ?? 0);
+    const output = lacksOperands ? bad(`${name}: missing operand`) : run(context, parsed.options, stdin);
     return { ...output, notes: notes + (output.notes ?? '') };
   };
 }

@@ -1,19 +1,22 @@
-/** Simplified: any user may write anywhere. A shell says so once, when an ordinary user changes what belongs to root. */
+/**
+ * Simplified: any user may write anywhere in a container. To make up for that, a shell logs one warning when a user
+ * other than root changes a path that only root could usually change, such as a file in `/etc`.
+ */
 
 import { type ContainerFiles, parentOf } from '../../engine/runtime/container-files.ts';
 import type { ProgramContext } from '../../engine/runtime/program.ts';
 import { identityOf } from '../../lib/accounts.ts';
 
 /** The root directory's own entries, and the system's directories. Applications often own a part of `/usr/src`. */
-const ROOTS_OWN = /^\/(?:(?!tmp$)[^/]+$|(?:etc|s?bin|lib|root|usr(?!\/src\/)|var\/log)\/)/;
+const ROOT_OWNED = /^\/(?:(?!tmp$)[^/]+$|(?:etc|s?bin|lib|root|usr(?!\/src\/)|var\/log)\/)/;
 
-/** Returns the process's files. `shell` remembers the note. */
+/** Returns the container's files, wrapped to log the warning. `shell` records that it was logged. */
 export function notingPermissions(context: ProgramContext, shell: { hasNotedPermissions?: true }): ContainerFiles {
   const { files, config } = context;
   if (!config.user || identityOf(config.user).user.number === '0') return files;
   return files.onChange((path) => {
-    const isGivenAway = [path, parentOf(path)].some((one) => (files.stat(one)?.uid ?? '0') !== '0');
-    if (shell.hasNotedPermissions || !ROOTS_OWN.test(path) || isGivenAway) return;
+    const hasOtherOwner = [path, parentOf(path)].some((one) => (files.stat(one)?.uid ?? '0') !== '0');
+    if (shell.hasNotedPermissions || !ROOT_OWNED.test(path) || hasOtherOwner) return;
     shell.hasNotedPermissions = true;
     context.log(
       'stderr',

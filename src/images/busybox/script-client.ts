@@ -1,4 +1,8 @@
-/** Runs a network client of `lib/clients` as a script's current command. */
+/**
+ * Runs a network client of `lib/clients`, such as `curl`, as the current command of a container's shell script. The
+ * client is a state machine whose state lives in `ScriptState.client`. This file connects it to the container's
+ * sockets, files and timers, and resumes the script when it exits.
+ */
 
 import { milliseconds } from '../../engine/kernel/time.ts';
 import type { ProgramContext } from '../../engine/runtime/program.ts';
@@ -23,26 +27,26 @@ export function begin(
   readsLines = false,
 ): void {
   state.client = { name: client.name, state: null, connections: {}, done: false, readsLines };
-  const own = state.client;
-  own.state = client.start(clientIo(context, state, own, stdin), args);
+  const running = state.client;
+  running.state = client.start(clientIo(context, state, running, stdin), args);
 }
 
 /** Calls the running client, and resumes the script if the client has exited. */
 export function notifyClient(
   context: ProgramContext,
   state: ScriptState,
-  act: (client: Client, io: ClientIo, inner: unknown) => void,
+  act: (client: Client, io: ClientIo, clientState: unknown) => void,
 ): void {
-  const own = state.client;
-  if (!own || own.done) return;
-  const client = clientNamed(own.name);
-  if (client) act(client, clientIo(childContext(context, state), state, own, ''), own.state);
+  const running = state.client;
+  if (!running || running.done) return;
+  const client = clientNamed(running.name);
+  if (client) act(client, clientIo(childContext(context, state), state, running, ''), running.state);
 }
 
 function clientIo(
   context: ProgramContext,
   state: ScriptState,
-  own: NonNullable<ScriptState['client']>,
+  running: NonNullable<ScriptState['client']>,
   stdin: string,
 ): ClientIo {
   const { interfaces, nameserver, listening = [] } = context.network;
@@ -59,7 +63,7 @@ function clientIo(
     ),
     write: (stream, text) => write(context, state, stream, text),
     report: (fact) => context.write('stdout', '', fact),
-    ...(own.readsLines && {
+    ...(running.readsLines && {
       readLine: (text: string) => {
         if (context.tty) context.write('stdout', text);
         startReading(context, state, 'client');
@@ -70,23 +74,23 @@ function clientIo(
     connect: (token, call) => {
       const { target, timeoutMs, hold = false, firstAddressOnly = false } = call;
       const options = { timeout: milliseconds(timeoutMs), hold, firstAddressOnly };
-      own.connections[token] = context.sockets.connect(token, target, call.request, options);
+      running.connections[token] = context.sockets.connect(token, target, call.request, options);
     },
     send: (token, request) => {
-      const connection = own.connections[token];
+      const connection = running.connections[token];
       if (connection !== undefined) context.sockets.send(connection, token, request);
     },
     close: (token) => {
-      const connection = own.connections[token];
-      delete own.connections[token];
+      const connection = running.connections[token];
+      delete running.connections[token];
       if (connection !== undefined) context.sockets.hangUp(connection);
     },
     installed: (packages) => recordPackages(context, packages),
     lookUp: (token, name, dnsOnly) => context.sockets.resolve(token, name, dnsOnly),
     wait: (ms, token) => context.schedule(milliseconds(ms), `${CLIENT}${token}`),
     exit: (code) => {
-      if (own.done) return;
-      own.done = true;
+      if (running.done) return;
+      running.done = true;
       state.status = code;
       // The script resumes in a separate event, because a client may exit in its first step.
       wakeAfter(context, state, 1);

@@ -1,4 +1,7 @@
-/** The state of a running script, which checkpoints hold as plain data, and its current command's output and timer. */
+/**
+ * The state of a shell script that runs in a container, and helpers to print its output and resume it after a delay.
+ * The script is compiled to instructions, and its state is plain data, so that checkpoints can hold it.
+ */
 
 import type { ProgramContext } from '../../engine/runtime/program.ts';
 import { memoized } from '../../lib/memoized.ts';
@@ -53,11 +56,11 @@ const compileInline = memoized(compileScript);
 /** `['sh', '-c', TEXT]` is a script; anything else is one command. */
 export function initialState(context: ProgramContext, argv: readonly string[]): ScriptState {
   const [name = '', ...args] = argv;
-  const shell = isShell(name) && context.launcher?.admits(name) !== false;
-  const { options, operands } = shellOptions(context, optionsOfShell(name), shell ? args : []);
+  const startsShell = isShell(name) && context.launcher?.admits(name) !== false;
+  const { options, operands } = shellOptions(context, optionsOfShell(name), startsShell ? args : []);
   const [text = '', ...parameters] = operands;
   const isInline = options.includes('c');
-  const readsCommands = shell && !isInline && (operands.length === 0 || options.includes('s'));
+  const readsCommands = startsShell && !isInline && (operands.length === 0 || options.includes('s'));
   const code = isInline ? compileInline(text) : readsCommands ? [] : compileCommand(argv);
   return Object.assign(initialShell(code, isInline && parameters.length > 0 ? parameters : [name], options), {
     pending: [],
@@ -71,7 +74,7 @@ export function initialState(context: ProgramContext, argv: readonly string[]): 
     input: context.stdin ? initialInput() : null,
     reading: null,
     interactive: readsCommands && (context.stdin || context.tty),
-    direct: !shell,
+    direct: !startsShell,
   });
 }
 

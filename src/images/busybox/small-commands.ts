@@ -1,5 +1,6 @@
 /**
- * The table of a container's commands that finish at once, and those that inspect the container. Output follows busybox.
+ * `SMALL_COMMANDS` maps names to the commands of a container that finish at once. This file also implements the small
+ * ones and those that inspect the container (`env`, `id`, `ps`, `ip`). Output follows busybox.
  *
  * Simplified: every image has all of them, even if the real one has no shell.
  */
@@ -201,26 +202,27 @@ function ipCommand(context: ProgramContext, args: readonly string[]): Output {
   if (kind === 'link')
     return good(texts.map((text) => `${text.split('\n', 2).join(isOneLine ? '\\' : '\n')}\n`).join(''));
   if (isOneLine) return good(texts.map(onOneLine).join(''));
+  // `-4` hides the line with the MAC address. `/$^/` matches nothing in these texts.
   const hidden = args.includes('-4') ? /^ +link\/.*\n/m : /$^/;
   return good(texts.map((text) => text.replace(hidden, '')).join(''));
 }
 
 /** `2: eth0    inet ...\       valid_lft ...` */
 function onOneLine(text: string): string {
-  const [head = '', , address = '', life = ''] = text.split('\n');
+  const [head = '', , address = '', lifetimes = ''] = text.split('\n');
   const [index = '', name = ''] = head.split(/:? /);
-  return `${index}: ${name.replace(/@.*/, '')}${address}\\${life}\n`;
+  return `${index}: ${name.replace(/@.*/, '')}${address}\\${lifetimes}\n`;
 }
 
 const LOOPBACK =
   '1: lo: <LOOPBACK,UP,LOWER_UP> mtu 65536 qdisc noqueue state UNKNOWN qlen 1000\n    link/loopback 00:00:00:00:00:00 brd 00:00:00:00:00:00\n    inet 127.0.0.1/8 scope host lo\n       valid_lft forever preferred_lft forever\n';
 
 /** The kernel assigns the indexes of a veth pair. Here they are derived from the interface's position. */
-function addressText({ name, address, mac, mtu, network }: Interface, place: number): string {
-  const index = 10 + place * 2;
+function addressText({ name, address, mac, mtu, network }: Interface, position: number): string {
+  const index = 10 + position * 2;
   return [
     network === 'host'
-      ? `${place + 2}: ${name}: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu ${mtu} state UP `
+      ? `${position + 2}: ${name}: <BROADCAST,MULTICAST,UP,LOWER_UP> mtu ${mtu} state UP `
       : `${index}: ${name}@if${index + 1}: <BROADCAST,MULTICAST,UP,LOWER_UP,M-DOWN> mtu ${mtu} qdisc noqueue state UP `,
     `    link/ether ${mac} brd ff:ff:ff:ff:ff:ff`,
     `    inet ${address} brd ${broadcast(address)} scope global ${name}`,

@@ -62,7 +62,7 @@ export const source: Builtin = async (call) => {
     ? await readAll(call.io.stdin, call.io.signal)
     : services.host.files.read(resolvePath(state.cwd, name));
   if (text === null) return call.shell.complain(call.io, `${name}: No such file or directory`);
-  const outer = state.parameters;
+  const outerParameters = state.parameters;
   if (parameters.length > 0) state.parameters = parameters;
   state.lastStatus = 0;
   const { sourced } = state;
@@ -70,7 +70,7 @@ export const source: Builtin = async (call) => {
   const status = await call.shell.runSourced(text, call.io).finally(() => {
     state.sourced = sourced;
   });
-  if (parameters.length > 0) state.parameters = outer;
+  if (parameters.length > 0) state.parameters = outerParameters;
   return status;
 };
 
@@ -80,6 +80,7 @@ export const source: Builtin = async (call) => {
  */
 export const exec: Builtin = async (call) => {
   const args = [...call.args];
+  // Skips the options, which have no effect here. `-a` takes a value.
   while (/^-[acl]/.test(args[0] ?? '')) if (args.shift() === '-a') args.shift();
   const [name] = args;
   if (name === undefined) return 0;
@@ -106,6 +107,7 @@ export const trap: Builtin = (call) => {
   }
   if (args.length === 0 || args[0] === '-p') return showTraps(call, args.slice(1));
   if (args[0] === '--') args.shift();
+  // `trap INT`, `trap - INT` and `trap 2 15` name no command, and so reset the signals.
   const isReset = args.length === 1 || args[0] === '-' || (/^\d+$/.test(args[0]!) && eventName(args[0]!) !== null);
   const command = isReset ? null : args.shift()!;
   if (args[0] === '-') args.shift();

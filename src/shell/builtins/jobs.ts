@@ -124,9 +124,9 @@ async function waitForAny(call: BuiltinCall, specs: readonly string[], variable:
   const chosen =
     specs.length > 0 ? specs.map((spec) => table.find(spec)).filter((job) => job !== undefined) : [...table.jobs];
   if (chosen.length === 0) return NOT_FOUND;
-  const first = chosen.find(({ status }) => status !== null);
+  const alreadyEnded = chosen.find(({ status }) => status !== null);
   const ended =
-    first ??
+    alreadyEnded ??
     (await Promise.race([
       ...chosen.map(async (job) => ((await table.wait(job, call.io.signal)).kind === 'ended' ? job : null)),
     ]));
@@ -166,6 +166,7 @@ export const kill: Builtin = async (call) => {
 
 function killOne(call: BuiltinCall, spec: string, signal: number): Promise<string | null> | string | null {
   const table = tableOf(call);
+  // Tries a job of this shell, then a shell by its PID, then a host process. Those have PIDs below `FIRST_PID`.
   const job = table.find(spec.replace(/^-(?=\d)/, ''));
   if (job && job.status === null) {
     table.kill(job, signal);
@@ -186,6 +187,7 @@ function killOne(call: BuiltinCall, spec: string, signal: number): Promise<strin
 function listSignals(call: BuiltinCall, wanted: readonly string[]): number {
   if (wanted.length === 0) call.io.stdout.write(signalList);
   for (const each of wanted) {
+    // A number above 128 is the exit status of a killed process: 128 plus the signal.
     const number = signalNumber(/^\d+$/.test(each) && Number(each) > 128 ? String(Number(each) - 128) : each);
     if (number === null) return reportError(call, `${each}: invalid signal specification`);
     call.io.stdout.write(`${/^\d+$/.test(each) ? signalName(number) : number}\n`);

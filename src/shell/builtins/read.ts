@@ -61,6 +61,7 @@ function inputFor(call: BuiltinCall, number: string | null): InputStream | undef
 
 interface Reading {
   text: string;
+  /** False if the input ended before the delimiter or the character count was reached. */
   isWhole: boolean;
 }
 
@@ -94,15 +95,16 @@ async function readRecord(input: InputStream, options: ReadOptions, signal: Canc
       options.count !== null && [...text].length >= options.count
         ? [...text].slice(0, options.count).join('').length
         : -1;
-    if (end >= 0 && (limit < 0 || end <= limit)) return given(input, text, end, end + 1);
-    if (limit >= 0) return given(input, text, limit, limit);
+    if (end >= 0 && (limit < 0 || end <= limit)) return finishRecord(input, text, end, end + 1);
+    if (limit >= 0) return finishRecord(input, text, limit, limit);
     const piece = await input.read(signal);
     if (piece === null) return { text, isWhole: false };
     text += piece;
   }
 }
 
-function given(input: InputStream, text: string, end: number, next: number): Reading {
+/** Returns the text before `end`, and hands the text from `next` on back to the input for the next reader. */
+function finishRecord(input: InputStream, text: string, end: number, next: number): Reading {
   if (next < text.length && 'unread' in input) (input as ShellInput).unread(text.slice(next));
   return { text: text.slice(0, end), isWhole: true };
 }
@@ -115,6 +117,7 @@ async function readLine(input: InputStream, { raw }: ReadOptions, signal: Cancel
     const line = await reader.next();
     if (!line) return { text, isWhole: false };
     text += line.text;
+    // An odd number of trailing backslashes continues the line.
     if (!raw && line.terminated && /(?<!\\)(?:\\\\)*\\$/.test(line.text)) {
       text = text.slice(0, -1);
       continue;
@@ -229,6 +232,7 @@ export const mapfile: Builtin = async (call) => {
 
 // --- getopts ----------------------------------------------------------------------------------------------------------
 
+/** Parses one option per call. `OPTIND` is the current word, and `getoptsOffset` the letter within it (`-abc`). */
 export const getopts: Builtin = (call) => {
   const [spec, name, ...given] = call.args;
   if (spec === undefined || name === undefined) {
@@ -257,11 +261,11 @@ export const getopts: Builtin = (call) => {
   }
   const letter = word[state.getoptsOffset]!;
   const at = letter === ':' ? -1 : spec.indexOf(letter);
-  const isLast = state.getoptsOffset === word.length - 1;
+  const isLastLetter = state.getoptsOffset === word.length - 1;
   const rest = word.slice(state.getoptsOffset + 1);
   const step = (): void => {
-    if (isLast) index++;
-    state.getoptsOffset = isLast ? 1 : state.getoptsOffset + 1;
+    if (isLastLetter) index++;
+    state.getoptsOffset = isLastLetter ? 1 : state.getoptsOffset + 1;
   };
   const report = (message: string): void => {
     if (!isSilent && state.get('OPTERR') !== '0') call.io.stderr.write(`${state.name}: ${message} -- ${letter}\n`);
@@ -275,8 +279,9 @@ export const getopts: Builtin = (call) => {
     step();
     return finish(letter, undefined, 0);
   }
+  // The option takes a value: the rest of this word, or else the next word.
   state.getoptsOffset = 1;
-  if (!isLast) {
+  if (!isLastLetter) {
     index++;
     return finish(letter, rest, 0);
   }

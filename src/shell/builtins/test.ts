@@ -11,12 +11,12 @@ type Answer = boolean | string;
 export const test: Builtin = (call) => {
   const args = [...call.args];
   if (call.name === '[' && args.pop() !== ']') return reportError(call, "missing `]'", 2);
-  const answer = ask(args, call);
+  const answer = evaluate(args, call);
   if (typeof answer === 'boolean') return answer ? 0 : 1;
   return reportError(call, answer, 2);
 };
 
-function ask(args: string[], call: BuiltinCall): Answer {
+function evaluate(args: string[], call: BuiltinCall): Answer {
   const scope = testScope(call.shell, call.io);
   const [first, second, third] = args as [string, string, string];
   if (args.length === 0) return false;
@@ -26,14 +26,14 @@ function ask(args: string[], call: BuiltinCall): Answer {
     return unaryOperators.has(first) ? testUnary(first, second, scope) : `${first}: unary operator expected`;
   }
   if (args.length === 3 && binaryOperators.has(second)) return testBinary(first, second, third, scope);
-  if (first === '!') return negate(ask(args.slice(1), call));
+  if (first === '!') return negate(evaluate(args.slice(1), call));
   const or = args.lastIndexOf('-o');
   if (or > 0 && or < args.length - 1)
-    return combine(ask(args.slice(0, or), call), ask(args.slice(or + 1), call), false);
+    return combine(evaluate(args.slice(0, or), call), evaluate(args.slice(or + 1), call), false);
   const and = args.lastIndexOf('-a');
   if (and > 0 && and < args.length - 1)
-    return combine(ask(args.slice(0, and), call), ask(args.slice(and + 1), call), true);
-  if (first === '(' && args.at(-1) === ')') return ask(args.slice(1, -1), call);
+    return combine(evaluate(args.slice(0, and), call), evaluate(args.slice(and + 1), call), true);
+  if (first === '(' && args.at(-1) === ')') return evaluate(args.slice(1, -1), call);
   return args.length === 3 ? `${second}: binary operator expected` : 'too many arguments';
 }
 

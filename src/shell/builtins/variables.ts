@@ -37,19 +37,19 @@ function takeAttributes(call: BuiltinCall, args: string[]): Attributes | null {
   return { on, off };
 }
 
-/** Declares each argument: makes the variable, gives it its value, then its attributes. */
-async function declareEach(call: BuiltinCall, extra: string, isLocal: boolean): Promise<number> {
+/** Implements `declare` and its variants. `implied` holds the options that the name implies: `x` for `export`. */
+async function declareEach(call: BuiltinCall, implied: string, isLocal: boolean): Promise<number> {
   const args = [...call.args];
   const attributes = takeAttributes(call, args);
   if (!attributes) return 2;
-  const on = new Set([...attributes.on, ...extra]);
+  const on = new Set([...attributes.on, ...implied]);
   if (on.has('f') || on.has('F')) return showFunctions(call, args, on);
   if (on.has('p') || args.length === 0) return showVariables(call, args, on);
   let status = 0;
   for (const [index, argument] of args.entries()) {
-    const place = call.args.length - args.length + index;
-    const failed = await declareOne(call, argument, place, { on, off: attributes.off }, isLocal);
-    if (failed !== 0) status = failed;
+    const position = call.args.length - args.length + index;
+    const result = await declareOne(call, argument, position, { on, off: attributes.off }, isLocal);
+    if (result !== 0) status = result;
   }
   return status;
 }
@@ -63,23 +63,25 @@ async function declareOne(
 ): Promise<number> {
   const { shell, io } = call;
   const { state } = shell;
-  const written = call.declarations?.get(position);
-  const given = written ? null : /^([A-Za-z_]\w*)(?:\[([^\]]*)\])?(?:(\+?)=([\s\S]*))?$/.exec(argument);
-  const name = written?.name ?? given?.[1];
+  // The parser has already split up a literal `a=1`. Any other argument, such as the result of `"$x"`, is split here.
+  const assignment = call.declarations?.get(position);
+  const given = assignment ? null : /^([A-Za-z_]\w*)(?:\[([^\]]*)\])?(?:(\+?)=([\s\S]*))?$/.exec(argument);
+  const [, givenName, subscript, plus, value] = given ?? [];
+  const name = assignment?.name ?? givenName;
   if (name === undefined) return reportError(call, `\`${argument}': not a valid identifier`);
-  if (isLocal && !attributes.on.has('g')) hide(call, name);
+  if (isLocal && !attributes.on.has('g')) shadow(call, name);
   const { on, off } = attributes;
   const isReference = on.has('n') || off.has('n');
   const target = isReference ? name : state.resolve(name);
   const variable = state.variables.get(target) ?? createVariable();
-  const hasValue = written !== undefined || given?.[4] !== undefined;
+  const hasValue = assignment !== undefined || value !== undefined;
   if (variable.readonly && (hasValue || off.has('r'))) return reportError(call, `${name}: readonly variable`);
   state.variables.set(target, variable);
-  if (on.has('a') || on.has('A') || given?.[2] !== undefined) makeArray(variable, on.has('A'));
+  if (on.has('a') || on.has('A') || subscript !== undefined) makeArray(variable, on.has('A'));
   if (on.has('A') && variable.elements?.size === 0) variable.isAssociative = true;
   setAttributes(variable, attributes);
-  if (written) await assign(written, shell.scope(io));
-  else if (given?.[4] !== undefined) await assignText(name, given[4], given[3] === '+', shell.scope(io));
+  if (assignment) await assign(assignment, shell.scope(io));
+  else if (value !== undefined) await assignText(name, value, plus === '+', shell.scope(io));
   if (on.has('n')) variable.isReference = true;
   if (off.has('n')) variable.isReference = false;
   const declared = state.variables.get(target);
@@ -98,7 +100,7 @@ function setAttributes(variable: Variable, { on, off }: Attributes): void {
 }
 
 /** Shadows a variable until the function returns. */
-function hide({ shell: { state } }: BuiltinCall, name: string): void {
+function shadow({ shell: { state } }: BuiltinCall, name: string): void {
   const hidden = state.calls.at(-1)?.hidden;
   if (!hidden || hidden.has(name)) return;
   hidden.set(name, state.variables.get(name) ?? null);
@@ -195,8 +197,8 @@ export const letBuiltin: Builtin = async (call) => {
 };
 
 /** Bash's options that have no effect here. */
-const idleLetters = 'bhkptBHP';
-const idleNames = new Set([
+const ignoredLetters = 'bhkptBHP';
+const ignoredNames = new Set([
   'braceexpand',
   'emacs',
   'hashall',
@@ -242,12 +244,12 @@ function setOption(call: BuiltinCall, letter: string, on: boolean, rest: string[
     const name = rest.shift();
     if (name === undefined) return showOptions(call, on);
     if (name in options) options[name as keyof ShellOptions] = on;
-    else if (!idleNames.has(name)) return reportError(call, `${name}: invalid option name`, 2);
+    else if (!ignoredNames.has(name)) return reportError(call, `${name}: invalid option name`, 2);
     return 0;
   }
   const name = optionLetters[letter];
   if (name) options[name] = on;
-  else if (!idleLetters.includes(letter))
+  else if (!ignoredLetters.includes(letter))
     return reportError(
       call,
       `-${letter}: invalid option\nset: usage: set [-abefhkmnptuvxBCEHPT] [-o option-name] [--] [-] [arg ...]`,

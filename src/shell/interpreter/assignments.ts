@@ -18,14 +18,14 @@ import { createVariable, makeArray, nextIndex } from './variables.ts';
 /** Performs an assignment and returns the assigned text for `set -x`. Fails if the variable is read-only. */
 export async function assign(assignment: Assignment, scope: ExpansionScope): Promise<string> {
   const { name, value, index } = assignment;
-  const isAdded = assignment.append ?? false;
+  const isAppend = assignment.append ?? false;
   if (value.type === 'ArrayValue') {
-    await assignArray(name, value, isAdded, scope);
+    await assignArray(name, value, isAppend, scope);
     return `(${value.elements.map(({ text }) => text).join(' ')})`;
   }
   const text = await expandValue(value, scope);
-  if (index) await assignElement(name, await expandText(index, scope), text, isAdded, scope);
-  else await assignText(name, text, isAdded, scope);
+  if (index) await assignElement(name, await expandText(index, scope), text, isAppend, scope);
+  else await assignText(name, text, isAppend, scope);
   return text;
 }
 
@@ -36,13 +36,13 @@ export function assignTo(target: string, text: string, scope: ExpansionScope): P
 }
 
 /** `name=text` or `name+=text`. */
-export async function assignText(name: string, text: string, isAdded: boolean, scope: ExpansionScope): Promise<void> {
+export async function assignText(name: string, text: string, isAppend: boolean, scope: ExpansionScope): Promise<void> {
   const { state } = scope;
   const variable = state.variable(name);
   const old = state.get(name);
   const value = variable?.integer
-    ? String(await arithmeticValue(isAdded ? `${old || '0'} + (${text || '0'})` : text, scope))
-    : isAdded
+    ? String(await arithmeticValue(isAppend ? `${old || '0'} + (${text || '0'})` : text, scope))
+    : isAppend
       ? (old ?? '') + text
       : text;
   if (!state.set(name, value)) scope.fail(`${name}: readonly variable`);
@@ -53,7 +53,7 @@ async function assignElement(
   name: string,
   subscript: string,
   text: string,
-  isAdded: boolean,
+  isAppend: boolean,
   scope: ExpansionScope,
 ): Promise<void> {
   const { state } = scope;
@@ -62,16 +62,16 @@ async function assignElement(
   const key = await keyFor(variable, name, subscript, parameterScope(scope));
   const old = elementAt(variable, key);
   const value = variable?.integer
-    ? String(await arithmeticValue(isAdded ? `${old || '0'} + (${text || '0'})` : text, scope))
-    : isAdded
+    ? String(await arithmeticValue(isAppend ? `${old || '0'} + (${text || '0'})` : text, scope))
+    : isAppend
       ? (old ?? '') + text
       : text;
   if (!state.setElement(name, key, value)) scope.fail(`${name}: readonly variable`);
 }
 
-async function assignArray(name: string, value: ArrayValue, isAdded: boolean, scope: ExpansionScope): Promise<void> {
+async function assignArray(name: string, value: ArrayValue, isAppend: boolean, scope: ExpansionScope): Promise<void> {
   const { state } = scope;
-  // The new elements may be made of the old ones: `a=("${a[@]}" x)`.
+  // Expands all elements before it changes the array, because they may refer to it: `a=("${a[@]}" x)`.
   const entries: { index: Word | null; append: boolean; words: string[] }[] = [];
   for (const element of value.elements) {
     const keyed = element.text.startsWith('[') ? keyedElement(element) : null;
@@ -84,9 +84,10 @@ async function assignArray(name: string, value: ArrayValue, isAdded: boolean, sc
     else entries.push({ index: null, append: false, words: await expandWords([element], scope) });
   }
   if (state.variable(name)?.readonly) scope.fail(`${name}: readonly variable`);
-  if (isAdded) makeArray(ensureVariable(name, scope), false);
+  if (isAppend) makeArray(ensureVariable(name, scope), false);
   else state.clearArray(name);
   const variable = state.variable(name)!;
+  // Without subscripts, the words of an associative array alternate: `m=(key value key value)`.
   if (variable.isAssociative && entries.every(({ index }) => index === null)) {
     const pairs = entries.flatMap(({ words }) => words);
     for (let i = 0; i < pairs.length; i += 2) state.setElement(name, pairs[i]!, pairs[i + 1] ?? '');
@@ -109,7 +110,7 @@ function ensureVariable(name: string, { state }: ExpansionScope) {
   return variable;
 }
 
-/** `[key]=value` is an assignment without the name. */
+/** Parses the element `[key]=value` as the assignment `_[key]=value`. Returns null if it has another form. */
 function keyedElement(element: Word): Assignment | null {
   const command = parse(`_${element.text}`).commands[0]?.command;
   const [assignment] = command?.type === 'Command' ? command.prefix : [];

@@ -11,7 +11,7 @@ export function expandBraces(word: Word): Word[] | null {
   return alternativesOf(word, { left: MAX_WORDS })?.map(wordOf) ?? null;
 }
 
-/** Most results are plain; those with quotes or expansions are parsed. */
+/** Turns a result back into a word. One with special characters is parsed, as the argument of a dummy command `_`. */
 function wordOf(text: string): Word {
   if (/^[\w.,:/@%+=-]+$/.test(text)) return { type: 'Word', text, value: text, pos: 0, end: text.length };
   const command = parse(`_ ${text}`).commands[0]?.command;
@@ -45,6 +45,7 @@ function braceAlternatives(text: string, counter: { left: number }): string[] | 
   return result;
 }
 
+/** Expands an alternative that has braces of its own. It is parsed behind a dummy `x`, which is then cut off again. */
 function nestedAlternatives(text: string, counter: { left: number }): string[] | null {
   const command = parse(`_ x${text}`).commands[0]?.command;
   const parsed = command?.type === 'Command' && command.args.length === 1 ? command.args[0] : undefined;

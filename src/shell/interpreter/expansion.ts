@@ -1,6 +1,7 @@
 /**
  * Expands words to arguments in bash's order: braces, tilde, parameters, commands and arithmetic, word splitting, file
- * names.
+ * names. A word first becomes fragments (`fields.ts`): pieces of text that record whether they were quoted, because
+ * only unquoted expansions are split. `unbash` is the parser that supplies the words.
  * Source: bash(1), EXPANSION.
  */
 
@@ -48,7 +49,7 @@ export interface ExpansionScope {
 /** The size limit for an expanded string. */
 const MAX_TEXT = 16 * 1024 * 1024;
 
-function checked(text: string, scope: ExpansionScope): string {
+function checkSize(text: string, scope: ExpansionScope): string {
   return text.length <= MAX_TEXT ? text : scope.fail('xrealloc: cannot allocate memory');
 }
 
@@ -66,7 +67,7 @@ export async function expandWords(words: readonly Word[], scope: ExpansionScope)
     for (const single of braces) {
       const fields = splitFields(await fragmentsOf(single, scope), scope.state.get('IFS') ?? ' \t\n');
       for (const field of fields) {
-        checked(field.text, scope);
+        checkSize(field.text, scope);
         for (const name of expandFileNames(field, scope)) result.push(name);
       }
     }
@@ -76,7 +77,7 @@ export async function expandWords(words: readonly Word[], scope: ExpansionScope)
 
 /** Expands a word without splitting or globbing, for assignments, redirection targets and the word of `case`. */
 export async function expandText(word: Word, scope: ExpansionScope): Promise<string> {
-  return checked(textOf(await fragmentsOf(word, scope)), scope);
+  return checkSize(textOf(await fragmentsOf(word, scope)), scope);
 }
 
 /** The value of an assignment: as `expandText`, with `~` also after colons. */
@@ -86,7 +87,7 @@ export async function expandValue(word: Word, scope: ExpansionScope): Promise<st
   const expanded = fragments.map((part) =>
     part.kind === 'plain' ? { ...part, text: part.text.replace(/(:)~(?=\/|:|$)/g, `$1${home}`) } : part,
   );
-  return checked(textOf(expanded), scope);
+  return checkSize(textOf(expanded), scope);
 }
 
 /** A pattern for `case`, `[[ == ]]`, `${x#...}`: quoted parts lose their wildcards. */
@@ -94,7 +95,7 @@ export async function expandPattern(word: Word, scope: ExpansionScope): Promise<
   return patternOf(await fragmentsOf(word, scope));
 }
 
-/** The pattern of `${x#pattern}`, in which the parser does not see `@(a|b)`. */
+/** Expands the pattern of `${x#pattern}`. Parses it again if it has a form like `@(a|b)`, unseen by the parser. */
 function expandOperand(word: Word, scope: ExpansionScope): Promise<string> {
   if (!/[?*+@!]\(/.test(word.text)) return expandPattern(word, scope);
   const command = parse(`_ ${word.text}`).commands[0]?.command;
@@ -257,6 +258,7 @@ async function extendedText(
 /** `""` is an argument without text, but `"$@"` without parameters is no argument at all. */
 async function quotedDouble(parts: readonly DoubleQuotedChild[], scope: ExpansionScope): Promise<Fragment[]> {
   const fragments = await quotedFragments(parts, scope);
+  // Matches `$@`, `${@...}`, `${a[@]...}` and `${!a[@]}`.
   const isOnlyList = parts.length === 1 && /^\$(@|\{@[:}]|\{!?\w+\[@\]|\{@)/.test(parts[0]!.text);
   return isOnlyList && fragments.length === 0 ? [] : [{ kind: 'empty' }, ...fragments];
 }
@@ -277,7 +279,7 @@ async function quotedFragments(parts: readonly DoubleQuotedChild[], scope: Expan
 async function expansionText(part: WordPart, scope: ExpansionScope): Promise<string> {
   switch (part.type) {
     case 'CommandExpansion':
-      return part.script ? withoutLastLines(await scope.substitute(part.script)) : '';
+      return part.script ? withoutTrailingNewlines(await scope.substitute(part.script)) : '';
     case 'ArithmeticExpansion':
       return part.expression ? String(await expandArithmetic(part.expression, scope)) : '0';
     default:
@@ -285,8 +287,7 @@ async function expansionText(part: WordPart, scope: ExpansionScope): Promise<str
   }
 }
 
-/** Strips trailing newlines. */
-function withoutLastLines(text: string): string {
+function withoutTrailingNewlines(text: string): string {
   let end = text.length;
   while (end > 0 && text[end - 1] === '\n') end--;
   return text.slice(0, end);

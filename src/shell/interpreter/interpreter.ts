@@ -287,7 +287,11 @@ export class Interpreter {
     for (const name of this.pendingTraps.splice(0)) await runTrap(this, name, io);
   }
 
-  /** Simplified: of the programs that end normally when they are interrupted, only docker lets the line go on, and only outside of pipelines. */
+  /**
+   * Skips the rest of the line if Ctrl-C has aborted it.
+   * Simplified: of the programs that end normally when they are interrupted, only docker lets the line go on, and only
+   * outside of pipelines.
+   */
   noticeInterrupt(io: Io): void {
     if (!io.signal.aborted || this.unwinding) return;
     this.unwind({ kind: 'interrupt' });
@@ -321,8 +325,8 @@ export class Interpreter {
   /** Applies `set -e` and the ERR trap. A failure inside a group was already handled there. */
   async failed(node: PipelineNode | AndOr, io: Io): Promise<void> {
     const isGroup = !['Command', 'Pipeline', 'Subshell', 'TestCommand', 'ArithmeticCommand'].includes(node.type);
-    const hearsErrors = this.state.options.errtrace || (this.at.functionDepth === 0 && this.state.traps.has('ERR'));
-    if (!isGroup && hearsErrors && this.state.traps.get('ERR')) await runTrap(this, 'ERR', io);
+    const isErrTrapActive = this.state.options.errtrace || (this.at.functionDepth === 0 && this.state.traps.has('ERR'));
+    if (!isGroup && isErrTrapActive && this.state.traps.get('ERR')) await runTrap(this, 'ERR', io);
     if (this.state.options.errexit && !this.unwinding) this.unwind({ kind: 'exit' });
   }
 
@@ -417,7 +421,7 @@ function reasonOf(error: Error): string {
   return error instanceof TooCostlyError ? 'pattern: memory exhausted' : 'xrealloc: cannot allocate memory';
 }
 
-/** `!` consumes the status itself, and the last command of an `&&`/`||` list was already handled. */
+/** True if `set -e` and ERR skip this node: `!` tests the status, and an `&&`/`||` list checks its own last command. */
 function isTested(node: PipelineNode | AndOr): boolean {
   return node.type === 'AndOr' || (node.type === 'Pipeline' && isNegated(node));
 }

@@ -20,27 +20,27 @@ import { runTrap } from './traps.ts';
 
 const MAX_FUNCTION_DEPTH = 1000;
 
-/** The number of turns that a program gets to finish writing after an interrupt. Later output is discarded. */
-const LAST_WORDS_TURNS = 500;
+/** The number of microtasks that a program gets to finish writing after an interrupt. Later output is discarded. */
+const GRACE_MICROTASKS = 500;
 
 /** The work of running a program, in the slices of `Throttle`. The shell's own tools need no daemon or network. */
 const TOOL_SLICES = 0.01;
 const PROGRAM_SLICES = 0.25;
 
 /** Builtins that are separate processes on a real host, and so can be suspended. */
-const ownProcess = new Set(['bash', 'env', 'sh', 'sudo', 'timeout', 'watch', 'xargs']);
+const processBuiltins = new Set(['bash', 'env', 'sh', 'sudo', 'timeout', 'watch', 'xargs']);
 
 /** Programs that catch Ctrl-C and exit with their own status. */
-const catchers = new Set(['docker', 'docker-compose', 'ping', 'watch']);
+const interruptCatchers = new Set(['docker', 'docker-compose', 'ping', 'watch']);
 
 /** Wrappers that react to Ctrl-C as the program that they run does. */
-const carriers = new Set(['sudo', 'timeout']);
+const wrappers = new Set(['sudo', 'timeout']);
 
 function catchesInterrupt(shell: Interpreter, [name = '', ...args]: readonly string[]): boolean {
-  if (!carriers.has(name)) return catchers.has(name);
+  if (!wrappers.has(name)) return interruptCatchers.has(name);
   const { builtins, programs } = shell.services;
-  const carried = args.findIndex((word) => builtins.has(word) || programs.has(word));
-  return carried >= 0 && catchesInterrupt(shell, args.slice(carried));
+  const wrappedAt = args.findIndex((word) => builtins.has(word) || programs.has(word));
+  return wrappedAt >= 0 && catchesInterrupt(shell, args.slice(wrappedAt));
 }
 
 /** Runs one command given as its words: `xargs`, `env`, `command`. */
@@ -61,16 +61,17 @@ export async function runArguments(
     return 0;
   }
   const builtin = shell.services.builtins.get(name);
-  if (builtin && !(shell.isMain && ownProcess.has(name)))
+  if (builtin && !(shell.isMain && processBuiltins.has(name)))
     return builtin({ name, args, io, shell, ...(declarations ? { declarations } : {}) });
   if (builtin) {
-    const run = (own: Interpreter, inner: Io): Promise<number> => own.fork().runArguments(argv, inner, true);
+    const run = (jobShell: Interpreter, inner: Io): Promise<number> => jobShell.fork().runArguments(argv, inner, true);
     return inForeground(shell, shell.at.command, io, run, catchesInterrupt(shell, argv));
   }
   const program = shell.services.programs.get(name);
   if (program) {
     const slices = tools.has(name) ? TOOL_SLICES : PROGRAM_SLICES;
-    const run = (own: Interpreter, inner: Io): Promise<number> => runProgram(own, program, slices, args, inner);
+    const run = (jobShell: Interpreter, inner: Io): Promise<number> =>
+      runProgram(jobShell, program, slices, args, inner);
     return inForeground(shell, shell.at.command, io, run, catchesInterrupt(shell, argv));
   }
   return runFile(shell, name, args, io);
@@ -86,7 +87,7 @@ async function callFunction(
   if (shell.at.functionDepth >= MAX_FUNCTION_DEPTH)
     return shell.abandonLine(io, `${name}: maximum function nesting level exceeded (${MAX_FUNCTION_DEPTH})`);
   const { state } = shell;
-  const caller = state.parameters;
+  const callerParameters = state.parameters;
   const [source, position, loops] = [shell.at.source, shell.at.offset, shell.at.loopDepth];
   state.parameters = args;
   state.calls.push({ name, hidden: new Map() });
@@ -108,7 +109,7 @@ async function callFunction(
   for (const [hidden, variable] of state.calls.pop()!.hidden) state.restore(hidden, variable);
   shell.at.source = source;
   shell.at.offset = position;
-  state.parameters = caller;
+  state.parameters = callerParameters;
   return status;
 }
 
@@ -144,9 +145,10 @@ async function runProgram(
     signal: io.signal,
     host,
   });
+  // After Ctrl-C, abandons a program that does not end promptly, unless it called `finishAfterInterrupt`.
   const abort = whenAborted(io.signal);
   const givenUp = abort.promise.then(async () => {
-    for (let turn = 0; turn < LAST_WORDS_TURNS; turn++) await null;
+    for (let turn = 0; turn < GRACE_MICROTASKS; turn++) await null;
     if (isWaitedFor) return ended;
     stdout.cut();
     stderr.cut();
@@ -178,12 +180,13 @@ async function runFile(shell: Interpreter, name: string, args: string[], io: Io)
     io.stderr.write(note ?? `${shell.errorPrefix}: ${name}: command not found\n`);
     return NOT_FOUND;
   }
-  const installed = /^\/(usr\/)?(local\/)?s?bin\/([^/]+)$/.exec(path)?.[3];
-  if (installed && (shell.services.programs.has(installed) || shell.services.builtins.has(installed)))
-    return shell.runArguments([installed, ...args], io, true);
+  // A path such as `/usr/bin/grep` runs the program or builtin of that name, although no such file exists.
+  const binName = /^\/(usr\/)?(local\/)?s?bin\/([^/]+)$/.exec(path)?.[3];
+  if (binName && (shell.services.programs.has(binName) || shell.services.builtins.has(binName)))
+    return shell.runArguments([binName, ...args], io, true);
   const text = files.read(path);
-  if (text === null && installed && name.includes('/') && missingCommandNote(files, installed))
-    return runFile(shell, installed, args, io);
+  if (text === null && binName && name.includes('/') && missingCommandNote(files, binName))
+    return runFile(shell, binName, args, io);
   if (text === null && files.isDirectory(path)) return shell.complain(io, `${name}: Is a directory`, NOT_EXECUTABLE);
   if (text === null) return shell.complain(io, `${name}: No such file or directory`, NOT_FOUND);
   // Simplified: files have no permission bits, so every script may be run.

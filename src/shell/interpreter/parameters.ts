@@ -1,6 +1,8 @@
 /**
- * `$x` and `${...}`: variables, arrays and positional parameters, and the operations on them. An operation on a list (`${a[@]%.*}`)
- * is done to each of its values. Source: bash(1), Parameter Expansion.
+ * Expands `$x` and `${...}`: resolves a variable, array or positional parameter, applies the operation, and returns
+ * fragments (text marked as quoted or still to be split, see `fields.ts`). An operation on a list, as in `${a[@]%.*}`,
+ * is applied to each value.
+ * Source: bash(1), Parameter Expansion.
  */
 
 import type { ParameterExpansionPart, ParameterOperation, Word } from 'unbash';
@@ -97,7 +99,7 @@ function fragmentsOfParameter(
   return resolved.list ? listFragments(values, resolved.list, isQuoted, scope) : single(values[0] ?? '', isQuoted);
 }
 
-// --- what is meant ------------------------------------------------------------------------------------------------
+// --- resolving ----------------------------------------------------------------------------------------------------
 
 async function resolveParameter(
   name: string,
@@ -148,9 +150,9 @@ async function resolveSubscript(
 function arrayVariable(name: string, state: ShellState): Variable | null {
   const variable = state.variable(name);
   if (variable) return variable;
-  const own = arrayOf(name, state);
-  if (!own) return null;
-  return { ...createVariable(), elements: new Map(own.map((value, index) => [String(index), value])) };
+  const special = arrayOf(name, state);
+  if (!special) return null;
+  return { ...createVariable(), elements: new Map(special.map((value, index) => [String(index), value])) };
 }
 
 export function elementAt(variable: Variable | null | undefined, key: string): string | undefined {
@@ -219,31 +221,31 @@ async function lengthOf(resolved: ResolvedParameter, scope: ParameterScope): Pro
 
 // --- operations ---------------------------------------------------------------------------------------------------
 
+/** `${x-word}`, `${x+word}`, `${x=word}` and `${x?word}`. With a colon, an empty value counts as unset, too. */
 async function expandDefault(
   resolved: ResolvedParameter,
   { operator, operand }: Extract<ParameterOperation, { type: 'Default' }>,
   isQuoted: boolean,
   scope: ParameterScope,
 ): Promise<Fragment[]> {
-  const isMissing =
-    resolved.values.length === 0 ||
-    (operator.startsWith(':') && resolved.values.length === 1 && resolved.values[0] === '') ||
-    (operator.startsWith(':') && resolved.list === '*' && resolved.values.every((value) => value === ''));
-  const own = (): Fragment[] => fragmentsOfParameter(resolved, resolved.values, isQuoted, scope);
+  const { values, list } = resolved;
+  const isEmpty = (values.length === 1 || list === '*') && values.every((value) => value === '');
+  const isMissing = values.length === 0 || (operator.startsWith(':') && isEmpty);
+  const unchanged = (): Fragment[] => fragmentsOfParameter(resolved, resolved.values, isQuoted, scope);
   switch (operator.at(-1)) {
     case '+':
       return isMissing ? single('', isQuoted) : inserted(await scope.fragments(operand), isQuoted);
     case '-':
-      return isMissing ? inserted(await scope.fragments(operand), isQuoted) : own();
+      return isMissing ? inserted(await scope.fragments(operand), isQuoted) : unchanged();
     case '=': {
-      if (!isMissing) return own();
+      if (!isMissing) return unchanged();
       const text = textOf(await scope.fragments(operand));
       if (!resolved.assign) return scope.fail(`$${resolved.label}: cannot assign in this way`);
       if (!(await resolved.assign(text))) return scope.fail(`${resolved.label}: readonly variable`);
       return single(text, isQuoted);
     }
     default: {
-      if (!isMissing) return own();
+      if (!isMissing) return unchanged();
       const reason = textOf(await scope.fragments(operand));
       return scope.fail(
         `${resolved.label}: ${reason === '' ? (operator === '?' ? 'parameter not set' : 'parameter null or not set') : reason}`,
@@ -305,7 +307,7 @@ function replaceMatch(
   pattern: GlobPattern | null,
   replacement: readonly Fragment[],
 ): string {
-  const written = (found: string): string =>
+  const replacementFor = (found: string): string =>
     textOf(
       replacement.map((part) =>
         (part.kind === 'plain' || part.kind === 'split') && part.text.includes('&')
@@ -315,13 +317,13 @@ function replaceMatch(
     );
   if (operator === '/#') {
     const end = pattern ? pattern.prefix(value, 'longest') : 0;
-    return end === null ? value : written(value.slice(0, end)) + value.slice(end);
+    return end === null ? value : replacementFor(value.slice(0, end)) + value.slice(end);
   }
   if (operator === '/%') {
     const length = pattern ? pattern.suffix(value, 'longest') : 0;
     return length === null
       ? value
-      : value.slice(0, value.length - length) + written(value.slice(value.length - length));
+      : value.slice(0, value.length - length) + replacementFor(value.slice(value.length - length));
   }
   if (!pattern) return value;
   let result = '';
@@ -329,7 +331,7 @@ function replaceMatch(
   while (from <= value.length) {
     const match = pattern.find(value, from);
     if (!match || (match.index === value.length && value !== '')) break;
-    result += value.slice(from, match.index) + written(match.groups[0]!);
+    result += value.slice(from, match.index) + replacementFor(match.groups[0]!);
     from = match.end;
     if (match.end === match.index) result += value.slice(from, ++from);
     if (operator === '/' || value === '') break;
@@ -337,6 +339,7 @@ function replaceMatch(
   return result + value.slice(from);
 }
 
+/** `${x:offset:length}` of a string, of the positional parameters, or of an array. */
 async function sliceOf(
   resolved: ResolvedParameter,
   operation: Extract<ParameterOperation, { type: 'Slice' }>,
@@ -359,6 +362,7 @@ async function sliceOf(
       Math.max(0, offset - 1),
       length === undefined ? undefined : Math.max(0, offset - 1) + length,
     );
+  // An indexed array may have gaps, so the offset is a subscript, not a position.
   const start = offset < 0 ? Number(resolved.keys.at(-1) ?? -1) + 1 + offset : offset;
   if (start < 0) return [];
   const first = resolved.keys.findIndex((key) => Number(key) >= start);
@@ -380,10 +384,11 @@ function sliceText(
   return chars.slice(start, end).join('');
 }
 
+/** `^` is upper case, `,` lower case and `~` toggles. Doubled, it applies to every character, not only the first. */
 function changeCase(value: string, operator: string, pattern: GlobPattern | null): string {
-  const turned = (char: string): string => (char === char.toUpperCase() ? char.toLowerCase() : char.toUpperCase());
+  const toggled = (char: string): string => (char === char.toUpperCase() ? char.toLowerCase() : char.toUpperCase());
   const change = (char: string): string =>
-    operator.startsWith('^') ? char.toUpperCase() : operator.startsWith(',') ? char.toLowerCase() : turned(char);
+    operator.startsWith('^') ? char.toUpperCase() : operator.startsWith(',') ? char.toLowerCase() : toggled(char);
   return [...value]
     .map((char, index) =>
       (operator.length === 2 || index === 0) && (!pattern || pattern.matches(char)) ? change(char) : char,

@@ -12,7 +12,10 @@ import { type Descriptor, descriptorOf, type Io, withDescriptor } from './io.ts'
 /** A descriptor, or why it could not be opened. */
 type Stream = Descriptor | string;
 
+/** The lowest descriptor that `{name}>file` allocates. */
 const FIRST_FREE = 10;
+/** A target of `>&` or `<&` that is not a file: `3`, `3-` or `-`. */
+const DESCRIPTOR_TARGET = /^(\d+-?|-)$/;
 
 /**
  * Applies redirections from left to right, which is why `2>&1 >file` differs from `>file 2>&1`. `numbers` are the
@@ -44,19 +47,17 @@ export async function openRedirections(
   return { io: current, numbers };
 }
 
-/** `&>` and `>&file` redirect two. */
+/** Returns the descriptors to redirect: `number`, or both stdout and stderr for `&>file` and `>&file`. */
 function affected(redirection: Redirection, number: number): number[] {
   if (redirection.type !== 'Redirect') return [number];
   const { operator, descriptor, target } = redirection;
   if (operator.startsWith('&>')) return [1, 2];
-  return operator === '>&' &&
-    !descriptor &&
-    !/^(\d+-?|-)$/.test(target?.value ?? '') &&
-    !/[$`]/.test(target?.value ?? '')
-    ? [1, 2]
-    : [number];
+  const word = target?.value ?? '';
+  const isLiteralFileName = !DESCRIPTOR_TARGET.test(word) && !/[$`]/.test(word);
+  return operator === '>&' && !descriptor && isLiteralFileName ? [1, 2] : [number];
 }
 
+/** Returns the descriptor in front of the operator. `{name}>file` allocates one and stores it in that variable. */
 function numberOf(
   { descriptor, ...redirection }: Redirection,
   isReading: boolean,
@@ -97,7 +98,7 @@ async function openFile(redirect: Redirect, io: Io, scope: ExpansionScope): Prom
   const target = redirect.target ? await expandWords([redirect.target], scope) : [];
   if (target.length !== 1) return `${redirect.target?.text ?? ''}: ambiguous redirect`;
   const isDuplicate = redirect.operator === '>&' || redirect.operator === '<&';
-  if (isDuplicate && /^(\d+-?|-)$/.test(target[0]!)) return duplicate(target[0]!, io);
+  if (isDuplicate && DESCRIPTOR_TARGET.test(target[0]!)) return duplicate(target[0]!, io);
   if (isDuplicate && (redirect.operator === '<&' || redirect.descriptor)) return `${target[0]}: ambiguous redirect`;
   if (redirect.operator === '<>') return openForBoth(target[0]!, io, scope);
   return redirect.operator === '<'
@@ -105,14 +106,14 @@ async function openFile(redirect: Redirect, io: Io, scope: ExpansionScope): Prom
     : openForWriting(redirect, target[0]!, io, scope);
 }
 
-/** `>&3`, `3>&-`; `3>&4-` moves. */
+/** Returns the descriptor that `>&3` or `>&3-` names, or a closed one for `>&-`. */
 function duplicate(source: string, io: Io): Stream {
   if (source === '-') return {};
   const found = descriptorOf(io, Number.parseInt(source, 10));
   return found ?? `${source}: Bad file descriptor`;
 }
 
-/** Resolves a device path such as `/dev/fd/3`. */
+/** Resolves a device path such as `/dev/fd/3`. Returns undefined if it is not open, and null for any other path. */
 function device(target: string, io: Io): Descriptor | undefined | null {
   const number =
     /^\/dev\/fd\/(\d+)$/.exec(target)?.[1] ?? { '/dev/stdin': '0', '/dev/stdout': '1', '/dev/stderr': '2' }[target];

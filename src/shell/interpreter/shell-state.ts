@@ -195,13 +195,13 @@ export class ShellState {
 
   /** Follows `declare -n` references to the final name. */
   resolve(name: string): string {
-    let found = name;
+    let current = name;
     for (let turn = 0; turn < 8; turn++) {
-      const variable = this.variables.get(found);
-      if (!variable?.isReference || !variable.value) return found;
-      found = variable.value;
+      const variable = this.variables.get(current);
+      if (!variable?.isReference || !variable.value) return current;
+      current = variable.value;
     }
-    return found;
+    return current;
   }
 
   /** Returns a variable, following references. */
@@ -225,7 +225,7 @@ export class ShellState {
     if (element) return this.setElement(element[1]!, element[2]!, value);
     const variable = this.#writable(resolved);
     if (!variable) return false;
-    const text = inLetters(variable, value);
+    const text = withDeclaredCase(variable, value);
     if (variable.elements) variable.elements.set('0', text);
     else variable.value = text;
     if (exported !== undefined) variable.exported = exported;
@@ -237,7 +237,7 @@ export class ShellState {
     const variable = this.#writable(this.resolve(name));
     if (!variable) return false;
     makeArray(variable, false);
-    variable.elements!.set(key, inLetters(variable, value));
+    variable.elements!.set(key, withDeclaredCase(variable, value));
     return true;
   }
 
@@ -281,7 +281,7 @@ export class ShellState {
   }
 }
 
-function inLetters({ letters }: Variable, value: string): string {
+function withDeclaredCase({ letters }: Variable, value: string): string {
   if (letters === null) return value;
   return letters === 'lower' ? value.toLowerCase() : value.toUpperCase();
 }

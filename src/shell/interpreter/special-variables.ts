@@ -43,7 +43,7 @@ export function parameterValue(name: string, state: ShellState, info: ShellInfo)
     case '_':
       return state.lastArgument;
     default:
-      return state.variables.has(name) ? state.get(name) : ownVariable(name, state, info);
+      return state.variables.has(name) ? state.get(name) : computedVariable(name, state, info);
   }
 }
 
@@ -52,7 +52,7 @@ export function joined(values: readonly string[], state: ShellState): string {
   return values.join((state.get('IFS') ?? ' ').slice(0, 1));
 }
 
-function ownVariable(name: string, state: ShellState, info: ShellInfo): string | undefined {
+function computedVariable(name: string, state: ShellState, info: ShellInfo): string | undefined {
   switch (name) {
     case 'PWD':
       return state.cwd;

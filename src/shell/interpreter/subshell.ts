@@ -15,11 +15,11 @@ export function cannotFork(shell: Interpreter, io: Io): number {
 export async function untilFinished(shell: Interpreter, io: Io, run: (io: Io) => Promise<number>): Promise<number> {
   const { pace } = shell.services;
   pace.forks++;
-  const own: Io = { ...io, changed: new Map() };
+  const childIo: Io = { ...io, changed: new Map() };
   try {
-    shell.setStatus(await run(own));
-    if (shell.pendingTraps.length > 0) await shell.runPendingTraps(own);
-    await runExitTrap(shell, own);
+    shell.setStatus(await run(childIo));
+    if (shell.pendingTraps.length > 0) await shell.runPendingTraps(childIo);
+    await runExitTrap(shell, childIo);
   } finally {
     pace.forks--;
     shell.giveUpPid();
@@ -31,8 +31,8 @@ export async function untilFinished(shell: Interpreter, io: Io, run: (io: Io) =>
 export async function runSubshell(shell: Interpreter, body: CompoundList, io: Io): Promise<number> {
   if (!mayFork(shell, 1)) return cannotFork(shell, io);
   const child = shell.fork();
-  return untilFinished(child, io, async (own) => {
-    await child.runList(body.commands, own);
+  return untilFinished(child, io, async (childIo) => {
+    await child.runList(body.commands, childIo);
     return child.state.lastStatus;
   });
 }
@@ -49,7 +49,7 @@ export async function runFork(shell: Interpreter, source: string, parameters: st
 export async function runToEnd(shell: Interpreter, source: string, parameters: string[], io: Io): Promise<number> {
   shell.state.parameters = parameters;
   shell.state.depth = 0;
-  const status = await untilFinished(shell, io, (own) => shell.runSource(source, own));
+  const status = await untilFinished(shell, io, (childIo) => shell.runSource(source, childIo));
   shell.services.shells.delete(shell.state.shellPid);
   return status;
 }

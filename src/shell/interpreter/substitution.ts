@@ -16,19 +16,19 @@ export async function substitute(shell: Interpreter, script: ParsedScript, io: I
   const stdout = new Capture();
   const child = shell.fork();
   child.at.conditionDepth = 0;
-  const only = script.commands.length === 1 ? script.commands[0]!.command : undefined;
+  const soleCommand = script.commands.length === 1 ? script.commands[0]!.command : undefined;
   const isFile =
-    only?.type === 'Command' &&
-    !only.name &&
-    only.redirects[0]?.type === 'Redirect' &&
-    only.redirects[0].operator === '<';
+    soleCommand?.type === 'Command' &&
+    !soleCommand.name &&
+    soleCommand.redirects[0]?.type === 'Redirect' &&
+    soleCommand.redirects[0].operator === '<';
   // Within `$( )` `set -e` does not apply, as in bash outside of its POSIX mode.
   child.state.options.errexit = false;
-  shell.substitutionStatus = await untilFinished(child, { ...io, stdout }, (own) =>
+  shell.substitutionStatus = await untilFinished(child, { ...io, stdout }, (childIo) =>
     // `$(< file)` reads a file.
     isFile
-      ? redirected(child, only.redirects, own, (inner) => child.runArguments(['cat'], inner))
-      : child.runScript(script, own),
+      ? redirected(child, soleCommand.redirects, childIo, (inner) => child.runArguments(['cat'], inner))
+      : child.runScript(script, childIo),
   );
   shell.setStatus(shell.substitutionStatus);
   return stdout.text;
@@ -73,5 +73,5 @@ function scriptOf({ script }: ProcessSubstitutionPart): ParsedScript {
 function runProcess(shell: Interpreter, script: ParsedScript, io: Io): Promise<number> {
   if (!mayFork(shell, 1)) throw new ExpansionError('fork: retry: Resource temporarily unavailable');
   const child = shell.fork();
-  return untilFinished(child, io, (own) => child.runScript(script, own));
+  return untilFinished(child, io, (childIo) => child.runScript(script, childIo));
 }

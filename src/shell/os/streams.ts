@@ -26,12 +26,14 @@ export class Pipe implements ShellInput, OutputStream {
   readonly isTerminal = false;
   readonly terminal = null;
   #text = '';
+  /** True once all writers have finished. */
   #ended = false;
   #readerGone = false;
-  #wake: (() => void) | null = null;
-  #writers: (() => void)[] = [];
+  #wakeReader: (() => void) | null = null;
+  #waitingWriters: (() => void)[] = [];
+  /** The writers that `hold` added and that have not finished. */
   #holders = 0;
-  #isOver = false;
+  #wasEndCalled = false;
   #onBroken: () => void;
 
   constructor(onBroken: () => void) {
@@ -49,18 +51,18 @@ export class Pipe implements ShellInput, OutputStream {
       return;
     }
     this.#text += text;
-    this.#wake?.();
+    this.#wakeReader?.();
   }
 
   /** Resolves when the reader has caught up or is gone. An endless writer must await it. */
   async whenReady(signal?: CancelSignal): Promise<void> {
     while (this.#text.length > PIPE_CAPACITY && !this.#readerGone && !signal?.aborted) {
-      await whenWoken((wake) => this.#writers.push(wake), signal);
+      await whenWoken((wake) => this.#waitingWriters.push(wake), signal);
     }
   }
 
   #wakeWriters(): void {
-    for (const wake of this.#writers.splice(0)) wake();
+    for (const wake of this.#waitingWriters.splice(0)) wake();
   }
 
   /** Adds a writer, such as a stage's background job. Returns the function that releases it. */
@@ -68,7 +70,7 @@ export class Pipe implements ShellInput, OutputStream {
     this.#holders++;
     return () => {
       this.#holders--;
-      if (this.#holders === 0 && this.#isOver) this.end();
+      if (this.#holders === 0 && this.#wasEndCalled) this.end();
     };
   }
 
@@ -77,10 +79,10 @@ export class Pipe implements ShellInput, OutputStream {
    * finished.
    */
   end(): void {
-    this.#isOver = true;
+    this.#wasEndCalled = true;
     if (this.#holders > 0) return;
     this.#ended = true;
-    this.#wake?.();
+    this.#wakeReader?.();
   }
 
   /** The reader has ended. */
@@ -92,7 +94,7 @@ export class Pipe implements ShellInput, OutputStream {
 
   async read(signal?: CancelSignal): Promise<string | null> {
     while (this.#text === '' && !this.#ended && !signal?.aborted)
-      await whenWoken((wake) => (this.#wake = wake), signal);
+      await whenWoken((wake) => (this.#wakeReader = wake), signal);
     if (this.#text === '' || signal?.aborted) return null;
     const text = this.#text;
     this.#text = '';

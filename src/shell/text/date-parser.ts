@@ -147,9 +147,11 @@ const ordinals: Readonly<Record<string, number>> = {
   ...{ seventh: 7, eighth: 8, ninth: 9, tenth: 10, eleventh: 11, twelfth: 12 },
 };
 
+/** A pattern for the start of the text, and a handler that records the match, or returns false to try the next rule. */
 type Rule = [RegExp, (parsed: ParsedDate, found: RegExpExecArray, now: number) => boolean];
 
 const rules: readonly Rule[] = [
+  // `2026-01-31`, `20260131`, `2026/01/31`; `1230` as the time after a date; `1/31/2026`
   [/^(\d{4})-(\d{1,2})-(\d{1,2})(?!\d)T?/i, (parsed, [, year, month, day]) => setDate(parsed, year, month, day)],
   [/^(\d{4})(\d{2})(\d{2})(?![\d:])/, (parsed, [, year, month, day]) => setDate(parsed, year, month, day)],
   [/^(\d{4})\/(\d{1,2})\/(\d{1,2})(?!\d)/, (parsed, [, year, month, day]) => setDate(parsed, year, month, day)],
@@ -158,10 +160,12 @@ const rules: readonly Rule[] = [
     /^(\d{1,2})\/(\d{1,2})(?:\/(\d{2,4}))?(?!\d)/,
     (parsed, [, month, day, year], now) => setDate(parsed, year ?? String(calendarOf(now).year), month, day),
   ],
+  // `12:30:05 pm`, `5pm` (the empty groups stand for minutes and seconds); the zone `+01:00`; `-3 days`
   [/^(\d{1,2}):(\d{2})(?::(\d{2})(?:[.,]\d+)?)?\s*([ap]\.?m\.?)?/i, setTime],
   [/^(\d{1,2})\s*()()([ap]\.?m\.?)(?![a-z])/i, setTime],
   [/^([-+])(\d{1,2}):?(\d{2})?(?!\d)/, setZone],
   [/^([-+]?)\s*(\d+)\s*([a-z]+)/i, addSteps],
+  // `31 Jan 2026`, `Jan 31, 2026`
   [
     /^(\d{1,2})[\s-]*([a-z]{3,9})\.?(?:[\s,-]*(\d{4})(?!\d|:))?/i,
     (parsed, [, day, name, year], now) => setNamed(parsed, name, day, year, now),
@@ -170,6 +174,7 @@ const rules: readonly Rule[] = [
     /^([a-z]{3,9})\.?\s*(\d{1,2})(?![\d:])(?:[\s,]*(\d{4})(?!\d|:))?/i,
     (parsed, [, name, day, year], now) => setNamed(parsed, name, day, year, now),
   ],
+  // `next week`; `UTC`; `ago`; `monday` or `yesterday`; separators
   [/^([a-z]+)\s+([a-z]+)/i, addOrdinal],
   [/^(utc|gmt|z|[a-z]{1,3}[sd]?t)(?![a-z])/i, setZoneByName],
   [/^ago(?![a-z])/i, applyAgo],
@@ -185,14 +190,14 @@ export function parseDateExpression(text: string, now: number): number | null {
   // An empty string means today's midnight.
   if (text.trim() === '') parsed.time = { hour: 0, minute: 0, second: 0 };
   for (let rest = text.trim(); rest !== ''; ) {
-    const length = readOne(rest, parsed, now);
+    const length = applyFirstRule(rest, parsed, now);
     if (length === 0) return null;
     rest = rest.slice(length);
   }
   return toUnixMs(parsed, now);
 }
 
-function readOne(text: string, parsed: ParsedDate, now: number): number {
+function applyFirstRule(text: string, parsed: ParsedDate, now: number): number {
   for (const [pattern, apply] of rules) {
     const found = pattern.exec(text);
     if (found && apply(parsed, found, now) !== false) return found[0].length;
@@ -205,11 +210,11 @@ function toUnixMs({ date, time, zoneMinutes, weekday, steps }: ParsedDate, now: 
   const { year, month, day } = date ?? today;
   const isDayOnly = date !== null || weekday !== null;
   const { hour, minute, second } = time ?? (isDayOnly ? { hour: 0, minute: 0, second: 0 } : today);
-  const within = time === null && !isDayOnly ? now - Math.floor(now / 1000) * 1000 : 0;
-  const [months, whole, ms] = (['months', 'days', 'ms'] as const).map((part) =>
+  const subsecondMs = time === null && !isDayOnly ? now - Math.floor(now / 1000) * 1000 : 0;
+  const [months, dayCount, ms] = (['months', 'days', 'ms'] as const).map((part) =>
     steps.reduce((sum, step) => sum + step[part], 0),
   ) as [number, number, number];
-  const at = unixMsOf({ year, month: month + months, day: day + whole, hour, minute, second }) + within;
+  const at = unixMsOf({ year, month: month + months, day: day + dayCount, hour, minute, second }) + subsecondMs;
   // A weekday is ignored if a date is given.
   const ahead = weekday && !date ? daysUntil(weekday, calendarOf(at).weekday) : 0;
   return at + ahead * 86_400_000 + ms - (zoneMinutes ?? 0) * 60_000;
@@ -223,9 +228,9 @@ function daysUntil({ index, weeks }: { index: number; weeks: number }, from: num
 
 function setDate(parsed: ParsedDate, year = '', month = '', day = ''): boolean {
   const [y, m, d] = [Number(year), Number(month), Number(day)];
-  const isRight =
+  const isValid =
     m >= 1 && m <= 12 && d >= 1 && calendarOf(unixMsOf({ year: y, month: m - 1, day: d })).month === m - 1;
-  if (!isRight || parsed.date) return false;
+  if (!isValid || parsed.date) return false;
   parsed.date = { year: year.length === 2 ? y + (y < 69 ? 2000 : 1900) : y, month: m - 1, day: d };
   return true;
 }
@@ -240,11 +245,11 @@ function isShortFor(text: string, name: string): boolean {
   return text.length >= 3 && name.toLowerCase().startsWith(text.toLowerCase());
 }
 
-function setTime(parsed: ParsedDate, [, hourText = '', minute = '', second = '', half]: RegExpExecArray): boolean {
+function setTime(parsed: ParsedDate, [, hourText = '', minute = '', second = '', meridiem]: RegExpExecArray): boolean {
   const given = Number(hourText);
-  const isPossible = half ? given >= 1 && given <= 12 : given < 24;
+  const isPossible = meridiem ? given >= 1 && given <= 12 : given < 24;
   if (parsed.time || !isPossible || Number(minute) > 59 || Number(second) > 60) return false;
-  const hour = half ? (given % 12) + (/^p/i.test(half) ? 12 : 0) : given;
+  const hour = meridiem ? (given % 12) + (/^p/i.test(meridiem) ? 12 : 0) : given;
   parsed.time = { hour, minute: Number(minute), second: Number(second) };
   return true;
 }

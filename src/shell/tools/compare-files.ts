@@ -49,7 +49,7 @@ interface DiffRun {
 }
 
 /** Removes from a line what `-w`, `-b` and `-i` ignore. */
-function plain(line: string, { has }: ParsedOptions): string {
+function normalized(line: string, { has }: ParsedOptions): string {
   const spaced = has('w') ? line.replace(/\s+/g, '') : has('b') ? line.replace(/\s+/g, ' ').trimEnd() : line;
   return has('i') ? spaced.toLowerCase() : spaced;
 }
@@ -60,11 +60,11 @@ function headingOf({ has }: ParsedOptions): string {
   return shown === '' ? 'diff' : `diff -${shown}`;
 }
 
-async function comparePaths(run: DiffRun, left: string, right: string, isInside: boolean): Promise<number> {
+async function comparePaths(run: DiffRun, left: string, right: string, isInDirectory: boolean): Promise<number> {
   const { process, options } = run;
   const { files } = process.host;
   const [a, b] = [resolvePath(process.cwd, left), resolvePath(process.cwd, right)];
-  if (!files.isDirectory(a) || !files.isDirectory(b)) return compareFiles(run, left, right, isInside);
+  if (!files.isDirectory(a) || !files.isDirectory(b)) return compareFiles(run, left, right, isInDirectory);
   const names = [...new Set([...(files.list(a) ?? []), ...(files.list(b) ?? [])])].sort();
   let worst = 0;
   for (const name of names) {
@@ -80,7 +80,7 @@ async function comparePaths(run: DiffRun, left: string, right: string, isInside:
   return worst;
 }
 
-async function compareFiles(run: DiffRun, left: string, right: string, isInside: boolean): Promise<number> {
+async function compareFiles(run: DiffRun, left: string, right: string, isInDirectory: boolean): Promise<number> {
   const { process, options } = run;
   const texts = [await textOf(process, left), await textOf(process, right)];
   const [first, second] = texts;
@@ -89,7 +89,8 @@ async function compareFiles(run: DiffRun, left: string, right: string, isInside:
   // A missing newline at the end is a difference, too.
   const keys = lines.map((list, side) =>
     list.map(
-      (line, index) => plain(line, options) + (index === list.length - 1 && !texts[side]!.endsWith('\n') ? '\0' : ''),
+      (line, index) =>
+        normalized(line, options) + (index === list.length - 1 && !texts[side]!.endsWith('\n') ? '\0' : ''),
     ),
   );
   let changes = changesBetween(keys[0]!, keys[1]!);
@@ -103,7 +104,7 @@ async function compareFiles(run: DiffRun, left: string, right: string, isInside:
   }
   if (options.has('q')) process.stdout.write(`Files ${left} and ${right} differ\n`);
   else {
-    if (isInside) process.stdout.write(`${headingOf(options)} ${left} ${right}\n`);
+    if (isInDirectory) process.stdout.write(`${headingOf(options)} ${left} ${right}\n`);
     const ends = texts.map((text) => text!.endsWith('\n'));
     const print = (sign: string, side: 0 | 1, index: number): string =>
       `${sign}${lines[side][index]}\n${index === lines[side].length - 1 && !ends[side] ? '\\ No newline at end of file\n' : ''}`;
@@ -115,6 +116,7 @@ async function compareFiles(run: DiffRun, left: string, right: string, isInside:
   return 1;
 }
 
+/** Formats line `index` of the first (0) or second (1) file behind a sign such as `< ` or `+`. */
 type Print = (sign: string, side: 0 | 1, index: number) => string;
 
 function normal(changes: readonly Change[], print: Print): string {
@@ -222,11 +224,11 @@ export const comm: HostTool = async (process) => {
       j++;
     }
   }
-  const isMixed = totals[0]! + totals[1]! > 0;
+  const hasUnpairedLines = totals[0]! + totals[1]! > 0;
   const unsorted = [a, b].findIndex((lines) => lines.some((line, index) => index > 0 && lines[index - 1]! > line));
   if (options.has('t')) pieces.push(`${[...totals, 'total'].join(options.value('o') ?? '\t')}\n`);
   process.stdout.write(pieces.join(''));
-  if (!isMixed || unsorted < 0) return 0;
+  if (!hasUnpairedLines || unsorted < 0) return 0;
   return process.complain(`file ${unsorted + 1} is not in sorted order\ncomm: input is not in sorted order`);
 };
 
@@ -262,7 +264,7 @@ export const join: HostTool = async (process) => {
     const cells = order?.map(picked) ?? [shared, ...(a ? rest(a, fields[0]) : []), ...(b ? rest(b, fields[1]) : [])];
     pieces.push(`${cells.join(glue)}\n`);
   };
-  const alone = (side: 0 | 1, row: string[]): void => {
+  const addUnpaired = (side: 0 | 1, row: string[]): void => {
     const wanted = [...options.values('a'), ...options.values('v')].includes(String(side + 1));
     if (wanted) add(side === 0 ? row : null, side === 1 ? row : null);
   };
@@ -274,9 +276,9 @@ export const join: HostTool = async (process) => {
       matched.add(partner);
       if (options.value('v') === null) add(row, partner);
     }
-    if (partners.length === 0) alone(0, row);
+    if (partners.length === 0) addUnpaired(0, row);
   }
-  for (const row of rows[1]!) if (!matched.has(row)) alone(1, row);
+  for (const row of rows[1]!) if (!matched.has(row)) addUnpaired(1, row);
   process.stdout.write(pieces.join(''));
   return 0;
 };

@@ -60,8 +60,8 @@ function transfer(run: Transfer): number {
   if (sources.length === 0) return process.usageError(`missing destination file operand after '${target}'`);
   const isFolder = process.files.isDirectory(target);
   if (!isFolder && (sources.length > 1 || folder !== null)) {
-    const isThere = process.files.read(target) !== null;
-    return process.complain(`target '${target}': ${isThere ? 'Not a directory' : 'No such file or directory'}`);
+    const targetExists = process.files.read(target) !== null;
+    return process.complain(`target '${target}': ${targetExists ? 'Not a directory' : 'No such file or directory'}`);
   }
   for (const source of sources) {
     const shown = isFolder && !options.has('T') ? `${target.replace(/(?<=.)\/+$/, '')}/${nameOf(source)}` : target;
@@ -103,8 +103,8 @@ function transferOne(run: Transfer, source: string, target: string): string | nu
 function isKept({ process, options }: Transfer, from: string, to: string): boolean {
   const { files } = process.host;
   if (files.read(to) === null) return false;
-  const age = (path: string): number => files.modifiedAt?.(path) ?? 0;
-  return options.has('n') || (options.has('u') && age(to) >= age(from));
+  const modifiedAt = (path: string): number => files.modifiedAt?.(path) ?? 0;
+  return options.has('n') || (options.has('u') && modifiedAt(to) >= modifiedAt(from));
 }
 
 interface Named {

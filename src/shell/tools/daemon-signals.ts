@@ -25,6 +25,7 @@ export const pkill: Program = (process) => signalByName(process, 'pkill');
 export const killall: Program = (process) => signalByName(process, 'killall');
 
 async function signalByName(process: Process, tool: string): Promise<number> {
+  // Ignores `-f`, `-x` and `-q`. The only other option allowed is one signal, such as `-9` or `-HUP`.
   const [option, other] = process.args.filter((word) => /^-(?![fxq]$)/.test(word));
   if (other !== undefined || /^-[a-z-]/.test(option ?? ''))
     return note(process, `only ${tool} [-SIGNAL] NAME is simulated.`, 2);
@@ -47,6 +48,7 @@ function isRunning(host: HostContext): boolean {
 export function signalDaemon(host: HostContext, signal: number): string | null {
   const machine = ownMachine(host);
   if (!machine || !isRunning(host)) return `(${DAEMON_PID}) - No such process`;
+  // 0 only probes, 1 is HUP, 19 is STOP and 18 is CONT. Any other signal restarts the daemon.
   if (signal === 0) return null;
   if (signal === 1) return `swarmscope: ${NO_RELOAD}`;
   const kind = signal === 19 ? 'daemon-pause' : signal === 18 ? 'daemon-resume' : 'daemon-restart';

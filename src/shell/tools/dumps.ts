@@ -50,7 +50,9 @@ function rowsOf(
 // --- od -------------------------------------------------------------------------------------------------------------------
 
 interface OdFormat {
+  /** Bytes per value. */
   size: number;
+  /** Columns per value, including the space before it. */
   width: number;
   show(value: number): string;
   /** `z` appends the printable characters to each line. */
@@ -89,11 +91,11 @@ function odFormat(text: string): OdFormat | null {
     return { size, width: digits + 1, show: (value) => value.toString(8).padStart(digits, '0') };
   }
   const digits = { 1: letter === 'd' ? 4 : 3, 2: letter === 'd' ? 6 : 5, 4: letter === 'd' ? 11 : 10 }[size]!;
-  const half = 2 ** (size * 8 - 1);
+  const signBit = 2 ** (size * 8 - 1);
   return {
     size,
     width: digits + 1,
-    show: (value) => String(letter === 'd' && value >= half ? value - half * 2 : value),
+    show: (value) => String(letter === 'd' && value >= signBit ? value - signBit * 2 : value),
   };
 }
 
@@ -144,13 +146,15 @@ export const od: HostTool = async (process) => {
     return process.complain('swarmscope: od simulates only widths that are a multiple of the size of its types.');
   const start = Number(options.value('j') ?? 0) || 0;
   const address = addressIn(options.value('A') ?? 'o');
-  const cell = Math.max(...formats.map((format) => format.width / format.size));
+  const columnsPerByte = Math.max(...formats.map((format) => format.width / format.size));
   const body = rowsOf(bytes, width, options.has('v'), (at, row) =>
     formats
       .map((format, index) => {
         const label = address(start + at);
-        const values = valuesIn(row, format, cell);
-        const text = format.hasText ? `${values.padEnd(width * cell)}  >${row.map(printable).join('')}<` : values;
+        const values = valuesIn(row, format, columnsPerByte);
+        const text = format.hasText
+          ? `${values.padEnd(width * columnsPerByte)}  >${row.map(printable).join('')}<`
+          : values;
         return `${index === 0 ? label : ' '.repeat(label.length)}${text}\n`;
       })
       .join(''),
@@ -167,12 +171,12 @@ function addressIn(radix: string): (at: number) => string {
 }
 
 /** Little-endian values, each as wide as the widest format needs. */
-function valuesIn(row: readonly number[], { size, show }: OdFormat, cell: number): string {
+function valuesIn(row: readonly number[], { size, show }: OdFormat, columnsPerByte: number): string {
   let text = '';
   for (let at = 0; at < row.length; at += size) {
     let value = 0;
     for (let i = size - 1; i >= 0; i--) value = value * 256 + (row[at + i] ?? 0);
-    text += show(value).padStart(cell * size);
+    text += show(value).padStart(columnsPerByte * size);
   }
   return text;
 }
@@ -213,12 +217,12 @@ export const xxd: HostTool = async (process) => {
   const width = Math.max(1, Number(options.value('c') ?? (options.has('p') ? 30 : 16)) || 16);
   const group = Math.max(1, Number(options.value('g') ?? 2) || width);
   const start = Number(options.value('s') ?? 0) || 0;
-  const room = width * 2 + Math.ceil(width / group) - 1;
+  const hexColumns = width * 2 + Math.ceil(width / group) - 1;
   const text = rowsOf(bytes, width, true, (at, row) => {
     const digits = row.map((byte) => hex(byte, 2));
     if (options.has('p')) return `${digits.join('')}\n`;
     const groups = digits.map((pair, index) => (index > 0 && index % group === 0 ? ` ${pair}` : pair)).join('');
-    return `${hex(start + at, 8)}: ${groups.padEnd(room)}  ${row.map(printable).join('')}\n`;
+    return `${hex(start + at, 8)}: ${groups.padEnd(hexColumns)}  ${row.map(printable).join('')}\n`;
   });
   process.stdout.write(options.has('u') ? text.toUpperCase() : text);
   return 0;

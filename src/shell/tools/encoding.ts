@@ -40,7 +40,7 @@ function decodeLikeGnu(given: string, ignoresGarbage: boolean): { text: string; 
   return { text: textOf(decodeBase64(valid + (isShort ? rest : ''))), isWhole: rest === '' };
 }
 
-/** Without a width there is no line end either. */
+/** Breaks the text into lines of `width`. A width of 0 leaves it as it is, without a final newline. */
 function wrapped(text: string, width: number): string {
   if (width === 0) return text;
   const lines: string[] = [];
@@ -63,9 +63,11 @@ const SIMPLE_OPTIONS = new Map<string | undefined, string>([
 
 export const openssl: HostTool = async (process) => {
   const [command, ...args] = process.args;
-  const known = SIMPLE_OPTIONS.get(Object.hasOwn(digests, command ?? '') ? 'dgst' : command);
-  const other = known && args.find((word) => /^-./.test(word) && !known.split(' ').includes(word.slice(1)));
-  if (other) return note(process, `${other} is not among the simulated options of openssl ${command}.`, 1);
+  const knownOptions = SIMPLE_OPTIONS.get(Object.hasOwn(digests, command ?? '') ? 'dgst' : command);
+  const unsupportedOption =
+    knownOptions && args.find((word) => /^-./.test(word) && !knownOptions.split(' ').includes(word.slice(1)));
+  if (unsupportedOption)
+    return note(process, `${unsupportedOption} is not among the simulated options of openssl ${command}.`, 1);
   if (command === 's_client') return sClient(process, args);
   if (command === 'passwd') return passwd(process, args, (count) => randomBytes(process.host, count));
   if (command === 'rand') return rand(process, args);
@@ -140,15 +142,15 @@ function rand(process: HostToolProcess, args: readonly string[]): number {
   return 0;
 }
 
-const drawn = new WeakMap<HostContext, number>();
+const callCounts = new WeakMap<HostContext, number>();
 
 /** Simplified: the bytes derive from the host, the time and a call counter, so that a session replays identically. */
 export function randomBytes(host: HostContext, count: number): number[] {
-  const turn = (drawn.get(host) ?? 0) + 1;
-  drawn.set(host, turn);
+  const callCount = (callCounts.get(host) ?? 0) + 1;
+  callCounts.set(host, callCount);
   const bytes: number[] = [];
   for (let block = 0; bytes.length < count; block++) {
-    const digest = sha256(`${host.name} ${host.clock.now()} ${turn} ${block}`);
+    const digest = sha256(`${host.name} ${host.clock.now()} ${callCount} ${block}`);
     for (let at = 0; at < digest.length; at += 2) bytes.push(Number.parseInt(digest.slice(at, at + 2), 16));
   }
   return bytes.slice(0, count);

@@ -84,9 +84,9 @@ export const mkdir: HostTool = async (process) => {
     for (const each of wanted) {
       const path = resolvePath(process.cwd, each);
       if (options.has('p') && files.isDirectory(path)) continue;
-      const isThere = exists(files, path);
-      const isOnTheWay = each !== wanted.at(-1);
-      const reason = isThere ? (isOnTheWay ? 'Not a directory' : 'File exists') : whyNotWritable(files, path);
+      const pathExists = exists(files, path);
+      const isAncestor = each !== wanted.at(-1);
+      const reason = pathExists ? (isAncestor ? 'Not a directory' : 'File exists') : whyNotWritable(files, path);
       if (reason !== null) {
         process.complain(`cannot create directory ‘${each}’: ${reason}`);
         break;
@@ -145,8 +145,8 @@ export const rm: HostTool = async (process) => {
     else if (names && !isRecursive && names.length > 0)
       process.complain(`cannot remove '${name}': Directory not empty`);
     else {
-      const said = options.has('v') ? removals(process, path, name) : '';
-      if (files.remove(path)) process.stdout.write(said);
+      const verboseLines = options.has('v') ? removals(process, path, name) : '';
+      if (files.remove(path)) process.stdout.write(verboseLines);
       else if (!options.has('f')) process.complain(`cannot remove '${name}': No such file or directory`);
     }
   }
@@ -174,9 +174,9 @@ export const touch: HostTool = async (process) => {
   let timestamp = requestedTimestamp(process, options);
   for (const name of options.operands) {
     const path = resolvePath(process.cwd, name);
-    const isThere = exists(files, path);
-    if (options.has('c') && !isThere) continue;
-    const reason = isThere ? null : name.endsWith('/') ? 'No such file or directory' : whyNotWritable(files, path);
+    const pathExists = exists(files, path);
+    if (options.has('c') && !pathExists) continue;
+    const reason = pathExists ? null : name.endsWith('/') ? 'No such file or directory' : whyNotWritable(files, path);
     if (reason) {
       process.complain(`cannot touch '${name}': ${reason}`);
       continue;
@@ -271,7 +271,7 @@ export const chmod: HostTool = async (process) => {
   if (operands.length === 1) return process.usageError(`missing operand after ‘${operands[0]}’`);
   for (const name of operands.slice(1))
     if (!exists(process.files, name)) process.complain(`cannot access '${name}': No such file or directory`);
-  // A mode that only grants rights holds already.
+  // A mode that only adds rights, such as `+x`, needs no note, because everyone has them already.
   return process.status !== 0 || /^[ugoa]*\+[rwxX]+$/.test(process.args[0]!) ? process.status : note(process, NO_MODES);
 };
 

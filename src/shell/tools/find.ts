@@ -12,8 +12,10 @@ import { TextInput } from '../os/streams.ts';
 import { type HostTool, type HostToolProcess, INTERRUPTED } from './tool-input.ts';
 
 interface Entry {
+  /** The path as it is printed. `path` is the absolute one. */
   shown: string;
   path: string;
+  /** The starting point under which it was found. */
   start: string;
   depth: number;
   isDirectory: boolean;
@@ -24,10 +26,13 @@ type Test = (entry: Entry) => boolean | Promise<boolean>;
 /** The state of a search, which the expression can read and change. */
 interface Search {
   process: HostToolProcess;
+  /** `-mindepth` and `-maxdepth`. */
   least: number;
   most: number;
   depthFirst: boolean;
+  /** True if the expression has an action, which turns off the default `-print`. */
   hasAction: boolean;
+  /** Set by `-quit`. */
   isOver: boolean;
   pruned: boolean;
   /** The commands of `-exec ... +` with their collected arguments. */
@@ -66,11 +71,11 @@ async function walk(search: Search, test: Test, entry: Entry): Promise<void> {
   await process.pace();
   if (search.isOver || process.signal.aborted || process.stdout.closed) return;
   search.pruned = false;
-  const judge = async (): Promise<void> => {
+  const visit = async (): Promise<void> => {
     if (entry.depth < search.least || !(await test(entry)) || search.hasAction) return;
     process.stdout.write(`${entry.shown}\n`);
   };
-  if (!search.depthFirst) await judge();
+  if (!search.depthFirst) await visit();
   if (entry.isDirectory && entry.depth < search.most && !search.pruned && !search.isOver)
     for (const name of process.host.files.list(entry.path) ?? []) {
       const path = resolvePath(entry.path, name);
@@ -78,7 +83,7 @@ async function walk(search: Search, test: Test, entry: Entry): Promise<void> {
       const isDirectory = process.host.files.isDirectory(path);
       await walk(search, test, { shown, path, start: entry.start, depth: entry.depth + 1, isDirectory });
     }
-  if (search.depthFirst) await judge();
+  if (search.depthFirst) await visit();
 }
 
 /** Runs a command as the shell would with these words. */
@@ -95,7 +100,7 @@ const UNSIMULATED =
 
 const MAX_DEPTH = 100;
 
-/** Reads `! -name x -o ( ... ) -exec y {} ;`. */
+/** Compiles an expression such as `! -name x -o ( ... )` to one `Test`. Options like `-maxdepth` go into the search. */
 class ExpressionReader {
   readonly #words: readonly string[];
   readonly #search: Search;

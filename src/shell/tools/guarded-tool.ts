@@ -1,4 +1,8 @@
-/** The checks that every tool of a host shares, so that none answers wrongly about something that is not simulated. */
+/**
+ * Runs a tool such as `ls` or `grep` on a host, with two checks that keep gaps in the simulation from giving wrong
+ * answers. It rejects options that the tool would silently ignore. If the tool fails and an argument names a system
+ * file that is not simulated, it adds a note that a real host may have that file.
+ */
 import { parseOptions } from '../../lib/text/getopt.ts';
 import { finishLater, type Steps, type Tool, ToolExit } from '../../lib/text-tools/tool.ts';
 import { systemPathNote } from '../os/missing-commands.ts';
@@ -25,16 +29,20 @@ const OWN_OPTIONS: Readonly<Record<string, RegExp>> = {
 
 export async function runGuarded(name: string, tool: HostTool | Tool, process: Process): Promise<number> {
   const { args, cwd, host, stderr } = process;
-  const own = OWN_OPTIONS[name];
-  const options = args.slice(0, args.includes('--') ? args.indexOf('--') : undefined);
+  const allowedOptions = OWN_OPTIONS[name];
+  const optionWords = args.slice(0, args.includes('--') ? args.indexOf('--') : undefined);
   const isValue = (index: number): boolean => name === 'seq' && /^-[fs]$/.test(args[index - 1] ?? '');
-  const other = own && options.find((word, index) => /^-./.test(word) && !own.test(word) && !isValue(index));
-  const refusal = other ? parseOptions(name, [other], { short: '' }) : null;
-  if (refusal?.ok === false) return fail(process, name, refusal.error.message);
-  const given = own && options.length < args.length ? args.toSpliced(options.length, 1) : args;
+  const unknownOption =
+    allowedOptions &&
+    optionWords.find((word, index) => /^-./.test(word) && !allowedOptions.test(word) && !isValue(index));
+  // A parser that knows no options supplies the usual error message.
+  const rejection = unknownOption ? parseOptions(name, [unknownOption], { short: '' }) : null;
+  if (rejection?.ok === false) return fail(process, name, rejection.error.message);
+  // These tools do not understand `--` either, so it is removed.
+  const toolArgs = allowedOptions && optionWords.length < args.length ? args.toSpliced(optionWords.length, 1) : args;
   let status: number;
   try {
-    const running = tool(onHost(name, { ...process, args: given }));
+    const running = tool(onHost(name, { ...process, args: toolArgs }));
     status = await (running instanceof Promise ? running : finish(running));
   } catch (error) {
     if (!(error instanceof ToolExit)) throw error;

@@ -44,13 +44,13 @@ const SHELL_PID = 1042;
 export const ps: HostTool = async (process) => {
   const letters = process.args.join('').replaceAll('-', '');
   if (!/^[aAefuwx]*$/.test(letters)) return note(process, 'only ps, ps aux and ps -ef are simulated.', 1);
-  const isWide = /[aAex]/.test(letters);
-  const own: Row[] = [
+  const listsAll = /[aAex]/.test(letters);
+  const shellRows: Row[] = [
     { pid: SHELL_PID, user: 'docker', terminal: 'pts/0', command: 'bash' },
     { pid: SHELL_PID + 1, user: 'docker', terminal: 'pts/0', command: ['ps', ...process.args].join(' ') },
   ];
-  if (!isWide) {
-    const rows = own.map(
+  if (!listsAll) {
+    const rows = shellRows.map(
       ({ pid, terminal, command }) =>
         `${String(pid).padStart(7)} ${terminal.padEnd(8)} 00:00:00 ${command.split(' ')[0]}\n`,
     );
@@ -58,7 +58,7 @@ export const ps: HostTool = async (process) => {
     return 0;
   }
   const others = await hostProcesses(process.host);
-  const rows = [...others.map((one): Row => ({ ...one, user: 'root', terminal: '?' })), ...own];
+  const rows = [...others.map((one): Row => ({ ...one, user: 'root', terminal: '?' })), ...shellRows];
   const head = letters.includes('f')
     ? 'UID          PID    PPID  C STIME TTY          TIME CMD'
     : 'USER         PID %CPU %MEM    VSZ   RSS TTY      STAT START   TIME COMMAND';

@@ -59,11 +59,11 @@ export const journalctl: HostTool = async (process) => {
     !options.has('k');
   if (options.has('k') || units.some((unit) => !unit.startsWith('docker')))
     note(process, 'the journal holds only the messages of docker.');
-  const wanted = options.value('g')?.toLowerCase().split('|') ?? [''];
+  const searchTerms = options.value('g')?.toLowerCase().split('|') ?? [''];
   const read = (): JournalEntry[] =>
     (hasEntries ? journalOf(host, machine) : []).filter(
       ({ unixMs, message }) =>
-        unixMs >= limits.S && unixMs <= limits.U && wanted.some((text) => message.toLowerCase().includes(text)),
+        unixMs >= limits.S && unixMs <= limits.U && searchTerms.some((text) => message.toLowerCase().includes(text)),
     );
   const print = (entries: readonly JournalEntry[]): void =>
     stdout.write(entries.map((entry) => (format === 'cat' ? `${entry.message}\n` : journalLine(host, entry))).join(''));

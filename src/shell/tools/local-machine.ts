@@ -3,7 +3,7 @@ import { addressInHostsFile } from '../os/hosts-file.ts';
 import type { HostContext, Machine, Process } from '../process.ts';
 import { fail } from './tool-input.ts';
 
-/** A standalone shell has none. */
+/** Returns the machine that this shell runs on. A standalone shell, outside any simulated cluster, has none. */
 export function ownMachine(host: HostContext): Machine | undefined {
   return host.machines?.find(({ name }) => name === host.name);
 }
@@ -15,7 +15,7 @@ export function localMachine(process: Process, tool: string): Machine | null {
   return machine ?? null;
 }
 
-/** The other machine with this name or address, with or without a mask length; null: none. */
+/** Returns the machine with this name or address, or null. It accepts `localhost`, `/etc/hosts` names and `/32`. */
 export function machineAt({ host }: Process, text: string): Machine | null {
   const given = text.replace(/\/32$/, '');
   const wanted = given === 'localhost' ? host.name : (addressInHostsFile(host, given) ?? given);

@@ -37,16 +37,16 @@ export const ls: HostTool = async (process) => {
 
 function list(process: HostToolProcess, operands: readonly string[], options: ParsedOptions): number {
   const { files } = process.host;
-  const plain: Entry[] = [];
+  const nonDirectories: Entry[] = [];
   const directories: Entry[] = [];
   for (const name of operands) {
     const path = resolvePath(process.cwd, name);
     if (files.isDirectory(path) && !options.has('d')) directories.push({ name, path });
-    else if (exists(files, path)) plain.push({ name, path });
+    else if (exists(files, path)) nonDirectories.push({ name, path });
     else process.complain(`cannot access '${name}': No such file or directory`, 2);
   }
-  if (plain.length > 0) process.stdout.write(show(process, sorted(process, plain, options), options));
-  let isFirst = plain.length === 0;
+  if (nonDirectories.length > 0) process.stdout.write(show(process, sorted(process, nonDirectories, options), options));
+  let isFirst = nonDirectories.length === 0;
   for (let i = 0; i < directories.length; i++) {
     const { name, path } = directories[i]!;
     const entries = entriesOf(process, path, options);
@@ -54,9 +54,9 @@ function list(process: HostToolProcess, operands: readonly string[], options: Pa
     const total = isLong(options) ? `total ${entries.reduce((sum, entry) => sum + blocks(process, entry), 0)}\n` : '';
     process.stdout.write(`${isFirst ? '' : '\n'}${heading}${total}${show(process, entries, options)}`);
     isFirst = false;
-    const inside = entries.filter((entry) => !/^\.\.?$/.test(entry.name) && files.isDirectory(entry.path));
+    const subdirectories = entries.filter((entry) => !/^\.\.?$/.test(entry.name) && files.isDirectory(entry.path));
     if (options.has('R'))
-      directories.splice(i + 1, 0, ...inside.map((entry) => ({ ...entry, name: `${name}/${entry.name}` })));
+      directories.splice(i + 1, 0, ...subdirectories.map((entry) => ({ ...entry, name: `${name}/${entry.name}` })));
   }
   return process.status;
 }
@@ -79,14 +79,14 @@ function entriesOf(process: HostToolProcess, path: string, options: ParsedOption
 }
 
 function sorted(process: HostToolProcess, entries: Entry[], options: ParsedOptions): Entry[] {
-  const age = ({ path }: Entry): number => process.host.files.modifiedAt?.(path) ?? 0;
-  const ending = ({ name }: Entry): string => /.\.([^.]*)$/.exec(name)?.[1] ?? '';
+  const modifiedAt = ({ path }: Entry): number => process.host.files.modifiedAt?.(path) ?? 0;
+  const extension = ({ name }: Entry): string => /.\.([^.]*)$/.exec(name)?.[1] ?? '';
   const result = options.has('t')
-    ? entries.toSorted((a, b) => age(b) - age(a))
+    ? entries.toSorted((a, b) => modifiedAt(b) - modifiedAt(a))
     : options.has('S')
       ? entries.toSorted((a, b) => sizeOf(process, b) - sizeOf(process, a))
       : options.has('X')
-        ? entries.toSorted((a, b) => (ending(a) < ending(b) ? -1 : ending(a) > ending(b) ? 1 : 0))
+        ? entries.toSorted((a, b) => (extension(a) < extension(b) ? -1 : extension(a) > extension(b) ? 1 : 0))
         : entries;
   return options.has('r') ? result.toReversed() : result;
 }

@@ -15,15 +15,15 @@ export const factor: HostTool = async (process) => {
       process.complain(`‘${word}’ is too large`);
       continue;
     }
-    const found: number[] = [];
+    const factors: number[] = [];
     for (let divisor = 2; divisor * divisor <= rest; divisor += divisor === 2 ? 1 : 2) {
       const turn = process.pace();
       if (turn) await turn;
       if (process.signal.aborted) return INTERRUPTED;
-      for (; rest % divisor === 0; rest /= divisor) found.push(divisor);
+      for (; rest % divisor === 0; rest /= divisor) factors.push(divisor);
     }
-    if (rest > 1) found.push(rest);
-    process.stdout.write(`${[`${Number(word)}:`, ...found].join(' ')}\n`);
+    if (rest > 1) factors.push(rest);
+    process.stdout.write(`${[`${Number(word)}:`, ...factors].join(' ')}\n`);
   }
   return process.status;
 };

@@ -1,3 +1,7 @@
+/**
+ * Extends a host's `Process` with what tools expect (`lib/text-tools/tool.ts`): files by relative path, opening of
+ * operands, and helpers such as `parseOptions` and `complain`. `tool` is the name in front of error messages.
+ */
 import { toolProcess } from '../../lib/text-tools/tool.ts';
 import { resolvePath } from '../os/paths.ts';
 import type { Process } from '../process.ts';
@@ -27,6 +31,7 @@ export function onHost(tool: string, process: Process): HostToolProcess {
 
 const FOLLOW_MS = 1000;
 
+/** `tail -f`: polls the files and prints what is appended, until Ctrl-C or a closed pipe. */
 async function follow(process: Process, names: readonly string[]): Promise<void> {
   const { files, clock } = process.host;
   const paths = names.map((name) => resolvePath(process.cwd, name));

@@ -1,3 +1,8 @@
+/**
+ * The `openssl` subcommands for keys and certificates: `genrsa`, `genpkey`, `ecparam`, `req`, `x509` and `verify`.
+ * They use the simulated PEM files of `lib/tls/pem.ts`, which involve no cryptography: a key is a random id, and a
+ * signature is the id of the key that signed.
+ */
 import { sha256 } from '../../lib/sha256.ts';
 import { formatDate } from '../../lib/text/date-format.ts';
 import { type Certificate, type CertificateRequest, readPem, writePem } from '../../lib/tls/pem.ts';

@@ -17,10 +17,12 @@ export const mktemp: HostTool = async (process) => {
     long: { directory: 'd', 'dry-run': 'u', quiet: 'q', tmpdir: 'P' },
   });
   const template = options.operands[0] ?? 'tmp.XXXXXXXXXX';
-  const run = /X{3,}(?!.*XXX)/.exec(template);
-  if (!run) return process.complain(`too few X's in template ‘${template}’`);
-  const chars = randomBytes(process.host, run[0].length).map((byte) => LETTERS[byte % LETTERS.length]);
-  const name = template.slice(0, run.index) + chars.join('') + template.slice(run.index + run[0].length);
+  // Finds the last run of three or more X's.
+  const placeholder = /X{3,}(?!.*XXX)/.exec(template);
+  if (!placeholder) return process.complain(`too few X's in template ‘${template}’`);
+  const chars = randomBytes(process.host, placeholder[0].length).map((byte) => LETTERS[byte % LETTERS.length]);
+  const name =
+    template.slice(0, placeholder.index) + chars.join('') + template.slice(placeholder.index + placeholder[0].length);
   const inTmp = options.operands.length === 0 || ['t', 'p', 'P'].some(options.has);
   const shown = inTmp
     ? `${options.value('p') ?? (options.value('P') || null) ?? process.env.get('TMPDIR') ?? '/tmp'}/${name}`
@@ -44,11 +46,11 @@ export const realpath: HostTool = async (process) => {
   if (options.operands.length === 0) return process.usageError('missing operand');
   for (const name of options.operands) {
     const path = resolvePath(process.cwd, name);
-    const isThere =
+    const isResolvable =
       options.has('m') ||
       exists(process.files, path) ||
       (!options.has('e') && process.files.isDirectory(parentOf(path)));
-    if (isThere) process.stdout.write(`${path}\n`);
+    if (isResolvable) process.stdout.write(`${path}\n`);
     else if (options.has('q')) process.status = 1;
     else process.complain(`${name}: No such file or directory`);
   }
@@ -67,11 +69,12 @@ export const readlink: HostTool = async (process) => {
 export const stat: HostTool = async (process) => {
   const options = process.parseOptions({ short: 'c:L', long: { format: 'c' } });
   if (options.operands.length === 0) return process.usageError('missing operand');
-  const other = options
+  const unsupportedFormat = options
     .value('c')
     ?.match(/%[^a-zA-Z%]*./g)
     ?.find((one) => !/^%[snNFaAUGugYXZh%]$/.test(one));
-  if (other !== undefined) return note(process, `${other} is not among the simulated formats of stat.`, 1);
+  if (unsupportedFormat !== undefined)
+    return note(process, `${unsupportedFormat} is not among the simulated formats of stat.`, 1);
   const { files, clock } = process.host;
   for (const name of options.operands) {
     const path = resolvePath(process.cwd, name);
@@ -116,7 +119,7 @@ export const du: HostTool = async (process) => {
   });
   const { files } = process.host;
   const inBytes = options.has('b');
-  const own = (path: string): number =>
+  const ownSize = (path: string): number =>
     files.isDirectory(path)
       ? 4096
       : inBytes
@@ -127,7 +130,7 @@ export const du: HostTool = async (process) => {
   const walk = (path: string, shown: string, depth: number): number => {
     const isDirectory = files.isDirectory(path);
     const size =
-      own(path) +
+      ownSize(path) +
       (files.list(path) ?? []).reduce(
         (sum, name) => sum + walk(resolvePath(path, name), `${shown}/${name}`, depth + 1),
         0,

@@ -71,18 +71,19 @@ export const fold: HostTool = async (process) => {
       if (options.has('b') || !'\t\b\r'.includes(char)) return column + byteLength(char);
       return char === '\t' ? column + 8 - (column % 8) : char === '\b' ? Math.max(0, column - 1) : 0;
     };
-    let [done, rest, column] = ['', '', 0];
+    let [folded, currentLine, column] = ['', '', 0];
     for (const char of line) {
-      while (rest !== '' && advance(column, char) > width) {
-        const end = (options.has('s') && rest.search(/[ \t][^ \t]*$/) + 1) || rest.length;
-        done += `${rest.slice(0, end)}\n`;
-        rest = rest.slice(end);
-        column = [...rest].reduce(advance, 0);
+      while (currentLine !== '' && advance(column, char) > width) {
+        // `-s` breaks after the last blank, if there is one.
+        const end = (options.has('s') && currentLine.search(/[ \t][^ \t]*$/) + 1) || currentLine.length;
+        folded += `${currentLine.slice(0, end)}\n`;
+        currentLine = currentLine.slice(end);
+        column = [...currentLine].reduce(advance, 0);
       }
-      rest += char;
+      currentLine += char;
       column = advance(column, char);
     }
-    return done + rest;
+    return folded + currentLine;
   });
 };
 
@@ -124,6 +125,7 @@ export const fmt: HostTool = async (process) => {
  * Source of the idea: Knuth and Plass.
  */
 function filled(words: readonly string[], width: number, goal: number): string[] {
+  // `costs[i]` is the least cost of the words from `i` on, and `ends[i]` is where their first line then ends.
   const costs = new Array<number>(words.length + 1).fill(Number.POSITIVE_INFINITY);
   const ends = new Array<number>(words.length + 1).fill(words.length);
   costs[words.length] = 0;
@@ -143,6 +145,7 @@ function filled(words: readonly string[], width: number, goal: number): string[]
 
 // --- split, tsort ---------------------------------------------------------------------------------------------------------
 
+/** The number of two-letter suffixes, `aa` to `zz`. */
 const MAX_PARTS = 676;
 
 export const split: HostTool = async (process) => {
@@ -201,25 +204,25 @@ export const tsort: HostTool = async (process) => {
   const words = (await input.text()).split(/\s+/).filter((word) => word !== '');
   if (words.length % 2 === 1) return process.complain(`${input.name}: input contains an odd number of tokens`);
   const followers = new Map<string, string[]>(words.map((word) => [word, []]));
-  const before = new Map<string, number>(words.map((word) => [word, 0]));
+  const predecessorCount = new Map<string, number>(words.map((word) => [word, 0]));
   for (let at = 0; at < words.length; at += 2) {
     const [first, second] = [words[at]!, words[at + 1]!];
     if (first === second) continue;
     followers.get(first)!.push(second);
-    before.set(second, before.get(second)! + 1);
+    predecessorCount.set(second, predecessorCount.get(second)! + 1);
   }
-  const ready = [...followers.keys()].filter((word) => before.get(word) === 0);
+  const ready = [...followers.keys()].filter((word) => predecessorCount.get(word) === 0);
   let count = 0;
   for (let word = ready.shift(); word !== undefined; word = ready.shift()) {
     process.stdout.write(`${word}\n`);
     count++;
     for (const next of followers.get(word)!) {
-      before.set(next, before.get(next)! - 1);
-      if (before.get(next) === 0) ready.push(next);
+      predecessorCount.set(next, predecessorCount.get(next)! - 1);
+      if (predecessorCount.get(next) === 0) ready.push(next);
     }
   }
   if (count === followers.size) return 0;
-  const rest = [...followers.keys()].filter((word) => before.get(word)! > 0);
+  const rest = [...followers.keys()].filter((word) => predecessorCount.get(word)! > 0);
   process.stdout.write(rest.map((word) => `${word}\n`).join(''));
   return process.complain(`${input.name}: input contains a loop:\n${rest.map((word) => `tsort: ${word}`).join('\n')}`);
 };

@@ -72,20 +72,20 @@ export const date: HostTool = async (process) => {
   if (format !== undefined && !format.startsWith('+'))
     return process.complain(options.has('d') || options.has('r') ? lacksPlus(format) : `invalid date ‘${format}’`);
   const [given, reference] = [options.value('d'), options.value('r')];
-  const changed = reference === null ? null : (files.modifiedAt?.(resolvePath(process.cwd, reference)) ?? null);
-  if (reference !== null && changed === null) return process.complain(`${reference}: No such file or directory`);
-  const at = given === null ? (changed ?? clock.now()) : parseDateExpression(given, clock.now());
+  const referenceTime = reference === null ? null : (files.modifiedAt?.(resolvePath(process.cwd, reference)) ?? null);
+  if (reference !== null && referenceTime === null) return process.complain(`${reference}: No such file or directory`);
+  const at = given === null ? (referenceTime ?? clock.now()) : parseDateExpression(given, clock.now());
   if (at === null) return process.complain(`invalid date ‘${given}’`);
-  const wanted = options.value('s');
-  if (wanted !== null) return setClock(process, parseDateExpression(wanted, clock.now()), wanted);
+  const newTime = options.value('s');
+  if (newTime !== null) return setClock(process, parseDateExpression(newTime, clock.now()), newTime);
   const style = process.args.find((word) => STYLE_FLAG.test(word));
-  const standard =
+  const styleFormat =
     style === undefined ? (options.has('R') ? '%a, %d %b %Y %T %z' : '%a %b %e %H:%M:%S %Z %Y') : styleOf(style);
-  if (standard === null)
+  if (styleFormat === null)
     return process.complain(
       `invalid argument ‘${style!.replace(/^-I|^.*=/, '')}’ for ‘${style!.startsWith('--rfc') ? '--rfc-3339' : '--iso-8601'}’`,
     );
-  process.stdout.write(`${formatDate(at, format?.slice(1) ?? standard)}\n`);
+  process.stdout.write(`${formatDate(at, format?.slice(1) ?? styleFormat)}\n`);
   return 0;
 };
 
@@ -141,9 +141,9 @@ export const seq: HostTool = async (process) => {
   const decimals = Math.max(
     ...args.slice(0, Math.max(1, args.length - 1)).map((text) => text.split('.')[1]?.length ?? 0),
   );
-  const wanted = Math.floor((last - first) / step + 1e-9) + 1;
-  if (wanted > MAX_NUMBERS) note(process, `seq stops after ${MAX_NUMBERS} numbers.`);
-  const count = Math.min(wanted, MAX_NUMBERS);
+  const requestedCount = Math.floor((last - first) / step + 1e-9) + 1;
+  if (requestedCount > MAX_NUMBERS) note(process, `seq stops after ${MAX_NUMBERS} numbers.`);
+  const count = Math.min(requestedCount, MAX_NUMBERS);
   const texts = Array.from({ length: Math.max(0, count) }, (_, i) => {
     const value = first + i * step;
     return format === null

@@ -16,6 +16,7 @@ import { fail, type HostTool, type HostToolProcess, note } from './tool-input.ts
 
 const POLL_MS = 100;
 const NOT_RUNNING = 3;
+/** For each state of the daemon: systemd's state, its sub-state, and the exit status of `status` and `is-active`. */
 const UNIT_STATES = {
   running: ['active', 'running', 0],
   starting: ['activating', 'start', NOT_RUNNING],
@@ -26,7 +27,7 @@ const NO_UNIT = 5;
 const SWARM_STATE = '/var/lib/docker/swarm/docker-state.json';
 
 const CHANGES = ['start', 'stop', 'restart', 'try-restart', 'reload', 'enable', 'disable', 'unmask'];
-const QUESTIONS = ['status', 'is-active', 'is-enabled'];
+const QUERIES = ['status', 'is-active', 'is-enabled'];
 const OTHER_VERBS =
   /^(|(list|is|set|get|show|reload|try|force|add)-.*|cat|show|edit|kill|mask|reenable|preset|revert|link|isolate|clean|freeze|thaw|help|suspend|hibernate|rescue)$/;
 const SYSTEM_UNITS =
@@ -45,17 +46,18 @@ export const systemctl: HostTool = async (process) => {
   }
   if (/^(daemon-reload|daemon-reexec|reset-failed)$/.test(verb))
     return note(process, `systemctl ${verb} has no effect: unit files are not simulated.`);
-  if (![...CHANGES, ...QUESTIONS].includes(verb))
+  if (![...CHANGES, ...QUERIES].includes(verb))
     return OTHER_VERBS.test(verb)
       ? note(process, `systemctl ${verb || 'list-units'} is not simulated.`, 1)
       : process.complain(`Unknown command verb ${verb}.`);
   if (names.length === 0) return note(process, `name a unit, as in: systemctl ${verb} docker`, 1);
-  const second = options.has('N') ? { enable: 'start', disable: 'stop' }[verb] : undefined;
+  // `enable --now` also starts the unit, and `disable --now` also stops it.
+  const nowVerb = options.has('N') ? { enable: 'start', disable: 'stop' }[verb] : undefined;
   let status = 0;
   for (const unit of new Set(names.map((name) => name.replace(/\.(service|socket)$/, '')))) {
-    if (unit !== 'docker') status = otherUnit(process, second ?? verb, unit) || status;
+    if (unit !== 'docker') status = otherUnit(process, nowVerb ?? verb, unit) || status;
     else
-      for (const step of second ? [verb, second] : [verb])
+      for (const step of nowVerb ? [verb, nowVerb] : [verb])
         status = (await docker(process, step, options.has('q'))) || status;
   }
   return status;
@@ -82,7 +84,7 @@ async function docker(process: HostToolProcess, verb: string, isQuiet: boolean):
   const machine = localMachine(process, 'systemctl');
   if (!machine) return 1;
   const { daemon } = machine.state();
-  const runs = daemon !== 'stopped';
+  const isUp = daemon !== 'stopped';
   const [state, detail, code] = UNIT_STATES[daemon];
   const answer = (text: string, status: number): number => {
     if (!isQuiet) process.stdout.write(`${text}\n`);
@@ -91,7 +93,7 @@ async function docker(process: HostToolProcess, verb: string, isQuiet: boolean):
   switch (verb) {
     case 'status':
       return answer(
-        `${runs ? '●' : '○'} ${UNIT}\n     Loaded: loaded (/lib/systemd/system/docker.service; enabled)\n     Active: ${state} (${detail})`,
+        `${isUp ? '●' : '○'} ${UNIT}\n     Loaded: loaded (/lib/systemd/system/docker.service; enabled)\n     Active: ${state} (${detail})`,
         code,
       );
     case 'is-active':
@@ -105,9 +107,10 @@ async function docker(process: HostToolProcess, verb: string, isQuiet: boolean):
     case 'reload':
       return note(process, NO_RELOAD, 1);
     case 'stop':
-      return reportResult(process, runs ? machine.act('daemon-stop') : null);
+      return reportResult(process, isUp ? machine.act('daemon-stop') : null);
     default:
-      return verb === (runs ? 'start' : 'try-restart') ? untilStarted(process, machine) : start(process, machine);
+      // `start` of a running daemon and `try-restart` of a stopped one change nothing.
+      return verb === (isUp ? 'start' : 'try-restart') ? untilStarted(process, machine) : start(process, machine);
   }
 }
 

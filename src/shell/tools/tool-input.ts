@@ -9,10 +9,10 @@ import { createPacer } from './pacer.ts';
 
 export { fail, INTERRUPTED } from '../../lib/text-tools/tool.ts';
 
-/** A host's own tools get what the shared ones do, and the whole process. */
+/** A `Process` plus the helpers that all text tools get, such as `parseOptions`, `inputs` and `complain`. */
 export type HostToolProcess = Process & ToolProcess;
 
-/** Unlike a `Program`, it may end with a `ToolExit`. */
+/** A tool that only hosts have. Unlike a `Program`, it may end by throwing `ToolExit`, as `process.giveUp` does. */
 export type HostTool = (process: HostToolProcess) => Promise<number>;
 
 /**

@@ -1,4 +1,7 @@
-/** Reads an awk program into a tree. Source of the grammar: POSIX awk. */
+/**
+ * Parses an awk program into the syntax tree that `machine.ts` runs: a tokenizer, then a recursive-descent parser.
+ * Source of the grammar: POSIX awk.
+ */
 import { posixPattern } from '../../../lib/regex/compile.ts';
 import type { Pattern } from '../../../lib/regex/pattern.ts';
 import { controlCharacters } from '../../../lib/text/escapes.ts';
@@ -82,6 +85,7 @@ const awkFunctions = new Set(
     ' ',
   ),
 );
+/** Skips blanks, line continuations and comments. The groups are: newline, number, string, name, operator. */
 const tokenPattern =
   /[ \t]+|\\\n|#[^\n]*|(\n)|(\d+\.?\d*(?:[eE][-+]?\d+)?|\.\d+)|"((?:\\[\s\S]|[^"\\])*)"|([A-Za-z_]\w*)|(&&|\|\||>>|\*\*=|[-+*/%^]=|[=!<>]=|\+\+|--|!~|\*\*|[-+*/%^!<>~?:=,;(){}[\]$|])/y;
 
@@ -101,6 +105,7 @@ export function compileAwk(source: string): AwkProgram {
 function tokenize(source: string): Token[] {
   const tokens: Token[] = [];
   for (let at = 0; at < source.length; ) {
+    // Matches a regex literal. A slash that is escaped or inside `[...]` does not end it.
     const regex =
       source[at] === '/' && expectsOperand(tokens.at(-1))
         ? /\/((?:\\[^\n]|\[\^?\]?(?:\[:[a-z]+:\]|[^\]\n])*\]|[^/\\\n[])*)\//y
@@ -222,9 +227,9 @@ class AwkParser {
     }
     this.#skipNewlines();
     // Known before its body is read: it may call itself.
-    const made: AwkFunction = { parameters, body: [] };
-    this.functions.set(name, made);
-    made.body = this.#block();
+    const definition: AwkFunction = { parameters, body: [] };
+    this.functions.set(name, definition);
+    definition.body = this.#block();
   }
 
   #rule(): AwkRule {
@@ -256,7 +261,7 @@ class AwkParser {
     return body;
   }
 
-  /** Reads a part that may contain its own kind. */
+  /** Runs a recursive parsing step, and fails beyond `MAX_DEPTH` so that the stack cannot overflow. */
   #nested<Part>(read: () => Part): Part {
     if (++this.#depth > MAX_DEPTH) throw new AwkError('program too deeply nested');
     const part = read();

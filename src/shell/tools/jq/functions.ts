@@ -1,5 +1,7 @@
 /**
- * Built-in functions that map argument values to one result.
+ * The built-in functions of jq that compute one result from the input and the values of their arguments. The tables are
+ * keyed by name and arity: `'has/1'` is `has(key)`. Names with a leading `_` are internal helpers: `definitions.ts`
+ * builds `sort_by` on `_sort_by`, for example.
  * Source: jq(1), version 1.6.
  * Simplified: no Bessel, gamma and error functions, no `nextafter`, `get_search_list`, `modulemeta`.
  */
@@ -21,7 +23,7 @@ function valuesOf(value: Json): readonly Json[] {
   return isObject(value) ? value.values() : raise(`Cannot iterate over ${describe(value)}`);
 }
 
-const about: ValueFunctions = {
+const inspection: ValueFunctions = {
   'length/0': (value) => {
     if (value === null) return 0;
     if (typeof value === 'number') return Math.abs(value);
@@ -71,7 +73,7 @@ const conversions: ValueFunctions = {
 // --- lists ----------------------------------------------------------------------------------------------------------------
 
 /** Elements with the keys that were computed for them, in the keys' order; equal ones stay as they were. */
-function inOrder(value: Json, keys: Json): { each: Json; key: Json }[] {
+function sortedByKeys(value: Json, keys: Json): { each: Json; key: Json }[] {
   const list = isArray(value) ? value : raise(`${describe(value)} cannot be sorted, as it is not an array`);
   return list
     .map((each, index) => ({ each, key: (keys as readonly Json[])[index]! }))
@@ -81,7 +83,7 @@ function inOrder(value: Json, keys: Json): { each: Json; key: Json }[] {
 function grouped(value: Json, keys: Json): Json[][] {
   const groups: Json[][] = [];
   let last: Json | undefined;
-  for (const { each, key } of inOrder(value, keys)) {
+  for (const { each, key } of sortedByKeys(value, keys)) {
     if (last !== undefined && compare(last, key) === 0) groups.at(-1)!.push(each);
     else groups.push([each]);
     last = key;
@@ -89,7 +91,7 @@ function grouped(value: Json, keys: Json): Json[][] {
   return groups;
 }
 
-/** Returns the first minimum or the last maximum. */
+/** Returns the element with the first minimal key (`sign` 1) or the last maximal key (`sign` -1). */
 function extreme(value: Json, keys: Json, sign: 1 | -1): Json {
   if (!isArray(value) || !isArray(keys))
     return raise(`${describe(value)} and ${describe(keys)} cannot be iterated over`);
@@ -103,7 +105,7 @@ function extreme(value: Json, keys: Json, sign: 1 | -1): Json {
 
 function sum(value: Json): Json {
   const values = valuesOf(value);
-  // One list that grows, instead of one for each addition.
+  // Concatenates arrays in one step, to avoid a copy for each addition.
   if (values.length > 0 && values.every(isArray)) return (values as readonly (readonly Json[])[]).flat();
   return values.reduce<Json>((total, each) => arithmetic('+', total, each), null);
 }
@@ -126,21 +128,21 @@ function joined(value: Json, separator: Json): Json {
 function indicesOf(value: Json, wanted: Json): Json {
   if (value === null) return null;
   if (typeof value === 'string' && typeof wanted === 'string') {
-    const places: number[] = [];
+    const offsets: number[] = [];
     let bytes = 0;
     for (let from = 0, at = wanted === '' ? -1 : value.indexOf(wanted); at >= 0; at = value.indexOf(wanted, from)) {
       bytes += utf8Length(value.slice(from, at));
-      places.push(bytes);
+      offsets.push(bytes);
       bytes += utf8Length(wanted);
       from = at + wanted.length;
     }
-    return places;
+    return offsets;
   }
   return valueAt(value, isArray(value) && !isArray(wanted) ? [wanted] : wanted);
 }
 
 /** Binary search. Returns the index, or -1 minus the insertion point. */
-function searched(value: Json, wanted: Json): Json {
+function binarySearch(value: Json, wanted: Json): Json {
   const list = isArray(value) ? value : [valueAt(value, 0)];
   let [low, high] = [0, list.length];
   while (low < high) {
@@ -153,8 +155,8 @@ function searched(value: Json, wanted: Json): Json {
 
 const lists: ValueFunctions = {
   'add/0': sum,
-  'sort/0': (value) => inOrder(value, value).map(({ each }) => each),
-  '_sort_by/1': (value, keys) => inOrder(value, keys).map(({ each }) => each),
+  'sort/0': (value) => sortedByKeys(value, value).map(({ each }) => each),
+  '_sort_by/1': (value, keys) => sortedByKeys(value, keys).map(({ each }) => each),
   '_group_by/1': grouped,
   '_min_by/1': (value, keys) => extreme(value, keys, 1),
   '_max_by/1': (value, keys) => extreme(value, keys, -1),
@@ -167,7 +169,7 @@ const lists: ValueFunctions = {
       : flattened(valuesOf(value), typeof depth === 'number' ? depth : Number.POSITIVE_INFINITY),
   'join/1': joined,
   'indices/1': indicesOf,
-  'bsearch/1': searched,
+  'bsearch/1': binarySearch,
   /** An object of pairs of names and values. */
   '_object/0': (pairs) => new JsonObject(pairs as unknown as [string, Json][]),
   'setpath/2': (value, path, inner) => withValueAtPath(value, pathFrom(path), inner),
@@ -315,7 +317,7 @@ function requireList(value: Json, diagnostic: string): readonly Json[] {
 
 /** By name and number of arguments. */
 export const valueFunctions: ValueFunctions = {
-  ...about,
+  ...inspection,
   ...conversions,
   ...lists,
   ...texts,

@@ -22,12 +22,12 @@ export class JqInputs {
   readonly #files: Iterator<ToolInput>;
   #current: ToolInput | null = null;
   readonly #reader = new JsonReader();
-  #ready: Json[] = [];
+  #queue: Json[] = [];
   /** A parse error that follows the values in the queue. */
   #problem: JsonTextError | null = null;
   #lines = 0;
   #isOver = false;
-  #isSlurped = false;
+  #hasSlurped = false;
 
   constructor(process: Process, names: readonly string[], options: InputOptions) {
     this.#options = options;
@@ -56,8 +56,8 @@ export class JqInputs {
   /** The next value; null at the end. Throws `JsonTextError`; nothing can be read after that. */
   async next(): Promise<{ value: Json } | null> {
     if (!this.#options.isSlurped) return this.#nextOne();
-    if (this.#isSlurped) return null;
-    this.#isSlurped = true;
+    if (this.#hasSlurped) return null;
+    this.#hasSlurped = true;
     const values: Json[] = [];
     for (let one = await this.#nextOne(); one; one = await this.#nextOne()) values.push(one.value);
     return { value: this.#options.isRaw ? values.join('') : values };
@@ -65,15 +65,15 @@ export class JqInputs {
 
   async #nextOne(): Promise<{ value: Json } | null> {
     // After a read past the end there is no current position.
-    if (this.#isOver && this.#ready.length === 0 && !this.#problem) this.#current = null;
-    while (this.#ready.length === 0) {
+    if (this.#isOver && this.#queue.length === 0 && !this.#problem) this.#current = null;
+    while (this.#queue.length === 0) {
       const problem = this.#problem;
       this.#problem = null;
       if (problem) throw problem;
       if (this.#isOver) return null;
-      await this.#readOn();
+      await this.#readLine();
     }
-    return { value: this.#ready.shift()! };
+    return { value: this.#queue.shift()! };
   }
 
   #nextFile(): ToolInput | null {
@@ -81,14 +81,14 @@ export class JqInputs {
     return done ? null : value;
   }
 
-  async #readOn(): Promise<void> {
+  async #readLine(): Promise<void> {
     this.#current ??= this.#nextFile();
     const line = await this.#current?.lines.next();
     if (line) {
       if (line.terminated) this.#lines++;
       const text = line.terminated ? `${line.text}\n` : line.text;
-      if (this.#options.isRaw) this.#ready.push(this.#options.isSlurped ? text : line.text);
-      else this.#take(this.#reader.feed(text));
+      if (this.#options.isRaw) this.#queue.push(this.#options.isSlurped ? text : line.text);
+      else this.#enqueue(this.#reader.feed(text));
       return;
     }
     const next = this.#nextFile();
@@ -98,12 +98,12 @@ export class JqInputs {
       return;
     }
     this.#isOver = true;
-    if (!this.#options.isRaw) this.#take(this.#reader.end());
+    if (!this.#options.isRaw) this.#enqueue(this.#reader.end());
   }
 
-  #take(values: Generator<Json>): void {
+  #enqueue(values: Generator<Json>): void {
     try {
-      for (const value of values) this.#ready.push(...(this.#options.isStreamed ? eventsOf(value) : [value]));
+      for (const value of values) this.#queue.push(...(this.#options.isStreamed ? eventsOf(value) : [value]));
     } catch (error) {
       if (!(error instanceof JsonTextError)) throw error;
       this.#problem = error;

@@ -44,15 +44,17 @@ const MEMBER_LINE = /^ *"([^"\\\0-\x1f]*)": (?:("(?:[^"\\\0-\x1f]|\\["\\/bfnrt])
 
 /** Takes a text line by line and gives values as soon as they are complete. */
 export class JsonReader {
-  /** Lists and objects that are not closed yet; above an object the name whose value is awaited. */
+  /** The stack of unclosed arrays and objects. A string on top of an object is the key whose value comes next. */
   readonly #open: Open[] = [];
-  #next: Json | undefined;
+  /** The last complete value, until a `,`, `:` or closing bracket consumes it, or it is yielded at the top level. */
+  #pending: Json | undefined;
+  /** The number or word, and the string, that is partly read. `#string` is null outside quotes. */
   #literal = '';
   #string: string | null = null;
   #line = 1;
   #column = 0;
 
-  /** Reads on. Throws `JsonTextError`, after which the reader is of no more use. */
+  /** Parses the next piece of text. Throws `JsonTextError`, after which the reader is of no more use. */
   *feed(text: string): Generator<Json> {
     if (this.#readMemberLine(text)) return;
     for (let at = 0; at < text.length; ) {
@@ -65,20 +67,20 @@ export class JsonReader {
           continue;
         }
         const char = text[at++]!;
-        this.#pass(char);
+        this.#advancePosition(char);
         this.#endLiteral();
-        if (char === '"' || char === '[' || char === '{') yield* this.#complete();
+        if (char === '"' || char === '[' || char === '{') yield* this.#takeComplete();
         if (char === '"') this.#string = '';
-        else if (/\S/.test(char)) this.#structure(char);
+        else if (/\S/.test(char)) this.#readPunctuation(char);
       }
-      if (this.#isComplete) yield* this.#complete();
+      if (this.#isComplete) yield* this.#takeComplete();
     }
   }
 
   /** A fast path for most lines of `inspect` output. Returns false if the line does not qualify. */
   #readMemberLine(text: string): boolean {
     const top = this.#open.at(-1);
-    if (!(top instanceof Map) || this.#next !== undefined || this.#literal !== '' || this.#string !== null)
+    if (!(top instanceof Map) || this.#pending !== undefined || this.#literal !== '' || this.#string !== null)
       return false;
     const [, name, string, number] = MEMBER_LINE.exec(text) ?? [];
     if (name === undefined) return false;
@@ -93,7 +95,7 @@ export class JsonReader {
     const form = this.#literal === '' ? LITERAL_OR_BLANKS : LITERAL;
     form.lastIndex = from;
     const run = form.exec(text)?.[0] ?? '';
-    this.#pass(run);
+    this.#advancePosition(run);
     if (run !== '' && run[0] !== ' ' && run[0] !== '\n') this.#literal += run;
     return from + run.length;
   }
@@ -102,7 +104,7 @@ export class JsonReader {
   *end(): Generator<Json> {
     if (this.#string !== null) this.#fail('Unfinished string at EOF');
     this.#endLiteral(' at EOF');
-    yield* this.#complete();
+    yield* this.#takeComplete();
     if (this.#open.length > 0) this.#fail('Unfinished JSON term at EOF');
   }
 
@@ -110,7 +112,7 @@ export class JsonReader {
     throw new JsonTextError(`${what} at line ${this.#line}, column ${this.#column}`);
   }
 
-  #pass(text: string): void {
+  #advancePosition(text: string): void {
     const newline = text.lastIndexOf('\n');
     if (newline < 0) this.#column += text.length;
     else {
@@ -120,19 +122,19 @@ export class JsonReader {
   }
 
   get #isComplete(): boolean {
-    return this.#next !== undefined && this.#open.length === 0;
+    return this.#pending !== undefined && this.#open.length === 0;
   }
 
-  #complete(): Json[] {
+  #takeComplete(): Json[] {
     if (!this.#isComplete) return [];
-    const value = this.#next!;
-    this.#next = undefined;
+    const value = this.#pending!;
+    this.#pending = undefined;
     return [value];
   }
 
-  #value(value: Json): void {
-    if (this.#next !== undefined) this.#fail('Expected separator between values');
-    this.#next = value;
+  #setPending(value: Json): void {
+    if (this.#pending !== undefined) this.#fail('Expected separator between values');
+    this.#pending = value;
   }
 
   #endLiteral(where = ''): void {
@@ -142,25 +144,25 @@ export class JsonReader {
     const word = { t: 'true', f: 'false', n: 'null' }[text[0]!];
     if (word === undefined) {
       const number = numberIn(text);
-      return number === null ? this.#fail(`Invalid numeric literal${where}`) : this.#value(number);
+      return number === null ? this.#fail(`Invalid numeric literal${where}`) : this.#setPending(number);
     }
     if (text !== word) this.#fail(`Invalid literal${where}`);
-    this.#value(word === 'null' ? null : word === 'true');
+    this.#setPending(word === 'null' ? null : word === 'true');
   }
 
   #readString(text: string, from: number): number {
     STRING_PART.lastIndex = from;
     const part = STRING_PART.exec(text)![0];
     this.#string += part;
-    this.#pass(part);
+    this.#advancePosition(part);
     const at = from + part.length;
     if (at >= text.length) return at;
-    this.#pass(text[at]!);
+    this.#advancePosition(text[at]!);
     // A trailing backslash can occur only at the very end of the input.
     if (text[at] === '\\') return at + 1;
     const string = this.#string!;
     this.#string = null;
-    this.#value(this.#unescaped(string));
+    this.#setPending(this.#unescaped(string));
     return at + 1;
   }
 
@@ -175,44 +177,44 @@ export class JsonReader {
     return value;
   }
 
-  #structure(char: string): void {
+  #readPunctuation(char: string): void {
     const top = this.#open.at(-1);
     switch (char) {
       case '[':
       case '{':
         if (this.#open.length >= MAX_DEPTH) this.#fail('Exceeds depth limit for parsing');
-        if (this.#next !== undefined) this.#fail('Expected separator between values');
+        if (this.#pending !== undefined) this.#fail('Expected separator between values');
         this.#open.push(char === '[' ? [] : new Map());
         return;
       case ':':
-        if (this.#next === undefined) this.#fail("Expected string key before ':'");
+        if (this.#pending === undefined) this.#fail("Expected string key before ':'");
         if (!(top instanceof Map)) this.#fail("':' not as part of an object");
-        if (typeof this.#next !== 'string') this.#fail('Object keys must be strings');
-        this.#open.push(this.#next);
-        this.#next = undefined;
+        if (typeof this.#pending !== 'string') this.#fail('Object keys must be strings');
+        this.#open.push(this.#pending);
+        this.#pending = undefined;
         return;
       case ',':
-        if (this.#next === undefined || top === undefined) this.#fail("Expected value before ','");
+        if (this.#pending === undefined || top === undefined) this.#fail("Expected value before ','");
         return this.#add(top);
       case ']':
         if (!Array.isArray(top)) this.#fail("Unmatched ']'");
-        if (this.#next !== undefined) this.#add(top);
+        if (this.#pending !== undefined) this.#add(top);
         else if (top.length > 0) this.#fail('Expected another array element');
         break;
       default:
         if (top === undefined || Array.isArray(top)) this.#fail("Unmatched '}'");
-        if (this.#next !== undefined) this.#add(top);
+        if (this.#pending !== undefined) this.#add(top);
         else if (!(top instanceof Map)) this.#fail("Unmatched '}'");
         else if (top.size > 0) this.#fail('Expected another key-value pair');
     }
     const closed = this.#open.pop();
-    this.#next = closed instanceof Map ? JsonObject.over(closed) : closed;
+    this.#pending = closed instanceof Map ? JsonObject.over(closed) : closed;
   }
 
-  /** Puts what was read last where it belongs. */
+  /** Moves the pending value into the open array, or into the open object under its key. */
   #add(top: Open): void {
-    const value = this.#next!;
-    this.#next = undefined;
+    const value = this.#pending!;
+    this.#pending = undefined;
     if (Array.isArray(top)) top.push(value);
     else if (top instanceof Map) this.#fail('Objects must consist of key:value pairs');
     else {

@@ -13,13 +13,13 @@ export class JqSyntaxError extends Error {
   override name = 'JqSyntaxError';
 }
 
-/** The names in scope: `f/1`, `$x`, `*label-out`. */
+/** A linked list of the names in scope, innermost first: `f/1` (a function and its arity), `$x`, `*label-out`. */
 interface Names {
   name: string;
   outer: Names | null;
 }
 
-/** Precedence levels, lowest first. */
+/** Precedence levels, lowest first. `leans` is the associativity: with `nowhere`, `a == b == c` is an error. */
 const LEVELS: readonly { operators: readonly string[]; leans: 'left' | 'right' | 'nowhere' }[] = [
   { operators: ['//'], leans: 'right' },
   { operators: ['=', '|=', '+=', '-=', '*=', '/=', '%=', '//='], leans: 'nowhere' },
@@ -91,7 +91,7 @@ class Parser {
     return `${this.#problems.join('')}jq: ${count} compile error${count === 1 ? '' : 's'}\n`;
   }
 
-  // --- complaints -------------------------------------------------------------------------------------------------------
+  // --- errors ---------------------------------------------------------------------------------------------------------
 
   #reportError(message: string, at: number): void {
     const start = this.#source.lastIndexOf('\n', at - 1) + 1;
@@ -153,15 +153,15 @@ class Parser {
   }
 
   #take(sign: string): boolean {
-    const isThere = this.#isSign(sign);
-    if (isThere) this.#next();
-    return isThere;
+    const matches = this.#isSign(sign);
+    if (matches) this.#next();
+    return matches;
   }
 
   #takeWord(word: string): boolean {
-    const isThere = this.#peek.kind === 'word' && this.#peek.text === word;
-    if (isThere) this.#next();
-    return isThere;
+    const matches = this.#peek.kind === 'word' && this.#peek.text === word;
+    if (matches) this.#next();
+    return matches;
   }
 
   #expect(sign: string, isOnlyChoice = false): void {
@@ -222,6 +222,7 @@ class Parser {
     this.#expect(':');
     const name = `${plainName}/${parameters.length}`;
     this.#declare(name);
+    // A parameter `$x` can also be called as the function `x`.
     const inner = parameters.flatMap((each) => (each.startsWith('$') ? [each, `${each.slice(1)}/0`] : [`${each}/0`]));
     const body = this.#within(inner, () => this.#pipe());
     this.#expect(';');
@@ -231,14 +232,14 @@ class Parser {
   #operators(level: number): Filter {
     const { operators, leans } = LEVELS[level] ?? { operators: [], leans: 'left' };
     if (operators.length === 0) return this.#unary();
-    const isHere = (): boolean =>
+    const isAtOperator = (): boolean =>
       (this.#peek.kind === 'sign' || this.#peek.kind === 'word') && operators.includes(this.#peek.text);
     let left = this.#operators(level + 1);
-    while (isHere()) {
+    while (isAtOperator()) {
       const operator = this.#next().text;
       const right = this.#operators(leans === 'right' ? level : level + 1);
-      left = joined(operator, left, right);
-      if (leans === 'nowhere' && isHere()) this.#fail();
+      left = binaryFilter(operator, left, right);
+      if (leans === 'nowhere' && isAtOperator()) this.#fail();
     }
     return left;
   }
@@ -249,6 +250,7 @@ class Parser {
     return filter;
   }
 
+  /** Parses a negation, a keyword form such as `if` or `reduce`, or a term with an optional `as $x | ...`. */
   #construct(): Filter {
     if (this.#take('-')) return { kind: 'negate', of: this.#operators(MULTIPLICATION) };
     if (this.#peek.kind === 'word') {
@@ -551,7 +553,7 @@ class Parser {
   }
 }
 
-function joined(operator: string, left: Filter, right: Filter): Filter {
+function binaryFilter(operator: string, left: Filter, right: Filter): Filter {
   if (operator === '//') return { kind: 'alternative', left, right };
   if (operator === 'or' || operator === 'and') return { kind: operator, left, right };
   const isAssignment = operator.endsWith('=') && !['==', '!=', '<=', '>='].includes(operator);
