@@ -7,6 +7,7 @@
 import type { Mount, NetworkAttachmentConfig } from '../../../docker/engine-api.ts';
 import { parseDuration } from '../../../lib/go-template/go-duration.ts';
 import { parseMemoryBytes } from '../../../lib/memory-bytes.ts';
+import { resolvePath } from '../../../shell/os/paths.ts';
 import type { Process } from '../../../shell/process.ts';
 import { type Flag, listFlag, valueFlag } from '../../flags/flag.ts';
 import { boolFlag, intFlag, stringFlag, stringListFlag } from '../../flags/flag-types.ts';
@@ -325,5 +326,5 @@ function isUserDefined(network: string): boolean {
 }
 
 function absoluteBind(text: string, cwd: string): string {
-  return text.startsWith('.') ? `${cwd}/${text.replace(/^\.\//, '')}` : text;
+  return text.startsWith('.') ? text.replace(/^[^:]*/, (source) => resolvePath(cwd, source)) : text;
 }

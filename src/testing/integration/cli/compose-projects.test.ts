@@ -137,6 +137,15 @@ test('a container sees the host files that it bind-mounts', async () => {
   expect(await world.run('node1', 'docker compose exec web cat /etc/motd')).toBe('hello');
 });
 
+test('a bind mount of `.` or `..` is resolved against the working directory', async () => {
+  const world = new ShellWorld({ machines: 1 }).file('site/index.html', 'from the host\n');
+  await world.all('node1', 'cd site && docker run -d --name web -v .:/here -v ../site:/there:ro nginx');
+  expect(await world.run('node1', "docker inspect web -f '{{range .Mounts}}{{.Source}} {{end}}'")).not.toContain('.');
+  expect(await world.run('node1', 'docker exec web cat /here/index.html /there/index.html')).toBe(
+    'from the host\nfrom the host',
+  );
+});
+
 describe('docker compose', () => {
   test('removes what it created, and the volumes only on request', async () => {
     const world = shopWorld();
