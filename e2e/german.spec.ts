@@ -42,6 +42,11 @@ test('a leader dies in German, in every view, and the page leads back to English
     await swarm.painted();
     expect(await englishLines(page), `view ${key}`).toEqual([]);
   }
+  await page.getByRole('tab', { name: 'Scheduler' }).click();
+  await page.locator('#stage').getByRole('button', { name: 'Details' }).click();
+  await expect(page.getByRole('list', { name: 'Legende' })).toContainText('Alte Version');
+  await page.getByRole('tab', { name: 'Heartbeats der Knoten' }).click();
+  await expect(page.getByRole('list', { name: 'Legende' })).toContainText('Verpasst');
   // A successful and a failed request show the rule of every hop.
   await page.keyboard.press('Alt+4');
   await page.locator('#stage').getByRole('tab').last().click();

@@ -74,7 +74,11 @@ export function HeartbeatChart({ nodes, width }: { nodes: ReadonlySet<string>; w
         )}
       </TimeChart>
       <Legend
-        items={{ Heartbeat: MARKS.sent, Lost: MARKS.lost, Missed: MARKS.missed }}
+        items={[
+          [t`Heartbeat`, MARKS.sent],
+          [t`Lost`, MARKS.lost],
+          [t`Missed`, MARKS.missed],
+        ]}
         note={t`When a node is marked Down, its replicas are replaced, if their restart policy allows.`}
       />
     </>

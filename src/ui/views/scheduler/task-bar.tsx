@@ -11,7 +11,7 @@ import { objectProps, useEmphasis } from '../canvas/objects/object-props.ts';
 import type { TaskLook } from '../canvas/task-condition.ts';
 import { useTaskStyle } from '../parts/task-style.ts';
 import type { Bar, Lane, Phase, Segment } from './slot-lanes.ts';
-import { Legend, textWidth } from './time-chart.tsx';
+import { Legend, type LegendItem, textWidth } from './time-chart.tsx';
 import type { TimeWindow } from './time-window.ts';
 
 /** Returns the task's state as `docker service ps` spells it, with its node. */
@@ -120,19 +120,20 @@ export function TaskBar(props: { bar: Bar; lane: Lane; window: TimeWindow; hueIn
   );
 }
 
+const END_STATES = ['failed', 'shutdown', 'complete'] as const;
+
 export function BarLegend({ hueIndex }: { hueIndex: number }): JSX.Element {
   const box = (phase: Phase, outdated = false): JSX.Element => (
     <PhaseBox phase={phase} hueIndex={hueIndex} outdated={outdated} className="size-3" />
   );
-  const items = {
-    Waiting: box('planned'),
-    Starting: box('working'),
-    Running: box('running'),
-    'Old version': box('running', true),
-    'To be stopped': box('stopping'),
-    Failed: <EndMark state="failed" />,
-    Shutdown: <EndMark state="shutdown" />,
-    Complete: <EndMark state="complete" />,
-  };
+  // Docker's own task states, such as Running, stay English.
+  const items: LegendItem[] = [
+    [t`Waiting`, box('planned')],
+    [t`Starting`, box('working')],
+    ['Running', box('running')],
+    [t`Old version`, box('running', true)],
+    [t`To be stopped`, box('stopping')],
+    ...END_STATES.map((state): LegendItem => [taskStateText(state), <EndMark key={state} state={state} />]),
+  ];
   return <Legend items={items} />;
 }

@@ -60,13 +60,15 @@ export function TimeChart({ name, window, labelWidth, marks, children }: Props):
   );
 }
 
-export function Legend(props: { items: Record<string, ReactNode>; note?: string }): JSX.Element {
+export type LegendItem = [label: string, mark: ReactNode];
+
+export function Legend(props: { items: LegendItem[]; note?: string }): JSX.Element {
   return (
     <ul
       aria-label={t`Legend`}
       className="flex flex-none flex-wrap gap-x-2.5 px-4 py-1 in-data-compact:py-px text-small text-t2"
     >
-      {Object.entries(props.items).map(([label, mark]) => (
+      {props.items.map(([label, mark]) => (
         <li key={label} className="flex items-center gap-1 whitespace-nowrap">
           {mark}
           {label}
