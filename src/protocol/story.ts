@@ -2,6 +2,7 @@
  * A story is the narration of one cause and its effects, such as a leader's failure and everything that follows from
  * it. It passes through steps and ends with a recap. The page gets it as codes and parameters, and supplies the text.
  * Stories that overlap form a joint story, of which each is a part.
+ * A step is one chapter of the time bar. A phase is what the caption says now, and a step has one phase or a few.
  */
 import type { NodeChanges, SpecChanges, SwarmPayloads } from './event-payloads.ts';
 import type { EventId, Micros } from './events.ts';
@@ -121,7 +122,7 @@ export type StepDown = { leader: string; hindrance?: Hindrance } & (
   | { is: 'higher-term'; rival: string }
 );
 
-/** The situation that the caption describes. A step has one phase or a few. Durations are virtual seconds. */
+/** The situation that the caption describes. Durations are virtual seconds. A comment is about the member below it. */
 export type StoryPhase =
   /** `outage` is the worst node's, and all nodes' if `isAlike`. `leader` is the one with a majority now, if any. */
   | {
@@ -156,6 +157,7 @@ export type StoryPhase =
    */
   | { is: 'split-vote'; term: number; needed: number; seconds: number; awaited: string[]; behind?: string }
   | { is: 'majority'; leader: string; term: number; votes: number; total: number }
+  /** A new leader marks the nodes as Unknown. `isOver`: none is any more. `isForced`: it has forced a new cluster. */
   | { is: 'unknown-nodes'; leader: string; isForced?: true; isOver?: true }
   /** `running` containers run; the managers count `counted`. `seconds` is null until the leader has a deadline. */
   | {
@@ -167,6 +169,7 @@ export type StoryPhase =
       seconds: number | null;
       running: number;
       counted: number;
+      /** `docker service ls` counts too many tasks, because it includes some that an absent node last reported. */
       hasStaleCount?: true;
       /** The host has joined again, as another node. */
       isOldEntry?: true;
@@ -176,6 +179,7 @@ export type StoryPhase =
       is: 'down';
       node: string;
       hasLeft: boolean;
+      /** The node was lost to a partition or a disconnected cable. */
       isCutOff: boolean;
       seconds: number | null;
       tasks: string[];
@@ -184,10 +188,10 @@ export type StoryPhase =
       isHeldUp?: true;
     }
   /**
-   * `isDelayed`: the new tasks wait for the restart delay. `awaitsStop`: after a drain or in an update, they wait only
-   * for the old ones to stop. `rejoined`: a host that gets a task, and whose old entry had one of those that are
-   * replaced. `placed`, also of `scheduled`: `placements` together with the story's tasks that run already, if any do.
-   * `isPartial`, also of `scheduled`: no node suits another of the story's tasks.
+   * `placements` are the new tasks that have a node and do not run yet. If some run already, `placed` lists both.
+   * `isDelayed`: they wait for the restart delay. `awaitsStop`: they wait only for the old ones to stop, after a drain
+   * or in an update. `rejoined`: a host that has joined again as a new node, and both loses and gets a task.
+   * `isPartial`: other new tasks find no node and stay Pending. `scheduled` uses these fields in the same way.
    */
   | {
       is: 'rescheduling';
@@ -208,7 +212,7 @@ export type StoryPhase =
   | { is: 'still-serving'; containers: number }
   /** `isManager`: each is a manager that still has its Raft log. */
   | { is: 'returning'; nodes: string[]; isManager: boolean; isOnlyManager?: true }
-  /** `ahead` is a manager whose term is higher than the leader's. */
+  /** `ahead` is a manager whose term is higher than the leader's. `isPartial`: some links of `nodes` are still cut. */
   | {
       is: 'healed';
       nodes: string[];

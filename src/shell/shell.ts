@@ -74,6 +74,8 @@ export class Shell {
         programs: this.#programs,
         builtins,
         jobs: this.jobs,
+        // This shell and its subshells share these: all of them by process id, and the count of steps after which a
+        // busy script sleeps, so that virtual time passes.
         shells: new Map(),
         pace: { steps: 0, resting: null, rest: (signal) => rest(shellHost, signal), forks: 0, isFull: false },
       },
@@ -88,21 +90,22 @@ export class Shell {
       this.state.set('COLUMNS', String(terminal.columns));
       this.state.set('LINES', String(terminal.rows));
     }
-    const shell = this.#interpreter;
+    const interpreter = this.#interpreter;
     this.#throttle.reset((note) => io.stderr.write(note));
-    shell.unwinding = null;
-    shell.isMain = this.jobs.isInteractive;
+    // `unwinding` is a pending `break`, `exit` or the like, which skips commands. `isMain` lets Ctrl-Z suspend them.
+    interpreter.unwinding = null;
+    interpreter.isMain = this.jobs.isInteractive;
     const report = this.host.api.reporter?.beginLine(commandLine);
     const outcome = new LineOutcome();
     const [stdout, stderr] = [outcome.watch(io.stdout), outcome.watch(io.stderr)];
     const lineIo: Io = { ...io, stdout, stderr, others: this.state.descriptors, changed: new Map() };
     this.#applyExecRedirections(lineIo);
-    const status = await shell.runSource(commandLine, lineIo);
+    const status = await interpreter.runSource(commandLine, lineIo);
     this.#saveExecRedirections(lineIo);
-    if (shell.isExiting) await runExitTrap(shell, lineIo);
+    if (interpreter.isExiting) await runExitTrap(interpreter, lineIo);
     // A host's own terminal stays open after `exit`. An ssh session ends.
-    this.hasExited = shell.isExiting;
-    shell.unwinding = null;
+    this.hasExited = interpreter.isExiting;
+    interpreter.unwinding = null;
     if (!io.signal.aborted && !this.hasExited) report?.(outcome.error(status, () => this.commandNames()));
     return status;
   }
@@ -141,6 +144,7 @@ export class Shell {
       Object.assign(io, withDescriptor(io, number, descriptor));
   }
 
+  /** Keeps descriptors for later lines: all above 2 (`others`), and 0 to 2 if `exec` redirected them (`changed`). */
   #saveExecRedirections(io: Io): void {
     this.state.descriptors = new Map(io.others);
     // The terminal's own streams are supplied afresh for every line.

@@ -46,9 +46,10 @@ export async function playChallenge(step: Step, run: ChallengeRun, checksFrequen
   const typed = run.inputs.filter((input) => input.kind === 'typed');
   const outputs = goalsUse(step, 'printed') ? new OutputReplayer(sandbox) : null;
   const end = checkTimes.at(-1)!;
-  // The goals are also evaluated just before each fault, which can end a state that the student's page has seen.
+  // The goals are also evaluated 1 µs before each fault, which can end a state that the student's page has seen.
   const sampleTimes = [...checkTimes, ...run.inputs.flatMap(({ kind, at }) => (kind === 'fault' ? [at - 1] : []))];
   const slices = new Slices(platform, run.onProgress, end - world.now, run.inputs);
+  // `Slices.advance` gives up if its callback returns false, and this replay never does.
   const playTo = (until: Micros): boolean => {
     run.playTo(until);
     return true;
@@ -57,7 +58,7 @@ export async function playChallenge(step: Step, run: ChallengeRun, checksFrequen
   let solvedState: StepState | null = null;
   let now = world.now;
   do {
-    // A command is noted just before its time, when none of the inputs that it causes has been applied.
+    // Playing to a time applies its inputs. So the loop stops 1 µs before a command, and notes it ahead of its effects.
     while (typed[0] && typed[0].at <= now + 1) {
       const input = typed.shift()!;
       watch.noteCommand(input.host, input.command);
@@ -66,6 +67,7 @@ export async function playChallenge(step: Step, run: ChallengeRun, checksFrequen
     // Each turn advances by one interval, but stops early for the next command or sample time.
     const stops = [typed[0] ? typed[0].at - 1 : end, ...sampleTimes.filter((at) => at > now)];
     now = Math.min(end, now + INTERVAL[checksFrequently ? 'frequent' : 'rare'], ...stops);
+    // `advance` plays in strides and yields between them, but leaves the last stride before `now` to its caller.
     await slices.advance(world, now, playTo);
     run.playTo(now);
     if (!solvedState) {

@@ -16,6 +16,7 @@ export function chosenValue(word: WordInContext): Replacement | null {
   const kind = NAME_KINDS.find(
     (one) => Object.hasOwn(word.values, choiceKey({ kind: one, name })) && expectsKind(one, word),
   );
+  // `value` is only the default, so it is null. `fillIn` reads the user's choice from `values`, under `key`.
   return kind ? { key: choiceKey({ kind, name }), value: null, choices: choicesFor(kind, word) } : null;
 }
 
@@ -34,6 +35,7 @@ export function obsoleteChoices(
   ].filter((key) => Object.hasOwn(values, key));
 }
 
+/** Tests if such a name fits here. In `docker service ps web`, `written` is `web` and `before` the text up to it. */
 function expectsKind(kind: NameKind, { written, before, command }: WordInContext): boolean {
   if (kind === 'variable' || written.startsWith('$')) return kind === 'variable' && written.startsWith('$');
   if (kind === 'address') return command !== '' && (BEFORE_TARGET.test(before) || before.endsWith('@'));

@@ -21,6 +21,7 @@ const NAMES: Readonly<Record<PagePart, readonly RegExp[]>> = {
   moves: [
     /\*\*(Time ?out|Write an entry|Hold messages|Deliver|Drop|Eintrag schreiben|Nachrichten anhalten|Zustellen|Verwerfen|Alle (zustellen|verwerfen))/,
   ],
+  // A lone + or −, as in "click +", or the button's name in bold.
   scale: [/(^|[\s*`])[+−]([\s*`.,]|$)/, /\*\*(Scale (up|down)|\w+skalieren)/],
   add: [/Add (service|node)|(Service|Knoten) hinzufügen/],
   filter: [/\bFilter\b/],
@@ -54,17 +55,21 @@ const USE_VERBS = `${CLICK_VERBS}|[Cc]hoose|[Ss]elect|[Oo]pen|[Uu]s(e|ing)|[Uu]n
 function mentionsOf(part: PagePart): RegExp[] {
   const labels = Object.entries({ ...CONTROL_LABELS[part], ...FORMER_LABELS[part] }).flat();
   if (labels.length === 0) return [];
+  // Any label as a whole word, up to its first `?`, `…` or `:`.
   const label = `(?<!\\p{L})(${labels.map((one) => one.replace(/[?…:].*/, '')).join('|')})(?!\\p{L})`;
   return [
+    // In bold or quotes: **Share**, "Share".
     new RegExp(`(\\*\\*|["'“„‘»])(\\+ )?${label}`, 'u'),
+    // Soon after a verb in the same sentence: open the menu and then Share.
     new RegExp(`(?<!\\p{L})(${USE_VERBS})(e|en|ing)?[ :][^.!?\\n]{0,60}${label}`, 'u'),
+    // Also in lower case, if it is clearly a control: click on share, the share button, share > link.
     new RegExp(`(${CLICK_VERBS})e? (on |auf )?${label}|${label}[ -](button|menu|menü|knopf|schaltfläche|[>→›])`, 'iu'),
   ];
 }
 
 const PATTERNS = PAGE_PARTS.map((part) => ({ part, patterns: [...NAMES[part], ...mentionsOf(part)] }));
 
-/** The text tells the learner to cause a fault, which needs a control unless the step has a button for it. */
+/** Matches an order to cause a fault ("Now turn node2 off"), which needs a control unless the step has a button. */
 const FAULT_VERBS = /(^|[.,:] |\b(then|now|and) )(kill|(turn|switch|power)\b[^.]*\b(on|off))\b|\b(schalte|beende)\b/im;
 
 /** Returns false if the lesson seems to be in another language, in which no name would be found. */
@@ -75,13 +80,14 @@ export function hasKnownLanguage({ steps }: Lesson): boolean {
 /** Returns the parts that a step names. A bold name counts as a task unless it is a host or one of `networks`. */
 export function namedParts(step: Step, networks: readonly string[]): PagePart[] {
   const text = textOf(step);
-  const marked = blocksOf(step)
+  // `text` has no marks around code and emphasis. In quotes, those spans match as labels too.
+  const quotedSpans = blocksOf(step)
     .flatMap(textsOf)
     .flat()
     .flatMap((one) => (one.kind === 'code' || one.kind === 'emphasis' ? `"${one.text}"` : []))
     .join('\n');
   const named = PATTERNS.flatMap(({ part, patterns }) =>
-    patterns.some((words) => words.test(text) || words.test(marked)) ? part : [],
+    patterns.some((words) => words.test(text) || words.test(quotedSpans)) ? part : [],
   );
   const hasFaultButton = buttonsOf(step).some(({ kind }) => kind === 'fault');
   if (!hasFaultButton && step.kind !== 'recap' && FAULT_VERBS.test(text)) named.push('faults');

@@ -5,7 +5,7 @@
  *   hop     a packet's passage through one network stage, its `room`: `resolver` (DNS), `nat` (a published port),
  *           `ipvs` and `snat` (a load balancer), `wire` (between hosts), `task` and `app` (a container, its program)
  *   place   a point on the drawn path, such as a container, a port or a load balancer
- *   way     of a hop, its direction (`out` or `back`); of a step, the places that the packet moves through
+ *   way     on a hop, its direction (`out` or `back`). A step's `way` is a `Path`: the places that the packet visits
  */
 import type { Hop, PacketHeader } from '../../protocol/network-view.ts';
 import type { Exchange, Instant, Party, Place, RequestStep, StepKind } from '../../protocol/request-story.ts';
@@ -18,7 +18,7 @@ import { type Route, routeOf } from './route.ts';
 export type DraftStep = Omit<RequestStep, 'exchange' | 'explainsTunnel' | 'startMs' | 'endMs'>;
 
 type TimedHop = Hop & Instant;
-type Way = RequestStep['way'];
+type Path = RequestStep['way'];
 
 /** Returns all steps. `snapshot` is from the exchange's time, and names the tasks that a packet never reached. */
 export function exchangeSteps(exchange: Exchange, snapshot: Snapshot): DraftStep[] {
@@ -49,7 +49,7 @@ function attemptsOf(hops: readonly TimedHop[]): TimedHop[][] {
 function draftStep(
   kind: StepKind,
   sender: Place,
-  way: Way,
+  path: Path,
   hops: readonly TimedHop[],
   when: Instant,
   overrides: Partial<DraftStep>,
@@ -61,7 +61,7 @@ function draftStep(
     order: when.order,
     sender,
     receiver: null,
-    way,
+    way: path,
     isLost: false,
     network: null,
     tunnel: tunnelIn(hops),
@@ -100,22 +100,23 @@ function attemptSteps(exchange: Exchange, hops: readonly TimedHop[], snapshot: S
   const ingressName = via === 'mesh' ? snapshot.network?.overlays.find(({ ingress }) => ingress)?.name : undefined;
   const network = ingressName ?? hops.find((hop) => hop.room !== 'resolver' && hop.network)?.network ?? null;
   const steps: DraftStep[] = [];
-  let position = caller;
-  let nextHop = 0;
-  // Turns the unused hops up to `index` into a step that moves the packet to `to`, or leaves it in place (null).
+  let packetPlace = caller;
+  let firstUnusedHop = 0;
+  // Turns the hops from `firstUnusedHop` to `index` into a step from `packetPlace` to `to` (null: the packet stays).
+  // It then advances both variables, so that the next step begins where this one ends.
   const addStepUpTo = (index: number, kind: StepKind, to: Place | null, overrides: Partial<DraftStep>): void => {
-    const stepHops = hops.slice(nextHop, index + 1);
+    const stepHops = hops.slice(firstUnusedHop, index + 1);
     const when = stepHops.at(-1) ?? steps.at(-1) ?? began;
-    steps.push(draftStep(kind, caller, to ? [position, to] : [position], stepHops, when, overrides));
-    position = to ?? position;
-    nextHop = index + 1;
+    steps.push(draftStep(kind, caller, to ? [packetPlace, to] : [packetPlace], stepHops, when, overrides));
+    packetPlace = to ?? packetPlace;
+    firstUnusedHop = index + 1;
   };
   const indexOfPassed = (room: Hop['room']): number =>
     hops.findIndex((hop) => hop.room === room && hop.result === 'passed');
 
   // Only a DNS hop has an `answer`.
   if (hops[0]?.answer) addStepUpTo(0, 'lookup', null, { network: hops[0].network ?? null });
-  if (exchange.kind === 'lookup' && nextHop > 0) return steps;
+  if (exchange.kind === 'lookup' && firstUnusedHop > 0) return steps;
 
   const port: Place | null = entry === null ? null : { is: 'port', machine: entry, port: flow.target.port };
   const portIndex = indexOfPassed('nat');
@@ -137,7 +138,7 @@ function attemptSteps(exchange: Exchange, hops: readonly TimedHop[], snapshot: S
   const endHop = drop ?? hops.at(-1);
   const endIndex = drop ? hops.indexOf(drop) : hops.length - 1;
   const destination = via === 'port' && flow.target.protocol !== 'icmp' ? port : receiver;
-  const dropPlace = endHop ? placeOfDrop(endHop, destination, position) : null;
+  const dropPlace = endHop ? placeOfDrop(endHop, destination, packetPlace) : null;
   const isLost = endHop?.room === 'wire' && dropPlace !== null;
   addStepUpTo(endIndex, 'drop', dropPlace, { receiver, network, isLost });
   return steps;
@@ -181,16 +182,16 @@ function reusedConnectionSteps(exchange: Exchange, hops: readonly TimedHop[]): D
   const { kind, caller, server, reused, delivered, began, flow } = exchange;
   const entry = hops.find(({ room }) => room === 'nat');
   const ports: Place[] = entry ? [{ is: 'port', machine: entry.machine, port: flow.target.port }] : [];
-  const way: Way = [caller, ...ports, ...(server ? [server] : [])];
+  const path: Path = [caller, ...ports, ...(server ? [server] : [])];
   const overrides = { receiver: server, network: reused!.network };
   if (delivered || kind !== 'request') {
     const addresses = { before: reused!.sent, after: reused!.received };
-    return [draftStep('send', caller, way, hops, delivered ?? began, { ...overrides, addresses })];
+    return [draftStep('send', caller, path, hops, delivered ?? began, { ...overrides, addresses })];
   }
   const drop = finalDrop(hops);
   const stepHops = drop ? hops.slice(0, hops.indexOf(drop) + 1) : hops;
   const when = drop ?? exchange.ended ?? hops.at(-1) ?? began;
-  return [draftStep('drop', caller, way, stepHops, when, { ...overrides, isLost: way.length > 1 })];
+  return [draftStep('drop', caller, path, stepHops, when, { ...overrides, isLost: path.length > 1 })];
 }
 
 const swapped = ({ protocol, src, dst }: PacketHeader): PacketHeader => ({ protocol, src: dst, dst: src });
@@ -200,7 +201,7 @@ function returnStep(exchange: Exchange, outbound: readonly DraftStep[], hops: re
   const { kind, caller, ended, reused, began } = exchange;
   const arrival = outbound.at(-1)!;
   // Each step begins where the previous one ended, so its first place is skipped.
-  const [sender = caller, ...pathBack] = [caller, ...outbound.flatMap(({ way }) => way.slice(1))].reverse();
+  const [sender = caller, ...pathBack] = [caller, ...outbound.flatMap(({ way: path }) => path.slice(1))].reverse();
   const overrides: Partial<DraftStep> = {
     receiver: caller,
     network: arrival.network,
@@ -212,8 +213,8 @@ function returnStep(exchange: Exchange, outbound: readonly DraftStep[], hops: re
   const drop = finalDrop(hops);
   if (drop) {
     // An answer that was dropped in a VXLAN tunnel is shown as lost on the first leg of its way back.
-    const way: Way = drop.encapsulation ? [sender, ...pathBack.slice(0, 1)] : [sender, ...pathBack];
-    return draftStep('drop', sender, way, hops.slice(0, hops.indexOf(drop) + 1), drop, { ...overrides, isLost: true });
+    const path: Path = drop.encapsulation ? [sender, ...pathBack.slice(0, 1)] : [sender, ...pathBack];
+    return draftStep('drop', sender, path, hops.slice(0, hops.indexOf(drop) + 1), drop, { ...overrides, isLost: true });
   }
   // No answer came and none was dropped, so the packet stays at the server. An unfinished exchange sorts last.
   const when = ended ?? { at: exchange.flow.endedAt ?? began.at, order: Number.MAX_SAFE_INTEGER };

@@ -1,7 +1,8 @@
 /**
  * Implements the sockets of simulated programs. A request becomes a flow (a connection in the packet engine,
  * `flows/fabric.ts`), and its result becomes a message to the container. Listening ports are stored in the container,
- * and pending requests in the flows.
+ * and pending requests in the flows. A `token` parameter identifies one socket call, and the process that made it.
+ * A process's own `token` gives its role instead: null for the main process, and set for an exec or a health check.
  */
 
 import type { Micros } from '../../protocol/events.ts';
@@ -23,6 +24,7 @@ const RESOLVE_TIME: Micros = 150;
 const OUTSIDE_RESOLVE_TIME: Micros = 8_000;
 
 type Listening = HostNetworkInfo['listening'];
+/** With `hosts`, the hosts file is checked before DNS. With `isOwn`, the user's client asks, so it is logged. */
 type LookUp = { machine: string; container: string; token: string; name: string; hosts: boolean; isOwn: boolean };
 type Notify = (machine: string, container: string, message: ProcessMessage) => void;
 
@@ -45,16 +47,16 @@ export function processNetwork(
   kernel: Kernel,
   fabric: Fabric,
   node: NodeNetwork,
-  host: () => HostNetworkInfo,
+  readHostNetwork: () => HostNetworkInfo,
 ): ProcessNetwork {
   return {
     sockets: (container) => socketsOf(kernel, fabric, node, container),
     resume: (connection, work, startedAt) => fabric.resume(connection, work, startedAt),
     isServing: ({ id }) => fabric.isServing(id),
-    info: (container) => networkInfoOf(node, container, host),
+    info: (container) => networkInfoOf(node, container, readHostNetwork),
     listening: ({ id }) => {
       const sandbox = node.sandboxOf(id);
-      return sandbox ? listeningIn(node, sandbox, sandbox.host ? host() : null) : [];
+      return sandbox ? listeningIn(node, sandbox, sandbox.host ? readHostNetwork() : null) : [];
     },
   };
 }
@@ -87,8 +89,8 @@ function socketsOf(
         firstAddressOnly: options.firstAddressOnly ?? false,
         relays: options.relays,
         rule: options.rule,
-        traced: fabric.tracing || isTyped(holder, token),
-        isOwn: isOwn(holder, token),
+        traced: fabric.tracing || isStartedByUser(holder, token),
+        isOwn: isUsersClient(holder, token),
         reply: { kind: KIND, machine, token, container },
       }),
     send: (connection, token, request) => fabric.send(connection, request, token),
@@ -96,7 +98,7 @@ function socketsOf(
       const hosts = !dnsOnly;
       const known = fabric.resolve(machine, container, name, { hosts });
       const delay = known.ok && known.source !== 'outside' ? RESOLVE_TIME : OUTSIDE_RESOLVE_TIME;
-      const lookUp: LookUp = { machine, container, token, name, hosts, isOwn: isOwn(holder, token) };
+      const lookUp: LookUp = { machine, container, token, name, hosts, isOwn: isUsersClient(holder, token) };
       kernel.schedule(delay, 'flow.resolved', machine, lookUp);
     },
   };
@@ -106,23 +108,23 @@ function socketsOf(
  * Returns true if the user started the process, by `docker exec` or `docker run`. A service's own requests are traced
  * only while it handles a traced request, and health checks are never traced.
  */
-function isTyped(container: Container, token: string): boolean {
+function isStartedByUser(container: Container, token: string): boolean {
   if (container.taskId !== null && container.processes.every((process) => process.token === null)) return false;
   const asker = askerOf(container, token);
   if (!asker) return false;
-  // The main process has no token. Any other is an exec, or a health check (`probe/`).
+  // The user has started a main process unless it is a task's, and any other unless it is a health check (`probe/`).
   return asker.token === null ? container.taskId === null : !asker.token.startsWith('probe/');
 }
 
 /** Returns true for a client that the user started. A server that they started makes its calls for others. */
-const isOwn = (container: Container, token: string): boolean =>
-  isTyped(container, token) && (container.listening.length === 0 || askerOf(container, token)?.token !== null);
+const isUsersClient = (container: Container, token: string): boolean =>
+  isStartedByUser(container, token) && (container.listening.length === 0 || askerOf(container, token)?.token !== null);
 
-function networkInfoOf(node: NodeNetwork, { id }: Container, host: () => HostNetworkInfo): NetworkInfo {
+function networkInfoOf(node: NodeNetwork, { id }: Container, readHostNetwork: () => HostNetworkInfo): NetworkInfo {
   const sandbox = node.sandboxOf(id);
   if (!sandbox) return { interfaces: [], nameserver: '' };
   const isOnlyOnDefaultBridge = sandbox.interfaces.every(({ networkName }) => networkName === 'bridge');
-  const hostInfo = sandbox.host ? host() : null;
+  const hostInfo = sandbox.host ? readHostNetwork() : null;
   const hostInterfaces = hostInfo?.interfaces.filter(({ name, address }) => name !== 'lo' && address !== '');
   return {
     interfaces: hostInterfaces?.map((card) => ({ ...card, network: 'host' })) ?? interfacesOf(node, sandbox),

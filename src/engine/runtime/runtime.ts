@@ -4,6 +4,10 @@
  * `ImageLibrary` has the programs that run inside containers.
  * A start has three steps with timers between them: `start`, `wire` (the network) and `started` (the process). Each
  * timer carries `Container.run`, which grows at every start and exit, so that a timer of an earlier run has no effect.
+ * A token is the caller's id for an operation. A process has one too, which gives its role: null for the main process,
+ * `COMPANION`, the prefix `PROBE` for a health check, or else the token of the exec operation that started it.
+ * When the main process exits, `processEnded` calls `noticeEnd`, which may wait for a timer (`exited`). That path,
+ * a kill and a crash all lead to `ended`, which marks the container as exited.
  * Exit codes: 126 (cannot run), 127 (not found), 128 (the start failed) and 137 (killed).
  * Source: `moby: daemon/` (create, start, kill, stop, rm).
  *
@@ -725,13 +729,13 @@ export class Runtime {
     this.host.healthChanged(container);
   }
 
-  /** Handles the exit of the main process. */
+  /** Ends the container after a delayed exit, a kill or its companion's exit, unless that run is already over. */
   exited(id: string, run: number, code: number): void {
     const container = this.state.containers.get(id);
     if (container?.run === run && isUp(container)) this.ended(container, code);
   }
 
-  /** A container that exits immediately is still reported as running for a short time. */
+  /** Ends the container, but no sooner than `NOTICE_TIME` after its start. Until then it is reported as running. */
   private noticeEnd(container: Container, code: number): void {
     const left = (container.startedAt ?? 0) + NOTICE_TIME - this.kernel.now;
     if (left <= 0) this.ended(container, code);

@@ -45,7 +45,9 @@ export function findingAbout(id: string, codes: readonly FindingCode[], { findin
 }
 
 /**
- * Words a diagnosed problem as a cause and a remedy. A hint is a note of the diagnosis that explains why tasks fail.
+ * Words a diagnosed problem for the report: `cause` is its whole explanation, and `remedy` the advice. That is how to
+ * prevent it, if known. Otherwise it is the first repair found: that of its hint (a note that explains why tasks fail),
+ * its own, or that of the finding that it follows from. `isUpdate` means that the experiment updates this service.
  */
 export function explainFinding(
   finding: Finding | undefined,
@@ -54,18 +56,17 @@ export function explainFinding(
 ): Explanation | null {
   if (!finding) return null;
   const all = findings();
-  const { symptom, cause, details, remedy: ownRemedy } = findingTextOf(finding, all);
-  // An effect leaves the remedy to its cause.
-  const causeFinding = causeOf(finding, all);
+  const { symptom, cause: causeSentence, details, remedy: ownRemedy } = findingTextOf(finding, all);
+  const parentFinding = causeOf(finding, all);
   const hint = hintFor(finding, all);
   const hintText = hint && findingTextOf(hint, all);
-  const remedy = hintText?.remedy || ownRemedy || (causeFinding ? findingTextOf(causeFinding, all).remedy : '');
-  // Before anything has failed, there is nothing to prevent.
+  const repair = hintText?.remedy || ownRemedy || (parentFinding ? findingTextOf(parentFinding, all).remedy : '');
   const prevention = preventionOf(finding, isUpdate);
   return {
     finding: finding.code,
-    cause: sentences(symptom, cause, details, hintText?.symptom),
-    remedy: plan.isBaseline || !prevention ? remedy : prevention.remedy,
+    cause: sentences(symptom, causeSentence, details, hintText?.symptom),
+    // The baseline experiment changes nothing, so its problems were there before and need a repair, not prevention.
+    remedy: plan.isBaseline || !prevention ? repair : prevention.remedy,
     setting: prevention ? prevention.setting : [],
   };
 }

@@ -35,7 +35,7 @@ import { undoOrRedo } from './undo.ts';
 export interface KeyBinding {
   keys: string[];
   description: string;
-  /** Returns false if the key had no effect, which leaves it to the browser. */
+  /** Only a literal `false` leaves the key to the browser. Any other result, even undefined, prevents its default. */
   press(key: string, shift: boolean): unknown;
 }
 
@@ -175,6 +175,7 @@ function cancelLoadingDialog(event: KeyboardEvent): void {
 
 /** Listens on the whole page. Returns a function that stops listening. */
 export function listenToKeys(): () => void {
+  // The first to take a key wins: Ctrl+K, the focused element or an open dialog, Undo or Redo, then `keyBindings`.
   const onKeyDown = (event: KeyboardEvent) => {
     if (isPaletteKey(event) && !event.defaultPrevented) {
       event.preventDefault();
@@ -190,9 +191,12 @@ export function listenToKeys(): () => void {
       return;
     }
     const isPlain = isUnmodified(event);
-    const isText = event.key.length === 1 && event.key !== ' ' && hasTerminal();
-    const isAllowed = isPlain ? useSettings.getState().singleKeys && !isText : !event.ctrlKey && !event.metaKey;
-    if (!isAllowed) return;
+    const isForTerminal = event.key.length === 1 && event.key !== ' ' && hasTerminal();
+    // A key alone needs the `singleKeys` setting, and must not be typing. With a modifier, only Alt counts.
+    const mayBeShortcut = isPlain
+      ? useSettings.getState().singleKeys && !isForTerminal
+      : !event.ctrlKey && !event.metaKey;
+    if (!mayBeShortcut) return;
     for (const key of isPlain ? [keyOf(event)] : altKeyCandidates(event)) {
       const binding = keyBindings.find((row) => row.keys.includes(key));
       if (!binding) continue;

@@ -21,18 +21,19 @@ export async function replayStory(replayed: StoryView): Promise<void> {
   const history = historyKey(useCluster.getState());
   await seekTo({ before: firstTriggerOf(replayed) });
   setPlaying(true);
-  let hasBegun = false;
+  // True once an earlier update has shown a step. Until then, a recap or another story does not end the replay.
+  let hasShownStep = false;
   stopWatchingReplay();
   unsubscribe = useCluster.subscribe((state) => {
     const story = state.snapshot?.story;
-    const isReplayedStory = story && [story, ...(story.parts ?? [])].some(({ trigger }) => triggers.includes(trigger));
-    // The recap is the summary that ends a story.
-    const isOver = hasBegun && story?.trigger === replayed.trigger && story.phase.is === 'recap';
-    const hasLeft = historyKey(state) !== history || (hasBegun && !(isReplayedStory && isPast(state)));
-    if (isReplayedStory && story.phase.is !== 'recap') hasBegun = true;
-    if (isOver || hasLeft) stopWatchingReplay();
+    const showsAnyPart = story && [story, ...(story.parts ?? [])].some(({ trigger }) => triggers.includes(trigger));
+    // The replay goes on while any part is shown, but only the recap (closing summary) of `replayed` completes it.
+    const hasReachedRecap = hasShownStep && story?.trigger === replayed.trigger && story.phase.is === 'recap';
+    const hasLeftReplay = historyKey(state) !== history || (hasShownStep && !(showsAnyPart && isPast(state)));
+    if (showsAnyPart && story.phase.is !== 'recap') hasShownStep = true;
+    if (hasReachedRecap || hasLeftReplay) stopWatchingReplay();
     // A user who has paused and moved the playhead to the recap wants to stay there.
-    if (isOver && !hasLeft && state.time.playing) void seekTo('now');
+    if (hasReachedRecap && !hasLeftReplay && state.time.playing) void seekTo('now');
   });
 }
 

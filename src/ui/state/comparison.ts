@@ -1,6 +1,8 @@
 /**
  * The state of a side-by-side comparison. The right side is a page in an iframe with its own port to the same worker.
  * It registers its store here, so that this page can list the differences and keep view and theme in step.
+ * The worker and the iframe call the right side `beside`. While `both` is set, the worker mirrors each action on the
+ * other side, and `repeated` holds the result of a mirrored command.
  */
 
 import { t } from '@lingui/core/macro';
@@ -24,7 +26,7 @@ export interface ComparisonHost {
   /** The left side's store. */
   left: typeof useCluster;
   /** Registers the iframe's store. Returns a function that unregisters it. */
-  attach(otherStore: typeof useCluster): () => void;
+  attach(rightStore: typeof useCluster): () => void;
 }
 
 declare global {
@@ -49,7 +51,7 @@ export interface ComparisonState {
   failure: string;
   /** Actions apply to both sides. */
   both: boolean;
-  /** Recent snapshots of both sides, read together. Null until the other side has one. */
+  /** Recent snapshots of both sides, read together. Null until the right side has one. */
   snapshots: { left: Snapshot; right: Snapshot } | null;
   rightStore: typeof useCluster | null;
   /** The right side's output of the latest mirrored command. */
@@ -83,11 +85,12 @@ export async function compare(plan: Plan): Promise<boolean> {
     return false;
   }
   const comparesBranches = 'branch' in plan.with;
-  const { ended } = enterActivity({ kind: 'comparison', preset: plan.id ?? '', plan }, plan.title);
+  // Entering runs the previous activity's cleanups, so ours is registered after it, and the work waits for theirs.
+  const { ended: previousEnded } = enterActivity({ kind: 'comparison', preset: plan.id ?? '', plan }, plan.title);
   atActivityEnd(endComparison);
   set({ isPreparing: true });
   const isStarted = await duringActivity(async (signal) => {
-    await unlessAborted(signal, ended);
+    await unlessAborted(signal, previousEnded);
     // Both branches belong to the cluster that is shown.
     if (comparesBranches) await unlessAborted(signal, continueInCopy());
     if (await unlessAborted(signal, connect(plan, plan.with, !comparesBranches))) return true;
@@ -97,7 +100,7 @@ export async function compare(plan: Plan): Promise<boolean> {
   return isStarted ?? false;
 }
 
-/** Continues the comparison that was saved with the cluster. Resolves to false if its other side is gone. */
+/** Continues the comparison that was saved with the cluster. Resolves to false if its right side is gone. */
 export async function resumeComparison(plan: Plan, both: boolean): Promise<boolean> {
   const { signal } = useActivity.getState();
   atActivityEnd(endComparison);
@@ -107,10 +110,10 @@ export async function resumeComparison(plan: Plan, both: boolean): Promise<boole
 }
 
 /** Has the worker create the right side, and opens the iframe's port. Resolves to false if that fails or is aborted. */
-function connect(plan: Plan, other: CompareWith, both: boolean): Promise<boolean> {
+function connect(plan: Plan, rightSide: CompareWith, both: boolean): Promise<boolean> {
   const { signal } = useActivity.getState();
   const prepare = async (): Promise<boolean> => {
-    await call({ call: 'compare', with: other });
+    await call({ call: 'compare', with: rightSide });
     await call({ call: 'compare-both', on: both });
     if (signal.aborted) return false;
     const { port1, port2 } = new MessageChannel();
@@ -129,6 +132,7 @@ function connect(plan: Plan, other: CompareWith, both: boolean): Promise<boolean
       return false;
     })
     .finally(() => set({ isPreparing: false }));
+  // If the activity ends meanwhile, the next one waits for these calls to settle.
   atActivityEnd(() => preparing);
   return preparing;
 }
@@ -186,17 +190,17 @@ export async function applyComparisonAction({ command, faults = [], load }: Comp
 
 export function selectBoth(refs: { left: ObjectRef | null; right: ObjectRef | null }): void {
   if (refs.left) useCluster.getState().select(refs.left);
-  const { rightStore: otherStore } = useComparison.getState();
-  if (otherStore && refs.right) otherStore.getState().select(refs.right);
+  const { rightStore } = useComparison.getState();
+  if (rightStore && refs.right) rightStore.getState().select(refs.right);
 }
 
 /** Snapshots arrive at display rate; the list of differences needs fewer. */
 const READ_INTERVAL_MS = 200;
 
 /** Reads both snapshots. It also updates the branch names, because a side can switch or begin a branch. */
-function readSides(otherStore: typeof useCluster): void {
+function readSides(rightStore: typeof useCluster): void {
   const left = useCluster.getState();
-  const right = otherStore.getState();
+  const right = rightStore.getState();
   const { active } = useComparison.getState();
   if (!active || !left.snapshot || !right.snapshot) return;
   set({
@@ -205,21 +209,21 @@ function readSides(otherStore: typeof useCluster): void {
   });
 }
 
-function attach(otherStore: typeof useCluster): () => void {
-  set({ rightStore: otherStore });
-  readSides(otherStore);
+function attach(rightStore: typeof useCluster): () => void {
+  set({ rightStore });
+  readSides(rightStore);
   const readSoon = throttled(readSides, READ_INTERVAL_MS);
   const onChange = (state: ClusterState, before: ClusterState): void => {
-    if (state.snapshot !== before.snapshot || state.branch !== before.branch) readSoon(otherStore);
+    if (state.snapshot !== before.snapshot || state.branch !== before.branch) readSoon(rightStore);
   };
-  const stopReadingRight = otherStore.subscribe((state, before) => {
+  const stopReadingRight = rightStore.subscribe((state, before) => {
     onChange(state, before);
     if (state.view !== before.view) useCluster.getState().setView(state.view);
   });
   const syncRight = (state = useCluster.getState()) => {
-    const other = otherStore.getState();
-    if (other.view !== state.view) other.setView(state.view);
-    if (other.theme !== state.theme) other.setTheme(state.theme);
+    const right = rightStore.getState();
+    if (right.view !== state.view) right.setView(state.view);
+    if (right.theme !== state.theme) right.setTheme(state.theme);
   };
   syncRight();
   const stopReadingLeft = useCluster.subscribe((state, before) => {
@@ -228,7 +232,7 @@ function attach(otherStore: typeof useCluster): () => void {
     if (isPast(state) && !isPast(before)) set({ repeated: null });
     // A machine is the same on both sides; tasks and services have ids of their own.
     if (state.selection === before.selection || state.selection === null) return;
-    if (splitRef(state.selection).kind === 'machine') otherStore.getState().select(state.selection);
+    if (splitRef(state.selection).kind === 'machine') rightStore.getState().select(state.selection);
   });
   return () => {
     readSoon.cancel();

@@ -1,4 +1,9 @@
-/** Detects the story (the caption's steps) of a lost quorum. Nothing happens then, so the steps explain the effects. */
+/**
+ * Detects the story (the caption's steps) of a lost quorum. Little happens then, so timed steps explain the effects.
+ * A `step` is a chapter of the time bar and a `phase` is one caption in it, so the step `no-leader` shows the phase
+ * `stepping-down` and then the phase `no-leader`. A status is the current step and phase, or else the story's end.
+ * The `trigger` is the event that lost the quorum, `cause` the one that "Why?" opens, and `pacing` sets the speed.
+ */
 
 import { isLostForGood, type QuorumFigures } from '../../../protocol/finding.ts';
 import type { StoryAction, StoryPhase, StoryStep } from '../../../protocol/story.ts';
@@ -33,7 +38,7 @@ export const quorumStories: StoryDetector = (situation, found) => {
   // It names none if one of them has joined again, because that name would point at a working manager.
   const names = missing.some(({ hasRejoined }) => hasRejoined) ? [] : lostManagers;
   const status =
-    lossStep(trigger, names, situation) ??
+    lossStatus(trigger, names, situation) ??
     consequenceStatus(trigger, quorum, containers, isLostForGood(quorum, missing), situation);
   const managers = situation.absent.filter(({ role }) => role === 'manager').map(({ id }) => found.absenceOf(id));
   const steps: StoryStep[] = ['quorum-lost', 'no-leader', 'changes-refused', lastStep(containers)];
@@ -45,7 +50,7 @@ export const quorumStories: StoryDetector = (situation, found) => {
  * Returns one of the two opening steps, or null after them: the quorum is lost, and then the old leader (`staleLeader`)
  * has yet to notice that and step down.
  */
-function lossStep(trigger: EventRef, nodes: string[], { now, reach, quorum, history }: Situation): InProgress | null {
+function lossStatus(trigger: EventRef, nodes: string[], { now, reach, quorum, history }: Situation): InProgress | null {
   const { id: cause, at } = trigger;
   if (now < at + EXPLANATION_SPAN)
     return {
@@ -54,8 +59,9 @@ function lossStep(trigger: EventRef, nodes: string[], { now, reach, quorum, hist
       phase: { is: 'quorum-lost', nodes, quorum },
       pacing: timedPacing(`quorum-lost ${cause}`, at, at + EXPLANATION_SPAN, READ_MS),
     };
-  const { leader, ended } = history.raft.before(trigger) ?? {};
-  if (!reach.staleLeader || reach.staleLeader !== leader || ended || now - at > STALLED_AFTER) return null;
+  // `raft.before` returns the last leadership (one node's time as the leader) that began before the loss.
+  const { leader, ended: leadershipEnd } = history.raft.before(trigger) ?? {};
+  if (!reach.staleLeader || reach.staleLeader !== leader || leadershipEnd || now - at > STALLED_AFTER) return null;
   return {
     step: 'no-leader',
     cause,
@@ -79,20 +85,20 @@ function consequenceStatus(
     .filter(({ outage }) => outage === 'locked')
     .map(({ name }) => name)
     .sort();
-  const locks = locked.length > 0 && { locked };
-  const { ended, stepDown } = history.raft.before(trigger) ?? {};
-  const reason = stepDown?.is === 'no-majority' && { steppedDown: stepDown.leader };
-  const last = ended && ended.id > trigger.id ? ended : trigger;
+  const lockedField = locked.length > 0 && { locked };
+  const { ended: leadershipEnd, stepDown } = history.raft.before(trigger) ?? {};
+  const steppedDownField = stepDown?.is === 'no-majority' && { steppedDown: stepDown.leader };
+  const lastEvent = leadershipEnd && leadershipEnd.id > trigger.id ? leadershipEnd : trigger;
   const phases: [StoryStep, StoryPhase][] = [
-    ['no-leader', { is: 'no-leader', quorum, ...locks, ...reason }],
+    ['no-leader', { is: 'no-leader', quorum, ...lockedField, ...steppedDownField }],
     ['changes-refused', { is: 'changes-refused' }],
     [lastStep(containers), { is: 'still-serving', containers }],
   ];
-  let since = Math.max(trigger.at + EXPLANATION_SPAN, last.at);
+  let since = Math.max(trigger.at + EXPLANATION_SPAN, lastEvent.at);
   for (const [step, phase] of phases) {
     const until = since + EXPLANATION_SPAN;
     if (now < until)
-      return { step, cause: last.id, phase, pacing: timedPacing(`${step} ${trigger.id}`, since, until, READ_MS) };
+      return { step, cause: lastEvent.id, phase, pacing: timedPacing(`${step} ${trigger.id}`, since, until, READ_MS) };
     since = until;
   }
   // Without a manager the services are unknown and no finding reports failing requests, so they are looked up here.
@@ -108,7 +114,7 @@ function consequenceStatus(
       is: 'quorum',
       quorum,
       containers,
-      ...locks,
+      ...lockedField,
       ...(isFinal && { isFinal }),
       ...(failsRequests && { failsRequests }),
     },

@@ -122,7 +122,12 @@ function wasHeldUp({ tasks }: ServiceRecord, update: ServiceUpdate, situation: S
 /**
  * Returns the update's current step or its end, or null if it has nothing true to show. It counts the new tasks, and
  * then takes the first case that applies: paused, completed, blocked, rolling back, monitoring, just begun, or
- * replacing slots.
+ * replacing slots. The counts are:
+ *   total           the slots to update
+ *   startedCount    the slots whose newest task is from this update and is reported as running
+ *   added           those of them that are new slots, and so have replaced nothing
+ *   countUpToDate   the slots in which any task from this update runs, even if it is not the newest
+ *   doneSlots       the larger of `startedCount` and `countUpToDate`, plus the slots from before a pause
  */
 function statusOf(
   row: ServiceView,
@@ -141,22 +146,21 @@ function statusOf(
     slot.slice(-1).filter(({ created }) => isAfter(created, from)),
   );
   const { pending, starting, started, lastStart } = slotProgress(newTasks, NOTHING_REPLACED, situation, found);
-  const done = Math.min(started.length, total);
+  const startedCount = Math.min(started.length, total);
   const isAdded = (task: TaskView): boolean => situation.taskRecordOf(task)?.opensSlot === true;
   // Scaling down keeps the added tasks, which are up to date, in place of old ones.
   const hasShrunk = [...record.slots.values()].some(
     (slot) => slot.at(-1)?.stopped?.isRemoved && isAfter(slot.at(-1)?.stopped, update),
   );
   const hasGrown = row.mode === 'global' || !isAfter(update, record.scaled?.extended ?? null);
-  // `added` counts the running tasks of slots that were added meanwhile, which have replaced nothing.
-  const added = hasShrunk || !hasGrown ? 0 : Math.min(done, started.filter(isAdded).length);
+  const added = hasShrunk || !hasGrown ? 0 : Math.min(startedCount, started.filter(isAdded).length);
   const skipped = row.mode === 'global' ? skippedNodes(record, from, row, situation) : [];
   // A slot that another story has taken over meanwhile has its new task all the same.
   const isUp = ({ id, created }: TaskRecord): boolean => {
     const task = situation.tasks.get(id);
     return task !== undefined && isAfter(created, from) && isWanted(task) && situation.runs(task);
   };
-  const upToDate = (): number => [...record.slots.values()].filter((slot) => slot.some(isUp)).length;
+  const countUpToDate = (): number => [...record.slots.values()].filter((slot) => slot.some(isUp)).length;
   const error = update.failure?.error ?? '';
   const end = updateFailureEnd(update);
   const endedAs = (
@@ -174,7 +178,7 @@ function statusOf(
       keepsImage: imageChange(changes) === null,
       changes,
       result,
-      done: result === 'completed' ? Math.max(done, Math.min(total, upToDate())) : done,
+      done: result === 'completed' ? Math.max(startedCount, Math.min(total, countUpToDate())) : startedCount,
       ...(added > 0 && { added }),
       ...(skipped.length > 0 && { skipped }),
       ...(isRollback && !isManualRollback && !situation.isWatched && { isAutomatic: true }),
@@ -193,7 +197,7 @@ function statusOf(
     if (hasTaskProblem(row.id, found) || update.isKept || isAfter(record.specChanged, stateSet)) return null;
     // With the failure action `continue`, Docker completes an update whose tasks do not run yet.
     if (update.failure !== null && (lastStart?.at ?? 0) > stateSet.at + SEEN_WITHIN) return null;
-    if (done < total && runsOtherImage(row, skipped, situation)) return null;
+    if (startedCount < total && runsOtherImage(row, skipped, situation)) return null;
     return endedAs(isRollback ? 'rolled-back' : 'completed');
   }
 
@@ -209,14 +213,14 @@ function statusOf(
     return endedAs('blocked', { at: 'slots', finding: unallocated });
 
   // The finding `update-running` says whether the update waits for a node (`awaits`), or has no updater (`isIdle`).
-  const running = found.get(row.id, 'update-running');
-  if (running?.figures.isIdle) return null;
+  const runningFinding = found.get(row.id, 'update-running');
+  if (runningFinding?.figures.isIdle) return null;
   // A node that is rejoining answers soon, so the story keeps the caption meanwhile.
-  const absence = found.absenceOf(situation.machineNamed(running?.figures.awaits?.node)?.nodeId);
-  if (running?.figures.awaits && (!absence || (isKnownOutage(absence) && absence.code !== 'node-rejoining')))
+  const absence = found.absenceOf(situation.machineNamed(runningFinding?.figures.awaits?.node)?.nodeId);
+  if (runningFinding?.figures.awaits && (!absence || (isKnownOutage(absence) && absence.code !== 'node-rejoining')))
     return null;
   // A change that was not committed has started nothing.
-  if (!running && situation.now - stateSet.at > SEEN_WITHIN) return null;
+  if (!runningFinding && situation.now - stateSet.at > SEEN_WITHIN) return null;
   const wait = starting.some((task) => awaitsUnplaced(task, situation)) && { awaitsUnplaced: true as const };
   // The tasks of a lost node are replaced meanwhile, but not by the rollback.
   const isUntouched = (task: TaskView): boolean =>
@@ -233,18 +237,17 @@ function statusOf(
         service,
         error,
         ...end,
-        done: Math.max(0, done - added - started.filter(isUntouched).length),
+        done: Math.max(0, startedCount - added - started.filter(isUntouched).length),
         ...wait,
       },
       pacing: schedulingPacing(`rolling-back ${update.id}`, READ_MS.rollback, USUAL_SECONDS.rollback, true),
     };
 
   const underWay = sortTasks(pending, starting);
-  // The number of slots that are done, including those from before a pause.
-  const reached = Math.min(total, Math.max(done, upToDate()) + doneBefore(record, update, situation));
+  const doneSlots = Math.min(total, Math.max(startedCount, countUpToDate()) + doneBefore(record, update, situation));
   // All slots are done, so the leader only monitors. A global service's `desired` also counts an old task until that
   // has been told to stop.
-  if (reached >= Math.max(total, row.desired) && !newTasks.some((task) => isReplacing(task, found)))
+  if (doneSlots >= Math.max(total, row.desired) && !newTasks.some((task) => isReplacing(task, found)))
     return {
       step: 'slots',
       cause: record.lastEvent.id,
@@ -279,7 +282,7 @@ function statusOf(
       .taskRecordOf(task)
       ?.slot.some(({ id, created, running }) => id !== task.id && running && isAfter(created, from)) ?? false;
   const tasks = sortTasks(underWay, overlapping).filter((task) => !isAdded(task) && !isRestart(task));
-  const isBetweenSlots = tasks.length === 0 && newTasks.length === done && lastStart !== null;
+  const isBetweenSlots = tasks.length === 0 && newTasks.length === startedCount && lastStart !== null;
   const idleFor = situation.now - record.lastEvent.at;
   const isDelayed = row.hasUpdateDelay === true && isBetweenSlots && idleFor >= DELAY_FROM;
   const isIdle =
@@ -291,9 +294,9 @@ function statusOf(
     situation.tasks.waiting(row.id).length === 0;
   const unplaced =
     newTasks.some(({ unfit, running }) => unfit && !running) && found.get(row.id, 'unschedulable')?.figures.error;
-  const isFirst = done === 0;
-  // The managers may still count a new task that a quick reboot has ended.
-  const unfinished = started.filter((task) => overlapping.includes(task) || !situation.runs(task));
+  const isFirst = startedCount === 0;
+  // The caption does not count a new task whose old one still runs, or that a quick reboot has ended unnoticed.
+  const overcountedTasks = started.filter((task) => overlapping.includes(task) || !situation.runs(task));
   return {
     step: 'slots',
     cause: underWay[0]?.lastEvent ?? record.lastEvent.id,
@@ -302,7 +305,7 @@ function statusOf(
       is: 'updating',
       service,
       ...taskNameFields(tasks),
-      done: Math.max(0, reached - unfinished.length),
+      done: Math.max(0, doneSlots - overcountedTasks.length),
       total,
       changes,
       isDelayed,
@@ -313,7 +316,7 @@ function statusOf(
       ...end,
     },
     pacing: schedulingPacing(
-      `slot ${Math.min(done, PACED_SLOTS)} ${update.id}`,
+      `slot ${Math.min(startedCount, PACED_SLOTS)} ${update.id}`,
       isFirst ? READ_MS.firstSlot : READ_MS.laterSlot,
       isFirst ? USUAL_SECONDS.firstSlot : USUAL_SECONDS.laterSlot,
       true,

@@ -1,6 +1,8 @@
 /**
  * The leader's log broker. It takes subscriptions to service and task logs, notifies the nodes that run the tasks, and
  * forwards the lines that they publish. `swarmkit: manager/logbroker/broker.go, subscription.go`
+ * `close` in a message ends a subscription's stream. `closesAt`, `awaitClose` and the `close` timer are about the TCP
+ * connection to a silent node. `context.answer` sends a message, while `answers` tests if a machine is reachable.
  *
  * Simplified: a node counts as connected while it has a dispatcher session or its connection has yet to time out. In
  * SwarmKit the two streams break independently.
@@ -37,7 +39,7 @@ interface Subscription {
 interface LogBrokerState {
   /** By the id that the subscriber chose. */
   subscriptions: Record<string, Subscription>;
-  /** For each node whose machine has not acknowledged a write, when its connection is closed. */
+  /** By node id, when the connection to a silent node times out. Until then, subscriptions wait for that node. */
   closesAt: Record<string, Micros>;
 }
 
@@ -111,12 +113,12 @@ export class LogBroker implements Subsystem<LogBrokerState> {
     return tasks;
   }
 
-  private notifyNode(subscription: Subscription, nodeId: string, close = false): void {
+  private notifyNode(subscription: Subscription, nodeId: string, endsStream = false): void {
     const { id, selector, options } = subscription.request;
     const agent = this.context.agentOf(nodeId);
-    const message: LogSubscription = { id, selector, options, close };
-    if (agent) this.context.answer(agent, 'logs.subscription', message, { note: close ? 'close' : undefined });
-    if (close || (agent && this.answers(nodeId))) return;
+    const message: LogSubscription = { id, selector, options, close: endsStream };
+    if (agent) this.context.answer(agent, 'logs.subscription', message, { note: endsStream ? 'close' : undefined });
+    if (endsStream || (agent && this.answers(nodeId))) return;
     if (agent) this.state.closesAt[nodeId] ??= this.context.now + CONNECTION_TIMEOUT;
     this.awaitClose(subscription, nodeId, 'is not available');
   }
@@ -134,11 +136,11 @@ export class LogBroker implements Subsystem<LogBrokerState> {
     return hostname !== undefined && this.context.answersArp(hostname);
   }
 
-  private publish({ id, nodeId, messages, close }: PublishLogsRequest): void {
+  private publish({ id, nodeId, messages, close: isLastBatch }: PublishLogsRequest): void {
     const subscription = this.state.subscriptions[id];
     if (!subscription) return;
     if (messages.length > 0) this.context.answer(requester(subscription), 'logs.messages', { id, messages });
-    if (close) this.done(subscription, nodeId, null);
+    if (isLastBatch) this.done(subscription, nodeId, null);
   }
 
   private done(subscription: Subscription, nodeId: string, error: string | null): void {

@@ -1,6 +1,7 @@
 /**
  * The `nginx` executable: its options, loading and reloading. With the image's own configuration it is the static
- * server of `web.ts`. Sources: nginx's "Command-line parameters", and the official image's entry point scripts.
+ * server of `web.ts`. Any other is parsed (`load`), has its names looked up, and becomes `state.site` (`apply`).
+ * Sources: nginx's "Command-line parameters", and the official image's entry point scripts.
  */
 
 import type { Program, ProgramContext } from '../../../engine/runtime/program.ts';
@@ -16,7 +17,7 @@ import { ConfigError, filesNamed, named, parameter, setting } from './syntax.ts'
 import { peerOf, peersOf } from './upstreams.ts';
 import { readOnlyError } from './work-files.ts';
 
-/** Why the configuration is being loaded. `signal` is what `-s` sends to the running server. */
+/** Why the configuration is loaded: to serve it (at the start, or on SIGHUP), to test it (-t), or to signal (-s). */
 type Purpose = { kind: 'start' | 'reload' } | { kind: 'test'; isQuiet: boolean } | { kind: 'signal'; signal: string };
 
 interface NginxState {
@@ -242,8 +243,9 @@ function apply(
       context.schedule(refreshInterval(config, group), `${REFRESH}${state.generation}/${index}`);
 }
 
-/** How often a `server NAME resolve` is looked up again. */
+/** Returns how often a `server NAME resolve` is looked up again: the `valid=` of its `resolver`, or `DNS_TTL`. */
 function refreshInterval({ servers }: NginxConfig, group: string): number {
+  // The first server's `http` or `stream` block, and this group's `upstream` block in it. The inner setting wins.
   const scope = servers
     .slice(0, 1)
     .flatMap(({ scope: [section] }) => [

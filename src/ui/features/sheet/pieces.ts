@@ -17,18 +17,18 @@ export const valuesIn = (pieces: readonly FilledPiece[]): ValuePiece[] =>
   pieces.filter((piece) => typeof piece !== 'string');
 
 /**
- * `unchosen` is the key of a missing name, such as `service web`. That name then becomes a piece with choices, even
- * before the user has chosen a replacement.
+ * Splits `text` into pieces. A name that the swarm lacks normally stays literal until the user has replaced it. Pass
+ * its key (such as `service web`) as `missingNameKey` to get it as a piece before that, with the choices to offer.
  */
 export function piecesOf(
   text: string,
   host: string,
   snapshot: Snapshot | null,
   open = useSheet.getState().open,
-  unchosen?: string,
+  missingNameKey?: string,
 ): FilledPiece[] {
   if (!open || !snapshot) return [text];
-  const values = { ...(unchosen && { [unchosen]: '' }), ...open.saved.document.values };
+  const values = { ...(missingNameKey && { [missingNameKey]: '' }), ...open.saved.document.values };
   return fillIn(text, { sheet: open.sheet, host, snapshot, values });
 }
 
@@ -39,10 +39,11 @@ const useRefreshCount = create(() => 0);
 useCluster.subscribe(throttled(() => useRefreshCount.setState((count) => count + 1), REFRESH_MS));
 
 /** Returns `piecesOf` for the current cluster, throttled. The array keeps its identity while its values are equal. */
-export function usePieces(text: string, host: string, unchosen?: string): FilledPiece[] {
+export function usePieces(text: string, host: string, missingNameKey?: string): FilledPiece[] {
   const open = useSheet((state) => state.open);
+  // The selector caches `pieces`, and refills them at most once per refresh count, or never if they are all literal.
   const select = useMemo(() => {
-    const fill = (): FilledPiece[] => piecesOf(text, host, useCluster.getState().snapshot, open, unchosen);
+    const fill = (): FilledPiece[] => piecesOf(text, host, useCluster.getState().snapshot, open, missingNameKey);
     let pieces = fill();
     let filledAt = useRefreshCount.getState();
     const hasNoValues = valuesIn(pieces).length === 0;
@@ -53,6 +54,6 @@ export function usePieces(text: string, host: string, unchosen?: string): Filled
       if (JSON.stringify(next) !== JSON.stringify(pieces)) pieces = next;
       return pieces;
     };
-  }, [text, host, open, unchosen]);
+  }, [text, host, open, missingNameKey]);
   return useRefreshCount(select);
 }

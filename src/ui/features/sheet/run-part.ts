@@ -1,6 +1,7 @@
 /**
  * Runs a part (code block) of a lab sheet: types its commands in turn until one fails, or saves its file. A command
  * that fails for want of something, such as a file, reports that as its `lack`.
+ * A result with `failure: ''` has no error. It is paused if it has `next` (the command to continue at), or else done.
  */
 
 import { t } from '@lingui/core/macro';
@@ -101,21 +102,22 @@ class PartRunner {
     changePart(part.id, { is: 'started', run: this.#run });
   }
 
-  /** False once another run has begun or time has jumped. A stopped run is still current, and records its result. */
-  get #isCurrent(): boolean {
+  /** True if this run may store its result, even after Stop. A newer run, Undo, Redo or leaving the sheet ends that. */
+  get #mayRecord(): boolean {
     const run = useSheet.getState().runs[this.#part.id] ?? this.#run;
     return run === this.#run && !this.#signal.aborted && useCluster.getState().actions.jumps === this.#jumps;
   }
 
+  /** True if it may also run more commands. Stop ends that, because it removes the run from the store. */
   get #shouldContinue(): boolean {
-    return this.#isCurrent && useSheet.getState().runs[this.#part.id] === this.#run;
+    return this.#mayRecord && useSheet.getState().runs[this.#part.id] === this.#run;
   }
 
   /** Records the run's result. `question` is what the run waits for the user to answer. */
   end(result: RunResult, question?: PartRun): void {
     const { id } = this.#part;
     const { serial } = useCluster.getState().actions;
-    if (!this.#isCurrent) {
+    if (!this.#mayRecord) {
       if (useSheet.getState().runs[id] === this.#run) changePart(id, { is: 'abandoned' });
       return;
     }
@@ -213,32 +215,33 @@ class PartRunner {
     for (const id of Object.keys(useSheet.getState().ends)) changePart(id, { is: 'superseded', ids });
     const stopListening = onCommandNeedsTime(() => setPlaying(true), this.#signal);
     const status = await runInTerminal(host, text).finally(waitForLatestSnapshot).finally(stopListening);
-    if (!this.#isCurrent) return { failure: '', next };
-    const isStopped = status === INTERRUPTED || !this.#shouldContinue;
+    if (!this.#mayRecord) return { failure: '', next };
+    // The user has pressed Ctrl+C in the terminal, or Stop on the part.
+    const wasStopped = status === INTERRUPTED || !this.#shouldContinue;
     const { trace } = await call({ call: 'trace-command', host, command: text });
-    if (!this.#isCurrent) return { failure: '', next };
+    if (!this.#mayRecord) return { failure: '', next };
     // Stopping is no failure if it only ended the wait for a service, which Docker goes on deploying.
     const continuesInBackground = trace.lines.some((line) => line.includes('Operation continuing in background'));
-    if (isStopped && status !== 0 && !isEndless(text) && !continuesInBackground)
+    if (wasStopped && status !== 0 && !isEndless(text) && !continuesInBackground)
       return { failure: t`Stopped before its end.`, next };
     if (typeof status !== 'number') return { failure: failureText(status) ?? '', next };
     // An error that the sheet itself shows as the output counts as success.
     const { sheet } = useSheet.getState().open!;
     const expectedOutput = expectedOutputFor(sheet, this.#part, next);
-    const { outcome, reason, error, lack } = judgeCommand(text, status === 0 || isStopped, trace, expectedOutput);
+    const { outcome, reason, error, lack } = judgeCommand(text, status === 0 || wasStopped, trace, expectedOutput);
     if (outcome !== 'fails') {
       const after = await latestSnapshot();
-      if (this.#isCurrent) this.#dropObsoleteChoices(after);
+      if (this.#mayRecord) this.#dropObsoleteChoices(after);
       this.#collected.deployed = [...(this.#collected.deployed ?? []), ...deployedBy(text, before, after)];
       if (outcome === 'works') this.#collected.note ||= reason;
       else Object.assign(this.#collected, { note: reason, isUnsure: true });
       this.next++;
-      return isStopped && this.next < this.#steps.length ? { failure: '', next: this.next } : undefined;
+      return wasStopped && this.next < this.#steps.length ? { failure: '', next: this.next } : undefined;
     }
     // After a repair, the loop runs the command again, or the next one if the repair has replaced it.
-    if (!isStopped && (await this.#repair(repairFor(lack, text, trace, this.#document, this.#part)))) return undefined;
+    if (!wasStopped && (await this.#repair(repairFor(lack, text, trace, this.#document, this.#part)))) return undefined;
     // The command has failed for good. The message names it only if the part has several.
-    const exit = isStopped ? null : failureText(status);
+    const exit = wasStopped ? null : failureText(status);
     const failedCommand = this.#steps.length > 1 ? ` ${commandCode(this.#steps[next]!)}` : '';
     const failure = error && exit ? `${exit}:${failedCommand}\n${asInlineCode(error)}` : reason;
     const needsManager = hidesMissingManager(lack, { sheet, command: this.#steps[next]!, host, snapshot: before });

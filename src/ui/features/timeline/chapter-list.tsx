@@ -35,14 +35,15 @@ export default memo(function ChapterList({ chapters, current }: Props): JSX.Elem
   const awaitsHeartbeats = useCluster(
     ({ snapshot }) => snapshot?.story && currentOf(snapshot.story).phase.is === 'heartbeats',
   );
-  const [list, { width }] = useElementSize<HTMLOListElement>();
+  const [list, { width: rowPixels }] = useElementSize<HTMLOListElement>();
   const isInStory = current.story !== null || (current.kind === 'gap' && stuckStep !== undefined);
-  const row = { width, measure: useMeasure(), isSolo: width < NARROW_TRACK_WIDTH && isInStory };
+  const row = { width: rowPixels, measure: useMeasure(), isSolo: rowPixels < NARROW_TRACK_WIDTH && isInStory };
+  // Only these chapters are always labelled. The others get `waits`. A label is the longest wording that fits.
   const labelled = labelledChapters(chapters, current);
   return (
     <ol ref={list} aria-label={t`Steps`} className="track-chapters">
       {chapters.map((chapter, index) => {
-        const { kind, story, entries, width, duration } = chapter;
+        const { kind, story, entries, width: trackShare, duration } = chapter;
         const key = `${kind} ${entries[0]?.key ?? index}`;
         const isCurrent = chapter === current;
         const item = { chapter, row, isCurrent, waits: !isCurrent && !labelled.includes(chapter) };
@@ -53,10 +54,10 @@ export default memo(function ChapterList({ chapters, current }: Props): JSX.Elem
           const [step] = stepLabels(stuckStep, []);
           return <ChapterItem key={key} {...item} look="stuck" labels={[t`Stuck at: ${step}`, t`Stuck`]} />;
         }
-        if (!story || width < MIN_SEGMENT_SHARE) return null;
+        if (!story || trackShare < MIN_SEGMENT_SHARE) return null;
         // After an election, the `down` chapter begins with the wait for heartbeats, and is named so until that ends.
-        const isWaiting = isCurrent && awaitsHeartbeats && story.step === 'down';
-        const step = isWaiting ? 'heartbeats' : (chapter.beats.at(-1)?.story?.namedAs ?? story.step);
+        const isHeartbeatWait = isCurrent && awaitsHeartbeats && story.step === 'down';
+        const step = isHeartbeatWait ? 'heartbeats' : (chapter.beats.at(-1)?.story?.namedAs ?? story.step);
         const labels = stepLabels(step, story.nodes, chapter.names);
         const text = duration ? durationText(duration) : '';
         return <ChapterItem key={key} {...item} look={kind} labels={labels} duration={text} />;

@@ -80,7 +80,10 @@ export function Track(props: Props): JSX.Element {
 type Pin = { current: { share: number; at: Micros } | null };
 
 function SessionTrack({ isLinear = false, className }: Props): JSX.Element {
-  // While frozen, the chapters keep their layout, so that the track does not shift under a drag.
+  // While `isFrozen`, the chapters keep their layout, so that the track does not shift under the pointer. The states:
+  //   idle     no `drag`, no `pin`, not frozen
+  //   pressed  from pointer down: `drag` is set and the track is frozen. `scrub` sets `pin`, except at the track's end
+  //   pinned   the pointer was released with a `pin`: still frozen, until the effect below returns to idle
   const [isFrozen, setFrozen] = useState(false);
   const pin: Pin = useRef(null);
   const isBand = useDrawings(({ requests }) => requests !== undefined);
@@ -106,13 +109,13 @@ function SessionTrack({ isLinear = false, className }: Props): JSX.Element {
   useLayoutEffect(() => (slider.current ? followTime(slider.current, chapters, width, pin) : undefined));
 
   const drag = useRef<{ from: number; target: EventTarget; hasMoved: boolean } | null>(null);
-  // The chapters stay as they are after a drag, until something else moves the playhead.
+  // Unpins when the playhead leaves the pinned time, playback resumes, the present is shown or the actions change.
   useEffect(() => {
     if (!isFrozen) return;
     return useCluster.subscribe((state, before) => {
-      const hasLeft = before.snapshot?.now === pin.current?.at && state.snapshot?.now !== pin.current?.at;
+      const hasLeftPin = before.snapshot?.now === pin.current?.at && state.snapshot?.now !== pin.current?.at;
       const hasResumed = isPast(before) && (state.time.playing || !isPast(state));
-      if (drag.current || !(hasLeft || hasResumed || state.pastActions !== before.pastActions)) return;
+      if (drag.current || !(hasLeftPin || hasResumed || state.pastActions !== before.pastActions)) return;
       pin.current = null;
       setFrozen(false);
     });
@@ -159,6 +162,7 @@ function SessionTrack({ isLinear = false, className }: Props): JSX.Element {
           if (drag.current.hasMoved) scrub(event);
         }}
         onPointerUp={onPointerUp}
+        // Ends the press, after `onPointerUp` and also when the pointer is cancelled.
         onLostPointerCapture={() => {
           drag.current = null;
           // Collapsed actions have too few pixels for their steps, so the one that the playhead is dropped on expands.

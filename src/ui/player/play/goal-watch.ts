@@ -3,6 +3,7 @@
  * writes their state to the lesson store, and marks the step as done when all are met.
  * A `StepWatch` does the checking, but can only move forwards in time. So this file rebuilds it whenever the learner
  * rewinds, undoes or switches branch. A `Moment` is a position in one branch of the cluster's history.
+ * Snapshots, commands, terminal output and the end of a step's own actions all call `observe` (subscribed below).
  */
 
 import type { Step } from '../../../course/format/lesson.ts';
@@ -39,8 +40,9 @@ interface WatchState {
   wasSettled?: boolean;
 }
 
+/** The watch of the moment that is shown, whether past or present. Null while no step is watched. */
 let watching: WatchState | null = null;
-/** The watch of the present, which is suspended while the learner looks at the past. */
+/** The watch of the present, set aside while the learner looks at the past. Null in the present. */
 let suspended: WatchState | null = null;
 
 const withMoment = (snapshot: Snapshot): WatchState['shown'] => ({ ...momentOf(snapshot), snapshot });
@@ -110,16 +112,18 @@ function watchFor(current: WatchState, snapshot: Snapshot): WatchState {
   const cluster = useCluster.getState();
   const { step, start } = current;
   const shown = withMoment(snapshot);
-  // Back in the present of the same branch, the suspended watch carries on.
-  const resumed = !isPast(cluster) && suspended && suspended.shown.branch === shown.branch ? suspended : current;
+  // Back in the present of the same branch, the suspended watch is the one to continue. Otherwise the current one is.
+  const candidate = !isPast(cluster) && suspended && suspended.shown.branch === shown.branch ? suspended : current;
   suspended = isPast(cluster) ? (suspended ?? current) : null;
   const isInStep = precedes(start, shown);
-  // A branch from before the step's start begins the step anew. A puzzle has only one starting position.
+  // If the present is on a branch from before the step's start, the step begins anew here. The start stays if the
+  // learner only looks at the past (`suspended` is set), and in a puzzle, which has only one starting position.
   const keepsStart = isInStep || suspended || step.puzzle;
   const moments = { shown, start: keepsStart ? start : shown };
-  const entersStep = (suspended !== null || step.puzzle) && isInStep && !precedes(start, resumed.shown);
+  // Where the start stays, a watch from before it must be rebuilt on passing it, so that it counts from the start.
+  const crossesStart = (suspended !== null || step.puzzle) && isInStep && !precedes(start, candidate.shown);
   // A watch can only move forwards. After any other move, a new one is built from the events.
-  if (precedes(resumed.shown, shown) && !entersStep) return { ...resumed, ...moments };
+  if (precedes(candidate.shown, shown) && !crossesStart) return { ...candidate, ...moments };
   return newWatch({ step, ...moments });
 }
 
@@ -163,7 +167,7 @@ function observe(): void {
   if (gradedChallenge) confirmGoals(gradedChallenge, watched.done, snapshot.now, observe);
   else if (step.goals && watched.done && isNewest && !visitOf(state, state.reached).isDone)
     updateVisit(state.reached, { isDone: true });
-  // Trials are the checks that the worker has to try on a copy of the cluster.
+  // Trials are checks that the worker tries on a copy of the cluster. Their results call `observe` again.
   if (!visitOf(useLesson.getState(), state.reached).isDone) startTrials(watch, observe);
 }
 

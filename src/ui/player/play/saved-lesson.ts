@@ -31,14 +31,17 @@ function savedLessonState(
   const isSettingUp = reached < lesson.steps.length && !visits[reached]?.start;
   return {
     ...(assigned ? { assigned, isSettingUp } : { lesson: lesson.id, attempt: lesson.attempt }),
+    // `step` is the furthest step that was opened, and `shownStep` the one on screen, which may be an earlier one.
     step: reached,
     isFinished: reached === lesson.steps.length,
     shownStep: stepIndex,
     review,
     skipped,
+    // The expected and the observed cluster when that step began, for noticing changes that it did not ask for.
     drift: useObstacle.getState().drifts[reached],
     histories: Object.fromEntries(Object.entries(visits).map(([index, { history }]) => [index, history])),
     outcomes: Object.fromEntries(Object.entries(visits).map(([index, { outcomes }]) => [index, outcomes])),
+    // `before` is the cluster at the start of an incident (a troubleshooting exercise), so other lessons save none.
     ...(incident.before && { incident }),
   };
 }
@@ -47,6 +50,8 @@ function save(): void {
   const state = useLesson.getState();
   const { lesson, busy } = state;
   const { phase, activity: savedActivity, details: saved } = useActivity.getState();
+  // Only a `ready` activity is autosaved. It is not ready while its code or autosave loads (`requested`), or while
+  // the lesson sets up its cluster (`beginning`).
   if (!lesson || phase === 'requested') return;
   if (busy === 'beginning') return prepareActivity();
   const [activity, details] = [activityOf(lesson, state), savedLessonState(lesson, state)];

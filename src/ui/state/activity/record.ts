@@ -10,19 +10,23 @@ export type Activity =
   | { kind: 'free'; homework?: string }
   /** Graded work has no `step`, because no link may skip to one. */
   | { kind: 'lesson'; lesson: string; step?: number }
-  /** An address names only the assignment. */
+  /** The page's URL holds only `assignment`, so the other fields are absent in an activity that was read from it. */
   | { kind: 'homework'; assignment: string; student?: string; item?: string; lesson?: string }
-  /** `address` is empty for a file or pasted text, which only the autosave has. `at` counts the blocks read. */
+  /** A lab sheet (a runnable tutorial). `address` is its URL, or empty for a file or pasted text. */
   | {
       kind: 'sheet';
       address: string;
+      /** The reading position, in blocks of the sheet. */
       at?: number;
-      /** The digest of the shared link or file from which it began. */
+      /** If it came in a shared link or session file, the digest of that, by which the work on it is found again. */
       moment?: string;
     }
-  /** With `isImprovised`, the cluster is the speaker's and not the scene's. */
+  /**
+   * `stop` is the index of the slide or scene (a scripted demo), and `at` that of the point, in the whole talk, at
+   * which it waits for a click. With `isImprovised`, the speaker has left the script and controls the cluster.
+   */
   | { kind: 'talk'; source: TalkSource | null; stop?: number; at?: number; isImprovised?: boolean }
-  /** An address names only the id of a preset. */
+  /** The page's URL holds only `preset`, a built-in comparison's id. With `both`, actions apply to both sides. */
   | { kind: 'comparison'; preset: string; plan?: Omit<Comparison, 'id'>; both?: boolean };
 
 export type ActivityOf<Kind extends Activity['kind']> = Extract<Activity, { kind: Kind }>;

@@ -1,7 +1,8 @@
 /**
  * Describes the mechanisms that a packet meets, from the DNS lookup to the task, each with its real addresses. They are
  * the labels of the packet diagram. A route's `attempt` holds the hops of its packet on the way out. A function returns
- * null if the packet skipped its mechanism.
+ * null if the packet skipped its mechanism. A hop's `room` is its network stage: `nat` (a published port), `ipvs` (the
+ * load balancer) or `snat` (its rewrite of the source). The id `entry` is the label for how the packet gets in.
  */
 
 import { t } from '@lingui/core/macro';
@@ -25,7 +26,7 @@ export interface Mechanism {
 
 /** Returns the mechanisms that have given a new connection its destination. */
 export const addressingMechanisms = (route: Route): Mechanism[] =>
-  [lookup(route), entry(route), balancer(route)].filter((one) => one !== null);
+  [lookup(route), entryMechanism(route), balancer(route)].filter((one) => one !== null);
 
 export function reusedConnection({ sent, received }: NonNullable<Exchange['reused']>): Mechanism {
   return {
@@ -38,6 +39,7 @@ export function reusedConnection({ sent, received }: NonNullable<Exchange['reuse
 function lookup({ flow, lookup: hop, attempt }: Route): Mechanism | null {
   const from = hop && 'name' in hop.ruleCode ? hop.ruleCode.name : flow.target.host;
   const isError = hop?.result === 'dropped';
+  // Without a DNS answer, the packet's destination stands in. If that is the name itself, nothing was looked up.
   const to = isError ? [t`not found`] : (hop?.answer ?? [addressOf(attempt[0]?.after.dst ?? '')]);
   return to[0] === from ? null : { id: 'dns', title: 'DNS', change: { from, to, isError } };
 }
@@ -45,13 +47,13 @@ function lookup({ flow, lookup: hop, attempt }: Route): Mechanism | null {
 const isRefusal = ({ reason }: Hop): boolean => reason === 'port not published' || reason === 'connection refused';
 
 /** Describes how the packet enters: by routing (if no node handles it), a virtual IP or a published port. */
-function entry({ flow, via, entry: node, attempt, drop, service }: Route): Mechanism | null {
+function entryMechanism({ flow, via, entry: entryNode, attempt, drop, service }: Route): Mechanism | null {
   const [client] = attempt;
   if (!client) return null;
   const { host, port, protocol } = flow.target;
   const address = addressOf(client.after.dst) || host;
   const isUnrouted = client.result === 'dropped';
-  if (node === null)
+  if (entryNode === null)
     return {
       id: 'entry',
       title: t`Routing`,
@@ -67,8 +69,8 @@ function entry({ flow, via, entry: node, attempt, drop, service }: Route): Mecha
   if (via === 'direct' || protocol === 'icmp') return null;
   const nat = attempt.find(({ room, result }) => room === 'nat' && result === 'passed');
   const failure = drop && (isRefusal(drop.hop) ? t`refused` : t`no reply`);
-  // The port leads to the rewritten address. Without one, the packet has failed or stays on the node.
-  const result = nat?.after.dst ?? failure ?? node;
+  // Shows where the port leads: to the rewritten address, or else to the failure, or else to the node itself.
+  const result = nat?.after.dst ?? failure ?? entryNode;
   return {
     id: 'entry',
     title: t`Published port`,

@@ -26,11 +26,13 @@ const TWO_COLUMNS_WIDTH = 660;
 const MIN_LOG_WIDTH = 300;
 
 export function HeldView({ managers, hold, now, width, height }: Props): JSX.Element {
-  // A scene (a slide of a talk) explains the decisions itself, and asks for the logs if it needs them.
+  // A scene is a demo in a talk. If it hides `moves` (the controls for acting on Raft by hand), it runs by script:
+  // the decisions are then left to the speaker, and the logs appear only if the scene opens their panel.
   const isScene = useGuide(({ stage }) => stage === 'scene');
-  const isScripted = useHiddenParts(({ hidden }) => hidden.includes('moves')) && isScene;
-  const hasLog = useRaftPanel(({ raftPanel }) => raftPanel === 'log') || !isScripted;
+  const isScriptedScene = useHiddenParts(({ hidden }) => hidden.includes('moves')) && isScene;
+  const showsLogColumn = useRaftPanel(({ raftPanel }) => raftPanel === 'log') || !isScriptedScene;
   const isWide = width >= TWO_COLUMNS_WIDTH;
+  // Beside the ring, the logs take 41% of the width. Below it, the ring gets a fixed height: more for 4+ managers.
   const logWidth = isWide ? Math.max(MIN_LOG_WIDTH, Math.round(0.41 * width)) : width;
   const decisions = managers
     .flatMap((manager) => decisionsOf(manager, hold, now))
@@ -47,22 +49,23 @@ export function HeldView({ managers, hold, now, width, height }: Props): JSX.Ele
         <Ring
           managers={managers}
           now={now}
-          width={isWide && hasLog ? width - logWidth : width}
+          width={isWide && showsLogColumn ? width - logWidth : width}
           height={isWide ? height : managers.length > 3 ? 400 : 300}
         />
       </section>
       <div
-        hidden={!hasLog}
+        hidden={!showsLogColumn}
         className={`flex max-w-full flex-none flex-col border-line ${isWide ? 'border-l' : 'border-t'}`}
         style={{ width: logWidth }}
       >
         {isWide && bar}
+        {/* The table asks for 44 pixels per manager's row, and 72 for its header and footer. */}
         <div className="flex min-h-0 flex-col" style={{ flex: `0 ${isWide ? 1 : 0} ${72 + 44 * managers.length}px` }}>
           <LogTable managers={managers} now={now} width={logWidth} />
         </div>
         <ScrollRegion
           name={t`Decisions`}
-          className={`min-h-20 overflow-y-auto border-t border-line px-3 py-1.5 in-data-projector:text-large ${isWide ? 'flex-1' : 'flex-none'} ${isScripted ? 'hidden' : ''}`}
+          className={`min-h-20 overflow-y-auto border-t border-line px-3 py-1.5 in-data-projector:text-large ${isWide ? 'flex-1' : 'flex-none'} ${isScriptedScene ? 'hidden' : ''}`}
         >
           <div aria-live="polite" className="space-y-1">
             {decisions.map(({ sentence, isRefusal }) => (

@@ -26,11 +26,12 @@ export function storySpan(beats: readonly Beat[], now: Micros, end: Micros): Tim
   const isInStory = ({ story }: Beat): boolean =>
     story !== null && storyIdOf(story.trigger, joints) === storyIdOf(trigger, joints);
   const [first, last] = [beats.findIndex(isInStory), beats.findLastIndex(isInStory)];
-  // The margins must not reach into another story.
-  const firstIdleIndex = beats.slice(0, first).findLastIndex(({ story }) => story) + 1;
+  // The margins must not reach into another story. `afterEarlierStory` is the index of the beat that follows the
+  // previous story. Without one, `findLastIndex` gives -1, so it is 0 and the margin stops only at time 0.
+  const afterEarlierStory = beats.slice(0, first).findLastIndex(({ story }) => story) + 1;
   const nextStoryBeat = beats.slice(last + 1).find(({ story }) => story);
   return {
-    from: Math.max(beats[first]!.at - MARGIN, firstIdleIndex > 0 ? beats[firstIdleIndex]!.at : 0),
+    from: Math.max(beats[first]!.at - MARGIN, afterEarlierStory > 0 ? beats[afterEarlierStory]!.at : 0),
     until: Math.min((beats[last + 1]?.at ?? end) + MARGIN, nextStoryBeat ? nextStoryBeat.at - 1 : end),
   };
 }
@@ -40,5 +41,6 @@ export function videoProgress(beats: readonly Beat[], { from, until }: TimeSpan,
   if (at >= until) return 1;
   const starts = [from, ...beats.map((beat) => beat.at).filter((start) => start > from && start < until)];
   const index = starts.findLastIndex((start) => start <= at);
+  // (whole beats played + the fraction of the current one) / all beats. Halfway through the second of four is 1.5 / 4.
   return (index + (at - starts[index]!) / ((starts[index + 1] ?? until) - starts[index]!)) / starts.length;
 }

@@ -1,6 +1,8 @@
 /**
  * Lays out the Overview: a pure function from the model and the available space to boxes in diagram pixels. `frameOf`
  * places the cards (node boxes), and this file fills them with tiles (task boxes), footers and ports.
+ * `rails` are the lines in a card that link its tiles to networks. `step` ranks the tile sizes, from 0 (large) to 3
+ * (only counts). The `tray` is the row of tasks without a node. Cards are columns, or rows if `isSideways`.
  */
 
 import type { Box } from '../../../state/geometry.ts';
@@ -36,14 +38,15 @@ export interface Layout extends WiredLayout {
 export function layoutOverview(model: OverviewModel, space: Space, subject: readonly string[] = []): Layout | null {
   const frame = frameOf(model, space);
   if (!frame) return null;
-  const { boxes, form, isSideways, tasksEnd, title, openLeader } = frame;
-  const heads = cardHeads(model.nodes, form, innerSize(frame), space.measure);
+  const { boxes, form: cardShape, isSideways, tasksEnd, title: titleLine, openLeader: leaderPanel } = frame;
+  const heads = cardHeads(model.nodes, cardShape, innerSize(frame), space.measure);
   const kept = model.following?.passed ?? subject;
   const fillAt = (node: NodeModel, index: number, minStep: number): CardContents => {
     const [box, { body }] = [boxes[index]!, heads[index]!];
-    // The networks pass behind a node that is off, so its missed heartbeats can have their room.
+    // The networks pass behind a node that is off, so its missed heartbeats may use that strip, less a margin.
     const extraHeight =
       node.showsHearts && !node.power && !isSideways ? box.y + box.h - MIN_TARGET_SIZE / 2 - tasksEnd - 2 : 0;
+    // `body` is relative to its card. Of `frame`, only `isSideways` is read.
     return fillCard(node, { ...body, x: box.x + body.x, y: box.y + body.y, h: body.h + extraHeight }, minStep, {
       ...frame,
       model,
@@ -63,7 +66,8 @@ export function layoutOverview(model: OverviewModel, space: Space, subject: read
     const box = boxes[index]!;
     return [node.name, { node, box, head: heads[index]!, ports: placePorts(node, box, isSideways), ...contents }];
   });
-  const tray = openLeader ? null : placeTray(model.pending, title, space.measure);
+  const tray = leaderPanel ? null : placeTray(model.pending, titleLine, space.measure);
+  // A `Layout` extends the frame, so it also has the frame's size and network lanes.
   return { ...frame, model, cards: new Map(cards), tray, inset: space.inset ?? 0 };
 }
 
@@ -77,12 +81,13 @@ interface FillContext extends Pick<Layout, 'model' | 'isSideways'>, Pick<Space, 
 function fillCard(
   node: NodeModel,
   body: Box,
-  leastStep: number,
+  minStep: number,
   { model, isSideways, kept, measure }: FillContext,
 ): CardContents {
   const { rails, railPitch, room: railThickness } = railsOf(node, body, model, isSideways);
   const minTaskHeight = node.tiles.length > 0 ? TILE_SIZES.line.height + (isSideways ? 0 : 2) : 0;
   // Divide the card twice: with a large volume icon (`roomy`) and with a small one (`compact`).
+  // An upright card keeps 2 pixels between its tiles and its footer.
   const plans = [true, false].map((allowsLargeVolume) => {
     const w = body.w - (isSideways ? 0 : railThickness);
     const { fixtures, h } = footerItemsOf(
@@ -92,8 +97,8 @@ function fillCard(
       measure,
     );
     const box = { ...body, h: body.h - h - (h > 0 && !isSideways ? 2 : 0) };
-    const room: TileArea = { box, rails: railThickness, isSideways, measure };
-    return { room, fixtures, foot: { x: body.x, y: body.y + body.h - h, w, h } };
+    const tileArea: TileArea = { box, rails: railThickness, isSideways, measure };
+    return { room: tileArea, fixtures, foot: { x: body.x, y: body.y + body.h - h, w, h } };
   });
   const [roomy, compact] = plans as [(typeof plans)[number], (typeof plans)[number]];
   // A volume that was left behind, or is new and empty, matters more than the size of the tasks.
@@ -102,8 +107,8 @@ function fillCard(
   const isRoomyMissingItems = roomy.fixtures.length < compact.fixtures.length;
   const choices = hasStrandedVolume ? [roomy] : isRoomyMissingItems ? [compact] : plans;
   const areas = choices.map(({ room }) => room);
-  const { tiles, headings, step, room, isCrowded } = fillArea(node.tiles, areas, leastStep, kept);
-  const { fixtures, foot } = choices[areas.indexOf(room)]!;
-  const queue = isCrowded ? sharedQueue(tiles, room.box) : null;
+  const { tiles, headings, step, room: chosenArea, isCrowded } = fillArea(node.tiles, areas, minStep, kept);
+  const { fixtures, foot } = choices[areas.indexOf(chosenArea)]!;
+  const queue = isCrowded ? sharedQueue(tiles, chosenArea.box) : null;
   return { tiles, headings, queue, rails: isCrowded ? [] : rails, railPitch, fixtures, foot, step };
 }

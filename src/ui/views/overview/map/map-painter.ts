@@ -2,6 +2,8 @@
  * Subscribes to the stores and schedules the painting of the map's two canvases. The lower one has the node cards, and
  * is repainted only where one has changed. The upper one has the messages ("marks"), and is repainted at display rate
  * while they move. A `Scene` is the data to paint, and `view` is the pan and zoom.
+ * A change of the data calls `#refresh`, which rebuilds the scene. One that alters how all cards are drawn (size,
+ * fonts, view) clears `#painted`. One that affects only the upper canvas (focus, hover) just requests a frame.
  */
 
 import type { ObjectRef } from '../../../../protocol/events.ts';
@@ -188,18 +190,19 @@ export class MapPainter {
     }
     if (!this.#scene) return;
     meter.endStage('layoutMs');
-    const machinesPainted = this.#paintLower(this.#frameOf(this.#lower, this.#scene));
+    const cardsPainted = this.#paintLower(this.#frameOf(this.#lower, this.#scene));
     meter.endStage('staticMs');
     const { playing } = useCluster.getState().time;
     this.#paintUpper(this.#frameOf(this.#upper, this.#scene));
     meter.endStage('movingMs');
-    meter.report(machinesPainted);
+    meter.report(cardsPainted);
     const moving = playing ? this.#marks : [];
     // Heartbeats never stop in a large cluster, so on their own they move at half the display rate.
     if (moving.some(({ label }) => label)) this.#painting.request();
     else if (moving.length > 0) this.#painting.requestAtHalfRate();
   }
 
+  /** Updates the lower canvas. Returns the number of cards that it painted, for the `PaintMeter`. */
   #paintLower(frame: PaintContext): number {
     const { scene, palette, service } = frame;
     if (this.#zoom.isPending && this.#stills.paint(frame)) return 0;

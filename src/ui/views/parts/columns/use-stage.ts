@@ -1,6 +1,7 @@
 /**
  * Divides the stage (the part of the page that a view fills) into the sidebar and the diagram, called `picture` here.
  * All views with node columns use it, so the nodes stay in place when the view changes. Sizes are in CSS pixels.
+ * A narrow stage is stacked: the picture, then the Clients bar, then the services. A wide one has a sidebar.
  */
 import type { RefObject } from 'react';
 import { useHasLesson } from '../../../state/activity/activity.ts';
@@ -17,15 +18,16 @@ export interface StageSplit extends Size {
   /** The sidebar's width. It includes `fileWidth`, the width of the stack file's panel. */
   sidebar: number;
   fileWidth: number;
-  /** The height that the picture has on the screen. */
+  /** The picture's height on screen: the stage's, less what is reserved under a stacked picture. */
   visibleHeight: number;
   /** The picture is laid out at this size, and then magnified by `zoom`. */
   picture: Size;
   zoom: number;
   /** The height of the Clients bar under a stacked picture. */
   barHeight: number;
-  /** The height of all that stays visible under a stacked picture: the bar, and perhaps the first service. */
+  /** The part of that reserve which stays in sight even if the picture grows: the bar, and perhaps a service. */
   stickyHeight: number;
+  /** The services are shown in the Clients bar. */
   hasServiceBar: boolean;
   /** The first service stays visible there, so that its scale buttons can be reached. */
   keepsService: boolean;
@@ -53,13 +55,15 @@ export function useStage(nodeCount: number): [RefObject<HTMLDivElement | null>, 
   const height = rounded - 1;
   const isPhone = useIsPhone();
   const hasLesson = useHasLesson();
-  const hidesScale = useHiddenParts(({ hidden }) => hidden.includes('scale'));
-  const showsFile = useDrawings(({ file }) => file !== undefined);
+  const hidesScaleButtons = useHiddenParts(({ hidden }) => hidden.includes('scale'));
+  const showsStackFile = useDrawings(({ file }) => file !== undefined);
   const isLow = height < LOW_BELOW;
+  // The guide's `stage` is another thing: what a talk is showing (a scene or a slide), or null outside talks.
   const isTalk = useGuide((state) => state.stage !== null);
-  const isSmall = nodeCount <= SMALL_CLUSTER.nodes;
-  const usualBreakpoint = isSmall && !isPhone && !hasLesson && !isTalk ? SMALL_CLUSTER.stackedBelow : STACKED_BELOW;
-  const isLowLesson = isLow && isSmall && hasLesson && !isPhone && !showsFile;
+  // Chooses the width below which the stage is stacked.
+  const hasFewNodes = nodeCount <= SMALL_CLUSTER.nodes;
+  const usualBreakpoint = hasFewNodes && !isPhone && !hasLesson && !isTalk ? SMALL_CLUSTER.stackedBelow : STACKED_BELOW;
+  const isLowLesson = isLow && hasFewNodes && hasLesson && !isPhone && !showsStackFile;
   const isStacked = width < (isLowLesson ? SMALL_CLUSTER.lowStackedBelow : usualBreakpoint);
   // Nobody scrolls during a talk, so the services join the bar.
   const hasServiceBar = isTalk && isStacked && !isPhone;
@@ -68,9 +72,9 @@ export function useStage(nodeCount: number): [RefObject<HTMLDivElement | null>, 
   const serviceHeight = hasLesson ? SERVICE_HEIGHT[isPhone ? 'phone' : 'desktop'] : 0;
   const visibleHeight = isStacked ? height - barHeight - serviceHeight : height;
   // In a step that scales a service, a picture that grows must not push the buttons away.
-  const keepsService = isStacked && hasLesson && !hidesScale;
+  const keepsService = isStacked && hasLesson && !hidesScaleButtons;
   const stickyHeight = barHeight + (keepsService ? serviceHeight : 0);
-  const fileWidth = showsFile ? FILE_WIDTH : 0;
+  const fileWidth = showsStackFile ? FILE_WIDTH : 0;
   const sidebar = isStacked ? 0 : fileWidth + sidebarWidth(width).width;
   const largestZoom = Math.min((width - sidebar) / UNZOOMED_SIZE.width, visibleHeight / UNZOOMED_SIZE.height);
   const zoom = Math.max(1, Math.floor(4 * largestZoom) / 4);
