@@ -135,6 +135,28 @@ test('the speaker can take over the cluster, and Page Down returns to the scene 
   expect((await swarm.machine('node2')).power).toBe(true);
 });
 
+test('Page Down from the terminal returns to the scene, and focuses nothing in the picture @long', async ({
+  swarm,
+}) => {
+  const { page } = swarm;
+  const presenter = new PresenterBar(page);
+  await swarm.openRunning('./?scene=leader-dies');
+  await presenter.expectAt(1);
+  await presenter.stepTo(talkOf('leader-dies'), 1);
+  await page.keyboard.press('t');
+  await expect(page.locator('.xterm textarea')).toBeFocused();
+  await page.keyboard.type('docker-machine kill node2\n');
+  await expect(presenter.band).toContainText('Page Down returns to the scene.');
+  await page.keyboard.press('PageDown');
+  await expect(presenter.band).toContainText('What do the followers do');
+  await presenter.expectAt(2);
+  await expect(page.locator('.xterm')).not.toBeInViewport();
+  await swarm.painted();
+  await swarm.painted();
+  await expect(page.locator(':focus')).toHaveCount(0);
+  await expect(page.getByRole('tooltip')).toHaveCount(0);
+});
+
 test('the answer and the notes of a scene go while an earlier moment is shown @long', async ({ swarm, context }) => {
   const { page } = swarm;
   const presenter = new PresenterBar(page);

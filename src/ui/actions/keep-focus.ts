@@ -4,6 +4,9 @@ const FOCUSABLE = 'button, a[href], input, select, summary, [tabindex]';
 /** These never get the focus: a repeated key must not kill anything, and the terminal would trap the Tab key. */
 const UNSUITABLE = ':disabled, [tabindex="-1"], .sr-only, .xterm *, [data-control="faults"], [data-control="faults"] *';
 
+/** A presenter's clicker sends these. They count as clicks, because a new focus would open its tooltip over the scene. */
+const CLICKER_KEYS = ['PageDown', 'PageUp'];
+
 /** One ancestor of the focused element, and the position among its children of the child that contains it. */
 interface DomPosition {
   parent: Element;
@@ -36,11 +39,12 @@ export function keepFocus(): () => void {
     positions = positionsOf(focused);
     for (const { parent } of positions) observer.observe(parent, { childList: true });
   };
-  const onInput = ({ type }: Event): void => {
-    usesKeyboard = type === 'keydown';
+  const onInput = (event: Event): void => {
+    usesKeyboard = event instanceof KeyboardEvent && !CLICKER_KEYS.includes(event.key);
   };
   document.addEventListener('focusin', onFocus, options);
-  for (const type of ['keydown', 'pointerdown']) document.addEventListener(type, onInput, options);
+  // The clicker stops its keys at the window, so they never reach the document.
+  for (const type of ['keydown', 'pointerdown']) window.addEventListener(type, onInput, options);
   return () => {
     listening.abort();
     observer.disconnect();
