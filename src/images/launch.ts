@@ -59,7 +59,7 @@ interface Server {
   ports: number[];
 }
 
-/** What one shell has launched, and how its last command fared. */
+/** Holds the programs that one shell has started, and the outcome of its last command. */
 interface Launches {
   server: Server | null;
   /** Counts the servers, so that a timer of an earlier one is ignored. */

@@ -77,9 +77,9 @@ export const readDrift = (saved: unknown): Drift | null => (v.is(driftSchema, sa
 /** Tracks the drift during one step. Pass it each snapshot in order of time (`observe`), and read `differences`. */
 export class DriftWatch {
   readonly #step: Step;
-  /** What the step's actions change: its buttons, its solutions, and those that `run` by themselves. */
+  /** The changes that the step requests through its buttons, its solutions and its automatic actions (`run`). */
   readonly #requested: readonly RequestedChange[];
-  /** The same without the actions that run by themselves. */
+  /** The same changes, without those of the automatic actions. */
   readonly #learnerChanges: readonly RequestedChange[];
   /** The changes of this step and of the last earlier one that had any. Null if no earlier step had any. */
   readonly #recent: readonly RequestedChange[] | null;

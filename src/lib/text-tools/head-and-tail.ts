@@ -121,7 +121,7 @@ function* headBytes(process: ToolProcess, input: ToolInput, count: number): Step
   }
 }
 
-/** A negative count leaves that many lines out at the end. */
+/** Prints the first `count` lines or, with the sign `-`, all but the last `count`. */
 function* headLines(
   process: ToolProcess,
   input: ToolInput,

@@ -77,7 +77,7 @@ export async function deployStack(
     loaded.beforeInput();
     loaded.actions.announce({ kind: 'command', host, command: `docker stack deploy ${name}` });
     const supplied = await supplyWhileRunning(loaded, runner, host, base, stack.start, notes);
-    // What an earlier deployment supplied exists already, but is still reported, because it is still assumed.
+    // An assumption that an earlier deployment applied is reported again, because the stack still depends on it.
     applied = assumptions.flatMap(({ id }) => withId(supplied, id) ?? withId(earlierAssumptions, id) ?? []);
   }
 
