@@ -54,6 +54,26 @@ test('the scrubber goes to a milestone by click, and through time by keyboard, i
   }
 });
 
+test("a milestone's label stays sharp when it changes sides", async ({ swarm, page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await swarm.open('./?paused');
+  const label = swarm.timeBar.getByText('web created');
+  const dot = swarm.timeBar.locator(`.track-joint[data-at="${await label.getAttribute('data-at')}"]`);
+  const isLeftOfDot = async () => (await label.boundingBox()).x < (await dot.boundingBox()).x;
+  expect(await isLeftOfDot()).toBe(true);
+  // Makes the browser draw the label on its first side.
+  await label.screenshot();
+  await swarm.advance(40);
+  await expect.poll(isLeftOfDot).toBe(false);
+  const moved = await label.screenshot();
+
+  // Hiding the label discards what the browser has drawn of it.
+  await label.evaluate((element) => element.setAttribute('hidden', ''));
+  await swarm.timeBar.screenshot();
+  await label.evaluate((element) => element.removeAttribute('hidden'));
+  expect((await label.screenshot()).equals(moved), 'the label looks as if it were drawn anew').toBe(true);
+});
+
 test('dragging the playhead shows the past, and dragging it to the end returns to now @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();

@@ -181,6 +181,7 @@ function SessionTrack({ isLinear = false, className }: Props): JSX.Element {
           className="relative h-full rounded-control outline-offset-0 contain-layout contain-size"
           onKeyDown={(event) => onKey(event, milestones, outages)}
         >
+          {/* A label is translated by whole pixels only. With `will-change`, a fraction would blur it for good. */}
           <div className="track-row">
             {placedMilestones.map(({ id, at, label, isFailure, side }) => (
               <span
@@ -188,9 +189,9 @@ function SessionTrack({ isLinear = false, className }: Props): JSX.Element {
                 data-event={id}
                 title={`${timeText(at, 0)} ${label}`}
                 data-at={at}
-                className={`absolute left-0 h-full min-w-3 leading-6 will-change-transform hover:underline ${
+                className={`absolute h-full min-w-3 leading-6 will-change-transform hover:underline ${
                   isFailure ? 'text-danger' : 'hover:text-t1'
-                } ${side === 'left' ? '-translate-x-full' : ''}`}
+                } ${side === 'left' ? 'right-full' : 'left-0'}`}
               >
                 {side && label}
               </span>
