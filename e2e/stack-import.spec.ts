@@ -152,6 +152,38 @@ test('the private values of a folder leave the page only on request @long', asyn
   expect(await download('JUnit XML', 'menuitem')).toContain('The variable API_KEY is &quot;***&quot;');
 });
 
+test('the Share dialog offers only the link that its checkbox describes @long', async ({ swarm, context }, info) => {
+  const { page } = swarm;
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  await chooseFolder(swarm, info.outputPath('shop'), PRIVATE_PROJECT);
+  await page.getByRole('button', { name: /^Import/ }).click();
+  await expect(page.getByRole('dialog')).toBeHidden();
+  await page.getByRole('button', { name: 'Share this moment' }).click();
+  const dialog = page.getByRole('dialog', { name: 'Share' });
+  const link = dialog.getByRole('textbox', { name: 'Link to this cluster' });
+  const masked = await link.inputValue();
+  /** Clicks the checkbox, and lists the links and buttons that take the focus before the worker can answer. */
+  const offeredAfterClick = (): Promise<string[]> =>
+    dialog.evaluate(async (element) => {
+      element.querySelector<HTMLElement>('[type=checkbox]')!.click();
+      await Promise.resolve();
+      return [...element.querySelectorAll<HTMLInputElement>('[readonly], button')].flatMap((control) => {
+        control.focus();
+        return document.activeElement === control ? [control.value || control.textContent.trim()] : [];
+      });
+    });
+
+  const early = await offeredAfterClick();
+  for (const offer of [masked, 'Copy', 'Download as a file']) expect.soft(early.includes(offer), offer).toBe(false);
+  await expect(link).not.toHaveValue(masked);
+  await dialog.getByRole('button', { name: 'Copy' }).click();
+  await expect(dialog).toContainText('Link copied.');
+
+  expect(await offeredAfterClick()).toContain(masked);
+  // The clipboard still holds the link with the private values.
+  await expect(dialog).not.toContainText('Link copied.');
+});
+
 test('an oversized stack file is the only complaint @long', async ({ swarm }, info) => {
   await chooseFolder(swarm, info.outputPath('shop'), { 'big.yml': STACK + '#'.repeat(600_000), '.env': 'COUNT=1\n' });
   const dialog = swarm.page.getByRole('dialog');

@@ -57,6 +57,8 @@ function ClusterDialog() {
       shareCurrentState({ privateValues: true }).then(setUnmasked, (error: Error) => setUnmasked(error.message));
   };
   const shared = hasPlaceholders ? masked : (unmasked ?? masked);
+  // Until the unmasked link is ready, the masked one holds its place and cannot be used.
+  const isWaiting = !hasPlaceholders && unmasked === null;
   const contents = typeof masked === 'string' ? undefined : masked?.contents;
   const close = () => {
     closeDialog();
@@ -76,9 +78,11 @@ function ClusterDialog() {
       {!failure && contents && (
         <SharedContents contents={contents} hasPlaceholders={hasPlaceholders} onChange={togglePlaceholders} />
       )}
-      {!failure && typeof shared === 'string' && <p role="alert">{t`This cluster cannot be shared: ${shared}.`}</p>}
-      {!failure && shared !== null && typeof shared !== 'string' && <ClusterLink shared={shared} />}
-      {!failure && <Exports shared={typeof shared === 'string' ? null : shared} hasPlaceholders={hasPlaceholders} />}
+      <div inert={isWaiting} className="inert:opacity-50">
+        {!failure && typeof shared === 'string' && <p role="alert">{t`This cluster cannot be shared: ${shared}.`}</p>}
+        {!failure && shared !== null && typeof shared !== 'string' && <ClusterLink shared={shared} />}
+        {!failure && <Exports shared={typeof shared === 'string' ? null : shared} hasPlaceholders={hasPlaceholders} />}
+      </div>
     </Dialog>
   );
 }
@@ -102,7 +106,8 @@ function ClusterLink({ shared }: { shared: Shared }) {
           {t`The link would have about ${thousands},000 characters, which is too long for chat or email. Share the file instead.`}
         </p>
       ) : (
-        <LinkLine address={address} label={t`Link to this cluster`}>
+        // The key clears "Link copied." when the clipboard holds the other link.
+        <LinkLine key={address} address={address} label={t`Link to this cluster`}>
           <CollapsedQrCode address={address} />
         </LinkLine>
       )}
