@@ -732,6 +732,17 @@ describe('/containers', () => {
     expect(host.get<api.ExecInspect>(`/exec/${Id}/json`)).toMatchObject({ ExitCode: 0, Running: false });
   });
 
+  it('show an exec as running from its start to its end', () => {
+    host.container('web');
+    const { Id } = host.ask('POST', '/containers/web/exec', { Cmd: ['sleep', '60'] })[1] as { Id: string };
+    const inspect = () => host.get<api.ExecInspect>(`/exec/${Id}/json`);
+    expect(inspect()).toMatchObject({ Running: false, ExitCode: null });
+    host.ask('POST', `/exec/${Id}/start`, { Detach: false });
+    expect(inspect()).toMatchObject({ Running: true, ExitCode: null });
+    host.pass(seconds(61));
+    expect(inspect()).toMatchObject({ Running: false, ExitCode: 0 });
+  });
+
   it('are filtered', () => {
     host.container('web.1.abc', { Labels: { 'com.docker.swarm.service.name': 'web' } });
     const list = (value: object) => host.get<unknown[]>(`/containers/json?${filters(value)}`).length;

@@ -2,6 +2,7 @@
 
 import type * as api from '../../../docker/engine-api.ts';
 import { execCreateRequest, execStartRequest } from '../../../docker/go-types/requests.ts';
+import { fieldsOf } from '../../../protocol/untrusted.ts';
 import { hexId } from '../../kernel/ids.ts';
 import { execAction } from '../../runtime/container.ts';
 import type { Daemon } from '../daemon.ts';
@@ -81,7 +82,7 @@ export const inspectExec: Route = {
     if (!exec) throw notFound(`No such exec instance: ${call.params.id}`);
     daemon.reply(call, {
       ID: exec.id,
-      Running: false,
+      Running: [...daemon.state.calls.values()].some(({ partial }) => fieldsOf(partial).exec === exec.id),
       ExitCode: exec.exitCode,
       ProcessConfig: {
         tty: exec.tty,
