@@ -743,6 +743,13 @@ describe('/containers', () => {
     expect(inspect()).toMatchObject({ Running: false, ExitCode: 0 });
   });
 
+  it('show the ports of --expose beside those of the image', () => {
+    host.container('web', { ExposedPorts: { '90/udp': {} } });
+    const { Config, NetworkSettings } = host.get<api.ContainerInspect>('/containers/web/json');
+    expect(Config.ExposedPorts).toEqual({ '80/tcp': {}, '90/udp': {} });
+    expect(NetworkSettings.Ports).toEqual({ '80/tcp': null, '90/udp': null });
+  });
+
   it('are filtered', () => {
     host.container('web.1.abc', { Labels: { 'com.docker.swarm.service.name': 'web' } });
     const list = (value: object) => host.get<unknown[]>(`/containers/json?${filters(value)}`).length;

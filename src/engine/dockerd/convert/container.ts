@@ -219,7 +219,7 @@ export function containerInspect(container: Container, daemon: Daemon): api.Cont
       Bridge: '',
       SandboxID: hasSandbox ? sandbox : '',
       SandboxKey: hasSandbox ? `/var/run/docker/netns/${sandbox.slice(0, 12)}` : '',
-      Ports: isUp(container) ? portBindings(container.attached.ports, image) : {},
+      Ports: isUp(container) ? portBindings(container.attached.ports, exposedPorts(container, image)) : {},
       HairpinMode: false,
       LinkLocalIPv6Address: '',
       LinkLocalIPv6PrefixLen: 0,
@@ -344,7 +344,8 @@ function stateJson(container: Container, daemon: Daemon): api.ContainerInspect['
   });
 }
 
-function configJson({ config }: Container, image: Image | undefined): api.ContainerInspect['Config'] {
+function configJson(container: Container, image: Image | undefined): api.ContainerInspect['Config'] {
+  const { config } = container;
   const command = config.command.length > 0 ? config.command : (image?.command ?? []);
   const entrypoint = config.entrypoint.length > 0 ? config.entrypoint : (image?.entrypoint ?? []);
   const volumes = [...(config.volumes ?? []), ...(image?.volumes ?? [])];
@@ -355,7 +356,7 @@ function configJson({ config }: Container, image: Image | undefined): api.Contai
     AttachStdin: false,
     AttachStdout: false,
     AttachStderr: false,
-    ExposedPorts: filled(Object.fromEntries((image?.exposed ?? []).map((port) => [port, {}]))),
+    ExposedPorts: filled(Object.fromEntries(exposedPorts(container, image).map((port) => [port, {}]))),
     Tty: config.tty,
     OpenStdin: config.openStdin,
     StdinOnce: false,
@@ -383,13 +384,13 @@ function mergedEnv(env: readonly string[], image: Image | undefined): string[] {
   return [...own, ...inherited.values()];
 }
 
-/** Returns the published ports. Given an image, also returns its exposed ports, unbound. */
+/** Returns the published ports, and the `exposed` ones unbound. */
 function portBindings(
   ports: ContainerConfig['ports'],
-  image?: Image,
+  exposed: readonly string[] = [],
 ): Record<string, { HostIp: string; HostPort: string }[] | null> {
   const bindings: Record<string, { HostIp: string; HostPort: string }[] | null> = {};
-  for (const port of image?.exposed ?? []) bindings[port] = null;
+  for (const port of exposed) bindings[port] = null;
   for (const port of ports) {
     const key = `${port.target}/${port.protocol}`;
     const bound = addressesOf(port).map((HostIp) => ({ HostIp, HostPort: String(port.published) }));
