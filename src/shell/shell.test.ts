@@ -135,6 +135,18 @@ table('tools', [
   ['sleep x', "sleep: invalid time interval ‘x’\nTry 'sleep --help' for more information.\n", 1],
 ]);
 
+table("the text of sed's a, i and c", [
+  ["echo x | sed -e 'a A' -e s/x/y/", 'y\nA\n'],
+  ["echo x | sed -e 'i I' -e 'a A; p'", 'I\nx\nA; p\n'],
+  ["echo x | sed -e '/z/c C' -e s/x/y/", 'y\n'],
+  ["echo x | sed -e '1{a A' -e '}'", 'x\nA\n'],
+  ["echo x | sed -e 'a\\' -e '  A\\' -e B -e s/x/y/", 'y\n  A\nB\n'],
+  ["echo x | sed -e 'a A\\\\' -e s/x/y/", 'y\nA\\\n'],
+  ["echo x | sed 'a\\\n\np'", 'x\nx\n\n'],
+  ["echo x | sed 'a A\\nB\\tC'", 'x\nA\nB\tC\n'],
+  ['echo x | sed -e a -e p', "sed: -e expression #1, char 1: expected \\ after `a', `c' or `i'\n", 1],
+]);
+
 describe('programs', () => {
   const argv: Program = async ({ args, stdout }) => {
     stdout.write(`${args.map((word) => `<${word}>`).join('')}\n`);

@@ -124,10 +124,7 @@ class SedParser {
       case 'a':
       case 'i':
       case 'c':
-        command.text = this.#skip(/[ \t]*\\?\n?[\s\S]*/y)
-          .replace(/^[ \t]*(\\\n?)?/, '')
-          .replace(/\\(.)/gs, '$1');
-        if (command.text === '') this.#fail("expected \\ after `a', `c' or `i'");
+        command.text = this.#text();
         return;
       case 'r':
       case 'R':
@@ -153,6 +150,14 @@ class SedParser {
         if (WITHOUT_ARGUMENTS.includes(command.name)) return this.#endOfCommand();
         return this.#fail(`unknown command: \`${command.name}'`);
     }
+  }
+
+  /** The text of `a`, `i` or `c`, up to the first newline that is not escaped. */
+  #text(): string {
+    const isOnNextLine = this.#skip(/[ \t]*(\\\n?)?/y).endsWith('\n');
+    const text = this.#skip(/(\\.?|[^\\\n]+)*/sy);
+    if (text === '' && !isOnNextLine) this.#fail("expected \\ after `a', `c' or `i'");
+    return text.replace(/\\(.?)/gs, (_, char: string) => ({ n: '\n', t: '\t' })[char] ?? char);
   }
 
   /** The rest of the line. */
