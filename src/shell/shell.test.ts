@@ -147,6 +147,8 @@ table("the text of sed's a, i and c", [
   ['echo x | sed -e a -e p', "sed: -e expression #1, char 1: expected \\ after `a', `c' or `i'\n", 1],
 ]);
 
+table('truncate', [['echo abc > f; truncate -c -s 2 new no/new f && cat f && test ! -e new', 'ab']]);
+
 describe('programs', () => {
   const argv: Program = async ({ args, stdout }) => {
     stdout.write(`${args.map((word) => `<${word}>`).join('')}\n`);

@@ -164,6 +164,7 @@ export const truncate: HostTool = async (process) => {
   const amount = Number(given[2]) * { '': 1, K: 1024, M: 1024 ** 2 }[given[3] as '' | 'K' | 'M'];
   for (const name of options.operands) {
     const path = resolvePath(process.cwd, name);
+    if (options.has('c') && !exists(process.host.files, path)) continue;
     const reason = whyNotWritable(process.host.files, path);
     if (reason) return process.complain(`cannot open '${name}' for writing: ${reason}`);
     const text = process.host.files.read(path) ?? '';
