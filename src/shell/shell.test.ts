@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { type Outcome, ShellFixture, settle } from '../testing/fixtures/shell/shell-fixture.ts';
 import type { Program } from './process.ts';
 
@@ -148,6 +148,14 @@ table("the text of sed's a, i and c", [
 ]);
 
 table('truncate', [['echo abc > f; truncate -c -s 2 new no/new f && cat f && test ! -e new', 'ab']]);
+
+test('getconf counts the processors that nproc does', async () => {
+  const shell = new ShellFixture();
+  vi.spyOn(shell.host.api, 'request').mockResolvedValue({ status: 200, headers: {}, body: { NCPU: 8 } });
+  const { out } = await shell.run('nproc; getconf _NPROCESSORS_ONLN; getconf -a | grep _CONF | tr -s " "');
+  vi.restoreAllMocks();
+  expect(out).toBe('8\n8\n_NPROCESSORS_CONF 8\n');
+});
 
 describe('programs', () => {
   const argv: Program = async ({ args, stdout }) => {

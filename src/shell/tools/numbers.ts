@@ -1,6 +1,7 @@
 /** Tools about numbers: `factor`, `numfmt`, `getconf`. Source: GNU coreutils manual, "Numeric operations"; getconf(1). */
 
 import { readAll } from '../os/line-reader.ts';
+import { systemInfo } from './host-status.ts';
 import { type HostTool, INTERRUPTED, note } from './tool-input.ts';
 
 export const factor: HostTool = async (process) => {
@@ -91,8 +92,6 @@ function wrongNumber(text: string): string {
 
 /** Simplified: a few variables of many. */
 const systemVariables: Readonly<Record<string, string>> = {
-  _NPROCESSORS_ONLN: '2',
-  _NPROCESSORS_CONF: '2',
   PAGESIZE: '4096',
   PAGE_SIZE: '4096',
   LONG_BIT: '64',
@@ -106,8 +105,11 @@ const systemVariables: Readonly<Record<string, string>> = {
 
 export const getconf: HostTool = async (process) => {
   const [name] = process.args;
+  const info = /^(-a$|_NPROCESSORS_)/.test(name ?? '') ? await systemInfo(process) : null;
+  const cpus = String(info?.NCPU ?? 2);
+  const variables: typeof systemVariables = { _NPROCESSORS_ONLN: cpus, _NPROCESSORS_CONF: cpus, ...systemVariables };
   if (name === '-a') {
-    const rows = Object.entries(systemVariables).map(([each, value]) => `${each.padEnd(35)}${value}\n`);
+    const rows = Object.entries(variables).map(([each, value]) => `${each.padEnd(35)}${value}\n`);
     process.stdout.write(rows.join(''));
     return 0;
   }
@@ -115,8 +117,8 @@ export const getconf: HostTool = async (process) => {
     process.stderr.write('Usage: getconf variable_name [pathname]\n       getconf -a [pathname]\n');
     return 2;
   }
-  if (!Object.hasOwn(systemVariables, name))
+  if (!Object.hasOwn(variables, name))
     return note(process, `${name} is not among the simulated variables of getconf.`, 2);
-  process.stdout.write(`${systemVariables[name]}\n`);
+  process.stdout.write(`${variables[name]}\n`);
   return 0;
 };
