@@ -157,6 +157,11 @@ test('getconf counts the processors that nproc does', async () => {
   expect(out).toBe('8\n8\n_NPROCESSORS_CONF 8\n');
 });
 
+test.each(['seq inf', 'seq 1 inf 3', 'seq 1 Infinity'])('%s says that it is not simulated', async (command) => {
+  const err = 'swarmscope: seq reads only finite numbers, such as 1000.\n';
+  expect(await new ShellFixture().run(command)).toEqual({ status: 1, out: '', err });
+});
+
 describe('programs', () => {
   const argv: Program = async ({ args, stdout }) => {
     stdout.write(`${args.map((word) => `<${word}>`).join('')}\n`);

@@ -39,7 +39,7 @@ const MAX_SEQUENCE = 100_000;
 export function seq(_: ProgramContext, args: readonly string[]): Output {
   const [, wide, separator = '\n', rest = ''] = /^(-w\0)?(?:-s\0?([^\0]*)\0)?(.*)$/s.exec(args.join('\0'))!;
   const words = rest.split('\0');
-  const invalid = words.find((word) => !/^-.|^\+?[\d.]+$/.test(word));
+  const invalid = words.find((word) => !/^-.|^\+?([\d.]+|inf(inity)?)$/i.test(word));
   if (invalid !== undefined || words.length > 3) return bad(`seq: invalid number '${invalid ?? words[3]}'`);
   const numbers = words.map(Number);
   const [first, step, last] = [

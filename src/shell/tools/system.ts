@@ -131,7 +131,9 @@ export const seq: HostTool = async (process) => {
   }
   if (args.length === 0) return process.usageError('missing operand');
   if (args.length > 3) return process.usageError(`extra operand ‘${args[3]}’`);
-  const wrong = args.find((argument) => !/^[-+]?(\d+\.?\d*|\.\d+)([eE][-+]?\d+)?$|^inf$/.test(argument));
+  if (args.some((argument) => /^\+?inf(inity)?$/i.test(argument)))
+    return note(process, 'seq reads only finite numbers, such as 1000.', 1);
+  const wrong = args.find((argument) => !/^[-+]?(\d+\.?\d*|\.\d+)([eE][-+]?\d+)?$/.test(argument));
   if (wrong !== undefined) return process.usageError(`invalid floating point argument: ‘${wrong}’`);
   const numbers = args.map(Number);
   const last = numbers.at(-1)!;
