@@ -59,6 +59,19 @@ describe('curl', () => {
     expect(await shell.run(command)).toEqual({ status, out, err });
   });
 
+  it.each([
+    ["-H 'Content-Type:'", 'POST', '/', 'x', undefined],
+    ["-X GET -H 'Content-Type:'", 'GET', '/', 'x', undefined],
+    ['-G', 'GET', '/?x', '', undefined],
+    ["-G -H 'Content-Type: a/b'", 'GET', '/?x', '', 'a/b'],
+    ['-G -X POST', 'POST', '/?x', '', undefined],
+  ])('moves data into the query only for -G: %s', async (options, method, path, body, type) => {
+    shell.network.answers = { 'node2:80': [page(200, '')] };
+    await shell.run(`curl -s -d x ${options} node2`);
+    expect(shell.network.calls[0]).toMatchObject({ request: { method, path, body } });
+    expect(shell.network.calls[0]!.request.headers?.['Content-Type']).toBe(type);
+  });
+
   it('sends method, headers and data', async () => {
     shell.network.answers = { 'node2:80': [page(200, '')] };
     await shell.run("curl -s -H 'Host: shop' -d a=1 -d b=2 http://node2/x?y");

@@ -46,6 +46,8 @@ interface Settings {
   method: string | null;
   headers: Record<string, string>;
   body: string | null;
+  /** `-G`: the data goes into the query. */
+  asQuery: boolean;
   head: boolean;
   include: boolean;
   verbose: boolean;
@@ -255,6 +257,7 @@ function settingsOf(io: ClientIo, options: ParsedOptions): Settings | string {
     method: options.value('X'),
     headers,
     body,
+    asQuery: options.has('G'),
     head: options.has('I'),
     include: options.has('i') || options.has('I'),
     verbose: options.has('v'),
@@ -322,10 +325,11 @@ function nextUrl(io: ClientIo, state: CurlState): void {
   state.nextDelayMs = 1000;
   state.startedMs = io.nowMs;
   state.handshakes = [];
-  const asQuery = settings.body !== null && settings.method === null && isGet(settings);
+  const { body, asQuery } = settings;
+  if (asQuery && body) state.url = { ...url, path: `${url.path}${url.path.includes('?') ? '&' : '?'}${body}` };
   // `-X` wins, then `-I`. Data makes it a POST, unless `-G` moves the data into the query.
-  state.method = settings.method ?? (settings.head ? 'HEAD' : settings.body !== null && !asQuery ? 'POST' : 'GET');
-  state.body = settings.body ?? '';
+  state.method = settings.method ?? (settings.head ? 'HEAD' : body !== null && !asQuery ? 'POST' : 'GET');
+  state.body = asQuery ? '' : (body ?? '');
   sendRequest(io, state);
 }
 
@@ -334,21 +338,13 @@ function exit(io: ClientIo, { pool }: CurlState, code: number): void {
   io.exit(code);
 }
 
-/** Returns true for `-G`. The settings do not store that option, so it shows as a missing content type. */
-function isGet({ headers }: Settings): boolean {
-  return headers['Content-Type'] === undefined;
-}
-
 function sendRequest(io: ClientIo, state: CurlState): void {
-  const { settings, url } = state;
-  const asQuery = state.body !== '' && state.method === 'GET' && isGet(settings);
-  const path = asQuery ? `${url.path}${url.path.includes('?') ? '&' : '?'}${state.body}` : url.path;
+  const { settings, url, body } = state;
   const { Host: host = url.authority, ...headers } = headersOf(state);
-  if (state.body !== '' && !asQuery) headers['Content-Length'] = String(state.body.length);
+  if (body !== '') headers['Content-Length'] = String(body.length);
   const limits = [settings.maxTimeMs, settings.connectMs].filter((ms) => ms !== null);
   const timeoutMs = limits.length > 0 ? Math.min(...limits, NO_LIMIT_MS) : CONNECT_LIMIT_MS;
-  const body = asQuery ? '' : state.body;
-  const request: CallRequest = { protocol: 'http', method: state.method, path, host, headers, body };
+  const request: CallRequest = { protocol: 'http', method: state.method, path: url.path, host, headers, body };
   if (url.scheme === 'https') request.tls = tlsHelloOf(io, state);
   const origin = originOf(url);
   const isNeededAgain = state.urls.some((text, at) => {
@@ -474,7 +470,7 @@ function trace(io: ClientIo, state: CurlState, result: AnsweredCall, isReused: b
   const { response } = result;
   const lines = isReused ? [`* Re-using existing connection with host ${url.host}`] : connectLines(state, result);
   const { Host: host = url.authority, ...headers } = headersOf(state);
-  if (state.body !== '' && state.method !== 'GET') headers['Content-Length'] = String(state.body.length);
+  if (state.body !== '') headers['Content-Length'] = String(state.body.length);
   lines.push(`> ${state.method} ${url.path} HTTP/1.1`, `> Host: ${host}`);
   lines.push(...headerLines(headers).map((line) => `> ${line}`), '> ');
   lines.push(
