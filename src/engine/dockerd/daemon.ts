@@ -20,6 +20,8 @@ export interface Daemon {
   later(call: Call, stage: string, delay: Micros): void;
   /** Sends the final response and forgets the call. */
   reply(call: Call, body: unknown, status?: number, headers?: Readonly<Record<string, string>>): void;
+  /** Sends an empty response but keeps the call, until `reply` or `endStream`, which then send nothing. */
+  detach(call: Call): void;
   /** Sends the headers of a streamed response. The host's `chunk` and then `endStream` follow. */
   stream(call: Call, form?: StreamForm): void;
   endStream(call: Call, error?: string): void;

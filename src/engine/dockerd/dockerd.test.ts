@@ -750,6 +750,23 @@ describe('/containers', () => {
     expect(NetworkSettings.Ports).toEqual({ '80/tcp': null, '90/udp': null });
   });
 
+  it('answer a detached exec once it has begun, and let it outlive its client', () => {
+    host.container('web');
+    const { Id } = host.ask('POST', '/containers/web/exec', { Cmd: ['sleep', '60'] })[1] as { Id: string };
+    const inspect = () => host.get<api.ExecInspect>(`/exec/${Id}/json`);
+    const id = host.send('POST', `/exec/${Id}/start`, { Detach: true });
+    host.pass(seconds(0.2));
+    expect(host.replies.get(id)).toMatchObject({ status: 200 });
+    host.replies.delete(id);
+    host.dockerd.cancel(id);
+    host.pass(seconds(30));
+    expect(inspect()).toMatchObject({ Running: true, ExitCode: null });
+    host.pass(seconds(31));
+    expect(inspect()).toMatchObject({ Running: false, ExitCode: 0 });
+    expect(host.replies.has(id), 'a second answer').toBe(false);
+    expect(host.ended.filter((end) => end.id === id)).toEqual([]);
+  });
+
   it('are filtered', () => {
     host.container('web.1.abc', { Labels: { 'com.docker.swarm.service.name': 'web' } });
     const list = (value: object) => host.get<unknown[]>(`/containers/json?${filters(value)}`).length;

@@ -93,6 +93,7 @@ export class Dockerd implements Daemon {
 
   /** Handles a client's disconnect. With `stdinOnce`, that also ends the input of the container it was attached to. */
   cancel(id: number): void {
+    if (this.state.calls.get(id)?.isDetached) return;
     const attached = this.state.attachments.get(id);
     const container = attached?.stdin ? this.host.runtime.find(attached.container) : undefined;
     if (container?.config.stdinOnce) this.host.runtime.containerInput(container.id, null);
@@ -170,7 +171,12 @@ export class Dockerd implements Daemon {
 
   reply(call: Call, body: unknown, status = 200, headers: Readonly<Record<string, string>> = {}): void {
     this.forget(call.id);
-    this.answer(call.id, status, body, headers);
+    if (!call.isDetached) this.answer(call.id, status, body, headers);
+  }
+
+  detach(call: Call): void {
+    call.isDetached = true;
+    this.answer(call.id, 200, null);
   }
 
   stream(call: Call, form: StreamForm = 'json'): void {
@@ -180,7 +186,7 @@ export class Dockerd implements Daemon {
 
   endStream(call: Call, error?: string): void {
     this.forget(call.id);
-    this.host.end(call.id, error);
+    if (!call.isDetached) this.host.end(call.id, error);
   }
 
   body<T extends object>({ request: { body } }: Call): Partial<T> {

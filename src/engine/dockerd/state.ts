@@ -21,6 +21,8 @@ export interface Call {
   readonly params: Readonly<Record<string, string>>;
   /** Results of earlier stages. */
   partial: unknown;
+  /** The client has its response, and the work goes on without it. */
+  isDetached?: true;
 }
 
 /** The call and stage that wait for a token's result. */

@@ -73,7 +73,7 @@ const NOTICE_TIME: Micros = milliseconds(150);
 /** The time from a server's start until it has outgrown a limit that is too small. */
 const OUTGROW_TIME: Micros = milliseconds(700);
 /** Delay from an exec request to its first instruction. */
-const EXEC_TIME = { least: milliseconds(25), most: milliseconds(70) };
+export const EXEC_TIME = { least: milliseconds(25), most: milliseconds(70) };
 /** `moby: container.go defaultStopTimeout` */
 export const DEFAULT_STOP_GRACE: Micros = seconds(10);
 

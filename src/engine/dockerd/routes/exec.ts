@@ -1,10 +1,11 @@
-/** Routes for `docker exec`. `moby: daemon/exec.go`. Simplified: an exec ends when its client disconnects. */
+/** Routes for `docker exec`. `moby: daemon/exec.go`. Simplified: an attached exec ends with its client. */
 
 import type * as api from '../../../docker/engine-api.ts';
 import { execCreateRequest, execStartRequest } from '../../../docker/go-types/requests.ts';
 import { fieldsOf } from '../../../protocol/untrusted.ts';
 import { hexId } from '../../kernel/ids.ts';
 import { execAction } from '../../runtime/container.ts';
+import { EXEC_TIME } from '../../runtime/runtime.ts';
 import type { Daemon } from '../daemon.ts';
 import { conflict, invalidParameter, notFound } from '../errors.ts';
 import { containerEvent } from '../event-log.ts';
@@ -47,10 +48,12 @@ export const startExec: Route = {
     call.partial = { exec: exec.id, isDetached };
     emitExecEvent(daemon, exec.id, execAction('exec_start', exec.argv));
     daemon.host.runtime.exec(exec.container, exec.argv, daemon.token(call, 'ended'), exec);
+    if (isDetached) return daemon.later(call, 'begun', EXEC_TIME.most);
     // Framing depends on this request alone, not on whether the exec has a terminal.
-    if (!isDetached) daemon.stream(call, isRaw ? 'terminal' : 'streams');
+    daemon.stream(call, isRaw ? 'terminal' : 'streams');
   },
   stages: {
+    begun: (daemon, call) => daemon.detach(call),
     ended(daemon, call, exitCode: number) {
       const { exec: id, isDetached } = call.partial as { exec: string; isDetached: boolean };
       const exec = daemon.state.execs.get(id);
