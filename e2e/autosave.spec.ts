@@ -38,6 +38,8 @@ test('a killed tab is restored without a question, and can start over @medium', 
   await screen.enter('cat note.txt');
   await again.advance(0.2);
   await screen.expectText(/remember\n/);
+  // A command closes the notice, and the next visit brings it back.
+  await again.openRunning();
   await note.getByRole('button', { name: 'Start over' }).click();
   await expect(note).toBeHidden();
   expect((await again.snapshot()).services.map(({ name }) => name)).not.toContain('api');

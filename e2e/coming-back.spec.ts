@@ -323,12 +323,13 @@ test("a sheet's download is work that its link resumes, and deleting a row asks 
   }
 });
 
-test('the notice of a restored cluster gives way to a command that waits @long', async ({ profile }) => {
+test('the notice of a restored cluster leaves the terminal at the first command @long', async ({ profile }) => {
   await (await profile.open()).close();
   const tab = await profile.open();
   const notice = tab.page.getByRole('complementary', { name: 'Saved work' });
   await expect(notice).toBeVisible();
-  await tab.swarm.terminal('node1').enter('sleep 3');
-  await expect(tab.button('Play to continue')).toBeVisible();
+  await tab.swarm.terminal('node1').enter('pwd');
+  await tab.swarm.terminal('node1').expectText('/home/docker');
+  await tab.swarm.painted();
   expect(await notice.count()).toBe(0);
 });

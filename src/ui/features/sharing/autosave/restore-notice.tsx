@@ -19,7 +19,7 @@ import {
   useOpening,
 } from '../../../state/opening.ts';
 import { useSidePanel } from '../../../state/side-panel.ts';
-import { loadScenario } from '../../../state/worker-client.ts';
+import { loadScenario, onCommandRun } from '../../../state/worker-client.ts';
 import { activateNewVersion } from '../offline/offline.ts';
 import { CancelledNotice, ReplayNotice } from '../replay-notices.tsx';
 import { RescuedFiles } from '../rescued-files.tsx';
@@ -69,10 +69,8 @@ function AutosaveCard(): JSX.Element | null {
   useEffect(() => {
     if (!isRestored || sessionNumber === 0) return;
     const timer = setTimeout(dismissAutosaveNotice, SHOWN_MS);
-    // Closes the card as soon as a command waits, because it would cover that command's notice.
-    const stopListening = useCluster.subscribe(
-      ({ terminalWaits }) => Object.keys(terminalWaits).length > 0 && dismissAutosaveNotice(),
-    );
+    // The card lies over the terminal, where it would cover a command's output.
+    const stopListening = onCommandRun(dismissAutosaveNotice);
     return () => {
       clearTimeout(timer);
       stopListening();
