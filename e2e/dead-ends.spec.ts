@@ -61,6 +61,17 @@ test('after one kill too many, the lesson says so and restores the cluster', asy
   await expect(restoreButton(lesson)).toBeHidden();
 });
 
+test('the next command ends the confirmation of a restore @long', async ({ swarm }) => {
+  const lesson = new LessonColumn(swarm);
+  await lesson.open('init-and-join');
+  await swarm.terminal('node1').enter('docker swarm init');
+  await lesson.advanceUntil(() => restoreButton(lesson).isVisible());
+  await restoreButton(lesson).click();
+  await expect(lesson.region).toContainText(RESTORED, RESTORING);
+  await swarm.terminal('node1').enter('pwd');
+  await expect(lesson.region).not.toContainText(RESTORED);
+});
+
 test('Show me restores the cluster first if it has to @long', async ({ swarm }) => {
   const lesson = await openKillStep(swarm, () => powerOff(swarm, 'node2'));
   await lesson.button('Show me').click();

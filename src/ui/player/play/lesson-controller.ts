@@ -34,7 +34,7 @@ import { useOpening } from '../../state/opening.ts';
 import { holdForSetup } from '../../state/setup-hold.ts';
 import { asScripted, noteUserWork } from '../../state/stored-work.ts';
 import { terminalHistories } from '../../state/terminal-sessions.ts';
-import { call, fetchEventsSince, loadScenario, revealWithheld, send } from '../../state/worker-client.ts';
+import { call, fetchEventsSince, loadScenario, onCommandRun, revealWithheld, send } from '../../state/worker-client.ts';
 import {
   challengeAt,
   openPreparedCluster,
@@ -562,6 +562,9 @@ async function playSolution(lesson: Lesson, step: Step, signal: AbortSignal): Pr
 startStepFocus();
 
 useLesson.subscribe(({ busy }) => holdForSetup(busy === 'beginning'));
+
+// The learner's next command outdates the confirmation of a restore. The lesson's own commands do not.
+onCommandRun(() => get().busy === null && setRestored(null));
 
 // Masks an incident's fault as soon as the lesson's cluster arrives, so that no frame shows it. Any other new cluster
 // ends the backup of the learner's files.

@@ -10,7 +10,7 @@ export interface ObstacleState {
   obstacle: Obstacle | null;
   /** The cluster has changes that the lesson did not ask for, even if the step can still be solved. */
   differs: boolean;
-  /** Set from when the cluster is being restored until the learner goes on or restarts the step. */
+  /** Set from when the cluster is being restored until the learner runs a command, goes on or restarts the step. */
   restored: RestoreReason | null;
   /** The expected and the observed cluster state at the start of each opened step. It is saved with the lesson. */
   drifts: Readonly<Record<number, Drift>>;
