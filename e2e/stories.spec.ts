@@ -110,6 +110,16 @@ test("a phone shows all of the caption's buttons @long", async ({ swarm, page })
     await expect(button(page, name)).toBeInViewport({ ratio: 1 });
 });
 
+test('on a phone, a caption of three lines keeps clear of the view tabs @long', async ({ swarm, page }) => {
+  await page.setViewportSize(phoneSize);
+  await swarm.open();
+  await button(page, 'Kill the leader').click();
+  await expect(swarm.caption).toContainText('node1 is powered off.');
+  const tabs = (await page.getByRole('tablist', { name: 'View', exact: true }).boundingBox())!;
+  const text = (await swarm.caption.locator('p > span').boundingBox())!;
+  expect(text.y - (tabs.y + tabs.height)).toBeGreaterThanOrEqual(4);
+});
+
 test('two killed nodes are one story, whose second line says why voting fails', async ({ swarm }) => {
   const { page, caption } = swarm;
   await swarm.open('./?start=voting-app&visitors');

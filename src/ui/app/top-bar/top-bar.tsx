@@ -52,7 +52,7 @@ export function PhoneTopBar() {
         <Actions iconsOnly isPhone />
       </div>
       {/* The row is hidden if it would hold only one tab, because the view needs the space. */}
-      <div data-control="views" className="h-11 px-2 in-data-[hidden~=views]:hidden">
+      <div data-control="views" className="mb-1 h-11 px-2 in-data-[hidden~=views]:hidden">
         <ViewTabs />
       </div>
     </header>
