@@ -7,13 +7,14 @@ import { AnswerView } from '../canvas/visitors/answer-view.tsx';
 import { toneOf } from '../canvas/visitors/remark-lines.tsx';
 import { briefRemarkOn, isProblemRemark } from '../canvas/visitors/remarks.ts';
 import { ShareBar, versionShares } from '../canvas/visitors/share-bar.tsx';
-import { useShownApplication } from '../canvas/visitors/use-visitors.ts';
+import { useShownApplication, useStoppedServices } from '../canvas/visitors/use-visitors.ts';
 import type { Density } from './layout/metrics.ts';
 
 export function VisitorStatus({ stack, density }: { stack: string; density: Density }): JSX.Element | null {
   const application = useShownApplication(stack);
+  const stopped = useStoppedServices(application);
   if (!application) return null;
-  const remark = briefRemarkOn(application);
+  const remark = briefRemarkOn(application, { stopped });
   const shares = versionShares(application);
   const title = <b>{t`Clients`}</b>;
   const bar = shares && <ShareBar parts={shares} />;

@@ -14,7 +14,7 @@ export interface Remark {
 
 /** These rank above `lost`: a loss is permanent, and must not hide what goes wrong later. */
 const ONGOING_PROBLEMS: readonly RemarkKind[] = ['fails', 'missing', 'uncounted', 'unreliable', 'slow'];
-const WORST_FIRST: readonly RemarkKind[] = [...ONGOING_PROBLEMS, 'lost', 'setup', 'works'];
+const WORST_FIRST: readonly RemarkKind[] = [...ONGOING_PROBLEMS, 'lost', 'setup', 'unknown', 'works'];
 
 export const isProblemRemark = ({ kind }: Remark): boolean => kind === 'lost' || ONGOING_PROBLEMS.includes(kind);
 
@@ -22,7 +22,7 @@ export const isProblemRemark = ({ kind }: Remark): boolean => kind === 'lost' ||
 export interface ClusterContext {
   /** Says how long the queues are, which tells more than "is slow". */
   wait?: string | null;
-  /** The names of the services of which no task runs. */
+  /** The names of the visited services that run no task, or use a service that runs none. */
   stopped?: readonly string[];
 }
 
@@ -31,7 +31,7 @@ export function remarksOn({ visits, tallies }: VisitedApplication, { wait, stopp
   const remarks: Remark[] = [
     ...(wait ? [{ kind: 'slow', text: wait } as const] : []),
     ...visits.flatMap(({ name, service, state }) =>
-      state === 'unknown' ? [] : { kind: state, text: visitText(visitName(name), state, stopped?.includes(service)) },
+      state === 'unknown' ? [] : visitRemark(visitName(name), state, stopped?.includes(service)),
     ),
     ...tallies.flatMap((tally) =>
       SHORTFALLS.flatMap((kind) => (tally[kind] ? { kind, text: shortfallText(kind, tally[kind], tally.items) } : [])),
@@ -70,7 +70,13 @@ export function applicationToShow(
 const preference = ({ id, isPlain }: VisitedApplication, shownId?: string): number =>
   (isPlain ? 0 : 2) + Number(id === shownId);
 
-function visitText(visit: string, state: Exclude<VisitState, 'unknown'>, isStopped = false): string {
+/** Answers from before a service stopped do not show that a visit still works. */
+const visitRemark = (visit: string, state: Exclude<VisitState, 'unknown'>, isStopped = false): Remark =>
+  state === 'works' && isStopped
+    ? { kind: 'unknown', text: t`${visit} worked last time` }
+    : { kind: state, text: visitText(visit, state, isStopped) };
+
+function visitText(visit: string, state: Exclude<VisitState, 'unknown'>, isStopped: boolean): string {
   switch (state) {
     case 'works':
       return t`${visit} works`;

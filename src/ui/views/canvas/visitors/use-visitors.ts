@@ -10,6 +10,8 @@ import { applicationToShow, type ClusterContext } from './remarks.ts';
 import { waitText } from './wait-text.ts';
 
 const NONE: readonly VisitedApplication[] = [];
+/** An answer may have relied on the calls between services that succeeded up to this long before it. */
+const RELIED_ON_WITHIN = 10_000_000;
 
 export const useApplications = (): readonly VisitedApplication[] =>
   useCluster(({ snapshot }) => snapshot?.visitors?.applications ?? NONE);
@@ -36,16 +38,30 @@ export function useApplicationName({ id, stack, visits }: VisitedApplication): s
 
 export function useClusterContext(application: VisitedApplication): ClusterContext {
   const wait = useCluster(({ snapshot }) => snapshot && waitText(snapshot, application));
-  const stopped = useCluster(useShallow(({ snapshot }) => (snapshot ? stoppedServices(snapshot, application) : [])));
-  return { wait, stopped };
+  return { wait, stopped: useStoppedServices(application) };
 }
 
-const stoppedServices = (snapshot: Snapshot, { visits }: VisitedApplication): string[] =>
-  snapshot.services.flatMap((service) => {
-    if (!visits.some((visit) => visit.state === 'slow' && visit.service === service.name)) return [];
+export const useStoppedServices = (application: VisitedApplication | undefined): string[] =>
+  useCluster(useShallow(({ snapshot }) => (snapshot && application ? stoppedServices(snapshot, application) : [])));
+
+/** Returns the visited services that run no task, or whose latest answers relied on a service that runs none. */
+export function stoppedServices(snapshot: Snapshot, { visits, answer }: VisitedApplication): string[] {
+  const since = (answer?.at ?? snapshot.now) - RELIED_ON_WITHIN;
+  const calls = snapshot.network?.connections.filter(({ lastSuccessAt }) => (lastSuccessAt ?? 0) >= since) ?? [];
+  const isStopped = (name: string): boolean => {
+    const service = snapshot.services.find((one) => one.name === name);
+    // A service that is not listed has been removed, unless there is no manager to list any.
+    if (!service) return snapshot.services.length > 0;
     const { running, old } = taskCounts(snapshot, service);
-    return running + old === 0 ? service.name : [];
+    return running + old === 0;
+  };
+  return [...new Set(visits.map(({ service }) => service))].filter((visited) => {
+    const used = new Set([visited]);
+    for (const name of used)
+      for (const { from, to } of calls) if (from?.name === name && to?.kind === 'service') used.add(to.name);
+    return [...used].some(isStopped);
   });
+}
 
 const isInStack =
   (stack?: string) =>
