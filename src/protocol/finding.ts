@@ -542,6 +542,8 @@ export interface FindingFigures {
       /** A host to which its last request has failed. */
       stillFailing?: string;
       lacks?: string;
+      /** The slot's new task runs and does better than the last, but has not yet run for long enough to end the loop. */
+      isRecovering?: true;
       isJob?: true;
       isGlobal?: true;
     };

@@ -129,6 +129,32 @@ testSentences([
     says: /keeps exiting.*can reach db/,
   },
   {
+    name: 'a task that exited with two dependencies in turn has reached them again',
+    start: 'voting-app',
+    moves: [docker('service update -d --force db'), 'wait 12', docker('service update -d --force redis'), 'wait 10'],
+    finding: { code: 'crash-loop' },
+    says: /^(?![\s\S]*keeps exiting)[\s\S]*worker\.1 kept exiting, but may have recovered/,
+  },
+  {
+    name: 'a task outlives those that exited before it',
+    moves: [
+      docker(
+        "service create -d --name c --constraint node.hostname==node4 --mount type=bind,src=/tmp,dst=/t alpine sh -c 'cat /t/f && sleep 999'",
+      ),
+      'wait 20',
+      'node4: touch /tmp/f',
+      'wait 9',
+    ],
+    finding: { code: 'crash-loop' },
+    says: /c\.1 kept exiting, but may have recovered/,
+  },
+  {
+    name: 'each task of a loop runs for a while',
+    moves: [docker("service create -d --name c alpine sh -c 'sleep 8; false'"), 'wait 60'],
+    says: /c\.1 keeps exiting/,
+    neverShows: { code: 'crash-loop', figures: { isRecovering: true } },
+  },
+  {
     name: 'a proxy exits for an unknown name',
     moves: [
       `node1: echo 'server { location / { proxy_pass http://api; } }' | docker config create ng -`,

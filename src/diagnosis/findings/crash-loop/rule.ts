@@ -3,7 +3,7 @@
  * until a task stays up.
  */
 import { nameOf } from '../../../protocol/task-slot.ts';
-import { exitDetails, isJob } from '../../facts/situation/slot-failures.ts';
+import { exitDetails, isJob, SETTLES_WITHIN } from '../../facts/situation/slot-failures.ts';
 import {
   exitCauses,
   missingDependencyOf,
@@ -34,6 +34,18 @@ export const crashLoop = serviceRule<'crash-loop'>((service, situation, found) =
       last.at >= failure.streakSince.at
     );
   }).length;
+  const calls = {
+    ...(situation.runs(current) && regainedServicesOf(service, failure.at, situation)),
+    ...missingDependencyOf(service, situation),
+    ...stillFailingHostOf(service, situation),
+    ...unreachedHostOf(service, failure.at, situation),
+  };
+  // A loop ends only when a task has stayed up for long. Before that, the running task can show that the cause is gone:
+  // it reaches what the last one lacked, or has outlived it.
+  const uptime = situation.now - (record.slot.find(({ id }) => id === current.id)?.running?.at ?? situation.now);
+  const hasImproved = Boolean(calls.regained ?? calls.isReached) || uptime > failure.lifetime + SETTLES_WITHIN;
+  const isRecovering =
+    loops.length === 1 && situation.runs(current) && hasImproved && !calls.lacks && !calls.stillFailing;
   return {
     severity: 'problem',
     since: failure.streakSince,
@@ -44,10 +56,8 @@ export const crashLoop = serviceRule<'crash-loop'>((service, situation, found) =
       slots,
       ...(loops.length > slots && !isJob(service) && { others: loops.length - slots }),
       ...(almostLooping > 0 && !isJob(service) && { nearly: almostLooping }),
-      ...(situation.runs(current) && regainedServicesOf(service, failure.at, situation)),
-      ...missingDependencyOf(service, situation),
-      ...stillFailingHostOf(service, situation),
-      ...unreachedHostOf(service, failure.at, situation),
+      ...calls,
+      ...(isRecovering && { isRecovering }),
       ...(isJob(service) && { isJob: true }),
       ...(service.mode === 'global' && { isGlobal: true }),
     },

@@ -10,8 +10,9 @@ export const words: FindingTextBuilder<'crash-loop'> = ({ subject: { name: servi
   const { exitCode, slots, isJob, reason } = figures;
   const task = taskName(figures.task, figures.node);
   return {
-    symptom:
-      exitCode === null
+    symptom: figures.isRecovering
+      ? t`${task} kept exiting, but may have recovered.`
+      : exitCode === null
         ? t`${task} keeps exiting.`
         : isJob || slots > 1
           ? t`Tasks of ${service} keep exiting with code ${exitCode}.`
