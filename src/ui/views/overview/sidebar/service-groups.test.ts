@@ -1,12 +1,17 @@
+// @module-tag medium
 import { expect, it } from 'vitest';
-import { steadySwarm } from '../../../../testing/fixtures/ui/snapshots.ts';
+import { swarmOf } from '../../../../testing/fixtures/cli-user.ts';
 import { groupServices } from './service-groups.ts';
 
-it('lists services in the order of their creation, also a failing one', () => {
-  const names = ['vote', 'redis', 'db'];
-  const { services } = steadySwarm({ managers: 1, workers: 1, services: names.map((name) => ({ name, replicas: 1 })) });
-  const listed = groupServices([{ ...services[2]!, running: 0, failed: 1 }, ...services.slice(0, 2)]).flatMap(
-    (group) => group.services,
-  );
-  expect(listed.map(({ label }) => label)).toEqual(names);
+it('lists services in the order of their creation, also after an update and under a new leader', async () => {
+  const names = ['result', 'db', 'vote', 'redis'];
+  const user = swarmOf(3, 0);
+  const listed = () =>
+    groupServices(user.world.snapshot().services).flatMap(({ services }) => services.map(({ label }) => label));
+  for (const name of names) await user.ok('node1', `docker service create -d --name ${name} nginx`);
+  expect(listed()).toEqual(names);
+  await user.ok('node1', 'docker service update -d --image nginx:missing db');
+  user.powerOff('node1');
+  await user.wait(30);
+  expect(listed()).toEqual(names);
 });

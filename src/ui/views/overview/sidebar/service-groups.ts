@@ -1,4 +1,4 @@
-/** Groups the services by stack, and orders each group by colour index, so that a change of state moves no row. */
+/** Groups the services by stack, and keeps their order of creation, so that a new one comes last in its group. */
 import { t } from '@lingui/core/macro';
 import type { ServiceView } from '../../../../protocol/snapshot.ts';
 import { withoutStack } from '../../canvas/short-names.ts';
@@ -11,13 +11,12 @@ export interface ServiceGroup {
 }
 
 export function groupServices(services: readonly ServiceView[]): ServiceGroup[] {
-  const byHue = services.toSorted((a, b) => a.hueIndex - b.hueIndex);
-  const stacks = [...new Set(byHue.flatMap(({ stack }) => stack ?? []))].sort();
+  const stacks = [...new Set(services.flatMap(({ stack }) => stack ?? []))].sort();
   return [...stacks, undefined]
     .map((stack) => ({
       key: `stack ${stack ?? ''}`,
       title: stacks.length === 0 ? '' : stack ? t`Stack ${stack}` : t`No stack`,
-      services: byHue
+      services: services
         .filter((service) => service.stack === stack)
         .map((service) => ({ service, label: withoutStack(service) })),
     }))
