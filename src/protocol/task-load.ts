@@ -4,6 +4,9 @@ import type { Micros } from './events.ts';
 /** A task takes no new connection while this many requests wait. It is the backlog of the measured server. */
 export const BACKLOG = 128;
 
+/** A queue is shown from this length on. Shorter ones come and go at any load, so their count would flicker. */
+export const LONG_QUEUE = 3;
+
 /** `arriving` and `answering` are averages over this many whole seconds, so those of several tasks add up. */
 export const RATE_SECONDS = 4;
 
@@ -52,6 +55,6 @@ export interface TaskLoad {
   readonly boundBy: 'core' | 'limit' | 'node';
   /** The cores that it used in the last whole second, as `docker stats` shows them. */
   readonly cores: number;
-  /** The share of its capacity that it used in that second, from 0 to 1. */
+  /** The share of its capacity that it used in that second, from 0 to 1. It is 1 at once if a queue builds up. */
   readonly busy: number;
 }

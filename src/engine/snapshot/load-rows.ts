@@ -1,6 +1,6 @@
 /** The rows that say how busy a machine's containers are. */
 import type { Micros } from '../../protocol/events.ts';
-import { ARRIVAL_SECONDS, RATE_SECONDS, type TaskLoad } from '../../protocol/task-load.ts';
+import { ARRIVAL_SECONDS, LONG_QUEUE, RATE_SECONDS, type TaskLoad } from '../../protocol/task-load.ts';
 import { seconds } from '../kernel/time.ts';
 import type { Machine } from '../machine.ts';
 import { SERVICE_ID } from '../runtime/container.ts';
@@ -31,6 +31,9 @@ function loadsOn({ name, runtime, hardwareState }: Machine, second: number): Tas
       byDemand.filter((other) => other !== task),
     );
     const available = Math.min(most, fair);
+    const waiting = Math.max(0, account.queue.length - 1);
+    // The last whole second lags behind a sudden load. A queue shows it at once, if it is long or holds more work.
+    const isFull = waiting >= LONG_QUEUE || waiting * account.cost > cores * SECOND;
     const rate = (field: 'arrived' | 'done'): number =>
       Math.max(0, metered(account, field, second - RATE_SECONDS, second)) / RATE_SECONDS;
     return {
@@ -41,7 +44,7 @@ function loadsOn({ name, runtime, hardwareState }: Machine, second: number): Tas
       cost: account.cost,
       limit: limitOf(container),
       isWorker: account.isWorker,
-      waiting: Math.max(0, account.queue.length - 1),
+      waiting,
       arriving: rate('arrived'),
       answering: rate('done'),
       arrivals: arrivalsOf(account, second),
@@ -49,7 +52,7 @@ function loadsOn({ name, runtime, hardwareState }: Machine, second: number): Tas
       capacity: (available * SECOND) / account.cost,
       boundBy: rounded(most - fair) > 0 ? 'node' : most < 1 ? 'limit' : 'core',
       cores: rounded(cores),
-      busy: rounded(Math.min(1, cores / available)),
+      busy: isFull ? 1 : rounded(Math.min(1, cores / available)),
     };
   });
 }

@@ -6,8 +6,6 @@ import type { TaskLoad } from '../../protocol/task-load.ts';
 
 /** A task counts as saturated from this share on, because even a fully busy one idles briefly between two items. */
 const SATURATED_SHARE = 0.97;
-/** A queue is shown from this length on. Shorter ones come and go at any load, so their count would flicker. */
-export const LONG_QUEUE = 3;
 
 const containerOf = ({ container }: TaskLoad): string => container;
 

@@ -36,6 +36,22 @@ it.each([
   expect(taskLoads[0]).toMatchObject({ boundBy, busy: 1 });
 });
 
+it.each([0, 1])(
+  'counts a task as fully busy as soon as its queue grows, after %i requests a second',
+  async (before) => {
+    const user = await serving('--label swarmscope.cpu=200ms nginx');
+    if (before) user.world.startLoad(ambientOrder(before));
+    await user.wait(5);
+    user.world.startLoad(ambientOrder(40));
+    for (let step = 0; step < 100; step++) {
+      await user.wait(0.02);
+      const [{ waiting, busy }] = user.world.snapshot().taskLoads;
+      if (waiting > 0) expect(busy).toBeGreaterThanOrEqual(0.2);
+      if (waiting >= 3) expect(busy).toBe(1);
+    }
+  },
+);
+
 it.each(['10', '0.5', '-1ms', 'fast', '11s', '1ns', '500m', ''])('refuses the cost "%s"', async (cost) => {
   const screen = await swarmOf(1, 0).refused('node1', `docker service create --label swarmscope.cpu=${cost} nginx`);
   expect(screen).toContain('swarmscope.cpu must be the CPU time of one request');

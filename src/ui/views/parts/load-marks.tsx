@@ -2,10 +2,11 @@
 import { plural, t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { useShallow } from 'zustand/react/shallow';
+import { LONG_QUEUE } from '../../../protocol/task-load.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import type { Box } from '../../state/geometry.ts';
 import { machineNamed } from '../../state/rows.ts';
-import { isSaturated, LONG_QUEUE, loadOf, loadsOn, percentText, queueText, totalOf } from '../../state/task-loads.ts';
+import { isSaturated, loadOf, loadsOn, percentText, queueText, totalOf } from '../../state/task-loads.ts';
 import { BusyBar } from '../canvas/busy-bar.tsx';
 import { boxStyle } from '../canvas/geometry.ts';
 import { useHueStyle } from '../canvas/hue-style.ts';

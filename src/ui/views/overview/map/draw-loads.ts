@@ -1,8 +1,8 @@
 /** Paints the load on the map's task tiles: a CPU bar, and the length of a long request queue where it fits. */
 
-import type { TaskLoad } from '../../../../protocol/task-load.ts';
+import { LONG_QUEUE, type TaskLoad } from '../../../../protocol/task-load.ts';
 import type { Box } from '../../../state/geometry.ts';
-import { LONG_QUEUE, loadOf, queueText } from '../../../state/task-loads.ts';
+import { loadOf, queueText } from '../../../state/task-loads.ts';
 import { busyColour } from '../../canvas/busy-bar.tsx';
 import { planCard, tileBox } from './card-plan.ts';
 import { drawBox, drawText, type PaintContext } from './paint-context.ts';

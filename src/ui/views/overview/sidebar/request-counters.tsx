@@ -2,9 +2,10 @@
 
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
+import { LONG_QUEUE } from '../../../../protocol/task-load.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { useRequestCount, useStepCount } from '../../../state/request-count.ts';
-import { LONG_QUEUE, totalOf } from '../../../state/task-loads.ts';
+import { totalOf } from '../../../state/task-loads.ts';
 import { useClientTimeout } from '../../canvas/controls/client-controls.tsx';
 
 /**
