@@ -120,6 +120,25 @@ test('the main job can be done by keyboard alone @long', async ({ swarm }) => {
   await swarm.terminal('node2').expectText(/node1 +Ready/);
 });
 
+test('a menu takes the focus every time, however it is opened', async ({ swarm }) => {
+  const { page } = swarm;
+  await swarm.open();
+  const faults = page.getByRole('button', { name: 'Faults', exact: true });
+  const firstItem = page.getByRole('menuitem', { name: 'Kill the leader' });
+  const ways = {
+    'Enter, which loads the code': () => faults.press('Enter'),
+    'Enter, held as long as a person holds it': () => faults.press('Enter', { delay: 80 }),
+    Space: () => faults.press('Space'),
+    "a screen reader's click": () => faults.dispatchEvent('click'),
+  };
+  for (const [way, open] of Object.entries(ways)) {
+    await open();
+    await expect(firstItem, way).toBeFocused();
+    await page.keyboard.press('Escape');
+    await expect(faults, way).toBeFocused();
+  }
+});
+
 test('a screen reader finds every running task under its node @long', async ({ swarm }) => {
   await swarm.open('./?start=10x40');
   const { machines } = await swarm.snapshot();

@@ -1,7 +1,7 @@
 /** The open menu, popover and tooltip. React Aria positions them and handles focus, keys and dismissal. */
 
 import { Check } from 'lucide-react';
-import { type JSX, type ReactNode, useEffect, useMemo } from 'react';
+import { type JSX, type ReactNode, useEffect, useLayoutEffect, useMemo } from 'react';
 import {
   Dialog,
   Header,
@@ -11,6 +11,7 @@ import {
   MenuSection,
   Popover,
   type PopoverProps,
+  setInteractionModality,
   Text,
   Tooltip,
   TooltipTriggerStateContext,
@@ -43,6 +44,14 @@ function useFocusFallback(anchor: Element): void {
     },
     [anchor],
   );
+}
+
+/**
+ * Makes an overlay take the focus at once. React Aria treats the click that Enter or Space causes as a screen reader's.
+ * It then waits for every transition on the page to end, and leaves the focus on the box instead of its first item.
+ */
+function useImmediateFocus(): void {
+  useLayoutEffect(() => setInteractionModality(document.querySelector(':focus-visible') ? 'keyboard' : 'pointer'), []);
 }
 
 export function MenuOverlay(props: AnchoredMenuProps) {
@@ -148,5 +157,6 @@ export function TooltipOverlay(props: { id: string; anchor: Element; onClose: ()
 }
 
 function Surface({ anchor, ...popover }: PopoverProps & { anchor: Element }): JSX.Element {
+  useImmediateFocus();
   return <Popover {...useAnchor(anchor)} {...popover} isOpen data-overlay="" className={surface} />;
 }
