@@ -16,6 +16,12 @@ test.use({ serviceWorkers: 'allow' });
 
 const built = () => readRelease(join(import.meta.dirname, '../dist'));
 
+interface WorkerVersion {
+  versionId: string;
+  registrationId: string;
+  status: string;
+}
+
 let host: StaticHost;
 test.beforeEach(async () => {
   host = await startStaticHost();
@@ -44,11 +50,38 @@ function update(page: Page): Promise<string | undefined> {
   });
 }
 
-async function accept(page: Page): Promise<void> {
-  await page.getByRole('button', { name: 'Reload' }).click({ timeout: 90_000 });
-  await expect(page.locator('html')).toHaveAttribute('data-release', 'next');
+/**
+ * Chromium stops the old service worker to activate the new one. A request at that moment starts the old one again, and
+ * the new one then waits until the old one has been idle for 30 s. Under a debugger such as Playwright, an idle worker
+ * is never stopped, so this does it in the browser's place.
+ */
+async function stopOutgoingWorker(page: Page): Promise<void> {
+  const session = await page.context().newCDPSession(page);
+  const reported = new Promise<WorkerVersion[]>((resolve) =>
+    session.once('ServiceWorker.workerVersionUpdated', ({ versions }) => resolve(versions)),
+  );
+  await session.send('ServiceWorker.enable');
+  const versions = await reported;
+  const waiting = versions.find(({ status }) => status === 'installed');
+  const outgoing = versions.find((one) => one.status === 'activated' && one.registrationId === waiting?.registrationId);
+  if (outgoing) await session.send('ServiceWorker.stopWorker', { versionId: outgoing.versionId });
+  await session.detach();
+}
+
+async function expectNextRelease(page: Page): Promise<void> {
+  let isOverdue = false;
+  await expect(async () => {
+    if (isOverdue) await stopOutgoingWorker(page);
+    isOverdue = true;
+    await expect(page.locator('html')).toHaveAttribute('data-release', 'next', { timeout: 8000 });
+  }).toPass({ timeout: 60_000 });
   await page.waitForFunction(() => 'swarmscope' in window);
   await page.evaluate(() => window.swarmscope.ready);
+}
+
+async function accept(page: Page): Promise<void> {
+  await page.getByRole('button', { name: 'Reload' }).click({ timeout: 90_000 });
+  await expectNextRelease(page);
 }
 
 /** Removes all files from the host and the HTTP cache, except the service workers, which the browser checks whenever it likes. */
@@ -97,6 +130,34 @@ for (const [from, prepare, tag] of [
     await expect.poll(() => cacheNames(page), { timeout: 90_000 }).not.toContain(oldCache);
     expect(await cacheNames(page)).toEqual([expect.stringMatching(/-[0-9a-f]{16}next$/)]);
   });
+
+test('Reload says that it is waiting while another tab keeps the old version busy @long', async ({
+  swarm,
+  context,
+}) => {
+  const { page } = swarm;
+  host.deploy(built());
+  await install(swarm, host.address);
+  const other = new SwarmPage(await context.newPage());
+  await other.open(`${host.address}?start=1+2`);
+  host.deploy(renamed(built(), 'next'));
+  await expect.poll(() => update(page), { timeout: 90_000 }).toBe('installed');
+
+  const held = host.hold('assets/slow.js');
+  await other.page.evaluate(() => void fetch('assets/slow.js').then((response) => response.text()));
+  const answer = await held;
+  await page.getByRole('button', { name: 'Reload' }).click({ timeout: 90_000 });
+  await expect(page.getByRole('status').filter({ hasText: 'This tab reloads by itself' })).toBeVisible();
+  await expect(page.getByRole('button', { name: 'Reload' })).toHaveCount(0);
+
+  // A tab that goes on loading files starts the old worker again.
+  const loading = other.page.evaluate(async () => {
+    for (let count = 0; count < 200; count++) await (await fetch('manifest.webmanifest', { cache: 'no-store' })).text();
+  });
+  answer();
+  await loading;
+  await expectNextRelease(page);
+});
 
 test('a half-deployed release is not installed, and an update leaves the German page alone @long', async ({
   swarm,

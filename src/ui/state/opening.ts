@@ -5,7 +5,7 @@ import type { ReplayReport } from '../../protocol/replay.ts';
 import type { AutosaveOutcome, OpeningWorld, SessionSource } from '../../protocol/worker-messages.ts';
 
 /** A notice about autosaved sessions. */
-export type AutosaveNotice = AutosaveOutcome | { is: 'history full' } | { is: 'beside newer' } | { is: 'new version' };
+export type AutosaveNotice = AutosaveOutcome | { is: 'history full' | 'beside newer' | 'new version' | 'updating' };
 
 export interface SaveFailure {
   why: string;

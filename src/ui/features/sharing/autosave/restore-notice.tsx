@@ -87,7 +87,9 @@ function AutosaveCard(): JSX.Element | null {
       </p>
       {notice.is === 'aside' && <RescuedFiles />}
       <NoticeButtons notice={notice} />
-      <CloseButton aria-label={t`Dismiss`} onClick={dismissAutosaveNotice} className="ml-auto" />
+      {notice.is !== 'updating' && (
+        <CloseButton aria-label={t`Dismiss`} onClick={dismissAutosaveNotice} className="ml-auto" />
+      )}
     </aside>
   );
 }
@@ -122,6 +124,8 @@ function noticeText(notice: AutosaveNotice, isChosen: boolean): string | null {
       return t`A newer version of Swarmscope has saved clusters in this browser. This version leaves them alone and saves its own separately.`;
     case 'new version':
       return t`A newer version of Swarmscope is available. Your cluster continues in it.`;
+    case 'updating':
+      return t`Switching to the newer version. This tab reloads by itself, usually within half a minute.`;
     case 'stopped':
       return null;
   }

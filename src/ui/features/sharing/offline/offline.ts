@@ -22,6 +22,8 @@ export async function registerServiceWorker(): Promise<void> {
 export async function activateNewVersion(): Promise<void> {
   const registration = await navigator.serviceWorker.getRegistration();
   if (!registration?.waiting) return location.reload();
+  // Usually the switch is immediate. If any tab requests a file during it, Chromium waits for 30 s without requests.
+  showAutosaveNotice({ is: 'updating' });
   navigator.serviceWorker.addEventListener('controllerchange', () => location.reload(), { once: true });
   registration.waiting.postMessage('take over');
 }
