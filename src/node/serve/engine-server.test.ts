@@ -200,6 +200,7 @@ describe('a hijacked connection', () => {
   async function upgrade(
     path: string,
     body: string,
+    length = body.length,
   ): Promise<{ socket: Socket; text: () => string; until: (end: string) => Promise<void> }> {
     const socket = connect({ port, host: '127.0.0.1', allowHalfOpen: true });
     await once(socket, 'connect');
@@ -209,7 +210,7 @@ describe('a hijacked connection', () => {
       text += piece;
     });
     socket.write(
-      `POST ${path} HTTP/1.1\r\nHost: 127.0.0.1:${port}\r\nConnection: Upgrade\r\nUpgrade: tcp\r\nContent-Type: application/json\r\nContent-Length: ${body.length}\r\n\r\n${body}`,
+      `POST ${path} HTTP/1.1\r\nHost: 127.0.0.1:${port}\r\nConnection: Upgrade\r\nUpgrade: tcp\r\nContent-Type: application/json\r\nContent-Length: ${length}\r\n\r\n${body}`,
     );
     const until = async (end: string): Promise<void> => {
       while (!text.endsWith(end)) await once(socket, 'data');
@@ -249,6 +250,19 @@ describe('a hijacked connection', () => {
     one.end();
     await once(client.socket, 'end');
     expect(client.text()).toMatch(/bye$/);
+  });
+
+  test('tells a body that arrives late from the input that follows it', async () => {
+    const upgraded = once(server, 'upgrade');
+    const client = await upgrade('/v1.50/exec/e1/start', '{"Tty"', '{"Tty":true}'.length);
+    await upgraded;
+    client.socket.end(':true}ls\r');
+    const one = await asked();
+    expect(one.request.body).toEqual({ Tty: true });
+    one.answer({ status: 200, headers: STREAMS, body: null, streaming: true });
+    await expect.poll(() => one.input).toEqual(['ls\r', null]);
+    one.end();
+    await once(client.socket, 'end');
   });
 
   test('is rejected with an ordinary response', async () => {

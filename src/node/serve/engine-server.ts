@@ -41,7 +41,7 @@ export function createEngineServer(options: EngineServerOptions): Server {
   });
   server.on('upgrade', (request: IncomingMessage, socket: Duplex, head: Buffer) => {
     hijack(options, request, socket, head).catch((error: unknown) => {
-      console.error(error);
+      if (error !== request.errored) console.error(error);
       socket.destroy();
     });
   });
@@ -147,9 +147,7 @@ async function hijack(
   const denial = options.access.denial(request.headers, request.url ?? '/');
   if (denial) return endWith(socket, errorResponse(denial.status, denial.message));
   const input = new SocketInput(socket, head);
-  // The HTTP parser stops after the headers, so the body arrives on the socket, before the client's input.
-  const length = Number(request.headers['content-length'] ?? 0);
-  const body = length <= MAX_BODY_BYTES ? await input.take(length) : null;
+  const body = await hijackedBody(request, input);
   if (!body) return endWith(socket, errorResponse(413, 'request body is too large'));
   const reading = readRequest(withJson(request), body);
   if (!reading.ok) return endWith(socket, errorResponse(reading.status, reading.message));
@@ -162,6 +160,14 @@ async function hijack(
       return delay(OUTPUT_DELAY_MS);
     },
   });
+}
+
+/** Reads the body. Node.js 26 parses it, while earlier versions leave it on the socket, before the client's input. */
+async function hijackedBody(request: IncomingMessage, input: SocketInput): Promise<Buffer | null> {
+  const length = Number(request.headers['content-length'] ?? 0);
+  if (length > MAX_BODY_BYTES) return null;
+  const parsed = await wholeBody(request);
+  return parsed?.length === 0 ? input.take(length) : parsed;
 }
 
 /** Defaults the content type to JSON, because `attach` sends no body and no content type. */
