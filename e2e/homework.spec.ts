@@ -355,7 +355,8 @@ test('a node that is off can be started in a challenge that offers no faults @lo
   await swarm.view('Overview').click();
   await expect(swarm.card('node3')).toBeVisible();
   await expect(kill).toBeHidden();
-  await swarm.advanceUntil('a leader', ({ quorum }) => Boolean(quorum?.leader));
+  // A restarted manager leads for a moment before its daemon takes commands.
+  await homework.lesson.advanceUntil(async () => (await swarm.run('node1', 'docker node ls -q')).exit === 0);
   await homework.solve('node1', SCALE);
   await expect(homework.lesson.region).toContainText('This exercise has earned 3 of 3 points.');
 });
