@@ -11,6 +11,7 @@ test.each([
   'saved-2dd8a4c0/4-zones-failover.json',
   'saved-f9d5e415/2-undo-autosave.json',
   'saved-c6beac1b/2-rush-hour.json',
+  'saved-565d00de/2-typed-lecture.json',
 ])('%s opens at the state that was saved', async (name) => {
   const sample = savedSamples.find(({ fixture }) => fixture === name);
   expect(await openSample(sample)).toEqual(expectedFacts(sample));

@@ -8,7 +8,15 @@ import { fileURLToPath } from 'node:url';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { RunResult } from '../../protocol/worker-messages.ts';
 
-const FOLDERS = ['saved-v1', 'saved-v2', 'saved-a6967708', 'saved-2dd8a4c0', 'saved-f9d5e415', 'saved-c6beac1b'];
+const FOLDERS = [
+  'saved-v1',
+  'saved-v2',
+  'saved-a6967708',
+  'saved-2dd8a4c0',
+  'saved-f9d5e415',
+  'saved-c6beac1b',
+  'saved-565d00de',
+];
 
 /** The state of the cluster as a user sees it. */
 export interface ClusterFacts {
