@@ -134,7 +134,7 @@ const HANDLERS: { readonly [Kind in Exclude<FaultKind, 'machine-create' | RaftMo
   'disk-full': {
     refuse: ({ name, hardwareState }) => hardwareState.disk.full && `the disk of ${name} is already full`,
     perform({ hardwareState }) {
-      hardwareState.disk.full = true;
+      Object.assign(hardwareState.disk, { full: true, hasFailedManager: false });
     },
   },
   'disk-mend': {

@@ -40,8 +40,6 @@ export function reachabilityOf({ machines, quorum, links, nodes }: ReachabilityI
   // Without a leader the largest group counts. Among groups of one size, a manager ranks lower if it is disconnected
   // or has its port closed, or else if it is marked Down, has more cut links, or has committed less.
   const openRank = (manager: MachineView): number => Number(manager.cable && !dropsRaft(manager));
-  const brokenLinkCount = ({ name }: MachineView): number =>
-    links ? (cutsOf(links).get(name)?.size ?? 0) + (deadLinksOf(links).get(name)?.size ?? 0) : 0;
   const downRank = ({ nodeId }: MachineView): number =>
     Number(nodes?.find(({ id }) => id === nodeId)?.state === 'down');
   const bestFirst = leader
@@ -50,7 +48,7 @@ export function reachabilityOf({ machines, quorum, links, nodes }: ReachabilityI
         (a, b) =>
           openRank(b) - openRank(a) ||
           downRank(a) - downRank(b) ||
-          brokenLinkCount(a) - brokenLinkCount(b) ||
+          brokenLinkCount(a, links) - brokenLinkCount(b, links) ||
           (b.raft?.commitIndex ?? 0) - (a.raft?.commitIndex ?? 0),
       );
   const group = leader ? groupOf(leader) : (bestFirst.map(groupOf).sort((a, b) => b.length - a.length)[0] ?? []);
@@ -208,7 +206,11 @@ function deadLinksOf(links: readonly LinkView[]): ReadonlyMap<string, ReadonlySe
   return dead;
 }
 
-function areConnected(a: MachineView, b: MachineView, links: ReachabilityInput['links']): boolean {
+/** Counts the links of a host that are cut or lose every packet. */
+export const brokenLinkCount = ({ name }: MachineView, links: Snapshot['links']): number =>
+  links ? (cutsOf(links).get(name)?.size ?? 0) + (deadLinksOf(links).get(name)?.size ?? 0) : 0;
+
+export function areConnected(a: MachineView, b: MachineView, links: ReachabilityInput['links']): boolean {
   if (a === b) return true;
   if (!a.cable || !b.cable) return false;
   return !links || !cutsOf(links).get(a.name)?.has(b.name);

@@ -128,6 +128,8 @@ export interface MachineView {
    * out while the clock runs at a wrong rate. `diskSync` is the milliseconds that a write takes.
    */
   troubles?: { paused?: boolean; diskFull?: boolean; diskSync?: number; clockRate?: number; clockOffset?: number };
+  /** Its manager has failed on the full disk. It restarts in vain, because it cannot store a vote. */
+  failsOnDisk?: true;
   cpus: number;
   memoryBytes: number;
   /** As `uname -m` prints it. Absent means `x86_64`. */

@@ -18,6 +18,8 @@ export interface DiskState {
   covered: number;
   /** No space is left: writes fail, only deletions succeed. */
   full: boolean;
+  /** A manager has failed since it became full. */
+  hasFailedManager?: boolean;
   /** Duration of one sync. */
   syncTime: Micros;
   /** When the syncs in progress will have completed. */

@@ -72,6 +72,7 @@ export class MachineRows {
       ...(dataPathPort !== VXLAN_PORT && { dataPathPort }),
       ...(dropsReplies(machine) && { dropsReplies: true }),
       ...this.activeFaults(machine),
+      ...(machine.hardwareState.disk.full && machine.hardwareState.disk.hasFailedManager && { failsOnDisk: true }),
       ...(hardware.extraAddresses && { extraAddresses: hardware.extraAddresses }),
       ...(hardware.mtu && { mtu: hardware.mtu }),
       cpus: hardware.cpus,

@@ -402,6 +402,7 @@ export class SwarmNode extends SwarmNodePart {
     if (!this.manager) return;
     const fault = originOf(this.hardware, this.machine, 'disk-full');
     this.begin('manager.failed', { error, fault });
+    this.hardware.machine(this.machine).disk.hasFailedManager = true;
     this.endManager();
     this.agent?.reconnect();
     this.schedule(ROLE_CHANGE_TIMEOUT, 'swarm.start-manager');

@@ -1,0 +1,116 @@
+/**
+ * Works out which managers really form a quorum, and who leads it. `Snapshot.quorum` is only one manager's opinion: a
+ * leader that is frozen or cut off still calls itself the leader, and the majority unreachable.
+ */
+import { keep, keepList } from '../../lib/keep-rows.ts';
+import { brokenLinkCount, dropsRaft, exchangeRaft, majorityOf } from '../../protocol/reachability.ts';
+import type { MachineView, QuorumView, Snapshot } from '../../protocol/snapshot.ts';
+import { hidesHosts, type Known } from './known.ts';
+
+export interface Quorum {
+  /** The Raft members, of which those in `group` are reachable. Empty while no manager runs to list them. */
+  members: QuorumView['members'];
+  total: number;
+  needed: number;
+  /** The running managers that the leader reaches, or else the largest group that any manager reaches. */
+  group: MachineView[];
+  hasQuorum: boolean;
+  /** The leader that reaches a majority. */
+  leader: string | null;
+  /** The winner of the newest election, until it has started its control loops and is the `leader`. */
+  elected: string | null;
+  /** A manager that believes it leads, but can commit nothing. It may be frozen. */
+  staleLeader: string | null;
+  term: Known<number>;
+}
+
+/** Returns `before` if nothing differs. */
+export function assessQuorum(snapshot: Snapshot, before: Quorum | undefined): Quorum {
+  const { machines, quorum, links } = snapshot;
+  // While no manager runs there is no member list, but stopped managers still know their role.
+  const total = quorum?.members.length ?? machines.filter(({ role }) => role === 'manager').length;
+  const needed = majorityOf(total);
+  const voters = machines.filter((machine) => isVoter(machine, quorum));
+  const groupOf = (manager: MachineView): MachineView[] => voters.filter((peer) => exchangeRaft(manager, peer, links));
+  // A leader's control loops stop a moment after it has stepped down.
+  const leader = voters
+    .filter(({ isLeader, raft }) => isLeader && (raft?.role ?? 'leader') === 'leader')
+    .sort((a, b) => (b.raft?.term ?? 0) - (a.raft?.term ?? 0))
+    .find((manager) => groupOf(manager).length >= needed);
+  const groups = (leader ? [leader] : bestFirst(voters, snapshot)).map(groupOf);
+  const group = groups.sort((a, b) => b.length - a.length)[0] ?? [];
+  const hasQuorum = group.length >= needed;
+  const members = (quorum?.members ?? []).map((member) => ({
+    ...member,
+    reachable: group.some((machine) => isSameMember(member, machine)),
+    leader: member.machine === leader?.name,
+  }));
+  const fresh: Quorum = {
+    members: keep(before?.members, members),
+    total,
+    needed,
+    group: keepList(before?.group ?? group, group),
+    hasQuorum,
+    leader: leader?.name ?? null,
+    elected: hasQuorum && !leader ? winnerIn(group) : null,
+    staleLeader: machines.find((one) => isStaleLeader(one, leader, hasQuorum, members))?.name ?? null,
+    term: hidesHosts(snapshot) ? 'unknown' : (quorum?.term ?? 0),
+  };
+  return before?.group === fresh.group ? keep(before, fresh) : fresh;
+}
+
+/** Returns true if a swarm exists but no manager runs, so that no node, service or task is listed. */
+export const hasNoRunningManager = ({ quorum, machines }: Pick<Snapshot, 'quorum' | 'machines'>): boolean =>
+  !quorum && machines.some(({ role, known }) => role !== null && known !== 'node');
+
+/** Returns true if the host is in this list of members, or if there is no list. */
+export const isMemberOf = (quorum: Snapshot['quorum'], machine: MachineView): boolean =>
+  quorum?.members.some((member) => isSameMember(member, machine)) ?? true;
+
+/** Joining again changes a host's Raft id. */
+const isSameMember = ({ machine, raftId }: QuorumView['members'][number], { name, raft }: MachineView): boolean =>
+  machine === name && (!raft || (raftId ?? raft.raftId) === raft.raftId);
+
+function isVoter(machine: MachineView, quorum: Snapshot['quorum']): boolean {
+  const { name, known, raft, power, daemon, troubles, failsOnDisk } = machine;
+  if (!quorum) return false;
+  // A real host cannot be examined, so the managers' report stands.
+  if (known === 'node') return quorum.members.some((member) => member.machine === name && member.reachable);
+  const runs = raft !== null && power && daemon === 'running' && !troubles?.paused && !failsOnDisk;
+  return runs && isMemberOf(quorum, machine);
+}
+
+/**
+ * Orders the managers to choose among groups of one size. One ranks lower if it is disconnected or has its port closed,
+ * or else if it is marked Down, has more broken links, or has committed less.
+ */
+function bestFirst(voters: readonly MachineView[], { nodes, links }: Snapshot): MachineView[] {
+  const openRank = (manager: MachineView): number => Number(manager.cable && !dropsRaft(manager));
+  const downRank = ({ nodeId }: MachineView): number => Number(nodes.find(({ id }) => id === nodeId)?.state === 'down');
+  return voters.toSorted(
+    (a, b) =>
+      openRank(b) - openRank(a) ||
+      downRank(a) - downRank(b) ||
+      brokenLinkCount(a, links) - brokenLinkCount(b, links) ||
+      (b.raft?.commitIndex ?? 0) - (a.raft?.commitIndex ?? 0),
+  );
+}
+
+function winnerIn(group: readonly MachineView[]): string | null {
+  const term = Math.max(...group.map(({ raft }) => raft?.term ?? 0));
+  return group.find(({ raft, isLeader }) => raft?.role === 'leader' && raft.term === term && !isLeader)?.name ?? null;
+}
+
+function isStaleLeader(
+  machine: MachineView,
+  leader: MachineView | undefined,
+  hasQuorum: boolean,
+  members: QuorumView['members'],
+): boolean {
+  const { raft, isLeader } = machine;
+  // The winner of an election starts its control loops only once a majority has stored its first entry.
+  if (raft?.role !== 'leader' || machine === leader || (hasQuorum && !isLeader)) return false;
+  // The leader of another swarm may still be listed here, but does not count these managers as its own.
+  const isOfThisSwarm = leader?.raft ? raft.memberIds.includes(leader.raft.raftId) : raft.memberIds.length > 1;
+  return isOfThisSwarm && members.some((member) => isSameMember(member, machine));
+}
