@@ -12,6 +12,8 @@ export interface SessionPlatform extends AutosavePlatform, SandboxPlatform {
    * own clock.
    */
   unixNow?(): number;
+  /** False if no page will ever attach. The time bar's beats are then not recorded. */
+  hasTimeBar?: boolean;
   startNamed(name: string): Start | null;
   /** Loads the code that runs commands. It is lazy, so that the first snapshot does not wait for it. */
   loadCommands(): Promise<CommandModule>;

@@ -30,7 +30,7 @@ export async function openLocalSession(
   start: Start,
   onProgress?: (progress: FailureTestProgress) => void,
 ): Promise<ScriptingPort> {
-  const session = new Session(localPlatform);
+  const session = new Session({ ...localPlatform, hasTimeBar: false });
   const pending = new Map<number, Pending>();
   let lastId = 0;
 

@@ -25,6 +25,12 @@ const SAMPLE_PERIOD = { usual: 1_000_000, large: 5_000_000 } as const;
 const SAMPLE_BUDGET = { least: 3, most: 60, timesClusterSize: 4000 } as const;
 /** A kind of event that has not occurred for this long gets a new budget of samples. */
 const BUDGET_RESET_TIME: Micros = 30_000_000;
+/**
+ * Every request renews those budgets, and a stack is hundreds of requests. So samples are also paid for with virtual
+ * time: `perRow` for each service and task, up to `most`. Unused time is saved up to `saved`, and a fault grants all of
+ * that. A sample that cannot be paid for is put off, which makes beats coarser but loses no story.
+ */
+const SAMPLE_PRICE = { perRow: 800, most: 200_000, saved: 3_000_000 } as const;
 /** Beyond this number, the older half is forgotten. */
 const MAX_BEATS = 4000;
 
@@ -34,13 +40,31 @@ export class BeatLog implements Observer {
   readonly #world: World;
   #beats: readonly Beat[];
   readonly #budgets = new Map<string, { samplesLeft: number; seenAt: Micros }>();
+  /** When the story is next diagnosed. A sample before that may be only for the highlights, which cost nothing. */
+  #storyDueAt: Micros;
+  /** The virtual time that has been spent on samples ends here. */
+  #paidUntil: Micros = -NEVER;
+  #diagnosed: SelectedStory = { story: null, pacing: null };
 
   /** `earlier` are the beats of the parent branch. */
   constructor(world: World, earlier = NO_BEATS) {
     this.#world = world;
     this.#beats = earlier.filter(({ at }) => at < world.now);
-    this.dueAt = earlier.length > 0 ? world.now : NEVER;
+    this.dueAt = this.#storyDueAt = earlier.length > 0 ? world.now : NEVER;
     world.observer = this;
+  }
+
+  /** Returns the log of a branch that forks from this one. */
+  continuedIn(world: World): BeatLog {
+    const log = new BeatLog(world, this.beats);
+    if (this.#world.observer !== this) log.stop();
+    return log;
+  }
+
+  /** Records no more beats, here or in later branches. */
+  stop(): void {
+    this.#world.observer = null;
+    this.dueAt = NEVER;
   }
 
   /** Oldest first; the same list while nothing has changed. A beat that begins at the live end may still change. */
@@ -53,7 +77,10 @@ export class BeatLog implements Observer {
   noteEvent(event: TraceEvent): void {
     const { kind, at } = event;
     if (kind === 'input.fault' || kind === 'input.request') this.#budgets.clear();
-    if (this.dueAt <= at || !concernsStories(event, Boolean(this.#beats.at(-1)?.story))) return;
+    if (kind === 'input.fault') this.#paidUntil = -NEVER;
+    const affordableAt = Math.max(at, this.#paidUntil);
+    const isDue = this.#storyDueAt <= affordableAt || (this.dueAt <= at && this.#hasTimeToSpare);
+    if (isDue || !concernsStories(event, Boolean(this.#beats.at(-1)?.story))) return;
     let budget = this.#budgets.get(kind);
     if (!budget || at - budget.seenAt > BUDGET_RESET_TIME) {
       const samplesLeft = Math.max(
@@ -63,7 +90,9 @@ export class BeatLog implements Observer {
       this.#budgets.set(kind, (budget = { samplesLeft, seenAt: at }));
     }
     budget.seenAt = at;
-    if (budget.samplesLeft-- > 0) this.dueAt = at;
+    if (budget.samplesLeft-- <= 0) return;
+    this.#storyDueAt = affordableAt;
+    this.dueAt = Math.min(this.dueAt, affordableAt);
   }
 
   noteHighlight({ topic }: Highlight): void {
@@ -71,22 +100,35 @@ export class BeatLog implements Observer {
   }
 
   look(): void {
-    this.dueAt = this.#sample();
+    const { now, isLarge } = this.#world;
+    const { highlights, price } = this.#sample();
+    const firstOf = (times: Micros[]): Micros => Math.min(...times.filter((time) => time > now).map(Math.ceil));
+    if (price !== null) {
+      this.#paidUntil = Math.max(this.#paidUntil, now - SAMPLE_PRICE.saved) + price;
+      const period = isLarge ? SAMPLE_PERIOD.large : SAMPLE_PERIOD.usual;
+      const ends = this.#beats.at(-1)?.story ? [this.#diagnosed.pacing?.until ?? NEVER, now + period] : [];
+      this.#storyDueAt = Math.max(this.#paidUntil, firstOf(ends));
+    }
+    this.dueAt = firstOf([this.#storyDueAt, ...highlights.map(({ until }) => until)]);
   }
 
-  /** Samples the cluster, and records a beat. Returns the time at which that may end without an event. */
-  #sample(): Micros {
+  /** While this is true, a sample for a highlight also updates the story. */
+  get #hasTimeToSpare(): boolean {
+    return this.#paidUntil <= this.#world.now - SAMPLE_PRICE.saved / 2;
+  }
+
+  /** Samples the cluster, and records a beat. `price` is null if the story is still that of an earlier sample. */
+  #sample(): { highlights: Highlight[]; price: Micros | null } {
     const world = this.#world;
-    const snapshot = world.snapshot();
-    const { now } = snapshot;
-    const diagnosed = diagnose(world, snapshot);
-    const highlights = snapshot.highlights?.filter(({ topic }) => !isOfLog(topic)) ?? [];
-    const story = beatStoryOf(diagnosed);
-    this.#record(now, story, highlights, diagnosed);
-    const ends = highlights.map(({ until }) => until);
-    if (story)
-      ends.push(diagnosed.pacing?.until ?? NEVER, now + (world.isLarge ? SAMPLE_PERIOD.large : SAMPLE_PERIOD.usual));
-    return Math.min(...ends.filter((end) => end > now).map(Math.ceil));
+    let price: Micros | null = null;
+    if (this.#storyDueAt <= world.now || this.#hasTimeToSpare) {
+      const snapshot = world.snapshot();
+      this.#diagnosed = diagnose(world, snapshot);
+      price = Math.min(SAMPLE_PRICE.most, SAMPLE_PRICE.perRow * (snapshot.services.length + snapshot.tasks.length));
+    }
+    const highlights = world.highlights.filter(({ topic }) => !isOfLog(topic));
+    this.#record(world.now, beatStoryOf(this.#diagnosed), highlights, this.#diagnosed);
+    return { highlights, price };
   }
 
   /** Appends a beat if a new one begins now. A second sample at the same time replaces the beat of the first. */

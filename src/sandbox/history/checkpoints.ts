@@ -19,6 +19,12 @@ const SPACING: Micros = 5_000_000;
 const SHARE = 1 / 40;
 const LARGE_SHARE = 1 / 8;
 
+/**
+ * This many trace events, and this many for each unit of the cluster's size, are a burst, such as the start of a thousand
+ * tasks. It takes little virtual time and long to replay, so it gets checkpoints whatever the spacing and the share.
+ */
+const BURST = { least: 2000, perSize: 3 } as const;
+
 /** The memory that a branch's checkpoints may hold beyond one copy of the state. Large ones may hold a second copy. */
 export const MAX_HISTORY_BYTES = 16_000_000;
 
@@ -50,9 +56,11 @@ export class Checkpoints {
   saveCheckpoint(world: World, inputs: number, wallNow: () => number, isWanted = false): void {
     const last = this.#stored.at(-1);
     const isFirst = !last || last.checkpoint.start !== undefined;
-    if (!isFirst && world.now < last.at + SPACING) return;
+    const events = world.lastEventId - (last?.lastEvent ?? 0);
+    const isRoutine = !isFirst && (events < BURST.least || events < BURST.perSize * world.size);
+    if (isRoutine && world.now < last.at + SPACING) return;
     const started = wallNow();
-    if (!isFirst && started < this.#notBefore && !isWanted) return;
+    if (isRoutine && started < this.#notBefore && !isWanted) return;
     const { isLarge, size = 0 } = world;
     // Until then, replaying from the last one is as quick as taking another.
     if (!isFirst && isLarge && world.executed < last.executed + size) return;

@@ -43,6 +43,8 @@ export interface PlayOptions extends Pick<AdvanceOptions, 'stopWhen' | 'stopOn'>
 
 /** A seek that has to replay twice as much leaves a checkpoint this long before its target. */
 const NEARBY: Micros = 1_500_000;
+/** A step back by one trace event leaves it this many events before its target. */
+const NEARBY_EVENTS = 100;
 
 export class TimeTravel {
   readonly #branches: Branch[];
@@ -156,10 +158,10 @@ export class TimeTravel {
     }
     if ('event' in target) {
       if (target.event >= world.lastEventId) return this.lookNow();
-      return this.#from(history.beforeEvent(target.event + 1), null).playToEvent(target.event, world.now);
+      return this.#from(this.#checkpointBefore(target.event + 1), null).playToEvent(target.event, world.now);
     }
     const position = this.#lastBefore(target.before);
-    this.#from(history.beforeEvent(target.before), null).playToPosition(position);
+    this.#from(this.#checkpointBefore(target.before), null).playToPosition(position);
   }
 
   /** Returns the simulation at a moment of a branch, or else of the current one, and leaves the playhead where it is. */
@@ -303,16 +305,34 @@ export class TimeTravel {
     return replayer;
   }
 
-  /** Returns the position just before a trace event. One step may emit several events. */
+  /** Returns the latest checkpoint before a trace event, which may be the nearby one. */
+  #checkpointBefore(event: EventId): StoredCheckpoint {
+    const regular = this.#current.checkpoints.beforeEvent(event);
+    const nearby = this.#nearby?.branch === this.#current ? this.#nearby.kept : regular;
+    return nearby.lastEvent < event && isBefore(regular, nearby) ? nearby : regular;
+  }
+
+  /**
+   * Returns the position just before a trace event. That is known only once the event has happened, so showing it takes
+   * a second replay. A long first one therefore leaves a checkpoint nearby, which also serves the next steps back.
+   */
   #lastBefore(event: EventId): Position {
-    const { world, checkpoints: history, recording } = this.#current;
-    const kept = history.beforeEvent(event);
-    const replayer = new Replayer(restoreWorld(kept.checkpoint), recording.inputs, kept.inputs);
-    let { position } = replayer;
-    while (replayer.step(world.now)) {
-      if (replayer.world.lastEventId >= event) break;
+    const branch = this.#current;
+    const kept = this.#checkpointBefore(event);
+    const replayer = new Replayer(restoreWorld(kept.checkpoint), branch.recording.inputs, kept.inputs);
+    const { world } = replayer;
+    const nearbyAt = branch.world.event(event - NEARBY_EVENTS)?.at ?? 0;
+    let mayLeaveCheckpoint = nearbyAt > kept.at;
+    let position: Position;
+    do {
       position = replayer.position;
-    }
+      if (mayLeaveCheckpoint && (world.nextEventAt ?? nearbyAt) >= nearbyAt) {
+        mayLeaveCheckpoint = false;
+        // A checkpoint costs about as much as replaying one queue event per unit of size.
+        if (world.executed - kept.executed > world.size)
+          this.#nearby = { branch, kept: stored(world, position.inputs, world.checkpoint()) };
+      }
+    } while (replayer.step(branch.world.now) && world.lastEventId < event);
     return position;
   }
 }
@@ -344,7 +364,7 @@ function continuation(
     recording: parent.recording.fork(position.inputs, inputs),
     checkpoints: parent.checkpoints.upTo(position),
     outages: parent.outages.until(position.at),
-    beatLog: new BeatLog(world, parent.beatLog.beats),
+    beatLog: parent.beatLog.continuedIn(world),
     resumedAfter: world.lastEventId,
     actions: actionsUpTo(parent.actions, position),
   };

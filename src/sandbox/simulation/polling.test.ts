@@ -75,6 +75,25 @@ describe('the recording', () => {
     expect(recording.inputs.length).toBe(inputs);
   });
 
+  test('gets no input for each task whose logs are read', async () => {
+    const { world, recording, runner, pass } = recorded();
+    await runner.run(
+      'node1',
+      'docker service create -d --name many --replicas 60 alpine sh -c "echo up; sleep 999"',
+      120,
+      5,
+    );
+    await pass(20);
+    const before = recording.inputs.length;
+    const { screen } = await runner.run('node2', 'docker service logs many', 120, 30);
+    expect(new Set(screen.flatMap((line) => /^many\.(\d+)\./.exec(line)?.[1] ?? [])).size).toBe(60);
+    expect(recording.inputs.length - before).toBeLessThan(25);
+
+    const again = createCluster(start);
+    new Replayer(again, recording.inputs).playTo(world.now);
+    expect(again.eventHash).toBe(world.eventHash);
+  });
+
   test('stops growing while a watched swarm has no quorum', async () => {
     const { recording, runner, driver, pass } = recorded();
     runner.start('node3', 'watch docker node ls', 120);

@@ -9,6 +9,7 @@ import { busyClusters } from './busy-clusters.ts';
 import { calibration } from './calibration.ts';
 import { checkpoints } from './checkpoints.ts';
 import { commandsSection } from './commands.ts';
+import { deploying } from './deploying.ts';
 import { dragging } from './dragging.ts';
 import { drawing } from './drawing/drawing.ts';
 import { failureTest } from './failure-test.ts';
@@ -52,6 +53,7 @@ const sections: readonly Section[] = [
   load,
   opening,
   commandsSection,
+  deploying,
   hostileInput,
   failureTest,
   grading,

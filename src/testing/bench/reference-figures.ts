@@ -34,6 +34,8 @@ export const targets = {
   /** Opening a large mixed cluster, and a long session with a crash loop, as multiples of the release's time. */
   largeOpeningRatio: 1,
   crashLoopOpeningRatio: 1,
+  /** Deploying and removing 100 services through the library, as a multiple of the time at 565d00de. */
+  largeStackRatio: 0.5,
   /** From Enter to the first output, on 50 machines. */
   firstOutputMilliseconds: 20,
   /** `docker service ps` of 10,000 tasks, from Enter to its end. */

@@ -99,6 +99,7 @@ export class LoadedWorld {
     this.#session = session;
     this.start = start;
     this.travel = from instanceof TimeTravel ? from : new TimeTravel(start, from);
+    if (platform.hasTimeBar === false) this.travel.branch.beatLog.stop();
     this.restoredShells = restored?.shells ?? null;
     this.entry = restored?.entry ?? newEntryId();
     this.view = restored?.view ?? {};
