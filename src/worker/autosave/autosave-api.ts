@@ -20,7 +20,12 @@ export interface AutosaveSource {
   readonly travel: TimeTravel;
   /** Restored files and screens that no shell has taken over yet. */
   restoredShells: SavedShells | null;
-  readonly terminals: { screens(): ReadonlyMap<string, string>; states(): SavedShells['states'] } | null;
+  readonly terminals: {
+    screens(): ReadonlyMap<string, string>;
+    states(): SavedShells['states'];
+    history(): readonly string[];
+    readonly linesRun: number;
+  } | null;
   readonly files: SavedShells['files'];
 }
 

@@ -91,6 +91,12 @@ describe('an autosave entry', () => {
     expect(readSavedShells({ states: { node1: { cwd: 7 } } })).toEqual({ files: {}, screens: {} });
   });
 
+  test("keeps the terminals' history, unless it is damaged", () => {
+    const shells = JSON.parse(readFileSync('src/testing/testdata/saved-sheets/shell-history.json', 'utf8'));
+    expect(readSavedShells(shells)).toEqual(shells);
+    expect(readSavedShells({ history: [7] })).toEqual({ files: {}, screens: {} });
+  });
+
   test('keeps only valid files and screens', () => {
     const whole = { files: { '/a': { text: 'x', modifiedMs: 1 } }, directories: { '/': 1 } };
     const shells = {

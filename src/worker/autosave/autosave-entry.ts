@@ -67,6 +67,8 @@ export interface SavedShells {
   screens: Record<string, string>;
   /** Only an autosave has them, because variables can hold private values. */
   states?: Record<string, SavedShell>;
+  /** The lines that the Up arrow recalls. Only an autosave has them, for the same reason. */
+  history?: readonly string[];
 }
 
 /**
@@ -139,12 +141,13 @@ export function commonInputs(before: readonly RecordedInput[], now: readonly Rec
 
 /** Reads stored files and screens, and skips damaged entries. */
 export function readSavedShells(value: unknown): SavedShells {
-  const { files, screens, states } = fieldsOf(value);
+  const { files, screens, states, history } = fieldsOf(value);
   const valid = Object.entries(fieldsOf(screens)).filter((entry) => v.is(screenEntry, entry));
   return {
     files: readSavedFiles(files),
     screens: Object.fromEntries(valid),
     ...(v.is(statesSchema, states) && { states }),
+    ...(v.is(v.array(v.string()), history) && { history }),
   };
 }
 
@@ -162,6 +165,15 @@ export function restoreEntry({ head: stored, batches }: StoredEntry): { session:
     keepsUndone: true,
   });
   return { session: { ...session, files: head.shells.files }, head };
+}
+
+/** Returns an entry without what was typed, printed or set in its terminals, which must stay in this browser. */
+export function withoutTerminals({ head, batches }: StoredEntry): StoredEntry {
+  const filesOnly = <Side extends { shells: SavedShells }>(side: Side): Side => ({
+    ...side,
+    shells: { files: side.shells?.files, screens: {} },
+  });
+  return { head: { ...filesOnly(head), ...(head.otherSide && { otherSide: filesOnly(head.otherSide) }) }, batches };
 }
 
 /** For an entry of an earlier release, anything that its scenario would not make again counts as work. */

@@ -106,7 +106,7 @@ export class Autosaver extends TabEntries implements Autosave {
     if (playing !== pace.playing || speed !== pace.speed || view !== world.view || times !== world.work.times) return 0;
     const waitMs = Math.max(0, this.#last.wall + Math.max(playing ? EVERY_MS : 0, this.#restMs) - wall);
     if (playing && waitMs > 0) return waitMs;
-    const isSame = world.travel.branch.world.executed === executed && playheadOf(world) === shown;
+    const isSame = world.travel.branch.world.executed === executed && shownOf(world) === shown;
     return isSame && files === stampOf(world) ? null : waitMs;
   }
 
@@ -119,7 +119,7 @@ export class Autosaver extends TabEntries implements Autosave {
     work.observe(this.#unixNow(), this.#isScripted);
     const { times } = work;
     this.#world = world;
-    this.#last = { playing, speed, wall, executed, files: this.#last.files, shown: playheadOf(world), view, times };
+    this.#last = { playing, speed, wall, executed, files: this.#last.files, shown: shownOf(world), view, times };
     if (this.#hasFailed && wall >= this.#retryAt) {
       this.#retryAt = wall + RETRY_MS;
       this.saveLeftEntries();
@@ -221,14 +221,20 @@ function otherSideOf({ otherSide, travel }: AutosaveSource): SavedSide | null {
   return otherSide.travel.branches === travel.branches ? null : sideOf(otherSide);
 }
 
-function playheadOf({ travel: { branch, position } }: AutosaveSource): string {
-  return [branch.id, position.at, position.executed, position.inputs].join();
+/** Returns a fingerprint of the moment shown and of the terminals, where a line can run while time is paused. */
+function shownOf({ travel: { branch, position }, terminals }: AutosaveSource): string {
+  return [branch.id, position.at, position.executed, position.inputs, terminals?.linesRun ?? 0].join();
 }
 
 function shellsOf({ restoredShells, terminals, files }: AutosaveSource): SavedShells {
   if (!terminals) return restoredShells ?? { files: {}, screens: {} };
   const screens = [...terminals.screens()].map(([host, text]) => [host, endOf(text)] as const);
-  return { files, screens: { ...restoredShells?.screens, ...Object.fromEntries(screens) }, states: terminals.states() };
+  return {
+    files,
+    screens: { ...restoredShells?.screens, ...Object.fromEntries(screens) },
+    states: terminals.states(),
+    history: terminals.history(),
+  };
 }
 
 function endOf(text: string): string {

@@ -9,7 +9,14 @@ import type { ReplayReport } from '../../protocol/replay.ts';
 import { withLegacyFlags } from '../../sandbox/saved/legacy-flags.ts';
 import { InvalidSessionError } from '../../sandbox/saved/saved-session.ts';
 import { continuesEntry, type RestoredEntry, UnreadableEntryError } from './autosave-api.ts';
-import { readSavedShells, restoreEntry, type SavedShells, type StoredEntry, summaryOf } from './autosave-entry.ts';
+import {
+  readSavedShells,
+  restoreEntry,
+  type SavedShells,
+  type StoredEntry,
+  summaryOf,
+  withoutTerminals,
+} from './autosave-entry.ts';
 import type { AutosaveStore } from './autosave-store.ts';
 import { lockEntry, lockedEntries } from './entry-locks.ts';
 import { type AutosaveState, EntryWriter } from './entry-writer.ts';
@@ -152,7 +159,7 @@ export abstract class TabEntries {
       return JSON.stringify({ ...restoreEntry(found).session, sheet: found.head.view?.sheet });
     } catch (error) {
       if (!(error instanceof InvalidSessionError)) throw error;
-      return JSON.stringify(found);
+      return JSON.stringify(withoutTerminals(found));
     }
   }
 

@@ -226,7 +226,7 @@ export class LoadedWorld {
     this.#runner = runner;
     this.terminals = terminals;
     this.buttons = new Buttons(runner, terminals, (host, command) => this.noteCommand(host, command));
-    if (this.restoredShells) terminals.restore(this.restoredShells.screens, this.restoredShells.states);
+    if (this.restoredShells) terminals.restore(this.restoredShells);
     this.restoredShells = null;
     if (!this.isGone) {
       for (const message of this.#queuedMessages.splice(0)) this.handleTerminal(message);

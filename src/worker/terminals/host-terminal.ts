@@ -243,6 +243,10 @@ export class HostTerminal {
     return this.#session && saveShell(this.#session.shell);
   }
 
+  get history(): readonly string[] {
+    return this.#history;
+  }
+
   /** A line was run in another host's terminal. */
   remember(line: string): void {
     if (this.#session) this.#session.remember(line);

@@ -6,6 +6,7 @@ import { t } from '@lingui/core/macro';
 import type { CommandRunner } from '../../sandbox/commands/command-runner.ts';
 import type { SavedShell } from '../../shell/saved-shell.ts';
 import { noteLine } from '../../shell/terminal-session.ts';
+import type { SavedShells } from '../autosave/autosave-entry.ts';
 import { HostTerminal, type TerminalContext, type TerminalSize } from './host-terminal.ts';
 
 /** Pending output beyond this many characters loses its beginning. */
@@ -13,6 +14,8 @@ const MAX_WAITING = 200_000;
 
 /** As bash's HISTSIZE. */
 const MAX_LINES = 500;
+/** The history is saved twice a second, and a line can be a whole file, so only this many characters are. */
+const MAX_SAVED_HISTORY = 50_000;
 
 /** Size of a terminal that the page has not opened yet. */
 const USUAL_SIZE = { columns: 100, rows: 30 };
@@ -23,6 +26,9 @@ export class TerminalSessions {
   readonly #terminals = new Map<string, HostTerminal>();
   /** Lines run in any of them, for those that are opened later. */
   readonly #lines: string[] = [];
+  /** The number of lines that have run, and the host of the last. */
+  linesRun = 0;
+  #lastHost = '';
   readonly #output = new Map<string, string>();
   /** Past output, for a page that connects later. */
   readonly #screens = new Map<string, string>();
@@ -50,6 +56,8 @@ export class TerminalSessions {
     if (!this.#runner.host(host)) return null;
     const write = (bytes: string) => this.#write(host, bytes);
     const onCommand = (_: string, command: string): void => {
+      this.linesRun++;
+      this.#lastHost = host;
       this.#share(host, command);
       this.#context.onCommand?.(host, command);
     };
@@ -114,7 +122,8 @@ export class TerminalSessions {
   }
 
   /** Restores the screens of saved work. The old prompt and an earlier restore's note would push the last command out of sight. */
-  restore(screens: Readonly<Record<string, string>>, states: Readonly<Record<string, SavedShell>> = {}): void {
+  restore({ screens, states = {}, history = [] }: SavedShells): void {
+    this.#lines.push(...history);
     this.#unopened = new Map(Object.entries(states));
     const note = noteLine(t`Cluster restored.`);
     for (const [host, text] of Object.entries(screens)) {
@@ -134,6 +143,14 @@ export class TerminalSessions {
   states(): Record<string, SavedShell> {
     const open = [...this.#terminals].flatMap(([host, { state }]) => (state ? [[host, state] as const] : []));
     return Object.fromEntries([...this.#unopened, ...open]);
+  }
+
+  /** The newest lines of the terminal that was used last. Its own history respects `history -c`. */
+  history(): string[] {
+    const lines = (this.#terminals.get(this.#lastHost)?.history ?? this.#lines).slice(-MAX_LINES);
+    let size = lines.reduce((sum, { length }) => sum + length, 0);
+    while (size > MAX_SAVED_HISTORY) size -= lines.shift()!.length;
+    return lines;
   }
 
   /** The output that has been taken so far, by host. */

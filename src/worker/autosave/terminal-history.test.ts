@@ -1,0 +1,55 @@
+/** The lines that the Up arrow recalls survive a reload. They can hold passwords, so they never leave the browser. */
+import { expect, test } from 'vitest';
+import { Disk, start, Tab } from '../../testing/fixtures/worker/fake-tab.ts';
+
+const UP = '\x1b[A';
+
+async function afterTyping(disk: Disk, ...lines: string[]): Promise<Tab> {
+  const tab = new Tab(disk);
+  await tab.call({ call: 'load', start, paused: true });
+  await tab.call({ call: 'keep' });
+  for (const line of lines) await tab.type(`${line}\r`);
+  return tab;
+}
+
+async function reload(disk: Disk, { id }: Tab): Promise<Tab> {
+  const tab = new Tab(disk);
+  await tab.call({ call: 'open', moment: { kept: [id!] }, otherwise: start });
+  await tab.call({ call: 'keep' });
+  return tab;
+}
+
+async function printedAfter(tab: Tab, keys: string): Promise<string> {
+  await tab.type('\r');
+  const { length } = tab.screen;
+  await tab.type(keys);
+  return tab.screen.slice(length);
+}
+
+test('the Up arrow finds the lines from before a reload, and from before the one before it', async () => {
+  const disk = new Disk();
+  const second = await reload(disk, await afterTyping(disk, 'echo $((6 * 7))'));
+  await second.type('true\r');
+  expect(await printedAfter(await reload(disk, second), `${UP}${UP}\r`)).toContain('42');
+});
+
+test('a reload does not bring back what `history -c` or a leading space has kept out', async () => {
+  const disk = new Disk();
+  const tab = await afterTyping(disk, 'true cleared', 'history -c', ' true hidden', 'true kept');
+  const listed = await printedAfter(await reload(disk, tab), 'history\r');
+  expect(listed).toContain('true kept');
+  expect(listed).not.toMatch(/cleared|hidden/);
+});
+
+test('no link, file or download has the lines, even that of a damaged autosave', async () => {
+  const disk = new Disk();
+  const tab = await afterTyping(disk, 'PASSWORD=hunter2');
+  const id = tab.id!;
+  expect(JSON.stringify(disk.heads.get(id))).toContain('hunter2');
+  const { file } = await tab.call({ call: 'share', lens: 'cluster', privateValues: true });
+  const whole = await tab.call({ call: 'kept', ask: { text: id } });
+  disk.heads.get(id)!.inputs += 1;
+  const damaged = await new Tab(disk).call({ call: 'kept', ask: { text: id } });
+  expect(damaged.text).toContain('"batches"');
+  for (const text of [file, whole.text, damaged.text]) expect(text).not.toContain('hunter2');
+});
