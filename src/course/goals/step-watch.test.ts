@@ -65,6 +65,38 @@ const event = (kind: string, data: TraceEvent['data'], change: Partial<TraceEven
 
 const watchOf = (check: Check) => new StepWatch({ title: '', text: [''], goals: [{ say: '', check }] }, picture(0));
 
+describe('a mistyped image', () => {
+  const stateWith = (image: string, command: string, kind?: 'challenge') => {
+    const goals = [{ say: '', check: { service: 'web' } }];
+    const step = { title: '', text: [], goals, solution: [`node1: ${command}`], ...(kind && { kind }) };
+    const services = picture(0).services.map((service) => ({ ...service, image }));
+    return new StepWatch(step, picture(0, { services: [] })).observe(picture(1, { services }), []);
+  };
+  const create = (image: string) => `docker service create -d --name web ${image}`;
+
+  it.each([
+    ['ngnix:1.26', create('nginx:1.26'), 'nginx:1.26'],
+    ['nginxx:1.27@sha256:ab', 'docker service update --image=nginx:1.27 web', 'nginx:1.27'],
+    ['acme/serch:1', create('acme/search:1'), 'acme/search:1'],
+  ])('%s meets no goal of "%s", and the hint names the right one', (image, command, meant) => {
+    expect(stateWith(image, command)).toMatchObject({ goals: [false], done: false });
+    expect(stateWith(image, command).hint).toContain(`--image ${meant} web`);
+  });
+
+  it.each([
+    ['nginx:1.27', create('nginx:1.26')],
+    ['docker.io/library/nginx', create('nginx:1.26')],
+    ['httpd:2.4', create('nginx:1.26')],
+    ['ngnix:1.26', create('ngnix:1.26')],
+    ['ngnix:1.26', 'docker service create --name other nginx:1.26'],
+    ['redis', 'docker service update --network-add redis1 web'],
+  ])('%s is left to the goals of "%s"', (image, command) => expect(stateWith(image, command).done).toBe(true));
+
+  it('is left to the goals of a challenge, whose saved results keep their scores', () => {
+    expect(stateWith('ngnix:1.26', create('nginx:1.26'), 'challenge').done).toBe(true);
+  });
+});
+
 describe('state checks', () => {
   it.each<[Check, boolean]>([
     [{ service: 'web', running: 2, desired: 3, image: 'nginx:', port: 80 }, true],

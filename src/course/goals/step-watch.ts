@@ -23,9 +23,10 @@ import {
   violationOf,
   violationText,
 } from '../format/puzzle-rules.ts';
+import { mistypedImageHints } from './mistyped-image.ts';
 import { stateVerdict } from './state-checks.ts';
 import { StepRequests } from './step-requests.ts';
-import { type TrackedStep, type Tracker, trackerFor, verdictWithoutNote } from './trackers.ts';
+import { commandsOf, type TrackedStep, type Tracker, trackerFor, verdictWithoutNote } from './trackers.ts';
 import { type Freshness, type RunTrial, TrialSchedule, type TrialVerdict } from './trial-schedule.ts';
 
 export interface StepState {
@@ -73,6 +74,7 @@ export class StepWatch {
   readonly requests: StepRequests;
   readonly #trials: TrialSchedule;
   readonly #movesBefore: number;
+  readonly #typoHint: (snapshot: Snapshot) => string | null;
   #foul: RuleViolation | null = null;
   #hasTrials = false;
   #snapshot: Snapshot;
@@ -85,6 +87,8 @@ export class StepWatch {
     this.#snapshot = snapshot;
     this.#trials = new TrialSchedule(snapshot.now);
     const start = earlier?.start ?? snapshot;
+    // A challenge is judged by its goals alone, so that any way to them counts and saved results keep their scores.
+    this.#typoHint = mistypedImageHints(step.kind === 'challenge' ? [] : commandsOf(step), start);
     this.requests = new StepRequests(start);
     this.requests.observe(snapshot);
     const tracked: TrackedStep = {
@@ -190,13 +194,17 @@ export class StepWatch {
     const { goals = [], hints = [], puzzle } = this.#step;
     const { raftHold } = this.#snapshot;
     const foul = puzzle && !raftHold ? 'released' : this.#foul;
-    const outcomes = goals.map(({ check }): CheckResult => (foul ? verdictWithoutNote(false) : this.#evaluate(check)));
+    const typoHint = this.#typoHint(this.#snapshot);
+    const outcomes = goals.map(({ check }): CheckResult => {
+      const outcome = foul ? verdictWithoutNote(false) : this.#evaluate(check);
+      return typoHint && outcome?.holds !== false ? verdictWithoutNote(false) : outcome;
+    });
     // While a trial is pending, goals and hints stay as they are, so that neither flickers with every command.
     const before: Partial<StepState> = this.#state ?? {};
     const done = outcomes.every((outcome) => outcome?.holds);
     const isDue = ({ when, say }: Hint): boolean =>
       this.#holds(when) || (say === before.hint && this.#awaitsTrial(when));
-    const hint = done || foul === 'released' ? null : hints.find(isDue);
+    const hint = done || foul === 'released' ? null : (hints.find(isDue)?.say ?? typoHint);
     return {
       goals: outcomes.map((outcome, index) => outcome?.holds ?? before.goals?.[index] ?? false),
       seen: outcomes.map((outcome) => (outcome?.holds === false ? outcome.saw : '')),
@@ -206,7 +214,7 @@ export class StepWatch {
       hasActed: this.#trials.hasActed,
       ...(puzzle && { foul, moves: raftHold ? raftHold.moves - this.#movesBefore : 0 }),
       done,
-      hint: foul === 'by-hand' ? violationText(foul) : (hint?.say ?? null),
+      hint: foul === 'by-hand' ? violationText(foul) : hint,
     };
   }
 

@@ -52,7 +52,7 @@ export function trackerFor(check: Check, tracked: TrackedStep): Tracker | null {
 }
 
 /** Returns the command lines that the step offers or runs. */
-function commandsOf(step: Step): string[] {
+export function commandsOf(step: Step): string[] {
   return movesOf(step).flatMap((move) => (move.kind === 'command' ? [move.command] : []));
 }
 
