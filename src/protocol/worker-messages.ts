@@ -238,7 +238,7 @@ interface Calls {
   /** Tries on a copy of the cluster which requests reach the applications behind its proxies. */
   'proxied-routes'(): { routes: ProxiedRoute[] };
   /** The scenario's files that the user has changed on a host, each in its latest version. */
-  'edited-files'(): { files: Record<string, string> };
+  'edited-files'(): { files: Record<string, string>; undeployed: string[] };
   /** Deploys a stack onto the running cluster, and supplies what it lacks. */
   deploy(call: DeployRequest): { deployment: Deployment };
   /**

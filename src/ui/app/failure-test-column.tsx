@@ -42,18 +42,17 @@ function LastFix(): JSX.Element | null {
   );
 }
 
-/** Says that files were edited. The test runs on the deployed services, so saving a file changes nothing. */
+/** Names the edits that are not deployed. The test runs on the deployed services, so saving a file changes nothing. */
 function EditedFiles(): JSX.Element | null {
   const [names, setNames] = useState('');
   const isImported = useCluster(({ start }) => start?.imported !== undefined);
   const unsaved = useEditors(({ modified }) => modified.size);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the count drops when a file is saved.
+  const deployedAt = useCluster(({ snapshot }) => snapshot?.commands?.file?.at);
+  const report = useFailureTest(({ result }) => result?.report);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: saving, deploying and testing each ask again.
   useEffect(() => {
-    void withTestErrorReport(async () => {
-      const { files } = await call({ call: 'edited-files' });
-      setNames(Object.keys(files).join(', '));
-    });
-  }, [unsaved]);
+    void withTestErrorReport(async () => setNames((await call({ call: 'edited-files' })).undeployed.join(', ')));
+  }, [unsaved, deployedAt, report]);
   if (!names) return null;
   return (
     <Notice text={t`You have edited ${names}. An edit counts only once it is deployed.`}>

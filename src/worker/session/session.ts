@@ -413,8 +413,13 @@ export class Session {
       return { routes: await proxiedRoutes(this.#loaded.travel.shown, this.#loaded.start, this.#platform) };
     },
     'edited-files': async () => {
-      const { editedFiles } = await requiredCode(() => import('../terminals/edited-files.ts'));
-      return { files: editedFiles(this.#loaded.start.files ?? {}, this.#loaded.files) };
+      const { editedFiles, undeployedEdits } = await requiredCode(() => import('../terminals/edited-files.ts'));
+      const { start, files: disks, travel } = this.#loaded;
+      const inputs = travel.branch.recording.inputs.slice(0, travel.position.inputs);
+      return {
+        files: editedFiles(start.files ?? {}, disks),
+        undeployed: undeployedEdits(start.files ?? {}, disks, inputs, travel.shown.epochMs),
+      };
     },
     deploy: async (call) => {
       const { deployStack } = await requiredCode(() => import('./deploy-stack.ts'));
