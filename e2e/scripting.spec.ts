@@ -55,8 +55,9 @@ test('run, request, fault, snapshot, time, load and painted work as documented',
     expect(result.wallSeconds).toBeGreaterThan(0);
     expect(result.events).toBeGreaterThan(0);
     expect(await page.evaluate(() => window.swarmscope.time.now())).toBeCloseTo(from.now / 1e6 + 10, 3);
-    await page.evaluate(() => window.swarmscope.time.speed(5000));
-    await expect(swarm.speedButton, 'at most 1000').toContainText('×1000');
+    await page.evaluate(() => window.swarmscope.time.speed(1000));
+    await expect(page.evaluate(() => window.swarmscope.time.speed(5000))).rejects.toThrow('0.001 to 1000');
+    await expect(swarm.speedButton).toContainText('×1000');
     await page.evaluate(() => window.swarmscope.time.speed(1));
     await page.evaluate(() => window.swarmscope.time.play());
     await expect(page.getByRole('button', { name: 'Pause' })).toBeVisible();

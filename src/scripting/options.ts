@@ -1,4 +1,5 @@
 import { quoted } from '../protocol/fault-checks.ts';
+import { isValidSpeed, MAX_SPEED, MIN_SPEED } from '../protocol/speed.ts';
 
 /** Throws a `TypeError` unless `options` is absent or an object with only the known keys. */
 export function checkOptions(call: string, options: unknown, known: readonly string[]): void {
@@ -12,6 +13,11 @@ export function checkOptions(call: string, options: unknown, known: readonly str
 export function checkSeconds(name: string, seconds: unknown): void {
   if (seconds !== undefined && !(Number.isFinite(seconds) && Number(seconds) >= 0))
     throw new TypeError(`${name} must be a number of virtual seconds, not ${quoted(seconds)}`);
+}
+
+export function checkSpeed(rate: unknown): void {
+  if (!isValidSpeed(rate))
+    throw new TypeError(`The speed must be a number from ${MIN_SPEED} to ${MAX_SPEED}, not ${quoted(rate)}.`);
 }
 
 export const isRecord = (value: unknown): value is Record<string, unknown> =>

@@ -18,7 +18,7 @@ import type {
   RunResult,
 } from '../protocol/worker-messages.ts';
 import { maskedReport } from './masked-report.ts';
-import { checkOptions, checkSeconds } from './options.ts';
+import { checkOptions, checkSeconds, checkSpeed } from './options.ts';
 
 export interface RunOptions {
   /** Virtual seconds after which the command gets Ctrl-C. The default is 600. */
@@ -122,7 +122,10 @@ export function createScripting(port: ScriptingPort): Scripting {
       now: () => virtualNow() / 1e6,
       pause: () => setTime({ playing: false }),
       play: () => setTime({ playing: true }),
-      speed: (rate) => setTime({ speed: rate }),
+      async speed(rate) {
+        checkSpeed(rate);
+        await setTime({ speed: rate });
+      },
       async advance(seconds) {
         return (await call({ call: 'advance', seconds })).result;
       },

@@ -69,6 +69,7 @@ test('invalid calls are rejected with a reason, and the swarm keeps running', as
   await expect(swarm.fault('clock-rate', 'node1', 'fast' as never)).rejects.toThrow(/^clock-rate: rate must be/);
   await expect(swarm.traffic(5, 'node1:http')).rejects.toThrow('"node1:http" is not an HTTP target');
   await expect(swarm.time.advance(Number.NaN)).rejects.toThrow(/^seconds: /);
-  await expect(swarm.time.speed(Number.NaN)).rejects.toThrow('must be a number');
+  for (const rate of [Number.NaN, 5000, 0, -1, '2' as never])
+    await expect(swarm.time.speed(rate)).rejects.toThrow('must be a number from 0.001 to 1000');
   expect((await swarm.run('node1', 'docker service ls')).screen).toContain('web');
 });

@@ -65,7 +65,6 @@ export async function openLocalSession(
     causeFault: async (fault) => (await call({ call: 'fault', fault })).result,
     virtualNow: () => session.now,
     async setTime(change) {
-      if ('speed' in change && !Number.isFinite(change.speed)) throw new TypeError('The speed must be a number.');
       link.receive({ type: 'time', ...change });
     },
     lookAt: async (target) => (await call({ call: 'look', target })).at,

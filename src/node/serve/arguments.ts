@@ -1,8 +1,8 @@
 /** Parses the arguments of `npm run serve`. */
 import { isIP } from 'node:net';
 import { defaultScenario, hostsNamed, maxMachines, scenarioNamed } from '../../content/scenarios/scenarios.ts';
+import { isValidSpeed, MAX_SPEED, MIN_SPEED } from '../../protocol/speed.ts';
 import type { Start } from '../../protocol/start.ts';
-import { MAX_SPEED, MIN_SPEED } from '../../worker/playback/pacer.ts';
 import { isLoopbackName } from './access-control.ts';
 import type { Listening } from './page-link.ts';
 
@@ -48,7 +48,7 @@ export function readArguments(argv: readonly string[], randomToken: () => string
   if (basePort === null || basePort < 1 || basePort + start.hosts.length > 65_535)
     return invalid(`--base-port must leave room for ${start.hosts.length} ports up to 65535`);
   const speed = Number(given.get('speed') ?? 1);
-  if (!(speed >= MIN_SPEED && speed <= MAX_SPEED)) return invalid(`--speed must be ${MIN_SPEED} to ${MAX_SPEED}`);
+  if (!isValidSpeed(speed)) return invalid(`--speed must be ${MIN_SPEED} to ${MAX_SPEED}`);
   const host = given.get('host') ?? '127.0.0.1';
   if (host !== 'localhost' && isIP(host) === 0) return invalid(`--host must be an IP address: ${host}`);
   const token = given.get('token') ?? null;

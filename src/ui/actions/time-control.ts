@@ -1,14 +1,12 @@
 /** Controls virtual time for the scrubber's buttons and the keyboard. */
 
 import type { Micros, TraceEvent } from '../../protocol/events.ts';
+import { MAX_SPEED, MIN_SPEED } from '../../protocol/speed.ts';
 import type { LookTarget, Pace } from '../../protocol/worker-messages.ts';
 import { requestedPlayback, useCluster } from '../state/cluster-store.ts';
 import { readSetting, writeSetting } from '../state/settings.ts';
 import { afterSetup } from '../state/setup-hold.ts';
 import { call, hasOwnWorker, requestPlayback, send } from '../state/worker-client.ts';
-
-const MIN_SPEED = 0.001;
-const MAX_SPEED = 1000;
 
 export function setPlaying(playing: boolean): void {
   requestPlayback({ playing });
@@ -104,6 +102,6 @@ export function neighbourSpeed(speed: number, direction: 1 | -1): number {
     : (SPEED_STEPS.findLast((stop) => stop < speed - tolerance) ?? MIN_SPEED);
 }
 
-export function clampSpeed(speed: number): number {
+function clampSpeed(speed: number): number {
   return Math.min(MAX_SPEED, Math.max(MIN_SPEED, speed));
 }

@@ -7,7 +7,7 @@ import { limitExceededBy, scenarioNamed } from '../../content/scenarios/scenario
 import type { Start } from '../../protocol/start.ts';
 import { createScripting, type Scripting } from '../../scripting/scripting.ts';
 import { type Shared, shareCurrentState } from '../actions/share-link.ts';
-import { clampSpeed, seekTo, setBreakpoints, setHidden, showBranch } from '../actions/time-control.ts';
+import { seekTo, setBreakpoints, setHidden, showBranch } from '../actions/time-control.ts';
 import { clusterShown } from '../state/cluster-shown.ts';
 import { requestedPlayback, useCluster } from '../state/cluster-store.ts';
 import { waitForClusterState } from '../state/first-paint.ts';
@@ -33,8 +33,7 @@ export interface Swarmscope extends Scripting {
 }
 
 /** Changes the playback, and resolves when the worker has confirmed the change. */
-async function setTime(request: { playing?: boolean; speed?: number }): Promise<void> {
-  const change = request.speed === undefined ? request : { speed: clampSpeed(request.speed) };
+async function setTime(change: { playing?: boolean; speed?: number }): Promise<void> {
   noteScript();
   // A script may wait for time to pass in an embed that nobody sees.
   if (change.playing) setHidden(false);

@@ -11,12 +11,10 @@ import { t } from '@lingui/core/macro';
 import type { StoryPacing } from '../../diagnosis/select-story.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { ShownMessages } from '../../protocol/highlight.ts';
+import { MAX_SPEED, MIN_SPEED } from '../../protocol/speed.ts';
 import type { Pace, PaceChange, TimeState } from '../../protocol/worker-messages.ts';
 import { type Limit, type PaceReason, REASONS } from './pace-limit.ts';
 import { SKIP_FACTOR, StoryPace } from './story-pace.ts';
-
-export const MIN_SPEED = 0.001;
-export const MAX_SPEED = 1000;
 
 /** Above this speed, highlights outside an election and the steps of service stories are not slowed down. */
 const MAX_SLOWED_SPEED = 20;
