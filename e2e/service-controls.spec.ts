@@ -167,13 +167,13 @@ test('replies with status 404 are not called OK @long', async ({ swarm }) => {
 
 for (const [place, opener, name] of [
   ['the inspector', /^web\b(?!\.)/, /^Roll back$/],
-  ['the form', /^Roll back web/, /^Roll back the last update$/],
+  ["the service's row", null, /^Roll back web/],
 ] as const)
   test(`a double click in ${place} rolls back once @long`, async ({ swarm, page }) => {
     await swarm.open();
     await swarm.run('node1', 'docker service update -d --image nginx:9.9 web');
     await swarm.advance(30);
-    await page.getByRole('button', { name: opener }).first().click();
+    if (opener) await page.getByRole('button', { name: opener }).first().click();
     await page.getByRole('button', { name }).first().dblclick({ delay: 40 });
     await swarm.terminal('node1').expectText('docker service rollback');
     await swarm.advance(90);

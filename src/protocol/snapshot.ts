@@ -349,6 +349,8 @@ export interface ServiceView {
   healthCheck?: string;
   /** Its updates pause between slots. Absent if they do not, and on a watched swarm. */
   hasUpdateDelay?: true;
+  /** How its tasks are updated. Absent for Docker's defaults, and on a watched swarm. */
+  updatePolicy?: UpdatePolicy;
   /** Its limit of replicas per node. Absent: none. */
   maxPerNode?: number;
   /** It has placement constraints. */
@@ -360,6 +362,15 @@ export interface ServiceView {
   /** The index of its colour. It follows from the name unless that hue is taken, and no two services share one. */
   hueIndex: number;
 }
+
+export interface UpdatePolicy {
+  /** 0 means all tasks at once. */
+  parallelism: number;
+  delay: Micros;
+  order: 'stop-first' | 'start-first';
+}
+
+export const DEFAULT_UPDATE_POLICY: UpdatePolicy = { parallelism: 1, delay: 0, order: 'stop-first' };
 
 /** A network in the managers' store, whether or not any node has it yet. */
 export interface SwarmNetworkView {

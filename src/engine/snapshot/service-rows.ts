@@ -3,9 +3,10 @@
 import { soleArgumentIn, strayOptionIn } from '../../docker/stray-option.ts';
 import { decodeBase64Text } from '../../lib/base64.ts';
 import { cached } from '../../lib/cached.ts';
+import { deepEqual } from '../../lib/deep-equal.ts';
 import { HuePicker } from '../../lib/hue-picker.ts';
 import { keepRows } from '../../lib/keep-rows.ts';
-import { labelFields, policyFields, type ServiceView } from '../../protocol/snapshot.ts';
+import { DEFAULT_UPDATE_POLICY, labelFields, policyFields, type ServiceView } from '../../protocol/snapshot.ts';
 import { isJob } from '../manager/orchestrator/service.ts';
 import type { ImageLibrary } from '../runtime/image-library.ts';
 import type { Service } from '../store/objects.ts';
@@ -56,6 +57,7 @@ export class ServiceRows {
       ...policyFields(service.spec.task.placement.constraints, service.spec.task.restart),
       ...(service.spec.task.placement.maxReplicas > 0 && { maxPerNode: service.spec.task.placement.maxReplicas }),
       ...(Boolean(service.spec.update?.delay) && { hasUpdateDelay: true as const }),
+      ...updatePolicyOf(service),
       updateStatus: service.updateStatus
         ? { state: service.updateStatus.state, message: service.updateStatus.message }
         : null,
@@ -77,6 +79,12 @@ export class ServiceRows {
 function healthCheckOf({ spec: { task } }: Service): Pick<ServiceView, 'healthCheck'> {
   const healthCheck = task.container.health?.test.slice(1).join(' ');
   return healthCheck ? { healthCheck } : {};
+}
+
+function updatePolicyOf({ spec }: Service): Pick<ServiceView, 'updatePolicy'> {
+  const { parallelism, delay, order } = spec.update ?? DEFAULT_UPDATE_POLICY;
+  const updatePolicy = { parallelism, delay, order };
+  return deepEqual(updatePolicy, DEFAULT_UPDATE_POLICY) ? {} : { updatePolicy };
 }
 
 function attachmentsOf({ spec: { task } }: Service): Pick<ServiceView, 'networks' | 'mounts' | 'secrets'> {

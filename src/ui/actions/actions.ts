@@ -24,6 +24,7 @@ import {
 import { commandHost, type Effect } from './effects.ts';
 import { partitionEffects, reconnectEffect } from './link-effects.ts';
 import { killEffect } from './quick-actions.ts';
+import { rollbackEffects } from './rollback.ts';
 
 /** The object that an action applies to, with its related snapshot rows. A machine is the host of a node. */
 export interface Subject {
@@ -358,9 +359,6 @@ function serviceAction(
 
 const notScalableReason = ({ mode }: ServiceView): string | null =>
   mode === 'global' || mode === 'global-job' ? t`A global service has one task per node` : null;
-
-export const rollbackEffects = ({ name }: ServiceView): Effect[] =>
-  managerCommand(`docker service rollback -d ${name}`);
 
 const serviceActions: readonly Action[] = [
   {

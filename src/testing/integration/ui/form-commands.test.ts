@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { attachCommand, attachmentsOf, pathErrors } from '../../../ui/features/forms/attachments.ts';
 import { moveOffers } from '../../../ui/features/forms/move-offers.ts';
-import { nextTag, rolloutCommand, versionsOf } from '../../../ui/features/forms/rollout.ts';
+import { nextTag, proposedRollout, rolloutCommand, versionsOf } from '../../../ui/features/forms/rollout.ts';
 import { ShellWorld } from '../../fixtures/shell-world.ts';
 
 async function swarmWith(...commands) {
@@ -49,6 +49,15 @@ test.each([
     await run(rolloutCommand(service(), { ...pace, image }));
     expect(service()).toMatchObject({ image, updateStatus: { state: kind === 'good' ? 'completed' : 'paused' } });
   }
+});
+
+test("a rollout starts from the service's own update policy, and changes only what the user does", async () => {
+  const policy = '--update-parallelism 4 --update-delay 1m30s --update-order start-first';
+  const { snapshot, service } = await swarmWith(create(`${policy} nginx:1.26`));
+  const rollout = proposedRollout(snapshot(), service());
+  expect(rollout).toEqual({ image: 'nginx:1.27', parallelism: '4', delay: '90s', order: 'start-first' });
+  expect(rolloutCommand(service(), rollout)).toBe('docker service update -d --image nginx:1.27 app');
+  expect(rolloutCommand(service(), { ...rollout, delay: '2s' })).toContain('1.27 --update-delay 2s app');
 });
 
 test('a built image has a good version only once a newer one is pushed', async () => {

@@ -3,21 +3,28 @@ import { plural, t } from '@lingui/core/macro';
 import { type JSX, useState } from 'react';
 import { withDefaultTag } from '../../../docker/image-reference.ts';
 import type { ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
-import { rollbackEffects } from '../../actions/actions.ts';
 import { runEffects } from '../../actions/effects.ts';
+import { rollbackEffects } from '../../actions/rollback.ts';
 import { Button } from '../../components/button.tsx';
 import { SelectField } from '../../components/fields.tsx';
 import { closeDialog } from '../../state/dialog.ts';
 import { CommandForm } from './command-form.tsx';
 import { Presets, TextField } from './form-fields.tsx';
-import { hasRollingUpdates, type Rollout, rolloutCommand, type Versions, versionsOf } from './rollout.ts';
+import {
+  hasRollingUpdates,
+  proposedRollout,
+  type Rollout,
+  rolloutCommand,
+  type Versions,
+  versionsOf,
+} from './rollout.ts';
 import { imageErrors } from './service-draft.ts';
 
 export function RolloutForm({ snapshot, service }: { snapshot: Snapshot; service: ServiceView }): JSX.Element {
   const { name, image: current, updateStatus } = service;
   const versions = versionsOf(snapshot, service);
-  const good = versions.good ?? current;
-  const [rollout, setRollout] = useState<Rollout>({ image: good, parallelism: '1', delay: '5s', order: 'stop-first' });
+  const proposed = proposedRollout(snapshot, service);
+  const [rollout, setRollout] = useState(proposed);
   const edit = (change: Partial<Rollout>): void => setRollout({ ...rollout, ...change });
   const { image } = rollout;
   // An image that was built here may have been pushed again under the same tag.
@@ -40,7 +47,7 @@ export function RolloutForm({ snapshot, service }: { snapshot: Snapshot; service
         label={t`Start from`}
         value={image}
         options={[
-          [good, t`A good version`],
+          [proposed.image, t`A good version`],
           [versions.broken, t`A broken version`],
         ]}
         onChange={(chosen) => edit({ image: chosen })}
@@ -53,7 +60,7 @@ export function RolloutForm({ snapshot, service }: { snapshot: Snapshot; service
             label={t`Parallelism`}
             value={rollout.parallelism}
             options={[
-              ...[1, 2, 3, 5, 10].map(
+              ...withOwn([1, 2, 3, 5, 10], Number(proposed.parallelism) || 1).map(
                 (count) => [String(count), plural(count, { one: '# task', other: '# tasks' })] as const,
               ),
               ['0', t`All at once`],
@@ -63,7 +70,10 @@ export function RolloutForm({ snapshot, service }: { snapshot: Snapshot; service
           <SelectField
             label={t`Delay`}
             value={rollout.delay}
-            options={[0, 2, 5, 10, 30].map((seconds) => [`${seconds}s`, `${seconds} s`])}
+            options={withOwn([0, 2, 5, 10, 30], Number.parseFloat(proposed.delay)).map((seconds) => [
+              `${seconds}s`,
+              `${seconds} s`,
+            ])}
             onChange={(delay) => edit({ delay })}
           />
           <SelectField
@@ -80,6 +90,10 @@ export function RolloutForm({ snapshot, service }: { snapshot: Snapshot; service
     </CommandForm>
   );
 }
+
+/** Adds the service's own value to the usual choices. */
+const withOwn = (choices: readonly number[], own: number): number[] =>
+  [...new Set([...choices, own])].sort((a, b) => a - b);
 
 function imageNote(image: string, { good, broken }: Versions): string {
   if (image === broken) return t`No registry has this tag, so the new tasks cannot start.`;

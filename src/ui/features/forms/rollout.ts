@@ -2,7 +2,7 @@
 import { familiarRepository, parseImageReference } from '../../../docker/image-reference.ts';
 import { saysAbsent } from '../../../lib/says-absent.ts';
 import { quoteForTrace } from '../../../lib/text/quoting.ts';
-import type { ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
+import { DEFAULT_UPDATE_POLICY, type ServiceView, type Snapshot } from '../../../protocol/snapshot.ts';
 
 export interface Rollout {
   image: string;
@@ -56,7 +56,22 @@ const revisionOf = (tag: string): number => Number(/-r(\d+)$/.exec(tag)?.[1] ?? 
 /** Returns false for a job, which takes no update settings. */
 export const hasRollingUpdates = ({ mode }: ServiceView): boolean => mode === 'replicated' || mode === 'global';
 
-export function rolloutCommand(service: ServiceView, { image, parallelism, delay, order }: Rollout): string {
-  const updateFlags = ` --update-parallelism ${parallelism} --update-delay ${delay} --update-order ${order}`;
-  return `docker service update -d --image ${quoteForTrace(image)}${hasRollingUpdates(service) ? updateFlags : ''} ${service.name}`;
+/** Returns the service's update policy, as the values of the flags `--update-*`. */
+function policyOf({ updatePolicy = DEFAULT_UPDATE_POLICY }: ServiceView): Omit<Rollout, 'image'> {
+  const { parallelism, delay, order } = updatePolicy;
+  return { parallelism: String(parallelism), delay: `${delay / 1e6}s`, order };
+}
+
+export const proposedRollout = (snapshot: Snapshot, service: ServiceView): Rollout => ({
+  image: versionsOf(snapshot, service).good ?? service.image,
+  ...policyOf(service),
+});
+
+/** A flag changes the service's policy for good, so the command has one only for what the user has changed. */
+export function rolloutCommand(service: ServiceView, rollout: Rollout): string {
+  const policy = policyOf(service);
+  const flags = (['parallelism', 'delay', 'order'] as const)
+    .filter((setting) => hasRollingUpdates(service) && rollout[setting] !== policy[setting])
+    .map((setting) => ` --update-${setting} ${rollout[setting]}`);
+  return `docker service update -d --image ${quoteForTrace(rollout.image)}${flags.join('')} ${service.name}`;
 }

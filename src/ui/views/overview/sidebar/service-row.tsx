@@ -5,9 +5,11 @@ import { ArrowUpCircle, Minus, Plus, Undo2 } from 'lucide-react';
 import { Fragment, type JSX, memo } from 'react';
 import type { ObjectRef } from '../../../../protocol/events.ts';
 import type { ServiceView } from '../../../../protocol/snapshot.ts';
-import { runEffect } from '../../../actions/effects.ts';
+import { runEffect, runEffects } from '../../../actions/effects.ts';
 import { useCanChange, useCanFault } from '../../../actions/quick-actions.ts';
+import { rollbackEffects } from '../../../actions/rollback.ts';
 import { Button } from '../../../components/button.tsx';
+import { singlePress } from '../../../components/single-press.ts';
 import { Tooltip } from '../../../components/tooltip.tsx';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { openForm } from '../../../state/dialog.ts';
@@ -113,16 +115,14 @@ function imageLabel(image: string, maxLength: number): string {
   return [short, short.split(':')[0]!].find((label) => label.length <= maxLength) ?? '';
 }
 
-/** The image, which is also the button for a new version. A lesson hides that together with Add. */
+/** The image is also the button that rolls out a version, or rolls a paused update back. Lessons hide it with Add. */
 function VersionButton({ service, room: maxLength }: { service: ServiceView; room: number }): JSX.Element {
   const { id, name, image, updateStatus } = service;
   const isHidden = useHiddenParts(({ hidden }) => hidden.includes('add'));
   if (!useCanFault()) return <ImageAndPorts service={service} />;
   if (isHidden) return <span>{imageLabel(image, maxLength)}</span>;
   const isUpdatePaused = updateStatus?.state === 'paused';
-  const action = isUpdatePaused
-    ? t`Roll back ${name}, or roll out another version`
-    : t`Roll out a new version of ${name}`;
+  const action = isUpdatePaused ? t`Roll back ${name}` : t`Roll out a new version of ${name}`;
   const back = t`Roll back`;
   const showsRollBack = isUpdatePaused && back.length <= maxLength;
   return (
@@ -134,7 +134,11 @@ function VersionButton({ service, room: maxLength }: { service: ServiceView; roo
       tooltip={action}
       data-fact={showsRollBack ? undefined : true}
       className="-ml-0.5 px-1!"
-      onClick={() => openForm({ kind: 'rollout', service: id })}
+      data-destructive={isUpdatePaused ? '' : undefined}
+      {...singlePress}
+      onClick={() =>
+        isUpdatePaused ? runEffects(rollbackEffects(service)) : openForm({ kind: 'rollout', service: id })
+      }
     >
       {showsRollBack ? back : imageLabel(image, maxLength)}
     </Button>
