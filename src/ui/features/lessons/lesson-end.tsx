@@ -27,7 +27,7 @@ export function LessonEnd({ lesson }: { lesson: Lesson }): JSX.Element {
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => heading.current?.focus(), []);
   return (
-    <div {...singlePress} className={`space-y-3 overflow-y-auto py-3 text-large ${panelPadding}`}>
+    <div {...singlePress} className={`space-y-3 overflow-y-auto pt-1.5 pb-3 text-large ${panelPadding}`}>
       <h3 ref={heading} tabIndex={-1} className="text-title font-bold outline-none">
         {title}
       </h3>

@@ -71,7 +71,7 @@ export function LessonStep({ step }: { step: Step }): JSX.Element {
   const isInline = useMedia(SCROLLING) || isCrowded;
   return (
     <>
-      <StepScroller className={`space-y-2.5 pt-3.5 pb-2.5 text-large wrap-anywhere phone:pt-2 ${panelPadding}`}>
+      <StepScroller className={`space-y-2.5 pt-2 pb-2.5 text-large wrap-anywhere phone:pt-0.5 ${panelPadding}`}>
         <h3 ref={heading} tabIndex={-1} className="mb-2 text-title font-bold outline-none">
           {step.title}
         </h3>

@@ -15,7 +15,7 @@ export function LinkedLessonNote(): JSX.Element | null {
   if (!homework || !(isFirst || isOver)) return null;
   const origin = homework.origin ?? '';
   return (
-    <div className="mt-1.5 flex-none space-y-1 px-4 text-small text-t2 wrap-anywhere phone:px-3.5">
+    <div className="mb-1.5 flex-none space-y-1 px-4 text-small text-t2 wrap-anywhere phone:px-3.5">
       {isFirst && <p>{t`This lesson comes from ${origin}. Swarmscope has not checked it.`}</p>}
       <p className="flex flex-wrap items-center gap-x-2">
         {t`Do you have to hand it in?`}

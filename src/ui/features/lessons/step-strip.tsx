@@ -17,7 +17,7 @@ export function StepStrip({ lesson }: { lesson: Lesson }): JSX.Element {
   };
   if (isReadOnly)
     return (
-      <div aria-hidden="true" data-progress="" className="mx-4 flex flex-none gap-1 narrow:mx-3.5">
+      <div aria-hidden="true" data-progress="" className="mx-4 mb-1.5 flex flex-none gap-1 narrow:mx-3.5">
         {[...lesson.steps.keys()].map((index) => (
           <span key={index} className={barClasses(index)} />
         ))}
@@ -31,7 +31,7 @@ export function StepStrip({ lesson }: { lesson: Lesson }): JSX.Element {
       data-progress=""
       data-own-arrows=""
       onKeyDown={moveFocus}
-      className="relative z-1 mx-3.5 -mt-1.5 -mb-3.5 flex flex-none narrow:mx-3"
+      className="relative z-1 mx-3.5 -mt-1.5 -mb-2 flex flex-none narrow:mx-3"
     >
       {lesson.steps.map(({ title }, index) => {
         const number = index + 1;

@@ -40,8 +40,8 @@ type HeadBoxes = Omit<CardHead, 'lines' | 'statusText'>;
 type Size = Pick<Box, 'w' | 'h'>;
 
 const SLIM_TEXT_WIDTH = 78;
-/** Sideways cards are common on phones, so their power button is wider. */
-const TOUCH_BUTTON_WIDTH = 40;
+/** Sideways cards are common on phones, so their power button is as wide as a finger. */
+const TOUCH_SIZE = 44;
 
 /** Returns one head per node. All have the same boxes and font size. `size` excludes the network lines. */
 export function cardHeads(nodes: readonly CardNode[], form: CardForm, size: Size, measure: Measure): CardHead[] {
@@ -117,7 +117,7 @@ function sidewaysHead(form: CardForm, { w, h }: Size, title: Size, measure: Meas
   const x = badge / 2 + 7;
   const labelledButtonWidth = powerButtonWidth(measure);
   const hasPowerWord = form === 'row' && w >= 250;
-  const powerW = hasPowerWord ? labelledButtonWidth : form === 'row' ? TOUCH_BUTTON_WIDTH : 32;
+  const powerW = hasPowerWord ? labelledButtonWidth : TOUCH_SIZE;
   const right = w - powerW - 4;
   const shared = { form, hasPowerWord, badge: { x: -badge / 2, y: (h - badge) / 2, w: badge, h: badge } };
   const name = { x, w: Math.max(MIN_TARGET_SIZE, title.w), h: MIN_TARGET_SIZE };
@@ -133,7 +133,7 @@ function sidewaysHead(form: CardForm, { w, h }: Size, title: Size, measure: Meas
   const inset = Math.min(padding, Math.floor((h - MIN_TARGET_SIZE) / 2));
   return {
     ...shared,
-    power: { x: right + 4, y: Math.max(2, (h - 32) / 2), w: powerW, h: Math.min(32, h - 4) },
+    power: { x: right + 4, y: Math.max(2, (h - TOUCH_SIZE) / 2), w: powerW, h: Math.min(TOUCH_SIZE, h - 4) },
     name: { ...name, y: h / 2 - MIN_TARGET_SIZE },
     status: { x, y: h / 2, w: SLIM_TEXT_WIDTH, h: line },
     body: { x: x + SLIM_TEXT_WIDTH + 2, y: inset, w: right - x - SLIM_TEXT_WIDTH - 2, h: h - 2 * inset },

@@ -5,9 +5,21 @@ import type { JSX } from 'react';
 import { toggleNodePower } from '../../../actions/quick-actions.ts';
 import { Button, type ButtonProps } from '../../../components/button.tsx';
 
-export function PowerButton({ isOn, ...button }: ButtonProps & { isOn: boolean }): JSX.Element {
+/** However small the picture makes the button, it takes a touch in a square of 44 px. */
+const TOUCH_AREA = 'relative pointer-coarse:after:absolute pointer-coarse:after:inset-[min(0px,50%_-_22px)]';
+
+export function PowerButton({ isOn, className = '', ...button }: ButtonProps & { isOn: boolean }): JSX.Element {
   const variant = isOn ? 'default' : 'inviting';
-  return <Button data-control="faults" data-start={isOn ? undefined : ''} variant={variant} icon={Power} {...button} />;
+  return (
+    <Button
+      data-control="faults"
+      data-start={isOn ? undefined : ''}
+      variant={variant}
+      icon={Power}
+      className={`${TOUCH_AREA} ${className}`}
+      {...button}
+    />
+  );
 }
 
 /** `words` says how much of its label the button has room for. */

@@ -45,7 +45,9 @@ export default function ToolsMenu(): JSX.Element | null {
         size="small"
         data-control="tools"
         placement="bottom end"
-        className="absolute top-0 right-3.5 z-10 phone:-top-12 phone:right-auto phone:left-2"
+        // On a phone it stands among the caption's controls, and gives way to a lesson's text as they do. If the step
+        // has no caption, it takes a row of its own.
+        className="absolute top-0 right-3.5 z-10 phone:-top-12 phone:right-auto phone:left-2 phone:order-first phone:self-start phone:in-data-reading:hidden phone:in-data-[hidden~=caption]:static phone:in-data-[hidden~=tools]:hidden"
         sections={() => [
           ...toolSections(),
           drawingSection(),
