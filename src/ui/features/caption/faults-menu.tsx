@@ -7,6 +7,7 @@ import { killLeader } from '../../actions/quick-actions.ts';
 import { Button } from '../../components/button.tsx';
 import { Menu, type MenuItem } from '../../components/menu.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
+import { entryHost } from '../../state/entry-host.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { splitRef } from '../../state/rows.ts';
 import { chooseLink, toggleTool } from '../../state/tools.ts';
@@ -57,7 +58,7 @@ function leaderItems(): MenuItem[] {
 
 function networkItems(): MenuItem[] {
   const { snapshot, selection } = useCluster.getState();
-  const from = selection?.startsWith('machine:') ? splitRef(selection).id : snapshot?.machines[0]?.name;
+  const from = selection?.startsWith('machine:') ? splitRef(selection).id : snapshot && entryHost(snapshot);
   return [
     {
       label: t`Partition the network`,

@@ -6,6 +6,7 @@ import { quoteForTrace } from '../../../lib/text/quoting.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { shownTerminal } from '../../actions/effects.ts';
 import { SelectField } from '../../components/fields.tsx';
+import { entryHost, swarmHosts } from '../../state/entry-host.ts';
 import { machineNamed } from '../../state/rows.ts';
 import { CommandForm } from './command-form.tsx';
 import { TextField } from './form-fields.tsx';
@@ -33,7 +34,9 @@ export function AddNetworkForm({ snapshot }: Props): JSX.Element {
 }
 
 export function AddVolumeForm({ snapshot }: Props): JSX.Element {
-  const [host, setHost] = useState(shownTerminal);
+  const [host, setHost] = useState(
+    () => swarmHosts(snapshot.machines).find(({ name }) => name === shownTerminal())?.name ?? entryHost(snapshot),
+  );
   const machine = machineNamed(snapshot, host);
   const taken = machine?.volumes?.map(({ name }) => name) ?? [];
   const [name, setName] = useState(freeName('data', taken));

@@ -11,7 +11,8 @@ import { sendAndFollow, useCanFollow } from '../../actions/follow-request.ts';
 import { Button } from '../../components/button.tsx';
 import { Menu } from '../../components/menu.tsx';
 import { useCluster } from '../../state/cluster-store.ts';
-import { type EntryPort, hostFor } from './entry-ports.ts';
+import { entryHost } from '../../state/entry-host.ts';
+import type { EntryPort } from './entry-ports.ts';
 
 export function FollowButtons({ entrances }: { entrances: readonly EntryPort[] }): JSX.Element | null {
   const canFollow = useCanFollow();
@@ -27,7 +28,7 @@ export function FollowButtons({ entrances }: { entrances: readonly EntryPort[] }
     if (isSending.current) return;
     isSending.current = true;
     const form = entrance.takesVotes ? `vote=${votesCast.current++ % 2 === 0 ? 'a' : 'b'}` : '';
-    await sendAndFollow(hostFor(entrance, useCluster.getState().snapshot!), entrance.port, form, route);
+    await sendAndFollow(entryHost(useCluster.getState().snapshot!, entrance.port), entrance.port, form, route);
     isSending.current = false;
   };
   const main = entrances.find(({ takesVotes }) => takesVotes) ?? (entrances.length === 1 ? entrances[0] : undefined);

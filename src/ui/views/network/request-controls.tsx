@@ -11,6 +11,7 @@ import { TabList } from '../../components/tabs.tsx';
 import { timeText } from '../../narration/time-text.ts';
 import { useIsPhone } from '../../state/breakpoints.ts';
 import { useCluster } from '../../state/cluster-store.ts';
+import { entryHost } from '../../state/entry-host.ts';
 import { isLessonFigure } from '../../state/is-lesson-figure.ts';
 import { usePendingTerms } from '../../state/pending-terms.ts';
 import { FilterControl } from '../canvas/controls/filter-control.tsx';
@@ -83,9 +84,8 @@ function SendControls({ port }: { port: number }): JSX.Element | null {
   const { machines } = shown;
   const sendRequest = useSendRequest();
   const chosen = useNetworkView(({ sentTo }) => sentTo?.node);
-  const machine = machines.find(({ name }) => name === chosen) ?? machines.find(({ power }) => power) ?? machines[0];
-  if (!machine) return null;
-  const node = machine.name;
+  const node = machines.find(({ name }) => name === chosen)?.name ?? entryHost(shown, port);
+  if (!node) return null;
   const address = `${node}:${port}`;
   const sections = (): MenuSection[] => [
     {

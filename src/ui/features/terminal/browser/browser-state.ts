@@ -12,6 +12,7 @@ import { isFollowing } from '../../../state/followed.ts';
 import { clearRequestedPage, useRequestedPage } from '../../../state/requested-page.ts';
 import { formatUrl, type HttpUrl, parseCookie, parseUrl, resolveLink } from './address.ts';
 import { closeConnection, forgetConnections, type PageRequest, sendWithKeepAlive } from './keep-alive.ts';
+import { suggestedUrl } from './published.ts';
 
 /** The submission of a form, or null for a plain GET. */
 type FormPost = { method: 'POST'; body: string } | null;
@@ -67,8 +68,9 @@ const actions = {
   /** Loads the URL in the address bar. */
   go(address: string = get().address): void {
     const url = parseUrl(address);
+    const example = suggestedUrl(useCluster.getState().snapshot);
     if (url) get().visit(url);
-    else set({ address, problem: t`That is not a valid address. Enter a node and a port, such as http://node1:80/.` });
+    else set({ address, problem: t`That is not a valid address. Enter a node and a port, such as ${example}.` });
   },
   visit(url: HttpUrl, post: FormPost = null): void {
     const { page, back, forward } = get();

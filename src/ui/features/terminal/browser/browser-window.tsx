@@ -20,7 +20,7 @@ import { dropText } from '../../../views/canvas/request/route-text.ts';
 import { type ShownPage, useBrowser } from './browser-state.ts';
 import { LoadGenerator } from './load-generator.tsx';
 import { PageView } from './page-view.tsx';
-import { type PublishedUrl, publishedUrls } from './published.ts';
+import { type PublishedUrl, publishedUrls, suggestedUrl } from './published.ts';
 
 export default function BrowserWindow() {
   return (
@@ -50,6 +50,7 @@ function AddressBar() {
   const canGoBack = useBrowser((state) => state.back.length > 0);
   const canGoForward = useBrowser((state) => state.forward.length > 0);
   const loading = useBrowser((state) => state.loading !== null);
+  const suggested = useCluster(({ snapshot }) => suggestedUrl(snapshot));
   const { setAddress, go, goBack, goForward, reload, stop } = useBrowser.getState();
   return (
     <Form className="flex flex-none items-center gap-1 border-b border-line px-2 py-1" onSubmit={() => go()}>
@@ -63,7 +64,7 @@ function AddressBar() {
       <input
         aria-label={t`Address`}
         value={address}
-        placeholder="http://node1:80/"
+        placeholder={suggested}
         {...verbatim}
         onChange={(event) => setAddress(event.target.value)}
         onFocus={(event) => event.target.select()}

@@ -13,11 +13,12 @@ import { type Identity, serviceIdentity } from '../../../look/identity.ts';
 import type { Theme } from '../../../look/palette.ts';
 import { startLoad, stopLoad } from '../../../state/client-requests.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
+import { swarmHosts } from '../../../state/entry-host.ts';
 import { useThrottled } from '../../../state/hooks.ts';
 import { serviceWithId, taskName } from '../../../state/rows.ts';
 import { parseUrl } from './address.ts';
 import { useBrowser } from './browser-state.ts';
-import { publishedUrls } from './published.ts';
+import { suggestedUrl } from './published.ts';
 
 const MAX_PER_SECOND = 1000;
 /** More containers than this are counted, not listed. */
@@ -44,22 +45,15 @@ function shownLoad(): LoadView | undefined {
 
 function Controls({ running }: { running: LoadView | null }) {
   const pageUrl = useBrowser((state) => state.page?.url ?? null);
-  const firstPublished = useCluster((state) =>
-    state.snapshot ? publishedUrls(state.snapshot)[0]?.address : undefined,
-  );
+  const suggested = useCluster(({ snapshot }) => suggestedUrl(snapshot));
   const [typedTarget, setTyped] = useState<string | null>(null);
   const [perSecond, setPerSecond] = useState('50');
   const [isEveryNode, setEveryNode] = useState(false);
   const [problem, setProblem] = useState('');
-  // Defaults to the page that is open, or else to the first published port on node1.
-  const defaultTarget = pageUrl
-    ? `http://${pageUrl.host}:${pageUrl.port}/`
-    : firstPublished?.replace(/\/\/[^:]+/, '//node1');
+  const defaultTarget = pageUrl ? `http://${pageUrl.host}:${pageUrl.port}/` : suggested;
   const runningTarget = running?.targets[0];
   // A running load shows its own target, whatever page the browser has moved on to.
-  const target = runningTarget
-    ? `http://${runningTarget.host}:${runningTarget.port}/`
-    : (typedTarget ?? defaultTarget ?? 'http://node1:80/');
+  const target = runningTarget ? `http://${runningTarget.host}:${runningTarget.port}/` : (typedTarget ?? defaultTarget);
   const toggleLoad = (): void => {
     setProblem('');
     const reportProblem = (error: Error) => setProblem(error.message);
@@ -73,7 +67,7 @@ function Controls({ running }: { running: LoadView | null }) {
     else if (!(rate >= 1 && rate <= MAX_PER_SECOND))
       setProblem(t`Enter a rate between 1 and ${MAX_PER_SECOND} requests per second.`);
     else {
-      const names = useCluster.getState().snapshot?.machines.map(({ name }) => name) ?? [];
+      const names = swarmHosts(useCluster.getState().snapshot?.machines ?? []).map(({ name }) => name);
       const targets = (isEveryNode ? names : [url.host]).map((host) => ({ host, port: url.port }));
       startLoad({ targets, path: url.path, perSecond: rate, timeoutMs: CLIENT_TIMEOUT_MS }).catch(reportProblem);
     }

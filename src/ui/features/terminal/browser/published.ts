@@ -1,5 +1,6 @@
 /** Lists the URLs at which services are published, for the Browser's start page. */
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
+import { entryHost } from '../../../state/entry-host.ts';
 import { formatUrl } from './address.ts';
 
 export interface PublishedUrl {
@@ -7,10 +8,9 @@ export interface PublishedUrl {
   address: string;
 }
 
-/** Returns one URL per published TCP port. Any node serves a routing mesh port, so the first with power is used. */
+/** Returns one URL per published TCP port. */
 export function publishedUrls(snapshot: Snapshot): PublishedUrl[] {
-  const machine = snapshot.machines.find(({ power, nodeId }) => power && nodeId) ?? snapshot.machines[0];
-  if (!machine) return [];
+  const meshHost = entryHost(snapshot);
   return snapshot.services.flatMap(({ id, name, ports }) =>
     ports
       .filter(({ protocol }) => protocol === 'tcp')
@@ -23,8 +23,14 @@ export function publishedUrls(snapshot: Snapshot): PublishedUrl[] {
           endpoint?.ports.find((one) => one.mode === mode && one.protocol === 'tcp' && one.target === target)
             ?.published;
         if (!port) return [];
-        const url = { host: endpoint?.machine ?? machine.name, port, path: '/' };
-        return { service: name, address: formatUrl(url) };
+        const host = mode === 'host' ? entryHost(snapshot, port) : meshHost;
+        return { service: name, address: formatUrl({ host, port, path: '/' }) };
       }),
   );
+}
+
+/** Returns the address that a form suggests: the first published port, or else port 80 of a node. */
+export function suggestedUrl(snapshot: Snapshot | null): string {
+  if (!snapshot) return '';
+  return publishedUrls(snapshot)[0]?.address ?? formatUrl({ host: entryHost(snapshot), port: 80, path: '/' });
 }
