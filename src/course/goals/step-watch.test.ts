@@ -76,7 +76,7 @@ describe('a mistyped image', () => {
 
   it.each([
     ['ngnix:1.26', create('nginx:1.26'), 'nginx:1.26'],
-    ['nginxx:1.27@sha256:ab', 'docker service update --image=nginx:1.27 web', 'nginx:1.27'],
+    [`nginxx:1.27@sha256:${'a'.repeat(64)}`, 'docker service update --image=nginx:1.27 web', 'nginx:1.27'],
     ['acme/serch:1', create('acme/search:1'), 'acme/search:1'],
   ])('%s meets no goal of "%s", and the hint names the right one', (image, command, meant) => {
     expect(stateWith(image, command)).toMatchObject({ goals: [false], done: false });
