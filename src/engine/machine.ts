@@ -190,7 +190,10 @@ export class Machine {
       dataLedger: outlet.dataLedger,
       noOwnPages: start.noOwnPages,
       briefConnections: start.briefConnections,
-      swarmStore: () => this.swarm.manager?.store ?? null,
+      swarmStore: (container) => {
+        if (this.swarm.state.identity?.role === 'worker') this.executor.apiRefused(container);
+        return this.swarm.manager?.store ?? null;
+      },
       operationDone: (token, result) => this.operationDone(token, result),
       containerExited: (container) => this.executor.containerExited(container),
       healthChanged: (container) => this.executor.healthChanged(container),

@@ -28,6 +28,7 @@ import { linkViews, messageViews } from './snapshot/message-rows.ts';
 import { NodeRows } from './snapshot/node-rows.ts';
 import { endOfLeadership, quorumView } from './snapshot/quorum-row.ts';
 import { RaftRows } from './snapshot/raft-rows.ts';
+import { DecisionRows, WaitRows } from './snapshot/reason-rows.ts';
 import { ServiceRows } from './snapshot/service-rows.ts';
 import { TaskRows } from './snapshot/task-rows.ts';
 import type { Store } from './store/store.ts';
@@ -54,6 +55,8 @@ export class SnapshotBuilder {
   private readonly services = new ServiceRows();
   private readonly tasks = new TaskRows();
   private readonly network = new NetworkViewBuilder();
+  private readonly waits = new WaitRows();
+  private readonly decisions = new DecisionRows();
   private roll: PresentMachines | null = null;
   /** The rows of the nodes, with the moment at which they were built. */
   private nodeRows: { moment: string; views: NodeView[] } | null = null;
@@ -120,6 +123,8 @@ export class SnapshotBuilder {
       inferredCalls: this.source.inference.state.calls,
       visitors: this.visitors,
       taskLoads: this.taskLoads,
+      waits: this.waits.build(present, manager, this.source.commands, kernel.now),
+      decisions: this.decisions.build(kernel.state.journal, manager?.store),
       network,
       error: null,
     };

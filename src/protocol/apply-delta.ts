@@ -60,6 +60,8 @@ export function applyDelta(before: Snapshot, delta: SnapshotDelta): Snapshot {
     ...(delta.pushedImages && { pushedImages: delta.pushedImages }),
     ...(delta.links && { links: delta.links }),
     ...(delta.visitors !== undefined && { visitors: delta.visitors }),
+    ...(delta.waits && { waits: delta.waits }),
+    ...(delta.decisions && { decisions: delta.decisions }),
     ...(delta.taskLoads && { taskLoads: delta.taskLoads }),
     ...(delta.inferredCalls && { inferredCalls: delta.inferredCalls }),
     network: delta.network ? mergeNetwork(before.network ?? NO_NETWORK, delta.network) : before.network,

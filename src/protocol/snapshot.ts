@@ -6,6 +6,7 @@
  */
 
 import type { CommandsView } from './command-report.ts';
+import type { Decision } from './decision.ts';
 import type { EarlyCall } from './early-call.ts';
 import type { EventId, Micros } from './events.ts';
 import type { ExtraAddress } from './faults.ts';
@@ -24,6 +25,7 @@ import type { StoryView } from './story.ts';
 import type { Surprise } from './surprise.ts';
 import type { Backlog, TaskLoad } from './task-load.ts';
 import type { VisitorsView } from './visitors.ts';
+import type { Wait } from './wait.ts';
 
 /** Names of task states, as Docker spells them. */
 export const TASK_STATES = [
@@ -599,6 +601,10 @@ export interface Snapshot {
   visitors?: VisitorsView | null;
   /** The running containers that have a `cpu` setting. Absent: none. */
   taskLoads?: readonly TaskLoad[];
+  /** What the cluster is waiting for; the same object while nothing has changed. Absent for a watched swarm. */
+  waits?: readonly Wait[];
+  /** What settings have decided, the latest last. Absent for a watched swarm. */
+  decisions?: readonly Decision[];
   /** The invariants, checked on this snapshot; the same object while no result has changed. Added by the worker. */
   checks?: readonly CheckView[];
   /** The narration of the latest action, if there is one. Added by the worker, or by the watcher of a real swarm. */

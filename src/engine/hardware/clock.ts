@@ -22,6 +22,11 @@ export function monotonicTime({ rate, base, since }: ClockState, now: Micros): M
   return base + Math.round((now - since) * rate);
 }
 
+/** Converts a monotonic reading to the simulation's time. One from before the rate last changed is taken at true speed. */
+export function trueTime({ rate, base, since }: ClockState, reading: Micros): Micros {
+  return since + (reading < base ? reading - base : Math.floor((reading - base) / rate));
+}
+
 export function wallTime(clock: ClockState, now: Micros): Micros {
   return monotonicTime(clock, now) + clock.offset;
 }

@@ -22,6 +22,7 @@ import {
   type PendingEvent,
   popEvent,
 } from './event-queue.ts';
+import { type DecisionReport, initialJournal, type Journal, recordDecision } from './journal.ts';
 import { drawn, Random, type RandomState, seedStream, streamAt } from './random.ts';
 import { foldExecuted, initialTrace, record, type TraceState } from './trace.ts';
 
@@ -40,6 +41,7 @@ export interface KernelState {
   random: Record<string, RandomState>;
   decisions: DecisionState;
   trace: TraceState;
+  journal: Journal;
   /** Groups whose clocks run fast or slow. */
   rates: Map<string, GroupRate>;
   /** Groups that are paused. */
@@ -94,6 +96,7 @@ export function initialKernel(seed: number): KernelState {
     random: {},
     decisions: initialDecisions(),
     trace: initialTrace(),
+    journal: initialJournal(),
     rates: new Map(),
     frozen: new Map(),
   };
@@ -318,6 +321,11 @@ export class Kernel {
   ): EventId {
     this.cause = this.emit(kind, machine, objects, data, cause);
     return this.cause;
+  }
+
+  /** Records what a setting has decided. This is no event, and leaves the run as it is. */
+  decided(report: DecisionReport, event: EventId = this.cause): void {
+    recordDecision(this.state.journal, { ...report, event }, this.state.now);
   }
 
   /** Runs `work` with a different current cause. */

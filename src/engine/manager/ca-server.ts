@@ -9,11 +9,14 @@
  * in the current cluster spec, whereas the real CA picks up a change only with the next root or leader.
  */
 
+import type { Micros } from '../../protocol/events.ts';
+import type { Wait } from '../../protocol/wait.ts';
 import { byId } from '../kernel/by-id.ts';
+import { aboutNode } from '../store/concerned.ts';
 import { type Cluster, NO_META, type Node, type NodeCertificate, type NodeRole } from '../store/objects.ts';
 import { type StoreEvent, type StoreReader, type Transaction, theCluster } from '../store/store.ts';
 import { tokenDigestHex } from './ca/root-certificate.ts';
-import { issuerOf, ROTATION_INTERVAL, reconcileRotation } from './ca/root-rotation.ts';
+import { issuerOf, ROTATION_INTERVAL, reconcileRotation, unconvergedNodes } from './ca/root-rotation.ts';
 import { LOST_LEADERSHIP } from './controlapi/control-errors.ts';
 import { DEFAULT_CLUSTER_SPEC } from './controlapi/defaults.ts';
 import type { ManagerContext } from './manager-context.ts';
@@ -25,6 +28,8 @@ interface CaState {
   answers: Record<string, CertificateOutcome | { sign: string }>;
   /** True while a root rotation is in progress and its next step is scheduled. */
   rotating: boolean;
+  /** When this leader took up the latest rotation. */
+  rotatingSince: Micros;
 }
 
 const BAD_TOKEN = 'A valid join token is necessary to join this cluster';
@@ -54,7 +59,7 @@ export class CaServer implements Subsystem<CaState> {
 
   constructor(context: ManagerContext, state?: CaState) {
     this.context = context;
-    this.state = state ?? { answers: byId(), rotating: false };
+    this.state = state ?? { answers: byId(), rotating: false, rotatingSince: 0 };
   }
 
   start(): void {
@@ -94,7 +99,17 @@ export class CaServer implements Subsystem<CaState> {
   private rotate(): void {
     if (this.state.rotating || !this.cluster().rootRotation) return;
     this.state.rotating = true;
+    this.state.rotatingSince = this.context.now;
     this.context.requestWrite(this.name, ROTATE);
+  }
+
+  /** Reports the nodes that hold up a rotation, because they are Down. */
+  waits(): Wait[] {
+    if (!this.state.rotating || !this.cluster().rootRotation) return [];
+    const fields = { reason: 'root-rotation', count: 1, since: this.state.rotatingSince, until: null } as const;
+    return unconvergedNodes(this.context.store, this.cluster())
+      .filter(({ status }) => status.state === 'down')
+      .map((node) => ({ ...aboutNode(node), ...fields, setting: null }));
   }
 
   private takeRotationStep(transaction: Transaction): void {

@@ -1,5 +1,7 @@
 /** The state that a manager keeps between events. It is plain data, so that a checkpoint can copy it. */
+
 import type { EventId, Micros } from '../../protocol/events.ts';
+import type { DecisionReport } from '../kernel/journal.ts';
 import type { StoreChange, StoreState } from '../store/store.ts';
 import type { BootstrapOptions } from './bootstrap.ts';
 import type { ControlRequest } from './controlapi/control-request.ts';
@@ -13,7 +15,7 @@ export interface ManagerState {
   turns: Turn[];
   turnScheduled: boolean;
   /** The turn whose Raft entry is proposed but not applied yet. No other turn runs meanwhile. */
-  inFlight: (Turn & { index: number; term: number }) | null;
+  inFlight: (Turn & { index: number; term: number; decisions: TurnDecision[] }) | null;
   /** Term of the last applied entry. */
   appliedTerm: number;
   /** Null unless this manager leads. `subsystems` has their states by name, once they have `started`. */
@@ -52,6 +54,9 @@ export interface Turn {
   data: unknown;
   cause: EventId;
 }
+
+/** A decision of a turn, with its cause. */
+export type TurnDecision = readonly [DecisionReport, EventId];
 
 /** An unanswered control call from this machine's daemon. */
 interface WaitingCall {

@@ -10,6 +10,7 @@
  */
 
 import type { EventId, Micros, ObjectRef } from '../../protocol/events.ts';
+import type { Wait } from '../../protocol/wait.ts';
 import { type DaemonEnvironment, DaemonPart } from '../hardware/daemon-part.ts';
 import { faultBetween } from '../hardware/fault-origins.ts';
 import type { Envelope } from '../hardware/hardware.ts';
@@ -26,7 +27,7 @@ import type { ControlResult } from './controlapi/control-request.ts';
 import { describeChanges, labelSetBy } from './describe-entry.ts';
 import { createSubsystems, LEADER_SUBSYSTEMS, type LeaderSubsystems } from './leader-subsystems.ts';
 import type { ManagerContext, Silence } from './manager-context.ts';
-import type { ManagerState, StoreEntry, Turn } from './manager-state.ts';
+import type { ManagerState, StoreEntry, Turn, TurnDecision } from './manager-state.ts';
 import { ManagerTransport } from './manager-transport.ts';
 import { MembershipChanges } from './membership.ts';
 import type { ManagerMessageKind, ManagerMessages, Relayed, RemoteManager } from './messages.ts';
@@ -68,6 +69,8 @@ export class Manager extends DaemonPart {
   private readonly byName = new Map<string, Subsystem>();
   /** Within a turn, the latest cause recorded for each object. Empty between events. */
   private readonly turnCauses = new Map<string, EventId>();
+  /** The decisions of the turn that is running. Null between turns. */
+  private turnDecisions: TurnDecision[] | null = null;
   /** Membership changes applied in the event that is being handled; empty between events. */
   private readonly appliedChanges: ConfEntry[] = [];
 
@@ -125,6 +128,11 @@ export class Manager extends DaemonPart {
     if (!silence) return null;
     const ahead = this.hardware.monotonicClock(this.machine) - this.kernel.now;
     return { ...silence, heardAt: silence.heardAt - ahead, downAt: silence.downAt - ahead };
+  }
+
+  /** Returns what the leader's subsystems are waiting for, with times on this machine's monotonic clock. */
+  waits(): Wait[] {
+    return this.subsystems.flatMap((subsystem) => subsystem.waits?.() ?? []);
   }
 
   /** Returns the list of managers that agents are given. */
@@ -251,10 +259,16 @@ export class Manager extends DaemonPart {
   private runTurn(turn: Turn): void {
     if (this.turnCauses.size > 0) this.turnCauses.clear();
     const transaction = new Transaction(this.store, this.wallClock);
+    const decisions: TurnDecision[] = [];
+    this.turnDecisions = decisions;
     if (turn.writer === 'bootstrap') bootstrapCluster(transaction, this.state.bootstrap!, this.kernel);
     else if (turn.writer === PREBUILT_WRITER) putAll(transaction, turn.data as readonly StoreObject[]);
     else this.byName.get(turn.writer)?.write(transaction, turn.data);
-    if (transaction.size === 0) return this.wrote(turn, true);
+    this.turnDecisions = null;
+    if (transaction.size === 0) {
+      for (const decision of decisions) this.kernel.decided(...decision);
+      return this.wrote(turn, true);
+    }
     const changes = transaction.changes();
     const entry: StoreEntry = {
       note: describeChanges(changes, this.store),
@@ -267,7 +281,7 @@ export class Manager extends DaemonPart {
     // Set before proposing: a sole member may apply the entry before `propose` returns.
     const index = this.raftNode.nextIndex();
     const { term } = this.raftNode.raft.state;
-    this.state.inFlight = { writer: turn.writer, data: turn.data, cause: turn.cause, index, term };
+    this.state.inFlight = { writer: turn.writer, data: turn.data, cause: turn.cause, index, term, decisions };
     const result = this.raftNode.propose(entry);
     if (result.ok) return;
     this.state.inFlight = null;
@@ -318,6 +332,7 @@ export class Manager extends DaemonPart {
           changes: changes.length,
         });
       const events = this.store.apply(changes, entry.index);
+      if (isOwnProposal) for (const decision of inFlight.decisions) this.kernel.decided(...decision);
       this.host.storeChanged(events);
       if (this.isLeading) {
         traceChanges(events, this.store, causes, (kind, objects, payload, why) =>
@@ -379,6 +394,10 @@ export class Manager extends DaemonPart {
       random: (purpose: string, subject?: string): Random => kernel.random(purpose, subject),
       newId: (subject?: string) => kernel.chosenId(subject ?? '', swarmId(kernel.random('ids', subject))),
       decisions: kernel.decisions,
+      decided: (report) => {
+        if (this.turnDecisions) this.turnDecisions.push([report, kernel.cause]);
+        else kernel.decided(report);
+      },
       emit: (kind, objects, payload, cause) => kernel.emit(kind, machine, objects, payload, cause),
       begin: (kind, objects, payload, cause) =>
         this.attribute(objects, kernel.begin(kind, machine, objects, payload, cause)),

@@ -6,7 +6,11 @@
  * never removes itself: it transfers leadership, and the next leader finishes the job. A member whose node was
  * force-removed is removed the same way, as soon as possible.
  */
+import type { Micros } from '../../protocol/events.ts';
+import type { Wait } from '../../protocol/wait.ts';
+import { byId } from '../kernel/by-id.ts';
 import { milliseconds, seconds } from '../kernel/time.ts';
+import { aboutNode } from '../store/concerned.ts';
 import type { Node } from '../store/objects.ts';
 import type { StoreEvent, Transaction } from '../store/store.ts';
 import type { ManagerContext } from './manager-context.ts';
@@ -15,6 +19,8 @@ import type { Subsystem } from './subsystem.ts';
 interface RoleManagerState {
   /** Node ids whose role has to change. */
   pending: string[];
+  /** When each of them was last added. */
+  since: Record<string, Micros>;
   /** True while a retry timer is set. */
   retry: boolean;
 }
@@ -31,7 +37,7 @@ export class RoleManager implements Subsystem<RoleManagerState> {
 
   constructor(context: ManagerContext, state?: RoleManagerState) {
     this.context = context;
-    this.state = state ?? { pending: [], retry: false };
+    this.state = state ?? { pending: [], since: byId(), retry: false };
   }
 
   start(): void {
@@ -75,10 +81,29 @@ export class RoleManager implements Subsystem<RoleManagerState> {
     this.reconcile();
   }
 
+  /** Reports the demotions that would leave no manager, or no quorum. */
+  waits(): Wait[] {
+    const { store } = this.context;
+    return this.state.pending.flatMap((id): Wait | [] => {
+      const node = store.get('node', id);
+      if (node?.spec.desiredRole !== 'worker' || !this.memberOf(id)) return [];
+      const base = { ...aboutNode(node), count: 1, since: this.state.since[id]!, until: null, setting: null };
+      const remaining = this.context.members().filter(({ nodeId }) => nodeId !== id);
+      if (remaining.length === 0) return { ...base, reason: 'last-manager' };
+      const unreachable = remaining
+        .filter(({ reachable }) => !reachable)
+        .map(({ nodeId }) => store.get('node', nodeId)?.description?.hostname ?? nodeId);
+      return unreachable.length < remaining.length / 2
+        ? []
+        : { ...base, reason: 'demotion', unreachable: unreachable.sort() };
+    });
+  }
+
   /** Adds the node to `pending` if its role has to change. Returns true if it was added. */
   private consider(node: Node): boolean {
     if (node.spec.desiredRole === node.role || this.state.pending.includes(node.id)) return false;
     this.state.pending.push(node.id);
+    this.state.since[node.id] = this.context.now;
     return true;
   }
 

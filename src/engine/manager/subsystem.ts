@@ -11,9 +11,12 @@
  * fresh state (`start`). When a checkpoint is restored, the state is passed to the constructor and `start` is not
  * called.
  */
+
 import type { EventPayloads } from '../../protocol/event-payloads.ts';
 import type { EventId, EventKind, Micros, ObjectRef } from '../../protocol/events.ts';
+import type { Wait } from '../../protocol/wait.ts';
 import type { DecisionLog } from '../kernel/decisions.ts';
+import type { DecisionReport } from '../kernel/journal.ts';
 import type { Random } from '../kernel/random.ts';
 import type { Store, StoreEvent, Transaction } from '../store/store.ts';
 
@@ -71,6 +74,8 @@ export interface LeaderContext {
   /** Traces what a subsystem did; see `Kernel.emit` and `Kernel.begin`. */
   emit: Emit;
   begin: Emit;
+  /** Reports what a setting has decided. A decision of a turn counts only once the turn's entry is committed. */
+  decided(report: DecisionReport): void;
   /** Members of the raft group. */
   members(): RaftMember[];
   /** Returns true if this member could be removed without losing the quorum. `swarmkit: raft.go CanRemoveMember` */
@@ -97,4 +102,6 @@ export interface Subsystem<State = unknown> {
   membersChanged?(): void;
   /** Handles a timer that the subsystem set. */
   timer?(kind: string, data: unknown): void;
+  /** Returns what it is waiting for, with times on the clock of `LeaderContext.now`. It must change nothing. */
+  waits?(): readonly Wait[];
 }

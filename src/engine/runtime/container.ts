@@ -140,6 +140,10 @@ export function isUp({ state }: Container): boolean {
   return state === 'running' || state === 'paused';
 }
 
+/** Returns its stop signal, unless that was sent to an earlier run. */
+export const stoppingOf = ({ stopping, startedAt }: Container): Container['stopping'] =>
+  stopping && stopping.since >= (startedAt ?? 0) ? stopping : undefined;
+
 /** Returns the configured networks. A container without any is on the default bridge. */
 export function networksOf({ networks, offline }: ContainerConfig): ContainerConfig['networks'] {
   return networks.length > 0 || offline ? networks : [{ id: 'bridge', name: 'bridge', address: '', aliases: [] }];
@@ -199,6 +203,8 @@ export interface Container {
   };
   /** The health check in progress, with its start time and output so far. */
   probing?: { execID: string; startedAt: Micros; output: string };
+  /** When its next health check begins. Only the snapshot reads it. */
+  nextCheck?: Micros;
   /** Its latest stop signal. Only the snapshot reads it. */
   stopping?: { readonly signal: string; readonly since: Micros; readonly killAt: Micros };
   /** The task it belongs to, or null. */

@@ -14,6 +14,7 @@ import type { Processes } from './processes.ts';
 
 /** The prefix of health check tokens and timers. */
 export const PROBE = 'probe/';
+export const DEFAULT_INTERVAL: Micros = seconds(30);
 /** Limits on the stored results and on the output of each. */
 const MAX_PROBES = 5;
 const PROBE_OUTPUT = 4096;
@@ -23,6 +24,7 @@ interface HealthOwner {
   readonly library: ImageLibrary;
   find(id: string): Container | undefined;
   schedule(delay: Micros, kind: string, data: Readonly<Record<string, unknown>>): void;
+  clockRate(): number;
   /** For `docker events`. */
   event(container: Container, action: string, more: Readonly<Record<string, string>>): void;
   /** The container has become healthy or unhealthy. */
@@ -49,10 +51,9 @@ export class HealthChecks {
       container.health.status === 'starting' &&
       startPeriod > 0 &&
       this.kernel.now - (container.startedAt ?? 0) < startPeriod;
-    this.owner.schedule(starting ? startInterval : interval, 'runtime.probe', {
-      id: container.id,
-      run: container.run,
-    });
+    const delay = starting ? startInterval : interval;
+    container.nextCheck = this.kernel.now + Math.round(delay / this.owner.clockRate());
+    this.owner.schedule(delay, 'runtime.probe', { id: container.id, run: container.run });
   }
 
   /**
@@ -120,10 +121,10 @@ export class HealthChecks {
 }
 
 /** Replaces zero values with Docker's defaults. */
-function withDefaults(health: NonNullable<ContainerConfig['health']>): NonNullable<ContainerConfig['health']> {
+export function withDefaults(health: NonNullable<ContainerConfig['health']>): NonNullable<ContainerConfig['health']> {
   return {
     ...health,
-    interval: health.interval || seconds(30),
+    interval: health.interval || DEFAULT_INTERVAL,
     timeout: health.timeout || seconds(30),
     startInterval: health.startInterval || seconds(5),
     retries: health.retries || 3,

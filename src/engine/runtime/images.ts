@@ -4,6 +4,7 @@
  */
 
 import type { PullRefusal } from '../../protocol/event-payloads.ts';
+import type { Micros } from '../../protocol/events.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { milliseconds } from '../kernel/time.ts';
 import type { Container, Image } from './container.ts';
@@ -32,6 +33,8 @@ export interface ImageState {
   registry: Registry;
   /** Pulls in progress by reference, with the tokens that wait for each. */
   pulls: Record<string, string[]>;
+  /** When each of them ends. */
+  pullEnds: Record<string, Micros>;
 }
 
 export class ImageStore {
@@ -147,6 +150,7 @@ export class ImageStore {
     this.state.pulls[key] = [token];
     this.kernel.emit('image.pulling', this.machine, [`machine:${this.machine}`], { image: name });
     const takes = this.kernel.random('runtime', `${this.machine} pull`).between(PULL_TIME.least, PULL_TIME.most);
+    this.state.pullEnds[key] = this.kernel.now + Math.round(takes / this.kernel.rateOf(this.machine));
     const data = { machine: this.machine, name, reference: { ...parsed, platform } };
     this.kernel.schedule(takes, 'runtime.pulled', this.machine, data);
   }
@@ -155,6 +159,7 @@ export class ImageStore {
     const key = pullKey(name, reference);
     const waiting = this.state.pulls[key] ?? [];
     delete this.state.pulls[key];
+    delete this.state.pullEnds[key];
     if (this.host.isDiskFull?.()) {
       const blob = `/var/lib/docker/tmp/GetImageBlob${this.kernel.random('runtime').int(1e9)}`;
       const result = failed('no-space', `write ${blob}: no space left on device`);

@@ -32,7 +32,7 @@ export interface ProcessesHost extends Pick<ProgramContext, 'noOwnPages' | 'brie
   files(container: Container): ContainerFiles;
   /** Returns the images pushed to the registry, as `name:tag`. */
   pushed(): readonly string[];
-  swarmStore(): ProgramContext['swarmStore'];
+  swarmStore(container: Container): ProgramContext['swarmStore'];
   /** Infers the ports and calls of stand-ins, the generic servers that play images which are not simulated. */
   readonly inference: WiringSource | undefined;
   /** Returns true if the container's server finishes its requests before it acts on this signal. */
@@ -159,7 +159,7 @@ export class ProcessContext implements ProgramContext {
   }
 
   get swarmStore(): ProgramContext['swarmStore'] {
-    return this.runner.host.swarmStore();
+    return this.runner.host.swarmStore(this.container);
   }
 
   get wiring(): Wiring {

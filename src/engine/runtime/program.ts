@@ -70,7 +70,7 @@ export interface ProgramContext {
   allocate(bytes: number): boolean;
   /** The images pushed to the registry, as `name:tag`. */
   readonly pushed: readonly string[];
-  /** The swarm's store, as a mounted `docker.sock` exposes it. Null unless this machine is a manager. */
+  /** The swarm's store, as a mounted `docker.sock` exposes it. Null unless this machine is a manager. Reading it is a request. */
   readonly swarmStore: StoreReader | null;
   /** The ports and calls that have been inferred for stand-ins. Absent where there is no swarm. */
   readonly wiring?: Wiring;

@@ -47,8 +47,8 @@ export interface RuntimeHost extends Pick<ProgramContext, 'noOwnPages' | 'briefC
   /** Absent where there is no swarm. */
   readonly dataLedger?: DataLedger;
   readonly outside: OutsideStorage;
-  /** Returns the store of this machine's manager, if it has one. */
-  swarmStore?(): StoreReader | null;
+  /** Answers a container that asks about the swarm: with the store of this machine's manager, if it has one. */
+  swarmStore?(container: Container): StoreReader | null;
   /** Returns the machine's CPU count. */
   cpus(): number;
   memoryBytes(): number;

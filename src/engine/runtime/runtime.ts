@@ -23,7 +23,7 @@ import type { BindSourceState, NfsServer } from '../../protocol/host-files.ts';
 import { extended } from '../kernel/extended.ts';
 import { hexId } from '../kernel/ids.ts';
 import type { Kernel } from '../kernel/kernel.ts';
-import { milliseconds, seconds } from '../kernel/time.ts';
+import { milliseconds } from '../kernel/time.ts';
 import {
   type Container,
   type ContainerConfig,
@@ -74,8 +74,6 @@ const NOTICE_TIME: Micros = milliseconds(150);
 const OUTGROW_TIME: Micros = milliseconds(700);
 /** Delay from an exec request to its first instruction. */
 export const EXEC_TIME = { least: milliseconds(25), most: milliseconds(70) };
-/** `moby: container.go defaultStopTimeout` */
-export const DEFAULT_STOP_GRACE: Micros = seconds(10);
 
 export interface RuntimeState extends ImageState {
   containers: Map<string, Container>;
@@ -118,6 +116,7 @@ export function initialRuntime(): RuntimeState {
     bindSources: {},
     nfs: null,
     pulls: {},
+    pullEnds: {},
     stopWaiters: [],
     nextPid: 2000,
     cpu: initialCpu(),
@@ -167,7 +166,7 @@ export class Runtime {
       briefConnections: host.briefConnections,
       finishesOn: (container, signal) =>
         !host.briefConnections && host.library.finishesOn(container, this.images.ofContainer(container), signal),
-      swarmStore: () => host.swarmStore?.() ?? null,
+      swarmStore: (container) => host.swarmStore?.(container) ?? null,
       written: (...output) => this.written(...output),
       ended: (container, process, code) => this.processEnded(container, process, code),
     });
@@ -176,6 +175,7 @@ export class Runtime {
       find: (id) => state.containers.get(id),
       schedule: (delay, kind, data) => this.schedule(delay, kind, data),
       event: (container, action, more) => this.event(container, action, more),
+      clockRate: () => kernel.rateOf(machine),
       changed: (container) => this.healthChanged(container),
     });
   }
@@ -611,6 +611,7 @@ export class Runtime {
   /** Drops pending operations and their waiters after the daemon has stopped. */
   dropPendingWork(): void {
     this.state.pulls = {};
+    this.state.pullEnds = {};
     this.state.stopWaiters = [];
     this.state.starting = {};
     for (const container of this.state.containers.values())

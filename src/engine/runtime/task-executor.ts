@@ -12,22 +12,34 @@ import { behaviourLabels } from '../../docker/behaviour/labels.ts';
 import type * as api from '../../docker/engine-api.ts';
 import { type ParseResult, parsed, unparsable } from '../../lib/go-template/parse-result.ts';
 import type { Micros } from '../../protocol/events.ts';
+import { settingOf } from '../../protocol/settings.ts';
+import type { Wait } from '../../protocol/wait.ts';
 import type { Agent } from '../agent/agent.ts';
 import type { Executor, OperationResult, TaskOperation } from '../agent/executor.ts';
 import { byId } from '../kernel/by-id.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { milliseconds, seconds } from '../kernel/time.ts';
+import { DEFAULT_STOP_GRACE } from '../manager/orchestrator/service.ts';
 import { expandContainerSpec, expandPayload } from '../manager/template/expand.ts';
+import { aboutTasks, durationSetting } from '../store/concerned.ts';
 import type { Mount, Task, TaskStatus } from '../store/objects.ts';
 import { taskName } from '../store/task-name.ts';
-import { type Container, type ContainerConfig, type ContainerMount, isUp, volumeOptionsOf } from './container.ts';
+import {
+  type Container,
+  type ContainerConfig,
+  type ContainerMount,
+  isUp,
+  stoppingOf,
+  volumeOptionsOf,
+} from './container.ts';
 import { CONNECT_TO_HOST } from './container-errors.ts';
 import type { MountedFile } from './container-files.ts';
 import type { AttachmentController, TaskNetwork } from './container-network.ts';
 import { copiedFailure } from './registry.ts';
 import { readLogin } from './registry-access.ts';
-import { DEFAULT_STOP_GRACE, type Runtime } from './runtime.ts';
+import type { Runtime } from './runtime.ts';
 import type { RuntimeResult } from './runtime-host.ts';
+import { apiRefusal, healthWait, killOf, markedUnhealthy } from './task-reasons.ts';
 import { validateTaskMounts } from './validate-mounts.ts';
 
 /** `controller.go Shutdown`: after the service binding is deactivated. */
@@ -253,7 +265,9 @@ export class TaskExecutor implements Executor {
   containerExited(container: Container): void {
     const { taskId } = container;
     if (!taskId) return;
-    const operation = this.state.operations[taskId]?.operation;
+    const { operation, task } = this.state.operations[taskId] ?? {};
+    const kill = task && killOf(task, container, this.machine, this.kernel.now);
+    if (kill) this.kernel.decided(kill);
     if (operation === 'wait' || operation === 'start') this.exitedResult(taskId, container);
   }
 
@@ -268,6 +282,7 @@ export class TaskExecutor implements Executor {
       container.health.status === 'unhealthy' &&
       (current.operation === 'start' || current.operation === 'wait')
     ) {
+      this.kernel.decided(markedUnhealthy(current.task, container, this.machine));
       const drain = this.network.disable(taskId) ? DRAIN_TIME : 0;
       this.kernel.schedule(drain, 'executor.stop-unhealthy', this.machine, { machine: this.machine, taskId });
     }
@@ -289,6 +304,57 @@ export class TaskExecutor implements Executor {
   private startedOrWaiting(taskId: string, container: Container): void {
     if (container.config.health && container.health.status !== 'healthy') return;
     this.succeed(taskId);
+  }
+
+  /** Called when a container's program has asked this worker's daemon about the swarm. */
+  apiRefused({ taskId }: Container): void {
+    const task = taskId && this.state.operations[taskId]?.task;
+    if (task) this.kernel.decided(apiRefusal(task, this.machine));
+  }
+
+  /** Reports what this host's tasks are waiting for, and its other containers while they are being stopped. */
+  waits(nodeId: string | undefined): Wait[] {
+    const { machine } = this;
+    const { containers, pulls, pullEnds } = this.runtime.state;
+    const waits: Wait[] = [];
+    for (const [key, tokens] of Object.entries(pulls))
+      for (const token of tokens) {
+        const current = this.state.operations[token.split('/')[1] ?? ''];
+        if (current?.token !== token) continue;
+        const times = { since: current.since, until: pullEnds[key] ?? null };
+        waits.push({ ...aboutTasks([current.task], machine), ...times, reason: 'image-pull', count: 1, setting: null });
+      }
+    for (const container of containers.values()) {
+      if (container.state !== 'running' || (!container.stopping && !container.config.health)) continue;
+      const { operation, task } = this.state.operations[container.taskId ?? ''] ?? {};
+      const isChecked = task && (operation === 'start' || operation === 'wait');
+      const wait = this.stopWait(container, task, nodeId) ?? (isChecked && healthWait(task, container, machine));
+      if (wait) waits.push(wait);
+    }
+    return waits;
+  }
+
+  private stopWait(container: Container, task: Task | undefined, nodeId: string | undefined): Wait | null {
+    const stopping = stoppingOf(container);
+    if (!stopping) return null;
+    const { signal, since, killAt } = stopping;
+    const { machine } = this;
+    const { name, stopGrace } = container.config;
+    const subject = { kind: 'node', id: nodeId ?? machine, name: machine } as const;
+    // `docker stop -t` can also be given a task's container.
+    const isOfSpec = task && killAt - since === stopGrace;
+    return {
+      ...(task ? aboutTasks([task], machine) : { subject, tasks: [], name, node: machine }),
+      reason: 'stop-grace',
+      signal,
+      ...(container.processes[0]?.isFinishing && { isFinishing: true }),
+      count: 1,
+      since,
+      until: killAt,
+      setting: isOfSpec
+        ? durationSetting(task, 'stop-grace-period', stopGrace)
+        : settingOf('t', name, (killAt - since) / seconds(1)),
+    };
   }
 
   private exitedResult(taskId: string, container: Container): void {

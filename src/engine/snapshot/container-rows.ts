@@ -7,7 +7,7 @@ import { strayOptionIn } from '../../docker/stray-option.ts';
 import { keep, keepList } from '../../lib/keep-rows.ts';
 import { type ContainerView, type ProbeResult, SHOWN_PROBES, type VolumeView } from '../../protocol/snapshot.ts';
 import { behaviourView } from '../runtime/behaviour-view.ts';
-import type { Container } from '../runtime/container.ts';
+import { type Container, stoppingOf } from '../runtime/container.ts';
 import { limitOf } from '../runtime/cpu.ts';
 import { failedCheckOf } from '../runtime/exit-evidence.ts';
 import type { ImageLibrary } from '../runtime/image-library.ts';
@@ -47,7 +47,7 @@ function containerView(
   { ownPage, holds, routes, upstreams }: Pick<ContainerView, 'ownPage' | 'holds' | 'routes' | 'upstreams'>,
 ): ContainerView {
   const { id, config, state, exitCode, taskId, startedAt, finishedAt } = container;
-  const stopping = stoppingOf(container);
+  const stopping = pendingStop(container);
   const takenPort = takenPortOf(container);
   return {
     id,
@@ -101,7 +101,7 @@ function describes(view: ContainerView, container: Container, isStandIn: boolean
     view.health === health &&
     view.probes?.join() === probes?.join() &&
     view.failedCheck?.output === failedCheck?.output &&
-    view.stopping?.killAt === stoppingOf(container)?.killAt &&
+    view.stopping?.killAt === pendingStop(container)?.killAt &&
     view.isFinishing === container.processes[0]?.isFinishing &&
     view.name === container.config.name
   );
@@ -112,9 +112,8 @@ function takenPortOf({ state, error }: Container): number | undefined {
   return match ? Number(match[1]) : undefined;
 }
 
-/** A stop signal applies only to the run that got it. */
-const stoppingOf = ({ state, stopping, startedAt }: Container): ContainerView['stopping'] =>
-  state === 'running' && stopping && stopping.since >= (startedAt ?? 0) ? stopping : undefined;
+const pendingStop = (container: Container): ContainerView['stopping'] =>
+  container.state === 'running' ? stoppingOf(container) : undefined;
 
 /** Returns the container's health status, if it has a health check. */
 function healthOf(container: Container): Pick<ContainerView, 'health' | 'probes' | 'failedCheck'> {

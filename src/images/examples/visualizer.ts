@@ -21,8 +21,9 @@ export const visualizer = answering(
   (context) => html(200, page('Visualizer', ['<h1>Docker Swarm Visualizer</h1>', ...swarmOf(context)])),
 );
 
-function swarmOf({ config, swarmStore: store }: ProgramContext): string[] {
-  if (!config.mounts.some(({ target }) => target === SOCKET)) return [errorLine(`connect ENOENT ${SOCKET}`)];
+function swarmOf(context: ProgramContext): string[] {
+  if (!context.config.mounts.some(({ target }) => target === SOCKET)) return [errorLine(`connect ENOENT ${SOCKET}`)];
+  const store = context.swarmStore;
   if (!store) return [errorLine('This node is not a swarm manager. Add the constraint node.role==manager.')];
   const nodes = [...store.all('node')].map(({ id, description, role, status }) => {
     const tasks = store

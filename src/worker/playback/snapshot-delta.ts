@@ -83,6 +83,8 @@ export function diffSnapshots(before: Snapshot, after: Snapshot): SnapshotDelta 
     ...(before.pushedImages !== after.pushedImages && { pushedImages: after.pushedImages ?? [] }),
     ...(before.links !== after.links && { links: after.links ?? [] }),
     ...(before.visitors !== after.visitors && { visitors: after.visitors ?? null }),
+    ...(before.waits !== after.waits && { waits: after.waits ?? [] }),
+    ...(before.decisions !== after.decisions && { decisions: after.decisions ?? [] }),
     ...(before.taskLoads !== after.taskLoads && { taskLoads: after.taskLoads ?? [] }),
     ...(before.inferredCalls !== after.inferredCalls && { inferredCalls: after.inferredCalls ?? [] }),
     ...(before.stale !== after.stale && { stale: after.stale ?? null }),

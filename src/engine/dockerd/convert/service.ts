@@ -1,8 +1,9 @@
 /** Services as Docker's JSON. `moby: daemon/cluster/convert/service.go ServiceFromGRPC`, `api/types/swarm/service.go` */
+
 import type * as api from '../../../docker/engine-api.ts';
 import type { ServiceWithCounts } from '../../manager/controlapi/control-request.ts';
-import { DEFAULT_RESTART, DEFAULT_STOP_GRACE } from '../../manager/controlapi/defaults.ts';
-import { DEFAULT_UPDATE } from '../../manager/orchestrator/service.ts';
+import { DEFAULT_RESTART } from '../../manager/controlapi/defaults.ts';
+import { DEFAULT_STOP_GRACE, DEFAULT_UPDATE } from '../../manager/orchestrator/service.ts';
 import type {
   Endpoint,
   EndpointSpec,

@@ -11,9 +11,12 @@
  */
 
 import { deepEqual } from '../../../lib/deep-equal.ts';
+import { groupBy } from '../../../lib/group-by.ts';
 import { formatAddress, overlaps, parseSubnet, type Subnet } from '../../../lib/subnets.ts';
 import type { EventId, Micros, ObjectRef } from '../../../protocol/events.ts';
+import type { Wait } from '../../../protocol/wait.ts';
 import { seconds } from '../../kernel/time.ts';
+import { aboutTasks } from '../../store/concerned.ts';
 import type {
   Endpoint,
   IpamConfig,
@@ -53,6 +56,8 @@ export interface AllocatorState {
   dirty: Record<Allocated, Map<string, EventId>>;
   /** The objects whose allocation failed. */
   waiting: Record<Allocated, Map<string, EventId>>;
+  /** When each waiting task began to wait. */
+  since: Map<string, Micros>;
   /** True if something was freed since the last attempt. */
   freed: boolean;
   lastRetry: Micros;
@@ -77,6 +82,7 @@ export class Allocator implements Subsystem<AllocatorState> {
       vniCursor: FIRST_VNI - 1,
       dirty: nothing(),
       waiting: nothing(),
+      since: new Map(),
       freed: false,
       lastRetry: context.now,
     };
@@ -121,11 +127,31 @@ export class Allocator implements Subsystem<AllocatorState> {
         dirty[kind].delete(id);
         const waited = waiting[kind].delete(id);
         const why = work[kind](id, cause);
-        if (why === null) continue;
+        if (why === null) {
+          this.state.since.delete(id);
+          continue;
+        }
+        if (kind === 'task' && !waited) this.state.since.set(id, this.context.now);
         waiting[kind].set(id, cause);
         if (!waited) this.context.emit('allocator.waiting', [`${kind}:${id}`], why, cause);
       }
     }
+  }
+
+  waits(): Wait[] {
+    const { store } = this.context;
+    const { since } = this.state;
+    const waiting = [...since.keys()]
+      .flatMap((id) => store.get('task', id) ?? [])
+      .filter(({ desiredState }) => desiredState <= TaskState.complete);
+    return [...groupBy(waiting, ({ serviceId }) => serviceId).values()].map((tasks) => ({
+      ...aboutTasks(tasks, store),
+      reason: 'allocation',
+      count: tasks.length,
+      since: since.get(tasks[0]!.id)!,
+      until: null,
+      setting: null,
+    }));
   }
 
   // ---- pending work
@@ -138,6 +164,7 @@ export class Allocator implements Subsystem<AllocatorState> {
       if (kind in dirty) {
         dirty[kind as Allocated].delete(id);
         waiting[kind as Allocated].delete(id);
+        this.state.since.delete(id);
       }
       if (kind === 'network') this.removeAttachments(id);
     } else if (kind === 'network') {

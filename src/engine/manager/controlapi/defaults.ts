@@ -8,8 +8,6 @@ import { CLUSTER_NAME } from '../../store/objects.ts';
 
 export const DEFAULT_RESTART: RestartPolicy = { condition: 'any', delay: seconds(5), maxAttempts: 0, window: 0 };
 
-export const DEFAULT_STOP_GRACE = seconds(10);
-
 export const NO_RESOURCES: Resources = { nanoCpus: 0, memoryBytes: 0, generic: [] };
 
 export const NO_PLACEMENT: Placement = { constraints: [], preferences: [], maxReplicas: 0, platforms: [] };

@@ -6,6 +6,7 @@
  */
 
 import { deepEqual } from '../../../lib/deep-equal.ts';
+import { decisionOnService, serviceSetting } from '../../store/concerned.ts';
 import { NO_META, type Service, type ServiceSpec, type Task, TaskState } from '../../store/objects.ts';
 import { withRegistryAuth } from '../../store/registry-auth.ts';
 import type { StoreReader } from '../../store/store.ts';
@@ -119,6 +120,8 @@ export function updateService(context: WriteContext, old: Service, request: Upda
     name,
     ...specChanges(tx, old.spec, changed.spec),
   });
+  if (!isJob(spec.mode) && deepEqual(old.spec, changed.spec))
+    leader.decided(decisionOnService('nothing-to-update', changed, serviceSetting(changed, 'force', '')));
   tx.update(nextIteration(changed, leader.wallClock));
   return { ok: true, value: null };
 }

@@ -9,7 +9,10 @@
  */
 
 import type { EventId, Micros } from '../../../protocol/events.ts';
+import { durationValue, type Setting, settingOf } from '../../../protocol/settings.ts';
+import type { Wait } from '../../../protocol/wait.ts';
 import { milliseconds, seconds } from '../../kernel/time.ts';
+import { aboutNode } from '../../store/concerned.ts';
 import {
   type Config,
   type Network,
@@ -37,6 +40,8 @@ import type { Subsystem } from '../subsystem.ts';
 const HEARTBEAT_EPSILON: Micros = milliseconds(500);
 const GRACE_PERIODS = 3;
 const GRACE_PERIODS_UNKNOWN = 6;
+/** With a heartbeat period this long, a node can be gone for a long time before a heartbeat is overdue. */
+const LONG_PERIOD: Micros = seconds(10);
 /** Reports are written on a fixed ticker, so a report waits half this interval on average. */
 const STATUS_BATCH: Micros = milliseconds(100);
 const ASSIGNMENT_BATCH: Micros = milliseconds(100);
@@ -159,6 +164,25 @@ export class Dispatcher implements Subsystem<DispatcherState> {
       : [this.state.startedAt, this.state.awaited[nodeId] ?? 0, GRACE_PERIODS_UNKNOWN];
     const isOverdue = now - heardAt > (downAt - heardAt) / periods + HEARTBEAT_EPSILON;
     return isOverdue && downAt > now ? { heardAt, downAt, periods } : null;
+  }
+
+  /** Reports the heartbeats that are overdue, or with a long period, all that are expected. */
+  waits(): Wait[] {
+    const waits: Wait[] = [];
+    for (const node of this.context.store.all('node')) {
+      if (node.status.state === 'down' || !node.description) continue;
+      const session = this.state.sessions[node.id];
+      const isRare = session && session.expiresAt - session.heardAt >= GRACE_PERIODS * LONG_PERIOD;
+      const silence = isRare ? { heardAt: session.heardAt, downAt: session.expiresAt } : this.silenceOf(node.id);
+      if (!silence) continue;
+      const times = { since: silence.heardAt, until: silence.downAt };
+      waits.push({ ...aboutNode(node), ...times, reason: 'heartbeat', count: 1, setting: this.heartbeatSetting() });
+    }
+    return waits;
+  }
+
+  private heartbeatSetting(): Setting {
+    return settingOf('dispatcher-heartbeat', '', durationValue(this.period()));
   }
 
   /** Sends the new list of managers to the agents after a Raft membership change. */
@@ -349,6 +373,9 @@ export class Dispatcher implements Subsystem<DispatcherState> {
       payload,
       context.silenceOf(hostname) || context.cause,
     );
+    const node = context.store.get('node', nodeId);
+    if (node)
+      context.decided({ ...aboutNode(node), outcome: 'marked-down', setting: this.heartbeatSetting(), specVersion: 0 });
   }
 
   /** Draws the next heartbeat period: 5 s (or the cluster's setting), plus or minus half a second. */

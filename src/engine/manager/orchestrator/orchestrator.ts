@@ -8,12 +8,13 @@
 
 import type { EventId } from '../../../protocol/events.ts';
 import type { TaskReason } from '../../../protocol/reasons.ts';
+import type { Wait } from '../../../protocol/wait.ts';
 import { type Service, type Task, TaskState } from '../../store/objects.ts';
 import type { StoreEvent, Transaction } from '../../store/store.ts';
 import type { LeaderContext, Subsystem } from '../subsystem.ts';
 import { initialRestarts, type RestartState, RestartSupervisor } from './restart/restart.ts';
 import { CHANGES_PER_TURN } from './service.ts';
-import { setDesiredState } from './task.ts';
+import { isTerminal, setDesiredState } from './task.ts';
 import { type InitHandler, takeOverTasks } from './taskinit/task-init.ts';
 import { initialUpdates, UpdateSupervisor, type UpdateSupervisorState } from './update/updater.ts';
 
@@ -72,6 +73,7 @@ export abstract class Orchestrator<State extends OrchestratorState> implements S
   onCommit(events: readonly StoreEvent[]): void {
     for (const event of events) {
       this.follow(event);
+      if (event.kind === 'task') this.noteEnd(event);
       if (event.kind === 'service' && this.isRelated(event.object)) this.serviceChanged(event);
     }
     this.restarts.onCommit(events);
@@ -90,6 +92,17 @@ export abstract class Orchestrator<State extends OrchestratorState> implements S
     }
     this.restarts.write(transaction);
     if (!this.work(transaction)) this.context.requestWrite(this.name);
+  }
+
+  waits(): Wait[] {
+    return [...this.restarts.waits(), ...this.updates.waits()];
+  }
+
+  /** Shows the updater a task that has just ended by itself. */
+  private noteEnd({ object: task, old }: StoreEvent<'task'>): void {
+    if (!old || isTerminal(old) || !isTerminal(task) || task.desiredState > TaskState.running) return;
+    const service = this.context.store.get('service', task.serviceId);
+    if (service && this.isRelated(service)) this.updates.explainEnd(service, task, old);
   }
 
   protected reconcileSoon(serviceId: string): void {

@@ -23,6 +23,9 @@ export const isJob = (service: Service | undefined): boolean => isReplicatedJob(
 /** Returns true if the service's slots are nodes rather than numbers. */
 export const isPerNode = (service: Service | undefined): boolean => isGlobal(service) || isGlobalJob(service);
 
+/** `moby: container.go defaultStopTimeout` */
+export const DEFAULT_STOP_GRACE = seconds(10);
+
 /** The default update and rollback configuration. */
 export const DEFAULT_UPDATE: UpdateConfig = {
   parallelism: 1,

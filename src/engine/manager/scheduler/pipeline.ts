@@ -58,12 +58,17 @@ export class Pipeline {
     return refused;
   }
 
+  /** The filters that have rejected a node since the last one passed, the most frequent first. */
+  get obstacles(): FilterName[] {
+    return this.failing.map(({ name }) => name);
+  }
+
+  private get failing(): Pipeline['filters'] {
+    return this.filters.filter((filter) => filter.failures > 0).toSorted((a, b) => b.failures - a.failures);
+  }
+
   /** Why no node passed, most frequent reason first. */
   explain(): string {
-    return this.filters
-      .filter((filter) => filter.failures > 0)
-      .toSorted((a, b) => b.failures - a.failures)
-      .map((filter) => explainFilter(filter.name, filter.failures))
-      .join('; ');
+    return this.failing.map((filter) => explainFilter(filter.name, filter.failures)).join('; ');
   }
 }

@@ -60,6 +60,7 @@ function contextFor(store: Store): LeaderContext {
     cancel: () => {},
     random: (purpose) => kernel.random(purpose),
     decisions: kernel.decisions,
+    decided: (report) => kernel.decided(report),
     newId: () => swarmId(kernel.random('ids')),
     emit: (kind, objects, payload, cause) => kernel.emit(kind, 'bench', objects, payload, cause),
     begin: (kind, objects, payload, cause) => kernel.begin(kind, 'bench', objects, payload, cause),

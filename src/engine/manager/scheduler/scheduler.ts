@@ -14,8 +14,11 @@ import { groupBy } from '../../../lib/group-by.ts';
 import type { EventPayloads, RankedNode } from '../../../protocol/event-payloads.ts';
 import type { EventId, Micros, ObjectRef } from '../../../protocol/events.ts';
 import { MAX_FAILURES, TRACED_NODES, TRACED_REJECTIONS } from '../../../protocol/scheduler-limits.ts';
+import type { Setting } from '../../../protocol/settings.ts';
+import type { Wait } from '../../../protocol/wait.ts';
 import { PLACEMENT } from '../../kernel/decisions.ts';
 import { milliseconds, seconds } from '../../kernel/time.ts';
+import { aboutTasks, decisionOnTasks } from '../../store/concerned.ts';
 import type { Task } from '../../store/objects.ts';
 import { TaskState } from '../../store/objects.ts';
 import type { StoreEvent, Transaction } from '../../store/store.ts';
@@ -25,6 +28,7 @@ import { bestNode, buildTree, type DecisionTree, orderedNodes, spread } from './
 import type { FilterName } from './filter.ts';
 import { hostname, NodeInfo } from './node-info.ts';
 import { Pipeline } from './pipeline.ts';
+import { preferenceDecision, settingBehind } from './placement-decisions.ts';
 import { Rankings } from './rankings.ts';
 import { requirementsOf, requirementText } from './rejection.ts';
 
@@ -47,6 +51,8 @@ export interface SchedulerState {
   pendingPreassigned: Map<string, EventId>;
   /** Tasks whose node the scheduler did not choose. Their failures do not count against the node. */
   preassigned: Set<string>;
+  /** The tasks for which a search has failed: since when, and the setting that most stands in the way. */
+  unfit: Map<string, { since: Micros; setting: Setting | null }>;
   /** Times of failures per node and `service:version`. */
   failures: Map<string, Map<string, Micros[]>>;
   debounce: { timer: number; since: Micros } | null;
@@ -80,12 +86,16 @@ export class Scheduler implements Subsystem<SchedulerState> {
   /** Exists only during a turn, from the first decision that uses it. */
   private rankings: Rankings | null = null;
 
+  /** The result of `waits`, until the next commit or turn. */
+  private reported: Wait[] | null = null;
+
   constructor(context: LeaderContext, state?: SchedulerState) {
     this.context = context;
     this.state = state ?? {
       unassigned: new Map(),
       pendingPreassigned: new Map(),
       preassigned: new Set(),
+      unfit: new Map(),
       failures: new Map(),
       debounce: null,
       tickRequired: false,
@@ -103,6 +113,7 @@ export class Scheduler implements Subsystem<SchedulerState> {
 
   onCommit(events: readonly StoreEvent[]): void {
     const { state } = this;
+    this.reported = null;
     for (const event of events) {
       if (event.kind === 'task') this.taskChanged(event);
       else if (event.kind === 'node') this.nodeChanged(event);
@@ -121,12 +132,33 @@ export class Scheduler implements Subsystem<SchedulerState> {
     this.checkPreassigned(transaction);
     this.tick(transaction);
     this.rankings = null;
+    this.reported = null;
+  }
+
+  waits(): readonly Wait[] {
+    const { store } = this.context;
+    const { unfit } = this.state;
+    const pending = (id: string): Task | [] => {
+      const task = store.get('task', id);
+      return task && task.desiredState <= TaskState.complete ? task : [];
+    };
+    this.reported ??= [...groupBy([...unfit.keys()].flatMap(pending), ({ serviceId }) => serviceId).values()].map(
+      (tasks) => ({
+        ...aboutTasks(tasks, store),
+        ...unfit.get(tasks[0]!.id)!,
+        reason: 'eligible-node',
+        count: tasks.length,
+        until: null,
+      }),
+    );
+    return this.reported;
   }
 
   // ---- following the store
 
   /** Updates the waiting lists and the per-node counts. Cases: removed, not yet PENDING, ended, assigned, PENDING. */
   private taskChanged({ action, object: task, old }: StoreEvent<'task'>): void {
+    if (action === 'remove' || task.status.state > TaskState.pending) this.state.unfit.delete(task.id);
     if (action === 'remove') {
       if (this.forget(task)) this.retry();
       return;
@@ -258,6 +290,7 @@ export class Scheduler implements Subsystem<SchedulerState> {
       const because = cause || state.retryCause || context.cause;
       state.pendingPreassigned.set(id, 0);
       if (!pipeline.process(info)) {
+        this.noteUnfit([task], pipeline, [info]);
         this.unfit(transaction, task, pipeline, pipeline.explain(), because);
         continue;
       }
@@ -265,6 +298,7 @@ export class Scheduler implements Subsystem<SchedulerState> {
       this.assign(transaction, task, info, 'scheduler confirmed task can run on preassigned node');
       const payload = { node: hostname(info), preassigned: true, candidates: 1 };
       context.begin('scheduler.decision', decisionRefs(task, info), payload, because);
+      if (task.spec.placement.preferences.length > 0) context.decided(preferenceDecision(transaction, [task], false));
     }
   }
 
@@ -305,10 +339,31 @@ export class Scheduler implements Subsystem<SchedulerState> {
     });
     const group: Group = { tasks: tasks.toReversed(), pipeline, candidates, refusals, level };
     if (this.context.decisions.isSteered) this.repeatPlacements(transaction, group);
-    if (group.tasks.length === 0) return;
+    if (group.tasks.length === 0) return this.explainPlacement(transaction, tasks, group);
     if (isSingle) this.placeOne(transaction, group, tree.nodes);
     else spread(tree, group.tasks.length, (leaf, count) => this.placeOnLeaf(transaction, group, leaf, count));
+    this.explainPlacement(transaction, tasks, group);
     this.noSuitableNode(transaction, group);
+  }
+
+  /** Reports the settings that had a say in where these tasks went. */
+  private explainPlacement(transaction: Transaction, tasks: readonly Task[], { refusals }: Group): void {
+    const filters = Object.keys(refusals) as FilterName[];
+    const hasPreferences = tasks[0]!.spec.placement.preferences.length > 0;
+    if (filters.length === 0 && !hasPreferences) return;
+    const placed = tasks.map(({ id }) => transaction.get('task', id)!).filter(({ nodeId }) => nodeId !== '');
+    if (placed.length === 0) return;
+    for (const filter of filters) {
+      const setting = settingBehind(filter, placed[0]!, [...this.nodes.values()]);
+      if (setting) this.context.decided(decisionOnTasks('nodes-excluded', placed, transaction, setting));
+    }
+    if (hasPreferences) this.context.decided(preferenceDecision(transaction, placed, true));
+  }
+
+  private noteUnfit(tasks: readonly Task[], { obstacles }: Pipeline, nodes: readonly NodeInfo[]): void {
+    const { unfit } = this.state;
+    const setting = obstacles.map((filter) => settingBehind(filter, tasks[0]!, nodes)).find(Boolean) ?? null;
+    for (const { id } of tasks) unfit.set(id, { since: unfit.get(id)?.since ?? this.context.now, setting });
   }
 
   /**
@@ -464,6 +519,7 @@ export class Scheduler implements Subsystem<SchedulerState> {
   /** Writes the explanation into the tasks that found no node. They are retried when nodes or tasks change. */
   private noSuitableNode(transaction: Transaction, { tasks, pipeline }: Group): void {
     const { state, context } = this;
+    if (tasks.length > 0) this.noteUnfit(tasks.toReversed(), pipeline, [...this.nodes.values()]);
     const reasons = pipeline.explain();
     const explanation = reasons ? `no suitable node (${reasons})` : 'no suitable node';
     for (const task of tasks.toReversed()) {

@@ -9,7 +9,9 @@
 
 import type { Micros } from '../../../protocol/events.ts';
 import type { TaskReason } from '../../../protocol/reasons.ts';
+import { settingOf } from '../../../protocol/settings.ts';
 import { milliseconds } from '../../kernel/time.ts';
+import { decisionOnService, defeating, serviceSetting } from '../../store/concerned.ts';
 import type { Service, Task } from '../../store/objects.ts';
 import { TaskState } from '../../store/objects.ts';
 import { type StoreEvent, type StoreReader, type Transaction, theCluster } from '../../store/store.ts';
@@ -118,6 +120,14 @@ export class TaskReaper implements Subsystem<TaskReaperState> {
         continue;
       }
       this.remove(transaction, task, { code: 'history-limit', limit });
+      const { maxAttempts } = service.spec.task.restart;
+      const setting =
+        maxAttempts > 0
+          ? serviceSetting(service, 'restart-max-attempts', maxAttempts)
+          : settingOf('task-history-limit', '', limit);
+      const report = decisionOnService('history-pruned', service, setting);
+      // With no room beside the new task, nothing is left to show why the old one failed.
+      this.context.decided(limit <= 1 && task.status.err ? defeating(report) : report);
       surplus--;
       if (surplus <= 0) break;
     }

@@ -5,11 +5,13 @@
 
 import { acceptedConstraints, nodeMatches } from '../../../../docker/constraints.ts';
 import type { EventId } from '../../../../protocol/events.ts';
+import { decisionOnTasks } from '../../../store/concerned.ts';
 import type { Node, Task } from '../../../store/objects.ts';
 import { TaskState } from '../../../store/objects.ts';
 import type { StoreEvent, Transaction } from '../../../store/store.ts';
 import { consume, hasResource } from '../../genericresource/generic-resource.ts';
 import type { LeaderContext, Subsystem } from '../../subsystem.ts';
+import { strictestConstraint } from '../constraint-setting.ts';
 import { inOrderOfCreation, taskRefs } from '../task.ts';
 
 export interface ConstraintEnforcerState {
@@ -55,6 +57,9 @@ export class ConstraintEnforcer implements Subsystem<ConstraintEnforcerState> {
         };
         transaction.update({ ...task, status });
         this.context.begin('task.rejected', taskRefs(task), { why: status.err }, cause);
+        const { constraints } = (transaction.get('service', task.serviceId)?.spec.task ?? task.spec).placement;
+        const setting = strictestConstraint(task, constraints, [node]);
+        if (setting) this.context.decided(decisionOnTasks('evicted', [task], transaction, setting));
       }
     }
   }

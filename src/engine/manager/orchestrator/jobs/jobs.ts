@@ -6,21 +6,29 @@
  * tasks.
  */
 
-import type { EventId } from '../../../../protocol/events.ts';
+import type { EventId, Micros } from '../../../../protocol/events.ts';
 import type { TaskReason } from '../../../../protocol/reasons.ts';
+import type { Wait } from '../../../../protocol/wait.ts';
+import { aboutService, decisionOnTasks, defeating, serviceSetting } from '../../../store/concerned.ts';
 import type { Node, Service, Task } from '../../../store/objects.ts';
 import { TaskState } from '../../../store/objects.ts';
 import type { StoreEvent, Transaction } from '../../../store/store.ts';
 import type { LeaderContext } from '../../subsystem.ts';
 import { initialOrchestrator, Orchestrator, type OrchestratorState, workOff } from '../orchestrator.ts';
+import { refusingSetting } from '../restart/restart.ts';
 import { CHANGES_PER_TURN, isGlobalJob, isJob, removeServiceTasks } from '../service.ts';
 import { createTask, fitsNode, isInvalidNode, isTerminal, newTask, setDesiredState } from '../task.ts';
 import { endedReason } from '../task-reason.ts';
 
-export class JobsOrchestrator extends Orchestrator<OrchestratorState> {
+interface JobsState extends OrchestratorState {
+  /** By job: how many tasks are held back by its concurrency, and since when that many have been. */
+  queued: Map<string, { count: number; since: Micros }>;
+}
+
+export class JobsOrchestrator extends Orchestrator<JobsState> {
   readonly isRelated = isJob;
 
-  constructor(context: LeaderContext, state: OrchestratorState = initialOrchestrator()) {
+  constructor(context: LeaderContext, state: JobsState = { ...initialOrchestrator(), queued: new Map() }) {
     super('jobs', context, state);
   }
 
@@ -31,9 +39,21 @@ export class JobsOrchestrator extends Orchestrator<OrchestratorState> {
     );
   }
 
+  override waits(): Wait[] {
+    const queued = [...this.state.queued].flatMap(([id, times]): Wait | [] => {
+      const job = this.context.store.get('service', id);
+      if (job?.spec.mode.kind !== 'replicated-job') return [];
+      const { maxConcurrent, totalCompletions } = job.spec.mode;
+      const setting = serviceSetting(job, 'max-concurrent', maxConcurrent, String(totalCompletions));
+      return { ...aboutService(job), ...times, reason: 'job-turn', until: null, setting };
+    });
+    return [...super.waits(), ...queued];
+  }
+
   // ---- store events
 
-  protected follow({ kind, action, object: task }: StoreEvent): void {
+  protected follow({ kind, action, id, object: task }: StoreEvent): void {
+    if (kind === 'service') this.state.queued.delete(id);
     if (kind !== 'task' || action !== 'update') return;
     if (!isTerminal(task) || task.desiredState > TaskState.complete) return;
     if (isJob(this.context.store.get('service', task.serviceId))) this.reconcileSoon(task.serviceId);
@@ -83,9 +103,22 @@ export class JobsOrchestrator extends Orchestrator<OrchestratorState> {
     const used = new Set([...completed, ...running].map((task) => task.slot));
     const missing = mode.totalCompletions - completed.length - running.length;
     let wanted = Math.min(mode.maxConcurrent - running.length, missing);
+    const { queued } = this.state;
+    const count = missing - wanted;
+    if (count <= 0) queued.delete(service.id);
+    else if (queued.get(service.id)?.count !== count) queued.set(service.id, { count, since: this.context.now });
+    // A slot that has failed and is unused has been given up by the restart policy.
+    const failed = new Map(
+      current.filter((task) => task.status.state >= TaskState.failed).map((task) => [task.slot, task]),
+    );
     for (let slot = 0; wanted > 0 && slot < mode.totalCompletions; slot++) {
       if (used.has(slot)) continue;
       if (transaction.size >= CHANGES_PER_TURN) return false;
+      const givenUp = failed.get(slot);
+      if (givenUp && (givenUp.spec.restart.condition === 'none' || givenUp.spec.restart.maxAttempts > 0))
+        this.context.decided(
+          defeating(decisionOnTasks('job-retried', [givenUp], transaction, refusingSetting(givenUp))),
+        );
       this.addTask(transaction, service, slot, '', { code: 'job-incomplete' }, cause);
       wanted--;
     }

@@ -9,14 +9,19 @@
  */
 
 import { cached } from '../../../../lib/cached.ts';
+import { groupBy } from '../../../../lib/group-by.ts';
 import type { EventId, Micros } from '../../../../protocol/events.ts';
 import type { TaskReason } from '../../../../protocol/reasons.ts';
+import { type Setting, settingOf } from '../../../../protocol/settings.ts';
+import type { Wait } from '../../../../protocol/wait.ts';
+import type { DecisionReport } from '../../../kernel/journal.ts';
 import { seconds } from '../../../kernel/time.ts';
+import { aboutTasks, decisionOnTasks, defeating, durationSetting, serviceSetting } from '../../../store/concerned.ts';
 import type { Service, Task } from '../../../store/objects.ts';
 import { TaskState, taskStateName } from '../../../store/objects.ts';
 import type { StoreEvent, StoreReader, Transaction } from '../../../store/store.ts';
 import type { LeaderContext } from '../../subsystem.ts';
-import { isJob, isPerNode } from '../service.ts';
+import { DEFAULT_STOP_GRACE, isJob, isPerNode } from '../service.ts';
 import { slotKey } from '../slot.ts';
 import { createTask, isTerminal, newTask, setDesiredState, taskRefs, taskTimestamp } from '../task.ts';
 
@@ -25,6 +30,8 @@ const OLD_TASK_TIMEOUT: Micros = seconds(60);
 
 /** A replacement (or updated task) that must not start yet. */
 interface DelayedStart {
+  readonly since: Micros;
+  readonly delay: Micros;
   /** True once the restart delay has passed. */
   delayed: boolean;
   /** The task that has to stop first, and its node. */
@@ -81,14 +88,21 @@ export class RestartSupervisor {
     }
     if (task.desiredState > TaskState.complete) return;
     setDesiredState(this.context, transaction, task, TaskState.shutdown, why, cause);
+    const node = transaction.get('node', task.nodeId);
+    if (node?.spec.availability === 'drain' && !isTerminal(task)) {
+      const setting = settingOf('availability', node.description?.hostname ?? node.id, 'drain');
+      this.context.decided(decisionOnTasks('evicted', [task], transaction, setting));
+    }
     if (!this.shouldRestart(task, service)) {
       const { condition, maxAttempts } = task.spec.restart;
+      if (!isJob(service) || task.jobIteration === service.jobIteration)
+        this.context.decided(decisionOnTasks('not-restarted', [task], transaction, refusingSetting(task)));
       const payload = { service: service.spec.annotations.name, slot: task.slot, condition, maxAttempts };
       this.context.emit('task.left', taskRefs(task), { ...payload, state: taskStateName(task.status.state) }, cause);
       return;
     }
 
-    const node = transaction.get('node', task.nodeId);
+    this.context.decided(this.restartDecision(transaction, service, task));
     const fresh = newTask(this.context, service, task.slot, isPerNode(service) ? task.nodeId : '');
     const replacement: Task = {
       ...fresh,
@@ -101,6 +115,18 @@ export class RestartSupervisor {
     // The tasks of a drained node skip the delay, because they did not fail.
     const restartDelay = node?.spec.availability === 'drain' ? 0 : task.spec.restart.delay;
     this.delayStart(transaction, mustWaitForStop ? task : null, replacement.id, restartDelay);
+  }
+
+  /** A task whose slot has used up its attempts is replaced only because some of them lie outside the window. */
+  private restartDecision(reader: StoreReader, service: Service, task: Task): DecisionReport {
+    const { condition, maxAttempts, window } = task.spec.restart;
+    const history = this.state.history.get(task.serviceId)?.get(slotKey(service, task));
+    const isBeyondLimit = maxAttempts > 0 && history?.specVersion === task.specVersion && history.total >= maxAttempts;
+    return isBeyondLimit
+      ? defeating(
+          decisionOnTasks('attempts-not-counted', [task], reader, durationSetting(task, 'restart-window', window)),
+        )
+      : decisionOnTasks('restarted', [task], reader, serviceSetting(task, 'restart-condition', condition));
   }
 
   /** Returns true if the task's restart policy allows a replacement. */
@@ -161,6 +187,8 @@ export class RestartSupervisor {
     const stopped = old === null || this.hasStopped(reader, old.id, old.nodeId);
     const data: TimerData = { taskId };
     const start: DelayedStart = {
+      since: context.now,
+      delay,
       delayed: delay === 0,
       waitsFor: stopped ? null : { taskId: old.id, nodeId: old.nodeId },
       timers: [],
@@ -176,6 +204,29 @@ export class RestartSupervisor {
   /** Returns true if the task's start is still delayed. */
   isWaiting(taskId: string): boolean {
     return this.state.delays.has(taskId);
+  }
+
+  /** Reports the starts that are held back, by service. */
+  waits(): Wait[] {
+    const { store } = this.context;
+    const held = [...this.state.delays].flatMap(([id, start]) => {
+      const task = store.get('task', id);
+      return task && !isDue(start) ? { task, start } : [];
+    });
+    const groups = groupBy(held, ({ task, start }) => `${task.serviceId} ${start.delayed}`);
+    return [...groups.values()].map((group): Wait => {
+      const { task, start } = group[0]!;
+      const { since, delay, delayed, waitsFor } = start;
+      const tasks = group.map((one) => one.task);
+      const base = { ...aboutTasks(tasks, store), count: tasks.length, since };
+      if (!delayed) {
+        // A new leader waits only for the rest of the delay.
+        const setting = durationSetting(task, 'restart-delay', Math.max(delay, task.spec.restart.delay));
+        return { ...base, reason: 'restart-delay', until: since + delay, setting };
+      }
+      const old = waitsFor && store.get('task', waitsFor.taskId);
+      return { ...base, reason: 'old-task', until: since + OLD_TASK_TIMEOUT, setting: graceSetting(old ?? task) };
+    });
   }
 
   /** Cancels a delayed start. */
@@ -214,8 +265,13 @@ export class RestartSupervisor {
     if (kind !== 'restart.delay' && kind !== 'restart.timeout') return false;
     const start = this.state.delays.get((data as TimerData).taskId);
     if (!start) return true;
-    if (kind === 'restart.timeout') this.stopWaiting(start);
-    else {
+    if (kind === 'restart.timeout') {
+      const { store } = this.context;
+      const old = start.delayed && start.waitsFor && store.get('task', start.waitsFor.taskId);
+      if (old && graceOf(old) >= OLD_TASK_TIMEOUT)
+        this.context.decided(defeating(decisionOnTasks('started-beside-old', [old], store, graceSetting(old, '50s'))));
+      this.stopWaiting(start);
+    } else {
       start.delayed = true;
       this.wake(start);
     }
@@ -267,6 +323,21 @@ export class RestartSupervisor {
     return nodeId !== '' && (node === undefined || node.status.state === 'down');
   }
 }
+
+/** Returns the part of the restart policy that allows no replacement for this task. */
+export function refusingSetting(task: Task): Setting {
+  const { condition, maxAttempts } = task.spec.restart;
+  const isByCondition =
+    condition === 'none' || (condition === 'on-failure' && task.status.state === TaskState.complete);
+  return isByCondition
+    ? serviceSetting(task, 'restart-condition', condition)
+    : serviceSetting(task, 'restart-max-attempts', maxAttempts);
+}
+
+const graceOf = (task: Task): Micros => task.spec.container.stopGracePeriod ?? DEFAULT_STOP_GRACE;
+
+const graceSetting = (task: Task, instead?: string): Setting =>
+  durationSetting(task, 'stop-grace-period', graceOf(task), instead);
 
 function isDue(start: DelayedStart): boolean {
   return start.delayed && start.waitsFor === null;

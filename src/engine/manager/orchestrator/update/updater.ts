@@ -12,7 +12,9 @@
 import { deepEqual } from '../../../../lib/deep-equal.ts';
 import type { EventId, Micros } from '../../../../protocol/events.ts';
 import type { TaskReason } from '../../../../protocol/reasons.ts';
+import type { Wait } from '../../../../protocol/wait.ts';
 import { seconds } from '../../../kernel/time.ts';
+import { aboutService, aboutTasks, decisionOnTasks, defeating } from '../../../store/concerned.ts';
 import type { Service, ServiceSpec, Task, UpdateConfig, UpdateState, UpdateStatus } from '../../../store/objects.ts';
 import { TaskState } from '../../../store/objects.ts';
 import type { StoreEvent, StoreReader, Transaction } from '../../../store/store.ts';
@@ -20,15 +22,16 @@ import type { LeaderContext } from '../../subsystem.ts';
 import type { RestartSupervisor } from '../restart/restart.ts';
 import { CHANGES_PER_TURN, DEFAULT_UPDATE, isPerNode } from '../service.ts';
 import { slotKey, slotTasks } from '../slot.ts';
-import { createTask, isTaskDirty, isTerminal, newTask, setDesiredState } from '../task.ts';
+import { createTask, isTaskDirty, isTerminal, newTask, setDesiredState, taskTimestamp } from '../task.ts';
+import { decisionsAtStart, failureLeftAlone, tasksNotMoved, updateSetting } from './update-decisions.ts';
 
 /** A worker that is not idle. */
 type Work =
   /** The new task is held at desired state READY. With `andRun`, the worker then waits for it to run. */
   | { readonly step: 'starting'; readonly slot: string; readonly taskId: string; readonly andRun: boolean }
   /** Waits for the new task to run. With start-first, the old ones are stopped then. */
-  | { readonly step: 'running'; readonly slot: string; readonly taskId: string }
-  | { readonly step: 'delaying'; readonly slot: string };
+  | { readonly step: 'running'; readonly slot: string; readonly taskId: string; readonly since: Micros }
+  | { readonly step: 'delaying'; readonly slot: string; readonly since: Micros };
 
 interface Update {
   readonly serviceId: string;
@@ -48,6 +51,8 @@ interface Update {
    * `monitoring`: the new tasks are watched for one more period, until `monitored`. `stopping`: paused or rolled back.
    */
   phase: 'slots' | 'draining' | 'monitoring' | 'monitored' | 'stopping';
+  /** When it began, or its last monitor period did. */
+  since: Micros;
   /** Tasks made by this update, with the time they were first seen running (or past it); null before. */
   updatedTasks: Map<string, Micros | null>;
   /** The tasks that failed while monitored, and those whose failure has not been evaluated yet. */
@@ -100,6 +105,7 @@ export class UpdateSupervisor {
     if (status === 'paused' || status === 'rollback_paused') return;
     const dirty = slots.filter((tasks) => this.isSlotDirty(transaction, service, tasks));
     if (dirty.length === 0) {
+      for (const report of tasksNotMoved(transaction, service, () => slots.flat())) this.context.decided(report);
       if (status === 'updating' || status === 'rollback_started') this.complete(transaction, service.id, cause);
       return;
     }
@@ -112,6 +118,7 @@ export class UpdateSupervisor {
       }));
     const rollback = status === 'rollback_started';
     const config = (rollback ? service.spec.rollback : service.spec.update) ?? DEFAULT_UPDATE;
+    for (const report of decisionsAtStart(service, { rollback, config }, dirty.length)) this.context.decided(report);
     const workers = config.parallelism === 0 ? dirty.length : Math.min(config.parallelism, dirty.length);
     const keyOf = (tasks: readonly Task[]): string => slotKey(service, tasks[0]!);
     const begun = dirty.filter((tasks) => tasks.some((task) => !this.isDirty(transaction, service, task)));
@@ -126,6 +133,7 @@ export class UpdateSupervisor {
       begun: new Set(begun.map(keyOf)),
       workers: new Array<null>(workers).fill(null),
       phase: 'slots',
+      since: this.context.now,
       updatedTasks: new Map(),
       failed: new Set(),
       unevaluated: [],
@@ -189,6 +197,41 @@ export class UpdateSupervisor {
     return true;
   }
 
+  /** Reports what each update is waiting for. */
+  waits(): Wait[] {
+    return [...this.state.updates.values()].flatMap((update) => {
+      const service = this.context.store.get('service', update.serviceId);
+      return service && update.phase !== 'stopping' ? this.waitsOf(service, update) : [];
+    });
+  }
+
+  private waitsOf(service: Service, update: Update): Wait[] {
+    const { store } = this.context;
+    const { config, workers, queue, since } = update;
+    const base = { ...aboutService(service), isRollback: update.rollback, count: 1, since, until: null };
+    if (update.phase === 'monitoring') {
+      const setting = updateSetting(service, update, config.delay >= config.monitor ? 'delay' : 'monitor');
+      return [{ ...base, reason: 'update-monitor', until: since + this.monitorPeriod(update), setting }];
+    }
+    const waits: Wait[] = [];
+    const sleeping = workers.find((work) => work?.step === 'delaying');
+    if (sleeping) {
+      const times = { since: sleeping.since, until: sleeping.since + config.delay };
+      waits.push({ ...base, ...times, reason: 'update-delay', setting: updateSetting(service, update, 'delay') });
+    }
+    const awaiting = workers.filter((work) => work?.step === 'running');
+    const tasks = awaiting.flatMap(({ taskId }) => store.get('task', taskId) ?? []);
+    if (tasks.length > 0) {
+      const awaited = { ...aboutTasks(tasks, store), count: tasks.length, since: awaiting[0]!.since };
+      waits.push({ ...base, ...awaited, reason: 'new-task', setting: updateSetting(service, update, 'order') });
+    }
+    if (queue.length > 0) {
+      const setting = updateSetting(service, update, 'parallelism', String(config.parallelism * 2));
+      waits.push({ ...base, reason: 'update-turn', count: queue.length, setting });
+    }
+    return waits;
+  }
+
   /** Returns the ids of the tasks that workers are waiting for to run. */
   private awaitedTasks(): Set<string> {
     const ids = new Set<string>();
@@ -241,6 +284,7 @@ export class UpdateSupervisor {
 
   private startMonitoring(transaction: Transaction, update: Update): void {
     update.phase = 'monitoring';
+    update.since = this.context.now;
     this.evaluateFailures(transaction, update);
     if (update.phase !== 'monitoring') return;
     const data: TimerData = { serviceId: update.serviceId, worker: 0 };
@@ -277,7 +321,7 @@ export class UpdateSupervisor {
     if (work.step === 'starting') {
       if (this.restarts.isWaiting(work.taskId)) return 'wait';
       return work.andRun
-        ? { step: 'running', slot: work.slot, taskId: work.taskId }
+        ? { step: 'running', slot: work.slot, taskId: work.taskId, since: this.context.now }
         : this.pauseAfter(update, worker, work.slot);
     }
     const task = transaction.get('task', work.taskId);
@@ -296,7 +340,7 @@ export class UpdateSupervisor {
     if (update.config.delay === 0) return null;
     const data: TimerData = { serviceId: update.serviceId, worker };
     update.timers.push(this.context.schedule(this.owner, update.config.delay, 'update.delay', data));
-    return { step: 'delaying', slot };
+    return { step: 'delaying', slot, since: this.context.now };
   }
 
   /** An idle worker takes the next slot. */
@@ -383,8 +427,32 @@ export class UpdateSupervisor {
       update.failed.add(taskId);
       // SwarmKit compares in single precision.
       const ratio = Math.fround(update.failed.size / update.dirtySlots);
-      if (ratio > Math.fround(update.config.maxFailureRatio)) this.takeAction(transaction, update, taskId);
+      const isTooMany = ratio > Math.fround(update.config.maxFailureRatio);
+      this.explainFailure(transaction, update, taskId, isTooMany);
+      if (isTooMany) this.takeAction(transaction, update, taskId);
     }
+  }
+
+  private explainFailure(reader: StoreReader, update: Update, taskId: string, isTooMany: boolean): void {
+    const [service, task] = [reader.get('service', update.serviceId), reader.get('task', taskId)];
+    if (!service || !task) return;
+    const action = update.rollback || update.config.failureAction === 'pause' ? 'paused' : 'rolled-back';
+    const setting = updateSetting(service, update, isTooMany ? 'failureAction' : 'maxFailureRatio');
+    const report = decisionOnTasks(isTooMany ? action : 'failure-tolerated', [task], reader, setting);
+    this.context.decided(isTooMany ? report : defeating(report));
+  }
+
+  /** Reports it if a task's end is not held against the update. `old` is the task before it ended. */
+  explainEnd(service: Service, task: Task, old: Task): void {
+    const { store, wallClock: now } = this.context;
+    const update = this.state.updates.get(service.id);
+    const ranFor = old.status.state === TaskState.running ? now - taskTimestamp(old) : null;
+    const report = failureLeftAlone(store, service, task, {
+      now,
+      ranFor,
+      monitor: update && this.monitorPeriod(update),
+    });
+    if (report) this.context.decided(report);
   }
 
   private takeAction(transaction: Transaction, update: Update, taskId: string): void {
