@@ -448,12 +448,8 @@ export interface FindingFigures {
     hasStaleCount?: true;
     /** The failed or drained nodes that had the missing tasks, if there are several. */
     lostOn?: string[];
-    /** This many of the running tasks have a paused container. */
-    paused?: number;
     /** Another finding accounts for some of the missing tasks. */
     hasOtherReason?: true;
-    /** Without a leader: the tasks whose containers run, and which the managers do not count yet. */
-    unreported?: number;
     /** A task that is being replaced still runs. */
     isStopping?: true;
     limit?: 'global' | 'never' | 'limited';

@@ -1,8 +1,8 @@
 /** A script's `waitFor(...)`: advances virtual time until a condition holds, or throws with the diagnosed problems. */
 
+import { countsOf } from '../diagnosis/assessment/assess.ts';
 import { findingTextOf } from '../diagnosis/findings/finding-words.ts';
 import { quoted } from '../protocol/fault-checks.ts';
-import { confirmedCounts } from '../protocol/really-running.ts';
 import type { Snapshot } from '../protocol/snapshot.ts';
 import { maskedReport } from './masked-report.ts';
 import { checkOptions, checkSeconds } from './options.ts';
@@ -42,19 +42,17 @@ export async function waitFor(call: ScriptingPort['call'], given: Condition, opt
 
 /** Returns true if every service has its desired tasks (completed ones for a job), and no update is unfinished. */
 function isConverged(snapshot: Snapshot): boolean {
-  const running = confirmedCounts(snapshot);
-  return snapshot.services.every(
-    ({ id, mode, desired, completed, updateStatus }) =>
-      (mode.endsWith('-job') ? (completed ?? 0) >= desired : (running.get(id) ?? 0) === desired) &&
-      (updateStatus === null || updateStatus.state.endsWith('completed')),
-  );
+  return snapshot.services.every((service) => {
+    const { mode, desired, completed = 0, updateStatus } = service;
+    const hasTasks = mode.endsWith('-job') ? completed >= desired : countsOf(snapshot, service).confirmed === desired;
+    return hasTasks && (updateStatus === null || updateStatus.state.endsWith('completed'));
+  });
 }
 
 function timeoutText(condition: Condition, within: number, snapshot: Snapshot): string {
   const { findings = [], services } = snapshot;
   const awaited = typeof condition === 'string' ? quoted(condition) : String(condition).replace(/\s+/g, ' ');
-  const running = confirmedCounts(snapshot);
-  const counts = services.map(({ id, name, desired }) => `${name} ${running.get(id) ?? 0}/${desired}`);
+  const counts = services.map((service) => `${service.name} ${countsOf(snapshot, service).count}/${service.desired}`);
   const problemLines = findings
     .filter(({ severity, code }) => severity !== 'note' || code === 'scaled-to-zero')
     .map((finding) => {

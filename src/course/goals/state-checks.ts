@@ -1,9 +1,9 @@
 /** Evaluates the checks that need only one snapshot. A verdict's `saw` describes the actual state to the learner. */
 
 import { plural, t } from '@lingui/core/macro';
+import { assess, countsOf } from '../../diagnosis/assessment/assess.ts';
 import { shortList } from '../../diagnosis/words/wording.ts';
 import { withoutDigest } from '../../docker/image-reference.ts';
-import { reachabilityOf } from '../../protocol/reachability.ts';
 import type { ServiceView, Snapshot, TaskView } from '../../protocol/snapshot.ts';
 import type { TaskLoad } from '../../protocol/task-load.ts';
 import type { Verdict } from '../../protocol/verdict.ts';
@@ -39,7 +39,7 @@ export function stateVerdict(check: StateCheck, snapshot: Snapshot): Verdict {
 
 function leaderText(leader: string | null, snapshot: Snapshot): string {
   if (!leader) return t`There is no leader.`;
-  return reachabilityOf(snapshot).staleLeader === leader
+  return assess(snapshot).quorum.staleLeader === leader
     ? t`${leader} still acts as leader, but cannot commit anything.`
     : t`${leader} is the leader.`;
 }
@@ -57,12 +57,13 @@ function fieldResultsOf(check: Exclude<StateCheck, LogCheck | RoleCheck>, snapsh
   if ('nodes' in check) return [nodeCountResult(check, snapshot)];
   if ('machine' in check) return machineResults(check, snapshot);
   if ('leader' in check) {
-    const leader = snapshot.quorum?.leader ?? null;
+    const { quorum } = assess(snapshot);
+    const leader = quorum.leader ?? quorum.staleLeader;
     const holds = check.leader === 'somebody' ? leader !== null : check.leader === (leader ?? 'nobody');
     return [[holds, () => leaderText(leader, snapshot)]];
   }
   if ('managers' in check) {
-    const count = snapshot.quorum?.members.length ?? 0;
+    const count = assess(snapshot).quorum.members.length;
     const saw = (): string => plural(count, { one: 'The swarm has # manager.', other: 'The swarm has # managers.' });
     return [[matchesCount(check.managers, count), saw]];
   }
@@ -93,7 +94,8 @@ function serviceResults(check: CheckWith<'service'>, snapshot: Snapshot): FieldR
   const name = check.service;
   const service = snapshot.services.find((one) => one.name === name);
   if (!service) return [[check.desired === 0 && check.running === undefined, () => missingServiceText(name, snapshot)]];
-  const { running, desired, mode, stack, completed = 0 } = service;
+  const { desired, mode, stack, completed = 0 } = service;
+  const running = countsOf(snapshot, service).believed;
   const image = withoutDigest(service.image);
   const wanted = check.image;
   const update = service.updateStatus?.state;

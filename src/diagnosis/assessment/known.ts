@@ -11,6 +11,7 @@ export type Known<Value> = Value | 'unknown';
 export interface HostFacts {
   /** It is powered on. */
   isOn: Known<boolean>;
+  os: Known<'linux'>;
   containers: Known<readonly ContainerView[]>;
   /** The desired states that its agent has received, by task id, except for tasks that run and should. */
   desiredStates: Known<Readonly<Record<string, TaskStateName>>>;
@@ -20,6 +21,7 @@ export interface HostFacts {
 
 const HIDDEN_HOST: HostFacts = {
   isOn: 'unknown',
+  os: 'unknown',
   containers: 'unknown',
   desiredStates: 'unknown',
   sessionWith: 'unknown',
@@ -31,6 +33,7 @@ export function hostFacts(machine: MachineView): HostFacts {
   if (machine.known === 'node') return HIDDEN_HOST;
   return cached(factsByRow, machine, ({ power, containers, desiredStates = {}, sessionWith }) => ({
     isOn: power,
+    os: 'linux',
     containers,
     desiredStates,
     sessionWith,
@@ -39,3 +42,6 @@ export function hostFacts(machine: MachineView): HostFacts {
 
 /** A swarm that has never been read lists no host. */
 export const hidesHosts = ({ machines, stale }: Snapshot): boolean => machines[0]?.known === 'node' || Boolean(stale);
+
+/** For the formats that have null in the place of `unknown`. */
+export const orNull = <Value>(value: Known<Value>): Value | null => (value === 'unknown' ? null : value);

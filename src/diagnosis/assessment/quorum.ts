@@ -2,7 +2,9 @@
  * Works out which managers really form a quorum, and who leads it. `Snapshot.quorum` is only one manager's opinion: a
  * leader that is frozen or cut off still calls itself the leader, and the majority unreachable.
  */
+
 import { keep, keepList } from '../../lib/keep-rows.ts';
+import type { Micros } from '../../protocol/events.ts';
 import { brokenLinkCount, dropsRaft, exchangeRaft, majorityOf } from '../../protocol/reachability.ts';
 import type { MachineView, QuorumView, Snapshot } from '../../protocol/snapshot.ts';
 import { hidesHosts, type Known } from './known.ts';
@@ -22,6 +24,8 @@ export interface Quorum {
   /** A manager that believes it leads, but can commit nothing. It may be frozen. */
   staleLeader: string | null;
   term: Known<number>;
+  /** Since when no member acts as leader. Null while one does, and where that is unknown. */
+  leaderlessSince: Micros | null;
 }
 
 /** Returns `before` if nothing differs. */
@@ -55,6 +59,7 @@ export function assessQuorum(snapshot: Snapshot, before: Quorum | undefined): Qu
     elected: hasQuorum && !leader ? winnerIn(group) : null,
     staleLeader: machines.find((one) => isStaleLeader(one, leader, hasQuorum, members))?.name ?? null,
     term: hidesHosts(snapshot) ? 'unknown' : (quorum?.term ?? 0),
+    leaderlessSince: quorum?.leaderlessSince ?? null,
   };
   return before?.group === fresh.group ? keep(before, fresh) : fresh;
 }
@@ -64,7 +69,7 @@ export const hasNoRunningManager = ({ quorum, machines }: Pick<Snapshot, 'quorum
   !quorum && machines.some(({ role, known }) => role !== null && known !== 'node');
 
 /** Returns true if the host is in this list of members, or if there is no list. */
-export const isMemberOf = (quorum: Snapshot['quorum'], machine: MachineView): boolean =>
+export const isMemberOf = (quorum: Pick<QuorumView, 'members'> | null, machine: MachineView): boolean =>
   quorum?.members.some((member) => isSameMember(member, machine)) ?? true;
 
 /** Joining again changes a host's Raft id. */

@@ -46,7 +46,8 @@ export function actualState(
     if (!container) return 'dead';
     return container.state === 'paused' ? 'paused' : 'none';
   }
-  if (task && !isStopping(task)) return node?.state === 'down' ? 'old' : 'running';
+  // The managers still wait for the task of a job on a node that is Down.
+  if (task && !isStopping(task)) return node?.state === 'down' && task.desiredState !== 'complete' ? 'old' : 'running';
   const isGivenUp = (host?.believed ?? 'down') === 'down';
   // An unwanted task no longer counts, unless its host cannot know.
   if (container.stopping || (!isGivenUp && host?.hasContact)) return 'none';

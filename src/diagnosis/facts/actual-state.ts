@@ -3,38 +3,13 @@
  * host that dies or leaves reports nothing, and nothing is recorded without a quorum.
  */
 
-import { cached } from '../../lib/cached.ts';
-import { outageOf, reachabilityOf } from '../../protocol/reachability.ts';
-import { isAlive } from '../../protocol/really-running.ts';
 import type { ContainerView, MachineView, NodeView, Snapshot, TaskView } from '../../protocol/snapshot.ts';
+import { hostFacts } from '../assessment/known.ts';
+import { isAlive } from '../assessment/task-state.ts';
 
 /** Returns true if the host is no longer the node with this id: it is in no swarm, or has another identity by now. */
 export const hasLeft = ({ swarm, nodeId }: MachineView, id: string): boolean =>
   swarm === 'inactive' || (nodeId !== null && nodeId !== id);
-
-/**
- * Returns true for a node of a watched (real) swarm that the leader has no contact with, but has not marked Down.
- * Whether its tasks run is unknown. A simulated host is never in doubt, and neither is the leader, which is Unknown for
- * a moment after its election.
- */
-export function isUnreachable(machine: MachineView | undefined, node: NodeView | undefined): boolean {
-  // `known: 'node'` marks a watched host, of which only the managers' record is known.
-  if (machine?.known !== 'node' || !node || node.state === 'down' || node.manager?.leader) return false;
-  return node.state !== 'ready' || node.manager?.reachability === 'unreachable';
-}
-
-/** Returns true if the host's agent cannot talk to a leader. */
-export const isOutOfContact = (machine: MachineView, snapshot: Snapshot): boolean =>
-  cached(outOfContactBySnapshot, snapshot, outOfContact).has(machine.name);
-
-const outOfContactBySnapshot = new WeakMap<Snapshot, ReadonlySet<string>>();
-
-function outOfContact(snapshot: Snapshot): ReadonlySet<string> {
-  const reachability = reachabilityOf(snapshot);
-  const isOut = (machine: MachineView): boolean =>
-    machine.known !== 'node' && (!reachability.hasQuorum || outageOf(machine, reachability, snapshot.links) !== null);
-  return new Set(snapshot.machines.filter(isOut).map(({ name }) => name));
-}
 
 /** Returns the task's container if its first run goes on, even if it is paused. */
 export function liveContainer(task: TaskView, machine: MachineView | undefined): ContainerView | undefined {
@@ -54,12 +29,13 @@ export type StopCause =
 
 /**
  * Returns why an assigned task cannot be running, whatever state the task has. Returns null if it runs, may still
- * start, or is on a watched host.
+ * start, or its host is unknown.
  */
 export function stopCause(task: TaskView, machine: MachineView | undefined): StopCause | null {
   if (!machine) return task.machine === null ? null : 'host-removed';
-  if (machine.known === 'node') return null;
-  if (!machine.power) return 'powered-off';
+  const { isOn } = hostFacts(machine);
+  if (isOn === 'unknown') return null;
+  if (!isOn) return 'powered-off';
   const { state, isRerun } = machine.containers.find(({ taskId }) => taskId === task.id) ?? {};
   if (state === 'running' || state === 'paused') return isRerun ? 'container-rerun' : null;
   if (task.nodeId !== null && hasLeft(machine, task.nodeId)) return 'left';

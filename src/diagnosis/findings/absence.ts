@@ -28,9 +28,9 @@ export function failedNodes(situation: Situation, found: FindingSet): AbsentNode
 /** Returns the finding's `agent` field, which says why a running node's agent is not heard. */
 export function agentField(
   { name, machine, outage }: AbsentNode,
-  { history, isWatched, reach }: Situation,
+  { assessment, history, reach }: Situation,
 ): Pick<NodeFigures, 'agent'> {
-  if (outage || isWatched) return {};
+  if (outage || assessment.nodes.get(name)?.outage === 'unknown') return {};
   const error = history.machine(name)?.refused?.error ?? null;
   const cutFrom = unreachableLeader(machine, reach, history);
   return { agent: { error, ...(machine?.dropsReplies && { dropsReplies: true }), ...(cutFrom && { cutFrom }) } };

@@ -2,14 +2,16 @@
  * Recognises "early calls": requests that failed only because their target service was still starting for the first
  * time. They are not reported as problems, and the views draw them as waiting.
  */
+
 import type { ConnectionView, FailureRun } from '../../protocol/connection-view.ts';
 import type { EarlyCall } from '../../protocol/early-call.ts';
 import type { ServiceView, TaskView } from '../../protocol/snapshot.ts';
+import { FAILURE_COUNTS_FOR, isNamed, resolves, targetServiceOf } from '../assessment/requests.ts';
 import { latest, SECOND } from '../facts/history/event-ref.ts';
 import type { ServiceRecord } from '../facts/history/service-history.ts';
 import type { Situation } from '../facts/situation/situation.ts';
 import { hasEnded } from '../facts/situation/task-index.ts';
-import { FAILURE_COUNTS_FOR, GOSSIP_DELAY, isNamed, resolves, targetServiceOf } from './failure-causes.ts';
+import { GOSSIP_DELAY } from './failure-causes.ts';
 
 /** A caller that has not tried again this long after its target came up is no longer waiting. */
 const RETRIES_WITHIN = 5 * SECOND;
@@ -23,7 +25,7 @@ export function earlyCallOf(connection: ConnectionView, situation: Situation): E
   // A run is a series of failures of one kind.
   const runs = failures.filter(({ at }) => at === lastFailure.at || situation.now - at < FAILURE_COUNTS_FOR);
   if (!runs.every((run) => isTargetUnknown(run) || isBooting(run))) return null;
-  const service = targetServiceOf(connection, situation);
+  const service = targetServiceOf(connection, situation.snapshot);
   if (!service || !canReach(connection, service, situation)) {
     if (!mayBeDeployedYet(connection, situation)) return null;
     return { connection: key, target: connection.target.host, isWaiting: true };

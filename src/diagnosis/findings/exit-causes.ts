@@ -4,10 +4,11 @@ import type { ConnectionView, FailureRun } from '../../protocol/connection-view.
 import type { Micros } from '../../protocol/events.ts';
 import type { Unreached } from '../../protocol/finding.ts';
 import type { ServiceView } from '../../protocol/snapshot.ts';
+import { FAILURE_COUNTS_FOR, isNamed } from '../assessment/requests.ts';
 import { SECOND } from '../facts/history/event-ref.ts';
 import { DEPENDENT_EXIT_WITHIN, type Failure } from '../facts/history/task-record.ts';
 import type { Situation } from '../facts/situation/situation.ts';
-import { FAILURE_COUNTS_FOR, GOSSIP_DELAY, isNamed } from './failure-causes.ts';
+import { GOSSIP_DELAY } from './failure-causes.ts';
 import type { FindingEntry, FindingSet } from './rule.ts';
 
 /** A few attempts of a crash loop fit into this time. */

@@ -3,18 +3,16 @@
  * a series of failures of one kind on one connection. `found` has the findings of the rules that have run so far.
  */
 
-import type { ConnectionView, FailureRun } from '../../protocol/connection-view.ts';
+import type { FailureRun } from '../../protocol/connection-view.ts';
 import type { FindingCode } from '../../protocol/finding.ts';
 import type { ContainerView, ServiceView } from '../../protocol/snapshot.ts';
+import { FAILURE_COUNTS_FOR, targetServiceOf } from '../assessment/requests.ts';
 import { earliest, isAfter, SECOND } from '../facts/history/event-ref.ts';
 import type { TaskRecord } from '../facts/history/task-record.ts';
 import { callChainFrom } from '../facts/load/calls.ts';
 import type { ReturnedMachine } from '../facts/situation/returned-nodes.ts';
 import type { Situation } from '../facts/situation/situation.ts';
 import type { FindingEntry, FindingSet } from './rule.ts';
-
-/** A failure counts for this long, which covers a client's timeout and the pause before its next request. */
-export const FAILURE_COUNTS_FOR = 15 * SECOND;
 
 /** The load balancers learn of a task's change within this time. */
 export const GOSSIP_DELAY = 2 * SECOND;
@@ -70,31 +68,6 @@ export function loadBehind(
   const loads = callChainFrom(service.id, situation.snapshot).flatMap((id) => loadFindingOf(id, found) ?? []);
   return loads.findLast(unlessCaughtUp) ?? loads.find(({ since }) => situation.now - since.at < FAILURE_COUNTS_FOR);
 }
-
-/** Returns the called service: by published port for an outside client, else by its id, else by the dialled name. */
-export function targetServiceOf({ from, to, target }: ConnectionView, situation: Situation): ServiceView | undefined {
-  const { services } = situation.snapshot;
-  if (!from)
-    return services.find(({ ports }) =>
-      ports.some(({ published, protocol }) => published === target.port && protocol === target.protocol),
-    );
-  const caller = situation.serviceWithId(from.id);
-  const host = target.host.replace(/^tasks\./, '');
-  return (
-    situation.serviceWithId(to?.id) ??
-    services.find((service) => caller && resolves(caller, service, host)) ??
-    services.find((service) => isNamed(service, host))
-  );
-}
-
-export const isNamed = ({ name, networks = [] }: ServiceView, host: string): boolean =>
-  name === host || networks.some(({ aliases }) => aliases.includes(host));
-
-/** Returns true if `host` resolves to this service for the caller. An alias is valid on one network only. */
-export const resolves = (caller: ServiceView, { name, networks = [] }: ServiceView, host: string): boolean =>
-  networks.some(
-    ({ id, aliases }) => (name === host || aliases.includes(host)) && caller.networks?.some((own) => own.id === id),
-  );
 
 /** Counts a service's containers that were started with a published port, and those started before it. */
 function containersByPort(
@@ -281,7 +254,7 @@ function causeBehind(
   const answering: ServiceView[] = [];
   for (const connection of situation.connections) {
     if (connection.from?.id !== service.id) continue;
-    const target = targetServiceOf(connection, situation);
+    const target = targetServiceOf(connection, situation.snapshot);
     for (const run of connection.failures ?? []) {
       if (situation.now - run.at >= FAILURE_COUNTS_FOR || (onlyTimeouts && run.reason !== 'timed out')) continue;
       const isFurther = target && isServerSilent(run) && !seen.has(target.id);

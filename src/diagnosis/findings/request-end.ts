@@ -5,9 +5,9 @@ import type { RequestEnd } from '../../protocol/finding.ts';
 import type { EndpointView, FailedRequest } from '../../protocol/network-view.ts';
 import type { ServiceView } from '../../protocol/snapshot.ts';
 import { withoutIds } from '../../protocol/task-slot.ts';
+import { isNamed } from '../assessment/requests.ts';
 import type { Situation } from '../facts/situation/situation.ts';
 import { mostRelevantLine } from '../facts/situation/slot-failures.ts';
-import { isNamed } from './failure-causes.ts';
 
 export function requestEndOf(request: FailedRequest, situation: Situation): RequestEnd {
   const { result, server, target, caller, refusal, drop } = request;

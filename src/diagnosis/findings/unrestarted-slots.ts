@@ -55,6 +55,8 @@ export function unfinishedTasks({ id, jobIteration }: ServiceView, { tasks }: Si
 }
 
 /** Counts the slots without a wanted task. `ServiceView.left` omits those lost with their node or drained. */
-function unwantedSlots({ id, mode, desired, running, live }: ServiceView, { tasks, isWatched }: Situation): number {
-  return mode === 'replicated' && !isWatched ? desired - (live ?? running) - tasks.waiting(id).length : 0;
+function unwantedSlots(service: ServiceView, situation: Situation): number {
+  const { desired, running, believed } = situation.countsOf(service);
+  if (service.mode !== 'replicated' || running === 'unknown') return 0;
+  return desired - believed - situation.tasks.waiting(service.id).length;
 }

@@ -2,10 +2,12 @@
  * Builds the election steps that several stories (the caption's step-by-step accounts) share: the managers' timers run
  * out, they vote, and a new leader takes over.
  */
+
 import type { Micros } from '../../protocol/events.ts';
-import { type Reachability, votesInFlight } from '../../protocol/reachability.ts';
+import { votesInFlight } from '../../protocol/reachability.ts';
 import type { MachineView } from '../../protocol/snapshot.ts';
 import type { Election, StepDown } from '../../protocol/story.ts';
+import type { Quorum } from '../assessment/quorum.ts';
 import { type EventRef, isAfter, SECOND, toSeconds } from '../facts/history/event-ref.ts';
 import { type Campaign, type Leadership, MAX_CAMPAIGNS } from '../facts/history/raft-history.ts';
 import { blockingOutdatedManager, listsAsMember } from '../facts/situation/known-members.ts';
@@ -143,7 +145,7 @@ export function electionOf(won: Leadership, since: EventRef, { history, reach }:
 }
 
 /** The manager whose election timer expires first. */
-export function nextTimeout({ group }: Reachability): { node: string; at: Micros } | undefined {
+export function nextTimeout({ group }: Quorum): { node: string; at: Micros } | undefined {
   return group
     .flatMap(({ name, raft }) =>
       raft && raft.role !== 'leader' ? [{ node: name, at: raft.electionTimerStarted + raft.electionTimeout }] : [],

@@ -91,7 +91,7 @@ export function slotProgress(
 /** Returns true for a task that never ran and needs no replacement: with `start-first`, the old task keeps its slot. */
 function isSpare({ serviceId, running }: TaskRecord, situation: Situation): boolean {
   const service = situation.serviceWithId(serviceId);
-  return !running && service !== undefined && (service.live ?? service.running) >= service.desired;
+  return !running && service !== undefined && situation.countsOf(service).believed >= service.desired;
 }
 
 /** Returns true for a node with a known outage. One that is merely silent may be heard again at any time. */

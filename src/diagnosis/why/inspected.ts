@@ -11,7 +11,7 @@ import type {
   SwarmNetworkView,
   TaskView,
 } from '../../protocol/snapshot.ts';
-import type { WorkingQuorum } from '../facts/working-quorum.ts';
+import type { Quorum } from '../assessment/quorum.ts';
 import { subjectOf } from '../findings/finding-words.ts';
 
 export type Inspected =
@@ -21,7 +21,7 @@ export type Inspected =
   | { kind: 'container'; machine: MachineView; container: ContainerView }
   | { kind: 'network'; network: SwarmNetworkView }
   | { kind: 'event'; event: TraceEvent }
-  | { kind: 'swarm'; quorum: WorkingQuorum; cluster: ClusterView | null }
+  | { kind: 'swarm'; quorum: Quorum; cluster: ClusterView | null }
   /** The object no longer exists, but its events may. */
   | { kind: 'gone'; ref: ObjectRef };
 

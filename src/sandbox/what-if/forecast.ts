@@ -1,5 +1,7 @@
 /** Follows a copy of the simulation, and counts the tasks whose containers really run, whatever the managers believe. */
-import { confirmedCounts, isAlive } from '../../protocol/really-running.ts';
+
+import { assess, countsOf } from '../../diagnosis/assessment/assess.ts';
+import type { ServiceAssessment } from '../../diagnosis/assessment/services.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { Sandbox } from '../copy/sandbox.ts';
 
@@ -11,6 +13,9 @@ export interface Low {
   running: number;
   noneFor: number;
 }
+
+/** A preview reports a pause separately, so a paused task is not missing. */
+export const aliveCount = ({ confirmed, paused }: ServiceAssessment): number => confirmed + paused;
 
 export class Forecast {
   /** By the id of the service. */
@@ -25,8 +30,7 @@ export class Forecast {
     this.before = before;
     this.after = before;
     this.copy = copy;
-    const counts = confirmedCounts(before, isAlive);
-    for (const { id } of before.services) this.lows.set(id, { running: counts.get(id) ?? 0, noneFor: 0 });
+    for (const [id, counts] of assess(before).services) this.lows.set(id, { running: aliveCount(counts), noneFor: 0 });
   }
 
   get seconds(): number {
@@ -36,10 +40,10 @@ export class Forecast {
   async step(): Promise<void> {
     await this.copy.runner.driver.advance(this.copy.world.now + SAMPLE);
     this.after = this.copy.world.snapshot();
-    const counts = confirmedCounts(this.after, isAlive);
-    for (const { id, updateStatus } of this.after.services) {
+    for (const service of this.after.services) {
+      const { id, updateStatus } = service;
       if (updateStatus?.message.startsWith('update rolled back')) this.failedUpdates.add(id);
-      const [low, running] = [this.lows.get(id), counts.get(id) ?? 0];
+      const [low, running] = [this.lows.get(id), aliveCount(countsOf(this.after, service))];
       if (!low) continue;
       low.running = Math.min(low.running, running);
       if (running === 0) low.noneFor += SAMPLE / 1e6;

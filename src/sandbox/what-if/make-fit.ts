@@ -3,10 +3,10 @@
  * with ordinary commands and faults, and the copy's own scheduler decides the result.
  */
 
+import { assess } from '../../diagnosis/assessment/assess.ts';
 import { CallError } from '../../protocol/call-error.ts';
 import type { EventOf } from '../../protocol/events.ts';
 import type { Fit, TriedChange } from '../../protocol/fit.ts';
-import { outageOf, reachabilityOf } from '../../protocol/reachability.ts';
 import type { Snapshot, TaskView } from '../../protocol/snapshot.ts';
 import { nameOf } from '../../protocol/task-slot.ts';
 import { holdRefusal } from '../copy/hold-refusal.ts';
@@ -37,8 +37,7 @@ export async function makeFit(sandbox: Sandbox, taskId: string, machine: string)
   if (!judged) return null;
   const rejections = isHere ? [] : [...judged];
   const isKnown = rejections.some(({ code }) => code === 'not-ready' || code === 'availability');
-  const isSilent =
-    !isKnown && (host.nodeId !== node.id || outageOf(host, reachabilityOf(snapshot), snapshot.links) !== null);
+  const isSilent = !isKnown && (host.nodeId !== node.id || assess(snapshot).nodes.get(machine)?.outage !== null);
   const wanted = isHere || isSilent ? [] : changesFor(snapshot, task, host, rejections);
   const changes: TriedChange[] = [];
   for (const change of wanted) {

@@ -4,12 +4,12 @@
  */
 
 import { plural, t } from '@lingui/core/macro';
+import { assess, countsOf } from '../../diagnosis/assessment/assess.ts';
 import { shortList } from '../../diagnosis/words/wording.ts';
 import type { PreviewVerdict } from '../../protocol/preview.ts';
-import { reachabilityOf } from '../../protocol/reachability.ts';
-import { confirmedCounts, isAlive } from '../../protocol/really-running.ts';
 import type { NodeView, ServiceView, Snapshot } from '../../protocol/snapshot.ts';
 import type { Forecast, Low } from './forecast.ts';
+import { aliveCount } from './forecast.ts';
 
 const MOST_ERROR_LINES = 4;
 
@@ -68,7 +68,7 @@ const calm = (text: string): PreviewVerdict => ({ text, grave: false });
 const grave = (text: string): PreviewVerdict => ({ text, grave: true });
 
 function quorumVerdicts(earlier: Snapshot, later: Snapshot): PreviewVerdict[] {
-  const [before, after] = [reachabilityOf(earlier), reachabilityOf(later)];
+  const [before, after] = [assess(earlier).quorum, assess(later).quorum];
   if (before.total === 0) return [];
   const { total, leader } = after;
   if (total === 0) return [grave(t`The swarm would no longer exist, and its services would be lost.`)];
@@ -144,8 +144,7 @@ function availabilityText(name: string, { availability, state }: NodeView): stri
 
 /** Returns the services with the count of tasks that really run. */
 function servicesOf(snapshot: Snapshot): ServiceView[] {
-  const counts = confirmedCounts(snapshot, isAlive);
-  return snapshot.services.map((service) => ({ ...service, running: counts.get(service.id) ?? 0 }));
+  return snapshot.services.map((service) => ({ ...service, running: aliveCount(countsOf(snapshot, service)) }));
 }
 
 function serviceVerdicts({ before, after, seconds, lows, failedUpdates }: Forecast): PreviewVerdict[] {

@@ -4,9 +4,9 @@
  * recording are untouched.
  */
 
+import { assessTasks } from '../../diagnosis/assessment/assess.ts';
 import type { Preview, PreviewVerdict } from '../../protocol/preview.ts';
-import { liveContainers } from '../../protocol/really-running.ts';
-import type { TaskView } from '../../protocol/snapshot.ts';
+import type { Snapshot, TaskView } from '../../protocol/snapshot.ts';
 import { ENDED_STATES } from '../../protocol/snapshot.ts';
 import { CancelSource } from '../../shell/os/cancel.ts';
 import type { InputStream } from '../../shell/process.ts';
@@ -103,9 +103,12 @@ function alwaysYes(): InputStream {
 const cancelled = (exit: number): boolean => exit === 130;
 
 function goingTasks({ before, after }: Forecast): string[] {
-  const left = liveContainers(after);
-  return [...liveContainers(before).keys()].filter((id) => !left.has(id));
+  const left = new Set(liveTasks(after));
+  return liveTasks(before).filter((id) => !left.has(id));
 }
+
+const liveTasks = (snapshot: Snapshot): string[] =>
+  [...assessTasks(snapshot)].flatMap(([id, { live }]) => (live ? id : [])).sort();
 
 /** Includes tasks that are still pending. */
 function comingTasks({ before, after }: Forecast): TaskView[] {

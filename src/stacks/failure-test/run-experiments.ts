@@ -1,9 +1,10 @@
 /** Carries out experiments on copies of the baseline, with traffic. */
+
 import { t } from '@lingui/core/macro';
+import { assess } from '../../diagnosis/assessment/assess.ts';
 import { CallError } from '../../protocol/call-error.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { Experiment } from '../../protocol/failure-test.ts';
-import { reachabilityOf } from '../../protocol/reachability.ts';
 import { fieldsOf, text } from '../../protocol/untrusted.ts';
 import { SECOND, type Trial } from '../../sandbox/copy/trial.ts';
 import type { RecordedInput } from '../../sandbox/simulation/recording.ts';
@@ -109,7 +110,7 @@ function experimentOf(evidence: Evidence, began: Micros): Experiment {
     passed: failures.length === 0,
     failures,
     ...figuresOf(evidence, began),
-    ...(reachabilityOf(snapshot).leader === null && { isLeaderless: true as const }),
+    ...(assess(snapshot).quorum.leader === null && { isLeaderless: true as const }),
     ...(untested.length > 0 && { untested }),
   };
   return { ...result, summary: plan.isBaseline ? '' : summaryOf(result) };

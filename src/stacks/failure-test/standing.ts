@@ -2,8 +2,8 @@
  * Counts the tasks of each service that really serve (its `Standing`): their container runs and is not unhealthy. After
  * a failure they are fewer than the managers believe.
  */
+import { assessTasks } from '../../diagnosis/assessment/assess.ts';
 import { cached } from '../../lib/cached.ts';
-import { confirmedTasks } from '../../protocol/really-running.ts';
 import type { ContainerView, ServiceView, Snapshot, TaskView } from '../../protocol/snapshot.ts';
 import { CURRENT } from './criteria.ts';
 
@@ -38,12 +38,13 @@ export function standingsOf(snapshot: Snapshot, { countsUnhealthyExits } = CURRE
   return cached(counted, snapshot, () => count(snapshot, true));
 }
 
-function count({ services, tasks, machines }: Snapshot, countsUnhealthyExits: boolean): Map<string, Standing> {
+function count(snapshot: Snapshot, countsUnhealthyExits: boolean): Map<string, Standing> {
+  const { services, tasks, machines } = snapshot;
   const standings = new Map<string, Standing>();
   for (const service of services)
     if (service.mode === 'replicated' || service.mode === 'global')
       standings.set(service.id, { service, live: [], wanted: service.desired });
-  const confirmed = confirmedTasks({ machines, tasks });
+  const assessed = assessTasks(snapshot);
   const finished = new Map<Standing, number>();
   // A server that Swarm stops as unhealthy may exit with 0 too.
   const wasUnhealthy = ({ id }: TaskView): boolean =>
@@ -57,9 +58,9 @@ function count({ services, tasks, machines }: Snapshot, countsUnhealthyExits: bo
     if (!standing) continue;
     if (task.state === 'complete' && task.successor === null && !(countsUnhealthyExits && wasUnhealthy(task)))
       finished.set(standing, (finished.get(standing) ?? 0) + 1);
-    const container = confirmed.get(task);
-    if (container && task.machine && container.health !== 'unhealthy')
-      standing.live.push({ task, machine: task.machine, container });
+    const { isConfirmed, live } = assessed.get(task.id)!;
+    if (isConfirmed && live && task.machine && live.container.health !== 'unhealthy')
+      standing.live.push({ task, machine: task.machine, container: live.container });
   }
   // Subtracts the finished tasks. The desired count of a global service already leaves them out.
   for (const [standing, ended] of finished)

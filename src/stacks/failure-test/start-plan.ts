@@ -1,6 +1,7 @@
 /** Only waits for the services, and for the swarm to notice what happened before the test. */
+
 import { t } from '@lingui/core/macro';
-import { reachabilityOf } from '../../protocol/reachability.ts';
+import { assess } from '../../diagnosis/assessment/assess.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { Plan } from './plan.ts';
 
@@ -17,6 +18,6 @@ export function startPlan(): Plan {
 
 /** Returns true while a leader is to be elected, or has yet to decide whether a node is Down. */
 function isInFlux(snapshot: Snapshot): boolean {
-  const { hasQuorum, leader } = reachabilityOf(snapshot);
+  const { hasQuorum, leader } = assess(snapshot).quorum;
   return hasQuorum && (leader === null || snapshot.nodes.some(({ state, silence }) => state === 'unknown' || silence));
 }

@@ -2,7 +2,7 @@
  * Plans a rush hour: chooses a CPU cost per request and a request rate that overload a service by about one task's
  * capacity. Its queues then grow visibly, and a few more replicas clear them. Calls from other services are ignored.
  */
-import { workingQuorum } from '../../diagnosis/facts/working-quorum.ts';
+import { assess } from '../../diagnosis/assessment/assess.ts';
 import { DEFAULT_CLIENT_RATE } from '../../protocol/network-call.ts';
 import type { RushHour } from '../../protocol/rush-hour.ts';
 import type { ServiceView, Snapshot } from '../../protocol/snapshot.ts';
@@ -81,7 +81,7 @@ export function planRushHour(snapshot: Snapshot, { service, route }: RushTarget)
     withinSlider[0] ??
     costs.findLast((cost) => rushRate(cost) <= MAX_RATE);
   if (costMs === undefined) return 'too-fast';
-  if (costMs !== ownCost && !workingQuorum(snapshot)?.leader) return 'no-leader';
+  if (costMs !== ownCost && !assess(snapshot).quorum.leader) return 'no-leader';
   return {
     service: service.name,
     costMs,

@@ -3,8 +3,8 @@
  * when it proposes the change, before Raft commits it. If it has lost its majority, the event must not be told as a
  * fact.
  */
+import { assess } from '../../diagnosis/assessment/assess.ts';
 import type { EventKind, TraceEvent } from '../../protocol/events.ts';
-import { reachabilityOf } from '../../protocol/reachability.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import { eventWithId, nextEvent } from '../state/event-log.ts';
 
@@ -33,5 +33,5 @@ export function isUncommitted(event: TraceEvent, log: readonly TraceEvent[], sna
   if (successor?.kind === 'manager.leader.started') return !successor.data.inherited?.includes(id);
   if (outcome) return true;
   // The write is still in flight, and counts as failed if its host is not the working leader.
-  return event.at <= snapshot.now && reachabilityOf(snapshot).leader !== machine;
+  return event.at <= snapshot.now && assess(snapshot).quorum.leader !== machine;
 }

@@ -3,7 +3,16 @@ import type { ServiceView } from '../../protocol/snapshot.ts';
 import { serviceStatus } from './service-status.ts';
 
 const statusOf = (service: ServiceView, running: number, more = {}) =>
-  serviceStatus(service, { running, unconfirmed: 0, finished: 0, ...more });
+  serviceStatus(service, {
+    count: running,
+    running: 'live' in service ? 'unknown' : running,
+    believed: service.live ?? service.running,
+    listed: service.running,
+    old: 0,
+    inDoubt: 0,
+    finished: 0,
+    ...more,
+  });
 
 const web = { name: 'web', mode: 'replicated', desired: 6, running: 6, updateStatus: null } as ServiceView;
 
@@ -41,7 +50,7 @@ test('a watched service that is short of tasks is failing only after a failure',
 });
 
 test('tasks on unreachable nodes are unconfirmed', () => {
-  const status = statusOf({ ...web, live: 6 }, 6, { unconfirmed: 2 });
+  const status = statusOf({ ...web, live: 6 }, 6, { inDoubt: 2 });
   expect(status).toMatchObject({ count: 6, note: 'out of contact', isFailing: true });
 });
 
@@ -61,6 +70,6 @@ test.each([
   ['crash-loop', '2 restarting'],
   ['task-rejected', '2 cannot start'],
 ])('the missing tasks of a %s are not called starting', (trouble, note) => {
-  const counts = { running: 4, unconfirmed: 0, finished: 0 };
+  const counts = { count: 4, running: 4, believed: 4, old: 0, inDoubt: 0, finished: 0 };
   expect(serviceStatus({ ...web, running: 4 }, counts, trouble).note).toBe(note);
 });

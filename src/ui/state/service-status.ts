@@ -5,14 +5,16 @@
  *   left       the slots that are not restarted
  *   unfit      the tasks without a suitable node
  *   completed  present only for a job
- *   live       present only on a watched (real) swarm
  */
 
 import { t } from '@lingui/core/macro';
+import { countsOf } from '../../diagnosis/assessment/assess.ts';
+import type { ServiceAssessment } from '../../diagnosis/assessment/services.ts';
+import { isStopping } from '../../diagnosis/assessment/task-state.ts';
 import type { ServiceView, Snapshot } from '../../protocol/snapshot.ts';
 import { nodeWithId } from './rows.ts';
-import { isStopping, type TaskCounts, taskCounts } from './running-count.ts';
-import { taskTally } from './task-tally.ts';
+
+type TaskCounts = Pick<ServiceAssessment, 'count' | 'running' | 'believed' | 'listed' | 'old' | 'inDoubt' | 'finished'>;
 
 export interface ServiceStatus {
   /** Tasks that really run; for a job, tasks that have completed. */
@@ -31,18 +33,13 @@ export interface ServiceStatus {
 type TaskProblem = 'crash-loop' | 'task-rejected' | 'stalled';
 
 export function serviceStatusIn(snapshot: Snapshot, row: ServiceView): ServiceStatus {
-  const [service, counts] = withEmptySlots(snapshot, row, taskCounts(snapshot, row));
+  const [service, counts] = withEmptySlots(snapshot, row, countsOf(snapshot, row));
   const missing = missingTasks(service, counts);
   const problem = missing > 0 ? taskProblemOf(snapshot, service) : undefined;
   const status = serviceStatus(service, counts, problem);
   const isOnlyPaused =
-    missing > 0 && service.updateStatus?.state !== 'updating' && pausedTasks(snapshot, service) >= missing;
+    missing > 0 && service.updateStatus?.state !== 'updating' && countsOf(snapshot, row).paused >= missing;
   return isOnlyPaused ? { ...status, note: t`${missing} paused` } : status;
-}
-
-function pausedTasks({ findings = [] }: Snapshot, { id }: ServiceView): number {
-  const finding = findings.find(({ code, subject }) => code === 'task-paused' && subject.id === id);
-  return finding?.code === 'task-paused' ? finding.figures.others + 1 : 0;
 }
 
 /**
@@ -82,11 +79,12 @@ export function replicasMismatchText(snapshot: Snapshot, service: ServiceView): 
 }
 
 /** The REPLICAS column of `docker service ls`. */
-export const dockerReplicas = ({ tasks }: Snapshot, { id, live, running, desired }: ServiceView): string =>
-  `${live === undefined ? taskTally(tasks, id).listed : running}/${desired}`;
+export const dockerReplicas = (snapshot: Snapshot, service: ServiceView): string =>
+  `${countsOf(snapshot, service).listed}/${service.desired}`;
 
-function taskProblemOf({ findings = [], tasks }: Snapshot, { id }: ServiceView): TaskProblem | undefined {
-  const waitsOn = (node: string): boolean => Boolean(taskTally(tasks, id).withoutContainer.get(node));
+function taskProblemOf(snapshot: Snapshot, service: ServiceView): TaskProblem | undefined {
+  const [{ findings = [] }, { id }] = [snapshot, service];
+  const waitsOn = (node: string): boolean => countsOf(snapshot, service).withoutContainer.has(node);
   const has = (wanted: string): boolean => findings.some(({ code, subject }) => code === wanted && subject.id === id);
   const isStalled = findings.some(
     ({ code, subject }) =>
@@ -99,13 +97,13 @@ function taskProblemOf({ findings = [], tasks }: Snapshot, { id }: ServiceView):
 }
 
 /** Returns how many more tasks should run. Finished ones count as present, or for a global service as not desired. */
-export const missingTasks = ({ desired, mode }: ServiceView, { running, finished }: TaskCounts): number =>
-  Math.max(0, desired - running - (mode === 'global' ? 0 : finished));
+export const missingTasks = ({ desired, mode }: ServiceView, { count, finished }: TaskCounts): number =>
+  Math.max(0, desired - count - (mode === 'global' ? 0 : finished));
 
 export function serviceStatus(service: ServiceView, counts: TaskCounts, problem?: TaskProblem): ServiceStatus {
-  const { running, old, unconfirmed, finished } = counts;
+  const { count: running, believed, listed, old, inDoubt, finished } = counts;
   const { desired, completed, unfit = 0, left = 0, failed = 0 } = service;
-  const isPaused = service.live !== undefined && service.updateStatus?.state.endsWith('paused') === true;
+  const isPaused = counts.running === 'unknown' && service.updateStatus?.state.endsWith('paused') === true;
   const isStuck = unfit > 0 || left > finished || isPaused;
   const count = completed ?? running;
   const figure = `${count}/${desired}`;
@@ -118,17 +116,16 @@ export function serviceStatus(service: ServiceView, counts: TaskCounts, problem?
   }
   const missing = missingTasks(service, counts);
   // A lost task is noted as missing, not as starting, because the managers may not have replaced it yet.
-  const hasLost = running < service.running || old > 0;
-  const note =
-    unconfirmed > 0 ? t`out of contact` : progressNote(service, counts, missing, hasLost ? 'stalled' : problem);
-  const isFailing = isStuck || unconfirmed > 0 || (missing > 0 && (hasLost || failed > 0));
+  const hasLost = running < (counts.running === 'unknown' ? listed : believed) || old > 0;
+  const note = inDoubt > 0 ? t`out of contact` : progressNote(service, counts, missing, hasLost ? 'stalled' : problem);
+  const isFailing = isStuck || inDoubt > 0 || (missing > 0 && (hasLost || failed > 0));
   const summary =
     finished > 0 ? t`${running} of ${desired} running, ${finished} completed` : t`${running} of ${desired} running`;
   return { count, figure, note, summary, isFailing };
 }
 
 function jobNote(service: ServiceView, counts: TaskCounts, problem: TaskProblem | undefined): string {
-  const { running } = counts;
+  const { count: running } = counts;
   const { desired, completed, starting = 0 } = service;
   if (desired === 0) return t`no tasks`;
   if (completed === desired) return t`completed`;
@@ -146,7 +143,7 @@ function progressNote(
   problem: TaskProblem | undefined,
 ): string {
   const { unfit = 0, updateStatus, mode } = service;
-  const { running, finished } = counts;
+  const { count: running, finished } = counts;
   const left = (service.left ?? 0) - finished;
   switch (updateStatus?.state) {
     case 'updating':

@@ -1,8 +1,8 @@
 /** Finds the timer that an idle swarm is waiting for outside a story, so that the wait can be skipped. */
 
 import { t } from '@lingui/core/macro';
+import { assess } from '../../diagnosis/assessment/assess.ts';
 import type { TraceEvent } from '../../protocol/events.ts';
-import { reachabilityOf } from '../../protocol/reachability.ts';
 import type { MachineView, NodeView, Snapshot, TaskView } from '../../protocol/snapshot.ts';
 import { nameOf } from '../../protocol/task-slot.ts';
 
@@ -24,14 +24,12 @@ export function isNotable({ kind }: TraceEvent): boolean {
 }
 
 /** Describes the wait. Returns null if there is none, or if the user is watching requests of their own. */
-export function waitedFor(
-  snapshot: Pick<Snapshot, 'machines' | 'nodes' | 'services' | 'tasks' | 'network' | 'quorum' | 'links' | 'raftHold'>,
-): string | null {
+export function waitedFor(snapshot: Snapshot): string | null {
   const { machines, nodes, services, tasks, network } = snapshot;
-  const isWatched =
+  const hasOwnRequests =
     network?.loads.some(({ running, ambient }) => running && !ambient) || network?.flows.some(isUnderWay);
   // Only a leader marks nodes Down and moves tasks on, and during a hold it waits for the user.
-  if (isWatched || snapshot.raftHold || reachabilityOf(snapshot).leader === null) return null;
+  if (hasOwnRequests || snapshot.raftHold || assess(snapshot).quorum.leader === null) return null;
   const byName = new Map(machines.map((machine) => [machine.name, machine]));
   const node = nodes.find(({ state, machine }) => state !== 'down' && isSilent(byName.get(machine)))?.machine;
   if (node) return t`The leader waits before it gives up on ${node}.`;

@@ -1,7 +1,8 @@
 /** Reads from a snapshot what would be over in a millisecond, and how slowly time must run for it to be seen. */
+
 import { t } from '@lingui/core/macro';
+import { assess } from '../../diagnosis/assessment/assess.ts';
 import { type Highlight, isOfLog, isOfSession, type ShownMessages } from '../../protocol/highlight.ts';
-import { reachabilityOf } from '../../protocol/reachability.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 
 /**
@@ -33,11 +34,8 @@ export const limitOf = (mood: PaceReason): Limit => ({ mood, rate: REASONS[mood]
 const SCREEN_MS = { task: 1600, stages: 4500, other: 1250 } as const;
 
 /** Without a quorum or during a hold no election succeeds by itself, so a missing leader is no reason to slow down. */
-export function limitsIn(
-  snapshot: Pick<Snapshot, 'now' | 'machines' | 'quorum' | 'links' | 'highlights' | 'raftHold' | 'taskLoads'>,
-  { shownMessages }: { shownMessages: ShownMessages },
-): Limit[] {
-  const { leader, hasQuorum } = reachabilityOf(snapshot);
+export function limitsIn(snapshot: Snapshot, { shownMessages }: { shownMessages: ShownMessages }): Limit[] {
+  const { leader, hasQuorum } = assess(snapshot).quorum;
   const isElecting = leader === null && hasQuorum && !snapshot.raftHold;
   // Under overload the user waits for the queues to shrink, so scheduling is not drawn out.
   const isBehind = snapshot.taskLoads?.some(({ behind }) => behind?.until === null);

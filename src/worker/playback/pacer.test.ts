@@ -22,10 +22,11 @@ function limitFor(snapshot, running = 3, shownMessages = 'sessions') {
     cable: true,
     closedPorts: [],
     daemon: 'running',
+    containers: [],
     raft: { term: 2 },
     isLeader: name === snapshot.quorum.leader,
   }));
-  const limits = limitsIn({ ...snapshot, machines }, { shownMessages });
+  const limits = limitsIn({ nodes: [], services: [], tasks: [], ...snapshot, machines }, { shownMessages });
   return limits.sort((a, b) => a.rate - b.rate)[0] ?? { mood: 'calm' };
 }
 const highlight = (topic, more = {}) => ({ topic, id: 1, stretch: 1, from: 0, until: 320, share: 1, ...more });

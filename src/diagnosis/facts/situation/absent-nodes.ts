@@ -1,7 +1,9 @@
 /** Finds the "absent" nodes, which have failed, are cut off or have left, with the reason and its start time. */
+
 import type { NodeOutage } from '../../../protocol/finding.ts';
-import { outageOf, type Reachability } from '../../../protocol/reachability.ts';
 import type { MachineView, NodeView, QuorumView, Snapshot } from '../../../protocol/snapshot.ts';
+import { isInDoubt } from '../../assessment/nodes.ts';
+import type { Quorum } from '../../assessment/quorum.ts';
 import { type EventRef, earliest, isAfter, latest, refOf } from '../history/event-ref.ts';
 import type { History } from '../history/history.ts';
 import type { Situation } from './situation.ts';
@@ -66,11 +68,11 @@ export function lostMembers({ quorum, machines }: Snapshot, { raft, nodes }: His
   });
 }
 
-/** Returns true if the managers do not hear from the node. `known === 'node'` marks a real, unsimulated host. */
+/** Returns true if the managers do not hear from the node. */
 function isMissedByManagers(node: NodeView | undefined, machine: MachineView | undefined): boolean {
   if (!node) return false;
   if (node.state === 'down' || node.silence) return true;
-  return machine?.known === 'node' && (node.state !== 'ready' || node.manager?.reachability === 'unreachable');
+  return isInDoubt(machine, node);
 }
 
 /** Returns the fault of a node's host and when it began. Null if the host works, or is real and cannot be examined. */
@@ -79,13 +81,13 @@ function outageSince(
   id: string,
   machine: MachineView | undefined,
   node: NodeView | undefined,
-  { snapshot: { links, quorum, nodes }, reach, history }: Situation,
+  { snapshot: { links, quorum, nodes }, assessment, reach, history }: Situation,
 ): Pick<AbsentNode, 'outage' | 'since' | 'silentSince' | 'wasCutOff'> | null {
-  if (machine?.known === 'node') return null;
+  const hostFault = assessment.nodes.get(name)?.outage;
+  if (hostFault === 'unknown') return null;
   const isSameNode = machine !== undefined && machine.nodeId === id;
   const isLocked = machine?.swarm === 'locked' || machine?.startsLocked === true;
   const isSwarmStopped = isLocked || machine?.swarm === 'error';
-  const hostFault = machine && outageOf(machine, reach, links);
   // If the only manager's cable is out, the fault is that manager's, so the other nodes do not count as cut off.
   const outage = hostFault === 'partition' && disconnectedManager(reach) ? null : hostFault;
   const record = history.machine(name);
@@ -121,7 +123,7 @@ function outageSince(
 }
 
 /** Returns the only manager of a swarm if its cable is out. It keeps its quorum, and loses all other nodes. */
-export function disconnectedManager({ group, total }: Reachability): MachineView | undefined {
+export function disconnectedManager({ group, total }: Quorum): MachineView | undefined {
   return total === 1 ? group.find(({ cable }) => !cable) : undefined;
 }
 
@@ -129,7 +131,7 @@ export function disconnectedManager({ group, total }: Reachability): MachineView
 function cutOffSince(
   name: string,
   members: QuorumView['members'],
-  { group }: Reachability,
+  { group }: Quorum,
   { links, nodes }: History,
 ): EventRef | null {
   const cutsOf = (host: string): (EventRef | null)[] =>
@@ -149,7 +151,7 @@ function cutOffSince(
 /** Returns the leader if a manager's link to it is cut. Unlike a worker, a manager cannot turn to another one. */
 export function unreachableLeader(
   machine: MachineView | undefined,
-  { leader }: Reachability,
+  { leader }: Quorum,
   { links }: History,
 ): string | null {
   if (!machine?.raft || leader === null) return null;

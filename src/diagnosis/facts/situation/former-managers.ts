@@ -1,6 +1,7 @@
 /** Removes from a snapshot the managers that are not in the Raft group, but have not learned of that. */
-import { reachabilityOf } from '../../../protocol/reachability.ts';
+
 import type { MachineView, Snapshot } from '../../../protocol/snapshot.ts';
+import { assess } from '../../assessment/assess.ts';
 import type { History } from '../history/history.ts';
 
 /**
@@ -22,7 +23,7 @@ export function withoutFormerManagers(snapshot: Snapshot, { raft, nodes }: Histo
   const former = snapshot.machines.filter(isFormer);
   // Keep them if one led last or they have a quorum: those that a forced cluster dropped can go on as the old swarm.
   const leader = raft.lastLeadership?.leader;
-  if (former.length === 0 || former.some(({ name }) => name === leader) || reachabilityOf(snapshot).hasQuorum)
+  if (former.length === 0 || former.some(({ name }) => name === leader) || assess(snapshot).quorum.hasQuorum)
     return snapshot;
   const machines = snapshot.machines.map((machine): MachineView => {
     if (!isFormer(machine)) return machine;

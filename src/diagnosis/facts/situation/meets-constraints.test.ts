@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { meetsConstraints } from './meets-constraints.ts';
 
 const node = { id: 'n1', machine: 'pi', role: 'worker', address: '10.0.0.1', labels: {} };
-const watched = { isWatched: true, machineNamed: () => ({ architecture: 'aarch64' }) };
+const watched = { machineNamed: () => ({ known: 'node', architecture: 'aarch64' }) };
 
 test.each([
   ['node.platform.arch==aarch64', true],

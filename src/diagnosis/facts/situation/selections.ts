@@ -1,6 +1,6 @@
 /** Caches the filtered lists of machines and nodes for `Situation`, so that unchanged rows are not tested again. */
 import { RowFilter } from '../../../lib/row-filter.ts';
-import type { ContainerView, MachineView, NodeView } from '../../../protocol/snapshot.ts';
+import type { MachineView, NodeView } from '../../../protocol/snapshot.ts';
 
 export class FilterCaches {
   readonly faulty = new RowFilter<MachineView>();
@@ -9,7 +9,4 @@ export class FilterCaches {
   readonly unlisted = new RowFilter<MachineView>();
   readonly inactive = new RowFilter<NodeView>();
   readonly empty = new RowFilter<NodeView>();
-  readonly withDeadTasks = new RowFilter<NodeView>();
-  /** The containers of the machines that are on, which `withDeadTasks` depends on. */
-  containerLists: readonly (readonly ContainerView[] | null)[] = [];
 }

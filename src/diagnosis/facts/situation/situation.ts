@@ -8,8 +8,7 @@ import { cached } from '../../../lib/cached.ts';
 import type { ConnectionView } from '../../../protocol/connection-view.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { QuorumFigures } from '../../../protocol/finding.ts';
-import { type Reachability, reachabilityOf } from '../../../protocol/reachability.ts';
-import { isUp } from '../../../protocol/really-running.ts';
+import { majorityOf } from '../../../protocol/reachability.ts';
 import { rowWith } from '../../../protocol/row-positions.ts';
 import type {
   ContainerView,
@@ -19,9 +18,14 @@ import type {
   Snapshot,
   TaskView,
 } from '../../../protocol/snapshot.ts';
+import type { Assessment } from '../../assessment/assess.ts';
+import { assess, countsOf } from '../../assessment/assess.ts';
+import { hidesHosts } from '../../assessment/known.ts';
+import type { Quorum } from '../../assessment/quorum.ts';
+import type { ServiceAssessment } from '../../assessment/services.ts';
+import { isUp } from '../../assessment/task-state.ts';
 import { liveContainer } from '../actual-state.ts';
 import type { History } from '../history/history.ts';
-import { hasFailedOnDisk } from '../history/node-history.ts';
 import type { ServiceRecord } from '../history/service-history.ts';
 import { predecessorOf, type TaskRecord } from '../history/task-record.ts';
 import { type AbsentNode, absentNodes, hasDeparted, lostMembers } from './absent-nodes.ts';
@@ -53,8 +57,9 @@ export class Situation {
   readonly history: History;
   readonly tasks: TaskIndex;
   readonly now: Micros;
-  /** The largest group of managers that can reach each other, and its leader. */
-  readonly reach: Reachability;
+  readonly assessment: Assessment;
+  /** The assessment's quorum. While no manager runs, it also counts the members that only the history knows. */
+  readonly reach: Quorum;
   /** True for a real swarm under `swarmscope watch`. Only the Engine API is known then, not the hosts behind it. */
   readonly isWatched: boolean;
   readonly #caches: FilterCaches;
@@ -75,15 +80,20 @@ export class Situation {
     this.tasks = tasks;
     this.now = snapshot.now;
     this.#caches = caches;
-    this.isWatched = snapshot.machines[0]?.known === 'node' || Boolean(snapshot.stale);
-    // A watched manager that is being demoted has the role of a worker, and is still a member.
-    const machines = this.isWatched ? snapshot.machines : this.managers.map((one) => asVoter(one, history));
-    this.reach = reachabilityOf({ ...snapshot, machines }, lostMembers(snapshot, history).length);
+    this.isWatched = hidesHosts(snapshot);
+    this.assessment = assess(snapshot);
+    this.reach = withLostMembers(this.assessment.quorum, lostMembers(snapshot, history).length);
   }
 
   get quorum(): QuorumFigures {
     const { group, total, needed } = this.reach;
     return { reachable: group.length, total, needed };
+  }
+
+  /** The stale leader, unless it is frozen. One that runs will step down by itself. */
+  get runningStaleLeader(): string | null {
+    const { staleLeader } = this.reach;
+    return this.machineNamed(staleLeader)?.troubles?.paused ? null : staleLeader;
   }
 
   /** A leader reaches a majority, so the swarm can react. */
@@ -94,6 +104,11 @@ export class Situation {
   /** The recent connections between clients, containers and services, with their failures. */
   get connections(): readonly ConnectionView[] {
     return this.snapshot.network?.connections ?? [];
+  }
+
+  /** Returns when a request on this connection last failed, or 0 if its requests no longer count as failing. */
+  lastFailureOn(connection: string): Micros {
+    return this.assessment.failing.get(connection)?.lastAt ?? 0;
   }
 
   readonly machineNamed = (name: Key): MachineView | undefined => rowWith(this.snapshot.machines, nameOf, name ?? '');
@@ -221,17 +236,21 @@ export class Situation {
 
   /** The tasks that the managers count as running, although their containers no longer run. */
   get deadTasks(): DeadTask[] {
-    this.#dead ??= this.isWatched ? [] : deadTasks(this, this.#caches);
+    this.#dead ??= deadTasks(this);
     return this.#dead;
   }
 
-  /** Counts a service's tasks that the managers list as running and whose containers really run. */
-  runningCount({ id, live, running }: ServiceView): number {
-    return (live ?? running) - this.deadTasks.filter(({ task }) => task.serviceId === id).length;
+  countsOf(service: ServiceView): ServiceAssessment {
+    return countsOf(this.snapshot, service);
+  }
+
+  /** Counts the tasks of a service that really run, as far as that is known. */
+  runningCount(service: ServiceView): number {
+    return this.countsOf(service).count;
   }
 
   /** Returns true if the managers count the task as running, and nothing shows that they are wrong. */
-  readonly runs = (task: TaskView): boolean => isRunning(task) && !this.deadTasks.some((dead) => dead.task === task);
+  readonly runs = (task: TaskView): boolean => isRunning(task) && !this.assessment.deadTasks.includes(task);
 
   /** Counts the task containers on machines that are Down. The managers still wait for those of jobs. */
   countOldContainers(machines: readonly MachineView[]): number {
@@ -294,11 +313,8 @@ export class Situation {
   }
 }
 
-/** Hides the Raft state of a manager on a full disk. It cannot store a vote, so it adds nothing to a majority. */
-function asVoter(machine: MachineView, { nodes }: History): MachineView {
-  const record = machine.troubles?.diskFull ? nodes.machines.get(machine.name) : undefined;
-  return hasFailedOnDisk(record) ? { ...machine, raft: null } : machine;
-}
+const withLostMembers = (quorum: Quorum, lost: number): Quorum =>
+  lost === 0 ? quorum : { ...quorum, total: quorum.total + lost, needed: majorityOf(quorum.total + lost) };
 
 const idOf = ({ id }: { id: string }): string => id;
 const nameOf = ({ name }: MachineView): string => name;

@@ -1,6 +1,6 @@
 /** A health check looks up its own service, which enters DNS only once it is healthy. This rule reports it. */
+import { isNamed } from '../../assessment/requests.ts';
 import { SECOND } from '../../facts/history/event-ref.ts';
-import { isNamed } from '../failure-causes.ts';
 import { serviceRule } from '../rule.ts';
 
 /** A check ends at most this long after its lookup has failed. */

@@ -4,7 +4,6 @@
  */
 import type { CommandWait } from '../../../protocol/command-report.ts';
 import type { Obstacle } from '../../../protocol/finding.ts';
-import { electedManager } from '../../../protocol/reachability.ts';
 import type { MachineView, ServiceView, TaskView } from '../../../protocol/snapshot.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
 import { isWanted } from '../../facts/situation/task-index.ts';
@@ -42,7 +41,7 @@ function blockedBy(wait: CommandWait, machine: MachineView, situation: Situation
     // A manager that has stopped is not cut off, and has a finding of its own.
     if ((!machine.raft || machine.troubles?.diskFull) && reach.hasQuorum) return null;
     // The winner of the election is about to take over.
-    if (isInMajority && electedManager(reach)) return null;
+    if (isInMajority && reach.elected) return null;
     const despiteQuorum = isInMajority ? 'election' : 'cut-off';
     const is = reach.hasQuorum ? despiteQuorum : 'quorum';
     return reachesLeader ? null : { obstacle: { is }, cause: found.leaderOutage };

@@ -26,11 +26,7 @@ export const jobRunning = serviceRule<'job-running'>((service, situation, found)
   const unfinished = unfinishedTasks(service, situation);
   // `left` counts the slots that the restart policy has given up, which `not-restarted` reports.
   if (left > 0 && unfinished.length === 0) return null;
-  const isUp = ({ nodeId }: TaskView): boolean => (situation.nodeWithId(nodeId)?.state ?? 'down') !== 'down';
-  const running = unfinished.filter(
-    (task) => situation.runs(task) && (isUp(task) || situation.hasContainer(task)),
-  ).length;
-  const figures = { completed, running, total };
+  const figures = { completed, running: situation.runningCount(service), total };
   const [task] = unfinished;
   // A global job's task is bound to its node, even after that has been removed.
   const removalOf = ({ nodeId, state }: TaskView): EventRef | undefined =>

@@ -1,5 +1,6 @@
 /** The managers have a quorum, but no leader. This rule detects that, and words.ts has the text for the user. */
-import { allRunningContainers, electedManager } from '../../../protocol/reachability.ts';
+import { runningContainers } from '../../assessment/containers.ts';
+import { orNull } from '../../assessment/known.ts';
 import { type EventRef, earliest, latest, SECOND } from '../../facts/history/event-ref.ts';
 import { raftPortClosedAt } from '../../facts/history/node-history.ts';
 import { blockingOutdatedManager } from '../../facts/situation/known-members.ts';
@@ -10,7 +11,7 @@ import { CLUSTER_SUBJECT, type Rule } from '../rule.ts';
 const ELECTED_WITHIN = 75 * SECOND;
 
 export const noLeader: Rule<'no-leader'> = (situation, found) => {
-  const { snapshot, reach, history, isWatched, now } = situation;
+  const { snapshot, reach, history, now } = situation;
   if (!reach.hasQuorum || reach.leader !== null) return [];
   const lastLeadership = history.raft.lastLeadership;
   const members = new Set(snapshot.quorum?.members.map(({ machine }) => machine));
@@ -42,7 +43,8 @@ export const noLeader: Rule<'no-leader'> = (situation, found) => {
     if (entry.code === 'disk-slow') return members.has(entry.subject.name);
     return entry.code === 'link-degraded' && entry.figures.nodes.some((name) => members.has(name));
   });
-  const elected = electedManager(reach);
+  const { elected } = reach;
+  const staleLeader = situation.runningStaleLeader;
   const outdated = elected ? undefined : blockingOutdatedManager(reach);
   return [
     {
@@ -52,10 +54,10 @@ export const noLeader: Rule<'no-leader'> = (situation, found) => {
       causes: [...obstacles, found.absenceOf(absentLeader?.id)],
       figures: {
         quorum: situation.quorum,
-        containers: isWatched ? null : allRunningContainers(snapshot),
+        containers: orNull(runningContainers(snapshot)),
         ...(elected && { elected }),
         ...(since !== leaderLost && { isAfterRepair: true }),
-        ...(reach.staleLeader && { staleLeader: reach.staleLeader }),
+        ...(staleLeader && { staleLeader }),
         ...(outdated && { outdated }),
       },
     },

@@ -1,5 +1,5 @@
 /** A host does not know that its node was removed. This rule detects that, and words.ts has the text for the user. */
-import { runningContainers } from '../../../protocol/reachability.ts';
+import { taskContainersOn } from '../../assessment/containers.ts';
 import { latest } from '../../facts/history/event-ref.ts';
 import { machineSubject, type Rule } from '../rule.ts';
 
@@ -19,7 +19,7 @@ export const nodeRemoved: Rule<'node-removed'> = ({ snapshot, history, reach, un
       figures: {
         isManager: machine.role === 'manager',
         ...(isOnlyManager && { isOnlyManager }),
-        stillRunning: machine.sessionWith ? 0 : runningContainers({ machines: [machine] }),
+        stillRunning: machine.sessionWith ? 0 : taskContainersOn(machine),
         ...(machine.troubles?.paused && { isFrozen: true as const }),
         ...(history.machine(machine.name)?.conditions.cable && { isDisconnected: true as const }),
       },

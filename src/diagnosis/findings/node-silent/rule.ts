@@ -41,14 +41,14 @@ export const nodeSilent: Rule<'node-silent'> = (situation, found) => {
 const isUnreachable = ({ node }: AbsentNode): boolean => node?.manager?.reachability === 'unreachable';
 
 /** Returns when a node without a known outage has been unheard for too long, which may still lie ahead. */
-function overdueSince(absent: AbsentNode, { history, isWatched }: Situation): EventRef | null {
+function overdueSince(absent: AbsentNode, { assessment, history }: Situation): EventRef | null {
   const { id, name, node } = absent;
   const changed = node?.state === 'ready' ? null : history.node(id)?.changed;
   const heardAt = node?.silence?.heardAt ?? changed?.at;
   // An `id` of 0 marks a mere time, for which no event exists.
   const unheard = heardAt === undefined ? null : { id: 0, at: heardAt };
   if (!isUnreachable(absent)) return unheard && { id: 0, at: unheard.at + FINDS_LEADER_WITHIN };
-  if (isWatched) return unheard;
+  if (assessment.nodes.get(name)?.outage === 'unknown') return unheard;
   // The leader misses a manager within a few ticks of the fault, long before a heartbeat of its agent is overdue.
   const leadership = history.raft.lastLeadership;
   const { links, nodes } = history;

@@ -5,8 +5,10 @@
  */
 
 import type { MissingManager, NodeOutage } from '../../../protocol/finding.ts';
-import { allRunningContainers, dropsRaft, type RaftBlock, raftBlockOf } from '../../../protocol/reachability.ts';
+import { dropsRaft, type RaftBlock, raftBlockOf } from '../../../protocol/reachability.ts';
 import type { MachineView } from '../../../protocol/snapshot.ts';
+import { runningContainers } from '../../assessment/containers.ts';
+import { hostFacts, orNull } from '../../assessment/known.ts';
 import { type EventRef, earliest, isAfter, latest, SECOND } from '../../facts/history/event-ref.ts';
 import { hasFailedOnDisk, raftPortClosedAt } from '../../facts/history/node-history.ts';
 import { hasDeparted, hasRejoinedAsNewNode, lostMembers } from '../../facts/situation/absent-nodes.ts';
@@ -52,7 +54,7 @@ export const quorumLost: Rule<'quorum-lost'> = (situation) => {
     ...(wasReduced && { wasReduced }),
     ...(outdated && { outdated }),
     ...((snapshot.cluster?.settings.autoLock ?? areAutolocked(missing, situation)) && { hasAutolock: true as const }),
-    containers: isWatched ? null : allRunningContainers(snapshot),
+    containers: orNull(runningContainers(snapshot)),
   };
   return [
     { severity: isReturning ? 'progress' : 'problem', subject: CLUSTER_SUBJECT, since, causes: [fault], figures },
@@ -79,7 +81,7 @@ function forcingHost({ history, machineNamed }: Situation): string | undefined {
 function withoutMembers({ snapshot, history, quorum }: Situation): RuleReport<'quorum-lost'>[] {
   const last = history.raft.lastLeadership;
   if (!snapshot.quorum || !last?.ended) return [];
-  const figures = { quorum, missing: [], containers: allRunningContainers(snapshot) };
+  const figures = { quorum, missing: [], containers: orNull(runningContainers(snapshot)) };
   return [{ severity: 'problem', subject: CLUSTER_SUBJECT, since: last.ended, figures }];
 }
 
@@ -194,7 +196,8 @@ function missingManagers(situation: Situation): DatedMissingManager[] {
       node,
       outage: null,
       since: node === forcingHost(situation) ? history.raft.forcing : (record?.failed ?? null),
-      isStarting: machine?.role === 'manager' && !machine.known && !history.raft.isFormer('', raftId),
+      isStarting:
+        machine?.role === 'manager' && hostFacts(machine).isOn !== 'unknown' && !history.raft.isFormer('', raftId),
     };
   });
 }

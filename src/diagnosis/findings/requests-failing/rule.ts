@@ -8,6 +8,7 @@ import type { Micros } from '../../../protocol/events.ts';
 import type { FindingFigures, Severity } from '../../../protocol/finding.ts';
 import type { EndpointView } from '../../../protocol/network-view.ts';
 import type { ServiceView } from '../../../protocol/snapshot.ts';
+import { FAILURE_COUNTS_FOR, isNamed, resolves, targetServiceOf } from '../../assessment/requests.ts';
 import { ownersOf } from '../../facts/address-owners.ts';
 import { latest, SECOND } from '../../facts/history/event-ref.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
@@ -15,14 +16,10 @@ import { earlyCallOf } from '../early-calls.ts';
 import {
   type ExplainedRun,
   explainRun,
-  FAILURE_COUNTS_FOR,
   GOSSIP_DELAY,
-  isNamed,
   isRefusedByProgram,
   isServerSilent,
-  resolves,
   shareNetwork,
-  targetServiceOf,
 } from '../failure-causes.ts';
 import { type FindingEntry, type FindingSet, type Rule, serviceSubject } from '../rule.ts';
 
@@ -36,19 +33,20 @@ export const requestsFailing: Rule<'requests-failing'> = (situation, found) =>
     if (!lastFailure) return [];
     const caller = situation.serviceWithId(from?.id);
     const restart = caller && restartAfter(connection, caller, situation);
+    const failing = situation.assessment.failing.get(key);
     const isRecent = ({ at }: { at: Micros }): boolean =>
       situation.now - at < FAILURE_COUNTS_FOR || (restart !== undefined && at >= restart.from);
     if (!isRecent(lastFailure) || earlyCallOf(connection, situation)) return [];
-    const service = targetServiceOf(connection, situation);
+    const service = targetServiceOf(connection, situation.snapshot);
     const subject = service ?? caller;
     if (!subject || (from?.kind === 'service' && !caller)) return [];
     // Keep the runs whose cause still holds, and the lasting ones of unknown cause (null). Undefined is a past cause.
     const current = failures.filter(isRecent).flatMap((run) => {
-      const failing = explainRun({ run, port: target.port, caller, target: service }, situation, found);
-      const { cause } = failing;
-      if (cause) return run.at >= cause.origin.at ? failing : [];
+      const explained = explainRun({ run, port: target.port, caller, target: service }, situation, found);
+      const { cause } = explained;
+      if (cause) return run.at >= cause.origin.at ? explained : [];
       if (cause === undefined || mayWaitForNetwork(run, found, situation)) return [];
-      return isUnexplained(run, connection, service, restart, situation) ? failing : [];
+      return isUnexplained(run, connection, service, restart, situation) ? explained : [];
     });
     const removedAt = restart || !service ? removalOf(connection, caller, situation) : 0;
     const loopSince = restart?.loopSince && Math.max(restart.loopSince, removedAt);
@@ -57,7 +55,7 @@ export const requestsFailing: Rule<'requests-failing'> = (situation, found) =>
       // Nothing is known against the target, so the caller may have the wrong name, network or port.
       subject: serviceSubject(cause ? subject : (caller ?? subject)),
       key: cause?.subject.id === subject.id ? key : `${key}:${cause ? keyOf(cause) : 'own'}`,
-      since: Math.max(Math.min(run.since, loopSince ?? run.since), cause?.origin.at ?? 0),
+      since: Math.max(Math.min(failing?.since ?? run.since, loopSince ?? run.since), cause?.origin.at ?? 0),
       causes: [cause],
       figures: {
         ...runFigures(run, connection, situation),

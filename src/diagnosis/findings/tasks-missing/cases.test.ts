@@ -182,8 +182,8 @@ testSentences([
       '!daemon-restart node1',
       'wait 30',
     ],
-    says: /web has 1 of 6 tasks running\./,
-    finding: { code: 'tasks-missing', figures: { running: 1, paused: 1 } },
+    says: /web has 0 of 6 tasks running\./,
+    finding: { code: 'tasks-missing', figures: { running: 0 } },
   },
   {
     name: 'the next attempt has found the node with the image',

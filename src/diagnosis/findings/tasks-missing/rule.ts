@@ -24,10 +24,9 @@ interface Gap {
 
 export const tasksMissing = serviceRule<'tasks-missing'>((service, situation, found) => {
   const { id, desired } = service;
-  const counted = service.live ?? service.running;
-  const dead = situation.deadTasks.filter(({ task }) => task.serviceId === id);
-  const running = counted - dead.length;
+  const { count: running, believed: counted } = situation.countsOf(service);
   if (isJob(service) || running >= desired) return null;
+  const dead = situation.deadTasks.filter(({ task }) => task.serviceId === id);
   // Dead tasks are counted by the managers, but do not run. Those without a failure went with their node.
   const lost = dead.filter(({ task }) => !situation.taskRecordOf(task)?.failure);
   const isUpdating = situation.reach.hasQuorum && found.get(id, 'update-running')?.severity === 'progress';
@@ -56,11 +55,6 @@ export const tasksMissing = serviceRule<'tasks-missing'>((service, situation, fo
   const taskWait = needsNode ? 'node' : startWait;
   const waitsFor = situation.hasLeader ? taskWait : 'leader';
   const isStopping = waiting.some((task) => waitsForPredecessor(task, situation, found));
-  // These run, but have no leader to report to.
-  const unreported = situation.hasLeader ? 0 : waiting.filter((task) => situation.hasContainer(task)).length;
-  const paused = situation.pausedTasks.filter(
-    ({ task }) => task.serviceId === id && situation.nodeWithId(task.nodeId)?.state !== 'down',
-  ).length;
   const isOverdue = since && situation.now - Math.max(since.at, lastEvent?.at ?? 0) > STARTS_WITHIN;
   // `limit` says why a lost task may not be replaced. In mid-update, each task has the restart policy of its own spec.
   const isMixed = service.restarts && service.updateStatus?.state.endsWith('completed') === false;
@@ -77,13 +71,11 @@ export const tasksMissing = serviceRule<'tasks-missing'>((service, situation, fo
       waitsFor,
       ...(waitsFor === 'node' && awaited && { awaited }),
       ...(lostOn.length > 1 && { lostOn }),
-      ...(paused > 0 && { paused }),
       ...(isStopping && { isStopping }),
       ...(waitsFor === 'start' && !isStopping && waiting.every(situation.awaitsRestartDelay) && { isDelayed: true }),
       ...(!situation.reach.hasQuorum && isOutdated(service, situation) && { isOutdated: true }),
       ...(situation.servicesWithStaleCount.has(id) && { hasStaleCount: true }),
       ...(accounted > 0 && { hasOtherReason: true }),
-      ...(unreported > 0 && { unreported }),
       ...(limit && { limit }),
     },
   };
@@ -111,7 +103,7 @@ function countExplainedElsewhere(service: ServiceView, situation: Situation, fou
   const failed = situation
     .failuresOf(service)
     .filter(({ record, current }) => current.id !== record.id || !situation.runs(current));
-  return stuck + failed.length + unhealthy.length;
+  return stuck + failed.length + unhealthy.length + situation.countsOf(service).paused;
 }
 
 function waitsForPredecessor(task: TaskView, situation: Situation, found: FindingSet): boolean {

@@ -10,7 +10,7 @@ export const words: FindingTextBuilder<'tasks-missing'> = ({ subject: { name: se
       ? t`Some tasks of ${service} are not running.`
       : t`${service} has ${running} of ${desired} tasks running.`,
     cause: shortageCause(figures),
-    details: t`A task counts here if it is wanted, has reported its start and really runs. \`docker service ls\` can show another number.`,
+    details: t`A task counts here if it is wanted and really runs. \`docker service ls\` can show another number.`,
   };
 };
 

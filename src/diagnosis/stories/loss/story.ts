@@ -312,18 +312,20 @@ function countRunningTasks(situation: Situation): { running: number; counted: nu
   const jobTasks = services
     .flatMap(({ id }) => situation.tasks.completing(id))
     .filter(({ nodeId }) => situation.nodeWithId(nodeId)?.state !== 'down');
-  const counted = services.reduce((sum, { running }) => sum + running, jobTasks.length);
-  // The managers' count leaves out the tasks of removed services, so those are not subtracted.
-  const dead = situation.deadTasks.filter(({ task }) => situation.serviceWithId(task.serviceId));
-  return { running: counted - dead.length, counted };
+  let [running, counted] = [0, jobTasks.length];
+  for (const { count, believed } of situation.assessment.services.values()) {
+    running += count;
+    counted += believed;
+  }
+  return { running, counted };
 }
 
 const hasPlacedSuccessor = (record: TaskRecord): boolean => successorsOf(record).some(({ nodeId }) => nodeId !== null);
 
-function isHealthy({ snapshot }: Situation, found: FindingSet): boolean {
+function isHealthy(situation: Situation, found: FindingSet): boolean {
   return (
     found.all.every(allowsRecovery) &&
-    snapshot.services.every((service) => isJob(service) || (service.live ?? service.running) >= service.desired)
+    situation.snapshot.services.every((service) => isJob(service) || situation.runningCount(service) >= service.desired)
   );
 }
 

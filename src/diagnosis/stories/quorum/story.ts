@@ -9,7 +9,6 @@ import { isLostForGood, type QuorumFigures } from '../../../protocol/finding.ts'
 import type { StoryAction, StoryPhase, StoryStep } from '../../../protocol/story.ts';
 import { type EventRef, SECOND } from '../../facts/history/event-ref.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
-import { FAILURE_COUNTS_FOR } from '../../findings/failure-causes.ts';
 import {
   canStartStory,
   type Ended,
@@ -50,7 +49,8 @@ export const quorumStories: StoryDetector = (situation, found) => {
  * Returns one of the two opening steps, or null after them: the quorum is lost, and then the old leader (`staleLeader`)
  * has yet to notice that and step down.
  */
-function lossStatus(trigger: EventRef, nodes: string[], { now, reach, quorum, history }: Situation): InProgress | null {
+function lossStatus(trigger: EventRef, nodes: string[], situation: Situation): InProgress | null {
+  const { now, runningStaleLeader: staleLeader, quorum, history } = situation;
   const { id: cause, at } = trigger;
   if (now < at + EXPLANATION_SPAN)
     return {
@@ -61,11 +61,11 @@ function lossStatus(trigger: EventRef, nodes: string[], { now, reach, quorum, hi
     };
   // `raft.before` returns the last leadership (one node's time as the leader) that began before the loss.
   const { leader, ended: leadershipEnd } = history.raft.before(trigger) ?? {};
-  if (!reach.staleLeader || reach.staleLeader !== leader || leadershipEnd || now - at > STALLED_AFTER) return null;
+  if (!staleLeader || staleLeader !== leader || leadershipEnd || now - at > STALLED_AFTER) return null;
   return {
     step: 'no-leader',
     cause,
-    phase: { is: 'stepping-down', leader: reach.staleLeader },
+    phase: { is: 'stepping-down', leader: staleLeader },
     pacing: { key: `stepping-down ${cause}`, readMs: READ_MS, span: 10 * SECOND, isWait: true, change: 'elections' },
   };
 }
@@ -79,8 +79,9 @@ function consequenceStatus(
   quorum: QuorumFigures,
   containers: number,
   isFinal: boolean,
-  { now, history, absent, snapshot }: Situation,
+  situation: Situation,
 ): InProgress | Ended {
+  const { now, history, absent } = situation;
   const locked = absent
     .filter(({ outage }) => outage === 'locked')
     .map(({ name }) => name)
@@ -104,10 +105,7 @@ function consequenceStatus(
   // Without a manager the services are unknown and no finding reports failing requests, so they are looked up here.
   const failsRequests =
     quorum.reachable === 0 &&
-    snapshot.network?.connections.some(
-      ({ from, to, lastFailure }) =>
-        !from && to && lastFailure && lastFailure.at > Math.max(trigger.at, now - FAILURE_COUNTS_FOR),
-    );
+    situation.connections.some(({ key, from, to }) => !from && to && situation.lastFailureOn(key) > trigger.at);
   return {
     ended: { id: trigger.id, at: since },
     outcome: {

@@ -3,12 +3,13 @@
  * recorded connections from the clients to the first service that cannot answer. A service that has never answered is
  * no surprise, and overload has its own findings.
  */
+
 import { groupBy } from '../../../lib/group-by.ts';
 import type { ConnectionView, Workload } from '../../../protocol/connection-view.ts';
 import type { RequestsSurprise } from '../../../protocol/surprise.ts';
+import { FAILURE_COUNTS_FOR } from '../../assessment/requests.ts';
 import { latest } from '../../facts/history/event-ref.ts';
 import type { Situation } from '../../facts/situation/situation.ts';
-import { FAILURE_COUNTS_FOR } from '../../findings/failure-causes.ts';
 import type { FindingSet } from '../../findings/rule.ts';
 import { affectedVisits } from './affected-visits.ts';
 import { failuresOnTheWay } from './failures-on-the-way.ts';
@@ -58,18 +59,14 @@ function unansweredServices(situation: Situation): UnansweredService[] {
 }
 
 /** Returns true if the service's new tasks cannot get ready, because they call a service that does not answer. */
-const waitsForDependency = (
-  { is, since }: ServiceOutage,
-  { to, lastFailure }: ConnectionView,
-  situation: Situation,
-): boolean =>
+const waitsForDependency = ({ is, since }: ServiceOutage, { key, to }: ConnectionView, situation: Situation): boolean =>
   (is === 'lost' || is === 'no-task') &&
-  (lastFailure?.at ?? 0) > Math.max(situation.now - FAILURE_COUNTS_FOR, is === 'lost' ? since.at : 0) &&
+  situation.lastFailureOn(key) > (is === 'lost' ? since.at : 0) &&
   serviceOutageOf(to!.id, situation) !== null;
 
 /** Returns true if callers miss the service. A request to a dead host fails late, so recent use is enough. */
 function isMissed(
-  { from, to, lastSuccessAt, lastFailure }: ConnectionView,
+  { key, from, to, lastSuccessAt, lastFailure }: ConnectionView,
   { is, since }: ServiceOutage,
   situation: Situation,
 ): boolean {
@@ -78,7 +75,7 @@ function isMissed(
   if (is === 'removed' && (!from || isNameTaken())) return false;
   const failedAt = lastFailure?.at ?? 0;
   if (is === 'lost' || is === 'paused') return Math.max(lastSuccessAt ?? 0, failedAt) > since.at - FAILURE_COUNTS_FOR;
-  return failedAt >= since.at && situation.now - failedAt < FAILURE_COUNTS_FOR;
+  return failedAt >= since.at && situation.assessment.failing.has(key);
 }
 
 function surpriseOf(unanswered: readonly UnansweredService[], situation: Situation): RequestsSurprise {

@@ -1,7 +1,8 @@
 /** Finds out whether any task of a service can answer, and if not, why. It reads containers, so needs no manager. */
+
 import type { Workload } from '../../../protocol/connection-view.ts';
-import { isUp } from '../../../protocol/really-running.ts';
 import type { RequestsCause } from '../../../protocol/surprise.ts';
+import { isUp } from '../../assessment/task-state.ts';
 import { type EventRef, earliest, isAfter, latest } from '../../facts/history/event-ref.ts';
 import type { TaskRecord } from '../../facts/history/task-record.ts';
 import type { AbsentNode } from '../../facts/situation/absent-nodes.ts';

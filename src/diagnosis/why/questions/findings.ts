@@ -8,7 +8,7 @@ import { plural, t } from '@lingui/core/macro';
 import type { EventId, ObjectRef, TraceEvent } from '../../../protocol/events.ts';
 import type { FaultKind } from '../../../protocol/faults.ts';
 import type { Finding, FindingCode } from '../../../protocol/finding.ts';
-import { workingQuorum } from '../../facts/working-quorum.ts';
+import { assess } from '../../assessment/assess.ts';
 import { TRAITS } from '../../findings/finding-traits.ts';
 import { findingTextOf, subjectOf } from '../../findings/finding-words.ts';
 import { causeOf } from '../../findings/relations.ts';
@@ -49,7 +49,7 @@ export function rootCausesOf(findings: readonly Finding[], context: QuestionCont
 /** Returns the cut link that affects this finding. The `partition` finding only knows the first of all cuts. */
 function relevantCut({ code, subject, figures }: Finding, context: QuestionContext): TraceEvent | undefined {
   const link = code === 'requests-failing' && figures.detail?.code === 'link-cut' ? figures.detail : null;
-  const leader = workingQuorum(context.snapshot)?.leader;
+  const leader = assess(context.snapshot).quorum.leader;
   const linkToLeader = subject.kind === 'node' && leader ? [subject.name, leader] : [];
   const [from = '', to = ''] = link ? [link.from, link.to] : linkToLeader;
   return lastCut(from, [to], context.events);

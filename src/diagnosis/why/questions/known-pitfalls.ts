@@ -1,8 +1,9 @@
 /** Explains well-known pitfalls in the inspector's Why tab, such as an out-of-memory kill or an immutable config. */
+
 import { t } from '@lingui/core/macro';
 import { isKind, type TraceEvent } from '../../../protocol/events.ts';
-import { reachabilityOf } from '../../../protocol/reachability.ts';
 import type { MachineView, TaskView } from '../../../protocol/snapshot.ts';
+import { assess } from '../../assessment/assess.ts';
 import {
   bindAdvice,
   immutableAdvice,
@@ -87,7 +88,7 @@ export function backupPitfall({ name: node, swarm, raft }: MachineView, context:
     ({ id, kind, machine }) => id > event.id && kind === 'agent.session' && machine === node,
   );
   const awaitsOtherManagers = raft && !raft.leader && raft.memberIds.length > 1 && !hasRejoined;
-  if (awaitsOtherManagers && !reachabilityOf(context.snapshot).hasQuorum)
+  if (awaitsOtherManagers && !assess(context.snapshot).quorum.hasQuorum)
     return askWithFix(
       context,
       t`Why has the restore not brought the swarm back?`,

@@ -4,9 +4,10 @@ import { t } from '@lingui/core/macro';
 import { type EventKind, type EventLane, isKind, type TraceEvent } from '../../../protocol/events.ts';
 import type { Finding } from '../../../protocol/finding.ts';
 import type { MachineView, NodeView } from '../../../protocol/snapshot.ts';
+import { assess } from '../../assessment/assess.ts';
+import { isMemberOf } from '../../assessment/quorum.ts';
 import { hasLeft } from '../../facts/actual-state.ts';
 import { laneOf } from '../../facts/lanes.ts';
-import { isMemberOf, workingQuorum } from '../../facts/working-quorum.ts';
 import { nodeStateText, withoutPrefixLength } from '../../words/docker-terms.ts';
 import { faultOf, HOST_STOPS } from '../actual-cause.ts';
 import { eventOf, findingQuestions, findingsOf, firewallQuestion } from './findings.ts';
@@ -91,7 +92,7 @@ const TRIES_AGAIN: readonly EventKind[] = ['daemon.started', 'daemon.resumed', '
 /** Returns the event that keeps a node Down now. The fault that first silenced it may have been repaired. */
 function keptOutBy(node: string, context: QuestionContext): TraceEvent[] {
   // A closed session counts only if it was with the node itself or the leader, because an agent also tries others.
-  const needed = [node, workingQuorum(context.snapshot)?.leader];
+  const needed = [node, assess(context.snapshot).quorum.leader];
   const last = context.own
     .filter(isKind(...KEEPS_OUT, ...TRIES_AGAIN))
     .findLast(
@@ -139,7 +140,7 @@ function stateQuestions(
     nodeView?.state === 'unknown' ? askAsProblem(context, t`Why is the status of ${node} Unknown?`, statusChange) : [],
     machine.swarm === 'locked' ? askAsProblem(context, t`Why is ${node} locked?`, lastOnHost('swarm.locked')) : [],
     machine.swarm === 'error' ? askAsProblem(context, t`Why can ${node} not rejoin?`, lastOnHost('swarm.expired')) : [],
-    workingQuorum(context.snapshot)?.leader === node ? leaderQuestions(node, context) : [],
+    assess(context.snapshot).quorum.leader === node ? leaderQuestions(node, context) : [],
     machine.raft?.role === 'candidate' && !machine.raft.preCandidate
       ? askAsProblem(context, t`Why is ${node} a candidate?`, lastOnHost('raft.election.started'))
       : [],

@@ -2,9 +2,9 @@
 
 import { t } from '@lingui/core/macro';
 import { type EventOf, isKind, type TraceEvent } from '../../../protocol/events.ts';
-import { electedManager, reachabilityOf } from '../../../protocol/reachability.ts';
 import type { MachineView } from '../../../protocol/snapshot.ts';
-import { isMemberOf, workingQuorum } from '../../facts/working-quorum.ts';
+import { assess } from '../../assessment/assess.ts';
+import { isMemberOf } from '../../assessment/quorum.ts';
 import { conditionsOf, lastCut } from '../conditions.ts';
 import { causesOfAbsence, findingsOf, rootCausesOf } from './findings.ts';
 import { askQuestion, type Question, type QuestionContext } from './question.ts';
@@ -15,8 +15,8 @@ const EXPLAINS_LAG_FOR = 30_000_000;
 /** Explains what happened to the last leader, and why the others have not elected one. The finding gives the counts. */
 export function noLeaderQuestions(context: QuestionContext): Question[] {
   const { snapshot } = context;
-  const quorum = workingQuorum(snapshot);
-  if (!quorum || quorum.leader !== null || electedManager(reachabilityOf(snapshot))) return [];
+  const { quorum } = assess(snapshot);
+  if (quorum.members.length === 0 || quorum.leader !== null || quorum.elected) return [];
   const nonMembers = snapshot.machines.filter((one) => one.raft && !isMemberOf(quorum, one)).map(({ name }) => name);
   const events = context.events.filter(
     ({ kind, machine = '' }) => kind === 'input.fault' || !nonMembers.includes(machine),
@@ -49,7 +49,7 @@ export function noLeaderQuestions(context: QuestionContext): Question[] {
 function obstaclesOf(node: string, context: QuestionContext): TraceEvent[] {
   const absence = causesOfAbsence(node, context);
   if (absence.length > 0) return absence;
-  const peers = reachabilityOf(context.snapshot).group.map(({ name }) => name);
+  const peers = assess(context.snapshot).quorum.group.map(({ name }) => name);
   const cut = lastCut(node, peers, context.events);
   if (cut) return [cut];
   const own = findingsOf(context, `machine:${node}`).filter(({ code, figures }) =>
@@ -85,7 +85,7 @@ export function leaderQuestions(node: string | null, context: QuestionContext): 
 /** Explains why a member of the Raft group has committed fewer entries than the leader. */
 export function laggingLogQuestions(machine: MachineView, context: QuestionContext): Question[] {
   const { snapshot, events } = context;
-  const leading = snapshot.machines.find(({ name }) => name === workingQuorum(snapshot)?.leader);
+  const leading = snapshot.machines.find(({ name }) => name === assess(snapshot).quorum.leader);
   const { raft, name: node } = machine;
   if (!raft || !leading?.raft?.memberIds.includes(raft.raftId) || raft.commitIndex >= leading.raft.commitIndex)
     return [];

@@ -4,10 +4,10 @@ import { t } from '@lingui/core/macro';
 import { isKind, type TraceEvent } from '../../../protocol/events.ts';
 import type { TaskView } from '../../../protocol/snapshot.ts';
 import { hasSlot, nameOf } from '../../../protocol/task-slot.ts';
+import { assess } from '../../assessment/assess.ts';
 import { liveContainer, stopCause } from '../../facts/actual-state.ts';
 import { laneOf } from '../../facts/lanes.ts';
 import { isWanted } from '../../facts/situation/task-index.ts';
-import { workingQuorum } from '../../facts/working-quorum.ts';
 import { adviceOf, causesOfAbsence, findingsOf } from './findings.ts';
 import { adviceFor, taskPitfall } from './known-pitfalls.ts';
 import {
@@ -114,7 +114,7 @@ function unnoticedQuestion(row: TaskView, task: string, context: QuestionContext
   // `restarts` is set only if the restart policy is limited.
   const willBeReplaced = service?.mode === 'replicated' && service.restarts === undefined;
   const whyUnnoticed = (): string => {
-    if (!workingQuorum(snapshot)?.leader)
+    if (!assess(snapshot).quorum.leader)
       return t`Only a leader with a quorum can record that it has stopped, and there is none.`;
     if (hasExited) return t`The leader has not received the report of ${node} yet.`;
     if (service?.mode.endsWith('job'))

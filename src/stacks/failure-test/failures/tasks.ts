@@ -2,12 +2,13 @@
  * The failures in which a service lacks tasks. A `Subject` is a service as it was before the experiments, and a
  * `Standing` holds its live and wanted tasks now. `plan` is the experiment; with `isBaseline`, it injects no fault.
  */
+
 import { t } from '@lingui/core/macro';
+import { assess } from '../../../diagnosis/assessment/assess.ts';
 import { sentences } from '../../../diagnosis/words/findings/words.ts';
 import { shortList } from '../../../diagnosis/words/wording.ts';
 import type { Failure } from '../../../protocol/failure-test.ts';
 import type { Finding, FindingCode } from '../../../protocol/finding.ts';
-import { reachabilityOf } from '../../../protocol/reachability.ts';
 import type { ProblemId } from '../../../protocol/stack-problems.ts';
 import { SECOND } from '../../../sandbox/copy/trial.ts';
 import type { Baseline } from '../baseline.ts';
@@ -146,7 +147,7 @@ function problemOf(subject: Subject, finding: Finding | undefined, { plan, basel
   const { id, service, store, cluster, spec } = subject;
   const isUsed = isReached(id, baseline.routes);
   if (plan.lostNodes && baseline.nodes.length === 1) return 'one-node';
-  if (reachabilityOf(snapshot).leader === null) return 'no-quorum';
+  if (assess(snapshot).quorum.leader === null) return 'no-quorum';
   // A stand-in stays up even if the real program is a migration that ends.
   if (finding?.code === 'not-restarted')
     return service.restarts === 'never' && isBackground(subject, baseline) ? 'runs-once' : 'not-restarted';

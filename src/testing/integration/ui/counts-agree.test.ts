@@ -1,58 +1,124 @@
-// @module-tag medium
-/** The count of requests is that of the band's requests in the stated period, and the one that a lesson's goals judge. */
-import { expect, test } from 'vitest';
+// @module-tag slow
+/** Breaks two or three things at once, and compares every count that the page would show in each second that follows. */
+import { expect } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
-import { solutionOf } from '../../../course/format/lesson.ts';
 import { parseMove } from '../../../course/format/move.ts';
-import type { StepWatch } from '../../../course/goals/step-watch.ts';
-import { countOf } from '../../../ui/features/timeline/request-bars.ts';
-import { requestTotal } from '../../../ui/state/request-count.ts';
-import { LessonPlayer } from '../../fixtures/lesson-player.ts';
-import { courseLessons } from '../../lessons/course-files.ts';
+import { assess } from '../../../diagnosis/assessment/assess.ts';
+import { findingTextOf } from '../../../diagnosis/findings/finding-words.ts';
+import type { ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
+import { captionOf } from '../../../ui/features/caption/caption-text.ts';
+import { resolveSelection } from '../../../ui/features/inspector/subject.ts';
+import { summaryOf } from '../../../ui/features/inspector/summary.ts';
+import { serviceStatusIn } from '../../../ui/state/service-status.ts';
+import { workloadsOf } from '../../../ui/views/application/workloads.ts';
+import { raftOf } from '../../../ui/views/overview/model/raft-model.ts';
+import { clientStatus } from '../../../ui/views/overview/sidebar/client-status.ts';
+import { testEvery } from '../../fixtures/sample.ts';
+import { CaptionReader, READER } from '../../fixtures/ui/caption-reader.ts';
+import { planOf } from '../../fixtures/ui/overlapping-faults.ts';
+import { modelOf } from '../../fixtures/ui/overview.ts';
+import { NarrationChecker } from '../../invariants/narration/narration-checker.ts';
 
-const failuresInBand = ({ world }: LessonPlayer, since = 0): number =>
-  countOf(world.requestHistory.groups, ({ outcome, first }) => outcome === 'failed' && first.sentAt >= since);
+/** What each part of the page says about one fact. A part that is silent on it has no entry. */
+type Statements = [part: string, says: string][];
 
-function expectTotalsOfBand(player: LessonPlayer): void {
-  const { world } = player;
-  const failed = requestTotal(world.snapshot(), 'failed');
-  expect(failed).toBe(failuresInBand(player));
-  expect(requestTotal(world.snapshot(), 'answered') + failed).toBe(countOf(world.requestHistory.groups));
+const stated = (part: string, text: string, pattern: RegExp): Statements =>
+  [...text.replaceAll('\u00a0', ' ').matchAll(pattern)].map((match) => [part, match.slice(1).join('/')]);
+
+/** The caption and the problem list, as text. */
+function narrationOf(snapshot: Snapshot): Statements {
+  const { lead, rest, remark } = captionOf(snapshot, READER);
+  const { findings = [] } = snapshot;
+  return [
+    ['the caption', [lead, rest, remark].join(' ')],
+    ...findings.map((finding): Statements[number] => {
+      const { symptom, cause } = findingTextOf(finding, findings);
+      return [`the problem ${finding.code}`, `${symptom} ${cause}`];
+    }),
+  ];
 }
 
-test.each([
-  '!power-off node1',
-  '!cable-cut node4',
-  'node1: docker service scale -d web=0',
-  'node1: docker service update -d --label-add swarmscope.cpu=5s web',
-])('after %s, no change of the rate loses a request', async (move) => {
-  const player = await LessonPlayer.begin({ start: scenarioNamed('first-swarm') });
-  await player.play(parseMove(move));
-  for (const rate of [5, 10, 0, 2]) {
-    player.setClientRate(rate);
-    await player.pass(8);
-    expectTotalsOfBand(player);
-  }
-  expect(failuresInBand(player)).toBeGreaterThan(0);
-});
+function runningTasks(snapshot: Snapshot, service: ServiceView, narration: Statements): Statements {
+  const { id, name, desired } = service;
+  const tiles = modelOf(snapshot).nodes.flatMap((node) => node.tiles);
+  const drawn = tiles.filter(({ serviceId, look }) => serviceId === id && look === 'running').length;
+  const inspector = summaryOf(snapshot, { kind: 'service', service }).status;
+  const sentence = new RegExp(`\\b${name} (?:has|runs) (?:only )?(\\d+) of (?:its )?(\\d+) tasks`, 'g');
+  return [
+    ['Services', serviceStatusIn(snapshot, service).figure],
+    ['Application', workloadsOf(snapshot, new Map()).find((one) => one.name === name)!.replicas!.figure],
+    ['the Overview', `${drawn}/${desired}`],
+    ...stated('the inspector', inspector, /(\d+) of (\d+) running/g),
+    ...narration.flatMap(([part, text]) => stated(part, text, sentence)),
+  ];
+}
 
-const judgesRequests = (part: unknown): boolean => JSON.stringify(part).includes('"failedRequests"');
-const lessons = courseLessons().filter(({ id, steps }) => judgesRequests(steps) && !id.startsWith('test-'));
+function allRunningTasks(snapshot: Snapshot): Statements {
+  const phase = snapshot.story?.phase;
+  if (phase?.is !== 'heartbeats') return [];
+  const sum = snapshot.services.reduce((total, service) => total + serviceStatusIn(snapshot, service).count, 0);
+  return [
+    ['Services', String(sum)],
+    ['the story', String(phase.running)],
+  ];
+}
 
-test.each(lessons)('each step of $id counts its own failures', { tags: ['long'], timeout: 120_000 }, async (lesson) => {
-  const player = await LessonPlayer.begin(lesson);
-  for (const step of lesson.steps) {
-    // The step's own goals would run slow trials.
-    player.watch({ ...step, hints: [], goals: [{ say: '', check: { failedRequests: 0 } }] });
-    for (const move of [...(step.run ?? []).map(parseMove), ...solutionOf(step), parseMove('wait 20')]) {
-      await player.play(move);
-      expectTotalsOfBand(player);
-      const { requests, state }: StepWatch = player.stepWatch;
-      // The band knows a request's time only to within an interval.
-      const { interval } = player.world.requestHistory;
-      expect(requests.failed, step.title).toBeGreaterThanOrEqual(failuresInBand(player, requests.began + interval));
-      expect(requests.failed, step.title).toBeLessThanOrEqual(failuresInBand(player, requests.began - interval));
-      expect(state.failedRequests, step.title).toBe(requests.failed);
+function reachableManagers(snapshot: Snapshot): Statements {
+  const swarm = resolveSelection(snapshot, [], 'swarm:quorum');
+  if (swarm?.kind !== 'swarm') return [];
+  const { members } = swarm.quorum;
+  return [
+    ['the inspector', `${members.filter(({ reachable }) => reachable).length}/${members.length}`],
+    ...stated('the Overview', raftOf(snapshot)!.titles[0]!, /(\d+) of (\d+) manager/g),
+    ...(snapshot.findings ?? []).flatMap(({ code, figures }): Statements => {
+      const quorum = (code === 'quorum-lost' || code === 'no-leader') && figures.quorum;
+      return quorum ? [[`the problem ${code}`, `${quorum.reachable}/${quorum.total}`]] : [];
+    }),
+  ];
+}
+
+function clientsAreAnswered(snapshot: Snapshot, clients: ReturnType<typeof clientStatus>): Statements {
+  const fails = snapshot.findings?.some(({ code, figures }) => code === 'requests-failing' && figures.from === null);
+  return fails && clients.tone === 'good'
+    ? [
+        ['Clients', clients.text],
+        ['the problem list', 'Requests fail'],
+      ]
+    : [];
+}
+
+const SEEDS = Array.from({ length: 60 }, (_, index) => [index + 1]);
+
+testEvery(7, SEEDS)('seed %i: every count on the page agrees with every other', async (seed) => {
+  const { scenario, gaps, next } = planOf(seed);
+  const reader = await CaptionReader.of(scenarioNamed(scenario));
+  const { player } = reader;
+  const { world } = player;
+  const checker = new NarrationChecker(world);
+  await player.play(parseMove('visitors 2'));
+  await player.pass(10);
+  const moves: string[] = [];
+  const disagreements = new Set<string>();
+  const compare = (fact: string, statements: Statements): void => {
+    if (statements.some(([, says]) => says !== statements[0]![1]))
+      disagreements.add(`${fact}: ${statements.map((one) => one.join(' says ')).join(', ')}`);
+  };
+  for (const gap of gaps) {
+    moves.push(next(world.snapshot()).move);
+    await player.play(parseMove(moves.at(-1)!));
+    for (let left = Math.min(gap, 45); left > 0; left--) {
+      await player.pass(Math.min(left, 1));
+      checker.look();
+      const snapshot = { ...world.snapshot(), ...reader.verdict };
+      const narration = narrationOf(snapshot);
+      for (const service of snapshot.services.filter(({ completed }) => completed === undefined))
+        compare(service.name, runningTasks(snapshot, service, narration));
+      compare('all tasks', allRunningTasks(snapshot));
+      compare('the managers', reachableManagers(snapshot));
+      compare('requests', clientsAreAnswered(snapshot, clientStatus(snapshot, { groups: [], interval: 1 })));
+      // A copy shares no row with its predecessors, so it is assessed from nothing.
+      expect(assess(snapshot)).toEqual(assess(structuredClone(snapshot)));
     }
   }
+  expect([...disagreements], moves.join('; ')).toEqual([]);
 });

@@ -1,9 +1,10 @@
 // @module-tag slow
 /** Breaks two or three things at once, and checks the caption that the page would show in every second that follows. */
+
 import { expect } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { parseMove } from '../../../course/format/move.ts';
-import { liveContainers } from '../../../protocol/really-running.ts';
+import { countsOf } from '../../../diagnosis/assessment/assess.ts';
 import { showsProblemCount } from '../../../ui/features/caption/caption-controls.ts';
 import { captionOf } from '../../../ui/features/caption/caption-text.ts';
 import { testEvery } from '../../fixtures/sample.ts';
@@ -13,13 +14,12 @@ import { NarrationChecker } from '../../invariants/narration/narration-checker.t
 
 /** Returns true while the node is away or behind a firewall, or the service has fewer working containers than it wants. */
 function isUnresolved(subject, snapshot) {
-  const { machines, nodes, services, tasks } = snapshot;
+  const { machines, nodes, services } = snapshot;
   const machine = machines.find(({ name }) => name === subject);
   const isDown = nodes.some((node) => node.machine === subject && node.state === 'down');
   if (machine) return !machine.power || !machine.cable || machine.closedPorts.length > 0 || isDown;
-  const live = liveContainers(snapshot);
-  const working = tasks.filter(({ id, serviceName }) => serviceName === subject && live.get(id)?.state === 'running');
-  return working.length < (services.find(({ name }) => name === subject)?.desired ?? 0);
+  const service = services.find(({ name }) => name === subject);
+  return service !== undefined && countsOf(snapshot, service).count < service.desired;
 }
 
 /** The caption names it or counts its kind, or the count of problems beside the caption stands for it. */

@@ -3,9 +3,8 @@
 
 import { describe, expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
-import { workingQuorum } from '../../../diagnosis/facts/working-quorum.ts';
+import { assess, countsOf } from '../../../diagnosis/assessment/assess.ts';
 import { NO_SERVICE } from '../../../ui/look/identity.ts';
-import { taskCounts } from '../../../ui/state/running-count.ts';
 import { serviceStatusIn } from '../../../ui/state/service-status.ts';
 import { diagramOf, linksOf } from '../../../ui/views/application/diagram.ts';
 import { explainLink } from '../../../ui/views/application/explain-link.ts';
@@ -211,7 +210,7 @@ test('a winner that loses its majority before its first commit is a leader that 
   while (world.snapshot().machines[1]!.raft!.role !== 'leader') world.advance(world.now + 200);
   await reader.play('!power-off node3', 'wait 6');
   expect(reader.caption).toMatch(/the quorum is lost\. (?!node2 is the new leader)/);
-  expect(workingQuorum(world.snapshot())!.staleLeader).toBe('node2');
+  expect(assess(world.snapshot()).quorum.staleLeader).toBe('node2');
 });
 
 test('a manager that was demoted while it was off returns as a worker, even without a quorum', async () => {
@@ -244,7 +243,7 @@ test('slots and counts follow the containers, and a task that never passed its c
   const [[web], [host]] = [snapshot.services, snapshot.machines];
   expect.soft(slotsOf({ ...snapshot, tasks }, web).get(1)).toBe('running');
   const machines = [{ ...host, containers: host.containers.map((one) => ({ ...one, health: 'unhealthy' })) }];
-  expect(taskCounts({ ...snapshot, tasks, machines }, web).running).toBe(0);
+  expect(countsOf({ ...snapshot, tasks, machines }, web).count).toBe(0);
 });
 
 test('a paused task is not called missing', async () => {

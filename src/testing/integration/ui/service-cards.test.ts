@@ -3,11 +3,11 @@
 
 import { describe, expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
+import { countsOf } from '../../../diagnosis/assessment/assess.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { nameOf } from '../../../protocol/task-slot.ts';
 import { groupFindings } from '../../../ui/features/problems/problem-groups.ts';
 import { taskName } from '../../../ui/state/rows.ts';
-import { taskCounts } from '../../../ui/state/running-count.ts';
 import { serviceStatus } from '../../../ui/state/service-status.ts';
 import { blamesSubject } from '../../../ui/views/canvas/failing-services.ts';
 import { CaptionReader } from '../../fixtures/ui/caption-reader.ts';
@@ -26,7 +26,7 @@ describe('a job', () => {
       await reader.player.pass(0.1);
       const snapshot = snapshotOf(reader);
       const mail = snapshot.services.find(({ name }) => name === 'mail')!;
-      notes.add(serviceStatus(mail, taskCounts(snapshot, mail)).note);
+      notes.add(serviceStatus(mail, countsOf(snapshot, mail)).note);
     }
     expect([...notes]).toEqual(expect.arrayContaining(['2 starting', 'completed']));
     expect([...notes].filter((note) => /^[3-5]/.test(note))).toEqual([]);

@@ -4,6 +4,7 @@
 import { describe, expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { parseMove } from '../../../course/format/move.ts';
+import { countsOf } from '../../../diagnosis/assessment/assess.ts';
 import { dropText } from '../../../ui/views/canvas/request/route-text.ts';
 import { partitionsOf } from '../../../ui/views/canvas/tools/partitions.ts';
 import { MapModelBuilder } from '../../../ui/views/overview/map/map-model.ts';
@@ -266,9 +267,12 @@ test('an update that was rolled back long ago is not the beginning of a later sh
 test('without a leader, a task counts as started only once its health check has passed', async () => {
   const create =
     'node1: docker service create -d --name api --constraint node.hostname==node4 --health-cmd true nginx:1.26';
-  const unreportedAfter = async (wait) => {
+  const runningAfter = async (wait) => {
     const { snapshot } = await play(create, 'wait 5', ...loseQuorum, wait);
-    return snapshot.findings.find(({ subject }) => subject.name === 'api').figures.unreported;
+    return countsOf(
+      snapshot,
+      snapshot.services.find(({ name }) => name === 'api'),
+    ).running;
   };
-  expect([await unreportedAfter('wait 5'), await unreportedAfter('wait 35')]).toEqual([undefined, 1]);
+  expect([await runningAfter('wait 5'), await runningAfter('wait 35')]).toEqual([0, 1]);
 });

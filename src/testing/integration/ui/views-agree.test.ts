@@ -1,11 +1,12 @@
 // @module-tag slow
 /** No view draws a task as running unless it is known to run, and a service that has finished is no failure. */
+
 import { describe, expect, test } from 'vitest';
+import { countsOf } from '../../../diagnosis/assessment/assess.ts';
 import type { Fault } from '../../../protocol/faults.ts';
 import type { NodeView, Snapshot, TaskView } from '../../../protocol/snapshot.ts';
 import { summaryOf } from '../../../ui/features/inspector/summary.ts';
 import { machineNamed, nodeOfMachine } from '../../../ui/state/rows.ts';
-import { taskCounts } from '../../../ui/state/running-count.ts';
 import { serviceStatus } from '../../../ui/state/service-status.ts';
 import { workloadsOf } from '../../../ui/views/application/workloads.ts';
 import { nodeProblems } from '../../../ui/views/canvas/node-problems.ts';
@@ -47,7 +48,7 @@ const networkTasks = (snapshot: Snapshot, host: string) =>
     .nodes.filter(({ name }) => name === host)
     .flatMap(({ tiles }) => tiles.filter(({ canBeKilled }) => canBeKilled));
 const sidebarCount = (snapshot: Snapshot) =>
-  serviceStatus(snapshot.services[0]!, taskCounts(snapshot, snapshot.services[0]!)).count;
+  serviceStatus(snapshot.services[0]!, countsOf(snapshot, snapshot.services[0]!)).count;
 const nodeSummary = (snapshot: Snapshot, name: string) =>
   summaryOf(snapshot, { kind: 'machine', machine: machineNamed(snapshot, name)!, node: nodeOfMachine(snapshot, name) });
 const serviceSummary = (snapshot: Snapshot, name: string) =>

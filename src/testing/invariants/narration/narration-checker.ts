@@ -4,6 +4,7 @@
  * One such check, a look, costs far more than an event. So it looks only after a number of the events that captions are
  * about, and at growing intervals while nothing happens.
  */
+
 import type { Cluster } from '../../../engine/cluster.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import { checkCauses } from './causality.ts';
@@ -13,6 +14,7 @@ import { FullTrace } from './full-trace.ts';
 import { Narrator } from './narrator.ts';
 import { type Observation, SECOND } from './observation.ts';
 import { checkPace } from './pace.ts';
+import { checkAssessment } from './sound-assessment.ts';
 import { checkFindings } from './sound-findings.ts';
 import { checkStory } from './sound-stories.ts';
 import { checkSurprises } from './sound-surprises.ts';
@@ -48,6 +50,7 @@ export class NarrationChecker {
     });
     const [completeness, stability] = [new CompletenessChecker(), new StabilityChecker()];
     this.checks = [
+      checkAssessment,
       checkCauses,
       checkFindings,
       checkStory,
@@ -71,7 +74,8 @@ export class NarrationChecker {
     this.nextLookAt = cluster.now + Math.max(SHORTEST_INTERVAL, (cluster.now - trace.lastChangeAt) / 4);
     const narration = this.narrator.narrate();
     const durations = this.narrator.durations(narration);
-    const observation = { ...narration, durations, truth: new TrueState(cluster, trace), trace };
+    const assessed = this.narrator.assessed();
+    const observation = { ...narration, assessed, durations, truth: new TrueState(cluster, trace), trace };
     for (const check of this.checks) check(observation);
     if (++this.looks % LOOKS_PER_REBUILD === 0) checkPace(narration, new Narrator(cluster, trace.events).narrate());
   }

@@ -2,13 +2,14 @@
  * Feeds a cluster's events to the diagnosis as the page does, and returns what the page would say, for the checkers to
  * test. No other checker may import the diagnosis, so that none can share a mistake with it.
  */
+import { assess } from '../../../diagnosis/assessment/assess.ts';
 import { chooseCaption } from '../../../diagnosis/caption/caption-choice.ts';
 import type { CaptionTopic } from '../../../diagnosis/caption/caption-input.ts';
 import { Diagnosis } from '../../../diagnosis/diagnosis.ts';
 import { stepSpan } from '../../../diagnosis/stories/step-span.ts';
 import type { Cluster } from '../../../engine/cluster.ts';
 import type { TraceEvent } from '../../../protocol/events.ts';
-import type { Narration, Observation } from './observation.ts';
+import type { Assessed, Narration, Observation } from './observation.ts';
 
 export class Narrator {
   private readonly cluster: Cluster;
@@ -35,6 +36,10 @@ export class Narrator {
       const span = stepSpan(story, step, (id) => this.cluster.event(id));
       return span ? [[step, span[1].at - span[0].at] as const] : [];
     });
+  }
+
+  assessed(): Assessed {
+    return assess(this.cluster.snapshot());
   }
 
   narrate(): Narration {

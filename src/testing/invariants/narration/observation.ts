@@ -21,7 +21,14 @@ export interface Narration {
   caption: string;
 }
 
+/** The part of the page's assessment that the engine's state can confirm. */
+export interface Assessed {
+  services: ReadonlyMap<string, { desired: number; running: number | 'unknown'; believed: number }>;
+  quorum: { leader: string | null; total: number; needed: number; group: readonly { name: string }[] };
+}
+
 export interface Observation extends Narration {
+  assessed?: Assessed;
   /** The durations that the story's steps can state, in microseconds. */
   durations?: readonly (readonly [StoryStep, number])[];
   truth: TrueState;

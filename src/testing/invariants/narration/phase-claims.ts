@@ -206,7 +206,8 @@ const CLAIMS: { [Name in StoryPhase['is']]?: ClaimsOf<Name> } = {
       'it has left': !hasLeft || isOutage(node, 'left', observation),
       ...entryClaims(node, hasLeft, isOldEntry, truth),
       'the managers count that many tasks': counted === tasks.length,
-      'that many run': running === tasks.filter(truth.isAlive).length,
+      'that many run':
+        running === truth.tasks.filter((task) => truth.service(task.serviceId) && truth.executes(task)).length,
     };
   },
   down: ({ node, seconds, tasks, hasLeft, isOldEntry, isHeldUp }, { truth, trace }, { startedAt }) => {

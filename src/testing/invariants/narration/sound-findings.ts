@@ -382,7 +382,7 @@ const CLAIMS: { [Code in FindingCode]: ClaimsOf<Code> } = {
     return {
       'it wants that many tasks': service !== undefined && desired === truth.desiredOf(service),
       'the managers count that many': counted === tasks.filter(truth.isCounted).length,
-      'that many run': running === tasks.filter(truth.runs).length && running < desired,
+      'that many run': service !== undefined && truth.isRunningCount(service, running) && running < desired,
       'it waits for a leader exactly if there is none': (waitsFor === 'leader') === !truth.leader,
       'lost tasks are replaced unless it says otherwise':
         limit !== undefined ||

@@ -43,6 +43,7 @@ export class TrueState {
   readonly tasks: readonly Task[];
   private readonly trace: FullTrace;
   private alive: Set<string | null> | undefined;
+  private executing: Map<string | null, Container> | undefined;
 
   constructor(cluster: Cluster, trace: FullTrace) {
     this.cluster = cluster;
@@ -328,8 +329,30 @@ export class TrueState {
   /** Returns true if the managers count the task as running, and are right. */
   readonly runs = (task: Task): boolean => this.isCounted(task) && this.isAlive(task);
 
+  /** Returns true if the task is wanted, and its container executes and has passed its first health check. */
+  readonly executes = (task: Task): boolean => {
+    this.executing ??= new Map(this.containers().flatMap((one) => (one.isRerun ? [] : [[one.taskId, one] as const])));
+    const health = this.executing.get(task.id)?.health.status;
+    const isUnproven = health === 'starting' || (health === 'unhealthy' && task.status.state === TaskState.starting);
+    const isAwaited = task.desiredState === TaskState.complete || this.node(task.nodeId)?.status.state !== 'down';
+    return this.executing.has(task.id) && !isUnproven && isWanted(task) && isAwaited;
+  };
+
+  /** A container whose task this store lacks may be newer than the store or older, so it may count or not. */
+  isRunningCount({ id, spec }: Service, count: number): boolean {
+    const listed = this.tasks.filter((task) => task.serviceId === id && this.executes(task)).length;
+    if (count <= listed) return count === listed;
+    const unlisted = this.containers().filter(
+      ({ config, taskId }) =>
+        config.name.startsWith(`${spec.annotations.name}.`) && !this.manager?.store.get('task', taskId!),
+    );
+    return count <= listed + unlisted.length;
+  }
+
+  /** A paused task is not missing, and neither is one whose start has not been reported. */
   lacksTasks(service: Service): boolean {
-    return !isJob(service) && this.tasksOf(service).filter(this.runs).length < this.desiredOf(service);
+    const isThere = (task: Task): boolean => this.runs(task) || this.executes(task);
+    return !isJob(service) && this.tasksOf(service).filter(isThere).length < this.desiredOf(service);
   }
 }
 

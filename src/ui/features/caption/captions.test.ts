@@ -47,7 +47,7 @@ describe('at rest', () => {
   });
 
   test('a port is called open only if its service has a task', () => {
-    const empty = { ...healthy.services[0], running: 0, desired: 0 };
+    const empty = { ...healthy.services[0], id: 'empty', running: 0, desired: 0 };
     const other = { ...healthy.services[0], name: 'api', ports: [{ ...empty.ports[0], published: 81 }] };
     const textOf = (...services) => read(describeCluster({ ...healthy, services }, 'network', true));
     expect(textOf(empty)).toBe(

@@ -3,15 +3,15 @@
 import { plural, t } from '@lingui/core/macro';
 import { shallow } from 'zustand/shallow';
 import { i18n } from '#i18n';
+import { assess, countsOf } from '../../../diagnosis/assessment/assess.ts';
+import { runningContainers } from '../../../diagnosis/assessment/containers.ts';
+import type { Quorum } from '../../../diagnosis/assessment/quorum.ts';
 import { isIntroduced } from '../../../diagnosis/words/introduced-terms.ts';
 import { toleranceText } from '../../../diagnosis/words/tolerance.ts';
 import { type CaptionText, captionLines, code } from '../../../diagnosis/words/wording.ts';
-import { type Reachability, reachabilityOf } from '../../../protocol/reachability.ts';
 import type { ContainerView, Snapshot } from '../../../protocol/snapshot.ts';
 import { isLaptop } from '../../../protocol/start.ts';
 import type { ViewId } from '../../state/cluster-store.ts';
-
-export type ClusterSnapshot = Pick<Snapshot, 'machines' | 'nodes' | 'services' | 'quorum' | 'links' | 'networks'>;
 
 export interface IdleCaptionOptions {
   view: ViewId;
@@ -27,18 +27,18 @@ export interface IdleCaptionOptions {
 let cached: { inputs: unknown[]; text: CaptionText } | undefined;
 
 export function describeHealthy(
-  cluster: ClusterSnapshot,
+  cluster: Snapshot,
   { view, invites, isWatched, isWithheld }: IdleCaptionOptions,
 ): CaptionText {
   if (isWithheld) return describeIncident(cluster, view);
-  const { machines, nodes, services, quorum, links, networks } = cluster;
-  const inputs = [machines, nodes, services, quorum, links, networks, view, invites, isWatched, i18n.locale];
+  const { machines, nodes, services, networks } = cluster;
+  const inputs = [assess(cluster), machines, nodes, services, networks, view, invites, isWatched, i18n.locale];
   if (!cached || !shallow(cached.inputs, inputs))
     cached = { inputs, text: describeCluster(cluster, view, invites, isWatched) };
   return cached.text;
 }
 
-function describeIncident({ nodes }: ClusterSnapshot, view: ViewId): CaptionText {
+function describeIncident({ nodes }: Snapshot, view: ViewId): CaptionText {
   const advice = t`Find the cause in the terminal.`;
   if (view !== 'cluster') return captionLines(advice);
   return captionLines(
@@ -48,17 +48,12 @@ function describeIncident({ nodes }: ClusterSnapshot, view: ViewId): CaptionText
 }
 
 /** Returns the first text that applies, from the most specific to the most general. */
-export function describeCluster(
-  cluster: ClusterSnapshot,
-  view: ViewId,
-  invites: boolean,
-  isWatched = false,
-): CaptionText {
-  const reachability = reachabilityOf(cluster);
+export function describeCluster(cluster: Snapshot, view: ViewId, invites: boolean, isWatched = false): CaptionText {
+  const { quorum } = assess(cluster);
   return (
-    describeFormation(cluster, reachability, invites) ??
+    describeFormation(cluster, quorum, invites) ??
     describeUnknownNodes(cluster) ??
-    (view === 'raft' ? describeRaft(cluster, reachability) : null) ??
+    (view === 'raft' ? describeRaft(quorum) : null) ??
     describeView(cluster, view, isWatched) ??
     describePlainContainer(cluster) ??
     describeOverview(cluster, invites)
@@ -66,30 +61,29 @@ export function describeCluster(
 }
 
 /** Describes a swarm that is locked, missing or still starting. Returns null once it has a leader. */
-function describeFormation(cluster: ClusterSnapshot, reachability: Reachability, invites: boolean): CaptionText | null {
+function describeFormation(cluster: Snapshot, quorum: Quorum, invites: boolean): CaptionText | null {
   const { machines, nodes } = cluster;
-  const isListed = (name: string): boolean =>
-    reachability.leader === null || nodes.some(({ machine }) => machine === name);
+  const isListed = (name: string): boolean => quorum.leader === null || nodes.some(({ machine }) => machine === name);
   const locked = machines.find(({ name, swarm, power }) => power && swarm === 'locked' && isListed(name))?.name;
   if (locked)
     return captionLines(t`${locked} is locked.`, t`It rejoins the swarm when you run \`docker swarm unlock\` on it.`);
   // A laptop counts as a machine only once there is a swarm.
-  const firstMachine = machines.find((machine) => !isLaptop(machine) || reachability.total > 0);
+  const firstMachine = machines.find((machine) => !isLaptop(machine) || quorum.total > 0);
   if (!firstMachine && machines.length > 0) {
     const command = code('docker-machine create m1');
     return captionLines(t`There are no machines yet.`, invites ? t`Create one: ${command}` : '');
   }
   if (!firstMachine) return captionLines(t`This cluster has no nodes.`, invites ? t`Add a node to begin.` : '');
-  if (reachability.total === 0) {
+  if (quorum.total === 0) {
     const host = machines.find((one) => !isLaptop(one) && one.power && one.daemon === 'running');
     const command = code(`docker swarm init --advertise-addr ${host?.address}`);
     const node = host?.name;
     return captionLines(t`There is no swarm yet.`, invites && node ? t`Create one on ${node}: ${command}` : '');
   }
-  return reachability.leader === null ? captionLines(t`The swarm is starting.`) : null;
+  return quorum.leader === null ? captionLines(t`The swarm is starting.`) : null;
 }
 
-function describeUnknownNodes({ nodes }: ClusterSnapshot): CaptionText | null {
+function describeUnknownNodes({ nodes }: Snapshot): CaptionText | null {
   // A single Unknown node is usually one that is just joining.
   if (nodes.filter(({ state }) => state === 'unknown').length < 2) return null;
   return captionLines(
@@ -98,21 +92,20 @@ function describeUnknownNodes({ nodes }: ClusterSnapshot): CaptionText | null {
   );
 }
 
-function describeRaft({ quorum }: ClusterSnapshot, reachability: Reachability): CaptionText {
-  const leader = reachability.leader ?? '';
-  const term = quorum?.term ?? 0;
+function describeRaft(quorum: Quorum): CaptionText {
+  const leader = quorum.leader ?? '';
+  const { term } = quorum;
   return captionLines(
-    term > 0 && isIntroduced('term') ? t`${leader} is the leader in term ${term}.` : t`${leader} is the leader.`,
-    toleranceText({ ...reachability, reachable: reachability.group.length }),
+    term !== 'unknown' && term > 0 && isIntroduced('term')
+      ? t`${leader} is the leader in term ${term}.`
+      : t`${leader} is the leader.`,
+    toleranceText({ ...quorum, reachable: quorum.group.length }),
   );
 }
 
 /** Returns the text for the Application, Scheduler (`orchestration`) or Network view, and otherwise null. */
-function describeView(
-  { services, nodes, networks }: ClusterSnapshot,
-  view: ViewId,
-  isWatched: boolean,
-): CaptionText | null {
+function describeView(cluster: Snapshot, view: ViewId, isWatched: boolean): CaptionText | null {
+  const { services, nodes } = cluster;
   if (services.length === 0) return null;
   const count = services.length;
   if (view === 'application')
@@ -123,7 +116,7 @@ function describeView(
         : t`Each arrow is a connection that was tried, a published port or an inferred call.`,
     );
   if (view === 'orchestration') {
-    const tasks = services.reduce((sum, { running }) => sum + running, 0);
+    const tasks = runningTasks(cluster);
     const eligible = nodes.filter(({ state, availability }) => state === 'ready' && availability === 'active').length;
     return captionLines(
       plural(tasks, {
@@ -137,13 +130,19 @@ function describeView(
       }),
     );
   }
-  return view === 'network' ? describeNetwork(services, networks) : null;
+  return view === 'network' ? describeNetwork(cluster) : null;
 }
 
+const runningTasks = (cluster: Snapshot): number =>
+  [...assess(cluster).services.values()].reduce((sum, { count }) => sum + count, 0);
+
 /** Describes one port of the routing mesh, preferably of a running service, or says that none is published. */
-function describeNetwork(services: ClusterSnapshot['services'], networks: ClusterSnapshot['networks']): CaptionText {
-  const ingressPorts = services.flatMap(({ name, ports, running }) =>
-    ports.filter(({ mode }) => mode === 'ingress').map((port) => ({ name, port, running })),
+function describeNetwork(cluster: Snapshot): CaptionText {
+  const { services, networks } = cluster;
+  const ingressPorts = services.flatMap((service) =>
+    service.ports
+      .filter(({ mode }) => mode === 'ingress')
+      .map((port) => ({ name: service.name, port, running: countsOf(cluster, service).count })),
   );
   const published = ingressPorts.find(({ running }) => running > 0) ?? ingressPorts[0];
   if (!published && services.some(({ networks = [] }) => networks.length > 0))
@@ -180,7 +179,7 @@ const isRunningOrFailed = ({ state, exitCode }: ContainerView): boolean =>
   state === 'running' || (exitCode > 0 && exitCode < 128);
 
 /** Returns a text if the newest running or failed container comes from `docker run` or Compose, not from a task. */
-function describePlainContainer({ machines }: ClusterSnapshot): CaptionText | null {
+function describePlainContainer({ machines }: Snapshot): CaptionText | null {
   if (machines.length >= LARGE_CLUSTER_NODES) return null;
   let node = '';
   let newest: ContainerView | undefined;
@@ -218,10 +217,10 @@ function overviewHeadline(size: number, count: number, service: string): string 
   });
 }
 
-function describeOverview(cluster: ClusterSnapshot, invites: boolean): CaptionText {
+function describeOverview(cluster: Snapshot, invites: boolean): CaptionText {
   // Nothing is wrong, so a Down node has left and a service without tasks wants none. Neither is counted.
   const nodes = cluster.nodes.filter(({ state }) => state !== 'down');
-  const services = cluster.services.filter(({ running }) => running > 0);
+  const services = cluster.services.filter((service) => countsOf(cluster, service).count > 0);
   const size = nodes.length;
   const count = services.length;
   if (count === 0 && cluster.services.length > 0)
@@ -230,8 +229,7 @@ function describeOverview(cluster: ClusterSnapshot, invites: boolean): CaptionTe
       t`None of its services has a running task.`,
     );
   const lead = overviewHeadline(size, count, services[0]?.name ?? '');
-  const isRealSwarm = cluster.machines[0]?.known === 'node';
-  if (isRealSwarm) {
+  if (runningContainers(cluster) === 'unknown') {
     const source = t`It is a real swarm, shown as its managers report it.`;
     const isComplete = count > 0 && cluster.nodes.every(({ state }) => state === 'ready');
     return isComplete
@@ -245,7 +243,7 @@ function describeOverview(cluster: ClusterSnapshot, invites: boolean): CaptionTe
   if (count > 1) return captionLines(lead, t`The Application view shows how they connect.`);
   // The question below does not suit a job, or a service whose restarts are limited.
   if (services[0]?.restarts || services[0]?.completed !== undefined) return captionLines(lead);
-  const tasks = services.reduce((sum, { running }) => sum + running, 0);
+  const tasks = runningTasks(cluster);
   return captionLines(
     lead,
     plural(tasks, {

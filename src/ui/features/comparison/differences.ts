@@ -4,8 +4,9 @@
  */
 
 import { plural, t } from '@lingui/core/macro';
+import { assess } from '../../../diagnosis/assessment/assess.ts';
+import { hasNoRunningManager } from '../../../diagnosis/assessment/quorum.ts';
 import { hasLeft, stopCause } from '../../../diagnosis/facts/actual-state.ts';
-import { hasNoRunningManager, workingQuorum } from '../../../diagnosis/facts/working-quorum.ts';
 import { dropReasonText } from '../../../diagnosis/words/reasons.ts';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import type { LoadFailure, LoadView } from '../../../protocol/network-view.ts';
@@ -69,13 +70,13 @@ function swarmDifferences(left: Snapshot, right: Snapshot): Difference[] {
   ];
 }
 
-const leaderOf = (side: Snapshot): string | null => workingQuorum(side)?.leader ?? null;
+const leaderOf = (side: Snapshot): string | null => assess(side).quorum.leader;
 
 function quorumText(side: Snapshot): string {
-  const quorum = workingQuorum(side);
-  if (!quorum) return hasNoRunningManager(side) ? t`no manager is running` : t`no swarm`;
+  const { quorum } = assess(side);
+  if (quorum.members.length === 0) return hasNoRunningManager(side) ? t`no manager is running` : t`no swarm`;
   const { members, needed } = quorum;
-  const reachable = members.filter((member) => member.reachable).length;
+  const reachable = quorum.group.length;
   const managers = members.length;
   return t`${reachable} of ${managers} managers, ${needed} needed`;
 }

@@ -2,6 +2,8 @@
 
 import { plural, t } from '@lingui/core/macro';
 import { i18n } from '#i18n';
+import { hostFacts } from '../../../diagnosis/assessment/known.ts';
+import type { Quorum } from '../../../diagnosis/assessment/quorum.ts';
 import { isWanted } from '../../../diagnosis/facts/situation/task-index.ts';
 import type { Inspected } from '../../../diagnosis/why/inspected.ts';
 import { settingRows } from '../../../diagnosis/words/cluster-settings.ts';
@@ -21,7 +23,6 @@ import type {
   ContainerView,
   MachineView,
   NodeView,
-  QuorumView,
   ServiceView,
   Snapshot,
   SwarmNetworkView,
@@ -160,8 +161,7 @@ function nodeRows(snapshot: Snapshot, machine: MachineView, node: NodeView | und
         node?.manager && (node.manager.leader ? 'Leader' : reachabilities[node.manager.reachability]),
       ),
       textRow(t`Resources`, plural(cpus, { one: `# CPU, ${memory}`, other: `# CPUs, ${memory}` })),
-      // `known === 'node'` marks a host of a real swarm, of which only the node object is known.
-      ...(machine.known === 'node' ? [] : hostRows(machine)),
+      ...(hostFacts(machine).isOn === 'unknown' ? [] : hostRows(machine)),
       linkRow(t`Session with`, machine.sessionWith ? [nodeLink(machine.sessionWith)] : []),
       textRow(t`Certificate`, node?.certificate && certificateText(node.certificate, now)),
       monoRow(t`Architecture`, machine.architecture),
@@ -394,14 +394,14 @@ function containerRows(snapshot: Snapshot, machine: MachineView, container: Cont
   };
 }
 
-function quorumRows({ members, needed, leader, term, leaderlessSince }: QuorumView): DetailRow[] {
+function quorumRows({ members, needed, leader, term, leaderlessSince }: Quorum): DetailRow[] {
   const total = members.length;
   const nodes = (isReachable: boolean) =>
     members.filter(({ reachable }) => reachable === isReachable).map(({ machine }) => nodeLink(machine));
   return [
     linkRow(t`Leader`, leader ? [nodeLink(leader)] : []),
     textRow(t`No leader since`, optionalTime(leaderlessSince)),
-    textRow(t`Term`, String(term)),
+    textRow(t`Term`, term === 'unknown' ? undefined : String(term)),
     textRow(t`Needed for quorum`, plural(total, { one: `${needed} of # manager`, other: `${needed} of # managers` })),
     linkRow(t`Reachable`, nodes(true)),
     linkRow(t`Unreachable`, nodes(false)),

@@ -1,6 +1,7 @@
 /** Looks up the selected object in the snapshot, and builds the Engine API request for the inspector's JSON tab. */
+
 import { t } from '@lingui/core/macro';
-import { workingQuorum } from '../../../diagnosis/facts/working-quorum.ts';
+import { assess } from '../../../diagnosis/assessment/assess.ts';
 import type { Inspected } from '../../../diagnosis/why/inspected.ts';
 import type { ObjectRef, TraceEvent } from '../../../protocol/events.ts';
 import type { MachineView, Snapshot } from '../../../protocol/snapshot.ts';
@@ -59,15 +60,15 @@ export function resolveSelection(snapshot: Snapshot, events: readonly TraceEvent
 }
 
 function swarmOf(snapshot: Snapshot): Inspected | null {
-  const quorum = workingQuorum(snapshot);
-  return quorum && { kind: 'swarm', quorum, cluster: snapshot.cluster ?? null };
+  const { quorum } = assess(snapshot);
+  return quorum.members.length > 0 ? { kind: 'swarm', quorum, cluster: snapshot.cluster ?? null } : null;
 }
 
 /** An Engine API request with the host to send it to, or the reason why no host can answer. */
 export type JsonRequest = { host: string; path: string } | { unavailable: string };
 
 export function jsonRequest(snapshot: Snapshot, inspected: Inspected): JsonRequest {
-  const manager = commandHost(snapshot, workingQuorum(snapshot)?.leader ?? null);
+  const manager = commandHost(snapshot, assess(snapshot).quorum.leader);
   const fromManager = (path: string): JsonRequest =>
     manager ? { host: manager, path } : { unavailable: t`No manager is running, so there is no API to ask.` };
   const fromHost = ({ name: node, power }: MachineView, path: string): JsonRequest =>

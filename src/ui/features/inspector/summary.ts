@@ -1,8 +1,11 @@
 /** The inspector's heading: what kind of object is selected, its name, and its state in one line. */
 
 import { t } from '@lingui/core/macro';
+import { countsOf } from '../../../diagnosis/assessment/assess.ts';
+import { hostFacts } from '../../../diagnosis/assessment/known.ts';
+import type { Quorum } from '../../../diagnosis/assessment/quorum.ts';
+import { hasNoRunningManager } from '../../../diagnosis/assessment/quorum.ts';
 import { type StopCause, stopCause } from '../../../diagnosis/facts/actual-state.ts';
-import { hasNoRunningManager, type WorkingQuorum } from '../../../diagnosis/facts/working-quorum.ts';
 import type { Inspected } from '../../../diagnosis/why/inspected.ts';
 import { shortContainerName, shortId, taskStateText } from '../../../diagnosis/words/docker-terms.ts';
 import type { ObjectRef, TraceEvent } from '../../../protocol/events.ts';
@@ -11,7 +14,6 @@ import { nameLookupOf } from '../../narration/event-subjects.ts';
 import { sentenceOf } from '../../narration/sentences.ts';
 import { timeText } from '../../narration/time-text.ts';
 import { machineNamed, nodeWithId, splitRef, taskName } from '../../state/rows.ts';
-import { taskCounts } from '../../state/running-count.ts';
 import { missingTasks, replicasMismatchText, serviceStatusIn } from '../../state/service-status.ts';
 import { linkNotes } from '../../views/canvas/link-notes.ts';
 import { leaderBeliefOf } from '../../views/canvas/node-line.ts';
@@ -132,7 +134,7 @@ function hostStatus(machine: MachineView, node: NodeView | undefined, snapshot: 
     ...linkNotes(machine.name, cutsOf(snapshot).faultyLinks, snapshot.links),
   ];
   // For a failed simulated node, `role` says why it is out of service, so its swarm role is added.
-  const isOutOfService = tone === 'failed' && machine.known !== 'node';
+  const isOutOfService = tone === 'failed' && hostFacts(machine).isOn !== 'unknown';
   const swarmRole = isOutOfService && (machine.swarm === 'locked' ? 'manager' : (node ?? machine).role);
   const roles = swarmRole ? [role, swarmRole === 'manager' ? t`Manager` : t`Worker`] : [role];
   return {
@@ -190,7 +192,7 @@ function mismatchText(task: TaskView, node: string, look: TaskLook, snapshot: Sn
 
 function serviceStatus(snapshot: Snapshot, service: ServiceView): Status {
   const { summary, isFailing } = serviceStatusIn(snapshot, service);
-  const lacksTasks = service.completed === undefined && missingTasks(service, taskCounts(snapshot, service)) > 0;
+  const lacksTasks = service.completed === undefined && missingTasks(service, countsOf(snapshot, service)) > 0;
   const remark = replicasMismatchText(snapshot, service) || undefined;
   return { status: summary, isFailing: isFailing || lacksTasks, remark };
 }
@@ -198,9 +200,8 @@ function serviceStatus(snapshot: Snapshot, service: ServiceView): Status {
 const staleStatus = ({ cause }: StaleView): Status =>
   failing(cause === 'lost-quorum' ? t`No quorum. The swarm accepts no changes.` : t`The current state is unknown.`);
 
-function quorumStatus({ members, needed, leader, staleLeader }: WorkingQuorum): Status {
-  if (members.filter(({ reachable }) => reachable).length < needed)
-    return failing(t`No quorum. The swarm accepts no changes.`);
+function quorumStatus({ hasQuorum, leader, staleLeader }: Quorum): Status {
+  if (!hasQuorum) return failing(t`No quorum. The swarm accepts no changes.`);
   if (!leader && staleLeader) return failing(t`No working leader. The swarm accepts no changes until it has one.`);
   return leader
     ? healthy(t`${leader} is the leader.`)

@@ -1,7 +1,8 @@
 /** Answers "Why not on that node?" for a task: the scheduler's reason, and changes tested on a copy of the cluster. */
+
 import { t } from '@lingui/core/macro';
 import { useState } from 'react';
-import { workingQuorum } from '../../../diagnosis/facts/working-quorum.ts';
+import { assess } from '../../../diagnosis/assessment/assess.ts';
 import { dockerErrorText, rejectionText } from '../../../diagnosis/words/reasons.ts';
 import type { Fit, TriedChange } from '../../../protocol/fit.ts';
 import { hasSlot } from '../../../protocol/task-slot.ts';
@@ -26,7 +27,7 @@ export function WhyNot({ task }: { task: string }) {
   if (!taskView || !hasSlot(taskView) || otherNodes.length === 0 || hidesRemedies) return null;
   const testPlacement = (machine: string) => {
     const current = useCluster.getState().snapshot;
-    if (!current || !workingQuorum(current)?.leader)
+    if (!current || !assess(current).quorum.leader)
       return setOutcome(t`Without a working leader, the scheduler assigns no task to any node.`);
     setOutcome(t`Testing changes on a copy of the cluster…`);
     call<'make-fit'>({ call: 'make-fit', task, machine }).then(

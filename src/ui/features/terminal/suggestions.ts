@@ -3,7 +3,8 @@
  * caption is narrating, such as a failover; its `recap` comes when it is over.
  */
 
-import { isOutOfContact } from '../../../diagnosis/facts/actual-state.ts';
+import { assess, countsOf, isOutOfContact } from '../../../diagnosis/assessment/assess.ts';
+import { hostFacts } from '../../../diagnosis/assessment/known.ts';
 import { callNeighbours } from '../../../diagnosis/facts/load/calls.ts';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import type { MachineView, ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
@@ -26,7 +27,7 @@ export function suggestCommands(snapshot: Snapshot, hostName: string | null, sel
   const listTasks = service ? `docker service ps ${service.name}` : 'docker service ls';
   // Only general listings are suggested if the host's state is unknown: the shell of a real swarm is on none of the
   // nodes, and a troubleshooting exercise hides each host's state.
-  if (!hasCapability('shells') || !host || host.known === 'node')
+  if (!hasCapability('shells') || !host || hostFacts(host).isOn === 'unknown')
     return [...new Set(['docker node ls', 'docker service ls', listTasks])];
   if (!host.power) return [];
   if (host.daemon === 'stopped') return ['sudo systemctl start docker'];
@@ -40,7 +41,7 @@ export function suggestCommands(snapshot: Snapshot, hostName: string | null, sel
   const requestCommands = curlCommands(snapshot, [...(service ? [service] : []), ...snapshot.services]);
   if (host.role !== 'manager') return ['docker ps', ...requestCommands, 'docker info'];
   // While a change is narrated, the leader and the counts keep changing, so the suggestions ignore them.
-  const lacksQuorum = isNarrating ? story.steps.includes('quorum-lost') : !snapshot.quorum?.leader;
+  const lacksQuorum = isNarrating ? story.steps.includes('quorum-lost') : !assess(snapshot).quorum.leader;
   if (lacksQuorum) return ['docker node ls', ...requestCommands, 'docker ps'];
   if (hasDeadHost || (isNarrating && service)) {
     const isAboutNodes = hasDeadHost || lostHosts(snapshot).size > 0;
@@ -48,7 +49,7 @@ export function suggestCommands(snapshot: Snapshot, hostName: string | null, sel
   }
   if (!service) return ['docker node ls', 'docker service create --name web --replicas 4 -p 80:80 nginx:1.26'];
   if (service.updateStatus?.state === 'paused') return [listTasks, `docker service rollback ${service.name}`];
-  if (service.running < service.desired) return ['docker service ls', `docker service ps --no-trunc ${service.name}`];
+  if (lacksTasks(snapshot, service)) return ['docker service ls', `docker service ps --no-trunc ${service.name}`];
   // All is well, so the suggestions are a listing that fits the selection, a way to scale up, and a request.
   const node = selectedNode(snapshot, selection);
   const overview = snapshot.services.length > 1 ? 'docker service ls' : 'docker node ls';
@@ -92,12 +93,14 @@ function lostHosts(snapshot: Snapshot): Set<string | null> {
   return new Set(snapshot.machines.filter(isLost).map(({ name }) => name));
 }
 
+const lacksTasks = (snapshot: Snapshot, service: ServiceView): boolean =>
+  countsOf(snapshot, service).believed < service.desired;
+
 /** Returns a service with a paused update or missing tasks, or else the first with a web port, or else the first. */
-function serviceOfInterest({ services }: Snapshot): ServiceView | undefined {
+function serviceOfInterest(snapshot: Snapshot): ServiceView | undefined {
+  const { services } = snapshot;
   return (
-    services.find(
-      ({ updateStatus, live, running, desired }) => updateStatus?.state === 'paused' || (live ?? running) < desired,
-    ) ??
+    services.find((service) => service.updateStatus?.state === 'paused' || lacksTasks(snapshot, service)) ??
     services.find((service) => webPortsOf(service).length > 0) ??
     services[0]
   );

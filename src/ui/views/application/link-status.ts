@@ -1,4 +1,5 @@
 /** Derives a connection's status from its latest successes and failures. That decides how its arrow is drawn. */
+import { failingShare } from '../../../diagnosis/assessment/requests.ts';
 import { cached } from '../../../lib/cached.ts';
 import { groupBy } from '../../../lib/group-by.ts';
 import type { ConnectionView } from '../../../protocol/connection-view.ts';
@@ -15,10 +16,6 @@ import { taskWithId } from '../../state/rows.ts';
 const linkStatuses = ['failing', 'flaky', 'waiting', 'ok', 'expected', 'idle', 'unused', 'off'] as const;
 export type LinkStatus = (typeof linkStatuses)[number];
 
-/** A connection is flaky rather than failing while its last success is younger than this. */
-const RECENT_SUCCESS: Micros = 3_000_000;
-/** A connection that works again stays flaky for this long. */
-const RECENT_FAILURE: Micros = 6_000_000;
 /** A caller that has not tried again for this long has given up. */
 const ABANDONED_AFTER: Micros = 15_000_000;
 /** With `start-first`, an old task still serves for a moment beside its successor. */
@@ -34,10 +31,10 @@ export function statusOf(connection: ConnectionView, now: Micros, early?: EarlyC
   const sinceSuccess = now - (lastSuccessAt ?? Number.NEGATIVE_INFINITY);
   const sinceFailure = now - (lastFailure?.at ?? Number.NEGATIVE_INFINITY);
   if (Math.min(sinceSuccess, sinceFailure) > IDLE_AFTER) return 'idle';
-  if (sinceFailure <= sinceSuccess) return sinceSuccess < RECENT_SUCCESS ? 'flaky' : 'failing';
-  const isServerError = lastStatus >= 500;
-  if (isServerError) return 'failing';
-  return sinceFailure < RECENT_FAILURE ? 'flaky' : 'ok';
+  const share = failingShare({ ...connection, lastFailure }, now);
+  const hasServerError = lastStatus >= 500 && sinceSuccess < sinceFailure;
+  if (share === 'all' || hasServerError) return 'failing';
+  return share === 'some' ? 'flaky' : 'ok';
 }
 
 /** Returns true if the caller has stopped using this port, and has reached the same name on another one since. */

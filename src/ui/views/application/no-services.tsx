@@ -2,7 +2,7 @@
 
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
-import { hasNoRunningManager } from '../../../diagnosis/facts/working-quorum.ts';
+import { hasNoRunningManager } from '../../../diagnosis/assessment/quorum.ts';
 import { Button } from '../../components/button.tsx';
 import { card } from '../../components/surfaces.ts';
 import { useHasLesson } from '../../state/activity/activity.ts';

@@ -2,7 +2,7 @@
  * Keeps the Application view filled while no manager runs. Only a manager lists services and networks, so this adds
  * those of the last snapshot that had a manager, and services that are known only by their containers.
  */
-import { hasNoRunningManager } from '../../../diagnosis/facts/working-quorum.ts';
+import { hasNoRunningManager } from '../../../diagnosis/assessment/quorum.ts';
 import { groupBy } from '../../../lib/group-by.ts';
 import type { EndpointView } from '../../../protocol/network-view.ts';
 import type { ServiceView, Snapshot } from '../../../protocol/snapshot.ts';

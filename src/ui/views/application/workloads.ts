@@ -1,12 +1,13 @@
 /** Reads the services, standalone containers and networks of a snapshot in the form that the diagram needs. */
+
 import { t } from '@lingui/core/macro';
-import { hasNoRunningManager } from '../../../diagnosis/facts/working-quorum.ts';
+import { countsOf } from '../../../diagnosis/assessment/assess.ts';
+import { hasNoRunningManager } from '../../../diagnosis/assessment/quorum.ts';
 import type { ObjectRef } from '../../../protocol/events.ts';
 import type { EndpointView } from '../../../protocol/network-view.ts';
 import type { ContainerView, ServiceView, Snapshot } from '../../../protocol/snapshot.ts';
 import { NO_SERVICE } from '../../look/identity.ts';
 import { machineNamed } from '../../state/rows.ts';
-import { hostsRunning } from '../../state/running-count.ts';
 import { type ServiceStatus, serviceStatusIn } from '../../state/service-status.ts';
 import { type HostedTile, tilesByWorkload } from './hosted-tiles.ts';
 import { containersOf } from './link-status.ts';
@@ -67,6 +68,7 @@ export function workloadsOf(snapshot: Snapshot, networks: ReadonlyMap<string, Ne
   const tilesOf = tilesByWorkload(snapshot);
   const services = snapshot.services.map((service): WorkloadInfo => {
     const { id, name, image, hueIndex, desired, completed, ports, networks: attached = [], mounts = [] } = service;
+    const { hosts } = countsOf(snapshot, service);
     const tiles = tilesOf.get(id) ?? [];
     const drawn = tiles.filter(({ look }) => look === 'running' || look === 'stranded').length;
     const status = hasNoRunningManager(snapshot)
@@ -81,7 +83,7 @@ export function workloadsOf(snapshot: Snapshot, networks: ReadonlyMap<string, Ne
       running: Math.max(drawn, completed === undefined ? status.count : 0),
       tiles,
       replicas: { ...status, desired },
-      nodes: hostsRunning(snapshot, service),
+      nodes: snapshot.machines.flatMap(({ name: host }) => (hosts.has(host) ? host : [])),
       networks: known(attached.map((network) => network.id)),
       dnsNames: [name, ...attached.flatMap(({ aliases }) => aliases)].map((one) => one.toLowerCase()),
       mounts: mounts.filter(({ type }) => type === 'volume' || type === 'bind'),

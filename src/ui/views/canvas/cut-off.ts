@@ -1,6 +1,6 @@
 /** Finds the nodes that cut links separate from the swarm. */
+import { assess } from '../../../diagnosis/assessment/assess.ts';
 import { cached } from '../../../lib/cached.ts';
-import { outageOf, reachabilityOf } from '../../../protocol/reachability.ts';
 import type { LinkView, Snapshot } from '../../../protocol/snapshot.ts';
 
 /** Returns true if the host is on the side of a partition without the quorum, or else on the smaller side. */
@@ -21,10 +21,9 @@ type QuorumSide = { hosts: ReadonlySet<string> | null };
 const sideBySnapshot = new WeakMap<Snapshot, QuorumSide>();
 
 function quorumSide(snapshot: Snapshot): QuorumSide {
-  const reach = reachabilityOf(snapshot);
-  if (!reach.hasQuorum) return { hosts: null };
-  const reached = snapshot.machines.filter((machine) => outageOf(machine, reach, snapshot.links) === null);
-  return { hosts: new Set(reached.map(({ name }) => name)) };
+  const { quorum, nodes } = assess(snapshot);
+  if (!quorum.hasQuorum) return { hosts: null };
+  return { hosts: new Set([...nodes].flatMap(([name, { hasContact }]) => (hasContact ? name : []))) };
 }
 
 const NO_PEERS: ReadonlySet<string> = new Set();

@@ -2,8 +2,11 @@
  * Condenses a node's status (see `node-status.ts`) into the one line on its card, such as "Worker · Disk full +1". It
  * also says where the leader's record of the node is wrong (its "belief"), as in "Leader sees: Ready".
  */
+
 import { t } from '@lingui/core/macro';
-import { hasLeft, isOutOfContact } from '../../../diagnosis/facts/actual-state.ts';
+import { isOutOfContact } from '../../../diagnosis/assessment/assess.ts';
+import { hostFacts } from '../../../diagnosis/assessment/known.ts';
+import { hasLeft } from '../../../diagnosis/facts/actual-state.ts';
 import { nodeStateText } from '../../../diagnosis/words/docker-terms.ts';
 import type { MachineView, NodeView, Snapshot } from '../../../protocol/snapshot.ts';
 import { dispatcherOf } from './dispatcher-of.ts';
@@ -37,7 +40,7 @@ export function leaderBeliefOf(
   snapshot: Snapshot,
 ): LeaderBelief | null {
   const leader = dispatcherOf(snapshot);
-  if (!node || !leader || leader === machine.name || machine.known === 'node') return null;
+  if (!node || !leader || leader === machine.name || hostFacts(machine).isOn === 'unknown') return null;
   const runs = isAlive(machine) && !hasLeft(machine, node.id);
   const isLost =
     !runs ||

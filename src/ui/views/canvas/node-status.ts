@@ -1,13 +1,16 @@
 /**
  * Computes a node's status for every view: its role, and notes on whatever is unusual. A `machine` is the host as it
  * really is; a `node` is the managers' record of it. `node-line.ts` condenses the status to one line. On a watched
- * (real) swarm, only the record is known: `machine.known` is `node`. `node.silence` is set while the leader misses its
+ * (real) swarm, only the record is known. `node.silence` is set while the leader misses its
  * heartbeats.
  */
 
 import { plural, t } from '@lingui/core/macro';
-import { hasLeft, isOutOfContact, isUnlistedHost, isUnreachable } from '../../../diagnosis/facts/actual-state.ts';
-import { isCountdownIdle, workingQuorum } from '../../../diagnosis/facts/working-quorum.ts';
+import { assess, isOutOfContact } from '../../../diagnosis/assessment/assess.ts';
+import { hostFacts } from '../../../diagnosis/assessment/known.ts';
+import { isInDoubt } from '../../../diagnosis/assessment/nodes.ts';
+import { hasLeft, isUnlistedHost } from '../../../diagnosis/facts/actual-state.ts';
+import { isCountdownIdle } from '../../../diagnosis/facts/countdown.ts';
 import { nodeStateText } from '../../../diagnosis/words/docker-terms.ts';
 import { spanText } from '../../../diagnosis/words/span-text.ts';
 import { duration } from '../../../diagnosis/words/wording.ts';
@@ -80,9 +83,9 @@ export const isAlive = ({ power, daemon }: MachineView): boolean => power && dae
 export function nodeStatus(machine: MachineView, node: NodeView | undefined, snapshot: Snapshot): NodeStatus {
   // A frozen daemon's timers stand still.
   const raft = isAlive(machine) && !machine.troubles?.paused ? machine.raft : null;
-  const quorum = workingQuorum(snapshot);
+  const { quorum } = assess(snapshot);
   // A stale leader still believes that it leads, but has lost its majority.
-  const isStaleLeader = quorum?.staleLeader === machine.name;
+  const isStaleLeader = quorum.staleLeader === machine.name;
   const hasSuccessor = isStaleLeader && quorum.leader !== null;
   const role = hasSuccessor
     ? { role: t`Old leader`, tone: node?.state === 'down' ? ('down' as const) : ('member' as const) }
@@ -155,8 +158,8 @@ function roleOf(machine: MachineView, node: NodeView | undefined): Pick<NodeStat
   if (!role) return { role: t`Joining`, tone: 'outside' };
   const isDown = node?.state === 'down' && !hasLeft(machine, node.id);
   let tone: NodeTone;
-  if (isDown) tone = machine.known === 'node' ? 'failed' : 'down';
-  else tone = isUnreachable(machine, node) ? 'unreachable' : 'member';
+  if (isDown) tone = hostFacts(machine).isOn === 'unknown' ? 'failed' : 'down';
+  else tone = isInDoubt(machine, node) ? 'unreachable' : 'member';
   // Calls a demoted host a worker, although it keeps a manager's certificate until a leader issues another.
   const isDemoted = !machine.raft && node?.id === machine.nodeId && node.role === 'worker';
   return { role: role === 'manager' && !isDemoted ? t`Manager` : t`Worker`, tone };
@@ -266,7 +269,7 @@ export const isReconnecting = (machine: MachineView, node: NodeView, snapshot: S
 function livenessNotes(machine: MachineView, node: NodeView, snapshot: Snapshot): StatusNote[] {
   if (node.state === 'down') return [downNote()];
   if (machine.isLeader) return [];
-  if (isUnreachable(machine, node)) {
+  if (isInDoubt(machine, node)) {
     const text = node.manager?.reachability === 'unreachable' ? t`Unreachable` : nodeStateText(node.state);
     const hint = t`The leader has no contact with it, so its tasks may have stopped. After an election, this is normal for a few seconds.`;
     return [{ text, tone: 'danger', hint }];

@@ -2,8 +2,12 @@
  * Computes a task's actual condition for every view and the inspector. Where the managers' record and the node's
  * container disagree, the container decides, and the record becomes the `belief`.
  */
+
 import { t } from '@lingui/core/macro';
-import { isOutOfContact, isUnreachable, stopCause } from '../../../diagnosis/facts/actual-state.ts';
+import { isOutOfContact } from '../../../diagnosis/assessment/assess.ts';
+import { hostFacts } from '../../../diagnosis/assessment/known.ts';
+import { isInDoubt } from '../../../diagnosis/assessment/nodes.ts';
+import { stopCause } from '../../../diagnosis/facts/actual-state.ts';
 import type { Micros, ObjectRef } from '../../../protocol/events.ts';
 import type { ContainerView, MachineView, Snapshot, TaskView } from '../../../protocol/snapshot.ts';
 import { machineNamed, nodeWithId, splitRef, taskWithId } from '../../state/rows.ts';
@@ -110,17 +114,18 @@ function conditionFromHost(
   if ((isDown || hasMissedOrder) && container?.state === 'running')
     return makeCondition('stranded', t`Still running`, t`Running`);
   if (isDown && container?.state === 'paused') return makeCondition('paused', t`Paused`);
-  if (isDown && machine.known === 'node')
+  if (isDown && hostFacts(machine).containers === 'unknown')
     return makeCondition('unconfirmed', ...(task.state === 'running' ? [t`May still run`] : []), t`Unconfirmed`);
   if (isDown || cause)
     return makeCondition(lostLook, ...replacementTexts(task, snapshot), isDown ? t`Lost` : t`Not started`);
-  if (isUnreachable(machine, node)) return makeCondition('unconfirmed', t`Unconfirmed`);
+  if (isInDoubt(machine, node)) return makeCondition('unconfirmed', t`Unconfirmed`);
   return agentCondition(task, machine, container);
 }
 
 /** The condition on a healthy node. A new desired state counts only once the node's agent has received it. */
 function agentCondition(task: TaskView, machine: MachineView, container: ContainerView | undefined): TaskCondition {
-  const desiredState = machine.known === 'node' ? task.desiredState : (machine.desiredStates?.[task.id] ?? 'running');
+  const { desiredStates } = hostFacts(machine);
+  const desiredState = desiredStates === 'unknown' ? task.desiredState : (desiredStates[task.id] ?? 'running');
   if (isWantedDown(container?.stopping ? task : { ...task, desiredState }))
     return makeCondition('stopping', t`Stopping`);
   if (task.state === 'ready' && desiredState === 'ready')

@@ -1,9 +1,10 @@
 /** Groups the nodes into zones by the value of a label: with the key `rack`, all nodes with `rack=a` form one. */
+
 import { plural, t } from '@lingui/core/macro';
+import { countsOf } from '../../../diagnosis/assessment/assess.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { runEffects } from '../../actions/effects.ts';
 import { nodeOfMachine } from '../../state/rows.ts';
-import { runningOn } from '../../state/running-count.ts';
 
 export interface Zone {
   /** `name` is the whole label, such as `rack=a`, and `value` is `a` alone. */
@@ -24,7 +25,7 @@ export function zonesOf(snapshot: Snapshot, selector: string): Zone[] {
   const [requestedKey, service] = selector.split(' ');
   const key = requestedKey || labelKeys(snapshot)[0];
   if (key === undefined) return [];
-  const serviceId = snapshot.services.find(({ name }) => name === service)?.id;
+  const counted = snapshot.services.flatMap((one) => (!service || one.name === service ? countsOf(snapshot, one) : []));
 
   const groups = new Map<string, Pick<Zone, 'hosts' | 'powered'> & { up: number; tasks: number }>();
   for (const { name, power, daemon } of snapshot.machines) {
@@ -35,7 +36,7 @@ export function zonesOf(snapshot: Snapshot, selector: string): Zone[] {
     group.hosts.push(name);
     if (power) group.powered.push(name);
     if (power && daemon === 'running' && node.state !== 'down') group.up++;
-    for (const [id, count] of runningOn(snapshot, name) ?? []) if (!service || id === serviceId) group.tasks += count;
+    for (const { hosts } of counted) group.tasks += hosts.get(name) ?? 0;
   }
   return [...groups]
     .sort(([a], [b]) => a.localeCompare(b, 'en', { numeric: true }))

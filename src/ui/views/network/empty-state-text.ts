@@ -1,6 +1,7 @@
 /** Writes the Network view's text for when it has no request to show: where one could be sent, or why none can. */
+
 import { t } from '@lingui/core/macro';
-import { hasNoRunningManager } from '../../../diagnosis/facts/working-quorum.ts';
+import { hasNoRunningManager } from '../../../diagnosis/assessment/quorum.ts';
 import { type CaptionText, captionLines } from '../../../diagnosis/words/wording.ts';
 import type { MachineView, Snapshot } from '../../../protocol/snapshot.ts';
 import { nodeProblems } from '../canvas/node-problems.ts';

@@ -1,7 +1,8 @@
 /** Guided examples for the Network view. Each names its services differently, so that none disturbs another. */
+
 import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
-import { workingQuorum } from '../../../diagnosis/facts/working-quorum.ts';
+import { assess } from '../../../diagnosis/assessment/assess.ts';
 import { freeName } from '../../../lib/free-name.ts';
 import type { Fault } from '../../../protocol/faults.ts';
 import type { MachineView, Snapshot } from '../../../protocol/snapshot.ts';
@@ -56,7 +57,7 @@ export function examplesFor(snapshot: Snapshot): Example[] {
     nodeProblems(snapshot, machine).length === 0 && nodeOfMachine(snapshot, machine.name)?.availability === 'active';
   const managers = members.filter(({ role }) => role === 'manager').sort((a, b) => +b.isLeader - +a.isLeader);
   const manager = (managers.find(takesTasks) ?? managers[0])?.name;
-  if (!manager || !workingQuorum(snapshot)?.leader) return [];
+  if (!manager || !assess(snapshot).quorum.leader) return [];
   const others = members.filter((one) => one.name !== manager && takesTasks(one)).map(({ name }) => name);
   const [other, last] = [others[0] ?? manager, others.at(-1) ?? manager];
   // Helpers for writing steps, with names and ports that are not in use yet.

@@ -1,6 +1,7 @@
 /** Builds a `Tile` from a task or a container: the data of the small box that every view draws for it. */
 
 import { t } from '@lingui/core/macro';
+import { hostFacts } from '../../../diagnosis/assessment/known.ts';
 import { liveContainer } from '../../../diagnosis/facts/actual-state.ts';
 import { type ImageKind, imageKind } from '../../../images/kinds/image-kind.ts';
 import { memoized } from '../../../lib/memoized.ts';
@@ -108,9 +109,10 @@ export function taskTile(task: TaskView, context: TaskContext): Tile {
 const probesOf = (container: ContainerView | undefined, runs: boolean): Tile['probes'] =>
   runs || container?.probes?.at(-1) === 'failed' ? container?.probes : undefined;
 
-/** Infers a running task's networks from its service. A real swarm (`known: 'node'`) does not report containers. */
+/** Infers a running task's networks from its service, if its container is unknown. */
 function reportedNetworks(task: TaskView, { machine, service, nodeIsDown, ingress }: TaskContext): string[] {
-  if (machine?.known !== 'node' || task.state !== 'running' || nodeIsDown || !service) return [];
+  if (!machine || hostFacts(machine).containers !== 'unknown' || task.state !== 'running' || nodeIsDown || !service)
+    return [];
   const usesMesh = ingress !== undefined && service.ports.some(({ mode }) => mode === 'ingress');
   return [...(service.networks ?? []).map(({ id }) => id), ...(usesMesh ? [ingress] : [])];
 }

@@ -1,6 +1,6 @@
 /** Reads the managers and the state of their election from a snapshot. */
 
-import { isMemberOf } from '../../../diagnosis/facts/working-quorum.ts';
+import { isMemberOf } from '../../../diagnosis/assessment/quorum.ts';
 import { logOf } from '../../../docker/raft-logs.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { MachineView, RaftLogView, RaftRole, RaftView, Snapshot } from '../../../protocol/snapshot.ts';

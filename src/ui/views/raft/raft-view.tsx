@@ -3,7 +3,7 @@
 import { t } from '@lingui/core/macro';
 import { FoldVertical } from 'lucide-react';
 import { type JSX, useMemo, useState } from 'react';
-import { hasNoRunningManager } from '../../../diagnosis/facts/working-quorum.ts';
+import { hasNoRunningManager } from '../../../diagnosis/assessment/quorum.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import { Button } from '../../components/button.tsx';
 import { useHasLesson } from '../../state/activity/activity.ts';

@@ -1,7 +1,8 @@
 /** The Scheduler view's sidebar: the stages of the shown decision, or else the rule that the next will follow. */
+
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
-import { hasNoRunningManager } from '../../../diagnosis/facts/working-quorum.ts';
+import { hasNoRunningManager } from '../../../diagnosis/assessment/quorum.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { useCapability } from '../../state/capabilities.ts';
 import { CommandButton } from '../canvas/controls/command-button.tsx';

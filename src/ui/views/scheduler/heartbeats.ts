@@ -4,7 +4,8 @@
  */
 
 import { t } from '@lingui/core/macro';
-import { isCountdownIdle } from '../../../diagnosis/facts/working-quorum.ts';
+import { hostFacts } from '../../../diagnosis/assessment/known.ts';
+import { isCountdownIdle } from '../../../diagnosis/facts/countdown.ts';
 import { groupBy } from '../../../lib/group-by.ts';
 import type { Micros } from '../../../protocol/events.ts';
 import type { NodeView, Snapshot } from '../../../protocol/snapshot.ts';
@@ -38,8 +39,8 @@ export function heartbeatRows(snapshot: Snapshot, heartbeats: readonly Heartbeat
   return machines
     .flatMap((machine) => {
       const node = nodeOf.get(machine.name);
-      // A real swarm does not expose its heartbeats.
-      if (!node || machine.known === 'node' || !isShown(node)) return [];
+      // Heartbeats belong to the session.
+      if (!node || hostFacts(machine).sessionWith === 'unknown' || !isShown(node)) return [];
       const { silence } = node;
       return {
         machine: machine.name,

@@ -4,7 +4,7 @@ import { t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
 import { ArrowLeft, ArrowRight, RotateCw } from 'lucide-react';
 import type { JSX } from 'react';
-import { hasNoRunningManager } from '../../../../diagnosis/facts/working-quorum.ts';
+import { hasNoRunningManager } from '../../../../diagnosis/assessment/quorum.ts';
 import { routeOf } from '../../../../diagnosis/requests/route.ts';
 import { dropReasonText } from '../../../../diagnosis/words/reasons.ts';
 import type { CallFailure, CallResult } from '../../../../protocol/network-call.ts';

@@ -3,7 +3,7 @@
 import { t } from '@lingui/core/macro';
 import { TrendingUp } from 'lucide-react';
 import { type JSX, useEffect, useId, useState } from 'react';
-import { hasNoRunningManager } from '../../../../diagnosis/facts/working-quorum.ts';
+import { hasNoRunningManager } from '../../../../diagnosis/assessment/quorum.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import type { ProxiedRoute } from '../../../../protocol/web-route.ts';
 import { rushHourIn } from '../../../actions/quick-actions.ts';

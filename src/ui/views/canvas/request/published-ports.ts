@@ -1,5 +1,5 @@
 /** Lists the published ports of the cluster, and the nodes on which each is open. */
-import { hasNoRunningManager } from '../../../../diagnosis/facts/working-quorum.ts';
+import { hasNoRunningManager } from '../../../../diagnosis/assessment/quorum.ts';
 import type { NetworkView } from '../../../../protocol/network-view.ts';
 import type { ServiceView, Snapshot } from '../../../../protocol/snapshot.ts';
 

@@ -1,11 +1,12 @@
 /** Hooks for the visitors: simulated users who use each application and report whether it works. */
+
 import { useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
+import { countsOf } from '../../../../diagnosis/assessment/assess.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import type { VisitedApplication } from '../../../../protocol/visitors.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { useHelpLimits } from '../../../state/findings.ts';
-import { taskCounts } from '../../../state/running-count.ts';
 import { applicationToShow, type ClusterContext } from './remarks.ts';
 import { waitText } from './wait-text.ts';
 
@@ -52,8 +53,8 @@ export function stoppedServices(snapshot: Snapshot, { visits, answer }: VisitedA
     const service = snapshot.services.find((one) => one.name === name);
     // A service that is not listed has been removed, unless there is no manager to list any.
     if (!service) return snapshot.services.length > 0;
-    const { running, old } = taskCounts(snapshot, service);
-    return running + old === 0;
+    const { count, old } = countsOf(snapshot, service);
+    return count + old === 0;
   };
   return [...new Set(visits.map(({ service }) => service))].filter((visited) => {
     const used = new Set([visited]);

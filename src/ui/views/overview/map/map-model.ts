@@ -4,7 +4,8 @@
  */
 
 import { t } from '@lingui/core/macro';
-import { isOutOfContact, isUnreachable } from '../../../../diagnosis/facts/actual-state.ts';
+import { isOutOfContact } from '../../../../diagnosis/assessment/assess.ts';
+import { isInDoubt } from '../../../../diagnosis/assessment/nodes.ts';
 import { cached } from '../../../../lib/cached.ts';
 import type { ObjectRef } from '../../../../protocol/events.ts';
 import type { MachineView, NodeView, ServiceView, Snapshot, TaskView } from '../../../../protocol/snapshot.ts';
@@ -111,7 +112,7 @@ export class MapModelBuilder {
       const inputs = tileInputs(sharedKey, machine, hostTasks, snapshot);
       if (isCurrent(this.#tiles.get(name), inputs)) continue;
       const node = nodeWithId(snapshot, machine?.nodeId ?? null);
-      const isUp = machine?.power && node?.state !== 'down' && !isUnreachable(machine, node);
+      const isUp = machine?.power && node?.state !== 'down' && !isInDoubt(machine, node);
       const containers = new Map(machine?.containers.map((one) => [one.taskId ?? one.id, one]));
       const slots = hostTasks
         .toSorted((a, b) => a.createdAt - b.createdAt || a.slot - b.slot)
@@ -172,7 +173,7 @@ function tileInputs(
   if (!machine) return inputs;
   const { name, containers, power, daemon, swarm, nodeId } = machine;
   const node = nodeOfMachine(snapshot, name);
-  inputs.push(containers, power, daemon, swarm, nodeId, node?.state === 'down', isUnreachable(machine, node));
+  inputs.push(containers, power, daemon, swarm, nodeId, node?.state === 'down', isInDoubt(machine, node));
   inputs.push(JSON.stringify(machine.desiredStates), retired.length > 0 && isOutOfContact(machine, snapshot));
   return inputs;
 }

@@ -2,6 +2,7 @@
  * A cheap tile (task box) for a "steady" task, one that simply runs. Nearly all tasks of a large cluster are steady and
  * are drawn without text, so their full `Tile` is built only on demand.
  */
+import { hostFacts } from '../../../../diagnosis/assessment/known.ts';
 import type { ContainerView, MachineView, ServiceView, TaskView } from '../../../../protocol/snapshot.ts';
 import { liveCondition } from '../../canvas/task-condition.ts';
 import { type Tile, taskTile } from '../../parts/tile.ts';
@@ -17,7 +18,7 @@ export function isSteady(task: TaskView, container: ContainerView | undefined, m
     'preview' in task
   )
     return false;
-  if (!container) return machine.known === 'node';
+  if (!container) return hostFacts(machine).containers === 'unknown';
   const { state, isRerun, health } = container;
   return state === 'running' && !isRerun && health !== 'starting' && health !== 'unhealthy';
 }

@@ -1,7 +1,8 @@
 /** Words the managers' state, such as "Raft: 2 of 3 managers, quorum 2", and finds the links between them. */
 
 import { plural, t } from '@lingui/core/macro';
-import { hasNoRunningManager, workingQuorum } from '../../../../diagnosis/facts/working-quorum.ts';
+import { assess } from '../../../../diagnosis/assessment/assess.ts';
+import { hasNoRunningManager } from '../../../../diagnosis/assessment/quorum.ts';
 import { isIntroduced } from '../../../../diagnosis/words/introduced-terms.ts';
 import { raftBlockOf } from '../../../../protocol/reachability.ts';
 import type { MachineView, Snapshot } from '../../../../protocol/snapshot.ts';
@@ -25,9 +26,9 @@ export interface RaftModel {
 }
 
 export function raftOf(snapshot: Snapshot): RaftModel | null {
-  const { machines, stale } = snapshot;
-  const quorum = workingQuorum(snapshot);
-  if (!quorum) {
+  const { stale } = snapshot;
+  const { quorum } = assess(snapshot);
+  if (quorum.members.length === 0) {
     if (!hasNoRunningManager(snapshot)) return null;
     return { titles: [t`Raft: no manager is running`], hasQuorum: false, links: [], isLone: false };
   }
@@ -37,15 +38,10 @@ export function raftOf(snapshot: Snapshot): RaftModel | null {
     const titles = [stale.cause === 'lost-quorum' && isIntroduced('quorum') ? t`Raft: quorum lost` : unknown];
     return { titles, hasQuorum: false, links: [], isLone: false };
   }
-  const { members, needed, term, leader, staleLeader } = quorum;
-  // `quorum.leader` is set a moment after the vote, when the winner has committed its first entry.
-  const hasWon = (one: MachineView): boolean =>
-    one.name !== staleLeader && isAlive(one) && one.raft?.role === 'leader' && one.raft.term === term;
-  const hasLeader = leader !== null || machines.some(hasWon);
-  const total = members.length;
-  const up = members.filter(({ reachable }) => reachable).length;
-  const hasQuorum = up >= needed;
-  const hidesTerm = machines.some(({ known }) => known === 'node') || !isIntroduced('term');
+  const { total, needed, group, hasQuorum, term, leader, elected, staleLeader } = quorum;
+  const hasLeader = leader !== null || elected !== null;
+  const up = group.length;
+  const hidesTerm = term === 'unknown' || !isIntroduced('term');
   const counts = t`Raft: ${up} of ${total} managers, quorum ${needed}`;
   let titles = hidesTerm ? [counts] : [t`Raft: ${up} of ${total} managers, quorum ${needed}, term ${term}`, counts];
   if (!isIntroduced('quorum')) titles = plainTitles(up, total, hasQuorum, hasLeader);

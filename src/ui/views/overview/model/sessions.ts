@@ -3,7 +3,8 @@
  * assignments. A follower may relay a session, but the diagram draws it straight to the leader.
  */
 
-import { isOutOfContact } from '../../../../diagnosis/facts/actual-state.ts';
+import { isOutOfContact } from '../../../../diagnosis/assessment/assess.ts';
+import { hostFacts } from '../../../../diagnosis/assessment/known.ts';
 import type { TraceEvent } from '../../../../protocol/events.ts';
 import type { MachineView, Snapshot } from '../../../../protocol/snapshot.ts';
 import { machineNamed, nodeOfMachine } from '../../../state/rows.ts';
@@ -74,7 +75,8 @@ export function sessionOf(
   if (!isAlive(machine) || state === 'down') return { state: 'broken' };
   if (leader === null) return { state: 'seeking' };
   if (isOutOfContact(machine, snapshot)) return { state: 'broken' };
+  const { sessionWith } = hostFacts(machine);
   const relay = machineNamed(snapshot, machine.sessionWith);
-  const isOpen = machine.known === 'node' || (relay !== undefined && !isOutOfContact(relay, snapshot));
+  const isOpen = sessionWith === 'unknown' || (relay !== undefined && !isOutOfContact(relay, snapshot));
   return { state: state === 'ready' && isOpen ? 'open' : 'seeking' };
 }

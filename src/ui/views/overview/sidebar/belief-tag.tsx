@@ -3,6 +3,8 @@
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { useShallow } from 'zustand/react/shallow';
+import { countsOf } from '../../../../diagnosis/assessment/assess.ts';
+import type { ServiceView } from '../../../../protocol/snapshot.ts';
 import { type ClusterState, useCluster } from '../../../state/cluster-store.ts';
 import { useHiddenParts } from '../../../state/hidden-parts.ts';
 import { replicasMismatchText, serviceStatusIn } from '../../../state/service-status.ts';
@@ -18,12 +20,16 @@ export function BeliefTag(): JSX.Element | null {
 function beliefOf({ snapshot, withheld }: ClusterState): [text?: string, hint?: string] {
   // A troubleshooting exercise hides why tasks are missing.
   if (!snapshot || withheld) return [];
+  const managersCount = (service: ServiceView): number => {
+    const { running, believed, listed } = countsOf(snapshot, service);
+    return running === 'unknown' ? listed : believed;
+  };
   const overcounted = snapshot.services.filter((service) => {
     const { count, isFailing } = serviceStatusIn(snapshot, service);
-    return isFailing && service.completed === undefined && count < service.running;
+    return isFailing && service.completed === undefined && count < managersCount(service);
   });
   if (overcounted.length === 0) return [];
-  const countsAll = overcounted.every(({ running, desired }) => running >= desired);
+  const countsAll = overcounted.every((service) => managersCount(service) >= service.desired);
   return [
     countsAll ? t`Swarm still counts all` : t`Swarm still counts more`,
     replicasMismatchText(snapshot, overcounted[0]!),

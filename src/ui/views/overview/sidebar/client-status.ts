@@ -1,6 +1,7 @@
 /** Summarises in one line how the simulated clients fare at the time shown. Requests that end later are ignored. */
+
 import { plural, t } from '@lingui/core/macro';
-import { hasNoRunningManager } from '../../../../diagnosis/facts/working-quorum.ts';
+import { hasNoRunningManager } from '../../../../diagnosis/assessment/quorum.ts';
 import type { Micros } from '../../../../protocol/events.ts';
 import type { LoadView } from '../../../../protocol/network-view.ts';
 import { LONG_WAIT, type RequestHistory } from '../../../../protocol/request-history.ts';
@@ -41,12 +42,11 @@ export function clientStatus(snapshot: Snapshot, history: RequestHistory, failed
 
 /** Reports failures that the caption mentions: it looks further back, and also at requests between services. */
 function diagnosedFailureText({ findings = [], story }: Snapshot): string | null {
-  const callers = findings.flatMap((one) =>
-    one.code === 'requests-failing' && one.severity === 'problem' ? [one.figures.from] : [],
-  );
+  const failing = findings.flatMap((one) => (one.code === 'requests-failing' ? one : []));
   const outcome = story?.phase.is === 'recap' ? story.phase.outcome : null;
-  if (callers.includes(null) || (outcome?.is === 'quorum' && outcome.failsRequests)) return t`Requests failed just now`;
-  return callers.length > 0 ? t`Internal requests fail` : null;
+  if (failing.some(({ figures }) => figures.from === null) || (outcome?.is === 'quorum' && outcome.failsRequests))
+    return t`Requests failed just now`;
+  return failing.some(({ severity }) => severity === 'problem') ? t`Internal requests fail` : null;
 }
 
 function windowOf(sending: readonly LoadView[]): Micros {

@@ -3,9 +3,9 @@
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
 import { useShallow } from 'zustand/react/shallow';
+import { countsOf } from '../../../../diagnosis/assessment/assess.ts';
 import type { ServiceView } from '../../../../protocol/snapshot.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
-import { taskCounts } from '../../../state/running-count.ts';
 import { useTaskStyle } from '../../parts/task-style.ts';
 import { type SlotState, slotsOf } from './slots.ts';
 import './slots.css';
@@ -70,7 +70,7 @@ function Slot({
 
 /** Too many slots become one bar. Without any, the strip keeps its room, so that scaling moves no button. */
 function SlotBar({ service, isNumbered }: { service: ServiceView; isNumbered: boolean }): JSX.Element {
-  const running = useCluster(({ snapshot }) => (snapshot ? taskCounts(snapshot, service).running : 0));
+  const running = useCluster(({ snapshot }) => (snapshot ? countsOf(snapshot, service).count : 0));
   const style = useTaskStyle({ look: 'running', hueIndex: service.hueIndex }, 'square');
   const hasBar = service.completed === undefined && running > 0;
   return (

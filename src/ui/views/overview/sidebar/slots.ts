@@ -1,8 +1,8 @@
 /** Computes the state of each slot of a service: one slot for each replica that it should have. */
 
+import { countsOf } from '../../../../diagnosis/assessment/assess.ts';
 import type { ServiceView, Snapshot, TaskView } from '../../../../protocol/snapshot.ts';
 import { nodeWithId } from '../../../state/rows.ts';
-import { taskCounts } from '../../../state/running-count.ts';
 import { taskCondition } from '../../canvas/task-condition.ts';
 import { isUnplaceable, isWantedDown } from '../../canvas/task-states.ts';
 
@@ -23,7 +23,7 @@ export function slotsOf(snapshot: Snapshot, service: ServiceView): Map<number, S
     const candidates = [slots.get(task.slot), stateOf(task, snapshot)];
     slots.set(task.slot, STATES.find((state) => candidates.includes(state))!);
   }
-  for (let missing = desired - taskCounts(snapshot, service).finished - slots.size; missing > 0; missing--)
+  for (let missing = desired - countsOf(snapshot, service).finished - slots.size; missing > 0; missing--)
     slots.set(-missing, 'empty');
   return slots;
 }

@@ -1,5 +1,7 @@
 /** Selects the tasks and containers that get a tile (a box in their node's card), and groups them by host. */
+
 import { t } from '@lingui/core/macro';
+import { hostFacts } from '../../../../diagnosis/assessment/known.ts';
 import { stopCause } from '../../../../diagnosis/facts/actual-state.ts';
 import type { Micros } from '../../../../protocol/events.ts';
 import type { ContainerView, MachineView, Snapshot, TaskView } from '../../../../protocol/snapshot.ts';
@@ -110,8 +112,9 @@ export function tilesByMachine(
 
 /** Returns true until a task's assignment reaches its running host. A real swarm does not report that. */
 function isUndelivered(task: TaskView, machine: MachineView): boolean {
-  if (machine.known === 'node' || task.state !== 'assigned' || stopCause(task, machine)) return false;
-  return !machine.desiredStates?.[task.id] && !machine.containers.some(({ taskId }) => taskId === task.id);
+  const { desiredStates } = hostFacts(machine);
+  if (desiredStates === 'unknown' || task.state !== 'assigned' || stopCause(task, machine)) return false;
+  return !desiredStates[task.id] && !machine.containers.some(({ taskId }) => taskId === task.id);
 }
 
 const slotKey = (task: TaskView): string => `${task.serviceId}.${hasSlot(task) ? task.slot : task.nodeId}`;

@@ -1,6 +1,7 @@
 /** Describes a node with its tasks, the networks that it is on and the ports that it publishes. */
 
-import { isOutOfContact } from '../../../../diagnosis/facts/actual-state.ts';
+import { isOutOfContact } from '../../../../diagnosis/assessment/assess.ts';
+import { hostFacts } from '../../../../diagnosis/assessment/known.ts';
 import type { MachineView, Snapshot } from '../../../../protocol/snapshot.ts';
 import { openHostPorts } from '../../../state/host-ports.ts';
 import { machineNamed, nodeOfMachine, nodeWithId } from '../../../state/rows.ts';
@@ -67,9 +68,9 @@ function isOnNetwork(
 /** Returns the ports on which a node listens: those of the routing mesh, and those of its tasks in host mode. */
 function portsOf(machine: MachineView, snapshot: Snapshot): Ports {
   const { services, network, tasks } = snapshot;
-  const isRealNode = machine.known === 'node';
-  // Whether a real node that is Down still listens is unknown.
-  if (isRealNode && nodeWithId(snapshot, machine.nodeId)?.state === 'down')
+  const isInferred = hostFacts(machine).containers === 'unknown';
+  // Whether an unknown host whose node is Down still listens is unknown.
+  if (isInferred && nodeWithId(snapshot, machine.nodeId)?.state === 'down')
     return { ports: [], hostPorts: [], lackingPorts: [] };
   const isMember =
     machine.swarm !== 'locked' && machine.role !== null && nodeWithId(snapshot, machine.nodeId) !== undefined;
@@ -82,7 +83,7 @@ function portsOf(machine: MachineView, snapshot: Snapshot): Ports {
     // The routing mesh keeps working when no manager is left to list the services.
     ...(network?.balancers.filter(isHere).flatMap(({ ports }) => ports) ?? []),
   ];
-  const hostModePorts = isRealNode
+  const hostModePorts = isInferred
     ? tasks.flatMap((task) => (task.machine === machine.name ? openHostPorts(task, machine) : []))
     : (network?.endpoints.filter(isHere) ?? []).flatMap(({ ports }) => ports.filter(({ mode }) => mode === 'host'));
   const ports = new Set([...meshPorts, ...hostModePorts].map(({ published }) => published).filter((port) => port > 0));

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isCountdownIdle } from './working-quorum.ts';
+import { isCountdownIdle } from './countdown.ts';
 
 test('only the node that has failed counts down, not one that is looking for another manager', () => {
   const snapshot = { findings: [{ code: 'node-silent', subject: { id: 'failed' } }] };
