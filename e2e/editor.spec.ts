@@ -208,7 +208,7 @@ test("dropped files are written to the shell's working directory, and binary fil
     { name: 'huge.txt', bytes: 'x'.repeat(1_000_001) },
   ]);
   await terminal.expectText('Replaced /home/docker/app/compose.yaml (13 bytes)');
-  await terminal.expectText('photo.png was not written: it is not a UTF-8 or UTF-16 text file');
+  await terminal.expectText('photo.png was not written: it is not text, or its encoding is not UTF-8');
   await terminal.expectText('huge.txt was not written: it is larger than 1 MB');
   expect(await printed(swarm, 'ls app; cat app/compose.yaml')).toBe('compose.yaml\nservices: {}');
 });

@@ -157,7 +157,7 @@ test("a stranger's HTML does not run, pictures wait, and a bad file keeps the cl
   await button(page, 'Load the pictures from pictures.example').click();
   await expect.poll(() => pictures).toHaveLength(1);
   const refusals = {
-    'not UTF-8 text': 'a\0b',
+    'encoding is not UTF-8': 'a\0b',
     'larger than 2 MB': 'a'.repeat(2_000_001),
     'Line ': '---\nswarmscopeLesson: 2\ntitel: A\n---\n',
   };

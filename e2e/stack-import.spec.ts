@@ -36,7 +36,7 @@ test('a folder is read with its .env and without clutter, and one of its stacks 
   };
   await chooseFolder(swarm, info.outputPath('shop'), files);
   await expect(page.getByRole('dialog')).toContainText(
-    'Read 3 files from shop. Skipped: logo.png (not text); node_modules.',
+    'Read 3 files from shop. Skipped: logo.png (not text, or the encoding is not UTF-8 or UTF-16); node_modules.',
   );
   await page.getByRole('radio', { name: 'other.yml' }).check();
   await expect(page.getByRole('heading', { name: /from .*other.yml/ })).toBeVisible();

@@ -11,8 +11,10 @@ export interface ImportRequest {
   name?: string;
   /** The stack's exact name, which wins over `name`. */
   stackName?: string;
-  /** If the stack files have to be found, an override file is not among them, as with `docker stack deploy`. */
-  skipsOverride?: boolean;
+  /** If the stack files have to be found, includes an override file, which `docker stack deploy` would not read. */
+  mergesOverride?: boolean;
+  /** The files that the stack names, but that are not among `files` because they could not be decoded. */
+  undecoded?: readonly string[];
   /** Asks for `ImportPlan.web`, the routes that the background clients will call. */
   plansClients?: boolean;
   /** Absent: the described swarm, or three managers and two workers. */

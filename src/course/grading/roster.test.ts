@@ -47,7 +47,7 @@ test('a damaged, foreign, duplicate or outdated file is listed, and the others a
     '2.json': '0.json is a later result of the same student.',
     '3.json': 'This result is damaged or incomplete.',
     '4.json': 'This result belongs to another assignment: “Other” (other).',
-    '5.json': 'This is not a result file.',
+    '5.json': expect.stringContaining('encoding'),
     '6.json': '0.json has the same student and date but other work, so one of the two has been edited.',
   });
 });

@@ -1,6 +1,8 @@
 /** Grades the files of a class, and notes what a teacher should check. The page and `swarmscope grade` share this. */
+
 import { t } from '@lingui/core/macro';
 import type { ChallengeReplay } from '../../protocol/challenge.ts';
+import { encodingProblem } from '../opening/text-file.ts';
 import {
   type Assignment,
   areSimilarNames,
@@ -59,8 +61,9 @@ export async function gradeFile(
   text: string | null,
   replay: ReplayChallenge,
 ): Promise<GradedResult | RejectedFile> {
+  if (text === null) return { file, reason: encodingProblem() };
   try {
-    const result = readResult(text ?? '');
+    const result = readResult(text);
     const { id, title } = result.assignment;
     if (id !== scheme.id) return { file, reason: t`This result belongs to another assignment: “${title}” (${id}).` };
     return { file, result, grade: await gradeResult(scheme.items, result, replay) };

@@ -2,8 +2,8 @@
 import { t } from '@lingui/core/macro';
 import type { UnzipFileInfo } from 'fflate';
 import { bytesOf } from '../../lib/blob-bytes.ts';
-import { decodeTextOrNull } from '../../lib/decode-text.ts';
 import { retrying } from '../../lib/retry.ts';
+import { decodeTextFile } from '../opening/text-file.ts';
 import type { RejectedFile } from './roster.ts';
 import { isSystemFile } from './system-file.ts';
 
@@ -107,6 +107,6 @@ async function entriesIn(zip: Blob, maxFiles: number): Promise<Entry[] | string>
 /** Decodes and normalises a name. `zip -r` writes unmarked UTF-8, which fflate reads as Latin-1; macOS uses NFD. */
 function decodedName(name: string): string {
   const codes = Array.from(name, (character) => character.charCodeAt(0));
-  const decoded = codes.every((code) => code <= 0xff) ? decodeTextOrNull(Uint8Array.from(codes)) : null;
+  const decoded = codes.every((code) => code <= 0xff) ? decodeTextFile(Uint8Array.from(codes)) : null;
   return (decoded ?? name).normalize();
 }

@@ -17,8 +17,9 @@ export const USAGE = `usage: swarmscope check FILE... [--nodes 3+2] [--seed N] [
 
 Deploys a stack on a simulated swarm, and tests whether it survives failures. No real image runs.
 
-  FILE               stack files, merged as by docker stack deploy -c; or a folder that holds them;
-                     or a file with the output of docker node inspect and docker service inspect
+  FILE               stack files, merged as by docker stack deploy -c; or a folder that holds them, whose
+                     override file is left out; or a file with the output of docker node inspect and
+                     docker service inspect
   --nodes M+W        M managers and W workers (default 3+2)
   --seed N           the random seed; the same input and seed give the same report
   --format F         text (default), json or junit

@@ -135,3 +135,12 @@ test.each([
   const { verdict } = await port.call({ call: 'try', check: { failureTest: 'survives' } });
   expect(verdict).toMatchObject({ holds: true });
 });
+
+test('a folder is judged without its override file, as docker stack deploy runs it', { timeout: 60_000 }, async () => {
+  const project = mkdtempSync(join(folder, 'project-'));
+  writeFileSync(join(project, 'docker-compose.yml'), 'services:\n  web: { image: "nginx:1.26", command: "false" }\n');
+  writeFileSync(join(project, 'docker-compose.override.yml'), 'services:\n  web: { command: sleep infinity }\n');
+  const report = await checkStack(readArguments([project, '--nodes', '1+0', '--fail-on', 'error']), {});
+  expect(report.passed).toBe(false);
+  expect(formatReport(report, 'text', false)).toContain('docker-compose.override.yml is left out');
+});

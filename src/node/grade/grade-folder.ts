@@ -17,8 +17,8 @@ import {
 } from '../../course/grading/roster.ts';
 import { isSystemFile } from '../../course/grading/system-file.ts';
 import { LIMITS, type UnpackedFile, unpackFiles } from '../../course/grading/unpack.ts';
+import { decodeTextFile, encodingProblem } from '../../course/opening/text-file.ts';
 import { MERGED_LESSONS, outline } from '../../course/outline.ts';
-import { decodeTextOrNull } from '../../lib/decode-text.ts';
 import type { ReplayProgress } from '../../protocol/replay.ts';
 import { ReplayCancelled } from '../../sandbox/replay/slices.ts';
 import { localPlatform } from '../library/local-session.ts';
@@ -59,7 +59,7 @@ export async function gradeFolder(
     };
     if ('reason' in unpacked) graded.push(unpacked);
     else {
-      const text = decodeTextOrNull(new Uint8Array(await unpacked.blob.arrayBuffer()));
+      const text = decodeTextFile(new Uint8Array(await unpacked.blob.arrayBuffer()));
       graded.push(await gradeFile(scheme, unpacked.file, text, replay));
     }
   }
@@ -87,7 +87,8 @@ function courseIn(folder: string): CourseSource {
 
 function readScheme(path: string, course: CourseSource): MarkingScheme {
   return asInput(path, () => {
-    const text = decodeTextOrNull(readBytes(path, 2 * MAX_ASSIGNMENT)) ?? '';
+    const text = decodeTextFile(readBytes(path, 2 * MAX_ASSIGNMENT));
+    if (text === null) throw new InputError(encodingProblem());
     return markingSchemeOf(readAssignment(text, course), course);
   });
 }

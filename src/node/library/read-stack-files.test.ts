@@ -96,7 +96,32 @@ test("takes docker's output as text, also in the encoding of PowerShell", () => 
 test('names what cannot be read, without quoting .env', () => {
   write({ 'a.yml': new Uint8Array([0, 1]), 'empty/x': '', 'b/s.yml': mounting('v'), 'b/.env': 'A=1\nB="hunter2\n' });
   expect(() => keysOf('none.yml')).toThrow(`${root}/none.yml: no such file or folder`);
-  expect(() => keysOf('a.yml')).toThrow('a.yml: not a text file');
+  expect(() => keysOf('a.yml')).toThrow('a.yml: This file is not text');
   expect(() => keysOf('empty')).toThrow('no stack file was found');
   expect(() => keysOf('b/s.yml')).toThrow(/b\/\.env:2: (?!.*hunter2)/);
+});
+
+const LEGACY = Buffer.from('# größe\nservices: {}\n', 'latin1');
+const NAMING = `${mounting('./conf')}    env_file: web.env
+configs: { site: { file: ./site.conf } }
+secrets: { key: { file: ./key } }
+`;
+
+test.each(['stack.yml', 'shop.yml', '.env', 'web.env', 'site.conf', 'conf/a.conf'])(
+  '%s in Windows-1252 is refused for its encoding',
+  (name) => {
+    write({ 'stack.yml': NAMING, [name]: LEGACY });
+    expect(() => keysOf('.')).toThrow(new RegExp(`${name}: .*encoding`));
+  },
+);
+
+test('a secret that cannot be decoded is left out and named', () => {
+  write({ 'stack.yml': NAMING, key: LEGACY });
+  expect(keysOf('.')).toEqual(['stack.yml']);
+  expect(readStackFiles(root).undecoded).toEqual([`${root}/key`]);
+});
+
+test('reads big-endian UTF-16, as Notepad saves it', () => {
+  write({ 'stack.yml': Buffer.from(`\uFEFF${mounting('v')}`, 'utf16le').swap16() });
+  expect(Object.values(readStackFiles(root).files!)).toEqual([mounting('v')]);
 });

@@ -6,6 +6,7 @@ import { basename, posix, resolve, sep } from 'node:path';
 import { isYaml } from '../../cli/compose/check-text.ts';
 import { dotEnvProblem, parseDotEnv, writeDotEnv } from '../../cli/compose/project/dot-env.ts';
 import { type NamedPath, namedPaths, namedVariables } from '../../cli/compose/stack-references.ts';
+import { decodeTextFile, encodingProblem } from '../../course/opening/text-file.ts';
 import { TOO_LARGE } from '../../engine/manager/controlapi/secret.ts';
 import type { ImportRequest } from '../../protocol/import.ts';
 import { MAX_STACK_FILE } from '../../stacks/import/project.ts';
@@ -50,8 +51,8 @@ const PROBLEMS: Readonly<Record<string, string>> = {
  * without `services` that is not named `*.yml` becomes `text`, since it may be docker's output. The variables of
  * `environment` that the files name are written into `.env`, where they replace its own.
  *
- * Throws an `InputError` if a given file or `.env` cannot be read, or a file exceeds `REFUSED_ABOVE`. Any other file is
- * left out if it is missing, unreadable, binary or too large, and the import then lists its placeholder as an assumption.
+ * Throws an `InputError` if a given file or `.env` cannot be read, a file exceeds `REFUSED_ABOVE`, or configuration
+ * cannot be decoded. Any other file that cannot be read is left out, and the import lists its placeholder as an assumption.
  */
 export function readStackFiles(paths: string | readonly string[], environment: Environment = {}): ImportRequest {
   const given = [paths].flat().map((path) => posix.normalize(withSlashes(path)));
@@ -79,14 +80,20 @@ export function readStackFiles(paths: string | readonly string[], environment: E
   if (stackFiles.length === 0) return text;
   // Docker resolves the paths of all files from the folder of the first. A folder's files may be separate stacks.
   const baseFolderOf = (path: string): string => posix.dirname(folder === undefined ? stackFiles[0]! : path);
+  const undecoded = new Set<string>();
   for (const baseFolder of new Set(stackFiles.map(baseFolderOf))) {
     const stacks = stackFiles.filter((path) => baseFolderOf(path) === baseFolder).map((path) => files.get(path)!);
     const dotEnvs = [baseFolder, folder ?? baseFolder].map((one) => posix.join(one, '.env'));
     const variables = addDotEnv(files, dotEnvs.find(isFile) ?? dotEnvs[0]!, stacks, environment);
-    addNamedFiles(files, baseFolder, stacks, variables);
+    addNamedFiles(files, baseFolder, stacks, variables, undecoded);
   }
   const origin = folder === undefined ? { stackFiles } : { name: basename(resolve(folder)) };
-  return { ...text, files: Object.fromEntries(files), ...origin };
+  return {
+    ...text,
+    files: Object.fromEntries(files),
+    ...origin,
+    ...(undecoded.size > 0 && { undecoded: [...undecoded] }),
+  };
 }
 
 /** A network share of Windows keeps its first two backslashes, because two slashes would be merged into one. */
@@ -120,6 +127,7 @@ function addNamedFiles(
   baseFolder: string,
   stacks: string[],
   variables: ReadonlyMap<string, string>,
+  undecoded: Set<string>,
 ): void {
   const named = stacks
     .flatMap((stack) => namedPaths(stack, (name) => (name === 'PWD' ? '.' : variables.get(name))))
@@ -137,10 +145,11 @@ function addNamedFiles(
     ...DOT_ENV_EXAMPLES.map((name) => posix.join(baseFolder, name)),
     ...named.flatMap(({ path }) => (isFile(path) ? [] : EXAMPLE_SUFFIXES.map((suffix) => path + suffix))),
   ];
+  const envFiles = named.filter(({ is }) => is === 'env_file').map(({ path }) => path);
   let remaining = MAX_TOTAL_BYTES;
   for (const path of [...named.map((one) => one.path), ...examples, ...configuration]) {
     if (files.size >= MAX_FILES) break;
-    const text = files.has(path) ? null : readNamed(path);
+    const text = files.has(path) ? null : readNamed(path, undecoded, envFiles.includes(path));
     if (text === null || text.length > remaining) continue;
     remaining -= text.length;
     files.set(path, text);
@@ -221,23 +230,32 @@ function readGiven(path: string, limit: number): string {
   const stats = attempt(path, () => statSync(path));
   // A pipe is welcome, as in `check <(docker service inspect web)`. A device may never end.
   if (stats.isCharacterDevice() || stats.isBlockDevice()) throw new InputError(`${path}: not a file`);
-  const text = decode(attempt(path, () => readUpTo(path, limit)));
-  if (text === null) throw new InputError(`${path}: not a text file`);
+  return textOf(
+    path,
+    attempt(path, () => readUpTo(path, limit)),
+  );
+}
+
+/**
+ * Reads an optional file. Returns null if it is missing, unreadable or too large. If it cannot be decoded, it is added
+ * to `undecoded`, or is an error if it is configuration, because a placeholder for that could change the verdict.
+ */
+function readNamed(path: string, undecoded = new Set<string>(), isEnvFile = false): string | null {
+  const bytes = ifReadable(() => {
+    const stats = statSync(path);
+    return stats.isFile() && stats.size <= MAX_FILE_BYTES ? readFileSync(path) : null;
+  });
+  if (!bytes) return null;
+  if (isEnvFile || CONFIGURATION.test(path)) return textOf(path, bytes);
+  const text = decodeTextFile(bytes);
+  if (text === null) undecoded.add(path);
   return text;
 }
 
-/** Reads an optional file. Returns null if it is missing, unreadable, binary or too large. */
-function readNamed(path: string): string | null {
-  return ifReadable(() => {
-    const stats = statSync(path);
-    return stats.isFile() && stats.size <= MAX_FILE_BYTES ? decode(readFileSync(path)) : null;
-  });
-}
-
-/** Returns null for binary content. Windows PowerShell redirects output as UTF-16. */
-function decode(bytes: Uint8Array): string | null {
-  const text = new TextDecoder(bytes[0] === 0xff && bytes[1] === 0xfe ? 'utf-16le' : 'utf-8').decode(bytes);
-  return text.includes('\0') ? null : text;
+function textOf(path: string, bytes: Uint8Array): string {
+  const text = decodeTextFile(bytes);
+  if (text === null) throw new InputError(`${path}: ${encodingProblem()}`);
+  return text;
 }
 
 const isSystemError = (error: unknown): error is NodeJS.ErrnoException => error instanceof Error && 'code' in error;

@@ -23,6 +23,8 @@ export interface Project {
   offset?: number;
   /** All stacks that were found among the files, the likeliest first, each as its files in the order of `-c`. */
   candidates: string[][];
+  /** The files that were left out because they could not be decoded. */
+  undecoded?: readonly string[];
   /** Present if an import is repeated: the files that it has kept, with the user's edits. */
   keptFiles?: Files;
 }
@@ -46,9 +48,31 @@ export function readProject(request: ImportRequest): Project | null {
   });
 }
 
+/** Returns the override files that `docker compose` would merge into the stack, but that are not deployed. */
+export function unreadOverrides({ candidates, stackFiles }: Project): string[] {
+  return candidates
+    .flatMap(([base, ...more]) => (base === stackFiles[0] ? more : []))
+    .filter((file) => isOverrideName(file) && !stackFiles.includes(file));
+}
+
+/** Says why these files are left out, in a note or below a refusal. */
+export function notesOnUnread(project: Project): string[] {
+  const undecoded = project.undecoded?.join(', ');
+  return [
+    ...unreadOverrides(project).map(
+      (file) => t`${file} is left out, because docker stack deploy reads it only if it is named with -c.`,
+    ),
+    ...(undecoded
+      ? [
+          t`These files are left out, because they are not text, or their encoding is not UTF-8 or UTF-16: ${undecoded}.`,
+        ]
+      : []),
+  ];
+}
+
 /** Chooses the stack files: those that the request names, else the likeliest stack, else the only YAML file. */
 function fromFiles(given: Files, request: ImportRequest): Omit<Project, 'swarm'> {
-  const { stackFiles: chosen = [], name, spareFiles, skipsOverride } = request;
+  const { stackFiles: chosen = [], name, spareFiles, mergesOverride, undecoded } = request;
   const commonPrefix = spareFiles ? '' : commonFolder(given);
   const files = new Map([...given].map(([key, text]) => [key.slice(commonPrefix.length), text]));
   const candidates = findStacks(files);
@@ -56,7 +80,7 @@ function fromFiles(given: Files, request: ImportRequest): Omit<Project, 'swarm'>
   const keys = chosen.map(keyOfGiven).map((key) => (given.has(key) ? key.slice(commonPrefix.length) : key));
   // A single file is the stack file whatever it holds, so that Docker says what is wrong with it.
   const yaml = [...files.keys()].filter((key) => isYaml(key) || files.size === 1);
-  const likeliest = candidates[0]?.filter((key, index) => index === 0 || !(skipsOverride && isOverrideName(key)));
+  const likeliest = candidates[0]?.filter((key, index) => index === 0 || mergesOverride || !isOverrideName(key));
   const onlyYaml = yaml.length === 1 ? yaml : [];
   const stackFiles = keys.length > 0 ? keys : (likeliest ?? onlyYaml);
   if (stackFiles.length === 0)
@@ -69,6 +93,7 @@ function fromFiles(given: Files, request: ImportRequest): Omit<Project, 'swarm'>
     stackFiles,
     source,
     candidates,
+    ...(undecoded && { undecoded }),
     ...(spareFiles && { files: withSpares(files, spareFiles), keptFiles: files }),
   };
 }

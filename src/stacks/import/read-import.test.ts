@@ -55,15 +55,44 @@ it('adds an override, and names the stacks that it leaves out', async () => {
   expect(plan.notes.join()).toContain('tools/x.yml');
 });
 
-it('leaves out an override file on request, as Docker does', async () => {
+it('leaves out an override file unless it is named, as Docker does, and says so', async () => {
   const files = {
     'compose.yml': 'services:\n  web: { image: nginx }\n',
     'compose.override.yml': 'services:\n  web: { deploy: { replicas: 2 } }\n',
   };
-  const { plan } = await imported({ files, skipsOverride: true });
+  const { plan } = await imported({ files });
+  expect(plan.notes).toEqual([expect.stringMatching(/^compose.override.yml is left out, because docker stack deploy/)]);
   expect(plan.start.imported?.stackFiles).toEqual(['compose.yml']);
   expect(plan.candidates).toEqual([Object.keys(files)]);
-  expect((await imported({ files })).plan.start.imported?.stackFiles).toEqual(Object.keys(files));
+  for (const request of [{ mergesOverride: true }, { stackFiles: Object.keys(files) }])
+    expect((await imported({ files, ...request })).plan.start.imported?.stackFiles).toEqual(Object.keys(files));
+});
+
+it('refuses a stack that is complete only with its override file, and names that file', async () => {
+  const files = {
+    'compose.yml': 'services:\n  web: { build: . }\n',
+    'compose.override.yml': 'services:\n  web: { image: nginx }\n',
+  };
+  await expect(imported({ files, asWritten: true })).rejects.toThrow(/no image.*compose.override.yml is left out/s);
+});
+
+it.each([
+  ['services:\n\tweb:\n\t\timage: nginx\n', 'Line 2 is indented with a tab'],
+  ['services:\r\n  web:\r\n    image: nginx\r\n  \tports: []\r\n', 'Line 4 is indented with a tab'],
+  ['```yaml\nservices:\n  web: { image: nginx }\n```\n', 'Line 1 is a Markdown code fence'],
+  ['~~~\r\nservices:\r\n  web: { image: nginx }\r\n~~~\r\n', 'Line 1 is a Markdown code fence'],
+  ['services:\n  web:\n    image: nginx\n```\n', 'Line 4 is a Markdown code fence'],
+  ['Try this:\n\n```yaml\nservices:\n\tweb: { image: nginx }\n```\n', 'Line 3 is a Markdown code fence'],
+])('names the cause in %j', async (text, cause) => {
+  await expect(imported({ files: { 'a.yml': text } })).rejects.toThrow(cause);
+});
+
+it('counts the lines above pasted tabs, and does not blame those of a script', async () => {
+  await expect(imported({ text: '$ cat a.yml\nservices:\n\tweb:\n\t\timage: nginx\n' })).rejects.toThrow(
+    'Line 3 is indented',
+  );
+  const text = 'services:\n  web:\n    image: a: b\n    command: |\n      a\n      \tb\n      ```\n';
+  await expect(imported({ files: { 'a.yml': text } })).rejects.toThrow(/^a.yml:\d: yaml: .*$/);
 });
 
 it('takes a name as it is typed, keeps it for the next import, and refuses an invalid one', async () => {

@@ -2,15 +2,17 @@
 import { t } from '@lingui/core/macro';
 import { SourcePositions } from '../../cli/compose/source-positions.ts';
 import { CallError } from '../../protocol/call-error.ts';
-import type { Project } from './project.ts';
+import { notesOnUnread, type Project } from './project.ts';
+import { syntaxHints } from './syntax-hints.ts';
 
 /** `find` returns the line in the file. Without it, the line is found from the message. */
 export function refusal(
-  { files, stackFiles, offset }: Project,
+  project: Project,
   file: string,
   message: string,
   find: (positions: SourcePositions) => number = (positions) => positions.ofMessage(message),
 ): CallError {
+  const { files, stackFiles, offset } = project;
   const isPasted = offset !== undefined && file === stackFiles[0];
   const before = isPasted ? offset : 0;
   const text = files.get(file)!;
@@ -19,9 +21,8 @@ export function refusal(
   const named = /\bline (\d+)/.exec(message)?.[1];
   const line = before + (isSyntax ? positions.inText(Number(named ?? 1)) : find(positions));
   const words = isSyntax ? message.replace(/\bline (\d+)/g, (_, at) => `line ${Number(at) + before}`) : message;
-  const spaced = before + 1 + text.split('\n').findIndex((one) => /^[\s-]*([\w.-]+:)?\u00a0/.test(one));
-  const space = spaced > before ? t`Line ${spaced} has a no-break space. YAML needs an ordinary one.` : '';
-  const reason = [words, space, hintFor(message)].filter((part) => part !== '').join('\n');
+  const hints = [...syntaxHints(text, before), hintFor(message), ...notesOnUnread(project)];
+  const reason = [words, ...hints].filter((part) => part !== '').join('\n');
   if (!isPasted) return new CallError(`${file}:${line}: ${reason}`);
   if (isSyntax) return new CallError(t`Docker cannot deploy this Compose file: ${reason}`);
   return new CallError(t`Docker cannot deploy this Compose file: line ${line}: ${reason}`);

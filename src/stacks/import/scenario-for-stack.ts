@@ -8,7 +8,7 @@ import { placeholders } from '../docker-output/imported-objects.ts';
 import { quoted } from '../recreate/swarm-commands.ts';
 import { supplyHosts } from './hosts/supply-hosts.ts';
 import { type LoadedStack, loadStack } from './load-stack.ts';
-import type { Project } from './project.ts';
+import { notesOnUnread, type Project, unreadOverrides } from './project.ts';
 import { hasRoom } from './project-files.ts';
 import { wholeName } from './stack-name.ts';
 import { supplyExternals } from './supply-files.ts';
@@ -129,17 +129,20 @@ export function notesOnAssumptions(assumptions: readonly Assumption[]): string[]
 }
 
 function notesOnFiles(
-  { source, stackFiles, candidates }: Project,
+  project: Project,
   { name, variables: { dotEnv } }: LoadedStack,
   { stackName }: ImportRequest,
 ): string[] {
+  const { source, stackFiles, candidates } = project;
   const chosen = stackFiles.join(' + ');
-  const others = [...new Set(candidates.flat())].filter((file) => !stackFiles.includes(file)).join(', ');
+  const explained = [...stackFiles, ...unreadOverrides(project)];
+  const others = [...new Set(candidates.flat())].filter((file) => !explained.includes(file)).join(', ');
   return [
     ...(name === (stackName ?? wholeName(source))
       ? []
       : [t`The stack's name is shortened to ${name}, because it is put in front of every other name.`]),
     ...(others ? [t`The stack is ${chosen}. These stack files are not deployed: ${others}.`] : []),
+    ...notesOnUnread(project),
     ...(dotEnv
       ? [t`docker stack deploy does not read ${dotEnv}, so its variables are exported in the shell first.`]
       : []),

@@ -3,9 +3,11 @@
  * `--print` shows the commands' output and the feedback.
  * A lesson of the course is also checked for its shape.
  */
+
 import { readFileSync } from 'node:fs';
 import { basename, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
+import { decodeTextFile, encodingProblem } from '../../course/opening/text-file.ts';
 import { playtest } from '../../course/playtest/playtest.ts';
 import { platform } from '../fixtures/lesson-player.ts';
 import { shapeProblems, wordCount } from './course-rules.ts';
@@ -20,7 +22,9 @@ async function problemsOf(path: string): Promise<string[]> {
   const isOfCourse = /[/\\]course[/\\]en[/\\][^/\\]+$/.test(path);
   const id = basename(path, '.md');
   const ofShape: string[] = [];
-  const played = await playtest(readFileSync(path, 'utf8'), platform, {
+  const text = decodeTextFile(readFileSync(path));
+  if (text === null) return [encodingProblem()];
+  const played = await playtest(text, platform, {
     onPlayed(lesson, way, { problems, log }) {
       if (way === 'solution') {
         console.log(`${id}: ${lesson.steps.length} steps, ${wordCount(lesson)} words`);

@@ -1,8 +1,9 @@
 /** Fetches a text file from the web, without credentials. Each error's message gives the cause and what to do. */
 import { t } from '@lingui/core/macro';
-import { decodeTextOrNull } from '../../lib/decode-text.ts';
+import { decodeTextFile, encodingProblem } from '../../course/opening/text-file.ts';
 import { readAll, TooLarge } from '../../sandbox/saved/link-packing.ts';
-import { fileAddress, gistNameVariants, gitlabApiAddress, gitlabBranchVariants } from './file-address.ts';
+import { fileAddress, gistNameVariants } from './file-address.ts';
+import { gitlabApiAddresses, gitlabBranchVariants, gitlabGuess } from './gitlab-address.ts';
 
 const TIMEOUT_SECONDS = 15;
 const ANONYMOUS = { credentials: 'omit', referrerPolicy: 'no-referrer', cache: 'no-cache' } as const;
@@ -16,6 +17,8 @@ export interface FetchedText {
 export class NotFound extends Error {}
 /** The host has answered with status 429. Further requests would only prolong its refusal. */
 export class RateLimited extends Error {}
+/** The file was found but cannot be used, or its host is too slow, so no other address for it would help. */
+class Unusable extends Error {}
 
 /** The files that can stand for a folder, the likeliest first. */
 export const INDEX_PAGES = ['README.md', 'index.json', '_index.md', 'index.md', 'readme.md'];
@@ -58,29 +61,51 @@ export async function fetchFirst(
 }
 
 /** As `fetchFile`, but refuses an HTML page. */
-export async function fetchText(url: URL, maxBytes: number, cancelled: AbortSignal): Promise<FetchedText> {
-  const fetched = await fetchFile(url, maxBytes, cancelled);
-  const file = url.host + url.pathname;
+export function fetchText(url: URL, maxBytes: number, cancelled: AbortSignal): Promise<FetchedText> {
+  const asText = (address: URL): Promise<FetchedText> => fetchFile(address, maxBytes, cancelled).then(refuseHtml);
+  const guess = gitlabGuess(url);
+  if (!guess) return asText(url);
+  const variants = [...new Set(gitlabBranchVariants(guess.href))].map((address) => new URL(address));
+  return asText(url).catch((error: unknown) => {
+    if (error instanceof RateLimited || error instanceof Unusable) throw error;
+    // If the host turns out to be no GitLab, the error is that of the address as it was given.
+    return firstThatWorks(variants.map((address) => () => asText(address))).catch((later: unknown) =>
+      Promise.reject(later instanceof RateLimited || later instanceof Unusable ? later : error),
+    );
+  });
+}
+
+function refuseHtml(fetched: FetchedText): FetchedText {
+  const file = fetched.source.host + fetched.source.pathname;
   // Look past leading HTML comments, because Markdown may begin with one too.
   if (/^\s*<(!doctype|html|head|body|\?xml)/i.test(fetched.text.slice(0, 10_000).replace(/<!--.*?-->/gs, '')))
     throw new Error(t`${file} is an HTML page. Use the address of the raw file.`);
   return fetched;
 }
 
-export async function fetchFile(url: URL, maxBytes: number, cancelled: AbortSignal): Promise<FetchedText> {
+export function fetchFile(url: URL, maxBytes: number, cancelled: AbortSignal): Promise<FetchedText> {
   const file = url.host + url.pathname;
-  const api = gitlabApiAddress(url);
-  if (!api) return request(url, file, maxBytes, cancelled);
-  return request(api, file, maxBytes, cancelled).then(
-    ({ text }) => ({ text, source: url }),
-    // Fall back to the raw URL, because a self-hosted GitLab may refuse its API and still serve raw files.
-    (error: unknown) =>
-      error instanceof RateLimited
-        ? Promise.reject(error)
-        : request(url, file, maxBytes, cancelled).catch((later: unknown) =>
-            Promise.reject(later instanceof RateLimited ? later : error),
-          ),
-  );
+  const apis = gitlabApiAddresses(url).map((api, _, all) => async (): Promise<FetchedText> => {
+    const fetched = { ...(await request(api, file, maxBytes, cancelled)), source: url };
+    // The site above a GitLab's sub-path may answer every address with its own page.
+    return all.length === 1 || /\.(html?|php|xml|svg)$/i.test(file) ? fetched : refuseHtml(fetched);
+  });
+  // The raw URL comes last, because a self-hosted GitLab may refuse its API and still serve raw files.
+  return firstThatWorks([...apis, () => request(url, file, maxBytes, cancelled)]);
+}
+
+/** Tries ways to fetch one file. If all fail, the error is the first `NotFound`, or else the first of all. */
+async function firstThatWorks(ways: readonly (() => Promise<FetchedText>)[]): Promise<FetchedText> {
+  const errors: unknown[] = [];
+  for (const way of ways) {
+    try {
+      return await way();
+    } catch (error) {
+      if (error instanceof RateLimited || error instanceof Unusable) throw error;
+      errors.push(error);
+    }
+  }
+  throw errors.find((error) => error instanceof NotFound) ?? errors[0];
 }
 
 /** Fetches one URL as text. `file` is its name in error messages. */
@@ -89,7 +114,9 @@ async function request(url: URL, file: string, maxBytes: number, cancelled: Abor
   const timeout = AbortSignal.timeout(TIMEOUT_SECONDS * 1000);
   const signal = AbortSignal.any([cancelled, timeout]);
   const explain = (message: string): Error =>
-    new Error(timeout.aborted ? t`${host} did not send the file within ${TIMEOUT_SECONDS} s. Try again.` : message);
+    timeout.aborted
+      ? new Unusable(t`${host} did not send the file within ${TIMEOUT_SECONDS} s. Try again.`)
+      : new Error(message);
   const response = await fetch(url, { ...ANONYMOUS, signal }).catch(async () => {
     throw explain(await explainFetchFailure(url, signal));
   });
@@ -102,9 +129,9 @@ async function request(url: URL, file: string, maxBytes: number, cancelled: Abor
     throw explain(t`The connection to ${host} broke off before the end of the file. Try again.`);
   });
   const kilobytes = maxBytes / 1000;
-  if (!bytes) throw new Error(t`${file} is larger than ${kilobytes} kB, which is the limit. Check the address.`);
-  const text = decodeTextOrNull(bytes);
-  if (text === null || text.includes('\0')) throw new Error(t`${file} is not a text file. Check the address.`);
+  if (!bytes) throw new Unusable(t`${file} is larger than ${kilobytes} kB, which is the limit. Check the address.`);
+  const text = decodeTextFile(bytes);
+  if (text === null) throw new Unusable(`${file}: ${encodingProblem()}`);
   return { text, source: new URL(response.url) };
 }
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { fileAddress, gitlabApiAddress, repositoryRoot } from './file-address.ts';
+import { fileAddress, repositoryRoot } from './file-address.ts';
 
 const PAGE = 'https://swarmscope.example/';
 const RAW = 'https://raw.githubusercontent.com';
@@ -29,9 +29,3 @@ test.each([
   'https://gist.github.com/me',
   'https://gitlab.com/a/b',
 ])('%s is no file', (typed) => expect(() => fileAddress(typed, PAGE)).toThrow('not a file'));
-
-test("GitLab's files come through its API", () => {
-  expect(gitlabApiAddress(new URL('https://gitlab.com/a/b/-/raw/main/c/d e.md'))?.href).toBe(
-    'https://gitlab.com/api/v4/projects/a%2Fb/repository/files/c%2Fd%20e.md/raw?ref=main',
-  );
-});

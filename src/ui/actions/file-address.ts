@@ -3,6 +3,7 @@
  * `github.com/me/app/blob/main/stack.yml` becomes `https://raw.githubusercontent.com/me/app/main/stack.yml`.
  */
 import { t } from '@lingui/core/macro';
+import { gitlabRawAddress } from './gitlab-address.ts';
 
 export const isLoopback = (hostname: string): boolean => /^((.+\.)?localhost|127(\.\d+){3}|\[::1\])$/.test(hostname);
 
@@ -34,11 +35,11 @@ export function fileAddress(typed: string, page: string, index?: string): URL {
 /** Returns the raw URL for a repository's or a gist's page, or else null. That of a folder ends in a slash. */
 export function rawAddress({ host, origin, pathname, hash }: URL): URL | null {
   const path = pathname.replace(/(\.git)?\/?$/, '');
-  const inRepository = (root: string, view = 'tree', rest = '/HEAD'): URL =>
-    new URL(root + rest + (view === 'tree' ? '/' : ''));
   if (/^(www\.)?github\.com$/.test(host)) {
-    const [, repository, view, rest] = /^(\/[^/]+\/[^/]+)(?:\/(blob|raw|tree)(\/.+))?$/.exec(path) ?? [];
-    return repository ? inRepository(`https://raw.githubusercontent.com${repository}`, view, rest) : null;
+    const [, repository, view = 'tree', rest = '/HEAD'] =
+      /^(\/[^/]+\/[^/]+)(?:\/(blob|raw|tree)(\/.+))?$/.exec(path) ?? [];
+    const slash = view === 'tree' ? '/' : '';
+    return repository ? new URL(`https://raw.githubusercontent.com${repository}${rest}${slash}`) : null;
   }
   if (host === 'gist.github.com') {
     const [, gist, revision = '', file] = /^(\/[^/]+\/[\da-f]+)(?:\/raw)?(\/[\da-f]{40})?(\/.+)?$/.exec(path) ?? [];
@@ -47,10 +48,7 @@ export function rawAddress({ host, origin, pathname, hash }: URL): URL | null {
     const filePath = file ?? (named ? `/${named}` : '');
     return gist ? new URL(`https://gist.githubusercontent.com${gist}/raw${revision}${filePath}`) : null;
   }
-  // Any host can run GitLab, so it is recognised by its paths.
-  const [, project, view, rest] = /^(.+)\/-\/(blob|raw|tree)(\/.+)$/.exec(path) ?? [];
-  if (project) return inRepository(`${origin}${project}/-/raw`, view, rest);
-  return host === 'gitlab.com' && /^(\/[^/-][^/]*){2,}$/.test(path) ? inRepository(`${origin}${path}/-/raw`) : null;
+  return gitlabRawAddress(new URL(origin + path));
 }
 
 /** Returns the URLs for the usual spellings of a gist's file, whose anchor has lost capitals and underscores. */
@@ -66,24 +64,9 @@ export function gistNameVariants(raw: string): string[] {
   );
 }
 
-/** Returns the URL for a branch name with 0 to 3 slashes, because GitLab's does not show where the name ends. */
-export function gitlabBranchVariants(raw: string): string[] {
-  const extendBranch = (address: string): string => address.replace(/(\/-\/raw\/[^/]+)\/(?=[^/?]+\/)/, '$1%2F');
-  return [raw, extendBranch(raw), extendBranch(extendBranch(raw)), extendBranch(extendBranch(extendBranch(raw)))];
-}
-
 /** Returns the top folder of the repository or gist that a raw file is in, or null. */
 export function repositoryRoot(raw: string): string | null {
   const root =
     /^https:\/\/(raw\.githubusercontent\.com(\/[^/]+){2}(\/refs\/\w+)?\/[^/]+|gist\.githubusercontent\.com(\/[^/]+){2}\/raw)|^https?:.+?\/-\/raw\/[^/]+/;
   return root.exec(raw)?.[0].concat('/') ?? null;
-}
-
-/** Returns the API URL of a raw GitLab file, or null. Only the API allows cross-origin requests. */
-export function gitlabApiAddress({ origin, pathname }: URL): URL | null {
-  const [, project, ref, path] = /^\/(.+?)\/-\/raw\/([^/]+)\/(.+)$/.exec(pathname) ?? [];
-  const encoded = (text = ''): string => text.replaceAll('/', '%2F');
-  return project
-    ? new URL(`${origin}/api/v4/projects/${encoded(project)}/repository/files/${encoded(path)}/raw?ref=${ref}`)
-    : null;
 }

@@ -3,8 +3,8 @@
  * cannot need (binary or large files, folders such as `.git`), and says what it skipped and why.
  */
 import { t } from '@lingui/core/macro';
+import { decodeTextFile, encodingProblem } from '../../course/opening/text-file.ts';
 import { bytesOf } from '../../lib/blob-bytes.ts';
-import { decodeTextOrNull } from '../../lib/decode-text.ts';
 import { type ChosenFile, SKIPPED_FOLDERS } from './chosen-files.ts';
 
 export const MAX_FILE_BYTES = 500_000;
@@ -17,11 +17,11 @@ export interface ReadFiles {
   files: Record<string, string>;
   /** The folder that holds them all. The paths do not include it. */
   name?: string;
-  /** One phrase for each reason, such as "logo.png (not text)". */
+  /** One phrase for each reason, such as "film.mp4 (over 500 kB)". */
   skipped: string[];
 }
 
-type Reason = 'folder' | 'binary' | 'large' | 'unreadable' | 'limit';
+type Reason = 'folder' | 'undecoded' | 'large' | 'unreadable' | 'limit';
 
 export async function readFiles(chosen: readonly ChosenFile[]): Promise<ReadFiles> {
   const topFolder = chosen[0]?.path.split('/')[0];
@@ -45,9 +45,9 @@ export async function readFiles(chosen: readonly ChosenFile[]): Promise<ReadFile
     else {
       readBytes += file?.size ?? 0;
       const bytes = await bytesOf(file);
-      const text = bytes && decodeTextOrNull(bytes);
+      const text = bytes && decodeTextFile(bytes);
       if (!bytes) skip('unreadable', path);
-      else if (text === null || text.includes('\0')) skip('binary', path);
+      else if (text === null) skip('undecoded', path);
       else {
         texts.push([path, text]);
         keptBytes += bytes.length;
@@ -79,7 +79,9 @@ async function readEssential(path: string, file: Blob | null): Promise<string> {
   if (file && file.size > MAX_FILE_BYTES) throw new Error(t`${path} is larger than 500 kB.`);
   const bytes = await bytesOf(file);
   if (!bytes) throw new Error(t`${path} cannot be read.`);
-  return decodeTextOrNull(bytes) ?? new TextDecoder('windows-1252').decode(bytes);
+  const text = decodeTextFile(bytes);
+  if (text === null) throw new Error(`${path}: ${encodingProblem()}`);
+  return text;
 }
 
 function describeSkipped(reason: Reason, paths: readonly string[]): string {
@@ -88,7 +90,7 @@ function describeSkipped(reason: Reason, paths: readonly string[]): string {
   const names = more > 0 ? t`${first} and ${more} more` : first;
   return {
     folder: first,
-    binary: t`${names} (not text)`,
+    undecoded: t`${names} (not text, or the encoding is not UTF-8 or UTF-16)`,
     large: t`${names} (over 500 kB)`,
     unreadable: t`${names} (not readable)`,
     limit: t`${names} (beyond 1,000 files or 5 MB)`,

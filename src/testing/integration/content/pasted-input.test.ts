@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { decodeText } from '../../../lib/decode-text.ts';
+import { decodeTextFile } from '../../../course/opening/text-file.ts';
 import { createSwarm, type Swarm } from '../../../node/library/index.ts';
 
 const bytesOf = (name) => readFileSync(join(import.meta.dirname, '../../testdata/pasted', name));
@@ -136,5 +136,5 @@ describe("a swarm's own output", () => {
 });
 
 it.each(['drop-utf16le.yml', 'drop-utf16be.yml'])('decodes the dropped file %s', (name) => {
-  expect(decodeText(bytesOf(name))).toMatch(/^version.*services:/s);
+  expect(decodeTextFile(bytesOf(name))).toMatch(/^version.*services:/s);
 });

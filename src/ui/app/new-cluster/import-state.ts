@@ -79,7 +79,7 @@ function buildRequest(): ImportRequest {
   const stackFiles = stack === null ? undefined : source?.stacks[stack]?.slice(0, merges ? undefined : 1);
   return {
     choices,
-    skipsOverride: !merges,
+    mergesOverride: merges,
     ...(stackName !== null && { stackName: stackName.trim() }),
     ...(source && { files: source.files, onlyUsed: true }),
     ...(source?.name && { name: source.name }),

@@ -6,7 +6,6 @@ import { LessonMistake } from '../../../course/format/markdown/mistake.ts';
 import type { Assignment } from '../../../course/grading/assignment.ts';
 import { writeAssignment } from '../../../course/grading/assignment-file.ts';
 import { readTalk } from '../../../course/talks/read-talk.ts';
-import { encodeUtf8 } from '../../../lib/decode-text.ts';
 import { editMarkdown } from '../../features/authoring/lesson-recorder.ts';
 import { withSources } from '../../features/homework/editor/assignment-edits.ts';
 import { MAX_PROGRESS_FILE, mergeProgress, readProgressFile } from '../../features/lessons/course-map/progress-file.ts';
@@ -107,7 +106,7 @@ function saveTeacherCopy(opened: Assignment): unknown {
 
 function addProgress(text: string): void {
   if (text.length > MAX_PROGRESS_FILE) throw new Error(t`This file is too large to be a progress file.`);
-  const opened = readProgressFile(encodeUtf8(text));
+  const opened = readProgressFile(text);
   const merged = mergeProgress(useLesson.getState().progress, opened);
   saveProgress(merged);
   const [inFile, done] = [pathProgress(requiredLessons, opened).done, pathProgress(requiredLessons, merged).done];

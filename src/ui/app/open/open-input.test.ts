@@ -64,3 +64,9 @@ test.each([
   await answerTo(files.map((file, index) => ({ path: `all/${index}.${extension}`, file })));
   expect(files.filter(({ isReadWhole }) => isReadWhole)).toHaveLength(most);
 });
+
+test.each(['.env', 'compose.yml'])('a folder with %s in Windows-1252 names the encoding', async (name) => {
+  const files = { 'logo.txt': 'a', [name]: Buffer.from('# größe', 'latin1') };
+  const chosen = Object.entries(files).map(([path, content]) => ({ path, file: new Blob([content]) }));
+  expect(await answerTo(chosen)).toMatch(new RegExp(`${name}.*encoding`));
+});

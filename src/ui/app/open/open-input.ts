@@ -12,9 +12,9 @@ import {
   recognise,
   recogniseFolder,
 } from '../../../course/opening/recognise.ts';
+import { decodeTextFile, encodingProblem } from '../../../course/opening/text-file.ts';
 import { MAX_PAGES } from '../../../course/sheets/tutorial-pages.ts';
 import { bytesOf } from '../../../lib/blob-bytes.ts';
-import { decodeTextOrNull, decodeUtf8 } from '../../../lib/decode-text.ts';
 import { retrying } from '../../../lib/retry.ts';
 import { fetchLinked } from '../../actions/fetch-text.ts';
 import { fileAddress } from '../../actions/file-address.ts';
@@ -76,10 +76,7 @@ export function openFiles(pendingFiles: Promise<ChosenFile[]> | ChosenFile[]): v
     // Files that are dropped on an open lab sheet are offered to its hosts, and do not replace it.
     if (isOnSheet && !isMarkdownName(onlyFile?.path ?? '') && foundInOnlyFile.every(isSheetMaterial))
       return (await retrying(() => import('../../features/sheet/setup-dialog.tsx'))).openSetup(chosen);
-    if (onlyFile && text === null)
-      throw new Error(
-        t`This file is not UTF-8 text. Unpack an archive first, and save a document as text with the encoding UTF-8.`,
-      );
+    if (onlyFile && text === null) throw new Error(`${onlyFile.path}: ${encodingProblem()}`);
     const folder = await unlessAborted(signal, readFiles(chosen));
     openDialog('open');
     const found = onlyFile ? foundInOnlyFile : recogniseFolder(folder.files);
@@ -104,8 +101,7 @@ async function checkSize(path: string, file: Blob): Promise<void> {
   if (file.size <= USUAL_MEGABYTES * 1e6) return;
   const bytes = await bytesOf(file.slice(0, HEAD_BYTES));
   if (!bytes) throw new Error(t`${path} cannot be read.`);
-  // The cut may split a character, which only the lenient decoder accepts.
-  const head = decodeTextOrNull(bytes) ?? decodeUtf8(bytes);
+  const head = decodeTextFile(bytes, { isCut: true }) ?? '';
   if (!recognise(head, path).some((kind) => LARGE_KINDS.includes(kind)))
     throw new Error(
       t`${path} is larger than ${USUAL_MEGABYTES} MB, and is neither a saved cluster nor a terminal recording.`,
@@ -117,8 +113,7 @@ async function textOf({ path, file }: ChosenFile): Promise<string | null> {
   if (file) await checkSize(path, file);
   const bytes = await bytesOf(file);
   if (!bytes) throw new Error(t`${path} cannot be read.`);
-  const text = decodeTextOrNull(bytes);
-  return text?.includes('\0') ? null : text;
+  return decodeTextFile(bytes);
 }
 
 /** Opens the only thing found, asks which of several to open, or throws if there is none. */

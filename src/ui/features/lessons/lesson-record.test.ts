@@ -123,7 +123,7 @@ it('a missed question is reviewed until it is answered correctly, or its lesson 
 describe('results', () => {
   it('travel in a progress file, and merging keeps the best score and the later attempt', () => {
     take(0, showNextHint);
-    const school = readProgressFile(Buffer.from(writeProgressFile(state().progress)));
+    const school = readProgressFile(writeProgressFile(state().progress));
     expect(school).toEqual({ ...state().progress, results: redactForFile(state().progress.results!) });
     useLesson.setState({ ...notStarted, progress: readProgress(null) });
     take(1);

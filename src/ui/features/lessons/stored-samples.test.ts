@@ -25,7 +25,7 @@ test.each([
 
 test('a progress file without the right answers continues its attempt', () => {
   const { id, lesson } = readableItems(assignment)[1];
-  const { results } = readProgressFile(sample('../saved-homework/progress.json'));
+  const { results } = readProgressFile(sample('../saved-homework/progress.json').toString());
   expect(savedWork(results[id], lesson, 0)).toEqual({ 0: { answer: [1] } });
 });
 

@@ -1,7 +1,8 @@
 /** Copies text files that are dropped on a terminal to its host. Binary and oversized files get an error message. */
 
 import { t } from '@lingui/core/macro';
-import { decodeText } from '../../../lib/decode-text.ts';
+import { decodeTextFile } from '../../../course/opening/text-file.ts';
+import { bytesOf } from '../../../lib/blob-bytes.ts';
 import { printNote } from '../../state/terminal-sessions.ts';
 import { send } from '../../state/worker-client.ts';
 
@@ -45,15 +46,10 @@ async function copyToHost(host: string, files: readonly File[]): Promise<void> {
 
 async function readText(file: File): Promise<{ text: string } | { refusal: string }> {
   const { name } = file;
-  const notText = { refusal: t`${name} was not written: it is not a UTF-8 or UTF-16 text file.` };
   if (file.size > MAX_BYTES) return { refusal: t`${name} was not written: it is larger than 1 MB.` };
-  try {
-    const text = decodeText(new Uint8Array(await file.arrayBuffer()));
-    return text.includes('\0') ? notText : { text };
-  } catch (error) {
-    // An invalid encoding throws a TypeError; any other error means a folder or a deleted file.
-    return error instanceof TypeError
-      ? notText
-      : { refusal: t`${name} was not written: it cannot be read. Is it a folder?` };
-  }
+  const bytes = await bytesOf(file);
+  if (!bytes) return { refusal: t`${name} was not written: it cannot be read. Is it a folder?` };
+  const text = decodeTextFile(bytes);
+  if (text !== null) return { text };
+  return { refusal: t`${name} was not written: it is not text, or its encoding is not UTF-8 or UTF-16.` };
 }

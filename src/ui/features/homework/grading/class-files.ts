@@ -9,9 +9,9 @@ import { readAssignment, writeAssignment } from '../../../../course/grading/assi
 import { BadResult, readResult } from '../../../../course/grading/result.ts';
 import { markingSchemeOf, type RejectedFile } from '../../../../course/grading/roster.ts';
 import { unpackFiles } from '../../../../course/grading/unpack.ts';
+import { decodeTextFile, encodingProblem } from '../../../../course/opening/text-file.ts';
 import { MERGED_LESSONS } from '../../../../course/outline.ts';
 import { bytesOf } from '../../../../lib/blob-bytes.ts';
-import { decodeTextOrNull } from '../../../../lib/decode-text.ts';
 import type { ChosenFile } from '../../../components/chosen-files.ts';
 import { useOwnAssignments } from '../../../player/homework/own-assignments.ts';
 import { lessonSources } from '../../../player/store/course.ts';
@@ -118,7 +118,8 @@ async function classifyFiles(chosen: readonly ChosenFile[]): Promise<ClassifiedF
 async function classifyFile(file: string, blob: Blob): Promise<ClassifiedFile> {
   const bytes = await bytesOf(blob);
   if (!bytes) return { file, reason: t`This file cannot be read.` };
-  const text = decodeTextOrNull(bytes) ?? '';
+  const text = decodeTextFile(bytes);
+  if (text === null) return { file, reason: encodingProblem() };
   try {
     const isAssignment = /\.(md|markdown|lesson\.json)$/i.test(file) || text.startsWith('---');
     if (isAssignment && !text.includes('"swarmscopeResult"'))

@@ -2,6 +2,7 @@
 
 import { unpackFiles } from '../../../../course/grading/unpack.ts';
 import { recognise } from '../../../../course/opening/recognise.ts';
+import { decodeTextFile } from '../../../../course/opening/text-file.ts';
 import { bytesOf } from '../../../../lib/blob-bytes.ts';
 import { retrying } from '../../../../lib/retry.ts';
 import type { ChosenFile } from '../../../components/chosen-files.ts';
@@ -19,7 +20,7 @@ export async function openResults(files: readonly ChosenFile[]): Promise<void> {
 export async function containsResultFile(files: readonly ChosenFile[]): Promise<boolean> {
   for await (const entry of unpackFiles(files)) {
     const head = 'blob' in entry && (await bytesOf(entry.blob.slice(0, HEAD_BYTES)));
-    if (head && recognise(new TextDecoder().decode(head))[0] === 'results') return true;
+    if (head && recognise(decodeTextFile(head, { isCut: true }) ?? '')[0] === 'results') return true;
   }
   return false;
 }

@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { decodeTextFile } from '../../../../course/opening/text-file.ts';
 import type { Progress } from '../../../player/store/progress.ts';
 import { mergeProgress, readProgressFile, writeProgressFile } from './progress-file.ts';
 
@@ -15,13 +16,13 @@ describe('a progress file', () => {
     ['as UTF-16', Buffer.from(`\uFEFF${text}`, 'utf16le')],
     ['as big-endian UTF-16', Buffer.from(`\uFEFF${text}`, 'utf16le').swap16()],
   ])('opens %s', (_, bytes) => {
-    expect(readProgressFile(bytes)).toEqual(school);
+    expect(readProgressFile(decodeTextFile(bytes)!)).toEqual(school);
   });
 
   it('of format 1 keeps opening', () => {
     const sample = readFileSync(new URL('../../../../testing/testdata/saved-v2/progress.json', import.meta.url));
     const done = ['stack', 'incident-1-drained'];
-    expect(readProgressFile(sample)).toEqual({ done, steps: { drain: 3 }, points: 80, last: 'drain' });
+    expect(readProgressFile(sample.toString())).toEqual({ done, steps: { drain: 3 }, points: 80, last: 'drain' });
   });
 
   it('with results and missed questions keeps opening whole', () => {
@@ -29,7 +30,7 @@ describe('a progress file', () => {
       new URL('../../../../testing/testdata/saved-v2/progress-with-results.json', import.meta.url),
     );
     const { swarmscopeProgress: _, ...progress } = JSON.parse(sample.toString());
-    expect(readProgressFile(sample)).toEqual(progress);
+    expect(readProgressFile(sample.toString())).toEqual(progress);
   });
 
   it.each([
@@ -40,7 +41,7 @@ describe('a progress file', () => {
     ['{"swarmscopeProgress":1}', '“done” is missing'],
     [text.replace('"drain": 3', '"drain": -3'), '“steps.drain”'],
   ])('rejects %j', (bad, message) => {
-    expect(() => readProgressFile(Buffer.from(bad))).toThrow(message);
+    expect(() => readProgressFile(bad)).toThrow(message);
   });
 });
 

@@ -3,7 +3,6 @@
 import { t } from '@lingui/core/macro';
 import * as v from 'valibot';
 import { redactForFile } from '../../../../course/grading/work.ts';
-import { decodeTextOrNull } from '../../../../lib/decode-text.ts';
 import type { Progress } from '../../../player/store/progress.ts';
 import { isSameQuestion, mergeResults, missedSchema, resultSchema } from '../../../player/store/results.ts';
 
@@ -29,8 +28,8 @@ export function writeProgressFile(progress: Progress): string {
 }
 
 /** Throws `BadProgressFile`. Unlike stored progress, a file is accepted whole or not at all. */
-export function readProgressFile(bytes: Uint8Array): Progress {
-  const file = v.safeParse(headerSchema, decodeTextOrNull(bytes));
+export function readProgressFile(text: string): Progress {
+  const file = v.safeParse(headerSchema, text);
   if (!file.success)
     throw new BadProgressFile(
       t`This is not a progress file, or it is incomplete. Choose a file made with “Export progress”.`,

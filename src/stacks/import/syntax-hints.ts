@@ -1,0 +1,45 @@
+/** Names what editors, documents and chat programs leave in a stack file, which Docker's own error does not name. */
+import { t } from '@lingui/core/macro';
+import { readYaml } from '../../cli/compose/read-yaml.ts';
+import { isMapping } from '../../cli/compose/value.ts';
+import { isFence } from '../docker-output/pasted-text.ts';
+
+const NO_BREAK_SPACE = /^[\s-]*([\w.-]+:)?\u00a0/;
+const TAB_INDENTATION = /^[ -]*\t\s*(?=\S)/;
+
+/** Returns the hints for a text that Docker has refused. `before` is the number of lines above it in a paste. */
+export function syntaxHints(text: string, before = 0): string[] {
+  const lines = text.split(/\r?\n/);
+  const hint = (matches: (line: string) => boolean, say: (line: number) => string): string[] => {
+    const index = lines.findIndex(matches);
+    return index < 0 ? [] : [say(before + index + 1)];
+  };
+  const spaces = hint(
+    (line) => NO_BREAK_SPACE.test(line),
+    (spaced) => t`Line ${spaced} has a no-break space. YAML needs an ordinary one.`,
+  );
+  const problem = syntaxProblem(lines);
+  if (problem === null) return spaces;
+  // A script or a README in a block scalar may have tabs and fences. Those are the cause only if the error depends on them.
+  const isCause = (repair: (line: string) => string): boolean => syntaxProblem(lines.map(repair)) !== problem;
+  const unindented = lines.some((line) => isFence(line) && !/^\s/.test(line));
+  const hasFence = unindented || isCause((line) => (isFence(line) ? '' : line));
+  const hasTabs = isCause((line) => line.replace(TAB_INDENTATION, (indentation) => indentation.replaceAll('\t', '  ')));
+  return [
+    ...hint(
+      (line) => hasFence && isFence(line) && !(unindented && /^\s/.test(line)),
+      (line) => t`Line ${line} is a Markdown code fence. Remove the fences, and any text outside them.`,
+    ),
+    ...hint(
+      (line) => hasTabs && TAB_INDENTATION.test(line),
+      (line) => t`Line ${line} is indented with a tab. YAML allows only spaces there, so replace all such tabs.`,
+    ),
+    ...spaces,
+  ];
+}
+
+function syntaxProblem(lines: readonly string[]): string | null {
+  const yaml = readYaml(lines.join('\n'));
+  if (!yaml.ok) return yaml.message;
+  return isMapping(yaml.value) ? null : 'not a mapping';
+}
