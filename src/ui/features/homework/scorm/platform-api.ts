@@ -45,11 +45,16 @@ function apiOf(frame: ApiWindow): PlatformApi | null {
 /** The message names the call and gives the platform's own words. */
 export class PlatformError extends Error {}
 
-/** The error codes with which a platform says that it lacks an optional element. */
-const UNSUPPORTED = ['201', '401'];
+/** Matches the elements that SCORM 1.2 does not require of a platform (3.4.4). */
+const OPTIONAL =
+  /^cmi\.(core\.(score\.(min|max)|lesson_mode)$|comments|objectives|student_data|student_preference|interactions)/;
 
-/** Every method throws `PlatformError` if its call fails. */
+/**
+ * Every method throws `PlatformError` if its call fails, unless it is about an optional element. Platforms refuse those
+ * with various codes, or throw. Such an element then reads as empty, and is not asked for again.
+ */
 export class Platform {
+  readonly #unsupported = new Set<string>();
   readonly #api: PlatformApi;
 
   constructor(api: PlatformApi) {
@@ -61,16 +66,13 @@ export class Platform {
   }
 
   get(element: string): string {
-    return this.#read(element, []);
-  }
-
-  /** Returns the empty string if the platform does not have the element. */
-  getOptional(element: string): string {
-    return this.#read(element, UNSUPPORTED);
+    return this.#unlessUnsupported(element, () => this.#read(element)) ?? '';
   }
 
   set(element: string, value: string): void {
-    this.#command(`LMSSetValue(${element})`, () => this.#api.LMSSetValue(element, value));
+    this.#unlessUnsupported(element, () =>
+      this.#command(`LMSSetValue(${element})`, () => this.#api.LMSSetValue(element, value)),
+    );
   }
 
   commit(): void {
@@ -81,12 +83,22 @@ export class Platform {
     this.#command('LMSFinish', () => this.#api.LMSFinish(''));
   }
 
-  #read(element: string, tolerated: readonly string[]): string {
+  #unlessUnsupported<Value>(element: string, call: () => Value): Value | undefined {
+    if (this.#unsupported.has(element)) return undefined;
+    try {
+      return call();
+    } catch (error) {
+      if (!(error instanceof PlatformError && OPTIONAL.test(element))) throw error;
+      this.#unsupported.add(element);
+      return undefined;
+    }
+  }
+
+  #read(element: string): string {
     const name = `LMSGetValue(${element})`;
     const value = callApi(name, () => this.#api.LMSGetValue(element));
     const code = callApi(name, () => this.#api.LMSGetLastError());
     if (Number(code) === 0) return value;
-    if (tolerated.includes(code)) return '';
     throw this.#failure(name, code);
   }
 

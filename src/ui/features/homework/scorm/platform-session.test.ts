@@ -91,6 +91,55 @@ describe('a session with scorm-again', () => {
   });
 });
 
+describe.each(['201', '401', '101', '403', 'throws'])('a platform whose optional elements answer %s', (refusal) => {
+  function minimalVisit(passMark: number | null) {
+    const mandatory = /^cmi\.(suspend_data|core\.(student_(id|name)|lesson_status|score\.raw|exit|session_time))$/;
+    const values: Record<string, string> = {};
+    let saved = {};
+    let error = '0';
+    const has = (element: string): boolean => {
+      error = mandatory.test(element) ? '0' : refusal;
+      if (error === 'throws') throw new TypeError(element);
+      return error === '0';
+    };
+    const save = (): string => {
+      saved = { ...values };
+      return 'true';
+    };
+    const api: PlatformApi = {
+      LMSInitialize: () => 'true',
+      LMSFinish: save,
+      LMSCommit: save,
+      LMSGetValue: (element) => (has(element) ? values[element] : ''),
+      LMSSetValue: (element, value) => has(element) && Boolean(Object.assign(values, { [element]: value })),
+      LMSGetLastError: () => error,
+      LMSGetErrorString: () => 'Not implemented',
+    };
+    return { session: new PlatformSession(new Platform(api), () => 0, passMark), saved: () => saved };
+  }
+
+  it('gets the score and keeps the work, also when they are sent again', () => {
+    const { session, saved } = minimalVisit(null);
+    session.report(partial);
+    session.mayHaveLostCommits = true;
+    session.finish();
+    expect(saved()).toMatchObject({
+      'cmi.suspend_data': 'work',
+      'cmi.core.score.raw': '40',
+      'cmi.core.exit': 'suspend',
+    });
+  });
+
+  it.each([
+    [59, 'failed'],
+    [60, 'passed'],
+  ])("gets %d percent as %s by the package's pass mark", (percent, status) => {
+    const { session, saved } = minimalVisit(60);
+    session.report({ ...partial, percent, isFinished: true });
+    expect(saved()).toMatchObject({ 'cmi.core.lesson_status': status, 'cmi.core.score.raw': `${percent}` });
+  });
+});
+
 it.each([
   [0, '00:00:00.00'],
   [59_999, '00:01:00.00'],

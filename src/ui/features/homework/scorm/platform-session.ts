@@ -42,7 +42,7 @@ export class PlatformSession {
   /** While this is set, every report and the exit send all of this visit's values again. */
   mayHaveLostCommits = false;
   readonly #platform: Platform;
-  /** The pass mark in percent, or null if the platform sets none. */
+  /** The pass mark in percent, or null if neither the platform nor the package sets one. */
   readonly #masteryScore: number | null;
   readonly #writer: PlatformWriter;
   readonly #elapsedMs: () => number;
@@ -54,7 +54,8 @@ export class PlatformSession {
   /** The platform has shown that it cannot clear a score. */
   #keepsScore = false;
 
-  constructor(platform: Platform, elapsedMs: () => number) {
+  /** `passMark` is the package's own, for a platform that does not pass on the one in the manifest. */
+  constructor(platform: Platform, elapsedMs: () => number, passMark: number | null = null) {
     this.#platform = platform;
     this.#elapsedMs = elapsedMs;
     platform.initialize();
@@ -64,11 +65,11 @@ export class PlatformSession {
     this.wasFinished = FINAL_STATUSES.includes(status);
     const stored = { [SUSPEND_DATA]: this.suspendData, [STATUS]: status, [SCORE]: platform.get(SCORE) };
     this.#writer = new PlatformWriter(platform, stored);
-    const mode = platform.getOptional('cmi.core.lesson_mode');
+    const mode = platform.get('cmi.core.lesson_mode');
     this.isPreview = mode === 'browse';
     this.isRecorded = !this.isPreview && mode !== 'review';
-    const mastery = Number.parseFloat(platform.getOptional('cmi.student_data.mastery_score'));
-    this.#masteryScore = Number.isNaN(mastery) ? null : mastery;
+    const mastery = Number.parseFloat(platform.get('cmi.student_data.mastery_score'));
+    this.#masteryScore = Number.isNaN(mastery) ? passMark : mastery;
   }
 
   /** Commits the report unless the platform has it already. Returns true if it has made a commit. */

@@ -6,7 +6,7 @@ import type { MarkingScheme } from '../../../../course/grading/roster.ts';
 import { homeworkProgress, readableItems } from '../../../player/homework/homework-items.ts';
 import { changeStudent, homeworkOf, restoreHomework, useHomework } from '../../../player/homework/homework-store.ts';
 import { openAssignment, showHomework } from '../../../player/homework/open-assignment.ts';
-import { fetchPackagedAssignment } from './packaged-assignment.ts';
+import { fetchPackagedAssignment, packagedPassMark } from './packaged-assignment.ts';
 import { findApi, Platform, PlatformError } from './platform-api.ts';
 import { PlatformDelivery } from './platform-delivery.ts';
 import { PlatformSession } from './platform-session.ts';
@@ -60,7 +60,7 @@ function connect(assignment: Assignment): void {
     return showBlockingNotice({ is: 'no platform', why, proceed });
   }
   try {
-    const session = new PlatformSession(new Platform(api), () => performance.now());
+    const session = new PlatformSession(new Platform(api), () => performance.now(), packagedPassMark());
     addEventListener('pagehide', () => session.finish());
     // A page that comes back from the browser's cache has finished its session.
     addEventListener('pageshow', ({ persisted }) => persisted && location.reload());

@@ -29,6 +29,8 @@ describe('a package', () => {
   it('has a mastery score only if one was given', () => {
     expect(built(null)['imsmanifest.xml']).not.toContain('masteryscore');
     expect(built(75)['imsmanifest.xml']).toContain('<adlcp:masteryscore>75</adlcp:masteryscore>');
+    expect(built(null)['index.html']).not.toContain('pass-mark');
+    expect(built(75)['index.html']).toContain('<meta name="swarmscope-pass-mark" content="75" />');
   });
 
   it("holds the sources of the course's lessons", () => {

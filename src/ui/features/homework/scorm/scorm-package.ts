@@ -5,7 +5,7 @@ import type { Assignment, CourseSource } from '../../../../course/grading/assign
 import { readAssignment, writeAssignment } from '../../../../course/grading/assignment-file.ts';
 import { PACKAGE_MARK } from '../../../state/is-scorm-package.ts';
 import { LAUNCH_FILE, writeManifest } from './manifest.ts';
-import { ASSIGNMENT_FILE } from './packaged-assignment.ts';
+import { ASSIGNMENT_FILE, PASS_MARK } from './packaged-assignment.ts';
 import privateStorage from './private-storage.js?raw';
 
 /** The files of a build, by their paths. */
@@ -29,7 +29,7 @@ export function buildPackage(
   const { [WEB_MANIFEST]: _, ...appFiles } = page;
   const files = {
     ...appFiles,
-    [LAUNCH_FILE]: strToU8(launchPage(strFromU8(page[LAUNCH_FILE]!))),
+    [LAUNCH_FILE]: strToU8(launchPage(strFromU8(page[LAUNCH_FILE]!), masteryScore)),
     [STORAGE_SCRIPT]: strToU8(privateStorage),
     [ASSIGNMENT_FILE]: strToU8(text),
   };
@@ -37,8 +37,9 @@ export function buildPackage(
   return zipSync({ 'imsmanifest.xml': strToU8(manifest), ...files });
 }
 
-function launchPage(html: string): string {
+function launchPage(html: string, masteryScore: number | null): string {
   if (!html.includes('<script')) throw new Error(t`The site did not send the page of Swarmscope.`);
-  const headTags = `<meta name="${PACKAGE_MARK}" content="scorm-1.2" />\n    <script src="./${STORAGE_SCRIPT}"></script>`;
+  const passMark = masteryScore === null ? '' : `<meta name="${PASS_MARK}" content="${masteryScore}" />`;
+  const headTags = `<meta name="${PACKAGE_MARK}" content="scorm-1.2" />${passMark}\n    <script src="./${STORAGE_SCRIPT}"></script>`;
   return html.replace(/ *<link rel="manifest"[^>]*>\n/, '').replace('<script', `${headTags}\n    <script`);
 }
