@@ -114,6 +114,25 @@ describe('deploy', () => {
     },
   );
 
+  const PRIVATE = {
+    'a.yml': 'services:\n  api: { image: "me/private-api:1", deploy: { mode: global } }\n',
+  };
+
+  test('puts a private image on the nodes of a swarm that is in use', async () => {
+    const swarm = await createSwarm({ start: '1+2', files: PRIVATE });
+    await swarm.run('node1', 'true');
+    const { assumptions, notes } = await swarm.deploy('a.yml');
+    expect([assumptions, notes]).toMatchObject([[{ name: 'image me/private-api:1', value: 'present' }], []]);
+    expect((await swarm.waitFor('converged')).services).toMatchObject([{ running: 3 }]);
+  });
+
+  test('does not list a private image that a node could not take', async () => {
+    const swarm = await createSwarm({ start: '1+2', files: PRIVATE });
+    await swarm.run('node3', 'systemctl stop docker');
+    const { assumptions, notes } = await swarm.deploy('a.yml');
+    expect([assumptions, notes]).toEqual([[], [expect.stringMatching(/^external:image .* was not supplied/)]]);
+  });
+
   test('importSwarm takes a request', async () => {
     const swarm = await createSwarm({ start: '1+0' });
     const result = await swarm.importSwarm({ files: project, nodes: { managers: 1, workers: 1 } });

@@ -29,6 +29,7 @@ import { deploymentError, PROGRESS_LINE } from '../../stacks/import/read-import.
 import { type StackScenario, scenarioForStack } from '../../stacks/import/scenario-for-stack.ts';
 import { maskingRefusals } from '../../stacks/masking/masks.ts';
 import type { LoadedWorld } from '../playback/loaded-world.ts';
+import { loadImage } from './load-images.ts';
 import type { SessionContext } from './session-context.ts';
 
 const ALREADY_EXISTS = 409;
@@ -187,13 +188,14 @@ function hostsOf(snapshot: Snapshot): StartHost[] {
  * and appends a note to `notes` for each new one that it cannot supply.
  */
 async function supplyWhileRunning(
-  { driver }: LoadedWorld,
+  loaded: LoadedWorld,
   runner: CommandRunner,
   host: string,
   base: Start,
   planned: Start,
   notes: string[],
 ): Promise<Assumption[]> {
+  const { driver } = loaded;
   const snapshot = driver.world.snapshot();
   // Advances virtual time until the daemon answers. Throws on any error status except "already exists".
   const callApi: CallApi = async (request) => {
@@ -215,10 +217,18 @@ async function supplyWhileRunning(
   for (const { name } of snapshot.machines) writePlannedFiles(runner.host(name)!.files, planned, existingIds);
 
   const earlierIds = new Set(base.imported?.assumptions.map(({ id }) => id));
-  for (const { id } of assumptions.filter((one) => !canSupplyWhileRunning(one, base) && !earlierIds.has(one.id)))
+  const unsupplied = assumptions.filter((one) => !canSupplyWhileRunning(one, base));
+  for (const assumption of assumptions) {
+    const image = imageNameOf(assumption);
+    if (image && assumption.value === 'present' && !(await loadImage(loaded, snapshot, image)))
+      unsupplied.push(assumption);
+  }
+  for (const { id } of unsupplied.filter(({ id }) => !earlierIds.has(id)))
     notes.push(t`${id} was not supplied, because the swarm is already in use. Deploy this stack first.`);
-  return assumptions.filter((one) => canSupplyWhileRunning(one, base) && !existingIds.has(one.id));
+  return assumptions.filter((one) => !unsupplied.includes(one) && !existingIds.has(one.id));
 }
+
+const imageNameOf = ({ id }: Assumption): string | undefined => /^external:image (.+)/.exec(id)?.[1];
 
 type CallApi = (request: ApiRequest) => Promise<ApiResponse>;
 
@@ -258,10 +268,13 @@ function writePlannedFiles(disk: FileSystem, planned: Start, existingIds: Readon
 }
 
 /** Returns false for what is fixed when a cluster forms, such as host names, hardware, drivers and shared storage. */
-function canSupplyWhileRunning({ kind, name, value }: Assumption, base: Start): boolean {
+function canSupplyWhileRunning({ id, kind, name, value }: Assumption, base: Start): boolean {
   if (kind === 'label') return name.startsWith('node.');
   if (kind === 'bind') return value !== 'shared';
   if (kind !== 'external') return ['override', 'variable', 'file'].includes(kind);
+  // An image that an earlier deployment has put on the nodes stays there.
+  if (name.startsWith('image '))
+    return value === 'present' || withId(base.imported?.assumptions ?? [], id)?.value !== 'present';
   if (!name.startsWith('volume ')) return true;
   const isSharedNow = (base.provisions?.sharedVolumes ?? []).some((volume) => name === `volume ${volume}`);
   return (value === 'shared') === isSharedNow;
