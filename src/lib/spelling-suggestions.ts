@@ -19,7 +19,7 @@ export function isOneEditApart(a: string, b: string): boolean {
 }
 
 /** Returns the Damerau-Levenshtein distance, computed only up to `most`. */
-function distanceBetween(a: string, b: string, most: number): number {
+export function distanceBetween(a: string, b: string, most: number): number {
   if (Math.abs(a.length - b.length) > most) return most + 1;
   let before: number[] = [];
   let row = Array.from({ length: b.length + 1 }, (_, column) => column);

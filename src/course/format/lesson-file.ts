@@ -9,9 +9,9 @@ import { BadLesson } from './markdown/mistake.ts';
 import { isMove } from './move.ts';
 
 /** Returns the contents of the lesson's file. */
-export function writeLesson({ title, about, start, moment, lens, steps }: Omit<Lesson, 'id'>): string {
+export function writeLesson({ fileId, title, about, start, moment, lens, steps }: Omit<Lesson, 'id'>): string {
   const startFields = moment === undefined ? { start: start.name } : { moment };
-  return JSON.stringify({ swarmscopeLesson: 1, title, about, ...startFields, lens, steps }, null, 2);
+  return JSON.stringify({ swarmscopeLesson: 1, id: fileId, title, about, ...startFields, lens, steps }, null, 2);
 }
 
 /** Parses a lesson file and gives the lesson this `id`. A draft may have invalid buttons. Throws `BadLesson`. */
@@ -20,13 +20,14 @@ export function readLesson(text: string, id: string, isDraft = false): Lesson {
   const file = parseJson(text, t`This file is not a lesson: it is not valid JSON.`);
   if (!v.is(headerSchema, file)) throw new BadLesson(t`This file is not a Swarmscope lesson.`);
   if (file.swarmscopeLesson !== 1) throw new BadLesson(t`This lesson was made with a different version of Swarmscope.`);
-  const { title, about, start: name, moment, lens, steps } = parse(lessonSchema, file, '');
+  const { id: fileId, title, about, start: name, moment, lens, steps } = parse(lessonSchema, file, '');
   if (steps.length === 0) throw new BadLesson(t`This lesson has no steps.`);
   // `moment` is a saved cluster to start from, and `lens` is the view to open. Without a `moment`, a scenario is named.
   const start = moment === undefined ? scenarios.find((scenario) => scenario.name === name) : scenarios[0];
   if (!start) throw new BadLesson(t`This lesson starts from an unknown scenario.`);
   return {
     id,
+    ...(fileId && { fileId }),
     title,
     about,
     start,

@@ -7,6 +7,7 @@ import { SETTINGS } from '../../docker/behaviour/settings.ts';
 import type { RaftDecision } from '../../protocol/raft-messages.ts';
 import type { NodeView, ServiceView, TaskStateName } from '../../protocol/snapshot.ts';
 import type { Check } from './check.ts';
+import { lessonIdSchema } from './lesson-id.ts';
 import { isMove, MAX_CLIENT_RATE } from './move.ts';
 
 /** The most characters in a file. The saved session that a lesson starts from takes most of them. */
@@ -273,6 +274,7 @@ export const headerSchema = v.looseObject({ swarmscopeLesson: v.unknown() });
 
 /** The steps are parsed one by one, so that an error can name its step. */
 export const lessonSchema = v.object({
+  id: lessonIdSchema,
   steps: list(v.unknown(), MAX_STEPS),
   title: name,
   about: v.nullish(name, ''),

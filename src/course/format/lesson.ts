@@ -23,6 +23,10 @@ export type LessonPanel = (typeof PANELS)[number];
 
 export interface Lesson {
   id: string;
+  /** The `id` in the lesson's file, by which results name it. The field `id` is only its key in one browser or list. */
+  fileId?: string;
+  /** Set if results name this lesson only by its title, so that its questions have to tell it from a namesake. */
+  isNamedByTitle?: true;
   title: string;
   /** A one-line description for the list of lessons. */
   about: string;

@@ -3,6 +3,7 @@ import { t } from '@lingui/core/macro';
 import * as v from 'valibot';
 import { stringify } from 'yaml';
 import { readLessonFile } from '../format/lesson-formats.ts';
+import { idSchema } from '../format/lesson-id.ts';
 import { formatVersion, list, name } from '../format/lesson-schema.ts';
 import { BadLesson, LessonMistake } from '../format/markdown/mistake.ts';
 import { lineCount } from '../format/markdown/read-blocks.ts';
@@ -14,21 +15,15 @@ export const MAX_ASSIGNMENT = 4_000_000;
 export const MAX_ITEMS = 30;
 const MAX_SLUG = 60;
 
-const id = v.pipe(
-  v.union([name, v.pipe(v.number(), v.transform(String))]),
-  v.check(
-    (text) => /^[\p{L}\p{N}][\p{L}\p{M}\p{N}._-]*$/u.test(text),
-    () => t`An id has only letters, digits, dots and hyphens.`,
-  ),
-);
+type AssignmentIds = Pick<Assignment, 'id' | 'title' | 'items'>;
 
 const frontMatter = v.strictObject({
   swarmscopeAssignment: formatVersion(1, () => t`This assignment was made with a later version of Swarmscope.`),
-  assignment: id,
+  assignment: idSchema,
   title: v.pipe(name, v.trim()),
   predictions: predictionsSchema,
   lessons: v.pipe(
-    list(id, MAX_ITEMS),
+    list(idSchema, MAX_ITEMS),
     v.check(
       (ids) => ids.length > 0 && new Set(ids).size === ids.length,
       () => t`“lessons” must name at least one lesson, and each only once.`,
@@ -45,20 +40,32 @@ export function slugOf(title: string): string {
   return [...words.join('-')].slice(0, MAX_SLUG).join('');
 }
 
-/** Returns true if the assignment was read from a lesson file. */
-export function isLessonFile({ id, title, items: [item, ...others] }: Assignment): boolean {
-  const slug = slugOf(title);
-  return id === `lesson-${slug}` && item?.id === `own-${slug}` && others.length === 0;
+/** The ids of a lesson that is an assignment of its own, and of its only item. Saved results depend on these formulas. */
+export function idsOfLessonFile(title: string, fileId?: string): { assignment: string; item: string } {
+  if (fileId !== undefined) return { assignment: `lesson.${fileId}`, item: `own.${fileId}` };
+  return { assignment: `lesson-${slugOf(title)}`, item: `own-${slugOf(title)}` };
 }
 
-/** A lesson file is an assignment of that one lesson, with an id from its title. Throws `BadLesson`. */
+/** Returns true if the assignment was read from a lesson file. */
+export function isLessonFile({ id, title, items: [item, ...others] }: AssignmentIds): boolean {
+  const ids = idsOfLessonFile(title, /^lesson\.(.+)/.exec(id)?.[1]);
+  return id === ids.assignment && item?.id === ids.item && others.length === 0;
+}
+
+/** Returns true if a result with this assignment id can belong to it. One from before a lesson got its `id` can. */
+export function answersTo(assignment: AssignmentIds, id: string): boolean {
+  return id === assignment.id || (isLessonFile(assignment) && id === idsOfLessonFile(assignment.title).assignment);
+}
+
+/** A lesson file is an assignment of that one lesson, named by its `id` or else its title. Throws `BadLesson`. */
 export function readAssignment(file: string, courseSource: CourseSource): Assignment {
   if (file.length > MAX_ASSIGNMENT) throw new BadLesson(t`This file is too large.`);
   const source = file.replace(/^\uFEFF/, '').replace(/\r\n?/g, '\n');
   const [head = '', opening = '', yaml = ''] = FRONT_MATTER.exec(source) ?? [];
   if (!/^(assignment|lessons|swarmscopeAssignment) *:/m.test(yaml)) {
-    const { title } = readLessonFile(source, '');
-    return { id: `lesson-${slugOf(title)}`, title, items: [{ id: `own-${slugOf(title)}`, source }] };
+    const { title, fileId } = readLessonFile(source, '');
+    const ids = idsOfLessonFile(title, fileId);
+    return { id: ids.assignment, title, items: [{ id: ids.item, source }] };
   }
   const { assignment, title, predictions, lessons } = readYaml(frontMatter, yaml, lineCount(opening) + 1);
   const sources = readSources(source.slice(head.length), lineCount(head) + 1, lessons);

@@ -26,7 +26,7 @@ function file(name, { by = name, isSolved = true, answer = 1, hints = 0, ...more
 
 async function roster(...texts) {
   const replay = async (_challenge, { link }) => JSON.parse(link);
-  return rosterOf(scheme, await Promise.all(texts.map((text, n) => gradeFile(scheme, `${n}.json`, text, replay))));
+  return rosterOf(await Promise.all(texts.map((text, n) => gradeFile(scheme, `${n}.json`, text, replay))));
 }
 
 const remarks = ({ rows }) => rows.map((row) => [row.result.name, ...row.remarks.map(({ text }) => text)]);

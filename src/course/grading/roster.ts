@@ -11,8 +11,11 @@ import {
   nameKey,
   studentSeed,
 } from './assignment.ts';
+import { answersTo, idsOfLessonFile, isLessonFile } from './assignment-file.ts';
 import { type Grade, type GradedItem, gradeResult, type ReplayChallenge } from './grade.ts';
 import { BadResult, type Result, readResult } from './result.ts';
+import { haveSameQuestions } from './same-questions.ts';
+import { layoutOf, OUTDATED } from './work.ts';
 
 /** The teacher's copy of an assignment, with its lessons parsed. */
 export interface MarkingScheme extends Pick<Assignment, 'id' | 'title'> {
@@ -43,15 +46,29 @@ export interface Roster {
 }
 
 /** Parses the lessons of an assignment. Throws `BadLesson`. */
-export function markingSchemeOf(
-  { id, title, predictions, items }: Assignment,
-  courseSource: CourseSource,
-): MarkingScheme {
-  return {
-    id,
-    title,
-    items: items.map((item) => ({ id: item.id, lesson: lessonOfItem(item, courseSource), predictions })),
-  };
+export function markingSchemeOf(assignment: Assignment, courseSource: CourseSource): MarkingScheme {
+  const { id, title, predictions } = assignment;
+  const isNamedByTitle = isLessonFile(assignment) && id === idsOfLessonFile(title).assignment;
+  const items = assignment.items.map((item) => {
+    const lesson = lessonOfItem(item, courseSource);
+    return { id: item.id, lesson: isNamedByTitle ? { ...lesson, isNamedByTitle } : lesson, predictions };
+  });
+  return { id, title, items };
+}
+
+/** Returns the result with its work under the ids of the scheme's items. Throws `BadResult` if it is another's. */
+function matched(scheme: MarkingScheme, result: Result): Result {
+  const { id, title } = result.assignment;
+  if (!answersTo(scheme, id)) throw new BadResult(t`This result belongs to another assignment: “${title}” (${id}).`);
+  const byTitle = idsOfLessonFile(scheme.title);
+  if (!isLessonFile(scheme) || id !== byTitle.assignment || !Object.hasOwn(result.items, byTitle.item)) return result;
+  const work = result.items[byTitle.item]!;
+  const item = scheme.items[0]!;
+  if (work.layout !== OUTDATED && !haveSameQuestions(work.layout, layoutOf({ ...item.lesson, isNamedByTitle: true })))
+    throw new BadResult(
+      t`This result is for a lesson with the same title, “${title}”, but with other questions. Grade it with the file that this student had.`,
+    );
+  return { ...result, items: { [item.id]: work } };
 }
 
 /** Grades one result file, or rejects it with a reason. `text` is null if the file is not text. */
@@ -63,9 +80,7 @@ export async function gradeFile(
 ): Promise<GradedResult | RejectedFile> {
   if (text === null) return { file, reason: encodingProblem() };
   try {
-    const result = readResult(text);
-    const { id, title } = result.assignment;
-    if (id !== scheme.id) return { file, reason: t`This result belongs to another assignment: “${title}” (${id}).` };
+    const result = matched(scheme, readResult(text));
     return { file, result, grade: await gradeResult(scheme.items, result, replay) };
   } catch (error) {
     if (error instanceof BadResult) return { file, reason: error.message };
@@ -74,7 +89,7 @@ export async function gradeFile(
 }
 
 /** Builds the class's table. If a student has handed in several times from one browser, the latest file counts. */
-export function rosterOf(scheme: MarkingScheme, files: readonly (GradedResult | RejectedFile)[]): Roster {
+export function rosterOf(files: readonly (GradedResult | RejectedFile)[]): Roster {
   const rejected = files.filter((one) => 'reason' in one);
   const graded = files.filter((one) => 'grade' in one);
   const latest = new Map<string, GradedResult>();
@@ -85,7 +100,7 @@ export function rosterOf(scheme: MarkingScheme, files: readonly (GradedResult | 
     else latest.set(key, submission);
   }
   const students = [...latest.values()].sort((a, b) => compareNames(a.result.name, b.result.name)).map(studentOf);
-  return { rows: students.map((one) => ({ ...one.graded, remarks: remarksOn(one, students, scheme.id) })), rejected };
+  return { rows: students.map((one) => ({ ...one.graded, remarks: remarksOn(one, students) })), rejected };
 }
 
 function whyReplaced(result: GradedResult['result'], kept: GradedResult): string {
@@ -122,11 +137,11 @@ function studentOf(graded: GradedResult): Student {
   return { graded, key: nameKey(name), spellings, replays, fingerprints: new Set(marks) };
 }
 
-function remarksOn(student: Student, all: readonly Student[], assignmentId: string): Remark[] {
+function remarksOn(student: Student, all: readonly Student[]): Remark[] {
   const { result, grade } = student.graded;
   const { replays } = student;
   const marks = [...student.fingerprints];
-  const seeds = student.spellings.map((name) => studentSeed(assignmentId, name));
+  const seeds = student.spellings.map((name) => studentSeed(result.assignment.id, name));
   const formerNames = result.formerNames?.join(', ');
   const others = all.filter((other) => other !== student);
   const hasSameName = (other: Student): boolean => other.key === student.key;

@@ -1,8 +1,10 @@
 /** The learner's answers and use of help, as progress and result files store them. */
 
 import * as v from 'valibot';
+import { cached } from '../../lib/cached.ts';
 import { sha256 } from '../../lib/sha256.ts';
 import { correctAnswers, type Lesson, type Step } from '../format/lesson.ts';
+import { haveSameQuestions, signatureOf } from './same-questions.ts';
 import type { Work } from './score.ts';
 
 const count = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
@@ -13,17 +15,23 @@ export const workSchema: v.GenericSchema<unknown, Work> = v.record(
   v.object({ answer: v.exactOptional(v.array(count)), hints: v.exactOptional(count), shown: flag, solved: flag }),
 );
 
+/** The layout of work on an earlier version of a lesson, in a result file. It matches no lesson. */
+export const OUTDATED = 'outdated';
+
 const layouts = new WeakMap<Lesson, string>();
 
 /**
  * Returns a fingerprint of a lesson's steps and answers, so that an edited lesson does not get old answers. A step is
- * its kind, and a question is `RIGHT/COUNT:HASH:HASH…`, with a hash of each answer. Compare with `isSameLayout`.
+ * its kind, and a question is `RIGHT/COUNT:HASH:HASH…`, with a hash of each answer. A lesson that is named by its title
+ * adds `|SIGNATURE` (`same-questions.ts`). Compare with `isSameLayout`.
  */
 export function layoutOf(lesson: Lesson): string {
-  const layout = layouts.get(lesson) ?? lesson.steps.map(stepLayout).join();
-  layouts.set(lesson, layout);
-  return layout;
+  return cached(layouts, lesson, ({ steps, isNamedByTitle }) =>
+    [steps.map(stepLayout).join(), ...(isNamedByTitle ? [signatureOf(lesson)] : [])].join('|'),
+  );
 }
+
+const stepsIn = (layout: string): string => layout.split('|')[0]!;
 
 function stepLayout({ predict, kind }: Step): string {
   if (!predict) return kind ?? '';
@@ -35,7 +43,7 @@ function stepLayout({ predict, kind }: Step): string {
 export const withoutRightAnswers = (layout: string): string => layout.replace(/(^|,)[\d+]+\//g, '$1?/');
 
 /** Returns the part of a layout that is the same in every language and wording. */
-export const withoutHashes = (layout: string): string => layout.replace(/:\w+/g, '');
+export const withoutHashes = (layout: string): string => stepsIn(layout).replace(/:\w+/g, '');
 
 /** Removes the correct answers from the work on each lesson, because students can read a file and pass it on. */
 export function redactForFile<Saved extends { layout: string }>(
@@ -46,10 +54,14 @@ export function redactForFile<Saved extends { layout: string }>(
   );
 }
 
-/** Compares two layouts as far as both have details. An answer may be reworded or translated, but must not move. */
+/**
+ * Compares two layouts as far as both have details. An answer must not move. It may be reworded or translated, unless
+ * only the questions tell the lesson from a namesake.
+ */
 export function isSameLayout(a: string, b: string): boolean {
-  const [ours, theirs] = [a.split(','), b.split(',')];
-  return ours.length === theirs.length && ours.every((step, index) => isSameStep(step, theirs[index]!));
+  const [ours, theirs] = [stepsIn(a).split(','), stepsIn(b).split(',')];
+  if (ours.length !== theirs.length || !ours.every((step, index) => isSameStep(step, theirs[index]!))) return false;
+  return a === b || !`${a}${b}`.includes('|') || haveSameQuestions(a, b);
 }
 
 /** A step's shape is its kind or `RIGHT/COUNT`. An answer has moved if its hash is at another index in `b`. */

@@ -12,7 +12,7 @@ export function isSheet(text: string, name = ''): boolean {
   const isJson = /^(\{(?![%{:])|\[\s*[{"])/.test(text.trimStart());
   if (isJson || NATIVE_BLOCK.test(body)) return false;
   if (NATIVE_MARKER.test(front) || /^swarmscope[A-Z]\w* *:/m.test(body)) return false;
-  const fields = (front.match(/^[\w-]+(?= *:)/gm) ?? []).filter((field) => field !== 'title');
+  const fields = (front.match(/^[\w-]+(?= *:)/gm) ?? []).filter((field) => field !== 'title' && field !== 'id');
   // A lesson needs no more than a title and steps. Without commands, it would gain nothing as a sheet.
   if (front && fields.length === 0 && /^## /m.test(body) && !/\bdocker[ -]\w/.test(body)) return false;
   // It is a sheet if its front matter has none of our own fields, or more foreign ones than ours.

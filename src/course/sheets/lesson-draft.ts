@@ -1,7 +1,9 @@
 /** Converts a lab sheet to the draft of a lesson: a step for each heading, and a button for each command and file. */
+
 import { t } from '@lingui/core/macro';
 import { hostsNamed, scenarios } from '../../content/scenarios/scenarios.ts';
 import { isLaptop } from '../../protocol/start.ts';
+import { newFileId } from '../format/lesson-id.ts';
 import { MAX_STEPS } from '../format/lesson-schema.ts';
 import { DEEP_NESTING, MAX_LINE, MAX_PROSE } from '../format/markdown/check-support.ts';
 import { lineCount } from '../format/markdown/read-blocks.ts';
@@ -37,7 +39,7 @@ export function lessonDraft(sheet: Sheet, document: SheetDocument): string {
     .filter((text) => budget.take(text));
   const lacksFiles = supplied.length < Object.values(files).filter((text) => text !== document.source).length;
   return `${[
-    `---\nswarmscopeLesson: 2\ntitle: ${JSON.stringify(title.slice(0, 100))}\n${clusterSetting}\n---`,
+    `---\nswarmscopeLesson: 2\nid: ${newFileId()}\ntitle: ${JSON.stringify(title.slice(0, 100))}\n${clusterSetting}\n---`,
     ...supplied,
     ...(firstOmitted < 0
       ? texts

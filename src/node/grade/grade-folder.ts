@@ -63,7 +63,7 @@ export async function gradeFolder(
       graded.push(await gradeFile(scheme, unpacked.file, text, replay));
     }
   }
-  return { scheme, roster: rosterOf(scheme, graded) };
+  return { scheme, roster: rosterOf(graded) };
 }
 
 /** Yields the file itself, or the files in it if it is a zip. */

@@ -32,7 +32,7 @@ async function measure(lessons: readonly string[]): Promise<Measurement> {
     const graded = [];
     for (const text of files)
       graded.push(await gradeFile(scheme, '', text, (challenge, recording) => challenges.replay(challenge, recording)));
-    const { rows } = rosterOf(scheme, graded);
+    const { rows } = rosterOf(graded);
     values.push((performance.now() - begin) / 1000);
     const passed = rows.filter(({ grade }) =>
       grade.items.every((item) => item.challenges.every(({ points }) => points)),

@@ -31,7 +31,7 @@ test.each([
   const graded = [];
   for (const file of ['results/student-01.json', 'results/student-02.json', '../saved-homework/corrected-name.json'])
     graded.push(await gradeFile(scheme, file, sample(file), replay));
-  const rows = rosterOf(scheme, graded).rows.map(({ result, grade, remarks }) => ({
+  const rows = rosterOf(graded).rows.map(({ result, grade, remarks }) => ({
     name: result.name,
     points: grade.items.map(({ points }) => points),
     warnings: remarks.filter(({ level }) => level === 'warning'),
@@ -68,9 +68,7 @@ test.each([
   const course = (id) => courseFiles('en').get(id);
   const file = `---\nassignment: ${name}\ntitle: Homework\nlessons: [${lessons}]\n---\n`;
   const scheme = markingSchemeOf(readAssignment(file, course), course);
-  const [{ grade, remarks }] = rosterOf(scheme, [
-    await gradeFile(scheme, 'result', sample(`${name}.json`), replayer()),
-  ]).rows;
+  const [{ grade, remarks }] = rosterOf([await gradeFile(scheme, 'result', sample(`${name}.json`), replayer())]).rows;
   expect(grade.percent).toBe(100);
   expect(remarks.filter(({ level }) => level === 'warning')).toEqual([]);
 });

@@ -90,6 +90,7 @@ function readAttempt(
     throw new LessonMistake(lineOfSetting(head, 'pass'), t`“pass” needs a question or a challenge to give points for.`);
   const lesson: Lesson = {
     id,
+    ...(settings.id && { fileId: settings.id }),
     title,
     about,
     start: { ...start, ...(Object.keys(files).length > 0 && { files }), ...(images && { standIns: images }) },

@@ -3,6 +3,7 @@ import { t } from '@lingui/core/macro';
 import * as v from 'valibot';
 import { maxMachines, scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { type LessonView, PANELS } from '../lesson.ts';
+import { lessonIdSchema } from '../lesson-id.ts';
 import { checkSchema, formatVersion, list, MAX_LESSON, MAX_STEPS, name, paragraph, text } from '../lesson-schema.ts';
 import { DRAWINGS, PAGE_PARTS, type RequestedDrawings } from '../page-parts.ts';
 
@@ -94,6 +95,7 @@ const pageParts = v.optional(list(v.picklist(PAGE_PARTS), PAGE_PARTS.length));
 
 export const frontMatterSchema = v.strictObject({
   swarmscopeLesson: formatVersion(2, () => t`This lesson was made with a different version of Swarmscope.`),
+  id: lessonIdSchema,
   title: name,
   about: v.optional(name, ''),
   minutes: v.optional(between(1, 600)),

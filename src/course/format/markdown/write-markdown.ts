@@ -7,9 +7,16 @@ import type { Move } from '../move.ts';
 import { VIEWS } from './schemas.ts';
 
 /** Writes what the form can hold. A lesson that was read from Markdown has its `source` instead. */
-export function writeMarkdownLesson({ title, about, start, moment, lens, steps }: Omit<Lesson, 'id'>): string {
+export function writeMarkdownLesson({ fileId, title, about, start, moment, lens, steps }: Omit<Lesson, 'id'>): string {
   const startFields = moment === undefined ? { start: start.name } : { moment };
-  const front = yaml({ swarmscopeLesson: 2, title, about: about || undefined, view: tabNameOf(lens), ...startFields });
+  const front = yaml({
+    swarmscopeLesson: 2,
+    id: fileId,
+    title,
+    about: about || undefined,
+    view: tabNameOf(lens),
+    ...startFields,
+  });
   return `${[`---\n${front}\n---`, ...steps.flatMap(stepParts)].join('\n\n')}\n`;
 }
 

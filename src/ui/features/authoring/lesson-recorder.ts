@@ -10,6 +10,7 @@ import type { Check } from '../../../course/format/check.ts';
 import { toLessonFault } from '../../../course/format/fault-text.ts';
 import type { Goal, Lesson, Step } from '../../../course/format/lesson.ts';
 import { markdownOf, toEditorForm } from '../../../course/format/lesson-formats.ts';
+import { newFileId } from '../../../course/format/lesson-id.ts';
 import { MAX_LESSON } from '../../../course/format/lesson-schema.ts';
 import { joinTokens } from '../../../course/format/move.ts';
 import { proposeGoals } from '../../../course/goals/propose-goals.ts';
@@ -90,6 +91,7 @@ export async function recordLesson(start: Start | null): Promise<void> {
   const isLessonView = view === 'cluster' || view === 'raft' || view === 'network';
   const lesson: Lesson = {
     id: newLessonId(),
+    fileId: newFileId(),
     title: '',
     about: '',
     start: from,

@@ -1,9 +1,11 @@
 /** Lists the lessons that the user has written or imported, in the Learn dialog and in the Teach dialog. */
+
 import { t } from '@lingui/core/macro';
 import { Download, Pencil } from 'lucide-react';
 import { type JSX, type ReactNode, useId, useState } from 'react';
 import { scenarios } from '../../../content/scenarios/scenarios.ts';
 import type { Lesson } from '../../../course/format/lesson.ts';
+import { withNewFileId } from '../../../course/format/lesson-id.ts';
 import { Button, IconButton, RemoveButton } from '../../components/button.tsx';
 import { Form, optionElements, Select } from '../../components/fields.tsx';
 import { ListButton } from '../../components/list-button.tsx';
@@ -140,7 +142,8 @@ function NewLessonForm() {
   const [from, setFrom] = useState(CURRENT_CLUSTER);
   const id = useId();
   const submit = (): void => {
-    if (from.startsWith(COPY_PREFIX)) return editMarkdown(lessonSources.get(from.slice(COPY_PREFIX.length))!);
+    if (from.startsWith(COPY_PREFIX))
+      return editMarkdown(withNewFileId(lessonSources.get(from.slice(COPY_PREFIX.length))!));
     attempt(() => recordLesson(scenarios.find(({ name }) => name === from) ?? null));
   };
   return (

@@ -10,7 +10,7 @@ import { gradedSteps } from '../../../course/grading/challenge.ts';
 import { claimedGrade, type Grade, type GradedItem, type ItemGrade } from '../../../course/grading/grade.ts';
 import type { ItemResult } from '../../../course/grading/result.ts';
 import { markingSchemeOf } from '../../../course/grading/roster.ts';
-import { isSameLayout, layoutOf } from '../../../course/grading/work.ts';
+import { isSameLayout, layoutOf, OUTDATED } from '../../../course/grading/work.ts';
 import { INCIDENT_STEPS, isIncident, withoutPointRules } from '../../../course/incidents/incident.ts';
 import { cached } from '../../../lib/cached.ts';
 import { lessonSources } from '../store/course.ts';
@@ -68,10 +68,7 @@ export function resultIn(student: StudentWork, { id, lesson }: GradedItem): Item
 export function itemsToHandIn(homework: Homework): StudentWork['items'] {
   const { assignment, items } = homework;
   const begun = readableItems(assignment).filter(({ id }) => Object.hasOwn(items, id));
-  const results = begun.map((item) => [
-    item.id,
-    resultIn(homework, item) ?? { ...items[item.id]!, layout: 'outdated' },
-  ]);
+  const results = begun.map((item) => [item.id, resultIn(homework, item) ?? { ...items[item.id]!, layout: OUTDATED }]);
   return { ...items, ...Object.fromEntries(results) };
 }
 

@@ -2,6 +2,7 @@
 import { t } from '@lingui/core/macro';
 import type { Lesson } from '../../../../course/format/lesson.ts';
 import { lessonFileOf } from '../../../../course/format/lesson-formats.ts';
+import { randomLetters } from '../../../../course/format/lesson-id.ts';
 import { BadLesson } from '../../../../course/format/markdown/mistake.ts';
 import { type Assignment, type AssignmentItem, lessonOfItem } from '../../../../course/grading/assignment.ts';
 import { slugOf } from '../../../../course/grading/assignment-file.ts';
@@ -16,9 +17,7 @@ const RANDOM_LETTERS = 6;
 
 /** The random letters keep two teachers' "Homework 1" apart. */
 export function newAssignment(title: string, items: readonly AssignmentItem[] = []): Assignment {
-  // In base 36, the digits 10 to 35 are the letters a to z.
-  const letters = Array.from({ length: RANDOM_LETTERS }, () => (10 + Math.floor(Math.random() * 26)).toString(36));
-  return { id: `${slugOf(title)}-${letters.join('')}`, title, predictions: 'unscored', items };
+  return { id: `${slugOf(title)}-${randomLetters(RANDOM_LETTERS)}`, title, predictions: 'unscored', items };
 }
 
 /** Returns an item with the current source of a built-in or user lesson, or undefined if it has errors. */

@@ -2,6 +2,7 @@
 import { t } from '@lingui/core/macro';
 import { FileText } from 'lucide-react';
 import type { JSX } from 'react';
+import { answersTo } from '../../../../course/grading/assignment-file.ts';
 import { Button } from '../../../components/button.tsx';
 import { FileButton } from '../../../components/file-button.tsx';
 import { card } from '../../../components/surfaces.ts';
@@ -15,7 +16,7 @@ export function AssignmentCopyPicker(): JSX.Element {
   const storedAssignments = useOwnAssignments((state) => state.assignments);
   const { id = '', title = '' } = mostCommonAssignment(results) ?? {};
   const matchesResults = (copy: AssignmentCopy): boolean =>
-    results.some(({ assignment }) => assignment.id === copy.assignment.id);
+    results.some(({ assignment }) => answersTo(copy.assignment, assignment.id));
   const offered = [...storedAssignments.map((assignment) => ({ assignment, file: null })), ...foundCopies].filter(
     matchesResults,
   );

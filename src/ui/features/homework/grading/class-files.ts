@@ -5,7 +5,7 @@
 import { t } from '@lingui/core/macro';
 import { BadLesson } from '../../../../course/format/markdown/mistake.ts';
 import type { CourseSource } from '../../../../course/grading/assignment.ts';
-import { readAssignment, writeAssignment } from '../../../../course/grading/assignment-file.ts';
+import { answersTo, readAssignment, writeAssignment } from '../../../../course/grading/assignment-file.ts';
 import { BadResult, readResult } from '../../../../course/grading/result.ts';
 import { markingSchemeOf, type RejectedFile } from '../../../../course/grading/roster.ts';
 import { unpackFiles } from '../../../../course/grading/unpack.ts';
@@ -45,8 +45,10 @@ export async function addFiles(
     if (files.length === 0) return reportClassFailure(t`There are no files in what you added.`);
     const results = files.filter((one) => 'text' in one);
     const copies = files.filter((one): one is AssignmentCopy => 'assignment' in one && !('text' in one));
-    const id = get().copy?.assignment.id ?? mostCommonAssignment(get().results)?.id;
-    if (mayBeAnotherClass && !results.some(({ assignment }) => assignment.id === id)) clearClass();
+    const inUse = get().copy?.assignment;
+    const commonId = mostCommonAssignment(get().results)?.id;
+    const belongs = ({ assignment: { id } }: ResultFile): boolean => (inUse ? answersTo(inUse, id) : id === commonId);
+    if (mayBeAnotherClass && !results.some(belongs)) clearClass();
     const unusable = files.filter((one) => 'reason' in one);
     addClassFiles(results, copies, unusable);
     const copy = get().copy ? undefined : trustedCopy(copies);
@@ -100,7 +102,7 @@ function trustedCopy(added: readonly AssignmentCopy[]): AssignmentCopy | undefin
   const id = mostCommonAssignment(get().results)?.id;
   const storedAssignment = useOwnAssignments.getState().assignments.find((assignment) => assignment.id === id);
   if (storedAssignment) return { assignment: storedAssignment, file: null };
-  const [only, ...others] = added.filter(({ assignment }) => id === undefined || assignment.id === id);
+  const [only, ...others] = added.filter(({ assignment }) => id === undefined || answersTo(assignment, id));
   return others.length === 0 && !only?.file?.includes('/') ? only : undefined;
 }
 

@@ -73,7 +73,7 @@ export default function ResultsPage(): JSX.Element {
 
 function Content(): JSX.Element {
   const { copy, foundCopies, results, unusable, graded, reading, isStopped } = useClassResults();
-  const roster = useMemo(() => (copy ? rosterOf(copy.scheme, graded) : { rows: [], rejected: [] }), [copy, graded]);
+  const roster = useMemo(() => (copy ? rosterOf(graded) : { rows: [], rejected: [] }), [copy, graded]);
   const unusedFiles = useMemo(() => unusedCopies({ copy, foundCopies }), [copy, foundCopies]);
   const rejected = [...unusable, ...unusedFiles, ...roster.rejected];
   const isGrading = reading > 0 || (graded.length < results.length && !isStopped);
