@@ -17,10 +17,11 @@ import {
 } from './command-shapes.ts';
 import { createdMachines } from './guess-setup.ts';
 import { removeRunButton } from './name-files.ts';
-import { hostsInProse, type NamedHosts } from './prose-hosts.ts';
+import { hostLists, hostsInProse, type NamedHosts, placeInProse, type StatedPlace } from './prose-hosts.ts';
+import { joinRoleInProse, rolesInProse } from './prose-roles.ts';
 import { commandSegment, type Segment } from './read-code.ts';
 import type { Listing } from './read-prose.ts';
-import type { Role, SheetSetup } from './sheet.ts';
+import type { Role, SheetDocument, SheetSetup } from './sheet.ts';
 
 const JOIN_COMMAND = 'docker swarm join --token <token> <manager-ip>:2377';
 /** Other commands, such as `curl`, often have the host that the prose names as their target. */
@@ -30,6 +31,13 @@ const CREATES_CONTAINER = /^docker[ -](container )?(run|create|compose) /;
 const USES_CONTAINER = /^docker (container )?(exec|stop|kill|rm|logs|top|restart) /;
 const PRINTS_REMARK = /^echo [^|>$`;&]*$/;
 const ADVERTISED_MACHINE = /-addr[ =]"?(?:\$\(|`)docker-machine ip ([\w.-]+)/;
+const CUTS_OFF_ITS_HOST = /^(reboot|poweroff|shutdown|halt|iptables|ufw)\b/;
+const STOPS = /^(systemctl stop docker|service docker stop|poweroff|shutdown(?! -r)|halt|docker-machine (stop|kill))\b/;
+const STARTS = /^(systemctl (re)?start docker|service docker (re)?start|docker-machine (re)?start)\b/;
+/** A block with such a command says by itself where it runs. */
+const CHOOSES_HOST = /docker-machine |^(eval|for|ssh|vagrant|multipass|exit|logout)\b/;
+const REPEATS = /\b(repeat|same|likewise|wiederhol\w+)\b/i;
+const NOWHERE: StatedPlace = { hosts: [], isCertain: false, expectsError: false };
 const LEAVES = /^docker swarm leave( -f| --force)?$/;
 
 /** The constructor does all the work: it sets `host` on every segment in place, and may add or disable commands. */
@@ -42,8 +50,25 @@ export class HostAssignment {
   readonly daemons = new Map<string, string>();
   /** The hosts that the sheet uses as managers. */
   readonly managers = new Set<string>();
+  /** The role that the text gives a join, by `joinKey`. It wins over what the token suggests. */
+  readonly statedRoles = new Map<string, Role>();
+  /** The roles that the text has given hosts by name so far. */
+  readonly #plannedRoles = new Map<string, Role>();
+  /** The hosts for which the text means a join that it shows only once, each with that join. */
+  readonly #alsoJoining = new Map<string, { after: Segment; role: Role | undefined }>();
+  /** The hosts whose daemon the sheet has stopped. */
+  readonly #stopped = new Set<string>();
+  /** False for saved sheets whose corrections and ticks refer to the parts of an earlier release. */
+  readonly #followsProse: boolean;
+  /** Where the text has sent the reader for the present command, and the role that it gives a join there. */
+  #place = NOWHERE;
+  #joinRole: Role | undefined;
+  /** The manager to which the text has last sent the reader. */
+  #chosenManager: string | undefined;
   readonly #tokens: ReadonlyMap<string, Role>;
   readonly #members = new Map<string, Role>();
+  /** The `joinKey` of each join so far. */
+  readonly #joins = new Set<string>();
   readonly #founders = new Set<string>();
   /** The hosts whose join command has a prompt that names them. */
   readonly #prompted: ReadonlySet<string | undefined>;
@@ -67,9 +92,10 @@ export class HostAssignment {
     listings: readonly Listing[],
     setup: SheetSetup,
     tokens: ReadonlyMap<string, Role>,
-    hasFormat1Parts = false,
+    { hasFormat1Parts, hasFormat2Parts }: Pick<SheetDocument, 'hasFormat1Parts' | 'hasFormat2Parts'>,
   ) {
-    this.#hasFormat1Parts = hasFormat1Parts;
+    this.#hasFormat1Parts = hasFormat1Parts === true;
+    this.#followsProse = !hasFormat1Parts && !hasFormat2Parts;
     this.hosts = [...setup.hosts];
     this.#tokens = tokens;
     this.#isLaptop = setup.start === 'laptop';
@@ -89,17 +115,21 @@ export class HostAssignment {
       // An `echo` that only prints a remark is moved, below, to the host of its block's first real command.
       const echoes = listing.segments.filter(({ command, host }) => !host && PRINTS_REMARK.test(command));
       let named = this.#namedIn(listing.precedingText);
-      listing.segments = listing.segments.flatMap((segment) => {
+      this.#readProse(listing.precedingText, listing);
+      const repeated = this.#repetitions(listing);
+      listing.segments = [...listing.segments, ...repeated].flatMap((segment) => {
+        if (segment.comments) this.#readProse(segment.comments, listing, /* isComment */ true);
         const inComments = this.#namedIn(segment.comments ?? '');
         if (inComments.hosts.length > 0) named = inComments;
         if (segment.kind !== 'command') return [segment];
         // "On each worker, run `docker swarm leave`" becomes one command per host.
         const isRepeated = named.isEach && named.hosts.length > 1 && !named.hosts.includes(this.#leader);
         const hasHost = Boolean(segment.host ?? this.#login ?? this.#dockerHost);
-        if (isRepeated && LEAVES.test(segment.command) && !listing.inline && !hasHost)
+        if (isRepeated && repeated.length === 0 && LEAVES.test(segment.command) && !listing.inline && !hasHost)
           return named.hosts.flatMap((host) => this.#assignHost({ ...segment, host }, [], showsNotManagerError));
         return this.#assignHost(segment, named.hosts, showsNotManagerError);
       });
+      this.#noteFurtherJoins(listing, listings[index + 1]);
       const firstRealCommand = listing.segments.find(({ command }) => command !== '' && !PRINTS_REMARK.test(command));
       for (const echoSegment of echoes) echoSegment.host = firstRealCommand?.host ?? echoSegment.host;
     }
@@ -128,6 +158,83 @@ export class HostAssignment {
     return hostsInProse(text, this.hosts, workers);
   }
 
+  #roleOf(host: string): Role | undefined {
+    return (
+      this.#members.get(host) ?? this.#alsoJoining.get(host)?.role ?? this.#plannedRoles.get(host) ?? roleNamed(host)
+    );
+  }
+
+  /** Where a manager's command runs if its text names no host. */
+  get #manager(): string {
+    const running = [this.#chosenManager ?? this.#leader, this.#leader, ...this.hosts].find(
+      (host) => (host === this.#leader || this.#roleOf(host) === 'Manager') && !this.#stopped.has(host),
+    );
+    return running ?? this.#leader;
+  }
+
+  /** Takes in what the text above a block, or a comment in it, says about hosts and roles. */
+  #readProse(text: string, { segments }: Listing, isComment = false): void {
+    if (!this.#followsProse) return;
+    const commands = segments.map(({ command }) => command);
+    if (!commands.some((command) => /node (promote|demote|update)/.test(command)))
+      for (const [host, role] of rolesInProse(text, this.hosts)) this.#plannedRoles.set(host, role);
+    this.#joinRole = joinRoleInProse(text) ?? (isComment ? this.#joinRole : undefined);
+    const place = placeInProse(text, this.hosts);
+    if (isComment && place.hosts.length === 0 && !place.manager) return;
+    const isManager = (host: string): boolean => this.#roleOf(host) === 'Manager' && !this.#stopped.has(host);
+    // In a swarm that the sheet does not build, a host on which it runs a manager's command is a manager.
+    const mayBeManager = (host: string): boolean => isManager(host) || (place.isCertain && !this.#roleOf(host));
+    const hasManagerCommand = commands.some(needsManager);
+    const isImpossible = hasManagerCommand && !isComment && !place.hosts.some(mayBeManager) && !place.expectsError;
+    this.#place = isImpossible || commands.some((command) => CHOOSES_HOST.test(command)) ? NOWHERE : place;
+    if (place.manager === 'leader' && place.hosts.length === 0 && this.#stopped.size === 0)
+      this.#chosenManager = undefined;
+    if (place.manager === 'other')
+      this.#chosenManager = this.hosts.find((host) => host !== this.#leader && isManager(host)) ?? this.#chosenManager;
+    const chosen = this.#place.hosts.find(hasManagerCommand ? mayBeManager : isManager);
+    const staysThere = hasManagerCommand || (place.isCertain && place.hosts.length === 1);
+    if (chosen && staysThere && !commands.some(isJoin)) {
+      this.#chosenManager = chosen;
+      if (!this.#roleOf(chosen)) this.#plannedRoles.set(chosen, 'Manager');
+      if (this.#login !== chosen) this.#login = undefined;
+    }
+  }
+
+  /** Returns copies of a block's commands for the further hosts of "on node2 and node3". */
+  #repetitions({ segments, inline }: Listing): Segment[] {
+    const { hosts, isCertain } = this.#place;
+    const own = segments.filter(({ kind }) => kind === 'command');
+    const isForOneHost = ({ command, host, comments = '' }: Segment): boolean =>
+      host !== undefined ||
+      hostLists(comments, this.hosts).length > 0 ||
+      [needsManager, isInit, isJoin].some((is) => is(command)) ||
+      USES_CONTAINER.test(command) ||
+      !(isCertain || actsOnItsHost(command));
+    const isWrittenOut = new Set(own.map(({ command }) => command)).size < own.length;
+    if (hosts.length < 2 || inline || this.#login || this.#dockerHost || isWrittenOut || own.some(isForOneHost))
+      return [];
+    for (const segment of own) segment.host = hosts[0]!;
+    return hosts.slice(1).flatMap((host) => own.map((segment) => ({ ...segment, host })));
+  }
+
+  /** Notes the hosts that are to run a block's join too, by its text or by a "repeat this on node3" below it. */
+  #noteFurtherJoins({ segments, precedingText }: Listing, next: Listing | undefined): void {
+    const join = segments.findLast(({ command, kind }) => kind === 'command' && isJoin(command));
+    if (!join || !this.#followsProse) return;
+    const repeats = (next?.precedingText ?? '').split(/\n|\. /).filter((sentence) => REPEATS.test(sentence));
+    for (const text of [precedingText, ...repeats]) {
+      const [stated, lists] = [rolesInProse(text, this.hosts), hostLists(text, this.hosts)];
+      const meansAll =
+        lists.length === 0 && /\b(others?|remaining|each|all|both)\b/i.test(text) && joinRoleInProse(text);
+      const meant = text === precedingText ? lists.filter(({ hosts }) => hosts.includes(join.host!)) : lists;
+      for (const host of meansAll ? this.hosts : meant.flatMap(({ hosts }) => hosts)) {
+        if (this.#members.has(host) || (meansAll && this.#roleOf(host))) continue;
+        const role = stated.get(host) ?? joinRoleInProse(text) ?? this.#roleOf(host) ?? this.#members.get(join.host!);
+        this.#alsoJoining.set(host, { after: join, role });
+      }
+    }
+  }
+
   /**
    * Sets a command's host, and returns it with any command that must be added before it. `showsNotManagerError` means
    * that the sheet runs it on a worker on purpose.
@@ -150,8 +257,7 @@ export class HostAssignment {
     if (command.startsWith('docker-machine') || environment) this.#login = undefined;
     if (environment) this.#dockerHost = this.#hostNamed(environment[1]);
     if (command.includes('join-token')) this.#askedRole = /join-token.* manager/.test(command) ? 'Manager' : 'Worker';
-    if (needsManager(command) && !showsNotManagerError && this.#members.get(this.#login ?? '') !== 'Manager')
-      this.#login = undefined;
+    if (needsManager(command) && !showsNotManagerError && !this.#isLoggedInToManager()) this.#login = undefined;
     const given = this.#hostNamed(segment.host);
     const isAccountedFor = (host: string): boolean => this.#members.has(host) || this.#prompted.has(host);
     if (!given && isJoin(command) && this.#prompted.size > 0 && this.hosts.every(isAccountedFor)) {
@@ -181,11 +287,23 @@ export class HostAssignment {
     }
     if (daemon !== segment.host) this.daemons.set(command, daemon);
     // Sheets list the nodes on a worker to show that it refuses.
-    if (needsManager(command) && !showsNotManagerError && command !== 'docker node ls') this.managers.add(daemon);
+    if (needsManager(command) && !showsNotManagerError && !this.#isRefused(daemon))
+      if (command !== 'docker node ls' || daemon === this.#chosenManager) this.managers.add(daemon);
     if (isInit(command)) this.#formedFrom = segment.host;
     if (LISTS_CONTAINERS.test(command) || CREATES_CONTAINER.test(command)) this.#containerHost = segment.host;
     this.#trackMembership(command, daemon);
     return [segment];
+  }
+
+  /** Returns true if the text sends the reader to a worker, to see a manager's command fail. */
+  #isRefused(host: string): boolean {
+    const { hosts, isCertain, expectsError } = this.#place;
+    return isCertain && expectsError && hosts.includes(host) && this.#roleOf(host) === 'Worker';
+  }
+
+  #isLoggedInToManager(): boolean {
+    const login = this.#login ?? '';
+    return (this.#followsProse ? this.#roleOf(login) : this.#members.get(login)) === 'Manager';
   }
 
   /** Puts a command in front of the segment that points `DOCKER_HOST` at the machine. */
@@ -205,20 +323,38 @@ export class HostAssignment {
    * Chooses a host for a command whose prompt names none, from its kind, the login and the hosts that the text names.
    */
   #guess(command: string, named: readonly string[], showsNotManagerError: boolean): string {
-    const candidates = this.#login ? [this.#login, ...named] : named;
+    const { hosts: stated, isCertain } = this.#place;
+    const candidates = [...(this.#login ? [this.#login] : []), ...(isCertain ? stated : []), ...named];
     const worker = this.hosts.find((host) => this.#members.get(host) === 'Worker');
     if (isInit(command))
       return (this.#isLaptop ? candidates.find((host) => !isWorkerName(host)) : undefined) ?? this.#leader;
     if (isJoin(command))
-      return candidates.find((host) => !this.#members.has(host)) ?? this.#nextToJoin(this.#roleIn(command) ?? 'Worker');
+      return (
+        candidates.find((host) => !this.#members.has(host)) ??
+        this.#nextToJoin(this.#joinRole ?? this.#roleIn(command) ?? 'Worker')
+      );
     if (needsManager(command) && showsNotManagerError) return candidates[0] ?? worker ?? this.#leader;
-    if (needsManager(command)) return this.#login ?? this.#leader;
+    if (needsManager(command))
+      return (
+        this.#login ??
+        stated.find((host) => this.#isRefused(host)) ??
+        (this.#followsProse ? this.#manager : this.#leader)
+      );
+    if (isCertain && stated.length > 0) return stated[0]!;
     if (command.endsWith('swarm leave'))
       return candidates.find((host) => this.#members.get(host) !== 'Manager') ?? worker ?? this.hosts.at(-1)!;
     const isOnNamed =
-      (named.length === 1 || (named.length > 1 && !named.includes(this.#leader))) && ACTS_ON_ITS_HOST.test(command);
+      (named.length === 1 || (named.length > 1 && !named.includes(this.#leader))) &&
+      (this.#followsProse ? actsOnItsHost(command) : ACTS_ON_ITS_HOST.test(command));
+    if (!this.#login && stated.length === 1 && actsOnItsHost(command)) return stated[0]!;
     const ofContainer = USES_CONTAINER.test(command) ? this.#containerHost : undefined;
-    return this.#login ?? (isOnNamed ? named[0]! : (ofContainer ?? this.#formedFrom ?? this.defaultHost));
+    return this.#login ?? (isOnNamed ? named[0]! : (ofContainer ?? this.#terminal));
+  }
+
+  /** Where the reader is: on the manager that they were last sent to, or where they have created the swarm. */
+  get #terminal(): string {
+    const home = this.#formedFrom ?? this.defaultHost;
+    return this.#chosenManager || this.#stopped.has(home) ? this.#manager : home;
   }
 
   #roleIn(command: string): Role | undefined {
@@ -229,7 +365,7 @@ export class HostAssignment {
   /** Returns a host outside the swarm whose name suits the role or suggests none. Adds a host if necessary. */
   #nextToJoin(role: Role): string {
     const free = this.hosts.filter((host) => !this.#members.has(host) && !this.#prompted.has(host));
-    const fitting = free.find((host) => roleNamed(host) === role) ?? free.find((host) => !roleNamed(host));
+    const fitting = free.find((host) => this.#roleOf(host) === role) ?? free.find((host) => !this.#roleOf(host));
     if (fitting || this.#isLaptop || this.hosts.length >= maxMachines) return fitting ?? free[0] ?? this.hosts.at(-1)!;
     let number = this.hosts.length + 1;
     while (this.#hostNamed(`node${number}`)) number++;
@@ -243,7 +379,14 @@ export class HostAssignment {
       this.#founders.add(daemon);
       this.#members.set(daemon, 'Manager');
     } else if (isJoin(command)) {
-      const role = this.#roleIn(command) ?? roleNamed(daemon) ?? this.#askedRole;
+      const key = joinKey(daemon, command);
+      const role = this.#joinRole ?? this.#roleIn(command) ?? this.#roleOf(daemon) ?? this.#askedRole;
+      // The same command cannot have two tokens on one host, so the first stands.
+      if (!this.#joins.has(key) && (this.#joinRole || (this.#followsProse && this.roles.has(daemon))))
+        this.statedRoles.set(key, role);
+      this.#joins.add(key);
+      this.#plannedRoles.delete(daemon);
+      this.#alsoJoining.delete(daemon);
       this.#members.set(daemon, role);
       if (!this.roles.has(daemon)) this.roles.set(daemon, role);
     } else if (command.includes('swarm leave')) this.#members.delete(daemon);
@@ -251,6 +394,9 @@ export class HostAssignment {
       for (const host of this.#namedIn(command).hosts) this.#members.set(host, 'Manager');
     else if (command.includes('node demote'))
       for (const host of this.#namedIn(command).hosts) this.#members.set(host, 'Worker');
+    const target = command.startsWith('docker-machine') ? this.#namedIn(command).hosts : [daemon];
+    if (this.#followsProse && STOPS.test(command)) for (const host of target) this.#stopped.add(host);
+    if (STARTS.test(command)) for (const host of target) this.#stopped.delete(host);
     const successor = this.hosts.find((host) => this.#members.get(host) === 'Manager');
     if (successor && this.#members.get(this.#leader) !== 'Manager') this.#leader = successor;
   }
@@ -271,16 +417,20 @@ export class HostAssignment {
       (host) => !createdLater.has(host) && !this.#founders.has(host) && !this.roles.has(host),
     );
     const comments = `# ${t`Added, because the sheet has no command that joins this host.`}`;
-    for (const host of unjoined) if (this.managers.has(host)) this.roles.set(host, 'Manager');
-    const { segments } = anchor.listing;
-    const at = segments.indexOf(anchor.segment) + 1;
-    segments.splice(
-      segments[at]?.kind === 'output' ? at + 1 : at,
-      0,
-      ...unjoined.map((host) => ({ ...commandSegment(JOIN_COMMAND), host, comments })),
-    );
+    for (const host of unjoined.toReversed()) {
+      const { after, role = this.#plannedRoles.get(host) } = this.#alsoJoining.get(host) ?? {};
+      if (role || this.managers.has(host)) this.roles.set(host, role ?? 'Manager');
+      const { listing, segment } = joins.find((join) => join.segment === after && !join.listing.inline) ?? anchor;
+      const at = listing.segments.indexOf(segment) + 1;
+      const added = { ...commandSegment(JOIN_COMMAND), host, comments };
+      listing.segments.splice(listing.segments[at]?.kind === 'output' ? at + 1 : at, 0, added);
+    }
   }
 }
+
+const actsOnItsHost = (command: string): boolean => ACTS_ON_ITS_HOST.test(command) || CUTS_OFF_ITS_HOST.test(command);
+
+export const joinKey = (host: string, command: string): string => `${host} ${command}`;
 
 /** Returns the role that a name such as `worker1` suggests, if any. */
 export function roleNamed(name: string): Role | undefined {

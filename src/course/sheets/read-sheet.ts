@@ -38,11 +38,11 @@ export function readSheet(document: SheetDocument): Sheet {
   const tokens = tokenRoles(segments);
   if (!document.hasFormat1Parts) correctHostTypos(segments);
   const guess = guessSetup(steps, Math.max(...pages.map(({ terminals }) => terminals)), document.hasFormat1Parts);
-  const { hosts, defaultHost, roles, managers, daemons } = new HostAssignment(
+  const { hosts, defaultHost, roles, statedRoles, managers, daemons } = new HostAssignment(
     steps,
     guess,
     tokens,
-    document.hasFormat1Parts,
+    document,
   );
 
   // The user's choice of hosts wins, then the cluster that already runs, then the guess. Hosts correspond by position.
@@ -77,6 +77,7 @@ export function readSheet(document: SheetDocument): Sheet {
       hosts,
       tokens,
       roles,
+      statedRoles,
       managers,
       daemons,
       addresses: hostAddresses(body, segments, hosts, daemons),

@@ -69,6 +69,8 @@ export interface AuthorsSwarm {
   tokens: ReadonlyMap<string, Role>;
   /** The role in which each host joins. */
   roles: ReadonlyMap<string, Role>;
+  /** The role that the text gives a join, by `joinKey`. */
+  statedRoles: ReadonlyMap<string, Role>;
   /** The hosts that it uses as managers. */
   managers: ReadonlySet<string>;
   /** Hosts by their addresses. */
@@ -109,6 +111,8 @@ export interface SheetDocument {
   begun?: SheetSetup;
   /** Set if saved by format 1, whose part ids skip the commands behind markers, and which added fewer joins. */
   hasFormat1Parts?: true;
+  /** Set if saved by format 2, which divided a block into other parts because it read less of the text above it. */
+  hasFormat2Parts?: true;
   /** The user's corrections, by the id of their part. */
   corrections: Readonly<Record<string, Partial<Omit<SheetPart, 'id'>>>>;
   /** The user's own values, by the `key` of their piece. */

@@ -3,7 +3,7 @@ import { t } from '@lingui/core/macro';
 import type { MachineView, Snapshot } from '../../protocol/snapshot.ts';
 import { isLaptop } from '../../protocol/start.ts';
 import { isJoin } from './command-shapes.ts';
-import { roleNamed } from './place-commands.ts';
+import { joinKey, roleNamed } from './place-commands.ts';
 import type { FilledPiece, Sheet } from './sheet.ts';
 import { taskAddressValue } from './task-addresses.ts';
 
@@ -45,12 +45,14 @@ export function tokenValue({
   // A placeholder's name can give the role, except in `<token from manager>` (French `du`, Spanish `del`).
   const isPlaceholder = !/^SWMTKN-1-[a-z\d]{20}/.test(written) && !/from|du |del /i.test(written);
   const sshTarget = /^ssh (?:-\w \S+ )*(?:\S+@)?(\S+) /.exec(command)?.[1];
-  // The clues, the most reliable first: the sheet's output, the placeholder's name, and the host that joins.
+  // The clues, the most reliable first: the sheet's text, its output, the placeholder's name, and the host that joins.
+  const authorsHost = author.hosts[setup.hosts.indexOf(daemon)] ?? daemon;
   const role =
+    author.statedRoles.get(joinKey(authorsHost, command)) ??
     author.tokens.get(written) ??
     (isPlaceholder ? roleNamed(written) : undefined) ??
     (sshTarget === undefined ? undefined : (roleNamed(sshTarget) ?? author.roles.get(sshTarget) ?? 'Worker')) ??
-    author.roles.get(author.hosts[setup.hosts.indexOf(daemon)] ?? daemon) ??
+    author.roles.get(authorsHost) ??
     roleNamed(daemon) ??
     'Worker';
   const key = `${role} ${written}`;

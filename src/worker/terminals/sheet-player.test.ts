@@ -32,6 +32,12 @@ test.each(['prompts.md', 'terminals.md'])('%s runs to its end, also as a lesson'
   expect(await playtest(lessonDraft(readSheet(document), document) + goal, platform)).toEqual([]);
 });
 
+test('the hosts that the text makes managers take over from the leader', async () => {
+  const { problems, nodes, services } = await play(sample('failover.md'));
+  expect([problems, nodes.map(({ role }) => role)]).toEqual([[], ['manager', 'manager', 'manager']]);
+  expect(services).toMatchObject([{ running: 3 }]);
+});
+
 test('a sheet creates its machines, and deploys although it has left DOCKER_HOST on a worker', async () => {
   const source = blocks(
     'for n in m1 w1; do\n  docker-machine create $n --driver virtualbox\ndone',

@@ -23,8 +23,16 @@ export function revisedSheet<Result>(
     ...latestPages,
     ...(current.pages ?? []).filter((page) => !latestPages.some((one) => one.location === page.location)),
   ];
-  const { hasFormat1Parts } = Object.keys(corrections).length > 0 ? latest : current;
-  const revised = { ...current, source, location, title, hasFormat1Parts, pages: pages.length > 0 ? pages : undefined };
+  const { hasFormat1Parts, hasFormat2Parts } = Object.keys(corrections).length > 0 ? latest : current;
+  const revised = {
+    ...current,
+    source,
+    location,
+    title,
+    hasFormat1Parts,
+    hasFormat2Parts,
+    pages: pages.length > 0 ? pages : undefined,
+  };
   const [before, after] = [partsOf(current), partsOf(revised)];
   // Pairs the old and the new id of each unchanged part. Each run of the diff takes its parts off the two lists.
   const unchangedIds: [old: string, now: string][] = [];

@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { readSheet } from '../../../course/sheets/read-sheet.ts';
 import { readSavedSheet } from './saved-sheet.ts';
@@ -16,5 +17,25 @@ test('the corrections and ticks of format 1 stay on their blocks', () => {
 test('any other sheet gets the commands behind markers', () => {
   expect(partsOf(1, {})).toEqual(['1.1 docker info', '2.1 docker node lss']);
   expect(partsOf(2, { '2.1': { text: 'echo' } }, true)).toEqual(['1.1 docker info', '2.1 echo']);
-  expect(() => partsOf(3, {})).toThrow('newer version');
+  expect(() => partsOf(4, {})).toThrow('newer version');
+});
+
+test('the corrections of format 2 stay on their parts, also when it is saved again', () => {
+  const saved = JSON.parse(readFileSync('src/testing/testdata/saved-sheets/format-2-parts.json', 'utf8'));
+  const lastParts = (sheet: unknown) =>
+    readSheet(readSavedSheet(sheet).document).parts.filter(({ id }) => id[0] === '3');
+  const corrected = [
+    { host: 'node2', text: 'docker ps' },
+    { host: 'node2', text: 'docker node ls -q' },
+  ];
+  expect(lastParts(saved)).toMatchObject(corrected);
+  expect(
+    lastParts({ ...saved, swarmscopeSheet: 2, document: { ...saved.document, hasFormat2Parts: undefined } }),
+  ).toMatchObject(corrected);
+  const uncorrected = {
+    ...saved,
+    swarmscopeSheet: 2,
+    document: { source: saved.document.source, corrections: {}, values: {} },
+  };
+  expect(lastParts(uncorrected)).toMatchObject([{ host: 'node2', text: 'docker ps\ndocker node ls' }]);
 });

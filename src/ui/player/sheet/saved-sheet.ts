@@ -4,7 +4,7 @@ import * as v from 'valibot';
 import type { SheetDocument } from '../../../course/sheets/sheet.ts';
 import { MAX_PAGES } from '../../../course/sheets/tutorial-pages.ts';
 
-export const SHEET_FORMAT = 2;
+export const SHEET_FORMAT = 3;
 
 export interface SavedSheet {
   swarmscopeSheet: typeof SHEET_FORMAT;
@@ -24,7 +24,7 @@ const setup = v.optional(v.object({ start: v.picklist(['hosts', 'swarm', 'laptop
 const location = v.pipe(v.string(), v.url(), v.regex(/^(https?|file):/));
 const title = v.optional(v.string());
 const schema = v.object({
-  swarmscopeSheet: v.picklist([1, SHEET_FORMAT]),
+  swarmscopeSheet: v.picklist([1, 2, SHEET_FORMAT]),
   address: v.union([v.literal(''), v.pipe(v.string(), v.url(), v.regex(/^https?:/))]),
   document: v.object({
     source: v.string(),
@@ -34,6 +34,7 @@ const schema = v.object({
     setup,
     begun: setup,
     hasFormat1Parts: v.optional(v.literal(true)),
+    hasFormat2Parts: v.optional(v.literal(true)),
     corrections: v.record(v.string(), v.partial(correction)),
     values: texts,
     folder: v.optional(v.object({ name: v.string(), files: texts })),
@@ -42,17 +43,18 @@ const schema = v.object({
 
 /**
  * Validates a saved sheet, and throws a message for the user if it is invalid. Corrections and results refer to parts
- * by position, so a sheet of format 1 that has any keeps its old division into parts.
+ * by position, so a sheet of an earlier format that has any keeps its old division into parts.
  */
 export function readSavedSheet(saved: unknown, hasResults = false): SavedSheet {
   const { success, output } = v.safeParse(schema, saved);
   if (!success) throw new Error(t`The saved lab sheet is damaged, or comes from a newer version of Swarmscope.`);
   const { swarmscopeSheet, address, document } = output;
-  const keepsParts = swarmscopeSheet === 1 && (hasResults || Object.keys(document.corrections).length > 0);
+  const keepsParts = swarmscopeSheet < SHEET_FORMAT && (hasResults || Object.keys(document.corrections).length > 0);
+  const flag = swarmscopeSheet === 1 ? 'hasFormat1Parts' : 'hasFormat2Parts';
   return {
     swarmscopeSheet: SHEET_FORMAT,
     address,
-    document: keepsParts ? { ...document, hasFormat1Parts: true } : document,
+    document: keepsParts ? { ...document, [flag]: true } : document,
   };
 }
 

@@ -125,12 +125,12 @@ export async function restartSheet(saved: SavedSheet): Promise<void> {
 
 /** Starts a sheet on new hosts, in a new entry of the browser's history. Rejects with a message for the user. */
 async function beginSheet(saved: SavedSheet, moment?: string): Promise<void> {
-  const { corrections, hasFormat1Parts } = saved.document;
-  const keepsParts = Object.keys(corrections).length > 0 ? hasFormat1Parts : undefined;
+  const keepsParts = Object.keys(saved.document.corrections).length > 0;
+  const newParts = !keepsParts && { hasFormat1Parts: undefined, hasFormat2Parts: undefined };
   // Clears the placeholders' values, because one from another cluster, such as a container's id, would be wrong.
   const open = parseSheet({
     ...saved,
-    document: { ...saved.document, values: {}, begun: undefined, hasFormat1Parts: keepsParts },
+    document: { ...saved.document, values: {}, begun: undefined, ...newParts },
   });
   const title = sheetTitle(open.sheet);
   const start = { ...scenarioOfSheet(open.sheet, saved.document), title };
