@@ -69,7 +69,9 @@ export class Diagnosis {
     const situation = new Situation(corrected, history, this.#tasks, this.#caches);
     const firstSeen = this.#firstSeen;
     const found = runRules(situation, (id) =>
-      situation.isWatched ? (firstSeen.get(id) ?? { id: 0, at: snapshot.now }) : { id: 0, at: history.first.at },
+      situation.lastInput === 'unknown'
+        ? (firstSeen.get(id) ?? { id: 0, at: snapshot.now })
+        : { id: 0, at: history.first.at },
     );
     this.#firstSeen = new Map(found.all.map(({ id, since }) => [id, since]));
     const findings = rankFindings(found, snapshot.now).map((entry) => toFinding(entry, situation));

@@ -1,7 +1,9 @@
 /** Runs all rules on a situation (a snapshot with its history), links each finding to its cause, and ranks them. */
+
 import { groupBy } from '../lib/group-by.ts';
 import type { Micros } from '../protocol/events.ts';
 import type { Finding, FindingCode, Severity } from '../protocol/finding.ts';
+import { hidesHosts } from './assessment/known.ts';
 import { type EventRef, isAfter, refOf, SECOND } from './facts/history/event-ref.ts';
 import type { Situation } from './facts/situation/situation.ts';
 import { TRAITS } from './findings/finding-traits.ts';
@@ -14,7 +16,7 @@ import { HARMS } from './findings/traits.ts';
 export function runRules(situation: Situation, firstSeen: (id: string) => EventRef): FindingSet {
   const found = new FindingSet();
   for (const [code, rule] of Object.entries(RULES) as [FindingCode, Rule<FindingCode>][]) {
-    if (situation.isWatched && TRAITS[code].needs === 'simulator') continue;
+    if (hidesHosts(situation.snapshot) && TRAITS[code].needs === 'simulator') continue;
     if (situation.snapshot.stale && TRAITS[code].needs !== 'nothing') continue;
     if (situation.snapshot.raftHold && code !== 'raft-held') continue;
     for (const report of rule(situation, found)) found.add(toEntry(code, report, firstSeen));
@@ -84,19 +86,20 @@ export function rootCauseOf(entry: FindingEntry): FindingEntry {
   return isFindingEntry(entry.cause) ? rootCauseOf(entry.cause) : entry;
 }
 
-/** A watched (real) swarm knows no commands, so there a finding is new for this long. */
+/** Where the commands are unknown, a finding is new for this long. */
 const NEW_FOR = 15 * SECOND;
 
 /** Returns true if no command or fault has followed the finding's start. */
-function isNew({ since }: FindingEntry, { history, isWatched, now }: Situation): boolean {
-  if (isWatched) return since.id > history.quietUpTo && now - since.at < NEW_FOR;
-  return !isAfter(history.lastInput, { id: since.id || Number.POSITIVE_INFINITY, at: since.at });
+function isNew({ since }: FindingEntry, { history, lastInput, now }: Situation): boolean {
+  if (lastInput === 'unknown') return since.id > history.quietUpTo && now - since.at < NEW_FOR;
+  return !isAfter(lastInput, { id: since.id || Number.POSITIVE_INFINITY, at: since.at });
 }
 
 /** Converts an internal entry to the public `Finding` of a snapshot. */
 export function toFinding(entry: FindingEntry, situation: Situation): Finding {
   const { id, code, severity, subject, since, cause, event, figures } = entry;
-  const beganBeforeHistory = !situation.isWatched && since.id === 0 && since.at === situation.history.first.at;
+  const beganBeforeHistory =
+    situation.lastInput !== 'unknown' && since.id === 0 && since.at === situation.history.first.at;
   return {
     id,
     code,

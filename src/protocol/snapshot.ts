@@ -1,7 +1,7 @@
 /**
  * The state that the page draws. The worker sends one full `Snapshot`, then `SnapshotDelta`s. Rows are immutable: an
- * unchanged row is the same object in the worker and is not sent again. Every fact that the page shows is stated here;
- * the page derives none. A machine is a host, and a node is the managers' record of it. A watched swarm is a real one
+ * unchanged row is the same object in the worker and is not sent again. The page takes its counts from `assess`,
+ * which reads these rows. A machine is a host, and a node is the managers' record of it. A watched swarm is a real one
  * that is read through its API, so less is known of it.
  */
 

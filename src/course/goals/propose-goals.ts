@@ -1,9 +1,11 @@
 /** Proposes goals to the lesson editor: one for each change since the step began, and one per read-only command. */
+
 import { t } from '@lingui/core/macro';
+import { assess } from '../../diagnosis/assessment/assess.ts';
 import type { NodeView, ServiceView, Snapshot } from '../../protocol/snapshot.ts';
 import type { Check, StateCheck } from '../format/check.ts';
 import type { Goal } from '../format/lesson.ts';
-import { stateVerdict } from './state-checks.ts';
+import { actingLeader, stateVerdict } from './state-checks.ts';
 
 /** `commands` are those that were run since the step began. */
 export function proposeGoals(before: Snapshot, now: Snapshot, commands: readonly string[]): Goal[] {
@@ -42,8 +44,8 @@ function serviceGoals(service: ServiceView, before: Snapshot): Goal[] {
 
 function swarmGoals(before: Snapshot, now: Snapshot): Goal[] {
   const goals: Goal[] = [];
-  const oldLeader = before.quorum?.leader ?? null;
-  const newLeader = now.quorum?.leader ?? null;
+  const oldLeader = actingLeader(before);
+  const newLeader = actingLeader(now);
   if (newLeader === null && oldLeader !== null)
     goals.push({ say: t`The swarm has no leader`, check: { leader: 'nobody' } });
   else if (oldLeader === null && newLeader !== null)
@@ -53,8 +55,8 @@ function swarmGoals(before: Snapshot, now: Snapshot): Goal[] {
       say: t`A manager other than ${oldLeader} is the leader`,
       check: { all: [{ leader: 'somebody' }, { not: { leader: oldLeader } }] },
     });
-  const managers = now.quorum?.members.length ?? 0;
-  if (managers !== (before.quorum?.members.length ?? 0))
+  const managers = assess(now).quorum.members.length;
+  if (managers !== assess(before).quorum.members.length)
     goals.push({ say: t`Managers in the swarm: ${managers}`, check: { managers } });
   const nodes = now.nodes.length;
   if (nodes !== before.nodes.length) goals.push({ say: t`Nodes in the swarm: ${nodes}`, check: { nodes } });

@@ -37,6 +37,12 @@ export function stateVerdict(check: StateCheck, snapshot: Snapshot): Verdict {
   return { holds, saw: isUnlisted ? t`No manager is running.` : saw(), ...(isUnknown && { isUnknown }) };
 }
 
+/** The leader of a goal. One that has lost its majority counts until it steps down. */
+export function actingLeader(snapshot: Snapshot): string | null {
+  const { leader, staleLeader } = assess(snapshot).quorum;
+  return leader ?? staleLeader;
+}
+
 function leaderText(leader: string | null, snapshot: Snapshot): string {
   if (!leader) return t`There is no leader.`;
   return assess(snapshot).quorum.staleLeader === leader
@@ -57,8 +63,7 @@ function fieldResultsOf(check: Exclude<StateCheck, LogCheck | RoleCheck>, snapsh
   if ('nodes' in check) return [nodeCountResult(check, snapshot)];
   if ('machine' in check) return machineResults(check, snapshot);
   if ('leader' in check) {
-    const { quorum } = assess(snapshot);
-    const leader = quorum.leader ?? quorum.staleLeader;
+    const leader = actingLeader(snapshot);
     const holds = check.leader === 'somebody' ? leader !== null : check.leader === (leader ?? 'nobody');
     return [[holds, () => leaderText(leader, snapshot)]];
   }

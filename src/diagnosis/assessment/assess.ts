@@ -4,10 +4,14 @@
  * The result depends on the snapshot alone. To cost time only for what has changed, it continues from the last snapshot
  * that shares rows with this one, and so belongs to the same cluster. Unchanged parts of the result keep their identity.
  */
+
 import { cached } from '../../lib/cached.ts';
 import { changedRows } from '../../lib/row-changes.ts';
+import type { Decision } from '../../protocol/decision.ts';
 import { rowWith } from '../../protocol/row-positions.ts';
 import type { MachineView, ServiceView, Snapshot, TaskView } from '../../protocol/snapshot.ts';
+import type { Wait } from '../../protocol/wait.ts';
+import type { Known } from './known.ts';
 import { hidesHosts } from './known.ts';
 import { assessNodes, type NodeAssessments } from './nodes.ts';
 import { assessQuorum, type Quorum } from './quorum.ts';
@@ -25,6 +29,9 @@ export interface Assessment {
   failing: FailingConnections;
   /** The tasks that the managers count as running, although their containers are known to have ended. */
   deadTasks: readonly TaskView[];
+  /** What the engine's components wait for, and what they have decided, as they report it themselves. */
+  waits: Known<readonly Wait[]>;
+  decisions: Known<readonly Decision[]>;
 }
 
 const results = new WeakMap<Snapshot, Assessment>();
@@ -61,6 +68,9 @@ function assessorOf({ tasks, machines, nodes, services }: Snapshot): Assessor {
   return assessor;
 }
 
+const NONE: readonly never[] = [];
+const NO_REPORTS = { waits: 'unknown', decisions: 'unknown' } as const;
+
 const idOf = ({ id }: ServiceView): string => id;
 
 /** Follows one cluster from snapshot to snapshot, forwards or backwards. */
@@ -75,7 +85,10 @@ class Assessor {
     const nodes = assessNodes(snapshot, quorum, last);
     const failing = assessRequests(snapshot, last?.failing);
     const services = this.#services(snapshot, this.tally.update({ snapshot, nodes }, last), failing);
-    const fresh: Assessment = { services, nodes, quorum, failing, deadTasks: this.tally.dead };
+    const reports = hidesHosts(snapshot)
+      ? NO_REPORTS
+      : { waits: snapshot.waits ?? NONE, decisions: snapshot.decisions ?? NONE };
+    const fresh: Assessment = { services, nodes, quorum, failing, deadTasks: this.tally.dead, ...reports };
     const isSame = last && (Object.keys(fresh) as (keyof Assessment)[]).every((part) => last[part] === fresh[part]);
     const result = isSame ? last.result : fresh;
     this.#last = { ...fresh, snapshot, result };

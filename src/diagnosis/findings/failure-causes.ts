@@ -275,9 +275,10 @@ function causeBehind(
 }
 
 /** Returns a node's absence if the service runs only on absent nodes. It lacks no task yet, as they still run. */
-function absenceOfAllHosts({ id, running }: ServiceView, { absent, tasks }: Situation, found: FindingSet): Cause {
-  const hosts = absent.flatMap((node) => tasks.runningOn(node.id).filter(({ serviceId }) => serviceId === id));
-  return hosts.length >= running ? found.absenceOf(hosts[0]?.nodeId) : undefined;
+function absenceOfAllHosts(service: ServiceView, situation: Situation, found: FindingSet): Cause {
+  const { absent, tasks } = situation;
+  const hosts = absent.flatMap((node) => tasks.runningOn(node.id).filter(({ serviceId }) => serviceId === service.id));
+  return hosts.length >= situation.countsOf(service).believed ? found.absenceOf(hosts[0]?.nodeId) : undefined;
 }
 
 /** Returns the absence of a node with a task that was last known to run, even if an update is under way. */
@@ -318,7 +319,8 @@ const oldCaller = ({ run, caller }: FailedCall, { machineNamed }: Situation, fou
  */
 function blockedGossip({ run, caller, target }: FailedCall, situation: Situation, found: FindingSet): Cause {
   const { machineNamed, tasks } = situation;
-  if (!lacksTaskKnowledge(run) || !shareNetwork(caller, target) || !target?.running) return undefined;
+  if (!lacksTaskKnowledge(run) || !shareNetwork(caller, target) || !target || situation.countsOf(target).believed === 0)
+    return undefined;
   // Between two tasks there was nothing to know.
   const wasServing = ({ running, stopped, exited }: TaskRecord): boolean =>
     running !== null && running.at + GOSSIP_DELAY <= run.at && (earliest([stopped, exited])?.at ?? run.at) >= run.at;

@@ -32,8 +32,8 @@ export function unrestartedSlots(service: ServiceView, situation: Situation): Un
     if (!record || !row || record.stopped?.isRemoved) return [];
     const isFilled = hasSlot(row) ? filled.has(row.slot) : slot.some(({ id }) => isWantedRow(situation.tasks.get(id)));
     if (isFilled) return [];
-    // `left` records the policy's refusal. A real swarm does not report that, so there a failure is enough.
-    if (!record.left && !(situation.isWatched && record.failure)) return [];
+    // `left` records the policy's refusal. Where that is unknown, a failure is enough.
+    if (!record.left && !(situation.assessment.decisions === 'unknown' && record.failure)) return [];
     const isFinished =
       row.state === 'complete' && record.left?.condition !== 'any' && (record.failure?.kind ?? 'exited') === 'exited';
     return { record, task: nameOf(row), isFinished };

@@ -2,7 +2,7 @@
 import type { Micros } from '../../protocol/events.ts';
 import type { TaskView } from '../../protocol/snapshot.ts';
 import type { StoryStep } from '../../protocol/story.ts';
-import { type EventRef, isAfter, SECOND } from '../facts/history/event-ref.ts';
+import { type EventRef, isAfter } from '../facts/history/event-ref.ts';
 import type { TaskRecord } from '../facts/history/task-record.ts';
 import type { Situation } from '../facts/situation/situation.ts';
 import { isJob } from '../facts/situation/slot-failures.ts';
@@ -30,8 +30,6 @@ export interface Replacement extends SlotProgress {
   isIncomplete: boolean;
 }
 
-/** A watched (real) swarm may report the end of a task before the change of its node. */
-const REPORTED_WITHIN: Micros = 5 * SECOND;
 /** The real time for reading the caption, and the simulated time that the step usually takes. */
 const RESCHEDULING = { readMs: 3200, seconds: 5.4 };
 
@@ -46,7 +44,8 @@ export function replacementOf(
   situation: Situation,
   found: FindingSet,
 ): Replacement {
-  const from = since.at - (situation.isWatched ? REPORTED_WITHIN : 0);
+  // The end of a task may be seen before the change of its node.
+  const from = since.at - situation.reportLag;
   const affected = nodeIds
     .flatMap((id) => situation.history.services.tasksOn(id))
     .filter(({ serviceId, created, stopped, ended, failure }) => {

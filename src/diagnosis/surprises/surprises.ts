@@ -2,7 +2,9 @@
  * Collects the surprises: unexpected side effects of a change, such as lost data, for the caption's second line. They
  * need the simulator's knowledge of the hosts, so a watched (real) swarm has none.
  */
+
 import type { Surprise } from '../../protocol/surprise.ts';
+import { hidesHosts } from '../assessment/known.ts';
 import type { Situation } from '../facts/situation/situation.ts';
 import type { FindingSet } from '../findings/rule.ts';
 import { surpriseKindOf } from './kinds.ts';
@@ -21,7 +23,7 @@ const COMPARISONS: readonly ((situation: Situation, found: FindingSet) => Surpri
 /** Returns the most important first. */
 export function surprisesOf(situation: Situation, found: FindingSet): Surprise[] {
   // With two swarms, the events of one would be read against the state of the other.
-  if (situation.isWatched || found.ofCluster('several-swarms', 'raft-held')) return [];
+  if (hidesHosts(situation.snapshot) || found.ofCluster('several-swarms', 'raft-held')) return [];
   return COMPARISONS.flatMap((compare) => compare(situation, found)).sort(
     (a, b) => surpriseKindOf(a).rank - surpriseKindOf(b).rank,
   );

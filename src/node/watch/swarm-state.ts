@@ -15,6 +15,7 @@ import { keep, keepList } from '../../lib/keep-rows.ts';
 import { entryChanges } from '../../protocol/entry-changes.ts';
 import type { EventPayloads, UpdateStateName } from '../../protocol/event-payloads.ts';
 import type { EventId, EventKind, Micros, ObjectRef, TraceEvent } from '../../protocol/events.ts';
+import { majorityOf } from '../../protocol/reachability.ts';
 import type {
   MachineView,
   NodeView,
@@ -409,7 +410,7 @@ export class SwarmState {
     }));
     return {
       members,
-      needed: Math.floor(members.length / 2) + 1,
+      needed: majorityOf(members.length),
       leader: members.find(({ leader }) => leader)?.machine ?? null,
       term: 0,
       leaderlessSince: null,

@@ -2,7 +2,9 @@
  * Prepares the copy of the cluster that every experiment of the failure test begins from: lets it settle, writes marker
  * files that reveal lost data, and finds the requests (routes) that work.
  */
+
 import { t } from '@lingui/core/macro';
+import { assess } from '../../diagnosis/assessment/assess.ts';
 import { TRAITS } from '../../diagnosis/findings/finding-traits.ts';
 import { CallError } from '../../protocol/call-error.ts';
 import { ambientOrder } from '../../protocol/network-call.ts';
@@ -62,7 +64,7 @@ export async function prepareBaseline(trial: Trial, settings: TestSettings): Pro
     await trial.advance(STEP);
     settled = checkSettled(world.snapshot());
   }
-  if (!world.snapshot().quorum?.leader)
+  if (!assess(world.snapshot()).quorum.leader)
     throw new CallError(
       earlier.quorum ? t`The swarm has no leader. Restore its quorum first.` : t`There is no swarm to test.`,
     );

@@ -76,8 +76,8 @@ export const diagnosisMutants: readonly Mutant[] = [
   {
     name: 'a finding begins when it is first seen',
     file: 'src/diagnosis/diagnosis.ts',
-    find: 'situation.isWatched ? (firstSeen.get(id)',
-    replace: 'true ? (firstSeen.get(id)',
+    find: "situation.lastInput === 'unknown'",
+    replace: 'true',
     also: [
       {
         file: 'src/diagnosis/findings/node-down/rule.ts',

@@ -2,7 +2,7 @@
  * Plans a rush hour: chooses a CPU cost per request and a request rate that overload a service by about one task's
  * capacity. Its queues then grow visibly, and a few more replicas clear them. Calls from other services are ignored.
  */
-import { assess } from '../../diagnosis/assessment/assess.ts';
+import { assess, countsOf } from '../../diagnosis/assessment/assess.ts';
 import { DEFAULT_CLIENT_RATE } from '../../protocol/network-call.ts';
 import type { RushHour } from '../../protocol/rush-hour.ts';
 import type { ServiceView, Snapshot } from '../../protocol/snapshot.ts';
@@ -123,7 +123,7 @@ function resourcesOf(snapshot: Snapshot, service: ServiceView): { tasks: number;
 function trafficShareOf(snapshot: Snapshot, service: ServiceView): number {
   const inUse = new Set(snapshot.network?.loads.find(({ ambient }) => ambient)?.targets.map(({ port }) => port));
   const weightOf = (one: ServiceView): number => {
-    const isCalled = webPortsOf(one).some(({ published }) => one.running > 0 || inUse.has(published));
+    const isCalled = webPortsOf(one).some(({ published }) => countsOf(snapshot, one).count > 0 || inUse.has(published));
     return isCalled ? (snapshot.visitors?.weights?.[one.id] ?? 0) : 0;
   };
   return weightOf(service) / snapshot.services.reduce((sum, one) => sum + weightOf(one), 0);

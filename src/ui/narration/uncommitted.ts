@@ -24,8 +24,8 @@ const OUTCOME_KINDS: ReadonlySet<EventKind> = new Set([
 export function isUncommitted(event: TraceEvent, log: readonly TraceEvent[], snapshot: Snapshot | null): boolean {
   const { id, kind, machine } = event;
   if (!PROPOSAL_KINDS.test(kind) || !snapshot) return false;
-  // `known` is set for a watched (real) swarm, which shows only what has been committed.
-  if (snapshot.machines[0]?.known || !eventWithId(log, id)) return false;
+  // Without the leader's own reports, only what has been committed is seen.
+  if (assess(snapshot).decisions === 'unknown' || !eventWithId(log, id)) return false;
   const outcome = nextEvent(log, id, (later) => later.machine === machine && OUTCOME_KINDS.has(later.kind));
   if (outcome?.kind === 'store.commit') return false;
   const successor = nextEvent(log, id, (later) => later.kind === 'manager.leader.started');

@@ -26,7 +26,7 @@ const SESSION_PROVED_AFTER = 11 * SECOND;
 
 export function returnedMachines(situation: Situation): ReturnedMachine[] {
   const { history, now } = situation;
-  if (situation.snapshot.machines[0]?.known === 'node') return watchedReturns(situation);
+  if (situation.lastInput === 'unknown') return watchedReturns(situation);
   // No node can rejoin while the only manager is disconnected.
   if (disconnectedManager(situation.reach)) return [];
   // First collect each host's latest repair: a restored link, or the end of a fault of its own.

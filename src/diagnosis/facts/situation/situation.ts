@@ -20,11 +20,14 @@ import type {
 } from '../../../protocol/snapshot.ts';
 import type { Assessment } from '../../assessment/assess.ts';
 import { assess, countsOf } from '../../assessment/assess.ts';
+import type { Known } from '../../assessment/known.ts';
 import { hidesHosts } from '../../assessment/known.ts';
 import type { Quorum } from '../../assessment/quorum.ts';
 import type { ServiceAssessment } from '../../assessment/services.ts';
 import { isUp } from '../../assessment/task-state.ts';
 import { liveContainer } from '../actual-state.ts';
+import type { EventRef } from '../history/event-ref.ts';
+import { SECOND } from '../history/event-ref.ts';
 import type { History } from '../history/history.ts';
 import type { ServiceRecord } from '../history/service-history.ts';
 import { predecessorOf, type TaskRecord } from '../history/task-record.ts';
@@ -52,6 +55,8 @@ export interface PausedTask {
 /** A name or an id to look up. A missing one finds nothing. */
 type Key = string | null | undefined;
 
+const POLLED_WITHIN: Micros = 5 * SECOND;
+
 export class Situation {
   readonly snapshot: Snapshot;
   readonly history: History;
@@ -60,7 +65,10 @@ export class Situation {
   readonly assessment: Assessment;
   /** The assessment's quorum. While no manager runs, it also counts the members that only the history knows. */
   readonly reach: Quorum;
-  /** True for a real swarm under `swarmscope watch`. Only the Engine API is known then, not the hosts behind it. */
+  /** The latest command or fault. A real swarm shows only their effects. */
+  readonly lastInput: Known<EventRef | null>;
+  /** How much later than its cause an event may be seen. A real swarm is read at intervals. */
+  readonly reportLag: Micros;
   readonly isWatched: boolean;
   readonly #caches: FilterCaches;
   #absent?: AbsentNode[];
@@ -80,7 +88,10 @@ export class Situation {
     this.tasks = tasks;
     this.now = snapshot.now;
     this.#caches = caches;
-    this.isWatched = hidesHosts(snapshot);
+    const isPolled = hidesHosts(snapshot);
+    this.lastInput = isPolled ? 'unknown' : history.lastInput;
+    this.isWatched = isPolled;
+    this.reportLag = isPolled ? POLLED_WITHIN : 0;
     this.assessment = assess(snapshot);
     this.reach = withLostMembers(this.assessment.quorum, lostMembers(snapshot, history).length);
   }

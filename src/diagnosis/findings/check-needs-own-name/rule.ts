@@ -6,15 +6,15 @@ import { serviceRule } from '../rule.ts';
 /** A check ends at most this long after its lookup has failed. */
 const CHECK_TIME = 30 * SECOND;
 
-export const checkNeedsOwnName = serviceRule<'check-needs-own-name'>((service, { snapshot }, found) => {
+export const checkNeedsOwnName = serviceRule<'check-needs-own-name'>((service, situation, found) => {
   const unhealthy = found.get(service.id, 'unhealthy');
-  if (!unhealthy || service.running > 0 || !service.networks) return null;
+  if (!unhealthy || situation.countsOf(service).believed > 0 || !service.networks) return null;
   // The program may look up its own name as well, so the check has to mention it. Of an image's check, only the output
   // is known.
   const check = `${service.healthCheck ?? ''} ${unhealthy.figures.output}`;
   // Reduce each word to a possible host name: `curl http://web:80/health` gives `curl`, `http` and `web`.
   const hosts = check.split(/:\/\/|[\s'"@=]/).map((word) => word.split(/[:/;]/)[0]);
-  const lookup = snapshot.network?.connections.find(
+  const lookup = situation.connections.find(
     ({ from, target, lastFailure }) =>
       from?.id === service.id &&
       lastFailure?.reason === 'name not found' &&

@@ -8,7 +8,7 @@ const lackedImage = ({ failure, pullRefusal }: TaskRecord): boolean =>
 
 export const imageNotShared = serviceRule<'image-not-shared'>((service, situation) => {
   const history = situation.historyOf(service);
-  if (!history || history.failedSlots.size === 0 || service.running === 0) return null;
+  if (!history || history.failedSlots.size === 0 || situation.countsOf(service).believed === 0) return null;
   const ofSpec = (slots: Iterable<TaskRecord[]>): TaskRecord[] =>
     [...slots].flat().filter((task) => hasCurrentSpec(task, history.specChanged));
   const rejected = ofSpec(history.failedSlots).filter(lackedImage);

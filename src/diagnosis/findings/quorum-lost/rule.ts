@@ -24,7 +24,7 @@ interface DatedMissingManager extends MissingManager {
 const STARTS_WITHIN = 2 * SECOND;
 
 export const quorumLost: Rule<'quorum-lost'> = (situation) => {
-  const { snapshot, reach, isWatched } = situation;
+  const { snapshot, reach, lastInput } = situation;
   // A real swarm that cannot be read has only its last error to go by.
   if (snapshot.stale)
     return snapshot.stale.cause === 'lost-quorum' ? [reportedLoss(situation, snapshot.stale.since)] : [];
@@ -41,7 +41,7 @@ export const quorumLost: Rule<'quorum-lost'> = (situation) => {
   // If a member was removed after that, date the loss by the removal, because it took a quorum to commit it.
   const { memberRemoved } = situation.history.raft;
   const outdated = outdatedManager(situation);
-  const wasReduced = !isWatched && !outdated && lost !== null && isAfter(memberRemoved, lost);
+  const wasReduced = lastInput !== 'unknown' && !outdated && lost !== null && isAfter(memberRemoved, lost);
   const since = wasReduced ? memberRemoved : lost;
   const fault = latest(missing.map((manager) => (isAfter(manager.since, since) ? null : manager.since)));
   const forcing = forcingHost(situation);

@@ -21,8 +21,8 @@ export const unallocated = serviceRule<'unallocated'>((service, situation) => {
   // A task that only waits for its service's allocation takes the service's reason.
   const awaitsService = taskReason?.code === 'service-pending';
   const reason = awaitsService ? (serviceReason ?? taskReason) : (taskReason ?? serviceReason ?? null);
-  // In a simulation, require a reason from the allocator, because the task may only be waiting for a leader.
-  if (!reason && !situation.isWatched) return null;
+  // Where the allocator's decisions are known, require its reason, because the task may only be waiting for a leader.
+  if (!reason && situation.assessment.decisions !== 'unknown') return null;
   const network =
     reason?.code === 'network-pending' && situation.snapshot.networks?.find(({ name }) => name === reason.network);
   const ofNetwork = network && situation.history.networks.get(network.id)?.unallocated;

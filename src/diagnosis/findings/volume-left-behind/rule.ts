@@ -20,7 +20,7 @@ export const namedVolumesOf = ({ mode, mounts = [] }: ServiceView): string[] =>
 export const volumeLeftBehind = serviceRule<'volume-left-behind'>((service, situation) => {
   const names = namedVolumesOf(service);
   if (names.length === 0) return null;
-  if (situation.isWatched) return presumedLeftBehind(service, situation);
+  if (situation.countsOf(service).running === 'unknown') return presumedLeftBehind(service, situation);
   const volumeOn = (node: string | null, name: string): VolumeView | undefined =>
     situation.machineNamed(node)?.volumes?.find((volume) => volume.name === name);
   const hasData = ({ node }: TaskRecord): boolean => names.some((name) => volumeOn(node, name)?.empty === false);

@@ -115,7 +115,8 @@ function returnStory(story: NodeReturn, situation: Situation, found: FindingSet)
 
   const rejoined = nodes.every((node) => node.rejoined) ? latest(nodes.map((node) => node.rejoined)) : null;
   const isBooting =
-    !situation.isWatched && (now < action.at + BOOT_TIME || nodes.some(({ machine }) => machine.daemon === 'starting'));
+    situation.lastInput !== 'unknown' &&
+    (now < action.at + BOOT_TIME || nodes.some(({ machine }) => machine.daemon === 'starting'));
   const isCurrent = election && isLatestElection(won, situation);
   const electionStep = (): InProgress | null =>
     isCurrent
@@ -298,11 +299,11 @@ function recoveryOf(
 const RECOVERS_WITHIN = 15 * SECOND;
 
 function returnedNode(
-  { machine: { name, role, raft, known, troubles }, node }: ReturnedMachine,
+  { machine: { name, role, raft, troubles }, node }: ReturnedMachine,
   { reach, tasks, runs }: Situation,
 ): ReturnedNode {
-  // `known` is set on a watched (real) swarm, which does not show its Raft state.
-  const isFollower = known ? role === 'manager' : raft !== null && Boolean(node?.manager);
+  // Without Raft's state, the role has to do.
+  const isFollower = reach.term === 'unknown' ? role === 'manager' : raft !== null && Boolean(node?.manager);
   const roleUnlessLeader = isFollower ? 'follower' : 'worker';
   return {
     name,

@@ -1,7 +1,7 @@
 /**
  * Detects the story (the caption's steps) of a rolling update or a rollback, which replaces a service's tasks slot by
  * slot, and then completes, pauses or rolls back. A `row` is the service's present state, and a `record` its history.
- * `found` has the findings (detected problems). `isWatched` means a real swarm in place of a simulated one.
+ * `found` has the findings (detected problems).
  */
 
 import type { Micros } from '../../../protocol/events.ts';
@@ -68,7 +68,8 @@ function updateStory(
   const { state, isManualRollback } = update;
   // The history is ahead of the store until a change is committed. A new spec clears the status before its update
   // begins.
-  const isUncommitted = (row.updateStatus?.state ?? 'updating') !== state && (row.updateStatus || !situation.isWatched);
+  const isUncommitted =
+    (row.updateStatus?.state ?? 'updating') !== state && (row.updateStatus || knowsUpdater(situation));
   const result = state.startsWith('rollback') ? 'rolled-back' : 'completed';
   const last: StoryStep = state.endsWith('paused') ? 'paused' : result;
   const shown = situation.hasLeader && !isUncommitted ? statusOf(row, record, update, situation, found) : null;
@@ -181,7 +182,7 @@ function statusOf(
       done: result === 'completed' ? Math.max(startedCount, Math.min(total, countUpToDate())) : startedCount,
       ...(added > 0 && { added }),
       ...(skipped.length > 0 && { skipped }),
-      ...(isRollback && !isManualRollback && !situation.isWatched && { isAutomatic: true }),
+      ...(isRollback && !isManualRollback && knowsUpdater(situation) && { isAutomatic: true }),
       total,
       error: why,
       ...end,
@@ -224,7 +225,7 @@ function statusOf(
   const wait = starting.some((task) => awaitsUnplaced(task, situation)) && { awaitsUnplaced: true as const };
   // The tasks of a lost node are replaced meanwhile, but not by the rollback.
   const isUntouched = (task: TaskView): boolean =>
-    !situation.isWatched &&
+    knowsUpdater(situation) &&
     !isAdded(task) &&
     !situation.taskRecordOf(task)?.slot.some(({ isOfUpdate, created }) => isOfUpdate && isAfter(created, update));
   if (isRollback)
@@ -290,7 +291,7 @@ function statusOf(
     isBetweenSlots &&
     idleFor >= UPDATES_WITHIN &&
     !update.failure &&
-    !situation.isWatched &&
+    knowsUpdater(situation) &&
     situation.tasks.waiting(row.id).length === 0;
   const unplaced =
     newTasks.some(({ unfit, running }) => unfit && !running) && found.get(row.id, 'unschedulable')?.figures.error;
@@ -396,3 +397,6 @@ function isReplacing(record: TaskRecord | undefined, found: FindingSet): boolean
     (old) => old.running && !old.ended && !wasGivenUp(old) && !found.absenceOf(old.nodeId),
   );
 }
+
+/** Otherwise only the update's status is known, and not who began it or which task it has made. */
+const knowsUpdater = ({ assessment }: Situation): boolean => assessment.decisions !== 'unknown';

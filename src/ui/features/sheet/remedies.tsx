@@ -2,6 +2,7 @@
  * The buttons below a failed command of a lab sheet: supply what is missing, use another host, edit or skip. A `Lack`
  * names what the command was missing, such as a file, a manager or a container.
  */
+
 import { t } from '@lingui/core/macro';
 import { type JSX, useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
@@ -12,6 +13,7 @@ import { causeOf } from '../../../course/sheets/running/causes.ts';
 import { asInlineCode } from '../../../course/sheets/running/outcomes.ts';
 import { rewordingOf } from '../../../course/sheets/running/rewordings.ts';
 import type { SheetPart } from '../../../course/sheets/sheet.ts';
+import { assess } from '../../../diagnosis/assessment/assess.ts';
 import type { Lack } from '../../../protocol/sheet-trial.ts';
 import type { MachineView } from '../../../protocol/snapshot.ts';
 import { isLaptop } from '../../../protocol/start.ts';
@@ -91,7 +93,7 @@ export function Remedies({ part, end, onEdit }: { part: SheetPart; end: PartResu
 
 /** Offers to power on the part's own host and, while there is no leader, the stopped managers (`storedLog`). */
 function PowerOnButtons({ host, onStarted }: { host: string; onStarted(): void }): JSX.Element[] {
-  const hasLeader = useCluster(({ snapshot }) => Boolean(snapshot?.quorum?.leader));
+  const hasLeader = useCluster(({ snapshot }) => snapshot !== null && assess(snapshot).quorum.leader !== null);
   const stopped = useHostNames(({ name, power, storedLog }) => !power && (name === host || (storedLog && !hasLeader)));
   const start = (machine: string): void => {
     runEffects([{ type: 'fault', fault: { kind: 'power-on', machine } }]);

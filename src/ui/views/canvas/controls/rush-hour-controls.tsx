@@ -3,6 +3,7 @@
 import { t } from '@lingui/core/macro';
 import { TrendingUp } from 'lucide-react';
 import { type JSX, useEffect, useId, useState } from 'react';
+import { countsOf } from '../../../../diagnosis/assessment/assess.ts';
 import { hasNoRunningManager } from '../../../../diagnosis/assessment/quorum.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import type { ProxiedRoute } from '../../../../protocol/web-route.ts';
@@ -94,7 +95,9 @@ export function RushHourChoices({ onDone }: { onDone: () => void }): JSX.Element
 /** Returns null until the routes are known. They are found again when the number of running services changes. */
 function useProxiedRoutes(): readonly ProxiedRoute[] | null {
   const [routes, setRoutes] = useState<readonly ProxiedRoute[] | null>(null);
-  const running = useCluster(({ snapshot }) => snapshot?.services.filter((service) => service.running > 0).length);
+  const running = useCluster(
+    ({ snapshot }) => snapshot?.services.filter((service) => countsOf(snapshot, service).count > 0).length,
+  );
   // biome-ignore lint/correctness/useExhaustiveDependencies: a service that starts may be a proxy's application.
   useEffect(() => {
     let isCurrent = true;
