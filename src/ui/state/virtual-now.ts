@@ -57,8 +57,8 @@ export function storyMsNow(): number {
 export function noteTime(time: TimeState): void {
   // Time that was extrapolated at a fast rate must not stall the clock after the rate has dropped.
   if (time.rate < last.rate) shown = Math.min(shown, time.now);
-  // Time does jump when the user goes to an earlier moment or returns to the newest.
-  if (time.newest !== last.newest || (time.newest !== null && time.now < last.now)) shown = time.now;
+  // Time does jump when the user returns to the newest moment, or goes to an earlier one by a seek, a branch or Undo.
+  if (time.newest !== last.newest || time.now < last.now) shown = time.now;
   last = time;
   receivedAt = performance.now();
 }
