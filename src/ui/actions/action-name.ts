@@ -16,7 +16,7 @@ export function actionName(action: UserAction | Replacement, isBrief = false): s
         .trim()
         .split('\n')[0]!
         .replace(/^(echo|printf) .*\| *(?=(sudo +)?docker )/, '');
-      return isBrief ? briefCommand(line) : line;
+      return isBrief ? briefCommand(line, action.host) : line;
     }
     case 'fault':
       return faultName(action.fault, isBrief);
@@ -37,15 +37,31 @@ export function actionName(action: UserAction | Replacement, isBrief = false): s
 }
 
 /** Shortens a command line: `docker service create -d --name web nginx` becomes `create web`. */
-function briefCommand(line: string): string {
+function briefCommand(line: string, host: string): string {
   return line
     .replace(/^((cd|source|set|export) [^;&]*(;|&&) *)+(?=\S)/, '') // Leading setup commands
     .replace(/\.[a-z\d]{25}\b/g, '') // The id in a task's name
     .replace(/^(sudo +)?docker +(service +)?/, '')
     .replace(/ -d(?= )/, '')
     .replace(/^stack deploy (-\S+ ([^\s-]\S* )?)*(?=\w\S*$)/, 'deploy ') // The options before the stack's name
+    .replace(/^swarm (join|leave)( [^;&|]*)?$/, `$1 ${host}`) // The host is what tells these apart
+    .replace(/^(swarm init) (?!.*--force-new-cluster)[^;&|]*$/, '$1')
+    .replace(/^network create .* (?=\w\S*$)/, 'network create ')
     .replace(/^node update --availability[ =](?=drain)/, '')
     .replace(/^(create|run) .*?--name[ =](\S+).*/, '$1 $2');
+}
+
+/** The first words of commands that say only which kind of object they are about. */
+const GROUPS = /^(swarm|node|stack|network|volume|secret|config|container|image|compose|docker-machine) (?=\w)/;
+
+/** Returns ever shorter forms of a brief name. Its verb says what it does, and its last word names the object. */
+export function shorterNames(briefName: string): string[] {
+  const action = briefName.replace(GROUPS, '');
+  const words = action.split(' ');
+  const abbreviations = [2, 1]
+    .filter((kept) => words.length > kept + 1)
+    .map((kept) => `${words.slice(0, kept).join(' ')} … ${words.at(-1)}`);
+  return [action, ...abbreviations, words[0]!];
 }
 
 /** Names a power fault as the node's buttons do (Kill and Start), and any other fault by its label. */

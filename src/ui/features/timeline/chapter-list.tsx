@@ -3,6 +3,7 @@
 import { t } from '@lingui/core/macro';
 import { type CSSProperties, type JSX, memo } from 'react';
 import { currentOf } from '../../../protocol/story.ts';
+import { shorterNames } from '../../actions/action-name.ts';
 import { seekTo } from '../../actions/time-control.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { showHistory } from '../../state/side-panel.ts';
@@ -81,10 +82,7 @@ function ActionItem(props: Pick<ItemProps, 'row' | 'isCurrent' | 'waits'> & { ch
   const count = entries.filter((entry) => entry.kind !== 'setup').length;
   const folded = kind === 'earlier' ? t`${count} earlier` : t`${count} later`;
   const fits = (text: string): boolean => labelWidth(text, props) + LABEL_FONT.gap <= chapter.width * row.width;
-  // A long command is shortened in the middle, because its start says what it does and its end names the object.
-  const words = briefName.split(' ');
-  const abbreviations = [2, 1].map((kept) => `${words.slice(0, kept).join(' ')} … ${words.at(-1)}`);
-  const label = [briefName, ...abbreviations, words[0]!].find(fits);
+  const label = [briefName, ...shorterNames(briefName)].find(fits);
   return (
     <li
       data-chapter={kind}
