@@ -133,6 +133,7 @@ test("sliders set a link's delay and loss, from the context menu or the Tools me
   const { page } = swarm;
   await swarm.open();
   await swarm.clickOn('machine:node3', 'right');
+  await page.getByRole('menuitem', { name: 'More faults' }).click();
   await page.getByRole('menuitem', { name: 'Link quality…' }).click();
   const panel = page.getByRole('region', { name: 'Link quality' });
   const delay = panel.getByRole('slider', { name: 'Delay' });

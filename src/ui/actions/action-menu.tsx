@@ -11,6 +11,9 @@ import { altKeyCandidates } from './keyboard.ts';
 import { performAction, performKey } from './perform.ts';
 import { hasTerminal } from './typing.ts';
 
+/** More rare actions than this go one level down. */
+const MAX_RARE_ITEMS = 2;
+
 export default function ActionMenu(): JSX.Element | null {
   const menu = useCluster((state) => state.menu);
   const subject = menu && subjectOf(useCluster.getState().snapshot, menu.ref);
@@ -54,27 +57,27 @@ function ContextMenu({ menu, subject }: { menu: OpenMenu; subject: Subject }): J
   const offered = actionsFor(subject).filter(
     ({ isInCableMenu, isDebug }) => (isInCableMenu || !menu.isOfCable) && !(isDebug && others > 0),
   );
-  const reasons = offered.map((action) => action.disabledReason(subject));
-  const item = (action: Action): MenuItem => {
-    const index = offered.indexOf(action);
-    const reason = reasons[index] ?? null;
-    return {
+  const itemsOf = (actions: readonly Action[]): MenuItem[] => {
+    const reasons = actions.map((action) => action.disabledReason(subject));
+    return actions.map((action, index) => ({
       id: action.id,
       label: action.label(subject),
       // A reason that several items share is given only at the first.
-      description: reasons.indexOf(reason) === index ? reason : null,
-      disabled: reason !== null,
+      description: reasons.indexOf(reasons[index]!) === index ? reasons[index] : null,
+      disabled: reasons[index] !== null,
       shortcut: action.key,
       onAction: () => performAction(action, menu.ref),
-    };
+    }));
   };
   const name = subjectName(subject);
+  const rare = offered.filter(({ isRare }) => isRare);
+  const nested = rare.length > MAX_RARE_ITEMS ? rare : [];
   const sections = [
     {
       title: others > 0 ? t`${name} and ${others} more` : name,
-      items: offered.filter(({ isRare }) => !isRare).map(item),
+      items: itemsOf(offered.filter((action) => !nested.includes(action))),
     },
-    { title: t`More faults`, items: offered.filter(({ isRare }) => isRare).map(item) },
+    { items: nested.length > 0 ? [{ label: t`More faults`, submenu: itemsOf(nested) }] : [] },
   ];
   return (
     <FixedAnchor box={menu}>

@@ -18,6 +18,8 @@ export interface MenuItem {
   disabled?: boolean;
   danger?: boolean;
   onAction?: () => void;
+  /** The item opens a menu of these. */
+  submenu?: readonly MenuItem[];
 }
 
 export interface MenuSection {

@@ -1,6 +1,6 @@
 /** The open menu, popover and tooltip. React Aria positions them and handles focus, keys and dismissal. */
 
-import { Check } from 'lucide-react';
+import { Check, ChevronRight } from 'lucide-react';
 import { type JSX, type ReactNode, useEffect, useLayoutEffect, useMemo } from 'react';
 import {
   Dialog,
@@ -11,6 +11,7 @@ import {
   MenuSection,
   Popover,
   type PopoverProps,
+  SubmenuTrigger,
   setInteractionModality,
   Text,
   Tooltip,
@@ -80,14 +81,37 @@ export function MenuOverlay(props: AnchoredMenuProps) {
                 className="border-line p-1 not-first:border-t"
               >
                 {title && <Header className="px-2 pt-1 pb-0.5 text-small font-semibold text-t3">{title}</Header>}
-                {items.map((item) => (
-                  <Row key={idOf(item)} id={idOf(item)} item={item} isSelectable={selection !== undefined} />
-                ))}
+                {items.map((item) =>
+                  item.submenu ? (
+                    <Submenu key={idOf(item)} id={idOf(item)} item={item} onClose={onClose} />
+                  ) : (
+                    <Row key={idOf(item)} id={idOf(item)} item={item} isSelectable={selection !== undefined} />
+                  ),
+                )}
               </MenuSection>
             );
           })}
       </Menu>
     </Surface>
+  );
+}
+
+/** A narrower window has no room for two menus side by side. */
+const SIDE_BY_SIDE_FROM = 720;
+
+function Submenu({ id, item, onClose }: { id: string; item: Item; onClose: () => void }) {
+  const placement = innerWidth < SIDE_BY_SIDE_FROM ? 'bottom start' : 'end top';
+  return (
+    <SubmenuTrigger>
+      <Row id={id} item={item} isSelectable={false} />
+      <Popover placement={placement} offset={2} data-overlay="" className={surface}>
+        <Menu onClose={onClose} shouldFocusWrap className={`${ZOOMED} min-w-44 p-1 outline-none`}>
+          {item.submenu?.map((one) => (
+            <Row key={one.id ?? one.label} id={one.id ?? one.label} item={one} isSelectable={false} />
+          ))}
+        </Menu>
+      </Popover>
+    </SubmenuTrigger>
   );
 }
 
@@ -100,7 +124,7 @@ function Row({ id, item, isSelectable }: { id: string; item: Item; isSelectable:
       textValue={label}
       isDisabled={item.disabled ?? false}
       {...(onAction && { onAction })}
-      className={`flex min-h-7 cursor-pointer items-center gap-2 rounded-control px-2 py-[3px] data-disabled:cursor-default data-disabled:opacity-45 data-focused:bg-raise phone:min-h-11 ${item.danger ? 'text-danger' : ''}`}
+      className={`flex min-h-7 cursor-pointer items-center gap-2 rounded-control px-2 py-[3px] data-disabled:cursor-default data-disabled:opacity-45 data-focused:bg-raise data-open:bg-raise phone:min-h-11 ${item.danger ? 'text-danger' : ''}`}
     >
       {Icon ? (
         <Icon size={16} aria-hidden="true" className="flex-none" />
@@ -117,6 +141,7 @@ function Row({ id, item, isSelectable }: { id: string; item: Item; isSelectable:
           </Text>
         )}
       </span>
+      {item.submenu && <ChevronRight size={16} aria-hidden="true" className="flex-none" />}
       {shortcut && (
         <Keyboard translate="no" className="pl-4 text-small text-t2">
           {shortcutName(shortcut)}
