@@ -22,6 +22,18 @@ test('is offered at every size @long', async ({ swarm }) => {
   }
 });
 
+test('is offered to a newcomer once the swarm has recovered from killing the leader', async ({ swarm, page }) => {
+  const offer = page.getByRole('complementary', { name: 'Intro' });
+  await swarm.open('?paused');
+  await page.getByRole('button', { name: 'Kill the leader' }).click();
+  await swarm.advance(5);
+  await expect(offer, 'the election has the stage').toBeHidden();
+  await page.evaluate(() => window.swarmscope.waitFor(({ story }) => story?.phase.is === 'recap'));
+  await offer.getByRole('button', { name: 'Start the intro' }).click();
+  await expect(new LessonColumn(swarm).step).toHaveText('Five machines, one swarm');
+  await expect(offer).toBeHidden();
+});
+
 test('reveals the picture layer by layer, and moves no node @long', async ({ swarm }) => {
   const lesson = new LessonColumn(swarm);
   const layer = (name: string): Locator => swarm.stage.locator(`[data-layer=${name}]:visible`).first();

@@ -8,6 +8,7 @@ import { embeddedPartsIn } from '../actions/requested-view.ts';
 import { Dialog } from '../components/dialog.tsx';
 import { ErrorBoundary, type Failure, PanelFailure } from '../components/error-boundary.tsx';
 import { lazyWithRetry, useArrivedParts } from '../components/lazy.tsx';
+import { NOTICES_ID } from '../components/notice-card.ts';
 import { OpeningProgress } from '../features/sharing/opening-progress.tsx';
 import { useEditors } from '../features/terminal/editor/open-editors.ts';
 import { useActivity, useIsPresenting } from '../state/activity/activity.ts';
@@ -120,7 +121,10 @@ function Overlays() {
         )}
       </Suspense>
       <OpeningProgress />
-      <div className="pointer-events-none fixed right-3 bottom-3 z-20 flex max-w-[min(420px,calc(100vw-24px))] flex-col items-end gap-2">
+      <div
+        id={NOTICES_ID}
+        className="pointer-events-none fixed right-3 bottom-3 z-20 flex max-w-[min(420px,calc(100vw-24px))] flex-col items-end gap-2"
+      >
         <DownloadNotice />
         <LanguageOffer />
         {isImported && <ImportNotice />}
