@@ -20,9 +20,83 @@ test('the inspector leaves its node, Services and Clients in sight', async ({ sw
   }
 });
 
+test("a panel leaves every view's controls in reach", async ({ swarm, page }) => {
+  await swarm.open('?paused');
+  await swarm.openHistory();
+  for (const [view, name] of [
+    ['Overview', 'Tools'],
+    ['Application', 'Filter'],
+    ['Raft', 'Hold messages'],
+    ['Network', 'Send a request'],
+    ['Scheduler', 'Details'],
+  ] as const) {
+    await swarm.view(view).click();
+    const control = page.getByRole('main').getByRole('button', { name, exact: true });
+    await expect(control).toBeVisible();
+    await expect.poll(() => overlaps(swarm.inspector, control), view).toBe(false);
+  }
+});
+
+test('the picture makes room for a panel that would cover its subject anywhere, and returns', async ({ swarm }) => {
+  await swarm.open('?paused');
+  const before = await swarm.card('node5').boundingBox();
+  await swarm.clickOn('machine:node1');
+  await expect(swarm.selected).toHaveText('node1');
+  expect(await swarm.card('node5').boundingBox(), 'there is a free place').toEqual(before);
+  await swarm.stage.getByRole('button', { name: /^web\b(?!\.)/ }).click();
+  await expect(swarm.selected).toHaveText('web');
+  await expect.poll(() => overlaps(swarm.inspector, swarm.stage)).toBe(false);
+  await expect(swarm.card('node5')).toBeInViewport({ ratio: 1 });
+  await swarm.page.keyboard.press('Escape');
+  await expect.poll(() => swarm.card('node5').boundingBox()).toEqual(before);
+});
+
+test('the crown leaves no tooltip behind', async ({ swarm, page }) => {
+  await swarm.open('?paused');
+  const crown = swarm.stage.getByRole('button', { name: 'Look inside the leader' });
+  await crown.hover();
+  await expect(page.getByRole('tooltip')).toHaveText('Look inside the leader');
+  await crown.click();
+  await expect(swarm.drawn('leader')).toBeVisible();
+  await expect(page.getByRole('tooltip')).toBeHidden();
+  await crown.hover({ position: { x: 6, y: 18 } });
+  await expect(page.getByRole('tooltip')).toHaveText('Close the view inside the leader');
+  // The picture changes under a pointer that rests.
+  await page.evaluate(() => window.swarmscope.fault('power-off', 'node1'));
+  await expect(page.getByRole('tooltip').filter({ hasText: 'inside the leader' })).toBeHidden();
+});
+
+test('the notice of a new branch covers nothing of the picture', async ({ swarm, page }) => {
+  await swarm.open('?paused');
+  await swarm.advance(10);
+  await page.evaluate(() => window.swarmscope.time.look(6));
+  await swarm.stage.getByRole('button', { name: 'Kill node5', exact: true }).click();
+  const notice = swarm.timeBar.getByText('A new branch began');
+  await expect(notice).toBeInViewport({ ratio: 1 });
+  expect(await overlaps(notice, swarm.stage)).toBe(false);
+});
+
+test("a node's menu has five actions, and the other faults one level down", async ({ swarm, page }) => {
+  await swarm.open('?paused');
+  await swarm.clickOn('machine:node4', 'right');
+  await expect(page.getByRole('menuitem')).toHaveText([
+    /^Kill node/,
+    /^Disconnect/,
+    /^Restart daemon/,
+    /^Drain/,
+    /^Promote/,
+    'More faults',
+  ]);
+  await page.getByRole('menuitem', { name: 'More faults' }).press('ArrowRight');
+  await page.getByRole('menuitem', { name: 'Stop daemon' }).click();
+  await expect(page.getByRole('menu')).toHaveCount(0);
+  await swarm.advance(5);
+  expect(await swarm.machine('node4')).toMatchObject({ daemon: 'stopped' });
+});
+
 test('the edge of the inspector cuts no word of the picture in two', async ({ swarm }) => {
   await swarm.open();
-  const title = swarm.stage.locator('[data-raft-title]');
+  const title = swarm.card('node1').getByText('node1');
   await swarm.clickOn('machine:node5');
   await expect(swarm.selected).toHaveText('node5');
   expect(await overlaps(swarm.inspector, title)).toBe(true);

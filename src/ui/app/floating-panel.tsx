@@ -19,7 +19,7 @@ const MIN_WIDTH = 292;
 /** The width for the failure test's report, which has tables, and for a large window. */
 const WIDE_WIDTH = 360;
 
-/** It is positioned below the caption at its parent's top. The parent sets `--covered` to the raised dock's overlap. */
+/** Its positioned parent holds the view, and sets `--covered` to the raised dock's overlap. */
 export function FloatingPanel(): JSX.Element {
   const selection = useCluster((state) => state.selection);
   const isTesting = useFailureTest((state) => state.isOpen);
@@ -28,7 +28,7 @@ export function FloatingPanel(): JSX.Element {
   const panel = useRef<HTMLElement>(null);
   const report = useFailureTest(({ isOpen, result }) => (isOpen ? result?.report : undefined));
   const subjects = useCluster(useShallow((state) => subjectsOf(state, report)));
-  const position = usePanelPosition(panel, subjects, useProblemListBox());
+  const position = usePanelPosition(panel, subjects, useProblemListBox(), width);
   const isLeft = 'left' in position;
   return (
     <aside
@@ -36,8 +36,8 @@ export function FloatingPanel(): JSX.Element {
       aria-label={t`Inspector`}
       data-control="cluster"
       data-floating-panel
-      style={{ width, ...position }}
-      className={`absolute top-15 z-20 flex max-h-[calc(100%-64px-var(--covered))] min-h-14 max-w-[min(42vw,100%-24px)] flex-col low:top-13 low:max-h-[calc(100%-56px-var(--covered))] ${floatingCard}`}
+      style={{ width, ...position, maxHeight: `calc(100% - ${position.top + 4}px - var(--covered))` }}
+      className={`absolute z-20 flex min-h-14 max-w-[min(42vw,100%-24px)] flex-col ${floatingCard}`}
     >
       <Splitter
         name={t`Width of the inspector`}

@@ -62,8 +62,13 @@ export default function ProblemList(): JSX.Element {
       aria-label={t`Problem list`}
       tabIndex={-1}
       onKeyDown={closeOnEscape}
-      style={isPhone ? undefined : position}
-      className={`absolute top-0 z-20 flex max-h-[max(160px,100%-var(--covered,0px)-4px)] flex-col overflow-hidden outline-none in-data-reading:hidden phone:inset-x-3 phone:max-h-[max(60%,min(240px,100%-4px))] desktop:w-90 desktop:max-w-[max(264px,45%)] ${floatingCard}`}
+      data-floating-panel
+      style={
+        isPhone
+          ? undefined
+          : { ...position, maxHeight: `max(160px, 100% - var(--covered, 0px) - ${position.top + 4}px)` }
+      }
+      className={`absolute top-0 z-20 flex flex-col overflow-hidden outline-none in-data-reading:hidden phone:inset-x-3 phone:max-h-[max(60%,min(240px,100%-4px))] desktop:w-90 desktop:max-w-[max(264px,45%)] ${floatingCard}`}
     >
       <CloseButton
         size="small"

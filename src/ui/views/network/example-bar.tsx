@@ -35,6 +35,7 @@ export function ExampleBar({ className = '' }: { className?: string }): JSX.Elem
   return (
     <section
       aria-label={t`Try it`}
+      data-view-controls
       className={`flex flex-none flex-wrap items-center justify-between gap-x-3 rounded-card bg-accent-soft py-1 pr-1 pl-2.5 text-small/4 ${className}`}
     >
       <p aria-live="polite" className="flex min-w-0 flex-1 basis-44 flex-wrap items-baseline gap-x-3">

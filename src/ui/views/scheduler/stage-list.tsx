@@ -34,7 +34,7 @@ export function StageList({ state, placement, subject, isBrief }: Props): JSX.El
   };
   const hasText = (one: Stage): boolean => (isBrief ? one === stage : STAGES.indexOf(one) <= STAGES.indexOf(stage));
   return (
-    <ol className="-mx-1">
+    <ol data-view-controls className="-mx-1">
       {STAGES.map((rowStage, index) => (
         <li key={rowStage}>
           <button

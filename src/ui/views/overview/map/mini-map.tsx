@@ -75,6 +75,7 @@ function Thumbnail({ scene }: { scene: Scene }): JSX.Element {
       onPointerDown={panToPointer}
       onPointerMove={panToPointer}
       onKeyDown={onKeyDown}
+      data-view-controls
       className="absolute right-3 bottom-3 cursor-move touch-none overflow-hidden border border-line2 bg-stage"
       style={{ width: WIDTH + 2, height: thumbnailHeight + 2 }}
     >
