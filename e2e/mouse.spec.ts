@@ -56,7 +56,7 @@ test('two services on an overlay, a broken version, a rollback and a partition, 
   await swarm.advance(30);
   expect(await serviceOf(swarm, 'web')).toMatchObject({ running: 4, updateStatus: { state: 'paused' } });
   await button(page, /^Roll back web/).click();
-  await expect(form, 'Roll back opens no form').toBeHidden();
+  await expect(page.getByRole('dialog'), 'Roll back opens no form').toBeHidden();
   await swarm.terminal('node1').expectText('docker service rollback -d web');
   await swarm.advance(60);
   expect(await serviceOf(swarm, 'web')).toMatchObject({ running: 6, image: 'nginx:1.26' });

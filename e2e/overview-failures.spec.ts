@@ -27,7 +27,7 @@ test('a worker says why it reconnects, and new tasks stand beside the Raft arcs 
   await swarm.open('./?start=voting-app&seed=1');
   await swarm.advance(20);
   await swarm.stage.getByRole('button', { name: 'Kill node3', exact: true }).click();
-  await swarm.nextUntilDrawn(swarm.stage.getByText('node4 reconnects: it was linked via node3'));
+  await swarm.nextUntilDrawn(swarm.stage.getByText('node4 reconnects to node1 after losing node3'));
   await swarm.nextUntilDrawn(swarm.drawn('ranking', ' [data-condition="down"]'));
   const arc = (await swarm.stage.locator('[data-raft-link][data-broken]').boundingBox())!;
   expect((await swarm.stage.locator('.pending-tray').boundingBox())!.x).toBeGreaterThan(arc.x + arc.width);

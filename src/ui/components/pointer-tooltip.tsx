@@ -17,6 +17,8 @@ interface Hint {
 
 /** A hand at rest still moves the pointer by this many pixels. */
 const JITTER_PX = 6;
+/** A hint checks this often that its element is still there. */
+const RECHECK_MS = 200;
 
 export function PointerTooltip({ find }: { find: HintFinder }): JSX.Element | null {
   const id = useId();
@@ -37,12 +39,16 @@ export function PointerTooltip({ find }: { find: HintFinder }): JSX.Element | nu
   );
 }
 
+const isNear = (point: { x: number; y: number } | null, x: number, y: number): boolean =>
+  point !== null && Math.hypot(x - point.x, y - point.y) <= JITTER_PX;
+
 /** Calls `onHint` with the hint to show, or with null to hide it. Returns a function that stops listening. */
 function listen(find: HintFinder, onHint: (hint: Hint | null) => void): () => void {
   const listening = new AbortController();
   const options = { signal: listening.signal, capture: true, passive: true };
   let timer: ReturnType<typeof setTimeout> | undefined;
   let shownAt: DOMPoint | null = null;
+  let pressedAt: DOMPoint | null = null;
   const hide = (): void => {
     clearTimeout(timer);
     shownAt = null;
@@ -56,12 +62,27 @@ function listen(find: HintFinder, onHint: (hint: Hint | null) => void): () => vo
       text,
       box: at ? { x: at.x, y: at.y - JITTER_PX, height: 2 * JITTER_PX } : target.getBoundingClientRect(),
     });
+    const owner = target.closest('[data-hint]');
+    if (owner) hideOnceMoved(owner, owner.getBoundingClientRect());
+  };
+  const hideOnceMoved = (owner: Element, { x, y }: DOMRect): void => {
+    clearTimeout(timer);
+    timer = setTimeout(() => {
+      const box = owner.getBoundingClientRect();
+      if (!owner.isConnected || !isNear(box, x, y)) hide();
+      else hideOnceMoved(owner, new DOMRect(x, y));
+    }, RECHECK_MS);
   };
   const onMove = ({ pointerType, buttons, clientX: x, clientY: y }: PointerEvent): void => {
-    if (shownAt && Math.hypot(x - shownAt.x, y - shownAt.y) <= JITTER_PX) return;
+    // A press has answered what the hint would say, until the pointer moves on.
+    if (isNear(shownAt, x, y) || isNear(pressedAt, x, y)) return;
+    pressedAt = null;
     hide();
     if (pointerType !== 'touch' && buttons === 0)
       timer = setTimeout(() => show(document.elementFromPoint(x, y), new DOMPoint(x, y)), HOVER_DELAY_MS);
+  };
+  const onPress = ({ clientX, clientY }: PointerEvent): void => {
+    pressedAt = new DOMPoint(clientX, clientY);
   };
   const onTap = ({ pointerType, target, clientX, clientY }: PointerEvent): void => {
     if (pointerType === 'touch' && target instanceof Element && !target.closest('button, [data-ref], [data-action]'))
@@ -71,6 +92,7 @@ function listen(find: HintFinder, onHint: (hint: Hint | null) => void): () => vo
     if (target instanceof Element && target.matches(':focus-visible')) show(target, null);
   };
   document.addEventListener('pointermove', onMove, options);
+  document.addEventListener('pointerdown', onPress, options);
   document.addEventListener('pointerup', onTap, options);
   document.addEventListener('focusin', onFocus, options);
   document.addEventListener('focusout', () => shownAt || hide(), options);

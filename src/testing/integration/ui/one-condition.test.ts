@@ -56,6 +56,18 @@ test.each<[TaskLook, string, string, SlotState, string, number]>([
   expect(named(workloadsOf(snapshot, new Map()), name).replicas?.count).toBe(count);
 });
 
+test('a slot without a task is drawn as failed only if a task has failed', async () => {
+  const statesOf = (snapshot: Snapshot, name: string): SlotState[] => [
+    ...slotsOf(snapshot, named(snapshot.services, name)).values(),
+  ];
+  const create = 'node1: docker service create -d --name once --restart-condition none alpine false';
+  const snapshot = await play('first-swarm', `${create}; 15`);
+  expect(statesOf(snapshot, 'once')).toEqual(['empty']);
+  // The service is stored before the orchestrator creates its tasks.
+  const web = { ...named(snapshot.services, 'web'), id: 'new', desired: 2, running: 0 };
+  expect(statesOf({ ...snapshot, services: [web] }, 'web')).toEqual(['new', 'new']);
+});
+
 test('a task that was lost and replaced does not fail again when an update replaces its replacement', async () => {
   const update = 'node1: docker service update -d --update-parallelism 0 --image nginx:nope web';
   const snapshot = await play('first-swarm', `!power-off node4; 40; ${update}; 8`);

@@ -7,6 +7,7 @@ import { CountdownText } from '../../parts/clocks.tsx';
 import { DetailLines } from '../../parts/detail-lines.tsx';
 import { LabelledMark } from '../../parts/labelled-mark.tsx';
 import { Cores } from '../../parts/load-marks.tsx';
+import { LINE_HEIGHT } from '../../parts/sizes.ts';
 import { FOOTER_ITEM_GAP, type FooterItem } from '../layout/footer-items.ts';
 import type { Card } from '../layout/layout.ts';
 import { certificateTexts, filesTexts } from '../model/holdings.ts';
@@ -124,7 +125,7 @@ function NoteLine({ note: { icon, hint, labelKey }, text, h }: ItemProps<'plate'
   return (
     <div
       data-hint={hint}
-      className="part-line items-end whitespace-normal text-t2"
+      className={`part-line text-t2 ${h > LINE_HEIGHT ? 'whitespace-normal!' : ''}`}
       style={{ height: h }}
       // The Tools menu does the same by keyboard.
       {...(labelKey && { 'data-action': true, onClick: () => toggleDrawing('zone', labelKey) })}

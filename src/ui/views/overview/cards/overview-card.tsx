@@ -27,6 +27,7 @@ export function OverviewCard({ card, layout, ...shared }: CommonProps & { card: 
   const leaderToggle = {
     'aria-label': t`Look inside the leader`,
     'aria-expanded': isOpen,
+    ...(isOpen && { 'data-hint': t`Close the view inside the leader` }),
     onClick: () => toggleDrawing('leader'),
   };
   return (

@@ -81,8 +81,8 @@ export function footerItemsOf(
     candidates.push({ is: 'files', key: `${held.kind} ${held.isGone}`, files: held, text, h: LINE_HEIGHT });
   }
   for (const note of node.notes.filter(({ kind }) => kind === 'plate')) {
-    // A sentence wraps, which wastes about a quarter. A label may lose its key: "zone=east" becomes "east".
-    const lines = note.icon || !note.text.includes(' ') ? 1 : Math.ceil((1.25 * plainWidthOf(note.text)) / w);
+    // A sentence wraps. A label may lose its key: "zone=east" becomes "east".
+    const lines = note.icon || !note.text.includes(' ') ? 1 : wrappedLines(note.text, w, plainWidthOf);
     const wordings = [note.text, note.text.replace(/^[^=]*=/, '')];
     const text = lines > 1 ? note.text : firstThatFits(wordings, w - (note.icon ? ICON.line : 0), plainWidthOf);
     if (text) candidates.push({ is: 'plate', key: note.text, note, text, h: lines * LINE_HEIGHT });
@@ -165,4 +165,15 @@ function volumeItems(volumes: HeldVolume[], w: number, allowsLargeVolume: boolea
       h: LINE_HEIGHT * (isLarge ? 2 : 1),
     };
   });
+}
+
+/** Counts the lines of a text that breaks after spaces and hyphens. It is infinite if a word is wider than a line. */
+function wrappedLines(text: string, width: number, widthOf: (text: string) => number): number {
+  let [count, line] = [1, ''];
+  for (const word of text.split(/(?<=[ -])/)) {
+    if (widthOf(word.trim()) > width) return Number.POSITIVE_INFINITY;
+    const fits = widthOf((line + word).trim()) <= width;
+    [count, line] = fits ? [count, line + word] : [count + 1, word];
+  }
+  return count;
 }

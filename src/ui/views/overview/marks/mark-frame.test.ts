@@ -76,7 +76,7 @@ describe('a Raft message in the Overview', () => {
 
   it('is drawn where it really is if it has a label, and leaves only a fading trail', () => {
     expect(frameOf([vote], 200).sprites).toMatchObject([
-      { text: 'RequestVote, term 4 →', at: { x: expect.closeTo(midway) } },
+      { text: 'node1: RequestVote, term 4 →', at: { x: expect.closeTo(midway) } },
     ]);
     expect(frameOf([vote], 400)).toMatchObject({ sprites: [], trails: [{ fades: { since: now + 400 } }] });
     expect(frameOf([vote], 1e6).trails).toEqual([]);

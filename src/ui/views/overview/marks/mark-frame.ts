@@ -182,7 +182,10 @@ function messageParts(mark: MessageMark, { layout, theme }: MarkContext, clock: 
   };
 }
 
-/** Returns a message's label. It names the nodes where the arc does not: on merged session arcs, and when sideways. */
+/**
+ * Returns a message's label. It names the nodes where the arc does not: on merged session arcs, and when sideways. A
+ * vote always names its sender, because on its way it would seem to come from whichever node is below it.
+ */
 function messageText(
   { kind, label, from, to, message }: MessageMark,
   { cards, isSideways, model: { leader } }: Layout,
@@ -190,12 +193,14 @@ function messageText(
 ): string {
   const [node = from, receiver = to] = [from, to].map((name) => cards.get(name)!.node.shortName);
   const manager = cards.get(from)!.node.session?.lostRelay;
-  if (manager && message.kind === 'dispatcher.session') return t`${node} reconnects: it was linked via ${manager}`;
+  if (manager && message.kind === 'dispatcher.session')
+    return t`${node} reconnects to ${receiver} after losing ${manager}`;
   const isToAll = kind === 'vote' && message.kind.endsWith('-request');
   if (isSideways) return `${node}: ${label}${isToAll ? '' : ` → ${receiver}`}`;
   if (isSessionMessage(kind) && to === leader) return `${node}: ${label}`;
   const end = isSessionMessage(kind) ? receiver : '';
-  return (leftwards ? `${end} ← ${label}` : `${label} → ${end}`).trim();
+  const text = kind === 'vote' ? `${node}: ${label}` : label;
+  return (leftwards ? `${end} ← ${text}` : `${text} → ${end}`).trim();
 }
 
 /** Draws the task below the leader's component that handles it, until its assignment is sent. */

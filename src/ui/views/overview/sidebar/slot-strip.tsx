@@ -18,6 +18,7 @@ const SLOT_HINTS: Record<SlotState, string> = {
   unhealthy: t`A slot: the place of one replica. Its task is unhealthy.`,
   paused: t`A slot: the place of one replica. Its task is paused.`,
   starting: t`A slot: the place of one replica. Its task is starting.`,
+  new: t`A slot: the place of one replica. The leader has yet to create its task.`,
   empty: t`A slot: the place of one replica. No task runs in it now.`,
 };
 
@@ -60,7 +61,8 @@ function Slot({
   hueIndex: number;
   hasNumber: boolean;
 }): JSX.Element {
-  const style = useTaskStyle({ look: state === 'empty' ? 'failed' : state, hueIndex }, 'square');
+  const look = state === 'new' ? 'pending' : state;
+  const style = useTaskStyle({ look: look === 'empty' ? 'failed' : look, hueIndex }, 'square');
   return (
     <span data-drawing="slot" data-slot={slot} data-state={state} data-hint={SLOT_HINTS[state]} style={style}>
       {hasNumber && slot > 0 && slot}

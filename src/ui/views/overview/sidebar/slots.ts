@@ -3,11 +3,15 @@
 import { countsOf } from '../../../../diagnosis/assessment/assess.ts';
 import type { ServiceView, Snapshot, TaskView } from '../../../../protocol/snapshot.ts';
 import { nodeWithId } from '../../../state/rows.ts';
+import { serviceStatusIn } from '../../../state/service-status.ts';
 import { taskCondition } from '../../canvas/task-condition.ts';
 import { isUnplaceable, isWantedDown } from '../../canvas/task-states.ts';
 
-/** Best first. During an update a slot has two tasks, and shows the better. All but the last are a task's look. */
-const STATES = ['running', 'unconfirmed', 'unhealthy', 'paused', 'starting', 'empty'] as const;
+/**
+ * Best first. During an update a slot has two tasks, and shows the better. All but the last two are a task's look. A
+ * `new` slot is about to get its first task, whereas an `empty` one has lost its task or cannot place it.
+ */
+const STATES = ['running', 'unconfirmed', 'unhealthy', 'paused', 'starting', 'new', 'empty'] as const;
 export type SlotState = (typeof STATES)[number];
 
 /** Above these, `slotsOf` returns none: the slots would be too narrow, or too slow to compute for every snapshot. */
@@ -24,7 +28,7 @@ export function slotsOf(snapshot: Snapshot, service: ServiceView): Map<number, S
     slots.set(task.slot, STATES.find((state) => candidates.includes(state))!);
   }
   for (let missing = desired - countsOf(snapshot, service).finished - slots.size; missing > 0; missing--)
-    slots.set(-missing, 'empty');
+    slots.set(-missing, serviceStatusIn(snapshot, service).isFailing ? 'empty' : 'new');
   return slots;
 }
 
