@@ -10,6 +10,7 @@ export type Outcome =
   // The restart supervisor. `attempts-not-counted`: a task was replaced beyond the limit, as earlier restarts lay
   // outside the window. `started-beside-old`: it gave up waiting for a task to stop.
   | 'restarted'
+  | 'delayed'
   | 'not-restarted'
   | 'attempts-not-counted'
   | 'started-beside-old'

@@ -5,6 +5,7 @@
 
 import type { Difference, Misfit } from './command-report.ts';
 import type { ContainerRefusal } from './connection-view.ts';
+import type { Decision } from './decision.ts';
 import type { EventId, Micros } from './events.ts';
 import type { BlockedBy } from './firewall.ts';
 import type { DropDetail } from './hop-rules.ts';
@@ -15,6 +16,7 @@ import type { AllocationFailure, SchedulerFilter, TaskRequirement } from './reas
 import type { NodeView } from './snapshot.ts';
 import type { StaleCause } from './stale-cause.ts';
 import type { QuietEnd } from './story.ts';
+import type { Wait } from './wait.ts';
 
 /** `problem` needs a person, `progress` is being dealt with by Swarm, and a `note` works but will surprise. */
 export type Severity = 'problem' | 'progress' | 'note';
@@ -239,11 +241,21 @@ export interface OverloadFigures {
   via: number[];
 }
 
+/** The codes under which a long wait is reported. */
+export type WaitCode = 'long-wait' | 'stop-waiting' | 'rotation-blocked' | 'demotion-blocked';
+
+interface Explaining {
+  /** The ids of the findings for which this one gives the reason. */
+  explains: string[];
+}
+
 /**
  * The parameters of each finding, by its code. In the comments, "it" is the finding's subject. A watched swarm is a
  * real one that is read through its API, and of which less is known than of a simulated one.
  */
-export interface FindingFigures {
+export interface FindingFigures extends Record<WaitCode, Explaining & { wait: Wait }> {
+  /** `failsRequests`: it is why the service answers with errors. */
+  'setting-decided': Explaining & { decision: Decision; failsRequests?: true };
   'swarm-unreadable': { cause: Exclude<StaleCause, 'lost-quorum'>; reason: string; manager: string; wasRead: boolean };
   /** `quorum` is null if no manager can tell the figures. `containers` is null on a watched swarm. */
   'quorum-lost': {
@@ -340,10 +352,6 @@ export interface FindingFigures {
   'node-paused': { lacks: string[] };
   /** `service` has several tasks on another node. */
   'node-idle': { service: string };
-  /** `hasLeft`: the host has left, or lost its identity. */
-  'rotation-blocked': { hasLeft: boolean };
-  /** The other managers that the leader lists as Unreachable. */
-  'demotion-blocked': { unreachable: string[] };
   /** `hasStoppedManager`: its manager has failed on a write, and fails again whenever it is restarted. */
   'disk-full': { isManager: boolean; hasStoppedManager: boolean };
   'disk-slow': { syncMs: number };
@@ -695,19 +703,6 @@ export interface FindingFigures {
   'depends-on-ignored': { dependencies: readonly string[]; isAhead: boolean };
   /** `isRetried`: the service has been updated since, with the same task template. */
   'image-rebuilt': { image: string; node: string; isRetried: boolean };
-  /** `isRemoved`: the swarm has given up the task with its service, so a new one may have the same name. */
-  'stop-waiting': {
-    container: string;
-    node: string;
-    isTask: boolean;
-    isRemoved?: true;
-    /** Its server is known to finish its requests. */
-    isFinishing?: true;
-    signal: string;
-    graceSeconds: number;
-    /** How many more of the same service or host still run after their signal. */
-    others?: number;
-  };
   'update-drops-requests': Record<never, never>;
   /** `count` is the number of data folders. It is 1 if all tasks use the same one. */
   'separate-databases': { count: number };

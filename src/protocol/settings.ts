@@ -5,8 +5,8 @@
 import type { Micros } from './events.ts';
 
 interface SettingKind {
-  /** The command that has the option. */
-  of: keyof typeof COMMANDS;
+  /** The command that has the option. Null if it cannot be changed once the service exists. */
+  of: keyof typeof COMMANDS | null;
   /** Values worth trying. The first that differs from the current one is suggested. Without any, it is removed. */
   tries: readonly string[];
   /** It holds several values, which are changed with `-add` and `-rm`. */
@@ -46,7 +46,8 @@ export const SETTINGS = {
   'health-retries': ofService('3', '10'),
   'stop-grace-period': ofService('1s', '10s'),
   'replicas-max-per-node': ofService('0'),
-  'max-concurrent': ofService('2', '1'),
+  // `docker service update` accepts it, and ignores it.
+  'max-concurrent': { of: null, tries: [] },
   'reserve-memory': ofService('0'),
   'reserve-cpu': ofService('0'),
   'limit-memory': ofService('0'),
@@ -71,7 +72,7 @@ export interface Setting {
   value: string;
   /** A value that leads to another result. Empty: the entry of a list is removed, or `--force` is given. */
   instead: string;
-  /** The command that sets `instead`. */
+  /** The command that sets `instead`. Empty if there is none. */
   command: string;
 }
 
@@ -85,6 +86,7 @@ export function settingOf(name: SettingKey, object: string, current: string | nu
 /** Returns the command that gives a setting another value. */
 export function commandToSet({ name, object, value }: Pick<Setting, 'name' | 'object' | 'value'>, to: string): string {
   const { of, isList }: SettingKind = SETTINGS[name];
+  if (of === null) return '';
   const options = isList
     ? [value && optionText(`${name}-rm`, value), to && optionText(`${name}-add`, to)]
     : [optionText(name, to)];

@@ -1,11 +1,14 @@
 /**
  * Builds the two-line caption for a finding (a detected problem or note). The first line, `lead`, is its symptom. The
- * second, `rest`, is its cause, or a hint: the symptom of a note that probably explains why its tasks fail.
+ * second, `rest`, is its cause, the wait or decision behind it, or a hint: the symptom of a note that probably explains
+ * why its tasks fail.
  */
+
 import type { Finding } from '../../protocol/finding.ts';
 import { captionRoleOf, TRAITS } from '../findings/finding-traits.ts';
 import { findingTextOf, hintFor, subjectOf } from '../findings/finding-words.ts';
 import { causeOf, effectsOf } from '../findings/relations.ts';
+import { reasonFor } from '../findings/symptoms.ts';
 import type { CaptionText } from '../words/wording.ts';
 
 /** Returns the finding whose text is shown for this one: its cause or itself. */
@@ -18,19 +21,20 @@ export function describeFinding(chosen: Finding, findings: readonly Finding[]): 
   const effect = effectsOf(finding, findings).find((one) => captionRoleOf(one) === 'for-cause');
   const { symptom, cause, misfit, caption } = findingTextOf(effect ?? finding, findings);
   const hint = hintFor(finding, findings);
+  const reason = reasonFor(finding, findings);
   const { failure, harm } = TRAITS[finding.code];
   const fixes = findings
     .filter(({ subject }) => subject.id === finding.subject.id)
     .map((one) => findingTextOf(one, findings).fix);
   return {
     lead: symptom,
-    rest: hint ? findingTextOf(hint, findings).symptom : cause,
+    rest: hint ? findingTextOf(hint, findings).symptom : reason ? findingTextOf(reason, findings).cause : cause,
     ...caption,
     misfit,
     fix: fixes.find(Boolean),
     why: subjectOf(finding),
     isAlarming: chosen.severity === 'problem',
     // For a service that fails by itself, the reason helps more than a surprise about the obvious result.
-    keepsReason: failure !== null || harm === 'requests',
+    keepsReason: reason !== undefined || failure !== null || harm === 'requests',
   };
 }

@@ -2,9 +2,11 @@
  * Fills the caption's second line with the chosen surprise (an unexpected side effect) or note. Without either, the
  * closing summary (recap) of a change gets a remark on what the simulated visitors noticed.
  */
+
 import type { Finding } from '../../protocol/finding.ts';
 import type { Surprise } from '../../protocol/surprise.ts';
 import { findingTextOf, subjectOf } from '../findings/finding-words.ts';
+import { reasonForReply } from '../findings/symptoms.ts';
 import { visitorImpactText } from '../stories/noticed-words.ts';
 import { surpriseKindOf } from '../surprises/kinds.ts';
 import { surpriseResultText, surpriseText } from '../surprises/surprise-words.ts';
@@ -20,6 +22,8 @@ export function withSecondLine(
   { topic, story, surprise, note }: CaptionChoice,
   findings: readonly Finding[],
 ): CaptionText {
+  const reason = topic.is === 'request' && reasonForReply(topic.request, findings);
+  if (reason) return { ...text, rest: findingTextOf(reason, findings).cause, why: subjectOf(reason) };
   if (surprise)
     return withSurprise(text, surprise, topic.is === 'finding' ? shownFindingOf(topic.finding, findings) : undefined);
   if (note) return { ...text, rest: findingTextOf(note, findings).symptom, why: subjectOf(note) };

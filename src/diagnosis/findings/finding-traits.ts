@@ -2,6 +2,7 @@
  * The traits of each kind of finding, which say how it is ranked and shown. `traits.ts` explains each field. This table
  * imports neither rules nor texts, so both the worker and the page can read it.
  */
+
 import type { Finding, FindingCode } from '../../protocol/finding.ts';
 import {
   blamesLoad,
@@ -12,6 +13,7 @@ import {
   judgesRecap,
   roleOfFailedRequest,
 } from './relations.ts';
+import { explainsStory } from './symptoms.ts';
 import { type CaptionRole, DEFAULT_TRAITS, type Traits } from './traits.ts';
 
 /** The traits in which each code differs from `DEFAULT_TRAITS`. */
@@ -131,6 +133,8 @@ const OVERRIDES: Record<FindingCode, Partial<Traits>> = {
   'stack-differs': {
     captionRole: ({ figures }) => ('is' in figures && figures.is === 'unset' ? 'as-cause' : 'beside-recap'),
   },
+  'long-wait': { captionRole: 'for-recap', outranksStory: explainsStory },
+  'setting-decided': { hasExactStart: true, captionRole: 'for-recap', outranksStory: explainsStory },
   'name-as-image': { captionRole: 'as-cause' },
 };
 

@@ -11,7 +11,6 @@ import { commandRefused } from './command-refused/rule.ts';
 import { commandWaiting } from './command-waiting/rule.ts';
 import { containerUnmanaged } from './container-unmanaged/rule.ts';
 import { crashLoop } from './crash-loop/rule.ts';
-import { demotionBlocked } from './demotion-blocked/rule.ts';
 import { dependsOnIgnored } from './depends-on-ignored/rule.ts';
 import { diskFull } from './disk-full/rule.ts';
 import { diskSlow } from './disk-slow/rule.ts';
@@ -22,6 +21,7 @@ import { imageRebuilt } from './image-rebuilt/rule.ts';
 import { jobRunning } from './job-running/rule.ts';
 import { joinPending } from './join-pending/rule.ts';
 import { linkDegraded } from './link-degraded/rule.ts';
+import { longWaits } from './long-wait/rule.ts';
 import { managerStopped } from './manager-stopped/rule.ts';
 import { mtuMismatch } from './mtu-mismatch/rule.ts';
 import { nameAsImage } from './name-as-image/rule.ts';
@@ -50,15 +50,14 @@ import { quorumLost } from './quorum-lost/rule.ts';
 import { raftHeld } from './raft-held/rule.ts';
 import { requestFailed } from './request-failed/rule.ts';
 import { requestsFailing } from './requests-failing/rule.ts';
-import { rotationBlocked } from './rotation-blocked/rule.ts';
 import type { Rule } from './rule.ts';
 import { scaledToZero } from './scaled-to-zero/rule.ts';
 import { separateDatabases } from './separate-databases/rule.ts';
 import { serverErrors } from './server-errors/rule.ts';
 import { serviceFinished } from './service-finished/rule.ts';
+import { settingDecided } from './setting-decided/rule.ts';
 import { severalSwarms } from './several-swarms/rule.ts';
 import { stackDiffers } from './stack-differs/rule.ts';
-import { stopWaiting } from './stop-waiting/rule.ts';
 import { subnetOverlap } from './subnet-overlap/rule.ts';
 import { swarmUnreadable } from './swarm-unreadable/rule.ts';
 import { taskFailed } from './task-failed/rule.ts';
@@ -102,8 +101,8 @@ export const RULES: { [Code in FindingCode]: Rule<Code> } = {
   'node-orphaned': nodeOrphaned,
   'node-drained': nodeDrained,
   'node-paused': nodePaused,
-  'rotation-blocked': rotationBlocked,
-  'demotion-blocked': demotionBlocked,
+  'rotation-blocked': longWaits('rotation-blocked'),
+  'demotion-blocked': longWaits('demotion-blocked'),
   'no-leader': noLeader,
   'idle-timeout': idleTimeout,
   unschedulable: unschedulable,
@@ -142,7 +141,7 @@ export const RULES: { [Code in FindingCode]: Rule<Code> } = {
   'no-shared-network': noSharedNetwork,
   'depends-on-ignored': dependsOnIgnored,
   'image-rebuilt': imageRebuilt,
-  'stop-waiting': stopWaiting,
+  'stop-waiting': longWaits('stop-waiting'),
   'update-drops-requests': updateDropsRequests,
   'command-waiting': commandWaiting,
   'command-refused': commandRefused,
@@ -150,4 +149,6 @@ export const RULES: { [Code in FindingCode]: Rule<Code> } = {
   'request-failed': requestFailed,
   'stack-differs': stackDiffers,
   'name-as-image': nameAsImage,
+  'long-wait': longWaits('long-wait'),
+  'setting-decided': settingDecided,
 };

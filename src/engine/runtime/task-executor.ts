@@ -12,7 +12,7 @@ import { behaviourLabels } from '../../docker/behaviour/labels.ts';
 import type * as api from '../../docker/engine-api.ts';
 import { type ParseResult, parsed, unparsable } from '../../lib/go-template/parse-result.ts';
 import type { Micros } from '../../protocol/events.ts';
-import { settingOf } from '../../protocol/settings.ts';
+import { durationValue, settingOf } from '../../protocol/settings.ts';
 import type { Wait } from '../../protocol/wait.ts';
 import type { Agent } from '../agent/agent.ts';
 import type { Executor, OperationResult, TaskOperation } from '../agent/executor.ts';
@@ -341,19 +341,22 @@ export class TaskExecutor implements Executor {
     const { machine } = this;
     const { name, stopGrace } = container.config;
     const subject = { kind: 'node', id: nodeId ?? machine, name: machine } as const;
+    const { isFinishing } = container.processes[0] ?? {};
+    // A server that is finishing its requests needs more time, and not less.
+    const longer = isFinishing && 6 * (killAt - since);
     // `docker stop -t` can also be given a task's container.
     const isOfSpec = task && killAt - since === stopGrace;
     return {
       ...(task ? aboutTasks([task], machine) : { subject, tasks: [], name, node: machine }),
       reason: 'stop-grace',
       signal,
-      ...(container.processes[0]?.isFinishing && { isFinishing: true }),
+      ...(isFinishing && { isFinishing }),
       count: 1,
       since,
       until: killAt,
       setting: isOfSpec
-        ? durationSetting(task, 'stop-grace-period', stopGrace)
-        : settingOf('t', name, (killAt - since) / seconds(1)),
+        ? durationSetting(task, 'stop-grace-period', stopGrace, longer ? durationValue(longer) : undefined)
+        : settingOf('t', name, (killAt - since) / seconds(1), longer ? String(longer / seconds(1)) : undefined),
     };
   }
 

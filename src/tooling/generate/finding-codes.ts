@@ -2,25 +2,27 @@
 import { readFileSync } from 'node:fs';
 import { TRAITS } from '../../diagnosis/findings/finding-traits.ts';
 import type { FindingCode } from '../../protocol/finding.ts';
-import { FINDINGS_FOLDER, findingCodes } from './finding-tables.ts';
+import { findingCodes } from './finding-tables.ts';
 import type { GeneratedFile } from './generated-file.ts';
 
 const PAGE = 'docs/findings.md';
 const TABLE_ROWS = /(?<=\nCode \| Meaning\n.*\n)(.+\n)+/g;
 
-/** The first sentence of a rule's opening comment is written for users. The rest is for those who change the rule. */
-function rowOf(code: string): string {
-  const path = `${FINDINGS_FOLDER}/${code}/rule.ts`;
-  const comment = /^\/\*\*(.*?)\*\//s.exec(readFileSync(path, 'utf8'))?.[1]?.replace(/\n \*/g, '');
-  if (!comment) throw new Error(`${path} must begin with a comment`);
-  return `\`${code}\` | ${comment.trim().split(/(?<=\.) /)[0]}\n`;
-}
-
 export function generate(): GeneratedFile[] {
-  const simulated = findingCodes.filter((code) => TRAITS[code as FindingCode].needs === 'simulator');
+  const simulated = findingCodes.filter(({ code }) => TRAITS[code as FindingCode].needs === 'simulator');
   const groups = [findingCodes.filter((code) => !simulated.includes(code)), simulated];
   const page = readFileSync(PAGE, 'utf8');
   if (page.match(TABLE_ROWS)?.length !== groups.length)
     throw new Error(`${PAGE} must have ${groups.length} tables with the heading "Code | Meaning"`);
-  return [{ path: PAGE, text: page.replace(TABLE_ROWS, () => groups.shift()!.map(rowOf).join('')) }];
+  return [
+    {
+      path: PAGE,
+      text: page.replace(TABLE_ROWS, () =>
+        groups
+          .shift()!
+          .map(({ code, meaning }) => `\`${code}\` | ${meaning}\n`)
+          .join(''),
+      ),
+    },
+  ];
 }

@@ -105,7 +105,7 @@ function Age({ since }: { since: Micros }): JSX.Element {
 }
 
 /** A click runs the command, or copies it if no terminal on the page reaches its host. */
-function Command({ command, host }: { command: string; host: string | undefined }): JSX.Element {
+export function Command({ command, host }: { command: string; host: string | undefined }): JSX.Element {
   const [outcome, setOutcome] = useState('');
   useEffect(() => {
     if (!outcome) return;

@@ -68,6 +68,9 @@ function missingLogs({ id, name: service }: ServiceView, situation: Situation, f
 function missingTasks({ id, name: service }: ServiceView, { absent, tasks }: Situation, found: FindingSet): Blocked {
   const stuck = found.obstacleOf(id);
   if (stuck?.severity === 'problem') return { obstacle: { is: 'tasks', service }, cause: stuck };
+  // The client waits for tasks that are never created, or that have finished.
+  const idle = found.get(id, 'no-eligible-node', 'service-finished');
+  if (idle) return { obstacle: { is: 'tasks', service }, cause: idle };
   // A replacement waits until its predecessor is reported to have stopped.
   const holdsUp = (task: TaskView): boolean =>
     isWanted(task)

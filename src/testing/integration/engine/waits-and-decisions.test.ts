@@ -1,10 +1,15 @@
 // @module-tag slow
-/** Brings about each wait and decision, and runs the command that its setting offers. */
+/** Brings about each wait and decision, checks the length of its words, and runs the command that its setting offers. */
+
 import { expect, test } from 'vitest';
+import { decisionText } from '../../../diagnosis/words/decision-text.ts';
+import { findingTextFor, type ReasonText } from '../../../diagnosis/words/reason-text.ts';
+import { waitText } from '../../../diagnosis/words/wait-text.ts';
 import { createSwarm, type Swarm } from '../../../node/library/index.ts';
 import type { Outcome } from '../../../protocol/decision.ts';
 import type { Setting } from '../../../protocol/settings.ts';
 import type { WaitReason } from '../../../protocol/wait.ts';
+import { faultOfForm } from '../../fixtures/ui/brevity.ts';
 
 /** A number is a pause in seconds, `!NODE` powers a node off, and anything else is run on node1. */
 type Move = string | number;
@@ -28,8 +33,16 @@ async function play(moves: readonly Move[], start = '1+2'): Promise<Swarm> {
 
 async function expectSetting(swarm: Swarm, setting: Setting | null | undefined, text: string | null): Promise<void> {
   expect(setting && `${setting.name} ${setting.value}`.trim()).toBe(text);
-  if (setting)
-    expect(await swarm.run('node1', setting.command.replace('service update', '$& -d'))).toMatchObject({ exit: 0 });
+  if (!setting?.command) return;
+  const inspect = `docker service inspect -f '{{json .Spec}}' app; docker node inspect -f '{{json .Spec}}' node2; docker info | grep -E 'Heartbeat Period|Retention'; docker ps -q -f name=box`;
+  const before = await swarm.run('node1', inspect);
+  expect(await swarm.run('node1', setting.command.replace('service update', '$& -d'))).toMatchObject({ exit: 0 });
+  expect((await swarm.run('node1', inspect)).screen).not.toBe(before.screen);
+}
+
+function expectBrief(text: ReasonText, setting: Setting | null): void {
+  const { symptom, cause } = findingTextFor(text, setting);
+  expect(faultOfForm({ lead: symptom, rest: cause })).toBeNull();
 }
 
 /** The moves, the setting, and the whole length in seconds if there is a deadline. */
@@ -102,11 +115,13 @@ test.each(Object.entries(WAITS))('waits for %s', async (reason, [moves, setting,
   const { since, until } = wait!;
   if (seconds === null) expect(until).toBeNull();
   else expect(Math.abs((until! - since) / 1e6 - seconds)).toBeLessThan(2);
+  expectBrief(waitText(wait!), wait!.setting);
   await expectSetting(swarm, wait?.setting, setting);
 });
 
 const DECISIONS: Record<Outcome, [moves: Move[], setting: string, defeats?: true]> = {
   restarted: [[create('alpine false'), 5], 'restart-condition any'],
+  delayed: [[create('alpine false'), 5], 'restart-delay 5s'],
   'not-restarted': [[create('--restart-max-attempts 1 alpine false'), 15], 'restart-max-attempts 1'],
   'attempts-not-counted': [
     [create('--restart-max-attempts 1 --restart-window 2s alpine false'), 20],
@@ -206,6 +221,7 @@ test.each(Object.entries(DECISIONS))('decides %s', async (outcome, [moves, setti
   const decision = (await swarm.snapshot()).decisions?.find((one) => one.outcome === outcome);
   expect(decision).toBeDefined();
   expect(decision?.defeats).toBe(defeats);
+  expectBrief(decisionText(decision!), decision!.setting);
   await expectSetting(swarm, decision?.setting, setting);
 });
 

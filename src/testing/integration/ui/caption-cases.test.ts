@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
 import { CaptionReader } from '../../fixtures/ui/caption-reader.ts';
 
-const cases = ['beginners', 'troubles', 'surprises'].flatMap((name) =>
+const cases = ['beginners', 'troubles', 'surprises', 'reasons'].flatMap((name) =>
   JSON.parse(readFileSync(new URL(`../../testdata/captions/${name}.json`, import.meta.url), 'utf8')),
 );
 

@@ -71,7 +71,9 @@ const CASES = [
   ['option-after-image', create('nginx -p 80:80'), { option: '-v' }],
   ['port-not-published', [...create('nginx'), 'node1: curl localhost:81; true'], { port: 82 }],
   ['image-not-shared', [build(1), INIT, JOIN, 'wait 5', ...create('--replicas 2 own').slice(1)], { holder: 'node2' }],
-  ['stop-waiting', [...create('alpine sleep 1000'), docker('service scale -d app=0'), 'wait 6'], { graceSeconds: 30 }],
+  ['stop-waiting', [...create('alpine sleep 1000'), docker('service scale -d app=0'), 'wait 6'], null],
+  ['long-wait', [...create('--restart-delay 5m alpine false'), 'wait 15'], { explains: ['none'] }],
+  ['setting-decided', [...create('--placement-pref spread=node.labels.x nginx'), 'wait 5'], { explains: ['none'] }],
   [
     'update-drops-requests',
     [
@@ -90,8 +92,9 @@ test.each(CASES)('the checker accepts a true %s, and rejects a false one', async
   const { world } = reader.player;
   const trace = new FullTrace();
   for (const event of world.events()) trace.note(event);
-  const check = (one) => checkFindings({ findings: [one], truth: new TrueState(world, trace), trace });
   const finding = reader.verdict.findings.find((one) => one.code === code);
+  const explained = reader.verdict.findings.filter(({ id }) => finding?.figures.explains?.includes(id));
+  const check = (one) => checkFindings({ findings: [one, ...explained], truth: new TrueState(world, trace), trace });
   expect(finding).toBeDefined();
   check(finding);
   const lie = untrue

@@ -24,6 +24,7 @@ const POSSIBLE_CAUSES: Partial<Record<FindingCode, readonly FindingCode[]>> = {
   'manager-stopped': ['disk-full'],
   'join-pending': ['port-blocked', 'address-unreachable'],
   'rotation-blocked': ['node-down', 'node-left'],
+  'long-wait': ABSENCES,
   'node-silent': SILENCERS,
   'node-down': [...SILENCERS, 'several-swarms'],
   'tasks-missing': [...ABSENCES, 'node-drained'],

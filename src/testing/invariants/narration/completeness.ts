@@ -1,4 +1,5 @@
 /** E3: once a trouble has lasted a few seconds, a finding says so and names its subject. */
+
 import type { Machine } from '../../../engine/machine.ts';
 import type { PortConfig } from '../../../engine/store/objects.ts';
 import type { ConnectionView, FailureRun } from '../../../protocol/connection-view.ts';
@@ -6,6 +7,7 @@ import type { Micros } from '../../../protocol/events.ts';
 import type { Finding, FindingCode } from '../../../protocol/finding.ts';
 import { Violation } from '../violation.ts';
 import { type Observation, SECOND } from './observation.ts';
+import { pendingTimers } from './reason-claims.ts';
 import type { TrueState } from './true-state.ts';
 
 const UNSAID_FOR = 3 * SECOND;
@@ -35,6 +37,8 @@ interface Trouble {
   codes: readonly FindingCode[];
   /** The id or name of the subject that the finding has to name. A list leaves the choice. */
   subject: string | readonly string[];
+  /** How long it may go unsaid, if that is longer than usual. */
+  within?: Micros;
 }
 
 export class CompletenessChecker {
@@ -43,13 +47,13 @@ export class CompletenessChecker {
 
   check({ truth, findings }: Observation): void {
     const unsaid = new Map<string, Micros>();
-    for (const { what, codes, subject } of troublesOf(truth)) {
+    for (const { what, codes, subject, within = UNSAID_FOR } of troublesOf(truth)) {
       const isAbout = ({ subject: { id, name } }: Finding): boolean =>
         [subject].flat().some((one) => one === id || one === name);
       if (findings.some((finding) => codes.includes(finding.code) && isAbout(finding))) continue;
       const since = this.unsaid.get(what) ?? truth.now;
       unsaid.set(what, since);
-      if (truth.now - since >= UNSAID_FOR)
+      if (truth.now - since >= within)
         throw new Violation('E3 findings are complete', `${what}: no finding has said so since ${since / SECOND} s`);
     }
     this.unsaid = unsaid;
@@ -75,10 +79,24 @@ function* troublesOf(truth: TrueState): Generator<Trouble> {
   for (const service of truth.services)
     if (truth.lacksTasks(service))
       yield { what: `${service.spec.annotations.name} lacks tasks`, codes: SHORTAGE, subject: service.id };
+  if (truth.leader?.hardwareState.clock.since === 0) yield* longTimers(truth);
   for (const connection of truth.cluster.fabric.state.connections.values()) {
     const subject = unreachedServices(connection, truth);
     if (subject.length > 0) yield { what: `requests ${connection.key} fail`, codes: ['requests-failing'], subject };
   }
+}
+
+/** Yields the leader's delays and monitor periods that have more than a minute to go. */
+function* longTimers(truth: TrueState): Generator<Trouble> {
+  for (const kind of ['restart.delay', 'update.delay', 'update.monitor'])
+    for (const { at, seq, data, incarnation } of pendingTimers(truth, kind)) {
+      if (at - truth.now < 60 * SECOND || incarnation.group !== truth.leader?.name) continue;
+      const { serviceId, taskId } = (data as { data: { serviceId?: string; taskId?: string } }).data;
+      const service = truth.service(serviceId ?? truth.tasks.find(({ id }) => id === taskId)?.serviceId ?? '');
+      // A paused update lets its last delay run out, and waits for nothing.
+      if (service && (taskId || !service.updateStatus?.state.endsWith('paused')))
+        yield { what: `the ${kind} ${seq} is long`, codes: ['long-wait'], subject: service.id, within: 8 * SECOND };
+    }
 }
 
 /** The only manager of a swarm needs no cable. */

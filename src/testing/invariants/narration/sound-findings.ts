@@ -13,7 +13,8 @@ import type { Fault } from '../../../protocol/faults.ts';
 import type { ExitFigures, Finding, FindingCode, FindingOf, NodeOutage } from '../../../protocol/finding.ts';
 import { idIn } from './full-trace.ts';
 import { loadClaims } from './load-claims.ts';
-import { type Claims, isDuration, type Observation, requireClaims, SECOND } from './observation.ts';
+import { type Claims, type Observation, requireClaims, SECOND } from './observation.ts';
+import { decisionClaims, waitClaims } from './reason-claims.ts';
 import { isWanted, raftOf } from './true-state.ts';
 
 type ClaimsOf<Code extends FindingCode> = (finding: FindingOf<Code>, observation: Observation) => Claims;
@@ -154,20 +155,6 @@ const CLAIMS: { [Code in FindingCode]: ClaimsOf<Code> } = {
     };
   },
 
-  'rotation-blocked': ({ subject: { id } }, { truth }) => {
-    const [cluster] = truth.manager?.store.all('cluster') ?? [];
-    const { status, description } = truth.node(id) ?? {};
-    return {
-      'the node is Down': status?.state === 'down',
-      'it lacks a certificate from a new root':
-        Boolean(cluster?.rootRotation) && description?.tls?.issuer.publicKey !== cluster?.rootRotation?.to.publicKey,
-    };
-  },
-  'demotion-blocked': ({ subject: { id, name }, figures: { unreachable } }, { truth }) => ({
-    'it is to become a worker': truth.node(id)?.spec.desiredRole === 'worker',
-    'it is still a member': truth.members.some(({ host }) => host === name),
-    'the reachable ones among the rest are no majority': unreachable.length >= (truth.members.length - 1) / 2,
-  }),
   'join-pending': ({ subject: { name }, since, figures }, { truth, trace }) => {
     const { localState, identity } = truth.machine(name)?.swarm.state ?? {};
     const join = trace.last('swarm.join', ({ machine }) => machine === name);
@@ -686,17 +673,11 @@ const CLAIMS: { [Code in FindingCode]: ClaimsOf<Code> } = {
         .some(({ id, status }) => status.state === TaskState.running && builds.some(({ tasks }) => tasks.includes(id))),
     };
   },
-  'stop-waiting': ({ since, figures: { node, isTask, signal, graceSeconds } }, { truth }) => {
-    const signalled = [...(truth.machine(node)?.runtime.state.containers.values() ?? [])].filter(
-      ({ state, stopping }) =>
-        (state === 'running' || state === 'paused') && stopping?.since === since && stopping.signal === signal,
-    );
-    return {
-      'a container got that signal then, and runs on': signalled.length > 0,
-      'it is a task exactly if it says so': signalled.some(({ taskId }) => isTask === (taskId !== null)),
-      'it has that grace period': signalled.some(({ stopping }) => isDuration(graceSeconds, since, stopping?.killAt)),
-    };
-  },
+  'long-wait': waitClaims,
+  'stop-waiting': waitClaims,
+  'rotation-blocked': waitClaims,
+  'demotion-blocked': waitClaims,
+  'setting-decided': decisionClaims,
   'update-drops-requests': ({ subject, since }, { truth }) => ({
     'its spec has no health check':
       (truth.service(subject.id)?.spec.task.container.health?.test[0] ?? 'NONE') === 'NONE',

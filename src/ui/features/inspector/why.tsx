@@ -4,6 +4,7 @@ import { t } from '@lingui/core/macro';
 import { ChevronRight } from 'lucide-react';
 import { findingsAbout, type Inspected } from '../../../diagnosis/why/inspected.ts';
 import type { Question } from '../../../diagnosis/why/questions/questions.ts';
+import { reasonsAbout } from '../../../diagnosis/why/reasons-about.ts';
 import { mergeChains, walkCauses, withDecision } from '../../../diagnosis/why/why-chain.ts';
 import { type EventId, isKind, type TraceEvent } from '../../../protocol/events.ts';
 import { well } from '../../components/surfaces.ts';
@@ -19,6 +20,7 @@ import { fetchEvents } from '../../state/worker-client.ts';
 import { CauseChain } from './cause-chain.tsx';
 import { ElectionTable, SchedulerDecision, UpdateTable } from './evidence.tsx';
 import { FindingList } from './finding-list.tsx';
+import { ReasonList } from './reason-list.tsx';
 import { useLoaded } from './use-loaded.ts';
 import type { QuestionState } from './use-questions.ts';
 
@@ -37,8 +39,9 @@ export function Why({ inspected, known: { own, questions, isLoaded }, asked, onA
   const hasWholeHistory = useCapability('wholeHistory');
   const findings = currentFindings();
   const objectFindings = findingsAbout(inspected, findings);
+  const reasons = reasonsAbout(inspected, useCluster.getState().snapshot);
   if (!isLoaded) return null;
-  if (!question && objectFindings.length === 0)
+  if (!question && objectFindings.length + reasons.waits.length + reasons.decisions.length === 0)
     return (
       <p className="text-t2">
         {hasWholeHistory ? t`The log has no events about it.` : t`Nothing has happened to it since the page connected.`}
@@ -48,6 +51,7 @@ export function Why({ inspected, known: { own, questions, isLoaded }, asked, onA
     <>
       <FindingList own={objectFindings} findings={findings} />
       {question && <Answer question={question} own={inspected.kind === 'task' ? own : noEvents} />}
+      <ReasonList {...reasons} />
       {inspected.kind === 'service' && <UpdateTable service={inspected.service} own={own} />}
       <QuestionList name={t`Other questions`} questions={questions.filter((one) => one !== question)} onAsk={onAsk} />
     </>

@@ -114,6 +114,10 @@ export class RestartSupervisor {
     const mustWaitForStop = node?.status.state !== 'down' && task.status.state <= TaskState.running;
     // The tasks of a drained node skip the delay, because they did not fail.
     const restartDelay = node?.spec.availability === 'drain' ? 0 : task.spec.restart.delay;
+    if (restartDelay > 0)
+      this.context.decided(
+        decisionOnTasks('delayed', [task], transaction, durationSetting(task, 'restart-delay', restartDelay)),
+      );
     this.delayStart(transaction, mustWaitForStop ? task : null, replacement.id, restartDelay);
   }
 
