@@ -1,5 +1,6 @@
 /** Recognises commands in the text of a lab sheet (an imported tutorial), with regular expressions. */
 import { isOneEditApart } from '../../lib/spelling-suggestions.ts';
+import type { Role } from './sheet.ts';
 
 /** Only the beginning of a line is examined, so that a hostile one takes no longer than any other. */
 export const MAX_EXAMINED_LENGTH = 500;
@@ -66,6 +67,10 @@ export const needsManager = (command: string): boolean =>
     command,
   );
 
+/** Other commands, such as `curl`, often have the host that the prose names as their target. */
+export const ACTS_ON_ITS_HOST = /^(docker|systemctl|service|hostname\w*|ip) /;
+export const USES_CONTAINER = /^docker (container )?(exec|stop|kill|rm|logs|top|restart) /;
+
 /** Returns the host to which a command logs in, without running anything there. */
 export const loginHostOf = (command: string): string | undefined =>
   /^(?:docker-machine ssh|vagrant ssh|multipass shell|ssh(?: -[ipol] \S+)*) (?:\S+@)?([\w.-]+|<[^<>]+>)$/.exec(
@@ -105,3 +110,12 @@ export const withoutCloudId = (name: string): string => name.replace(/-[\da-f]{8
 export const isManagerName = (name: string): boolean =>
   /manager|master|leader|mgr|ma[iî]tre|maestro|gerente|^m\d+$/i.test(name);
 export const isWorkerName = (name: string): boolean => /worker|slave|wrk|agent|^w\d+$/i.test(name);
+
+/** Returns the role that a name such as `worker1` suggests, if any. */
+export function roleNamed(name: string): Role | undefined {
+  if (isWorkerName(name)) return 'Worker';
+  return isManagerName(name) ? 'Manager' : undefined;
+}
+
+/** Matches a placeholder such as `<token from manager>` (French `du`, Spanish `del`), whose role is not the token's. */
+export const NAMES_ITS_SOURCE = /from|du |del /i;

@@ -8,36 +8,28 @@ import { LAPTOP } from '../../protocol/start.ts';
 import {
   isInit,
   isJoin,
-  isManagerName,
   isWorkerName,
   loginHostOf,
+  NAMES_ITS_SOURCE,
   needsManager,
+  roleNamed,
   sshHostOf,
+  USES_CONTAINER,
   withoutCloudId,
 } from './command-shapes.ts';
 import { createdMachines } from './guess-setup.ts';
 import { removeRunButton } from './name-files.ts';
-import { hostLists, hostsInProse, type NamedHosts, placeInProse, type StatedPlace } from './prose-hosts.ts';
-import { joinRoleInProse, rolesInProse } from './prose-roles.ts';
+import { ProseGuide } from './prose-guide.ts';
+import { hostsInProse, type NamedHosts } from './prose-hosts.ts';
 import { commandSegment, type Segment } from './read-code.ts';
 import type { Listing } from './read-prose.ts';
 import type { Role, SheetDocument, SheetSetup } from './sheet.ts';
 
 const JOIN_COMMAND = 'docker swarm join --token <token> <manager-ip>:2377';
-/** Other commands, such as `curl`, often have the host that the prose names as their target. */
-const ACTS_ON_ITS_HOST = /^(docker|systemctl|service|hostname\w*|ip) /;
 const LISTS_CONTAINERS = /^docker (ps|container (ls|ps))\b/;
 const CREATES_CONTAINER = /^docker[ -](container )?(run|create|compose) /;
-const USES_CONTAINER = /^docker (container )?(exec|stop|kill|rm|logs|top|restart) /;
 const PRINTS_REMARK = /^echo [^|>$`;&]*$/;
 const ADVERTISED_MACHINE = /-addr[ =]"?(?:\$\(|`)docker-machine ip ([\w.-]+)/;
-const CUTS_OFF_ITS_HOST = /^(reboot|poweroff|shutdown|halt|iptables|ufw)\b/;
-const STOPS = /^(systemctl stop docker|service docker stop|poweroff|shutdown(?! -r)|halt|docker-machine (stop|kill))\b/;
-const STARTS = /^(systemctl (re)?start docker|service docker (re)?start|docker-machine (re)?start)\b/;
-/** A block with such a command says by itself where it runs. */
-const CHOOSES_HOST = /docker-machine |^(eval|for|ssh|vagrant|multipass|exit|logout)\b/;
-const REPEATS = /\b(repeat|same|likewise|wiederhol\w+)\b/i;
-const NOWHERE: StatedPlace = { hosts: [], isCertain: false, expectsError: false };
 const LEAVES = /^docker swarm leave( -f| --force)?$/;
 
 /** The constructor does all the work: it sets `host` on every segment in place, and may add or disable commands. */
@@ -52,19 +44,9 @@ export class HostAssignment {
   readonly managers = new Set<string>();
   /** The role that the text gives a join, by `joinKey`. It wins over what the token suggests. */
   readonly statedRoles = new Map<string, Role>();
-  /** The roles that the text has given hosts by name so far. */
-  readonly #plannedRoles = new Map<string, Role>();
-  /** The hosts for which the text means a join that it shows only once, each with that join. */
-  readonly #alsoJoining = new Map<string, { after: Segment; role: Role | undefined }>();
-  /** The hosts whose daemon the sheet has stopped. */
-  readonly #stopped = new Set<string>();
-  /** False for saved sheets whose corrections and ticks refer to the parts of an earlier release. */
+  readonly #guide: ProseGuide;
+  /** False for a saved sheet whose corrections and ticks refer to the parts of an earlier release. */
   readonly #followsProse: boolean;
-  /** Where the text has sent the reader for the present command, and the role that it gives a join there. */
-  #place = NOWHERE;
-  #joinRole: Role | undefined;
-  /** The manager to which the text has last sent the reader. */
-  #chosenManager: string | undefined;
   readonly #tokens: ReadonlyMap<string, Role>;
   readonly #members = new Map<string, Role>();
   /** The `joinKey` of each join so far. */
@@ -97,6 +79,8 @@ export class HostAssignment {
     this.#hasFormat1Parts = hasFormat1Parts === true;
     this.#followsProse = !hasFormat1Parts && !hasFormat2Parts;
     this.hosts = [...setup.hosts];
+    const swarm = { hosts: this.hosts, members: this.#members, leader: (): string => this.#leader };
+    this.#guide = new ProseGuide(swarm, /* isMuted */ !this.#followsProse);
     this.#tokens = tokens;
     this.#isLaptop = setup.start === 'laptop';
     this.#hasMachines = !this.#isLaptop;
@@ -116,9 +100,9 @@ export class HostAssignment {
       const echoes = listing.segments.filter(({ command, host }) => !host && PRINTS_REMARK.test(command));
       let named = this.#namedIn(listing.precedingText);
       this.#readProse(listing.precedingText, listing);
-      const repeated = this.#repetitions(listing);
+      const repeated = this.#login || this.#dockerHost ? [] : this.#guide.repetitions(listing);
       listing.segments = [...listing.segments, ...repeated].flatMap((segment) => {
-        if (segment.comments) this.#readProse(segment.comments, listing, /* isComment */ true);
+        if (segment.comments) this.#readProse(segment.comments, listing, { isComment: true });
         const inComments = this.#namedIn(segment.comments ?? '');
         if (inComments.hosts.length > 0) named = inComments;
         if (segment.kind !== 'command') return [segment];
@@ -129,7 +113,7 @@ export class HostAssignment {
           return named.hosts.flatMap((host) => this.#assignHost({ ...segment, host }, [], showsNotManagerError));
         return this.#assignHost(segment, named.hosts, showsNotManagerError);
       });
-      this.#noteFurtherJoins(listing, listings[index + 1]);
+      this.#guide.noteSharedJoin(listing, listings[index + 1]);
       const firstRealCommand = listing.segments.find(({ command }) => command !== '' && !PRINTS_REMARK.test(command));
       for (const echoSegment of echoes) echoSegment.host = firstRealCommand?.host ?? echoSegment.host;
     }
@@ -158,81 +142,10 @@ export class HostAssignment {
     return hostsInProse(text, this.hosts, workers);
   }
 
-  #roleOf(host: string): Role | undefined {
-    return (
-      this.#members.get(host) ?? this.#alsoJoining.get(host)?.role ?? this.#plannedRoles.get(host) ?? roleNamed(host)
-    );
-  }
-
-  /** Where a manager's command runs if its text names no host. */
-  get #manager(): string {
-    const running = [this.#chosenManager ?? this.#leader, this.#leader, ...this.hosts].find(
-      (host) => (host === this.#leader || this.#roleOf(host) === 'Manager') && !this.#stopped.has(host),
-    );
-    return running ?? this.#leader;
-  }
-
-  /** Takes in what the text above a block, or a comment in it, says about hosts and roles. */
-  #readProse(text: string, { segments }: Listing, isComment = false): void {
-    if (!this.#followsProse) return;
-    const commands = segments.map(({ command }) => command);
-    if (!commands.some((command) => /node (promote|demote|update)/.test(command)))
-      for (const [host, role] of rolesInProse(text, this.hosts)) this.#plannedRoles.set(host, role);
-    this.#joinRole = joinRoleInProse(text) ?? (isComment ? this.#joinRole : undefined);
-    const place = placeInProse(text, this.hosts);
-    if (isComment && place.hosts.length === 0 && !place.manager) return;
-    const isManager = (host: string): boolean => this.#roleOf(host) === 'Manager' && !this.#stopped.has(host);
-    // In a swarm that the sheet does not build, a host on which it runs a manager's command is a manager.
-    const mayBeManager = (host: string): boolean => isManager(host) || (place.isCertain && !this.#roleOf(host));
-    const hasManagerCommand = commands.some(needsManager);
-    const isImpossible = hasManagerCommand && !isComment && !place.hosts.some(mayBeManager) && !place.expectsError;
-    this.#place = isImpossible || commands.some((command) => CHOOSES_HOST.test(command)) ? NOWHERE : place;
-    if (place.manager === 'leader' && place.hosts.length === 0 && this.#stopped.size === 0)
-      this.#chosenManager = undefined;
-    if (place.manager === 'other')
-      this.#chosenManager = this.hosts.find((host) => host !== this.#leader && isManager(host)) ?? this.#chosenManager;
-    const chosen = this.#place.hosts.find(hasManagerCommand ? mayBeManager : isManager);
-    const staysThere = hasManagerCommand || (place.isCertain && place.hosts.length === 1);
-    if (chosen && staysThere && !commands.some(isJoin)) {
-      this.#chosenManager = chosen;
-      if (!this.#roleOf(chosen)) this.#plannedRoles.set(chosen, 'Manager');
-      if (this.#login !== chosen) this.#login = undefined;
-    }
-  }
-
-  /** Returns copies of a block's commands for the further hosts of "on node2 and node3". */
-  #repetitions({ segments, inline }: Listing): Segment[] {
-    const { hosts, isCertain } = this.#place;
-    const own = segments.filter(({ kind }) => kind === 'command');
-    const isForOneHost = ({ command, host, comments = '' }: Segment): boolean =>
-      host !== undefined ||
-      hostLists(comments, this.hosts).length > 0 ||
-      [needsManager, isInit, isJoin].some((is) => is(command)) ||
-      USES_CONTAINER.test(command) ||
-      !(isCertain || actsOnItsHost(command));
-    const isWrittenOut = new Set(own.map(({ command }) => command)).size < own.length;
-    if (hosts.length < 2 || inline || this.#login || this.#dockerHost || isWrittenOut || own.some(isForOneHost))
-      return [];
-    for (const segment of own) segment.host = hosts[0]!;
-    return hosts.slice(1).flatMap((host) => own.map((segment) => ({ ...segment, host })));
-  }
-
-  /** Notes the hosts that are to run a block's join too, by its text or by a "repeat this on node3" below it. */
-  #noteFurtherJoins({ segments, precedingText }: Listing, next: Listing | undefined): void {
-    const join = segments.findLast(({ command, kind }) => kind === 'command' && isJoin(command));
-    if (!join || !this.#followsProse) return;
-    const repeats = (next?.precedingText ?? '').split(/\n|\. /).filter((sentence) => REPEATS.test(sentence));
-    for (const text of [precedingText, ...repeats]) {
-      const [stated, lists] = [rolesInProse(text, this.hosts), hostLists(text, this.hosts)];
-      const meansAll =
-        lists.length === 0 && /\b(others?|remaining|each|all|both)\b/i.test(text) && joinRoleInProse(text);
-      const meant = text === precedingText ? lists.filter(({ hosts }) => hosts.includes(join.host!)) : lists;
-      for (const host of meansAll ? this.hosts : meant.flatMap(({ hosts }) => hosts)) {
-        if (this.#members.has(host) || (meansAll && this.#roleOf(host))) continue;
-        const role = stated.get(host) ?? joinRoleInProse(text) ?? this.#roleOf(host) ?? this.#members.get(join.host!);
-        this.#alsoJoining.set(host, { after: join, role });
-      }
-    }
+  /** A text that sends the reader to a manager ends a login elsewhere. */
+  #readProse(text: string, listing: Listing, options?: { isComment: boolean }): void {
+    const manager = this.#guide.read(text, listing, options);
+    if (manager && manager !== this.#login) this.#login = undefined;
   }
 
   /**
@@ -257,7 +170,8 @@ export class HostAssignment {
     if (command.startsWith('docker-machine') || environment) this.#login = undefined;
     if (environment) this.#dockerHost = this.#hostNamed(environment[1]);
     if (command.includes('join-token')) this.#askedRole = /join-token.* manager/.test(command) ? 'Manager' : 'Worker';
-    if (needsManager(command) && !showsNotManagerError && !this.#isLoggedInToManager()) this.#login = undefined;
+    if (needsManager(command) && !showsNotManagerError && !this.#guide.isManager(this.#login ?? ''))
+      this.#login = undefined;
     const given = this.#hostNamed(segment.host);
     const isAccountedFor = (host: string): boolean => this.#members.has(host) || this.#prompted.has(host);
     if (!given && isJoin(command) && this.#prompted.size > 0 && this.hosts.every(isAccountedFor)) {
@@ -287,23 +201,13 @@ export class HostAssignment {
     }
     if (daemon !== segment.host) this.daemons.set(command, daemon);
     // Sheets list the nodes on a worker to show that it refuses.
-    if (needsManager(command) && !showsNotManagerError && !this.#isRefused(daemon))
-      if (command !== 'docker node ls' || daemon === this.#chosenManager) this.managers.add(daemon);
+    const mayBeRefused = command === 'docker node ls' && daemon !== this.#guide.chosenManager;
+    const isRefused = showsNotManagerError || daemon === this.#guide.refusingWorker;
+    if (needsManager(command) && !isRefused && !mayBeRefused) this.managers.add(daemon);
     if (isInit(command)) this.#formedFrom = segment.host;
     if (LISTS_CONTAINERS.test(command) || CREATES_CONTAINER.test(command)) this.#containerHost = segment.host;
     this.#trackMembership(command, daemon);
     return [segment];
-  }
-
-  /** Returns true if the text sends the reader to a worker, to see a manager's command fail. */
-  #isRefused(host: string): boolean {
-    const { hosts, isCertain, expectsError } = this.#place;
-    return isCertain && expectsError && hosts.includes(host) && this.#roleOf(host) === 'Worker';
-  }
-
-  #isLoggedInToManager(): boolean {
-    const login = this.#login ?? '';
-    return (this.#followsProse ? this.#roleOf(login) : this.#members.get(login)) === 'Manager';
   }
 
   /** Puts a command in front of the segment that points `DOCKER_HOST` at the machine. */
@@ -323,49 +227,41 @@ export class HostAssignment {
    * Chooses a host for a command whose prompt names none, from its kind, the login and the hosts that the text names.
    */
   #guess(command: string, named: readonly string[], showsNotManagerError: boolean): string {
-    const { hosts: stated, isCertain } = this.#place;
+    const { hosts: stated, isCertain } = this.#guide.place;
     const candidates = [...(this.#login ? [this.#login] : []), ...(isCertain ? stated : []), ...named];
     const worker = this.hosts.find((host) => this.#members.get(host) === 'Worker');
     if (isInit(command))
       return (this.#isLaptop ? candidates.find((host) => !isWorkerName(host)) : undefined) ?? this.#leader;
     if (isJoin(command))
-      return (
-        candidates.find((host) => !this.#members.has(host)) ??
-        this.#nextToJoin(this.#joinRole ?? this.#roleIn(command) ?? 'Worker')
-      );
+      return candidates.find((host) => !this.#members.has(host)) ?? this.#nextToJoin(this.#roleIn(command) ?? 'Worker');
     if (needsManager(command) && showsNotManagerError) return candidates[0] ?? worker ?? this.#leader;
-    if (needsManager(command))
-      return (
-        this.#login ??
-        stated.find((host) => this.#isRefused(host)) ??
-        (this.#followsProse ? this.#manager : this.#leader)
-      );
+    if (needsManager(command)) return this.#login ?? this.#guide.refusingWorker ?? this.#guide.manager;
     if (isCertain && stated.length > 0) return stated[0]!;
     if (command.endsWith('swarm leave'))
       return candidates.find((host) => this.#members.get(host) !== 'Manager') ?? worker ?? this.hosts.at(-1)!;
     const isOnNamed =
-      (named.length === 1 || (named.length > 1 && !named.includes(this.#leader))) &&
-      (this.#followsProse ? actsOnItsHost(command) : ACTS_ON_ITS_HOST.test(command));
-    if (!this.#login && stated.length === 1 && actsOnItsHost(command)) return stated[0]!;
+      (named.length === 1 || (named.length > 1 && !named.includes(this.#leader))) && this.#guide.actsOnItsHost(command);
+    if (!this.#login && stated.length === 1 && this.#guide.actsOnItsHost(command)) return stated[0]!;
     const ofContainer = USES_CONTAINER.test(command) ? this.#containerHost : undefined;
-    return this.#login ?? (isOnNamed ? named[0]! : (ofContainer ?? this.#terminal));
+    return (
+      this.#login ??
+      (isOnNamed ? named[0]! : (ofContainer ?? this.#guide.terminal(this.#formedFrom ?? this.defaultHost)))
+    );
   }
 
-  /** Where the reader is: on the manager that they were last sent to, or where they have created the swarm. */
-  get #terminal(): string {
-    const home = this.#formedFrom ?? this.defaultHost;
-    return this.#chosenManager || this.#stopped.has(home) ? this.#manager : home;
-  }
-
+  /** Returns the role of a join. The text wins over an abbreviated token, which can stand for both roles. */
   #roleIn(command: string): Role | undefined {
     const token = /--token[ =](<[^>]*>|[^\s"']+)/.exec(command)?.[1] ?? '';
-    return this.#tokens.get(token) ?? roleNamed(token);
+    const ofToken = this.#tokens.get(token) ?? roleNamed(token);
+    const isCertain = /^SWMTKN-1-[a-z\d]{20}/.test(token) || (roleNamed(token) && !NAMES_ITS_SOURCE.test(token));
+    return isCertain ? (ofToken ?? this.#guide.joinRole) : (this.#guide.joinRole ?? ofToken);
   }
 
   /** Returns a host outside the swarm whose name suits the role or suggests none. Adds a host if necessary. */
   #nextToJoin(role: Role): string {
     const free = this.hosts.filter((host) => !this.#members.has(host) && !this.#prompted.has(host));
-    const fitting = free.find((host) => this.#roleOf(host) === role) ?? free.find((host) => !this.#roleOf(host));
+    const fitting =
+      free.find((host) => this.#guide.roleOf(host) === role) ?? free.find((host) => !this.#guide.roleOf(host));
     if (fitting || this.#isLaptop || this.hosts.length >= maxMachines) return fitting ?? free[0] ?? this.hosts.at(-1)!;
     let number = this.hosts.length + 1;
     while (this.#hostNamed(`node${number}`)) number++;
@@ -380,13 +276,11 @@ export class HostAssignment {
       this.#members.set(daemon, 'Manager');
     } else if (isJoin(command)) {
       const key = joinKey(daemon, command);
-      const role = this.#joinRole ?? this.#roleIn(command) ?? this.#roleOf(daemon) ?? this.#askedRole;
+      const role = this.#roleIn(command) ?? this.#guide.roleOf(daemon) ?? this.#askedRole;
       // The same command cannot have two tokens on one host, so the first stands.
-      if (!this.#joins.has(key) && (this.#joinRole || (this.#followsProse && this.roles.has(daemon))))
+      if (!this.#joins.has(key) && (this.#guide.joinRole || (this.#followsProse && this.roles.has(daemon))))
         this.statedRoles.set(key, role);
       this.#joins.add(key);
-      this.#plannedRoles.delete(daemon);
-      this.#alsoJoining.delete(daemon);
       this.#members.set(daemon, role);
       if (!this.roles.has(daemon)) this.roles.set(daemon, role);
     } else if (command.includes('swarm leave')) this.#members.delete(daemon);
@@ -394,9 +288,7 @@ export class HostAssignment {
       for (const host of this.#namedIn(command).hosts) this.#members.set(host, 'Manager');
     else if (command.includes('node demote'))
       for (const host of this.#namedIn(command).hosts) this.#members.set(host, 'Worker');
-    const target = command.startsWith('docker-machine') ? this.#namedIn(command).hosts : [daemon];
-    if (this.#followsProse && STOPS.test(command)) for (const host of target) this.#stopped.add(host);
-    if (STARTS.test(command)) for (const host of target) this.#stopped.delete(host);
+    this.#guide.noteCommand(command, /^docker-machine (?!ssh)/.test(command) ? this.#namedIn(command).hosts : [daemon]);
     const successor = this.hosts.find((host) => this.#members.get(host) === 'Manager');
     if (successor && this.#members.get(this.#leader) !== 'Manager') this.#leader = successor;
   }
@@ -418,7 +310,7 @@ export class HostAssignment {
     );
     const comments = `# ${t`Added, because the sheet has no command that joins this host.`}`;
     for (const host of unjoined.toReversed()) {
-      const { after, role = this.#plannedRoles.get(host) } = this.#alsoJoining.get(host) ?? {};
+      const { after, role } = this.#guide.plannedJoin(host);
       if (role || this.managers.has(host)) this.roles.set(host, role ?? 'Manager');
       const { listing, segment } = joins.find((join) => join.segment === after && !join.listing.inline) ?? anchor;
       const at = listing.segments.indexOf(segment) + 1;
@@ -428,12 +320,4 @@ export class HostAssignment {
   }
 }
 
-const actsOnItsHost = (command: string): boolean => ACTS_ON_ITS_HOST.test(command) || CUTS_OFF_ITS_HOST.test(command);
-
 export const joinKey = (host: string, command: string): string => `${host} ${command}`;
-
-/** Returns the role that a name such as `worker1` suggests, if any. */
-export function roleNamed(name: string): Role | undefined {
-  if (isWorkerName(name)) return 'Worker';
-  return isManagerName(name) ? 'Manager' : undefined;
-}

@@ -39,6 +39,10 @@ test.each([
   ['Führe das auf node2 und node3 aus, damit sie als Manager beitreten:', '2M 3M 4W'],
   ['Run it on node2 to reach node1, which is the manager:', '2W 3W 4W'],
   ['On node2 and node3. We promote them later, so that they become managers:', '2W 3W 4W'],
+  ['This machine now acts as a manager. Run this on node2:', '2W 3W 4W'],
+  ['On node2, run what the host that serves as the manager has printed:', '2W 3W 4W'],
+  ['node1 has become a manager, so join node2:', '2W 3W 4W'],
+  ['Join node2 as a worker, and node3 as a manager:', '2W 3M 4W'],
   ['A node joins as a worker or as a manager. On node2:', '2W 3W 4W'],
 ])('%j', (lead, expected) => {
   expect(
@@ -64,6 +68,11 @@ test('the text wins over an abbreviated token, and a host can rejoin in another 
   const rejoin =
     block('On node2:', 'docker swarm leave') + block('Join node2 as a manager:', JOIN.replace('xxxx', 'yyyy'));
   expect(joins(INIT + block('On node2, node3 and node4:', JOIN) + rejoin)).toBe('2W 3W 4W 2M');
+});
+
+test("a placeholder's own role wins over the text", () => {
+  const both = ['manager', 'worker'].map((role) => `docker swarm join --token <${role}-token> 10.1.1.1:2377`);
+  expect(joins(INIT + block('Add a manager, and then the rest:', both.join('\n')))).toBe('2M 4W 3W');
 });
 
 const FORMED = INIT + block('Join node2 and node3 as managers:', JOIN) + block('Join node4 as a worker:', JOIN);

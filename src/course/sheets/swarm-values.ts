@@ -2,8 +2,8 @@
 import { t } from '@lingui/core/macro';
 import type { MachineView, Snapshot } from '../../protocol/snapshot.ts';
 import { isLaptop } from '../../protocol/start.ts';
-import { isJoin } from './command-shapes.ts';
-import { joinKey, roleNamed } from './place-commands.ts';
+import { isJoin, NAMES_ITS_SOURCE, roleNamed } from './command-shapes.ts';
+import { joinKey } from './place-commands.ts';
 import type { FilledPiece, Sheet } from './sheet.ts';
 import { taskAddressValue } from './task-addresses.ts';
 
@@ -42,8 +42,7 @@ export function tokenValue({
   daemon,
   snapshot,
 }: WordInContext): Replacement {
-  // A placeholder's name can give the role, except in `<token from manager>` (French `du`, Spanish `del`).
-  const isPlaceholder = !/^SWMTKN-1-[a-z\d]{20}/.test(written) && !/from|du |del /i.test(written);
+  const isPlaceholder = !/^SWMTKN-1-[a-z\d]{20}/.test(written) && !NAMES_ITS_SOURCE.test(written);
   const sshTarget = /^ssh (?:-\w \S+ )*(?:\S+@)?(\S+) /.exec(command)?.[1];
   // The clues, the most reliable first: the sheet's text, its output, the placeholder's name, and the host that joins.
   const authorsHost = author.hosts[setup.hosts.indexOf(daemon)] ?? daemon;
