@@ -12,6 +12,7 @@ import { MAX_PROGRESS_FILE, mergeProgress, readProgressFile } from '../../featur
 import { sceneWithId } from '../../features/presenting/catalogue.ts';
 import { beginTalk } from '../../features/presenting/presenter-state.ts';
 import { parseAssignment, unpackAssignment } from '../../player/homework/assignment-transfer.ts';
+import { mergeHomework } from '../../player/homework/homework-copy.ts';
 import { openAssignment } from '../../player/homework/open-assignment.ts';
 import { markShared, saveAssignment, useOwnAssignments } from '../../player/homework/own-assignments.ts';
 import { openLesson } from '../../player/play/open-lesson.ts';
@@ -106,9 +107,12 @@ function saveTeacherCopy(opened: Assignment): unknown {
 
 function addProgress(text: string): void {
   if (text.length > MAX_PROGRESS_FILE) throw new Error(t`This file is too large to be a progress file.`);
-  const opened = readProgressFile(text);
+  const { assignments = [], ...opened } = readProgressFile(text);
+  for (const copy of assignments) mergeHomework(copy);
   const merged = mergeProgress(useLesson.getState().progress, opened);
   saveProgress(merged);
   const [inFile, done] = [pathProgress(requiredLessons, opened).done, pathProgress(requiredLessons, merged).done];
-  showOpenOutcome(t`Progress merged. Lessons completed in the file: ${inFile}. In total: ${done}.`);
+  const titles = assignments.map(({ assignment }) => assignment.title).join(', ');
+  const outcome = t`Progress merged. Lessons completed in the file: ${inFile}. In total: ${done}.`;
+  showOpenOutcome(titles ? `${outcome} ${t`These assignments are under Learn, with their work: ${titles}.`}` : outcome);
 }

@@ -26,6 +26,7 @@ import { showGuide } from '../../state/dock.ts';
 import { useGuide } from '../../state/guide.ts';
 import { endTitle } from './end-title.ts';
 import { ObstacleTitle } from './obstacle-notice.tsx';
+import { finishAndSaveCopy, useSavesCopy } from './save-copy.ts';
 
 export default function LessonBar(): JSX.Element {
   const step = useLesson(stepOf);
@@ -41,6 +42,7 @@ export default function LessonBar(): JSX.Element {
   const hasFeedback = useLesson(({ lesson, stepIndex }) =>
     Boolean(step?.predict ?? (lesson && carriedQuestion(lesson, stepIndex))),
   );
+  const savesCopy = useSavesCopy();
   const open = (): void => showGuide();
   const calmBackground = mistakeHint ? 'bg-accent-soft' : 'bg-card';
   return (
@@ -66,10 +68,10 @@ export default function LessonBar(): JSX.Element {
         <Button
           variant="primary"
           size="large"
-          onClick={hasFeedback ? open : nextStep}
+          onClick={hasFeedback ? open : savesCopy ? finishAndSaveCopy : nextStep}
           className="h-auto! rounded-card!"
         >
-          {hasFeedback ? t`See the answer` : t`Next`}
+          {hasFeedback ? t`See the answer` : savesCopy ? t`Finish and save a copy` : t`Next`}
         </Button>
       )}
     </div>

@@ -6,6 +6,7 @@ import { nextStep } from '../../player/play/lesson-controller.ts';
 import { playUnlessHeld } from '../../player/play/step-presentation.ts';
 import { canContinue, type LessonState, stepOf, useLesson, visitOf } from '../../player/store/lesson-store.ts';
 import { requestedPlayback, useCluster } from '../../state/cluster-store.ts';
+import { finishAndSaveCopy, useSavesCopy } from './save-copy.ts';
 
 /** Returns true if the button resumes playback: in a step that pauses at decisions, or once the goals are met. */
 function resumesPlayback(state: LessonState, isPlaying: boolean): boolean {
@@ -20,6 +21,8 @@ export function PrimaryButton({ ref }: { ref: Ref<HTMLButtonElement> }): JSX.Ele
   const isContinue = useLesson((state) => resumesPlayback(state, isPlaying));
   const isReady = useLesson(canContinue);
   const isLast = useLesson((state) => state.stepIndex + 1 === state.lesson?.steps.length);
+  const savesCopy = useSavesCopy();
+  const finishLabel = savesCopy ? t`Finish and save a copy` : t`Finish`;
   return (
     <Button
       ref={ref}
@@ -28,10 +31,10 @@ export function PrimaryButton({ ref }: { ref: Ref<HTMLButtonElement> }): JSX.Ele
       shortcut="PageDown"
       disabled={!isReady && !isContinue}
       aria-disabled={(isContinue && isPlaying) || undefined}
-      onClick={isContinue ? playUnlessHeld : nextStep}
-      className={`ml-auto grow scrolling:h-8 ${isContinue ? 'max-w-fit' : 'max-w-20'}`}
+      onClick={isContinue ? playUnlessHeld : savesCopy ? finishAndSaveCopy : nextStep}
+      className={`ml-auto grow scrolling:h-8 ${isContinue || savesCopy ? 'max-w-fit' : 'max-w-20'}`}
     >
-      {isContinue ? t`Continue` : isLast ? t`Finish` : t`Next`}
+      {isContinue ? t`Continue` : isLast ? finishLabel : t`Next`}
     </Button>
   );
 }

@@ -35,45 +35,49 @@ const WORK_KEY_PREFIX = 'swarmscope.homework.work.';
 const json = v.pipe(v.string(), v.parseJson());
 const step = v.pipe(v.number(), v.safeInteger(), v.minValue(0));
 
-const receivedSchema = v.pipe(
-  json,
-  v.object({
-    assignment: v.object({
-      id: v.string(),
-      title: v.string(),
-      predictions: predictionsSchema,
-      items: v.array(v.object({ id: v.string(), source: v.exactOptional(v.string()) })),
-    }),
-    origin: v.nullable(v.string()),
+export const receivedSchema = v.object({
+  assignment: v.object({
+    id: v.string(),
+    title: v.string(),
+    predictions: predictionsSchema,
+    items: v.array(v.object({ id: v.string(), source: v.exactOptional(v.string()) })),
   }),
-);
+  origin: v.nullable(v.string()),
+});
 
-/** A damaged item is dropped, so that the others survive. */
+/** A file is accepted whole or not at all. */
+export const studentSchema = v.object({
+  id: v.string(),
+  name: v.string(),
+  formerNames: v.array(v.string()),
+  formerIds: v.optional(v.array(v.string())),
+  items: v.record(v.string(), itemResultSchema),
+  reached: v.record(v.string(), step),
+  otherVersions: v.optional(v.array(v.object({ item: v.string(), result: itemResultSchema, reached: step }))),
+});
+
+/** In storage, a damaged item is dropped, so that the others survive. */
 const studentsSchema = v.pipe(
   json,
   v.array(
     v.object({
-      id: v.string(),
-      name: v.string(),
-      formerNames: v.fallback(v.array(v.string()), []),
-      formerIds: v.fallback(v.optional(v.array(v.string())), undefined),
+      ...studentSchema.entries,
+      formerNames: v.fallback(studentSchema.entries.formerNames, []),
+      formerIds: v.fallback(studentSchema.entries.formerIds, undefined),
       items: v.pipe(
         v.record(v.string(), v.fallback(v.nullable(itemResultSchema), null)),
         v.transform((items) =>
           Object.fromEntries(Object.entries(items).flatMap(([id, item]) => (item ? [[id, item] as const] : []))),
         ),
       ),
-      reached: v.fallback(v.record(v.string(), step), {}),
-      otherVersions: v.fallback(
-        v.optional(v.array(v.object({ item: v.string(), result: itemResultSchema, reached: step }))),
-        undefined,
-      ),
+      reached: v.fallback(studentSchema.entries.reached, {}),
+      otherVersions: v.fallback(studentSchema.entries.otherVersions, undefined),
     }),
   ),
 );
 
 export const readReceived = (id: string): ReceivedAssignment | null =>
-  v.parse(v.fallback(v.nullable(receivedSchema), null), readSetting(ASSIGNMENT_KEY_PREFIX + id));
+  v.parse(v.fallback(v.nullable(v.pipe(json, receivedSchema)), null), readSetting(ASSIGNMENT_KEY_PREFIX + id));
 
 /** Returns the work of each student who has used this browser, the current student's first. */
 export const readStudents = (id: string): StudentWork[] =>

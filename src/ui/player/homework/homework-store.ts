@@ -59,7 +59,7 @@ function newStudent(name = ''): StudentWork {
 
 export const studentIdsOf = ({ id, formerIds = [] }: StudentWork): string[] => [...formerIds, id];
 
-function studentsOf(homework: Homework): StudentWork[] {
+export function studentsOf(homework: Homework): StudentWork[] {
   const { id, formerIds, name, formerNames, items, reached, otherVersions, others } = homework;
   return [{ id, formerIds, name, formerNames, items, reached, otherVersions }, ...others];
 }
@@ -96,7 +96,7 @@ function latestStudents(homework: Homework): StudentWork[] {
 }
 
 /** Changes the list of an assignment's students and stores it. An assignment that is still unsaved is stored too. */
-function changeStudents(assignmentId: string, change: (students: StudentWork[]) => StudentWork[]): void {
+export function changeStudents(assignmentId: string, change: (students: StudentWork[]) => StudentWork[]): void {
   const homework = findHomework(assignmentId);
   if (!homework) return;
   const changed = { ...homework, ...withStudents(change(latestStudents(homework))) };

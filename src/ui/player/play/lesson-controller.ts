@@ -479,7 +479,10 @@ async function playMoves(moves: readonly Move[], busy: 'running' | 'showing', si
 }
 
 /** Goes to the next step, or completes the lesson. */
-export const nextStep = (): void => void afterLeavingStory(openNextStep);
+export const nextStep = (): void => void leaveStep();
+
+/** As `nextStep`, and resolves when the next step or the closing screen is open. */
+export const leaveStep = (): Promise<void> => afterLeavingStory(openNextStep);
 
 function openNextStep(): void {
   const { lesson, stepIndex } = get();

@@ -1,12 +1,13 @@
-/** The file that carries a learner's progress to another browser or to a teacher. */
+/** The file that carries a learner's progress to another browser or to a teacher. It can hold their assignments too. */
 
 import { t } from '@lingui/core/macro';
 import * as v from 'valibot';
 import { redactForFile } from '../../../../course/grading/work.ts';
+import { type HomeworkCopy, homeworkCopySchema } from '../../../player/homework/homework-copy.ts';
 import type { Progress } from '../../../player/store/progress.ts';
 import { isSameQuestion, mergeResults, missedSchema, resultSchema } from '../../../player/store/results.ts';
 
-export const MAX_PROGRESS_FILE = 1_000_000;
+export const MAX_PROGRESS_FILE = 20_000_000;
 
 export class BadProgressFile extends Error {}
 
@@ -20,15 +21,20 @@ const progressSchema = v.object({
   last: v.exactOptional(v.string()),
   results: v.exactOptional(v.record(v.string(), resultSchema)),
   missed: v.exactOptional(v.array(missedSchema)),
+  assignments: v.exactOptional(v.array(homeworkCopySchema)),
 });
 
-export function writeProgressFile(progress: Progress): string {
+export interface ProgressFile extends Progress {
+  assignments?: readonly HomeworkCopy[];
+}
+
+export function writeProgressFile(progress: ProgressFile): string {
   const results = progress.results && redactForFile(progress.results);
   return `${JSON.stringify({ swarmscopeProgress: FORMAT_VERSION, ...progress, results }, null, 2)}\n`;
 }
 
 /** Throws `BadProgressFile`. Unlike stored progress, a file is accepted whole or not at all. */
-export function readProgressFile(text: string): Progress {
+export function readProgressFile(text: string): ProgressFile {
   const file = v.safeParse(headerSchema, text);
   if (!file.success)
     throw new BadProgressFile(
