@@ -183,6 +183,17 @@ test('the editor and the Browser are tabs, and can stand beside the terminal @lo
   await expect(editor).toContainText('Wrote 1 line');
 });
 
+test('a command stays in sight once its line has scrolled out @long', async ({ swarm, page }) => {
+  const pinned = page.locator('[data-pinned-command]');
+  await swarm.open();
+  const terminal = swarm.terminal('node1');
+  await terminal.enter('pwd');
+  await terminal.expectText('/home');
+  await expect(pinned).toBeHidden();
+  await terminal.enter('docker service inspect web');
+  await expect(pinned).toContainText('node1 $ docker service inspect web');
+});
+
 test('a command typed after a click goes to the terminal, and presses nothing @long', async ({ swarm }) => {
   const { page } = swarm;
   await swarm.open();

@@ -196,26 +196,6 @@ test('on a phone, the terminal and the panels open over the stage @long', async 
   expect((await swarm.stage.boundingBox())!.height).toBe(stage!.height);
 });
 
-test('in Presentation mode, a listing opens over the stage until the picture is clicked @long', async ({ swarm }) => {
-  const { page } = swarm;
-  await swarm.open();
-  await swarm.more('Presentation mode');
-  const typeButton = page.getByRole('button', { name: 'Type a command' });
-  await expect(typeButton).toBeVisible();
-  const expectUnmoved = await rememberNodes(swarm);
-  const panel = page.getByRole('region', { name: 'Terminals' });
-  const height = async (): Promise<number> => (await panel.boundingBox())!.height;
-  const resting = await height();
-  await typeButton.click();
-  await expect(swarm.terminal('node1').input).toBeFocused();
-  await page.keyboard.type('docker node ls\n');
-  await expect.poll(height).toBeGreaterThan(3 * resting);
-  await expectUnmoved('a listing');
-  await page.keyboard.press('Escape');
-  await swarm.stage.click({ position: { x: 1100, y: 10 } });
-  await expect.poll(height).toBeLessThan(1.2 * resting);
-});
-
 test('the failure test opens over the stage @long', async ({ swarm, page }) => {
   await page.route('**/files/shop.yml', (route) => route.fulfill({ body: 'services: { a: { image: nginx:1.26 } }' }));
   await swarm.open('./?stack=./files/shop.yml&stack_name=shop');

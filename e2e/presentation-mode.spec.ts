@@ -1,4 +1,4 @@
-/** Presentation mode: large text, high contrast, and the same controls. */
+/** Presentation mode: large text, high contrast, controls on demand, and a terminal that covers no node. */
 import { AxeBuilder } from '@axe-core/playwright';
 import { expect } from '@playwright/test';
 import { PresenterBar } from './support/presenter-bar.ts';
@@ -35,7 +35,7 @@ for (const theme of ['dark', 'light'] as const) {
   });
 }
 
-test('presentation mode takes clicks where they land, shows the last command, and ends with V @long', async ({
+test('presentation mode takes clicks where they land, shows the last command, and ends with Alt+V @long', async ({
   swarm,
 }) => {
   const { page, stage } = swarm;
@@ -54,8 +54,78 @@ test('presentation mode takes clicks where they land, shows the last command, an
   await new PresenterBar(page).expectOutput('docker-machine kill node4');
   await expect(swarm.card('node4')).toContainText('Powered off');
 
-  await page.keyboard.press('v');
+  await page.keyboard.press('Alt+v');
   await expect.poll(() => stage.boundingBox()).toEqual(desktop);
+});
+
+test('a lecture is typed without controls in sight, and a listing takes height from the nodes', async ({
+  swarm,
+  page,
+}) => {
+  const presenter = new PresenterBar(page);
+  const terminal = page.getByRole('region', { name: 'Terminals' });
+  const boxes = async () => ({
+    node: (await swarm.card('node5').boundingBox())!,
+    dock: (await terminal.boundingBox())!,
+  });
+  await swarm.open();
+  await page.keyboard.press('Alt+v');
+  await swarm.terminal('node1').waitForPrompt();
+  const resting = await boxes();
+  await page.keyboard.type('docker service ps web\n');
+  await expect(presenter.command).toContainText('node1 $ docker service ps web');
+  for (const row of [/^ID\s+NAME/, 'web.6']) await presenter.expectOutput(row);
+  await expect.poll(() => presenter.shownControls()).toEqual([]);
+  const { node, dock } = await boxes();
+  expect(node).toMatchObject({ x: resting.node.x, width: resting.node.width });
+  expect(node.height).toBeLessThan(resting.node.height);
+  expect(node.y + node.height).toBeLessThan(dock.y);
+
+  await swarm.card('node4').hover({ position: { x: 200, y: 250 } });
+  await expect.poll(() => presenter.shownControls()).toEqual(expect.arrayContaining(['Undo', 'Volumes', 'Kill node4']));
+  expect(await presenter.shownControls()).not.toContain('Kill node5');
+  await page.keyboard.press('Escape');
+  await expect.poll(boxes).toEqual(resting);
+
+  // Time runs without a further key, and a progress display is cut.
+  await page.keyboard.type('docker service scale web=12\n');
+  await page.evaluate(() => window.swarmscope.time.speed(100));
+  await page.evaluate(() => window.swarmscope.time.play());
+  await presenter.expectOutput('converged');
+  await expect(presenter.command).toContainText('docker service scale web=12');
+  await expect.poll(async () => (await boxes()).dock).toEqual(resting.dock);
+});
+
+test('an automatic layer comes and goes with its story, and a switch overrules it', async ({ swarm, page }) => {
+  const raft = page.locator('[data-raft-title]');
+  const managers = page.getByRole('group', { name: 'Layers' }).getByRole('button', { name: 'Managers' });
+  await swarm.open();
+  await page.keyboard.press('Alt+v');
+  await swarm.terminal('node1').waitForPrompt();
+  await expect(swarm.stage.locator('[data-marks], [data-network-line], .node-timer')).toHaveCount(0);
+  await page.keyboard.type('docker-machine kill node1\n');
+  await expect(new PresenterBar(page).command).toContainText('docker-machine kill node1');
+  await swarm.advance(3);
+  await expect(raft).toBeVisible();
+  await expect(new PresenterBar(page).command).toContainText('node1 $ docker-machine kill node1');
+  await swarm.advance(90);
+  await expect(raft).toBeHidden();
+  await page.keyboard.press('Alt+Shift+Digit2');
+  await expect(managers).toHaveAttribute('aria-pressed', 'true');
+  await expect(raft).toBeVisible();
+  await managers.click();
+  await expect(managers).toHaveAttribute('aria-pressed', 'false');
+
+  const { address } = await page.evaluate(() => window.swarmscope.share());
+  await page.keyboard.press('Alt+v');
+  await expect(raft).toBeVisible();
+  await page.goto('about:blank');
+  await swarm.openRunning(address);
+  await expect(swarm.stage.getByText('ingress', { exact: true })).toBeVisible();
+  await expect(raft).toBeHidden();
+  await page.getByRole('button', { name: 'Tools' }).click();
+  await page.getByRole('menuitem', { name: 'Layers…' }).click();
+  await expect(managers).toHaveAttribute('aria-pressed', 'false');
 });
 
 test('Alt+V works from the terminal, and a dialog is as large as the rest @long', async ({ swarm, page }) => {

@@ -36,10 +36,12 @@ test("a clicker's keys play a scene, the same way each time, with notes in a sec
   await expect(notes.getByText('A command on the isolated manager fails.')).toBeVisible();
   await expect(presenter.band).not.toContainText('manager fails');
   await swarm.blur();
-  await page.keyboard.press('b');
-  await expect(page.getByRole('img', { name: /Blank screen/ })).toBeVisible();
-  await page.keyboard.press('.');
-  await expect(page.getByRole('img', { name: /Blank screen/ })).toBeHidden();
+  for (const { keyboard } of [page, notes]) {
+    await keyboard.press('b');
+    await expect(page.getByRole('img', { name: /Blank screen/ })).toBeVisible();
+    await keyboard.press('.');
+    await expect(page.getByRole('img', { name: /Blank screen/ })).toBeHidden();
+  }
   // The spotlight is on the selected object.
   await page.keyboard.press('s');
   const spot = page.locator('[data-spot]');
@@ -217,9 +219,9 @@ for (const size of [phoneSize, { width: 1024, height: 768 }])
     await expect(strip).toBeInViewport({ ratio: 1 });
     const bar = (await strip.boundingBox())!;
     const table = page.getByRole('region', { name: 'Replicated log' }).getByRole('table');
-    for (const part of [swarm.timeBar, table, presenter.band]) {
-      const { y, height } = (await part.boundingBox())!;
-      expect(y + height <= bar.y + 1 || y >= bar.y + bar.height - 1).toBe(true);
+    for (const part of [swarm.timeBar.getByRole('slider'), table, presenter.band]) {
+      const { x, y, width, height } = (await part.boundingBox())!;
+      expect(y + height <= bar.y + 1 || y >= bar.y + bar.height - 1 || x + width <= bar.x).toBe(true);
       await expect(part).toBeInViewport({ ratio: 0.99 });
     }
   });

@@ -9,7 +9,7 @@ for (const [place, address] of [
   ['a scene', './?scene=worker-dies'],
   ['an embedded scene @long', './?scene=worker-dies&embed=stage'],
 ])
-  test(`a step's table is whole, and T opens the prompt, in ${place}`, async ({ swarm, page }) => {
+  test(`a step's table is whole, and a command can be typed, in ${place}`, async ({ swarm, page }) => {
     const presenter = new PresenterBar(page);
     await swarm.openRunning(address);
     await presenter.expectAt(1);
@@ -22,7 +22,7 @@ for (const [place, address] of [
     await page.keyboard.press('ArrowDown');
     await presenter.expectAt(4);
     await expect(presenter.terminalRows.filter({ hasText: /node5\s+Ready/ })).not.toBeInViewport();
-    await page.keyboard.type('tdocker service ls\n');
+    await page.keyboard.type('docker service ls\n');
     await presenter.expectOutput(/^ID.*PORTS/);
     await page.keyboard.press('Escape');
     await page.keyboard.press('Space');
@@ -58,8 +58,8 @@ test('the text size is remembered, for the desk and the projector separately @lo
   await page.keyboard.press('Escape');
   await swarm.more('Presentation mode');
   await expect(rows).toHaveCSS('font-size', '18px');
-  await page.getByRole('button', { name: 'Type a command' }).click();
-  await page.getByRole('button', { name: 'Larger terminal text' }).click();
+  await swarm.more('Terminal text size');
+  await page.getByRole('slider', { name: 'Terminal text size' }).press('ArrowRight');
   await page.reload();
   await expect(rows).toHaveCSS('font-size', '23px');
   await page.getByRole('button', { name: 'Exit presentation mode' }).click();

@@ -23,12 +23,8 @@ const smallestType = (elements: Locator): Promise<number> =>
     Math.min(...all.map((one) => Number.parseFloat(getComputedStyle(one).fontSize) * one.currentCSSZoom)),
   );
 
-async function expectReadable(
-  swarm: SwarmPage,
-  { band, slide, terminalRows }: PresenterBar,
-  talk: Talk,
-  index: number,
-): Promise<void> {
+async function expectReadable(swarm: SwarmPage, presenter: PresenterBar, talk: Talk, index: number): Promise<void> {
+  const { band, slide, terminalRows } = presenter;
   const position = positionsOf(talk)[index]!;
   const stop = talk.stops[position.stop]!;
   const predict = questionAt(talk, position);
@@ -53,11 +49,16 @@ async function expectReadable(
   await expect
     .poll(() => smallestType(terminalRows), where)
     .toBeGreaterThanOrEqual(LEAST_TYPE[hasTable ? 'table' : 'command']);
-  await expect(swarm.timeBar, where).toBeHidden();
-  await expect(
-    swarm.page.locator('[data-caption], [data-control], [role=tab]').filter({ visible: true }),
-    where,
-  ).toHaveCount(0);
+  await expect.poll(() => presenter.shownControls(), where).toEqual([]);
+  await expect(swarm.page.locator('[data-caption]'), where).toBeHidden();
+  if (stop.kind === 'scene') {
+    const [stage, terminal] = [swarm.stage, swarm.page.getByRole('region', { name: 'Terminals' })];
+    const gap = async (): Promise<number> => {
+      const top = await terminal.evaluate((one) => one.getBoundingClientRect().top);
+      return top - (await stage.evaluate((one) => one.getBoundingClientRect().bottom));
+    };
+    await expect.poll(gap, where).toBeGreaterThanOrEqual(-1);
+  }
   if (stop.kind === 'lesson') {
     await expect(area.getByRole('link')).toHaveText(new URL(`/?lesson=${stop.lesson}`, swarm.page.url()).href);
     await expect(area.getByRole('img', { name: 'QR code of the link' })).toBeInViewport({ ratio: 0.99 });
@@ -132,6 +133,34 @@ test('a link opens a talk, Page Up walks back into a scene, and a reload keeps t
   await expect(presenter.bar).toContainText('A follower is far behind 13/');
 });
 
+test('a talk continues where its tab was closed, and starts afresh after End', async ({ swarm, context }) => {
+  const talk = shippedTalks()[0]!;
+  const first = new PresenterBar(swarm.page);
+  await swarm.page.goto('./?talk=class-45');
+  await first.expectAt(1);
+  for (const index of [1, 2]) await first.stepTo(talk, index);
+  await swarm.page.close();
+  const page = await context.newPage();
+  const second = new PresenterBar(page);
+  await page.goto('./?talk=class-45');
+  await second.expectAt(3);
+  await second.bar.getByRole('button', { name: 'End', exact: true }).click();
+  await expect(second.bar).toBeHidden();
+  await page.goto('./?talk=class-45');
+  await second.expectAt(1);
+});
+
+test('a command typed at a slide shows the cluster, and Page Down returns to the slide', async ({ swarm, page }) => {
+  const presenter = new PresenterBar(page);
+  await swarm.openRunning('./?talk=class-45');
+  await presenter.expectAt(1);
+  await page.keyboard.type('docker service ls\n');
+  await presenter.expectOutput(/replicated\s+6\/6/);
+  await expect(swarm.card('node5')).toBeInViewport();
+  await page.keyboard.press('PageDown');
+  await expect(presenter.slide).toContainText('One machine can fail');
+});
+
 test('a talk adds one layer with each press, and gives the speaker everything on request @long', async ({ swarm }) => {
   const { page } = swarm;
   const presenter = new PresenterBar(page);
@@ -143,7 +172,7 @@ test('a talk adds one layer with each press, and gives the speaker everything on
   await presenter.expectAt(2);
   await presenter.toggleControls();
   await expectLayers(3);
-  await expect(swarm.timeBar).toBeVisible();
+  await expect.poll(() => presenter.shownControls()).toContain('History');
   await presenter.toggleControls();
   for (const count of [0, 1, 2, 3]) {
     await expectLayers(count);

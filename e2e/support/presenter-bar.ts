@@ -11,18 +11,33 @@ export class PresenterBar {
   readonly slide: Locator;
   /** The rows of the shown terminal, including those that are scrolled out of sight. */
   readonly terminalRows: Locator;
+  /** The command above them. */
+  readonly command: Locator;
 
   constructor(page: Page) {
     this.page = page;
     this.bar = page.getByRole('complementary', { name: 'Presenter' });
     this.band = page.getByRole('region', { name: 'Scene', exact: true });
     this.terminalRows = page.locator('.xterm-rows > div').filter({ visible: true });
+    this.command = page.locator('[data-pinned-command]');
     this.slide = page.getByRole('region', { name: 'Slide', exact: true });
   }
 
-  /** Waits until the class sees the whole row with this text. */
+  /** Waits until the class sees the whole row or command with this text. */
   async expectOutput(text: string | RegExp): Promise<void> {
-    await expect(this.terminalRows.filter({ hasText: text }).last()).toBeInViewport({ ratio: 0.95 });
+    const [pinned, row] = [this.command.filter({ hasText: text }), this.terminalRows.filter({ hasText: text }).last()];
+    // A pinned command's own row is scrolled out of sight, and comes later in the page.
+    await expect(pinned.or(row).first()).toBeInViewport({ ratio: 0.95 });
+  }
+
+  /** Returns the names of the buttons and tabs that the class can see, besides the objects in the picture. */
+  shownControls(): Promise<string[]> {
+    return this.page.locator('button.inline-flex, button[data-control], [role=tab]').evaluateAll((all) =>
+      all
+        .filter((one) => one.checkVisibility({ opacityProperty: true, visibilityProperty: true }))
+        .filter((one) => !one.closest('#stage [role=tablist], [data-clients] h2'))
+        .map((one) => one.ariaLabel ?? one.textContent),
+    );
   }
 
   async toggleControls(): Promise<void> {

@@ -273,7 +273,7 @@ export class SwarmPage extends CanvasPage {
 
   /** Chooses an item of the top bar's More menu. */
   async more(item: string): Promise<void> {
-    await this.page.getByRole('banner').getByRole('button', { name: 'More', exact: true }).click();
+    await this.page.locator('header').getByRole('button', { name: 'More', exact: true }).click();
     await this.page.getByRole('menuitem', { name: item }).click();
   }
 

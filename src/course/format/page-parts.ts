@@ -1,7 +1,19 @@
 /** The parts of the page that a lesson's step can hide. Elements name theirs in `data-layer` or `data-control`. */
 
-/** The layers of the Overview. The nodes themselves are always shown. */
+/** A lesson's words for the layers of the Overview. The nodes themselves are always shown. */
 export const LAYERS = ['tasks', 'managers', 'network'] as const;
+
+/** The layers that have a switch, each with the lesson's word that includes it. */
+export const PART_OF_LAYER = {
+  services: 'tasks',
+  managers: 'managers',
+  networks: 'network',
+  clients: 'network',
+  volumes: 'tasks',
+  gossip: 'network',
+} as const;
+export type Layer = keyof typeof PART_OF_LAYER;
+export const SWITCHED_LAYERS = Object.keys(PART_OF_LAYER) as Layer[];
 
 const CONTROLS = [
   'faults',

@@ -25,7 +25,7 @@ export { nextStep } from '../../ui/player/play/lesson-controller.ts';
 
 startPage();
 markViewMounted();
-allowFewerSnapshots();
+allowFewerSnapshots(true);
 
 export function shown() {
   const state = useLesson.getState();

@@ -9,7 +9,7 @@ import { type OpenMenu, useCluster } from '../state/cluster-store.ts';
 import { type Action, actionsFor, type Subject, subjectName, subjectOf } from './actions.ts';
 import { altKeyCandidates } from './keyboard.ts';
 import { performAction, performKey } from './perform.ts';
-import { hasTerminal } from './typing.ts';
+import { isTyped } from './typing.ts';
 
 /** More rare actions than this go one level down. */
 const MAX_RARE_ITEMS = 2;
@@ -29,7 +29,7 @@ export default function ActionMenu(): JSX.Element | null {
 /** Returns the shortcuts that a key press may mean. Without Alt it means none if typing goes to a terminal. */
 function shortcutKeysOf(event: KeyboardEvent): string[] {
   if (event.altKey) return altKeyCandidates(event);
-  return hasTerminal() ? [] : [event.key];
+  return isTyped(event.key) ? [] : [event.key];
 }
 
 function ContextMenu({ menu, subject }: { menu: OpenMenu; subject: Subject }): JSX.Element {

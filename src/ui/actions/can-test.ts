@@ -1,10 +1,10 @@
 /** Decides whether to offer the failure test, which needs simulated services, permitted faults and a side panel. */
+import { isPresenting } from '../state/activity/activity.ts';
 import { hasCapability } from '../state/capabilities.ts';
 import { useCluster } from '../state/cluster-store.ts';
 import { useComparison } from '../state/comparison.ts';
 import { useHiddenParts } from '../state/hidden-parts.ts';
 import { isComparisonFrame } from '../state/is-comparison-frame.ts';
-import { useSettings } from '../state/settings.ts';
 import { embeddedPartsIn } from './requested-view.ts';
 
 export function canTestFailures(): boolean {
@@ -14,7 +14,7 @@ export function canTestFailures(): boolean {
     (snapshot?.services.length ?? 0) > 0 &&
     !withheld &&
     !useHiddenParts.getState().hidden.includes('faults') &&
-    !useSettings.getState().presentationMode &&
+    !isPresenting() &&
     !useComparison.getState().active &&
     !isComparisonFrame() &&
     embeddedPartsIn(location.search) === null

@@ -1,9 +1,11 @@
 /**
  * Turns the keys of a presentation remote (a "clicker") into `next` and `back`, and offers each such "click" to the
- * parts of the page that can step. The keys are Page Down and Up, and in presentation mode or inside a slide deck also
- * the arrows and Space.
+ * parts of the page that can step. The keys are Page Down and Up, and also the arrows and Space in a talk, inside a slide deck,
+ * and with Step by step in Presentation mode.
  */
+import { useGuide } from '../state/guide.ts';
 import { useSettings } from '../state/settings.ts';
+import { useStories } from '../state/stories.ts';
 import { isIn, TEXT_FIELDS } from './typing.ts';
 
 export type ClickerDirection = 'next' | 'back';
@@ -111,7 +113,8 @@ function directionOf(event: KeyboardEvent): ClickerDirection | null {
     if (isIn(event, TEXT_FIELDS) && !isIn(event, '.xterm')) return null;
     return key === 'PageDown' ? 'next' : 'back';
   }
-  const takesArrows = useSettings.getState().presentationMode || router?.takesArrows;
+  const hasSteps = useGuide.getState().stage !== null || useStories.getState().stepByStep;
+  const takesArrows = (useSettings.getState().presentationMode && hasSteps) || router?.takesArrows;
   if (!takesArrows || isIn(event, TEXT_FIELDS)) return null;
   if (key === ' ' && isTabbing && isIn(event, SPACE_CONTROLS)) return null;
   if (key === ' ') return shiftKey ? 'back' : 'next';

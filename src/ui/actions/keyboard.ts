@@ -1,10 +1,11 @@
 /**
  * The keyboard shortcuts. A character typed alone goes to the terminal, so a shortcut needs Alt, except on a page
- * without a terminal. Only Alt+V works in the terminal, and none in a text field. The help dialog can turn off those
+ * without a terminal. Only Alt+V and the layers' keys work in the terminal, and none in a text field. The help dialog can turn off those
  * without a modifier.
  */
 
 import { t } from '@lingui/core/macro';
+import { type Layer, SWITCHED_LAYERS } from '../../course/format/page-parts.ts';
 import { retrying } from '../../lib/retry.ts';
 import type { ObjectRef } from '../../protocol/events.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
@@ -15,9 +16,11 @@ import { closeDrawing, useDrawings } from '../state/drawings.ts';
 import { firstPaint } from '../state/first-paint.ts';
 import { isFollowing } from '../state/followed.ts';
 import { useGuide } from '../state/guide.ts';
+import { layerName, layerShortcut } from '../state/layer-names.ts';
+import { switchLayer } from '../state/layers.ts';
 import { useOpening } from '../state/opening.ts';
 import { clearPreview } from '../state/preview-state.ts';
-import { openPrompt, stopTyping, useProjectedTerminal } from '../state/projected-terminal.ts';
+import { stopTyping, useProjectedTerminal } from '../state/projected-terminal.ts';
 import { hostOfRef, machineNamed } from '../state/rows.ts';
 import { changeSettings, useSettings } from '../state/settings.ts';
 import { setHistoryOpen, useSidePanel } from '../state/side-panel.ts';
@@ -29,7 +32,7 @@ import { isLoadingDialog } from './dialog-typing.ts';
 import { stopFollowing } from './follow-request.ts';
 import { dropHeldText } from './held-text.ts';
 import { changeSpeed, seekTo, stepToNextEvent, togglePlaying } from './time-control.ts';
-import { hasTerminal, isIn, isUnmodified, listenToTyping, TEXT_FIELDS } from './typing.ts';
+import { isIn, isTyped, isUnmodified, listenToTyping, prepareForTyping, TEXT_FIELDS } from './typing.ts';
 import { undoOrRedo } from './undo.ts';
 
 export interface KeyBinding {
@@ -51,6 +54,11 @@ export const keyBindings: readonly KeyBinding[] = [
     keys: [String(index + 1)],
     description: viewName(id),
     press: () => useCluster.getState().setView(id),
+  })),
+  ...SWITCHED_LAYERS.map((layer) => ({
+    keys: [layerShortcut(layer)],
+    description: t`Layer: ${layerName(layer)}`,
+    press: () => switchLayer(layer),
   })),
   {
     keys: ['ArrowLeft', 'ArrowRight', 'ArrowUp', 'ArrowDown'],
@@ -112,15 +120,14 @@ function selectNeighbour(key: string, addsToSelection: boolean): boolean {
 function closeInnermost(): unknown {
   if (clearPreview()) return true;
   const cluster = useCluster.getState();
-  const { isTyping, isShown } = useProjectedTerminal.getState();
-  if (isTyping) return stopTyping();
   if (cluster.selection !== null) return cluster.select(null);
   if (isFollowing(cluster)) return stopFollowing();
   if (useDrawings.getState().backends !== undefined) return closeDrawing('backends');
   if (useSidePanel.getState().historyOpen) return setHistoryOpen(false);
   if (isDockRaised(useDock.getState())) return lowerDock();
   // Presentation mode's terminal has no raised state, and Escape may be meant to end full screen too.
-  if (isShown) lowerTerminal();
+  if (useProjectedTerminal.getState().isShown) lowerTerminal();
+  stopTyping();
   return false;
 }
 
@@ -149,10 +156,24 @@ function isPaletteKey(event: KeyboardEvent): boolean {
   return !isShell && !document.querySelector('dialog[open]');
 }
 
-/** Returns true for Alt+V in the terminal. The shell does not use it, and a teacher presses it between commands. */
+/** Returns the layer whose key this is. */
+function layerOfKey({ altKey, shiftKey, ctrlKey, metaKey, code }: KeyboardEvent): Layer | undefined {
+  return altKey && shiftKey && !ctrlKey && !metaKey
+    ? SWITCHED_LAYERS[Number(/^Digit(.)$/.exec(code)?.[1]) - 1]
+    : undefined;
+}
+
+/** Some Mac keyboards type these with Option, Shift and a digit. */
+const OPTION_CHARACTERS = '[]{}|\\';
+
+/**
+ * Returns true for Alt+V and the layers' keys in the terminal. The shell does not use them, and a teacher presses them
+ * between commands.
+ */
 export function isPageKeyInTerminal(event: KeyboardEvent): boolean {
   const { altKey, ctrlKey, metaKey } = event;
-  return isIn(event, '#terminal .xterm') && altKey && !ctrlKey && !metaKey && altKeyCandidates(event).includes('v');
+  if (!isIn(event, '#terminal .xterm') || !altKey || ctrlKey || metaKey) return false;
+  return layerOfKey(event) ? !OPTION_CHARACTERS.includes(event.key) : altKeyCandidates(event).includes('v');
 }
 
 /** Ctrl+Z undoes, and Ctrl+Shift+Z or Ctrl+Y redoes. A Mac has Command in place of Ctrl. */
@@ -191,13 +212,15 @@ export function listenToKeys(): () => void {
       return;
     }
     const isPlain = isUnmodified(event);
-    const isForTerminal = event.key.length === 1 && event.key !== ' ' && hasTerminal();
+    const isForTerminal = event.key.length === 1 && event.key !== ' ' && isTyped(event.key);
     // A key alone needs the `singleKeys` setting, and must not be typing. With a modifier, only Alt counts.
     const mayBeShortcut = isPlain
       ? useSettings.getState().singleKeys && !isForTerminal
       : !event.ctrlKey && !event.metaKey;
     if (!mayBeShortcut) return;
-    for (const key of isPlain ? [keyOf(event)] : altKeyCandidates(event)) {
+    const layer = layerOfKey(event);
+    const altKeys = layer ? [layerShortcut(layer)] : altKeyCandidates(event);
+    for (const key of isPlain ? [keyOf(event)] : altKeys) {
       const binding = keyBindings.find((row) => row.keys.includes(key));
       if (!binding) continue;
       if (binding.press(key, event.shiftKey) !== false) event.preventDefault();
@@ -285,9 +308,9 @@ function openMenuOfSelection(): boolean {
 
 /** Unfolds and focuses the terminal, switching to the selected node's if there is one. */
 function focusTerminal(): void {
-  // On a slide, the focus request would wait for the next terminal, which would then take the clicker's keys.
+  // The focus request would wait for the next terminal, which would then take the clicker's keys.
   if (useGuide.getState().stage === 'slide' && !document.getElementById('terminal')) return;
-  if (useProjectedTerminal.getState().isShown) openPrompt();
+  prepareForTyping();
   const { snapshot, selection } = useCluster.getState();
   showTerminal(snapshot && selection && hostOfRef(snapshot, selection));
   requestTerminalFocus();

@@ -7,6 +7,7 @@ import type { SessionSource } from '../../protocol/worker-messages.ts';
 import { useCluster } from '../state/cluster-store.ts';
 import { closeDialog, openDialog, useDialog } from '../state/dialog.ts';
 import { firstPaint } from '../state/first-paint.ts';
+import { withLayerChoices } from '../state/layers.ts';
 import { reportOpened, setSessionFailure, showAutosaveNotice, useOpening } from '../state/opening.ts';
 import { assignmentInUrl, sessionInUrl, sheetInUrl, urlWithSession } from '../state/requested-session.ts';
 import { viewNamed } from '../state/views.ts';
@@ -126,6 +127,12 @@ export async function shareCurrentState(options?: { privateValues?: boolean }): 
     marks: exportBookmarks(),
     privateValues,
   });
-  const shared = { address: urlWithSession(link, location.href), file, at, hash, ...(contents && { contents }) };
+  const shared = {
+    address: withLayerChoices(urlWithSession(link, location.href)),
+    file,
+    at,
+    hash,
+    ...(contents && { contents }),
+  };
   return sheets?.add(shared) ?? shared;
 }

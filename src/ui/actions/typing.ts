@@ -5,12 +5,13 @@
  */
 
 import { t } from '@lingui/core/macro';
+import { flushSync } from 'react-dom';
 import { awaitsOverlay } from '../components/early-keys.ts';
 import { isPresenting, useActivity } from '../state/activity/activity.ts';
 import { showTerminal } from '../state/dock.ts';
 import { isComparisonFrame } from '../state/is-comparison-frame.ts';
 import { showsReplay } from '../state/opening.ts';
-import { useProjectedTerminal } from '../state/projected-terminal.ts';
+import { openPrompt, useProjectedTerminal } from '../state/projected-terminal.ts';
 import { isHeldForSetup } from '../state/setup-hold.ts';
 import { printNote, requestTerminalFocus, sendTyped } from '../state/terminal-sessions.ts';
 import { isReplacingCluster } from '../state/worker-client.ts';
@@ -69,7 +70,7 @@ export function listenToTyping(signal: AbortSignal): void {
   });
   on('keydown', (event) => {
     if (event.key === 'Tab') isFocusMovingToTerminal = isOnChangingButton = false;
-    if (event.isComposing || !hasTerminal() || awaitsOverlay()) return;
+    if (event.isComposing || !isTyped(event.key) || awaitsOverlay()) return;
     // A key is blocked, or buffered until something has loaded, or redirected unless a field has the focus.
     if (showsReplay() && isReplacingCluster()) blockKey(event);
     else if (holdKey(event) || (!isIn(event, KEY_CONSUMERS) && redirectKey(event))) event.stopPropagation();
@@ -85,14 +86,22 @@ export function listenToTyping(signal: AbortSignal): void {
   });
 }
 
+/** In a talk, B, S and T are its own keys, and so are digits and punctuation. */
+const BEGINS_COMMAND_IN_TALK = /^[ac-ru-z]$/;
+
 /**
- * Returns true if letters go to a terminal. In a presentation they are shortcuts until the speaker opens the prompt.
- * Most embedded pages have no terminal, and a comparison's frame uses that of the outer page.
+ * Returns true if the key would go to a terminal. Most embedded pages have none, and a comparison's frame uses that of
+ * the outer page.
  */
-export function hasTerminal(): boolean {
+export function isTyped(key: string): boolean {
   const { isShown, isTyping } = useProjectedTerminal.getState();
-  if (isShown) return isTyping;
-  return !isPresenting() && (isComparisonFrame() || document.getElementById('terminal') !== null);
+  if (isPresenting()) return isShown && (isTyping || BEGINS_COMMAND_IN_TALK.test(key));
+  return isComparisonFrame() || document.getElementById('terminal') !== null;
+}
+
+/** Opens a projector's prompt at once, because behind a slide its terminal cannot take the focus. */
+export function prepareForTyping(): void {
+  if (useProjectedTerminal.getState().isShown) flushSync(openPrompt);
 }
 
 /** Buffers the key if its terminal or dialog is still loading. Returns true if it did. */
@@ -183,6 +192,7 @@ function redirectKey(event: KeyboardEvent): boolean {
 function forwardToTerminal(text: string | undefined): void {
   isFocusMovingToTerminal = true;
   blur();
+  prepareForTyping();
   showTerminal();
   requestTerminalFocus();
   // A menu holds the focus until it has closed.

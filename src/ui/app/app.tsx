@@ -77,7 +77,7 @@ export function App() {
     <div className="flex h-dvh flex-col">
       <Suspense fallback={null}>{layoutFor(isNarrow, isPresentation)}</Suspense>
       <LazyPanel>
-        <Overlays />
+        <Overlays hasPresenterBar={embedded !== null || isNarrow || !isPresentation} />
       </LazyPanel>
     </div>
   );
@@ -89,7 +89,8 @@ function layoutFor(isNarrow: boolean, isPresentation: boolean): JSX.Element {
   return isPresentation ? <Presentation /> : <Desktop />;
 }
 
-function Overlays() {
+/** Presentation mode has the presenter's bar in its own last row. */
+function Overlays({ hasPresenterBar }: { hasPresenterBar: boolean }) {
   const OpenDialog = useDialog(({ dialog }) => dialog && dialogs[dialog]);
   // A real swarm has no simulation that could crash. Its caption reports a lost connection.
   const isSimulated = useCapability('virtualTime');
@@ -135,7 +136,7 @@ function Overlays() {
       {awaitsScene && <DialogLoading />}
       {presenting && isSimulated && (
         <LazyPanel>
-          <Presenter />
+          <Presenter hasBar={hasPresenterBar} />
         </LazyPanel>
       )}
       {watchingRun && (

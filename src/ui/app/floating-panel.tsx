@@ -19,6 +19,12 @@ const MIN_WIDTH = 292;
 /** The width for the failure test's report, which has tables, and for a large window. */
 const WIDE_WIDTH = 360;
 
+export function useHasFloatingPanel(): boolean {
+  const isTesting = useFailureTest((state) => state.isOpen);
+  const isInspecting = useCluster((state) => state.isInspecting);
+  return useSidePanel((state) => state.historyOpen) || isInspecting || isTesting;
+}
+
 /** Its positioned parent holds the view, and sets `--covered` to the raised dock's overlap. */
 export function FloatingPanel(): JSX.Element {
   const selection = useCluster((state) => state.selection);

@@ -64,6 +64,7 @@ export const RescuedTexts = lazyWithRetry(prefetched(() => import('../features/t
 export const LessonPanel = lazyWithRetry(() => import('./lesson-column.tsx'));
 export const SheetPanel = lazyWithRetry(() => import('./sheet-column.tsx'));
 export const Presenter = lazyWithRetry(() => import('../features/presenting/presenter.tsx'));
+export const PresenterBar = lazyWithRetry(() => import('../features/presenting/presenter-bar.tsx'));
 export const SceneBand = lazyWithRetry(() => import('../features/presenting/scene-band.tsx'));
 export const Slide = lazyWithRetry(() => import('../features/presenting/slide.tsx'));
 export const WatchedRunBar = lazyWithRetry(() => import('../features/homework/grading/watched-run-bar.tsx'));

@@ -1,128 +1,153 @@
-/** Presentation mode: the caption, the view, the scrubber and the terminal, scaled up for the back of a classroom. */
+/**
+ * Presentation mode, for a teacher's own lecture and for talks alike: the caption, the services, the view, the terminal
+ * and a thin time bar, scaled up for the back of a classroom. Its controls appear on demand (`look/projector.css`).
+ */
 
 import { t } from '@lingui/core/macro';
-import { Minimize2, SquareTerminal } from 'lucide-react';
-import { useEffect } from 'react';
+import { Minimize2 } from 'lucide-react';
+import { type JSX, useEffect } from 'react';
 import { onClicker } from '../actions/clicker.ts';
-import { playNextCaption, setStepByStep, stepStoryBack } from '../actions/step-by-step.ts';
-import { Button } from '../components/button.tsx';
+import { playNextCaption, stepStoryBack } from '../actions/step-by-step.ts';
+import { IconButton } from '../components/button.tsx';
 import { ErrorBoundary } from '../components/error-boundary.tsx';
-import { card, floatingCard } from '../components/surfaces.ts';
+import { card } from '../components/surfaces.ts';
 import { ProjectedTerminal } from '../features/terminal/projected-terminal.tsx';
-import { HistoryButton, Scrubber } from '../features/timeline/scrubber.tsx';
-import { Track } from '../features/timeline/track.tsx';
+import { ThinTimeBar } from '../features/timeline/thin-time-bar.tsx';
 import { useHasSheet, useIsPresenting } from '../state/activity/activity.ts';
 import { useCapability } from '../state/capabilities.ts';
+import { useCluster } from '../state/cluster-store.ts';
+import { useComparison } from '../state/comparison.ts';
 import { lowerOnViewClick } from '../state/dock.ts';
-import { useDrawings } from '../state/drawings.ts';
 import { useGuide } from '../state/guide.ts';
-import { useHiddenParts } from '../state/hidden-parts.ts';
 import { useZoom } from '../state/hooks.ts';
+import { useLayers } from '../state/layers.ts';
 import { changeSettings } from '../state/settings.ts';
-import { useSidePanel } from '../state/side-panel.ts';
 import { useStories } from '../state/stories.ts';
-import { requestTerminalFocus } from '../state/terminal-sessions.ts';
+import LayerSwitches from '../views/canvas/tools/layer-switches.tsx';
+import { FloatingPanel, useHasFloatingPanel } from './floating-panel.tsx';
 import { LazyPanel } from './lazy-panel.tsx';
-import { SheetPanel, SidePanel } from './lazy-parts.ts';
+import { ComparePanel, PresenterBar, SheetPanel } from './lazy-parts.ts';
+import { MoreMenu } from './top-bar/more-menu.tsx';
 import { ViewTabs } from './top-bar/view-tabs.tsx';
-import { ViewArea } from './view-area.tsx';
+import { ViewArea, ViewOrComparison } from './view-area.tsx';
 
-/** The page is laid out at this size and zoomed to fill the window. At 1920x1080, no text is then below 24 px. */
-const LAYOUT = { width: 960, height: 540 } as const;
-/** A talk is narrower, so that it is large at 1024x768 too. Its controls are for the speaker, and stay small. */
-const TALK_LAYOUT = { width: 716, height: 520 } as const;
-/** A lab sheet adds a column of 380 px beside the view. */
-const SHEET_LAYOUT = { width: 1120, height: 540 } as const;
+/**
+ * The page is laid out at least at this size, and zoomed to fill the window. At 1920x1080, no text is then below 24 px.
+ * A lab sheet adds a column of 380 px, and a comparison that and a second cluster.
+ */
+const LAYOUTS = {
+  plain: { width: 716, height: 540 },
+  sheet: { width: 1120, height: 540 },
+  comparison: { width: 1440, height: 720 },
+} as const;
 
-export function Presentation() {
-  // During a prepared talk, this is 'slide' or 'scene' (a live cluster). Otherwise it is null.
-  const stage = useGuide((state) => state.stage);
+export function Presentation(): JSX.Element {
+  const hasSlide = useGuide(({ stage }) => stage === 'slide');
   const hasSheet = useHasSheet();
-  const scale = useZoom(stage ? TALK_LAYOUT : hasSheet ? SHEET_LAYOUT : LAYOUT);
-  const zoom = stage ? 1 : scale;
-  const isPresenting = useIsPresenting();
-  const hidesViews = useHiddenParts(({ hidden }) => hidden.includes('views')) || stage === 'slide';
-  const hidesTime = useHiddenParts(({ hidden }) => hidden.includes('history')) || stage === 'slide';
-  const showsHistory = useSidePanel((state) => state.historyOpen) && !hidesTime;
-  const drawsRequests = useDrawings(({ requests }) => requests !== undefined) && stage === 'scene';
-  useOverlayZoom(scale);
-  useStoriesByClicker(stage === null && !hasSheet);
+  const isComparing = useComparison((state) => state.active !== null);
+  const zoom = useZoom(LAYOUTS[isComparing ? 'comparison' : hasSheet ? 'sheet' : 'plain']);
+  const hasPanel = useHasFloatingPanel() && !hasSlide;
+  useOverlayZoom(zoom);
+  useStoriesByClicker();
   return (
-    <div className="flex h-dvh flex-col overflow-hidden bg-stage">
-      <header style={{ zoom }} className="flex h-10 flex-none items-center gap-2 px-3">
-        <h1 className="sr-only">Swarmscope</h1>
-        {!hidesViews && <ViewTabs />}
-        {stage !== 'slide' && (
-          <Button
-            variant="quiet"
-            icon={SquareTerminal}
-            aria-label={t`Type a command (T)`}
-            onClick={requestTerminalFocus}
-          >
-            {(hidesViews || !isPresenting) && t`Type a command (T)`}
-          </Button>
-        )}
-        <Button
-          variant="quiet"
-          className="ml-auto"
-          icon={Minimize2}
-          aria-label={t`Exit presentation mode`}
-          shortcut="v"
-          onClick={() => changeSettings({ presentationMode: false })}
-        />
-      </header>
-      <div className="relative flex min-h-0 flex-1">
-        {hasSheet && (
+    <div data-projector-screen className="flex h-dvh flex-col overflow-hidden bg-stage">
+      <h1 className="sr-only">Swarmscope</h1>
+      {isComparing && (
+        <div style={{ zoom }} className="relative my-1 h-8 flex-none">
+          <Toolbar />
+        </div>
+      )}
+      <div className="flex min-h-0 flex-1">
+        {(hasSheet || isComparing) && (
           <aside
             aria-label={t`Guide`}
             style={{ zoom }}
-            className={`${card} mb-1 ml-2 flex w-[372px] max-w-[40%] flex-none flex-col overflow-hidden`}
+            className={`${card} my-1 ml-2 flex max-w-[40%] flex-none flex-col overflow-hidden ${isComparing ? 'w-75' : 'w-93'}`}
           >
-            <LazyPanel>
-              <SheetPanel />
-            </LazyPanel>
+            <LazyPanel>{isComparing ? <ComparePanel /> : <SheetPanel />}</LazyPanel>
           </aside>
         )}
-        {/* An export draws this area. The terminal is not zoomed, because xterm would misplace the pointer. */}
-        <div data-view-area className="flex min-h-0 min-w-0 flex-1 flex-col bg-stage">
-          <main className="flex min-h-0 min-w-0 flex-1" style={{ zoom: scale }} onPointerUpCapture={lowerOnViewClick}>
-            <ErrorBoundary resetKey={stage}>
-              <ViewArea />
-            </ErrorBoundary>
-          </main>
-          {hidesTime && drawsRequests && (
-            <div inert className="flex flex-none px-3" style={{ zoom: scale }}>
-              <Track isLinear className="mx-3 flex-1" />
-            </div>
-          )}
-          {stage !== 'slide' && (
+        <div className="relative flex min-w-0 flex-1 flex-col">
+          {/* An export draws this area. The terminal is not zoomed, because xterm would misplace the pointer. */}
+          <div data-view-area className="flex min-h-0 flex-1 flex-col bg-stage">
+            <main className="flex min-h-0 min-w-0 flex-1 pt-1" style={{ zoom }} onPointerUpCapture={lowerOnViewClick}>
+              <ErrorBoundary resetKey={hasSlide}>
+                {isComparing ? <ViewOrComparison /> : <ViewArea toolbar={<Toolbar />} />}
+              </ErrorBoundary>
+            </main>
             <ErrorBoundary>
               <ProjectedTerminal />
             </ErrorBoundary>
+            <footer
+              data-projected={!isComparing || undefined}
+              style={{ zoom }}
+              className="flex h-7.5 flex-none justify-end"
+            >
+              <ErrorBoundary>
+                {hasSlide ? (
+                  <div data-on-demand className="flex items-center pr-2">
+                    <EndControls />
+                  </div>
+                ) : (
+                  <ThinTimeBar>
+                    <EndControls />
+                  </ThinTimeBar>
+                )}
+              </ErrorBoundary>
+            </footer>
+          </div>
+          {hasPanel && (
+            <div
+              style={{ zoom }}
+              className="pointer-events-none absolute inset-x-0 top-0 bottom-7.5 *:pointer-events-auto"
+            >
+              <FloatingPanel />
+            </div>
           )}
         </div>
-        {showsHistory && (
-          <aside
-            aria-label={t`Inspector`}
-            style={{ zoom }}
-            className={`${floatingCard} absolute top-16 right-3 z-20 flex max-h-[calc(100%-68px)] w-75 flex-col overflow-hidden [&_.contain-strict]:contain-content`}
-          >
-            <LazyPanel>
-              <SidePanel canCompare={false} />
-            </LazyPanel>
-          </aside>
-        )}
       </div>
-      {!hidesTime && (
-        <section aria-label={t`Time`} style={{ zoom }} className="flex-none">
-          <ErrorBoundary>
-            <Scrubber>
-              <HistoryButton />
-            </Scrubber>
-          </ErrorBoundary>
-        </section>
-      )}
     </div>
+  );
+}
+
+function Toolbar(): JSX.Element {
+  const isOverview = useCluster(({ view }) => view === 'cluster');
+  const hasLayers = useLayers(({ canSwitch }) => canSwitch) && isOverview;
+  return (
+    <header data-toolbar className="@container absolute inset-y-0 right-3 left-5 flex items-center gap-1">
+      <div data-control="views" className="mr-auto text-small [&_[role=tab]]:h-6 [&_[role=tab]]:px-2">
+        <ViewTabs />
+      </div>
+      <div data-on-demand className="flex min-w-0 items-center gap-1">
+        {hasLayers && <LayerSwitches />}
+        <MoreMenu hasTeach />
+      </div>
+    </header>
+  );
+}
+
+/** The controls at the end of the last row: a talk's, and the way out. */
+function EndControls(): JSX.Element {
+  const hasVirtualTime = useCapability('virtualTime');
+  const hasTalk = useIsPresenting() && hasVirtualTime;
+  return (
+    <>
+      {hasTalk && (
+        // These are for the speaker alone, and stay small.
+        <div className="[zoom:calc(1/var(--overlay-zoom,1))]">
+          <LazyPanel>
+            <PresenterBar />
+          </LazyPanel>
+        </div>
+      )}
+      <IconButton
+        icon={Minimize2}
+        size="small"
+        aria-label={t`Exit presentation mode`}
+        shortcut="v"
+        onClick={() => changeSettings({ presentationMode: false })}
+      />
+    </>
   );
 }
 
@@ -135,22 +160,16 @@ function useOverlayZoom(zoom: number): void {
   }, [zoom]);
 }
 
-/** Lets the clicker step through the captions. A real swarm cannot wait for it, and a talk has its own stops. */
-function useStoriesByClicker(isWanted: boolean): void {
-  const canWait = useCapability('virtualTime') && isWanted;
-  useEffect(() => {
-    if (!canWait) return;
-    const before = useStories.getState().stepByStep;
-    setStepByStep(true);
-    const stopListening = onClicker('presentation', (direction) => {
-      if (!useStories.getState().stepByStep) return false;
-      if (direction === 'next') playNextCaption();
-      else stepStoryBack();
-      return true;
-    });
-    return () => {
-      stopListening();
-      setStepByStep(before);
-    };
-  }, [canWait]);
+/** With Step by step, the clicker goes through the captions. A talk takes its clicks first. */
+function useStoriesByClicker(): void {
+  useEffect(
+    () =>
+      onClicker('presentation', (direction) => {
+        if (!useStories.getState().stepByStep || useGuide.getState().stage !== null) return false;
+        if (direction === 'next') playNextCaption();
+        else stepStoryBack();
+        return true;
+      }),
+    [],
+  );
 }

@@ -5,12 +5,9 @@ import { setPlaying } from '../actions/time-control.ts';
 import { SheetPanel } from '../features/sheet/sheet-panel.tsx';
 import { useSheet } from '../player/sheet/sheet-store.ts';
 import { openPage } from '../state/requested-page.ts';
-import { changeSettings } from '../state/settings.ts';
 import { ColumnLoading } from './loading.tsx';
 
 function browse(url: string): void {
-  // Presentation mode has no Browser.
-  changeSettings({ presentationMode: false });
   setPlaying(true);
   openPage(url);
 }

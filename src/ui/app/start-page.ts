@@ -15,6 +15,7 @@ import { deferFirstCluster } from '../state/first-cluster.ts';
 import { firstPaint } from '../state/first-paint.ts';
 import { isFollowing } from '../state/followed.ts';
 import { isComparisonFrame } from '../state/is-comparison-frame.ts';
+import { startLayers } from '../state/layers.ts';
 import { forgetPreviews, startPreviews } from '../state/preview-state.ts';
 import { forgetTerminals, startTerminals } from '../state/terminal-sessions.ts';
 import { startPresentationMode, startTheme } from '../state/theme.ts';
@@ -40,6 +41,7 @@ export function startPage(): void {
   if (cluster === 'linked') deferFirstCluster(loadCluster);
   startTheme();
   startPresentationMode();
+  startLayers(location.search);
   startTerminals();
   onUserStory(({ steps }) => {
     // `docker swarm init` prints the join command, which the user needs next.

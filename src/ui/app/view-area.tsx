@@ -8,6 +8,7 @@ import { lazyAfter, lazyWithRetry } from '../components/lazy.tsx';
 import { Caption } from '../features/caption/caption.tsx';
 import { useIsProblemListOpen } from '../features/problems/list-state.ts';
 import { ProblemCount } from '../features/problems/problem-count.tsx';
+import { UndoButton } from '../features/timeline/undo-buttons.tsx';
 import { useCapability } from '../state/capabilities.ts';
 import type { ViewId } from '../state/cluster-store.ts';
 import { useCluster } from '../state/cluster-store.ts';
@@ -15,7 +16,9 @@ import { useComparison } from '../state/comparison.ts';
 import { firstPaint, markViewMounted } from '../state/first-paint.ts';
 import { useGoalFlags } from '../state/goal-flags.ts';
 import { useGuide } from '../state/guide.ts';
-import { send } from '../state/worker-client.ts';
+import { useIsProjected, useLayers } from '../state/layers.ts';
+import { showControlsOnDemand } from '../state/on-demand-controls.ts';
+import { hasOwnWorker, send } from '../state/worker-client.ts';
 import { ScrollCue } from '../views/canvas/scroll-cue.tsx';
 import CutStrip, { useHasUndrawnCuts } from '../views/canvas/tools/cut-strip.tsx';
 import ToolsMenu from '../views/canvas/tools/tools-menu.tsx';
@@ -24,10 +27,12 @@ import { LazyPanel } from './lazy-panel.tsx';
 import { ApplicationView, NetworkView, ProblemList, RaftView, SceneBand, SchedulerView, Slide } from './lazy-parts.ts';
 import { prefetchTime } from './prefetch-time.ts';
 import { Unavailable } from './unavailable.tsx';
+import '../look/projector.css';
 
 const WatchedCaption = lazyWithRetry(() => import('../features/caption/watched-caption.tsx'));
 const SideBySide = lazyWithRetry(() => import('../features/comparison/side-by-side.tsx'));
 const ViewOverlays = lazyAfter(firstPaint, () => import('../views/canvas/tools/view-overlays.tsx'));
+const ServiceChips = lazyWithRetry(() => import('../views/overview/sidebar/service-chips.tsx'));
 const GoalFlags = lazyWithRetry(() => import('../views/canvas/goals/goal-flags.tsx'));
 
 export function ViewOrComparison() {
@@ -47,12 +52,16 @@ interface ViewAreaProps {
   isWall?: boolean;
   /** The layout has a top bar, and the Overview has its Tools menu. */
   hasTools?: boolean;
+  /** On a projector, the controls that take the place of the services. */
+  toolbar?: ReactNode;
 }
 
 export function ViewArea(props: ViewAreaProps) {
   // During a talk, a slide can take the place of the caption and the view.
   const hasSlide = useGuide(({ stage }) => stage === 'slide');
+  const isProjected = useIsProjected();
   useEffect(markViewMounted, []);
+  useEffect(() => (isProjected ? showControlsOnDemand() : undefined), [isProjected]);
   return hasSlide ? (
     <Suspense fallback={null}>
       <Slide />
@@ -62,7 +71,8 @@ export function ViewArea(props: ViewAreaProps) {
   );
 }
 
-function CaptionAndView({ isWall = false, hasTools = false }: ViewAreaProps) {
+function CaptionAndView({ isWall = false, hasTools = false, toolbar }: ViewAreaProps) {
+  const isProjected = useIsProjected();
   const hasScene = useGuide(({ stage }) => stage === 'scene');
   const hasVirtualTime = useCapability('virtualTime');
   const isStale = useCluster((state) => Boolean(state.snapshot?.stale));
@@ -91,14 +101,24 @@ function CaptionAndView({ isWall = false, hasTools = false }: ViewAreaProps) {
     };
   }, []);
   // Tells the worker which messages this view draws, because it slows time only for those.
-  const shownMessages = useCluster(({ view }) => messagesDrawnIn(view));
+  // A lesson keeps its pace whatever it hides.
+  const lacksArcs = useLayers(({ shown, modes }) => modes.managers !== 'on' && !shown.includes('managers'));
+  const shownMessages = view === 'cluster' && lacksArcs ? 'none' : messagesDrawnIn(view);
+  const hasServices = useLayers(({ shown }) => shown.includes('services')) && view === 'cluster';
   useEffect(() => send({ type: 'time', shownMessages }), [shownMessages]);
   // Without the top bar's More menu, the problem count is the only way to open the problem list.
   const count = (isWanted: boolean): ReactNode => (
-    <ProblemCount hasControls={!isWall} isWanted={isWanted || !hasTools} />
+    <>
+      {isProjected && hasOwnWorker() && <UndoButton />}
+      <ProblemCount hasControls={!isWall} isWanted={isWanted || !hasTools} />
+    </>
   );
   return (
-    <div data-view-area className="relative flex min-h-0 min-w-0 flex-1 flex-col bg-stage">
+    <div
+      data-view-area
+      data-projected={isProjected || undefined}
+      className="relative flex min-h-0 min-w-0 flex-1 flex-col bg-stage"
+    >
       <ErrorBoundary>
         {hasScene ? (
           <Suspense fallback={null}>
@@ -112,6 +132,12 @@ function CaptionAndView({ isWall = false, hasTools = false }: ViewAreaProps) {
           </Suspense>
         )}
       </ErrorBoundary>
+      {isProjected && (toolbar || hasServices) && (
+        <div className="relative h-8 flex-none">
+          <Suspense fallback={null}>{hasServices && <ServiceChips />}</Suspense>
+          {toolbar}
+        </div>
+      )}
       <div className="relative flex min-h-0 flex-1 flex-col">
         {isListOpen && (
           <LazyPanel>

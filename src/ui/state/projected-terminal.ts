@@ -12,6 +12,8 @@ interface ProjectedTerminalState {
   proof: string | null;
   /** The height of the rows that are shown, in pixels. */
   height: number;
+  /** The lines of output below them that are left out. */
+  more: number;
 }
 
 export const useProjectedTerminal = create<ProjectedTerminalState>()(() => ({
@@ -20,6 +22,7 @@ export const useProjectedTerminal = create<ProjectedTerminalState>()(() => ({
   stepHosts: null,
   proof: null,
   height: 0,
+  more: 0,
 }));
 
 /** Returns the font size in pixels: 18 at 1024x768, and 29 at 1920x1080. */
@@ -32,8 +35,9 @@ export function projectStep(stepHosts: readonly string[] | null, proof: string |
   useProjectedTerminal.setState({ stepHosts, proof });
 }
 
-export function noteProjectedHeight(height: number): void {
-  if (height !== useProjectedTerminal.getState().height) useProjectedTerminal.setState({ height });
+export function noteProjectedRows(height: number, more: number): void {
+  const before = useProjectedTerminal.getState();
+  if (height !== before.height || more !== before.more) useProjectedTerminal.setState({ height, more });
 }
 
 export const openPrompt = (): void => useProjectedTerminal.setState({ isTyping: true });

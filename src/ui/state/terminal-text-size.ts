@@ -15,19 +15,16 @@ export const useTerminalTextSize = create<Record<Placement, number>>()(() => ({
   projected: saved('projected'),
 }));
 
-const placement = (): Placement => (useProjectedTerminal.getState().isShown ? 'projected' : 'docked');
-
-/** Returns undefined at the largest or the smallest size. */
-export const nextTerminalTextSize = (by: 1 | -1): number | undefined =>
-  TEXT_FACTORS[TEXT_FACTORS.indexOf(useTerminalTextSize.getState()[placement()]) + by];
+/** Returns where the terminal is now. */
+export const terminalPlacement = (): Placement => (useProjectedTerminal.getState().isShown ? 'projected' : 'docked');
 
 /** Makes the text of the terminal on screen one size larger or smaller. */
 export function changeTerminalTextSize(by: 1 | -1): void {
-  const factor = nextTerminalTextSize(by);
-  if (factor !== undefined) setTerminalTextSize(placement(), factor);
+  const factor = TEXT_FACTORS[TEXT_FACTORS.indexOf(useTerminalTextSize.getState()[terminalPlacement()]) + by];
+  if (factor !== undefined) setTerminalTextSize(factor);
 }
 
-export function setTerminalTextSize(where: Placement, factor: number): void {
-  writeSetting(SETTINGS[where], String(factor));
-  useTerminalTextSize.setState({ [where]: factor });
+export function setTerminalTextSize(factor: number): void {
+  writeSetting(SETTINGS[terminalPlacement()], String(factor));
+  useTerminalTextSize.setState({ [terminalPlacement()]: factor });
 }

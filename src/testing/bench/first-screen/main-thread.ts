@@ -6,11 +6,20 @@ import type { Measurement } from '../measurement.ts';
 import { openTab, type Tab } from './background-tab.ts';
 import { RELEASE } from './earlier-page.ts';
 
-const AIMS = { ratio: 0.7, idle: 5 } as const;
+const AIMS = { ratio: 1, presenting: 0.5, idle: 5 } as const;
 const TURNS = 5;
 const RECORDING_MS = 4000;
 const PAUSED_MS = 2000;
 const SETTLE_MS = 1500;
+
+/** Presses Alt+V, and waits for the projector's terminal. */
+const PRESENT = `(async () => {
+  document.body.dispatchEvent(new KeyboardEvent('keydown', { key: 'v', code: 'KeyV', altKey: true, bubbles: true }));
+  for (let tries = 0; !document.querySelector('[data-projected] .xterm'); tries++) {
+    if (tries === 600) throw new Error('Presentation mode did not open');
+    await new Promise((go) => setTimeout(go, 50));
+  }
+})()`;
 
 export async function mainThread(
   chrome: Browser,
@@ -19,24 +28,33 @@ export async function mainThread(
 ): Promise<Measurement[]> {
   const today = await warmedUp(chrome, todayAddress);
   const earlier = earlierAddress === null ? null : await warmedUp(chrome, earlierAddress);
+  const presenter = await warmedUp(chrome, `${todayAddress}?layers=off`, PRESENT);
   const now: number[] = [];
+  const presenting: number[] = [];
   const before: number[] = [];
   for (let turn = 0; turn < TURNS; turn++) {
     now.push(await playing(today));
+    presenting.push(await playing(presenter));
     if (earlier) before.push(await playing(earlier));
   }
   await earlier?.close();
+  await presenter.close();
   await sleep(SETTLE_MS);
   // One of these may contain the garbage collection that V8 starts when a page falls idle.
   const paused = [await work(today, PAUSED_MS), await work(today, PAUSED_MS), await work(today, PAUSED_MS)];
   await today.hide();
   const hidden = await playing(today, SETTLE_MS, 2 * RECORDING_MS);
   await today.close();
-  const ratios = before.map((value, turn) => now[turn]! / value);
+  const relative = (what: string, values: number[], aim: number): Measurement => {
+    const ratios = before.map((value, turn) => values[turn]! / value);
+    return { ...row(`${what}, relative to ${RELEASE}'s first screen`, ratios), unit: 'times', aim };
+  };
   return [
     row('playing', now),
     row(`playing, ${RELEASE}`, before),
-    { ...row(`playing, relative to ${RELEASE}`, ratios), unit: 'times', aim: AIMS.ratio },
+    relative('playing', now, AIMS.ratio),
+    row('Presentation mode without layers', presenting),
+    relative('Presentation mode', presenting, AIMS.presenting),
     { ...row('paused', paused), aim: AIMS.idle },
     { ...row('playing in a hidden tab', [hidden]), aim: AIMS.idle },
   ];
@@ -46,8 +64,9 @@ function row(what: string, values: number[]): Measurement {
   return { what: `main thread, ${what}`, unit: 'ms/s', values, better: 'less' };
 }
 
-async function warmedUp(chrome: Browser, address: string): Promise<Tab> {
+async function warmedUp(chrome: Browser, address: string, preparation?: string): Promise<Tab> {
   const tab = await openTab(chrome, address);
+  if (preparation) await tab.evaluate(preparation);
   await playing(tab);
   return tab;
 }

@@ -3,6 +3,7 @@
 import { t } from '@lingui/core/macro';
 import {
   ALargeSmall,
+  Boxes,
   Captions,
   CircleQuestionMark,
   Columns2,
@@ -18,6 +19,7 @@ import {
   Redo2,
   RotateCcw,
   Search,
+  Share2,
   Sun,
   Upload,
   X,
@@ -37,9 +39,14 @@ import { hasCapability } from '../../state/capabilities.ts';
 import { useCluster } from '../../state/cluster-store.ts';
 import { openDialog } from '../../state/dialog.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
-import { changeSettings } from '../../state/settings.ts';
+import { changeSettings, useSettings } from '../../state/settings.ts';
 import { dismissRecaps } from '../../state/stories.ts';
-import { setTerminalTextSize, TEXT_FACTORS, useTerminalTextSize } from '../../state/terminal-text-size.ts';
+import {
+  setTerminalTextSize,
+  TEXT_FACTORS,
+  terminalPlacement,
+  useTerminalTextSize,
+} from '../../state/terminal-text-size.ts';
 import { chooseTheme } from '../../state/theme.ts';
 
 const CaptionOptions = lazyWithRetry(() => import('../../features/caption/caption-options.tsx'));
@@ -74,7 +81,7 @@ export function MoreMenu({ hasTeach }: { hasTeach: boolean }) {
 }
 
 function TextSize(): JSX.Element {
-  const factor = useTerminalTextSize((state) => state.docked);
+  const factor = useTerminalTextSize((state) => state[terminalPlacement()]);
   const label = t`Terminal text size`;
   return (
     <div className="flex items-center gap-2">
@@ -84,28 +91,32 @@ function TextSize(): JSX.Element {
         stops={TEXT_FACTORS}
         value={factor}
         text={(stop) => `${stop * 100}%`}
-        onChoose={(stop) => setTerminalTextSize('docked', stop)}
+        onChoose={setTerminalTextSize}
         textClassName="w-10 text-right"
       />
     </div>
   );
 }
 
-/** Returns the menu's sections. They include Teach, Search and Open if the bar has no space for those. */
+/** Returns the menu's sections. They include what the top bar has no space for, and Presentation mode has no such bar. */
 function sections(hasTeach: boolean, openSetting: (setting: Setting) => void): MenuSection[] {
   const { theme, snapshot, select } = useCluster.getState();
   const isSimulated = hasCapability('scenarios');
   const isPhone = isPhoneNow();
-  const hasRedo = isPhone && undoTarget('redo') !== null;
+  const hasRedo = (isPhone || useSettings.getState().presentationMode) && undoTarget('redo') !== null;
   const isSearchButtonHidden = !document.querySelector(`header [aria-label="${t`Search`}"]`)?.clientWidth;
-  const isOpenButtonHidden = document.getElementById('open-button')?.clientWidth === 0;
+  const isProjector = useSettings.getState().presentationMode && !isPhone;
+  const lacksBar = isProjector && isSimulated;
+  const isOpenButtonHidden = lacksBar || document.getElementById('open-button')?.clientWidth === 0;
   const present = (): void => changeSettings({ presentationMode: true });
   return [
     section(
       hasRedo && item(t`Redo`, Redo2, () => void undoOrRedo('redo')),
       isSearchButtonHidden && item(t`Search`, Search, () => openDialog('palette')),
       hasTeach && isSimulated && item(t`Teach`, GraduationCap, () => openDialog('teach')),
+      lacksBar && item(t`New cluster`, Boxes, () => openDialog('starts')),
       isOpenButtonHidden && item(t`Open`, Upload, () => openDialog('open')),
+      lacksBar && item(t`Share`, Share2, () => openDialog('share')),
       { ...item(t`Quorum and swarm settings`, Info, () => select('swarm:quorum')), disabled: !snapshot?.quorum },
       canTestFailures() && item(t`Failure test`, FlaskConical, openFailureTest),
       canStartOver() && item(t`Start over`, RotateCcw, () => void startOver()),
@@ -113,7 +124,7 @@ function sections(hasTeach: boolean, openSetting: (setting: Setting) => void): M
     ),
     captionSection(() => openSetting('caption')),
     section(
-      !isPhone && { ...item(t`Presentation mode`, Presentation, present), shortcut: 'V' },
+      !isPhone && !isProjector && { ...item(t`Presentation mode`, Presentation, present), shortcut: 'V' },
       theme === 'dark'
         ? item(t`Light theme`, Sun, () => chooseTheme('light'))
         : item(t`Dark theme`, Moon, () => chooseTheme('dark')),

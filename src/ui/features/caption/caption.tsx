@@ -17,6 +17,7 @@ import { isFollowing } from '../../state/followed.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { useStories } from '../../state/stories.ts';
 import { mainControl, showsProblemCount } from './caption-controls.ts';
+import { usePublishedLayers } from './caption-layers.ts';
 import type { Caption as ShownCaption } from './caption-text.ts';
 import { FaultsMenu, KillLeaderButton } from './faults-menu.tsx';
 import { FittedText } from './fitted-text.tsx';
@@ -32,6 +33,7 @@ export interface CaptionProps {
 export function Caption({ count }: CaptionProps) {
   const parts = useStoryParts();
   const text = useCaption(parts);
+  usePublishedLayers(text);
   if (text.topic !== 'held-messages') return <StandardCaption count={count} parts={parts} text={text} />;
   return (
     <Suspense fallback={<div data-control="hold-caption" className="h-15 flex-none low:h-13" />}>
@@ -58,7 +60,10 @@ function StandardCaption({ count, parts, text }: CaptionProps & { parts: StoryPa
           text={text}
           className="flex-1 @max-[640px]:h-16 @max-[640px]:flex-none desktop:low:h-auto desktop:low:flex-1"
         />
-        <div className="flex items-center justify-end gap-1.5 @max-[640px]:h-9 desktop:low:h-auto phone:h-11!">
+        <div
+          data-on-demand="aside"
+          className="flex items-center justify-end gap-1.5 @max-[640px]:h-9 desktop:low:h-auto phone:h-11!"
+        >
           {count(hasCount)}
           {!hasCount && text.why && <WhyButton subject={text.why} />}
           {isFollowingRequest ? (

@@ -7,7 +7,13 @@
 import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
 import { shallow } from 'zustand/shallow';
-import type { PagePart } from '../../../course/format/page-parts.ts';
+import {
+  LAYERS,
+  type Layer,
+  PART_OF_LAYER,
+  type PagePart,
+  SWITCHED_LAYERS,
+} from '../../../course/format/page-parts.ts';
 import { SCENE_IDS, type Scene, sceneMoves, sceneView } from '../../../course/talks/scene.ts';
 import { hiddenInScene, sceneDrawings } from '../../../course/talks/scene-parts.ts';
 import {
@@ -26,6 +32,7 @@ import { leaveStory } from '../../actions/follow-request.ts';
 import { holdMessages } from '../../actions/raft-moves.ts';
 import { playNextCaption, showPreviousCaption } from '../../actions/step-by-step.ts';
 import { setPlaying } from '../../actions/time-control.ts';
+import { isIn, TEXT_FIELDS } from '../../actions/typing.ts';
 import {
   isPresenting,
   markActivityReady,
@@ -43,9 +50,12 @@ import { ensureCluster, isFirstClusterDeferred } from '../../state/first-cluster
 import { isFollowing } from '../../state/followed.ts';
 import { clearStage, drawRequestsFrom, showOnStage, useGuide } from '../../state/guide.ts';
 import { hidePageParts, useHiddenParts } from '../../state/hidden-parts.ts';
+import { USUAL_LAYERS } from '../../state/layer-modes.ts';
+import { scriptLayers, useLayers } from '../../state/layers.ts';
+import { pinControls } from '../../state/on-demand-controls.ts';
 import { onCommandNeedsTime } from '../../state/paused-commands.ts';
 import { limitTerms } from '../../state/pending-terms.ts';
-import { projectStep, stopTyping } from '../../state/projected-terminal.ts';
+import { projectStep, stopTyping, useProjectedTerminal } from '../../state/projected-terminal.ts';
 import { chooseRaftPanel } from '../../state/raft-panel.ts';
 import { useSettings } from '../../state/settings.ts';
 import { spotlightObjects } from '../../state/spotlight.ts';
@@ -55,6 +65,7 @@ import { call } from '../../state/worker-client.ts';
 import { builtInTalks, sceneWithId } from './catalogue.ts';
 import { onOtherAction, type Playback, playStep, reachStep } from './scene-player.ts';
 import { adjacentStoryStep, openStory, showStoryStep } from './scene-story.ts';
+import { forgetPlace, placeIn, rememberPlace } from './talk-place.ts';
 
 export interface PresenterState {
   on: boolean;
@@ -119,7 +130,7 @@ export function startPresenting(): void {
 function subscribeAll(): void {
   closeDialog();
   const { signal } = useActivity.getState();
-  document.addEventListener('keydown', onKey, { capture: true, signal });
+  document.addEventListener('keydown', onPresenterKey, { capture: true, signal });
   const subscriptions = [
     onClicker('scene', onClick),
     onOtherAction((fault) => {
@@ -130,11 +141,13 @@ function subscribeAll(): void {
     onCommandNeedsTime(() => get().status === 'improvising' && onSpeakerActs()),
     usePresenter.subscribe(hideParts),
     useSettings.subscribe(hideParts),
+    useLayers.subscribe(hideParts),
+    useProjectedTerminal.subscribe(({ isTyping }) => isTyping && leaveSlide()),
     usePresenter.subscribe(saveTalk),
     usePresenter.subscribe(showCommands),
     usePresenter.subscribe(limitLabelTerms),
     useCluster.subscribe((state, before) => {
-      if (state.view !== before.view) hideParts();
+      if (state.view !== before.view || hasClients(state) !== hasClients(before)) hideParts();
       if (state.entry !== before.entry) saveTalk(get());
       const isReplaced = state.sessionNumber !== before.sessionNumber;
       const isWaiting = get().status === 'waiting';
@@ -151,6 +164,7 @@ function subscribeAll(): void {
 
 /** Following a request also shows the past, but it changes nothing, so it does not count as improvising. */
 const isRewound = (state: ClusterState): boolean => isPast(state) && !isFollowing(state);
+const hasClients = ({ snapshot }: ClusterState): boolean => Boolean(snapshot?.network?.loads.length);
 const isTimeRunning = (state: ClusterState): boolean => state.time.playing && !isFollowing(state);
 
 function endTalk(): Promise<void> {
@@ -158,6 +172,9 @@ function endTalk(): Promise<void> {
   clearStage();
   spotlightObjects([]);
   hidePageParts([]);
+  scriptLayers(null);
+  pinControls([]);
+  forgetPlace();
   showDrawings();
   set(initialState);
   projectStep(null, null);
@@ -186,6 +203,7 @@ function saveTalk({ talk, positions, at, status }: PresenterState): void {
   const position = talk && { source: sourceOf(talk), stop: positions[at]!.stop, at, isImprovised };
   const change = { activity: { kind: 'talk', source: null, ...position }, cluster } as const;
   setTalkPosition({ title: talk?.title ?? t`Presenter`, isScripted: talk !== null && !isImprovised, ...change });
+  if (position && 'talk' in position.source) rememberPlace(position.source.talk, at);
   if (status === 'loading') prepareActivity();
   else markActivityReady(change);
 }
@@ -194,7 +212,7 @@ function saveTalk({ talk, positions, at, status }: PresenterState): void {
  * Starts or resumes a talk from its activity record. `isRestored` is true if the cluster on screen was saved with it,
  * in which case an improvisation continues. Otherwise the scene is rebuilt.
  */
-export function runTalk({ source, stop = 0, at, isImprovised }: ActivityOf<'talk'>, isRestored: boolean): void {
+export function runTalk({ source, stop, at, isImprovised }: ActivityOf<'talk'>, isRestored: boolean): void {
   const talk = source && talkFrom(source);
   subscribeAll();
   if (!talk) {
@@ -204,10 +222,17 @@ export function runTalk({ source, stop = 0, at, isImprovised }: ActivityOf<'talk
     return set({ on: true, failure });
   }
   const positions = positionsOf(talk);
-  const position = at !== undefined && positions[at] ? at : firstPosition(positions, stop);
+  const position = at !== undefined && positions[at] ? at : resumedPosition(talk, positions, stop);
   if (!isImprovised || !isRestored) return goTo(position, { on: true, talk, positions });
   showOnStage('scene');
   set({ on: true, talk, positions, at: position, status: 'improvising' });
+}
+
+/** A link continues where its tab was closed, unless it names another stop or the talk was over. */
+function resumedPosition({ id }: Talk, positions: readonly TalkPosition[], stop: number | undefined): number {
+  const at = placeIn(id) ?? -1;
+  const left = at < positions.length - 1 ? positions[at] : undefined;
+  return left && (stop ?? left.stop) === left.stop ? at : firstPosition(positions, stop ?? 0);
 }
 
 function firstPosition(positions: readonly TalkPosition[], stop: number): number {
@@ -215,12 +240,14 @@ function firstPosition(positions: readonly TalkPosition[], stop: number): number
   return Math.max(0, index);
 }
 
-/** Begins at the stop with this index, or at the first if there is none. */
-export function beginTalk(talk: Talk, stop = 0): void {
+/** Begins at the stop with this index. Without one, it continues a talk whose tab was closed, or else starts it. */
+export function beginTalk(talk: Talk, stop?: number): void {
+  const positions = positionsOf(talk);
+  const at =
+    stop === undefined && !get().on ? resumedPosition(talk, positions, stop) : firstPosition(positions, stop ?? 0);
   if (!get().on) startPresenting();
   closeDialog();
-  const positions = positionsOf(talk);
-  goTo(firstPosition(positions, stop), { talk, positions });
+  goTo(at, { talk, positions });
 }
 
 export function restartTalk(): void {
@@ -399,9 +426,27 @@ function showView(scene: Scene, { step, phase }: TalkPosition): void {
   showDrawings(sceneDrawings(scene, { step, phase }));
 }
 
+/** On a projector, a scene takes these away. Its other controls appear on demand, as they do without a scene. */
+const HIDDEN_ON_PROJECTOR: readonly PagePart[] = [...LAYERS, 'moves', 'send'];
+
+/** Applies the step's `show` and `hide`. The speaker's own switches come before them. */
 function hideParts(): void {
-  const hidden = partsToHide(get());
+  const state = get();
+  const { isProjected, modes } = useLayers.getState();
+  const unneeded = partsToHide(state);
+  const switchedOn: PagePart[] = SWITCHED_LAYERS.flatMap((layer) =>
+    modes[layer] === 'on' ? PART_OF_LAYER[layer] : [],
+  );
+  const hidden = isProjected
+    ? unneeded.filter((part) => HIDDEN_ON_PROJECTOR.includes(part) && !switchedOn.includes(part))
+    : unneeded;
   if (!shallow(hidden, useHiddenParts.getState().hidden)) hidePageParts(hidden);
+  const position = state.positions[state.at];
+  const step = state.talk && position && state.status !== 'improvising' ? sceneStepAt(state.talk, position) : null;
+  const isInStep = (layer: Layer): boolean =>
+    !unneeded.includes(PART_OF_LAYER[layer]) && (layer !== 'clients' || hasClients(useCluster.getState()));
+  scriptLayers(step ? USUAL_LAYERS.filter(isInStep) : null);
+  pinControls(state.controls || (state.failure && !state.talk) ? ['all'] : (step?.show ?? []));
 }
 
 /** Returns the parts of the page that the scene does not need. Empty unless a scene runs in Presentation mode. */
@@ -418,6 +463,13 @@ function partsToHide(state: PresenterState): PagePart[] {
     position.step,
     snapshot?.networks?.map(({ name }) => name),
   );
+}
+
+/** Shows the cluster behind a slide, because the speaker has begun to type. */
+function leaveSlide(): void {
+  if (useGuide.getState().stage !== 'slide') return;
+  showOnStage('scene');
+  set({ status: 'improvising' });
 }
 
 /** Hands the cluster to the speaker. Returns false if no scene is shown, or if the player made the change. */
@@ -439,13 +491,11 @@ function onSpeakerActs(fault?: Fault): void {
   else if (!fault || !isRaftMove(fault)) holdMessages(false);
 }
 
-/** Handles the keys for the blank screen and the spotlight, and Shift with a digit for the scenes. */
-function onKey(event: KeyboardEvent): void {
+/** Handles the keys for the blank screen and the spotlight, and Shift with a digit for the scenes, in either window. */
+export function onPresenterKey(event: KeyboardEvent): void {
   if (event.ctrlKey || event.metaKey || event.altKey || document.querySelector('dialog[open]')) return;
-  const isTyping =
-    event.target instanceof HTMLElement && event.target.closest('input, textarea, select, .xterm, [contenteditable]');
   const digit = /^Digit([1-9])$/.exec(event.code)?.[1];
-  if (isTyping) return;
+  if (isIn(event, TEXT_FIELDS)) return;
   if (event.key === 'b' || event.key === '.') set({ blank: !get().blank });
   else if (event.key === 's') set({ spotlight: !get().spotlight });
   else if (event.shiftKey && digit) beginScene(SCENE_IDS[Number(digit) - 1]!);

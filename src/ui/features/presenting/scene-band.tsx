@@ -23,8 +23,9 @@ export default function SceneBand({ caption }: { caption: ReactNode }): JSX.Elem
   const followed = useFollowed();
   const position = positions[at];
   const stop = position && talk?.stops[position.stop];
-  if (!position || stop?.kind !== 'scene') return null;
-  const { title, predict } = stop.scene.steps[position.step]!;
+  if (!position || !stop) return null;
+  // Behind a slide, the speaker can only improvise.
+  const { title, predict } = stop.kind === 'scene' ? stop.scene.steps[position.step]! : { ...stop, predict: undefined };
   // The first case that applies wins: the usual caption while the speaker improvises or steps through captions, an
   // error, a followed request, the title of a step without a question, or the question.
   const content = (): JSX.Element => {
@@ -88,7 +89,7 @@ function FittedText({ children }: { children: ReactNode }): JSX.Element {
     <div
       ref={useFittedFontSize(FONT_SIZES, children)}
       aria-live="polite"
-      className="flex min-h-0 flex-1 flex-col gap-[0.2em] overflow-y-auto px-3 pt-1.5 pb-0.5 leading-[1.15] wrap-anywhere transition-none *:flex-none **:transition-none"
+      className="flex min-h-0 flex-1 flex-col gap-[0.2em] overflow-y-auto px-5 pt-1.5 pb-0.5 leading-[1.15] wrap-anywhere transition-none *:flex-none **:transition-none"
     >
       {children}
     </div>

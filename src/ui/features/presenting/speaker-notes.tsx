@@ -4,7 +4,7 @@ import type { JSX } from 'react';
 import { plainText, textsOf } from '../../../course/format/blocks.ts';
 import { blocksOf } from '../../../course/format/lesson.ts';
 import { questionAt, type Talk, type TalkPosition } from '../../../course/talks/talk.ts';
-import { dispatchClick, onClickerKey } from '../../actions/clicker.ts';
+import { dispatchClick } from '../../actions/clicker.ts';
 import { Button } from '../../components/button.tsx';
 import { listRow } from '../../components/control-classes.ts';
 import { InlineText } from '../../player/text/lesson-text.tsx';
@@ -36,6 +36,7 @@ export function SpeakerNotes(): JSX.Element {
   const position = positions[at];
   return (
     <main className="min-h-dvh bg-card p-5 text-[20px] leading-[28px] text-t1">
+      {state.blank && <p role="status" className="mb-3 font-bold text-danger">{t`The screen is blank.`}</p>}
       {talk && position ? (
         <CurrentNotes talk={talk} at={at} />
       ) : (
@@ -96,22 +97,4 @@ function CurrentNotes({ talk, at }: { talk: Talk; at: number }): JSX.Element {
       </p>
     </div>
   );
-}
-
-/** Gives the notes window the page's styles and theme. */
-export function prepareWindow(notesWindow: Window, onClosed: () => void): Window {
-  const { document: notesDocument } = notesWindow;
-  notesDocument.title = t`Swarmscope: speaker notes`;
-  notesDocument.head.replaceChildren(
-    ...[...document.querySelectorAll('link[rel="stylesheet"], style')].map((style) => {
-      const copy = notesDocument.importNode(style, true);
-      if (style instanceof HTMLLinkElement) (copy as HTMLLinkElement).href = style.href;
-      return copy;
-    }),
-  );
-  notesDocument.documentElement.dataset.theme = document.documentElement.dataset.theme;
-  notesDocument.body.replaceChildren();
-  notesWindow.addEventListener('keydown', onClickerKey, true);
-  notesWindow.addEventListener('pagehide', onClosed);
-  return notesWindow;
 }

@@ -1,30 +1,33 @@
 /**
- * Sizes a terminal in Presentation mode. The xterm keeps its full height, because programs lay out their progress for
- * it, and its element shows only the latest commands. A class cannot scroll, so the font shrinks until a table fits.
+ * Sizes a terminal in Presentation mode. The xterm is taller than its element, which shows only the latest output
+ * (`shown-rows.ts`). A class cannot scroll, so the font shrinks until a table fits.
  */
 import { FitAddon } from '@xterm/addon-fit';
 import type { Terminal } from '@xterm/xterm';
 import { useDock } from '../../state/dock.ts';
-import { noteProjectedHeight, projectedFontSize, useProjectedTerminal } from '../../state/projected-terminal.ts';
+import { useLayers } from '../../state/layers.ts';
+import { noteProjectedRows, projectedFontSize, useProjectedTerminal } from '../../state/projected-terminal.ts';
 import { useTerminalTextSize } from '../../state/terminal-text-size.ts';
 import { throttled } from '../../state/throttle.ts';
 import { onCommandRun } from '../../state/worker-client.ts';
 import type { TerminalFit } from './fit-tables.ts';
-import { lastCommandRows, type RowRange } from './last-commands.ts';
+import type { LastOutput } from './last-commands.ts';
+import { shownRows } from './shown-rows.ts';
+import { heightForTerminal } from './spare-height.ts';
+import { pinLastCommand } from './watch-commands.ts';
 
-const MAX_WINDOW_SHARE = 0.42;
-/** The font shrinks to this share of the chosen size at most. A table that still does not fit scrolls. */
-const MIN_FONT_SCALE = 0.65;
+/** The top of a longer listing scrolls out of the xterm's screen, and then its end is shown. */
+const SCREEN_ROWS = 48;
+/** The font shrinks to these shares of the chosen size at most: for a wide table, which then scrolls, and a long one. */
+const MIN_FONT_SCALE = { wide: 0.65, long: 0.8 } as const;
 const REFIT_MS = 60;
-/** A terminal that has been lowered shows this many of its last rows. */
-const LOWERED_ROWS = 2;
 
 export function fitProjector(terminal: Terminal, element: HTMLElement, host: string): TerminalFit {
   const addon = new FitAddon();
   terminal.loadAddon(addon);
   const xtermBox = terminal.element!.parentElement!;
   const screen = xtermBox.querySelector<HTMLElement>('.xterm-screen')!;
-  Object.assign(element.style, { overflowY: 'auto', scrollbarWidth: 'none', maxHeight: '100%', height: '0' });
+  Object.assign(element.style, { overflowY: 'auto', scrollbarWidth: 'none', height: '0' });
 
   // `lowerings` counts how often the terminal's panel was lowered. If it differs from this, that has happened since
   // the last command.
@@ -33,27 +36,32 @@ export function fitProjector(terminal: Terminal, element: HTMLElement, host: str
     loweringsAtLastCommand = useDock.getState().lowerings;
   });
 
-  // Returns the rows to show: the commands of a talk's current step on this host, or else the last command.
-  const visibleRows = (): RowRange => {
-    const { isTyping, stepHosts } = useProjectedTerminal.getState();
-    const count = stepHosts?.filter((stepHost) => stepHost === host).length ?? 1;
+  // Returns the output of a talk's current step on this host, or else that of the last command.
+  const readOutput = (): LastOutput => {
+    const count = useProjectedTerminal.getState().stepHosts?.filter((stepHost) => stepHost === host).length ?? 1;
+    const output = pinLastCommand(terminal, host, Number.POSITIVE_INFINITY, count);
     const { active } = terminal.buffer;
-    if (active.type === 'alternate') return { start: 0, end: terminal.rows, tableColumns: 0 };
-    const allRows = lastCommandRows(active, count, isTyping);
-    // A talk's step refers to its output, so that stays visible.
-    const isLowered = stepHosts === null && loweringsAtLastCommand !== useDock.getState().lowerings;
-    return isLowered ? { ...allRows, start: Math.max(allRows.start, allRows.end - LOWERED_ROWS) } : allRows;
+    if (active.type === 'normal') return output;
+    // A program that has the whole screen, such as `watch`, is shown from its top like a table.
+    let end = terminal.rows;
+    while (end > 1 && !active.getLine(end - 1)?.translateToString(true)) end--;
+    return { ...output, start: 0, end, promptEnd: end, hasInput: false, isProgress: false, tableColumns: 1 };
   };
 
   /** Trying sizes is slow, so it is repeated only when one of its inputs has changed. */
   let lastInputs = '';
-  const fitFontSize = ({ start, end, tableColumns }: RowRange): void => {
+  const fitFontSize = ({ start, promptEnd, tableColumns }: LastOutput, height: number): void => {
     const preferredSize = Math.round(projectedFontSize() * useTerminalTextSize.getState().projected);
-    // The prompt takes a row even where it is not shown.
-    const tableRows = tableColumns && Math.max(end, terminal.buffer.active.cursorY + 1) - start;
-    const inputs = [preferredSize, tableColumns, tableRows, element.offsetWidth, innerHeight].join();
+    const tableRows = tableColumns && promptEnd - start;
+    const inputs = [
+      preferredSize,
+      tableColumns,
+      tableRows,
+      element.offsetWidth,
+      Math.round(height / preferredSize),
+    ].join();
     if (inputs === lastInputs) return;
-    Object.assign(xtermBox.style, { width: '', height: `${Math.round(innerHeight * MAX_WINDOW_SHARE)}px` });
+    Object.assign(xtermBox.style, { width: '', height: `${Math.round(height)}px` });
     // The font shrinks by a pixel at a time. At the smallest size, the terminal is widened to the table instead.
     for (let size = preferredSize; ; size--) {
       terminal.options.fontSize = size;
@@ -62,9 +70,10 @@ export function fitProjector(terminal: Terminal, element: HTMLElement, host: str
       const isWider = tableColumns > available.cols;
       // Wrapped rows are counted again after the resize.
       const isTaller = tableColumns <= terminal.cols && tableRows > available.rows;
-      if ((isWider || isTaller) && size - 1 >= preferredSize * MIN_FONT_SCALE) continue;
+      const scale = (size - 1) / preferredSize;
+      if ((isWider && scale >= MIN_FONT_SCALE.wide) || (isTaller && scale >= MIN_FONT_SCALE.long)) continue;
       if (isWider) xtermBox.style.width = `${Math.ceil((element.offsetWidth * tableColumns) / available.cols)}px`;
-      terminal.resize(Math.max(tableColumns, available.cols), available.rows);
+      terminal.resize(Math.max(tableColumns, available.cols), SCREEN_ROWS);
       lastInputs = inputs;
       return;
     }
@@ -72,14 +81,20 @@ export function fitProjector(terminal: Terminal, element: HTMLElement, host: str
 
   const fit = (): void => {
     if (element.offsetParent === null) return;
-    fitFontSize(visibleRows());
-    const { start, end } = visibleRows();
+    const { isTyping, stepHosts } = useProjectedTerminal.getState();
+    const output = readOutput();
+    // A table is worth more than wires, and so is what a scene refers to. The page that `curl` prints is not.
+    const height = heightForTerminal(element.parentElement!, output.tableColumns === 0 && stepHosts === null);
+    fitFontSize(output, height);
     const rowHeight = screen.offsetHeight / terminal.rows;
-    const top = Math.max(0, start);
-    const height = Math.round(Math.max(0, end - top) * rowHeight);
-    element.style.height = `${height}px`;
-    element.scrollTop = top * rowHeight;
-    noteProjectedHeight(height);
+    const { first, count, more } = shownRows(readOutput(), {
+      most: Math.max(2, Math.floor(height / rowHeight)),
+      isLowered: loweringsAtLastCommand !== useDock.getState().lowerings,
+      isScripted: stepHosts !== null && !isTyping,
+    });
+    element.style.height = `${Math.round(count * rowHeight)}px`;
+    element.scrollTop = first * rowHeight;
+    noteProjectedRows(Math.round((count + Math.sign(more)) * rowHeight), more);
   };
 
   const fitSoon = throttled<unknown>(fit, REFIT_MS);
@@ -89,7 +104,10 @@ export function fitProjector(terminal: Terminal, element: HTMLElement, host: str
   const resizes = new ResizeObserver(fitSoon);
   resizes.observe(screen);
   addEventListener('resize', fitSoon);
-  const subscriptions = [useProjectedTerminal.subscribe(fitSoon), useDock.subscribe(fitSoon), stopCounting];
+  const subscriptions = [
+    ...[useProjectedTerminal, useDock, useLayers].map((store) => store.subscribe(fitSoon)),
+    stopCounting,
+  ];
   return {
     fit,
     write: (data) => terminal.write(data),

@@ -1,49 +1,99 @@
-/** The terminal in Presentation mode. It grows over the view for output, and has tabs only while the speaker types. */
-import { t } from '@lingui/core/macro';
-import { AArrowDown, AArrowUp } from 'lucide-react';
-import { type JSX, useEffect, useLayoutEffect, useState } from 'react';
-import { Button, IconButton } from '../../components/button.tsx';
-import { closeTab, useDock } from '../../state/dock.ts';
-import { useWindowHeight } from '../../state/hooks.ts';
+/**
+ * The terminal on a projector: the latest command, pinned above its output. It grows for a listing, the editor and the
+ * Browser, and the picture gives up that height.
+ */
+import { plural, t } from '@lingui/core/macro';
+import { type JSX, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { closeTab } from '../../state/dock.ts';
+import { useGuide } from '../../state/guide.ts';
+import { useWindowHeight, useWindowWidth } from '../../state/hooks.ts';
 import {
   beginProjecting,
   endProjecting,
   openPrompt,
   projectedFontSize,
-  stopTyping,
   useProjectedTerminal,
 } from '../../state/projected-terminal.ts';
-import { changeTerminalTextSize, nextTerminalTextSize, useTerminalTextSize } from '../../state/terminal-text-size.ts';
-import { TerminalPanel } from './terminal-panel.tsx';
+import { useTerminalTextSize } from '../../state/terminal-text-size.ts';
+import { DockTabs } from './dock-tabs.tsx';
+import { useEditorOf } from './editor/open-editors.ts';
+import { PinnedCommand, usePinnedCommand } from './pinned-command.tsx';
+import { RESTING_ROWS } from './shown-rows.ts';
+import { heightForTerminal } from './spare-height.ts';
+import { useTerminalHost } from './terminal-host.ts';
+import { TerminalContent, useOtherTab } from './terminal-panel.tsx';
 
-const TABS_HEIGHT = 32;
-const PADDING = 4;
-/** The share of the window's height that the editor or the Browser gets. */
-const OTHER_TAB_SHARE = 0.45;
-/** The height that the layout reserves: two rows, so that most commands cover nothing. */
-const RESERVED_EMS = 2.7;
+/** No row is higher, in the font's size. */
+const ROW_EMS = 1.4;
 
 export function ProjectedTerminal(): JSX.Element {
-  const { isTyping, height } = useProjectedTerminal();
-  const hasOtherTab = useDock(({ tab }) => tab !== 'terminal');
-  const windowHeight = useWindowHeight();
+  const { isTyping, stepHosts, height, more } = useProjectedTerminal();
+  const host = useTerminalHost();
+  const pinned = usePinnedCommand(host);
+  const editor = useEditorOf(host);
+  const { isBeside, isCovered } = useOtherTab();
+  const hasOtherTab = isBeside || isCovered;
+  const hasSlide = useGuide(({ stage }) => stage === 'slide');
+  const body = useRef<HTMLDivElement>(null);
+  const [tabHeight, setTabHeight] = useState(0);
+  const windowSize = `${useWindowWidth()} ${useWindowHeight()}`;
   useLayoutEffect(() => {
     beginProjecting();
     closeTab();
     return endProjecting;
   }, []);
-  const restingHeight = Math.ceil(RESERVED_EMS * projectedFontSize()) + PADDING;
-  const rowsHeight = Math.max(useDelayedShrink(height, isTyping) + PADDING, restingHeight);
-  const isOpen = isTyping || hasOtherTab;
-  const shownHeight = hasOtherTab ? windowHeight * OTHER_TAB_SHARE : rowsHeight + (isOpen ? TABS_HEIGHT : 0);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: the stage's height follows the window's.
+  useLayoutEffect(() => setTabHeight(hasOtherTab ? heightForTerminal(body.current!) : 0), [hasOtherTab, windowSize]);
+  const fontSize = Math.round(projectedFontSize() * useTerminalTextSize((state) => state.projected));
+  // A scene gives its terminal only the rows that its step has printed.
+  const isScripted = stepHosts !== null && !isTyping && !hasOtherTab;
+  const isAway = hasSlide || (isScripted && stepHosts.length === 0);
+  const restingHeight = isScripted ? 0 : Math.round(RESTING_ROWS * ROW_EMS * fontSize);
+  const rowsHeight = Math.max(useDelayedShrink(height, isTyping), restingHeight, tabHeight);
   return (
-    <div
-      onFocusCapture={openPrompt}
-      className={`relative z-10 flex-none ${isOpen || height > 0 ? '' : 'opacity-0'}`}
-      style={{ height: shownHeight, marginTop: restingHeight - shownHeight }}
+    <section
+      aria-label={t`Terminals`}
+      data-projected
+      inert={hasSlide}
+      onFocusCapture={({ target }) => target.closest('#terminal') && openPrompt()}
+      className={`mx-[0.6em] flex-none overflow-clip rounded-[0.7em] bg-terminal ${isAway ? 'h-0' : ''}`}
+      style={{ fontSize }}
     >
-      <TerminalPanel isProjected hidesTabs={!isOpen} heightButton={<Controls />} />
-    </div>
+      <div data-theme="dark" className="relative flex min-h-[1.8em] items-center bg-raise pl-4 text-t1">
+        <div className="min-w-0 flex-1 py-[0.25em] leading-[1.3]">
+          {pinned && !isCovered ? (
+            <PinnedCommand command={pinned} className="line-clamp-3 wrap-anywhere" />
+          ) : (
+            <p translate="no" className="font-mono font-bold text-good">
+              {host}
+            </p>
+          )}
+        </div>
+        <div
+          id="terminal-tabs"
+          data-on-demand="aside"
+          className="flex flex-none items-center gap-1 px-2 text-body [zoom:var(--overlay-zoom,1)]"
+        >
+          {host && <DockTabs host={host} isCovered={isCovered} hasDocument={editor !== null} />}
+        </div>
+      </div>
+      <div
+        ref={body}
+        className={`relative box-content transition-[height] duration-200 ease-chrome motion-reduce:transition-none ${hasOtherTab || rowsHeight === 0 ? '' : 'py-[0.25em]'}`}
+        style={{ height: isAway ? 0 : rowsHeight }}
+      >
+        <TerminalContent host={host} className="h-full" />
+        {more > 0 && !isCovered && (
+          <p
+            data-theme="dark"
+            className="absolute left-4 -translate-y-full font-mono text-[0.85em] leading-[1.3] text-t3"
+            style={{ top: height + fontSize / 4 }}
+          >
+            {plural(more, { one: '# more line', other: '# more lines' })}
+          </p>
+        )}
+      </div>
+    </section>
   );
 }
 
@@ -57,27 +107,4 @@ function useDelayedShrink(height: number, isDelayed: boolean): number {
     return () => clearTimeout(timer);
   }, [height]);
   return isDelayed ? Math.max(delayed, height) : height;
-}
-
-function Controls(): JSX.Element {
-  useTerminalTextSize();
-  const close = (): void => {
-    closeTab();
-    stopTyping();
-  };
-  return (
-    <div className="ml-auto flex gap-1">
-      {([-1, 1] as const).map((direction) => (
-        <IconButton
-          key={direction}
-          size="small"
-          icon={direction > 0 ? AArrowUp : AArrowDown}
-          aria-label={direction > 0 ? t`Larger terminal text` : t`Smaller terminal text`}
-          aria-disabled={nextTerminalTextSize(direction) === undefined}
-          onClick={() => changeTerminalTextSize(direction)}
-        />
-      ))}
-      <Button variant="quiet" size="small" onClick={close}>{t`Stop typing (Esc)`}</Button>
-    </div>
-  );
 }

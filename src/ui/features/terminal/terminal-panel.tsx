@@ -3,7 +3,7 @@
 import { t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
 import { ChevronDown, ChevronUp } from 'lucide-react';
-import { type ReactNode, Suspense, useEffect } from 'react';
+import { type JSX, type ReactNode, Suspense, useEffect } from 'react';
 import { flushSync } from 'react-dom';
 import { Button, IconButton } from '../../components/button.tsx';
 import { ErrorBoundary } from '../../components/error-boundary.tsx';
@@ -18,6 +18,7 @@ import { useMedia } from '../../state/hooks.ts';
 import { ensureSession, requestTerminalFocus, sendInput } from '../../state/terminal-sessions.ts';
 import { DockTabs } from './dock-tabs.tsx';
 import { useEditorOf } from './editor/open-editors.ts';
+import { PinnedCommand, usePinnedCommand } from './pinned-command.tsx';
 import { SuggestedCommands } from './suggested-commands.tsx';
 import { useTerminalHost } from './terminal-host.ts';
 import { WaitNotice } from './wait-notice.tsx';
@@ -45,9 +46,6 @@ export async function loadBrowserAndEditor(): Promise<void> {
 interface TerminalPanelProps {
   /** Only the header is shown. */
   folded?: boolean;
-  /** The panel is inside a `ProjectedTerminal`. */
-  isProjected?: boolean;
-  hidesTabs?: boolean;
   /** Absent where the panel cannot be folded. */
   onFold?: (folded: boolean) => void;
   /** The button that raises and lowers the panel. */
@@ -57,36 +55,29 @@ interface TerminalPanelProps {
 }
 
 export function TerminalPanel(props: TerminalPanelProps) {
-  const { folded = false, isProjected, hidesTabs, onFold, heightButton, children } = props;
+  const { folded = false, onFold, heightButton, children } = props;
   const host = useTerminalHost();
-  const tab = useDock((state) => state.tab);
-  const isWide = useMedia(WIDE);
-  const isBeside = useDock((state) => state.sideBySide) && isWide && tab !== 'terminal';
-  const isCovered = tab !== 'terminal' && !isBeside;
+  const { isCovered } = useOtherTab();
   const hasLesson = useHasLesson();
   const editor = useEditorOf(host);
-  const sessionNumber = useCluster((state) => state.sessionNumber);
-  const isEngineLoading = useCluster((state) => state.isRecorded);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a new cluster needs a new session.
-  useEffect(() => {
-    let isCurrent = true;
-    void firstPaint.then(() => host && isCurrent && ensureSession(host));
-    return () => {
-      isCurrent = false;
-    };
-  }, [host, sessionNumber]);
+  const pinned = usePinnedCommand(folded || isCovered ? null : host);
   return (
     <section aria-label={t`Terminals`} className="relative flex h-full flex-col bg-terminal">
       {children}
       <div
         id="terminal-tabs"
-        hidden={hidesTabs}
         data-theme="dark"
         className="flex h-9 flex-none items-center gap-1 px-2 text-t1 phone:h-auto phone:min-h-12 phone:flex-wrap phone:gap-0 phone:px-1"
       >
         {host && <DockTabs host={host} isCovered={isCovered} hasDocument={editor !== null} />}
+        {pinned && (
+          <PinnedCommand
+            command={pinned}
+            className="truncate px-2 text-small phone:order-[10000] phone:basis-full phone:px-1"
+          />
+        )}
         {host && hasLesson && <PromptButton isShown={folded} />}
-        {host && !hasLesson && !isProjected && (
+        {host && !hasLesson && (
           <SuggestedCommands
             host={host}
             className={folded || isCovered ? '' : 'phone:order-last phone:mb-1 phone:basis-full phone:justify-start'}
@@ -109,36 +100,61 @@ export function TerminalPanel(props: TerminalPanelProps) {
           />
         )}
       </div>
-      <section
-        id="terminal"
-        aria-label={host ? t`Terminal of ${host}` : t`Terminal`}
-        className={`relative min-h-0 flex-1 ${folded ? 'hidden' : ''}`}
+      <TerminalContent host={host} className={folded ? 'hidden' : 'min-h-0 flex-1'} />
+    </section>
+  );
+}
+
+/** Returns whether the editor or the Browser is open beside the terminal, or in front of it. */
+export function useOtherTab(): { isBeside: boolean; isCovered: boolean } {
+  const hasOtherTab = useDock(({ tab }) => tab !== 'terminal');
+  const isWide = useMedia(WIDE);
+  const isBeside = useDock((state) => state.sideBySide) && isWide && hasOtherTab;
+  return { isBeside, isCovered: hasOtherTab && !isBeside };
+}
+
+/** The panel without its bar: the host's terminal, and the editor or the Browser. */
+export function TerminalContent({ host, className }: { host: string | null; className: string }): JSX.Element {
+  const tab = useDock((state) => state.tab);
+  const { isBeside, isCovered } = useOtherTab();
+  const editor = useEditorOf(host);
+  const sessionNumber = useCluster((state) => state.sessionNumber);
+  const isEngineLoading = useCluster((state) => state.isRecorded);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a new cluster needs a new session.
+  useEffect(() => {
+    let isCurrent = true;
+    void firstPaint.then(() => host && isCurrent && ensureSession(host));
+    return () => {
+      isCurrent = false;
+    };
+  }, [host, sessionNumber]);
+  return (
+    <section id="terminal" aria-label={host ? t`Terminal of ${host}` : t`Terminal`} className={`relative ${className}`}>
+      {/* A covered terminal keeps its size, because it counts its columns. */}
+      <div
+        data-theme="dark"
+        className={`absolute inset-y-0 left-0 flex flex-col text-t1 ${isBeside ? 'w-1/2' : 'w-full'} ${isCovered ? 'invisible' : ''}`}
       >
-        {/* A covered terminal keeps its size, because it counts its columns. */}
-        <div
-          data-theme="dark"
-          className={`absolute inset-y-0 left-0 flex flex-col text-t1 ${isBeside ? 'w-1/2' : 'w-full'} ${isCovered ? 'invisible' : ''}`}
+        {isEngineLoading && <p className="px-4 font-mono text-small text-t2">{t`Loading the simulator`}</p>}
+        <div className="relative min-h-0 flex-1">{host && <TerminalBody host={host} />}</div>
+        {host && <WaitNotice host={host} />}
+        <PreviewOfLine host={host} />
+        {editor?.host === host && tab !== 'editor' && <EditorNotice program={editor.program} />}
+      </div>
+      {tab !== 'terminal' && (
+        <section
+          aria-label={tab === 'browser' ? t`Browser window` : t`Editor`}
+          data-dock-tab
+          className={`absolute inset-y-0 right-0 bg-card ${isBeside ? 'w-1/2' : 'w-full'}`}
         >
-          {isEngineLoading && <p className="px-4 font-mono text-small text-t2">{t`Loading the simulator`}</p>}
-          <div className="relative min-h-0 flex-1">{host && <TerminalBody host={host} />}</div>
-          {host && <WaitNotice host={host} />}
-          <PreviewOfLine host={host} />
-          {editor?.host === host && tab !== 'editor' && <EditorNotice program={editor.program} />}
-        </div>
-        {tab !== 'terminal' && (
-          <section
-            aria-label={tab === 'browser' ? t`Browser window` : t`Editor`}
-            className={`absolute inset-y-0 right-0 bg-card ${isBeside ? 'w-1/2' : 'w-full'}`}
-          >
-            <Suspense fallback={null}>
-              <ErrorBoundary resetKey={tab}>
-                {tab === 'browser' && <BrowserWindow />}
-                {tab === 'editor' && (editor ? <EditorPane key={editor.id} document={editor} /> : <NoDocument />)}
-              </ErrorBoundary>
-            </Suspense>
-          </section>
-        )}
-      </section>
+          <Suspense fallback={null}>
+            <ErrorBoundary resetKey={tab}>
+              {tab === 'browser' && <BrowserWindow />}
+              {tab === 'editor' && (editor ? <EditorPane key={editor.id} document={editor} /> : <NoDocument />)}
+            </ErrorBoundary>
+          </Suspense>
+        </section>
+      )}
     </section>
   );
 }

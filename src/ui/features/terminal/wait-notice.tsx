@@ -8,6 +8,7 @@ import { seekTo, setPlaying } from '../../actions/time-control.ts';
 import { Button } from '../../components/button.tsx';
 import { isPhoneNow } from '../../state/breakpoints.ts';
 import { useCluster } from '../../state/cluster-store.ts';
+import { useProjectedTerminal } from '../../state/projected-terminal.ts';
 import { useStories } from '../../state/stories.ts';
 import { requestTerminalFocus } from '../../state/terminal-sessions.ts';
 import { ReplicasNotice } from './replicas-notice.tsx';
@@ -16,9 +17,12 @@ export function WaitNotice({ host }: { host: string }): JSX.Element {
   const wait = useCluster(({ terminalWaits }) => terminalWaits[host]);
   // The lesson has paused time on purpose, and its own button continues.
   const isExplained = useStories((state) => state.stepByDecision) && wait === 'paused';
+  // A teacher who pauses a command's output to talk about it knows why it stands still.
+  const hasOutput = useProjectedTerminal(({ height }) => height > 0);
   return (
     <div
       role="status"
+      data-on-demand={hasOutput || undefined}
       className="flex-none [zoom:var(--overlay-zoom,1)] desktop:absolute desktop:right-4 desktop:bottom-0.5 desktop:z-[5]"
     >
       <ReplicasNotice key={host} host={host} />

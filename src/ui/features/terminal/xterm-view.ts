@@ -24,7 +24,9 @@ import { followOutput } from './follow-output.ts';
 import { refInRow, startMarking } from './marks.ts';
 import { linkNames } from './name-links.ts';
 import { reportOutputRows } from './output-rows.ts';
+import { pinCommand } from './pinned-command.tsx';
 import { startScreenReaderMode } from './screen-reader-mode.ts';
+import { pinWhenScrolledOut } from './watch-commands.ts';
 
 export interface TerminalView {
   element: HTMLElement;
@@ -73,6 +75,7 @@ export async function createTerminalView(host: string, parent: HTMLElement): Pro
   const rows = isProjected ? null : reportOutputRows(terminal, host);
   const sizing = (isProjected ? fitProjector : fitTables)(terminal, element, host);
   stops.push(sizing.stop, useTerminalTextSize.subscribe(sizing.fit));
+  if (!isProjected) stops.push(pinWhenScrolledOut(terminal, host));
   sizing.fit();
   const detach = attachSink(host, { write: sizing.write, markCommand: rows?.markCommand });
   let stopReaderMode: (() => void) | null = null;
@@ -90,6 +93,7 @@ export async function createTerminalView(host: string, parent: HTMLElement): Pro
       stopReaderMode?.();
       rows?.stop();
       for (const stop of stops) stop();
+      pinCommand(host, null);
       // The listeners on the terminal and on its element end with them.
       terminal.dispose();
       element.remove();
@@ -109,6 +113,7 @@ function handleTerminalKey(event: KeyboardEvent, terminal: Terminal): boolean {
     return false;
   }
   if (event.key === 'Escape' && useProjectedTerminal.getState().isTyping) {
+    lowerTerminal();
     stopTyping();
     return false;
   }

@@ -82,7 +82,7 @@ export function Scrubber({ phone = false, hasUndo = false, children }: ScrubberP
 }
 
 /** The button is invisible at the newest time, but keeps its space. */
-function BackToNow(): ReactNode {
+export function BackToNow(): ReactNode {
   const isFollowingRequest = useCluster(isFollowing);
   const hasVirtualTime = useCapability('virtualTime');
   const showsPast = useCluster(isPast);
@@ -105,7 +105,7 @@ function BackToNow(): ReactNode {
 }
 
 /** Replaces the speed menu for a real swarm, whose time cannot be controlled. */
-function LiveNote({ showsPast }: { showsPast: boolean }) {
+export function LiveNote({ showsPast }: { showsPast: boolean }) {
   const isStale = useCluster((state) => Boolean(state.snapshot?.stale));
   const text = showsPast ? t`Recorded` : isStale ? t`Stale` : t`Live`;
   return <span className="w-22 flex-none text-center text-small text-t2">{text}</span>;
@@ -132,7 +132,7 @@ export function HistoryButton(): ReactNode {
 }
 
 /** The conditions that pause time, and the one that has just done so. */
-function Breakpoints() {
+export function Breakpoints() {
   const breakpoints = useCluster((state) => state.stops);
   const condition = useCluster((state) => state.stopped?.condition);
   const count = breakpoints.length;

@@ -25,6 +25,7 @@ import { type ClusterState, isPast, outagesShown, subscribeToEvents, useCluster 
 import { useDrawings } from '../../state/drawings.ts';
 import { useFollowed } from '../../state/followed.ts';
 import { useThrottled } from '../../state/hooks.ts';
+import { useLayers } from '../../state/layers.ts';
 import { useRequestHistory } from '../../state/request-history.ts';
 import { onTick, TICK_MS, tickAfter } from '../../state/ui-tick.ts';
 import { useElementSize } from '../../views/canvas/element-size.ts';
@@ -88,7 +89,8 @@ function SessionTrack({ isLinear = false, className }: Props): JSX.Element {
   const pin: Pin = useRef(null);
   const isBand = useDrawings(({ requests }) => requests !== undefined);
   const requestStrip = useRef<RequestStripHandle>(null);
-  const hasRequests = useRequestHistory(({ groups }) => groups.length > 0);
+  const hasClients = useLayers(({ modes }) => modes.clients !== 'off');
+  const hasRequests = useRequestHistory(({ groups }) => groups.length > 0) && hasClients;
   const isWithheld = useCluster(({ withheld }) => withheld !== null);
   const [slider, { width }] = useElementSize<HTMLDivElement>();
   const chapters = useChapters(width, { isHeld: isFrozen, isLinear });

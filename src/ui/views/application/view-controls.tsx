@@ -23,7 +23,7 @@ export function ViewControls({ diagram, children }: { diagram: Diagram; children
   const isResting = !useCluster(isFollowing);
   const hasTools = useHasToolsInCorner();
   return (
-    <div data-speaker-only className={`flex flex-none items-center justify-end ${hasTools ? 'pr-12' : 'pr-3.5'}`}>
+    <div data-on-demand className={`flex flex-none items-center justify-end ${hasTools ? 'pr-12' : 'pr-3.5'}`}>
       <FollowButtons entrances={entrances} />
       {isResting && <FailureTestButton />}
       {isResting && entrances.length > 0 && <ClientRateButton />}

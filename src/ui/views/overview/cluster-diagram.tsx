@@ -1,24 +1,20 @@
 /**
  * Renders the Overview's diagram from a computed layout. From back to front: backgrounds, node cards, lines, task tiles
- * and labels, moving messages. Lessons hide parts by their `data-layer` or `data-control` attribute.
+ * and labels, moving messages. Only the model's layers are rendered.
  */
 
 import { t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
-import { type JSX, Suspense, useCallback, useEffect, useMemo, useRef } from 'react';
+import { type JSX, Suspense, useEffect, useMemo, useRef } from 'react';
 import { useCanFault } from '../../actions/quick-actions.ts';
 import { lazyWithRetry } from '../../components/lazy.tsx';
 import { useHasLesson } from '../../state/activity/activity.ts';
 import { useCapability } from '../../state/capabilities.ts';
-import { useCluster } from '../../state/cluster-store.ts';
 import { useGoalFlags } from '../../state/goal-flags.ts';
-import { useGuide } from '../../state/guide.ts';
 import { useMedia } from '../../state/hooks.ts';
 import { allowFewerSnapshots } from '../../state/snapshot-pace.ts';
 import { boxStyle, type Measure } from '../canvas/geometry.ts';
 import { GoalFlagText } from '../canvas/goals/goal-flag-text.tsx';
-import { useMarkLayer } from '../canvas/marks/mark-layer.ts';
-import type { FrameInput } from '../canvas/marks/sprite.ts';
 import { Islands, Walls } from '../parts/columns/islands.tsx';
 import { PendingTray } from '../parts/columns/pending-tray.tsx';
 import { diagramHandlers } from '../parts/columns/pointer.ts';
@@ -26,14 +22,14 @@ import { ZoneFrames } from '../parts/columns/zone-frames.tsx';
 import { NetworkLine, NetworkNames } from '../parts/wiring/networks.tsx';
 import { ClientLines } from '../parts/wiring/ports.tsx';
 import { OverviewCard } from './cards/overview-card.tsx';
-import { useTileMotion } from './cards/tile-motion.ts';
+import { useCardMotion, useTileMotion } from './cards/tile-motion.ts';
 import { labelsOf, type StaticLabels } from './labels/label.ts';
 import { placeStaticLabels } from './labels/static-labels.ts';
 import { Arcs, RaftBand } from './lane/arcs.tsx';
 import { LaneLabels } from './lane/lane-labels.tsx';
 import { OpenLeader } from './lane/open-leader.tsx';
 import type { Layout } from './layout/layout.ts';
-import { markFrame } from './marks/mark-frame.ts';
+import { Marks } from './marks/marks.tsx';
 import { CutTargets } from './networks/cut-targets.tsx';
 import { OverviewPort } from './networks/overview-port.tsx';
 import { useNodeInSight } from './node-in-sight.ts';
@@ -52,23 +48,18 @@ export function ClusterDiagram(props: { layout: Layout; measure: Measure; subjec
   const hasLesson = useHasLesson();
   const reducedMotion = useMedia('(prefers-reduced-motion: reduce)');
   const root = useRef<HTMLDivElement>(null);
-  const markers = useRef<HTMLDivElement>(null);
   const trails = useRef<SVGGElement>(null);
-  const theme = useCluster((state) => state.theme);
-  const hasChosenRequest = useCluster(({ selection }) => selection?.startsWith('flow:') ?? false);
-  const requestsFrom = useGuide((state) => state.requestsFrom);
   const flags = useGoalFlags((state) => state.flags);
   const { refs: subject, isUrgent: hasSubject } = props.subject;
   const labels = useMemo(() => placeStaticLabels(layout, measure, flags), [layout, measure, flags]);
-  const markFrameAt = useCallback(
-    (clock: FrameInput) =>
-      markFrame({ layout, labels, measure, theme, hasChosenRequest, hasSubject, requestsFrom }, clock),
-    [layout, labels, measure, theme, hasChosenRequest, hasSubject, requestsFrom],
-  );
-  useMarkLayer(markFrameAt, markers, trails);
-  useEffect(allowFewerSnapshots, []);
+  const hasManagers = model.layers.includes('managers');
+  const hasNetworks = model.layers.includes('networks');
+  const hasClients = model.layers.includes('clients');
+  const hasMarks = hasManagers || hasNetworks || hasClients;
+  useEffect(() => allowFewerSnapshots(hasMarks), [hasMarks]);
   useNodeInSight(root, layout);
   useTileMotion(root, layout, reducedMotion);
+  useCardMotion(root, layout, reducedMotion);
 
   const cards = [...layout.cards.values()];
   return (
@@ -83,24 +74,25 @@ export function ClusterDiagram(props: { layout: Layout; measure: Measure; subjec
       style={{ width, height }}
       {...diagramHandlers}
     >
-      <RaftBand layout={layout} />
+      {hasManagers && <RaftBand layout={layout} />}
       <Islands layout={layout} titles={labelsOf(labels, 'island')} restore={labelsOf(labels, 'restore')[0]} />
       <ZoneFrames layout={layout} measure={measure} canKill={canKill} />
-      {!model.raft && !model.following && !hasLesson && hasShells && <NoSwarmHint layout={layout} />}
+      {!model.raft && !model.following && !hasLesson && !model.isProjected && hasShells && (
+        <NoSwarmHint layout={layout} />
+      )}
       {canKill && !model.following && <CutTargets layout={layout} />}
       {cards.map((card) => (
         <OverviewCard key={card.node.name} card={card} layout={layout} canKill={canKill} subject={subject} />
       ))}
       <svg role="presentation" width={width} height={height} fill="none" className="wired-lines">
-        <Arcs layout={layout} />
-        {hasTraffic && <ClientLines layout={layout} />}
-        {model.networks.map((network) => (
-          <NetworkLine key={network.id} layout={layout} network={network} />
-        ))}
+        {hasManagers && <Arcs layout={layout} />}
+        {hasTraffic && (hasClients || model.following) && <ClientLines layout={layout} />}
+        {hasNetworks &&
+          model.networks.map((network) => <NetworkLine key={network.id} layout={layout} network={network} />)}
         <Walls layout={layout} />
         <g ref={trails} />
       </svg>
-      <NetworkNames layout={layout} />
+      {hasNetworks && <NetworkNames layout={layout} />}
       {cards.flatMap((card) =>
         card.ports.map((port) => <OverviewPort key={`${card.node.name} ${port.numbers[0]}`} card={card} port={port} />),
       )}
@@ -114,10 +106,10 @@ export function ClusterDiagram(props: { layout: Layout; measure: Measure; subjec
         </p>
       )}
       <OpenLeader layout={layout} measure={measure} />
-      <LaneLabels layout={layout} labels={labels} />
+      {hasManagers && <LaneLabels layout={layout} labels={labels} />}
       <NodeFlags labels={labels} />
       {tray && <PendingTray tray={tray} subject={subject} />}
-      <div ref={markers} aria-hidden="true" data-marks className="overview-flights" />
+      {hasMarks && <Marks layout={layout} labels={labels} measure={measure} hasSubject={hasSubject} trails={trails} />}
       {model.following && (
         <Suspense fallback={<div aria-busy="true" />}>
           {model.following.isExcerpt && (

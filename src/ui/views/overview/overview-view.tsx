@@ -1,6 +1,7 @@
 /**
  * The Overview: a sidebar, and a diagram ("picture") with one card per node, or a zoomable map for a large cluster. On
- * a narrow stage (the view's area), the sidebar's content is stacked below the diagram.
+ * a narrow stage (the view's area), the sidebar's content is stacked below the diagram. A projector has
+ * no sidebar: its services are above the stage (`sidebar/service-chips.tsx`).
  */
 
 import { type JSX, type ReactNode, Suspense, useMemo } from 'react';
@@ -8,19 +9,21 @@ import { lazyWithRetry } from '../../components/lazy.tsx';
 import { useHasLesson } from '../../state/activity/activity.ts';
 import { useDrawings } from '../../state/drawings.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
+import { useIsProjected, useLayer } from '../../state/layers.ts';
 import { stripHeight } from '../canvas/backends/strip-size.ts';
 import { useElementSize } from '../canvas/element-size.ts';
 import { useMeasure } from '../canvas/measure.ts';
 import { ScrollCue } from '../canvas/scroll-cue.tsx';
 import { sidebarWidth } from '../parts/columns/sidebar-width.ts';
-import { CLIENTS_HEIGHT, useStage } from '../parts/columns/use-stage.ts';
+import { useStage } from '../parts/columns/use-stage.ts';
+import { CLIENTS_HEIGHT } from '../parts/sizes.ts';
 import { ClusterDiagram } from './cluster-diagram.tsx';
 import { layoutOverview } from './layout/layout.ts';
 import { useOverviewModel } from './model/use-model.ts';
 import { ShownList, useWantedList } from './networks/open-backends.ts';
 import { ClientsBar } from './sidebar/clients-card.tsx';
 import { FileSheet } from './sidebar/file-sheet.tsx';
-import { AddMenu, ServicesBar, ServicesBelow } from './sidebar/services-card.tsx';
+import { AddMenu, ServicesBelow } from './sidebar/services-card.tsx';
 import { Sidebar } from './sidebar/sidebar.tsx';
 import { useSubject } from './use-subject.ts';
 
@@ -37,19 +40,11 @@ export function Overview(): JSX.Element {
   const hasLesson = useHasLesson();
   const hidesFilter = useHiddenParts(({ hidden }) => hidden.includes('filter'));
   const showsFile = useDrawings(({ file }) => file !== undefined);
-  const [root, stage] = useStage(model === 'too large' ? Number.POSITIVE_INFINITY : (model?.nodes.length ?? 0));
-  const {
-    width,
-    height,
-    isStacked,
-    hasServiceBar,
-    barHeight,
-    visibleHeight,
-    keepsService,
-    stickyHeight,
-    fileWidth,
-    zoom,
-  } = stage;
+  const isProjected = useIsProjected();
+  const [hasServices, hasClients] = [useLayer('services'), useLayer('clients')];
+  const nodeCount = model === 'too large' ? Number.POSITIVE_INFINITY : (model?.nodes.length ?? 0);
+  const [root, stage] = useStage(nodeCount, isProjected);
+  const { width, height, isStacked, barHeight, visibleHeight, keepsService, stickyHeight, fileWidth, zoom } = stage;
   const { width: pictureWidth, height: pictureHeight } = stage.picture;
   const { list: wantedList, isAsked } = useWantedList();
   const listWidth = pictureWidth - 2 * LIST_MARGIN;
@@ -82,6 +77,11 @@ export function Overview(): JSX.Element {
         <ClusterDiagram layout={layout} measure={measure} subject={subject} />
       </ShownList>
       {backends}
+      {isProjected && !list && layout.model.layers.includes('clients') && (
+        <div className="absolute right-4.5 bottom-1 left-1 z-2 flex">
+          <ClientsBar isThin={!layout.model.hasVisitors} />
+        </div>
+      )}
     </div>
   ) : (
     model !== null &&
@@ -121,18 +121,17 @@ export function Overview(): JSX.Element {
         {picture}
         {!isStacked && <ScrollCue />}
       </div>
-      {isStacked && width > 0 && (
+      {isStacked && !isProjected && width > 0 && (
         <>
           <ScrollCue inset={stickyHeight + (layout && layout.height > pictureHeight ? listInset : 0)} />
           <BelowPicture kept={keepsService ? stickyHeight : null}>
             <div
-              className={`flex gap-1.5 bg-stage px-2 py-0.5 ${layout?.isSideways ? 'flex-row-reverse' : ''} ${barHeight > 0 && !keepsService ? 'sticky bottom-0 z-1' : ''}`}
+              className={`flex justify-end ${hasClients ? '' : 'min-h-12.5'} gap-1.5 bg-stage px-2 py-0.5 ${layout?.isSideways ? 'flex-row-reverse' : ''} ${barHeight > 0 && !keepsService ? 'sticky bottom-0 z-1' : ''}`}
             >
-              <ClientsBar />
-              {hasServiceBar && <ServicesBar />}
+              {hasClients && <ClientsBar />}
               <AddMenu keeps="icon" placement="top" className="h-auto! min-h-8" />
             </div>
-            {!hasServiceBar && (
+            {hasServices && (
               <div className={`flex flex-col px-2 ${hasLesson ? 'py-0.5' : 'py-2'}`}>
                 <ServicesBelow hasHeader={!hidesFilter} />
               </div>

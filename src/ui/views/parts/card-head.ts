@@ -4,7 +4,7 @@
  */
 import { t } from '@lingui/core/macro';
 import type { Box } from '../../state/geometry.ts';
-import { firstThatFits, fitOrTruncate, rulerOf } from '../canvas/fit-text.ts';
+import { firstThatFits, fitOrTruncate, type Ruler, rulerOf } from '../canvas/fit-text.ts';
 import type { Measure } from '../canvas/geometry.ts';
 import type { StatusLine } from '../canvas/node-line.ts';
 import type { NodeStatus } from '../canvas/node-status.ts';
@@ -43,8 +43,17 @@ const SLIM_TEXT_WIDTH = 78;
 /** Sideways cards are common on phones, so their power button is as wide as a finger. */
 const TOUCH_SIZE = 44;
 
-/** Returns one head per node. All have the same boxes and font size. `size` excludes the network lines. */
-export function cardHeads(nodes: readonly CardNode[], form: CardForm, size: Size, measure: Measure): CardHead[] {
+/**
+ * Returns one head per node. All have the same font size and, unless `isProjected`, the same boxes. `size` excludes the
+ * network lines.
+ */
+export function cardHeads(
+  nodes: readonly CardNode[],
+  form: CardForm,
+  size: Size,
+  measure: Measure,
+  isProjected = false,
+): CardHead[] {
   const isUpright = form === 'wide' || form === 'narrow';
   const { padding, type: maxFontSize } = CARD_FORMS[form];
   const maxWidth = isUpright ? size.w - 2 * padding + 2 : form === 'slim' ? SLIM_TEXT_WIDTH : size.w * 0.45;
@@ -65,7 +74,7 @@ export function cardHeads(nodes: readonly CardNode[], form: CardForm, size: Size
   const title = { w: widest(titles.flat(), type), h: Math.max(1, ...titles.map(({ length }) => length)) };
   const headBoxes = (isUpright ? uprightHead : sidewaysHead)(form, size, title, measure);
   const statusRuler = rulerOf(measure, SMALL_FONT_SIZE, 600);
-  return nodes.map(({ line }, index) => ({
+  const heads = nodes.map(({ line }, index) => ({
     ...headBoxes,
     type,
     lines: titles[index]!,
@@ -74,6 +83,23 @@ export function cardHeads(nodes: readonly CardNode[], form: CardForm, size: Size
       firstThatFits(line.wordings, headBoxes.status.w, statusRuler) ??
       (line.tone === 'plain' ? '' : fitOrTruncate(line.wordings, headBoxes.status.w, statusRuler, 'start')),
   }));
+  return isProjected && form === 'wide' ? heads.map((head) => projectedHead(head, size, statusRuler)) : heads;
+}
+
+/** Gives height to the tasks: the power button sits on the edge, and a short status stands beside the name. */
+function projectedHead(head: CardHead, { w }: Size, ruler: Ruler): CardHead {
+  const { name, status, power, body, statusText, lines } = head;
+  const onEdge = { ...power, y: -MIN_TARGET_SIZE / 2, h: MIN_TARGET_SIZE };
+  const x = name.x + name.w + 6;
+  // In a column that is too narrow for some role, all roles stand below the names.
+  if (lines.length > 1 || x + Math.max(ruler(statusText), ruler(t`Manager`)) > w - 4) return { ...head, power: onEdge };
+  const saved = LINE_HEIGHT + 1;
+  return {
+    ...head,
+    power: onEdge,
+    status: { ...status, x, y: name.y + 5, w: w - x - 2 },
+    body: { ...body, y: body.y - saved, h: body.h + saved },
+  };
 }
 
 const powerButtonWidth = (measure: Measure): number =>

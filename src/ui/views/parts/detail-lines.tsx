@@ -1,9 +1,17 @@
 /** Renders the extra lines of text that an optional overlay adds to a task's tile or a node's card. */
-import { Ban, Database, KeyRound, Layers, Lock, Signature } from 'lucide-react';
+import { Ban, Database, KeyRound, Layers, Lock, MessagesSquare, Signature } from 'lucide-react';
 import type { JSX } from 'react';
 import type { Detail } from './tile.ts';
 
-const DETAIL_ICONS = { image: Layers, key: KeyRound, volume: Database, lock: Lock, ban: Ban, signature: Signature };
+const DETAIL_ICONS = {
+  image: Layers,
+  key: KeyRound,
+  volume: Database,
+  lock: Lock,
+  ban: Ban,
+  signature: Signature,
+  gossip: MessagesSquare,
+};
 
 export function DetailLines({ details }: { details: readonly Detail[] }): JSX.Element[] {
   return details.map(({ icon, text }) => {

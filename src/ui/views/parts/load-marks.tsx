@@ -17,8 +17,8 @@ import type { Tile } from './tile.ts';
 const COUNT_WIDTH = { alone: 22, withWord: 78 } as const;
 /** A node with more cores than this shows one box for all of them. */
 const MAX_CORE_BOXES = 8;
-/** A smaller share of a core has no room for its task's number. */
-const MIN_NUMBERED_SHARE = 0.3;
+/** The widths of the label beside the cores, and of a digit and the padding of a task's number in them. */
+const CORES_WIDTH = { label: 52, wideLabel: 88, digit: 8, padding: 6 } as const;
 
 /** A task's CPU bar: with a percentage if `hasFigure`, and else along the lower edge of its tile. */
 export function BusyMeter({ tile, hasFigure }: { tile: Tile; hasFigure?: boolean }): JSX.Element {
@@ -64,8 +64,15 @@ export function TaskQueue({ tiles, room }: { tiles: readonly Tile[]; room?: Box 
   );
 }
 
+interface CoresProps {
+  node: string;
+  tiles: readonly Tile[];
+  isWide: boolean;
+  width: number;
+}
+
 /** A node's cores, which its tasks fill one after the other, each with its own colour and number. */
-export function Cores({ node, tiles, isWide }: { node: string; tiles: readonly Tile[]; isWide: boolean }): JSX.Element {
+export function Cores({ node, tiles, isWide, width }: CoresProps): JSX.Element {
   const total = useCluster(({ snapshot }) => machineNamed(snapshot, node)?.cpus ?? 1);
   const share = useCluster(({ snapshot }) => {
     const machine = machineNamed(snapshot, node);
@@ -76,6 +83,7 @@ export function Cores({ node, tiles, isWide }: { node: string; tiles: readonly T
     useShallow(({ snapshot }) => tiles.map((one) => loadOf(snapshot, one.container)?.cores ?? 0)),
   );
   const boxes = total > MAX_CORE_BOXES ? 1 : Math.ceil(total);
+  const boxWidth = (width - CORES_WIDTH[isWide ? 'wideLabel' : 'label']) / boxes;
   // The tasks lie end to end, so one can reach from a box into the next.
   const startInBox = (task: number, box: number): number => {
     const before = used.slice(0, task).reduce((sum, cores) => sum + cores, 0);
@@ -97,7 +105,12 @@ export function Cores({ node, tiles, isWide }: { node: string; tiles: readonly T
       {[...Array(boxes).keys()].map((box) => (
         <i key={box}>
           {tiles.map((tile, at) => (
-            <CoreShare key={tile.ref} tile={tile} share={startInBox(at + 1, box) - startInBox(at, box)} />
+            <CoreShare
+              key={tile.ref}
+              tile={tile}
+              share={startInBox(at + 1, box) - startInBox(at, box)}
+              boxWidth={boxWidth}
+            />
           ))}
         </i>
       ))}
@@ -106,12 +119,12 @@ export function Cores({ node, tiles, isWide }: { node: string; tiles: readonly T
   );
 }
 
-function CoreShare({ tile, share }: { tile: Tile; share: number }): JSX.Element | null {
+function CoreShare({ tile, share, boxWidth }: { tile: Tile; share: number; boxWidth: number }): JSX.Element | null {
   const hue = useHueStyle(tile.hueIndex);
   if (share === 0) return null;
   return (
     <b className="core-share" style={{ ...hue, width: `${100 * share}%` }}>
-      {share >= MIN_NUMBERED_SHARE && tile.initial}
+      {share * boxWidth >= tile.initial.length * CORES_WIDTH.digit + CORES_WIDTH.padding && tile.initial}
     </b>
   );
 }

@@ -22,6 +22,9 @@ export const TILE_SIZES = {
 } as const;
 export type TileSize = keyof typeof TILE_SIZES;
 
+/** The height that the Clients bar takes under a picture. */
+export const CLIENTS_HEIGHT = 50;
+
 /** The width of the marks of a task's latest health checks. */
 export const PROBES_WIDTH = 44;
 /** A request queue's range of heights below a tile, its minimum width beside one, and the spacing of its dots. */

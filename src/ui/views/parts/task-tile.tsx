@@ -65,6 +65,7 @@ export function TaskTile({ tile, face, queue, highlight, canKill, style, childre
               </span>
             </span>
           )}
+          {tile.tag && size !== 'square' && <span className="task-version">{tile.tag}</span>}
           {children}
         </button>
       </Tooltip>

@@ -37,6 +37,10 @@ export const squareFace = ({ initial }: Tile): TileFace => ({
 export const squareWidth = ({ initial }: Tile, measure: Measure): number =>
   Math.max(TILE_SIZES.square.height, Math.ceil(measure(initial, SMALL_FONT_SIZE, 700)) + 3);
 
+/** Returns the width that a tile's version takes at its end, with its padding and margins. */
+export const tagWidth = ({ tag }: Tile, measure: Measure): number =>
+  tag ? Math.ceil(measure(tag, SMALL_FONT_SIZE, 700)) + 16 : 0;
+
 /** Returns the width at which a tile of one line shows its icon and its name. */
 export function lineTileWidth({ label }: Pick<Tile, 'label'>, measure: Measure): number {
   const { inset, icon, spacing } = TILE_SIZES.line;
@@ -53,7 +57,9 @@ export function tileFace(
 ): TileFace | null {
   const { inset, icon, spacing, type } = TILE_SIZES[size];
   const textWidthOf = (hasIcon: boolean, hasEnd: boolean): number =>
-    width - (hasIcon ? inset + icon + spacing : END_INSET + 1) - (hasEnd ? MIN_TARGET_SIZE - 2 : END_INSET);
+    width -
+    (hasIcon ? inset + icon + spacing : END_INSET + 1) -
+    Math.max(tagWidth(tile, measure), hasEnd ? MIN_TARGET_SIZE - 2 : END_INSET);
   // Try it with and without the icon. A missing state costs more than a second line, and the icon wins a tie.
   const faces = [true, false].flatMap((hasIcon): TileFace | [] => {
     const name = fitName(tile.label, textWidthOf(hasIcon, hasButton), size === 'large' ? type : null, measure);
@@ -62,7 +68,7 @@ export function tileFace(
     const maxWidth = textWidthOf(hasIcon, hasButton && tile.canBeKilled) - nameWidth;
     return { size, ...name, icon: hasIcon ? 'kind' : null, ...fitState(tile, size, maxWidth, measure) };
   });
-  const needsStateText = tile.look !== 'running' || tile.version !== undefined;
+  const needsStateText = tile.look !== 'running' || (tile.version !== undefined && !tile.tag);
   const penaltyOf = ({ lines, state }: TileFace): number => lines.length + (needsStateText && !state ? 2 : 0);
   const [best] = faces.sort((a, b) => penaltyOf(a) - penaltyOf(b));
   if (!best) return null;
@@ -110,7 +116,8 @@ function fitState(
 }
 
 /** Returns the wordings of a tile's state, longest first. */
-function stateTextsOf({ look, states: all, isPlain, version, generation, holds, image }: Tile): string[] {
+function stateTextsOf({ look, states: all, isPlain, version, tag, generation, holds, image }: Tile): string[] {
+  if (tag && look === 'running') return holds ? [heldDataText(holds)] : [];
   // A replacement says that it is new, because a task never moves.
   const plainStates = isPlain && generation === 'new' ? [t`new`] : [];
   const states = isPlain ? plainStates : all;
@@ -119,7 +126,7 @@ function stateTextsOf({ look, states: all, isPlain, version, generation, holds, 
   if (look !== 'running') {
     // A failed task shows its whole image if that fits, because the fault may be in the name and not in the tag.
     const imageNames = version && look === 'failed' ? [image, image.replace(/^.*:/, ':')] : [];
-    const versions = version ? [...imageNames, version] : [];
+    const versions = version && !tag ? [...imageNames, version] : [];
     return [...versions.flatMap((one) => states.map((state) => `${one} · ${state}`)), ...states];
   }
   const held = holds ? [heldDataText(holds)] : [];

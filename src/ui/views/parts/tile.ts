@@ -17,7 +17,7 @@ import { isUnplaceable } from '../canvas/task-states.ts';
 
 /** A line of text that an optional overlay adds to a tile or to a node's card. */
 export interface Detail {
-  icon?: 'image' | 'key' | 'volume' | 'lock' | 'ban' | 'signature';
+  icon?: 'image' | 'key' | 'volume' | 'lock' | 'ban' | 'signature' | 'gossip';
   text: string;
 }
 
@@ -34,6 +34,8 @@ export interface Tile extends TaskCondition {
   kind: ImageKind;
   /** During an update, the shortest name of its version. */
   version?: string;
+  /** The version, if it stands at the tile's end and not in its state. */
+  tag?: string;
   /** The image without its registry and namespace. */
   image: string;
   /** Image, error and other facts for the tooltip. */
@@ -104,6 +106,13 @@ export function taskTile(task: TaskView, context: TaskContext): Tile {
     probes: probesOf(container, runs),
     ...(runs && container.holds && { holds: container.holds }),
   };
+}
+
+/** Makes the version a tag, which no lack of room removes. On a square it takes the place of the slot's number. */
+export function withVersionTag(tile: Tile): Tile {
+  const { version, look, initial } = tile;
+  if (!version || look === 'failed' || look === 'ended') return tile;
+  return { ...tile, tag: version, initial: initial && version };
 }
 
 const probesOf = (container: ContainerView | undefined, runs: boolean): Tile['probes'] =>

@@ -7,7 +7,8 @@ import { useCluster } from '../../../state/cluster-store.ts';
 
 export function EmbedCode({ address }: { address: string }): JSX.Element {
   const isPlaying = useCluster((state) => state.time.playing);
-  const source = address.replace('#', isPlaying ? '?embed=time&play#' : '?embed=time#').replaceAll('&', '&amp;');
+  const parameters = `${new URL(address).search ? '&' : '?'}embed=time${isPlaying ? '&play' : ''}`;
+  const source = address.replace('#', `${parameters}#`).replaceAll('&', '&amp;');
   const code = `<iframe src="${source}" title="A Docker Swarm" width="960" height="600" style="border:0" allow="fullscreen"></iframe>`;
   return (
     <details className="mt-2">

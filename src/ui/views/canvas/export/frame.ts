@@ -9,7 +9,7 @@ import { markupOf, openRenderer, type Renderer } from './markup-image.ts';
 const NO_CONTROLS = `
   button:is(.inline-flex.rounded-control, [data-control]):not([data-fact]), [data-fact] > .lucide,
   input, label:has(input), #stage section:has(select), [data-caption] fieldset,
-  [role="tablist"], [data-scroll-cue] { visibility: hidden }
+  [role="tablist"], [data-scroll-cue], [data-toolbar] { visibility: hidden }
   [data-fact] { border-color: transparent; background: none }`;
 
 export const openFrameRenderer = (css = ''): Promise<Renderer> => openRenderer(NO_CONTROLS + css);

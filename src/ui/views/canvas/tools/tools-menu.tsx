@@ -1,7 +1,7 @@
-/** The menu in the Overview's corner: multiple selection, the map's zoom, drawings and the invariants. */
+/** The menu in the Overview's corner: multiple selection, the map's zoom, layers, drawings and the invariants. */
 
 import { t } from '@lingui/core/macro';
-import { Lasso, Maximize, ShieldAlert, ShieldCheck, SlidersHorizontal, ZoomIn, ZoomOut } from 'lucide-react';
+import { Lasso, Layers, Maximize, ShieldAlert, ShieldCheck, SlidersHorizontal, ZoomIn, ZoomOut } from 'lucide-react';
 import { type JSX, useEffect, useRef, useState } from 'react';
 import type { Drawing } from '../../../../course/format/page-parts.ts';
 import type { CheckView } from '../../../../protocol/snapshot.ts';
@@ -10,10 +10,12 @@ import { Menu, type MenuItem, type MenuSection } from '../../../components/menu.
 import { AnchoredPopover } from '../../../components/popover.tsx';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { toggleDrawing, useDrawings } from '../../../state/drawings.ts';
+import { useLayers } from '../../../state/layers.ts';
 import { toggleTool, useTools } from '../../../state/tools.ts';
 import { labelKeys } from '../zones.ts';
 
 const InvariantList = lazyWithRetry(() => import('./invariant-list.tsx'));
+const LayerSwitches = lazyWithRetry(() => import('./layer-switches.tsx'));
 
 const countOf = (checks: readonly CheckView[] = [], state: CheckView['state']): number =>
   checks.filter((check) => check.state === state).length;
@@ -22,6 +24,7 @@ export default function ToolsMenu(): JSX.Element | null {
   const isOverview = useCluster(({ view, snapshot }) => view === 'cluster' && !snapshot?.followed);
   const button = useRef<HTMLButtonElement>(null);
   const [showsInvariants, setShowsInvariants] = useState(false);
+  const [showsLayers, setShowsLayers] = useState(false);
   const broken = useCluster(({ snapshot }) => countOf(snapshot?.checks, 'broken'));
   const bugs = useCluster(({ snapshot }) =>
     countOf(
@@ -50,10 +53,21 @@ export default function ToolsMenu(): JSX.Element | null {
         className="absolute top-0 right-3.5 z-10 phone:-top-12 phone:right-auto phone:left-2 phone:order-first phone:self-start phone:in-data-reading:hidden phone:in-data-[hidden~=caption]:static phone:in-data-[hidden~=tools]:hidden"
         sections={() => [
           ...toolSections(),
+          { items: layerItems(() => setShowsLayers(true)) },
           drawingSection(),
           { items: invariantItems(() => setShowsInvariants(true)) },
         ]}
       />
+      {showsLayers && button.current && (
+        <AnchoredPopover
+          anchor={button.current}
+          title={t`Layers`}
+          placement="bottom end"
+          onClose={() => setShowsLayers(false)}
+        >
+          <LayerSwitches isColumn />
+        </AnchoredPopover>
+      )}
       {showsInvariants && button.current && (
         <AnchoredPopover
           anchor={button.current}
@@ -86,6 +100,11 @@ function toolSections(): MenuSection[] {
       { label: t`Show all`, icon: Maximize, shortcut: '0', onAction: move.showAll },
     );
   return [{ items: [select, ...zoom] }];
+}
+
+function layerItems(onAction: () => void): MenuItem[] {
+  const hasLayers = useLayers.getState().canSwitch && useCluster.getState().view === 'cluster';
+  return hasLayers ? [{ label: t`Layers…`, icon: Layers, onAction }] : [];
 }
 
 function drawingSection(): MenuSection {

@@ -7,7 +7,6 @@ import type { SeenAnswer, VisitedApplication } from '../../../../protocol/visito
 import { setPlaying } from '../../../actions/time-control.ts';
 import { well } from '../../../components/surfaces.ts';
 import { openPage } from '../../../state/requested-page.ts';
-import { useSettings } from '../../../state/settings.ts';
 import { ShareBar, versionShares } from './share-bar.tsx';
 
 interface Props {
@@ -17,11 +16,10 @@ interface Props {
 
 export function AnswerView({ application, onOpen }: Props): JSX.Element {
   const { answer } = application;
-  const hasBrowser = !useSettings(({ presentationMode }) => presentationMode);
   const colours = answer?.outcome === 'bad' ? 'rounded-control bg-danger-soft text-danger' : well;
   const frame = `relative flex h-10 w-full phone:h-11 flex-col justify-center overflow-hidden px-1 text-center text-small leading-4 ${colours}`;
   const content = answer && <Content answer={answer} versions={versionShares(application)} />;
-  if (!answer || !hasBrowser) return <div className={frame}>{content}</div>;
+  if (!answer) return <div className={frame}>{content}</div>;
   const hint = t`What a visitor sees. Open it in the Browser.`;
   const open = (): void => {
     onOpen?.();

@@ -46,7 +46,7 @@ function renderItem({ key: _, ...fixture }: FooterItem, node: Card['node']): JSX
     case 'capacity':
       return <CapacityBar plan={fixture.plan} />;
     case 'cores':
-      return <Cores node={node.name} tiles={node.tiles} isWide={fixture.isWide} />;
+      return <Cores node={node.name} tiles={node.tiles} isWide={fixture.isWide} width={fixture.w} />;
     case 'volume':
       return <Volume {...fixture} />;
     case 'volumes':

@@ -2,7 +2,7 @@
 import { type RefObject, useLayoutEffect, useRef } from 'react';
 import { useCluster } from '../../../state/cluster-store.ts';
 import type { Point } from '../../../state/geometry.ts';
-import { appear, shiftFrom } from '../../../state/layout-motion.ts';
+import { appear, resizeFrom, shiftFrom } from '../../../state/layout-motion.ts';
 import type { Layout } from '../layout/layout.ts';
 
 /** A position relative to the tile's card, or to the tray of pending tasks if `node` is null. */
@@ -38,5 +38,20 @@ export function useTileMotion(root: RefObject<HTMLElement | null>, layout: Layou
       if (from?.node === node) shiftFrom(element, { x: from.x - x, y: from.y - y });
       else appear(element);
     }
+  }, [root, layout, reducedMotion]);
+}
+
+/** Eases the cards to the height that a layer's coming or going leaves them. */
+export function useCardMotion(root: RefObject<HTMLElement | null>, layout: Layout, reducedMotion: boolean): void {
+  const last = useRef<Layout | null>(null);
+  useLayoutEffect(() => {
+    const before = last.current;
+    last.current = layout;
+    const [from, to] = [before?.boxes[0], layout.boxes[0]];
+    // A stage that grows or shrinks does so gradually by itself.
+    const isSameStage = before?.width === layout.width && before.height === layout.height;
+    if (reducedMotion || !layout.model.isProjected || !isSameStage || !from || !to) return;
+    if (from.y !== to.y || from.h !== to.h)
+      for (const card of root.current?.querySelectorAll('.node') ?? []) resizeFrom(card, from);
   }, [root, layout, reducedMotion]);
 }

@@ -17,7 +17,7 @@ import { nodeLabels } from './node-labels.ts';
 export function placeStaticLabels(layout: Layout, measure: Measure, flags: readonly GoalFlag[] = []): StaticLabels {
   const requests = [...nodeLabels(layout, measure, flags), ...laneLabels(layout, measure)];
   const objects = diagramObstacles(layout, measure);
-  const bounds = { x: 0, y: 0, w: layout.width - 2, h: layout.height };
+  const bounds = { x: 0, y: 0, w: layout.width - 2, h: layout.height - (layout.model.isProjected ? layout.inset : 0) };
   const lines = requests.some(avoidsLines) ? lineObstacles(layout) : [];
   const ranked = requests.map((request) => ({
     ...request,

@@ -16,6 +16,7 @@ import { placePorts } from '../../parts/wiring/port-boxes.ts';
 import { innerSize, railsOf, type WiredCard, type WiredLayout } from '../../parts/wiring/wired-layout.ts';
 import type { NodeModel, OverviewModel } from '../model/model.ts';
 import { type FooterItem, footerItemsOf } from './footer-items.ts';
+import { projected } from './projected-space.ts';
 
 export interface Card extends WiredCard {
   node: NodeModel;
@@ -35,17 +36,21 @@ export interface Layout extends WiredLayout {
 }
 
 /** Returns null if the cluster needs the map. The tasks of `subject` keep their names in a crowded node. */
-export function layoutOverview(model: OverviewModel, space: Space, subject: readonly string[] = []): Layout | null {
+export function layoutOverview(whole: OverviewModel, stage: Space, subject: readonly string[] = []): Layout | null {
+  const [model, space] = whole.isProjected ? projected(whole, stage) : [whole, stage];
+  const hasPorts = model.layers.includes('networks') || model.layers.includes('clients');
   const frame = frameOf(model, space);
   if (!frame) return null;
   const { boxes, form: cardShape, isSideways, tasksEnd, title: titleLine, openLeader: leaderPanel } = frame;
-  const heads = cardHeads(model.nodes, cardShape, innerSize(frame), space.measure);
+  const heads = cardHeads(model.nodes, cardShape, innerSize(frame), space.measure, model.isProjected);
   const kept = model.following?.passed ?? subject;
   const fillAt = (node: NodeModel, index: number, minStep: number): CardContents => {
     const [box, { body }] = [boxes[index]!, heads[index]!];
     // The networks pass behind a node that is off, so its missed heartbeats may use that strip, less a margin.
     const extraHeight =
-      node.showsHearts && !node.power && !isSideways ? box.y + box.h - MIN_TARGET_SIZE / 2 - tasksEnd - 2 : 0;
+      node.showsHearts && !node.power && !isSideways
+        ? Math.max(0, box.y + box.h - MIN_TARGET_SIZE / 2 - tasksEnd - 2)
+        : 0;
     // `body` is relative to its card. Of `frame`, only `isSideways` is read.
     return fillCard(node, { ...body, x: box.x + body.x, y: box.y + body.y, h: body.h + extraHeight }, minStep, {
       ...frame,
@@ -64,7 +69,10 @@ export function layoutOverview(model: OverviewModel, space: Space, subject: read
   const cards = model.nodes.map((node, index): [string, Card] => {
     const { step: _, ...contents } = allContents[index]!;
     const box = boxes[index]!;
-    return [node.name, { node, box, head: heads[index]!, ports: placePorts(node, box, isSideways), ...contents }];
+    return [
+      node.name,
+      { node, box, head: heads[index]!, ports: hasPorts ? placePorts(node, box, isSideways) : [], ...contents },
+    ];
   });
   const tray = leaderPanel ? null : placeTray(model.pending, titleLine, space.measure);
   // A `Layout` extends the frame, so it also has the frame's size and network lanes.

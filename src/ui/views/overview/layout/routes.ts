@@ -63,6 +63,7 @@ export function requestRoute(layout: Layout, request: RequestView, isTraced = tr
   if (!request.entered) return routeWithoutTarget(approach);
   const line = [...approach, port];
   const ingress = layout.model.networks.find(({ position }) => position === 'ingress')?.id ?? null;
+  if (!layout.model.layers.includes('networks')) return routeWithoutTarget(line);
   const ingressPath = receiver?.wireTo(ingress);
   if (!receiver || (ingressPath && !entry.node.hostPorts.includes(request.target.port)))
     return continueOverNetwork(layout, request, line, entry, ingress, receiver);
@@ -88,7 +89,7 @@ function continueOverNetwork(
   receiver: Endpoint | null,
 ): RequestRoute | null {
   const destination = receiver?.card ?? layout.cards.get(lostTowards ?? '');
-  const lane = layout.lanes.get(network ?? '');
+  const lane = layout.model.layers.includes('networks') ? layout.lanes.get(network ?? '') : undefined;
   if (!destination || lane === undefined) return routeWithoutTarget(start);
   const line = [...start, projectOnto(layout, start.at(-1)!, lane)];
   // `share` is a position along the card's edge: 0 is its start, and 1 its end.

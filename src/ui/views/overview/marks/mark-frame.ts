@@ -66,7 +66,8 @@ export function markFrame(context: MarkContext, clock: FrameInput): MarkFrame {
   const { layout, labels, measure, hasChosenRequest, requestsFrom = 0 } = context;
   const { snapshot, now, speed } = clock;
   if (snapshot.followed) return { sprites: [], trails: [], changesAt: Number.POSITIVE_INFINITY };
-  const messages = messageMarks(snapshot, speed, 'sessions');
+  const { layers } = layout.model;
+  const messages = layers.includes('managers') ? messageMarks(snapshot, speed, 'sessions') : [];
   const fadesRoutineTraffic = messages.some(({ label }) => label) || isBriefPhase(snapshot);
   const chosenRequests = hasChosenRequest ? endingRequestMarks(snapshot) : [];
   // A crowded diagram counts as busy, because a request's label and its trail would run over the tasks.
@@ -77,9 +78,11 @@ export function markFrame(context: MarkContext, clock: FrameInput): MarkFrame {
   // The clients' requests get no labels while anything else needs attention. A story in its `recap` has ended.
   const isNarrating = (snapshot.story?.phase.is ?? 'recap') !== 'recap';
   const isCalmed = layout.model.isCalmed || isBusy || fadesRoutineTraffic || isNarrating;
-  const isCurrent = ({ request }: RequestMark): boolean => request.kind !== 'typed' || request.endedAt >= requestsFrom;
-  const requests =
-    chosenRequests.length > 0 ? chosenRequests : requestMarks(snapshot, speed, isCalmed).filter(isCurrent);
+  const [hasClients, hasNetworks] = [layers.includes('clients'), layers.includes('networks')];
+  const isShown = ({ request: { kind, endedAt } }: RequestMark): boolean =>
+    kind === 'typed' ? endedAt >= requestsFrom : kind === 'load' ? hasClients : hasNetworks;
+  const steadyRequests = hasClients || hasNetworks ? requestMarks(snapshot, speed, isCalmed).filter(isShown) : [];
+  const requests = chosenRequests.length > 0 ? chosenRequests : steadyRequests;
   // A message that will arrive gets its label before one that is lost does.
   const isLost = ({ message }: MessageMark): number => Number(message.dropped !== undefined);
   // Lost messages are hidden while a labelled one travels, because a cross on a shared arc would seem to stop it.

@@ -9,7 +9,7 @@ import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { MAX_COLUMN_NODES } from '../../parts/columns/plan.ts';
 import type { ServiceStyle } from '../../parts/tile.ts';
 import { hostsPassed, networksUsed, stepsThrough, withRouteStops } from '../../parts/wiring/parties.ts';
-import { MAX_COLUMN_TASKS, type OverviewModel, overviewModel } from './model.ts';
+import { MAX_COLUMN_TASKS, type OverviewModel, overviewModel, type Screen } from './model.ts';
 
 /**
  * Returns true if a followed request is drawn on the map. Smaller clusters use columns, and so do larger ones, as an
@@ -22,6 +22,7 @@ export function followedModel(
   { steps }: RequestStory,
   serviceStyles: ReadonlyMap<string, ServiceStyle>,
   requested: RequestedDrawings = {},
+  screen?: Screen,
 ): OverviewModel {
   const hosts = hostsPassed(steps);
   const machines = snapshot.machines.filter(({ name }) => hosts.has(name));
@@ -29,7 +30,7 @@ export function followedModel(
   const shown = isLarge
     ? { machines, tasks: snapshot.tasks.filter(({ machine }) => hosts.has(machine ?? '')) }
     : snapshot;
-  const model = overviewModel(snapshot, shown, serviceStyles, [], requested);
+  const model = overviewModel(snapshot, shown, serviceStyles, [], requested, screen);
   const nodes = model.nodes.map((node) =>
     withRouteStops({ ...node, rank: null }, steps, model.networks, snapshot, serviceStyles),
   );

@@ -54,10 +54,12 @@ export function holdingsOf(
   snapshot: Snapshot,
   recent: readonly TraceEvent[],
   showsCertificate: boolean,
+  showsVolumes: boolean,
 ): Holdings {
+  const volumes = showsVolumes ? (machine.volumes ?? []) : [];
   return {
     // Anonymous volumes are left out, because they are removed with their containers.
-    volumes: (machine.volumes ?? []).flatMap((one) => (one.anonymous ? [] : heldVolume(one, machine.name, snapshot))),
+    volumes: volumes.flatMap((one) => (one.anonymous ? [] : heldVolume(one, machine.name, snapshot))),
     files: [...heldFiles('secret', machine, recent), ...heldFiles('config', machine, recent)],
     certificate: certificateOf(machine, snapshot, recent, showsCertificate),
   };

@@ -3,20 +3,22 @@
  * between heartbeats and React need not render. A drawing is an optional overlay that a lesson or the user requests.
  */
 
-import type { Drawing, RequestedDrawings } from '../../../../course/format/page-parts.ts';
+import type { Drawing, Layer, RequestedDrawings } from '../../../../course/format/page-parts.ts';
 import type { Micros, TraceEvent } from '../../../../protocol/events.ts';
 import { isOfSession } from '../../../../protocol/highlight.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { eventsUpTo, firstEventAt } from '../../../state/event-log.ts';
+import { USUAL_LAYERS } from '../../../state/layer-modes.ts';
 import { machineNamed } from '../../../state/rows.ts';
 import { loadsOn } from '../../../state/task-loads.ts';
 import { dispatcherOf } from '../../canvas/dispatcher-of.ts';
 import { type ShownRows, tilesByMachine } from '../../parts/columns/node-tiles.ts';
 import { type ColumnPlan, columnPlan } from '../../parts/columns/plan.ts';
-import type { Detail, ServiceStyle, Tile } from '../../parts/tile.ts';
+import { type Detail, type ServiceStyle, type Tile, withVersionTag } from '../../parts/tile.ts';
 import { type WiredNode, wiredNode } from '../../parts/wiring/wired-node.ts';
 import { type Capacity, capacityOf, tasksAwaitingResources } from './capacity.ts';
 import { cardDetails, desiredDetails, tileDetails, tokenDetails } from './details.ts';
+import { gossipDetails } from './gossip.ts';
 import { type Holdings, holdingsOf } from './holdings.ts';
 import { type LegendEntry, legendEntries } from './legend.ts';
 import { type ReconcileLoop, reconcileLoopOf } from './loop.ts';
@@ -48,7 +50,13 @@ interface Following {
   isExcerpt: boolean;
 }
 
-export interface OverviewModel extends ColumnPlan {
+/** What the model takes from `state/layers.ts`. */
+export interface Screen {
+  layers: readonly Layer[];
+  isProjected: boolean;
+}
+
+export interface OverviewModel extends ColumnPlan, Screen {
   nodes: NodeModel[];
   /** Tasks without a node, and those whose assignment has not left the leader. */
   pending: Tile[];
@@ -61,6 +69,8 @@ export interface OverviewModel extends ColumnPlan {
   loop: ReconcileLoop | null;
   registry: string[] | null;
   legend: LegendEntry[];
+  /** The clients use an application, and their card shows its answers. */
+  hasVisitors: boolean;
   /** A labelled message is in flight, so other labels above the cards are hidden. */
   isSending: boolean;
   /** A verdict, a certificate or one of `TRAFFIC_FADING_DRAWINGS` is shown, so routine traffic fades. */
@@ -98,7 +108,9 @@ export function overviewModel(
   serviceStyles: ReadonlyMap<string, ServiceStyle>,
   events: readonly TraceEvent[] = [],
   requested: RequestedDrawings = {},
+  { layers, isProjected }: Screen = { layers: USUAL_LAYERS, isProjected: false },
 ): OverviewModel {
+  const hasManagers = layers.includes('managers');
   const { now, eventCount } = snapshot;
   const recent = eventsUpTo(
     events.slice(firstEventAt(events, now - RECENT_WINDOW), firstEventAt(events, now + 1)),
@@ -108,12 +120,13 @@ export function overviewModel(
   const pastEvents = (): readonly TraceEvent[] => (cachedPast ??= eventsUpTo(events, eventCount));
   const plan = columnPlan(snapshot, shown.machines, requested);
   const leader = dispatcherOf(snapshot);
-  const topics = snapshot.highlights?.map(({ topic }) => topic) ?? [];
+  const topics = hasManagers ? (snapshot.highlights?.map(({ topic }) => topic) ?? []) : [];
   const isSending =
     topics.includes('vote') || (leader !== null && topics.some(isOfSession) && !topics.includes('decision'));
   // The scheduler's verdicts are left out where they would distract from a message or the loop, and beside memory
   // limits, where they would suggest that the scheduler considers those.
-  const rankEvents = requested.loop === undefined && requested.limit === undefined && !isSending ? recent : [];
+  const rankEvents =
+    hasManagers && requested.loop === undefined && requested.limit === undefined && !isSending ? recent : [];
   const ranks =
     requested.ranking === undefined
       ? ranksOf(snapshot, rankEvents, serviceStyles, false)
@@ -128,20 +141,30 @@ export function overviewModel(
     const machine = machineNamed(snapshot, column.name)!;
     const { name } = machine;
     const transfer = requested.registry === undefined ? '' : transferOf(machine, snapshot, pastEvents());
-    const session = sessionOf(machine, column, leader, snapshot);
+    const session = hasManagers ? sessionOf(machine, column, leader, snapshot) : null;
     const isAboutHeartbeats = requested['node-heartbeat'] !== undefined;
     if (session && isAboutHeartbeats) session.missed ??= fatalMissedHeartbeats(name, snapshot, pastEvents());
     if (session && isSending) session.lostRelay = lostRelay(name, snapshot, recent);
+    const onNode = tiles.get(name) ?? [];
+    const holdings = holdingsOf(
+      machine,
+      snapshot,
+      recent,
+      requested.certificate !== undefined,
+      layers.includes('volumes'),
+    );
     return {
-      ...wiredNode(column, tiles.get(name) ?? [], plan, snapshot),
+      ...wiredNode(column, isProjected ? onNode.map(withVersionTag) : onNode, plan, snapshot),
+      hasTimer: hasManagers && column.hasTimer,
       session,
       showsHearts: Boolean(session?.missed) && (isAboutHeartbeats || name === nextMarkedDown(plan.nodes, snapshot)),
       rank: ranks.get(name) ?? null,
-      holdings: holdingsOf(machine, snapshot, recent, requested.certificate !== undefined),
+      holdings,
       details: [
         ...cardDetails(requested, machine, snapshot),
         ...(requested.token === undefined ? [] : tokenDetails(machine, pastEvents())),
         ...(transfer ? [{ text: transfer }] : []),
+        ...(layers.includes('gossip') ? gossipDetails(machine, snapshot) : []),
       ],
       desired: requested.desired === undefined ? [] : desiredDetails(machine),
       capacity: capacityOf(machine, snapshot, waiting),
@@ -155,6 +178,8 @@ export function overviewModel(
     requested.loop === undefined || showsComponents ? null : reconcileLoopOf(snapshot, pastEvents(), requested.loop);
   return {
     ...plan,
+    layers,
+    isProjected,
     nodes,
     pending: tiles.get(null) ?? [],
     raft: raftOf(snapshot),
@@ -163,7 +188,8 @@ export function overviewModel(
     loop,
     registry: plan.hasRegistry ? (snapshot.pushedImages ?? []).map(imageText) : null,
     passage: showsComponents && leader ? taskProgressOf(snapshot, events) : null,
-    legend: legendEntries(snapshot, events, requested),
+    legend: hasManagers ? legendEntries(snapshot, events, requested) : [],
+    hasVisitors: Boolean(snapshot.visitors?.applications.length),
     isSending,
     isCalmed:
       nodes.some(({ rank, holdings }) => rank || holdings.certificate) ||

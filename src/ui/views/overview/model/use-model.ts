@@ -4,6 +4,7 @@ import { useEffect, useState } from 'react';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { useDrawings } from '../../../state/drawings.ts';
 import { filterSnapshot, useFilter } from '../../../state/filter.ts';
+import { useLayers } from '../../../state/layers.ts';
 import { usePendingTerms } from '../../../state/pending-terms.ts';
 import { usePreview } from '../../../state/preview-state.ts';
 import { throttled } from '../../../state/throttle.ts';
@@ -11,7 +12,7 @@ import { withPreview } from '../../canvas/with-preview.ts';
 import { MAX_COLUMN_NODES } from '../../parts/columns/plan.ts';
 import { allServiceStyles } from '../../parts/columns/service-styles.ts';
 import { followedModel, followsOnMap } from './followed-model.ts';
-import { MAX_COLUMN_TASKS, type OverviewModel, overviewModel } from './model.ts';
+import { MAX_COLUMN_TASKS, type OverviewModel, overviewModel, type Screen } from './model.ts';
 
 /** With more tasks than this, the model is built a few times a second instead of for every snapshot. */
 const THROTTLE = { tasks: 120, intervalMs: 250 } as const;
@@ -41,6 +42,7 @@ export function useOverviewModel(): ModelState {
       }),
       usePreview.subscribe(update),
       useDrawings.subscribe(update),
+      useLayers.subscribe(update),
       useFilter.subscribe(update),
       usePendingTerms.subscribe(update),
     ];
@@ -51,12 +53,17 @@ export function useOverviewModel(): ModelState {
   return model;
 }
 
+function currentScreen(): Screen {
+  const { shown, isProjected } = useLayers.getState();
+  return { layers: shown, isProjected };
+}
+
 function currentModel(): ModelState {
   const { snapshot } = useCluster.getState();
   if (!snapshot?.followed) return unfollowedModel();
   if (followsOnMap(snapshot)) return 'too large';
   const serviceStyles = allServiceStyles(snapshot);
-  return followedModel(snapshot, snapshot.followed, serviceStyles, useDrawings.getState());
+  return followedModel(snapshot, snapshot.followed, serviceStyles, useDrawings.getState(), currentScreen());
 }
 
 function unfollowedModel(): ModelState {
@@ -66,5 +73,5 @@ function unfollowedModel(): ModelState {
   const shown = filterSnapshot(unfiltered, useFilter.getState().text);
   if (shown.machines.length > MAX_COLUMN_NODES || shown.tasks.length > MAX_COLUMN_TASKS) return 'too large';
   const serviceStyles = allServiceStyles(unfiltered);
-  return overviewModel(unfiltered, shown, serviceStyles, events.list, useDrawings.getState());
+  return overviewModel(unfiltered, shown, serviceStyles, events.list, useDrawings.getState(), currentScreen());
 }

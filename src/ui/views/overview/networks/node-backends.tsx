@@ -22,7 +22,7 @@ const SMALL_BUTTON = {
   variant: 'quiet',
   size: 'small',
   className: 'size-6! min-h-0! min-w-0!',
-  'data-speaker-only': true,
+  'data-on-demand': true,
 } as const;
 
 interface Props {

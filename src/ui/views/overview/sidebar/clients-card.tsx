@@ -69,12 +69,12 @@ export function ClientsCard({ details, hasCurve }: { details: ClientsDetails; ha
 /** From these widths on, the bar has the answer beside its words. The rate's button needs more. */
 const WIDE_BAR = { withRate: 440, withoutRate: 340 } as const;
 
-/** The card as a horizontal bar, for use below the diagram. */
-export const ClientsBar = memo(function ClientsBar(): JSX.Element | null {
-  return useCanFault() ? <Bar /> : null;
+/** The card as a horizontal bar, for use below the diagram. A thin one has one line, and no space for visitors. */
+export const ClientsBar = memo(function ClientsBar({ isThin = false }: { isThin?: boolean }): JSX.Element | null {
+  return useCanFault() ? <Bar isThin={isThin} /> : null;
 });
 
-function Bar(): JSX.Element {
+function Bar({ isThin }: { isThin: boolean }): JSX.Element {
   const [box, { width }] = useElementSize<HTMLElement>('border');
   const application = useShownApplication();
   const canSendVisitors = useCanSendVisitors();
@@ -86,12 +86,12 @@ function Bar(): JSX.Element {
       data-layer="network"
       data-clients
       aria-label={t`Clients`}
-      className={`flex h-11.5 min-w-0 grow basis-0 items-center gap-0.5 px-0.5 ${card}`}
+      className={`flex min-w-0 grow basis-0 items-center gap-0.5 px-0.5 ${card} ${isThin ? 'h-7 rounded-control!' : 'h-11.5'}`}
     >
       <h2 className="flex">
         <TotalsButton hasIcon={false} />
       </h2>
-      <div className="min-w-0 grow basis-0">
+      <div className={`min-w-0 grow basis-0 ${isThin ? 'flex items-center gap-3 whitespace-nowrap *:w-auto!' : ''}`}>
         {application ? (
           <BriefRemark application={application} hasShares={!isWide} />
         ) : (
@@ -106,7 +106,7 @@ function Bar(): JSX.Element {
           <AnswerView application={application} />
         </div>
       )}
-      {isWide && !application && <WaitCurve className="mr-2 h-7 max-w-1/4" />}
+      {isWide && !application && <WaitCurve className={`mr-2 max-w-1/4 ${isThin ? 'h-5' : 'h-7'}`} />}
       {canSendVisitors && isWide && <SendVisitorsButton hasLabel={false} />}
       {hasRate && <ClientRateButton />}
     </section>

@@ -69,23 +69,6 @@ export const ServicesBelow = memo(function ServicesBelow({ hasHeader }: { hasHea
   return <ServicesCard details={details} hasAddMenu={false} hasBelief={!hasLesson} hasHeader={hasHeader} />;
 });
 
-/** The services side by side, for the bar under a talk's picture. */
-export const ServicesBar = memo(function ServicesBar(): JSX.Element | null {
-  const services = useFiltered((snapshot) => snapshot?.services ?? noServices);
-  if (services.length === 0) return null;
-  return (
-    <section
-      data-layer="tasks"
-      // More services need scrolling, which an audience cannot do.
-      data-speaker-only={services.length > FEW_SERVICES || undefined}
-      aria-label={t`Services`}
-      className={`grid h-11.5 w-[45%] flex-none *:content-center-safe [&_h3]:sr-only [&_ul]:grid [&_ul]:grid-cols-[repeat(auto-fit,minmax(150px,1fr))] ${card}`}
-    >
-      <ServiceList services={services} details={{ slots: 'thin', hasImage: false, isTight: false }} />
-    </section>
-  );
-});
-
 interface AddMenuProps extends Pick<ComponentProps<typeof Menu>, 'variant' | 'placement' | 'className'> {
   /** If the label is too long to have an icon beside it, only this one of the two is shown. */
   keeps: 'label' | 'icon';

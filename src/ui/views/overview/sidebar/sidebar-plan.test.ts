@@ -7,7 +7,6 @@ const usual: SidebarContent = {
   clients: 'plain',
   canControl: true,
   asksForSlots: false,
-  isPresented: false,
 };
 const voting = { services: 5, headings: 1, clients: 'visiting' } as const;
 
@@ -17,7 +16,6 @@ it.each([
   ['five have details in a tall window', 600, voting, { slots: 'thin', hasImage: true }],
   ['a step numbers the slots', 240, { asksForSlots: true }, { slots: 'numbered' }],
   ['the rows come before the answer', 280, voting, { hasVisitors: false, isTight: false }],
-  ['a class sees the answer', 280, { ...voting, isPresented: true }, { hasVisitors: true, isTight: true }],
   ['a watched swarm always has its images', 240, { services: 14, clients: null }, { hasImage: true }],
 ] as const)('%s', (_, height, content, plan) => {
   expect(planSidebar(height, { ...usual, ...content })).toMatchObject(plan);

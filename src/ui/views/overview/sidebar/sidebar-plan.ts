@@ -33,8 +33,6 @@ export interface SidebarContent {
   canControl: boolean;
   /** A lesson's step points at the slots. */
   asksForSlots: boolean;
-  /** A class is watching, so the visitors' answer comes before a list that needs no scrolling. */
-  isPresented: boolean;
 }
 
 /** In pixels, as the components draw them. `clients` includes the gap between the cards. */
@@ -57,7 +55,7 @@ export const FEW_SERVICES = 2;
 
 /** Grants each part its height in the order of importance, as long as there is some left. */
 export function planSidebar(height: number, content: SidebarContent): SidebarPlan {
-  const { services, headings, clients, canControl, asksForSlots, isPresented } = content;
+  const { services, headings, clients, canControl, asksForSlots } = content;
   let remaining = height - HEIGHT.frame - headings * HEIGHT.heading - services * HEIGHT.row;
   const reserveHeight = (needed: number, isForced = false): boolean => {
     if (needed > remaining && !isForced) return false;
@@ -65,8 +63,7 @@ export function planSidebar(height: number, content: SidebarContent): SidebarPla
     return true;
   };
   if (clients) reserveHeight(HEIGHT.clients[clients], true);
-  const hasVisitors =
-    clients !== null && reserveHeight(HEIGHT.visitors[clients], isPresented && clients === 'visiting');
+  const hasVisitors = clients !== null && reserveHeight(HEIGHT.visitors[clients]);
   const isNumbered = asksForSlots && reserveHeight(services * HEIGHT.numbered);
   const hasAskedSlots = isNumbered || (asksForSlots && reserveHeight(services * HEIGHT.thin));
   // The details are forced for a real swarm (no `clients`), whose operator looks for image tags and ports first.

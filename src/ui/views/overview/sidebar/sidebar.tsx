@@ -4,7 +4,7 @@ import { useCanFault } from '../../../actions/quick-actions.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { useDrawings } from '../../../state/drawings.ts';
 import { useHiddenParts } from '../../../state/hidden-parts.ts';
-import { useSettings } from '../../../state/settings.ts';
+import { useLayer } from '../../../state/layers.ts';
 import { useIsVisited, useVisitorSwitch } from '../../canvas/visitors/use-visitors.ts';
 import type { SidebarWidth } from '../../parts/columns/sidebar-width.ts';
 import { ClientsCard } from './clients-card.tsx';
@@ -16,6 +16,7 @@ export const Sidebar = memo(function Sidebar(props: SidebarWidth & { height: num
   const canFault = useCanFault();
   const isSpare = useHiddenParts(({ hidden, isSidebarSpare }) => isSidebarSpare && hidden.includes('add'));
   const hasServices = useCluster(({ snapshot }) => Boolean(snapshot?.services.length));
+  const [showsServices, showsClients] = [useLayer('services'), useLayer('clients')];
   // An empty sidebar becomes a spacer of half its width, which centres the diagram.
   if (isSpare && !hasServices) return <div className="flex-none" style={{ width: props.width / 2 }} />;
   return (
@@ -23,8 +24,8 @@ export const Sidebar = memo(function Sidebar(props: SidebarWidth & { height: num
       className="flex flex-none flex-col justify-between gap-2 pt-0.5 pb-1"
       style={{ width: props.width, paddingLeft: props.margin }}
     >
-      <ServicesCard details={plan} hasBelief={plan.hasSpare} hasAddMenu />
-      {canFault && <ClientsCard details={plan} hasCurve={plan.hasSpare || plan.hasControls} />}
+      {showsServices ? <ServicesCard details={plan} hasBelief={plan.hasSpare} hasAddMenu /> : <div />}
+      {canFault && showsClients && <ClientsCard details={plan} hasCurve={plan.hasSpare || plan.hasControls} />}
     </div>
   );
 });
@@ -43,6 +44,5 @@ function usePlan(height: number): SidebarPlan {
     clients: !canFault ? null : isVisited ? 'visiting' : isOffered ? 'offered' : 'plain',
     canControl: canFault && hasPorts && !hidesClients,
     asksForSlots: useDrawings(({ slot }) => slot !== undefined),
-    isPresented: useSettings(({ presentationMode }) => presentationMode),
   });
 }

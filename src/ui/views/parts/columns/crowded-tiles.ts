@@ -9,7 +9,7 @@ import { firstThatFits, rulerOf } from '../../canvas/fit-text.ts';
 import type { Measure } from '../../canvas/geometry.ts';
 import { MIN_TARGET_SIZE, SMALL_FONT_SIZE, TILE_SIZES } from '../sizes.ts';
 import type { Tile } from '../tile.ts';
-import { lineTileWidth, squareFace, squareWidth, type TileFace, tileFace } from '../tile-face.ts';
+import { lineTileWidth, squareFace, squareWidth, type TileFace, tagWidth, tileFace } from '../tile-face.ts';
 import type { PlacedTile, TileArea } from './tiles.ts';
 
 /** The text before a group of squares. `tile` is the first of them. */
@@ -135,7 +135,10 @@ const squareTile = (tile: Tile, measure: Measure): Unplaced => ({
 /** Returns a tile of one line that is as wide as its name, its state and its button. */
 function namedTile(tile: Tile, area: Area, savedWidth = 0): Unplaced {
   const label = [tile.label, ...sharedStateTexts([tile]).slice(0, 1)].join(' · ');
-  const w = Math.min(area.box.w, lineTileWidth({ label }, area.measure) + MIN_TARGET_SIZE - 4 - savedWidth);
+  const w = Math.min(
+    area.box.w,
+    lineTileWidth({ label }, area.measure) + Math.max(MIN_TARGET_SIZE - 4, tagWidth(tile, area.measure)) - savedWidth,
+  );
   const face = tileFace(withoutDetails(tile), 'line', w, area.measure);
   return face ? { tile: withoutDetails(tile), face, w } : nameOnlyTile(tile, area);
 }
@@ -147,7 +150,7 @@ function namedTileWithoutIcon(tile: Tile, area: Area): Unplaced {
 
 /** Returns a square that is as wide as its name, or else an ordinary one. */
 function nameOnlyTile(tile: Tile, area: Area): Unplaced {
-  const name = tile.initial ? tile.label : serviceLabelOf(tile);
+  const name = [tile.initial ? tile.label : serviceLabelOf(tile), tile.tag].filter(Boolean).join(' ');
   const wordings = [...(isReplaced(tile) ? [`${name} · ${sharedStateTexts([tile]).at(-1)}`] : []), name];
   return textSquare(tile, wordings, area) ?? squareTile(tile, area.measure);
 }
@@ -238,7 +241,7 @@ function countVariants(counted: Tile[], area: Area): Variants {
     return lines ? { tile, face: { ...squareFace(tile), lines, icon: null }, w: box.w, h: TWO_LINE_HEIGHT } : null;
   };
   const bare = withIcon([countText]) ?? textSquare(tile, [countText], area) ?? squareTile(tile, measure);
-  const brief = textSquare(tile, [...(isReplaced(tile) ? withState.slice(-1) : []), name], area);
+  const brief = textSquare(tile, [...(isReplaced(tile) || tile.tag ? withState.slice(-1) : []), name], area);
   const replacedTile = isReplaced(tile)
     ? (withIcon(withState) ?? inTwoLines(states.map((state) => [name, state])))
     : null;

@@ -9,7 +9,7 @@
 import { t } from '@lingui/core/macro';
 import type { Drawing } from '../../../../course/format/page-parts.ts';
 import type { Box, Point } from '../../../state/geometry.ts';
-import { fitOrTruncate, rulerOf } from '../../canvas/fit-text.ts';
+import { fitOrTruncate, type Ruler, rulerOf } from '../../canvas/fit-text.ts';
 import type { Measure, Polyline } from '../../canvas/geometry.ts';
 import { CARD_FORMS, type CardForm, LINE_HEIGHT, MIN_TARGET_SIZE, SMALL_FONT_SIZE } from '../sizes.ts';
 import { type ColumnPlan, MAX_COLUMN_NODES } from './plan.ts';
@@ -22,6 +22,8 @@ export interface Space {
   /** The height that an open list of backends takes at the lower edge. */
   inset?: number;
   measure: Measure;
+  /** Set on a projector, where only what is drawn gets any height, and where nothing changes a card's width. */
+  projected?: { above: 'arcs' | 'title' | 'nothing'; hasPorts: boolean };
 }
 
 export interface ColumnFrame {
@@ -58,6 +60,8 @@ const COLUMN = { least: 48, wideFrom: 128, most: 340 } as const;
 const ROW = { least: 28, rowFrom: 64, most: 168 } as const;
 /** The heights of the title line, the leader's panel, a zone's bar and the registry. */
 export const EXTRA_HEIGHT = { title: 24, leader: 50, zone: 30, registry: 32 } as const;
+/** Without arcs, the strip above the cards holds half a badge, and perhaps the title line. */
+const STRIP_WITHOUT_ARCS = { nothing: 24, title: 46 } as const;
 const PHONE_WIDTH = 520;
 /** The clients' line turns this far from the picture's edge. */
 const EDGE = 8;
@@ -133,7 +137,7 @@ const lanesOf = ({ networks }: ColumnPlan, lastLane: number, pitch: number): Map
 
 function uprightFrame(
   plan: ColumnPlan,
-  { width, height: availableHeight, clients, inset = 0, measure }: Space,
+  { width, height: availableHeight, clients, inset = 0, measure, projected }: Space,
 ): ColumnFrame | null {
   const { nodes, networks } = plan;
   const count = Math.max(1, nodes.length);
@@ -146,11 +150,14 @@ function uprightFrame(
     const wall = isWall ? clamp(Math.round(widthPerNode / 5), 8, 36) : 0;
     return index === 0 ? 0 : gap + Math.max(wall, isZoneEdge ? 8 : 0);
   });
-  const right = width - (widthPerNode >= 90 ? 18 : 8);
+  const margin = widthPerNode >= 90 ? 18 : 8;
+  const right = width - margin;
   // The names of the networks get what the columns can spare.
   const longestNameWidth = Math.max(ruler('frontend'), ...networks.map(({ label }) => ruler(label)));
   const spare = right - sum(gaps) - count * COLUMN.least;
-  const left = Math.floor(Math.max(EDGE + 4, Math.min(longestNameWidth + 26, width / 6, spare)));
+  const left = projected
+    ? margin + 2
+    : Math.floor(Math.max(EDGE + 4, Math.min(longestNameWidth + 26, width / 6, spare)));
   const w = Math.floor(Math.min(COLUMN.most, (right - left - sum(gaps)) / count));
   if (w < COLUMN.least) return null;
 
@@ -161,25 +168,33 @@ function uprightFrame(
   const isPartitioned = nodes.some(({ island }) => island >= 0);
   const requestTextHeight = footer > 0 ? 0 : LINE_HEIGHT + 2;
   const wantedFootnote = isPartitioned ? MIN_TARGET_SIZE : requestTextHeight;
-  const footnote = isLow ? 0 : wantedFootnote;
-  const bottomMargin = footer + (footnote > 0 ? CLIENT_LINE_OFFSET + 3 + footnote : 26);
-  const minCardHeight = CARD_FORMS.narrow.head + 50 + networks.length * 4 + reservedHeight(plan, false);
-  const minArcHeight = plan.isLeaderOpen ? EXTRA_HEIGHT.leader + 44 : 42;
+  const footnote = isLow || projected ? 0 : wantedFootnote;
+  const isBare = projected?.hasPorts === false && plan.zones.length === 0;
+  const bottomMargin = footer + (footnote > 0 ? CLIENT_LINE_OFFSET + 3 + footnote : isBare ? 10 : 26);
+  const minCardHeight =
+    CARD_FORMS.narrow.head + (projected ? 34 : 50) + networks.length * 4 + reservedHeight(plan, false);
+  const plainStrip = projected && projected.above !== 'arcs' ? STRIP_WITHOUT_ARCS[projected.above] : null;
+  const minArcHeight = plainStrip ?? (plan.isLeaderOpen ? EXTRA_HEIGHT.leader + 44 : 42);
   const height = Math.max(availableHeight, minArcHeight + minCardHeight + bottomMargin);
-  const plainArcHeight = availableHeight < 260 ? 0 : 78;
-  const usualArcHeight = clamp(availableHeight * 0.23, plan.isLeaderOpen ? minArcHeight + 24 : plainArcHeight, 150);
+  const plainArcHeight = availableHeight < (projected ? 200 : 260) ? 0 : 78;
+  const usualArcHeight =
+    plainStrip ?? clamp(availableHeight * 0.23, plan.isLeaderOpen ? minArcHeight + 24 : plainArcHeight, 150);
   const top = Math.round(Math.max(minArcHeight, Math.min(usualArcHeight, height - bottomMargin - minCardHeight)));
   const bottom = height - bottomMargin;
-  const form = w >= COLUMN.wideFrom && bottom - top >= minCardHeight + 60 ? 'wide' : 'narrow';
+  const isWide = w >= COLUMN.wideFrom && (projected || bottom - top >= minCardHeight + 60);
+  const form = isWide ? 'wide' : 'narrow';
   // The networks' lanes, `pitch` apart, share the lower part of a card's body.
   const bodyHeight = bottom - top - CARD_FORMS[form].head - reservedHeight(plan, false);
-  const pitch = clamp((bodyHeight * 0.4 - 20) / Math.max(1, networks.length - 1), 4, 18);
+  const pitch = clamp((bodyHeight * 0.4 - 20) / Math.max(1, networks.length - 1), 4, projected ? 14 : 18);
   const lastLane = bottom - (bodyHeight < 90 ? 15 : 22);
   const lanes = lanesOf(plan, lastLane, pitch);
   const clientLine = bottom + CLIENT_LINE_OFFSET;
-  const entry = clients === 'left' ? { x: 0, y: Math.max(clientLine, height - 60) } : { x: EDGE, y: height };
+  const entry =
+    clients === 'left'
+      ? { x: 0, y: Math.max(clientLine, height - 60) }
+      : { x: EDGE, y: height - (projected ? inset - 6 : 0) };
   const boxes = startOffsets(gaps, left, w).map((x) => ({ x, y: top, w, h: bottom - top }));
-  const title = { x: left, y: 0, w: width - 44 - left, h: EXTRA_HEIGHT.title };
+  const title = { x: left, y: 0, w: (projected ? right : width - 44) - left, h: EXTRA_HEIGHT.title };
   const plainArcTop = top >= 64 ? EXTRA_HEIGHT.title + 1 : 4;
   return {
     isSideways: false,
@@ -192,15 +207,17 @@ function uprightFrame(
     registry: plan.hasRegistry
       ? { x: left, y: height - inset - EXTRA_HEIGHT.registry, w: right - left, h: EXTRA_HEIGHT.registry - 4 }
       : null,
-    names: networks
-      .map(({ id, label }, index) => {
-        const text = fitOrTruncate([label], left - 20, ruler, 'end');
-        const y = lastLane - (networks.length - 1 - index) * Math.max(pitch, SMALL_FONT_SIZE + 1) - 7;
-        return { id, text, x: left - 15 - ruler(text), y, w: ruler(text), h: 14 };
-      })
-      .filter(({ y, text }) => y >= top && text.length > 0),
+    names: projected
+      ? namesOnLanes(plan, lanes, boxes, ruler)
+      : networks
+          .map(({ id, label }, index) => {
+            const text = fitOrTruncate([label], left - 20, ruler, 'end');
+            const y = lastLane - (networks.length - 1 - index) * Math.max(pitch, SMALL_FONT_SIZE + 1) - 7;
+            return { id, text, x: left - 15 - ruler(text), y, w: ruler(text), h: 14 };
+          })
+          .filter(({ y, text }) => y >= top && text.length > 0),
     arcTop: plan.isLeaderOpen ? EXTRA_HEIGHT.leader + 4 : plainArcTop,
-    tasksEnd: Math.min(lastLane + pitch, ...lanes.values()) - (bodyHeight < 90 ? 5 : 10),
+    tasksEnd: isBare ? bottom - 5 : Math.min(lastLane + pitch, ...lanes.values()) - (bodyHeight < 90 ? 5 : 10),
     lanes,
     clientLine,
     footnote:
@@ -209,6 +226,23 @@ function uprightFrame(
         : null,
     clientPath: [entry, { x: EDGE, y: entry.y }, { x: EDGE, y: clientLine }],
   };
+}
+
+/** Puts each network's name on its lane, in a card of its own while there are enough. */
+function namesOnLanes(
+  { networks }: ColumnPlan,
+  lanes: ColumnFrame['lanes'],
+  boxes: readonly Box[],
+  ruler: Ruler,
+): ColumnFrame['names'] {
+  return networks.flatMap(({ id, label }, index) => {
+    const box = boxes[index % boxes.length];
+    if (!box) return [];
+    const share = box.w / Math.ceil(networks.length / boxes.length);
+    const text = fitOrTruncate([label], share - 20, ruler, 'end');
+    const x = box.x + 6 + share * Math.floor(index / boxes.length);
+    return { id, text, x, y: lanes.get(id)! - 7, w: ruler(text) + 8, h: 14 };
+  });
 }
 
 function sidewaysFrame(

@@ -44,7 +44,7 @@ export function Islands({ layout, titles, restore }: Props): JSX.Element | null 
       {restore && (
         <Button
           data-action
-          data-speaker-only
+          data-on-demand
           size="small"
           variant="inviting"
           className="pointer-events-auto absolute z-4 min-h-0! px-0!"

@@ -7,9 +7,10 @@ import type { RefObject } from 'react';
 import { useHasLesson } from '../../../state/activity/activity.ts';
 import { useIsPhone } from '../../../state/breakpoints.ts';
 import { useDrawings } from '../../../state/drawings.ts';
-import { useGuide } from '../../../state/guide.ts';
 import { useHiddenParts } from '../../../state/hidden-parts.ts';
+import { useIsProjected } from '../../../state/layers.ts';
 import { type Size, useElementSize } from '../../canvas/element-size.ts';
+import { CLIENTS_HEIGHT } from '../sizes.ts';
 import { sidebarWidth } from './sidebar-width.ts';
 
 export interface StageSplit extends Size {
@@ -27,8 +28,6 @@ export interface StageSplit extends Size {
   barHeight: number;
   /** The part of that reserve which stays in sight even if the picture grows: the bar, and perhaps a service. */
   stickyHeight: number;
-  /** The services are shown in the Clients bar. */
-  hasServiceBar: boolean;
   /** The first service stays visible there, so that its scale buttons can be reached. */
   keepsService: boolean;
 }
@@ -41,14 +40,12 @@ const SMALL_CLUSTER = { nodes: 5, stackedBelow: 700, lowStackedBelow: 590 } as c
 const LOW_BELOW = 300;
 /** A picture that is larger in both directions is magnified, in steps of a quarter. */
 const UNZOOMED_SIZE = { width: 1200, height: 420 } as const;
-/** Kept free under a stacked picture, so that the Clients box is in sight if possible. */
-export const CLIENTS_HEIGHT = 50;
 /** A lesson also keeps the first service in sight under a stacked picture. */
 const SERVICE_HEIGHT = { phone: 58, desktop: 38 } as const;
 const FILE_WIDTH = 172;
 
-/** Returns a ref for the view's root, and its division for a picture of `nodeCount` nodes. */
-export function useStage(nodeCount: number): [RefObject<HTMLDivElement | null>, StageSplit] {
+/** Returns a ref for the view's root, and its division for a picture of `nodeCount` nodes. `isBare`: it gets it all. */
+export function useStage(nodeCount: number, isBare = false): [RefObject<HTMLDivElement | null>, StageSplit] {
   // The border box includes the scrollbar, so a scrollbar that appears does not change the layout.
   const [root, { width, height: rounded }] = useElementSize<HTMLDivElement>('border');
   // Sizes are rounded; one pixel less keeps a fraction from causing a scrollbar.
@@ -58,21 +55,19 @@ export function useStage(nodeCount: number): [RefObject<HTMLDivElement | null>, 
   const hidesScaleButtons = useHiddenParts(({ hidden }) => hidden.includes('scale'));
   const showsStackFile = useDrawings(({ file }) => file !== undefined);
   const isLow = height < LOW_BELOW;
-  // The guide's `stage` is another thing: what a talk is showing (a scene or a slide), or null outside talks.
-  const isTalk = useGuide((state) => state.stage !== null);
+  const isProjected = useIsProjected();
   // Chooses the width below which the stage is stacked.
   const hasFewNodes = nodeCount <= SMALL_CLUSTER.nodes;
-  const usualBreakpoint = hasFewNodes && !isPhone && !hasLesson && !isTalk ? SMALL_CLUSTER.stackedBelow : STACKED_BELOW;
+  const usualBreakpoint =
+    hasFewNodes && !isPhone && !hasLesson && !isProjected ? SMALL_CLUSTER.stackedBelow : STACKED_BELOW;
   const isLowLesson = isLow && hasFewNodes && hasLesson && !isPhone && !showsStackFile;
-  const isStacked = width < (isLowLesson ? SMALL_CLUSTER.lowStackedBelow : usualBreakpoint);
-  // Nobody scrolls during a talk, so the services join the bar.
-  const hasServiceBar = isTalk && isStacked && !isPhone;
-  // A low picture reserves no height for the bar, unless a lesson points at the bar or it holds the services.
-  const barHeight = isStacked && (hasLesson || hasServiceBar || !isLow) ? CLIENTS_HEIGHT : 0;
-  const serviceHeight = hasLesson ? SERVICE_HEIGHT[isPhone ? 'phone' : 'desktop'] : 0;
+  const isStacked = isBare || width < (isLowLesson ? SMALL_CLUSTER.lowStackedBelow : usualBreakpoint);
+  // A low picture reserves no height for the bar, unless a lesson points at the bar.
+  const barHeight = isStacked && !isBare && (hasLesson || !isLow) ? CLIENTS_HEIGHT : 0;
+  const serviceHeight = hasLesson && !isBare ? SERVICE_HEIGHT[isPhone ? 'phone' : 'desktop'] : 0;
   const visibleHeight = isStacked ? height - barHeight - serviceHeight : height;
   // In a step that scales a service, a picture that grows must not push the buttons away.
-  const keepsService = isStacked && hasLesson && !hidesScaleButtons;
+  const keepsService = isStacked && !isBare && hasLesson && !hidesScaleButtons;
   const stickyHeight = barHeight + (keepsService ? serviceHeight : 0);
   const fileWidth = showsStackFile ? FILE_WIDTH : 0;
   const sidebar = isStacked ? 0 : fileWidth + sidebarWidth(width).width;
@@ -92,7 +87,6 @@ export function useStage(nodeCount: number): [RefObject<HTMLDivElement | null>, 
       zoom,
       barHeight,
       stickyHeight,
-      hasServiceBar,
       keepsService,
     },
   ];

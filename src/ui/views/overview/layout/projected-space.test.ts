@@ -1,0 +1,40 @@
+import { expect, test } from 'vitest';
+import { SWITCHED_LAYERS } from '../../../../course/format/page-parts.ts';
+import { testCluster, web } from '../../../../testing/fixtures/ui/overview.ts';
+import { serviceStylesOf } from '../../parts/columns/service-styles.ts';
+import { overviewModel } from '../model/model.ts';
+import { layoutOverview } from './layout.ts';
+
+const measure = (text, size) => text.length * size * 0.56;
+
+function layoutWith(layers, height, snapshot = testCluster(3, 2, web(10))) {
+  const model = overviewModel(snapshot, snapshot, serviceStylesOf(snapshot), [], {}, { layers, isProjected: true });
+  return layoutOverview(model, { width: 960, height, clients: 'below', measure });
+}
+
+const ALL_CHOICES = Array.from({ length: 64 }, (_, bits) => SWITCHED_LAYERS.filter((_, at) => bits & (1 << at)));
+
+test.each([139, 170, 200, 250, 310])('at a height of %i, no layers move a column or make it scroll', (height) => {
+  const columns = ({ boxes }) => boxes.map(({ x, w }) => [x, w]);
+  const expected = columns(layoutWith([], 310));
+  for (const layers of ALL_CHOICES) {
+    const layout = layoutWith(layers, height);
+    expect([columns(layout), layout.height], layers.join()).toEqual([expected, height]);
+    expect([...layout.cards.values()].flatMap(({ tiles }) => tiles).length, layers.join()).toBe(10);
+  }
+});
+
+test('wires give way before tasks, and the networks first', () => {
+  const wires = (height) => layoutWith(['managers', 'networks', 'clients'], height).model.layers.join(' ');
+  expect([310, 230, 180, 140].map(wires)).toEqual(['managers networks clients', 'managers clients', 'managers', '']);
+});
+
+test.each([10, 40, 400])('during an update, each tile of %i tasks shows its version', (replicas) => {
+  const snapshot = testCluster(3, 2, web(replicas));
+  const tasks = snapshot.tasks.map((task) => ({ ...task, image: task.slot % 2 ? 'web:v1' : 'web:v2' }));
+  const services = snapshot.services.map((service) => ({ ...service, image: 'web:v2' }));
+  const tiles = [...layoutWith([], 200, { ...snapshot, tasks, services }).cards.values()].flatMap((card) => card.tiles);
+  const written = ({ tile, face, counted }) => (face.size === 'square' || counted ? face.lines.join() : tile.tag);
+  expect(tiles.length).toBeGreaterThanOrEqual(10);
+  for (const placed of tiles) expect(written(placed)).toContain(placed.tile.outdated ? 'v1' : 'v2');
+});

@@ -1,0 +1,50 @@
+/** Fits the Overview's layers to a projector's picture, whose height the terminal changes. */
+import type { Layer } from '../../../../course/format/page-parts.ts';
+import type { Space } from '../../parts/columns/frame.ts';
+import { CLIENTS_HEIGHT } from '../../parts/sizes.ts';
+import type { OverviewModel } from '../model/model.ts';
+
+/** The height of the Clients bar with one line. */
+const THIN_CLIENTS_HEIGHT = 34;
+/** The least height of each layer's wires, in the order in which they give way. */
+const WIRE_HEIGHTS = { networks: 40, clients: THIN_CLIENTS_HEIGHT + 16, managers: 26 } as const;
+/** The cards keep their names and two lines of tasks, with their margins. */
+const CARDS_HEIGHT = 140;
+
+/** Returns the model without the wires that would squeeze the cards, and the space in which to lay it out. */
+export function projected(model: OverviewModel, space: Space): [OverviewModel, Space] {
+  const hasList = Boolean(space.inset);
+  const wires = (Object.keys(WIRE_HEIGHTS) as (keyof typeof WIRE_HEIGHTS)[]).filter(
+    // A list of backends takes the place of the Clients bar, and counts their requests.
+    (layer) => model.layers.includes(layer) && !(hasList && layer === 'clients'),
+  );
+  let spare = wires.reduce(
+    (left, layer) => left - WIRE_HEIGHTS[layer],
+    space.height - (space.inset ?? 0) - CARDS_HEIGHT,
+  );
+  const dropped: Layer[] = [];
+  for (const layer of wires) {
+    const isSubject = layer === 'networks' ? model.following || hasList : layer === 'managers' && model.isLeaderOpen;
+    if (spare >= 0 || isSubject) continue;
+    spare += WIRE_HEIGHTS[layer];
+    dropped.push(layer);
+  }
+  const layers = model.layers.filter((layer) => !dropped.includes(layer));
+  const hasArcs = layers.includes('managers');
+  // A task that only passes through the scheduler must not move the cards.
+  const pending = hasArcs ? model.pending : model.pending.filter(({ unplaceable }) => unplaceable);
+  const hasTitle = pending.length > 0 || model.islands.length > 0 || model.following?.isExcerpt;
+  const hasClients = layers.includes('clients');
+  return [
+    { ...model, layers, pending, networks: layers.includes('networks') ? model.networks : [] },
+    {
+      ...space,
+      clients: hasList || !hasClients ? 'left' : 'below',
+      inset: hasList ? space.inset : hasClients ? (model.hasVisitors ? CLIENTS_HEIGHT : THIN_CLIENTS_HEIGHT) : 0,
+      projected: {
+        above: hasArcs ? 'arcs' : hasTitle ? 'title' : 'nothing',
+        hasPorts: hasClients || layers.includes('networks'),
+      },
+    },
+  ];
+}
