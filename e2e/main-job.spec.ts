@@ -43,7 +43,7 @@ test('one click on "Kill the leader" reaches a recap at a readable pace, and a c
           /^The leader waits before it gives up on node1\./,
           /^node1 is marked Down/,
           /^The scheduler places .* on node\d/,
-          new RegExp(`^The swarm has recovered from losing node1\\. ${leader} is the new leader`),
+          new RegExp(`^All services run normally without node1\\. ${leader} is the new leader`),
         ].map((text) => expect.stringMatching(text)),
       ),
     );

@@ -74,7 +74,9 @@ export function selectStory(situation: Situation, found: FindingSet, countReques
   // With two swarms, the events of one would be read against the state of the other. While the user holds the Raft
   // messages, no story advances.
   if (situation.snapshot.stale || found.ofCluster('several-swarms', 'raft-held')) return NO_STORY;
-  const stories = DETECTORS.flatMap((detect) => detect(situation, found));
+  const stories = DETECTORS.flatMap((detect) => detect(situation, found)).filter((story) =>
+    mayBeTold(story, situation, found),
+  );
   const [active] = stories.filter(isInProgress).sort(byUrgency);
   if (active) {
     const { trigger, action } = active;
@@ -97,6 +99,15 @@ export function selectStory(situation: Situation, found: FindingSet, countReques
     story: recapOf(withInterruptedNodes(ended, situation), group, situation, found, countRequests),
     pacing: null,
   };
+}
+
+/**
+ * A change that is only requested has had no effect. Its story may begin during the milliseconds that a commit takes,
+ * but if that is held up, a finding says so instead.
+ */
+function mayBeTold(story: DetectedStory, { history }: Situation, found: FindingSet): boolean {
+  const isRequested = story.action !== null && history.proposals.has(story.action.id);
+  return !isRequested || (isInProgress(story) && !found.ofCluster('change-uncommitted'));
 }
 
 /** Stories with an action come first, the latest leading. Then come those without one, then resumed ones, by age. */

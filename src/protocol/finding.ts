@@ -6,6 +6,7 @@
 import type { Difference, Misfit } from './command-report.ts';
 import type { ContainerRefusal } from './connection-view.ts';
 import type { Decision } from './decision.ts';
+import type { SpecChanges } from './event-payloads.ts';
 import type { EventId, Micros } from './events.ts';
 import type { BlockedBy } from './firewall.ts';
 import type { DropDetail } from './hop-rules.ts';
@@ -15,7 +16,7 @@ import type { Outage, RaftBlock } from './reachability.ts';
 import type { AllocationFailure, SchedulerFilter, TaskRequirement } from './reasons.ts';
 import type { NodeView } from './snapshot.ts';
 import type { StaleCause } from './stale-cause.ts';
-import type { QuietEnd } from './story.ts';
+import type { QuietEnd, StoreChange } from './story.ts';
 import type { Wait } from './wait.ts';
 
 /** `problem` needs a person, `progress` is being dealt with by Swarm, and a `note` works but will surprise. */
@@ -604,6 +605,19 @@ export interface FindingFigures extends Record<WaitCode, Explaining & { wait: Wa
   };
   /** `error` is that of the task that failed, or empty if it is not known. */
   'update-paused': { isRollback: boolean; error: string; end?: QuietEnd; similar?: string };
+  /** `image` is the one from before the update that is still in effect. It is given only if `isFailing`. */
+  'rollback-limited': { changes: SpecChanges; undoesRollback: boolean; isFailing?: true; image?: string };
+  /**
+   * `host` has proposed the change as leader. It still waits in the states `replicating` and `no-majority`, and no longer
+   * leads in `undecided`. In the other two, the log of a later `leader` has decided.
+   */
+  'change-uncommitted': {
+    change: StoreChange;
+    isRollback?: true;
+    host: string;
+    state: 'replicating' | 'no-majority' | 'undecided' | 'failed' | 'committed';
+    leader?: string;
+  };
   /** `isKept`: the rollback has undone a later command instead. */
   'update-rolled-back': { error: string; end?: QuietEnd; isKept?: true };
   /** `awaits` is an unfinished task on a node that is Down. Its node is null if it has been removed from the swarm. */

@@ -153,9 +153,17 @@ export type StoryPhase =
   | { is: 'election'; candidates: string[]; term: number; votes: number; needed: number; isHandover: boolean }
   /**
    * No candidate has a majority. The answers of the `awaited` managers could still give one; without any, the vote is
-   * split, or the only candidate's log is `behind`.
+   * split, the only candidate's log is `behind`, or the request was `ignoredBy` managers that had just heard a leader.
    */
-  | { is: 'split-vote'; term: number; needed: number; seconds: number; awaited: string[]; behind?: string }
+  | {
+      is: 'split-vote';
+      term: number;
+      needed: number;
+      seconds: number;
+      awaited: string[];
+      behind?: string;
+      ignoredBy?: string[];
+    }
   | { is: 'majority'; leader: string; term: number; votes: number; total: number }
   /** A new leader marks the nodes as Unknown. `isOver`: none is any more. `isForced`: it has forced a new cluster. */
   | { is: 'unknown-nodes'; leader: string; isForced?: true; isOver?: true }

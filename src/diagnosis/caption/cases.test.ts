@@ -115,12 +115,12 @@ testSentences([
   {
     name: 'two overlapping losses end in a recovery',
     moves: ['!power-off node1', 'wait 8', ...NODE_REPLACED],
-    says: /^.*has recovered/,
+    says: /^.*services run normally/,
   },
   {
     name: 'a dead node is told with its recovery',
     moves: [...NODE_REPLACED, docker('volume create data'), 'wait 1'],
-    says: /^node5 is marked Down\. The swarm has recovered/,
+    says: /^node5 is marked Down\. All services run normally/,
   },
   {
     name: 'a task that no other node can take is no recovery',
@@ -131,7 +131,7 @@ testSentences([
       'wait 1',
     ],
     says: /^.*pin\.1/,
-    never: /has recovered/,
+    never: /services run normally/,
   },
   {
     name: 'requests that still fail come before the recap',

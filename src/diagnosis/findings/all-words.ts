@@ -3,6 +3,7 @@
 export { words as 'address-unreachable' } from './address-unreachable/words.ts';
 export { words as 'catching-up' } from './catching-up/words.ts';
 export { words as 'caught-up' } from './caught-up/words.ts';
+export { words as 'change-uncommitted' } from './change-uncommitted/words.ts';
 export { words as 'check-needs-own-name' } from './check-needs-own-name/words.ts';
 export { words as 'clock-wrong' } from './clock-wrong/words.ts';
 export { words as 'command-failed' } from './command-failed/words.ts';
@@ -50,6 +51,7 @@ export { words as 'quorum-lost' } from './quorum-lost/words.ts';
 export { words as 'raft-held' } from './raft-held/words.ts';
 export { words as 'request-failed' } from './request-failed/words.ts';
 export { words as 'requests-failing' } from './requests-failing/words.ts';
+export { words as 'rollback-limited' } from './rollback-limited/words.ts';
 export { words as 'rotation-blocked' } from './long-wait/words.ts';
 export { words as 'scaled-to-zero' } from './scaled-to-zero/words.ts';
 export { words as 'separate-databases' } from './separate-databases/words.ts';

@@ -5,13 +5,16 @@
 
 import type { Finding, FindingCode } from '../../protocol/finding.ts';
 import {
+  answersCommand,
   blamesLoad,
+  defersToChange,
   defersWhileOverloaded,
   defersWhileWaiting,
   defersWithCause,
   failsRegardlessOfLoad,
   judgesRecap,
   roleOfFailedRequest,
+  roleOfRollback,
 } from './relations.ts';
 import { explainsStory } from './symptoms.ts';
 import { type CaptionRole, DEFAULT_TRAITS, type Traits } from './traits.ts';
@@ -84,6 +87,7 @@ const OVERRIDES: Record<FindingCode, Partial<Traits>> = {
   'update-running': { needs: 'api', harm: 'update' },
   'update-paused': { needs: 'api', hasExactStart: true, harm: 'update', failure: 'service', captionRole: 'for-cause' },
   'update-rolled-back': { captionRole: 'by-recap' },
+  'rollback-limited': { hasExactStart: true, captionRole: roleOfRollback },
   'job-running': { needs: 'api', harm: 'tasks' },
   'tasks-missing': { needs: 'api', harm: 'tasks', isTransient: true, outage: 'tasks' },
   // In the simulator, the surprise about stored data says more, if the volume holds any of the user's data.
@@ -122,11 +126,18 @@ const OVERRIDES: Record<FindingCode, Partial<Traits>> = {
   'update-drops-requests': { captionRole: 'at-once' },
   // A command that waits for failing tasks is listed under their problem.
   'command-waiting': {
+    defersToOther: defersToChange,
     isTransient: true,
     captionRole: ({ figures }) =>
       'obstacle' in figures && figures.obstacle.is === 'tasks' ? 'by-recap' : 'beside-story',
   },
-  'command-refused': { captionRole: 'as-answer' },
+  'change-uncommitted': {
+    hasExactStart: true,
+    captionRole: ({ figures }) =>
+      'state' in figures && figures.state === 'undecided' ? 'beside-recap' : 'beside-story',
+    outranksStory: answersCommand,
+  },
+  'command-refused': { captionRole: 'as-answer', defersToOther: defersToChange },
   'command-failed': { captionRole: 'as-symptom' },
   'request-failed': { captionRole: roleOfFailedRequest },
   // An unset variable may be why tasks fail. Any other difference only follows the change's summary.

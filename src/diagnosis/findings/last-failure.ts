@@ -5,7 +5,7 @@ import type { FailedRequest } from '../../protocol/network-view.ts';
 import { SECOND } from '../facts/history/event-ref.ts';
 import type { Situation } from '../facts/situation/situation.ts';
 
-const SHOWN_FOR = 20 * SECOND;
+export const SHOWN_FOR = 20 * SECOND;
 
 export function lastFailure({ snapshot, history, now }: Situation): {
   command?: CommandsView['failed'];

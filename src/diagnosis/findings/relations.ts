@@ -4,7 +4,7 @@
  */
 
 import type { Finding } from '../../protocol/finding.ts';
-import type { StoryView } from '../../protocol/story.ts';
+import { currentOf, type StoryView } from '../../protocol/story.ts';
 import type { CaptionRole } from './traits.ts';
 
 export function causeOf({ cause }: Finding, findings: readonly Finding[]): Finding | undefined {
@@ -86,3 +86,27 @@ export function roleOfFailedRequest({ code, figures }: Finding, [worst]: readonl
     'service' in end && worst?.subject.kind === 'service' && worst.subject.name !== end.service;
   return isUsersMistake || isWorstAboutOtherService ? 'as-answer' : 'as-symptom';
 }
+
+/** Returns true if the user's latest change waits or has failed. That interrupts any story, except at its votes. */
+export function answersCommand({ code, figures, isNew }: Finding, story: StoryView): boolean {
+  if (code !== 'change-uncommitted' || !isNew || figures.state === 'undecided' || figures.state === 'committed')
+    return false;
+  const { is } = currentOf(story).phase;
+  return is !== 'election' && is !== 'majority';
+}
+
+/** Returns true for a command that has no leader's answer, if the fate of its change is known and says more. */
+export function defersToChange({ code, figures }: Finding, findings: readonly Finding[]): boolean {
+  const isUnanswered =
+    code === 'command-refused'
+      ? figures.reason === 'lost-leadership' || figures.reason === 'timed-out'
+      : code === 'command-waiting' && !('service' in figures.obstacle);
+  return (
+    isUnanswered &&
+    findings.some((one) => one.code === 'change-uncommitted' && one.isNew && one.figures.state !== 'undecided')
+  );
+}
+
+/** What a rollback has left in effect is the likeliest reason for its service's problem, and otherwise only a remark. */
+export const roleOfRollback = ({ figures }: Finding): CaptionRole =>
+  'isFailing' in figures ? 'as-cause' : 'beside-recap';

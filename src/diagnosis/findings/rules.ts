@@ -4,6 +4,7 @@ import type { FindingCode } from '../../protocol/finding.ts';
 import { addressUnreachable } from './address-unreachable/rule.ts';
 import { catchingUp } from './catching-up/rule.ts';
 import { caughtUp } from './caught-up/rule.ts';
+import { changeUncommitted } from './change-uncommitted/rule.ts';
 import { checkNeedsOwnName } from './check-needs-own-name/rule.ts';
 import { clockWrong } from './clock-wrong/rule.ts';
 import { commandFailed } from './command-failed/rule.ts';
@@ -50,6 +51,7 @@ import { quorumLost } from './quorum-lost/rule.ts';
 import { raftHeld } from './raft-held/rule.ts';
 import { requestFailed } from './request-failed/rule.ts';
 import { requestsFailing } from './requests-failing/rule.ts';
+import { rollbackLimited } from './rollback-limited/rule.ts';
 import type { Rule } from './rule.ts';
 import { scaledToZero } from './scaled-to-zero/rule.ts';
 import { separateDatabases } from './separate-databases/rule.ts';
@@ -122,6 +124,7 @@ export const RULES: { [Code in FindingCode]: Rule<Code> } = {
   'update-running': updateRunning,
   'update-paused': updatePaused,
   'update-rolled-back': updateRolledBack,
+  'rollback-limited': rollbackLimited,
   'job-running': jobRunning,
   'tasks-missing': tasksMissing,
   'volume-left-behind': volumeLeftBehind,
@@ -144,6 +147,7 @@ export const RULES: { [Code in FindingCode]: Rule<Code> } = {
   'stop-waiting': longWaits('stop-waiting'),
   'update-drops-requests': updateDropsRequests,
   'command-waiting': commandWaiting,
+  'change-uncommitted': changeUncommitted,
   'command-refused': commandRefused,
   'command-failed': commandFailed,
   'request-failed': requestFailed,

@@ -85,16 +85,21 @@ export function timerStep(since: EventRef, from: Micros, situation: Situation): 
   const missLeader = reach.group.every(({ raft }) => raft?.leader);
   if (!round)
     return { step: 'timers', cause, phase: { is: 'timers', first: timeout.node, seconds, missLeader }, pacing };
-  // A round has ended without a winner: the vote was split, answers are missing, or the candidate's log is behind.
+  // A round has ended without a winner: the vote was split, answers are missing or will never come, or
+  // the candidate's log is behind.
   const { term } = round.campaign;
   const awaited = awaitedVoters(round.candidates, situation);
   const [candidate, rival] = round.candidates;
   const isBehind = !rival && candidate?.raft?.refusals.some(({ reasonCode }) => reasonCode?.code === 'log-behind');
   const behind = candidate && isBehind && { behind: candidate.name };
+  const ignoredBy = reach.group
+    .filter((voter) => voter.raft?.leader && round.candidates.some((one) => hasIgnored(voter, one, situation)))
+    .map(({ name }) => name);
+  const ignored = ignoredBy.length > 0 && { ignoredBy };
   return {
     step: 'election',
     cause,
-    phase: { is: 'split-vote', term, needed: reach.needed, seconds, awaited, ...behind },
+    phase: { is: 'split-vote', term, needed: reach.needed, seconds, awaited, ...behind, ...ignored },
     pacing,
   };
 }
@@ -175,8 +180,21 @@ function roundOf(since: EventRef, { reach, history }: Situation): Round | null {
   return { campaign, candidates, votes: Math.max(1, ...candidates.map(({ raft }) => raft?.votesGranted.length ?? 0)) };
 }
 
+/**
+ * A manager adopts the term of every request for a vote that it answers. It ignores one, and keeps its own term, if it
+ * has heard from a leader within the shortest election timeout (Raft thesis 4.2.3).
+ */
+function hasIgnored(voter: MachineView, candidate: MachineView, { history }: Situation): boolean {
+  const term = candidate.raft?.term ?? 0;
+  const campaign = history.raft.campaigns.findLast((one) => one.candidate === candidate.name && one.term === term);
+  return Boolean(
+    campaign?.asked.includes(voter.name) && voter.raft && voter.raft.term < term && listsAsMember(voter, candidate),
+  );
+}
+
 /** Returns the managers whose answers could still make a candidate win. The vote is split only if there are none. */
-function awaitedVoters(candidates: readonly MachineView[], { reach: { group, needed }, history }: Situation): string[] {
+function awaitedVoters(candidates: readonly MachineView[], situation: Situation): string[] {
+  const { group, needed } = situation.reach;
   for (const candidate of candidates) {
     const candidateRaft = candidate.raft;
     if (!candidateRaft) continue;
@@ -189,7 +207,8 @@ function awaitedVoters(candidates: readonly MachineView[], { reach: { group, nee
         raft?.raftId !== candidateRaft.raftId &&
         (hasVotedForIt || listsAsMember(voter, candidate)) &&
         listsAsMember(candidate, voter) &&
-        !history.links.cutSince(name, candidate.name) &&
+        !situation.history.links.cutSince(name, candidate.name) &&
+        !hasIgnored(voter, candidate, situation) &&
         !hasVotedOtherwise &&
         !candidateRaft.votesGranted.includes(name) &&
         !candidateRaft.votesRejected.includes(name)

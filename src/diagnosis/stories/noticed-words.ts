@@ -26,7 +26,7 @@ export function visitorImpactText(noticed: Noticed | undefined): string {
     }
     case 'failed': {
       // A count for the story alone would differ from the page's count of requests.
-      const time = duration(noticed.seconds);
+      const time = duration(Math.max(1, noticed.seconds));
       if (!noticed.visit) return t`Some visits failed for ${time}, but now they work.`;
       const visit = visitSubject(noticed.visit);
       return noticed.count === 1 ? t`${visit} failed briefly.` : t`${visit} had failures for ${time}.`;

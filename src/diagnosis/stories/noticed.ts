@@ -114,11 +114,20 @@ function lossSince(
 function pastFailure(failures: readonly VisitorTrouble[], applications: readonly VisitedApplication[]): Noticed {
   const { subject: name, application } = failures[0]!;
   const isPlain = applications.some((one) => one.id === application && one.isPlain);
-  const span = Math.max(...failures.map((one) => one.worsenedAt)) - Math.min(...failures.map((one) => one.from));
   return {
     is: 'failed',
     visit: failures.every(({ subject }) => subject === name) ? { name, isPlain } : null,
     count: failures.reduce((sum, { count }) => sum + count, 0),
-    seconds: Math.ceil(span / SECOND),
+    seconds: Math.ceil(failingTime(failures) / SECOND),
   };
+}
+
+/** Returns the time in which any visit failed. Overlapping periods count once, and the time between two does not. */
+function failingTime(failures: readonly VisitorTrouble[]): Micros {
+  let [time, end] = [0, Number.NEGATIVE_INFINITY];
+  for (const { from, worsenedAt } of failures.toSorted((a, b) => a.from - b.from)) {
+    time += Math.max(0, worsenedAt - Math.max(from, end));
+    end = Math.max(end, worsenedAt);
+  }
+  return time;
 }

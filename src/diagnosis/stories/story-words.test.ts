@@ -12,6 +12,7 @@ test.each([
   { is: 'election', candidates: nodes, needed: 4 },
   { is: 'split-vote', term: 3, needed: 4, awaited: nodes },
   { is: 'split-vote', term: 3, needed: 4, awaited: [], behind: 'node1' },
+  { is: 'split-vote', term: 3, needed: 4, awaited: [], ignoredBy: nodes },
   { is: 'heartbeats', node: 'node1', isOldEntry: true },
   { is: 'down', node: 'node1', tasks, isOldEntry: true },
   { is: 'quorum-lost', nodes, quorum },

@@ -122,7 +122,7 @@ describe('a node that is marked Down', () => {
     loseN2();
     for (const caption of [captionAfter(1), captionAfter(60)]) {
       expect(caption?.includes('orders'), caption!).toBe(isNamed);
-      expect(caption).not.toMatch(/recovered|new leader/);
+      expect(caption).not.toMatch(/run normally|new leader/);
     }
   });
 

@@ -22,7 +22,7 @@ export async function checkMainJob(browser: Browser, address: string, passed: (s
   await click(browser, button('Kill the leader'));
   await shows(browser, 'document.body', /Powered off/);
   await browser.evaluate('swarmscope.time.play()');
-  await shows(browser, 'document.body', /has recovered from losing node1/);
+  await shows(browser, 'document.body', /services run normally without node1/);
   passed('killing the leader ends in a recap');
 
   await click(browser, TERMINAL);

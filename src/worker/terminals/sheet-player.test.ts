@@ -375,3 +375,29 @@ test.each([
   expect(trouble.reason()).toContain('does not start');
   expect(trouble.advice).toEqual(advice);
 });
+
+test.each([
+  [
+    'the voting app',
+    'git clone https://github.com/docker/example-voting-app; cd example-voting-app; docker stack deploy -d -c docker-stack.yml poll',
+  ],
+  [
+    'a client whose server is slow to start',
+    `docker network create -d overlay n
+    docker service create -d --name db --network n --health-cmd true --health-interval 25s nginx
+    docker service create -d --name app --network n alpine sh -c 'wget -q -T 2 -O- db && sleep 999'`,
+  ],
+])('exits while a dependency starts are not called a failure: %s', async (_, command) => {
+  const { runner, world } = sandbox();
+  await runner.run('node1', command, 200, 300);
+  for (let step = 0; step < 100; step++) {
+    await runner.driver.advance(world.now + 5e5);
+    const snapshot = world.snapshot();
+    const ids = snapshot.services.map(({ id }) => id);
+    const problem = findStartProblem(ids, '', snapshot);
+    if (problem) expect(problem.mayPass, problem.reason()).toBe(true);
+  }
+  const { tasks, services } = world.snapshot();
+  expect(tasks).toContainEqual(expect.objectContaining({ state: 'failed' }));
+  expect(services.filter(({ running, desired }) => running < desired)).toEqual([]);
+});

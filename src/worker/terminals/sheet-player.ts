@@ -41,6 +41,8 @@ const WATCHING_SECONDS = 20;
 const COMMAND_SECONDS = 300;
 const SIZE = { columns: 400, rows: 50 };
 const MAX_START_RETRIES = 2;
+/** The same, while the service may only be waiting for another one. */
+const MAX_WAITING_RETRIES = 8;
 
 /** With `isDone`, the command needs the user, but leaves nothing undone that later ones need. */
 type PlayedOutcome = CommandOutcome & { isDone?: true };
@@ -208,7 +210,7 @@ export class SheetPlayer {
     const { world } = this.sandbox;
     const ids = splitCommands(text).flatMap((command) => deployedBy(command, before, world.snapshot()));
     let problem = findStartProblem(ids, text, world.snapshot());
-    for (let wait = 0; problem && wait < MAX_START_RETRIES; wait++) {
+    for (let wait = 0; problem && wait < (problem.mayPass ? MAX_WAITING_RETRIES : MAX_START_RETRIES); wait++) {
       await this.#advance(READING_SECONDS);
       problem = findStartProblem(ids, text, world.snapshot());
     }

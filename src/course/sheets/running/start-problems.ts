@@ -1,5 +1,6 @@
 /** Detects that a service or container from a lab sheet's command fails to start, although the command succeeded. */
 import { t } from '@lingui/core/macro';
+import { groupBy } from '../../../lib/group-by.ts';
 import type { Lack } from '../../../protocol/sheet-trial.ts';
 import type { ContainerView, ServiceView, Snapshot, TaskView } from '../../../protocol/snapshot.ts';
 import { missingDirectory } from './missing-dependencies.ts';
@@ -16,6 +17,9 @@ const STARTUP_WINDOW = 60e6;
 const SHORT_LIFETIME = 15e6;
 /** A crashing task runs briefly each time, so a task counts only after Docker's default monitoring period. */
 const MONITOR_PERIOD = 5e6;
+/** A program that has just started may take this long to listen. */
+const BOOT_TIME = 15e6;
+const STARTING_STATES: readonly TaskView['state'][] = ['assigned', 'accepted', 'preparing', 'ready', 'starting'];
 /** The exit codes after `docker stop` and `docker kill`. */
 const SIGNAL_EXIT_CODES = [137, 143];
 /** A daemon that starts again gives this code to the containers that it has lost. A program can exit with it too. */
@@ -48,14 +52,20 @@ export interface StartProblem {
   /** For a reader who sees the failure while it may still pass. */
   advice?: string;
   lack?: Lack | undefined;
+  /** It may only be waiting for another service, so it is too early to say that it does not start. */
+  mayPass?: boolean;
 }
 
-/** Returns the first start problem among the objects with these `ids`, which the commands in `text` have deployed. */
+/**
+ * Returns the first start problem among the objects with these `ids`, which the commands in `text` have deployed. One
+ * that may pass is returned only if there is no other.
+ */
 export function findStartProblem(
   ids: readonly string[],
   text: string,
   cluster: ClusterState,
 ): StartProblem | undefined {
+  let passing: StartProblem | undefined;
   for (const deployed of cluster.services.filter((one) => ids.includes(one.id))) {
     const { id, name, mode, running, desired, updateStatus } = deployed;
     const service = asInlineCode(name);
@@ -72,20 +82,43 @@ export function findStartProblem(
       const message = asInlineCode(error);
       return t`The service ${service} does not start: ${message}`;
     };
-    return {
+    const problem = {
       id,
       reason,
       lack: missingDirectory(failed.err),
-      ...(failed.err.includes('non-zero exit') && {
+      ...(hasExited(failed) && {
         logs: `docker service logs --raw --tail 20 ${id}`,
         advice: adviceAfterExit(deployed),
       }),
     };
+    if (!mayOnlyWait(deployed, failed, cluster)) return problem;
+    passing ??= { ...problem, mayPass: true };
   }
   const exited = containersOf(cluster).find((one) => ids.includes(one.id) && hasExitedAtOnce(one));
-  if (!exited) return undefined;
+  if (!exited) return passing;
   const [container, status] = [asInlineCode(exited.name), exited.exitCode];
   return { id: exited.id, reason: () => t`The container ${container} has exited at once, with status ${status}.` };
+}
+
+const hasExited = ({ err }: TaskView): boolean => err.includes('non-zero exit');
+
+/**
+ * Swarm starts services in no order, and a program that cannot reach another one often exits and is restarted. So exits
+ * prove nothing until a slot has had two, and one of them came while no other service was starting.
+ */
+function mayOnlyWait({ id, left, updateStatus }: ServiceView, latest: TaskView, { tasks }: ClusterState): boolean {
+  if (!hasExited(latest) || left || updateStatus?.state.endsWith('paused')) return false;
+  const others = tasks.filter(({ serviceId }) => serviceId !== id);
+  const wasAnotherStarting = (exit: TaskView): boolean =>
+    others.some(
+      ({ createdAt, state, desiredState, since }) =>
+        createdAt <= exit.since &&
+        desiredState === 'running' &&
+        (state === 'running' ? exit.since < since + BOOT_TIME : STARTING_STATES.includes(state)),
+    );
+  const exits = tasks.filter((task) => task.serviceId === id && hasExited(task));
+  const slots = groupBy(exits, ({ slot, machine }) => slot || machine);
+  return [...slots.values()].every((slot) => slot.length < 2 || slot.every(wasAnotherStarting));
 }
 
 function adviceAfterExit({ name, left }: ServiceView): string {

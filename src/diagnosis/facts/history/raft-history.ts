@@ -14,6 +14,8 @@ export interface Campaign extends EventRef {
   /** The user forced its election timeout. */
   isForced: boolean;
   lastVoteAt: Micros;
+  /** The managers that have received its request for a vote. */
+  asked: string[];
   /** The command or fault that kept it from hearing its leader. */
   fault: EventId | undefined;
 }
@@ -76,6 +78,7 @@ export class RaftHistory {
           isForced,
           fault,
           lastVoteAt: event.at,
+          asked: [],
         };
         return appendBounded(this.campaigns, campaign, MAX_CAMPAIGNS);
       }
@@ -90,6 +93,7 @@ export class RaftHistory {
       case 'raft.vote': {
         const campaign = this.campaigns.findLast(({ candidate }) => candidate === event.data.candidate);
         if (campaign) campaign.lastVoteAt = event.at;
+        if (event.kind === 'raft.vote.asked' && campaign?.term === event.data.term) campaign.asked.push(machine);
         return;
       }
       case 'raft.leader': {

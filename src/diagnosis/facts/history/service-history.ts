@@ -6,6 +6,7 @@
 import { cached } from '../../../lib/cached.ts';
 import type { SpecChanges, UpdateStateName } from '../../../protocol/event-payloads.ts';
 import type { EventId, EventOf, Micros, TraceEvent } from '../../../protocol/events.ts';
+import { imageChange } from '../../../protocol/image-change.ts';
 import type { AllocationFailure } from '../../../protocol/reasons.ts';
 import type { QuietEnd, ServiceChange } from '../../../protocol/story.ts';
 import { imageMeantIn } from '../similar-image.ts';
@@ -36,6 +37,12 @@ export class ServiceRecord {
   changed: (EventRef & { changes: SpecChanges | null }) | null = null;
   /** The latest change of its task template. */
   specChanged: EventRef | null = null;
+  /** The latest update of its task template that a command made, with the image that it replaced. */
+  updated: Pick<KeptUpdate, 'imageBefore'> | null = null;
+  /** The update that was in effect before the latest change, and that a rollback therefore keeps. */
+  previousUpdate: KeptUpdate | null = null;
+  /** The latest rollback that a command asked for. */
+  rollback: Rollback | null = null;
   /** The latest change to no replicas. */
   emptied: EventRef | null = null;
   /** The latest request to remove it. */
@@ -69,6 +76,19 @@ export class ServiceRecord {
 
 /** A change of a service's replicas. `extended` is the latest scale-up that was merged into it. */
 export type ReplicaChange = EventRef & ServiceChange & { extended: EventRef };
+
+export interface KeptUpdate {
+  imageBefore: string | undefined;
+  hadFailed: boolean;
+}
+
+export interface Rollback extends EventRef {
+  changes: SpecChanges;
+  /** The change that it undid was a rollback too. */
+  undoesRollback: boolean;
+  /** The update that it leaves in effect, because another change had followed that. */
+  keptUpdate: KeptUpdate | null;
+}
 
 /** A rolling update or a rollback. It begins with the change of the spec. */
 export interface ServiceUpdate extends EventRef {
@@ -442,6 +462,7 @@ function noteService(service: ServiceRecord, event: TraceEvent): void {
     case 'service.updated':
     case 'service.rolled-back': {
       const { name, ...changes } = event.data;
+      noteSpecOrder(service, event, changes);
       service.changed = { ...ref, changes };
       if (changes.replicas)
         service.scaled = mergeScaling(service, { ...ref, name, ...changes.replicas, extended: ref });
@@ -486,6 +507,22 @@ function noteService(service: ServiceRecord, event: TraceEvent): void {
       update.took = event.data.took;
     }
   }
+}
+
+/** Keeps track of what a rollback restores: the spec from before the latest change, whatever that was. */
+function noteSpecOrder(service: ServiceRecord, event: TraceEvent, changes: SpecChanges): void {
+  const { changed, updated, update, rollback } = service;
+  if (event.kind === 'service.rolled-back') {
+    const undoesRollback = rollback !== null && rollback.id === changed?.id;
+    service.rollback = { ...refOf(event), changes, undoesRollback, keptUpdate: service.previousUpdate };
+    // Which update is in effect now is no longer known.
+    service.updated = service.previousUpdate = null;
+    return;
+  }
+  const isInEffect = updated !== null && !update?.state.startsWith('rollback');
+  const hadFailed = Boolean(update?.failure) || service.failedSlots.size > 0;
+  service.previousUpdate = isInEffect ? { imageBefore: updated.imageBefore, hadFailed } : null;
+  if (changes.newTemplate) service.updated = { imageBefore: imageChange(changes)?.from.split('@')[0] };
 }
 
 /** A change of replicas interrupts an update, which then goes on. Only a new template begins another one. */

@@ -133,7 +133,7 @@ testSentences([
     start: 'voting-app',
     moves: [docker('service update -d --force db'), 'wait 12', docker('service update -d --force redis'), 'wait 10'],
     finding: { code: 'crash-loop' },
-    says: /^(?![\s\S]*keeps exiting)[\s\S]*worker\.1 kept exiting, but may have recovered/,
+    says: /^(?![\s\S]*keeps exiting)[\s\S]*worker\.1 kept exiting, but is staying up so far/,
   },
   {
     name: 'a task outlives those that exited before it',
@@ -146,7 +146,7 @@ testSentences([
       'wait 9',
     ],
     finding: { code: 'crash-loop' },
-    says: /c\.1 kept exiting, but may have recovered/,
+    says: /c\.1 kept exiting, but is staying up so far/,
   },
   {
     name: 'each task of a loop runs for a while',

@@ -11,7 +11,7 @@ export const words: FindingTextBuilder<'crash-loop'> = ({ subject: { name: servi
   const task = taskName(figures.task, figures.node);
   return {
     symptom: figures.isRecovering
-      ? t`${task} kept exiting, but may have recovered.`
+      ? t`${task} kept exiting, but is staying up so far.`
       : exitCode === null
         ? t`${task} keeps exiting.`
         : isJob || slots > 1

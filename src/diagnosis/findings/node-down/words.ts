@@ -45,7 +45,7 @@ function captionOf(
       lead: t`${nodes} are marked Down.`,
       rest: t`Their heartbeats stopped reaching the leader.`,
     }),
-    ...(hadTasks && { recovered: t`The swarm has recovered: its services run on the other nodes.` }),
+    ...(hadTasks && { recovered: t`All services run normally on the other nodes.` }),
     ...(figures.mayStillRun && { rest: leftOnNodeText(node, findings) }),
   };
 }

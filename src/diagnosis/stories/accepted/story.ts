@@ -20,8 +20,7 @@ export const acceptedStories: StoryDetector = (situation, found) => {
   const changes = history.changes.latest.filter((accepted) => canStartStory(accepted, situation));
   const trigger = changes[0];
   const action = changes.at(-1);
-  if (!trigger || !action || !hasLeader || isAfter(history.lastInput, action) || history.proposals.has(action.id))
-    return [];
+  if (!trigger || !action || !hasLeader || isAfter(history.lastInput, action)) return [];
   // If the change may replace tasks, wait a moment to see whether an update begins.
   const updateWait = isWatched ? SEEN_WITHIN : UPDATES_WITHIN;
   const recapAt = action.at + (changes.some(mayReplaceTasks) ? updateWait : 0);

@@ -1,19 +1,17 @@
 /** Builds the caption after a command that only changed the store, such as "The leader has created the secret db." */
-import { plural, t } from '@lingui/core/macro';
+import { t } from '@lingui/core/macro';
 import { i18n } from '#i18n';
 import { numberText } from '../../../lib/number-text.ts';
 import type { NodeChanges, SwarmCredential } from '../../../protocol/event-payloads.ts';
-import type { StoreChange } from '../../../protocol/story.ts';
 import { firstPhrases, settingPhrase } from '../../words/change-summary.ts';
 import { rotationText, settingChanges } from '../../words/cluster-settings.ts';
 import { nodeStateText } from '../../words/docker-terms.ts';
+import { type ObjectKind, objectsText } from '../../words/store-objects.ts';
 import { type CaptionText, captionLines, shortList } from '../../words/wording.ts';
 import type { Outcome } from '../shared-words.ts';
 
-type Kind = Exclude<StoreChange['object'], 'swarm'>;
-
 /** Of the objects of one command, the caption names the first of these kinds. */
-const KINDS: readonly Kind[] = ['service', 'node', 'network', 'secret', 'config'];
+const KINDS: readonly ObjectKind[] = ['service', 'node', 'network', 'secret', 'config'];
 
 const unchanged = (): CaptionText =>
   captionLines(t`Nothing has changed.`, t`The swarm already had this desired state.`);
@@ -56,18 +54,7 @@ export function acceptedRecap({ changes }: Outcome<'accepted'>): CaptionText {
   );
 }
 
-function objectsText(kind: Kind, list: readonly string[]): string {
-  const [names, count] = [shortList(list), list.length];
-  return {
-    service: plural(count, { one: `the service ${names}`, other: `the services ${names}` }),
-    node: plural(count, { one: `the node ${names}`, other: `the nodes ${names}` }),
-    network: plural(count, { one: `the network ${names}`, other: `the networks ${names}` }),
-    secret: plural(count, { one: `the secret ${names}`, other: `the secrets ${names}` }),
-    config: plural(count, { one: `the config ${names}`, other: `the configs ${names}` }),
-  }[kind];
-}
-
-function creationText(kind: Kind, isOverlay = false): string {
+function creationText(kind: ObjectKind, isOverlay = false): string {
   if (isOverlay) return t`Services on the same network can reach each other by name.`;
   if (kind === 'secret')
     return t`The managers keep secrets in the Raft log, and send a worker only those that its tasks use.`;
@@ -76,7 +63,7 @@ function creationText(kind: Kind, isOverlay = false): string {
     : '';
 }
 
-const removalText = (kind: Kind): string =>
+const removalText = (kind: ObjectKind): string =>
   kind === 'service' ? t`The containers stop and are not replaced, but named volumes stay.` : '';
 
 function nodeRecap(node: string, { availability, labels }: NodeChanges): CaptionText {

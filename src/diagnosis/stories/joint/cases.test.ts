@@ -28,7 +28,7 @@ const API = [docker('service create -d --name api --replicas 3 nginx:1.26'), 'wa
 const drain = (node: string): string => docker(`node update --availability drain ${node}`);
 
 const BOTH_OFF = /^node4 and node5 are powered off\./;
-const RECOVERED = /^The swarm has recovered from losing node4 and node5\./;
+const RECOVERED = /^All services run normally without node4 and node5\./;
 
 test.each([
   ...[0.5, 5, 18].map((seconds) => ({
@@ -41,13 +41,13 @@ test.each([
     name: 'a worker fails while the managers have no leader',
     before: ['!power-off node1', 'wait 4', '!power-off node4'],
     headline: /^node1 and node4 are powered off\./,
-    recap: /^The swarm has recovered from losing node1 and node4\. node\d is the new leader/,
+    recap: /^All services run normally without node1 and node4\. node\d is the new leader/,
   },
   {
     name: 'a container is killed while a node is silent',
     before: [...API, '!power-off node4', 'wait 2', 'kill web.1'],
     headline: /^node4 is powered off, and web\.1 was killed\./,
-    recap: /^The swarm has recovered from losing node4, and web\.1 was replaced\./,
+    recap: /^All services run normally without node4, and web\.1 was replaced\./,
   },
   {
     name: 'containers of two services are killed',
@@ -83,13 +83,13 @@ test.each([
     name: 'the leader fails during an update',
     before: [UPDATE, 'wait 2', '!power-off node1'],
     headline: /^(The update of web waits|web (is being|was) updated), and node1 is powered off\./,
-    recap: /^web was updated, and the swarm has recovered from losing node1\./,
+    recap: /^web was updated, and all services run normally without node1\./,
   },
   {
     name: 'one node returns while another fails',
     before: ['!power-off node4', 'wait 60', '!power-on node4', 'wait 1', '!power-off node5'],
     headline: /^node4 is back, and node5 is powered off\./,
-    recap: /^node4 has rejoined, and the swarm has recovered from losing node5\./,
+    recap: /^node4 has rejoined, and all services run normally without node5\./,
   },
   {
     name: 'one node is cut off and another fails',
@@ -118,7 +118,7 @@ test('a kill stays in the headline after its replacement is lost too', async () 
   const { tasks } = reader.player.world.snapshot();
   const host = tasks.find((task) => nameOf(task) === 'web.1' && task.desiredState === 'ready')!.machine;
   await reader.play(`!power-off ${host}`, 'wait 90');
-  expect(captionOf(reader)).toMatch(`web.1 was killed, and the swarm has recovered from losing ${host}.`);
+  expect(captionOf(reader)).toMatch(`web.1 was killed, and all services run normally without ${host}.`);
 });
 
 test('two managers that take the quorum with them are named in each step', async () => {

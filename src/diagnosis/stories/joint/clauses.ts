@@ -46,7 +46,7 @@ export function clauseText(kind: ClauseKind, subjects: readonly string[]): strin
       plural(count, { one: `the host ${names} was removed`, other: `the hosts ${names} were removed` }),
     down: () => plural(count, { one: `${names} is marked Down`, other: `${names} are marked Down` }),
     'out-of-contact': () => plural(count, { one: `${names} is out of contact`, other: `${names} are out of contact` }),
-    recovered: () => t`the swarm has recovered from losing ${names}`,
+    recovered: () => t`all services run normally without ${names}`,
     'carries-on': () => t`the swarm carries on without ${names}`,
     'no-quorum': () => t`the quorum is lost`,
     'step-down': () => t`${names} stepped down as leader`,

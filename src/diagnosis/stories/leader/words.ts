@@ -34,12 +34,18 @@ export const leaderPhases = {
     if (candidates.length > 1) return captionLines(t`${candidate} timed out and compete in an election.`, rule);
     return captionLines(t`${candidate} timed out and started an election.`, rule);
   },
-  'split-vote': ({ term, needed, awaited, behind }) => {
+  'split-vote': ({ term, needed, awaited, behind, ignoredBy = [] }) => {
     const voters = shortList(awaited);
     if (voters)
       return captionLines(
         t`The election for term ${term} still waits for ${voters}.`,
         t`If a timer runs out first, a new election starts.`,
+      );
+    const managers = shortList(ignoredBy);
+    if (managers)
+      return captionLines(
+        t`${managers} ignored the request for a vote in term ${term}.`,
+        t`No manager votes so soon after it has heard from a leader.`,
       );
     return captionLines(
       behind

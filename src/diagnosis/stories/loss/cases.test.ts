@@ -6,13 +6,13 @@ testSentences([
   {
     name: 'the leader is killed',
     moves: ['!power-off node1', 'wait 90'],
-    says: /^The swarm has recovered from losing node1\. node2 is the new leader, and the lost tasks run again elsewhere\.\n/,
+    says: /^All services run normally without node1\. node2 is the new leader, and the lost tasks run again elsewhere\.\n/,
     never: /carries on/,
   },
   {
     name: 'requests to the dead node outlast the recovery',
     moves: ['!power-off node4', 'wait 21'],
-    says: /^The swarm has recovered from losing node4\. Requests sent to node4 earlier are still timing out/,
+    says: /^All services run normally without node4\. Requests sent to node4 earlier are still timing out/,
   },
   {
     name: 'a swarm with a crash loop has not recovered',
@@ -23,7 +23,7 @@ testSentences([
       'wait 25',
     ],
     says: /c\.1 keeps exiting/,
-    never: /has recovered/,
+    never: /services run normally/,
   },
   {
     name: 'a node loses the last manager that it could reach',
@@ -58,7 +58,7 @@ testSentences([
     name: 'a node fails while a service that is scaled to 0 refuses all requests',
     moves: [docker('service scale -d web=0'), 'wait 30', '!power-off node4', 'wait 20'],
     says: /^The swarm carries on without node4/,
-    never: /has recovered/,
+    never: /services run normally/,
   },
   {
     name: 'a host is removed while the managers’ count of tasks is in doubt',
@@ -133,7 +133,7 @@ testSentences([
   {
     name: 'a failed node is paused',
     moves: ['!power-off node4', 'wait 2', docker('node update --availability pause node4'), 'wait 30'],
-    says: /^The swarm has recovered from losing node4\. The lost tasks run again/,
+    says: /^All services run normally without node4\. The lost tasks run again/,
   },
   {
     name: 'a node that lost its disk has not left',
@@ -155,19 +155,19 @@ testSentences([
   {
     name: 'lost disk: it was the leader',
     moves: ['!disk-lost node1 everything', 'wait 60'],
-    says: /^The swarm .* node1\. node2 is the new leader/,
+    says: /^All services run normally without node1\. node2 is the new leader/,
     never: /so the quorum holds/,
   },
   {
     name: 'lost disk: its host was off already',
     moves: ['!power-off node4', 'wait 8', '!disk-lost node4 everything', 'wait 20'],
     phase: { outcome: { down: { seconds: 14 } } },
-    says: /^The swarm .* node4\./,
+    says: /^All services run normally without node4\./,
   },
   {
     name: 'old entry: the recap tells it from the new one',
     moves: [docker('swarm leave', 4), join('worker', 4), 'wait 25'],
-    says: /^The swarm has recovered from losing the old entry of node4/,
+    says: /^All services run normally without the old entry of node4/,
   },
   {
     name: 'tasks wait while their drained node fails',
@@ -197,7 +197,7 @@ testSentences([
       'wait 20',
     ],
     says: /Tasks of jobs are not replaced/,
-    never: /has recovered/,
+    never: /services run normally/,
   },
   {
     name: 'an update replaces the tasks of a dead leader before it is Down',
@@ -207,7 +207,7 @@ testSentences([
       'wait 55',
     ],
     phase: { outcome: { hasMovedEarlier: true } },
-    says: /^web was updated, and the swarm has recovered from losing node1/,
+    says: /^web was updated, and all services run normally without node1/,
     never: /no node suits/,
   },
   {
@@ -231,14 +231,14 @@ testSentences([
     name: 'a node fails just after its drain',
     moves: [docker('node update --availability drain node4'), '!power-off node4', 'wait 20'],
     phase: { outcome: { hadTasks: true } },
-    says: /^The swarm has recovered from losing node4/,
+    says: /^All services run normally without node4/,
   },
   {
     name: 'a task leaves its volume on one node while another is lost',
     start: 'voting-app',
     moves: ['!cable-cut node3', 'wait 8', '!power-off node5', 'wait 20'],
     says: /^The swarm carries on without node3 and node5\./,
-    never: /without node5\. db\.1|has recovered/,
+    never: /without node5\. db\.1|services run normally/,
   },
   {
     name: 'an update has filled the slot of a node that fails',
@@ -280,6 +280,6 @@ testSentences([
       'wait 15',
     ],
     says: /node5 is (marked Down|drained)/,
-    never: /recovered from|tasks run again|replacement tasks run/,
+    never: /run normally without|tasks run again|replacement tasks run/,
   })),
 ]);

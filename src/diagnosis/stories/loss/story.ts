@@ -6,7 +6,7 @@
  *   heartbeats    "The leader waits before it gives up on node2."            `heartbeatStep`
  *   down          "node2 is marked Down."                                    `downStep`
  *   rescheduled   "The scheduler places web.2 on node3."                     `replacementStatus`
- *   (the recap)   "The swarm has recovered from losing node2."               `outcomeOf`
+ *   (the recap)   "All services run normally without node2."                `outcomeOf`
  *
  * If node2 was the leader, the steps of an election (`election.ts`) come before the wait for its heartbeats.
  * Each call derives the current step anew from `situation` (a snapshot with its history) and `found` (the detected
@@ -324,6 +324,7 @@ const hasPlacedSuccessor = (record: TaskRecord): boolean => successorsOf(record)
 
 function isHealthy(situation: Situation, found: FindingSet): boolean {
   return (
+    situation.snapshot.services.length > 0 &&
     found.all.every(allowsRecovery) &&
     situation.snapshot.services.every((service) => isJob(service) || situation.runningCount(service) >= service.desired)
   );

@@ -63,7 +63,7 @@ export function lossRecap(outcome: Outcome<'nodes'>, lost: readonly string[]): C
   const headline = (): string => {
     if (outcome.down?.left && rejoined.length === 0)
       return plural(lost.length, { one: `${nodes} has left the swarm.`, other: `${nodes} have left the swarm.` });
-    return hasRecovered ? t`The swarm has recovered from losing ${nodes}.` : t`The swarm carries on without ${nodes}.`;
+    return hasRecovered ? t`All services run normally without ${nodes}.` : t`The swarm carries on without ${nodes}.`;
   };
   const secondLine = (): string => {
     if (hasRecovered && outcome.hasWaitingRequests) return t`Requests sent to ${nodes} earlier are still timing out.`;

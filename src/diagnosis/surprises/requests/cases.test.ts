@@ -57,7 +57,7 @@ testSentences([
     'the swarm has not recovered while visitors are in trouble, and a late timeout is no new problem',
     ['!power-off node4', 'wait 50'],
     /^worker\.1 is running again/,
-    /has recovered|are failing as a result/,
+    /services run normally|are failing as a result/,
   ),
   voting(
     'an older problem does not hide the removal of a store',
@@ -94,7 +94,7 @@ testSentences([
     moves: ['clients 2', '!port-close node4 4789/udp', 'wait 20', docker('service scale -d web=7'), 'wait 8'],
     says: /^web was scaled.* Requests to web fail, because a firewall on node4/,
   },
-  voting('one of two replicas dies', ['!power-off node5', 'wait 30'], /^The swarm has recovered/, /does not answer/),
+  voting('one of two replicas dies', ['!power-off node5', 'wait 30'], /^All services run normally/, /does not answer/),
   {
     name: 'the services behind a dead gateway are not blamed, and no manager is needed',
     start: 'microservices',

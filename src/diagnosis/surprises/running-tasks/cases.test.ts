@@ -21,7 +21,7 @@ testSentences([
   {
     name: 'a powered-off node runs no copy',
     moves: ['!power-off node4', 'wait 40'],
-    says: /^The swarm has recovered/,
+    says: /^All services run normally/,
     never: /twice/,
   },
   {

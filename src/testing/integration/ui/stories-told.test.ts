@@ -46,7 +46,7 @@ test.each([
   {
     name: 'scaling down after a failover',
     moves: ['!power-off node1', 'wait 70', 'node2: docker service scale -d web=5', 'wait 8'],
-    told: [/^The swarm has recovered from losing node1\. node2 is the new leader/, /^web was scaled from 6 to 5/],
+    told: [/^All services run normally without node1\. node2 is the new leader/, /^web was scaled from 6 to 5/],
   },
   {
     name: 'a leader that leaves',
@@ -84,7 +84,7 @@ test.each([
   {
     name: 'an election during the wait for another node',
     moves: ['!power-off node4', 'wait 10', '!power-off node1', 'wait 54'],
-    told: [/^The swarm has recovered from losing node4 and node1\. node\d is the new leader/],
+    told: [/^All services run normally without node4 and node1\. node\d is the new leader/],
   },
   {
     name: 'a closed VXLAN port',
@@ -301,7 +301,7 @@ test.each([
   {
     name: 'a node that is Down, named once',
     moves: ['!power-off node4', 'wait 40', docker('volume create data'), 'wait 1'],
-    told: [/^node4 is marked Down\. The swarm has recovered/],
+    told: [/^node4 is marked Down\. All services run normally/],
   },
   {
     name: 'a split brain that heals',
@@ -350,7 +350,7 @@ test.each([
     name: 'nodes that are cut off, and have not failed',
     moves: ['!partition node4 node5', 'wait 40'],
     told: [/node4 is marked Down/, /^The swarm carries on without node4 and node5/],
-    never: /has recovered/,
+    never: /services run normally/,
   },
   {
     name: 'a removed node that is powered on again',

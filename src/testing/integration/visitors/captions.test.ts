@@ -66,7 +66,7 @@ it("the database's data stays on its node, also when that returns", async () => 
   user.powerOff(host);
   const captions = await user.read(60);
   expect(captions).toMatch(new RegExp(`started without its \\d+ rows, which stayed on ${host}\\.$`));
-  expect(captions).not.toMatch(/recovered|nothing yet|no errors/);
+  expect(captions).not.toMatch(/run normally|nothing yet|no errors/);
   user.powerOn(host);
   expect(await user.read(30)).toMatch(/has rejoined.*running tasks stay where they are\.$/);
 });

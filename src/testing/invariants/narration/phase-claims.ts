@@ -172,7 +172,12 @@ const CLAIMS: { [Name in StoryPhase['is']]?: ClaimsOf<Name> } = {
     ),
     'it takes that many votes': needed === truth.needed,
   }),
-  'split-vote': ({ term, needed, awaited }, { truth, trace }) => ({
+  'split-vote': ({ term, needed, awaited, ignoredBy = [] }, { truth, trace }) => ({
+    'those that ignored it were asked, and kept their term': ignoredBy.every(
+      (host) =>
+        trace.has(0, 'raft.vote.asked', ({ machine, data }) => machine === host && data.term === term) &&
+        (raftOf(truth.machine(host))?.term ?? term) < term,
+    ),
     ...awaitsElection(truth),
     'no candidate has been given a majority':
       awaited.length > 0 || !truth.machines.some((one) => votesFor(one, term, truth) >= needed),

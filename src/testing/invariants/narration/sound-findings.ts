@@ -498,6 +498,27 @@ const CLAIMS: { [Code in FindingCode]: ClaimsOf<Code> } = {
       (event) => idIn(event, 'service') === subject.id,
     ),
   }),
+  'rollback-limited': ({ subject, figures: { undoesRollback } }, { trace }) => {
+    const count = (kind: 'service.updated' | 'service.rolled-back'): number =>
+      trace.since(0, kind, (event) => idIn(event, 'service') === subject.id).length;
+    return {
+      'it was rolled back': count('service.rolled-back') >= (undoesRollback ? 2 : 1),
+      'two changes came before': undoesRollback || count('service.updated') >= 2,
+    };
+  },
+  'change-uncommitted': ({ event, figures: { state, host, leader } }, { truth, trace }) => {
+    const proposedAt = trace.get(event)?.at ?? 0;
+    const isWaiting = state === 'replicating' || state === 'no-majority';
+    return {
+      'that host proposed it': trace.get(event)?.machine === host,
+      'it leads if it waits': !isWaiting || raftOf(truth.machine(host))?.role === 'leader',
+      'it has committed nothing since':
+        leader !== undefined || !trace.has(proposedAt, 'store.commit', (one) => one.id > event && one.machine === host),
+      'a later leader has inherited it if, and only if, it is committed':
+        trace.has(proposedAt, 'manager.leader.started', ({ data }) => data.inherited?.includes(event) === true) ===
+        (state === 'committed'),
+    };
+  },
   'job-running': ({ subject, figures }, observation) => ({
     ...jobClaims(subject.name, figures, observation),
     'it is stuck only if no task can end':

@@ -23,7 +23,8 @@ export function useStartProblem({ id, text }: SheetPart, end: PartResult | undef
   const shown = useCluster(
     useShallow(({ snapshot }): ShownProblem => {
       const trouble = snapshot && deployed.length > 0 ? findStartProblem(deployed, text, snapshot) : undefined;
-      if (trouble) return { id: trouble.id, reason: trouble.reason(), advice: trouble.advice, ...trouble.lack };
+      if (trouble && !trouble.mayPass)
+        return { id: trouble.id, reason: trouble.reason(), advice: trouble.advice, ...trouble.lack };
       const hasRecovered = earlier && snapshot && deployed.includes(earlier.id) && objectExists(earlier.id, snapshot);
       return earlier && !hasRecovered ? earlier : NO_PROBLEM;
     }),
