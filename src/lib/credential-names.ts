@@ -14,7 +14,7 @@ const CREDENTIAL_PATHS = [
   /(^|\/)(id_(rsa|dsa|ecdsa|ed25519)[^/.]*|[._](netrc|npmrc|pypirc|pgpass|envrc|dockercfg|s3cfg|my\.cnf|\w+_history))$/i,
   /(^|\/)(\.docker\/config|acme|auth)\.json$|kubeconfig[^/]*$|htpasswd$/i,
   /\.(key|p8|p12|pfx|ppk|jks|keystore|kdbx|ovpn|(tfvars|tfstate)(\.\w+)*)$/i,
-  /(^|[/._-])(secrets?|credentials?|pass(w(or)?ds?)?|token|api[-_]?keys?)(\.(txt|json|ya?ml|toml|ini|csv|properties))?$/i,
+  /(^|[/._-])(secrets?|credentials?|pass(w(or)?ds?)?|token|api[-_]?keys?|pwd?)(\.(txt|json|ya?ml|toml|ini|csv|properties))?$/i,
 ];
 const KEY_FILE = /-----BEGIN [A-Z ]{0,20}PRIVATE KEY|PuTTY-User-Key-File|AGE-SECRET-KEY-1|client-key-data:/;
 /** The tokens of well-known providers. */

@@ -48,23 +48,27 @@ export interface LeftOut {
   texts: Readonly<Record<string, string>>;
 }
 
-/** A part of an imported cluster, and what becomes of it when it is shared with placeholders. */
+/** A part of a cluster, and what becomes of it when it is shared. A `setting` is a label, option or command. */
 export interface SharedItem {
-  kind: 'variable' | 'secret' | 'file';
+  kind: 'variable' | 'secret' | 'file' | 'setting';
   name: string;
   is: 'kept' | 'partly-replaced' | 'replaced' | 'left-out';
 }
 
 /**
  * A `report` names the variable in place of its value. An `export` and the `recording` of a crash get placeholders.
- * So do the lines of a `terminal`, which are also searched for credentials of their own.
+ * So do the lines of a `terminal` and `work`, such as `{ command }` or `{ files }`, which may have values of their own.
  */
-export type MaskedAs = 'report' | 'export' | 'terminal' | 'recording';
+export const MASKED_AS = ['report', 'export', 'terminal', 'recording', 'work'] as const;
+export type MaskedAs = (typeof MASKED_AS)[number];
+
+/** The private values that the user lets leave: all, none, or those without which the cluster behaves differently. */
+export type KeptValues = boolean | 'needed';
 
 /** The name of every scenario that copies a real swarm. */
 export const COPIED_SWARM = 'taken-home';
 
-/** Returns true for an imported stack or a copied swarm. Only those hold values from outside the simulator. */
+/** Returns true for an imported stack or a copied swarm. Those bring files that the simulation does not read. */
 export const isImported = ({ name, imported }: { name: string; imported?: ImportedStack }): boolean =>
   imported !== undefined || name === COPIED_SWARM;
 

@@ -16,7 +16,7 @@ import type { FailureReport, FailureTestOptions, FailureTestProgress } from './f
 import type { Fault, FaultResult } from './faults.ts';
 import type { Fit } from './fit.ts';
 import type { ShownMessages } from './highlight.ts';
-import type { Deployment, DeployRequest, ImportRequest, LeftOut, MaskedAs, SharedItem } from './import.ts';
+import type { Deployment, DeployRequest, ImportRequest, KeptValues, LeftOut, MaskedAs, SharedItem } from './import.ts';
 import type { Inventory } from './inventory.ts';
 import type { LessonProblem } from './lesson-problem.ts';
 import type { CallResult, ConnectCall, LoadOrder } from './network-call.ts';
@@ -210,7 +210,15 @@ interface Calls {
    * Records the shown run of a graded challenge. The recording is null if the shown moment does not descend from the
    * start of a challenge.
    */
-  'record-challenge'(call: { hints: number; metAt?: Micros }): { recording: ChallengeRecording | null };
+  'record-challenge'(call: {
+    hints: number;
+    metAt?: Micros;
+    /** With it, the masked recording is graded before it is returned. */
+    challenge?: unknown;
+    published?: unknown;
+    /** The private values that may leave. If the grade needs others, all are named and nothing is recorded. */
+    keptNames?: readonly string[];
+  }): { recording: ChallengeRecording | null; needed?: string[] };
   /**
    * Replays a recording against a challenge. The running cluster does not change. A text is the reason why it cannot be
    * replayed.
@@ -243,18 +251,20 @@ interface Calls {
   deploy(call: DeployRequest): { deployment: Deployment };
   /**
    * Encodes the shown time as a link and a file, with the view (`lens`) and the bookmarks up to then. `link` is the
-   * part of the URL that follows `#s=`, and `file` is the same session as JSON.
+   * part of the URL that follows `#s=`, and `file` is the same session as JSON. `published` is the lesson or sheet
+   * that someone else wrote, and `needed` names the private values whose placeholders change what happens.
    */
-  share(call: { lens: string; marks?: readonly SavedBookmark[]; privateValues?: boolean }): {
+  share(call: { lens: string; marks?: readonly SavedBookmark[]; privateValues?: KeptValues; published?: unknown }): {
     link: string;
     file: string;
     at: Micros;
     inputs: number;
     hash: string;
     contents?: SharedItem[];
+    needed?: string[];
   };
-  /** Takes the private values of an import out of the texts of a JSON value. */
-  mask(call: { value: unknown; as: MaskedAs }): { value: unknown };
+  /** Takes the cluster's private values out of the texts of a JSON value. */
+  mask(call: { value: unknown; as: MaskedAs; published?: unknown }): { value: unknown };
   /**
    * Opens saved work. `otherwise` is loaded if that fails and no cluster is loaded yet. `failure` is why it could not
    * be opened, or null on success.

@@ -5,6 +5,7 @@
 import * as v from 'valibot';
 import { malformedFault, withoutUnknownFields } from '../protocol/fault-checks.ts';
 import type { Fault } from '../protocol/faults.ts';
+import { MASKED_AS } from '../protocol/import.ts';
 import type { Start } from '../protocol/start.ts';
 import type { PageCall } from '../protocol/worker-messages.ts';
 import { isTexts } from './options.ts';
@@ -287,7 +288,13 @@ const CALLS: Readonly<Record<PageCall['call'], v.ObjectEntries>> = {
   'trace-command': { host: text, command: v.string() },
   'cancel-playtest': { run: v.string() },
   'prepare-challenge': { challenge: v.looseObject({}), seed: v.pipe(v.number(), v.safeInteger()) },
-  'record-challenge': { hints: v.number(), metAt: v.optional(v.number()) },
+  'record-challenge': {
+    hints: v.number(),
+    metAt: v.optional(v.number()),
+    challenge: v.optional(v.unknown()),
+    published: v.optional(v.unknown()),
+    keptNames: v.optional(v.array(text)),
+  },
   'replay-challenge': {
     challenge: v.looseObject({}),
     recording: v.object({ link: v.string(), metAt: v.optional(v.number()), seal: v.string() }),
@@ -302,8 +309,13 @@ const CALLS: Readonly<Record<PageCall['call'], v.ObjectEntries>> = {
     env: v.optional(variables),
     choices: v.optional(stringRecord),
   },
-  share: { lens: text, marks: v.optional(marks), privateValues: v.optional(flag) },
-  mask: { value: v.nonOptional(v.unknown()), as: v.picklist(['report', 'export', 'terminal', 'recording']) },
+  share: {
+    lens: text,
+    marks: v.optional(marks),
+    privateValues: v.optional(v.union([flag, v.literal('needed')])),
+    published: v.optional(v.unknown()),
+  },
+  mask: { value: v.nonOptional(v.unknown()), as: v.picklist(MASKED_AS), published: v.optional(v.unknown()) },
   'proxied-routes': {},
   'edited-files': {},
   inventory: {},

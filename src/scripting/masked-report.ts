@@ -1,4 +1,4 @@
-/** Keeps the values of an imported stack's variables and secrets out of what a script is likely to print. */
+/** Keeps private values out of what a script is likely to print. */
 import type { ScriptingPort } from './scripting.ts';
 
 export async function maskedReport<Value>(call: ScriptingPort['call'], value: Value): Promise<Value> {

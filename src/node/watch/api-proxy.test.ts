@@ -3,7 +3,10 @@ import { describe, expect, it } from 'vitest';
 import type { ApiChunk, ApiRequest, ApiResponse } from '../../protocol/api.ts';
 import { classifyRequest, createApiProxy } from './api-proxy.ts';
 import { type DaemonClient, DaemonError } from './daemon-client.ts';
-import { MASK } from './mask-credentials.ts';
+import { placeholderFor } from './mask-objects.ts';
+
+const hidden = (value: string): string => placeholderFor(value, value);
+const MASK = hidden('hunter2');
 
 const asked = (method: ApiRequest['method'], path: string, body?: unknown): ApiRequest => ({ method, path, body });
 
@@ -91,6 +94,25 @@ describe('the API proxy', () => {
     expect(daemon.reached[0]?.body).toEqual({ Name: 'web', Env: ['DB_PASSWORD=hunter2', 'A=2'] });
   });
 
+  it('masks a refusal that quotes a restored value', async () => {
+    const daemon = testDaemon();
+    daemon.request = async () => ({ status: 400, headers: {}, body: { message: 'invalid variable: hunter2' } });
+    const update = asked('POST', '/services/web/update', { Env: [`DB_PASSWORD=${MASK}`] });
+    const { body } = await createApiProxy({ daemon, confirm: async () => true }).request(update);
+    expect(body).toEqual({ message: `invalid variable: ${MASK}` });
+  });
+
+  it('masks the passwords of other services and earlier tasks in a log', async () => {
+    const text = 'tried sunshine and moonlight\n';
+    const daemon = testDaemon([Buffer.from([1, 0, 0, 0, 0, 0, 0, text.length]), Buffer.from(text)]);
+    const passwords: Record<string, string> = { '/services': 'sunshine', '/tasks': 'moonlight' };
+    daemon.get = async (path) => [{ Spec: { Env: [`PASSWORD=${passwords[path] ?? ''}`] } }];
+    const chunks: ApiChunk[] = [];
+    const request = asked('GET', '/services/web/logs');
+    await createApiProxy({ daemon, confirm: null }).stream(request, (chunk) => chunks.push(chunk)).done;
+    expect(chunks).toEqual([{ stream: 'stdout', text: `tried ${hidden('sunshine')} and ${hidden('moonlight')}\n` }]);
+  });
+
   it('rejects masked values that have no original', async () => {
     const daemon = testDaemon();
     const proxy = createApiProxy({ daemon, confirm: async () => true });
@@ -133,7 +155,7 @@ describe('the API proxy', () => {
     const chunks: ApiChunk[] = [];
     const request = { ...asked('GET', '/services/db/logs'), query: { details: '1' } };
     await createApiProxy({ daemon, confirm: null }).stream(request, (chunk) => chunks.push(chunk)).done;
-    expect(chunks).toEqual([{ stream: 'stderr', text: `${prefix}connecting with ${MASK}\n` }]);
+    expect(chunks).toEqual([{ stream: 'stderr', text: `${prefix}connecting with ${hidden('docker')}\n` }]);
   });
 
   it('reads no logs whose credentials it could not learn', async () => {

@@ -1,13 +1,13 @@
 /**
- * Filters the page's requests to the watched daemon. It allows reading the swarm's objects, with credentials masked. If
+ * Filters the page's requests to the watched daemon. It allows reading the swarm's objects, with private values masked. If
  * writing is enabled, it also allows a few changes, each after the user has confirmed it. Every other path is rejected
  * here and never reaches the daemon.
  */
 import type { ApiClient, ApiRequest, ApiResponse } from '../../protocol/api.ts';
 import { ConnectionError } from '../../protocol/api.ts';
 import { type DaemonClient, DaemonError } from './daemon-client.ts';
-import { MASK, mask, unmask } from './mask-credentials.ts';
 import { createLogMask } from './mask-logs.ts';
+import { MASK, mask, unmask } from './mask-objects.ts';
 import { jsonLines, outputPieces } from './stream-chunks.ts';
 
 const ID = '[A-Za-z0-9][A-Za-z0-9_.-]{0,127}';
@@ -38,10 +38,12 @@ export interface ApiProxyOptions {
   daemon: DaemonClient;
   /** Asks the user to confirm a change. Null if writing is disabled. */
   confirm: ((change: ApiRequest) => Promise<boolean>) | null;
+  /** Returns the names in the swarm, which one object may mention without defining them. */
+  names?(): Iterable<string>;
 }
 
 /** Creates the API client for a shell's commands or a panel's request. */
-export function createApiProxy({ daemon, confirm }: ApiProxyOptions): ApiClient {
+export function createApiProxy({ daemon, confirm, names = () => [] }: ApiProxyOptions): ApiClient {
   const request = async (asked: ApiRequest): Promise<ApiResponse> => {
     const verdict = classifyRequest(asked);
     if (verdict === 'refused') return errorResponse(403, `not through this page: ${asked.method} ${asked.path}`);
@@ -49,13 +51,15 @@ export function createApiProxy({ daemon, confirm }: ApiProxyOptions): ApiClient 
     try {
       if (verdict === 'read') {
         const { status, headers, body } = await daemon.request(withoutHeaders(asked));
-        return { status, headers, body: mask(body) };
+        return { status, headers, body: mask(body, { names: names() }) };
       }
       if (!confirm) return errorResponse(403, 'this page only watches (it was started without --allow-write)');
       if (!(await confirm(asked))) return errorResponse(403, 'not done');
       const whole = await restored(daemon, asked);
       if (whole === null) return errorResponse(400, `a hidden value (${MASK}) cannot be sent back: set it anew`);
-      return await daemon.request(whole);
+      // A refusal or a warning may quote a restored value.
+      const response = await daemon.request(whole);
+      return { ...response, body: mask(response.body, { names: names(), beside: whole.body }) };
     } catch (error) {
       return disconnected(error);
     }
@@ -70,11 +74,11 @@ export function createApiProxy({ daemon, confirm }: ApiProxyOptions): ApiClient 
       if (refused)
         return { response: Promise.resolve(refused), done: Promise.resolve(), cancel: nothing, send: nothing };
       let isCancelled = false;
-      const opened = ownerOfLogs(daemon, asked.path).then((owner) => {
-        const maskLogs = createLogMask(owner, asked.query);
+      const opened = sourcesOfLogs(daemon, asked.path).then((sources) => {
+        const maskLogs = createLogMask(sources, asked.query, names());
         const read =
           asked.path === '/events'
-            ? jsonLines((json) => onChunk({ json: mask(json) }))
+            ? jsonLines((json) => onChunk({ json: mask(json, { names: names() }) }))
             : outputPieces((chunk) => onChunk('json' in chunk ? chunk : { ...chunk, text: maskLogs(chunk.text) }));
         const stream = daemon.stream(withoutHeaders(asked), read);
         if (isCancelled) stream.close();
@@ -100,15 +104,17 @@ function disconnected(error: unknown): never {
   throw error instanceof DaemonError ? new ConnectionError(error.message) : error;
 }
 
-/** Returns the service or task whose logs are requested. */
-async function ownerOfLogs(daemon: DaemonClient, path: string): Promise<unknown> {
-  const object = /^(.*)\/logs$/.exec(path)?.[1];
+/** Returns the objects whose values a log may repeat: its service or task, the other services, and earlier tasks. */
+async function sourcesOfLogs(daemon: DaemonClient, path: string): Promise<unknown> {
+  const [, object, service] = /^(\/(?:services\/(.*)|.*))\/logs$/.exec(path) ?? [];
   if (object === undefined) return null;
   try {
-    return await daemon.get(object);
+    const owner = await daemon.get(object);
+    const tasks = service && daemon.get('/tasks', { filters: JSON.stringify({ service: [service] }) });
+    return [owner, ...(await Promise.all([daemon.get('/services'), tasks]))];
   } catch (error) {
     // The logs request itself will report that the object does not exist. After any other error, the logs might
-    // arrive although their credentials are unknown.
+    // arrive although their private values are unknown.
     if (error instanceof DaemonError && error.status === 404) return null;
     throw error;
   }

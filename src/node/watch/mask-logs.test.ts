@@ -1,7 +1,13 @@
 // @module-tag slow
 import { describe, expect, it } from 'vitest';
-import { MASK } from './mask-credentials.ts';
-import { createLogMask } from './mask-logs.ts';
+import { createLogMask as createMask } from './mask-logs.ts';
+import { MASK } from './mask-objects.ts';
+
+/** Drops the digits that tell the placeholders apart. */
+const createLogMask: typeof createMask = (...options) => {
+  const masked = createMask(...options);
+  return (text) => masked(text).replace(/(•|%A2)[a-f\d]{8}/g, '$1');
+};
 
 const service = (...Env: string[]) => ({
   Spec: { Name: 'db', TaskTemplate: { ContainerSpec: { Image: 'docker.io/library/postgres:16', Env } } },
@@ -40,6 +46,19 @@ describe('masking logs', () => {
     ['first line\nsecond line', 'second line', MASK],
   ])('the password %j is masked in: %s', (word, line, shown) => {
     expect(createLogMask(service(`POSTGRES_PASSWORD=${word}`))(line)).toBe(shown);
+  });
+
+  it.each([
+    ['password=word', `password=${MASK}`],
+    ['{"level":"info","apiKey":"abc","user":"me"}', `{"level":"info","apiKey":"${MASK}","user":"me"}`],
+    ['GET /login?user=me&token=abc&x=1 200', `GET /login?user=me&token=${MASK}&x=1 200`],
+    ['DB_PASSWORD: word, retrying', `DB_PASSWORD: ${MASK}, retrying`],
+    ['Authorization: Bearer abcdefghij.klm', `Authorization: Bearer ${MASK}`],
+    ['join with SWMTKN-1-abcdefghijk-lmn', `join with ${MASK}`],
+    ['read Zq64abc1 from a secret', `read ${MASK} from a secret`],
+    ['12:30:00 listening on port: 80, monkey=1', '12:30:00 listening on port: 80, monkey=1'],
+  ])('masks what no spec has: %s', (line, shown) => {
+    expect(createLogMask(service())(line)).toBe(shown);
   });
 
   it('masks a credential among the details, and keeps them parsable', () => {

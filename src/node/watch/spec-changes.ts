@@ -8,7 +8,6 @@ import type { SpecChanges } from '../../protocol/event-payloads.ts';
 import { portName, type Settings, STACK_IMAGE, settingChanges } from '../../protocol/setting-changes.ts';
 import type { ServiceView } from '../../protocol/snapshot.ts';
 import { type Fields, inner, labels, list, number, text, texts } from '../../protocol/untrusted.ts';
-import { mask } from './mask-credentials.ts';
 
 export interface SpecSummary {
   /** The digest of the whole spec. */
@@ -27,7 +26,8 @@ const digestOf = (value: unknown): string =>
 const entriesOf = (entries: readonly (readonly [string, unknown])[]): Record<string, string> =>
   Object.fromEntries(entries.map(([name, value]) => [name, digestOf(value)]));
 
-export function summariseSpec(spec: Fields): SpecSummary {
+/** `constraints` are those of the spec, as the page may see them. */
+export function summariseSpec(spec: Fields, constraints: readonly string[]): SpecSummary {
   const template = inner(spec, 'TaskTemplate');
   const container = inner(template, 'ContainerSpec');
   const named = (items: readonly Fields[], nameOf: (item: Fields) => string) =>
@@ -47,7 +47,7 @@ export function summariseSpec(spec: Fields): SpecSummary {
       mounts: named(list(container, 'Mounts'), (mount) => text(mount, 'Target')),
       secrets: named(list(container, 'Secrets'), (secret) => text(secret, 'SecretName')),
       configs: named(list(container, 'Configs'), (config) => text(config, 'ConfigName')),
-      constraints: entriesOf(texts(inner(template, 'Placement'), 'Constraints').map((one) => [String(mask(one)), one])),
+      constraints: entriesOf(constraints.map((one) => [one, one])),
       resources: digestOf([
         inner(inner(template, 'Resources'), 'Limits'),
         inner(inner(template, 'Resources'), 'Reservations'),

@@ -29,7 +29,7 @@ import {
   time,
   word,
 } from '../../protocol/untrusted.ts';
-import { mask } from './mask-credentials.ts';
+import { mask } from './mask-objects.ts';
 import { type SpecSummary, summariseSpec } from './spec-changes.ts';
 
 /** A node as the store of the watched swarm has it. */
@@ -69,7 +69,7 @@ export interface TaskRow {
 
 /** Reads a node; null: it has no id. */
 export function readNode(value: unknown): NodeRow | null {
-  const fields = fieldsOf(value);
+  const fields = shownFields(value);
   const id = idOf(fields);
   if (id === null) return null;
   const [spec, description, status] = [inner(fields, 'Spec'), inner(fields, 'Description'), inner(fields, 'Status')];
@@ -77,7 +77,7 @@ export function readNode(value: unknown): NodeRow | null {
   const role = word(spec, 'Role', ['worker', 'manager']);
   const manager = Object.hasOwn(fields, 'ManagerStatus') ? readManager(inner(fields, 'ManagerStatus')) : null;
   const address = text(status, 'Addr');
-  const engineLabels = shownLabels(inner(description, 'Engine'));
+  const engineLabels = labels(inner(description, 'Engine'), 'Labels');
   const architecture = text(inner(description, 'Platform'), 'Architecture');
   return {
     id,
@@ -90,7 +90,7 @@ export function readNode(value: unknown): NodeRow | null {
       state: word(status, 'State', ['unknown', 'down', 'ready', 'disconnected']),
       message: text(status, 'Message'),
       address,
-      labels: shownLabels(spec),
+      labels: labels(spec, 'Labels'),
       ...(Object.keys(engineLabels).length > 0 && { engineLabels }),
       manager,
     },
@@ -126,7 +126,7 @@ function readManager(status: Fields): NodeView['manager'] {
 
 /** Reads a service; null: it has no id. */
 export function readService(value: unknown): ServiceRow | null {
-  const fields = fieldsOf(value);
+  const fields = shownFields(value);
   const id = idOf(fields);
   if (id === null) return null;
   const spec = inner(fields, 'Spec');
@@ -134,13 +134,14 @@ export function readService(value: unknown): ServiceRow | null {
   const update = inner(fields, 'UpdateStatus');
   const template = inner(spec, 'TaskTemplate');
   const restart = inner(template, 'RestartPolicy');
+  const constraints = texts(inner(template, 'Placement'), 'Constraints');
   const { mode, replicas } = readMode(inner(spec, 'Mode'));
   return {
     id,
     createdAt: time(fields, 'CreatedAt') ?? 0,
     replicas,
     job: mode.endsWith('job'),
-    spec: summariseSpec(spec),
+    spec: summariseSpec(inner(fieldsOf(value), 'Spec'), constraints),
     update: { startedAt: time(update, 'StartedAt'), completedAt: time(update, 'CompletedAt') },
     iteration: number(inner(inner(fields, 'JobStatus'), 'JobIteration'), 'Index'),
     view: {
@@ -148,13 +149,13 @@ export function readService(value: unknown): ServiceRow | null {
       name: text(spec, 'Name', id.slice(0, 12)),
       mode,
       image: withoutDigest(text(container, 'Image')),
-      ...labelFields(shownLabels(spec)),
+      ...labelFields(labels(spec, 'Labels')),
       ports: list(inner(fields, 'Endpoint'), 'Ports').map((port) => ({
         ...readPort(port),
         mode: word(port, 'PublishMode', ['ingress', 'host']),
       })),
       ...readAttachments(spec),
-      ...policyFields(texts(inner(template, 'Placement'), 'Constraints'), {
+      ...policyFields(constraints, {
         condition: text(restart, 'Condition'),
         maxAttempts: number(restart, 'MaxAttempts'),
       }),
@@ -234,7 +235,7 @@ export function versionOf(value: unknown): string {
 
 /** Reads a task, or returns null if it has no id. `epochMs` is the Unix time at snapshot time 0. */
 export function readTask(value: unknown, epochMs: number): TaskRow | null {
-  const fields = fieldsOf(value);
+  const fields = shownFields(value);
   const id = idOf(fields);
   if (id === null) return null;
   const status = inner(fields, 'Status');
@@ -271,8 +272,7 @@ export function readTask(value: unknown, epochMs: number): TaskRow | null {
   };
 }
 
-/** Snapshots go to the page, so their labels are masked like those in any other response. */
-const shownLabels = (fields: Fields): Record<string, string> =>
-  labels({ Labels: mask(labels(fields, 'Labels')) }, 'Labels');
+/** Snapshots go to the page, so their labels and errors are masked like those in any other response. */
+const shownFields = (value: unknown): Fields => fieldsOf(mask(value));
 
 const withoutDigest = (image: string): string => image.replace(/@sha256:.*$/, '');

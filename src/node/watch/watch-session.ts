@@ -236,7 +236,7 @@ class WatchPage {
     switch (call.call) {
       case 'snapshot':
         return { call: 'snapshot', snapshot: this.#snapshot() };
-      // Credentials are masked before they reach the page.
+      // Private values are masked before they reach the page.
       case 'mask':
         return { call: 'mask', value: call.value };
       case 'moment': {
@@ -255,7 +255,7 @@ class WatchPage {
         return call.conditions.length === 0 ? { call: 'stop-at' } : null;
       case 'request': {
         // The inspector's requests are read-only, even if writing is enabled.
-        const proxy = createApiProxy({ daemon: this.#options.daemon, confirm: null });
+        const proxy = createApiProxy({ daemon: this.#options.daemon, confirm: null, names: this.#names });
         return { call: 'request', response: await proxy.request(call.request) };
       }
       default:
@@ -290,6 +290,12 @@ class WatchPage {
   get #shownAt(): Micros {
     return (this.#past ?? this.#record).now;
   }
+
+  readonly #names = (): string[] => {
+    const { services, machines, networks = [] } = this.#options.swarm.snapshot();
+    const aliases = services.flatMap(({ name }) => name.slice(name.indexOf('_') + 1));
+    return [...[...services, ...machines, ...networks].map(({ name }) => name), ...aliases];
+  };
 
   /** Returns the snapshot that the page should show. */
   #snapshot(): Snapshot {
@@ -348,7 +354,7 @@ class WatchPage {
         write(`\r\nThis changes a real swarm: ${this.#describe(change)}. Go on? [y/N] `);
         this.#question = resolve;
       });
-    const api = createApiProxy({ daemon, confirm: allowWrite ? confirm : null });
+    const api = createApiProxy({ daemon, confirm: allowWrite ? confirm : null, names: this.#names });
     const shell = watchShell(() => this.#manager, api, wall);
     this.#terminal = new TerminalSession(shell, completers, write, this.#size.columns, this.#size.rows);
     return this.#terminal;

@@ -56,7 +56,7 @@ export async function replaySavedSession(
 }
 
 /** Returns null if this engine diverges from the saved run. */
-async function replayExactly(
+export async function replayExactly(
   session: SavedSession,
   platform: SandboxPlatform,
   onProgress: OnProgress,

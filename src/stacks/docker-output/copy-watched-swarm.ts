@@ -6,7 +6,7 @@ import { fieldsOf, inner, text } from '../../protocol/untrusted.ts';
 import { hasUnfinishedUpdate } from './imported-update.ts';
 import { type SwarmCopy, scenarioFromDocker } from './scenario-from-docker.ts';
 
-/** The watcher puts this in place of a credential. */
+/** The watcher's placeholder for a private value begins with this. */
 const MASK = '••••••';
 
 /** Rejects with a message for the user if the swarm cannot be read. */

@@ -44,7 +44,6 @@ export async function tryImport(request: ImportRequest, platform: SandboxPlatfor
   const project = readProject(request);
   const privateSources = {
     files: [...(project?.files ?? [])],
-    stackFiles: project?.stackFiles ?? [],
     choices: request.choices,
   };
   return maskingRefusals(privateSources, () => tryProject(project, request, platform));

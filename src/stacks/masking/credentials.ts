@@ -1,67 +1,79 @@
-/** Says which parts of a variable, a secret or a text are private. The rest is what the simulated stack needs to run. */
-import { CONNECTION_PASSWORDS, KNOWN_TOKENS, SECRET_NAME } from '../../lib/credential-names.ts';
+/**
+ * The second rule: a secret's content, and whatever follows a credential's name or flag, is private however short.
+ * Only plain words and numbers depend on this list. The third rule finds every other value without it.
+ */
+import { decodeBase64Text, encodeBase64, utf8Bytes } from '../../lib/base64.ts';
+import { CONNECTION_PASSWORDS, isCredentialPath, SECRET_NAME } from '../../lib/credential-names.ts';
 import { readPem } from '../../lib/tls/pem.ts';
+import { isIdentifier } from './harmless-words.ts';
+import type { Place, Span } from './place.ts';
 
+const FURTHER_NAMES =
+  /(^|_)(PIN|SALT|KEY|ERLANG_COOKIE)$|PW$|.PWD$|[Pp]wd$|[a-z]Pw$|(db|root|admin|user|bind)pw$|[Kk]ennwort|KENNWORT|LICEN[CS]E$|^[Cc]ookie$/;
 /** `TOKEN_URL` and `PASSWORD_FILE` are about a credential, and are none. */
 const ABOUT =
-  /(file|path|dir|name|type|method|mode|ttl|ur[il]|host|port|service|server|addr(ess)?|endpoint|user|header|enabled?|length|_tokens)$/i;
-const PATH = /^[.~]{0,2}\/([a-z\d_./-]*|[\w./-]*\.\w{2,4})$/;
+  /(file|path|dir|name|type|method|mode|ttl|ur[il]|host|port|service|server|addr(ess)?|endpoint|user|header|enabled?|length|_tokens|stdin|cmd|command|warning|plugin|policy|expiry|timeout|[_-]id|secretid|secrets|(proxy|fastcgi|uwsgi|grpc)_pass|bypass|compass|(allow|random|require|use)_\w+)$/i;
+/** These flags of Docker take a name, or nothing. */
+const DOCKER_FLAG = /^--(secret(-add|-rm)?|with-registry-auth|credential-spec)$/;
+const SWITCH = /^(true|false|yes|no|on|off|none|null|required|optional)$/i;
 /** A variable or a template that a program fills in. */
-const REFERENCE = /^\$([({]|[A-Z_]+$|[a-z_]+$)|^\{\{/;
-/** A random choice in a visit. */
-const CHOICE = /^\{([^{}|]*\|[^{}]*)\}/;
+const REFERENCE = /^\$+(\(|\{[^}]*\}?$|[A-Z_][A-Z\d_]*$|[a-z]+(_[a-z]+)+$|\d$)|^(\{\{|<[\w -]+>$|`)/;
+const DEFAULT = /^(\$\{\w+:?-)([^}]+)\}$/;
+const EXPRESSION = /^[a-z_$][\w$]*(\.[\w$]+)*[([]|^(process|os|req|this|self|config|env)\./i;
 const ADDRESS = /^[a-z][\w+:]{0,30}:\/\//i;
-/** A quantity, a version, a host name, an address with a port, or a word that is plainly no password. */
-const SETTING =
-  /^((\d{1,6}[a-zA-Z]{0,3}|(\d+[hms])+)|[a-z\d-]+(\.[a-z\d-]+)+|[\w.-]*:\d{1,5}|production|staging|development|localhost)$/;
-const WORD = /^([A-Z]?[a-z]{1,14}|[A-Z]{1,14})$/;
-/** With `ABOUT`, the variables in which a modelled image may expect a certain word. */
-const TAKES_WORD = /^(TRAEFIK|REGISTRY|NGINX)_|(^|_)(DB|DATABASE|ENV|LEVEL)$/;
-/** The simulated servers read these, so they must stay valid. */
-const CONFIGURATION =
-  /^[ \t]*((server|http|events|upstream \S+) *\{|(frontend|backend|listen|requirepass) |#!\/)|entryPoints|routers[.:]/m;
 
-const VALUE = String.raw`(?:"([^"\n]+)"|'([^'\n]+)'|([^\s"'=>-][^\s"',;&]*))`;
-/** It consumes only the name, because the value may hold further assignments. */
-const ASSIGNED = new RegExp(
-  String.raw`(?<![\w.-])([\w.-]{1,80})["']?\]?[ \t]*(?:=|:(?!\d{2,5}\b))[ \t]*(?=${VALUE})`,
-  'g',
-);
-const OPTION = new RegExp(String.raw`(?<![\w-])(--?[\w.-]{2,80}) +(?=${VALUE})`, 'g');
-/** A Java system property, whose value ends only with its word. */
-const PROPERTY = /(?<![\w-])-D([\w.-]{1,80})=(?="([^"\n]+)"|'([^'\n]+)'|([^\s"']*[^\s"',;\]]))/g;
-/** A proxy's directive that sets a header, parameter or variable. */
-const DIRECTIVE = new RegExp(
-  String.raw`(?:[_-](?:header|param)|\bset(?:env)?)[ \t]+["'$]?([\w-]{1,80})["']?[ \t]+(?!["']?(?:Bearer|Basic)\b)(?=${VALUE})`,
-  'g',
-);
-/** A constant in PHP. */
-const DEFINED = new RegExp(String.raw`\bdefine\s*\(\s*["'](\w{1,80})["']\s*,\s*(?=["'])(?=${VALUE})`, 'g');
-const ANNOUNCED = new RegExp(
-  String.raw`()\b(?:requirepass|masterauth|auth-pass \S+|insecure-password|stats auth \w+:|Bearer(?= )|Basic(?= \S{12})|(?:password|identified by)(?= ['"])) *(?=${VALUE})`,
-  'gi',
-);
-/** The programs that take a password after a flag whose name does not say so. */
-const FLAGS: readonly RegExp[] = [
+const VALUE = String.raw`(?:"((?:[^"\\\n]|\\.)+)"|'([^'\n]+)'|((?:\$\{[^}\s]*\}|[^\s"'=>\\-])(?:\$\{[^}\s]*\}|[^\s"',;&\\])*))`;
+/** After a flag, only a blank ends the value. */
+const ARGUMENT = String.raw`(?:"([^"\n]+)"|'([^'\n]+)'|((?:[^\s"'|>-][^\s"']*)?[^\s"',;|>-]))`;
+
+/** Each captures a name and then its value, which it does not consume, because that may hold further assignments. */
+const NAMED = [
+  String.raw`(?<![\w.-])(?!-)([\w.-]{1,80})\\?["']?\]?[ \t]*(?:=>?|:(?!\d{2,5}\b))[ \t]*(?:\\(?=")")?(?=${VALUE})`,
+  String.raw`(?<![\w-])(--?[\w.-]{2,80})(?:=| +)(?=${ARGUMENT})`,
+  String.raw`\$\{(\w{1,80}):?-(?=([^}\n]+)\})`,
+  // A connection string of .NET or ODBC, a line of a configuration or Dockerfile, a proxy's directive, a constant of PHP.
+  String.raw`(?<=; *)(Password|P[Ww][Dd])=(?=([^;"'\n]+);)`,
+  String.raw`^[ \t]*(?:ENV +)?([\w.-]{1,80})[ \t]+(?=${VALUE};?[ \t\r]*$)`,
+  String.raw`(?:[_-](?:header|param)|\bset(?:env)?)[ \t]+["'$]?([\w-]{1,80})["']?[ \t]+(?=${VALUE})`,
+  String.raw`\bdefine\s*\(\s*["'](\w{1,80})["']\s*,\s*(?=["'])(?=${VALUE})`,
+].map((pattern) => new RegExp(pattern, 'dgm'));
+
+/** The programs that take a password after a flag or word whose name does not say so. */
+const FLAGS = [
   ['(?:redis|valkey)-cli', '-a +'],
   [String.raw`(?:mysql|mariadb)[\w-]*`, '-p'],
-  [String.raw`sshpass|mongo\w*|login|cqlsh|cypher-shell|rabbitmqadmin`, '-p *'],
+  [String.raw`sshpass|mongo\w*|login|cqlsh|cypher-shell|rabbitmqadmin`, '-p *(?!-)'],
   [String.raw`sqlcmd|mosquitto_\w+`, '-P *'],
   [String.raw`ldap\w+`, '-w *'],
   ['lftp', String.raw`-u *["']?[^\s,]*,`],
   ['mc', String.raw`(?:alias set|host add)(?: +\S+){3} +`],
-  ['curl|etcdctl', String.raw`(?:-[a-zA-Z]*[uU]|--(?:proxy-)?user)[ =]*["']?[^\s:]*:`],
-].map(([tool, flag]) => new RegExp(String.raw`()\b(?:${tool})(?= )(?:\\\n|[^\n;|]){0,300}? ${flag}(?=${VALUE})`, 'g'));
+  ['htpasswd', String.raw`(?:-\w*(?:n\w*b|b\w*n)\w*|-(?!\w*n)\w*b\w* +\S+) +\S+ +`],
+  ['rabbitmqctl', String.raw`(?:add_user|change_password) +\S+ +`],
+  ['curl|etcdctl|ab', String.raw`(?:-[a-zA-Z]*[uU]|-A(?= +\w+:)|--(?:proxy-)?user)[ =]*["']?[^\s:]*:`],
+].map(([tool, flag]) => String.raw`\b(?:${tool})(?= )(?:\\\n|[^\n;|]){0,300}? ${flag}(?=${ARGUMENT})`);
 
-/** Addresses, their queries, connection strings and Redis's access rules. */
-const FORMS = [
-  /:\/\/[^\s:/@]{0,200}:(?!\d+\/)([^\s"@]{1,2000}(?:@[^\s"@:,]{1,200})*)@/g,
-  /[?&](?:key|sig|signature|code)=([^\s"'&]+)/gi,
-  /\w:([^\s:]{1,200})@tcp\(/g,
-  ...CONNECTION_PASSWORDS,
-  />(?<=(?:^[ \t]*user|--user|setuser) .{1,300}[ "']>)([^\s"']+)/gim,
-  KNOWN_TOKENS,
+/** Each captures only a credential. */
+const ANNOUNCED = [
+  ...FLAGS.map((pattern) => new RegExp(pattern, 'dg')),
+  ...[
+    String.raw`\b(?:requirepass|masterauth|auth-pass \S+|insecure-password|login \S+ password|password is) +(?=${VALUE})`,
+    String.raw`\b(?:stats auth \w+:|Bearer +|(?:password|identified (?:with \w+ )?by) *(?=['"]))(?=${VALUE})`,
+    String.raw`(?:^|redis-cli .{0,100})AUTH +(?:\S+ +)?([^\s"']+)[\r"']*$`,
+    String.raw`:\/\/[^\s:/@]{0,200}:(?!\d+\/)([^\s"@]{1,2000}(?:@[^\s"@:,]{1,200})*)@`,
+    String.raw`[?&](?:key|sig|signature|code)=([^\s"'&]+)`,
+    String.raw`(?:\w:|:thin:\w+\/)([^\s:@]{1,200})@(?:tcp\(|(?<=:thin:\S+))`,
+    // An access rule of Redis, and a password hash without its user and algorithm.
+    String.raw`>(?<=(?:^[ \t]*user|--user|setuser) .{1,300}[ "']>)([^\s"']+)`,
+    String.raw`:(?:\$+(?:apr1|2[abxy]\$+\d\d|[156])\$+|\{SHA\})([\w./+=]+)(?:\$+([\w./+=]+))?`,
+    String.raw`\b(SWM(?:TKN|KEY)-[\w+/=-]{8,})`,
+    // The input of a command.
+    String.raw`\b(?:echo|printf)(?: +-\w+| +["']?%s(?:\\n)?["']?)* +${VALUE}(?:\\n)? *\|[^|;\n]{0,200}(?:secret create|login\b|passwd\b)`,
+    String.raw`(?:secret create|login)\b[^|;\n]{0,200}<<< *${VALUE}`,
+  ].map((pattern) => new RegExp(pattern, 'dgim')),
+  ...CONNECTION_PASSWORDS.map(({ source }) => new RegExp(source, 'dg')),
 ];
+const WRITTEN = new RegExp(String.raw`\b(?:echo|printf)(?: +-\w+)* +${VALUE} *> *(?<path>[\w./~-]+)`, 'dg');
+const ENCODED_LOGIN = /(?<=Basic |"auth": ?")[A-Za-z\d+/]{4,}=*/g;
 
 /** Of a name with dots only the end counts, since `routers.auth.rule` is the rule of a service named `auth`. */
 export function isCredentialName(whole: string): boolean {
@@ -69,104 +81,112 @@ export function isCredentialName(whole: string): boolean {
     .replace(/\.(key|pin|salt)$/i, (_, word: string) => `_${word.toUpperCase()}`)
     .split('.')
     .at(-1)!;
-  return (
-    (SECRET_NAME.test(name) ||
-      /(^|_)(PIN|SALT|KEY|ERLANG_COOKIE)$|PW$|.PWD$|[Pp]wd$|[a-z]Pw$|(db|root|admin|user|bind)pw$/.test(name)) &&
-    !ABOUT.test(name)
+  return (SECRET_NAME.test(name) || FURTHER_NAMES.test(name)) && !ABOUT.test(name) && !DOCKER_FLAG.test(name);
+}
+
+const isPath = (value: string): boolean => /^[.~]{0,2}\/[\w./${}-]*$/.test(value) && isIdentifier(value);
+
+/** Narrows a span to the credential in it. Returns nothing if it only says where one is. */
+function credentialAt(text: string, from: number, to: number, isBare = false): Span[] {
+  let value = text.slice(from, to);
+  if (isBare && !/[([{]/.test(value)) value = value.replace(/[)\]}`]+$/, '');
+  const [, reference, fallback] = DEFAULT.exec(value) ?? [];
+  if (reference) return credentialAt(text, from + reference.length, from + reference.length + fallback!.length);
+  const isElsewhere = REFERENCE.test(value) || isPath(value) || ADDRESS.test(value) || value.startsWith('-----');
+  if (isElsewhere || SWITCH.test(value) || value.trim() === '') return [];
+  if (isBare && (EXPRESSION.test(value) || /^([[{|]|Bearer$|Basic$)/.test(value))) return [];
+  return [{ from, to: from + value.replace(/\\n$/, '').length }];
+}
+
+function captured(text: string, { indices }: RegExpExecArray, first: number, last = Infinity): Span[] {
+  return indices!
+    .slice(first, last)
+    .flatMap((range) => (range ? credentialAt(text, ...range, !/["']/.test(text[range[0] - 1] ?? '')) : []));
+}
+
+/** Finds credentials by the words before them, or by their form. */
+function announcedIn(text: string, { kind }: Place): Span[] {
+  // Docker's errors have the form `no such secret: NAME`.
+  const isPhrase = (match: string): boolean => kind === 'output' && /^[a-z]+: /.test(match);
+  const logins = [...text.matchAll(ENCODED_LOGIN)].flatMap(({ 0: encoded, index: from }): Span[] => {
+    const [, user, value] = /^([\w.@+-]*:)(.+)$/.exec(decodeBase64Text(encoded)) ?? [];
+    const encode = (placeholder: string): string => encodeBase64(utf8Bytes(user + placeholder));
+    return value ? [{ from, to: from + encoded.length, value, encode }] : [];
+  });
+  const others = [
+    ...NAMED.flatMap((pattern) => [...text.matchAll(pattern)])
+      .filter((match) => isCredentialName(match[1]!) && !isPhrase(match[0]))
+      .flatMap((match) => captured(text, match, 2)),
+    ...ANNOUNCED.flatMap((pattern) => [...text.matchAll(pattern)]).flatMap((match) => captured(text, match, 1)),
+    ...[...text.matchAll(WRITTEN)]
+      .filter(({ groups }) => isCredentialPath(groups!.path!) && !groups!.path!.includes('env'))
+      .flatMap((match) => captured(text, match, 1, 4)),
+    ...keyLines(text),
+  ];
+  return [...logins, ...others.filter(({ from }) => !logins.some((login) => login.from === from))];
+}
+
+/** The lines between the armour of a real private key. */
+function keyLines(text: string): Span[] {
+  if (!text.includes('PRIVATE KEY')) return [];
+  return readPem('PRIVATE KEY', text)
+    .filter(({ fields }) => fields === null || fields.passphrase !== undefined)
+    .flatMap((block) => {
+      const offset = text.indexOf(block.text.trimEnd());
+      return [...block.text.matchAll(/-----[\w ]+-----|\\[nr]|([\w+/=]+)/g)].flatMap(({ 1: line, index }) =>
+        line ? { from: offset + index, to: offset + index + line.length } : [],
+      );
+    });
+}
+
+/** Returns the text with blanks for its certificates, which are public, and for the keys of the simulated `openssl`. */
+export function withoutPublicPem(text: string): string {
+  if (!text.includes('-----BEGIN')) return text;
+  const blocks = [
+    ...readPem('CERTIFICATE', text),
+    ...readPem('CERTIFICATE REQUEST', text),
+    ...readPem('PRIVATE KEY', text).filter(({ fields }) => fields !== null && fields.passphrase === undefined),
+  ];
+  return blocks.reduce(
+    (rest, block) => rest.replaceAll(block.text.trimEnd(), ({ length }) => ' '.repeat(length)),
+    text,
   );
 }
 
-const groups = (text: string, pattern: RegExp): string[] => [...text.matchAll(pattern)].map(([, part]) => part!);
-
-/** The lines between the armour. A block of the simulated `openssl` holds no real key, and must match its certificate. */
-export function pemLines(text: string, kind: 'PRIVATE KEY' | 'CERTIFICATE' = 'PRIVATE KEY'): string[] {
-  return readPem(kind, text)
-    .filter(({ fields }) => fields === null)
-    .flatMap((block) => block.text.replace(/-----[\w ]+-----/g, '').split(/\\[nr]|\s+/))
-    .filter((line) => /^[\w+/=]+$/.test(line));
+/** A key, a list of password hashes or of variables keeps its form, so that the program that reads it still starts. */
+function secretIn(text: string, place: Place): Span[] {
+  const lines = text.trim().split(/\s*\n\s*/);
+  if (/^-----BEGIN [\w ]*PRIVATE KEY-[\s\S]*-----$/.test(text.trim()) && keyLines(text).length > 0)
+    return keyLines(text);
+  if (lines.every((line) => /^[\w.@-]+:(\$+(apr1|2[abxy]|[156])\$|\{SHA\})\S+$/.test(line)))
+    return announcedIn(text, place);
+  const assigned = [...text.matchAll(/^(?:export )?[A-Z][A-Z_]*=["']?([^=\s].*?)["']?\r?$/dgm)];
+  if (assigned.length === lines.length)
+    return assigned.map(({ indices }) => ({ from: indices![1]![0], to: indices![1]![1] }));
+  return text.trim() === '' ? [] : [{ from: text.search(/\S/), to: text.trimEnd().length }];
 }
 
-/** Without the user and the algorithm, which a proxy needs to accept the entry. */
-const hashParts = (text: string): string[] =>
-  groups(text, /:(?:\$+(?:apr1|2[abxy]|[156])\$|\{SHA\})([\w./$+=]+)/g).flatMap((hash) => hash.split('$'));
-
-/** Generated tokens, as in the address of a webhook. */
-const tokensIn = (text: string): string[] =>
-  groups(text, /([\w+-]{16,})/g).filter(
-    (run) => /\d[a-z]+\d|[a-z\d]{16}/i.test(run) && /\d|([A-Z][a-z]{0,2}){5}/.test(run),
-  );
-
-export interface Credential {
-  value: string;
-  /** The text that announces it, such as `password: `. */
-  before: string;
-}
-
-/** Finds credentials by their form, or by the words before them. */
-export function credentialsIn(text: string): Credential[] {
-  const named = [PROPERTY, ASSIGNED, OPTION, DIRECTIVE, DEFINED, ANNOUNCED, ...FLAGS].flatMap((pattern) =>
-    [...text.matchAll(pattern)]
-      .filter(([, name]) => name === '' || isCredentialName(name!))
-      .map(([before, , double, single, bare]) => ({
-        value: double ?? single ?? bare!,
-        before: before + (double ? '"' : single ? "'" : ''),
-      })),
-  );
-  const byForm = FORMS.flatMap((form) => groups(text, form));
-  const choices = named.flatMap(({ value }) => CHOICE.exec(value)?.[1]?.split('|').filter(Boolean) ?? []);
-  return [
-    ...named.filter(({ value }) => !PATH.test(value) && !ADDRESS.test(value) && !/^[[{|/]|^-----/.test(value)),
-    ...[...byForm, ...choices, ...hashParts(text), ...pemLines(text)].map((value) => ({ value, before: '' })),
-  ].filter(({ value }) => !REFERENCE.test(value));
-}
-
-const valuesIn = (text: string): string[] => credentialsIn(text).map(({ value }) => value);
-
-/** For a value that is written in a stack file or a command. */
-export function credentialsOfSetting(name: string, value: string): string[] {
-  if (ADDRESS.test(value)) return [...valuesIn(value), ...groups(value, /:\/\/([^\s:/@]{12,})@/g), ...tokensIn(value)];
-  if (!isCredentialName(name) || PATH.test(value) || REFERENCE.test(value)) return valuesIn(value);
-  // A connection string also names its server.
-  return /dsn$/i.test(name) && valuesIn(value).length > 0 ? valuesIn(value) : credentialsOfSecret(value);
-}
-
-/** The stack's use of a variable. */
-export interface Usage {
-  /** `command` is a whole command or health check. An `argument` is part of one, or of a script, template or label. */
-  as: 'command' | 'argument' | 'value';
-  /** The stack files spell the value out, or it names a service. */
-  isKnown: boolean;
-  /** The value also has a meaning elsewhere in the cluster. */
-  isKeyword(): boolean;
-}
-
-/** For a value that the user keeps outside the stack file. It is private unless it is run, or is plainly a setting. */
-export function credentialsOfVariable(name: string, value: string, usage: Usage): string[] {
-  if (usage.as === 'command') return [...valuesIn(value), ...tokensIn(value)];
-  const parts = credentialsOfSetting(name, value);
-  if (isCredentialName(name) || ADDRESS.test(value)) return parts;
-  const isSetting =
-    SETTING.test(value) ||
-    PATH.test(value) ||
-    /^--?[a-z].*[ =]|^--[a-z-]+$|\(`/i.test(value) ||
-    usage.isKnown ||
-    (usage.as === 'argument' && (WORD.test(value) || /^.* .*$|^[a-z_,-]+(=\w+)?$/.test(value))) ||
-    (WORD.test(value) && (ABOUT.test(name) || TAKES_WORD.test(name) || usage.isKeyword()));
-  return [...parts, ...(isSetting ? tokensIn(value) : credentialsOfSecret(value))];
-}
-
-export function credentialsOfSecret(text: string): string[] {
-  const parts = valuesIn(text);
-  const armoured = [...pemLines(text, 'CERTIFICATE'), ...pemLines(text)];
-  if (/^-----BEGIN (\w+ )?(PRIVATE KEY|CERTIFICATE)-/m.test(text)) return [...parts, ...armoured];
-  if (CONFIGURATION.test(text) || (/^[\w.@-]+:(\$|\{SHA)/.test(text) && parts.length > 0)) return parts;
-  const lines = text
-    .trim()
-    .split(/[\r\n]+/)
-    .map((line) => line.trim());
-  // A start script may source it.
-  const assigned = groups(text, /^(?:export )?[A-Z][A-Z\d_]*=["']?([^=\s].*?)["']?$/gm);
-  if (assigned.length === lines.length) return [...parts, ...assigned];
-  // A stack file indents the lines of a value.
-  return [text.trim(), ...parts, ...lines.filter((line) => /^\S{12,}$/.test(line))];
+/** Returns the parts of a text that are credentials. */
+export function credentialsIn(text: string, place: Place): Span[] {
+  const { kind, name = '', before } = place;
+  if (kind === 'secret') return secretIn(text, place);
+  if (kind === 'name' && !text.includes('@')) return [];
+  if (before) {
+    // An argument that begins with a credential is one as a whole, even if it has blanks.
+    const offset = before.length + 1;
+    const inLine = announcedIn(`${before} ${text}`, place).filter(({ from }) => from >= offset);
+    return inLine.flatMap((span) =>
+      span.from === offset && !span.encode
+        ? credentialAt(text, 0, text.length)
+        : { ...span, from: span.from - offset, to: span.to - offset },
+    );
+  }
+  const announced = announcedIn(text, place);
+  if (!isCredentialName(name) && !/^authorization$/i.test(name)) return announced;
+  // A connection string also names its server, and a header its scheme.
+  if (announced.length > 0 && (/dsn$/i.test(name) || /^(Basic|Bearer) /.test(text))) return announced;
+  const [whole] = text.startsWith('-----') ? [{ from: 0, to: text.length }] : credentialAt(text, 0, text.length);
+  if (!whole) return announced;
+  const isForm = /\n|^-----|:\$/.test(text) && whole.from === 0;
+  return isForm ? secretIn(text, place) : [whole];
 }

@@ -1,25 +1,32 @@
 import { expect, test } from 'vitest';
-import { placeholdersFor, reportMask } from './masks.ts';
-import { findPrivateValues } from './private-values.ts';
-import { replaceValues } from './replace-values.ts';
+import { expectCurrent } from '../../testing/fixtures/expect-current.ts';
+import { generate } from '../../tooling/generate/built-in-words.ts';
+import { maskReport, Placeholders } from './masks.ts';
+import { type Options, PrivateValues } from './private-values.ts';
 
-const STACK = 'services:\n  auth: { image: acme/auth }\n  db:\n    image: postgres\n    ';
+const STACK = 'services:\n  auth: { image: acme/auth }\n  shop_db:\n    image: postgres\n    ';
 
-function shared(path: string, text: string): string {
-  const files = Object.entries({ 's.yml': STACK, [path]: path === 's.yml' ? STACK + text : text });
-  const mask = replaceValues(placeholdersFor(findPrivateValues({ files, stackFiles: ['s.yml'] })));
-  return mask(text).replace(/placeholder\d+/g, '*');
+function masked<Value>(value: Value, options?: Options): Value {
+  const values = new PrivateValues(value, options);
+  return values.mask(value, new Placeholders().for(values));
 }
 
+function shared(path: string, text: string): string {
+  const { files } = masked({ files: { 's.yml': STACK, [path]: path === 's.yml' ? STACK + text : text } });
+  return files[path]!.replace(STACK, '').replace(/placeholder\d+/g, '*');
+}
+
+test('the built-in words are those of the content', () => expectCurrent(generate()));
+
 test.each([
-  ['.env', 'A=«k3j-x9»\nB=«me@example.com»\nDB_PW=«sesame»'],
+  ['.env', 'A=«k3j-x9»\nB=«me@corp.com»\nDB_PW=«sesame»'],
   ['.env', 'A=amqp://app:«p@ss/w0rd»@db:5672/x'],
   ['.env', 'A=https://maps.example.com/v1?key=«abc-def»&v=2'],
   ['.env', 'A=https://hooks.example.com/T0/«QwErTyUiOpAsDfGhJkLzXcVb»'],
   ['.env', 'A=Server=db;Uid=app;Pwd=«s3same»;'],
   ['.env', 'DSN=app:«s3same»@tcp(db:3306)/x'],
   ['.env', 'KEY=«a/b+c»\nB=http://db/«a%2Fb%2Bc»'],
-  ['.env', 'A=production\nB=shop.example.com\nC=db:1,db:2\nD=512m\nTLS_KEY=/tls/a.key\nPASSWORD=postgres'],
+  ['.env', 'A=production\nB=shop.example.com\nC=db:1,db:2\nD=512m\nTLS_KEY=/tls/a.key\nPASSWORD=«postgres»'],
   ['s.yml', 'command: [redis-server, --requirepass, «sesame»]'],
   ['s.yml', 'healthcheck: { test: mysqladmin ping -p«sesame» }'],
   ['s.yml', 'healthcheck: { test: redis-cli -a $UNSET ping }'],
@@ -32,7 +39,7 @@ test.each([
   ['s.yml', 'environment: ["SOURCE=me:«s3same»@(db:3306)/", "B=me:«other1»@unix(/run/a)/x", "C=me:«third3»@/x"]'],
   ['s.yml', 'environment: ["A=me:«s3:sa@me»@tcp6(db)/", "B=me:«other1»@db:3306/x", "C=me:«third3»@db/x"]'],
   ['s.yml', 'environment: ["A=jdbc:oracle:thin:me/«s3same»@//db:1521/x", "B=me/«other1»@db:1521/x"]'],
-  ['s.yml', 'environment: ["A=acme/tool:stable@sha256:12ab", "B=mailto:staff@example.com", "PWD=somewhere"]'],
+  ['s.yml', 'environment: ["A=acme/tool:stable@sha256:12ab", "B=mailto:staff@example.com", "PWD=/somewhere"]'],
   ['s.yml', 'environment: ["JAVA_OPTS=-Xmx1g -Dmail.pw=«s3same» -Dpwd=«other1» -DmailPw=«third3» -Dmail.user=robert"]'],
   ['s.yml', 'command: java -Ddb.password=«s3,sa&me» --smtp-pw «other1» -storepass «third3» --db-pwd=«fourth»'],
   ['s.yml', 'environment: { db_pw: «s3same», DB_PSWD: «other1», sim.pin: «third3», VPN_PSK: «fourth» }'],
@@ -50,7 +57,52 @@ test.each([
   ['a.conf', 'set $api_token "«s3same»"; fastcgi_param DB_PASSWORD «other1»; auth_basic Staff;'],
   ['a.cfg', 'http-request set-header X-Auth-Token «s3same»'],
   ['a.conf', 'user app on >«s3same» >«other1» ~* +@all\nsentinel auth-pass main «third3»'],
-  ['a.env', 'DBPW=«sunshine»\nMYSQL_ROOT=«geheim»\nKENNWORT=«Sesam»\nPOSTGRES_HOST_AUTH_METHOD=trust'],
+  ['a.env', 'DBPW=«sunshine»\nMYSQL_ROOT=«geheim7»\nKENNWORT=«Sesam»\nPOSTGRES_HOST_AUTH_METHOD=trust'],
+  // No name or flag announces these.
+  ['s.yml', 'environment: [A=«correct-horse», B=«hunter2», "C=x «aBcDeFgH» y", D=«sunshinesunshine»]'],
+  ['s.yml', 'deploy: { labels: { note: «Zq64abc1» } }\n    logging: { options: { splunk-index: «Zq64abc2» } }'],
+  ['s.yml', 'build: { args: [NPM=«Zq64abc1»] } # «Zq64abc2»'],
+  [
+    'Dockerfile',
+    'FROM node:22-alpine\nRUN apt-get install build-essential\nENV A=«correct-horse»\nENV DB_PASSWORD «abc»',
+  ],
+  ['notes.txt', 'The database takes «Zq64abc1» since 2025-07-01T12:00:00Z.'],
+  ['note', '«correct-horse»\n'],
+  ['pw.txt', '«abc»\n'],
+  [
+    'run.sh',
+    'echo «abc» | docker login -u me --password-stdin ghcr.io; htpasswd -nbB me «xy»; docker run --secret db_pw a',
+  ],
+  ['.env', 'A=Server=db;User Id=sa;Password=«my word»;\nB=jdbc:oracle:thin:scott/«tiger»@db\nPIN=«7»'],
+  // Ordinary work stays.
+  [
+    's.yml',
+    'environment: [COLOR=blue, DB_HOST=shop_db, NODE_ENV=development, TZ=America/Los_Angeles, V=v1.2.3, MYSQL_ALLOW_EMPTY_PASSWORD=1]',
+  ],
+  [
+    's.yml',
+    'environment: [POSTGRES_PASSWORD=mypass, JAVA_OPTS=-Xmx512m, LOG=/var/log/my-app/error_log, "MSG=Hello, world!"]',
+  ],
+  [
+    's.yml',
+    'healthcheck: { test: "curl -fsS http://localhost:8080/health-check || pg_isready -U postgres || exit 1" }',
+  ],
+  [
+    's.yml',
+    'command: sh -c "while true; do i=$$((i+1)); date +%H:%M >> out.log; sleep 0.5; done; redis-server --maxmemory-policy allkeys-lru"',
+  ],
+  [
+    's.yml',
+    'labels: ["traefik.http.routers.a.rule=Host(`whoami1.example.com`) && PathPrefix(`/v2`)", traefik.http.routers.a.middlewares=to-https@file]',
+  ],
+  [
+    'app.js',
+    "const password = process.env.DB_PASSWORD;\nrequire('http').createServer((q, r) => r.end('<h1>Congratulations</h1>', 'utf8'));",
+  ],
+  [
+    'a.conf',
+    'upstream backend1 { least_conn; }\nproxy_set_header X-Forwarded-For $proxy_add_x_forwarded_for; ssl_protocols TLSv1.2;',
+  ],
 ])('%s: %s', (path, text) => {
   expect(shared(path, text.replace(/[«»]/g, ''))).toBe(text.replace(/«.*?»/g, '*'));
 });
@@ -63,13 +115,50 @@ test.each([
   [`${TOKEN.slice(9)} is wrong`, '${TOKEN} is wrong'],
   [`${TOKEN.slice(0, 6)}…`, '${TOKEN}…'],
   [`“${LONG}${TOKEN.slice(0, 5)}”`, `“${LONG}\${TOKEN}”`],
-  ['auth has a workshop for shop', 'auth has a workshop for ${NAME}'],
+  ['auth has an opensesame for sesame', 'auth has an opensesame for ${DB_PASSWORD}'],
 ])('a report masks case %#', (text, shown) => {
-  const env = { TOKEN, NAME: 'shop', OWNER: 'auth' };
-  expect(reportMask(findPrivateValues({ files: [['s.yml', STACK]], stackFiles: ['s.yml'], env }))(text)).toBe(shown);
+  const files = { 's.yml': STACK, '.env': `TOKEN=${TOKEN}\nDB_PASSWORD=sesame\nOWNER=auth` };
+  expect(maskReport(text, { files })).toBe(shown);
 });
 
 test.each(['k7$Zq64abc1', '*Zq64abc1'])('a report masks the password %s, which Docker takes for a name', (value) => {
-  const files = [['s.yml', `${STACK}environment:\n      DB_PASSWORD: ${value}\n`]] as const;
-  expect(reportMask(findPrivateValues({ files, stackFiles: ['s.yml'] }))("no 'Zq64abc1'")).toBe("no '***'");
+  const files = { 's.yml': `${STACK}environment:\n      DB_PASSWORD: ${value}\n` };
+  expect(maskReport("no 'Zq64abc1'", { files })).toBe("no '***'");
+});
+
+test('equal values get equal placeholders, however they are spelled', () => {
+  const login = (password: string): string => btoa(`me:${password}`);
+  const work = (password: string, other: string) => ({
+    Env: [`DB_PASSWORD=${password}`, `URL=postgres://me:${encodeURIComponent(password)}@db`, `B_TOKEN=${other}`],
+    Args: ['redis-cli', '-a', password],
+    files: { '.docker/config.json': `{"auths": {"hub": {"auth": "${login(password)}"}}}` },
+    requests: [{ method: 'POST', path: '/secrets/create', body: { Data: btoa(`${password}\n`) } }],
+    marks: [{ at: 1, name: `after ${password}` }],
+  });
+  expect(masked(work('a/b c+d', 'x'))).toEqual(work('placeholder1', 'placeholder2'));
+});
+
+test('a password that is also a name is replaced only as a password', () => {
+  const service = (password: string) => ({ Name: 'shop', Env: [`DB_PASSWORD=${password}`, 'DB_HOST=shop'] });
+  expect(masked(service('shop'))).toEqual(service('placeholder1'));
+});
+
+test('a short variable is private if the stack file makes it a password', () => {
+  const files = { 's.yml': `${STACK}environment: ["DB_PASSWORD=\${A}", "COLOR=\${B}"]`, '.env': 'A=ab\nB=red\n' };
+  expect(masked({ files }).files).toEqual({ ...files, '.env': 'A=placeholder1\nB=red\n' });
+});
+
+test("what someone else's lesson prints is harmless", () => {
+  const published = { steps: ['Set the password `Kurs-2031x`.'] };
+  expect(masked({ Env: ['A_PASSWORD=Kurs-2031x', 'B_PASSWORD=Kurs-20'] }, { published }).Env).toEqual([
+    'A_PASSWORD=Kurs-2031x',
+    'B_PASSWORD=placeholder1',
+  ]);
+});
+
+test('work that was shared before gets new placeholders for new values', () => {
+  expect(masked({ Env: ['A_TOKEN=abc', 'B_TOKEN=placeholder1'] }).Env).toEqual([
+    'A_TOKEN=placeholder2',
+    'B_TOKEN=placeholder1',
+  ]);
 });

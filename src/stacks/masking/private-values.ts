@@ -1,306 +1,263 @@
 /**
- * Collects the variables, secrets and credentials of an imported stack or swarm. It reads only what saved work has always
- * held, the files and the requests, so it also covers the work of earlier releases and everything done since the import.
+ * Decides which values are private, for every exit and whatever their origin. README.md has the rules. It reads only
+ * the JSON that is about to leave, so it also covers the work of earlier releases.
  */
-import { parseDotEnv } from '../../cli/compose/project/dot-env.ts';
-import { namedPaths, outlineOf, substitutedVariables } from '../../cli/compose/stack-references.ts';
-import { type VariableUse, variableUses } from '../../cli/compose/variable-uses.ts';
-import { decodeBase64Text } from '../../lib/base64.ts';
-import { isCredentialPath, isEnvFile } from '../../lib/credential-names.ts';
-import type { Assumption } from '../../protocol/import.ts';
-import { fieldsOf } from '../../protocol/untrusted.ts';
-import { parentOf, resolvePath } from '../../shell/os/paths.ts';
-import { HOME } from '../../shell/shell.ts';
+import { exampleFiles } from '../../content/examples/example-files.ts';
+import { cached } from '../../lib/cached.ts';
+import { BUILT_IN_PASSWORDS, BUILT_IN_WORDS } from './built-in-words.ts';
+import { credentialsIn, withoutPublicPem } from './credentials.ts';
+import { ProjectFiles } from './file-places.ts';
+import { isIdentifier, isPlainWord, privateWordsIn, wordsOf } from './harmless-words.ts';
+import { mapPlaces, type Surroundings } from './json-places.ts';
 import {
-  credentialsIn,
-  credentialsOfSecret,
-  credentialsOfSetting,
-  credentialsOfVariable,
-  isCredentialName,
-  type Usage,
-} from './credentials.ts';
-import { occursIn } from './replace-values.ts';
+  type FindOccurrences,
+  occursIn,
+  printedOccurrences,
+  SHORTEST,
+  spellingsOf,
+  wholeOccurrences,
+} from './occurrences.ts';
+import type { Holder, Place, Rewrite, Span } from './place.ts';
 
-export interface Material {
-  /** By the keys of `Start.files`. A path occurs once for each of its versions. */
-  files: readonly (readonly [path: string, text: string])[];
-  stackFiles: readonly string[];
-  /** The names of the stack and its scenario. */
-  names?: readonly string[];
-  /** Words that mean something to the cluster. A variable that equals one does so by chance. */
-  vocabulary?: string;
+export interface Options {
+  /** JSON that came from someone else, such as a lesson or a lab sheet. What its texts print is harmless. */
+  published?: unknown;
+  /** Further names of the cluster. */
+  names?: Iterable<string>;
   /** Texts that are known to be secrets. */
-  passwords?: readonly string[];
-  env?: Readonly<Record<string, string>> | undefined;
-  choices?: Readonly<Record<string, string>> | undefined;
-  assumptions?: readonly Assumption[];
-  requests?: readonly { path: string; body?: unknown }[];
+  secrets?: readonly string[];
+  /** The objects are those of a real swarm, where a password of the lessons is a real one, and configs stay hidden. */
+  isReal?: boolean;
+  /** A variable of an env file stays private even if it was filled into a name or a path. */
+  hidesFilledNames?: boolean;
 }
 
-export interface Holder {
-  /** `text` is a file, a label or a command. */
-  kind: 'variable' | 'secret' | 'text';
-  name: string;
-  value: string;
-  /** With `before`, a credential is only replaced after that text. */
-  credentials: { value: string; before?: string }[];
-  /** It comes from the environment, an env file or a secret, so a report shows none of it. */
-  isUnpublished?: boolean;
+/** Returns what stands in for a value, or the value itself to keep it. `spelling` is the text that it replaces. */
+export type StandIn = (value: string, spelling: string) => string;
+
+export interface PrivateValue {
+  /** Where it was first seen. */
+  holder: Holder | undefined;
+  isCredential: boolean;
+  /** The variable of an env file that it is the whole value of. */
+  variable?: string;
 }
 
-export interface PrivateValues {
-  holders: Holder[];
-  /** The paths of the files that are no stack file, env file or secret. */
-  plainFiles: Set<string>;
-  /** Each version of each stack file that can be parsed. */
-  stackTexts: string[];
-  /** Fills the variables into a value of a stack file. */
-  fill(text: string): string;
-  /** The stack files' text, and the names of the files. */
-  published: string;
-  /** Names, images, ports and paths as the stack files spell them. */
-  writtenStructure: string;
-  /** The same with the variables filled in, and from the requests. A value that occurs here cannot be replaced. */
-  structure: string;
+const PLACEHOLDER = /^((# |-- )?placeholder(\d*|-[a-z]+)|•+[a-f\d]*)$/;
+const builtInWords = new Set(BUILT_IN_WORDS.split(/\s+/));
+const builtInFiles = new Set(Object.values(exampleFiles));
+const builtInPasswords = new Set(BUILT_IN_PASSWORDS);
+const HAS_OWN_VALUES: readonly Place['kind'][] = ['value', 'text', 'log', 'output'];
+const IS_PRINTED: readonly Place['kind'][] = ['log', 'output', 'echo'];
+
+const keyOf = (text: string, { kind, name = '', before = '', isTemplate = false }: Place): string =>
+  `${kind}\0${name}\0${before}\0${isTemplate}\0${text}`;
+
+function textsIn(value: unknown): string[] {
+  if (typeof value === 'string') return [value];
+  return typeof value === 'object' && value !== null ? Object.values(value).flatMap(textsIn) : [];
 }
 
-/** Below these keys of a stack file or a request, Docker accepts any text. */
-const FREE_TEXT = /^(env(ironment)?|labels|command|cmd|args|entrypoint|test|options|driver_?opts|password|x-.*)$/i;
-const EXPORTED = /^export (\w+)=((?:'[^']*'|\\'|[^\s'])*)$/gm;
-/** A variable's default, as in `${PASSWORD:-word}`. Filling it in would lose the name that shows it to be private. */
-const DEFAULTED = /\$\{(\w+):?-([^}]+)\}/g;
+export class PrivateValues {
+  /** In the order of their first occurrence. */
+  readonly found = new Map<string, PrivateValue>();
+  readonly files: ProjectFiles;
+  /** Each text of the material that is in no file, or is a file. */
+  readonly places: (readonly [text: string, place: Place])[] = [];
+  /** The same, with the parts of each file in its place. */
+  readonly parts: (readonly [text: string, place: Place])[] = [];
+  readonly #options: Options;
+  readonly #published: string;
+  readonly #publishedWords: ReadonlySet<string>;
+  readonly #names = new Set<string>();
+  /** A label's key may define a name, as `traefik.http.middlewares.to-https.…` does. */
+  readonly #nameParts = new Set<string>();
+  readonly #spans = new Map<string, (Span & { isCredential: boolean })[]>();
+  /** The value of each spelling, for the values that are also replaced outside the place where they were found. */
+  readonly #repeated = new Map<string, string>();
+  readonly #finders = new Map<string, FindOccurrences>();
 
-/** Stands for a variable without a value. It is too short to be replaced. */
-const UNSET = 'x';
-
-type Variable = [name: string, value: string];
-
-const wrapped = (values: readonly string[]): Holder['credentials'] => values.map((value) => ({ value }));
-const matches = (text: string, pattern: RegExp): Variable[] =>
-  [...text.matchAll(pattern)].map(([, name, value]) => [name!, value!]);
-
-export function findPrivateValues(material: Material): PrivateValues {
-  const { stackFiles, names = [], env = {}, choices = {}, assumptions = [], requests = [] } = material;
-  const chosen = (prefix: string): Variable[] =>
-    Object.entries(choices).flatMap(([id, value]): Variable[] =>
-      id.startsWith(prefix) ? [[id.slice(prefix.length), value]] : [],
+  /** `material` is saved work, objects of the Engine API, or a list of such things. */
+  constructor(material: unknown, options: Options = {}) {
+    this.#options = options;
+    this.#published = textsIn(options.published).join('\n');
+    this.#publishedWords = new Set(wordsOf(this.#published));
+    mapPlaces(material, this.#surroundings('name'), collectInto(this.places));
+    const texts = (kind: Place['kind']) => this.places.filter(([, place]) => place.kind === kind);
+    this.files = new ProjectFiles(
+      texts('file').map(([text, { name = '' }]) => [name, text]),
+      [...texts('secret').map(([text]) => text), ...(options.secrets ?? [])],
     );
-  const files = [...material.files, ...chosen('file:')];
-  const isStack = (path: string, text: string): boolean =>
-    stackFiles.includes(path) ||
-    names.some((name) => path.replace(/^_+/, '') === `${name}-overrides.yml`) ||
-    (/\.ya?ml$/.test(path) && /^services:/m.test(text));
-  const stacks = files.filter((file) => isStack(...file));
-  const exported = files.filter(([path]) => isExports(path)).flatMap(([, text]) => exportsIn(text));
-  const dotEnv = files.filter(([path]) => isDotEnv(path)).flatMap(([, text]) => dotEnvVariables(text));
-  const variables = [...dotEnv, ...exported, ...Object.entries(env), ...chosen('variable:')];
-  const values = new Map([['PWD', HOME], ...variables]);
-  const roles = rolesOf(stacks, stackFiles, values);
-
-  const scan = new Scan([...names, ...files.map(([path]) => resolvePath(HOME, path))]);
-  const published = [...scan.structure, ...stacks.map(([, text]) => text)].join('\n');
-  const trees = stacks.map(([, text]) => outlineOf(text));
-  scan.tree(trees, filling(new Map()));
-  const writtenStructure = [...scan.structure].join('\n');
-  scan.tree(trees, filling(values));
-  for (const request of requests) scan.request(request);
-  for (const [name, value] of chosen('external:secret ')) scan.secret('secret', name, value);
-  for (const [, value] of chosen('external:config ')) scan.text(value);
-  for (const [name, value] of chosen('override:')) scan.setting(name, value);
-  for (const text of material.passwords ?? []) scan.secret('text', '', text);
-  const uses = variableUses(
-    trees.map((tree) => new Map(tree)),
-    () => undefined,
-  );
-  // Docker takes the rest of the password `k7$abc` for a variable, and `*abc` for an alias. Its messages name both.
-  for (const { name, key, before } of uses)
-    if (before !== '' && !values.get(name) && !/^([A-Z\d_]+|[a-z_]+)$/.test(name)) scan.setting(key, name);
-  for (const [index, [, text]] of stacks.entries())
-    if (trees[index]!.size === 0) scan.text(text.replaceAll(': *', ': '));
-  const plainFiles = new Set<string>();
-  for (const [path, text] of files) {
-    const role = roles.get(resolvePath(HOME, path));
-    const holdsVariables = role === 'env_file' || (isEnvFile(path) && !isDotEnv(path));
-    if (holdsVariables) variables.push(...envFileVariables(text));
-    if (role === 'secret' && !isDotEnv(path)) scan.secret('text', path, text);
-    else if (holdsVariables || isDotEnv(path) || isStack(path, text))
-      scan.text(text.match(/(^|\s)#.*/g)?.join('\n') ?? '');
-    else if (isCredentialPath(path)) scan.secret('text', path, text);
-    else if (!isExports(path)) {
-      scan.text(text);
-      plainFiles.add(path);
-    }
+    const { parts } = this;
+    const collect = this.#intoFiles(collectInto(parts));
+    for (const [text, place] of this.places) collect(text, place);
+    this.#learnNames(parts);
+    for (const [text, place] of parts) this.#learn(text, place);
   }
 
-  const services = new Set(trees.flatMap((tree) => entriesOf(tree.get('services')).map(([key]) => key)));
-  // The stand-ins infer their calls from values such as `kafka:9092,kafka2:9092`.
-  const isKnown = (value: string): boolean =>
-    occursIn(published, value) || value.split(/[\s,;:=@/()]+/).some((word) => services.has(word));
-  const scripts = files.flatMap(([path, text]) => (plainFiles.has(path) ? text : [])).join('\n');
-  const usedAs = usesByName(uses, values, [
-    ...substitutedVariables(scripts),
-    ...(published.match(/(?<=\$\$\{?)\w+/g) ?? []),
-  ]);
-  const keywords = `${material.vocabulary ?? ''}\n${scripts}`;
-  const assumed = new Map(assumptions.map(({ id, value }) => [id, value]));
-  const given = [...new Map(variables.map((one) => [one.join('='), one])).values()].flatMap(
-    ([name, value]): Holder[] => {
-      const isChosen = choices[`variable:${name}`] === value;
-      if (value === '' || (!isChosen && assumed.get(`variable:${name}`) === value)) return [];
-      const usage: Usage = {
-        as: usedAs.get(name) ?? 'value',
-        isKnown: isKnown(value),
-        isKeyword: () => occursIn(keywords, value),
-      };
-      const credentials = wrapped(credentialsOfVariable(name, value, usage));
-      return [{ kind: name === '' ? 'text' : 'variable', name, value, credentials, isUnpublished: !isChosen }];
-    },
-  );
-  // A command stays one when an env file also passes it on.
-  const scanned = scan.holders.filter(
-    ({ name, value }) => usedAs.get(name) !== 'command' || values.get(name) !== value,
-  );
-  return {
-    holders: [...given, ...scanned],
-    plainFiles,
-    stackTexts: stacks.flatMap(([, text], index) => (trees[index]!.size > 0 ? text : [])),
-    fill: filling(values),
-    published,
-    writtenStructure,
-    structure: [...scan.structure].join('\n'),
-  };
-}
-
-/** `expanded` are the variables that a container's shell or template fills in. */
-function usesByName(
-  uses: readonly VariableUse[],
-  values: ReadonlyMap<string, string>,
-  expanded: readonly string[],
-): Map<string, Usage['as']> {
-  const usedAs = new Map<string, Usage['as']>(expanded.map((name) => [name, 'argument']));
-  const isRun = ({ field }: VariableUse): boolean => /^(command|entrypoint|healthcheck\.test)$/.test(field);
-  for (const use of uses)
-    if (isRun(use) || use.field.endsWith('labels') || usedAs.has(use.key)) usedAs.set(use.name, 'argument');
-  for (const { name, before, after, context } of uses.filter(isRun))
-    if (
-      before + after === '' &&
-      values.get(name)?.includes(' ') &&
-      (typeof context !== 'string' || /^(CMD(-SHELL)?|-c)$/.test(context))
-    )
-      usedAs.set(name, 'command');
-  return usedAs;
-}
-
-const isDotEnv = (path: string): boolean => /(^|\/)\.env$/.test(path);
-/** The import writes this script. */
-const isExports = (path: string): boolean => path.endsWith('-variables.sh');
-
-const exportsIn = (text: string): Variable[] =>
-  matches(text, EXPORTED).map(([name, word]) => [name, word.replace(/'([^']*)'|\\(')/g, '$1$2')]);
-
-function dotEnvVariables(text: string): Variable[] {
-  const read = parseDotEnv(
-    text,
-    () => undefined,
-    () => {},
-  );
-  return read.ok ? [...read.value] : envFileVariables(text);
-}
-
-/** Docker's error quotes a line that is no assignment, so such a line counts as a value without a name. */
-function envFileVariables(text: string): Variable[] {
-  return text.split(/[\r\n]+/).flatMap((line): Variable[] => {
-    if (/^\s*(#|[A-Z_]*$)/.test(line)) return [];
-    const [, name = '', value = line.trim()] = /^(?:export )?([\w.-]+) *=(?!=*$) *(.*)/.exec(line.trim()) ?? [];
-    return /^[A-Z\d_]+=$/.test(value) ? [] : [[name, value.replace(/^(["'])(.*)\1$/, '$2')]];
-  });
-}
-
-/** The env files and secret files, by absolute path. */
-function rolesOf(
-  stacks: Material['files'],
-  stackFiles: readonly string[],
-  values: ReadonlyMap<string, string>,
-): Map<string, string> {
-  return new Map(
-    stacks.flatMap(([file, text]) => {
-      const folder = parentOf(resolvePath(HOME, stackFiles.includes(file) ? stackFiles[0]! : file));
-      return namedPaths(text, (name) => values.get(name))
-        .filter(({ is }) => is === 'env_file' || is === 'secret')
-        .map(({ is, path }) => [resolvePath(folder, path), is] as const);
-    }),
-  );
-}
-
-/** Unlike Docker's substitution it cannot fail, leaves a word for a variable that is not set, and omits long values. */
-const filling =
-  (values: ReadonlyMap<string, string>) =>
-  (text: string): string =>
-    text.replace(
-      /\$(?:\$|(\w+)|\{(\w+)(?::?-([^}]*)|:?\?[^}]*)?\})/g,
-      (whole, bare?: string, braced?: string, fallback?: string) => {
-        const value = values.get(bare ?? braced ?? '') || fallback || UNSET;
-        return whole === '$$' ? '$' : value.length > 1000 && value !== fallback ? UNSET : value;
-      },
-    );
-
-const entriesOf = (value: unknown): [string, unknown][] =>
-  value instanceof Map ? [...value] : Object.entries(fieldsOf(value));
-
-/** Sorts the texts of stack files and requests into structure and holders of credentials. */
-class Scan {
-  readonly holders: Holder[] = [];
-  readonly structure: Set<string>;
-
-  constructor(names: readonly string[]) {
-    this.structure = new Set(names);
-  }
-
-  tree(value: unknown, fill: (text: string) => string, key = '', field = ''): void {
-    if (Array.isArray(value) && /^(command|cmd|args|entrypoint|test)$/i.test(key)) {
-      this.setting('', value.map((word) => fill(String(word))).join(' '));
-      for (const word of value) this.tree(word, fill, key, field);
-    } else if (Array.isArray(value)) for (const item of value) this.tree(item, fill, key, field);
-    else if (typeof value === 'object')
-      for (const [name, item] of entriesOf(value)) {
-        this.structure.add(name);
-        this.tree(item, fill, name, FREE_TEXT.test(name) ? name : field);
+  /** Finds the values of a text, so that they are also replaced where other texts repeat them. */
+  #learn(text: string, place: Place): void {
+    const spans = [...this.#ownSpans(text, place)];
+    // A program may print one word of a long secret.
+    if (place.kind === 'secret' && !this.#options.isReal && spans.length > 0 && /\s/.test(text.trim()))
+      spans.push(...this.#ownSpans(text, { kind: 'text' }));
+    for (const { value: whole, isCredential } of spans)
+      for (const value of [whole!, ...(isCredential ? fragmentsOf(whole!) : [])]) {
+        const known = cached(this.found, value, (): PrivateValue => ({ holder: place.holder, isCredential }));
+        known.holder ??= place.holder;
+        known.isCredential ||= isCredential;
+        if (place.isUnpublished && place.holder && value === text) known.variable ??= place.holder.name;
+        // In prose, the word after "password:" need not be one.
+        if (!this.#isDistinctive(value) || (IS_PRINTED.includes(place.kind) && isPlainWord(value))) continue;
+        for (const spelling of spellingsOf(value))
+          if (spelling !== value || !this.#repeated.has(value)) this.#repeated.set(spelling, value);
+        this.#finders.clear();
       }
-    else if (field === '') this.structure.add(fill(String(value)));
-    else {
-      for (const [name, fallback] of matches(String(value), DEFAULTED)) this.setting(name, fallback);
-      const text = fill(String(value));
-      const pair = key === field ? /^([\w.-]+)=(.*)$/s.exec(text) : null;
-      this.setting(pair?.[1] ?? key, pair?.[2] ?? text, /^env/i.test(field) && (pair !== null || key !== field));
-    }
   }
 
-  request({ path, body }: { path: string; body?: unknown }): void {
-    // Other requests carry whole files, which are read from the hosts' disks.
-    if (!/^\/(services|secrets|configs|networks|volumes|auth|containers\/(create|.*\/exec))/.test(path)) return;
-    const { Data, ...rest } = fieldsOf(body);
-    this.structure.add(path);
-    this.tree(rest, (text) => text);
-    if (typeof Data !== 'string') return;
-    if (path.startsWith('/secrets')) this.secret('secret', String(rest.Name), decodeBase64Text(Data));
-    else this.text(decodeBase64Text(Data));
+  /** Returns a copy of a JSON value without private values. With `echo`, texts of no known place are taken for output. */
+  mask<Value>(value: Value, standIn: StandIn, otherwise: Surroundings['otherwise'] = 'name'): Value {
+    return mapPlaces(value, this.#surroundings(otherwise), this.rewriter(standIn));
   }
 
-  setting(name: string, value: string, isVariable = false): void {
-    const credentials = wrapped(credentialsOfSetting(name, value));
-    if (value === '' || value === UNSET || (credentials.length === 0 && !isVariable && !isCredentialName(name))) return;
-    this.holders.push({ kind: isVariable ? 'variable' : 'text', name, value, credentials });
+  /** Returns a function that masks one text. */
+  rewriter(standIn: StandIn): Rewrite {
+    // Every host has a copy of each file.
+    const done = new Map<string, string>();
+    const inPlace = this.#intoFiles((text, place) => this.#replace(text, place, standIn));
+    return (text, place) =>
+      place.kind === 'log' ? inPlace(text, place) : cached(done, keyOf(text, place), () => inPlace(text, place));
   }
 
-  secret(kind: Holder['kind'], name: string, value: string): void {
-    this.holders.push({ kind, name, value, credentials: wrapped(credentialsOfSecret(value)), isUnpublished: true });
+  #surroundings(otherwise: Surroundings['otherwise']): Surroundings {
+    return { otherwise, configs: this.#options.isReal ? 'secret' : 'file' };
   }
 
-  /** A plain word, as in `credentials: include`, may be a keyword in another file. */
-  text(value: string): void {
-    const credentials = credentialsIn(value).map((one) =>
-      /^[a-z_.()]+$/i.test(one.value) ? one : { value: one.value },
+  #intoFiles(rewrite: Rewrite): Rewrite {
+    const inFile: Rewrite = (text, place) =>
+      builtInFiles.has(text) ? text : this.files.mapPlaces(text, place, rewrite);
+    return (text, place) => (place.kind === 'file' ? inFile(text, place) : rewrite(text, place));
+  }
+
+  #learnNames(parts: readonly (readonly [string, Place])[]): void {
+    const add = (text: string): void => {
+      for (const word of wordsOf(text)) {
+        this.#names.add(word);
+        for (const part of word.split('.')) this.#nameParts.add(part);
+      }
+    };
+    for (const name of this.#options.names ?? []) add(name);
+    const named = parts.filter(([, { kind }]) => kind === 'name');
+    for (const [text, { isTemplate }] of named) add(isTemplate ? this.files.fill(text) : text);
+    if (!this.#options.hidesFilledNames) return;
+    const written = new Set(named.flatMap(([text, { isTemplate }]) => (isTemplate ? wordsOf(text) : [])));
+    const templates = named.flatMap(([text, { isTemplate }]) =>
+      isTemplate && text.includes('$') ? this.files.fill(text) : [],
     );
-    this.holders.push({ kind: 'text', name: '', value, credentials });
+    for (const [text, { isUnpublished }] of parts)
+      if (isUnpublished && !written.has(text) && templates.some((filled) => filled.includes(text)))
+        for (const names of [this.#names, this.#nameParts]) names.delete(text);
   }
+
+  readonly #isKnown = (word: string): boolean =>
+    this.#names.has(word) ||
+    this.#nameParts.has(word) ||
+    builtInWords.has(word) ||
+    this.#publishedWords.has(word) ||
+    PLACEHOLDER.test(word) ||
+    // Swarm's DNS adds to a service's name.
+    (word.startsWith('tasks.') && this.#names.has(word.slice('tasks.'.length)));
+
+  /** The first rule. The simulated swarm's own tokens are among its names. */
+  #isPublished(credential: string): boolean {
+    if (PLACEHOLDER.test(credential)) return true;
+    if (this.#options.isReal) return false;
+    return (
+      builtInPasswords.has(credential) ||
+      (builtInWords.has(credential) && /^[a-z]+\d+$/.test(credential)) ||
+      (/^SWM(TKN|KEY)-/.test(credential) && this.#names.has(credential)) ||
+      occursIn(this.#published, credential)
+    );
+  }
+
+  /** False for a password that is also a name, a command or a small number: the gaps elsewhere would give it away. */
+  #isDistinctive(value: string): boolean {
+    if (value.length < SHORTEST || /^\d{1,3}$/.test(value)) return false;
+    if (this.#names.has(value)) return !isIdentifier(value);
+    return this.#options.isReal === true || !builtInWords.has(value);
+  }
+
+  /** Applies the three rules to a text. */
+  #ownSpans(original: string, place: Place): (Span & { isCredential: boolean })[] {
+    const judge = () => {
+      const text = withoutPublicPem(original);
+      const valued = (span: Span, isCredential: boolean) => {
+        const spelling = original.slice(span.from, span.to);
+        return { value: place.isTemplate ? this.files.fill(spelling) : spelling, ...span, isCredential };
+      };
+      const credentials = credentialsIn(text, place).map((span) => valued(span, true));
+      const words = HAS_OWN_VALUES.includes(place.kind) ? privateWordsIn(text, place.kind, this.#isKnown) : [];
+      const isCovered = ({ from, to }: Span): boolean => credentials.some((one) => one.from < to && from < one.to);
+      // What is left of a word around a credential is judged by itself.
+      const rests = (span: Span): Span[] => {
+        const end = Math.max(...credentials.filter(({ from }) => from < span.to).map(({ to }) => to));
+        const start = Math.min(...credentials.filter(({ to }) => to > span.from).map(({ from }) => from));
+        return [
+          { from: span.from, to: start },
+          { from: end, to: span.to },
+        ].filter(({ from, to }) => from < to && privateWordsIn(text.slice(from, to), 'text', this.#isKnown).length > 0);
+      };
+      return [
+        ...credentials.filter(({ value }) => !this.#isPublished(value)),
+        ...words.flatMap((span) => (isCovered(span) ? rests(span) : span)).map((span) => valued(span, false)),
+      ];
+    };
+    // A watcher sees new lines of logs for ever.
+    return place.kind === 'log' ? judge() : cached(this.#spans, keyOf(original, place), judge);
+  }
+
+  #occurrences(text: string, { kind }: Place): Span[] {
+    const way = kind === 'name' ? kind : IS_PRINTED.includes(kind) ? 'printed' : 'whole';
+    const find = cached(this.#finders, way, () => {
+      if (way !== 'name') return (way === 'printed' ? printedOccurrences : wholeOccurrences)(this.#repeated);
+      // A name changes only for a password that was put into it.
+      const isPassword = (value: string): boolean => this.found.get(value)!.isCredential && !isIdentifier(value);
+      return wholeOccurrences(new Map([...this.#repeated].filter(([, value]) => isPassword(value))));
+    });
+    return find(withoutPublicPem(text));
+  }
+
+  #replace(text: string, place: Place, standIn: StandIn): string {
+    const own = this.#ownSpans(text, place).filter(({ value }) => place.kind !== 'echo' || this.found.has(value!));
+    const spans = [...own, ...this.#occurrences(text, place)].sort((a, b) => a.from - b.from || b.to - a.to);
+    let [result, done] = ['', 0];
+    for (const { from, to, value: found, encode } of spans) {
+      if (to <= done) continue;
+      const spelling = text.slice(Math.max(from, done), to);
+      const value = this.#repeated.get(found!) ?? found!;
+      const shown = standIn(value, spelling);
+      const encoded = encode && !this.#options.isReal ? encode(shown) : shown;
+      result += text.slice(done, Math.max(from, done)) + (shown === value ? spelling : encoded);
+      done = to;
+    }
+    return result + text.slice(done);
+  }
+}
+
+/** A log prints a value line by line, and Docker takes the end of `k7$Zq64abc1` for the name of a variable. */
+function fragmentsOf(credential: string): string[] {
+  const lines = credential.split(/\s*\n\s*/).filter((line) => line.length >= 8 && !/[{};]$|^-----/.test(line));
+  const pieces = credential.split(/[$*]/).filter((piece) => /^\w{6,}$/.test(piece) && !isIdentifier(piece));
+  return [...lines, ...pieces].filter((fragment) => fragment !== credential);
+}
+
+/** Returns a rewrite that changes nothing, and lists each text once for each place that it has. */
+function collectInto(list: (readonly [string, Place])[]): Rewrite {
+  const seen = new Set<string>();
+  return (text, place) => {
+    const key = `${place.holder?.name}\0${keyOf(text, place)}`;
+    if (!seen.has(key)) list.push([text, place]);
+    seen.add(key);
+    return text;
+  };
 }

@@ -59,7 +59,12 @@ export class Student {
 
   /** Returns the recording of the attempt, which claims that the goals are met at the current time. */
   async record(hints = 0): Promise<ChallengeRecording> {
-    const { recording } = await this.call({ call: 'record-challenge', hints, metAt: (await this.snapshot()).now });
+    const { recording } = await this.call({
+      call: 'record-challenge',
+      hints,
+      metAt: (await this.snapshot()).now,
+      challenge: this.#challenge,
+    });
     if (!recording) throw new Error('no challenge is being recorded');
     return recording;
   }

@@ -4,7 +4,14 @@ import { ensurePackages } from '../ensure.mjs';
 import { importSource } from '../import-source.mjs';
 
 /** Each is loaded only when those before it have written their files, because it may import or read them. */
-const GENERATORS = ['finding-tables', 'docker-grammar', 'finding-codes', 'manual-lists', 'symbol-fonts'];
+const GENERATORS = [
+  'finding-tables',
+  'docker-grammar',
+  'finding-codes',
+  'built-in-words',
+  'manual-lists',
+  'symbol-fonts',
+];
 
 ensurePackages();
 for (const name of GENERATORS) {

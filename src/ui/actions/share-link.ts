@@ -1,7 +1,7 @@
 /** Creates a link to the state that is shown, and opens sessions (recorded clusters) from a URL, link or file. */
 
 import { parseJson } from '../../lib/parse-json.ts';
-import type { SharedItem } from '../../protocol/import.ts';
+import type { KeptValues, SharedItem } from '../../protocol/import.ts';
 import { fieldsOf } from '../../protocol/untrusted.ts';
 import type { SessionSource } from '../../protocol/worker-messages.ts';
 import { useCluster } from '../state/cluster-store.ts';
@@ -9,6 +9,7 @@ import { closeDialog, openDialog, useDialog } from '../state/dialog.ts';
 import { firstPaint } from '../state/first-paint.ts';
 import { withLayerChoices } from '../state/layers.ts';
 import { reportOpened, setSessionFailure, showAutosaveNotice, useOpening } from '../state/opening.ts';
+import { publishedTexts } from '../state/published-texts.ts';
 import { assignmentInUrl, sessionInUrl, sheetInUrl, urlWithSession } from '../state/requested-session.ts';
 import { viewNamed } from '../state/views.ts';
 import { call, onSession } from '../state/worker-client.ts';
@@ -21,7 +22,7 @@ export const MAX_LINK_LENGTH = 16_000;
 export type SharedSession = { link: string } | { file: string };
 
 interface SheetSharing {
-  add(shared: Shared): Promise<Shared>;
+  add(shared: Shared, keepsValues: boolean): Promise<Shared>;
   open(session: SharedSession, sheet: unknown): Promise<boolean>;
 }
 
@@ -113,19 +114,22 @@ export interface Shared {
   file: string;
   at: number;
   hash: string;
-  /** Present for an imported stack or swarm. */
+  /** Present if the cluster has private values, or was imported. */
   contents?: SharedItem[];
+  /** The names of the private values without which the cluster behaves differently. */
+  needed?: string[];
 }
 
-/** Exports the state that is shown. Placeholders replace an import's private values, unless they are asked for. */
-export async function shareCurrentState(options?: { privateValues?: boolean }): Promise<Shared> {
+/** Exports the state that is shown. Placeholders replace private values, unless they are asked for. */
+export async function shareCurrentState(options?: { privateValues?: KeptValues }): Promise<Shared> {
   const { view } = useCluster.getState();
-  const privateValues = options?.privateValues === true;
-  const { link, file, at, hash, contents } = await call({
+  const privateValues = options?.privateValues === 'needed' ? 'needed' : options?.privateValues === true;
+  const { link, file, at, hash, contents, needed } = await call({
     call: 'share',
     lens: view,
     marks: exportBookmarks(),
     privateValues,
+    published: publishedTexts(),
   });
   const shared = {
     address: withLayerChoices(urlWithSession(link, location.href)),
@@ -133,6 +137,7 @@ export async function shareCurrentState(options?: { privateValues?: boolean }): 
     at,
     hash,
     ...(contents && { contents }),
+    ...(needed && { needed }),
   };
-  return sheets?.add(shared) ?? shared;
+  return sheets?.add(shared, privateValues === true) ?? shared;
 }

@@ -23,7 +23,7 @@ export interface Swarmscope extends Scripting {
   /** Shows the end of a branch. */
   branch(id: number): Promise<void>;
   /** Returns the state that is shown in shareable form. `hash` covers every event so far. */
-  share(options?: { privateValues?: boolean }): Promise<Shared>;
+  share(options?: { privateValues?: boolean | 'needed' }): Promise<Shared>;
   /** Loads another cluster: a scenario name, `MACHINESxTASKS`, or a scenario object. */
   load(start: string | Start): Promise<void>;
   /** Resolves after the first complete paint, and after the setup of a linked lesson or scene. */

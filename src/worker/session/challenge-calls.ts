@@ -7,6 +7,7 @@ import { cached } from '../../lib/cached.ts';
 import { CallError } from '../../protocol/call-error.ts';
 import { InvalidSessionError } from '../../sandbox/saved/saved-session.ts';
 import type { SessionPlatform } from '../platform.ts';
+import { maskRecording } from '../sharing/masked-recording.ts';
 import type { Handler } from './session-context.ts';
 
 const byPlatform = new WeakMap<SessionPlatform, Challenges>();
@@ -14,8 +15,10 @@ const byPlatform = new WeakMap<SessionPlatform, Challenges>();
 const challengesOf = (platform: SessionPlatform): Challenges =>
   cached(byPlatform, platform, () => new Challenges(platform));
 
-export const record: Handler<'record-challenge'> = ({ current, exclusive }, { hints, metAt }) =>
-  exclusive(async () => ({ recording: await recordChallenge(current().loaded, hints, metAt) }));
+export const record: Handler<'record-challenge'> = async ({ current, exclusive, platform }, call) => {
+  const recording = await exclusive(() => recordChallenge(current().loaded, call.hints, call.metAt));
+  return recording ? maskRecording(recording, call, challengesOf(platform)) : { recording };
+};
 
 export const replay: Handler<'replay-challenge'> = ({ platform, replays }, { challenge, recording, withSession }) =>
   replays.watch('recording', async (onProgress) => ({

@@ -56,7 +56,6 @@ export async function deployStack(
   // Errors may quote private values, so `maskingRefusals` removes from them those that it finds in these inputs.
   const userInput = {
     files: [...project.files],
-    stackFiles: project.stackFiles,
     env: request.env,
     choices: request.choices,
   };

@@ -430,7 +430,7 @@ export class Session {
       };
       return { deployment: await this.#exclusive(() => deployStack(this.#context, call, reload)) };
     },
-    share: (call) => share(this.#loaded, call, this.#current.followed?.place),
+    share: (call) => share(this.#loaded, call, this.#platform, this.#current.followed?.place),
     mask: async (call) => ({ value: await mask(this.#loaded, call) }),
     open: (call) => {
       this.#failureTest.stop();

@@ -17,7 +17,8 @@ import type { Reader } from '../../stacks/import/placeholder-content.ts';
 import { folderOf } from '../../stacks/import/project-files.ts';
 import { readersOf } from '../../stacks/import/supply-files.ts';
 import { DOT_ENV_EXAMPLES } from '../../stacks/import/supply-variables.ts';
-import { findPrivateValues, type Material } from '../../stacks/masking/private-values.ts';
+import { ProjectFiles } from '../../stacks/masking/file-places.ts';
+import type { Material } from './material.ts';
 import { type MountedText, simulatedTexts, variablesNaming } from './simulated-files.ts';
 import { loadedStack, type SavedWork } from './unused-files.ts';
 
@@ -40,12 +41,13 @@ export interface FileContents {
  * rows. `material` is the saved work's files and API requests.
  */
 export function fileContents(start: Start, material: Material): FileContents {
-  const { files, requests = [] } = material;
+  const { files, requests } = material;
   const { mounted, specs } = mountedTexts(start, material);
   const commands = bodies(requests, /\/exec$/).map(({ Cmd }) => [Cmd].flat().join(' '));
   const textsInUse = simulatedTexts(mounted, commands);
   const buildRequestsJson = JSON.stringify(bodies(requests, /^\/build/));
-  const { plainFiles } = findPrivateValues(material);
+  const project = new ProjectFiles(files);
+  const plainFiles = new Set(files.flatMap(([path, text]) => (project.roleOf(path, text) === 'text' ? path : [])));
   const imported = files.filter(([path]) => plainFiles.has(path) && Object.hasOwn(start.files ?? {}, path));
   const configs = configsIn(start.requests).map(({ text }) => text);
   const nonPlainTexts = new Set(
@@ -88,7 +90,7 @@ export function withContents<Saved extends SavedWork>(work: Saved, { replacement
 
 type Body = Readonly<Record<string, unknown>>;
 
-const bodies = (requests: NonNullable<Material['requests']>, pattern: RegExp): Body[] =>
+const bodies = (requests: Material['requests'], pattern: RegExp): Body[] =>
   requests.filter(({ path }) => pattern.test(path)).map(({ body }) => fieldsOf(body));
 
 export const configsIn = (requests: Material['requests'] = []): { name: string; text: string }[] =>
@@ -136,7 +138,7 @@ const wellFormed = v.object({
  */
 function mountedTexts(
   start: Start,
-  { files, stackFiles, requests = [] }: Material,
+  { files, stackFiles, requests }: Material,
 ): { mounted: MountedText[]; specs: ServiceSpec[] } {
   const loaded = loadedStack(start)?.loaded;
   const specs = [

@@ -59,7 +59,7 @@ secrets: { key: { external: true } }
   await swarm.run('node1', 'docker login -u me -p PRIVATE-login; docker pull nginx');
   const { file, contents } = await port.call<'share'>(share);
   expect(leaksIn(file)).toEqual([]);
-  expect(contents).toContainEqual({ kind: 'variable', name: 'MYSQL_ROOT_PASSWORD', is: 'kept' });
+  expect(contents).toContainEqual({ kind: 'variable', name: 'MYSQL_ROOT_PASSWORD', is: 'replaced' });
   expect((await port.call<'open'>({ call: 'open', moment: { file } })).replay?.match).toBe('exact');
 });
 
@@ -152,7 +152,11 @@ WAIT=sleep 9999\nQUEUE=networks\nLICENCE=PRIVATE-4x\nKENNWORT=PRIVATEWORD\n`,
   const { swarm, port } = await openStack('', { files, nodes });
   await swarm.waitFor('converged');
   const { file, contents } = await port.call<'share'>(share);
-  expect(contents!.flatMap(({ name, is }) => (is === 'replaced' ? name : []))).toEqual(['LICENCE', 'KENNWORT']);
+  expect(contents!.flatMap(({ name, is }) => (is === 'replaced' ? name : []))).toEqual([
+    'LICENCE',
+    'KENNWORT',
+    's_api',
+  ]);
   expect(leaksIn(file)).toEqual([]);
   expect((await port.call<'open'>({ call: 'open', moment: { file } })).replay?.match).toBe('exact');
 });

@@ -6,7 +6,7 @@
  */
 
 import { createCluster } from '../../../images/clusters.ts';
-import { MASK } from '../../../node/watch/mask-credentials.ts';
+import { MASK } from '../../../node/watch/mask-objects.ts';
 import { wall } from '../../../node/watch/watch-swarm.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { copyWatchedSwarm } from '../../../stacks/docker-output/copy-watched-swarm.ts';
@@ -60,7 +60,7 @@ async function maskedLogs({ report, page, snapshot }: Outage): Promise<void> {
     .replace(/docker$/, MASK);
   const shown = await page.run('docker service logs db');
   report.add('its log keeps its prefix and hides the password', [
-    ...unlessEqual(shown.trim(), expected),
+    ...unlessEqual(shown.trim().replace(/(?<=•)[a-f\d]{8}$/, ''), expected),
     ...(expected.endsWith(MASK) ? [] : [`docker printed no password: ${expected}`]),
   ]);
 }

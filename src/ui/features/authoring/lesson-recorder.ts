@@ -19,6 +19,7 @@ import type { Fault } from '../../../protocol/faults.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import type { Start } from '../../../protocol/start.ts';
 import { exportBookmarks } from '../../actions/bookmarks.ts';
+import { maskPrivateValues } from '../../actions/mask-private-values.ts';
 import { beginLesson } from '../../player/play/lesson-controller.ts';
 import { fetchJoinTokens, waitForPrompt } from '../../player/play/lesson-moves.ts';
 import { forgetResult } from '../../player/play/lesson-record.ts';
@@ -79,12 +80,18 @@ let isLastMoveFault = true;
 
 const emptyStep: Step = { title: '', text: [] };
 
-/** Starts recording from the given scenario, or from the current cluster. Rejects with the reason if that fails. */
-export async function recordLesson(start: Start | null): Promise<void> {
+/**
+ * Starts recording from the given scenario, or from the current cluster. Rejects with the reason if that fails. If the
+ * cluster needs private values to behave the same, it resolves to their names instead, until the user has chosen `kept`.
+ */
+export async function recordLesson(start: Start | null, kept?: 'needed' | false): Promise<string[] | null> {
   const { view } = useCluster.getState();
   const from = start ?? scenarios[0]!;
   // `moment` is a share link that restores the current cluster.
-  const moment = start ? undefined : (await call({ call: 'share', lens: view, marks: exportBookmarks() })).link;
+  const { link: moment, needed } = start
+    ? { link: undefined, needed: undefined }
+    : await call({ call: 'share', lens: view, marks: exportBookmarks(), privateValues: kept ?? false });
+  if (needed && kept === undefined) return needed;
   if (moment && moment.length > MAX_LESSON / 2)
     throw new Error(t`This cluster's history is too long for a lesson. Start from a scenario instead.`);
   if (start) await loadScenario(start);
@@ -100,6 +107,7 @@ export async function recordLesson(start: Start | null): Promise<void> {
     steps: [emptyStep],
   };
   open(lesson, true);
+  return null;
 }
 
 /** Opens a stored lesson in the form if that can hold all of it, and otherwise as Markdown. */
@@ -138,6 +146,7 @@ function open(lesson: Lesson, isRecording: boolean): void {
   closeDialog();
   setEditingLesson(true);
   showGuide();
+  typedCommands.clear();
   set({ ...initialState, lesson, isRecording });
   beginStep();
 }
@@ -306,12 +315,56 @@ onCommandRun((host, command) => {
   const waited = takeWait();
   commands.push(command);
   const commandCount = commands.length;
+  const ended = waitForPrompt(host);
   // Time that passes during the command passes again on replay, so it needs no wait.
-  void waitForPrompt(host).then((hasEnded) => hasEnded && commandCount === commands.length && beginWait());
-  recordingQueue = recordingQueue.then(async () =>
-    recordAction(`${host}: ${await withoutTokens(command)}`, command, waited),
-  );
+  void ended.then((hasEnded) => hasEnded && commandCount === commands.length && beginWait());
+  recordingQueue = recordingQueue
+    .then(async () => {
+      const typed = await withoutTokens(command);
+      const masked = await withoutPrivateValues(typed);
+      recordAction(`${host}: ${masked}`, command, waited);
+      typedCommands.set(`[${host}: ${masked}]`, { host, typed });
+      if (masked !== typed) notePlaceholders();
+      void ended.then(maskButtons).catch(reportFailure);
+    })
+    .catch(reportFailure);
 });
+
+const reportFailure = ({ message }: Error): void => set({ notice: message });
+
+const withoutPrivateValues = async (command: string): Promise<string> =>
+  (await maskPrivateValues({ command }, 'work')).command;
+
+function notePlaceholders(): void {
+  set({ notice: t`A private value was recorded as a placeholder. To hand it out, write it into the step's text.` });
+}
+
+/** The command as it was typed, by the button that it has become. A button that the author has edited is not listed. */
+const typedCommands = new Map<string, { host: string; typed: string }>();
+
+const placeholderCount = (text: string): number => text.split('placeholder').length - 1;
+
+/** Masks the recorded buttons again, because a word may turn out to be a secret, or a name, only when it is used. */
+async function maskButtons(): Promise<void> {
+  const recorded = [...typedCommands];
+  const masked = await maskPrivateValues(
+    recorded.map(([, { typed }]) => ({ command: typed })),
+    'work',
+  );
+  const changes = new Map<string, string>();
+  for (const [index, [button, entry]] of recorded.entries()) {
+    const current = `[${entry.host}: ${masked[index]!.command}]`;
+    // After an Undo, the cluster may no longer know that an earlier command's word is private.
+    const isSafe = index === recorded.length - 1 || placeholderCount(current) > placeholderCount(button);
+    if (current === button || !isSafe || !typedCommands.delete(button)) continue;
+    typedCommands.set(current, entry);
+    changes.set(button, current);
+  }
+  const steps = get().lesson?.steps;
+  if (changes.size === 0 || !steps) return;
+  changeLesson({ steps: steps.map((step) => ({ ...step, text: step.text.map((line) => changes.get(line) ?? line) })) });
+  if ([...changes].some(([before, after]) => placeholderCount(after) > placeholderCount(before))) notePlaceholders();
+}
 
 onFaultCaused((fault: Fault) => {
   const { snapshot } = useCluster.getState();
@@ -350,7 +403,10 @@ const updateProposals = throttled((now: Snapshot) => {
 
 useCluster.subscribe((state, last) => {
   if (!isRecordingNow()) return;
-  if (state.sessionNumber !== last.sessionNumber) return beginStep();
+  if (state.sessionNumber !== last.sessionNumber) {
+    typedCommands.clear();
+    return beginStep();
+  }
   if (!state.snapshot || state.snapshot === last.snapshot) return;
   if (!isPast(state)) dropUndoneMoves(state.snapshot);
   extendWait(state.snapshot, last.snapshot);

@@ -9,6 +9,7 @@ import { withNewFileId } from '../../../course/format/lesson-id.ts';
 import { Button, IconButton, RemoveButton } from '../../components/button.tsx';
 import { Form, optionElements, Select } from '../../components/fields.tsx';
 import { ListButton } from '../../components/list-button.tsx';
+import { accentNote } from '../../components/surfaces.ts';
 import { useAttempt } from '../../components/use-attempt.ts';
 import { Failure } from '../../player/controls/failure.tsx';
 import { useHomework } from '../../player/homework/homework-store.ts';
@@ -140,11 +141,14 @@ const COPY_PREFIX = 'copy:';
 function NewLessonForm() {
   const { failure, attempt } = useAttempt();
   const [from, setFrom] = useState(CURRENT_CLUSTER);
+  const [needed, setNeeded] = useState<string[] | null>(null);
+  const names = from === CURRENT_CLUSTER && needed?.join(', ');
+  const record = (kept: 'needed' | false): void => attempt(async () => void (await recordLesson(null, kept)));
   const id = useId();
   const submit = (): void => {
     if (from.startsWith(COPY_PREFIX))
       return editMarkdown(withNewFileId(lessonSources.get(from.slice(COPY_PREFIX.length))!));
-    attempt(() => recordLesson(scenarios.find(({ name }) => name === from) ?? null));
+    attempt(async () => setNeeded(await recordLesson(scenarios.find(({ name }) => name === from) ?? null)));
   };
   return (
     <Form onSubmit={submit} className="flex flex-wrap items-center gap-2">
@@ -159,6 +163,13 @@ function NewLessonForm() {
           {optionElements(summaries.map(({ id, title }) => [COPY_PREFIX + id, title]))}
         </optgroup>
       </Select>
+      {names && (
+        <div role="alert" className={`${accentNote} flex basis-full flex-wrap items-center gap-2`}>
+          <p className="basis-full">{t`The cluster behaves differently with placeholders for: ${names}`}</p>
+          <Button onClick={() => record(false)}>{t`Use placeholders`}</Button>
+          <Button onClick={() => record('needed')}>{t`Put these values in the lesson`}</Button>
+        </div>
+      )}
       <Failure message={failure} />
     </Form>
   );

@@ -3,6 +3,7 @@
 import { t } from '@lingui/core/macro';
 import { Trans } from '@lingui/react/macro';
 import { useEffect, useState } from 'react';
+import type { KeptValues } from '../../../protocol/import.ts';
 import { MAX_LINK_LENGTH, type Shared, shareCurrentState } from '../../actions/share-link.ts';
 import { Alert } from '../../components/alert.tsx';
 import { Dialog } from '../../components/dialog.tsx';
@@ -44,22 +45,22 @@ function IncidentDialog({ id }: { id: string }) {
 function ClusterDialog() {
   const failure = useOpening((state) => state.sessionFailure);
   const whichCluster = useRemainingClusterText();
-  // Each is the link and file with or without placeholders, an error message, or null until it is ready.
-  const [masked, setMasked] = useState<Shared | string | null>(null);
-  const [unmasked, setUnmasked] = useState<Shared | string | null>(null);
-  const [hasPlaceholders, setHasPlaceholders] = useState(true);
+  // The link and file for each choice, or an error message. A choice is absent until its link is ready.
+  const [results, setResults] = useState<ReadonlyMap<KeptValues, Shared | string>>(new Map());
+  const [kept, setKept] = useState<KeptValues>(false);
+  const result = results.get(kept);
+  const isWaiting = result === undefined;
   useEffect(() => {
-    shareCurrentState().then(setMasked, (error: Error) => setMasked(error.message));
-  }, []);
-  const togglePlaceholders = (placeholders: boolean): void => {
-    setHasPlaceholders(placeholders);
-    if (unmasked === null)
-      shareCurrentState({ privateValues: true }).then(setUnmasked, (error: Error) => setUnmasked(error.message));
-  };
-  const shared = hasPlaceholders ? masked : (unmasked ?? masked);
-  // Until the unmasked link is ready, the masked one holds its place and cannot be used.
-  const isWaiting = !hasPlaceholders && unmasked === null;
-  const contents = typeof masked === 'string' ? undefined : masked?.contents;
+    if (!isWaiting) return;
+    void shareCurrentState({ privateValues: kept })
+      .catch((error: Error) => error.message)
+      .then((made) => setResults((others) => new Map(others).set(kept, others.get(kept) ?? made)));
+  }, [kept, isWaiting]);
+  const masked = results.get(false);
+  // Until another link is ready, the masked one holds its place and cannot be used.
+  const shared = result ?? masked ?? null;
+  const { needed } = typeof masked === 'object' ? masked : { needed: undefined };
+  const contents = typeof shared === 'string' ? undefined : shared?.contents;
   const close = () => {
     closeDialog();
     setSessionFailure('');
@@ -75,13 +76,11 @@ function ClusterDialog() {
         </p>
       )}
       {failure && <RescuedFiles />}
-      {!failure && contents && (
-        <SharedContents contents={contents} hasPlaceholders={hasPlaceholders} onChange={togglePlaceholders} />
-      )}
+      {!failure && contents && <SharedContents contents={contents} needed={needed} kept={kept} onChange={setKept} />}
       <div inert={isWaiting} className="inert:opacity-50">
         {!failure && typeof shared === 'string' && <p role="alert">{t`This cluster cannot be shared: ${shared}.`}</p>}
         {!failure && shared !== null && typeof shared !== 'string' && <ClusterLink shared={shared} />}
-        {!failure && <Exports shared={typeof shared === 'string' ? null : shared} hasPlaceholders={hasPlaceholders} />}
+        {!failure && <Exports shared={typeof shared === 'string' ? null : shared} hasPlaceholders={kept !== true} />}
       </div>
     </Dialog>
   );

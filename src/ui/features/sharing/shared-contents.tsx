@@ -1,18 +1,22 @@
-/** Lists the imported files, variables and secrets that a shared link contains, with the switch that masks them. */
+/** Lists the files, variables and secrets that a shared link contains, with the switch that masks them. */
 import { t } from '@lingui/core/macro';
 import type { JSX } from 'react';
-import type { SharedItem } from '../../../protocol/import.ts';
+import type { KeptValues, SharedItem } from '../../../protocol/import.ts';
 import { Checkbox } from '../../components/fields.tsx';
 import { NameList, type NameRow } from '../../components/name-list.tsx';
-import { well } from '../../components/surfaces.ts';
+import { accentNote, well } from '../../components/surfaces.ts';
 
 interface Props {
   contents: readonly SharedItem[];
-  hasPlaceholders: boolean;
-  onChange(hasPlaceholders: boolean): void;
+  /** The names of the values whose placeholders change what happens. */
+  needed: readonly string[] | undefined;
+  kept: KeptValues;
+  onChange(kept: KeptValues): void;
 }
 
-export function SharedContents({ contents, hasPlaceholders, onChange }: Props): JSX.Element {
+export function SharedContents({ contents, needed, kept, onChange }: Props): JSX.Element {
+  const hasPlaceholders = kept !== true;
+  const names = needed?.join(', ');
   const namesWith = (state: SharedItem['is'], onlyKind?: SharedItem['kind']): string[] =>
     contents
       .filter(({ kind, is }) => kind === (onlyKind ?? kind) && (hasPlaceholders ? is : 'kept') === state)
@@ -24,23 +28,44 @@ export function SharedContents({ contents, hasPlaceholders, onChange }: Props): 
     [t`Variables, partly replaced`, namesWith('partly-replaced', 'variable')],
     [t`Secrets, unchanged`, namesWith('kept', 'secret')],
     [t`Secrets, partly replaced`, namesWith('partly-replaced', 'secret')],
+    [t`Settings, unchanged`, namesWith('kept', 'setting')],
+    [t`Settings, partly replaced`, namesWith('partly-replaced', 'setting')],
   ];
   const excluded: NameRow[] = [
     [t`Files, replaced`, namesWith('replaced', 'file')],
     [t`Variables, replaced`, namesWith('replaced', 'variable')],
     [t`Secrets, replaced`, namesWith('replaced', 'secret')],
+    [t`Settings, replaced`, namesWith('replaced', 'setting')],
     [t`Left out`, namesWith('left-out')],
   ];
   return (
     <div className={`${well} mb-3 p-3`}>
-      <Checkbox className="gap-2 font-[650] phone:min-h-11" checked={hasPlaceholders} onChange={onChange} isNeutral>
+      <Checkbox
+        className="gap-2 font-[650] phone:min-h-11"
+        checked={hasPlaceholders}
+        onChange={(isOn) => onChange(!isOn)}
+        isNeutral
+      >
         {t`Replace private values with placeholders`}
       </Checkbox>
       <p aria-live="polite" className={`mb-2 text-small ${hasPlaceholders ? 'text-t2' : 'font-semibold text-danger'}`}>
         {hasPlaceholders
-          ? t`Check the text that is in the link: a password in it may have been missed. Images and videos show whatever is on the screen.`
+          ? t`Plain words and numbers stay, unless they are set as a password. Videos show whatever is on the screen.`
           : t`Anyone who gets the link, the file or an export can read your passwords and keys.`}
       </p>
+      {names && hasPlaceholders && (
+        <div className={`${accentNote} mb-2 text-small`}>
+          <p>{t`The cluster behaves differently with placeholders for: ${names}`}</p>
+          <Checkbox
+            className="gap-2 font-[650] phone:min-h-11"
+            checked={kept === 'needed'}
+            onChange={(isOn) => onChange(isOn && 'needed')}
+            isNeutral
+          >
+            {t`Put these values in the link and the file`}
+          </Checkbox>
+        </div>
+      )}
       <Group name={t`In the link`} rows={included} />
       <Group name={t`Not in the link`} rows={excluded} />
     </div>

@@ -15,6 +15,7 @@ import type { ChallengeRecording, ChallengeReplay } from '../../../protocol/chal
 import type { Micros } from '../../../protocol/events.ts';
 import { unlessAborted } from '../../state/abortable.ts';
 import { isPast, useCluster } from '../../state/cluster-store.ts';
+import { publishedTexts } from '../../state/published-texts.ts';
 import { call, onCommandRun } from '../../state/worker-client.ts';
 import { type AssignedItem, type LessonState, updateVisit, useLesson } from '../store/lesson-store.ts';
 import { itemResultOf, updateItemResult } from './assigned-work.ts';
@@ -27,6 +28,8 @@ export type ChallengeNotice =
   | { is: 'unconfirmed'; goals: ChallengeReplay['goals']; isFirst: boolean }
   /** The cluster that is shown has no recording of the challenge. */
   | { is: 'unrecorded' }
+  /** The grade depends on these private values, so the run is recorded only if the student lets them leave. */
+  | { is: 'private'; names: readonly string[] }
   | { is: 'failed'; why: string };
 
 export const useChallenge = create<{ notice: ChallengeNotice | null }>()(() => ({ notice: null }));
@@ -60,6 +63,7 @@ export async function openPreparedCluster(
   { assigned, lesson, step }: AssignedChallenge,
   signal: AbortSignal,
 ): Promise<boolean> {
+  agreedNames = [];
   const seed = studentSeed(assigned.assignment, homeworkOf(useHomework.getState(), assigned.assignment)?.name ?? '');
   const open = async (): Promise<string | null> => {
     const challenge = challengeOf(lesson, step);
@@ -71,16 +75,39 @@ export async function openPreparedCluster(
   return why === null;
 }
 
-/** Fetches the challenge's recording. Returns null if the cluster that is shown is not the challenge's. */
+/** The student has agreed to hand in the private values that were named, for this run. */
+let agreedNames: readonly string[] = [];
+
+export function keepPrivateValues(names: readonly string[]): void {
+  agreedNames = names;
+  unconfirmed = null;
+  notify(null);
+  scheduleRecording();
+}
+
+/**
+ * Fetches the challenge's recording. Returns null if the cluster that is shown is not the challenge's, and with a
+ * notice if the student must first decide about a private value.
+ */
 async function fetchRecording(
   { assigned, lesson, step }: AssignedChallenge,
   metAt?: Micros,
 ): Promise<ChallengeRecording | null> {
   const { sessionNumber } = useCluster.getState();
   const hints = claimedHints(lesson, step, itemResultOf(assigned));
-  const request = { call: 'record-challenge', hints, ...(metAt !== undefined && { metAt }) } as const;
-  const { recording } = await call(request);
-  return useCluster.getState().sessionNumber === sessionNumber ? recording : null;
+  const request = {
+    call: 'record-challenge',
+    hints,
+    ...(metAt !== undefined && { metAt }),
+    challenge: challengeOf(lesson, step),
+    published: publishedTexts(),
+    keptNames: agreedNames,
+  } as const;
+  const { recording, needed } = await call(request);
+  if (useCluster.getState().sessionNumber !== sessionNumber) return null;
+  if (needed) notify({ is: 'private', names: needed });
+  else if (useChallenge.getState().notice?.is === 'private') notify(null);
+  return recording;
 }
 
 /**
@@ -175,7 +202,7 @@ export function confirmGoals(challenge: AssignedChallenge, areMet: boolean, now:
     if (recording) saveRecording(challenge, recording, false);
     const replay = recording && (await replayAndSave(challenge, recording));
     if (run !== runCount) return;
-    notify(noticeOf(replay, isFirst));
+    if (useChallenge.getState().notice?.is !== 'private') notify(noticeOf(replay, isFirst));
     onVerdict();
   };
   void track(check());

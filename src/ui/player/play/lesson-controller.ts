@@ -31,6 +31,7 @@ import { choosePanel, closeGuide, expandPanel, showGuide } from '../../state/doc
 import { waitForClusterState } from '../../state/first-paint.ts';
 import { setEditingLesson } from '../../state/guide.ts';
 import { useOpening } from '../../state/opening.ts';
+import { addPublishedSource } from '../../state/published-texts.ts';
 import { holdForSetup } from '../../state/setup-hold.ts';
 import { asScripted, noteUserWork } from '../../state/stored-work.ts';
 import { terminalHistories } from '../../state/terminal-sessions.ts';
@@ -67,6 +68,7 @@ import {
 } from '../store/lesson-store.ts';
 import { readOutcomes } from '../store/move-outcomes.ts';
 import { historyFrom, readHistory } from '../store/step-history.ts';
+import { isWrittenHere } from '../store/user-lessons.ts';
 import { stopWatchingGoals, watchGoals, wereGoalsMet } from './goal-watch.ts';
 import { hideFault, isDiagnosing } from './incident-state.ts';
 import {
@@ -575,4 +577,9 @@ onNewSession(() => {
   if (get().busy !== 'beginning') return closeFileBackup();
   hideFault();
   setClusterOwner(get().assigned?.student ?? practisingStudent(get().lesson?.id));
+});
+
+addPublishedSource(() => {
+  const { lesson, assigned } = useLesson.getState();
+  return lesson && (assigned || !isWrittenHere(lesson)) ? lesson : null;
 });

@@ -3,6 +3,7 @@
 import { t } from '@lingui/core/macro';
 import { sha256 } from '../../../lib/sha256.ts';
 import { compress, decompress } from '../../../sandbox/saved/link-packing.ts';
+import { maskPrivateValues } from '../../actions/mask-private-values.ts';
 import { replaySession, type SharedSession } from '../../actions/share-link.ts';
 import { unlessAborted } from '../../state/abortable.ts';
 import { recordOf, useActivity } from '../../state/activity/activity.ts';
@@ -20,10 +21,19 @@ import { type ParsedSheet, sheetTitle, useSheet } from './sheet-store.ts';
 /** The limit on the unpacked size, which fits the largest sheet with its folder. */
 const MAX_BYTES = 20_000_000;
 
-export async function withSheet<Shared extends { address: string; file: string }>(shared: Shared): Promise<Shared> {
+export async function withSheet<Shared extends { address: string; file: string }>(
+  shared: Shared,
+  keepsValues: boolean,
+): Promise<Shared> {
   const { open } = useSheet.getState();
   if (!open) return shared;
   const sheet = forSharing(open.saved);
+  if (!keepsValues) {
+    // The user's corrections and files are their own, unlike the sheet.
+    const { corrections, folder } = sheet.document;
+    const own = { corrections, ...(folder && { folder }) };
+    sheet.document = { ...sheet.document, ...(await maskPrivateValues(own, 'work')) };
+  }
   const address = `${shared.address}&sheet=${await compress(JSON.stringify(sheet))}`;
   return { ...shared, address, file: JSON.stringify({ ...JSON.parse(shared.file), sheet }) };
 }

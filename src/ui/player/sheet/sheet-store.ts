@@ -7,6 +7,7 @@ import type { Sheet, SheetDocument, SheetPart } from '../../../course/sheets/she
 import type { PartVerdict } from '../../../protocol/sheet-trial.ts';
 import type { ChosenFile } from '../../components/chosen-files.ts';
 import { saveActivityDetails, useActivity } from '../../state/activity/activity.ts';
+import { addPublishedSource } from '../../state/published-texts.ts';
 import { noteUserWork } from '../../state/stored-work.ts';
 import { type PartEvent, type PartResult, type PartRun, reducePart } from './part-state.ts';
 import type { SavedSheet } from './saved-sheet.ts';
@@ -42,6 +43,12 @@ const NO_SHEET: SheetState = {
 };
 
 export const useSheet = create<SheetState>()(() => NO_SHEET);
+
+// The files of a fetched sheet are its author's. Those of a dropped folder may be the user's own.
+addPublishedSource(() => {
+  const { document, address } = useSheet.getState().open?.saved ?? {};
+  return [document?.source, document?.pages, address ? document?.folder : null];
+});
 
 export const sheetTitle = ({ title }: Sheet): string => title || t`Lab sheet`;
 

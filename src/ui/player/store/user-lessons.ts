@@ -91,12 +91,20 @@ export function findIdenticalLesson(lessons: readonly Lesson[], lesson: Lesson):
   return lessons.find((other) => fileOf(other) === file);
 }
 
-/** Stores a lesson under a new id, unless it is there already. Returns its id. */
+const RECEIVED_KEY = 'swarmscope.received-lessons';
+
+const receivedIds = (): string[] => readSetting(RECEIVED_KEY)?.split(' ') ?? [];
+
+/** False for a lesson of the course, of an assignment, or from a file or link. */
+export const isWrittenHere = (lesson: Lesson): boolean => isUserLesson(lesson) && !receivedIds().includes(lesson.id);
+
+/** Stores a lesson from a file or link under a new id, unless it is there already. Returns its id. */
 export function addUserLesson(lesson: Lesson): string {
   const copy = findIdenticalLesson(useUserLessons.getState().lessons, lesson);
   if (copy) return copy.id;
   const id = newLessonId();
   saveUserLesson({ ...lesson, id });
+  writeSetting(RECEIVED_KEY, [...receivedIds(), id].join(' '));
   return id;
 }
 

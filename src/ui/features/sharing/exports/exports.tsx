@@ -60,9 +60,10 @@ export function Exports({ shared, hasPlaceholders }: { shared: Shared | null; ha
     });
   const saveSession = ({ at, file }: Shared) =>
     download(`swarmscope-${Math.round(at / 1e6)}s.json`, 'application/json', () => file);
-  const savePicture = () => download(`${baseName}.png`, 'image/png', () => untilPainted().then(() => stillPng()));
+  const savePicture = () =>
+    download(`${baseName}.png`, 'image/png', () => untilPainted().then(() => stillPng(undefined, mask)));
   const saveHandout = () => download('swarmscope-handout.html', 'text/html', buildHandout);
-  const saveSvg = () => download(`${baseName}.svg`, 'image/svg+xml', viewAsSvg);
+  const saveSvg = () => download(`${baseName}.svg`, 'image/svg+xml', () => viewAsSvg(mask));
   const saveEvents = () => download(`${baseName}-events.json`, 'application/json', () => eventLog(mask));
   const saveScript = () => download(`${baseName}.sh`, 'text/plain', () => realSwarmScript(mask));
   const saveCast = () =>

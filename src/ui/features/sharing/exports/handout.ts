@@ -3,6 +3,7 @@ import { t } from '@lingui/core/macro';
 import { i18n } from '#i18n';
 import { escapeHtml } from '../../../../lib/escape-html.ts';
 import { bookmarksOf, defaultName, goToBookmark, useBookmarks } from '../../../actions/bookmarks.ts';
+import { maskPrivateValues } from '../../../actions/mask-private-values.ts';
 import { shareCurrentState } from '../../../actions/share-link.ts';
 import { seekTo, setPlaying, showBranch } from '../../../actions/time-control.ts';
 import { qrCode, qrSvg } from '../../../components/qr-code.ts';
@@ -31,11 +32,14 @@ export async function buildHandout(): Promise<string> {
     before.setView(bookmark.view ?? before.view);
     await untilPainted();
     // A bookmark without a name of its own gets the page's caption. It is printed as text, so the picture has none.
-    const caption = bookmark.name === defaultName(bookmark.at) ? captionText() : bookmark.name;
+    const written = bookmark.name === defaultName(bookmark.at) ? captionText() : bookmark.name;
+    const { title: caption } = await maskPrivateValues({ title: written }, 'work');
     figures.push({
       at: bookmark.at,
       caption,
-      picture: (await stillCanvas(stage(), PICTURE_LONG_SIDE)).toDataURL('image/png'),
+      picture: (await stillCanvas(stage(), PICTURE_LONG_SIDE, (texts) => maskPrivateValues(texts, 'export'))).toDataURL(
+        'image/png',
+      ),
     });
   }
   if (useCluster.getState().branch !== before.branch) await showBranch(before.branch);

@@ -2,15 +2,16 @@
 import { palettes } from '../../../look/palette.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
 import { captionText } from '../../../views/canvas/export/frame.ts';
-import { stillSvg } from '../../../views/canvas/export/still.ts';
+import { type MaskTexts, stillSvg } from '../../../views/canvas/export/still.ts';
 import { untilPainted } from '../../../views/canvas/painted.ts';
 
-export async function viewAsSvg(): Promise<string> {
+export async function viewAsSvg(mask: MaskTexts): Promise<string> {
   await untilPainted();
   const { theme, snapshot, start: scenario } = useCluster.getState();
   const title = `${scenario?.title ?? 'Swarmscope'}, ${((snapshot?.now ?? 0) / 1e6).toFixed(1)} s`;
   const canvas = document.querySelector('#stage section[data-stage] canvas');
-  if (!canvas) return stillSvg(title);
+  if (!canvas) return stillSvg(title, mask);
   const { canvasSvg } = await import('./canvas-svg.ts');
-  return canvasSvg(canvas.getBoundingClientRect(), palettes[theme], title, captionText());
+  const [caption] = await mask([captionText()]);
+  return canvasSvg(canvas.getBoundingClientRect(), palettes[theme], title, caption!);
 }

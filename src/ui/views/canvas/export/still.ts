@@ -7,18 +7,36 @@ import { frameMarkup, openFrameRenderer, stage, viewArea } from './frame.ts';
 const BITMAP_WAIT_MS = 250;
 const UNSCROLLED = '#stage { transform: none !important }';
 
+/** Replaces the private values in the texts of a picture. */
+export type MaskTexts = (texts: string[]) => Promise<string[]>;
+
+/** A caption or a tooltip can quote a log line or an error. */
+async function masked(markup: string, mask: MaskTexts): Promise<string> {
+  const document = new DOMParser().parseFromString(markup, 'application/xml');
+  const nodes: Node[] = [];
+  for (const element of document.querySelectorAll('*:not(style)')) {
+    const labels = ['title', 'aria-label'].flatMap((name) => element.getAttributeNode(name) ?? []);
+    nodes.push(...labels, ...[...element.childNodes].filter(({ nodeType }) => nodeType === Node.TEXT_NODE));
+  }
+  const texts = await mask(nodes.map(({ nodeValue }) => nodeValue!));
+  if (nodes.every(({ nodeValue }, index) => nodeValue === texts[index])) return markup;
+  for (const [index, node] of nodes.entries()) node.nodeValue = texts[index]!;
+  return new XMLSerializer().serializeToString(document);
+}
+
 /** Returns the markup and size of the image, including what a low window has scrolled out of sight. */
-function markupAndSize(part: HTMLElement): [string, Size] {
+async function markupAndSize(part: HTMLElement, mask?: MaskTexts): Promise<[string, Size]> {
   const extraHeight = part === stage() ? 0 : stage().offsetHeight - stage().parentElement!.offsetHeight;
   const { width, height } = part.getBoundingClientRect();
   const size = { width: Math.floor(width), height: Math.floor(height * (1 + extraHeight / part.offsetHeight)) };
-  return [frameMarkup(part, { extraHeight }), size];
+  const markup = frameMarkup(part, { extraHeight });
+  return [mask ? await masked(markup, mask) : markup, size];
 }
 
 /** The canvas has `pixels` on its longer side, or else at least two for each pixel of the page. */
-export async function stillCanvas(part: HTMLElement, pixels?: number): Promise<HTMLCanvasElement> {
+export async function stillCanvas(part: HTMLElement, pixels?: number, mask?: MaskTexts): Promise<HTMLCanvasElement> {
   const renderer = await openFrameRenderer(UNSCROLLED);
-  const [markup, size] = markupAndSize(part);
+  const [markup, size] = await markupAndSize(part, mask);
   const image = await renderer.image(markup, size);
   const scale = pixels ? pixels / Math.max(size.width, size.height) : Math.max(2, devicePixelRatio);
   const [width, height] = [Math.round(size.width * scale), Math.round(size.height * scale)];
@@ -33,13 +51,13 @@ export async function stillCanvas(part: HTMLElement, pixels?: number): Promise<H
   return canvas;
 }
 
-export async function stillPng(pixels?: number): Promise<Blob> {
-  const canvas = await stillCanvas(viewArea(), pixels);
+export async function stillPng(pixels?: number, mask?: MaskTexts): Promise<Blob> {
+  const canvas = await stillCanvas(viewArea(), pixels, mask);
   const png = await new Promise<Blob | null>((resolve) => canvas.toBlob(resolve));
   if (!png) throw new Error(t`The browser cannot create an image of this size.`);
   return png;
 }
 
-export async function stillSvg(title: string): Promise<string> {
-  return (await openFrameRenderer(UNSCROLLED)).svg(...markupAndSize(viewArea()), title);
+export async function stillSvg(title: string, mask: MaskTexts): Promise<string> {
+  return (await openFrameRenderer(UNSCROLLED)).svg(...(await markupAndSize(viewArea(), mask)), title);
 }

@@ -1,66 +1,70 @@
 /**
- * Replaces many values in a text in one pass. The values never become a regular expression, whose size is limited and
- * whose error would print them all.
+ * Finds where a text repeats any of many values, in one pass. The values never become a regular expression, whose size
+ * is limited and whose error would print them all.
  */
+import type { Span } from './place.ts';
 
-export type Mask = (text: string) => string;
-
-/** Shorter values occur all over ordinary text, and are not replaced. */
-export const SHORTEST = 4;
+/** Shorter values occur all over ordinary text. */
+export const SHORTEST = 3;
 /** Any piece of a value that is twice this long is recognised. */
 const BLOCK = 12;
 /** The engine and the client cut a line without an ellipsis, but never before this many characters. */
 const EARLIEST_CUT = 200;
 
-type Match = [from: number, to: number, value: string];
+type Match = [from: number, to: number, spelling: string];
+type Finder = (text: string, at: number) => Match | null;
 
 /** Unlike `toLowerCase`, it keeps the length. */
 const lowerCase = (text: string): string => text.replace(/[A-Z]+/g, (letters) => letters.toLowerCase());
 
-/** A short value inside a longer word is a coincidence, unless it follows `mysql -p` or an escaped line break. */
+/** A word or a short value inside a longer name is a coincidence, unless it follows `mysql -p` or an escape sequence. */
 function standsAlone(text: string, from: number, to: number): boolean {
-  if (to - from >= 8) return true;
-  return (
-    /(^|[^a-z\d]|\s-p|^-p|\\n)$/i.test(text.slice(Math.max(0, from - 3), from)) && !/[a-z\d]/i.test(text[to] ?? '')
-  );
+  const value = text.slice(from, to);
+  if (value.length >= 8 && !/^([a-z]{1,10}|\d+)$/i.test(value)) return true;
+  const before = text.slice(Math.max(0, from - 4), from);
+  const isStart = !/(\w[.-]?|\/)$/.test(before) || /(\s-p|^-p|\\n|\[\d*[A-Za-z]|\w\/)$/.test(before);
+  return isStart && !/^[.-]?\w/.test(text.slice(to, to + 2));
 }
 
+/** True if the value is in the text, and not only inside a longer word. */
 export function occursIn(text: string, value: string): boolean {
   for (let at = text.indexOf(value); at >= 0; at = text.indexOf(value, at + 1))
-    if (standsAlone(text, at, at + value.length)) return true;
+    if (!/\w/.test(text.charAt(at - 1) + text.charAt(at + value.length))) return true;
   return false;
 }
 
-/** For files and requests, which hold a value whole. */
-export function replaceValues(replacements: ReadonlyMap<string, string>): Mask {
-  const whole = wholeValues(replacements);
-  return (text) => replaceMatches(text, replacements, (at) => whole(text, at));
+/** The ways in which JSON, YAML, `.env`, a shell, a terminal and a URL spell a value. */
+export function spellingsOf(value: string): string[] {
+  const json = JSON.stringify(value).slice(1, -1);
+  const quoted = [value, json, ...["'\\''", "''", "\\'"].map((quote) => value.replaceAll("'", quote))];
+  const dollars = quoted.flatMap((text) => ['$', '$$', '\\$'].map((dollar) => text.split('$').join(dollar)));
+  const url = encodeURIComponent(value.replace(/\p{Cs}/gu, '\ufffd'));
+  return [...new Set([...dollars, value.replaceAll('\n', '\r\n'), url, url.replaceAll('%20', '+')])];
+}
+
+export type FindOccurrences = (text: string) => Span[];
+
+/** For files and requests, which hold a value whole. `values` has the value of each spelling. */
+export function wholeOccurrences(values: ReadonlyMap<string, string>): FindOccurrences {
+  const whole = wholeValues(values);
+  return (text) => spansOf(text, values, [whole]);
 }
 
 /** For what programs print: there a value may be in another case, wrapped, or cut off. */
-export function replaceInOutput(given: ReadonlyMap<string, string>): Mask {
-  const replacements = new Map([...given].map(([value, name]) => [lowerCase(value), name]));
-  const finders = [wholeValues(replacements), pieces([...replacements.keys()]), cutValues([...replacements.keys()])];
-  return (original) => {
-    const text = lowerCase(original);
-    return replaceMatches(original, replacements, (at) =>
-      finders.reduce<Match | null>((match, find) => match ?? find(text, at), null),
-    );
-  };
+export function printedOccurrences(given: ReadonlyMap<string, string>): FindOccurrences {
+  const values = new Map([...given].map(([spelling, value]) => [lowerCase(spelling), value]));
+  const finders = [wholeValues(values), pieces([...values.keys()]), cutValues([...values.keys()])];
+  return (text) => spansOf(lowerCase(text), values, finders);
 }
 
-type Finder = (text: string, at: number) => Match | null;
-
-function replaceMatches(text: string, names: ReadonlyMap<string, string>, find: (at: number) => Match | null): string {
-  if (names.size === 0) return text;
-  let [result, done] = ['', 0];
-  for (let at = 0; at < text.length; at = Math.max(at + 1, done)) {
-    const match = find(at);
-    if (!match) continue;
-    result += text.slice(done, match[0]) + names.get(match[2]);
-    done = match[1];
+function spansOf(text: string, values: ReadonlyMap<string, string>, finders: readonly Finder[]): Span[] {
+  const spans: Span[] = [];
+  if (values.size === 0) return spans;
+  for (let at = 0; at < text.length; at = Math.max(at + 1, spans.at(-1)?.to ?? 0)) {
+    const match = finders.reduce<Match | null>((found, find) => found ?? find(text, at), null);
+    if (match) spans.push({ from: match[0], to: match[1], value: values.get(match[2])! });
   }
-  return result + text.slice(done);
+  return spans;
 }
 
 /** Groups the values by their first characters, the longest first. */

@@ -1,0 +1,78 @@
+/** The third rule: a word is private unless it is plainly harmless. */
+import type { PlaceKind, Span } from './place.ts';
+
+/** Quotes, brackets and separators end a word. Other punctuation may be part of a password. */
+const WORD = /(?:\\[nrt]|\x1b\[[?\d;]*[A-Za-z])|([^\s\p{Cc}"'`=,;&|()<>[\]{}:/@?\\“”„…]+)/gu;
+const PLAIN = /^(\p{Lu}?\p{Ll}{1,9}|\p{Lu}{1,10}|\p{Lo}{1,10})$/u;
+/** A quantity, a duration, a version such as `v2`, or a date's `01T12`. */
+const NUMBER =
+  /^(\d{1,15}([kmgt]i?b?|[bx]|[nuµm]?s|px|r?em|pt|v[hw]|st|nd|rd|th|Z)?|(\d+[dhms])+|[a-z]\d{1,2}|\d\dT\d\d)$/i;
+const FLAG = /^(--?[a-z]+(?:[.-][a-z]+\d?)*|-[a-zA-Z]{1,5}\d{0,4}|-X[a-z]{2,3}\d+[kmgKMG])$/;
+/** A host or a file. */
+const DOTTED = /\.([a-z]{2,4}|local|localhost|internal|example|cloud|template|properties)$/;
+const REFERENCE = /\$+[A-Z_][A-Z\d_]*(?![a-z])/g;
+const EMAIL = /(?<![\w.+:/-])[\w.+-]{1,64}@(?!example\.)[a-z\d-]{1,63}(?:\.[a-z\d-]{1,63})*\.[a-z]{2,10}\b(?![:/])/gi;
+const IDS: Partial<Record<PlaceKind, RegExp>> = {
+  log: /^[a-f\d]{12}$/,
+  output: /^([a-f\d]{1,12}|[a-f\d]{64}|[a-z\d]{12}|[a-z\d]{25}|veth[a-f\d]+)$/,
+};
+
+/** Says whether the cluster or published content has this word. */
+export type IsKnown = (word: string) => boolean;
+
+export const isPlainWord = (word: string): boolean => PLAIN.test(word);
+
+const trimmed = (word: string): string => /[\p{L}\d](?:.*[\p{L}\d])?/u.exec(word)?.[0] ?? '';
+const piecesOf = (word: string): string[] => word.match(/[\p{L}\d]+/gu) ?? [];
+
+/** Lists the words of a text, without the punctuation around them. */
+export const wordsOf = (text: string): string[] =>
+  [...text.matchAll(WORD)].flatMap(([, word]) => (word && trimmed(word)) || []);
+
+/** True for words that are joined as programmers join them: `proxy_pass`, `createServer`, `eu-west-1a` or `utf8`. */
+export function isIdentifier(word: string, isKnown: IsKnown = () => false): boolean {
+  return piecesOf(word).every((piece) => {
+    if (NUMBER.test(piece) || /^(\d{1,3}[a-z]|[a-z]\d\d?[a-z]|[a-f\d]{3}|[a-f\d]{6})$/.test(piece) || isKnown(piece))
+      return true;
+    const [, letters, digits] = /^(\p{L}+)(\d{0,3})$/u.exec(piece) ?? [];
+    if (letters === undefined || (digits && letters.length > 4 && !isKnown(letters))) return false;
+    const parts = letters.match(/\p{Lu}+(?!\p{Ll})|\p{Lu}?\p{Ll}+|\p{L}+/gu)!;
+    const isSpoken = (part: string): boolean =>
+      part.length <= 10 || (part.length <= 24 && !/[^aeiouyäöü]{5}/i.test(part));
+    return parts.every(isSpoken) && (parts.length <= 2 || letters.length / parts.length > 3);
+  });
+}
+
+/** What precedes the name of a variable, a field of a template, or a segment of a path. */
+const BEFORE_NAME = /(\$\{?|:\/\/[^\s?"']*\/|\{\{-? ?(\w+ )?|(^|[\s"'=:,(<>])[.~]{0,2}(\/[^\s"'=:,/]*)*\/)$/;
+
+/** Returns the words of a text that are not plainly harmless. */
+export function privateWordsIn(original: string, kind: PlaceKind, isKnown: IsKnown): Span[] {
+  // A variable's default is a word of its own.
+  const text = original.replace(/\$\{\w+:?-/g, ({ length }) => ' '.repeat(length));
+  const spans: Span[] = [];
+  for (const { 1: whole, index: from } of text.matchAll(WORD)) {
+    if (whole === undefined) continue;
+    const word = trimmed(whole.replace(REFERENCE, ''));
+    if (word === '' || PLAIN.test(word) || isKnown(word) || FLAG.test(whole)) continue;
+    const to = from + whole.length;
+    const before = text.slice(Math.max(0, from - 100), from);
+    const after = text.slice(to, to + 3);
+    if (/^sha\d+-/.test(word) || /\bsha\d+:$|(Host|Path)\w*\((`[^`]*`, *)*`[^`]*$/.test(before)) continue;
+    if (/^=[^=\s]/.test(after) && /^[A-Z][A-Z\d_]*$/.test(word)) continue;
+    const isName =
+      /^[$.-]/.test(whole) || /^(=(?!=)|:\s|":|\()/.test(after) || DOTTED.test(word) || BEFORE_NAME.test(before);
+    // A script or a Dockerfile sets variables too.
+    const isAssigned = /(?<![\w$])[A-Z][A-Z\d_]*=["']?$/.test(before);
+    const rest = piecesOf(word).filter((piece) => !IDS[kind]?.test(piece));
+    const isHarmless =
+      isName || (kind !== 'value' && !isAssigned)
+        ? isIdentifier(rest.join('.'), isKnown)
+        : rest.every((piece) => piece.length === 1 || NUMBER.test(piece));
+    if (!isHarmless) spans.push({ from, to: from + whole.replace(/\.+$/, '').length });
+  }
+  if (kind === 'value' && text.includes('@'))
+    for (const { 0: email, index: from } of text.matchAll(EMAIL))
+      if (!wordsOf(email).every(isKnown)) spans.push({ from, to: from + email.length });
+  return spans;
+}

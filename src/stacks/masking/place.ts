@@ -1,0 +1,45 @@
+/** A text's place says how strictly its words are judged. See README.md. */
+import type { SharedItem } from '../../protocol/import.ts';
+
+/**
+ * - `secret`: all of it is private.
+ * - `value`: a variable, argument, label or option. Each word is private unless it is plainly harmless.
+ * - `text`: code, a configuration or a command line. Identifiers and long words are harmless too.
+ * - `log`: what a real container has printed. Like `text`, with the ids of containers.
+ * - `output`: what Docker has printed. Like `text`, with all ids.
+ * - `echo`: it has no values of its own, but may repeat one.
+ * - `name`: a name, image, port or path of the cluster. Its words are harmless wherever they occur.
+ * - `file`: the places in it depend on what kind of file it is.
+ */
+export type PlaceKind = 'secret' | 'value' | 'text' | 'log' | 'output' | 'echo' | 'name' | 'file';
+
+/** What the user knows a value by. */
+export interface Holder {
+  kind: SharedItem['kind'];
+  name: string;
+}
+
+export interface Place {
+  kind: PlaceKind;
+  /** The name that the text is assigned to, or the path of a file. */
+  name?: string;
+  /** The arguments that precede an argument. */
+  before?: string;
+  holder?: Holder | undefined;
+  /** The text is in a stack file, where `$NAME` is filled in and `$$` is one `$`. */
+  isTemplate?: boolean;
+  /** The text is in an env file or the environment. */
+  isUnpublished?: boolean;
+}
+
+export type Rewrite = (text: string, place: Place) => string;
+
+/** A private part of a text. */
+export interface Span {
+  from: number;
+  to: number;
+  /** The value, if the text spells it differently. */
+  value?: string;
+  /** Returns what stands in the text for a placeholder, if that is not the placeholder itself. */
+  encode?(placeholder: string): string;
+}
