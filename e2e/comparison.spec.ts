@@ -1,8 +1,9 @@
 /** Two clusters side by side: one clock, differences listed and marked, and actions applied to both. */
+import { readFileSync } from 'node:fs';
 import AxeBuilder from '@axe-core/playwright';
 import { expect, type Frame } from '@playwright/test';
 import type { Snapshot } from '../src/protocol/snapshot.ts';
-import { type SwarmPage, test } from './support/swarm-page.ts';
+import { SwarmPage, test } from './support/swarm-page.ts';
 
 const panel = (swarm: SwarmPage) => swarm.page.getByRole('region', { name: 'Comparison', exact: true });
 const marks = (place: SwarmPage['page'] | Frame) =>
@@ -22,11 +23,23 @@ async function both(swarm: SwarmPage): Promise<[left: Snapshot, right: Snapshot]
   return [await swarm.snapshot(), await frame.evaluate(() => window.swarmscope.snapshot())];
 }
 
-async function find({ page }: SwarmPage, words: string): Promise<void> {
+/** Compares the default cluster, in branch 2, with branch 1, in which a command has run. */
+async function compareWithChange(swarm: SwarmPage, command: string): Promise<void> {
+  const { page } = swarm;
+  await swarm.open();
+  await swarm.advance(3);
+  await swarm.run('node1', command);
+  await swarm.advance(20);
+  await page.evaluate(() => window.swarmscope.time.look(2));
+  await swarm.run('node1', 'docker node update --label-add a=b node1');
+  await swarm.advance(40);
   await page.keyboard.press('Control+k');
-  await page.getByRole('dialog', { name: 'Search' }).getByRole('combobox').fill(words);
-  await page.getByRole('option', { name: words }).filter({ hasText: 'Compare' }).click();
+  await page.getByRole('dialog', { name: 'Search' }).getByRole('combobox').fill('Compare with branch 1');
+  await page.getByRole('option', { name: 'Compare with branch 1' }).click();
+  await expect(panel(swarm)).toBeVisible();
 }
+
+const FOUR_MANAGERS = 'docker node promote node4';
 
 /** Finds a row in the list of differences. */
 const line = (swarm: SwarmPage, what: string) =>
@@ -37,16 +50,14 @@ const line = (swarm: SwarmPage, what: string) =>
 
 test('3 vs. 4 managers: in the same partition, three keep a leader and four do not', async ({ swarm }) => {
   const { page } = swarm;
-  await swarm.open();
-  await find(swarm, '3 vs. 4 managers');
-  await expect(panel(swarm)).toBeVisible();
-  await swarm.page.evaluate(() => window.swarmscope.time.pause());
+  await compareWithChange(swarm, FOUR_MANAGERS);
   await expect(line(swarm, 'node4')).toHaveText(['worker', 'manager']);
   const frame = await otherSide(swarm);
   await expect.poll(() => marks(page)).toBe(1);
   await expect.poll(() => marks(frame)).toBe(1);
 
-  await panel(swarm).getByRole('button', { name: 'Partition node1 and node2 from the rest' }).click();
+  await panel(swarm).getByRole('checkbox', { name: 'Apply my actions to both sides' }).check();
+  await page.evaluate(() => window.swarmscope.fault('partition', 'node1', 'node2'));
   await swarm.advance(45);
   const [left, right] = await both(swarm);
   expect(left.now).toBe(right.now);
@@ -68,50 +79,29 @@ test('3 vs. 4 managers: in the same partition, three keep a leader and four do n
   expect(page.frame({ url: /beside/ })).toBeNull();
 });
 
-test('stop-first loses requests where start-first loses none @long', async ({ swarm }) => {
-  await swarm.open();
-  await swarm.more('Compare side by side');
-  await swarm.page.getByRole('button', { name: /^stop-first vs. start-first/ }).click();
-  await expect(panel(swarm)).toBeVisible();
-  await swarm.page.evaluate(() => window.swarmscope.time.pause());
-  await panel(swarm)
-    .getByRole('button', { name: /^Send 10 requests per second/ })
-    .click();
-  await swarm.advance(3);
-  await panel(swarm).getByRole('button', { name: 'Update web to nginx:1.27' }).click();
-  await expect
-    .poll(async () => (await both(swarm)).map((side) => side.services[0]!.image))
-    .toEqual(['nginx:1.27', 'nginx:1.27']);
-  await swarm.advance(20);
-  const lost = (await both(swarm)).map((side) => side.network!.loads[0]!.failed);
-  expect(lost[0]).toBeGreaterThan(5);
-  expect(lost[1]).toBe(0);
-  await expect(line(swarm, 'Failed requests').first()).toContainText('(No running task)');
-  await expect(line(swarm, 'Failed requests').last()).toContainText(/^0 of \d+/);
-});
+test('a link and a picture of a comparison have both sides', async ({ swarm, browser }) => {
+  const { page } = swarm;
+  await compareWithChange(swarm, FOUR_MANAGERS);
+  await otherSide(swarm);
+  const { address } = await page.evaluate(() => window.swarmscope.share());
+  await page.getByRole('button', { name: 'Share', exact: true }).click();
+  const saved = page.waitForEvent('download');
+  await page.getByRole('button', { name: 'Save a picture' }).click();
+  const png = readFileSync(await (await saved).path());
+  const sides = (await page.locator('#compared-sides').boundingBox())!;
+  expect(png.readUInt32BE(16) / 2).toBeCloseTo(sides.width, -1);
 
-test('ingress answers on every node, host mode only where a task runs @long', async ({ swarm }) => {
-  await swarm.open();
-  await find(swarm, 'ingress vs. host');
-  await expect(panel(swarm)).toBeVisible();
-  await swarm.page.evaluate(() => window.swarmscope.time.pause());
-  await panel(swarm)
-    .getByRole('button', { name: /^Send 10 requests per second/ })
-    .click();
-  await panel(swarm).getByRole('button', { name: 'Scale web to 6' }).click();
-  await expect.poll(async () => (await both(swarm)).map((side) => side.services[0]!.desired)).toEqual([6, 6]);
-  await swarm.advance(20);
-  await expect(line(swarm, 'web')).toHaveText(['6 of 6 running', '5 of 6 running']);
-  await expect(line(swarm, 'Failed requests').last()).toContainText('(Port not open)');
-  await expect(line(swarm, 'Failed requests').first()).toContainText(/^0 of/);
+  const reader = new SwarmPage(await browser.newPage());
+  await reader.openRunning(address);
+  await expect(panel(reader)).toContainText('Branch 2 vs. branch 1');
+  await expect(line(reader, 'node4')).toHaveText(['worker', 'manager']);
+  await reader.page.close();
 });
 
 test('differences are marked in every view, on both sides @long', async ({ swarm }) => {
   const { page } = swarm;
-  await swarm.open();
-  await find(swarm, 'ingress vs. host');
-  await expect(panel(swarm)).toBeVisible();
-  await page.evaluate(() => window.swarmscope.time.pause());
+  const hostMode = '--publish-rm 80 --publish-add mode=host,published=80,target=80';
+  await compareWithChange(swarm, `docker service update --replicas 3 ${hostMode} web`);
   const frame = await otherSide(swarm);
   // Ingress opens the port and has a load balancer on all five nodes. Host mode opens it only on the three with a task.
   await swarm.view('Network').click();
@@ -119,7 +109,6 @@ test('differences are marked in every view, on both sides @long', async ({ swarm
   await expect.poll(() => marks(page)).toBe(10);
   await expect.poll(() => marks(frame)).toBe(3);
 
-  await panel(swarm).getByRole('checkbox', { name: 'Apply my actions to both sides' }).uncheck();
   await page.evaluate(() => window.swarmscope.fault('power-off', 'node1'));
   await swarm.advance(45);
   const [left] = await both(swarm);
@@ -154,48 +143,18 @@ test('the History compares another branch with the current one @long', async ({ 
   await expect(panel(swarm).getByRole('checkbox', { name: 'Apply my actions to both sides' })).not.toBeChecked();
 });
 
-test('the dialog compares the same scenario with another seed @long', async ({ swarm }) => {
+test('axe finds nothing serious on both sides @long', async ({ swarm }) => {
   const { page } = swarm;
-  await swarm.open();
-  await swarm.more('Compare side by side');
-  await page.getByRole('spinbutton', { name: 'Seed' }).fill('77');
-  await page.getByRole('button', { name: 'Compare', exact: true }).click();
-  await expect(panel(swarm)).toContainText('seed 41 vs. seed 77');
-  await page.evaluate(() => window.swarmscope.time.pause());
-  await page.evaluate(() => window.swarmscope.fault('power-off', 'node1'));
-  await swarm.advance(40);
-  const sides = await both(swarm);
-  expect(sides.map(({ seed }) => seed)).toEqual([41, 77]);
-  expect(sides.map((side) => side.machines[0]!.power)).toEqual([false, false]);
-  expect(sides[0].now).toBe(sides[1].now);
-});
-
-test('axe finds nothing serious in the dialog and on both sides @long', async ({ swarm }) => {
-  const { page } = swarm;
-  await swarm.open();
+  await compareWithChange(swarm, FOUR_MANAGERS);
   const serious = async () => {
     const { violations } = await new AxeBuilder({ page }).analyze();
     return violations
       .filter(({ impact }) => impact === 'serious' || impact === 'critical')
       .map(({ id, nodes }) => `${id}: ${nodes[0]?.html}`);
   };
-  await swarm.more('Compare side by side');
-  expect(await serious()).toEqual([]);
-  await page.getByRole('button', { name: /^3 vs. 4 managers/ }).click();
   await expect(line(swarm, 'node4')).toHaveText(['worker', 'manager']);
   await otherSide(swarm);
   expect(await serious()).toEqual([]);
-});
-
-test('an unknown comparison in the URL is reported in the list of comparisons @long', async ({ swarm, page }) => {
-  await swarm.openRunning('?compare=nonsense');
-  const dialog = page.getByRole('dialog', { name: 'Compare side by side' });
-  const message = dialog.getByText('There is no comparison “nonsense”.');
-  await expect(message).toBeInViewport();
-  await page.keyboard.press('Escape');
-  await swarm.more('Compare side by side');
-  await expect(dialog).toBeVisible();
-  await expect(message).toHaveCount(0);
 });
 
 test.describe('on a phone', () => {
@@ -203,13 +162,12 @@ test.describe('on a phone', () => {
 
   test('a switch shows one side at a time @long', async ({ swarm }) => {
     const { page } = swarm;
-    await swarm.open();
-    await find(swarm, '3 vs. 4 managers');
-    const right = page.getByRole('tab', { name: '4 managers' });
+    await compareWithChange(swarm, FOUR_MANAGERS);
+    const right = page.getByRole('tab', { name: 'Branch 1' });
     await expect(right).toHaveAttribute('aria-selected', 'false');
-    await expect(page.getByTitle('The other side: 4 managers')).toBeHidden();
+    await expect(page.getByTitle('The other side: Branch 1')).toBeHidden();
     await right.tap();
-    await expect(page.getByTitle('The other side: 4 managers')).toBeVisible();
+    await expect(page.getByTitle('The other side: Branch 1')).toBeVisible();
     await expect(panel(swarm)).toContainText('4 of 4 managers, 3 needed');
   });
 });

@@ -100,7 +100,7 @@ test('a link to a lab sheet starts no cluster while the sheet is fetched @long',
   await expect(swarm.card('node1')).toBeVisible();
 });
 
-/** Returns a function that tells whether the page has asked its worker to load a scenario. Comparisons and shared sessions have other calls. */
+/** Returns a function that tells whether the page has asked its worker to load a scenario. Shared sessions have other calls. */
 async function watchForScenario(page: Page): Promise<() => Promise<boolean>> {
   await page.addInitScript(() => {
     const { postMessage } = Worker.prototype;
@@ -111,14 +111,6 @@ async function watchForScenario(page: Page): Promise<() => Promise<boolean>> {
   });
   return () => page.evaluate(() => sessionStorage.getItem('loaded') !== null);
 }
-
-test('a link to a comparison starts no other cluster @long', async ({ swarm, page }) => {
-  const hasLoaded = await watchForScenario(page);
-  await swarm.openRunning('./?compare=managers');
-  await expect(swarm.card('node1')).toBeVisible();
-  await expect(page.getByRole('main').locator('iframe')).toBeVisible();
-  expect(await hasLoaded()).toBe(false);
-});
 
 test('a link that contains a lab sheet starts no other cluster @long', async ({ swarm, page, browser }) => {
   await page.route('**/lab.md', (route) => route.fulfill({ body: '# Lab\n\n```sh\ndocker swarm init\n```\n' }));

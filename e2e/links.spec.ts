@@ -20,7 +20,6 @@ const ACTIVITIES: Record<string, [address: string, ...steps: Step[]]> = {
   homework: [packedAssignment('one'), enterName, (tab) => new HomeworkPage(tab.swarm).take('The leader dies'), work],
   'a sheet': [`?sheet=${TEACHER}lab.md`, work],
   'a talk': ['?scene=leader-dies'],
-  'a comparison': ['?compare=managers', work],
 };
 
 const titled =
@@ -48,7 +47,7 @@ const ADDRESSES: [address: string, kind: string, shows: Step, resumes?: string][
   [sample('saved-f9d5e415/1-sheet.link.txt'), 'sheet', titled(/a kiosk/)],
   ['?talk=class-45', 'talk', titled(/Swarm in 45/)],
   ['?scene=leader-dies', 'talk', titled(/The leader fails/)],
-  ['?compare=managers', 'comparison', titled(/3 vs. 4/)],
+  ['?compare=managers', 'free', ({ page }) => expect(page.getByRole('dialog')).toContainText('number of managers')],
 ];
 
 const FILES = {

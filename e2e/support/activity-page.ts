@@ -82,10 +82,11 @@ export class ActivityPage {
     await this.settle();
   }
 
-  async compare(preset: string): Promise<void> {
-    await this.page.getByRole('banner').getByRole('button', { name: 'More', exact: true }).click();
-    await this.page.getByRole('menuitem', { name: 'Compare side by side' }).click();
-    await this.page.getByRole('dialog').getByRole('button', { name: preset }).first().click();
+  async compareBranch(): Promise<void> {
+    await this.page.keyboard.press('Control+k');
+    await this.page.getByRole('dialog', { name: 'Search' }).getByRole('combobox').fill('Compare with branch');
+    const offered = this.page.getByRole('option', { name: /Compare with branch|End the comparison/ });
+    await offered.first().click();
     await expect(this.page.getByRole('dialog')).toBeHidden();
     await this.settle();
   }

@@ -111,7 +111,7 @@ export class WalkedBrowser extends ActivityPage implements WalkedPage {
       'start a lesson': () => this.start('Learn', pick(LESSONS)),
       'start homework': () => this.#takeHomework(pick([0, 1])),
       'start a talk': () => this.start('Teach', pick(['Swarm in 45', 'The leader fails'])),
-      'start a comparison': () => this.compare(shown.branches > 1 ? 'Branch ' : '3 vs. 4 managers'),
+      'start a comparison': async () => shown.branches > 1 && this.compareBranch(),
       'start over': () => this.#startOver(),
       leave: () => this.leave(),
       'next step': () => one(lesson.next),

@@ -76,6 +76,7 @@ import {
 } from './snapshot/highlights.ts';
 import { initialRecentMessages, RecentMessages, type RecentMessagesState } from './snapshot/recent-messages.ts';
 import { SnapshotBuilder } from './snapshot-builder.ts';
+import { type Luck, vary } from './vary.ts';
 
 /** The complete state of a simulation. Plain data. */
 export interface ClusterState {
@@ -611,6 +612,25 @@ export class Cluster {
   /** Draws the random numbers from this seed from now on. */
   reseed(seed: number): void {
     this.kernel.reseed(seed);
+  }
+
+  /** Like `reseed`, and also gives the timers another phase. */
+  vary(luck: Luck): void {
+    vary(this, luck);
+  }
+
+  /** Counts the failed requests of all load generators so far, without the cost of a snapshot. */
+  get failedRequests(): number {
+    const { ambientTotals, loads } = this.state.fabric;
+    return [...loads.values()].reduce(
+      (sum, load) => sum + (load.request.ambient ? 0 : load.failed),
+      ambientTotals.failed,
+    );
+  }
+
+  /** Set if the fault `election-spread` has replaced Swarm's own. */
+  get electionSpread(): number | undefined {
+    return this.hardware.state.electionSpread;
   }
 
   get rejectedRequests(): readonly number[] {

@@ -26,6 +26,7 @@ import { applyAddressFault, checkAddressFault, ETHERNET_MTU } from './hardware/h
 import { milliseconds, seconds } from './kernel/time.ts';
 import type { Machine } from './machine.ts';
 import { countMove, planRaftMove } from './raft-moves.ts';
+import { redrawElectionTimeouts } from './vary.ts';
 
 /** Applies a fault now. Malformed faults, unknown machines and faults that change nothing are refused with a reason. */
 export function applyFault(cluster: Cluster, given: Fault): FaultResult {
@@ -34,6 +35,11 @@ export function applyFault(cluster: Cluster, given: Fault): FaultResult {
   const fault = withoutUnknownFields(given);
   if (fault.kind === 'machine-create')
     return asInput(cluster, fault, whyNotCreate(cluster, fault), () => createMachine(cluster, fault));
+  if (fault.kind === 'election-spread')
+    return asInput(cluster, fault, null, () => {
+      cluster.hardware.state.electionSpread = fault.values;
+      redrawElectionTimeouts(cluster.machines);
+    });
   const names = hostsOfFault(fault);
   if ('machines' in fault && names.length === 0) return refused('invalid', 'at least one host must be named');
   const unknown = names.find((name) => cluster.machine(name)?.hardwareState.removed ?? !cluster.machine(name));
@@ -78,7 +84,9 @@ const changeAddress: Handler<'address-add' | 'address-remove'> = {
   perform: ({ hardwareState }, fault) => applyAddressFault(hardwareState, fault),
 };
 
-const HANDLERS: { readonly [Kind in Exclude<FaultKind, 'machine-create' | RaftMove['kind']>]: Handler<Kind> } = {
+const HANDLERS: {
+  readonly [Kind in Exclude<FaultKind, 'machine-create' | 'election-spread' | RaftMove['kind']>]: Handler<Kind>;
+} = {
   'power-off': {
     refuse: ({ name, hardwareState }) => !hardwareState.power && `${name} is already powered off`,
     perform: (machine) => machine.powerOff(),

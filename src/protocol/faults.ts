@@ -163,6 +163,11 @@ export const FAULTS = {
     text('container', "a container's name or id"),
     defaulted(whole('exitCode', 0, 255), 137),
   ],
+  /**
+   * Managers draw their election timeouts from this many values, one tick apart. Swarm has 10, and 1 leaves no
+   * randomness. Simplified: Docker has no such setting.
+   */
+  'election-spread': [whole('values', 1, 100)],
   /** The election timer of a follower or candidate runs out now. */
   'raft-timeout': [machine],
   /** A leader gets `docker node update --label-add x=N` for its own node, which makes one entry. N counts up. */

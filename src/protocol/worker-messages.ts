@@ -32,6 +32,7 @@ import type { LiveReads, TerminalWaits } from './terminal-time.ts';
 import type { PastAction, UndoState, UserAction } from './undo.ts';
 import type { Verdict } from './verdict.ts';
 import type { ProxiedRoute, WebRoute } from './web-route.ts';
+import type { Answer, Circumstances, Inquiry, Question, Repeatable, Run, RunRef, WatchedSpan } from './what-if.ts';
 
 /** The switches of auto speed. It slows down for elections and scheduling decisions, and skips idle waits. */
 export type PaceChange = 'elections' | 'scheduling' | 'waiting';
@@ -81,18 +82,23 @@ export interface BranchView {
   end: Micros;
 }
 
-/** One side of a new comparison: its scenario and its setup commands. */
-export interface ComparedStart {
-  start: Start;
-  commands?: readonly { host: string; command: string }[];
+/** The other side of a comparison: another branch, the one in the opened autosave, or the cluster of a link. */
+export type CompareWith = { autosaved: true } | { branch: number } | { link: string };
+
+/** A comparison as a link or a file holds it, beside the session of its left side. */
+export interface Compared {
+  title: string;
+  about: string;
+  left: string;
+  right: string;
+  with: Exclude<CompareWith, { autosaved: true }>;
 }
 
-/** The other side of a comparison: another branch, the one in the opened autosave, or a new scenario for each side. */
-export type CompareWith =
-  | { autosaved: true }
-  | { branch: number }
-  /** `settleSeconds` is how long both sides run after their setup commands. */
-  | { left: ComparedStart; right: ComparedStart; settleSeconds: number };
+/** What the page showed over or beside a shared session. */
+export interface SharedScreen {
+  whatIf?: Inquiry | undefined;
+  compared?: Compared | undefined;
+}
 
 /** Result of advancing by hand. */
 export interface AdvanceResult {
@@ -188,6 +194,18 @@ interface Calls {
   'failure-test'(call: FailureTestOptions): { report: FailureReport | null };
   /** The files that a problem's fix in the latest failure test changes, as they were tested and with the fix. */
   'fixed-files'(call: { problem: string }): { before: Record<string, string>; after: Record<string, string> };
+  /**
+   * Answers a question on copies, while time goes on. With a `ticket`, it posts `what-if-progress`, and `what-if-stop`
+   * cancels it, as it does the next two calls. Then the result is null.
+   */
+  'what-if'(call: { question: Question; ticket?: number }): { answer: Answer | null };
+  'what-if-circumstances'(call: { question: Question }): { circumstances: Circumstances | null };
+  /** Shows one or two runs on a shared clock, each through a port of its own (`beside`). No dots end that. */
+  'what-if-watch'(call: { question: Question; dots: readonly RunRef[] }): {
+    watched: { span: WatchedSpan; run: Run }[] | null;
+  };
+  /** The actions up to the playhead that a question can be about, the latest first. */
+  'what-if-actions'(): { actions: Repeatable[] };
   /** Tries one of a lesson's checks on a copy of the shown simulation. */
   try(call: { check: object }): { verdict: Verdict };
   /** Plays a lesson's actions on a copy of the shown simulation, to see whether all these checks then hold. */
@@ -254,7 +272,13 @@ interface Calls {
    * part of the URL that follows `#s=`, and `file` is the same session as JSON. `published` is the lesson or sheet
    * that someone else wrote, and `needed` names the private values whose placeholders change what happens.
    */
-  share(call: { lens: string; marks?: readonly SavedBookmark[]; privateValues?: KeptValues; published?: unknown }): {
+  share(call: {
+    lens: string;
+    marks?: readonly SavedBookmark[];
+    privateValues?: KeptValues;
+    published?: unknown;
+    screen?: SharedScreen;
+  }): {
     link: string;
     file: string;
     at: Micros;
@@ -274,6 +298,7 @@ interface Calls {
     lens: string | null;
     hash: string;
     marks?: readonly SavedBookmark[];
+    screen?: SharedScreen | undefined;
     kept?: AutosaveOutcome;
     /** The source, if its replay was cancelled. */
     cancelled?: SessionSource;
@@ -372,6 +397,7 @@ export type PageMessage =
   /** The page may be about to close, so a save that was put off is due now. */
   | { type: 'save-now' }
   | { type: 'failure-test-stop' }
+  | { type: 'what-if-stop' }
   /** Cancels the replay of an autosave, or the forming of a new cluster. */
   | { type: 'open-stop' }
   /** The page has drawn everything up to this sequence number, so the worker may send the next delta. */
@@ -388,6 +414,8 @@ export interface SnapshotPace {
 /** Page to worker, with a port that then receives the other side of the comparison. */
 export interface ComparisonMessage {
   type: 'beside';
+  /** Asks for one of the runs of `what-if-watch` instead. */
+  watched?: number;
 }
 
 /** Page to worker: asks for a sign of life. The worker sends the same message back, and no session sees it. */
@@ -471,6 +499,7 @@ export type WorkerMessage =
   | { type: 'opening'; world: OpeningWorld | null }
   | { type: 'sheet-verdict'; run: string; verdict: PartVerdict }
   | { type: 'failure-test-progress'; progress: FailureTestProgress }
+  | { type: 'what-if-progress'; ticket: number; answer: Answer }
   /** The cluster continues in this autosave entry. */
   | { type: 'entry'; id: string }
   /** This autosave entry is written; with `hasUnsaved`, others are not. `actedAt` is 0 until the user acts here. */

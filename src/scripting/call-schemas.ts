@@ -2,11 +2,13 @@
  * Schemas for the arguments of each call to a session. A session trusts its callers and stops the simulation on an
  * internal error, so calls from a socket or from another program are checked first. The page does not load this file.
  */
+
 import * as v from 'valibot';
 import { malformedFault, withoutUnknownFields } from '../protocol/fault-checks.ts';
 import type { Fault } from '../protocol/faults.ts';
 import { MASKED_AS } from '../protocol/import.ts';
 import type { Start } from '../protocol/start.ts';
+import { dotsSchema, questionSchema, screenSchema } from '../protocol/what-if-schema.ts';
 import type { PageCall } from '../protocol/worker-messages.ts';
 import { isTexts } from './options.ts';
 
@@ -114,11 +116,6 @@ const start: v.GenericSchema<unknown, Start> = v.pipe(
     'Two hosts have the same name or address',
   ),
 );
-
-const comparedStart = v.looseObject({
-  start,
-  commands: v.optional(v.array(v.looseObject({ host: text, command: text }))),
-});
 
 /** Chooses a member of a union by a look at the value, so that an error names the wrong field. */
 function either(isFirst: (value: unknown) => boolean, first: v.GenericSchema, second: v.GenericSchema) {
@@ -256,13 +253,7 @@ const CALLS: Readonly<Record<PageCall['call'], v.ObjectEntries>> = {
     ]),
   },
   branch: { id: integer() },
-  compare: {
-    with: either(
-      (value) => v.is(v.object({ branch: v.unknown() }), value),
-      only({ branch: integer() }),
-      only({ left: comparedStart, right: comparedStart, settleSeconds: v.pipe(nonNegative, v.maxValue(3600)) }),
-    ),
-  },
+  compare: { with: v.union([only({ branch: integer() }), only({ link: text })]) },
   'compare-end': {},
   'compare-both': { on: flag },
   'stop-at': { conditions: v.array(text) },
@@ -272,6 +263,10 @@ const CALLS: Readonly<Record<PageCall['call'], v.ObjectEntries>> = {
     maxOutage: v.optional(v.pipe(v.number(), v.minValue(0))),
     failOn: v.optional(v.picklist(['error', 'risk'])),
   },
+  'what-if': { question: questionSchema, ticket: v.optional(integer()) },
+  'what-if-circumstances': { question: questionSchema },
+  'what-if-watch': { question: questionSchema, dots: dotsSchema },
+  'what-if-actions': {},
   'fixed-files': { problem: text },
   try: { check: v.looseObject({}) },
   'list-files': {},
@@ -314,6 +309,7 @@ const CALLS: Readonly<Record<PageCall['call'], v.ObjectEntries>> = {
     marks: v.optional(marks),
     privateValues: v.optional(v.union([flag, v.literal('needed')])),
     published: v.optional(v.unknown()),
+    screen: v.optional(screenSchema),
   },
   mask: { value: v.nonOptional(v.unknown()), as: v.picklist(MASKED_AS), published: v.optional(v.unknown()) },
   'proxied-routes': {},

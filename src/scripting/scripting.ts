@@ -9,6 +9,7 @@ import type { Fault, FaultArguments, FaultKind, FaultResult } from '../protocol/
 import type { Deployment, DeployOptions, ImportRequest } from '../protocol/import.ts';
 import type { Snapshot } from '../protocol/snapshot.ts';
 import type { Start } from '../protocol/start.ts';
+import type { Figures } from '../protocol/what-if.ts';
 import type {
   AdvanceResult,
   CallKind,
@@ -35,6 +36,20 @@ export type Condition = ((snapshot: Snapshot) => unknown) | 'converged' | (strin
 
 /** `name` and `assumptions` are present if a stack file was imported. */
 export type ImportResult = Pick<Deployment, 'notes'> & Partial<Deployment>;
+
+export interface WhatIfOptions {
+  /** The commands of each variant, by its name. Without any, the result shows how much was luck. */
+  changes?: Readonly<Record<string, readonly string[]>>;
+  /** The runs of each variant. The default is 50. */
+  runs?: number;
+}
+
+export interface WhatIfResult {
+  /** The first is the unchanged cluster. */
+  variants: { name: string; runs: Omit<Figures, 'falseAlarms'>[] }[];
+  /** What a reader of the figures must know, such as that a change has moved the tasks away from the fault. */
+  notes: string[];
+}
 
 export interface Scripting {
   /** Runs a command line on a host and waits, in virtual time, until it is done or its timeout has passed. */
@@ -84,6 +99,8 @@ export interface Scripting {
   waitFor(condition: Condition, options?: WaitOptions): Promise<Snapshot>;
   /** Fails nodes, crashes tasks and updates services on copies of this swarm, which itself does not change. */
   failureTest(options?: FailureTestOptions): Promise<FailureReport>;
+  /** Repeats the latest action on copies of this swarm, without and with each change. The swarm itself does not change. */
+  whatIf(options?: WhatIfOptions): Promise<WhatIfResult>;
 }
 
 /** How scripts reach a session. The page also updates its own state in some of these. */
@@ -146,6 +163,7 @@ export function createScripting(port: ScriptingPort): Scripting {
     deploy: async (paths, options) => (await loadStacks()).deploy(port, paths, options),
     waitFor: async (condition, options) =>
       (await retrying(() => import('./wait-for.ts'))).waitFor(call, condition, options),
+    whatIf: async (options) => (await retrying(() => import('./what-if.ts'))).whatIf(call, options),
     async failureTest(options) {
       checkOptions('failureTest', options, ['maxOutage', 'failOn']);
       const { report } = await call({ call: 'failure-test', ...options });

@@ -62,8 +62,9 @@ export function receive(event: Message): Promise<void> | void {
 function dispatch(event: Message): void {
   if (event.data.type === 'ping') return self.postMessage(event.data);
   if (event.data.type !== 'beside') return page.receive(event.data);
+  const { watched } = event.data;
   for (const port of event.ports) {
-    const beside = session.attachToFollower((message) => port.postMessage(message));
+    const beside = session.attachToFollower((message) => port.postMessage(message), watched);
     port.onmessage = ({ data }: MessageEvent<PageMessage>) => beside?.receive(data);
   }
 }

@@ -52,6 +52,7 @@ const FAULT_CHANGES: Record<FaultKind, Changes> = {
   'machine-create': { host: YES },
   'machine-remove': { host: NO },
   'container-crash': {},
+  'election-spread': {},
   'raft-timeout': {},
   'raft-write': { labels: null },
   'raft-hold': {},

@@ -9,6 +9,7 @@ import type { Snapshot } from '../../protocol/snapshot.ts';
 /** Returns the label of the button that causes the fault. */
 export function faultLabel(fault: Fault): string {
   if (isRaftMove(fault)) return raftMoveLabel(fault);
+  if (fault.kind === 'election-spread') return t`Change the spread of election timeouts`;
   if ('from' in fault) return linkFaultLabel(fault);
   if ('machines' in fault) {
     const nodes = fault.machines.join(', ');

@@ -3,7 +3,9 @@
  * cluster and its history, hints for mistakes, and a solution that "Show me" and the tests run. Any way of meeting the
  * goals counts. The field `lens` is the view that is shown, and a move is one action (`move.ts`).
  */
+
 import type { Start } from '../../protocol/start.ts';
+import type { Inquiry } from '../../protocol/what-if.ts';
 import { type Block, plainText } from './blocks.ts';
 import type { Check } from './check.ts';
 import { type Move, parseMove } from './move.ts';
@@ -132,6 +134,8 @@ export interface Prediction {
   feedback?: readonly string[];
   /** The action that shows the answer is in the next step, so the verdict comes there. */
   verdict?: 'next';
+  /** The question to What if that shows the answer. */
+  experiment?: Inquiry;
 }
 
 /** The indexes of the correct answers, in ascending order. */

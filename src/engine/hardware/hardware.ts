@@ -145,6 +145,8 @@ export interface HardwareState {
   stalls: Stalls;
   /** Present while the user delivers the Raft messages. */
   raftHold?: RaftHold;
+  /** Set by `election-spread`. */
+  electionSpread?: number;
   /** The value of the latest `raft-write`. */
   lastWritten?: number;
   /** Present once the experiment without the commit rule has had an effect. */

@@ -199,6 +199,15 @@ export class Kernel {
     else state.rates.set(group, { rate, except });
   }
 
+  /** Moves each pending event for which `delayOf` returns a time from now. */
+  moveEvents(delayOf: (kind: string, group: string) => Micros | null): void {
+    const { queue, now } = this.state;
+    for (const event of [...queue.soon.splice(0), ...queue.later.splice(0)].sort((a, b) => a.seq - b.seq)) {
+      event.at = now + (delayOf(event.kind, event.incarnation.group) ?? event.at - now);
+      enqueue(queue, event, now);
+    }
+  }
+
   /** How fast a group's clock runs. */
   rateOf(group: string): number {
     return this.state.rates.get(group)?.rate ?? 1;

@@ -157,7 +157,8 @@ export class RaftNode extends DaemonPart {
         // Pre-vote (thesis 9.6) is off in SwarmKit.
         preVote: settings.preVote ?? false,
         experiment: this.experiment,
-        random: (n: number) => kernel.random(elections, String(state.raft.term)).int(n),
+        random: (n: number) =>
+          kernel.random(elections, String(state.raft.term)).int(this.hardware.state.electionSpread ?? n),
       }),
       state.raft,
     );

@@ -15,7 +15,14 @@ export type { Finding } from '../../protocol/finding.ts';
 export type { Assumption, AssumptionKind, Deployment, DeployOptions, ImportRequest } from '../../protocol/import.ts';
 export type { Snapshot } from '../../protocol/snapshot.ts';
 export type { AdvanceResult, RunResult } from '../../protocol/worker-messages.ts';
-export type { Condition, ImportResult, RunOptions, WaitOptions } from '../../scripting/scripting.ts';
+export type {
+  Condition,
+  ImportResult,
+  RunOptions,
+  WaitOptions,
+  WhatIfOptions,
+  WhatIfResult,
+} from '../../scripting/scripting.ts';
 export type { Start };
 
 export type Swarm = Scripting;

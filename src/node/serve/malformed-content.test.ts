@@ -53,10 +53,8 @@ const calls: PageCall[] = [
   { call: 'look', target: { before: 1 } },
   { call: 'branch', id: 0 },
   { call: 'compare', with: { branch: 1 } },
-  {
-    call: 'compare',
-    with: { left: { start, commands: [{ host, command: 'true' }] }, right: { start }, settleSeconds: 0 },
-  },
+  { call: 'compare', with: { link: '2.x' } },
+  { call: 'what-if', question: { subject: { is: 'history', from: 0, to: 1 }, changes: [], runs: 1 } },
   { call: 'stop-at', conditions: ['leader changes'] },
   { call: 'events', from: 1, limit: 1, object: 'machine:node1' },
   { call: 'make-fit', task: 'web.1', machine: host },
@@ -188,9 +186,8 @@ test('a start that cannot be formed leaves the cluster running', async () => {
   expect(await crashesAfter({ type: 'call', id: 1, call })).toEqual([]);
 });
 
-test('a comparison with a command for an unknown host leaves the cluster running', async () => {
-  const left = { start, commands: [{ host: 'nobody', command: 'true' }] };
-  const call: PageCall = { call: 'compare', with: { left, right: { start }, settleSeconds: 0 } };
+test('a comparison with a broken link leaves the cluster running', async () => {
+  const call: PageCall = { call: 'compare', with: { link: '2.x' } };
   expect(await crashesAfter({ type: 'call', id: 1, call })).toEqual([]);
 });
 

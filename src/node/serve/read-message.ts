@@ -48,6 +48,7 @@ const MESSAGES: Readonly<Record<PageMessage['type'], v.ObjectEntries>> = {
   view: { entry: text, view },
   'open-stop': {},
   'failure-test-stop': {},
+  'what-if-stop': {},
   drawn: { sequence: integer() },
 };
 

@@ -1,7 +1,8 @@
 /** A copy of a cluster that records its inputs, so that the same run can be repeated in the cluster itself. */
 
-import type { ApiMethod, ApiResponse } from '../../protocol/api.ts';
-import type { Micros } from '../../protocol/events.ts';
+import type { ApiMethod, ApiRequest, ApiResponse } from '../../protocol/api.ts';
+import type { Micros, TraceEvent } from '../../protocol/events.ts';
+import { type Fault, type FaultResult, withReachable } from '../../protocol/faults.ts';
 import type { LoadOrder } from '../../protocol/network-call.ts';
 import type { SandboxPlatform } from '../simulation/platform.ts';
 import { type RecordedRun, recordedRun } from '../simulation/recorded-run.ts';
@@ -61,11 +62,22 @@ export class Trial {
   }
 
   async advance(span: Micros): Promise<void> {
-    for (let left = span; left > 0; left -= SECOND) {
-      this.world.advance(this.world.now + Math.min(left, SECOND));
-      this.world.takeEvents();
-      await this.#yieldIfDue();
-    }
+    for (let left = span; left > 0; left -= SECOND) await this.step(Math.min(left, SECOND));
+  }
+
+  /** Advances in one go, and returns the trace events since the last step. */
+  async step(span: Micros): Promise<TraceEvent[]> {
+    this.world.advance(this.world.now + span);
+    const events = this.world.takeEvents();
+    await this.#yieldIfDue();
+    return events;
+  }
+
+  fault(given: Fault): FaultResult {
+    const fault = withReachable(given, true);
+    const result = this.world.fault(fault);
+    if (result.ok) this.note({ kind: 'fault', fault });
+    return result;
   }
 
   apply(input: SessionInput): void {
@@ -75,7 +87,11 @@ export class Trial {
 
   /** Returns the request's id. */
   write(host: string, method: ApiMethod, path: string, query: Record<string, string> = {}, body?: unknown): number {
-    const request = { method, path, query, ...(body !== undefined && { body }) };
+    return this.send(host, { method, path, query, ...(body !== undefined && { body }) });
+  }
+
+  /** Returns the request's id. */
+  send(host: string, request: ApiRequest): number {
     const id = this.world.request(host, request);
     this.note({ kind: 'request', id, host, request });
     return id;

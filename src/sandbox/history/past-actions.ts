@@ -18,19 +18,27 @@ const EFFECTS = 30;
 
 const isInput = isKind('input.request', 'input.fault');
 
-export function pastActions({ actions: { done }, recording: { inputs }, world }: Branch): PastAction[] {
+/** With the index in the recording at which its inputs begin. */
+type IndexedAction = PastAction & { firstInput: number };
+
+export const pastActions = (branch: Branch): PastAction[] =>
+  indexedActions(branch).map(({ action, after, at }) => ({ action, after, at }));
+
+export function indexedActions({ actions: { done }, recording: { inputs }, world }: Branch): IndexedAction[] {
   const first = 1 - countUserInputs(inputs.slice(0, 1));
-  const unlogged = inputs.slice(first, done[0]?.position.inputs).filter(isChange);
+  const unlogged = [...inputs.slice(0, done[0]?.position.inputs).entries()].filter(
+    ([index, input]) => index >= first && isChange(input),
+  );
   return [
     ...(unlogged.length > 0 ? inferred(unlogged, [...world.events()]) : []),
-    ...done.map(({ action, after, position: { at } }) => ({ action, after, at })),
+    ...done.map(({ action, after, position }) => ({ action, after, at: position.at, firstInput: position.inputs })),
   ];
 }
 
-function inferred(inputs: readonly RecordedInput[], events: readonly TraceEvent[]): PastAction[] {
-  const actions: PastAction[] = [];
+function inferred(inputs: readonly [number, RecordedInput][], events: readonly TraceEvent[]): IndexedAction[] {
+  const actions: IndexedAction[] = [];
   let [next, lastAt] = [0, 0];
-  for (const input of inputs) {
+  for (const [firstInput, input] of inputs) {
     const { at, kind } = input;
     const precedes = (event: TraceEvent): boolean => event.at < at || (event.at === at && !isInput(event));
     while (next < events.length && precedes(events[next]!)) next++;
@@ -42,7 +50,7 @@ function inferred(inputs: readonly RecordedInput[], events: readonly TraceEvent[
     const action = actionOf(input, end < 0 ? following : following.slice(0, end));
     if (!action) continue;
     const continues = at - lastAt < SAME_COMMAND && deepEqual(action, actions.at(-1)?.action);
-    if (!continues) actions.push({ action, after, at });
+    if (!continues) actions.push({ action, after, at, firstInput });
     lastAt = at;
   }
   return actions;

@@ -171,6 +171,11 @@ export class TimeTravel {
     return other.shown;
   }
 
+  /** Returns a copy of the current branch at a position. */
+  copyAt(position: Position): World {
+    return replayUpTo(this.#current, position).world;
+  }
+
   #lookAtPosition(position: Position): void {
     this.lookNow();
     if (isBefore(position, this.position)) this.#past = replayUpTo(this.#current, position);

@@ -8,6 +8,7 @@ import type { Micros } from '../../protocol/events.ts';
 import type { Outcome } from '../../protocol/replay.ts';
 import type { FollowedPlace } from '../../protocol/request-story.ts';
 import type { Start } from '../../protocol/start.ts';
+import type { SharedScreen } from '../../protocol/worker-messages.ts';
 import type { MemoryFilesData } from '../../shell/os/memory-files.ts';
 import type { Position, RecordedInput } from '../simulation/recording.ts';
 
@@ -33,7 +34,7 @@ export interface SavedBranch extends SavedRun {
 }
 
 /** A session up to the position that was shown. */
-export interface SavedSession extends SavedRun {
+export interface SavedSession extends SavedRun, SharedScreen {
   /** The format. */
   swarmscope: 1 | 2;
   start: Start;

@@ -13,6 +13,7 @@ import { ASSUMPTION_KINDS } from '../../protocol/import.ts';
 import { MAX_DECISIONS, MAX_DRAW_POSITION } from '../../protocol/replay.ts';
 import { EXAMPLE_NAMES, MAX_HOSTS, UPDATE_STATES } from '../../protocol/start.ts';
 import { jsonObject } from '../../protocol/untrusted.ts';
+import { screenSchema } from '../../protocol/what-if-schema.ts';
 
 const MAX_REPLICAS = 50_000;
 
@@ -192,6 +193,7 @@ export const sessionSchema = v.object({
   start,
   branches: v.optional(v.array(v.unknown())),
   branch: v.optional(v.pipe(count(), v.minValue(1))),
+  ...screenSchema.entries,
 });
 
 export const branchSchema = v.object({

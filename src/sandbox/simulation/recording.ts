@@ -5,6 +5,7 @@
  */
 
 import type { AdvanceOptions } from '../../engine/cluster.ts';
+import type { Luck } from '../../engine/vary.ts';
 import type { EventId, Micros, TraceEvent } from '../../protocol/events.ts';
 import { withReachable } from '../../protocol/faults.ts';
 import type { LoadOrder } from '../../protocol/network-call.ts';
@@ -24,6 +25,8 @@ export type SessionInput =
   | { kind: 'steer'; decisions: Decisions | null }
   /** A student takes over a graded challenge, with a seed of their own. */
   | { kind: 'reseed'; seed: number }
+  /** A copy for What if gets other luck. No saved work has this input. */
+  | { kind: 'vary'; luck: Luck }
   /** A command line is run during a graded challenge. Its effects are inputs of their own. */
   | { kind: 'typed'; host: string; command: string };
 
@@ -124,6 +127,8 @@ export function applyInput(world: World, input: SessionInput): void {
       return world.steer(input.decisions);
     case 'reseed':
       return world.reseed(input.seed);
+    case 'vary':
+      return world.vary(input.luck);
     case 'typed':
       return;
   }

@@ -6,8 +6,7 @@
 import { t } from '@lingui/core/macro';
 import { CallError } from '../../protocol/call-error.ts';
 import type { FailureReport } from '../../protocol/failure-test.ts';
-import { holdRefusal } from '../../sandbox/copy/hold-refusal.ts';
-import { Cancelled, Trial } from '../../sandbox/copy/trial.ts';
+import { firstCopy, unlessCancelled } from '../../sandbox/copy/run-copies.ts';
 import { prepareBaseline } from './baseline.ts';
 import { CURRENT } from './criteria.ts';
 import { plansFor } from './experiments/table.ts';
@@ -30,21 +29,13 @@ export interface TestResult {
 const MAX_OUTAGE_SECONDS = 120;
 
 /** Returns null if it was cancelled. Throws `CallError` if the cluster cannot be tested. */
-export async function runFailureTest(options: TestOrder): Promise<TestResult | null> {
-  try {
-    return await runAll(options);
-  } catch (error) {
-    if (error instanceof Cancelled) return null;
-    throw error;
-  }
-}
+export const runFailureTest = (options: TestOrder): Promise<TestResult | null> => unlessCancelled(runAll(options));
 
 async function runAll(options: TestOrder): Promise<TestResult> {
   const { world, start, disk, platform, criteria = CURRENT, failOn = 'risk', onProgress, isCancelled } = options;
-  if (world.isLarge) throw new CallError(t`This cluster is too large to be copied for every experiment.`);
+  const trial = firstCopy(world, platform, isCancelled);
   const snapshot = world.snapshot();
   const { services, quorum, nodes, machines, seed, now } = snapshot;
-  if (snapshot.raftHold) throw new CallError(holdRefusal());
   if (!quorum && machines.some(({ role, swarm }) => role === 'manager' || swarm === 'locked'))
     throw new CallError(t`No manager is running. Bring the managers back first.`);
   if (services.length === 0) throw new CallError(t`There is no service to test. Deploy a stack first.`);
@@ -52,7 +43,7 @@ async function runAll(options: TestOrder): Promise<TestResult> {
   onProgress({ done: 0, total: 2 * nodes.length + 4 * services.length, title: startPlan().title });
   const places = new StackPlaces(start, disk, snapshot);
   const maxOutage = criteria.limitsOutages ? (options.maxOutage ?? MAX_OUTAGE_SECONDS) : Infinity;
-  const baseline = await prepareBaseline(Trial.of(world, platform, isCancelled), {
+  const baseline = await prepareBaseline(trial, {
     start,
     places,
     criteria,

@@ -25,7 +25,7 @@ const KINDS: readonly (readonly [key: RegExp, kind: PlaceKind])[] = [
   [/^(password|identitytoken|registrytoken|auth|SigningCAKey|Worker|Manager)$/i, 'secret'],
   [/^(message|Message|Err|Error|Warnings?|word|title)$/, 'output'],
   [/^(commands?|body|changes|comment|Action|status)$/, 'text'],
-  [/^filters$/, 'echo'],
+  [/^(filters|echoes)$/, 'echo'],
 ];
 /** The simulated hosts are in this network, unless they copy real ones. */
 const SIMULATED_ADDRESS = /^(192\.168\.99\.|127\.|[a-z][\w-]*(:|$))/i;
@@ -183,6 +183,8 @@ export const argumentsUpTo = (before: string, item: string): string => `${before
 function kindOf(key: string, parent: Fields): PlaceKind | undefined {
   // The input of `docker exec`, a request of a client such as `curl`, and a bookmark.
   if (key === 'text' || (key === 'path' && 'protocol' in parent)) return 'text';
+  // The lines of an experiment.
+  if (parent.is === 'scenario' && (key === 'setup' || key === 'action')) return 'text';
   if (key === 'name' && 'at' in parent) return 'output';
   if (key === 'JoinToken')
     return [parent.RemoteAddrs].flat().every((address) => SIMULATED_ADDRESS.test(String(address))) ? 'name' : 'secret';

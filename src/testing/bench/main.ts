@@ -12,6 +12,7 @@ import { commandsSection } from './commands.ts';
 import { deploying } from './deploying.ts';
 import { dragging } from './dragging.ts';
 import { drawing } from './drawing/drawing.ts';
+import { elections } from './elections.ts';
 import { failureTest } from './failure-test.ts';
 import { firstScreen } from './first-screen/first-screen.ts';
 import { lessonPage } from './first-screen/lesson-page.ts';
@@ -36,6 +37,7 @@ import { tabMemory } from './tab-memory.ts';
 import { virtualTime } from './virtual-time.ts';
 import { visitors } from './visitors.ts';
 import { watching } from './watching/watching.ts';
+import { whatIf } from './what-if.ts';
 
 // The heap section runs early, while the heap holds little else.
 const sections: readonly Section[] = [
@@ -56,6 +58,8 @@ const sections: readonly Section[] = [
   deploying,
   hostileInput,
   failureTest,
+  whatIf,
+  elections,
   grading,
   start,
   firstScreen,

@@ -7,7 +7,6 @@ import { actionName } from '../../ui/actions/action-name.ts';
 import { dispatchClick } from '../../ui/actions/clicker.ts';
 import { startOver, undoOrRedo, undoTarget } from '../../ui/actions/undo.ts';
 import { startPage } from '../../ui/app/start-page.ts';
-import { comparisons } from '../../ui/features/comparison/presets.ts';
 import { builtInTalks, sceneWithId } from '../../ui/features/presenting/catalogue.ts';
 import { beginTalk, isBusy, usePresenter } from '../../ui/features/presenting/presenter-state.ts';
 import { parseAssignment } from '../../ui/player/homework/assignment-transfer.ts';
@@ -23,7 +22,7 @@ import { awaitsAnswer, canContinue, isGraded, stepOf, useLesson, visitOf } from 
 import { useActivity, waitForActivity } from '../../ui/state/activity/activity.ts';
 import { leaveActivity } from '../../ui/state/activity/switching.ts';
 import { useCluster } from '../../ui/state/cluster-store.ts';
-import { compare, compareBranch, useComparison } from '../../ui/state/comparison.ts';
+import { compareBranch, useComparison } from '../../ui/state/comparison.ts';
 import { firstPaint, markViewMounted } from '../../ui/state/first-paint.ts';
 import { useGuide } from '../../ui/state/guide.ts';
 import { useSettings } from '../../ui/state/settings.ts';
@@ -108,7 +107,7 @@ export function press(control, pick) {
     'start a lesson': () => begun(continueLesson(pick(LESSONS.filter((id) => id !== lesson?.id)))),
     'start homework': () => begun(openHomeworkItem(homework, pick(homeworkProgress(homework).items))),
     'start a talk': () => beginTalk(pick([builtInTalks()[0], talkOfScene(sceneWithId('leader-dies'))])),
-    'start a comparison': () => (others.length > 0 ? compareBranch(pick(others).id) : compare(pick(comparisons))),
+    'start a comparison': () => others.length > 0 && compareBranch(pick(others).id),
     'start over': startOver,
     leave: leaveActivity,
     'next step': () => step !== null && canContinue(state) && nextStep(),

@@ -77,6 +77,7 @@ export function faultCommand(
     case 'machine-create':
     case 'machine-remove':
     case 'container-crash':
+    case 'election-spread':
       return null;
   }
 }

@@ -3,8 +3,10 @@
 import { parseJson } from '../../lib/parse-json.ts';
 import type { KeptValues, SharedItem } from '../../protocol/import.ts';
 import { fieldsOf } from '../../protocol/untrusted.ts';
-import type { SessionSource } from '../../protocol/worker-messages.ts';
+import type { SessionSource, SharedScreen } from '../../protocol/worker-messages.ts';
+import { activityReady, useActivity } from '../state/activity/activity.ts';
 import { useCluster } from '../state/cluster-store.ts';
+import { compare, sharedComparison } from '../state/comparison.ts';
 import { closeDialog, openDialog, useDialog } from '../state/dialog.ts';
 import { firstPaint } from '../state/first-paint.ts';
 import { withLayerChoices } from '../state/layers.ts';
@@ -12,6 +14,7 @@ import { reportOpened, setSessionFailure, showAutosaveNotice, useOpening } from 
 import { publishedTexts } from '../state/published-texts.ts';
 import { assignmentInUrl, sessionInUrl, sheetInUrl, urlWithSession } from '../state/requested-session.ts';
 import { viewNamed } from '../state/views.ts';
+import { openWhatIf, shownInquiry } from '../state/what-if.ts';
 import { call, onSession } from '../state/worker-client.ts';
 import { exportBookmarks, importBookmarks } from './bookmarks.ts';
 import { embeddedPartsIn, linkedView } from './requested-view.ts';
@@ -43,7 +46,7 @@ function sheetOf(session: SharedSession): unknown {
 /** Called once before the page connects to the worker, which may already have opened the session in the URL. */
 export function startSharing(): void {
   // The worker has tried to open a session. `outcome` is set if that was an autosave, and `marks` are bookmarks.
-  onSession(({ failure, lens: view, marks, kept: outcome, replay, rescued = [], cancelled, keepsCluster }) => {
+  onSession(({ failure, lens: view, marks, kept: outcome, replay, rescued = [], cancelled, keepsCluster, screen }) => {
     // `cancelled` is the link, file or autosave whose opening the user has cancelled.
     const source = cancelled && canReopenAlone(cancelled) ? cancelled : null;
     reportOpened({
@@ -67,9 +70,19 @@ export function startSharing(): void {
       openDialog('share');
       setSessionFailure(failure);
     } else useCluster.getState().setView(linked ?? viewNamed(view) ?? useCluster.getState().view);
+    if (screen && embeddedPartsIn(location.search) === null) void showScreen(screen);
   });
   // By then the last cluster is restored, and it is known whether the page watches a real swarm.
   void firstPaint.then(openLinkedAssignment);
+}
+
+/** Opens the comparison or the question that was shared with a session, once that has become the page's cluster. */
+async function showScreen({ whatIf, compared }: SharedScreen): Promise<void> {
+  await firstPaint;
+  await activityReady();
+  if (useActivity.getState().activity.kind !== 'free') return;
+  if (compared) await compare({ ...compared, moves: [] });
+  if (whatIf) openWhatIf(whatIf);
 }
 
 /** Closes the error about earlier saved work, which would seem to be about the work that has just opened. */
@@ -130,6 +143,7 @@ export async function shareCurrentState(options?: { privateValues?: KeptValues }
     marks: exportBookmarks(),
     privateValues,
     published: publishedTexts(),
+    screen: { whatIf: shownInquiry(), compared: await sharedComparison(privateValues) },
   });
   const shared = {
     address: withLayerChoices(urlWithSession(link, location.href)),

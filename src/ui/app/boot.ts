@@ -9,7 +9,7 @@ import type { NoEngineMessage, PageMessage, WorkerMessage } from '../../protocol
 import { initialOpening } from '../state/activity/first-record.ts';
 import { type Activity, FREE_PLAY } from '../state/activity/record.ts';
 import type { Opening } from '../state/activity/what-opens.ts';
-import { isComparisonFrame } from '../state/is-comparison-frame.ts';
+import { frameHost } from '../state/is-comparison-frame.ts';
 import { requestedClients, requestedScenario } from '../state/requested-scenario.ts';
 import { sheetInUrl } from '../state/requested-session.ts';
 import { connectServed, servedSession } from '../state/server-connection.ts';
@@ -19,8 +19,8 @@ import type { WorkerConnection } from '../state/worker-client.ts';
 interface Booted {
   link: WorkerConnection;
   /**
-   * `recorded`: the default scenario, which the page can draw without the engine. `linked`: a lesson, sheet, talk or
-   * comparison loads its own. `requested`: the worker has been asked for the cluster already.
+   * `recorded`: the default scenario, which the page can draw without the engine. `linked`: a lesson, sheet or talk
+   * loads its own. `requested`: the worker has been asked for the cluster already.
    */
   cluster: 'recorded' | 'linked' | 'requested';
   /** Starts the recorded cluster, or the fallback for a linked one. */
@@ -46,7 +46,7 @@ function boot(): Booted {
     return link;
   };
   // The iframe of a comparison starts no worker. It gets a port from the outer page.
-  const comparisonHost = isComparisonFrame() ? window.parent.swarmscopeBeside : undefined;
+  const comparisonHost = frameHost();
   if (comparisonHost) {
     const link = bufferMessages(comparisonHost.port as unknown as WorkerConnection);
     return {
@@ -101,7 +101,6 @@ function loadsOwnCluster(activity: Activity): boolean {
   // `?play` starts time in the first cluster. That must not be a scene's, which has to stand still while it is built.
   if (new URLSearchParams(location.search).has('play')) return false;
   if (activity.kind === 'sheet') return activity.address !== '' || sheetInUrl(location.hash) !== null;
-  if (activity.kind === 'comparison') return activity.preset !== '';
   return activity.kind === 'lesson' || (activity.kind === 'talk' && activity.source !== null);
 }
 

@@ -6,6 +6,7 @@
 import { limitExceededBy, scenarioNamed } from '../../content/scenarios/scenarios.ts';
 import type { Start } from '../../protocol/start.ts';
 import { createScripting, type Scripting } from '../../scripting/scripting.ts';
+import { isSolvingExercise } from '../actions/can-ask-what-if.ts';
 import { type Shared, shareCurrentState } from '../actions/share-link.ts';
 import { seekTo, setBreakpoints, setHidden, showBranch } from '../actions/time-control.ts';
 import { clusterShown } from '../state/cluster-shown.ts';
@@ -56,6 +57,10 @@ const TIMED_CALLS: readonly string[] = ['advance', 'wait-for', 'step', 'run', 'r
 
 const callInTurn: typeof call = (request) => {
   noteScript();
+  if (request.call === 'what-if' && isSolvingExercise())
+    return Promise.reject(
+      new Error('It is not available in a lesson or an exercise, whose answer it could give away.'),
+    );
   return TIMED_CALLS.includes(request.call) ? afterSetup(() => call(request)) : call(request);
 };
 

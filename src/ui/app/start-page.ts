@@ -1,5 +1,6 @@
 /** Connects the page's stores to the worker that `boot.ts` has started, and begins the first activity. */
 
+import { canAskWhatIf } from '../actions/can-ask-what-if.ts';
 import { applyRequestedView } from '../actions/requested-view.ts';
 import { startSharing } from '../actions/share-link.ts';
 import { restoreAutoSpeed } from '../actions/time-control.ts';
@@ -17,9 +18,11 @@ import { isFollowing } from '../state/followed.ts';
 import { isComparisonFrame } from '../state/is-comparison-frame.ts';
 import { startLayers } from '../state/layers.ts';
 import { forgetPreviews, startPreviews } from '../state/preview-state.ts';
+import { parameterIn } from '../state/requested-session.ts';
 import { forgetTerminals, startTerminals } from '../state/terminal-sessions.ts';
 import { startPresentationMode, startTheme } from '../state/theme.ts';
 import { useTools } from '../state/tools.ts';
+import { openWhatIf } from '../state/what-if.ts';
 import { connectWorker, showFirstSnapshot } from '../state/worker-client.ts';
 import { startActivities } from './activities/navigation.ts';
 import { startAutosave } from './autosave.ts';
@@ -63,6 +66,7 @@ export function startPage(): void {
   if (!isComparisonFrame()) {
     // The last cluster is restored first, so that it stays if the stack cannot be imported.
     if (/[?&]stack=/.test(location.search)) void firstPaint.then(() => openDialog('open'));
+    openLinkedQuestion();
     startSharing();
     startActivities(booted.firstActivity);
     applyRequestedView(location.search);
@@ -78,6 +82,12 @@ export function startPage(): void {
   if (!isComparisonFrame()) restoreAutoSpeed();
   pauseWhenUnattended();
   window.swarmscope = createSwarmscope();
+}
+
+/** `?what-if=ID` asks a ready question, over whatever cluster the page opens with. */
+function openLinkedQuestion(): void {
+  const id = parameterIn(location.search, 'what-if');
+  if (id !== null) void firstPaint.then(() => canAskWhatIf() && openWhatIf(id ? { subject: { is: 'ready', id } } : {}));
 }
 
 /** Whoever chooses another view or a tool wants to see the picture. */

@@ -20,5 +20,6 @@ export interface Comparison {
   left: string;
   right: string;
   with: CompareWith;
+  /** Only a preset of an earlier release has any. */
   moves: readonly ComparisonAction[];
 }

@@ -8,16 +8,19 @@
 import { t } from '@lingui/core/macro';
 import { create } from 'zustand';
 import type { ObjectRef } from '../../protocol/events.ts';
+import type { KeptValues } from '../../protocol/import.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
-import type { CompareWith } from '../../protocol/worker-messages.ts';
+import type { Compared, CompareWith } from '../../protocol/worker-messages.ts';
 import { unlessAborted } from './abortable.ts';
 import { markActivityReady, setActivityTitle, useActivity } from './activity/activity.ts';
 import { atActivityEnd, continueInCopy, duringActivity, enterActivity, leaveActivity } from './activity/switching.ts';
 import { type ClusterState, isPast, useCluster } from './cluster-store.ts';
 import type { Comparison, ComparisonAction } from './comparison-plan.ts';
+import { useDock } from './dock.ts';
 import { splitRef } from './rows.ts';
+import { printNote } from './terminal-sessions.ts';
 import { throttled } from './throttle.ts';
-import { call, causeFault, hasOwnWorker, onMessage, openComparisonPort } from './worker-client.ts';
+import { call, causeFault, hasOwnWorker, onMessage, openComparisonPort, type send } from './worker-client.ts';
 
 /** The interface that the iframe finds on its parent window. */
 export interface ComparisonHost {
@@ -26,12 +29,22 @@ export interface ComparisonHost {
   /** The left side's store. */
   left: typeof useCluster;
   /** Registers the iframe's store. Returns a function that unregisters it. */
-  attach(rightStore: typeof useCluster): () => void;
+  attach(rightStore: typeof useCluster, controls: FrameControls): () => void;
+}
+
+/** What the outer page can do in an iframe. */
+export interface FrameControls {
+  call: typeof call;
+  send: typeof send;
+  /** Loads `views/canvas/export/side-exports.ts` there. */
+  exports(): Promise<unknown>;
 }
 
 declare global {
   interface Window {
     swarmscopeBeside?: ComparisonHost;
+    /** One for each run that What if plays. */
+    swarmscopeWatched?: ComparisonHost[] | undefined;
   }
 }
 
@@ -46,14 +59,12 @@ export interface ComparisonState {
   active: Plan | null;
   /** Counts the comparisons that were started. */
   count: number;
-  /** True while the two clusters are being prepared. */
-  isPreparing: boolean;
-  failure: string;
   /** Actions apply to both sides. */
   both: boolean;
   /** Recent snapshots of both sides, read together. Null until the right side has one. */
   snapshots: { left: Snapshot; right: Snapshot } | null;
   rightStore: typeof useCluster | null;
+  rightControls: FrameControls | null;
   /** The right side's output of the latest mirrored command. */
   repeated: MirroredResult | null;
   /** On a narrow screen one side is shown at a time. */
@@ -63,11 +74,10 @@ export interface ComparisonState {
 export const useComparison = create<ComparisonState>()(() => ({
   active: null,
   count: 0,
-  isPreparing: false,
-  failure: '',
   both: true,
   snapshots: null,
   rightStore: null,
+  rightControls: null,
   repeated: null,
   shownSide: 'left',
 }));
@@ -78,26 +88,30 @@ export const showSide = (shownSide: ComparisonState['shownSide']): void => set({
 
 type Plan = Omit<Comparison, 'id'> & { id?: string };
 
-/** Starts a comparison as the page's activity. Resolves to false and sets `failure` if it cannot. */
+/** Starts a comparison as the page's activity. Resolves to false and says why in the terminal if it cannot. */
 export async function compare(plan: Plan): Promise<boolean> {
   if (!hasOwnWorker()) {
-    set({ failure: t`A served cluster cannot be compared with another one.` });
+    reportFailure(t`A served cluster cannot be compared with another one.`);
     return false;
   }
   const comparesBranches = 'branch' in plan.with;
   // Entering runs the previous activity's cleanups, so ours is registered after it, and the work waits for theirs.
   const { ended: previousEnded } = enterActivity({ kind: 'comparison', preset: plan.id ?? '', plan }, plan.title);
   atActivityEnd(endComparison);
-  set({ isPreparing: true });
   const isStarted = await duringActivity(async (signal) => {
     await unlessAborted(signal, previousEnded);
-    // Both branches belong to the cluster that is shown.
-    if (comparesBranches) await unlessAborted(signal, continueInCopy());
+    // The left side is the cluster that is shown.
+    await unlessAborted(signal, continueInCopy());
     if (await unlessAborted(signal, connect(plan, plan.with, !comparesBranches))) return true;
     await leaveActivity({ isFailure: true });
     return false;
   });
   return isStarted ?? false;
+}
+
+function reportFailure(message: string): void {
+  const host = useDock.getState().terminalHost ?? useCluster.getState().snapshot?.machines[0]?.name;
+  if (host) printNote(host, message);
 }
 
 /** Continues the comparison that was saved with the cluster. Resolves to false if its right side is gone. */
@@ -125,16 +139,24 @@ function connect(plan: Plan, rightSide: CompareWith, both: boolean): Promise<boo
     set({ active: plan, count, both, snapshots: null, repeated: null, shownSide: 'left' });
     return true;
   };
-  set({ isPreparing: true, failure: '' });
-  const preparing = prepare()
-    .catch((error: Error) => {
-      set({ failure: error.message });
-      return false;
-    })
-    .finally(() => set({ isPreparing: false }));
+  const preparing = prepare().catch((error: Error) => {
+    reportFailure(error.message);
+    return false;
+  });
   // If the activity ends meanwhile, the next one waits for these calls to settle.
   atActivityEnd(() => preparing);
   return preparing;
+}
+
+/** Describes the comparison for a link or a file. The other side is a branch of the same history, or a link of its own. */
+export async function sharedComparison(privateValues: KeptValues): Promise<Compared | undefined> {
+  const { active, rightControls } = useComparison.getState();
+  if (!active) return undefined;
+  const { title, about, left, right } = active;
+  if ('branch' in active.with) return { title, about, left, right, with: active.with };
+  if (!rightControls) throw new Error(t`The other side has not loaded yet.`);
+  const { link } = await rightControls.call({ call: 'share', lens: '', privateValues });
+  return { title, about, left, right, with: { link } };
 }
 
 /** Compares the branch shown with another one. */
@@ -162,7 +184,6 @@ useComparison.subscribe(({ active, both }, before) => {
 
 function endComparison(): undefined {
   clearComparison();
-  set({ isPreparing: false });
   // The worker ends the comparison only once its autosave is closed. A talk's slide has no cluster, and leaves it open.
   const stop = useActivity.subscribe(({ phase, activity, cluster }) => {
     if (phase !== 'ready' || (activity.kind === 'talk' && cluster === null)) return;
@@ -173,7 +194,7 @@ function endComparison(): undefined {
 
 function clearComparison(): void {
   delete window.swarmscopeBeside;
-  set({ active: null, snapshots: null, rightStore: null, repeated: null });
+  set({ active: null, snapshots: null, rightStore: null, rightControls: null, repeated: null });
 }
 
 /** Sets whether later commands, faults and load apply to both sides. */
@@ -209,8 +230,8 @@ function readSides(rightStore: typeof useCluster): void {
   });
 }
 
-function attach(rightStore: typeof useCluster): () => void {
-  set({ rightStore });
+function attach(rightStore: typeof useCluster, rightControls: FrameControls): () => void {
+  set({ rightStore, rightControls });
   readSides(rightStore);
   const readSoon = throttled(readSides, READ_INTERVAL_MS);
   const onChange = (state: ClusterState, before: ClusterState): void => {

@@ -19,7 +19,7 @@ export type DialogId =
   | 'review'
   | 'homework'
   | 'class-results'
-  | 'compare'
+  | 'what-if'
   | 'assumptions';
 
 export type NewObject = 'service' | 'network' | 'volume' | 'secret';

@@ -1,5 +1,5 @@
 /**
- * Defers the default scenario when a link opens a lesson, sheet, talk or comparison, which loads its own cluster. The
+ * Defers the default scenario when a link opens a lesson, sheet or talk, which loads its own cluster. The
  * default starts only if something needs a cluster before that, or if the link leads nowhere.
  */
 
@@ -28,8 +28,7 @@ export function provideClusterFor(request: PageCall): PageCall {
     : request;
 }
 
-const loadsCluster = (request: PageCall): boolean =>
-  request.call === 'load' || request.call === 'open' || (request.call === 'compare' && 'left' in request.with);
+const loadsCluster = (request: PageCall): boolean => request.call === 'load' || request.call === 'open';
 
 /** Resolves once the page has a cluster, which is the fallback unless another has been requested. */
 export function ensureCluster(): Promise<void> {

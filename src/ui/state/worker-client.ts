@@ -67,10 +67,10 @@ export function ownWorker(): Worker | null {
   return connection instanceof Worker ? connection : null;
 }
 
-/** Hands the worker a port on which to serve the right side of a comparison. */
-export function openComparisonPort(port: MessagePort): void {
+/** Hands the worker a port on which to serve the right side of a comparison, or a `watched` run of What if. */
+export function openComparisonPort(port: MessagePort, watched?: number): void {
   if (!(connection instanceof Worker)) throw new Error('a served cluster stands alone');
-  const message: ComparisonMessage = { type: 'beside' };
+  const message: ComparisonMessage = { type: 'beside', watched };
   connection.postMessage(message, [port]);
 }
 

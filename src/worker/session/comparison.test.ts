@@ -11,7 +11,8 @@ import { createMessageTurn } from '../../sandbox/simulation/message-turn.ts';
 import * as commands from '../commands.ts';
 import { type PageConnection, Session } from './session.ts';
 
-await commands.fetchTools();
+// The pages' clock does not wait for code to load.
+await Promise.all([commands.fetchTools(), import('../sharing/exits.ts'), import('./session-what-if.ts')]);
 
 const start = (managers: number, seed = 7): Start => ({
   name: 'test',
@@ -88,6 +89,19 @@ class Pages {
     this.right = this.#session.attachToFollower((message) => this.received.push(message));
   }
 
+  /** Compares two new clusters, each of which has run for ten seconds. */
+  async compareScenarios(left: Start, right: Start): Promise<void> {
+    await this.call({ call: 'load', start: right, paused: true });
+    const { link } = await this.call({ call: 'share', lens: '' });
+    await this.call({ call: 'load', start: left, paused: true });
+    await this.compare({ link });
+    await this.call(advance(10));
+  }
+
+  watch(run: number): void {
+    this.right = this.#session.attachToFollower((message) => this.received.push(message), run);
+  }
+
   async both(): Promise<[left: Snapshot, right: Snapshot]> {
     return [
       (await this.call({ call: 'snapshot' })).snapshot,
@@ -107,11 +121,9 @@ const advance = (seconds: number) => ({ call: 'advance', seconds }) as const;
 const powerOff = (machine: string) => ({ call: 'fault', fault: { kind: 'power-off', machine } }) as const;
 
 describe('comparing two scenarios', () => {
-  const threeAndFour = { left: { start: start(3) }, right: { start: start(4) }, settleSeconds: 10 };
-
   test('the sides share one clock, whichever is advanced', async () => {
     const pages = await Pages.of(start(3));
-    await pages.compare(threeAndFour);
+    await pages.compareScenarios(start(3), start(4));
     for (const side of ['left', 'right', 'left'] as const) {
       await pages.call(advance(7), side);
       const [left, right] = await pages.both();
@@ -124,7 +136,7 @@ describe('comparing two scenarios', () => {
 
   test('the sides play together, each with its own events', async () => {
     const pages = await Pages.of(start(3));
-    await pages.compare(threeAndFour);
+    await pages.compareScenarios(start(3), start(4));
     const [{ now: from }] = await pages.both();
     pages.right!.receive({ type: 'time', playing: true, speed: 10 });
     await pages.wall(1000);
@@ -137,7 +149,7 @@ describe('comparing two scenarios', () => {
 
   test('a fault hits both sides: losing two managers breaks quorum with three and with four', async () => {
     const pages = await Pages.of(start(3));
-    await pages.compare(threeAndFour);
+    await pages.compareScenarios(start(3), start(4));
     await pages.call(powerOff('node1'));
     await pages.call(advance(40));
     const [left, right] = await pages.both();
@@ -152,7 +164,7 @@ describe('comparing two scenarios', () => {
 
   test('commands go to both sides, or to one alone', async () => {
     const pages = await Pages.of(start(3));
-    await pages.compare(threeAndFour);
+    await pages.compareScenarios(start(3), start(4));
     await pages.call({ call: 'run', host: 'node1', command: 'docker service scale -d web=7' });
     await pages.call({ call: 'compare-both', on: false });
     await pages.call({ call: 'run', host: 'node1', command: 'docker service create -d --name only nginx' }, 'right');
@@ -169,7 +181,7 @@ describe('comparing two scenarios', () => {
 
   test('the sides rewind together', async () => {
     const pages = await Pages.of(start(3));
-    await pages.compare(threeAndFour);
+    await pages.compareScenarios(start(3), start(4));
     await pages.call(advance(20));
     const { at } = await pages.call({ call: 'look', target: { at: 8e6 } }, 'right');
     expect(at).toBe(8e6);
@@ -183,7 +195,7 @@ describe('comparing two scenarios', () => {
   test('runs are deterministic, and the left side is the same as when it runs alone', async () => {
     const course = async (): Promise<string[]> => {
       const pages = await Pages.of(start(3));
-      await pages.compare(threeAndFour);
+      await pages.compareScenarios(start(3), start(4));
       await pages.call(powerOff('node1'));
       await pages.call(advance(30));
       return pages.hashes();
@@ -192,7 +204,7 @@ describe('comparing two scenarios', () => {
     expect(await course()).toEqual([left, right]);
     const alone = createCluster(start(3));
     const pages = await Pages.of(start(3));
-    await pages.compare(threeAndFour);
+    await pages.compareScenarios(start(3), start(4));
     const [{ now }] = await pages.both();
     alone.advance(now);
     expect((await pages.hashes())[0]).toBe(alone.eventHash);
@@ -216,8 +228,7 @@ test('a page that lags behind gets no event of the branch that it has left', asy
 
 test.each(['left', 'right'] as const)('a Raft move and its undo on the %s apply to both sides', async (side) => {
   const pages = await Pages.of(start(3));
-  const sideOf = (managers) => ({ start: start(managers), commands: [] });
-  await pages.compare({ left: sideOf(3), right: sideOf(5), settleSeconds: 3 });
+  await pages.compareScenarios(start(3), start(5));
   const holdOf = async (one) => (await pages.call({ call: 'snapshot' }, one)).snapshot.raftHold;
   const moves = async () => [(await holdOf('left'))?.moves, (await holdOf('right'))?.moves];
   await pages.call({ call: 'fault', fault: { kind: 'raft-hold' } }, side);
@@ -255,4 +266,27 @@ describe('comparing two branches', () => {
     const pages = await Pages.of(start(3));
     await expect(pages.compare({ branch: 1 })).rejects.toThrow('there is no other branch 1');
   });
+});
+
+test('a watched run of What if ends as its dot says, and leaves the cluster alone', async () => {
+  const pages = await Pages.of(start(3));
+  await pages.call(powerOff('node1'));
+  const before = await pages.call({ call: 'share', lens: '' });
+  const question = { changes: [{ name: 'quick', lines: ['docker swarm update --dispatcher-heartbeat 1s'] }], runs: 2 };
+  const { answer } = await pages.call({ call: 'what-if', question });
+  const dots = [0, 1].map((variant) => ({ variant, run: 1 }));
+  const watched = (await pages.call({ call: 'what-if-watch', question, dots })).watched!;
+  const [{ span }] = watched as [(typeof watched)[number]];
+  for (const { variant, run } of dots) {
+    pages.watch(variant);
+    if (variant === 0) await pages.call(advance((span.end - span.from) / 1e6), 'right');
+    const { events } = await pages.call({ call: 'events', limit: 10_000 }, 'right');
+    const { actionAt } = watched[variant]!.span;
+    const secondsTo = (kind: string): number => (events.findLast((event) => event.kind === kind)!.at - actionAt) / 1e6;
+    const { figures } = answer!.variants[variant]!.runs[run]!;
+    expect(secondsTo('input.fault')).toBe(0);
+    expect(secondsTo('manager.leader.started')).toBeCloseTo(figures.leaderless!, 2);
+    expect(secondsTo('task.state')).toBeCloseTo(figures.recovered!, 1);
+  }
+  expect((await pages.call({ call: 'share', lens: '' })).file).toBe(before.file);
 });

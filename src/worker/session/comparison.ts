@@ -7,7 +7,7 @@ export async function syncFollower(leader: SessionContext): Promise<void> {
   const follower = leader.follower();
   if (!follower || !leader.hasWorld()) return;
   const { now } = leader.current().loaded.travel.shown;
-  await follower.exclusive(() => seekTo(follower, now));
+  await follower.exclusive(() => seekTo(follower, now + leader.followerLead()));
 }
 
 /** Lets the side that is behind catch up, after a call that took time on one side only. */
@@ -15,7 +15,7 @@ export async function alignSides(leader: SessionContext): Promise<void> {
   const follower = leader.follower();
   if (!follower || !leader.hasWorld()) return;
   const { travel } = follower.current().loaded;
-  const ahead = travel.isPast ? 0 : travel.shown.now;
+  const ahead = travel.isPast ? 0 : travel.shown.now - leader.followerLead();
   const { travel: leading } = leader.current().loaded;
   if (!leading.isPast && ahead > leading.shown.now) await leader.exclusive(() => seekTo(leader, ahead));
   await leader.exclusive(() => syncFollower(leader));

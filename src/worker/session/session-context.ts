@@ -1,5 +1,6 @@
 /** The interface through which a `Session` (session.ts) gives its helpers access to its state and operations. */
 
+import type { Micros } from '../../protocol/events.ts';
 import type { Start } from '../../protocol/start.ts';
 import type { AnswerOf, CallKind, OpeningClients, PageCall } from '../../protocol/worker-messages.ts';
 import type { TimeTravel } from '../../sandbox/history/time-travel.ts';
@@ -21,6 +22,8 @@ export interface SessionContext extends PlaybackHost {
   current(): Playback;
   /** The other side of a comparison that this session leads. */
   follower(): SessionContext | null;
+  /** How far that side's clock is ahead. */
+  followerLead(): Micros;
   /** Serialises operations on the simulation. */
   exclusive<Result>(work: () => Promise<Result>): Promise<Result>;
 }

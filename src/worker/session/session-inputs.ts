@@ -11,7 +11,7 @@ import type { Micros } from '../../protocol/events.ts';
 import type { FaultResult } from '../../protocol/faults.ts';
 import type { CallResult, ConnectCall } from '../../protocol/network-call.ts';
 import type { UserAction } from '../../protocol/undo.ts';
-import type { AnswerOf, ComparedStart, PageCall, RunResult } from '../../protocol/worker-messages.ts';
+import type { AnswerOf, PageCall, RunResult } from '../../protocol/worker-messages.ts';
 import { restoreWorld, type World } from '../../sandbox/simulation/world.ts';
 import { isRead, WorldDriver } from '../../sandbox/simulation/world-driver.ts';
 import type { LoadedWorld } from '../playback/loaded-world.ts';
@@ -91,16 +91,6 @@ export class SessionInputs {
     other.#context.wake();
     const { exit, screen } = await ended;
     this.#context.post({ type: 'ran-beside', host, command, exit, screen: screen.join('\n') });
-  }
-
-  /** Runs the setup commands of one side of a comparison. */
-  async prepare({ commands = [] }: ComparedStart): Promise<void> {
-    const loaded = this.#loaded;
-    const runner = await loaded.commands();
-    for (const { host, command } of commands) {
-      if (!loaded.hasHost(host)) throw new CallError(t`no host is named "${host}"`);
-      await this.#context.exclusive(() => runner.run(host, command, DEFAULT_COLUMNS, RUN_SECONDS));
-    }
   }
 
   /** While time is paused, it advances only as far as the button needs; work that takes longer goes on with the clock. */

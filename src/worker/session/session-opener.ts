@@ -91,7 +91,9 @@ async function openShared(context: SessionContext, from: SharedSource): Promise<
     // Only an exact replay numbers its requests as they were saved.
     if (opened.report.match === 'exact') await followSaved(context, moment.followed);
     const marks = delayBookmarks(bookmarksOf(moment), opened.delay);
-    return { failure: null, lens: moment.lens ?? null, hash, marks, replay: opened.report };
+    const { whatIf, compared } = moment;
+    const screen = (whatIf || compared) && { screen: { whatIf, compared } };
+    return { failure: null, lens: moment.lens ?? null, hash, marks, ...screen, replay: opened.report };
   } catch (error) {
     if (!(error instanceof InvalidSessionError)) throw error;
     const failed: OpenResult = { failure: error.message, lens: null, hash: '' };
@@ -182,6 +184,20 @@ export async function replayOtherSide(context: SessionContext): Promise<OpenedSe
     restoreActions(opened, otherSide.actions);
     opened.travel.branch.recording.apply(opened.world, { kind: 'abandon' });
     return { ...opened, restored: { shells: readSavedShells(otherSide.shells) } };
+  } catch (error) {
+    throw error instanceof InvalidSessionError ? new CallError(error.message) : error;
+  }
+}
+
+/** Replays the cluster of a link as the other side of a comparison. Throws `CallError`. */
+export async function replayLinkedSide(context: SessionContext, link: string): ReturnType<typeof replayOtherSide> {
+  const { readSavedFiles, restoreActions } = await loadReaders();
+  try {
+    const session = await readShared({ link });
+    const opened = await replay(context, 'session', session);
+    restoreActions(opened, undefined);
+    opened.travel.branch.recording.apply(opened.world, { kind: 'abandon' });
+    return { ...opened, restored: { shells: { files: readSavedFiles(session.files), screens: {} } } };
   } catch (error) {
     throw error instanceof InvalidSessionError ? new CallError(error.message) : error;
   }

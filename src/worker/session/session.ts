@@ -13,6 +13,7 @@ import { CallError } from '../../protocol/call-error.ts';
 import type { Micros, TraceEvent } from '../../protocol/events.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { Start } from '../../protocol/start.ts';
+import type { Answer } from '../../protocol/what-if.ts';
 import type {
   AnswerOf,
   CallKind,
@@ -44,7 +45,8 @@ import { ReplayMonitor } from './replay-monitor.ts';
 import type { SessionContext } from './session-context.ts';
 import { SessionFailureTest } from './session-failure-test.ts';
 import { SessionInputs } from './session-inputs.ts';
-import { isUnused, openSavedWork, replayOtherSide } from './session-opener.ts';
+import { isUnused, openSavedWork, replayLinkedSide, replayOtherSide } from './session-opener.ts';
+import type { SessionWhatIf, WatchedRun } from './session-what-if.ts';
 import { redo, undo, undoState } from './undo.ts';
 
 /** A page's connection to a session. */
@@ -102,6 +104,8 @@ export class Session {
   readonly #leader: Session | null;
   /** Set in the leader of a comparison: the other side. */
   #follower: Session | null = null;
+  /** How far the follower's clock is ahead. */
+  #followerLead: Micros = 0;
   /** True if inputs on either side of a comparison also go to the other. */
   #mirrorsInputs = true;
   readonly #pacer: Pacer;
@@ -110,6 +114,11 @@ export class Session {
   readonly #context: SessionContext;
   readonly #inputs: SessionInputs;
   readonly #failureTest: SessionFailureTest;
+  #whatIf: Promise<SessionWhatIf> | null = null;
+  /** Counts the cancellations, each of which ends the questions that the page has asked before it. */
+  #whatIfStops = 0;
+  /** The sessions that show runs of What if. The first leads the second. */
+  #watchers: Session[] = [];
   #isTickScheduled = false;
   #isSaveScheduled = false;
   #crashed: Extract<WorkerMessage, { type: 'crashed' }> | null = null;
@@ -131,6 +140,7 @@ export class Session {
       hasCrashed: () => this.#crashed !== null,
       current: () => this.#current,
       follower: () => (this.#follower ? this.#follower.#context : null),
+      followerLead: () => this.#followerLead,
       exclusive: (work) => this.#exclusive(work),
       wake: () => this.#wake(),
       post,
@@ -187,9 +197,9 @@ export class Session {
     };
   }
 
-  /** Connects a page to the other side of a comparison. Returns null if there is no comparison. */
-  attachToFollower(post: (message: WorkerMessage) => void): PageConnection | null {
-    return this.#follower?.attach(post) ?? null;
+  /** Connects a page to the other side of a comparison, or to a `watched` run of What if. Null if there is none. */
+  attachToFollower(post: (message: WorkerMessage) => void, watched?: number): PageConnection | null {
+    return (watched === undefined ? this.#follower : this.#watchers[watched])?.attach(post) ?? null;
   }
 
   /** Loads a scenario and starts time, unless `paused` is set. Resolves to null if no scenario has this name. */
@@ -254,6 +264,7 @@ export class Session {
         this.#context.autosave.open()?.noteAction(this.#loaded, message.isChange);
     } else if (message.type === 'save-now') this.#saveNow();
     else if (message.type === 'failure-test-stop') this.#failureTest.stop();
+    else if (message.type === 'what-if-stop') this.#whatIfStops++;
     else if (message.type === 'drawn') {
       page.drawn = message.sequence;
       page.pace = message.pace;
@@ -372,6 +383,24 @@ export class Session {
     'failure-test': async ({ maxOutage, failOn }) => ({ report: await this.#failureTest.run({ maxOutage, failOn }) }),
     'fixed-files': ({ problem }) => this.#failureTest.fixedFiles(problem),
     'watch-experiment': ({ id }) => this.#failureTest.watch(id),
+    'what-if': async ({ question, ticket }, page) => {
+      const isStopped = ticket === undefined ? () => false : this.#stopTest();
+      const onProgress = (answer: Answer): void => {
+        if (ticket !== undefined) page.post({ type: 'what-if-progress', ticket, answer });
+      };
+      return { answer: await (await this.#loadWhatIf()).answer(question, isStopped, onProgress) };
+    },
+    'what-if-circumstances': async ({ question }) => {
+      const isStopped = this.#stopTest();
+      return { circumstances: await (await this.#loadWhatIf()).circumstances(question, isStopped) };
+    },
+    'what-if-watch': async ({ question, dots }) => {
+      const isStopped = this.#stopTest();
+      const runs = dots.length > 0 ? await (await this.#loadWhatIf()).record(question, dots, isStopped) : [];
+      if (runs) await this.#watch(runs);
+      return { watched: runs?.map(({ span, run }) => ({ span, run })) ?? null };
+    },
+    'what-if-actions': async () => ({ actions: (await this.#loadWhatIf()).actions() }),
     // Time goes on during a trial or a rehearsal, because each runs on its own copy of the cluster.
     try: async ({ check }) => {
       const loaded = this.#loaded;
@@ -587,6 +616,36 @@ export class Session {
     }, waitMs);
   }
 
+  // --- What if ----------------------------------------------------------------------------------------------------------
+
+  #loadWhatIf(): Promise<SessionWhatIf> {
+    const loading = () => requiredCode(() => import('./session-what-if.ts'));
+    return (this.#whatIf ??= loading().then(({ SessionWhatIf }) => new SessionWhatIf(this.#context)));
+  }
+
+  /** Returns a function that tells whether the page has cancelled its questions since. */
+  #stopTest(): () => boolean {
+    const stops = this.#whatIfStops;
+    return () => this.#whatIfStops !== stops;
+  }
+
+  /** Shows runs in sessions of their own, paused at their beginning, so that this one and its history stay as they are. */
+  async #watch([first, second]: readonly WatchedRun[]): Promise<void> {
+    for (const watcher of this.#watchers) {
+      watcher.#playback?.loaded.leave();
+      watcher.#playback = null;
+    }
+    this.#watchers = [];
+    if (!first) return;
+    const leader = new Session(this.#platform);
+    leader.#load(first.start, first.travel).look({ at: first.span.from });
+    this.#watchers = [leader];
+    if (!second) return;
+    leader.#followerLead = second.span.from - first.span.from;
+    await leader.#startFollower(second.start, second.travel, null);
+    this.#watchers.push(leader.#follower!);
+  }
+
   // --- comparison -------------------------------------------------------------------------------------------------------
 
   async #compare(wanted: CompareWith): Promise<void> {
@@ -604,14 +663,11 @@ export class Session {
       this.#endCompare();
       return this.#exclusive(() => this.#startFollower(start, otherBranch, null));
     }
-    await this.load(wanted.left.start);
-    this.#pacer.pause();
-    const other = new Session(this.#platform, this);
-    await other.#loadNew(wanted.right.start, false);
-    this.#setFollower(other);
-    await Promise.all([this.#inputs.prepare(wanted.left), other.#inputs.prepare(wanted.right)]);
-    await alignSides((this.#leader ?? this).#context);
-    await this.#exclusive(() => this.#current.advance(wanted.settleSeconds));
+    this.#endCompare();
+    return this.#exclusive(async () => {
+      const { start, travel, restored } = await replayLinkedSide(this.#context, wanted.link);
+      await this.#startFollower(start, travel, restored);
+    });
   }
 
   #startFollower(start: Start, travel: TimeTravel, restored: RestoredState | null): Promise<void> {

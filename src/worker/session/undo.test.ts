@@ -161,7 +161,8 @@ describe('saved work', () => {
   test('both sides of a comparison come back, with the action of one side alone', async () => {
     const disk = new Disk();
     const first = await begin(disk);
-    await first.call({ call: 'compare', with: { left: { start }, right: { start }, settleSeconds: 1 } });
+    const { link } = await first.call({ call: 'share', lens: '' });
+    await first.call({ call: 'compare', with: { link } });
     await kill(first, 'node2');
     await first.call({ call: 'compare-both', on: false });
     await first.call({ call: 'advance', seconds: 5 });

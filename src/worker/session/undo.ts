@@ -94,7 +94,7 @@ export async function redo(leader: SessionContext): Promise<UserAction | null> {
 const REPLAY_SLICE = 250_000;
 
 /** Replays in one go, so that no input meets the branch halfway. It leaves checkpoints and outages as playing does. */
-function replayTo(branch: Branch, firstInput: number, end: Position, wallNow: () => number): void {
+export function replayTo(branch: Branch, firstInput: number, end: Position, wallNow: () => number): void {
   const { world, recording, checkpoints } = branch;
   const replayer = new Replayer(world, recording.inputs, firstInput);
   while (world.now + REPLAY_SLICE < end.at) {

@@ -126,6 +126,20 @@ test.each([1, 2])('no planted value leaves by any exit (seed %i)', async (seed) 
   expect((await port.call<'open'>({ call: 'open', moment: { file } })).replay?.match).toBe('exact');
 });
 
+test('the typed commands of a What if question leave neither by its link nor by its picture', async () => {
+  const { port } = await open();
+  const values = ['Zq64abc1', 'qwxzbcdf', 'Vq7abc92'];
+  const commands = `docker service update --env-add A=${values[0]} --env-add DB_PASSWORD=${values[1]} web`;
+  const action = [create(`-e B=${values[2]}`)];
+  const whatIf = { subject: { is: 'scenario', setup: [], action }, setting: 'commands', commands } as const;
+  const { file } = await port.call<'share'>({ ...share, screen: { whatIf } });
+  const echoes = ['Time without a leader', commands, ...action];
+  const { value } = await port.call<'mask'>({ call: 'mask', value: { whatIf, echoes }, as: 'work' });
+  expect(leaks([file, value], values)).toEqual([]);
+  expect(JSON.parse(file).whatIf.commands).toMatch(/^docker service update --env-add A=\S+ .* web$/);
+  expect(value).toMatchObject({ echoes: { 0: echoes[0] } });
+});
+
 test('ordinary work is shared as it is', async () => {
   const { port, swarm } = await open();
   await swarm.run(

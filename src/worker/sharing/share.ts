@@ -25,7 +25,7 @@ export async function share(
 ): Promise<AnswerOf<'share'>> {
   const { maskSession } = await loadMasking();
   const { travel, start, files } = loaded;
-  const { lens, marks = [] } = call;
+  const { lens, marks = [], screen: { whatIf, compared } = {} } = call;
   const { recording } = travel.branch;
   if (!recording.complete) throw new CallError(t`this cluster's history is too long to share`);
   const saved = saveSession(start, travel);
@@ -34,9 +34,12 @@ export async function share(
     ...withBookmarks(saved, marks, travel.branch.id),
     lens,
     ...(followed && { followed }),
+    ...(whatIf && { whatIf }),
     ...(Object.keys(files).length > 0 && { files }),
   };
-  const { session, ...lists } = await maskSession(loaded, whole, call, platform);
+  const { session: own, ...lists } = await maskSession(loaded, whole, call, platform);
+  // The other side of a comparison has been masked by its own session.
+  const session = { ...own, ...(compared && { compared }) };
   return {
     link: await encodeLink(session),
     file: JSON.stringify(session),

@@ -1,10 +1,13 @@
 /** The schemas of a Markdown lesson's YAML. A file is untrusted, so sizes are bounded and unknown fields are errors. */
+
 import { t } from '@lingui/core/macro';
 import * as v from 'valibot';
 import { maxMachines, scenarioNamed } from '../../../content/scenarios/scenarios.ts';
+import { COMMANDS, type Inquiry, MANAGERS_TABLE, NOTHING } from '../../../protocol/what-if.ts';
 import { type LessonView, PANELS } from '../lesson.ts';
 import { lessonIdSchema } from '../lesson-id.ts';
 import { checkSchema, formatVersion, list, MAX_LESSON, MAX_STEPS, name, paragraph, text } from '../lesson-schema.ts';
+import { isMove, parseMove } from '../move.ts';
 import { DRAWINGS, PAGE_PARTS, type RequestedDrawings } from '../page-parts.ts';
 
 const MAX_LIST = 40;
@@ -175,8 +178,43 @@ export const managersSchema = list(
 /** A hint with `when` appears by itself. The others wait for the Hint button. */
 export const hintsSchema = list(v.strictObject({ say: paragraph, when: v.optional(checkSchema) }), MAX_LIST);
 
+const experimentLines = v.optional(
+  list(
+    v.pipe(
+      paragraph,
+      v.check(
+        (line) => isMove(line) && !line.includes('{{') && ['command', 'fault', 'wait'].includes(parseMove(line).kind),
+        () => t`An experiment takes commands, faults and waits, with the names of hosts.`,
+      ),
+    ),
+    MAX_LIST,
+  ),
+  [],
+);
+
+/** The table of managers has actions of its own. */
+const experiment = v.pipe(
+  v.strictObject({
+    setup: experimentLines,
+    action: experimentLines,
+    setting: v.optional(name),
+    value: v.optional(textOrNumber),
+    commands: v.optional(paragraph),
+    only: v.optional(v.literal('election')),
+  }),
+  v.check(
+    ({ action, setting }) => action.length > 0 || setting === MANAGERS_TABLE,
+    () => t`An experiment needs an “action”.`,
+  ),
+  v.transform(({ setup, action, only, setting = NOTHING, value, commands }): Inquiry => {
+    const change = commands ? { setting: COMMANDS, commands } : { setting, value };
+    return action.length > 0 ? { subject: { is: 'scenario', setup, action, only }, ...change } : change;
+  }),
+);
+
 export const predictionSchema = v.strictObject({
   question: paragraph,
+  experiment: v.optional(experiment),
   verdict: v.optional(v.picklist(['next'])),
   answers: v.pipe(
     list(

@@ -6,7 +6,11 @@ import { plainText, textsOf } from '../../../course/format/blocks.ts';
 import { blocksOf, type Step } from '../../../course/format/lesson.ts';
 import { readInline } from '../../../course/format/markdown/read-inline.ts';
 import { sceneMoves, sceneView } from '../../../course/talks/scene.ts';
+import { sampleOf } from '../../../diagnosis/what-if/differences.ts';
 import { logOf } from '../../../docker/raft-logs.ts';
+import { cached } from '../../../lib/cached.ts';
+import { rankScore } from '../../../lib/statistics.ts';
+import { openLocalSession } from '../../../node/library/local-session.ts';
 import { type EventKind, isKind } from '../../../protocol/events.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { type PlayedStep, playScene } from '../../talks/play-scene.ts';
@@ -87,6 +91,23 @@ function expectOneLeaderOfThree({ after }: PlayedStep): void {
   expect(roles(after)).toEqual({ node1: 'leader', node2: 'follower', node3: 'follower' });
 }
 
+const elections = new Map<Step, Promise<number[][]>>();
+
+/** Returns the seconds without a leader in each variant of the step's experiment. */
+function electionsOf({ scene, index }: PlayedStep): Promise<number[][]> {
+  const step = scene.steps[index]!;
+  return cached(elections, step, async () => {
+    const { subject, setting, value } = step.predict!.experiment!;
+    const changes = value ? [{ name: value, lines: [`!${setting} ${value}`] }] : [];
+    const { call } = await openLocalSession(scene.start);
+    const { answer } = await call({ call: 'what-if', question: { subject, changes } });
+    return answer!.variants.map(({ runs }) => sampleOf(runs, 'leaderless'));
+  });
+}
+
+const shareOf = (sample: readonly number[], matches: (seconds: number) => boolean): number =>
+  sample.filter(matches).length / sample.length;
+
 type Checks = Record<string, (stop: PlayedStep) => void | Promise<void>>;
 
 const totalOf = ({ taskLoads }: Snapshot, field: 'waiting' | 'answering' | 'cores') =>
@@ -147,6 +168,11 @@ const checks: Record<string, Checks> = {
       expect([leaders(after), ...managers(after).map(({ votedFor }) => votedFor)]).toEqual(Array(3).fill('node2')),
     'Two of three are a majority, the quorum.': (stop) =>
       expect(decisionOf(stop, 'node2')).toMatchObject({ yes: 2, needed: 2 }),
+    'Each copy draws other timeouts, and a few need a second round.': async (stop) => {
+      const share = shareOf((await electionsOf(stop))[0]!, (seconds) => seconds > 19.1);
+      expect(share).toBeGreaterThan(0);
+      expect(share).toBeLessThan(0.25);
+    },
     'The old leader restarts, sees the higher term and rejoins as a follower.': ({ before, after }) =>
       expect(raft(after, 'node1')).toMatchObject({
         role: 'follower',
@@ -180,6 +206,8 @@ const checks: Record<string, Checks> = {
     },
     'Term 4 is new, so node2 becomes a follower and has a vote to give.': ({ after }) =>
       expect(raft(after, 'node2')).toMatchObject({ role: 'follower', term: 4, votedFor: 'node3' }),
+    'The followers time out together, so the first round fails.': async (stop) =>
+      expect(shareOf((await electionsOf(stop))[1]!, (seconds) => seconds > 0.2)).toBeGreaterThan(0.8),
     'node3 leads term 4, and term 3 has ended without a leader.': (stop) => {
       expect(eventsOf(stop, 'raft.leader')).toMatchObject([{ data: { term: 4, votes: ['node3', 'node2'] } }]);
       expect(roles(stop.after)).toEqual({ node2: 'follower', node3: 'leader' });
@@ -516,6 +544,14 @@ const outcomes: Record<string, Outcome[]> = {
       'Two of three': quorum?.needed === 2,
     }),
     ({ after }) => ({ True: leaders(after) === 'node1', False: raft(after, 'node1').leaderMachine === 'node2' }),
+    async (stop) => {
+      const [sample = []] = await electionsOf(stop);
+      return {
+        'Mostly 10 to 20 seconds': shareOf(sample, (seconds) => seconds >= 10 && seconds <= 20) > 0.5,
+        'The same time in every copy': new Set(sample).size === 1,
+        'Mostly under 5 seconds': shareOf(sample, (seconds) => seconds < 5) > 0.5,
+      };
+    },
   ],
   'split-vote': [
     ({ after: { quorum } }) => ({
@@ -539,6 +575,15 @@ const outcomes: Record<string, Outcome[]> = {
         'Term 4, but not term 3': terms.join() === '4',
         'Terms 3 and 4': terms.includes(3),
         'Neither 3 nor 4': terms.length === 0,
+      };
+    },
+    async (stop) => {
+      const [random = [], fixed = []] = await electionsOf(stop);
+      const score = rankScore(random, fixed);
+      return {
+        'Elections get quicker': score < -4,
+        'Elections get slower': score > 4,
+        'It makes no difference': Math.abs(score) <= 4,
       };
     },
   ],

@@ -1,5 +1,5 @@
 // @module-tag medium
-/** Tests the described differences between two snapshots, and between the settings of two scenarios. */
+/** Tests the described differences between two snapshots. */
 
 import { describe, expect, it } from 'vitest';
 import { scenarioNamed } from '../../../content/scenarios/scenarios.ts';
@@ -7,7 +7,6 @@ import type { Cluster } from '../../../engine/cluster.ts';
 import { createCluster } from '../../../images/clusters.ts';
 import type { Snapshot } from '../../../protocol/snapshot.ts';
 import { differences, markTargetsOf } from '../../../ui/features/comparison/differences.ts';
-import { comparisons, settingText, withSetting } from '../../../ui/features/comparison/presets.ts';
 
 const SECOND = 1_000_000;
 const start = scenarioNamed('first-swarm')!;
@@ -125,28 +124,4 @@ describe('the differences under several faults', () => {
     expect(said).toMatchObject({ Quorum: 'no manager is running', node1: 'manager, powered off' });
     expect(Object.values(said).join()).not.toMatch(/absent|not in the swarm/);
   });
-});
-
-describe('a setting', () => {
-  it.each([
-    [{ seed: 7 }, 'seed 41', 'seed 7'],
-    [{ managers: 5 }, '3 managers', '5 managers'],
-    [{ seed: 7, managers: 1 }, 'seed 41, 3 managers', 'seed 7, 1 manager'],
-    [{ profile: 'paper' as const }, 'Swarm timing', 'Raft paper timing'],
-    [{ preVote: true }, 'no pre-vote', 'pre-vote'],
-    [{}, 'same settings', 'same settings'],
-  ])('%o', (setting, left, right) => {
-    const other = withSetting(start, setting);
-    expect([settingText(start, other), settingText(other, start)]).toEqual([left, right]);
-    expect(other.managers + other.workers).toBe(5);
-  });
-});
-
-it('each preset compares two different clusters that can be started', () => {
-  for (const comparison of comparisons) {
-    expect('left' in comparison.with).toBe(true);
-    if (!('left' in comparison.with)) continue;
-    for (const side of [comparison.with.left, comparison.with.right]) createCluster(side.start);
-    expect(comparison.moves.length).toBeGreaterThan(2);
-  }
 });

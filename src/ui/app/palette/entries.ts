@@ -2,6 +2,7 @@
 
 import { t } from '@lingui/core/macro';
 import { i18n } from '#i18n';
+import { readyQuestions } from '../../../content/scenarios/ready-questions.ts';
 import { scenarios } from '../../../content/scenarios/scenarios.ts';
 import { FIRST_LESSON } from '../../../course/first-lesson.ts';
 import type { ObjectRef, TraceEvent } from '../../../protocol/events.ts';
@@ -10,6 +11,7 @@ import { actionName } from '../../actions/action-name.ts';
 import { actionsFor, opensForm, subjectOf } from '../../actions/actions.ts';
 import { addMenuItems } from '../../actions/add-menu-items.ts';
 import { addBookmark, bookmarksOf, goToBookmark, useBookmarks } from '../../actions/bookmarks.ts';
+import { canAskWhatIf } from '../../actions/can-ask-what-if.ts';
 import { canTestFailures } from '../../actions/can-test.ts';
 import { commandHost, type Effect, runEffects } from '../../actions/effects.ts';
 import { openFailureTest } from '../../actions/failure-test.ts';
@@ -18,7 +20,6 @@ import { linkEffects, partitionEffects, restoreEffects } from '../../actions/lin
 import { performAction } from '../../actions/perform.ts';
 import { seekTo, setBreakpoints, setSpeed, stepToNextEvent, togglePlaying } from '../../actions/time-control.ts';
 import { canStartOver, startOver, undoOrRedo, undoTarget } from '../../actions/undo.ts';
-import { comparisons } from '../../features/comparison/presets.ts';
 import { suggestCommands } from '../../features/terminal/suggestions.ts';
 import { importanceOf } from '../../narration/event-importance.ts';
 import { nameLookupOf } from '../../narration/event-subjects.ts';
@@ -28,7 +29,7 @@ import { useActivity } from '../../state/activity/activity.ts';
 import { leaveActivity, requestActivity } from '../../state/activity/switching.ts';
 import { hasCapability } from '../../state/capabilities.ts';
 import { useCluster } from '../../state/cluster-store.ts';
-import { compare, compareBranch, useComparison } from '../../state/comparison.ts';
+import { compareBranch, useComparison } from '../../state/comparison.ts';
 import { openDialog } from '../../state/dialog.ts';
 import { showTerminal, useDock } from '../../state/dock.ts';
 import { clientsFromMenu } from '../../state/requested-scenario.ts';
@@ -40,6 +41,7 @@ import { changeTerminalTextSize } from '../../state/terminal-text-size.ts';
 import { chooseTheme } from '../../state/theme.ts';
 import { chooseLink, toggleTool } from '../../state/tools.ts';
 import { viewIds, viewName } from '../../state/views.ts';
+import { openWhatIf } from '../../state/what-if.ts';
 import { loadScenario } from '../../state/worker-client.ts';
 import { ACTION_KEYWORDS, KEYWORDS } from './keywords.ts';
 import { type Entry, isReadOnly } from './rank.ts';
@@ -83,6 +85,7 @@ export function entriesOf(snapshot: Snapshot, events: readonly TraceEvent[]): (q
     ...suggestCommands(snapshot, managerHost(snapshot), useCluster.getState().selection).map(runCommandEntry),
     ...breakpointEntries(snapshot),
     ...eventEntries(snapshot, events),
+    ...whatIfEntries(),
     ...comparisonEntries(),
     ...bookmarkEntries(),
     ...scenarios.map((start) =>
@@ -323,11 +326,15 @@ function comparisonEntries(): Entry[] {
   const group = t`Compare`;
   if (useComparison.getState().active) return [changing(entry(group, t`End the comparison`, () => leaveActivity()))];
   const others = branches.filter(({ id }) => id !== branch);
-  return [
-    ...comparisons.map((one) => changing(entry(group, one.title, () => compare(one)))),
-    ...others.map(({ id }) => entry(group, t`Compare with branch ${id}`, () => compareBranch(id))),
-    entry(group, t`Compare side by side`, () => openDialog('compare')),
-  ];
+  return others.map(({ id }) => entry(group, t`Compare with branch ${id}`, () => compareBranch(id)));
+}
+
+function whatIfEntries(): Entry[] {
+  const group = t`What if…`;
+  const ready = readyQuestions.map(({ id, title }) =>
+    entry(group, title, () => openWhatIf({ subject: { is: 'ready', id } })),
+  );
+  return canAskWhatIf() ? [entry(group, group, () => openWhatIf()), ...ready] : [];
 }
 
 function bookmarkEntries(): Entry[] {

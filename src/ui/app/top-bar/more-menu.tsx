@@ -5,8 +5,8 @@ import {
   ALargeSmall,
   Boxes,
   Captions,
+  ChartScatter,
   CircleQuestionMark,
-  Columns2,
   Ellipsis,
   FlaskConical,
   GraduationCap,
@@ -26,6 +26,7 @@ import {
 } from 'lucide-react';
 import { type JSX, useRef, useState } from 'react';
 import { retrying } from '../../../lib/retry.ts';
+import { canAskWhatIf } from '../../actions/can-ask-what-if.ts';
 import { canTestFailures } from '../../actions/can-test.ts';
 import { chooseLanguage, languageName, otherLanguages } from '../../actions/language.ts';
 import { canStartOver, startOver, undoOrRedo, undoTarget } from '../../actions/undo.ts';
@@ -48,6 +49,7 @@ import {
   useTerminalTextSize,
 } from '../../state/terminal-text-size.ts';
 import { chooseTheme } from '../../state/theme.ts';
+import { openWhatIf } from '../../state/what-if.ts';
 
 const CaptionOptions = lazyWithRetry(() => import('../../features/caption/caption-options.tsx'));
 
@@ -120,7 +122,7 @@ function sections(hasTeach: boolean, openSetting: (setting: Setting) => void): M
       { ...item(t`Quorum and swarm settings`, Info, () => select('swarm:quorum')), disabled: !snapshot?.quorum },
       canTestFailures() && item(t`Failure test`, FlaskConical, openFailureTest),
       canStartOver() && item(t`Start over`, RotateCcw, () => void startOver()),
-      isSimulated && item(t`Compare side by side`, Columns2, () => openDialog('compare')),
+      canAskWhatIf() && item(t`What if…`, ChartScatter, () => openWhatIf()),
     ),
     captionSection(() => openSetting('caption')),
     section(

@@ -1,6 +1,6 @@
 /**
  * Chooses the buttons of the caption, the headline above the view. There are at most three: Why? or the problem count,
- * the Faults menu, and a main control that depends on what is happening.
+ * the Faults menu, and a main control that depends on what is happening. A recap offers What if in place of one.
  */
 
 import type { PagePart } from '../../../course/format/page-parts.ts';
@@ -37,4 +37,15 @@ export function showsProblemCount(
   hasWhy: boolean,
 ): boolean {
   return !hasWhy || findings.some(({ id, severity }) => severity === 'problem' && !coveredIds.includes(id));
+}
+
+/** Returns the control whose place What if takes in a recap: Why?, unless the problem count needs that place. */
+export function yieldsToWhatIf(
+  story: CaptionState['story'],
+  main: MainControl,
+  hasCount: boolean,
+): 'why' | 'main' | null {
+  if (story?.phase.is !== 'recap') return null;
+  if (!hasCount) return 'why';
+  return main === 'replay' || main === 'kill-leader' ? 'main' : null;
 }

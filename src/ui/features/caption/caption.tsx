@@ -7,6 +7,7 @@ import { t } from '@lingui/core/macro';
 import { type ReactNode, Suspense, useEffect, useState } from 'react';
 import { retrying } from '../../../lib/retry.ts';
 import type { ObjectRef } from '../../../protocol/events.ts';
+import { useCanAskWhatIf } from '../../actions/can-ask-what-if.ts';
 import { openWhy } from '../../actions/open-why.ts';
 import { useCanFault } from '../../actions/quick-actions.ts';
 import { Button } from '../../components/button.tsx';
@@ -16,7 +17,7 @@ import { firstPaint } from '../../state/first-paint.ts';
 import { isFollowing } from '../../state/followed.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { useStories } from '../../state/stories.ts';
-import { mainControl, showsProblemCount } from './caption-controls.ts';
+import { mainControl, showsProblemCount, yieldsToWhatIf } from './caption-controls.ts';
 import { usePublishedLayers } from './caption-layers.ts';
 import type { Caption as ShownCaption } from './caption-text.ts';
 import { FaultsMenu, KillLeaderButton } from './faults-menu.tsx';
@@ -51,8 +52,10 @@ function StandardCaption({ count, parts, text }: CaptionProps & { parts: StoryPa
   const fix = !isGuided && isSimulated && text.fix;
   const isStepping = useStories((state) => state.stepByStep);
   const hidden = useHiddenParts((state) => state.hidden);
-  const main = mainControl({ story, isStepping, hasFix: Boolean(fix), hasRequest: offer !== undefined, hidden });
+  const usual = mainControl({ story, isStepping, hasFix: Boolean(fix), hasRequest: offer !== undefined, hidden });
   const hasCount = showsProblemCount(useFindings(), told, Boolean(text.why));
+  const yielding = useCanAskWhatIf() ? yieldsToWhatIf(story, usual, hasCount) : null;
+  const main = yielding === 'main' ? null : usual;
   return (
     <div data-caption data-control="caption" className="@container flex-none in-data-reading:hidden">
       <div className="flex h-15 gap-x-4 px-5 pb-1 @max-[640px]:h-auto @max-[640px]:flex-col @max-[640px]:px-4 desktop:low:h-13 desktop:low:flex-row desktop:low:gap-x-1 desktop:low:px-2 desktop:low:pb-0">
@@ -65,7 +68,7 @@ function StandardCaption({ count, parts, text }: CaptionProps & { parts: StoryPa
           className="flex items-center justify-end gap-1.5 @max-[640px]:h-9 desktop:low:h-auto phone:h-11!"
         >
           {count(hasCount)}
-          {!hasCount && text.why && <WhyButton subject={text.why} />}
+          {!hasCount && !yielding && text.why && <WhyButton subject={text.why} />}
           {isFollowingRequest ? (
             parts && <parts.FollowingButtons />
           ) : (
@@ -77,6 +80,7 @@ function StandardCaption({ count, parts, text }: CaptionProps & { parts: StoryPa
               {main === 'replay' && story && parts && <parts.ReplayButton story={story} />}
               {main === 'follow' && offer && parts && <parts.FollowButton offer={offer} />}
               {main === 'fix' && fix && parts && <parts.FixButton fix={fix} />}
+              {yielding && parts && <parts.WhatIfButton isPrimary={main === 'replay' || main === null} />}
             </>
           )}
         </div>

@@ -1,8 +1,9 @@
 /** The caption's fault controls: Kill the leader, and the menu of network faults. A node's card has its own faults. */
 
 import { t } from '@lingui/core/macro';
-import { Cable, Power, Scissors, Zap } from 'lucide-react';
+import { Cable, ChartScatter, Power, Scissors, Zap } from 'lucide-react';
 import type { JSX } from 'react';
+import { canAskWhatIf } from '../../actions/can-ask-what-if.ts';
 import { killLeader } from '../../actions/quick-actions.ts';
 import { Button } from '../../components/button.tsx';
 import { Menu, type MenuItem } from '../../components/menu.tsx';
@@ -11,6 +12,7 @@ import { entryHost } from '../../state/entry-host.ts';
 import { useHiddenParts } from '../../state/hidden-parts.ts';
 import { splitRef } from '../../state/rows.ts';
 import { chooseLink, toggleTool } from '../../state/tools.ts';
+import { openWhatIf } from '../../state/what-if.ts';
 
 export function KillLeaderButton({ isPrimary }: { isPrimary: boolean }): JSX.Element | null {
   const hasSwarm = useCluster(({ snapshot }) => snapshot?.machines.some(({ role }) => role === 'manager') ?? false);
@@ -42,7 +44,7 @@ export function FaultsMenu(): JSX.Element | null {
       data-control="tools"
       aria-label={t`Faults`}
       placement="bottom end"
-      sections={() => [{ items: leaderItems() }, { items: networkItems() }]}
+      sections={() => [{ items: leaderItems() }, { items: networkItems() }, { items: whatIfItems() }]}
     >
       <span className="desktop:@max-[900px]:hidden">{t`Faults`}</span>
     </Menu>
@@ -54,6 +56,12 @@ function leaderItems(): MenuItem[] {
   if (!leader || useHiddenParts.getState().hidden.includes('faults')) return [];
   const description = <span translate="no">docker-machine kill {leader}</span>;
   return [{ label: t`Kill the leader`, description, icon: Power, onAction: killLeader }];
+}
+
+/** A fault from which the swarm does not recover has no recap to offer it. */
+function whatIfItems(): MenuItem[] {
+  const description = t`Repeat this on many copies, with one setting changed`;
+  return canAskWhatIf() ? [{ label: t`What if…`, description, icon: ChartScatter, onAction: () => openWhatIf() }] : [];
 }
 
 function networkItems(): MenuItem[] {

@@ -1,4 +1,4 @@
-/** The caption's buttons for a story (a narrated change): Step by step and Next while it plays, then Replay. */
+/** The caption's buttons for a story (a narrated change): Step by step and Next while it plays, then Replay and What if. */
 
 import { t } from '@lingui/core/macro';
 import { Footprints, RotateCcw, StepForward } from 'lucide-react';
@@ -11,11 +11,26 @@ import { Button } from '../../components/button.tsx';
 import { hasLesson } from '../../state/activity/activity.ts';
 import { requestedPlayback, useCluster } from '../../state/cluster-store.ts';
 import { useGuide } from '../../state/guide.ts';
+import { openWhatIf } from '../../state/what-if.ts';
 
 export function ReplayButton({ story }: { story: StoryView }): JSX.Element {
   return (
     <Button size="large" data-control="story" icon={RotateCcw} onClick={() => void replayStory(story)}>
       {t`Replay`}
+    </Button>
+  );
+}
+
+export function WhatIfButton({ isPrimary }: { isPrimary: boolean }): JSX.Element {
+  return (
+    <Button
+      variant={isPrimary ? 'primary' : 'default'}
+      size="large"
+      data-control="story"
+      tooltip={t`Repeat this on many copies, with one setting changed`}
+      onClick={() => openWhatIf()}
+    >
+      {t`What if…`}
     </Button>
   );
 }

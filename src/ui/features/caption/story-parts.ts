@@ -3,4 +3,4 @@
 export { captionOf } from './caption-text.ts';
 export { FixButton } from './fix-button.tsx';
 export { FollowButton, FollowingButtons } from './request-controls.tsx';
-export { NextButton, ReplayButton, StepByStepButton } from './story-controls.tsx';
+export { NextButton, ReplayButton, StepByStepButton, WhatIfButton } from './story-controls.tsx';

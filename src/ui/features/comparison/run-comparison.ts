@@ -1,24 +1,17 @@
 /**
- * Opens the comparison that `activity` names, either a preset or a custom plan. If it `isRestored`, the autosaved
- * clusters are resumed; otherwise it starts again. If neither works, the Compare dialog opens.
+ * Resumes the autosaved comparison that `activity` names. If that is gone, the id of a preset opens the ready question
+ * of the same name.
  */
-import { t } from '@lingui/core/macro';
 import type { ActivityOf } from '../../state/activity/record.ts';
 import { leaveActivity } from '../../state/activity/switching.ts';
-import { compare, resumeComparison } from '../../state/comparison.ts';
-import { openDialog } from '../../state/dialog.ts';
-import { comparisons } from './presets.ts';
+import { resumeComparison } from '../../state/comparison.ts';
+import { openWhatIf } from '../../state/what-if.ts';
 
-export async function runComparison(activity: ActivityOf<'comparison'>, isRestored: boolean): Promise<void> {
-  const preset = comparisons.find(({ id }) => id === activity.preset);
-  const plan = preset ?? activity.plan;
-  if (plan && isRestored && (await resumeComparison(plan, activity.both ?? true))) return;
-  // A comparison of branches cannot be started again, because they exist only in their own cluster.
-  if (plan && !('branch' in plan.with)) {
-    if (!(await compare(plan))) openDialog('compare');
-    return;
-  }
-  const id = activity.preset;
-  openDialog('compare', id && !plan ? t`There is no comparison “${id}”.` : '');
+export async function runComparison(
+  { plan, preset, both = true }: ActivityOf<'comparison'>,
+  isRestored: boolean,
+): Promise<void> {
+  if (plan && isRestored && (await resumeComparison(plan, both))) return;
   await leaveActivity({ keepsCluster: isRestored, isFailure: true });
+  openWhatIf(preset ? { subject: { is: 'ready', id: preset } } : {});
 }

@@ -10,6 +10,7 @@ import { type JSX, type ReactNode, useEffect, useRef, useState } from 'react';
 import { blocksOf, type Goal, type Step } from '../../../course/format/lesson.ts';
 import { isIncident } from '../../../course/incidents/incident.ts';
 import { carriedQuestion } from '../../../course/steps/prediction-timing.ts';
+import { ExperimentButton } from '../../actions/experiment-button.tsx';
 import { Button } from '../../components/button.tsx';
 import { accentNote } from '../../components/surfaces.ts';
 import { isDiagnosing } from '../../player/play/incident-state.ts';
@@ -165,6 +166,9 @@ function HintsAndFeedback({ step }: { step: Step }): JSX.Element {
       {step.predict && hasVerdict && (
         <Message isNew={!isPastStep}>
           <AnswerFeedback predict={step.predict} answer={answer} />
+          <span className="mt-1 flex empty:hidden">
+            <ExperimentButton predict={step.predict} />
+          </span>
         </Message>
       )}
     </div>

@@ -7,6 +7,8 @@ import type { NameLookup } from '../event-subjects.ts';
 
 export function faultSentence(fault: Fault, names: NameLookup): CaptionText {
   if (isRaftMove(fault)) return captionLines(raftMoveSentence(fault));
+  if (fault.kind === 'election-spread')
+    return captionLines(t`You changed the spread of election timeouts.`, t`Only the simulator has this setting.`);
   if ('machines' in fault) return groupSentence(fault);
   if ('from' in fault) return linkSentence(fault);
   const node = fault.machine;

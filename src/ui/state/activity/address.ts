@@ -2,7 +2,7 @@
 import { lessonInUrl, parameterIn, sessionInUrl, sheetInUrl } from '../requested-session.ts';
 import type { Activity } from './record.ts';
 
-const ACTIVITY_PARAMETERS = ['step', 'homework', 'sheet', 'talk', 'scene', 'stop', 'compare'];
+const ACTIVITY_PARAMETERS = ['step', 'homework', 'sheet', 'talk', 'scene', 'stop', 'compare', 'what-if'];
 /** These parameters describe the cluster that the page opened with. */
 const CLUSTER_PARAMETERS = ['start', 'visitors', 'simulate', 'view', 'lens', 'paused', 'play', 'filter'];
 

@@ -12,10 +12,11 @@ import { downloadBlob } from '../../../components/download.ts';
 import { Select } from '../../../components/fields.tsx';
 import { lazyWithRetry } from '../../../components/lazy.tsx';
 import { useCluster } from '../../../state/cluster-store.ts';
+import { useComparison } from '../../../state/comparison.ts';
 import { terminalSize } from '../../../state/terminal-sessions.ts';
 import { fetchEvents } from '../../../state/worker-client.ts';
-import { stillPng } from '../../../views/canvas/export/still.ts';
-import { untilPainted } from '../../../views/canvas/painted.ts';
+import { pictureOfSides } from '../../../views/canvas/export/both-sides.ts';
+import { pngOf } from '../../../views/canvas/export/still.ts';
 import { readCast } from '../asciicast/read-cast.ts';
 import { castHosts, castOf } from '../asciicast/record-cast.ts';
 import { EmbedCode } from './embed-code.tsx';
@@ -61,7 +62,9 @@ export function Exports({ shared, hasPlaceholders }: { shared: Shared | null; ha
   const saveSession = ({ at, file }: Shared) =>
     download(`swarmscope-${Math.round(at / 1e6)}s.json`, 'application/json', () => file);
   const savePicture = () =>
-    download(`${baseName}.png`, 'image/png', () => untilPainted().then(() => stillPng(undefined, mask)));
+    download(`${baseName}.png`, 'image/png', () =>
+      pictureOfSides((side) => side.viewCanvas(undefined, mask)).then(pngOf),
+    );
   const saveHandout = () => download('swarmscope-handout.html', 'text/html', buildHandout);
   const saveSvg = () => download(`${baseName}.svg`, 'image/svg+xml', () => viewAsSvg(mask));
   const saveEvents = () => download(`${baseName}-events.json`, 'application/json', () => eventLog(mask));
@@ -129,6 +132,9 @@ function baseFileName(): string {
 async function eventLog(mask: Mask): Promise<string> {
   const { start: scenario, snapshot } = useCluster.getState();
   const events = await mask(await fetchEvents({ limit: MAX_EVENTS }));
-  const lines = events.map((event) => JSON.stringify(event)).join(',\n');
-  return `{"world": ${JSON.stringify(scenario?.title)}, "seed": ${snapshot?.seed}, "times": "microseconds of virtual time", "events": [\n${lines}\n]}\n`;
+  const linesOf = (list: readonly unknown[]): string => list.map((event) => JSON.stringify(event)).join(',\n');
+  const lines = linesOf(events);
+  const other = await useComparison.getState().rightControls?.call({ call: 'events', limit: MAX_EVENTS });
+  const beside = other ? `, "otherSide": [\n${linesOf(await mask(other.events))}\n]` : '';
+  return `{"world": ${JSON.stringify(scenario?.title)}, "seed": ${snapshot?.seed}, "times": "microseconds of virtual time", "events": [\n${lines}\n]${beside}}\n`;
 }

@@ -9,8 +9,8 @@ import { seekTo, setPlaying, showBranch } from '../../../actions/time-control.ts
 import { qrCode, qrSvg } from '../../../components/qr-code.ts';
 import { timeText } from '../../../narration/time-text.ts';
 import { isPast, useCluster } from '../../../state/cluster-store.ts';
-import { captionText, stage } from '../../../views/canvas/export/frame.ts';
-import { stillCanvas } from '../../../views/canvas/export/still.ts';
+import { pictureOfSides } from '../../../views/canvas/export/both-sides.ts';
+import { captionText } from '../../../views/canvas/export/frame.ts';
 import { untilPainted } from '../../../views/canvas/painted.ts';
 
 const PICTURE_LONG_SIDE = 1920;
@@ -37,9 +37,11 @@ export async function buildHandout(): Promise<string> {
     figures.push({
       at: bookmark.at,
       caption,
-      picture: (await stillCanvas(stage(), PICTURE_LONG_SIDE, (texts) => maskPrivateValues(texts, 'export'))).toDataURL(
-        'image/png',
-      ),
+      picture: (
+        await pictureOfSides((side) =>
+          side.stageCanvas(PICTURE_LONG_SIDE, (texts) => maskPrivateValues(texts, 'export')),
+        )
+      ).toDataURL('image/png'),
     });
   }
   if (useCluster.getState().branch !== before.branch) await showBranch(before.branch);

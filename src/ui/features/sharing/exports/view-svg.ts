@@ -1,6 +1,8 @@
 /** Exports the current view as SVG. */
+
 import { palettes } from '../../../look/palette.ts';
 import { useCluster } from '../../../state/cluster-store.ts';
+import { svgOfSides } from '../../../views/canvas/export/both-sides.ts';
 import { captionText } from '../../../views/canvas/export/frame.ts';
 import { type MaskTexts, stillSvg } from '../../../views/canvas/export/still.ts';
 import { untilPainted } from '../../../views/canvas/painted.ts';
@@ -9,6 +11,8 @@ export async function viewAsSvg(mask: MaskTexts): Promise<string> {
   await untilPainted();
   const { theme, snapshot, start: scenario } = useCluster.getState();
   const title = `${scenario?.title ?? 'Swarmscope'}, ${((snapshot?.now ?? 0) / 1e6).toFixed(1)} s`;
+  const both = await svgOfSides(title, mask);
+  if (both) return both;
   const canvas = document.querySelector('#stage section[data-stage] canvas');
   if (!canvas) return stillSvg(title, mask);
   const { canvasSvg } = await import('./canvas-svg.ts');

@@ -2,6 +2,7 @@
  * Exports a video clip. While time is paused, it steps the playhead by a frame, waits until the page shows that time,
  * and renders it. A slow machine therefore takes longer, but makes the same clip.
  */
+
 import { t } from '@lingui/core/macro';
 import type { Micros } from '../../../../protocol/events.ts';
 import type { ExportJob } from '../../../components/export-job.tsx';
@@ -9,8 +10,10 @@ import { historyKey, useCluster } from '../../../state/cluster-store.ts';
 import { nextFrame } from '../../../state/first-paint.ts';
 import { call } from '../../../state/worker-client.ts';
 import { untilPainted, untilRendered } from '../painted.ts';
+import { shownSides, untilSidesAgree } from './both-sides.ts';
 import { FRAME_MS, openClipEncoder } from './clip-encoder.ts';
-import { FrameCapturer, frameSize } from './frame-capturer.ts';
+import { frameSize } from './frame-capturer.ts';
+import { sideBySide } from './side-by-side.ts';
 
 export interface ClipWriter {
   /**
@@ -31,12 +34,24 @@ export async function exportClip(
   { signal, onProgress }: ExportJob,
   write: (writer: ClipWriter) => Promise<void>,
 ): Promise<File> {
-  const clip = await openClipEncoder(frameSize);
-  const frameCapturer = new FrameCapturer(clip.size);
+  const { sides } = await shownSides();
+  const clip = await openClipEncoder((pixels) => {
+    const { width, height } = frameSize(pixels / sides.length);
+    return { width: width * sides.length, height };
+  });
+  const capturers = sides.map(
+    (side) => new side.FrameCapturer({ ...clip.size, width: clip.size.width / sides.length }),
+  );
+  const capture = async (isPlaying: boolean): Promise<HTMLCanvasElement> => {
+    if (sides.length === 1) return capturers[0]!.capture(isPlaying);
+    await untilSidesAgree();
+    await sides[1]!.untilRendered();
+    return sideBySide(await Promise.all(capturers.map((capturer) => capturer.capture(isPlaying))), []);
+  };
   let frames = 0;
   const add = async (count: number, { isPlaying }: { isPlaying: boolean }): Promise<void> => {
     signal.throwIfAborted();
-    await clip.add(await frameCapturer.capture(isPlaying), count);
+    await clip.add(await capture(isPlaying), count);
     frames += count;
     onProgress({ seconds: Math.floor((frames * FRAME_MS) / 1000) });
   };

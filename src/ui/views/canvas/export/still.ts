@@ -11,7 +11,7 @@ const UNSCROLLED = '#stage { transform: none !important }';
 export type MaskTexts = (texts: string[]) => Promise<string[]>;
 
 /** A caption or a tooltip can quote a log line or an error. */
-async function masked(markup: string, mask: MaskTexts): Promise<string> {
+export async function maskedMarkup(markup: string, mask: MaskTexts): Promise<string> {
   const document = new DOMParser().parseFromString(markup, 'application/xml');
   const nodes: Node[] = [];
   for (const element of document.querySelectorAll('*:not(style)')) {
@@ -30,7 +30,7 @@ async function markupAndSize(part: HTMLElement, mask?: MaskTexts): Promise<[stri
   const { width, height } = part.getBoundingClientRect();
   const size = { width: Math.floor(width), height: Math.floor(height * (1 + extraHeight / part.offsetHeight)) };
   const markup = frameMarkup(part, { extraHeight });
-  return [mask ? await masked(markup, mask) : markup, size];
+  return [mask ? await maskedMarkup(markup, mask) : markup, size];
 }
 
 /** The canvas has `pixels` on its longer side, or else at least two for each pixel of the page. */
@@ -51,8 +51,15 @@ export async function stillCanvas(part: HTMLElement, pixels?: number, mask?: Mas
   return canvas;
 }
 
-export async function stillPng(pixels?: number, mask?: MaskTexts): Promise<Blob> {
-  const canvas = await stillCanvas(viewArea(), pixels, mask);
+export const viewCanvas = (pixels?: number, mask?: MaskTexts): Promise<HTMLCanvasElement> =>
+  stillCanvas(viewArea(), pixels, mask);
+
+export const stageCanvas = (pixels?: number, mask?: MaskTexts): Promise<HTMLCanvasElement> =>
+  stillCanvas(stage(), pixels, mask);
+
+export const stillPng = async (pixels?: number): Promise<Blob> => pngOf(await viewCanvas(pixels));
+
+export async function pngOf(canvas: HTMLCanvasElement): Promise<Blob> {
   const png = await new Promise<Blob | null>((resolve) => canvas.toBlob(resolve));
   if (!png) throw new Error(t`The browser cannot create an image of this size.`);
   return png;

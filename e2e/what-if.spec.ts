@@ -1,0 +1,127 @@
+/** What if: a question as a sentence, its answer, and the runs behind it. */
+import { readFileSync } from 'node:fs';
+import AxeBuilder from '@axe-core/playwright';
+import { expect, type Locator, type Page } from '@playwright/test';
+import { SwarmPage, test } from './support/swarm-page.ts';
+
+/** A hundred runs take a few seconds of processor time. */
+const ANSWER = { timeout: 90_000 };
+
+const screenOf = (page: Page): Locator => page.getByRole('dialog', { name: 'What if…' });
+const answerOf = (page: Page): Locator => screenOf(page).getByRole('status').first();
+const press = (page: Page, name: string | RegExp): Promise<void> =>
+  screenOf(page).getByRole('button', { name }).click();
+
+async function choose(page: Page, menu: string | RegExp, item: string | RegExp): Promise<void> {
+  await press(page, menu);
+  await page.getByRole('menuitemradio', { name: item }).click();
+}
+
+async function askAboutLostWorker(swarm: SwarmPage): Promise<void> {
+  await swarm.open();
+  await swarm.page.evaluate(() => window.swarmscope.fault('power-off', 'node5'));
+  await swarm.advance(30);
+  await swarm.page.getByRole('button', { name: 'What if…' }).click();
+}
+
+test('the recap asks about the heartbeat, a dot can be watched, and the change can be made', async ({
+  swarm,
+  page,
+}) => {
+  await askAboutLostWorker(swarm);
+  const before = await swarm.snapshot();
+  const screen = screenOf(page);
+  await expect(screen.getByRole('heading', { level: 2 })).toHaveText(
+    'What if the heartbeat period had been 1 s when node5 lost power?',
+  );
+  await expect(answerOf(page)).toContainText(/The tasks would be back about (9|10) s sooner\./, ANSWER);
+  const dots = screen.getByRole('region', { name: 'Until all tasks run' }).getByRole('button');
+  await expect(dots).toHaveCount(100);
+  const { violations } = await new AxeBuilder({ page }).include('dialog').analyze();
+  expect(violations.filter(({ impact }) => impact === 'serious' || impact === 'critical')).toEqual([]);
+
+  await press(page, 'Download');
+  const saved = page.waitForEvent('download');
+  await page.getByRole('menuitem', { name: 'All runs (CSV)' }).click();
+  const rows = readFileSync(await (await saved).path(), 'utf8')
+    .trim()
+    .split('\n');
+  expect([rows[0], rows.length]).toEqual(['variant,run,noticed,recovered,failedRequests', 101]);
+
+  const figure = (await dots.last().getAttribute('aria-label'))!.replace('Watch this run: ', '');
+  await dots.last().press('Enter');
+  await screen.getByRole('slider', { name: 'Time since the action' }).press('End');
+  await expect(screen).toContainText(`Until all tasks run ${figure}`);
+  await expect(page.frameLocator('dialog iframe').locator('[data-caption]')).toContainText(/running/);
+  await page.keyboard.press('Escape');
+  await expect(dots).toHaveCount(100);
+  expect(await swarm.snapshot()).toEqual(before);
+
+  await press(page, 'Make this change');
+  await swarm.advance(2);
+  await expect.poll(async () => (await swarm.snapshot()).cluster!.settings.dispatcherHeartbeat).toBe(1e6);
+});
+
+test('a link gives the same answer, side by side too @long', async ({ swarm, page, browser }) => {
+  await askAboutLostWorker(swarm);
+  await choose(page, 'the heartbeat period', 'the restart delay of web');
+  await expect(answerOf(page)).toContainText('sooner', ANSWER);
+  await press(page, 'Watch side by side');
+  await expect(screenOf(page).locator('iframe')).toHaveCount(2);
+  const { address } = await page.evaluate(() => window.swarmscope.share());
+  await press(page, 'Back to the answer');
+  const medians = await page.locator('[data-median]').allTextContents();
+
+  const reader = new SwarmPage(await browser.newPage());
+  await reader.page.goto(address);
+  await expect(screenOf(reader.page).locator('iframe')).toHaveCount(2, ANSWER);
+  await press(reader.page, 'Back to the answer');
+  await expect(reader.page.locator('[data-median]')).toHaveText(medians);
+  await reader.page.close();
+});
+
+test('typed commands show Docker’s error, or no clear difference, and can be cancelled @long', async ({
+  swarm,
+  page,
+}) => {
+  await askAboutLostWorker(swarm);
+  await choose(page, 'the heartbeat period', /these commands/);
+  const field = screenOf(page).getByRole('textbox', { name: 'Commands' });
+  await field.fill('docker service scale wbe=2');
+  await field.press('Enter');
+  await expect(screenOf(page)).toContainText('service wbe not found', ANSWER);
+  await field.fill('docker node update --label-add a=b node3');
+  await field.press('Enter');
+  await press(page, 'Cancel');
+  await expect(answerOf(page)).toContainText('Cancelled.');
+  await press(page, 'Run again');
+  await expect(answerOf(page)).toContainText('No clear difference.', ANSWER);
+});
+
+test('the table of managers is run, and a cell can be watched @long', async ({ page }) => {
+  await page.goto('./?what-if=quorum&paused');
+  await expect(answerOf(page)).toContainText('An even number of managers survives no more', ANSWER);
+  await expect(screenOf(page).getByRole('button', { name: /A leader in/ })).toHaveCount(9);
+  await press(page, '4 managers, 2 killed: No leader');
+  await screenOf(page).getByRole('slider').press('End');
+  await expect(screenOf(page)).toContainText('Time without a leader no end');
+});
+
+for (const [id, answer] of [
+  ['managers', 'No clear difference: the swarm recovers in neither case.'],
+  ['update-order', 'Typically, no request would fail.'],
+  ['publish', 'The swarm would not recover.'],
+  ['nonsense', 'There is no question “nonsense”.'],
+] as const)
+  test(`?compare=${id} opens as a question @long`, async ({ page }) => {
+    await page.goto(`./?compare=${id}&paused`);
+    await expect(answerOf(page)).toContainText(answer, ANSWER);
+  });
+
+test('an exercise offers no What if @long', async ({ swarm, page }) => {
+  await swarm.openRunning('./?lesson=self-healing');
+  await page.getByRole('banner').getByRole('button', { name: 'More', exact: true }).click();
+  await expect(page.getByRole('menuitem', { name: 'Help and shortcuts' })).toBeVisible();
+  await expect(page.getByRole('menuitem', { name: 'What if…' })).toHaveCount(0);
+  await expect(page.evaluate(() => window.swarmscope.whatIf())).rejects.toThrow('not available in a lesson');
+});

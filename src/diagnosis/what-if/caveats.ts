@@ -1,0 +1,58 @@
+/** Words what a reader must know so as not to draw a wrong conclusion from an experiment. The gravest comes first. */
+import { plural, t } from '@lingui/core/macro';
+import { median } from '../../lib/statistics.ts';
+import type { Answer, Variant } from '../../protocol/what-if.ts';
+
+export function caveatsOf({ variants, runs, wanted, wasBusy, ignored }: Answer): string[] {
+  const [unchanged, ...changed] = variants as [Variant, ...Variant[]];
+  const services = ignored.join(', ');
+  const ofVariant = (variant: Variant): string[] => {
+    const own = [
+      ...(variant === unchanged ? [] : sideEffects(unchanged, variant)),
+      ...refusal(variant, variant !== unchanged),
+    ];
+    return changed.length > 1 ? own.map((text) => `${variant.name}: ${text}`) : own;
+  };
+  return [
+    ...[...changed, unchanged].flatMap(ofVariant),
+    ...(ignored.length > 0 ? [t`Not counted, because tasks were missing before the action: ${services}.`] : []),
+    ...(wasBusy ? [t`The cluster was still changing before the action. Each copy came to rest first.`] : []),
+    ...(runs < wanted ? [t`This cluster is large or busy, so it gets ${runs} runs instead of ${wanted}.`] : []),
+  ];
+}
+
+/** A change can look good only because it has moved the tasks, or the leader, out of the fault's way. */
+function sideEffects(unchanged: Variant, { runs, broken }: Variant): string[] {
+  const [usual] = unchanged.runs;
+  const total = runs.length;
+  if (!usual || total === 0) return [];
+  const notes = broken.map((service) => t`With the change, ${service} lacks tasks even before the action.`);
+  for (const service of new Set(usual.hit)) {
+    const missed = runs.filter(({ hit }) => !hit.includes(service)).length;
+    if (missed > 0) notes.push(t`The change moved ${service} away from the fault in ${missed} of ${total} runs.`);
+  }
+  const [before, after] = [usual.hit.length, median(runs.map(({ hit }) => hit.length))];
+  if (notes.length === 0 && before !== after)
+    notes.push(
+      plural(after, {
+        one: `With the change, the fault hits # task instead of ${before}.`,
+        other: `With the change, the fault hits # tasks instead of ${before}.`,
+      }),
+    );
+  if (runs.some(({ hitsLeader }) => hitsLeader !== usual.hitsLeader))
+    notes.push(
+      usual.hitsLeader
+        ? t`The change moved the leader away from the fault.`
+        : t`The change moved the leader into the fault's way.`,
+    );
+  return notes;
+}
+
+function refusal({ runs }: Variant, isChanged: boolean): string[] {
+  const errors = runs.flatMap(({ error }) => error ?? []);
+  const [count, total, error] = [errors.length, runs.length, errors[0]];
+  if (error === undefined) return [];
+  return isChanged
+    ? [t`With the change, the action failed in ${count} of ${total} runs: ${error}`]
+    : [t`Without a change, the action failed in ${count} of ${total} runs: ${error}`];
+}

@@ -1,0 +1,57 @@
+/** Decides which measures of an experiment apply, and in which of them a change has made a difference. */
+import { median, rankScore } from '../../lib/statistics.ts';
+import { type Figures, MEASURES, type Measure, type Run, type Variant } from '../../protocol/what-if.ts';
+
+export interface Difference {
+  measure: Measure;
+  /** True if the change has made it smaller. */
+  isLess: boolean;
+  /** The medians without and with the change. `Infinity` stands for never. */
+  before: number;
+  after: number;
+}
+
+/** Luck passes this z score with a probability of 1 in 500, so in fewer than 1 in 80 questions with six measures. */
+const CLEAR_SCORE = 3.09;
+/** A smaller shift may be real, as the few milliseconds for another manager are, but nobody would notice it. */
+const LEAST_SHARE = 0.03;
+const LEAST_SECONDS = 0.02;
+
+export const isTime = (measure: Measure): boolean => ['noticed', 'leaderless', 'recovered'].includes(measure);
+
+/** A measure applies to all runs if any run has it. */
+export const measuresOf = (variants: readonly Pick<Variant, 'runs'>[]): Measure[] =>
+  MEASURES.filter((measure) => variants.some(({ runs }) => runs.some(({ figures }) => measure in figures)));
+
+/** A run without a measure has noticed nothing, and lost nothing. */
+export function figureOf({ figures }: Pick<Run, 'figures'>, measure: Measure): number | null {
+  const figure = figures[measure];
+  if (figure !== undefined) return figure;
+  return measure === 'noticed' ? null : 0;
+}
+
+export const figuresOf = (run: Run, measures: readonly Measure[]): Figures =>
+  Object.fromEntries(measures.map((measure) => [measure, figureOf(run, measure)]));
+
+/** Never is later than any time, so such runs keep their weight in a median or a rank. */
+export const sampleOf = (runs: readonly Pick<Run, 'figures'>[], measure: Measure): number[] =>
+  runs.map((run) => figureOf(run, measure) ?? Number.POSITIVE_INFINITY);
+
+/** Lists the measures in which two variants differ by more than their noise. */
+export function differencesOf(unchanged: Pick<Variant, 'runs'>, changed: Pick<Variant, 'runs'>): Difference[] {
+  return measuresOf([unchanged, changed]).flatMap((measure) => {
+    const [first, second] = [sampleOf(unchanged.runs, measure), sampleOf(changed.runs, measure)];
+    const score = rankScore(first, second);
+    const [before, after] = [median(first), median(second)];
+    const isClear = Math.abs(score) >= CLEAR_SCORE && isNoticeable(measure, first, second);
+    return isClear ? { measure, isLess: score < 0, before, after } : [];
+  });
+}
+
+function isNoticeable(measure: Measure, first: readonly number[], second: readonly number[]): boolean {
+  const [before, after] = [mean(first), mean(second)];
+  if (!Number.isFinite(before + after)) return true;
+  return Math.abs(after - before) >= Math.max(LEAST_SHARE * before, isTime(measure) ? LEAST_SECONDS : 0);
+}
+
+const mean = (sample: readonly number[]): number => sample.reduce((sum, value) => sum + value, 0) / sample.length;

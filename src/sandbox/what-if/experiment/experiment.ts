@@ -1,0 +1,265 @@
+/**
+ * Answers questions about one action. The cluster from just before it comes to rest, gets a change, and comes to rest
+ * again. Each run then copies that, varies its luck, and repeats the action. A run depends only on the cluster, the
+ * question and its two indexes, so it can be run again to be watched.
+ */
+import { t } from '@lingui/core/macro';
+import { streamAt } from '../../../engine/kernel/random.ts';
+import { CallError } from '../../../protocol/call-error.ts';
+import type { Micros } from '../../../protocol/events.ts';
+import {
+  type Answer,
+  type Change,
+  type Circumstances,
+  DEFAULT_RUNS,
+  type Question,
+  type Run,
+  type RunRef,
+  type WatchedSpan,
+} from '../../../protocol/what-if.ts';
+import { SECOND, type Trial, type TrialPlatform } from '../../copy/trial.ts';
+import type { RecordedInput } from '../../simulation/recording.ts';
+import type { World } from '../../simulation/world.ts';
+import { Action } from './action.ts';
+import { circumstancesOf, heartbeatOf } from './circumstances.ts';
+import { conditionOf } from './condition.ts';
+import { runLines, type Shells } from './lines.ts';
+import { Observer } from './observer.ts';
+
+export interface Setting {
+  /** A copy of the cluster just before the action. */
+  trial: Trial;
+  /** The action as it was recorded, or the lines that carry it out. */
+  action: Action | readonly string[];
+  shells: Shells;
+  platform: TrialPlatform;
+  /** See `ObserverOptions`. */
+  isElection?: boolean;
+}
+
+/** A run as a recording: the cluster shortly before the action, and the inputs from there on. */
+export interface RecordedDot extends WatchedSpan {
+  world: World;
+  inputs: readonly RecordedInput[];
+  run: Run;
+}
+
+/** A cluster at rest. `broken` are the services that lack tasks all the same. */
+interface Rested {
+  copy(): Trial;
+  broken: string[];
+}
+
+/** A cluster that has come to rest after a change. */
+interface Changed {
+  trial: Trial;
+  broken: string[];
+  movesTasks: boolean;
+}
+
+interface PreparedVariant {
+  name: string;
+  /** The services that the change has broken. */
+  broken: string[];
+  restedFor(run: number): Promise<Rested>;
+}
+
+/** The cost of a run is its queue events, and this many for each unit of the size of the cluster that it copies. */
+const COST_OF_SIZE = 30;
+/** The cost of one variant by default, which is a few seconds, and at most. */
+const USUAL_COST = 500_000;
+const MAX_COST = 2_500_000;
+/** With fewer, even two samples that do not overlap are within the noise. */
+const FEWEST_RUNS = 8;
+/** A change that replaces tasks is made anew for each such group of runs, since where they land is luck too. */
+const GROUP = 10;
+/** A longer heartbeat is brought forward, so that no run has to wait for it. */
+const LONGEST_PHASE: Micros = 60 * SECOND;
+/** The action comes up to this much later, so that it meets the clients anywhere in their round. */
+const LONGEST_LEAD: Micros = 3 * SECOND;
+/** A watched run begins this long before the action. */
+const LEAD_IN: Micros = SECOND;
+
+export class Experiment {
+  readonly #setting: Setting;
+  readonly #rested: Rested;
+  readonly #action: Action;
+  readonly #wasBusy: boolean;
+
+  private constructor(setting: Setting, rested: Rested, action: Action, wasBusy: boolean) {
+    this.#setting = setting;
+    this.#rested = rested;
+    this.#action = action;
+    this.#wasBusy = wasBusy;
+  }
+
+  /** Throws `CallError` if a line of the action fails. */
+  static async prepare(setting: Setting): Promise<Experiment> {
+    const { trial, action, shells, platform } = setting;
+    const before = conditionOf(trial.world.snapshot());
+    const broken = await comeToRest(trial, 0);
+    const rested = { broken, copy: trial.freeze() };
+    const wasBusy = JSON.stringify(before) !== JSON.stringify(conditionOf(trial.world.snapshot()));
+    if (action instanceof Action) return new Experiment(setting, rested, action, wasBusy && broken.length === 0);
+    const rehearsal = rested.copy();
+    await runLines(rehearsal, action, shells, platform);
+    const recorded = new Action(rehearsal.inputs.slice(trial.inputs.length), trial.world, rehearsal.world);
+    return new Experiment(setting, rested, recorded, false);
+  }
+
+  async circumstances(): Promise<Circumstances> {
+    const run = await this.#repeat(await leadIn(this.#rested, { variant: 0, run: 0 }));
+    return { ...circumstancesOf(this.#rested.copy()), targets: this.#action.hosts, run };
+  }
+
+  /** `onRuns` gets the answer each time that every variant has one more run. Throws `CallError` if a change fails. */
+  async answer({ changes, runs }: Question, onRuns: (answer: Answer) => void): Promise<Answer> {
+    const variants = await this.#variants(changes);
+    const wanted = runs ?? DEFAULT_RUNS;
+    const answer: Answer = {
+      variants: variants.map(({ name, broken }) => ({ name, broken, runs: [] })),
+      runs: wanted,
+      wanted,
+      wasBusy: this.#wasBusy,
+      ignored: this.#ignored,
+    };
+    let cost = 0;
+    for (let run = 0; run < answer.runs; run++) {
+      for (const [variant, { restedFor }] of variants.entries()) {
+        const trial = await leadIn(await restedFor(run), { variant, run });
+        const { world } = trial;
+        const { executed } = world;
+        answer.variants[variant]!.runs.push(await this.#repeat(trial));
+        if (run === 0) cost += (world.executed - executed + COST_OF_SIZE * world.size) / variants.length;
+      }
+      const affordable = Math.floor((runs === undefined ? USUAL_COST : MAX_COST) / cost);
+      answer.runs = Math.min(wanted, Math.max(FEWEST_RUNS, affordable));
+      onRuns(answer);
+    }
+    return answer;
+  }
+
+  async record({ changes }: Question, dots: readonly RunRef[]): Promise<RecordedDot[]> {
+    const variants = await this.#variants(changes);
+    const recorded: RecordedDot[] = [];
+    for (const dot of dots) {
+      const variant = variants[dot.variant];
+      if (!variant) throw new CallError(t`This question has no such run.`);
+      const trial = await leadIn(await variant.restedFor(dot.run), dot);
+      const { world } = trial.freeze()();
+      const earlier = trial.inputs.length;
+      const run = await this.#repeat(trial);
+      const span = { from: world.now, actionAt: world.now + LEAD_IN, end: trial.world.now };
+      recorded.push({ ...span, world, inputs: trial.inputs.slice(earlier), run });
+    }
+    return recorded;
+  }
+
+  get #ignored(): string[] {
+    return this.#rested.broken.filter((service) => !this.#action.mayRepair(service));
+  }
+
+  /**
+   * All variants meet the action at the same age. Otherwise one whose change takes longer would, for example, have
+   * gathered more data to lose.
+   */
+  async #variants(changes: readonly Change[]): Promise<PreparedVariant[]> {
+    const all = [{ name: 'unchanged', lines: [] }, ...changes];
+    const firsts: Changed[] = [];
+    for (const change of all) firsts.push(await this.#changed(change, 0));
+    const age = Math.max(...firsts.map(({ trial }) => trial.world.now + phaseOf(trial)));
+    const aged = async ({ trial, broken }: Changed): Promise<Rested> => {
+      await trial.advance(age - phaseOf(trial) - trial.world.now);
+      return { copy: trial.freeze(), broken };
+    };
+    return all.map((change, index) => {
+      const first = firsts[index]!;
+      const groups: Rested[] = [];
+      return {
+        name: change.name,
+        broken: first.broken.filter((service) => !this.#rested.broken.includes(service)),
+        restedFor: async (run) => {
+          const group = first.movesTasks ? Math.floor(run / GROUP) : 0;
+          return (groups[group] ??= await aged(group === 0 ? first : await this.#changed(change, group)));
+        },
+      };
+    });
+  }
+
+  async #changed({ name, lines }: Change, group: number): Promise<Changed> {
+    const { copy, broken: known } = this.#rested;
+    const trial = copy();
+    if (lines.length === 0) return { trial, broken: known, movesTasks: false };
+    const before = trial.world.snapshot();
+    const phase = phaseOf(trial);
+    if (group > 0) trial.apply({ kind: 'vary', luck: { series: -1, run: group, heartbeat: phase } });
+    await runLines(trial, lines, this.#setting.shells, this.#setting.platform).catch((error: unknown) => {
+      if (!(error instanceof CallError)) throw error;
+      const { message } = error;
+      throw new CallError(t`The change "${name}" failed: ${message}`);
+    });
+    // A node learns of another heartbeat period with its next heartbeat.
+    const broken = await comeToRest(trial, phase + SECOND);
+    const ids = new Set(before.tasks.map(({ id }) => id));
+    const { tasks } = trial.world.snapshot();
+    return {
+      trial,
+      broken,
+      movesTasks: tasks.some(({ id, serviceName }) => !ids.has(id) && !known.includes(serviceName)),
+    };
+  }
+
+  async #repeat(trial: Trial): Promise<Run> {
+    await trial.advance(LEAD_IN);
+    const action = this.#action;
+    const { hosts } = action;
+    const { tasks } = trial.world.snapshot();
+    const observer = new Observer(trial, {
+      expectsHarm: action.isFault,
+      ignored: this.#ignored,
+      countsRequests: true,
+      isElection: this.#setting.isElection ?? false,
+    });
+    const hit = tasks.filter(
+      ({ machine, state, desiredState }) =>
+        state === 'running' && desiredState === 'running' && hosts.includes(machine ?? ''),
+    );
+    const hitsLeader = hosts.includes(observer.condition.leader ?? '');
+    const repetition = action.begin(trial);
+    await observer.follow(() => {
+      repetition.proceed();
+      return !repetition.isDone;
+    });
+    const { error } = repetition;
+    return {
+      ...observer.result,
+      hit: hit.map(({ serviceName }) => serviceName).sort(),
+      hitsLeader,
+      ...(error && { error }),
+    };
+  }
+}
+
+/** A service counts as broken if it has lacked tasks this shortly before the end, as one in a crash loop has. */
+const RECENT: Micros = 30 * SECOND;
+
+/** Returns the services that lack tasks all the same. */
+async function comeToRest(trial: Trial, least: Micros): Promise<string[]> {
+  const observer = new Observer(trial, { least });
+  await observer.follow();
+  const recent = [...observer.disturbedAt].filter(([, at]) => trial.world.now - at < RECENT).map(([name]) => name);
+  const short = observer.condition.short.map(({ service }) => service);
+  return observer.isCalm ? [] : [...new Set([...short, ...recent])];
+}
+
+const phaseOf = ({ world }: Trial): Micros => Math.min(heartbeatOf(world.snapshot()), LONGEST_PHASE);
+
+/** Copies the cluster for a run, and lets every timer take up its new phase. */
+async function leadIn(rested: Rested, { variant, run }: RunRef): Promise<Trial> {
+  const trial = rested.copy();
+  const heartbeat = phaseOf(trial);
+  await trial.advance(streamAt(variant, `lead ${run}`, 0).int(LONGEST_LEAD));
+  trial.apply({ kind: 'vary', luck: { series: variant, run, heartbeat } });
+  await trial.advance(heartbeat);
+  return trial;
+}

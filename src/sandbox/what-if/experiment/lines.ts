@@ -1,0 +1,87 @@
+/** Runs the lines of a change on a copy: shell commands, `HOST: COMMAND`, `!FAULT` and `wait SECONDS`. */
+import { t } from '@lingui/core/macro';
+import { CallError } from '../../../protocol/call-error.ts';
+import { readFault } from '../../../protocol/fault-syntax.ts';
+import type { Fault } from '../../../protocol/faults.ts';
+import { fieldsOf } from '../../../protocol/untrusted.ts';
+import type { CommandRunner } from '../../commands/command-runner.ts';
+import { refuseLarge } from '../../copy/run-copies.ts';
+import { SECOND, type Trial, type TrialPlatform } from '../../copy/trial.ts';
+import type { SessionInput } from '../../simulation/recording.ts';
+import { WorldDriver } from '../../simulation/world-driver.ts';
+import { conditionOf } from './condition.ts';
+
+/** Gives the hosts of a copy their shells and files. */
+export type Shells = (driver: WorldDriver) => CommandRunner;
+
+/** An update that never converges keeps its client waiting, which then gets Ctrl-C. */
+const COMMAND_SECONDS = 300;
+const COLUMNS = 400;
+/** Creating more tasks would take long, only to find that the cluster is too large. */
+const MAX_REPLICAS = 3500;
+
+/** Throws `CallError` with the output of the first line that fails. */
+export async function runLines(
+  trial: Trial,
+  lines: readonly string[],
+  shells: Shells,
+  platform: TrialPlatform,
+): Promise<void> {
+  let isTooLarge = false;
+  const onInput = (input: SessionInput): void => {
+    trial.note(input);
+    isTooLarge ||= replicasIn(input) > MAX_REPLICAS;
+  };
+  const driver = new WorldDriver(trial.world, { turn: () => platform.turn(), onInput });
+  let runner: CommandRunner | undefined;
+
+  async function runCommand(line: string): Promise<string | null> {
+    runner ??= shells(driver);
+    const [, named = '', rest = ''] = /^([\w.-]+):\s+(.*)$/s.exec(line) ?? [];
+    const [host, command] = named ? [named, rest] : [managerOf(trial), line];
+    const running = runner.start(host, command, COLUMNS, COMMAND_SECONDS);
+    if (!running) return t`no host is named "${host}"`;
+    let hasEnded = false;
+    const ended = running.ended.finally(() => (hasEnded = true));
+    while (!hasEnded) {
+      await driver.advance(trial.world.now + SECOND, () => hasEnded || isTooLarge);
+      refuseLarge({ isLarge: isTooLarge || trial.world.isLarge });
+      await trial.step(0);
+    }
+    const { exit, timedOut, stderr, stdout } = await ended;
+    return exit === 0 || timedOut ? null : stderr.trim() || stdout.trim() || `exit status ${exit}`;
+  }
+
+  for (const line of lines.map((one) => one.trim())) {
+    const seconds = /^wait (\d+(?:\.\d+)?)$/.exec(line)?.[1];
+    if (seconds) await trial.advance(Math.round(Math.min(Number(seconds), COMMAND_SECONDS) * SECOND));
+    if (seconds || line === '') continue;
+    const error = /^![a-z]/i.test(line) ? causeFault(trial, line.slice(1)) : await runCommand(line);
+    if (error !== null) throw new CallError(`${line}\n${error}`);
+  }
+}
+
+function causeFault(trial: Trial, text: string): string | null {
+  let fault: Fault;
+  try {
+    fault = readFault(text);
+  } catch (error) {
+    if (error instanceof TypeError) return error.message;
+    throw error;
+  }
+  const result = trial.fault(fault);
+  return result.ok ? null : result.error.message;
+}
+
+/** Without a leader, a manager gives Docker's own error. */
+function managerOf({ world }: Trial): string {
+  const snapshot = world.snapshot();
+  const running = snapshot.machines.filter(({ power, daemon }) => power && daemon === 'running');
+  const fallback = running.find(({ role }) => role === 'manager') ?? running[0] ?? snapshot.machines[0];
+  return conditionOf(snapshot).leader ?? fallback?.name ?? '';
+}
+
+function replicasIn(input: SessionInput): number {
+  const { Replicated } = fieldsOf(fieldsOf(input.kind === 'request' && input.request.body).Mode);
+  return Number(fieldsOf(Replicated).Replicas ?? 0);
+}

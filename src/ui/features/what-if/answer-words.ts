@@ -1,0 +1,213 @@
+/** Words the answer to a question, and the names and figures of its measures. */
+import { t } from '@lingui/core/macro';
+import { i18n } from '#i18n';
+import {
+  type Difference,
+  differencesOf,
+  isTime,
+  measuresOf,
+  sampleOf,
+} from '../../../diagnosis/what-if/differences.ts';
+import type { Answer, Measure, Run, Variant } from '../../../protocol/what-if.ts';
+
+/** The gravest first. */
+const BY_WEIGHT: readonly Measure[] = [
+  'falseAlarms',
+  'lostData',
+  'leaderless',
+  'recovered',
+  'failedRequests',
+  'noticed',
+];
+
+/** `figure` is `Infinity` for never. */
+export function figureText(measure: Measure, figure: number): string {
+  if (!Number.isFinite(figure)) return measure === 'leaderless' || !isTime(measure) ? t`no end` : t`never`;
+  return isTime(measure) ? secondsText(figure, 1) : figure.toLocaleString(i18n.locale);
+}
+
+function secondsText(seconds: number, decimals: number): string {
+  if (seconds > 0 && seconds < 1) return `${Math.round(seconds * 1000)} ms`;
+  const digits = seconds === 0 || seconds >= 100 ? 0 : decimals;
+  return `${seconds.toLocaleString(i18n.locale, { minimumFractionDigits: digits, maximumFractionDigits: digits })} s`;
+}
+
+export const roughly = (seconds: number): string => secondsText(seconds, seconds < 3 ? 1 : 0);
+
+const allRuns = (variants: readonly Pick<Variant, 'runs'>[]): Run[] => variants.flatMap(({ runs }) => runs);
+
+export function measureTitle(measure: Measure, variants: readonly Pick<Variant, 'runs'>[]): string {
+  const runs = allRuns(variants);
+  switch (measure) {
+    case 'noticed': {
+      const [node, other] = new Set(runs.flatMap(({ failedNodes }) => failedNodes));
+      if (!node) return t`Until the managers notice a failure`;
+      return other ? t`Until the nodes are marked Down` : t`Until ${node} is marked Down`;
+    }
+    case 'leaderless':
+      return t`Time without a leader`;
+    case 'recovered':
+      if (runs.some(({ update }) => update)) return t`Until the update has ended and all tasks run`;
+      return runs.some(({ disturbed }) => disturbed.length > 0)
+        ? t`Until all tasks run`
+        : t`Until the swarm works again`;
+    case 'failedRequests':
+      return t`Failed requests`;
+    case 'lostData':
+      return t`Lost rows, keys or files`;
+    case 'falseAlarms':
+      return t`Working nodes marked Down, in a minute`;
+  }
+}
+
+/** Splits the measures into those with something to draw, and those that are 0 in every run. */
+export function chartedMeasures({ variants }: Answer): { charted: Measure[]; zero: Measure[] } {
+  const runs = allRuns(variants);
+  const isZero = (measure: Measure): boolean => sampleOf(runs, measure).every((figure) => figure === 0);
+  // Without tasks at stake, the recovery is only the time without a leader again.
+  const isRepeated = (measure: Measure): boolean =>
+    measure === 'recovered' && runs.every(({ disturbed }) => disturbed.length === 0) && !isZero(measure);
+  // If no node has failed, the managers notice only false alarms, which have a row of their own.
+  const isMistaken = (measure: Measure): boolean =>
+    measure === 'noticed' &&
+    runs.some(({ figures }) => figures.falseAlarms) &&
+    runs.every(({ failedNodes }) => failedNodes.length === 0);
+  const measures = measuresOf(variants).filter((measure) => !isRepeated(measure) && !isMistaken(measure));
+  return { charted: measures.filter((measure) => !isZero(measure)), zero: measures.filter(isZero) };
+}
+
+export function zeroText(measure: Measure): string {
+  if (measure === 'leaderless') return t`The swarm kept its leader in every run.`;
+  if (measure === 'failedRequests') return t`No request failed in any run.`;
+  return measure === 'lostData' ? t`No data was lost in any run.` : t`No task was missing in any run.`;
+}
+
+export interface Verdict {
+  headline: string;
+  /** What else has changed, and why some runs never recovered. */
+  rest: string[];
+  differences: Difference[];
+}
+
+export function verdictOf(answer: Answer): Verdict {
+  const [unchanged, changed] = answer.variants as [Variant, Variant?];
+  if (!changed) return { headline: luckText(answer), rest: endingText(unchanged, false), differences: [] };
+  const { charted } = chartedMeasures(answer);
+  const isAbsolute = ({ measure, before, after }: Difference): number =>
+    Number(!Number.isFinite(before + after) && (measure === 'leaderless' || measure === 'recovered'));
+  // A quicker update is no gain in itself, but one that drops no request is.
+  const isUpdate = changed.runs.some(({ update }) => update);
+  const weight = ({ measure }: Difference): number =>
+    isUpdate && measure === 'failedRequests' ? BY_WEIGHT.indexOf('recovered') - 0.5 : BY_WEIGHT.indexOf(measure);
+  const differences = differencesOf(unchanged, changed)
+    .filter(({ measure }) => charted.includes(measure))
+    .sort((a, b) => isAbsolute(b) - isAbsolute(a) || weight(a) - weight(b));
+  const [main] = differences;
+  if (!main) {
+    const isHopeless = allRuns(answer.variants).every(({ figures }) => figures.recovered === null);
+    const headline = isHopeless ? t`No clear difference: the swarm recovers in neither case.` : t`No clear difference.`;
+    return { headline, rest: endingText(changed, false), differences };
+  }
+  const sentence = (difference: Difference): string => differenceText(difference, unchanged, changed);
+  const contrary = differences.find(({ isLess, measure }) => isLess !== main.isLess && measure !== 'noticed');
+  const ending = endingText(changed, true);
+  return { headline: sentence(main), rest: [...(contrary ? [sentence(contrary)] : []), ...ending], differences };
+}
+
+function luckText(answer: Answer): string {
+  const [{ runs }] = answer.variants as [Variant];
+  const measure = (['leaderless', 'recovered'] as const).find((one) => chartedMeasures(answer).charted.includes(one));
+  if (!measure) return t`No luck was needed: the swarm kept its leader and its tasks in every run.`;
+  const sample = sampleOf(runs, measure);
+  const ended = sample.filter(Number.isFinite);
+  const [count, total] = [ended.length, sample.length];
+  if (count === 0) return t`It was no bad luck: the swarm recovers in none of ${total} runs.`;
+  if (count < total) return t`Luck decides: the swarm recovers in ${count} of ${total} runs.`;
+  const [least, most] = [secondsText(Math.min(...ended), 1), secondsText(Math.max(...ended), 1)];
+  if (least === most) return t`Luck plays no part: every run takes ${least}.`;
+  return measure === 'leaderless'
+    ? t`By luck alone, the election takes from ${least} to ${most}.`
+    : t`By luck alone, the recovery takes from ${least} to ${most}.`;
+}
+
+function differenceText(difference: Difference, unchanged: Variant, changed: Variant): string {
+  const { measure, isLess, before, after } = difference;
+  const [endedBefore, ended] = [unchanged, changed].map(
+    ({ runs }) => sampleOf(runs, measure).filter(Number.isFinite).length,
+  ) as [number, number];
+  const total = changed.runs.length;
+  const time = roughly(after);
+  if (ended === 0) return neverText(measure);
+  if (!isTime(measure)) return countText(difference);
+  if (endedBefore === 0 && ended === total) {
+    if (measure === 'noticed') return t`The failure would be noticed, after about ${time}.`;
+    if (after === 0)
+      return measure === 'leaderless' ? t`The swarm would keep its leader.` : t`No task would be missing.`;
+    return measure === 'leaderless'
+      ? t`The swarm would have a leader again, after about ${time}.`
+      : t`All tasks would run again, after about ${time}.`;
+  }
+  if (!Number.isFinite(before + after) || (before === after && ended !== endedBefore))
+    return measure === 'noticed'
+      ? t`The failure would be noticed in ${ended} of ${total} runs, instead of ${endedBefore}.`
+      : t`The swarm would recover in ${ended} of ${total} runs, instead of ${endedBefore}.`;
+  // The ranks differ, and the medians do not, or the other way round.
+  if (after === before || isLess !== after < before)
+    return isLess ? t`Slow runs would be rarer.` : t`Slow runs would be more frequent.`;
+  const shift = roughly(Math.abs(after - before));
+  if (measure === 'noticed')
+    return isLess
+      ? t`The failure would be noticed about ${shift} sooner.`
+      : t`The failure would be noticed about ${shift} later.`;
+  if (measure === 'leaderless') {
+    if (after === 0) return t`The swarm would keep its leader.`;
+    return isLess
+      ? t`A leader would be elected about ${shift} sooner.`
+      : t`A leader would be elected about ${shift} later.`;
+  }
+  if (after === 0) return t`No task would be missing.`;
+  if (changed.runs.some(({ update }) => update))
+    return isLess ? t`The update would end about ${shift} sooner.` : t`The update would end about ${shift} later.`;
+  if (changed.runs.some(({ figures }) => 'noticed' in figures))
+    return isLess
+      ? t`The tasks would be back about ${shift} sooner.`
+      : t`The tasks would be back about ${shift} later.`;
+  return isLess ? t`All tasks would run about ${shift} sooner.` : t`All tasks would run about ${shift} later.`;
+}
+
+function neverText(measure: Measure): string {
+  if (measure === 'noticed') return t`The failure would not be noticed.`;
+  if (measure === 'leaderless') return t`The swarm would be left without a leader.`;
+  return measure === 'recovered' ? t`The swarm would not recover.` : t`Requests would keep failing.`;
+}
+
+function countText({ measure, isLess, before: was, after: is }: Difference): string {
+  const [before, after] = [figureText(measure, was), figureText(measure, is)];
+  if (measure === 'falseAlarms' && was === 0 && is > 0) return t`A working node would be marked Down by mistake.`;
+  if (measure === 'falseAlarms')
+    return isLess
+      ? t`A working node would be marked Down less often.`
+      : t`A working node would be marked Down more often.`;
+  if (measure === 'lostData') {
+    if (is === 0 && isLess) return t`No data would be lost.`;
+    return isLess ? t`Less data would be lost.` : t`More data would be lost.`;
+  }
+  if (is === 0 && was > 0) return t`Typically, no request would fail.`;
+  if (!Number.isFinite(was)) return t`Requests would stop failing.`;
+  if (!Number.isFinite(is) || is === was) return isLess ? t`Fewer requests would fail.` : t`More requests would fail.`;
+  return t`Failed requests would go from ${before} to ${after}.`;
+}
+
+/** Says how the runs that did not recover have ended. */
+function endingText({ runs }: Variant, isChanged: boolean): string[] {
+  const stuck = runs.find(({ figures }) => figures.recovered === null || figures.leaderless === null);
+  if (!stuck)
+    return isChanged && runs.every(({ update }) => update === 'rollback_completed')
+      ? [t`The update is rolled back.`]
+      : [];
+  if (stuck.figures.leaderless === null) return [t`No leader is elected, so no task is replaced.`];
+  const time = roughly(stuck.seconds);
+  if (!stuck.short) return [t`The update is still under way after ${time}.`];
+  const { service, running, desired } = stuck.short;
+  return [t`After ${time}, ${service} still has ${running} of ${desired} tasks.`];
+}

@@ -1,0 +1,126 @@
+/** The parts that the screen's pages have in common: the question, the answer, and the row of buttons. */
+import { t } from '@lingui/core/macro';
+import { Download, Link } from 'lucide-react';
+import { type JSX, type ReactNode, useState } from 'react';
+import type { Variant } from '../../../protocol/what-if.ts';
+import { Button } from '../../components/button.tsx';
+import { copyText } from '../../components/copy-text.ts';
+import { Menu, type MenuSection } from '../../components/menu.tsx';
+import { ProgressBar } from '../../components/progress-bar.tsx';
+import { closeDialog } from '../../state/dialog.ts';
+import { answerPicture, downloadCsv, downloadPicture } from './download.ts';
+import { linkToQuestion } from './link.ts';
+import { cancelWork } from './use-work.ts';
+
+export const SHEET = 'mt-2.5 flex min-h-48 flex-1 flex-col rounded-area bg-card shadow-card phone:flex-none';
+
+export function Header({ children, back }: { children: ReactNode; back?: { label: string; go(): void } }): JSX.Element {
+  return (
+    <header className="flex flex-none items-start gap-4 phone:flex-col-reverse phone:gap-0">
+      <h2 data-question className="min-w-0 flex-1 text-title leading-10 phone:text-heading phone:leading-12">
+        {children}
+      </h2>
+      <Button
+        data-not-pictured
+        variant="quiet"
+        size="large"
+        shortcut="Escape"
+        onClick={back?.go ?? closeDialog}
+        className="mt-0.5 phone:self-end"
+      >
+        {back?.label ?? t`Back to the cluster`}
+      </Button>
+    </header>
+  );
+}
+
+/** A part of the question that opens a menu. */
+export function Word({ children, sections }: { children: string; sections: readonly MenuSection[] }): JSX.Element {
+  return (
+    <Menu
+      variant="inviting"
+      size="large"
+      sections={sections}
+      className="max-w-full align-baseline text-[length:inherit]! phone:px-2"
+    >
+      <span className="truncate leading-8">{children}</span>
+    </Menu>
+  );
+}
+
+/** The focus begins here, so that a screen reader reads the answer, and a clicker presses no button. */
+export function Headline({
+  text,
+  rest,
+  isFailure = false,
+}: {
+  text: string;
+  rest: ReactNode;
+  isFailure?: boolean;
+}): JSX.Element {
+  return (
+    <div role="status" tabIndex={-1} data-begin-here className="mt-2 min-h-15 flex-none outline-none">
+      <p
+        className={`text-[27px] leading-8 font-bold tracking-tight phone:text-title ${isFailure ? 'text-danger' : ''}`}
+      >
+        {text}
+      </p>
+      <p className="mt-0.5 text-heading text-t2 phone:text-large">{rest}</p>
+    </div>
+  );
+}
+
+export function Footer({ children }: { children: ReactNode }): JSX.Element {
+  return <footer className="mt-3 flex min-h-10 flex-none flex-wrap items-center justify-end gap-2">{children}</footer>;
+}
+
+export function Progress({ done, total }: { done: number; total: number }): JSX.Element {
+  return (
+    <>
+      <ProgressBar value={done} max={total} aria-label={t`Runs`} className="w-40" />
+      <span className="min-w-32 text-lens text-t2">{t`${done} of ${total} runs`}</span>
+      <Button size="large" onClick={cancelWork}>{t`Cancel`}</Button>
+    </>
+  );
+}
+
+interface ExportProps {
+  variants: readonly Pick<Variant, 'name' | 'runs'>[];
+  picture?: () => Promise<HTMLCanvasElement>;
+}
+
+export function ExportButtons({ variants, picture = answerPicture }: ExportProps): JSX.Element {
+  const [note, setNote] = useState('');
+  const report = ({ message }: Error): void => setNote(message);
+  const items = [
+    { label: t`Picture (PNG)`, onAction: () => void picture().then(downloadPicture).catch(report) },
+    { label: t`All runs (CSV)`, onAction: () => void downloadCsv(variants).catch(report) },
+  ];
+  return (
+    <>
+      <span role="status" className="max-w-64 text-small text-t2 empty:hidden">
+        {note}
+      </span>
+      <Button
+        data-not-pictured
+        variant="quiet"
+        size="large"
+        icon={Link}
+        onClick={() => void linkToQuestion().then(copyText).then(setNote, report)}
+      >
+        {t`Copy link`}
+      </Button>
+      <Menu
+        data-not-pictured
+        variant="quiet"
+        size="large"
+        icon={Download}
+        chevron={false}
+        placement="top end"
+        sections={[{ items }]}
+      >
+        {t`Download`}
+      </Menu>
+    </>
+  );
+}
