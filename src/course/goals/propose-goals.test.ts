@@ -1,6 +1,7 @@
 /** Every change is proposed as a goal that holds now and did not hold before. */
 import { describe, expect, it } from 'vitest';
 import type { NodeView, ServiceView, Snapshot } from '../../protocol/snapshot.ts';
+import { ledBy } from '../../testing/fixtures/protocol/led-by.ts';
 import { proposeGoals } from './propose-goals.ts';
 import { StepWatch } from './step-watch.ts';
 
@@ -24,15 +25,16 @@ const node = (machine: string, change: Partial<NodeView> = {}) =>
     manager: null,
     ...change,
   }) as NodeView;
+const MANAGERS = ['node1', 'node2', 'node3'];
 const picture = (change: object = {}) =>
   ({
     now: 0,
     eventCount: 1,
-    machines: [{ name: 'node1', power: true, cable: true, containers: [], closedPorts: [] }],
+    ...ledBy('node1', MANAGERS),
+    links: [],
     nodes: [node('node1'), node('node2')],
     services: [service({})],
     tasks: [],
-    quorum: { leader: 'node1', members: [{}, {}, {}] },
     ...change,
   }) as unknown as Snapshot;
 
@@ -44,12 +46,8 @@ describe('goals are proposed for', () => {
     ['nothing when a task is only missing for a moment', { services: [service({ running: 2 })] }, []],
     ['a new image', { services: [service({ image: 'nginx:1.27' })] }, ['web uses the image nginx:1.27']],
     ['a service that is gone', { services: [] }, ['The web service is gone']],
-    [
-      'another leader',
-      { quorum: { leader: 'node2', members: [{}, {}, {}] } },
-      ['A manager other than node1 is the leader'],
-    ],
-    ['no leader', { quorum: { leader: null, members: [{}, {}, {}] } }, ['The swarm has no leader']],
+    ['another leader', ledBy('node2', MANAGERS), ['A manager other than node1 is the leader']],
+    ['no leader', ledBy(null, MANAGERS), ['The swarm has no leader']],
     [
       'a node that is lost, drained, promoted, labelled',
       {
@@ -62,8 +60,12 @@ describe('goals are proposed for', () => {
     ],
     [
       'a machine without power or cable',
-      { machines: [{ name: 'node1', power: false, cable: false, containers: [], closedPorts: [] }] },
-      ['node1 is powered off', 'node1 is disconnected'],
+      {
+        machines: picture().machines.map((one) =>
+          one.name === 'node3' ? { ...one, power: false, cable: false } : one,
+        ),
+      },
+      ['node3 is powered off', 'node3 is disconnected'],
     ],
   ])('%s', (_, change, said) => {
     const [before, now] = [picture(), picture(change)];

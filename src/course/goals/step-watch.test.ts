@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { TraceEvent } from '../../protocol/events.ts';
 import type { Snapshot, TaskView } from '../../protocol/snapshot.ts';
+import { ledBy } from '../../testing/fixtures/protocol/led-by.ts';
 import { type Check, isInvariant } from '../format/check.ts';
 import { solutionOf, splitParagraph } from '../format/lesson.ts';
 import { StepWatch } from './step-watch.ts';
@@ -21,7 +22,8 @@ function picture(seconds: number, change: Partial<Snapshot> = {}): Snapshot {
   return {
     now: seconds * 1e6,
     eventCount: 100,
-    machines: [{ name: 'node1', power: true, cable: true, swarm: 'active', containers: [], closedPorts: [] }],
+    ...ledBy('node1', ['node1']),
+    links: [],
     nodes: [
       {
         machine: 'node1',
@@ -48,7 +50,6 @@ function picture(seconds: number, change: Partial<Snapshot> = {}): Snapshot {
       task('b', 'node2'),
       task('c', 'node2', 'failed', { err: 'no such image', desiredState: 'shutdown' }),
     ],
-    quorum: { members: [{ machine: 'node1' }], leader: 'node1' },
     ...change,
   } as unknown as Snapshot;
 }
@@ -156,7 +157,7 @@ describe('checks over time', () => {
 
   it('measure from when a condition began to hold, and restart after a break', () => {
     const watch = watchOf({ held: { leader: 'somebody' }, seconds: 5 });
-    const nobody = { quorum: { members: [], leader: null } } as unknown as Partial<Snapshot>;
+    const nobody = ledBy(null, ['node1']);
     watch.observe(picture(1), []);
     watch.observe(picture(4), []);
     watch.observe(picture(5, nobody), []);
@@ -245,7 +246,7 @@ describe('hints', () => {
       picture(0),
     );
     expect(watch.state.hint).toBe('Join more.');
-    const other = { quorum: { members: [{}], leader: 'node2' } } as unknown as Partial<Snapshot>;
+    const other = ledBy('node2', ['node2']);
     expect(watch.observe(picture(1, other), []).hint).toBeNull();
   });
 

@@ -5,7 +5,7 @@ import { basename } from 'node:path';
 import { expect, test } from 'vitest';
 
 const root = new URL('../', import.meta.url);
-const ID = /(?<![\w^$-])[A-Z][1-9]\d?\b/g;
+const ID = /(?<![\w^$-])[A-Z](?:0|[1-9]\d?)\b/g;
 /** Words that look like an id and are none. */
 const NOT_IDS = new Set(['V8']);
 

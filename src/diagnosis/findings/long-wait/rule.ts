@@ -8,8 +8,8 @@
 import type { FindingCode, WaitCode } from '../../../protocol/finding.ts';
 import { type Wait, type WaitReason, waitKey } from '../../../protocol/wait.ts';
 import { SECOND } from '../../facts/history/event-ref.ts';
+import { explainedBy } from '../explained-by.ts';
 import type { FindingSet, Rule, RuleReport } from '../rule.ts';
-import { explainedBy } from '../symptoms.ts';
 
 interface Limits {
   code: WaitCode;

@@ -4,8 +4,8 @@
  */
 import type { Outcome } from '../../../protocol/decision.ts';
 import type { FindingCode } from '../../../protocol/finding.ts';
+import { explainedBy } from '../explained-by.ts';
 import type { Rule } from '../rule.ts';
-import { explainedBy } from '../symptoms.ts';
 
 const FAILING: readonly FindingCode[] = ['crash-loop', 'unhealthy', 'task-rejected'];
 const FAILED: readonly FindingCode[] = [...FAILING, 'not-restarted'];

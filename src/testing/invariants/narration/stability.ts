@@ -39,6 +39,7 @@ export class StabilityChecker {
     for (const finding of dated) {
       const before = this.dated.get(finding.id);
       if (!before || finding.since - before.since <= SECOND) continue;
+      if (isAnotherState(before, finding)) continue;
       // Its condition may have ended and begun again between two checks.
       const isOwn = (event: TraceEvent): boolean => idIn(event, 'node') === finding.subject.id;
       const availability = finding.code === 'node-paused' ? 'pause' : 'drain';
@@ -99,4 +100,11 @@ export class StabilityChecker {
     )
       throw new Violation(INVARIANT, `the caption alternates: ${JSON.stringify(this.captions)}`);
   }
+}
+
+/** A requested change is dated by its request, and its outcome by the event that settled it. */
+function isAnotherState(before: Finding, finding: Finding): boolean {
+  if (before.code !== 'change-uncommitted' || finding.code !== 'change-uncommitted') return false;
+  const isSettled = ['committed', 'failed'].includes(finding.figures.state);
+  return before.event !== finding.event || (isSettled && before.figures.state !== finding.figures.state);
 }

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { electionOf } from '../../../diagnosis/why/elections.ts';
 import { walkCauses, withDecision, withoutSmallSteps } from '../../../diagnosis/why/why-chain.ts';
+import { ledBy } from '../../../testing/fixtures/protocol/led-by.ts';
 import { testEvent } from '../../../testing/fixtures/protocol/test-event.ts';
 import { filterEvents } from '../../views/canvas/events/filter-events.ts';
 import { jsonRequest } from './subject.ts';
@@ -77,8 +78,7 @@ describe('the event log', () => {
 });
 
 describe('the JSON request', () => {
-  const leader = { name: 'node1', power: true, daemon: 'running', role: 'manager' };
-  const snapshot = { machines: [leader], nodes: [], quorum: { leader: 'node1', members: [] } };
+  const snapshot = { ...ledBy('node1', ['node1']), nodes: [], services: [], tasks: [], links: [] };
   const task = { kind: 'task', task: { id: 't1' } };
 
   it('goes to the leader for a swarm object', () => {

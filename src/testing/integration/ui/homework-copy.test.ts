@@ -2,12 +2,17 @@ import { readFileSync } from 'node:fs';
 import { beforeEach, expect, it, vi } from 'vitest';
 import type { Assignment } from '../../../course/grading/assignment.ts';
 import type { ItemResult } from '../../../course/grading/result.ts';
-import { readProgressFile, writeProgressFile } from '../../features/lessons/course-map/progress-file.ts';
-import { copyHomework, mergeHomework } from './homework-copy.ts';
-import { homeworkProgress } from './homework-items.ts';
-import { changeStudent, receiveAssignment, switchStudent, useHomework } from './homework-store.ts';
+import { readProgressFile, writeProgressFile } from '../../../ui/features/lessons/course-map/progress-file.ts';
+import { copyHomework, mergeHomework } from '../../../ui/player/homework/homework-copy.ts';
+import { homeworkProgress } from '../../../ui/player/homework/homework-items.ts';
+import {
+  changeStudent,
+  receiveAssignment,
+  switchStudent,
+  useHomework,
+} from '../../../ui/player/homework/homework-store.ts';
 
-vi.mock('../../state/persistent-storage.ts');
+vi.mock('../../../ui/state/persistent-storage.ts');
 
 const question =
   '## Q\n```predict\nquestion: Q\nanswers: [{ say: A, right: true, feedback: F }, { say: B, feedback: F }]\n```\n';
