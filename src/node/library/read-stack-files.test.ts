@@ -125,3 +125,8 @@ test('reads big-endian UTF-16, as Notepad saves it', () => {
   write({ 'stack.yml': Buffer.from(`\uFEFF${mounting('v')}`, 'utf16le').swap16() });
   expect(Object.values(readStackFiles(root).files!)).toEqual([mounting('v')]);
 });
+
+test('reads every variable of a .env whose lines end in a carriage return alone', () => {
+  write({ 'stack.yml': mounting('v'), '.env': '# Settings\rTAG=1.26\r' });
+  expect(readStackFiles(root).files![`${root}/.env`]).toContain('1.26');
+});

@@ -4,14 +4,14 @@ import { accessSync, closeSync, constants, openSync, readdirSync, readFileSync, 
 import { homedir } from 'node:os';
 import { basename, posix, resolve, sep } from 'node:path';
 import { isYaml } from '../../cli/compose/check-text.ts';
-import { dotEnvProblem, parseDotEnv, writeDotEnv } from '../../cli/compose/project/dot-env.ts';
+import { dotEnvProblem, writeDotEnv } from '../../cli/compose/project/dot-env.ts';
 import { type NamedPath, namedPaths, namedVariables } from '../../cli/compose/stack-references.ts';
 import { decodeTextFile, encodingProblem } from '../../course/opening/text-file.ts';
 import { TOO_LARGE } from '../../engine/manager/controlapi/secret.ts';
 import type { ImportRequest } from '../../protocol/import.ts';
 import { MAX_STACK_FILE } from '../../stacks/import/project.ts';
 import { MAX_TOTAL } from '../../stacks/import/project-files.ts';
-import { DOT_ENV_EXAMPLES, EXAMPLE_SUFFIXES } from '../../stacks/import/supply-variables.ts';
+import { DOT_ENV_EXAMPLES, EXAMPLE_SUFFIXES, parseSavedDotEnv } from '../../stacks/import/supply-variables.ts';
 
 /** The user's input cannot be read. The message is for the user. */
 export class InputError extends Error {}
@@ -167,7 +167,7 @@ function addDotEnv(
   const text = exists ? readGiven(path, MAX_FILE_BYTES) : '';
   const lookup = (name: string): string | undefined =>
     Object.hasOwn(environment, name) ? environment[name] : undefined;
-  const read = parseDotEnv(text, lookup, () => {});
+  const read = parseSavedDotEnv(text, lookup);
   if (!read.ok) {
     const { line, reason } = dotEnvProblem(read.message);
     throw new InputError(`${path}:${line}: ${reason}`);

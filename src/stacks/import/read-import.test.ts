@@ -53,6 +53,8 @@ it('adds an override, and names the stacks that it leaves out', async () => {
   const { plan } = await imported({ files: { 'stack.yml': base, 'more.yml': override, 'tools/x.yml': base } });
   expect(plan.candidates).toEqual([['stack.yml', 'more.yml'], ['tools/x.yml']]);
   expect(plan.notes.join()).toContain('tools/x.yml');
+  const { notes } = (await imported({ files: { 'stack.yml': base, 'more.yml': override } })).plan;
+  expect(notes).toEqual([expect.stringContaining('stack.yml + more.yml')]);
 });
 
 it('leaves out an override file unless it is named, as Docker does, and says so', async () => {

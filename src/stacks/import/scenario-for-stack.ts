@@ -131,10 +131,12 @@ export function notesOnAssumptions(assumptions: readonly Assumption[]): string[]
 function notesOnFiles(
   project: Project,
   { name, variables: { dotEnv } }: LoadedStack,
-  { stackName }: ImportRequest,
+  { stackName, stackFiles: named, mergesOverride }: ImportRequest,
 ): string[] {
   const { source, stackFiles, candidates } = project;
   const chosen = stackFiles.join(' + ');
+  // The page always says whether it merges, and shows the files itself.
+  const isMergedUnasked = stackFiles.length > 1 && candidates.length > 0 && !named && mergesOverride === undefined;
   const explained = [...stackFiles, ...unreadOverrides(project)];
   const others = [...new Set(candidates.flat())].filter((file) => !explained.includes(file)).join(', ');
   return [
@@ -142,6 +144,7 @@ function notesOnFiles(
       ? []
       : [t`The stack's name is shortened to ${name}, because it is put in front of every other name.`]),
     ...(others ? [t`The stack is ${chosen}. These stack files are not deployed: ${others}.`] : []),
+    ...(isMergedUnasked && !others ? [t`The stack is ${chosen}, because these files extend each other.`] : []),
     ...notesOnUnread(project),
     ...(dotEnv
       ? [t`docker stack deploy does not read ${dotEnv}, so its variables are exported in the shell first.`]

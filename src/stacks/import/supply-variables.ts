@@ -117,11 +117,12 @@ function nearest({ files, stackFiles }: Project, names: readonly string[]): stri
   return [...beside, ...names].find((key) => files.has(key)) ?? null;
 }
 
-const parse = (text: string, shell: Lookup) =>
+/** Parses a user's `.env`, with any line ends. */
+export const parseSavedDotEnv = (text: string, shell: Lookup): ReturnType<typeof parseDotEnv> =>
   parseDotEnv(text.replace(/^\ufeff/, '').replace(/\r\n?/g, '\n'), shell, () => {});
 
 function readDotEnv({ files }: Project, key: string, shell: Lookup): Map<string, string> {
-  const variables = parse(checkedEnvFile(key, files.get(key)!), shell);
+  const variables = parseSavedDotEnv(checkedEnvFile(key, files.get(key)!), shell);
   if (variables.ok) return variables.value;
   const { line, reason } = dotEnvProblem(variables.message);
   throw new CallError(t`${key}:${line}: The variables cannot be read: ${reason}`);
@@ -130,7 +131,7 @@ function readDotEnv({ files }: Project, key: string, shell: Lookup): Map<string,
 /** An example that cannot be read is no reason to refuse the stack. Its variables are guessed, and listed either way. */
 function exampleValues(project: Project, shell: Lookup): Map<string, string> {
   const key = nearest(project, DOT_ENV_EXAMPLES);
-  const variables = key === null ? null : parse(project.files.get(key)!, shell);
+  const variables = key === null ? null : parseSavedDotEnv(project.files.get(key)!, shell);
   return variables?.ok ? variables.value : new Map();
 }
 

@@ -140,7 +140,12 @@ function planStack(
   const envLines = writeDotEnv(Object.entries(env));
   if (envLines.length > 0) files.set(dotEnv, `${files.get(dotEnv) ?? ''}\n${envLines}`);
   const source = name ?? project.source;
-  const stack = scenarioForStack(base, { ...project, files, source }, { choices, asWritten: true }, false);
+  const stack = scenarioForStack(
+    base,
+    { ...project, files, source },
+    { choices, ...(local?.stackFiles && { stackFiles: local.stackFiles }), asWritten: true },
+    false,
+  );
   const { imported } = stack.start;
   if (name !== undefined && imported!.name !== name)
     throw new CallError(t`"${name}" cannot be the name of this stack. Use "${imported!.name}".`);

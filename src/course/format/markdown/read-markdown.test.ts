@@ -24,6 +24,11 @@ describe('a Markdown lesson', () => {
     expect(read(`\uFEFF${text.replaceAll('\n', '\r\n')}`)).toEqual(read(text));
   });
 
+  test('names a no-break space that breaks its YAML', () => {
+    const text = lesson(...fence('goals', '- say: Done', '  check:\u00a0{ managers: 1 }'));
+    expect(() => read(text)).toThrow(/^Line 9: .*no-break space/);
+  });
+
   test('links only to https addresses', () => {
     expect(read(lesson('[a](https://example.org)')).steps[0].blocks[0].text).toMatchObject([{ kind: 'link' }]);
     expect(() => read(lesson('[a](javascript:alert(1))'))).toThrow(/^Line 7: A link must/);

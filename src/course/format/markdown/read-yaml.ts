@@ -7,6 +7,8 @@ import { LessonMistake } from './mistake.ts';
 /** The parser is slow on a large document. A saved cluster is one word, which costs little and does not count. */
 const MAX_YAML = 30_000;
 const SAVED_CLUSTER = /^moment: *["']?[\w.-]+/m;
+/** In an indentation or after a key, it looks right and causes any kind of mistake. */
+const NO_BREAK_SPACE = /^[ -]*([\w.-]+:)?\u00a0/m;
 
 /** Parses and validates YAML that begins on `firstLine` of the file. Throws `LessonMistake`. */
 export function readYaml<Schema extends v.GenericSchema>(
@@ -20,10 +22,16 @@ export function readYaml<Schema extends v.GenericSchema>(
   const document = parseDocument(source, { lineCounter, prettyErrors: false });
   const lineAt = (offset: number): number => firstLine + lineCounter.linePos(offset).line - 1;
   const [error] = [...document.errors, ...document.warnings];
+  const mistakeAt = (offset: number, message: string): LessonMistake => {
+    const spaced = source.search(NO_BREAK_SPACE);
+    return spaced < 0
+      ? new LessonMistake(lineAt(offset), message)
+      : new LessonMistake(lineAt(spaced), t`This line has a no-break space. YAML needs an ordinary one.`);
+  };
   if (error) {
     const reason = error.message;
-    throw new LessonMistake(
-      lineAt(error.pos[0]),
+    throw mistakeAt(
+      error.pos[0],
       t`This is not valid YAML (${reason}). Put quotes around a text that contains a colon or begins with a symbol.`,
     );
   }
@@ -31,7 +39,7 @@ export function readYaml<Schema extends v.GenericSchema>(
   if (result.success) return result.output;
   const [issue] = result.issues;
   const keys = issue.path?.map(({ key }) => key) ?? [];
-  throw new LessonMistake(lineAt(offsetOf(document.contents, keys)), issueText(issue, keys));
+  throw mistakeAt(offsetOf(document.contents, keys), issueText(issue, keys));
 }
 
 /** Returns the number of lines that precede an item of a list. */
