@@ -11,6 +11,7 @@
 
 import type { ApiRequest, Peeked } from '../protocol/api.ts';
 import { type CommandReport, type CommandsView, NO_COMMANDS } from '../protocol/command-report.ts';
+import type { EarlierRules, Formation } from '../protocol/earlier-rules.ts';
 import type { EventId, Micros, TraceEvent } from '../protocol/events.ts';
 import type { Fault, FaultResult } from '../protocol/faults.ts';
 import type { Highlight } from '../protocol/highlight.ts';
@@ -96,6 +97,7 @@ export interface ClusterState {
   highlights: HighlightState;
   recentMessages: RecentMessagesState;
   start: Start;
+  formedWith: EarlierRules;
   /** The last event of forming the scenario. */
   formedAt: EventId;
 }
@@ -194,12 +196,12 @@ export class Cluster {
    * creates the services and advances until they run. Throws if that fails, which is a bug in the scenario or the
    * engine.
    */
-  static create(start: Start, library: ImageLibrary): Cluster {
+  static create(start: Formation, library: ImageLibrary): Cluster {
     return complete(Cluster.forming(start, library));
   }
 
   /** Does the work of `create` in steps. */
-  static *forming(start: Start, library: ImageLibrary): Progress<Cluster> {
+  static *forming(start: Formation, library: ImageLibrary): Progress<Cluster> {
     const cluster = Cluster.blank(start, library);
     yield* formCluster(cluster, start);
     cluster.state.formedAt = cluster.lastEventId;
@@ -210,8 +212,8 @@ export class Cluster {
   }
 
   /** Creates hosts whose daemons are up and in no swarm. */
-  static blank({ decisions, ...start }: Start, library: ImageLibrary): Cluster {
-    const kernelState = initialKernel(start.seed);
+  static blank({ decisions, earlier = [], ...start }: Formation, library: ImageLibrary): Cluster {
+    const kernelState = { ...initialKernel(start.seed), earlier };
     const state: ClusterState = {
       kernel: kernelState,
       hardware: initialHardware(),
@@ -228,6 +230,7 @@ export class Cluster {
       highlights: initialHighlights(),
       recentMessages: initialRecentMessages(),
       formedAt: 0,
+      formedWith: earlier,
       start,
     };
     const kernel = new Kernel(kernelState);
@@ -253,7 +256,7 @@ export class Cluster {
   }
 
   /** Restores the simulation from a checkpoint, which stays unchanged. Given a scenario, it creates one anew. */
-  static restore(checkpoint: Checkpoint | { start: Start }, library: ImageLibrary): Cluster {
+  static restore(checkpoint: Checkpoint | { start: Formation }, library: ImageLibrary): Cluster {
     if (!('start' in checkpoint)) {
       const restored = new Cluster(stateOf(checkpoint as Checkpoint<ClusterState>), library);
       restored.observeMessages();
@@ -609,6 +612,22 @@ export class Cluster {
     this.kernel.steer(decisions);
   }
 
+  /** The rules of earlier versions under which the scenario was formed. */
+  get formedWith(): EarlierRules {
+    return this.state.formedWith;
+  }
+
+  /** The rules of earlier versions that apply now. */
+  get earlier(): EarlierRules {
+    return this.kernel.earlier;
+  }
+
+  switchRules(earlier: EarlierRules): void {
+    const inferredNothing = this.earlier.includes('noInference');
+    this.state.kernel.earlier = earlier;
+    if (inferredNothing) this.kernel.because(0, () => this.inference.refresh());
+  }
+
   /** Draws the random numbers from this seed from now on. */
   reseed(seed: number): void {
     this.kernel.reseed(seed);
@@ -760,7 +779,7 @@ export class Cluster {
         return world.epochMs;
       },
       start: world.start,
-      sharedEndpoints: sharedEndpointsOf(world.start),
+      sharedEndpoints: sharedEndpointsOf(world.start, world.formedWith),
       outside: new OutsideStorage(world.start.provisions, world.outside),
       registryUsers: (port) => registryUsers(this.machines, port),
       gossipPeer: (name) => this.byName.get(name)!.network.db,

@@ -50,7 +50,11 @@ export function* formCluster(cluster: Cluster, start: Start): Progress {
   // Creates the scenario's services, then the objects of its example and of its own requests.
   if (start.prebuilt) {
     const tasks = prebuildServices(cluster, first.name, start);
-    yield* between(0.5, 1, sharedEndpointsOf(start) ? withPrebuiltEndpoints(cluster, tasks) : tasks);
+    yield* between(
+      0.5,
+      1,
+      sharedEndpointsOf(start, cluster.formedWith) ? withPrebuiltEndpoints(cluster, tasks) : tasks,
+    );
   } else
     for (const service of start.services) must(cluster, first.name, 'POST', '/services/create', serviceBody(service));
   if (start.example) {
@@ -110,8 +114,8 @@ function powerOffHosts(cluster: Cluster, hosts: readonly StartHost[]): void {
 const nodesIn = (cluster: Cluster) => [...(leaderOf(cluster)?.store.all('node') ?? [])];
 
 /** Starts one task of each replicated service, and copies it. */
-function* prebuildServices(cluster: Cluster, manager: string, { services, copiesOnlyIdle }: Start): Progress {
-  const batches = copiesOnlyIdle ? services.map((service) => [service]) : [services];
+function* prebuildServices(cluster: Cluster, manager: string, { services }: Start): Progress {
+  const batches = cluster.earlier.includes('copiesOnlyIdle') ? services.map((service) => [service]) : [services];
   for (const [index, batch] of batches.entries()) {
     const creations = batch.map((service): DaemonRequest => {
       const body = serviceBody({ ...service, replicas: Math.min(service.replicas ?? 1, 1) });

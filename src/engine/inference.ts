@@ -102,7 +102,7 @@ export class Inference implements WiringSource {
     const { cluster, state } = this;
     this.planVisits();
     this.applyCosts();
-    const store = cluster.start.noInference ? null : this.leaderStore();
+    const store = cluster.kernel.earlier.includes('noInference') ? null : this.leaderStore();
     if (!store) return;
     for (const id in state.seen) if (!store.get('service', id)) delete state.seen[id];
     const facts = Array.from(store.all('service'), (service) => this.factsOf(service, store));

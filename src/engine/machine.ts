@@ -71,7 +71,6 @@ export interface MachineOutlet {
   readonly inference: Inference;
   readonly dataLedger: DataLedger;
   readonly epochMs: number;
-  /** The scenario. Some of its flags restore the behaviour of earlier versions, for saved work. */
   readonly start: Start;
   readonly sharedEndpoints: DaemonSettings['sharedEndpoints'];
   readonly outside: OutsideStorage;
@@ -153,7 +152,6 @@ export class Machine {
       task: (id) => state.swarm.agent?.tasks.get(id)?.task ?? state.executor.operations[id]?.task ?? null,
       released: (sandbox, interfaces) => noteReleased(fabric.state.formerAddresses, name, sandbox, interfaces),
       networkEvent: (action, network) => this.dockerd.overlayEvent(action, network),
-      lenientJoins: start.lenientJoins ?? false,
     });
     this.runtime = new Runtime(kernel, name, state.runtime, {
       library: outlet.library,
@@ -188,8 +186,6 @@ export class Machine {
       isDiskFull: () => hardware.machine(name).disk.full,
       inference: outlet.inference,
       dataLedger: outlet.dataLedger,
-      noOwnPages: start.noOwnPages,
-      briefConnections: start.briefConnections,
       swarmStore: (container) => {
         if (this.swarm.state.identity?.role === 'worker') this.executor.apiRefused(container);
         return this.swarm.manager?.store ?? null;
@@ -486,9 +482,11 @@ export class Machine {
       get extraAddresses() {
         return hardware.machine(state.name).extraAddresses ?? [];
       },
-      // Work saved with `endlessJoins` joined `localhost` at the host's own address, which refused it.
+      // Under `endlessJoins`, `localhost` is the host's own address, which refuses the join.
       lookUp: (name) =>
-        name === 'localhost' && !outlet.start.endlessJoins ? '127.0.0.1' : addressOfHost(hardware, state.name, name),
+        name === 'localhost' && !this.kernel.earlier.includes('endlessJoins')
+          ? '127.0.0.1'
+          : addressOfHost(hardware, state.name, name),
       get cpus(): number {
         return hardware.machine(state.name).cpus;
       },

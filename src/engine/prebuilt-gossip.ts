@@ -2,6 +2,7 @@
  * Gives the nodes of a prebuilt scenario the member list and the tables that gossip would converge on. Spreading them
  * message by message takes time that grows with the number of nodes times the number of members or endpoints.
  */
+import type { EarlierRules } from '../protocol/earlier-rules.ts';
 import type { Start } from '../protocol/start.ts';
 import type { Cluster } from './cluster.ts';
 import { milliseconds } from './kernel/time.ts';
@@ -25,16 +26,13 @@ export function* withPrebuiltGossip(cluster: Cluster, joinNodes: Progress): Prog
 }
 
 /** Counts the tasks of a prebuilt scenario whose endpoints all nodes share. Undefined for other scenarios. */
-export function sharedEndpointsOf({
-  prebuilt,
-  copiesOnlyIdle,
-  services,
-  managers,
-  workers,
-}: Start): number | undefined {
+export function sharedEndpointsOf(
+  { prebuilt, services, managers, workers }: Start,
+  formedWith: EarlierRules,
+): number | undefined {
   if (!prebuilt) return undefined;
   let count = 0;
-  for (const { publish, mode, replicas = 1 } of copiesOnlyIdle ? [] : services)
+  for (const { publish, mode, replicas = 1 } of formedWith.includes('copiesOnlyIdle') ? [] : services)
     if (publish?.length) count += mode === 'global' ? managers + workers : replicas;
   return count;
 }

@@ -8,7 +8,6 @@
  */
 
 import { withoutPrefix } from '../lib/subnets.ts';
-import type { Start } from '../protocol/start.ts';
 import type { Cluster } from './cluster.ts';
 import { type Blueprint, build } from './kernel/blueprint.ts';
 import { hexId, swarmId } from './kernel/ids.ts';
@@ -59,7 +58,7 @@ export function* scalePrebuilt(cluster: Cluster, leader: Manager, sizes: Readonl
     const rank = ({ nodeId, tasks }: Target): number => (nodeId === task.nodeId ? -1 : tasks);
     const targets = nodes.toSorted((a, b) => rank(a) - rank(b)).slice(0, replicas);
     const original = originalOf(task, targets[0]!.machine);
-    if (!original || !canCopy(original, nodes, cluster.start)) continue;
+    if (!original || !canCopy(original, nodes, cluster)) continue;
 
     const random = cluster.kernel.random('prebuilt');
     const copies = new Array<Task | null>(replicas - 1);
@@ -79,7 +78,7 @@ function targetsOf(cluster: Cluster, { store }: Manager): Target[] {
   return [...store.all('node')]
     .filter(
       ({ spec, status }) =>
-        spec.availability === 'active' && (status.state === 'ready' || cluster.start.copiesOnlyIdle),
+        spec.availability === 'active' && (status.state === 'ready' || cluster.earlier.includes('copiesOnlyIdle')),
     )
     .map(({ id, description }) => ({
       nodeId: id,
@@ -108,9 +107,9 @@ function originalOf(task: Task, machine: Machine): Original | null {
  * Returns true if the task can be copied to every target. One with a health check cannot, because the check decides
  * when each task counts as running.
  */
-function canCopy({ task, machine, container, idle }: Original, targets: readonly Target[], start: Start): boolean {
+function canCopy({ task, machine, container, idle }: Original, targets: readonly Target[], cluster: Cluster): boolean {
   return (
-    (!start.copiesOnlyIdle || (idle !== null && task.networks.length === 0)) &&
+    (!cluster.earlier.includes('copiesOnlyIdle') || (idle !== null && task.networks.length === 0)) &&
     container.config.health === null &&
     targets.every(
       ({ machine: { architecture, network } }) =>

@@ -152,7 +152,7 @@ export const FAULTS = {
     internal({ ...number('memoryBytes', 2 ** 26, 2 ** 45), label: 'the memory', expected: '64 MiB to 32 TiB' }),
     engine,
     // Defaults to true. The first release did not make a new machine known to the network once a packet had been sent. Its
-    // recordings lack this field and are replayed with false, so that they reach the state that was saved.
+    // recordings get false when they are read, so that they reach the state that was saved.
     internal(field('reachable', 'true or false', (value) => typeof value === 'boolean')),
   ],
   /** Removes a machine and its disk for good. The swarm's record of it stays. */
@@ -233,8 +233,3 @@ export type NewMachine = Omit<FaultOf<'machine-create'>, 'kind'>;
 
 /** Whether a fault was applied, or why not (unknown machine, already off, ...). */
 export type FaultResult = { ok: true } | { ok: false; error: { kind: 'not-found' | 'invalid'; message: string } };
-
-/** Fills in `reachable` where a `machine-create` lacks it. Other faults are returned as they are. */
-export function withReachable(fault: Fault, reachable: boolean): Fault {
-  return fault.kind === 'machine-create' ? { reachable, ...fault } : fault;
-}

@@ -1,25 +1,6 @@
 /** The outcome that saved work records, and the report of a replay that ends differently. */
 import type { Micros } from './events.ts';
 
-/** Raise this with every change that alters the event hash of existing inputs. Format 1 was written by version 1. */
-export const ENGINE_VERSION = 14;
-/** The first version whose stand-ins infer their ports and calls. */
-export const INFERENCE_VERSION = 4;
-/** The first version that prebuilds services with ports, volumes and any program. */
-export const PREBUILDING_VERSION = 5;
-/** The first version whose background clients wait longer than 1 s. */
-export const CLIENT_TIMEOUT_VERSION = 8;
-/** The first version whose `docker` clients take time to start. */
-export const CLIENT_START_VERSION = 9;
-/** The first version that refuses the joins of `Start.lenientJoins`. */
-export const STRICT_JOINS_VERSION = 9;
-/** The first version that serves a user's own page. */
-export const OWN_PAGES_VERSION = 11;
-/** The first version that refuses the joins of `Start.endlessJoins`. */
-export const FAILING_JOINS_VERSION = 13;
-/** The first version that keeps the connections which `Start.briefConnections` ends. */
-export const LASTING_CONNECTIONS_VERSION = 14;
-
 /**
  * The random decisions of a run, by topic and subject, each in the order in which they fell. A number is a position in
  * the random stream that the topic names; a string is a host name.

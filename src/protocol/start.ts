@@ -119,11 +119,6 @@ export interface Start {
    * and endpoints of `services`. Ids and placement differ from those of the same scenario without it.
    */
   prebuilt?: boolean;
-  /**
-   * With `prebuilt`: services start one after another, and only idle tasks without ports or volumes are copied. This is
-   * a compatibility flag: it is set on opening work that an older engine saved, so that it replays as it ran.
-   */
-  copiesOnlyIdle?: boolean;
   /** The prefix length of the swarm's networks, including ingress (`--default-addr-pool-mask-length`). Absent: 24. */
   subnetSize?: number;
   /** An example project that is running from the beginning. */
@@ -139,22 +134,6 @@ export interface Start {
   decisions?: Decisions;
   /** Files in the home of each host's shell, by name. */
   files?: Readonly<Record<string, string>>;
-  /** Compatibility flag: stand-ins, the generic programs that replace unknown images, infer no ports and no calls. */
-  noInference?: boolean;
-  /**
-   * Compatibility flag: a host keeps trying to join a swarm without a quorum, and a task joins an overlay despite a
-   * bridge of the same name.
-   */
-  lenientJoins?: boolean;
-  /** Compatibility flag: a host keeps trying to join at a loopback address, or as a manager the leader cannot reach. */
-  endlessJoins?: boolean;
-  /** Compatibility flag: a user's own page is not served, and stays a stand-in. */
-  noOwnPages?: boolean;
-  /**
-   * Compatibility flag: every stop signal cuts a server's requests, and `ab -k` in a container connects anew for each
-   * request.
-   */
-  briefConnections?: boolean;
   /** The only images outside the catalogue that a registry has before any is pushed. Absent: all, as stand-ins. */
   standIns?: readonly string[];
   provisions?: Provisions;

@@ -9,7 +9,7 @@ import { usesAny } from '../format/check.ts';
 import type { Step } from '../format/lesson.ts';
 import { type StepState, StepWatch } from '../goals/step-watch.ts';
 import { runTrial } from '../trials/trials.ts';
-import { adapterForEngine } from './release-adapter.ts';
+import { SeparateConnections } from './separate-connections.ts';
 
 type TypedInput = Extract<RecordedInput, { kind: 'typed' }>;
 
@@ -25,8 +25,6 @@ export interface ChallengeRun {
   inputs: readonly RecordedInput[];
   /** The times at which the goals are checked in full. The last is the end of the run. */
   checkTimes: readonly Micros[];
-  /** The engine version that recorded the run. */
-  engine: number;
   playTo(until: Micros): void;
   onProgress: OnProgress;
 }
@@ -54,7 +52,7 @@ export async function playChallenge(step: Step, run: ChallengeRun, checksFrequen
     run.playTo(until);
     return true;
   };
-  const adapter = adapterForEngine(run.engine);
+  const connections = world.earlier.includes('separateConnections') ? new SeparateConnections() : null;
   let solvedState: StepState | null = null;
   let now = world.now;
   do {
@@ -72,10 +70,12 @@ export async function playChallenge(step: Step, run: ChallengeRun, checksFrequen
     run.playTo(now);
     if (!solvedState) {
       const snapshot = world.snapshot();
-      const events = world.takeEvents().map((event) => adapter.event(event, snapshot));
+      const events = world.takeEvents().map((event) => connections?.asRecorded(event, snapshot) ?? event);
       watch.observe(snapshot, events);
       if (checksFrequently || checkTimes.includes(now))
-        await watch.runTrials((check) => runTrial(adapter.check(check), sandbox));
+        await watch.runTrials((check) =>
+          runTrial(connections && 'failureTest' in check ? { failureTest: 'passes' } : check, sandbox),
+        );
       if (watch.state.done) solvedState = watch.state;
     }
   } while (now < end || typed.length > 0);

@@ -6,19 +6,18 @@
 
 import { t } from '@lingui/core/macro';
 import type { ChallengeRecording, ChallengeReplay } from '../../protocol/challenge.ts';
-import { CLIENT_START_VERSION, ENGINE_VERSION } from '../../protocol/replay.ts';
+import type { EarlierRules } from '../../protocol/earlier-rules.ts';
 import { sandboxOf } from '../../sandbox/copy/sandbox.ts';
 import { AdaptiveReplay } from '../../sandbox/replay/adaptive-replay.ts';
 import { type OnProgress, ReplayCancelled } from '../../sandbox/replay/slices.ts';
 import { decodeLink } from '../../sandbox/saved/decode-link.ts';
-import { isSameEngine } from '../../sandbox/saved/legacy-flags.ts';
 import { outcomeOf } from '../../sandbox/saved/outcome.ts';
 import { readSavedFiles } from '../../sandbox/saved/read-saved-files.ts';
 import { branchesOf } from '../../sandbox/saved/saved-branches.ts';
-import { InvalidSessionError, type SavedSession } from '../../sandbox/saved/saved-session.ts';
+import { InvalidSessionError, isSameEngine, type SavedSession } from '../../sandbox/saved/saved-session.ts';
 import type { SandboxPlatform } from '../../sandbox/simulation/platform.ts';
 import { type RecordedInput, Replayer, SessionRecording } from '../../sandbox/simulation/recording.ts';
-import { restoreWorld, type World } from '../../sandbox/simulation/world.ts';
+import { formedWithOf, restoreWorld, type World } from '../../sandbox/simulation/world.ts';
 import type { StepState } from '../goals/step-watch.ts';
 import type { Challenge } from '../grading/challenge.ts';
 import { needsFrequentChecks, playChallenge } from './challenge-player.ts';
@@ -87,7 +86,8 @@ export class Challenges {
     const { branches: _branches, branch: _branch, ...saved } = await decodeLink(recording.link);
     const takeover = saved.inputs[takeoverIndexIn(saved.inputs)];
     if (takeover?.kind !== 'reseed') throw new InvalidSessionError(t`This is not the recording of an exercise.`);
-    const prepared = await this.#prepare(challenge, onProgress, saved.outcome?.engine);
+    const { earlier = [] } = saved;
+    const prepared = await this.#prepare(challenge, onProgress, earlier);
     const { now, executed } = restoreWorld(prepared.checkpoint);
     // The student took over at `reseed`. If today's cluster is at the same position there, the inputs are replayed
     // event for event. If not, or if the hash then differs, they are applied by time, with the recorded decisions.
@@ -97,7 +97,8 @@ export class Challenges {
       this.#play(challenge, from, saved, recording, timing, onProgress);
     const exact = isSameStart ? await play(prepared, 'exactly') : null;
     const isExact = exact?.world.eventHash === saved.hash;
-    const prepareWithDecisions = () => prepareChallenge(challenge, this.#platform, onProgress, saved.outcome);
+    const prepareWithDecisions = () =>
+      prepareChallenge(challenge, this.#platform, onProgress, { earlier, decisions: saved.outcome?.decisions });
     let played = exact && isExact ? exact : await play(await prepareWithDecisions(), 'by time');
     if (!isExact && !mustBeExact && !played.state.done && recording.metAt !== undefined) {
       // Imposing the recorded decisions shifts the random streams, so a goal's trial may break a tie differently.
@@ -139,7 +140,6 @@ export class Challenges {
   ): Promise<PlayedRun> {
     const platform = this.#platform;
     const takeoverIndex = takeoverIndexIn(saved.inputs);
-    const engine = saved.outcome?.engine ?? 1;
     const playOnce = async (checksFrequently: boolean): Promise<PlayedRun> => {
       const world = restoreWorld(prepared.checkpoint);
       const began = world.now;
@@ -161,12 +161,7 @@ export class Challenges {
       const claimed = metAt === undefined ? [] : [Math.min(end, metAt + delay)];
       const checkTimes = [...claimed, end, ...(replayer || metAt === undefined ? [] : [end + GRACE_MICROS])];
       const sandbox = sandboxOf(world, prepared.start, readSavedFiles(saved.files), platform);
-      sandbox.runner.clientStart.isInstant = engine < CLIENT_START_VERSION;
-      const state = await playChallenge(
-        step,
-        { sandbox, inputs, checkTimes, engine, playTo, onProgress },
-        checksFrequently,
-      );
+      const state = await playChallenge(step, { sandbox, inputs, checkTimes, playTo, onProgress }, checksFrequently);
       return {
         state,
         world,
@@ -180,9 +175,9 @@ export class Challenges {
     return played.state.done || metAt === undefined ? played : playOnce(true);
   }
 
-  async #prepare(challenge: Challenge, onProgress: OnProgress, engine = ENGINE_VERSION): Promise<PreparedChallenge> {
-    const key = JSON.stringify([challenge, engine]);
-    const prepared = this.#prepared.get(key) ?? prepareChallenge(challenge, this.#platform, onProgress, { engine });
+  async #prepare(challenge: Challenge, onProgress: OnProgress, earlier: EarlierRules = []): Promise<PreparedChallenge> {
+    const key = JSON.stringify([challenge, earlier]);
+    const prepared = this.#prepared.get(key) ?? prepareChallenge(challenge, this.#platform, onProgress, { earlier });
     this.#prepared.set(key, prepared);
     if (this.#prepared.size > MAX_CACHED_CLUSTERS) this.#prepared.delete(this.#prepared.keys().next().value!);
     try {
@@ -197,5 +192,6 @@ export class Challenges {
 
 function sessionOf(world: World, { start }: PreparedChallenge, inputs: readonly RecordedInput[]): SavedSession {
   const { now: at, executed, eventHash: hash } = world;
-  return { swarmscope: 2, start, inputs: [...inputs], at, executed, hash, outcome: outcomeOf(world, inputs) };
+  const outcome = outcomeOf(world, inputs);
+  return { swarmscope: 2, start, ...formedWithOf(world), inputs: [...inputs], at, executed, hash, outcome };
 }

@@ -1,16 +1,7 @@
 /** Builds the cluster that a graded challenge starts from. The same challenge always gives the same cluster. */
 
-import { CLIENT_TIMEOUT_MS } from '../../protocol/network-call.ts';
-import {
-  CLIENT_START_VERSION,
-  CLIENT_TIMEOUT_VERSION,
-  ENGINE_VERSION,
-  FAILING_JOINS_VERSION,
-  LASTING_CONNECTIONS_VERSION,
-  type Outcome,
-  OWN_PAGES_VERSION,
-  STRICT_JOINS_VERSION,
-} from '../../protocol/replay.ts';
+import type { EarlierRules } from '../../protocol/earlier-rules.ts';
+import type { Decisions } from '../../protocol/replay.ts';
 import type { Start } from '../../protocol/start.ts';
 import { sandboxOf } from '../../sandbox/copy/sandbox.ts';
 import { startAmbientClients } from '../../sandbox/history/ambient-clients.ts';
@@ -18,6 +9,7 @@ import { TimeTravel } from '../../sandbox/history/time-travel.ts';
 import { replaySavedSession } from '../../sandbox/replay/replay-session.ts';
 import type { OnProgress } from '../../sandbox/replay/slices.ts';
 import { decodeLink } from '../../sandbox/saved/decode-link.ts';
+import { withEarlierRules } from '../../sandbox/saved/migrate-session.ts';
 import { readSavedFiles } from '../../sandbox/saved/read-saved-files.ts';
 import type { SavedFiles } from '../../sandbox/saved/saved-files.ts';
 import type { SandboxPlatform } from '../../sandbox/simulation/platform.ts';
@@ -36,23 +28,28 @@ export interface PreparedChallenge {
   files: SavedFiles;
 }
 
+/** How a recorded run came about. */
+interface AsRecorded {
+  earlier?: EarlierRules;
+  /** Its ids, elections and placements. */
+  decisions?: Decisions | undefined;
+}
+
 /** Virtual seconds that an earlier step's goals may take after its solution. The lesson then goes on without them. */
 const TIMEOUT_SECONDS = 90;
 
-/** Plays the setup and the earlier steps. `decisions` imposes the ids, elections and placements of a recorded run. */
+/** Plays the setup and the earlier steps. */
 export async function prepareChallenge(
   challenge: Challenge,
   platform: SandboxPlatform,
   onProgress: OnProgress,
-  { engine = ENGINE_VERSION, decisions }: Partial<Outcome> = {},
+  recorded: AsRecorded = {},
 ): Promise<PreparedChallenge> {
-  const { start, travel, files } = await openCluster(challenge, platform, onProgress, { engine, decisions });
+  const { start, travel, files } = await openCluster(challenge, platform, onProgress, recorded);
   const { world, recording } = travel.branch;
   const recordInput = (input: SessionInput): void => recording.note(world, input);
   const sandbox = sandboxOf(world, start, files, platform, recordInput);
-  sandbox.runner.clientStart.isInstant = engine < CLIENT_START_VERSION;
   const player = new EarlierStepPlayer(sandbox);
-  player.clientTimeoutMs = clientTimeoutMs(engine);
   for (const text of challenge.setup ?? []) await player.playIfPossible(parseMove(text));
   for (const step of challenge.earlier) await player.solve(step);
   player.watch({ title: '', text: [] });
@@ -61,33 +58,27 @@ export async function prepareChallenge(
   return { start, inputs: recording.inputs, checkpoint: world.checkpoint(), files: sandbox.runner.changedFiles() };
 }
 
-/** The timeout decides which step a failed request counts against, so a result keeps the one that it was earned with. */
-const clientTimeoutMs = (engine: number): number => (engine < CLIENT_TIMEOUT_VERSION ? 1000 : CLIENT_TIMEOUT_MS);
-
 /** Builds the cluster that a lesson's setup starts from. */
 export async function openCluster(
   { start: scenario, moment }: Pick<Challenge, 'start' | 'moment'>,
   platform: SandboxPlatform,
   onProgress: OnProgress,
-  { engine = ENGINE_VERSION, decisions }: Partial<Outcome> = {},
+  { earlier = [], decisions }: AsRecorded = {},
 ): Promise<{ start: Start; travel: TimeTravel; files: SavedFiles }> {
-  // A result that an older `engine` recorded is replayed with the behaviour of that version.
-  const legacyFlags = {
-    ...(engine < STRICT_JOINS_VERSION && { lenientJoins: true }),
-    ...(engine < OWN_PAGES_VERSION && { noOwnPages: true }),
-    ...(engine < FAILING_JOINS_VERSION && { endlessJoins: true }),
-    ...(engine < LASTING_CONNECTIONS_VERSION && { briefConnections: true }),
-  };
   if (moment === undefined) {
-    const start = { ...scenario, ...legacyFlags, ...(decisions && { decisions }) };
-    const travel = new TimeTravel(start, platform.createWorld(start));
-    startAmbientClients(travel, { timeoutMs: clientTimeoutMs(engine) });
+    const start = { ...scenario, ...(decisions && { decisions }) };
+    const travel = new TimeTravel(start, platform.createWorld({ ...start, earlier }));
+    startAmbientClients(travel);
     return { start, travel, files: {} };
   }
   // Only the history that led to the saved moment is needed.
   const { branches: _branches, branch: _branch, ...session } = await decodeLink(moment);
-  const legacySession = { ...session, start: { ...session.start, ...legacyFlags } };
-  const { start, travel, world } = await replaySavedSession(legacySession, platform, onProgress);
+  const { start, travel, world } = await replaySavedSession(
+    withEarlierRules(session, earlier),
+    platform,
+    onProgress,
+    earlier,
+  );
   travel.branch.recording.apply(world, { kind: 'abandon' });
   return { start, travel, files: readSavedFiles(session.files) };
 }

@@ -25,7 +25,8 @@ export async function recordChallenge(
   hints: number,
   metAt?: Micros,
 ): Promise<ChallengeRecording | null> {
-  const { branches: _branches, branch: _branch, ...session } = saveSession(start, travel);
+  // `earlier` belongs to a lesson's saved moment, and has ended before the student takes over.
+  const { branches: _branches, branch: _branch, earlier: _earlier, ...session } = saveSession(start, travel);
   const takeover = takeoverIndexIn(session.inputs);
   if (takeover < 0 || !travel.branch.recording.complete) return null;
   // The replay builds its own cluster. Earlier inputs and the summary would reveal solutions and an incident's cause.

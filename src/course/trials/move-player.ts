@@ -4,12 +4,13 @@
  */
 
 import { routesAt } from '../../diagnosis/requests/proxy-routes.ts';
-import { ambientOrder, CLIENT_TIMEOUT_MS } from '../../protocol/network-call.ts';
+import { ambientOrder } from '../../protocol/network-call.ts';
 import { outsideCall } from '../../protocol/outside-call.ts';
 import type { Snapshot } from '../../protocol/snapshot.ts';
 import type { CommandResult } from '../../sandbox/commands/command-runner.ts';
 import type { Sandbox } from '../../sandbox/copy/sandbox.ts';
 import { createYield } from '../../sandbox/copy/trial.ts';
+import { clientTimeoutMs } from '../../sandbox/history/ambient-clients.ts';
 import type { World } from '../../sandbox/simulation/world.ts';
 import { resolveFault } from '../format/fault-text.ts';
 import type { Step } from '../format/lesson.ts';
@@ -32,7 +33,6 @@ export class MovePlayer<Simulation extends World = World> {
   readonly world: Simulation;
   /** The commands' output, for failure messages. */
   readonly log: string[] = [];
-  clientTimeoutMs = CLIENT_TIMEOUT_MS;
   protected stepWatch: StepWatch | null = null;
   protected readonly yieldIfDue: () => Promise<void>;
   #stepBegan: Snapshot | null = null;
@@ -106,7 +106,7 @@ export class MovePlayer<Simulation extends World = World> {
     const { driver } = this.sandbox.runner;
     const load = this.world.snapshot().network?.loads.find(({ ambient }) => ambient);
     if (perSecond > 0)
-      driver.apply({ kind: 'load-start', order: ambientOrder(perSecond, this.clientTimeoutMs, visitors) });
+      driver.apply({ kind: 'load-start', order: ambientOrder(perSecond, clientTimeoutMs(this.world), visitors) });
     else if (load) driver.apply({ kind: 'load-stop', id: load.id });
     driver.touch();
   }

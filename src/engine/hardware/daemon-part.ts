@@ -10,7 +10,7 @@ import type { DiskState } from './disk.ts';
 import { type Hardware, NO_LABEL, type Outgoing } from './hardware.ts';
 
 /** The scenario's settings that all daemons follow. `Start` describes each. */
-export interface DaemonSettings extends Pick<Start, 'profile' | 'preVote' | 'lenientJoins' | 'endlessJoins'> {
+export interface DaemonSettings extends Pick<Start, 'profile' | 'preVote'> {
   /** In a prebuilt scenario, the number of endpoints that its nodes share. */
   readonly sharedEndpoints: number | undefined;
 }

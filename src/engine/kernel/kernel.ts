@@ -9,6 +9,7 @@
  * and `a/c` form one *group*, `a`, which has its own clock (`setRate`) and can be paused (`freeze`).
  */
 
+import type { EarlierRules } from '../../protocol/earlier-rules.ts';
 import type { EventPayloads } from '../../protocol/event-payloads.ts';
 import type { EventId, EventKind, EventOf, Micros, ObjectRef, TraceEvent } from '../../protocol/events.ts';
 import type { Decisions } from '../../protocol/replay.ts';
@@ -50,6 +51,8 @@ export interface KernelState {
   chosenIds?: Map<string, string>;
   /** The second seed, which decides how far a stream skips ahead when it is first used. */
   skipSeed?: number;
+  /** The rules of earlier versions that apply while a recorded past is replayed. */
+  earlier: EarlierRules;
 }
 
 interface GroupRate {
@@ -99,6 +102,7 @@ export function initialKernel(seed: number): KernelState {
     journal: initialJournal(),
     rates: new Map(),
     frozen: new Map(),
+    earlier: [],
   };
 }
 
@@ -128,6 +132,10 @@ export class Kernel {
   /** Virtual time. */
   get now(): Micros {
     return this.state.now;
+  }
+
+  get earlier(): EarlierRules {
+    return this.state.earlier;
   }
 
   /** Registers the handler of an event kind. Each kind has exactly one. */

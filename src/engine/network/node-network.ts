@@ -50,8 +50,6 @@ import {
 import { type ServiceRecords, serviceRecords } from './service-records.ts';
 
 export interface NodeNetworkHost {
-  /** For work saved by an earlier version: a task joins an overlay despite a bridge of the same name. */
-  readonly lenientJoins: boolean;
   /** Bridges of this host. */
   localNetworks(): readonly LocalNetworkInfo[];
   /** Addresses of the managers, without ports. */
@@ -232,7 +230,7 @@ export class NodeNetwork implements TaskNetwork, ContainerNetwork {
 
   /** Names are unique on a host, so a local network keeps an overlay of its name from being created. */
   private blockerOf({ id, name }: HostOverlay): LocalNetworkInfo | undefined {
-    if (this.host.lenientJoins || this.state.present.has(id)) return undefined;
+    if (this.kernel.earlier.includes('lenientJoins') || this.state.present.has(id)) return undefined;
     return this.host.localNetworks().find((local) => local.name === name && local.id !== id);
   }
 

@@ -24,7 +24,7 @@ const COMMAND_EXIT_TIME = milliseconds(3);
 export const EXIT = 'exit';
 
 /** The runtime operations that processes need. */
-export interface ProcessesHost extends Pick<ProgramContext, 'noOwnPages' | 'briefConnections'> {
+export interface ProcessesHost {
   readonly cpu: Cpu;
   programNamed(name: string): Program;
   find(container: string): Container | undefined;
@@ -171,12 +171,8 @@ export class ProcessContext implements ProgramContext {
     if (this.process.token === null) this.runner.host.inference?.serves(this.container, null);
   }
 
-  get noOwnPages(): boolean | undefined {
-    return this.runner.host.noOwnPages;
-  }
-
-  get briefConnections(): boolean | undefined {
-    return this.runner.host.briefConnections;
+  get earlier(): ProgramContext['earlier'] {
+    return this.runner.kernel.earlier;
   }
 
   servesOwnPage(): void {

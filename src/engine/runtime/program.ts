@@ -5,6 +5,7 @@
  */
 
 import type { CommandFact } from '../../protocol/command-report.ts';
+import type { EarlierRules } from '../../protocol/earlier-rules.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { HostNetworkInfo, InterfaceInfo } from '../../protocol/network-call.ts';
 import type { ProxyRoute, Upstream } from '../../protocol/proxy-route.ts';
@@ -78,10 +79,8 @@ export interface ProgramContext {
   standsIn?(): void;
   /** Reports that the user's own page is served where the spec suggests a stand-in. */
   servesOwnPage?(): void;
-  /** For old saved work: a user's own web page is not served (`Start.noOwnPages`). */
-  readonly noOwnPages?: boolean | undefined;
-  /** For old saved work: every stop signal cuts a server's requests (`Start.briefConnections`). */
-  readonly briefConnections?: boolean | undefined;
+  /** The rules of earlier versions that apply while a recorded past is replayed. */
+  readonly earlier: EarlierRules;
   /**
    * The container's files, including mounts. Relative paths start at `config.workingDir`. Access to an NFS mount whose
    * server is lost throws `MountStalled`.

@@ -9,7 +9,7 @@ import type { ContainerNetwork } from './container-network.ts';
 import type { DataLedger } from './data-ledger.ts';
 import type { ImageLibrary } from './image-library.ts';
 import type { OutsideStorage } from './outside-storage.ts';
-import type { ProcessNetwork, ProgramContext } from './program.ts';
+import type { ProcessNetwork } from './program.ts';
 import type { RegistryUsers } from './registry-access.ts';
 import type { WiringSource } from './wiring.ts';
 
@@ -34,7 +34,7 @@ export interface NfsMounts {
   diskOf(host: string): { bound: Record<string, FileTree> };
 }
 
-export interface RuntimeHost extends Pick<ProgramContext, 'noOwnPages' | 'briefConnections'> {
+export interface RuntimeHost {
   readonly library: ImageLibrary;
   /** The network that container processes use. */
   readonly network: ProcessNetwork;

@@ -162,10 +162,9 @@ export class Runtime {
       architecture: () => host.architecture(),
       pushed: () => Object.keys(state.registry.pushed),
       inference: host.inference,
-      noOwnPages: host.noOwnPages,
-      briefConnections: host.briefConnections,
       finishesOn: (container, signal) =>
-        !host.briefConnections && host.library.finishesOn(container, this.images.ofContainer(container), signal),
+        !kernel.earlier.includes('briefConnections') &&
+        host.library.finishesOn(container, this.images.ofContainer(container), signal),
       swarmStore: (container) => host.swarmStore?.(container) ?? null,
       written: (...output) => this.written(...output),
       ended: (container, process, code) => this.processEnded(container, process, code),
@@ -178,6 +177,10 @@ export class Runtime {
       clockRate: () => kernel.rateOf(machine),
       changed: (container) => this.healthChanged(container),
     });
+  }
+
+  get earlier(): Kernel['earlier'] {
+    return this.kernel.earlier;
   }
 
   // ---- lookups

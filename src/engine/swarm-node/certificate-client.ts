@@ -70,7 +70,7 @@ export class CertificateClient extends SwarmNodePart {
 
   /** Returns the machine at a join address. A loopback address means the joining host, where no manager listens. */
   private joinTarget(address: string | null): { name: string } | undefined {
-    const isLoopback = /^(127\.|0\.0\.0\.0:)/.test(address ?? '') && !this.settings.endlessJoins;
+    const isLoopback = /^(127\.|0\.0\.0\.0:)/.test(address ?? '') && !this.kernel.earlier.includes('endlessJoins');
     return isLoopback ? { name: this.machine } : this.machineAt(address);
   }
 
@@ -107,7 +107,7 @@ export class CertificateClient extends SwarmNodePart {
     const { joining } = this.state;
     if (!joining) return;
     if (!reply.ok) {
-      if (reply.final && !(reply.final === 'Unknown' && this.settings.lenientJoins))
+      if (reply.final && !(reply.final === 'Unknown' && this.kernel.earlier.includes('lenientJoins')))
         this.joinRefused(
           reply.final === 'plain' ? reply.message : `rpc error: code = ${reply.final} desc = ${reply.message}`,
         );

@@ -74,7 +74,7 @@ export class RaftJoiner extends SwarmNodePart {
     this.state.attempt++;
     const isUnreachable = !reply.ok && reply.message === UNREACHABLE;
     // Only `docker swarm join` gives up. The daemon keeps restarting the manager of a promoted node.
-    if (isUnreachable && this.state.pending?.kind === 'join' && !this.settings.endlessJoins)
+    if (isUnreachable && this.state.pending?.kind === 'join' && !this.kernel.earlier.includes('endlessJoins'))
       return void this.schedule(STOP_TIME, 'swarm.raft-refused', { message: UNREACHABLE_TEXT });
     this.state.promotionError = isUnreachable && this.state.localState === 'active' ? UNREACHABLE_TEXT : '';
     if (!reply.ok) return void this.schedule(RETRY, 'swarm.join-raft');

@@ -54,7 +54,7 @@ function clientIo(
     flavour: 'busybox',
     nowMs: context.now / 1000,
     user: context.config.user,
-    briefConnections: context.briefConnections,
+    briefConnections: context.earlier.includes('briefConnections'),
     facts: { interfaces, nameserver, listening },
     stdin,
     isTerminal: false,

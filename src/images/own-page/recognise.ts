@@ -31,7 +31,7 @@ const UNKNOWN_VARIABLE =
 const PHP_SETTINGS = /\/etc\/(apache2|php)|\.htaccess|PHP_INI_DIR|\ba2(en|dis)(site|conf)/;
 
 export function recognise(context: ProgramContext, argv: readonly string[]): Site | null {
-  if (context.noOwnPages || !context.image?.history || context.config.isJob) return null;
+  if (context.earlier.includes('noOwnPages') || !context.image?.history || context.config.isJob) return null;
   const site = attempt(() => siteOf(context, argv));
   // The sockets of a host's own network have no addresses.
   return site?.address.isLoopback && context.config.mode === 'host' ? null : site;

@@ -23,7 +23,7 @@ export interface ClientIo {
   readonly nowMs: number;
   /** In a container, the process's `USER[:GROUP]`. */
   readonly user?: string;
-  /** In a container: the scenario's `briefConnections`, which keeps the connection handling of old releases. */
+  /** True while a recorded past is replayed in which `ab -k` kept no connection. */
   readonly briefConnections?: boolean | undefined;
   readonly facts: HostNetworkInfo;
   /** All of standard input; empty if nothing was given. */

@@ -19,8 +19,6 @@ const SWARM_COMMAND = /^docker (service|stack|node|network|secret|config|swarm) 
 export const writesSwarm = (command: string): boolean => SWARM_COMMAND.test(command) && !onlyReads(command);
 
 export class ClientStart {
-  /** Set to repeat the commands of a release whose clients took no time. */
-  isInstant = false;
   readonly #driver: WorldDriver;
   /** When each branch's last write was answered. */
   readonly #writtenAt = new WeakMap<World, Micros>();
@@ -58,7 +56,7 @@ export class ClientStart {
   #remainingMs(command: string): number {
     const { world } = this.#driver;
     const writtenAt = this.#writtenAt.get(world);
-    if (this.isInstant || writtenAt === undefined) return 0;
+    if (world.earlier.includes('instantClients') || writtenAt === undefined) return 0;
     return this.#isTypedSince && !writesSwarm(command) ? 0 : Math.max(0, writtenAt + START_TIME - world.now) / 1000;
   }
 }

@@ -322,7 +322,6 @@ export class CommandRunner {
   /** Returns the same hosts in another simulation, with copies of their files and, optionally, the scripts' shells. */
   fork(driver: WorldDriver, { keepsShells = false } = {}): CommandRunner {
     const copy = new CommandRunner(driver, [...this.#hosts.values()], {}, structuredClone(this.files()));
-    copy.clientStart.isInstant = this.clientStart.isInstant;
     for (const [host, shell] of keepsShells ? this.#shells : []) copy.#shells.set(host, copy.createShell(host, shell)!);
     return copy;
   }

@@ -3,10 +3,10 @@
 import type { Start } from '../../protocol/start.ts';
 import { CommandRunner } from '../commands/command-runner.ts';
 import type { SavedFiles } from '../saved/saved-files.ts';
-import type { SessionInput } from '../simulation/recording.ts';
-import type { World } from '../simulation/world.ts';
+import { applyInput, newFuture, type SessionInput } from '../simulation/recording.ts';
+import { restoreWorld, type World } from '../simulation/world.ts';
 import { WorldDriver } from '../simulation/world-driver.ts';
-import { Trial, type TrialPlatform } from './trial.ts';
+import type { TrialPlatform } from './trial.ts';
 
 /** A simulation, its hosts' shells and files, and the means to copy it. */
 export interface Sandbox<Simulation extends World = World> {
@@ -15,8 +15,10 @@ export interface Sandbox<Simulation extends World = World> {
   platform: TrialPlatform;
 }
 
+/** The copy keeps the rules of an earlier engine, because grading asks it what happened in a recorded past. */
 export function copySandbox({ world, runner, platform }: Sandbox, { keepsShells = false } = {}): Sandbox {
-  const copy = Trial.of(world, platform).world;
+  const copy = restoreWorld(world.checkpoint());
+  for (const input of newFuture(copy)) if (input.kind !== 'rules') applyInput(copy, input);
   return { world: copy, runner: runner.fork(new WorldDriver(copy, platform), { keepsShells }), platform };
 }
 

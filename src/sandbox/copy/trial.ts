@@ -2,11 +2,11 @@
 
 import type { ApiMethod, ApiRequest, ApiResponse } from '../../protocol/api.ts';
 import type { Micros, TraceEvent } from '../../protocol/events.ts';
-import { type Fault, type FaultResult, withReachable } from '../../protocol/faults.ts';
+import type { Fault, FaultResult } from '../../protocol/faults.ts';
 import type { LoadOrder } from '../../protocol/network-call.ts';
 import type { SandboxPlatform } from '../simulation/platform.ts';
 import { type RecordedRun, recordedRun } from '../simulation/recorded-run.ts';
-import { applyInput, type RecordedInput, type SessionInput } from '../simulation/recording.ts';
+import { applyInput, newFuture, type RecordedInput, type SessionInput } from '../simulation/recording.ts';
 import { restoreWorld, type World, type WorldCheckpoint } from '../simulation/world.ts';
 
 export const SECOND: Micros = 1_000_000;
@@ -43,11 +43,10 @@ export class Trial {
     this.#yieldIfDue = yieldIfDue;
   }
 
-  /** The copy begins as a new branch does: without the clients of pending requests, and without a saved run's decisions. */
+  /** The copy begins as a new branch does. */
   static of(original: World, platform: TrialPlatform, isCancelled?: () => boolean): Trial {
     const trial = new Trial(original.checkpoint(), createYield(platform, isCancelled));
-    trial.apply({ kind: 'abandon' });
-    if (trial.world.isSteered) trial.apply({ kind: 'steer', decisions: null });
+    for (const input of newFuture(trial.world)) trial.apply(input);
     return trial;
   }
 
@@ -73,8 +72,7 @@ export class Trial {
     return events;
   }
 
-  fault(given: Fault): FaultResult {
-    const fault = withReachable(given, true);
+  fault(fault: Fault): FaultResult {
     const result = this.world.fault(fault);
     if (result.ok) this.note({ kind: 'fault', fault });
     return result;

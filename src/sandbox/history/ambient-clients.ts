@@ -1,17 +1,26 @@
 /** Starts the background traffic of a scenario with published ports, which the code calls the ambient clients. */
-import { ambientOrder, DEFAULT_CLIENT_RATE, type LoadOrder } from '../../protocol/network-call.ts';
+
+import { ambientOrder, CLIENT_TIMEOUT_MS, DEFAULT_CLIENT_RATE, type LoadOrder } from '../../protocol/network-call.ts';
 import type { SessionInput } from '../simulation/recording.ts';
+import type { World } from '../simulation/world.ts';
 import type { TimeTravel } from './time-travel.ts';
+
+/** The timeout decides which step a failed request counts against, so a result keeps the one that it was earned with. */
+export const clientTimeoutMs = ({ earlier }: World): number =>
+  earlier.includes('impatientClients') ? 1000 : CLIENT_TIMEOUT_MS;
 
 /**
  * Starts the traffic as a recorded input, if a service publishes a port. With `visitors` or `web`, it always starts.
  */
 export function startAmbientClients(
   { branch: { world, recording } }: TimeTravel,
-  { timeoutMs, visitors, web }: Partial<Pick<LoadOrder, 'timeoutMs' | 'visitors' | 'web'>>,
+  { visitors, web }: Pick<LoadOrder, 'visitors' | 'web'> = {},
 ): void {
   if (!visitors && !web && !world.snapshot().services.some(({ ports }) => ports.length > 0)) return;
-  const order = { ...ambientOrder(DEFAULT_CLIENT_RATE, timeoutMs, visitors || undefined), ...(web && { web }) };
+  const order = {
+    ...ambientOrder(DEFAULT_CLIENT_RATE, clientTimeoutMs(world), visitors || undefined),
+    ...(web && { web }),
+  };
   recording.apply(world, { kind: 'load-start', order });
 }
 
@@ -20,6 +29,7 @@ export function countUserInputs(inputs: readonly SessionInput[]): number {
   const isAutomatic = (input: SessionInput, index: number): boolean =>
     input.kind === 'abandon' ||
     input.kind === 'steer' ||
+    input.kind === 'rules' ||
     input.kind === 'report' ||
     input.kind === 'typed' ||
     (index === 0 && input.kind === 'load-start' && input.order.ambient === true);

@@ -2,8 +2,9 @@
  * Stores checkpoints of a simulation, so that any earlier time can be reached by replaying from the checkpoint before
  * it. Recent minutes are covered densely and older history sparsely, within a memory budget.
  */
+
+import type { Formation } from '../../protocol/earlier-rules.ts';
 import type { EventId, Micros } from '../../protocol/events.ts';
-import type { Start } from '../../protocol/start.ts';
 import type { Position } from '../simulation/recording.ts';
 import type { World, WorldCheckpoint } from '../simulation/world.ts';
 
@@ -44,7 +45,7 @@ export class Checkpoints {
   }
 
   /** Begins the history of a simulation that has just been formed from `start`. A large one is not copied yet. */
-  static startingAt(start: Start, world: World): Checkpoints {
+  static startingAt(start: Formation, world: World): Checkpoints {
     const checkpoint = world.isLarge ? { start, serial: 0, bytes: new Map() } : world.checkpoint();
     return new Checkpoints([stored(world, 0, checkpoint)]);
   }

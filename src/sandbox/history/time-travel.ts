@@ -10,8 +10,8 @@ import type { EventId, Micros } from '../../protocol/events.ts';
 import type { Start } from '../../protocol/start.ts';
 import type { BranchView, LookTarget } from '../../protocol/worker-messages.ts';
 import { type RecordedRun, recordedRun } from '../simulation/recorded-run.ts';
-import { type Position, type RecordedInput, Replayer, SessionRecording } from '../simulation/recording.ts';
-import { restoreWorld, type World } from '../simulation/world.ts';
+import { newFuture, type Position, type RecordedInput, Replayer, SessionRecording } from '../simulation/recording.ts';
+import { formedWithOf, restoreWorld, type World } from '../simulation/world.ts';
 import { type ActionLog, actionsUpTo, NO_ACTIONS } from './action-log.ts';
 import { BeatLog } from './beat-log.ts';
 import { Checkpoints, type StoredCheckpoint, stored } from './checkpoints.ts';
@@ -69,8 +69,9 @@ export class TimeTravel {
       return;
     }
     if (!start) throw new Error('a course of the world needs its start');
-    const recording = new SessionRecording(start, inputs);
-    const history = Checkpoints.startingAt(start, world);
+    const formation = { ...start, ...formedWithOf(world) };
+    const recording = new SessionRecording(formation, inputs);
+    const history = Checkpoints.startingAt(formation, world);
     this.#current = {
       id: 1,
       from: null,
@@ -221,9 +222,7 @@ export class TimeTravel {
     const branch = this.#addBranch(this.#current, past);
     const { world, recording } = branch;
     world.inspectFlow(null);
-    recording.apply(world, { kind: 'abandon' });
-    // A new branch no longer repeats the decisions of a saved run.
-    if (world.isSteered) recording.apply(world, { kind: 'steer', decisions: null });
+    for (const input of newFuture(world)) recording.apply(world, input);
     return branch;
   }
 

@@ -5,7 +5,6 @@
  */
 import type { ApiRequest } from '../../protocol/api.ts';
 import type { Micros } from '../../protocol/events.ts';
-import { withReachable } from '../../protocol/faults.ts';
 import type { WorldReply } from '../../protocol/network-call.ts';
 import type { ReplayDifference } from '../../protocol/replay.ts';
 import { fieldsOf, text } from '../../protocol/untrusted.ts';
@@ -116,7 +115,7 @@ export class AdaptiveReplay {
     } else if (input.kind === 'fault') {
       // The previous move of a hold may take longer than it did.
       world.finishMove();
-      const result = world.fault(withReachable(input.fault, false));
+      const result = world.fault(input.fault);
       const name = `${input.fault.kind} ${text(input.fault, 'machine')}`.trim();
       if (result.ok) recording.note(world, input);
       else this.differences.push({ code: 'input-failed', at: world.now, input: name, message: result.error.message });

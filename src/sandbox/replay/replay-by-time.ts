@@ -22,7 +22,7 @@ export async function replayByTime(
   const first = saved[0]!;
   const start = first.outcome ? { ...session.start, decisions: first.outcome.decisions } : session.start;
   const slices = slicesFor(saved, platform, onProgress);
-  const world = await slices.form(start, platform);
+  const world = await slices.form({ ...start, earlier: session.earlier ?? [] }, platform);
   const travel = new TimeTravel(start, world);
   const lateness = world.now - (first.inputs[0]?.at ?? first.at);
   const delay = lateness > CATCH_UP ? lateness : 0;

@@ -6,11 +6,11 @@
 
 import { t } from '@lingui/core/macro';
 import { requiredCode } from '../../lib/required-code.ts';
+import type { EarlierRules } from '../../protocol/earlier-rules.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { ReplayReport } from '../../protocol/replay.ts';
 import type { Start } from '../../protocol/start.ts';
 import { TimeTravel } from '../history/time-travel.ts';
-import { withLegacyFlags } from '../saved/legacy-flags.ts';
 import { branchesOf } from '../saved/saved-branches.ts';
 import { InvalidSessionError, positionOf, type SavedSession } from '../saved/saved-session.ts';
 import type { SandboxPlatform } from '../simulation/platform.ts';
@@ -29,13 +29,28 @@ export interface OpenedSession {
   delay: Micros;
 }
 
-/** Throws `InvalidSessionError` if the engine fails or the replay is cancelled. A different outcome is only reported. */
+/**
+ * Every branch goes on under today's rules, or else those of `continuesWith`. Throws `InvalidSessionError` if the engine
+ * fails or the replay is cancelled. A different outcome is only reported.
+ */
 export async function replaySavedSession(
-  saved: SavedSession,
+  session: SavedSession,
+  platform: SandboxPlatform,
+  onProgress: OnProgress,
+  continuesWith: EarlierRules = [],
+): Promise<OpenedSession> {
+  const opened = await replayPast(session, platform, onProgress);
+  for (const { world, recording } of opened.travel.branches)
+    if (world.earlier.some((rule) => !continuesWith.includes(rule)))
+      recording.apply(world, { kind: 'rules', earlier: continuesWith });
+  return opened;
+}
+
+async function replayPast(
+  session: SavedSession,
   platform: SandboxPlatform,
   onProgress: OnProgress,
 ): Promise<OpenedSession> {
-  const session = { ...saved, start: withLegacyFlags(saved) };
   try {
     const exact = await replayExactly(session, platform, onProgress);
     if (exact) return exact;
@@ -64,7 +79,7 @@ export async function replayExactly(
   const { start } = session;
   const saved = branchesOf(session);
   const slices = slicesFor(saved, platform, onProgress);
-  const formed = await slices.form(start, platform);
+  const formed = await slices.form({ ...start, earlier: session.earlier ?? [] }, platform);
   const travel = new TimeTravel(start, formed, saved[0]!.inputs);
   for (const run of saved) {
     const { from, inputs } = run;

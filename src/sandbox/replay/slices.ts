@@ -1,7 +1,8 @@
 /** Divides a replay into slices of wall time, between which it reports its progress and the worker handles messages. */
+
+import type { Formation } from '../../protocol/earlier-rules.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { ReplayProgress } from '../../protocol/replay.ts';
-import type { Start } from '../../protocol/start.ts';
 import { sampleOutages } from '../history/sample-outages.ts';
 import type { Branch } from '../history/time-travel.ts';
 import { InvalidSessionError, type SavedBranch } from '../saved/saved-session.ts';
@@ -44,7 +45,7 @@ export class Slices {
   }
 
   /** Forms a cluster, before anything is played. */
-  async form(start: Start, platform: SandboxPlatform): Promise<World> {
+  async form(start: Formation, platform: SandboxPlatform): Promise<World> {
     const steps = platform.formWorld?.(start);
     let step = steps?.next();
     for (; step && !step.done; step = steps?.next()) if (this.#isDue) await this.#pause({ share: step.value });

@@ -5,13 +5,8 @@
  */
 
 import { fnv } from '../../lib/fnv.ts';
-import {
-  type Decisions,
-  ENGINE_VERSION,
-  type Outcome,
-  type ReplayDifference,
-  type Summary,
-} from '../../protocol/replay.ts';
+import { ENGINE_VERSION } from '../../protocol/earlier-rules.ts';
+import type { Decisions, Outcome, ReplayDifference, Summary } from '../../protocol/replay.ts';
 import type { Snapshot, TaskView } from '../../protocol/snapshot.ts';
 import type { RecordedInput } from '../simulation/recording.ts';
 import type { World } from '../simulation/world.ts';

@@ -12,7 +12,7 @@ import { inputSchema } from './session-schema.ts';
 /** The replay of a copy cannot be cancelled, so it may not last longer than this. A request gives up much earlier. */
 const MAX_COPY_DURATION: Micros = 600_000_000;
 /** The kinds of input that a terminal can cause on a copy, where it only opens connections. */
-const ALLOWED_INPUTS: readonly string[] = ['abandon', 'steer', 'connect', 'disconnect'];
+const ALLOWED_INPUTS: readonly string[] = ['abandon', 'steer', 'rules', 'connect', 'disconnect'];
 
 const copySchema = v.object({ inputs: v.pipe(v.array(inputSchema), v.maxLength(MAX_INPUTS)), end: v.number() });
 

@@ -1,7 +1,9 @@
 /** Turns a cluster's history into the parts of format 2 that a replay needs. */
+
 import type { Start } from '../../protocol/start.ts';
 import type { TimeTravel } from '../history/time-travel.ts';
 import type { RecordedInput } from '../simulation/recording.ts';
+import { formedWithOf } from '../simulation/world.ts';
 import { outcomeOf } from './outcome.ts';
 import type { SavedBranch, SavedSession } from './saved-session.ts';
 
@@ -14,6 +16,7 @@ export function saveSession(start: Start, travel: TimeTravel): SavedSession {
   return {
     swarmscope: 2,
     start,
+    ...formedWithOf(shown),
     inputs,
     at,
     executed,

@@ -4,6 +4,7 @@
  */
 
 import type { SavedBookmark } from '../../protocol/autosave.ts';
+import { type EarlierRules, ENGINE_VERSION } from '../../protocol/earlier-rules.ts';
 import type { Micros } from '../../protocol/events.ts';
 import type { Outcome } from '../../protocol/replay.ts';
 import type { FollowedPlace } from '../../protocol/request-story.ts';
@@ -19,7 +20,7 @@ export interface SavedRun {
   executed: number;
   /** The event hash. A replay that reaches it is exact. */
   hash: string;
-  /** Since format 2. */
+  /** Absent in work of the first release. */
   outcome?: Outcome;
   /** Bookmarks. */
   marks?: readonly SavedBookmark[];
@@ -36,14 +37,16 @@ export interface SavedBranch extends SavedRun {
 /** A session up to the position that was shown. */
 export interface SavedSession extends SavedRun, SharedScreen {
   /** The format. */
-  swarmscope: 1 | 2;
+  swarmscope: 2;
   start: Start;
+  /** The rules of earlier engines that apply until an input of the kind `rules`. */
+  earlier?: EarlierRules;
   /** The view that the page showed. */
   lens?: string;
   followed?: FollowedPlace;
-  /** Format 2: the shells' files by host. They never depend on the replay. */
+  /** The shells' files by host. They never depend on the replay. */
   files?: Record<string, MemoryFilesData>;
-  /** Format 2: all branches in order of their ids, if there are several. */
+  /** All branches in order of their ids, if there are several. */
   branches?: SavedBranch[];
   /** With `branches`: the id of the one that was shown. */
   branch?: number;
@@ -54,6 +57,9 @@ export class InvalidSessionError extends Error {
   /** The `files` of a damaged session, unchecked. */
   files: unknown;
 }
+
+/** Returns true if a replay must reach the saved event hash. Any run may differ on another version of the engine. */
+export const isSameEngine = ({ outcome }: Pick<SavedRun, 'outcome'>): boolean => outcome?.engine === ENGINE_VERSION;
 
 /** Returns the position of the playhead at the end of a run. */
 export function positionOf({ at, executed, inputs }: SavedRun): Position {

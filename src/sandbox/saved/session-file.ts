@@ -2,10 +2,12 @@
  * Reads a session file. The text is untrusted: anything unexpected is rejected with a message for the user.
  * This file imports valibot, so the worker loads it lazily.
  */
+
 import { t } from '@lingui/core/macro';
 import * as v from 'valibot';
 import type { Micros } from '../../protocol/events.ts';
 import { fieldsOf } from '../../protocol/untrusted.ts';
+import { migrateSession } from './migrate-session.ts';
 import { InvalidSessionError, type SavedSession } from './saved-session.ts';
 import { branchSchema, inputSchema, sessionSchema } from './session-schema.ts';
 
@@ -23,24 +25,29 @@ export function parseSessionJson(text: string): unknown {
   }
 }
 
-/** Returns the value itself if it is a valid session. Otherwise throws `InvalidSessionError` with the files to rescue. */
+/** Returns a valid session in today's shape. Otherwise throws `InvalidSessionError` with the files to rescue. */
 export function validateSession(value: unknown): SavedSession {
   try {
-    checkSession(value);
-    return value as SavedSession;
+    checkFormat(value);
+    const session = migrateSession(value);
+    checkSession(session);
+    return session as SavedSession;
   } catch (error) {
     if (error instanceof InvalidSessionError) error.files = fieldsOf(value).files;
     throw error;
   }
 }
 
-function checkSession(value: unknown): void {
+function checkFormat(value: unknown): void {
   const format = fieldsOf(value).swarmscope;
   if (format === undefined) throw new InvalidSessionError(t`This is not a cluster saved by Swarmscope.`);
   if (format !== 1 && format !== 2)
     throw new InvalidSessionError(
       t`This saved cluster was made by another version of Swarmscope, in a format that this version does not know.`,
     );
+}
+
+function checkSession(value: unknown): void {
   if (!v.is(sessionSchema, value)) throw incomplete();
   const { inputs, at, branches, branch } = value;
   checkInputs(inputs, at);

@@ -6,6 +6,7 @@
 
 import * as v from 'valibot';
 import { DIFFERENCES, MISFITS } from '../../protocol/command-report.ts';
+import { EARLIER_RULES } from '../../protocol/earlier-rules.ts';
 import { isFaultKind } from '../../protocol/fault-checks.ts';
 import { FIREWALL_OPTIONS, UFW_ACTIONS } from '../../protocol/firewall.ts';
 import { SWARM_PARTS } from '../../protocol/host-files.ts';
@@ -159,14 +160,8 @@ const start = v.pipe(
     workers: numberUpTo(),
     services: v.array(service),
     requests: v.optional(v.array(request)),
-    noInference: v.optional(v.boolean()),
-    lenientJoins: v.optional(v.boolean()),
-    endlessJoins: v.optional(v.boolean()),
-    noOwnPages: v.optional(v.boolean()),
-    briefConnections: v.optional(v.boolean()),
     standIns: v.optional(v.array(v.string())),
     prebuilt: v.optional(v.boolean()),
-    copiesOnlyIdle: v.optional(v.boolean()),
     subnetSize: v.optional(v.pipe(numberUpTo(29), v.minValue(8))),
     example: v.optional(v.picklist(EXAMPLE_NAMES)),
     provisions: v.optional(provisions),
@@ -177,6 +172,8 @@ const start = v.pipe(
   }),
   v.check(({ hosts, managers, workers }) => managers + workers <= hosts.length && (managers > 0 || workers === 0)),
 );
+
+const earlier = v.array(v.picklist(EARLIER_RULES));
 
 /** The inputs are checked separately, because their errors have messages of their own. */
 const run = {
@@ -191,6 +188,7 @@ const run = {
 export const sessionSchema = v.object({
   ...run,
   start,
+  earlier: v.optional(earlier),
   branches: v.optional(v.array(v.unknown())),
   branch: v.optional(v.pipe(count(), v.minValue(1))),
   ...screenSchema.entries,
@@ -337,6 +335,7 @@ export const inputSchema = v.variant('kind', [
   input('files', { host: name, change: fileChange }),
   input('report', { host: name, report: commandReport }),
   input('abandon', {}),
+  input('rules', { earlier }),
   input('reseed', { seed: v.pipe(v.number(), v.safeInteger()) }),
   input('typed', { host: name, command: v.string() }),
   input('steer', { decisions: v.nullable(decisions) }),

@@ -1,5 +1,5 @@
 /** The services that running a simulation needs from its environment. */
-import type { Start } from '../../protocol/start.ts';
+import type { Formation } from '../../protocol/earlier-rules.ts';
 import type { World } from './world.ts';
 
 export interface SandboxPlatform {
@@ -7,9 +7,9 @@ export interface SandboxPlatform {
   wallNow(): number;
   /** Resolves after one turn of the event loop. */
   turn(): Promise<void>;
-  createWorld(start: Start): World;
+  createWorld(start: Formation): World;
   /** Creates a cluster in steps that yield the progress from 0 to 1. Without it, forming cannot be cancelled. */
-  formWorld?(start: Start): Iterator<number, World>;
+  formWorld?(start: Formation): Iterator<number, World>;
   /** Present where the images' programs load lazily. Returns null once they are all there. */
   loadPrograms?(): Promise<unknown> | null;
 }

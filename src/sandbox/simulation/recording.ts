@@ -6,11 +6,10 @@
 
 import type { AdvanceOptions } from '../../engine/cluster.ts';
 import type { Luck } from '../../engine/vary.ts';
+import type { EarlierRules, Formation } from '../../protocol/earlier-rules.ts';
 import type { EventId, Micros, TraceEvent } from '../../protocol/events.ts';
-import { withReachable } from '../../protocol/faults.ts';
 import type { LoadOrder } from '../../protocol/network-call.ts';
 import type { Decisions } from '../../protocol/replay.ts';
-import type { Start } from '../../protocol/start.ts';
 import type { World } from './world.ts';
 import type { DriverInput } from './world-driver.ts';
 
@@ -23,6 +22,8 @@ export type SessionInput =
   | { kind: 'abandon' }
   /** A replay on a changed engine begins to repeat these decisions, or ends that. */
   | { kind: 'steer'; decisions: Decisions | null }
+  /** A recording of an earlier engine has ended. From here on, only these of its rules apply. */
+  | { kind: 'rules'; earlier: EarlierRules }
   /** A student takes over a graded challenge, with a seed of their own. */
   | { kind: 'reseed'; seed: number }
   /** A copy for What if gets other luck. No saved work has this input. */
@@ -35,7 +36,7 @@ export type RecordedInput = { at: Micros; after: number } & SessionInput;
 /** A recording in its saved form. */
 export interface SessionText {
   version: 1;
-  start: Start;
+  start: Formation;
   /** False if the recording overflowed. */
   complete: boolean;
   inputs: RecordedInput[];
@@ -46,11 +47,11 @@ export const MAX_INPUTS = 50_000;
 
 /** Records inputs as they are applied. */
 export class SessionRecording {
-  readonly #start: Start;
+  readonly #start: Formation;
   readonly #inputs: RecordedInput[];
   #complete: boolean;
 
-  constructor(start: Start, inputs: readonly RecordedInput[] = [], complete = true) {
+  constructor(start: Formation, inputs: readonly RecordedInput[] = [], complete = true) {
     this.#start = start;
     this.#inputs = [...inputs];
     this.#complete = complete;
@@ -114,7 +115,7 @@ export function applyInput(world: World, input: SessionInput): void {
     case 'load-stop':
       return world.stopLoad(input.id);
     case 'fault':
-      world.fault(withReachable(input.fault, false));
+      world.fault(input.fault);
       return;
     case 'files':
       return world.changeHostFiles(input.host, input.change);
@@ -125,6 +126,8 @@ export function applyInput(world: World, input: SessionInput): void {
       return world.abandonClients();
     case 'steer':
       return world.steer(input.decisions);
+    case 'rules':
+      return world.switchRules(input.earlier);
     case 'reseed':
       return world.reseed(input.seed);
     case 'vary':
@@ -132,6 +135,17 @@ export function applyInput(world: World, input: SessionInput): void {
     case 'typed':
       return;
   }
+}
+
+/**
+ * Returns the inputs with which a new future begins at a recorded moment: the clients of pending requests no longer
+ * exist, and neither the decisions of a saved run nor the rules of an earlier engine apply.
+ */
+export function newFuture({ isSteered, earlier }: World): SessionInput[] {
+  const inputs: SessionInput[] = [{ kind: 'abandon' }];
+  if (isSteered) inputs.push({ kind: 'steer', decisions: null });
+  if (earlier.length > 0) inputs.push({ kind: 'rules', earlier: [] });
+  return inputs;
 }
 
 /** An exact point in a recorded run: its time, and the numbers of queue events executed and inputs applied. */

@@ -10,7 +10,7 @@ import type { ApiChunk, ApiClient, ApiReply, ApiRequest, ApiResponse, CancelSign
 import { ConnectionError, StreamError, type VirtualClock } from '../../protocol/api.ts';
 import type { CommandReport } from '../../protocol/command-report.ts';
 import type { Micros } from '../../protocol/events.ts';
-import { type Fault, type FaultResult, withReachable } from '../../protocol/faults.ts';
+import type { Fault, FaultResult } from '../../protocol/faults.ts';
 import type { HostFileChange } from '../../protocol/host-files.ts';
 import type {
   CallOrigin,
@@ -168,7 +168,7 @@ export class WorldDriver {
   fault(fault: Fault): FaultResult {
     this.#options.beforeInput?.();
     const result = this.world.fault(fault);
-    if (result.ok) this.#options.onInput?.({ kind: 'fault', fault: withReachable(fault, true) });
+    if (result.ok) this.#options.onInput?.({ kind: 'fault', fault });
     if (result.ok) this.world.finishMove();
     this.#delivered = true;
     return result;

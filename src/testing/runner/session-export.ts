@@ -2,7 +2,9 @@
  * Exports a run's inputs up to its violation as a session that the page opens: as a file or, if it is short enough, as
  * a `#s=` link.
  */
+
 import { createCluster } from '../../images/clusters.ts';
+import { ENGINE_VERSION } from '../../protocol/earlier-rules.ts';
 import { encodeLink } from '../../sandbox/saved/encode-link.ts';
 import { positionOf, type SavedSession } from '../../sandbox/saved/saved-session.ts';
 import { Replayer } from '../../sandbox/simulation/recording.ts';
@@ -14,7 +16,8 @@ const LONGEST_LINK = 16_000;
 /** Returns the session up to the violation or, if an engine assertion failed, up to the last input. */
 export function sessionOf({ violation, start, inputs, end, lastInput }: SimulationResult): SavedSession {
   const place = violation?.invariant === ENGINE_ASSERTION ? lastInput : end;
-  return { swarmscope: 1, start, inputs: [...inputs], ...place };
+  const outcome = { engine: ENGINE_VERSION, decisions: {}, rejected: [] };
+  return { swarmscope: 2, start, inputs: [...inputs], ...place, outcome };
 }
 
 /** Returns the URL fragment for a session, or null if it is too long. */

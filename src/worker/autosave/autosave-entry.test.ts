@@ -1,6 +1,7 @@
 /** Stored batches add up to the original inputs, branches included, and damaged entries are rejected. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
+import { rulesOfVersion } from '../../protocol/earlier-rules.ts';
 import type { Start } from '../../protocol/start.ts';
 import type { RecordedInput } from '../../sandbox/simulation/recording.ts';
 import {
@@ -66,7 +67,8 @@ describe('batches', () => {
 describe('an autosave entry', () => {
   test('restores the saved session', () => {
     expect(sessionOf(head(1), [batch(0, 0, input(5))])).toEqual({
-      swarmscope: 1,
+      swarmscope: 2,
+      earlier: rulesOfVersion(1),
       start,
       inputs: [input(5)],
       at: 100,

@@ -22,7 +22,9 @@ import type { Position, RecordedInput } from '../../sandbox/simulation/recording
 import type { SavedShell } from '../../shell/saved-shell.ts';
 
 /** The position of a saved run, and everything else that is not an input. */
-export interface AutosaveHead extends Pick<SavedSession, 'outcome' | 'branches' | 'branch'>, Partial<WorkTimes> {
+export interface AutosaveHead
+  extends Pick<SavedSession, 'earlier' | 'outcome' | 'branches' | 'branch'>,
+    Partial<WorkTimes> {
   id: string;
   /** Differs with every write. Earlier releases stored neither this nor the `WorkTimes`. */
   revision?: string;
@@ -110,7 +112,7 @@ export function sessionOf(head: AutosaveHead, batches: readonly AutosaveBatch[])
   if (head.form !== 1 && head.form !== 2)
     throw new InvalidSessionError(t`It was saved by a newer version of Swarmscope.`);
   if (inputs.length < head.inputs) throw new InvalidSessionError(t`Some of its inputs are missing.`);
-  const { at, executed, hash, view, outcome, branches, branch } = head;
+  const { at, executed, hash, view, earlier, outcome, branches, branch } = head;
   return readSessionFile(
     JSON.stringify({
       swarmscope: head.form,
@@ -119,6 +121,7 @@ export function sessionOf(head: AutosaveHead, batches: readonly AutosaveBatch[])
       at,
       executed,
       hash,
+      earlier,
       outcome,
       branches,
       branch,

@@ -2,10 +2,12 @@
  * Autosave: decides what to save and when. An input is saved before it is acknowledged to the page, and the progress of
  * time is saved periodically. `tab-entries.ts` does the writing.
  */
+
 import { NO_WORK, type SavedView } from '../../protocol/autosave.ts';
 import { quickOutcomeOf } from '../../sandbox/saved/outcome.ts';
 import { saveBranches } from '../../sandbox/saved/saved-branches.ts';
 import type { SavedSession } from '../../sandbox/saved/saved-session.ts';
+import { formedWithOf } from '../../sandbox/simulation/world.ts';
 import { type Autosave, type AutosaveHost, type AutosaveSource, newEntryId, type SavedPace } from './autosave-api.ts';
 import type { SavedShells, SavedSide } from './autosave-entry.ts';
 import type { AutosaveStore } from './autosave-store.ts';
@@ -205,6 +207,7 @@ function sideOf(world: AutosaveSource): SavedSide {
   const session: SavedSession = {
     swarmscope: 2,
     start,
+    ...formedWithOf(live),
     inputs,
     at: live.now,
     executed: live.executed,

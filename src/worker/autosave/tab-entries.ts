@@ -6,8 +6,7 @@
  */
 import { type AutosaveSummary, hasWork } from '../../protocol/autosave.ts';
 import type { ReplayReport } from '../../protocol/replay.ts';
-import { withLegacyFlags } from '../../sandbox/saved/legacy-flags.ts';
-import { InvalidSessionError } from '../../sandbox/saved/saved-session.ts';
+import { InvalidSessionError, isSameEngine } from '../../sandbox/saved/saved-session.ts';
 import { continuesEntry, type RestoredEntry, UnreadableEntryError } from './autosave-api.ts';
 import {
   readSavedShells,
@@ -93,11 +92,12 @@ export abstract class TabEntries {
       if (aside !== undefined) void this.#setAside(id, undefined);
       return;
     }
-    // The stored inputs can be reused only if they are saved, the replay was exact, and no flags for an earlier engine
-    // were added to the start. Otherwise this session's start and inputs replace them.
-    const isStored = !entry.isUnsaved && match === 'exact' && withLegacyFlags(session) === session.start;
-    entry.storedInputs = isStored ? session.inputs : null;
-    entry.state ??= { ...original, start: session.start, inputs: session.inputs };
+    // The stored inputs can be reused only if they are saved, the replay was exact, and they needed no migration.
+    // Otherwise this session's start and inputs replace them.
+    const { start, earlier, inputs } = session;
+    const isStored = !entry.isUnsaved && match === 'exact' && isSameEngine(session);
+    entry.storedInputs = isStored ? inputs : null;
+    entry.state ??= { ...original, ...(earlier && { earlier }), start, inputs };
     this.current = entry;
   }
 

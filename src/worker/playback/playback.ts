@@ -16,7 +16,7 @@ import type { AdvanceResult, LookTarget } from '../../protocol/worker-messages.t
 import type { ReplayedRequest } from '../../sandbox/history/replay-request.ts';
 import { noteOutages } from '../../sandbox/history/sample-outages.ts';
 import type { Target } from '../../sandbox/history/time-travel.ts';
-import { type Position, type RecordedInput, Replayer } from '../../sandbox/simulation/recording.ts';
+import { newFuture, type Position, type RecordedInput, Replayer } from '../../sandbox/simulation/recording.ts';
 import type { World } from '../../sandbox/simulation/world.ts';
 import { concernsStories, diagnose, noteEvents } from '../../sandbox/simulation/world-diagnosis.ts';
 import { Breakpoints } from './breakpoints.ts';
@@ -475,7 +475,7 @@ export class Playback {
     this.#collectEvents();
     rewrite();
     const { world, recording, resumedAfter } = travel.branch;
-    recording.apply(world, { kind: 'abandon' });
+    for (const input of newFuture(world)) recording.apply(world, input);
     world.takeEvents();
     driver.rebind(world);
     terminals?.powerMayHaveChanged();

@@ -3,6 +3,7 @@
 import { describe, expect, test } from 'vitest';
 import type { Cluster } from '../../engine/cluster.ts';
 import { createCluster } from '../../images/clusters.ts';
+import { ENGINE_VERSION } from '../../protocol/earlier-rules.ts';
 import type { Start } from '../../protocol/start.ts';
 import type { PageCall, PageCallResult, WorkerMessage } from '../../protocol/worker-messages.ts';
 import { decodeLink } from '../../sandbox/saved/decode-link.ts';
@@ -156,7 +157,8 @@ describe('a shared session', () => {
   });
 });
 
-const whole: SavedSession = { swarmscope: 1, start, inputs: [], at: 5_000_000, executed: 10, hash: 'x' };
+const outcome = { engine: ENGINE_VERSION, decisions: {}, rejected: [] };
+const whole: SavedSession = { swarmscope: 2, start, inputs: [], at: 5_000_000, executed: 10, hash: 'x', outcome };
 
 const firstBranch = { id: 1, from: null, shared: 0, inputs: [], at: 5_000_000, executed: 10, hash: 'x' };
 const fork = { branch: 1, at: 1, executed: 1, inputs: 0 };

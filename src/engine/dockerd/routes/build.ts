@@ -279,6 +279,7 @@ function changed(daemon: Daemon, build: Build, instruction: Instruction, salt: s
           variables: build.variables,
           now,
           random: daemon.host.random('build-steps'),
+          earlier: daemon.host.runtime.earlier,
         })
       : image.files;
   const copiedContent = isCopy

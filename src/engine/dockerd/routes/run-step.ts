@@ -21,6 +21,7 @@ export interface RunStep {
   readonly variables: Readonly<Record<string, string>>;
   readonly now: Micros;
   readonly random: Random;
+  readonly earlier: ProgramContext['earlier'];
 }
 
 const WRITES_FILES = />|\b(cp|ln|mkdir|mv|rm|sed|tee|touch)\b/;
@@ -84,7 +85,11 @@ interface Progress {
   hasSkipped: boolean;
 }
 
-function contextOf({ library, image, variables, now, random }: RunStep, tree: FileTree, run: Progress): ProgramContext {
+function contextOf(
+  { library, image, variables, now, random, earlier }: RunStep,
+  tree: FileTree,
+  run: Progress,
+): ProgramContext {
   const config = configOf(image, variables);
   const files = new ContainerFiles({ config, files: tree, createdAt: now }, NO_MOUNTS, now, () =>
     library.filesOf(config, image),
@@ -100,6 +105,7 @@ function contextOf({ library, image, variables, now, random }: RunStep, tree: Fi
     },
     network: { interfaces: [], nameserver: '' },
     swarmStore: null,
+    earlier,
     architecture: platformOfImage(image) === 'linux/arm64' ? 'aarch64' : 'x86_64',
     // A build has no memory limit.
     allocate: (bytes) => Number.isFinite(bytes),

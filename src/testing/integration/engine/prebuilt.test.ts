@@ -109,7 +109,7 @@ describe('a prebuilt scenario', () => {
 
   it.each([
     [6 + 2, {}],
-    [18, { copiesOnlyIdle: true }],
+    [18, { earlier: ['copiesOnlyIdle'] }],
   ])('starts %i containers in the usual way with %o', (count, changes) => {
     const services: StartService[] = [
       { ...WEB, replicas: 6, publish: [{ published: 80, target: 80 }] },

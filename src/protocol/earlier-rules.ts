@@ -1,0 +1,41 @@
+/**
+ * What earlier versions of the engine did differently. A recorded past is replayed under the rules that it was recorded
+ * with. They end where the recording ends, with an input of the kind `rules`.
+ */
+import type { Start } from './start.ts';
+
+/** Raise this with every change that alters the event hash of existing inputs. Format 1 was written by version 1. */
+export const ENGINE_VERSION = 15;
+
+/** Each earlier rule, with the first version that no longer had it. Saved work holds these names. */
+const ENDED_IN = {
+  /** Stand-ins inferred no ports and no calls. */
+  noInference: 4,
+  /** A prebuilt scenario started its services one after another, and copied only idle tasks without ports or volumes. */
+  copiesOnlyIdle: 5,
+  /** The background clients gave up after 1 s. */
+  impatientClients: 8,
+  /** `curl URL URL` connected once per URL. */
+  separateConnections: 8,
+  /** A `docker` client took no time to start. */
+  instantClients: 9,
+  /** A host kept trying to join without a quorum, and a task joined an overlay despite a bridge of the same name. */
+  lenientJoins: 9,
+  /** An image with a user's own web page ran as a stand-in. */
+  noOwnPages: 11,
+  /** A host kept trying to join at a loopback address, or as a manager that the leader could not reach. */
+  endlessJoins: 13,
+  /** Every stop signal cut a server's requests, and `ab -k` in a container connected anew for each request. */
+  briefConnections: 14,
+} as const;
+
+export type EarlierRule = keyof typeof ENDED_IN;
+/** Empty for today's engine. */
+export type EarlierRules = readonly EarlierRule[];
+
+export const EARLIER_RULES = Object.keys(ENDED_IN) as EarlierRule[];
+
+export const rulesOfVersion = (engine: number): EarlierRules => EARLIER_RULES.filter((rule) => engine < ENDED_IN[rule]);
+
+/** A scenario, with the rules under which a replay forms it. */
+export type Formation = Start & { earlier?: EarlierRules };

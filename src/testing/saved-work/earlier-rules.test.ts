@@ -1,0 +1,97 @@
+// @module-tag medium
+import { readFileSync } from 'node:fs';
+import { expect, test } from 'vitest';
+import { ENGINE_VERSION } from '../../protocol/earlier-rules.ts';
+import { readSessionFile } from '../../sandbox/saved/session-file.ts';
+import { Disk, Tab } from '../fixtures/worker/fake-tab.ts';
+import { type Call, connect } from './page-calls.ts';
+
+const sample = (path: string): string => readFileSync(new URL(`../testdata/${path}`, import.meta.url), 'utf8');
+const OF_1_2_0 = sample('saved-c6beac1b/2-rush-hour.json');
+const EXACT = { failure: null, replay: { match: 'exact' } };
+
+async function opened(file: string, call = connect()): Promise<Call> {
+  expect(await call({ call: 'open', moment: { file } })).toMatchObject({ failure: null, replay: { differences: [] } });
+  return call;
+}
+
+/** Stops an nginx during a slow request, and returns the status that the request gets. */
+async function statusDuringStop(call: Call): Promise<string> {
+  const run = async (command: string) => (await call({ call: 'run', host: 'node1', command })).result.screen;
+  await run('docker run -d --name slow -p 81:80 --label swarmscope.cpu=3s nginx; sleep 2');
+  await run("curl -s -o /dev/null -w '%{http_code}' node1:81 > status & sleep 1; docker stop slow; wait");
+  return run('cat status');
+}
+
+// In this sample of engine version 13, `ab -k` in a container reaches three tasks, and `docker stop` cuts a request of nginx.
+test('connections that now last end as they did in earlier work, also after it is saved again', async () => {
+  let file = sample('saved-v2/brief-connections.json');
+  for (let round = 0; round < 2; round++) {
+    const call = connect();
+    expect(await call({ call: 'open', moment: { file } })).toMatchObject({ failure: null, replay: { match: 'exact' } });
+    const run = async (command) => (await call({ call: 'run', host: 'node1', command })).result.screen;
+    expect(await run('docker service logs shop 2>&1 | grep Bench | cut -c1-6 | sort -u | wc -l')).toMatch(/\b3\b/);
+    expect(await run('docker logs slow 2>&1')).not.toContain('GET /');
+    ({ file } = await call({ call: 'share', lens: 'overview' }));
+  }
+});
+
+test.each<[string, (call: Call) => Promise<unknown>]>([
+  ['at its end', async () => {}],
+  ['on a branch from its past', (call) => call({ call: 'look', target: { at: 10e6 } })],
+  [
+    'after Undo has cut into its past',
+    async (call) => {
+      await call({ call: 'fault', fault: { kind: 'power-off', machine: 'node5' } });
+      const { file } = await call({ call: 'share', lens: 'overview' });
+      const session = JSON.parse(file);
+      const inputs = session.inputs.filter(({ kind }) => kind !== 'rules');
+      await opened(JSON.stringify({ ...session, inputs }), call);
+      expect((await call({ call: 'undo' })).action).toMatchObject({ kind: 'fault' });
+    },
+  ],
+])('a cluster of 1.2.0 that is continued %s lets a stopping nginx finish, and replays so', async (_where, move) => {
+  const call = await opened(OF_1_2_0);
+  await move(call);
+  expect(await statusDuringStop(call)).toBe('200');
+  const { file, link } = await call({ call: 'share', lens: 'overview' });
+  for (const moment of [{ file }, { link }]) expect(await connect()({ call: 'open', moment })).toMatchObject(EXACT);
+});
+
+test('the scenario of earlier work starts over under today’s rules, also if 1.3.0 has put a flag into it', async () => {
+  const saved = JSON.parse(OF_1_2_0);
+  const flagged = {
+    ...saved,
+    start: { ...saved.start, briefConnections: true },
+    outcome: { ...saved.outcome, engine: 14 },
+  };
+  const { start, earlier } = readSessionFile(JSON.stringify(flagged));
+  expect(earlier).toContain('briefConnections');
+  expect(start).toEqual(saved.start);
+  const call = connect();
+  await call({ call: 'load', start, paused: true });
+  expect(await statusDuringStop(call)).toBe('200');
+});
+
+test('the autosave of continued work keeps the rules of its past', async () => {
+  const disk = new Disk();
+  const tab = new Tab(disk);
+  const call = tab.call.bind(tab) as Call;
+  await call({ call: 'keep' });
+  await opened(sample('saved-v2/brief-connections.json'), call);
+  await call({ call: 'fault', fault: { kind: 'power-off', machine: 'node3' } });
+  await call({ call: 'kept', ask: 'list' });
+  const [{ id, outcome }] = disk.heads.values();
+  expect(outcome.engine).toBe(ENGINE_VERSION);
+  expect(await new Tab(disk).call({ call: 'open', moment: { copy: id } })).toMatchObject(EXACT);
+});
+
+test('work that was continued once keeps the rules of both its parts', () => {
+  const saved = JSON.parse(OF_1_2_0);
+  const switched = { kind: 'rules', earlier: [], at: saved.at, after: saved.executed };
+  const file = JSON.stringify({ ...saved, earlier: ['noInference'], inputs: [...saved.inputs, switched] });
+  const session = readSessionFile(file);
+  expect(session.earlier).toEqual(expect.arrayContaining(['noInference', 'briefConnections']));
+  expect(session.inputs.at(-1).earlier).toEqual(session.earlier.filter((rule) => rule !== 'noInference'));
+  expect(readSessionFile(JSON.stringify(session))).toEqual(session);
+});
