@@ -4,7 +4,7 @@
  */
 
 import type { Micros } from '../../protocol/events.ts';
-import { votesInFlight } from '../../protocol/reachability.ts';
+import { majorityOf, votesInFlight } from '../../protocol/reachability.ts';
 import type { MachineView } from '../../protocol/snapshot.ts';
 import type { Election, StepDown } from '../../protocol/story.ts';
 import type { Quorum } from '../assessment/quorum.ts';
@@ -174,7 +174,7 @@ function roundOf(since: EventRef, { reach, history }: Situation): Round | null {
     (one) => one.term === term && candidates.some(({ name }) => name === one.candidate),
   );
   // No round is shown if a candidate has missed a change of the members, because it needs another number of votes.
-  if (candidates.some(({ raft }) => Math.floor((raft?.members.length ?? 0) / 2) + 1 !== reach.needed)) return null;
+  if (candidates.some(({ raft }) => majorityOf(raft?.members.length ?? 0) !== reach.needed)) return null;
   // Nor is one shown for a term that has a winner, of which a candidate may not have heard.
   if (!campaign || campaign.id < since.id || history.raft.leaderships.some((won) => won.term === term)) return null;
   return { campaign, candidates, votes: Math.max(1, ...candidates.map(({ raft }) => raft?.votesGranted.length ?? 0)) };

@@ -15,7 +15,7 @@ export interface Surroundings {
 }
 
 const ARGUMENTS = /^(Command|Args|Entrypoint|Cmd|Test)$/;
-const SETTINGS = /^(Env|Labels|Options|DriverOpts|Annotations|Attributes|labels|engineLabels|buildargs)$/;
+const SETTINGS = /^(Env|Labels|Options|DriverOpts|Sysctls|Annotations|Attributes|labels|engineLabels|buildargs)$/;
 /** Docker sets these itself, to names and ids. */
 const DOCKERS_OWN = /^com\.docker\./;
 const EVENT_ATTRIBUTE = /^(name|image|container|execID|driver|type)$|\.(old|new)$/;

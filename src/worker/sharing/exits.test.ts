@@ -31,7 +31,7 @@ const PLACES = [
   create('', "sh -c 'echo ¤; sleep 9999' --token §"),
   create("--health-cmd 'true ¤ --password=§'"),
   create('--label a=¤ --container-label b=¤ --label api.key=§'),
-  create('--log-driver json-file --log-opt tag=¤'),
+  create('--log-driver json-file --log-opt tag=¤ --sysctl kernel.domainname=¤'),
   create('--mount \'type=volume,dst=/d,volume-opt=type=cifs,"volume-opt=o=username=me,password=§",volume-label=a=¤\''),
   `${create('--name old$N -e TOKEN=§')}; docker service update -d --env-add TOKEN=§ old$N`,
   'docker volume create --opt o=password=§ --label a=¤ v$N; docker network create --label a=¤ --opt b=¤ n$N',

@@ -50,7 +50,7 @@ export function SharedContents({ contents, needed, kept, onChange }: Props): JSX
       </Checkbox>
       <p aria-live="polite" className={`mb-2 text-small ${hasPlaceholders ? 'text-t2' : 'font-semibold text-danger'}`}>
         {hasPlaceholders
-          ? t`Plain words and numbers stay, unless they are set as a password. Videos show whatever is on the screen.`
+          ? t`Plain words and numbers stay, unless they are set as a password.`
           : t`Anyone who gets the link, the file or an export can read your passwords and keys.`}
       </p>
       {names && hasPlaceholders && (

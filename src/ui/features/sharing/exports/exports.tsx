@@ -81,7 +81,7 @@ export function Exports({ shared, hasPlaceholders }: { shared: Shared | null; ha
           </Button>
         )}
         <Button icon={Image} onClick={savePicture}>{t`Save a picture`}</Button>
-        <DialogButton icon={Video} dialog={(close) => <VideoDialog name={baseName} onClose={close} />}>
+        <DialogButton icon={Video} dialog={(close) => <VideoDialog name={baseName} mask={mask} onClose={close} />}>
           {t`Save a video`}
         </DialogButton>
       </div>

@@ -37,11 +37,7 @@ export async function buildHandout(): Promise<string> {
     figures.push({
       at: bookmark.at,
       caption,
-      picture: (
-        await pictureOfSides((side) =>
-          side.stageCanvas(PICTURE_LONG_SIDE, (texts) => maskPrivateValues(texts, 'export')),
-        )
-      ).toDataURL('image/png'),
+      picture: (await pictureOfSides((side) => side.stageCanvas(PICTURE_LONG_SIDE))).toDataURL('image/png'),
     });
   }
   if (useCluster.getState().branch !== before.branch) await showBranch(before.branch);

@@ -5,17 +5,16 @@ import { lengthMs } from '../../../../protocol/request-story.ts';
 import type { Snapshot } from '../../../../protocol/snapshot.ts';
 import { seekStory } from '../../../actions/follow-request.ts';
 import { seekTo, setPlaying, setSpeed } from '../../../actions/time-control.ts';
-import type { ExportJob } from '../../../components/export-job.tsx';
 import { beatsShown, isPast, requestedPlayback, useCluster } from '../../../state/cluster-store.ts';
 import { nextFrame } from '../../../state/first-paint.ts';
 import { call } from '../../../state/worker-client.ts';
-import { exportClip } from '../../../views/canvas/export/export-clip.ts';
+import { type ClipJob, exportClip } from '../../../views/canvas/export/export-clip.ts';
 import { untilPainted } from '../../../views/canvas/painted.ts';
 import { recentSpan, storySpan, type TimeSpan, videoProgress } from './video-span.ts';
 
 const clusterState = useCluster.getState;
 
-export async function exportVideo(part: 'story' | 'recent', name: string, job: ExportJob): Promise<File> {
+export async function exportVideo(part: 'story' | 'recent', name: string, job: ClipJob): Promise<File> {
   const { playing, speed } = requestedPlayback(clusterState());
   setPlaying(false);
   setSpeed(1);
@@ -35,7 +34,7 @@ export async function exportVideo(part: 'story' | 'recent', name: string, job: E
   }
 }
 
-export async function exportRequestVideo(name: string, job: ExportJob): Promise<File> {
+export async function exportRequestVideo(name: string, job: ClipJob): Promise<File> {
   setPlaying(false);
   await untilPainted();
   const { snapshot, time } = clusterState();
@@ -52,7 +51,7 @@ export async function exportRequestVideo(name: string, job: ExportJob): Promise<
   }
 }
 
-async function recordSpan({ from: wanted, until }: TimeSpan, name: string, job: ExportJob): Promise<File> {
+async function recordSpan({ from: wanted, until }: TimeSpan, name: string, job: ClipJob): Promise<File> {
   // The recording may begin later.
   const from = await seekTo({ at: wanted });
   if (from >= until) throw new Error(t`No time has passed yet.`);

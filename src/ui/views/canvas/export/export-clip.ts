@@ -14,6 +14,7 @@ import { shownSides, untilSidesAgree } from './both-sides.ts';
 import { FRAME_MS, openClipEncoder } from './clip-encoder.ts';
 import { frameSize } from './frame-capturer.ts';
 import { sideBySide } from './side-by-side.ts';
+import { type MaskTexts, maskTexts } from './still.ts';
 
 export interface ClipWriter {
   /**
@@ -25,13 +26,15 @@ export interface ClipWriter {
   holdStill(): Promise<void>;
 }
 
+export type ClipJob = ExportJob & { mask?: MaskTexts };
+
 const STILL_MS = 4000;
 const MAX_PLAY_MS = 120_000;
 
 /** `write` says what the clip shows. The file gets `name` with the extension of its format. */
 export async function exportClip(
   name: string,
-  { signal, onProgress }: ExportJob,
+  { signal, onProgress, mask = maskTexts }: ClipJob,
   write: (writer: ClipWriter) => Promise<void>,
 ): Promise<File> {
   const { sides } = await shownSides();
@@ -40,7 +43,7 @@ export async function exportClip(
     return { width: width * sides.length, height };
   });
   const capturers = sides.map(
-    (side) => new side.FrameCapturer({ ...clip.size, width: clip.size.width / sides.length }),
+    (side) => new side.FrameCapturer({ ...clip.size, width: clip.size.width / sides.length }, mask),
   );
   const capture = async (isPlaying: boolean): Promise<HTMLCanvasElement> => {
     if (sides.length === 1) return capturers[0]!.capture(isPlaying);

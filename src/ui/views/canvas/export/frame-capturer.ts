@@ -6,6 +6,7 @@ import type { Size } from '../element-size.ts';
 import { CLOCK_SHARE, drawClockLine } from './clock-line.ts';
 import { frameMarkup, openFrameRenderer, viewArea } from './frame.ts';
 import { markupOf, pageSheets, type Renderer } from './markup-image.ts';
+import { type MaskTexts, maskedMarkup } from './still.ts';
 import { drawTimerArc, TIMER_ARCS } from './timer-arc.ts';
 
 const SPRITES = '[data-marks] > div';
@@ -25,14 +26,26 @@ export function frameSize(pixels: number): Size {
 const createContext = (size: Size): CanvasRenderingContext2D =>
   Object.assign(document.createElement('canvas'), size).getContext('2d', { willReadFrequently: true })!;
 
+/** Most texts stay from one frame to the next, so each is masked only once. */
+function remembering(mask: MaskTexts): MaskTexts {
+  const known = new Map<string, string>();
+  return async (texts) => {
+    const fresh = texts.filter((text) => !known.has(text));
+    if (fresh.length > 0) for (const [index, text] of (await mask(fresh)).entries()) known.set(fresh[index]!, text);
+    return texts.map((text) => known.get(text)!);
+  };
+}
+
 export class FrameCapturer {
+  readonly #mask: MaskTexts;
   readonly #frame: CanvasRenderingContext2D;
   readonly #backdrop: CanvasRenderingContext2D;
   readonly #sprites = new Map<string, HTMLCanvasElement>();
   #backdropMarkup = '';
   #renderer: (Renderer & { key: string }) | null = null;
 
-  constructor(size: Size) {
+  constructor(size: Size, mask: MaskTexts) {
+    this.#mask = remembering(mask);
     this.#frame = createContext(size);
     this.#backdrop = createContext(size);
   }
@@ -100,6 +113,6 @@ export class FrameCapturer {
     // A view that loads during the export brings its own style sheet, and the styles hold for one size of the window.
     const key = `${pageSheets().length} ${innerWidth} ${innerHeight}`;
     if (this.#renderer?.key !== key) this.#renderer = { key, ...(await openFrameRenderer()) };
-    return this.#renderer.image(markup, { width: innerWidth, height: innerHeight });
+    return this.#renderer.image(await maskedMarkup(markup, this.#mask), { width: innerWidth, height: innerHeight });
   }
 }

@@ -1,5 +1,6 @@
 /** Exports the current view as a PNG or SVG image, whether it is drawn as elements, on canvases or both. */
 import { t } from '@lingui/core/macro';
+import { maskPrivateValues } from '../../../actions/mask-private-values.ts';
 import type { Size } from '../element-size.ts';
 import { frameMarkup, openFrameRenderer, stage, viewArea } from './frame.ts';
 
@@ -9,6 +10,9 @@ const UNSCROLLED = '#stage { transform: none !important }';
 
 /** Replaces the private values in the texts of a picture. */
 export type MaskTexts = (texts: string[]) => Promise<string[]>;
+
+/** Every picture and clip is masked with this, unless its caller passes another. */
+export const maskTexts: MaskTexts = (texts) => maskPrivateValues(texts, 'export');
 
 /** A caption or a tooltip can quote a log line or an error. */
 export async function maskedMarkup(markup: string, mask: MaskTexts): Promise<string> {
@@ -25,12 +29,12 @@ export async function maskedMarkup(markup: string, mask: MaskTexts): Promise<str
 }
 
 /** Returns the markup and size of the image, including what a low window has scrolled out of sight. */
-async function markupAndSize(part: HTMLElement, mask?: MaskTexts): Promise<[string, Size]> {
+async function markupAndSize(part: HTMLElement, mask = maskTexts): Promise<[string, Size]> {
   const extraHeight = part === stage() ? 0 : stage().offsetHeight - stage().parentElement!.offsetHeight;
   const { width, height } = part.getBoundingClientRect();
   const size = { width: Math.floor(width), height: Math.floor(height * (1 + extraHeight / part.offsetHeight)) };
   const markup = frameMarkup(part, { extraHeight });
-  return [mask ? await maskedMarkup(markup, mask) : markup, size];
+  return [await maskedMarkup(markup, mask), size];
 }
 
 /** The canvas has `pixels` on its longer side, or else at least two for each pixel of the page. */
